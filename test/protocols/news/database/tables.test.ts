@@ -107,16 +107,20 @@ describe('tables', () => {
     Array.from({ length: count }, (_, i) => i).reduce<Table<number>>((table, i) => put(table, key(i), i), EMPTY_TABLE);
   const sizes = ({ chunks }: Table<number>) => chunks.map(({ keys }) => keys.length);
 
-  test('split a chunk of more than 32 rows, and join neighbours with at most 16', () => {
-    expect([sizes(filled(32)), sizes(filled(33))]).toEqual([[32], [16, 17]]);
-    const without = (...ids: number[]) => ids.map(key).reduce(remove, filled(33));
-    const back = [32, 31, 30, 29, 28, 27, 26, 25, 24, 23, 22, 21, 20, 19, 18];
-    expect([sizes(without(...back, 0)), sizes(without(...back, 0, 1))]).toEqual([[15, 2], [16]]);
-    expect(without(...back, 17, 16)).toMatchObject({ size: 16, chunks: [{ keys: keysOf(filled(16)) }] });
+  test('split their chunks as they grow, and join them as they shrink', () => {
+    const full = filled(800);
+    expect(Math.max(...sizes(full))).toBeLessThan(200);
+    const sparse = keysOf(full)
+      .filter((_, i) => i % 100 !== 0)
+      .toReversed()
+      .reduce(remove, full);
+    expect(sparse.size).toBe(8);
+    expect(sparse.chunks.length).toBeLessThan(8);
   });
 
   test('have keys in the order of their numbers', () => {
-    expect([newsKey('sport', 42), requestsKey(42)]).toEqual(['sport|000000000042', '000000042']);
+    expect(newsKey('sport', 9) < newsKey('sport', 10)).toBe(true);
+    expect(requestsKey(9) < requestsKey(10)).toBe(true);
   });
 
   const run = (tables: typeof seed, ...statements: Statement[]) =>

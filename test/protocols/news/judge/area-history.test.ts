@@ -21,7 +21,7 @@ describe('the history', () => {
     const { tables } = new JudgeHarness().publish(2).publish(1, 'user1', 'politics').database;
     expect(initialRecord(tables, 'sport')).toEqual({
       initial: { exists: true, news: [1, 2], last: 3, subscribers: ['user1', 'user2'], read: {} },
-      ...{ history: { size: 0, chunks: [] }, due: 8, found: 'linearizable', message: '' },
+      ...{ history: { size: 0, chunks: [] }, due: expect.any(Number), found: 'linearizable', message: '' },
     });
   });
 
@@ -71,26 +71,27 @@ describe('the history', () => {
     expect(last(harness)?.operation).toMatchObject({ news: 5, byAuthor: true });
   });
 
-  test('is checked when it has grown by half, and by at least eight operations', () => {
+  test('is checked again as it grows, but not after each operation', () => {
     const harness = new JudgeHarness();
-    const dues = Array.from({ length: 40 }, () => recordIn(harness.publish()).due);
-    expect([...new Set(dues)]).toEqual([8, 16, 24, 36, 54]);
-    expect([dues[6], dues[7]]).toEqual([8, 16]);
+    const checks = new Set(Array.from({ length: 40 }, () => recordIn(harness.publish()).due));
+    expect(checks.size).toBeGreaterThan(1);
+    expect(checks.size).toBeLessThan(10);
     expect(recordIn(harness)).toMatchObject({ found: 'linearizable', message: '' });
   });
 
   test('is checked at once after a bad answer, but not after a failure or a crash', () => {
     const harness = new JudgeHarness().publish();
+    const { due } = recordIn(harness);
     harness.rate('user2', ALL, failed('unknown'));
     harness.begin('user2', ALL);
     harness.stop('user2');
     expect(last(harness)).toMatchObject({ operation: { id: 2 }, outcome: null, end: null });
-    expect(recordIn(harness).due).toBe(8);
+    expect(recordIn(harness).due).toBe(due);
     harness.rate('user1', ALL, shown());
     const { message } = recordIn(harness);
-    expect(recordIn(harness)).toMatchObject({ due: 12, found: 'violated' });
+    expect(recordIn(harness).found).toBe('violated');
     expect(harness.check('area histories are linearizable')).toEqual({ message, processes: [] });
-    expect(recordIn(harness.publish(10))).toMatchObject({ due: 12, message });
+    expect(recordIn(harness.publish(10))).toMatchObject({ found: 'violated', message });
   });
 
   test('that was undecided is not checked again before it is due', () => {

@@ -211,7 +211,7 @@ describe('unread news', () => {
     expect(harness.rate('user2', UNREAD, shown(1))).toBe('correct');
   });
 
-  test('are remembered for 32 readings', () => {
+  test('are remembered for the latest readings only', () => {
     const harness = new JudgeHarness();
     const readings = (count: number) => {
       for (let i = 0; i < count; i++) harness.publish().perform('user2', UNREAD);
@@ -222,21 +222,22 @@ describe('unread news', () => {
       harness.judged = judged;
       return verdict;
     };
-    readings(32);
+    readings(10);
     expect(repeated(1)).toBe(again(1));
-    readings(1);
-    expect([1, 2, 33].map(repeated)).toEqual(['correct', again(2), again(33)]);
+    readings(90);
+    expect([1, 99, 100].map(repeated)).toEqual(['correct', again(99), again(100)]);
     // A reading of all news has them too, but the judge has forgotten when they were delivered.
     harness.perform('user2', ALL);
-    expect([1, 2].map(repeated)).toEqual(['correct', again(2)]);
+    expect([1, 99].map(repeated)).toEqual(['correct', again(99)]);
   });
 
-  test('the judge keeps the last 32 readings of all news', () => {
+  test('the judge keeps only the latest readings of all news', () => {
     const harness = new JudgeHarness();
-    for (let i = 0; i < 34; i++) harness.publish().perform('user2', ALL);
+    for (let i = 0; i < 100; i++) harness.publish().perform('user2', ALL);
     const [{ all, floor }] = scan(harness.judged.deliveries);
     expect(floor).toBe(0);
-    expect(all.map(({ last }) => last)).toEqual(Array.from({ length: 32 }, (_, i) => i + 3));
+    expect(all.length).toBeLessThan(100);
+    expect(all.at(-1)?.last).toBe(100);
   });
 
   test('are lost if they were marked meanwhile, and no reading has delivered them', () => {

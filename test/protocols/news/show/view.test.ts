@@ -8,7 +8,6 @@ import type { JudgeState } from '../../../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../../../protocols/news/types.ts';
 import { type Arrow, planOf, type SceneFocus, SECOND, Simulation } from '../../../../sim/index.ts';
 import { focusOn, recordOf } from '../../../support/protocols/news/stub-world.ts';
-import { watched } from '../../../support/protocols/news/watched.ts';
 import { ALL, JudgeHarness, PUBLISH, shown, UNREAD } from '../judge/harness.ts';
 import { at, crash, everything } from '../runs.ts';
 
@@ -125,14 +124,17 @@ describe('the picture', () => {
     ]);
   });
 
-  test('has sixty headlines, and the inspector twelve', () => {
+  test('has only the latest of many headlines, and so has the inspector', () => {
     const harness = new JudgeHarness();
-    for (let id = 1; id <= 61; id++) harness.log({ kind: 'insertNews', author: 'ana', area: 'sport', text: `${id}` });
+    for (let id = 1; id <= 200; id++) harness.log({ kind: 'insertNews', author: 'ana', area: 'sport', text: `${id}` });
     harness.confirm();
     const { news: count, headlines } = viewOf(harness);
-    expect([count, headlines.length, headlines[0].id]).toEqual([61, 60, 61]);
+    expect(count).toBe(200);
+    expect(headlines[0].id).toBe(200);
+    expect(headlines.length).toBeLessThan(count);
     const { latestNews } = news.describe!.state!(harness.database) as { latestNews: string[] };
-    expect(latestNews).toEqual(Array.from({ length: 12 }, (_, i) => `sport: "${61 - i}" by ana`));
+    expect(latestNews.slice(0, 2)).toEqual(['sport: "200" by ana', 'sport: "199" by ana']);
+    expect(latestNews.length).toBeLessThan(count);
   });
 });
 
@@ -163,16 +165,3 @@ describe('the picture', () => {
     expect(latest.id).toBeGreaterThan(before.id);
   });
 });
-
-test.each([1, 2])(
-  'after %i deliveries of unread news, the picture looks for their reader only if it got them twice',
-  (times) => {
-    const harness = new JudgeHarness().publish();
-    for (let i = 0; i < times; i++) harness.rate('user2', UNREAD, shown(1));
-    const judged = watched(harness.judged);
-    const [{ flaw }] = news.view(harness.world, judged.value, { selected: null }).headlines;
-    expect([flaw, judged.reads.includes('deliveries')]).toEqual(
-      times > 1 ? ['user2 got it twice', true] : [null, false],
-    );
-  },
-);

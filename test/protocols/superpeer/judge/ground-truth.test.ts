@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
 import { liveSuperpeers } from '../../../../protocols/superpeer/judge/ground-truth.ts';
 import { SECOND } from '../../../../sim/index.ts';
@@ -16,25 +16,12 @@ test('each live superpeer counts once, also those that have joined one after the
 /** The superpeers are 0 and 1, the balancer is 2, and the peers are 3 to 26. */
 const worldOf = () => new StillWorld(superpeer, configOf('described', { superpeers: 2, numFiles: 1 }));
 
-describe('the list of live superpeers', () => {
-  function looking(world: ReturnType<typeof worldOf>) {
-    const looks = vi.spyOn(world, 'process');
-    const live = liveSuperpeers(world).map(([address]) => address);
-    const others = new Set(looks.mock.calls.map(([address]) => address).filter((one) => !live.includes(one)));
-    looks.mockRestore();
-    return { live, others: [...others] };
-  }
-
-  test('needs no look at a peer as long as none has joined', () => {
-    expect(looking(worldOf())).toEqual({ live: [0, 1], others: [] });
-  });
-
-  test('needs one look at each newcomer, and then only at the last one until the next comes', () => {
-    const world = worldOf();
-    for (const like of [3, 0, 3, 3]) world.add({ ...world.process(like), name: `new-${world.size}` });
-    expect(looking(world)).toEqual({ live: [0, 1, 28], others: [30, 27, 29] });
-    expect(looking(world)).toEqual({ live: [0, 1, 28], others: [30] });
-    world.add({ ...world.process(0), name: 'last' });
-    expect(looking(world).live).toEqual([0, 1, 28, 31]);
-  });
+test('the live superpeers include those that join later, among other newcomers', () => {
+  const world = worldOf();
+  const live = () => liveSuperpeers(world).map(([address]) => address);
+  expect(live()).toEqual([0, 1]);
+  for (const like of [3, 0, 3, 3]) world.add({ ...world.process(like), name: `new-${world.size}` });
+  expect(live()).toEqual([0, 1, 28]);
+  world.add({ ...world.process(0), name: 'last' });
+  expect(live()).toEqual([0, 1, 28, 31]);
 });

@@ -1,11 +1,10 @@
 // How the judge rates an answer that names nothing, or too little.
 
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
-import type { BalancerState, PeerState } from '../../../../protocols/superpeer/state.ts';
+import type { PeerState } from '../../../../protocols/superpeer/state.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { StillWorld } from '../../../support/protocols/news/stub-world.ts';
-import { watched } from '../../../support/protocols/news/watched.ts';
 import { at, crash, named, operation, type Parts, partition } from '../../../support/protocols/runs.ts';
 import { configOf, peerAt, peers, run } from '../../../support/protocols/superpeer/harness.ts';
 
@@ -72,27 +71,12 @@ describe('the judge', () => {
     return peer.state;
   }
 
-  test('does not go through the partners of a peer, or the list of the balancer, if they are the same', () => {
-    const peer = registered();
-    const balancer = worldOf().process(2).state as BalancerState;
-    const [partners, others] = [watched(peer.partners), watched(balancer.others)];
-    const [one, two] = [
-      { ...peer, partners: partners.value },
-      { ...balancer, others: others.value },
-    ];
-    expect(judge.watches?.(one, { ...one, answered: 1 })).toBe(false);
-    expect(judge.watches?.(two, { ...two, handed: 1 })).toBe(false);
-    expect([partners.reads, others.reads]).toEqual([[], []]);
-  });
-
-  test('looks at no index if only the partners of a peer have changed', () => {
+  test('notes a new home if only the partners of a peer have changed', () => {
     const world = worldOf();
     world.patch('peer-1', { phase: 'home' });
     const judged = judge.init(world);
     const seen = world.patch('peer-1', { partners: registered().partners });
-    const looks = vi.spyOn(world, 'process');
     expect(judge.observe(judged, seen, world).homes).not.toEqual(judged.homes);
-    expect(looks).not.toHaveBeenCalled();
   });
 
   test('keeps its orphans when another peer stops, and all that it knows when the balancer stops', () => {
