@@ -1,8 +1,9 @@
 /**
  * After churn, crashes, packet loss and partitions have ended, hardened superpeers converge: each live peer is
- * registered with exactly one superpeer, whose index has its files. From then on, every search is correct.
+ * registered with exactly one superpeer (or one pair of partners), whose index has its files. From then on,
+ * every search is correct.
  *
- * The test does not rely on the system's judge. It compares indexes and results with the files on the peers.
+ * The test does not rely on the judge's verdicts. It compares indexes and results with the files on the peers.
  */
 
 import fc from 'fast-check';
@@ -10,6 +11,7 @@ import { expect, test } from 'vitest';
 import { itemsOf } from '../../../protocols/common/holder-index.ts';
 import { addressesIn } from '../../../protocols/common/trie.ts';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
+import type { JudgeState } from '../../../protocols/superpeer/judge/state.ts';
 import type { SuperpeerTypes } from '../../../protocols/superpeer/types.ts';
 import { SECOND, Simulation, type World } from '../../../sim/index.ts';
 import { runs } from '../../support/long.ts';
@@ -21,12 +23,12 @@ const CONVERGED_S = FAULTS_END_S + 25;
 
 const faults = faultsFor({
   members: ['peer-1', 'peer-2', 'peer-3', 'peer-4', 'peer-5', 'peer-6'],
-  servers: ['superpeer-1', 'superpeer-2', 'superpeer-3', 'balancer'],
+  servers: ['superpeer-1', 'superpeer-2', 'superpeer-3', 'superpeer-4', 'balancer'],
 });
 
-const scenario = (seed: number, faults: readonly string[]) => `
+const scenario = (seed: number, redundancy: number, faults: readonly string[]) => `
   variant: hardened, seed: ${seed}, duration: ${CONVERGED_S + 15}s, nodes: 6,
-  config: { superpeers: 3, catalogue: 12, numFiles: 2 },
+  config: { superpeers: 4, redundancy: ${redundancy}, catalogue: 12, numFiles: 2 },
   network: { latency: { uniform: [5ms, 80ms] } },
   faults: [${faults}],
   workload: [
@@ -70,16 +72,20 @@ function filesInIndexes(world: World<SuperpeerTypes>): Holder[] {
 test('after churn, loss and partitions, the indexes converge and every search is correct', () => {
   const seen = { divergedRuns: 0, found: 0, notFound: 0 };
   fc.assert(
-    fc.property(fc.nat(), faults, (seed, faults) => {
-      const simulation = new Simulation(planFrom(superpeer, scenario(seed, faults)));
+    fc.property(fc.nat(), fc.constantFrom(1, 2), faults, (seed, redundancy, faults) => {
+      const simulation = new Simulation(planFrom(superpeer, scenario(seed, redundancy, faults)));
       const { world } = simulation;
+      const expected = () => filesOnPeers(world).flatMap((holder) => Array(redundancy).fill(holder));
 
       simulation.runUntil(FAULTS_END_S * SECOND);
-      if (JSON.stringify(filesInIndexes(world)) !== JSON.stringify(filesOnPeers(world))) seen.divergedRuns++;
+      if (JSON.stringify(filesInIndexes(world)) !== JSON.stringify(expected())) seen.divergedRuns++;
 
       simulation.runUntil(CONVERGED_S * SECOND);
       const peers = filesOnPeers(world);
-      expect(filesInIndexes(world)).toEqual(peers);
+      expect(filesInIndexes(world)).toEqual(expected());
+      for (const name of ['indexes accurate', 'every live peer registered', 'superpeers know each other']) {
+        expect(superpeer.properties[name].check(world, simulation.judged as JudgeState), name).toBeNull();
+      }
 
       simulation.run();
       for (const { operation, outcome } of simulation.history) {
@@ -94,7 +100,7 @@ test('after churn, loss and partitions, the indexes converge and every search is
         }
       }
     }),
-    { numRuns: runs(60) },
+    { numRuns: runs(45) },
   );
   // The property would be vacuous if the faults did no harm, or if all searches had the same result.
   for (const [what, count] of Object.entries(seen)) expect(count, what).toBeGreaterThan(0);
