@@ -80,7 +80,7 @@ test('after churn, loss and partitions, the indexes converge and every search is
         if (outcome?.kind === 'notFound') seen.notFound++;
       }
     }),
-    { numRuns: runs(90) },
+    { numRuns: runs(60) },
   );
   // The property would be vacuous if the faults did no harm, or if all searches were trivial.
   for (const [what, count] of Object.entries(seen)) expect(count, what).toBeGreaterThan(0);

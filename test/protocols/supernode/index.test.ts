@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../protocols/supernode/index.ts';
 import { hashContent } from '../../../protocols/supernode/resources.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
-import { runs } from '../../support/long.ts';
+import { isLong, runs } from '../../support/long.ts';
 import {
   at,
   crash,
@@ -19,6 +19,9 @@ import {
 } from '../../support/protocols/runs.ts';
 import { allOperations, storyOf } from '../../support/protocols/story.ts';
 import { DEMONSTRATION, idFor, run } from '../../support/protocols/supernode/harness.ts';
+
+/** For properties that take a second or more for each case. */
+const longProperty = isLong ? property : property.skip;
 
 describe("the original's demonstration", () => {
   const quiet: Parts = { ...DEMONSTRATION, durationUs: 20 * SECOND };
@@ -173,7 +176,7 @@ const stormy: Parts = {
 };
 
 describe('with random faults', () => {
-  property.prop([fc.integer(), fc.constantFrom('described', 'hardened')], { numRuns: runs(2) })(
+  longProperty.prop([fc.integer(), fc.constantFrom('described', 'hardened')], { numRuns: runs(2) })(
     'machines are pure: frozen states and inputs, and each step twice the same',
     (seed, variant) => {
       const plain = run({ ...stormy, seed, variant }, true);

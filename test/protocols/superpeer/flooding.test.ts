@@ -6,9 +6,12 @@ import { superpeer } from '../../../protocols/superpeer/index.ts';
 import type { Edge, Shape } from '../../../protocols/superpeer/setup/config.ts';
 import { buildEdges, neighboursIn } from '../../../protocols/superpeer/setup/membership.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, planOf, type Random, SECOND } from '../../../sim/index.ts';
-import { runs } from '../../support/long.ts';
+import { isLong, runs } from '../../support/long.ts';
 import { at, operation, run as runSystem } from '../../support/protocols/runs.ts';
 import { peers } from '../../support/protocols/superpeer/harness.ts';
+
+/** For properties that take a second or more for each case. */
+const longProperty = isLong ? property : property.skip;
 
 const graph = fc.integer({ min: 2, max: 9 }).chain((size) => {
   const parents = fc.tuple(...Array.from({ length: size - 1 }, (_, i) => fc.integer({ min: 0, max: i })));
@@ -83,7 +86,7 @@ describe('a flood', () => {
   );
 
   // A first copy may come the long way round; then the ttl must reach that far.
-  property.prop([graph, fc.integer()], { numRuns: runs(15) })(
+  longProperty.prop([graph, fc.integer()], { numRuns: runs(15) })(
     'and whatever the delays if ttl is the number of superpeers',
     ({ size, edges }, seed) => {
       const { lookups, outcome } = flood(size, edges, size, {}, uneven, seed);

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { addressesIn } from '../../../protocols/common/trie.ts';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
 import { type Action, MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
-import { runs } from '../../support/long.ts';
+import { isLong, runs } from '../../support/long.ts';
 import {
   at,
   crash,
@@ -19,6 +19,9 @@ import {
 } from '../../support/protocols/runs.ts';
 import { allOperations, storyOf } from '../../support/protocols/story.ts';
 import { peers, run } from '../../support/protocols/superpeer/harness.ts';
+
+/** For properties that take a second or more for each case. */
+const longProperty = isLong ? property : property.skip;
 
 const small: Parts = {
   participants: peers(8, { 'peer-1': ['song', 'book'], 'peer-2': ['film'], 'peer-5': ['song'] }),
@@ -279,7 +282,7 @@ const stormy: Parts = {
 };
 
 describe('with random faults', () => {
-  property.prop(
+  longProperty.prop(
     [fc.integer(), fc.constantFrom('described', 'hardened'), fc.constantFrom(1, 2), fc.constantFrom(1, 3)],
     { numRuns: runs(2) },
   )('machines are pure: frozen states and inputs, and each step twice the same', (seed, variant, redundancy, ttl) => {

@@ -5,6 +5,7 @@ import { register } from '../../../docs/examples/register.ts';
 import type { System } from '../../../sim/index.ts';
 import type { Report } from '../../../sim/report/report.ts';
 import { type Outcome, sim } from '../../support/cli/fake-shell.ts';
+import { eachNth } from '../../support/long.ts';
 import { liar } from './liar.ts';
 
 const systems = new Map([register, liar].map((system) => [system.name, system as unknown as System]));
@@ -31,7 +32,7 @@ describe('a linearizability check', () => {
     expect([code, out]).toEqual([0, expect.stringContaining('holds   linearizable: always')]);
   });
 
-  test.each(['', '--answers all', '--who replica-1'])('finds a bug at the same time: %j', async (flags) => {
+  test.each(eachNth(3, ['--who replica-1', '', '--answers all']))('finds a bug at the same time: %j', async (flags) => {
     const [{ result, firstViolatedUs }] = await expectationsOf(
       'half-register.yaml',
       ...flags.split(' ').filter(Boolean),

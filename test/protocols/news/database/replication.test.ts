@@ -7,7 +7,7 @@ import type { Message } from '../../../../protocols/news/messages.ts';
 import type { DatabaseState } from '../../../../protocols/news/state.ts';
 import type { DatabaseTypes } from '../../../../protocols/news/types.ts';
 import { SECOND } from '../../../../sim/index.ts';
-import { runs } from '../../../support/long.ts';
+import { isLong, runs } from '../../../support/long.ts';
 import { configOf, MachineHarness } from '../../../support/protocols/news/harness.ts';
 import { crash, everything, isolate, often, pause, runNews } from '../runs.ts';
 
@@ -280,36 +280,41 @@ describe('a pair under faults', () => {
     }
   };
 
-  test('never has two databases that acknowledge, and never loses or repeats anything, with random faults', () => {
-    let takenOver = 0;
-    fc.assert(
-      fc.property(
-        fc.nat(),
-        fc.uniqueArray(fc.constantFrom(...kinds), { minLength: 2, maxLength: 5 }),
-        fc.constantFrom(0, 0.02),
-        (seed, chosen, loss) => {
-          const run = runNews({
-            variant: 'hardened',
-            seed,
-            settings: { users: 6, standby: true, agents: 2 },
-            durationUs: 90 * SECOND,
-            network: { loss },
-            workload: everything(),
-            faultRates: chosen.map(fault),
-          });
-          // The service cannot help a cut link, so operations may fail then.
-          expect(
-            run.broken.filter((name) => name !== 'no operation fails needlessly' && name !== 'areas fail over in time'),
-          ).toEqual([]);
-          expect(run.summary['areas not linearizable']).toBe(0);
-          const { durable } = run.simulation.world.process(run.judged.primary).state as DatabaseState;
-          takenOver += durable.configuration.epoch > 2 ? 1 : 0;
-        },
-      ),
-      { numRuns: runs(6) },
-    );
-    expect(takenOver).toBeGreaterThan(0);
-  });
+  test.runIf(isLong)(
+    'never has two databases that acknowledge, and never loses or repeats anything, with random faults',
+    () => {
+      let takenOver = 0;
+      fc.assert(
+        fc.property(
+          fc.nat(),
+          fc.uniqueArray(fc.constantFrom(...kinds), { minLength: 2, maxLength: 5 }),
+          fc.constantFrom(0, 0.02),
+          (seed, chosen, loss) => {
+            const run = runNews({
+              variant: 'hardened',
+              seed,
+              settings: { users: 6, standby: true, agents: 2 },
+              durationUs: 90 * SECOND,
+              network: { loss },
+              workload: everything(),
+              faultRates: chosen.map(fault),
+            });
+            // The service cannot help a cut link, so operations may fail then.
+            expect(
+              run.broken.filter(
+                (name) => name !== 'no operation fails needlessly' && name !== 'areas fail over in time',
+              ),
+            ).toEqual([]);
+            expect(run.summary['areas not linearizable']).toBe(0);
+            const { durable } = run.simulation.world.process(run.judged.primary).state as DatabaseState;
+            takenOver += durable.configuration.epoch > 2 ? 1 : 0;
+          },
+        ),
+        { numRuns: runs(6) },
+      );
+      expect(takenOver).toBeGreaterThan(0);
+    },
+  );
 
   test('continues within seconds when the primary is gone for good; without a standby everything stops', () => {
     const parts = {

@@ -4,6 +4,7 @@ import { news } from '../../../../protocols/news/index.ts';
 import type { JudgeState } from '../../../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../../../protocols/news/types.ts';
 import { MILLISECOND, type RunSummary, SECOND } from '../../../../sim/index.ts';
+import { isLong } from '../../../support/long.ts';
 import { at, crash, runNews, work } from '../runs.ts';
 import { ALL, failed, JudgeHarness, refused, shown } from './harness.ts';
 
@@ -140,7 +141,7 @@ describe('measures', () => {
     expect(news.gauges!(slow.simulation.world, slow.judged)['database queue']).toBeGreaterThan(10);
   });
 
-  test('more replicas shorten the queues of slow nodes', () => {
+  test.runIf(isLong)('more replicas shorten the queues of slow nodes', () => {
     const latency = (replicas: number) => {
       const run = runNews({
         variant: 'hardened',

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, type PlanParts, SECOND } from '../../../../sim/index.ts';
-import { runs } from '../../../support/long.ts';
+import { isLong, runs } from '../../../support/long.ts';
 import { ask, at, crash, everything, firstViolation, often, pause, runNews, story, work } from '../runs.ts';
 
 /** One whole commission. */
@@ -260,7 +260,7 @@ describe('hardened, under many seeds, faults and loads', () => {
     'user2',
   ] as const;
 
-  test('no property is ever broken', () => {
+  test.runIf(isLong)('no property is ever broken', () => {
     const tallies = { retried: 0, failovers: 0, checked: 0 };
     fc.assert(
       fc.property(
@@ -304,7 +304,7 @@ describe('hardened, under many seeds, faults and loads', () => {
     expect(tallies.checked).toBeGreaterThan(500);
   });
 
-  test('described: the same faults and loads break most properties', () => {
+  test.runIf(isLong)('described: the same faults and loads break most properties', () => {
     const broken = new Set<string>();
     for (let seed = 1; seed <= 3; seed++) {
       const run = runNews({

@@ -3,7 +3,7 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, MINUTE, type NetworkPlan, SECOND } from '../../../../sim/index.ts';
-import { runs } from '../../../support/long.ts';
+import { isLong, runs } from '../../../support/long.ts';
 import {
   at,
   crash,
@@ -16,6 +16,9 @@ import {
 } from '../../../support/protocols/runs.ts';
 import { nodesWith, participant, run } from '../../../support/protocols/supernode/harness.ts';
 import { lastWordOn } from '../../../support/protocols/why.ts';
+
+/** For properties that take a second or more for each case. */
+const longProperty = isLong ? property : property.skip;
 
 const jitter = { kind: 'uniform', lowUs: 10 * MILLISECOND, highUs: 200 * MILLISECOND } as const;
 const steady: Partial<NetworkPlan> = { latency: { kind: 'constant', us: 50 * MILLISECOND } };
@@ -82,7 +85,7 @@ describe('crossed answers: the answer "found" has no id', () => {
     expect(result.wasViolated('no wrong location')).toBe(false);
   });
 
-  property.prop([weather], { numRuns: runs(3) })('hardened: never, with random faults', (drawn) => {
+  longProperty.prop([weather], { numRuns: runs(3) })('hardened: never, with random faults', (drawn) => {
     const result = run(stormy(drawn));
     expect(result.wasViolated('no wrong location')).toBe(false);
     expect(result.verdicts('find').wrong ?? 0).toBe(0);
@@ -127,7 +130,7 @@ describe('a lost query: nothing is sent again', () => {
     expect(run({ ...lostQuery, variant: 'hardened' }).verdicts('find')).toEqual({ correct: 1 });
   });
 
-  property.prop([seed, fc.boolean()], { numRuns: runs(3) })(
+  longProperty.prop([seed, fc.boolean()], { numRuns: runs(3) })(
     'hardened: without loss and faults never, though nodes and files come and go',
     (drawn, duplicated) => {
       const result = run({
@@ -173,7 +176,7 @@ describe('a dead location: a crashed node stays in the index for two evaluations
     expect(reported.summary['detection time mean']).toBeLessThan(quiet.summary['detection time mean']);
   });
 
-  property.prop([weather], { numRuns: runs(3) })(
+  longProperty.prop([weather], { numRuns: runs(3) })(
     'hardened: an answer is stale only if the node died while the answer was on its way',
     (drawn) => {
       for (const { operation: asked, judgement } of run(stormy(drawn)).simulation.history) {
@@ -248,7 +251,7 @@ describe('no fail-over: a node whose supernode is down', () => {
     expect(result.verdicts('find')).toEqual({ correct: 2 });
   });
 
-  property.prop([seed], { numRuns: runs(3) })('hardened: searches begun after the crash do not fail', (drawn) => {
+  longProperty.prop([seed], { numRuns: runs(3) })('hardened: searches begun after the crash do not fail', (drawn) => {
     const result = run({
       ...busy,
       variant: 'hardened',

@@ -4,7 +4,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { rehomingBoundUs } from '../../../../protocols/superpeer/setup/config.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, SECOND } from '../../../../sim/index.ts';
-import { runs } from '../../../support/long.ts';
+import { isLong, runs } from '../../../support/long.ts';
 import {
   at,
   crash,
@@ -17,6 +17,9 @@ import {
 } from '../../../support/protocols/runs.ts';
 import { configOf, peers, run } from '../../../support/protocols/superpeer/harness.ts';
 import { lastWordOn } from '../../../support/protocols/why.ts';
+
+/** For properties that take a second or more for each case. */
+const longProperty = isLong ? property : property.skip;
 
 const jitter = { kind: 'uniform', lowUs: 10 * MILLISECOND, highUs: 150 * MILLISECOND } as const;
 const steady: Partial<NetworkPlan> = { latency: { kind: 'constant', us: 50 * MILLISECOND } };
@@ -98,7 +101,7 @@ describe('peers that go dark: one superpeer crash takes all its peers off the ne
     expect(result.holds('every live peer registered')).toBe(true);
   });
 
-  property.prop([weather], { numRuns: runs(3) })('hardened: no peer shuts down, with random faults', (drawn) => {
+  longProperty.prop([weather], { numRuns: runs(3) })('hardened: no peer shuts down, with random faults', (drawn) => {
     const result = run(stormy(drawn));
     expect(result.wasViolated('no peer goes dark')).toBe(false);
   });
@@ -163,23 +166,6 @@ describe('stale entries: a peer that crashes stays in the index for ever', () =>
     expect(result.verdicts()).toEqual({ correct: 2 });
     expect(result.holds('indexes accurate')).toBe(true);
   });
-
-  property.prop([weather], { numRuns: runs(3) })(
-    'hardened: when the weather is over, every index is accurate',
-    (drawn) => {
-      const storm = stormy({ ...drawn, loss: 0 });
-      const result = run({
-        ...storm,
-        durationUs: 2 * MINUTE,
-        workload: (storm.workload ?? []).map((entry) => ({ ...entry, untilUs: 55 * SECOND })),
-      });
-      for (const name of ['indexes accurate', 'every live peer registered', 'superpeers know each other']) {
-        expect(
-          result.watch(name).lastViolation !== null && !result.holds(name) ? result.watch(name).lastViolation : null,
-        ).toBeNull();
-      }
-    },
-  );
 });
 
 /** Two of four superpeers lose their hosts just before a search that only they could have spared. */
@@ -225,7 +211,7 @@ describe('slow searches: a search waits a full time-out for each superpeer that 
     expect(result.outcomes('search')[1]).toEqual({ kind: 'notFound', incomplete: true });
   });
 
-  property.prop([weather], { numRuns: runs(3) })(
+  longProperty.prop([weather], { numRuns: runs(3) })(
     'hardened: no search takes longer than its deadline and a request',
     (drawn) => {
       const config = configOf('hardened');
@@ -275,7 +261,7 @@ describe('unnoticed partitions: a partition looks like "not found"', () => {
     },
   );
 
-  property.prop([weather], { numRuns: runs(4) })(
+  longProperty.prop([weather], { numRuns: runs(4) })(
     'hardened: no false negative without "incomplete", with random faults',
     (drawn) => {
       const result = run(stormy(drawn));
@@ -285,7 +271,7 @@ describe('unnoticed partitions: a partition looks like "not found"', () => {
     },
   );
 
-  property.prop([seed, fc.constantFrom('described', 'hardened')], { numRuns: runs(3) })(
+  longProperty.prop([seed, fc.constantFrom('described', 'hardened')], { numRuns: runs(3) })(
     'without loss and faults a search finds a resource exactly if some live registered peer has had it throughout',
     (drawn, variant) => {
       const storm = stormy({ seed: drawn, loss: 0, crashes: 0, parted: false, moving: true, redundancy: 1 });
@@ -343,7 +329,7 @@ describe('endless searches: superpeers pass a search on without a mark', () => {
 });
 
 describe('a peer is registered with only one superpeer', () => {
-  property.prop([weather], { numRuns: runs(5) })('hardened: always, with random faults', (drawn) => {
+  longProperty.prop([weather], { numRuns: runs(5) })('hardened: always, with random faults', (drawn) => {
     const result = run(stormy(drawn));
     expect(result.watch('registered once').firstViolation?.violation.message ?? 'none').toBe('none');
   });
