@@ -26,7 +26,7 @@ it('the lecture quotes stops, questions and right answers', () => {
 });
 
 it('the table of marks is the one of the test in the browser', () => {
-  expect(page).toContain(readFileSync('test/web/pinned/homework.txt', 'utf8'));
+  expect(page).toContain(readFileSync('test/web/lesson/submission/testdata/homework.txt', 'utf8'));
 });
 
 it('the repairs of the homework solve their exercises, at the given price', () => {

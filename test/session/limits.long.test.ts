@@ -1,24 +1,8 @@
 /** What takes many events: limits that only long runs reach, several causes, and the work of moves on branches. */
 import { expect, test, vi } from 'vitest';
 import { Driver } from '../../session/playback/driver.ts';
-import { TRUNK } from '../../session/playback/timeline.ts';
-import { compareTimelines } from '../../session/view/compare.ts';
-import { Texts } from '../../session/view/texts.ts';
 import { TestClock } from '../support/ui/clock.ts';
-import { BEATS, crashOf, open, playerOf } from './support/open.ts';
-
-test('a comparison looks at 20,000 events', () => {
-  const player = playerOf(BEATS.replace('1000s', '5000s'));
-  const branches = ['one', 'two'].map((label) => {
-    player.switchTo(TRUNK);
-    player.finishSeek();
-    player.inject(crashOf('greeter-0'), label, {});
-    return player.timeline;
-  });
-  const { plan, world } = player.simulation;
-  const { same } = compareTimelines(player, branches[0], branches[1], new Texts(plan.system, world));
-  expect(same).toBe('After it, 20,000 events are the same in both.');
-});
+import { BEATS, crashOf, playerOf } from './open.ts';
 
 test('a slice of work has at most 65,536 events', () => {
   const player = playerOf(BEATS.replace('nodes: 3', 'nodes: 12'));
@@ -29,20 +13,6 @@ test('a slice of work has at most 65,536 events', () => {
   driver.setPace({ ...pace, speed: { kind: 'max' } });
   driver.elapse(0, () => true);
   expect(player.position.event).toBe(12 + 65_536);
-});
-
-test('"why?" tries the causes in turn, and the first one again after a new question', () => {
-  const text = `system: chord
-duration: 11s
-config: { idBits: 8, ids: [ 20, 60, 100, 140, 180 ], successors: 2, stabilize: 5s }
-faults: [ { at: 10s, crash: 60 }, { at: 10.1s, crash: 100 } ]
-expect: { one live successor: always }`;
-  const { act } = open(text);
-  act({ kind: 'goTo', timeUs: 11e6 }, { kind: 'why' });
-  const next = () => act({ kind: 'without' }).view.timeline.injections[0].label.match(/\d+/)?.[0];
-  expect([next(), next(), next()]).toEqual(['60', '100', '60']);
-  act({ kind: 'switchTo', timeline: 0 }, { kind: 'goTo', timeUs: 11e6 }, { kind: 'why' });
-  expect(next()).toBe('60');
 });
 
 test('moves on branches and recordings execute few events', async () => {

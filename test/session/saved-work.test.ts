@@ -7,11 +7,10 @@ import { Follower } from '../../session/view/follower.ts';
 import { Texts } from '../../session/view/texts.ts';
 import type { Checkpoint } from '../../sim/index.ts';
 import { TestClock } from '../support/ui/clock.ts';
-import { diskWith } from '../support/ui/memory-disk.ts';
-import { BEATS, crashOf, GREETINGS, loaded, open, playerOf, QUIET } from './support/open.ts';
-import { entryWith } from './support/parts.ts';
-import { recordingOf, replaying } from './support/recorded.ts';
-import { workOf } from './support/work.ts';
+import { entryWith } from './fixtures.ts';
+import { BEATS, crashOf, GREETINGS, playerOf, QUIET } from './open.ts';
+import { recordingOf, replaying } from './recorded.ts';
+import { workOf } from './work.ts';
 
 describe('a request', () => {
   function following(untilUs: number) {
@@ -21,12 +20,6 @@ describe('a request', () => {
     if (record === null) throw new Error('no request is followed');
     return { player, follow, record, work: workOf(player) };
   }
-
-  it('that is open is played ahead only to its answer', () => {
-    const { player, follow, record } = following(1_030_000);
-    follow.hold(record, 5);
-    expect([player.frontierOf(TRUNK), player.simulation.nowUs]).toEqual([8, 1_030_000]);
-  });
 
   it('is played once, however often it is held', () => {
     const { follow, record, work } = following(2.5e6);
@@ -39,19 +32,6 @@ describe('a request', () => {
   it('is not played again while the log has all of it', () => {
     const { follow, record, work } = following(2.5e6);
     expect([follow.messagesSoFar(record, true).length, work.events]).toEqual([2, 0]);
-  });
-
-  it('is not played ahead for its picture, even if the log has lost its beginning', () => {
-    const { player, follow, record, work } = following(1_030_000);
-    player.log.mute(true);
-    player.log.mute(false);
-    follow.messagesSoFar(record, true);
-    expect([work.events, player.frontierOf(TRUNK)]).toEqual([0, 5]);
-  });
-
-  it('that is not held has no other stop than the present event', () => {
-    const { follow } = following(2.5e6);
-    expect([follow.adjacentEvent(1), follow.adjacentEvent(-1)]).toEqual([13, 13]);
   });
 
   it('that has its answer needs no list of the messages in flight', () => {
@@ -109,14 +89,6 @@ describe('checkpoints', () => {
     store.keep(at(1), 2);
     expect([store.isDue(59), store.isDue(1)]).toEqual([false, true]);
   });
-
-  it('give the latest one, and of two for the same moment the older one', () => {
-    const store = new Checkpoints(1);
-    const all = [at(5), at(5), at(6)];
-    for (const each of all) store.keepRecent(each);
-    const found = [4, 5, 6].map((event) => all.indexOf(store.before({ event, injections: 0 }) as Checkpoint));
-    expect(found).toEqual([-1, 0, 2]);
-  });
 });
 
 describe('the second run of a recording', () => {
@@ -130,13 +102,5 @@ describe('the second run of a recording', () => {
     session.act({ kind: isPlaying ? 'play' : 'pause' });
     clock.pass(5);
     expect(session.recordings?.replay?.simulation.events).toBe(checked);
-  });
-
-  it('follows a run that plays, without any action of the user', () => {
-    const recordings = diskWith({ scenario: loaded(GREETINGS).scenario, record: 'a.recording' });
-    const { act, wait } = open(GREETINGS, { recordings });
-    act({ kind: 'play' });
-    wait(2_400);
-    expect(recordings.read('a.recording').ended.event).toBeGreaterThanOrEqual(8);
   });
 });

@@ -7,7 +7,7 @@ import { Simulation } from '../../sim/index.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { TestClock } from '../support/ui/clock.ts';
 import { teaching } from '../support/ui/memory-disk.ts';
-import { planFromText } from '../tui/support/scenarios.ts';
+import { planFromText } from '../support/ui/scenarios.ts';
 
 const RING = `# Shows: a small ring.
 system: chord

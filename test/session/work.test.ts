@@ -9,7 +9,7 @@ import { Player } from '../../session/playback/player.ts';
 import { parseSpeed, speedText } from '../../session/playback/speed.ts';
 import type { Plan } from '../../sim/index.ts';
 import { TestClock } from '../support/ui/clock.ts';
-import { quietPlan } from '../tui/support/plans.ts';
+import { quietPlan } from '../support/ui/plans.ts';
 
 /** About 25,000 events. */
 const LONG: Plan = { ...quietPlan(), durationUs: 250_000_000 };

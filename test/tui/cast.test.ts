@@ -3,7 +3,7 @@ import { Simulation } from '../../sim/index.ts';
 import { type DashboardFlags, type DashboardOptions, dashboard, frameText } from '../../tui/index.ts';
 import { isLong } from '../support/long.ts';
 import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
-import { livelyPlan } from './support/plans.ts';
+import { livelyPlan } from '../support/ui/plans.ts';
 
 /** No terminal at all: both ends are pipes. */
 function options(flags: DashboardFlags): DashboardOptions {
@@ -50,7 +50,7 @@ describe('a cast', () => {
   it('has its frames and chapters at the pinned times', async () => {
     const lines = (await cast).text.trimEnd().split('\n');
     const short = lines.map((line) => (line.length > 100 ? `${line.slice(0, 60)}… ${line.length}` : line));
-    await expect(`${[lines[0], ...short.slice(1)].join('\n')}\n`).toMatchFileSnapshot('frames/cast.txt');
+    await expect(`${[lines[0], ...short.slice(1)].join('\n')}\n`).toMatchFileSnapshot('testdata/cast.txt');
   });
 
   it.runIf(isLong)('is the same byte for byte, and ends with the run as it is without a dashboard', async () => {

@@ -7,8 +7,8 @@ import { widthOf } from '../../tui/screen/width.ts';
 import { runs } from '../support/long.ts';
 import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
 import { expectFrame, expectStyledFrame, plainRows } from '../support/ui/frames.ts';
-import { livelyPlan, quietPlan } from './support/plans.ts';
-import { planFromText } from './support/scenarios.ts';
+import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
+import { planFromText } from '../support/ui/scenarios.ts';
 
 const SIZES = [
   { columns: 80, rows: 24 },

@@ -9,9 +9,9 @@ import { runs } from '../support/long.ts';
 import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
 import { expectFrame, expectStyledFrame } from '../support/ui/frames.ts';
 import { diskWith, playing, type TestDisk } from '../support/ui/memory-disk.ts';
-import { livelyPlan, quietPlan } from './support/plans.ts';
-import { planFromText } from './support/scenarios.ts';
-import { WHAT_IFS, type WhatIf } from './support/what-ifs.ts';
+import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
+import { planFromText } from '../support/ui/scenarios.ts';
+import { WHAT_IFS, type WhatIf } from './what-ifs.ts';
 
 const FILE = 'a.recording';
 
@@ -64,7 +64,7 @@ const STORY = [
   ...bookmark('End'),
 ];
 
-describe('a sitting that is recorded', () => {
+describe('a session that is recorded', () => {
   it('leaves the branch that is looked at, with all that was done and said, which plays to the same moment', () => {
     const sitting = recorded(quietPlan());
     sitting.press(...STORY);

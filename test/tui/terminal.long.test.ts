@@ -1,4 +1,4 @@
-/** The dashboard on a real pseudo-terminal: how it comes and goes. `each-system.long.test.ts` is about what is done in between. */
+/** The dashboard on a real pseudo-terminal: how it comes and goes. `systems.long.test.ts` is about what is done in between. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough, Writable } from 'node:stream';
@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest';
 import { dashboard, type Terminal } from '../../tui/index.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
+import { quietPlan } from '../support/ui/plans.ts';
 import { hasTmux, onTerminal, SIM } from '../support/ui/tmux.ts';
-import { quietPlan } from './support/plans.ts';
 
 if (!hasTmux) console.warn('SKIPPED: the dashboard on a real terminal. These tests need tmux: apt-get install tmux');
 
@@ -59,7 +59,7 @@ describe.skipIf(!hasTmux).concurrent('on a terminal', () => {
   );
 
   it('stays open when a machine breaks down, says what broke, and leaves the screen as it was', () =>
-    onTerminal(`'${process.execPath}' --import tsx test/tui/support/broken.ts`, MIDDLE, async (terminal) => {
+    onTerminal(`'${process.execPath}' --import tsx test/tui/broken.ts`, MIDDLE, async (terminal) => {
       await terminal.until(/it broke, as it should/);
       terminal.press('escape', 'q');
       await terminal.left(0);
@@ -109,4 +109,32 @@ it('reads keys itself before it draws, so that the terminal writes none into the
   stdin.write('q');
   await ended;
   expect([calls[0], calls.at(-1)]).toEqual(['keys', 'lines']);
+});
+
+describe.skipIf(!hasTmux)('on a terminal', () => {
+  it('ctrl+z gives the shell its screen, and fg brings the dashboard back, also through npm', () =>
+    onTerminal('PS1="ready> " bash --norc -i', SMALL, async (terminal) => {
+      const modes = async () => [await terminal.fact('alternate_on'), await terminal.fact('cursor_flag')];
+      await terminal.until(/ready>/);
+      terminal.press('npm run -s sim -- chord-ring --at 30s', 'enter');
+      const before = await terminal.until(/‖ paused.*30\.0.*q quit/s);
+      terminal.press('ctrl+z');
+      await terminal.until(/before.*Stopped.*ready>/s);
+      expect(await modes()).toEqual(['0', '1']);
+      terminal.press('fg', 'enter');
+      await terminal.until((screen) => screen.split('\n').slice(2).join() === before.split('\n').slice(2).join());
+      expect(await modes()).toEqual(['1', '0']);
+      terminal.press('q');
+      await terminal.until(/fingerprint.*ready>/s);
+      expect(await modes()).toEqual(['0', '1']);
+    }));
+
+  it('q on a branch warns, and the report says what it leaves out', () =>
+    onTerminal(`${SIM} chord-ring --at 30s`, SMALL, async (terminal) => {
+      await terminal.until(/‖ paused.*30\.0.*q quit/s);
+      terminal.press('n', 'x', 'c', 'q');
+      await terminal.until(/This branch is not saved/);
+      terminal.press('q');
+      expect(await terminal.left(0)).toMatch(/of the trunk\. It leaves out your changes in branch 1:\n {2}crash /);
+    }));
 });

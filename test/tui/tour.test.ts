@@ -1,9 +1,9 @@
 /** What each key changes on the screen, and each panel with each system. The files show only rows that changed. */
 import { expect, test } from 'vitest';
 import { BINDINGS } from '../../tui/keys/bindings.ts';
-import { at, BUSY, finishExplaining, opened, SMALL } from '../pictures/support.ts';
 import { keysOf } from '../support/ui/dashboard.ts';
 import { styledRows } from '../support/ui/frames.ts';
+import { at, BUSY, finishExplaining, opened, SMALL } from '../support/ui/opened.ts';
 
 type Run = ReturnType<typeof opened>;
 
@@ -132,9 +132,7 @@ test('each key', async () => {
   );
   // It stops the process, so a real terminal tests it.
   expect(unused.map(({ action }) => action)).toEqual(['suspend']);
-  await expect(transcript(opened('chord-come-and-go', SMALL), EACH_KEY)).toMatchFileSnapshot(
-    'support/frames/tour/keys.txt',
-  );
+  await expect(transcript(opened('chord-come-and-go', SMALL), EACH_KEY)).toMatchFileSnapshot('testdata/tour/keys.txt');
 });
 
 test.each(Object.keys(BUSY))('each panel with %s, in the middle of a request', async (system) => {
@@ -159,7 +157,7 @@ test.each(Object.keys(BUSY))('each panel with %s, in the middle of a request', a
     '2',
     '5',
   ];
-  await expect(transcript(run, steps)).toMatchFileSnapshot(`support/frames/tour/${system}.txt`);
+  await expect(transcript(run, steps)).toMatchFileSnapshot(`testdata/tour/${system}.txt`);
 });
 
 test('the other colours come in turn', () => {

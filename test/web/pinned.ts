@@ -1,5 +1,6 @@
 /** What a part of the page holds, as text that people read, beside what it held when it was pinned. */
 import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
@@ -24,6 +25,12 @@ export const OUTLINE = `(selector, decimals = 0) => {
   return lines.join('\\n') + '\\n';
 }`;
 
+/** In `testdata/` beside the running test, in a folder with the name of its file. */
+export function snapshotFile(name: string): string {
+  const { testPath = '' } = expect.getState();
+  return join(dirname(testPath), 'testdata', basename(testPath, '.long.test.ts'), `${name}.txt`);
+}
+
 const POLL_MS = 40;
 
 /**
@@ -31,7 +38,7 @@ const POLL_MS = 40;
  * `npm run test:long -- test/web -u` writes the files; read the difference.
  */
 export async function expectPinned(page: Page, selector: string, name: string): Promise<void> {
-  const file = `${import.meta.dirname}/pinned/${name}.txt`;
+  const file = snapshotFile(name);
   const pinned = existsSync(file) ? readFileSync(file, 'utf8') : null;
   const isUpdate =
     (expect.getState().snapshotState as unknown as { _updateSnapshot: string })._updateSnapshot === 'all';

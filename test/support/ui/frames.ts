@@ -1,4 +1,4 @@
-/** Frames as text that people read, in a file beside the test, with or without their styles. */
+/** Frames as text that people read, in `testdata/` beside the test, with or without their styles. */
 import { stripVTControlCharacters } from 'node:util';
 import { expect } from 'vitest';
 import type { Controls } from '../../../tui/controls.ts';
@@ -19,14 +19,14 @@ export function plainRows(dashboard: Controls): readonly string[] {
 /** The frame must be what its file says. `npx vitest run test/tui -u` writes the file; read the difference. */
 export async function expectFrame(shown: Controls | Surface, name: string): Promise<void> {
   const text = 'plain' in shown ? shown.plain() : screenText(shown);
-  await expect(`${text}\n`).toMatchFileSnapshot(`./frames/${name}.txt`);
+  await expect(`${text}\n`).toMatchFileSnapshot(`./testdata/${name}.txt`);
 }
 
 /** The same with styles: `⟨bad bold⟩✕⟨⟩`. The dashboard must have the dark colours. */
 export async function expectStyledFrame(shown: Controls | Surface, name: string): Promise<void> {
   const rows = 'styledRows' in shown ? shown.styledRows(getTheme('dark')) : renderFrame(shown);
   const text = rows.map(withWords).join('\n');
-  await expect(`${text}\n`).toMatchFileSnapshot(`./frames/${name}.styled.txt`);
+  await expect(`${text}\n`).toMatchFileSnapshot(`./testdata/${name}.styled.txt`);
 }
 
 /** The rows with their styles, as in those files. */

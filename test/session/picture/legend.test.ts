@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import { buildLegend, CELLS, clipText, plainText, toneOf } from '../../../session/picture/legend.ts';
+import type { RichText } from '../../../sim/index.ts';
+import { markWith } from '../fixtures.ts';
+
+describe('signs and words', () => {
+  const WORDS: RichText = ['abc', ['def', 'wrong'], 'g'];
+
+  it.each([
+    [7, 'abcdefg'],
+    [6.9, 'abcde…'],
+    [4, 'abc…'],
+    [2, 'a…'],
+  ])('words in %d letters are %s', (length, text) => {
+    expect(plainText(clipText(WORDS, length))).toBe(text);
+  });
+
+  it('clipped words keep their tones', () => {
+    expect(clipText(WORDS, 5).map(String)).toEqual(['abc,plain', 'd,wrong', ',plain', '…,quiet']);
+  });
+
+  it('a tone comes from the state, and a diamond is always sought', () => {
+    const states = ['up', 'new', 'apart', 'leaving', 'paused', 'stopped', 'gone', 'stale'] as const;
+    expect(states.map((state) => toneOf({ at: 0, state })).join(' ')).toBe(
+      'plain right sought sought sought quiet quiet wrong',
+    );
+    expect([toneOf({ at: 0 }), toneOf({ at: 0, shape: 'diamond', state: 'stale' })]).toEqual(['plain', 'sought']);
+  });
+
+  it('the legend has each sign of the scene once, the unusual ones first', () => {
+    const cells = (['unknown', 'coming', 'older', 'behind', 'newest', 'suspected', 'overdue'] as const).map((kind) => ({
+      kind,
+    }));
+    const marks = [
+      markWith({ word: 'peer', cells, queue: 1 }),
+      markWith({ word: 'peer', waits: 0.5 }),
+      markWith({ word: 'crashed', state: 'stopped' }),
+      { at: 0 },
+    ];
+    const link = { from: 0, to: 1, kind: 'known' } as const;
+    const links = [{ ...link, word: 'finger' }, { ...link, word: 'finger' }, link];
+    expect(buildLegend({ form: 'matrix', marks, links })).toEqual([
+      { word: 'should be forgotten', tone: 'wrong', cell: 'overdue' },
+      { word: 'wrongly suspected', tone: 'sought', cell: 'suspected' },
+      { word: 'newest', tone: 'plain', cell: 'newest' },
+      { word: 'one behind', tone: 'quiet', cell: 'behind' },
+      { word: 'older', tone: 'quiet', cell: 'older' },
+      { word: 'on its way', tone: 'quiet', cell: 'coming' },
+      { word: 'empty: unknown', tone: 'faded', cell: 'unknown' },
+      { word: 'crashed', node: marks[2] },
+      { word: 'finger', link: 'known' },
+      { word: 'peer', node: marks[1] },
+      { word: 'a request waits', text: '▮' },
+      { word: 'waits for answers', text: '◕' },
+    ]);
+    expect(buildLegend({ form: 'matrix', marks: [{ at: 0, queue: 0, cells: [{ kind: 'older' }] }] })).toEqual([
+      { ...CELLS.older, cell: 'older' },
+    ]);
+  });
+});

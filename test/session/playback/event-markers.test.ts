@@ -1,0 +1,151 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { type EventMarker, EventMarkers, earliest, isWrong, latest } from '../../../session/playback/event-markers.ts';
+import type { OperationRecord } from '../../../sim/index.ts';
+import { runs } from '../../support/long.ts';
+import { recordWith } from '../fixtures.ts';
+
+const record = (id: number): OperationRecord => ({
+  id,
+  issuer: id % 7,
+  operation: { kind: 'ask' },
+  startUs: id,
+  endUs: null,
+  status: 'pending',
+  outcome: null,
+  judgement: null,
+  startSequence: id,
+  scripted: false,
+});
+
+interface Said {
+  readonly gap: number;
+  readonly kind: 'begun' | 'ended' | 'fault';
+  readonly good: boolean;
+}
+
+/** Markers, and the same as a plain list. */
+function both(all: readonly Said[]): { markers: EventMarkers; plain: EventMarker[] } {
+  const markers = new EventMarkers();
+  const plain: EventMarker[] = [];
+  let event = 0;
+  all.forEach(({ gap, kind, good }, i) => {
+    event += gap;
+    const at = { event, injections: 0, timeUs: 10 * event };
+    if (kind === 'begun') plain.push({ ...at, kind, process: i % 7, operation: { kind: 'ask' } });
+    else if (kind === 'ended') plain.push({ ...at, kind, record: record(i), good });
+    else plain.push({ ...at, kind, label: `f${i}`, changed: 1 });
+  });
+  for (const marker of plain) markers.add(marker);
+  return { markers, plain };
+}
+
+const said: fc.Arbitrary<Said> = fc.record({
+  gap: fc.nat(3),
+  kind: fc.constantFrom('begun' as const, 'ended' as const, 'begun' as const, 'fault' as const),
+  good: fc.boolean(),
+});
+
+/** Within one event the order is of no importance. */
+const unordered = (list: readonly EventMarker[]) => list.map((marker) => JSON.stringify(marker)).sort();
+
+describe('markers', () => {
+  it('are found before and after any event, as in a plain list', () => {
+    fc.assert(
+      fc.property(
+        fc.array(said, { maxLength: 60 }),
+        fc.nat(130),
+        fc.constantFrom('all' as const, 'chapters' as const),
+        (all, event, which) => {
+          const { markers, plain } = both(all);
+          const wanted = plain.filter(({ kind }) => which === 'all' || kind === 'fault');
+          expect(unordered(markers.all())).toEqual(unordered(plain));
+          expect(markers.before(event, which)?.event).toBe(wanted.findLast((each) => each.event < event)?.event);
+          expect(markers.after(event, which)?.event).toBe(wanted.find((each) => each.event > event)?.event);
+          const branch = markers.upTo({ event, injections: 0 });
+          expect(unordered(branch.all())).toEqual(unordered(plain.filter((each) => each.event <= event)));
+        },
+      ),
+      { seed: 61, numRuns: runs(200) },
+    );
+  });
+
+  it('are noted once, however often one comes by', () => {
+    const { markers, plain } = both([
+      { gap: 5, kind: 'begun', good: true },
+      { gap: 3, kind: 'ended', good: true },
+    ]);
+    markers.setComplete({ event: 8, injections: 0 });
+    for (const marker of plain) markers.add(marker);
+    expect(markers.all()).toEqual(plain);
+    markers.add({ ...plain[1], injections: 1 });
+    expect(markers.all()).toHaveLength(3);
+  });
+
+  it('of operations are the last thousands, and drown no fault', () => {
+    const flood = Array.from({ length: 20_000 }, (_, i) => ({ gap: 1, kind: 'begun' as const, good: i % 2 === 0 }));
+    const { markers, plain } = both([{ gap: 1, kind: 'fault', good: false }, ...flood]);
+    const [fault, ...operations] = markers.all();
+    expect(fault).toEqual(plain[0]);
+    expect(operations.length).toBeGreaterThanOrEqual(4000);
+    expect(operations).toEqual(plain.slice(-operations.length));
+    expect(markers.before(9000, 'all')).toEqual(plain[0]);
+    expect(markers.after(9000, 'all')).toEqual(operations[0]);
+    const branch = markers.upTo({ event: 19_000, injections: 0 }).all();
+    expect(branch.at(-1)).toEqual(plain[18_999]);
+  });
+});
+
+describe('markers', () => {
+  const at = (event: number, parts: object = {}) =>
+    ({ event, injections: 0, timeUs: event, kind: 'fault', label: 'f', changed: 1, ...parts }) as EventMarker;
+
+  it('keep the last 4096 when they are more than twice as many', () => {
+    const markers = new EventMarkers();
+    for (let event = 0; event < 8_192; event++) markers.add(at(event));
+    expect(markers.chapters).toHaveLength(8_192);
+    markers.add(at(8_192));
+    expect(markers.chapters[0].event).toBe(4_096);
+  });
+
+  it('of faults are only those that changed something', () => {
+    const markers = new EventMarkers();
+    for (const changed of [0, 1]) markers.add(at(changed, { changed }));
+    expect([markers.after(-1, 'faults')?.event, markers.after(-1, 'chapters')?.event]).toEqual([1, 0]);
+  });
+
+  it('of a branch take no second marker for the past', () => {
+    const copy = new EventMarkers().upTo({ event: 5, injections: 0 });
+    copy.setComplete({ event: 2, injections: 0 });
+    for (const event of [5, 6]) copy.add(at(event));
+    expect(copy.all()).toEqual([at(6)]);
+    expect(copy.meaningAt(6, 'f')).toBe('allowed');
+  });
+
+  it('of the same moment keep their order', () => {
+    const [a, b, c] = [at(1, { label: 'a' }), at(1, { label: 'b' }), at(2)];
+    expect([earliest(a, b), earliest(c, a), earliest(null, b), earliest(undefined, undefined)]).toEqual([
+      a,
+      a,
+      b,
+      null,
+    ]);
+    expect([latest(a, b), latest(a, c), latest(null, b), latest(undefined, undefined)]).toEqual([a, c, b, null]);
+  });
+});
+
+describe('markers', () => {
+  const at = (event: number, parts: object = {}) => ({ event, injections: 0, timeUs: 0, ...parts }) as EventMarker;
+
+  it('of neighbouring events have an order', () => {
+    expect([earliest(at(2), at(1)), latest(at(2), at(1)), latest(at(1), null)]).toEqual([at(1), at(2), at(1)]);
+  });
+
+  it.each([
+    ['aborted', false],
+    ['in vain', true],
+  ])('of an answer that is %s are wrong: %s', (verdict, expected) => {
+    const record = recordWith({ judgement: { verdict } });
+    expect(isWrong(at(1, { kind: 'ended', good: false, record }))).toBe(expected);
+  });
+});

@@ -1,0 +1,83 @@
+/** A branch as a scenario: its text gives the run that was on the screen. */
+import { describe, expect, it, test } from 'vitest';
+import { systems } from '../../../protocols/registry.ts';
+import { type Injection, TRUNK } from '../../../session/playback/timeline.ts';
+import { branchScenario } from '../../../session/recording/branch-scenario.ts';
+import { loadScenario } from '../../../sim/scenario/load.ts';
+import { crashOf } from '../open.ts';
+
+const TEXT = `# Shows: pairs of links with the same latency.
+system: gossip
+duration: 30s
+nodes: 4
+`;
+
+/** What the run depends on, without places in the file. */
+function planOf(text: string, overrides: readonly string[] = []): unknown {
+  const loaded = loadScenario(text, { file: 'test.yaml', systems, overrides });
+  if (!loaded.ok) throw new Error(loaded.problems.map(({ expected }) => expected).join('\n'));
+  const { system: _, ...plan } = loaded.plan;
+  return JSON.parse(JSON.stringify(plan, (key, value) => (key === 'place' ? undefined : value)));
+}
+
+test.each([
+  ['a value that others repeat', 'network.links.0.latency=5ms'],
+  ['a value that repeats another', 'network.links.1.latency=5ms'],
+  ['inside a map that others repeat', 'workload.0.whoHas.rate=3/s'],
+  ['inside a map that repeats another', 'workload.1.whoIsThere.rate=3/s'],
+  ['a new key in a map that others repeat', 'workload.0.whoHas.until=20s'],
+  ['nothing in the file', 'config.t2=1s'],
+  ['a key that goes', 'workload='],
+])('an edit of %s changes only that', (_, override) => {
+  const text = `${TEXT}network:
+  links:
+    - { between: [ n0, n1 ], latency: &far 300ms, loss: 1% } # far
+    - { between: [ n2, n3 ], latency: *far }
+workload:
+  - whoHas: &load { rate: 1/s }
+  - whoIsThere: *load
+`;
+  const edits = { overrides: [override], seed: undefined };
+  const saved = branchScenario(text, { injections: [] } as never, edits);
+  expect(planOf(saved)).toEqual(planOf(text, [override]));
+  expect(saved).toContain('# far');
+});
+
+const CRASH: Injection = {
+  afterEvent: 8,
+  action: crashOf('greeter-1'),
+  label: 'crash it',
+  entry: { crash: 'greeter-1' },
+};
+
+describe('a saved branch', () => {
+  const HEAD = 'system: greeters\n';
+  const saved = (text: string, injections = [CRASH], overrides: string[] = [], seed?: number) =>
+    branchScenario(HEAD + text, { ...TRUNK, injections }, { overrides, seed }).slice(HEAD.length);
+  const ADDED = '  - { after-event: 8, crash: greeter-1 }\n';
+
+  it.each([
+    ['no script', '', `script:\n${ADDED}`],
+    ['a list', 'script:\n  - { at: 1s, heal: true }\n', `script:\n  - { at: 1s, heal: true }\n${ADDED}`],
+    ['one entry', 'script: { at: 1s, heal: true }\n', `script:\n  - { at: 1s, heal: true }\n${ADDED}`],
+  ])('of a file with %s has a line for each change', (_, text, expected) => {
+    expect(saved(text)).toBe(expected);
+  });
+
+  it('has the seed and the edits, and no anchors', () => {
+    expect(saved('a: &one 1\nb: *one\nc: { 1: x }\nd: [ x, y ]\ne: 5\n', [], [' d . 1 =z', 'c.n=a=b', 'e='], 7)).toBe(
+      'a: 1\nb: 1\nc: { 1: x, n: a=b }\nd: [ x, z ]\nseed: 7\n',
+    );
+  });
+
+  it('keeps a long line whole', () => {
+    const title = `title: ${'word '.repeat(40)}end\n`;
+    expect([saved(title, []), saved(title)]).toEqual([title, `${title}script:\n${ADDED}`]);
+  });
+
+  it('cannot have a change between two events', () => {
+    const save = () =>
+      branchScenario(HEAD, { ...TRUNK, injections: [CRASH] }, { overrides: [], seed: undefined }, new Set([CRASH]));
+    expect(save).toThrow('"crash it" struck between two events, which a script cannot say');
+  });
+});

@@ -1,0 +1,54 @@
+/** The state of a session as lines of text: everything that a screen shows. */
+
+import { speedText } from '../../session/playback/speed.ts';
+import type { SessionState } from '../../session/state.ts';
+import type { ExplanationView } from '../../session/view/explainer.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
+import { whatIfChoices } from '../../session/view/what-if-menu.ts';
+import { formatDuration } from '../../sim/index.ts';
+import { inLine, linesOf } from '../support/lines-of.ts';
+
+/** What every screen shows, without the parts of `partLines`. */
+export function screenLines(state: SessionState): readonly string[] {
+  const { view, pace, selected, lesson, notice, alert, explanation, seekProgress, ...activity } = state;
+  const next = notice?.next === undefined ? '' : `, next ${inLine(notice.next)}`;
+  return [
+    `${view.timeline.name}, event ${view.events} at ${view.nowUs / 1e6} s${view.finished ? ', the end' : ''}`,
+    `${pace.playing ? 'plays' : 'paused'}, ${pace.direction === 1 ? 'forward' : 'back'}, ${speedText(pace.speed)}`,
+    `now: ${view.sentence}`,
+    `activity: ${inLine({ travelling: seekProgress, ...activity })}`,
+    ...(selected === null ? [] : [`selected: ${view.peers[selected].name}`]),
+    ...(lesson === null
+      ? []
+      : [
+          `lesson: ${inLine({ stop: lesson.state.stop, isOver: lesson.state.isOver, from: lesson.from, opened: lesson.opened, agreed: lesson.agreed })}`,
+        ]),
+    ...(notice === null ? [] : [`notice (${notice.tone}): ${notice.text}${next}`]),
+    ...(alert === null ? [] : linesOf('finding', alert)),
+    ...(explanation === null ? [] : explanationLines(explanation)),
+  ];
+}
+
+export function explanationLines({ question, sentences, steps, processes }: ExplanationView): readonly string[] {
+  return [
+    question,
+    ...sentences.map(({ text }) => `- ${text}`),
+    ...steps.map(({ entry, text }) => `${formatDuration(entry.timeUs)}  ${text}`),
+    `concerned: ${processes.join(' ')}`,
+  ];
+}
+
+/** A part of the moment, such as `flights`; the menu "What if …?", or the last lines of the log. */
+export function partLines({ view, selected }: SessionState, part: string): readonly string[] {
+  if (part === 'menu') {
+    return whatIfChoices({ selected, marked: [], message: null }, view).map(
+      ({ key, text, obstacle }) => `${key}  ${text}${obstacle === null ? '' : ` (${obstacle})`}`,
+    );
+  }
+  if (part !== 'log') return linesOf(part, view[part as keyof ViewModel]);
+  const { texts, entries } = view;
+  return entries.slice(-25).map((entry) => {
+    const mark = entry.rating === null ? '' : ` ${entry.rating}`;
+    return `${entry.event} ${texts.name(entry.process)} ${entry.kind}: ${texts.entry(entry)}${entry.bad ? ' !' : ''}${mark}`;
+  });
+}

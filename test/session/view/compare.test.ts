@@ -1,0 +1,141 @@
+import { describe, expect, it } from 'vitest';
+import type { Player } from '../../../session/playback/player.ts';
+import { TRUNK } from '../../../session/playback/timeline.ts';
+import { compareTimelines } from '../../../session/view/compare.ts';
+import { Texts } from '../../../session/view/texts.ts';
+import type { Action, System } from '../../../sim/index.ts';
+import { crashOf, GREETINGS, loaded, open, playerOf, QUIET } from '../open.ts';
+
+/** After the jump that is under way: line, event, injections and time. */
+function arrived(player: Player): string {
+  player.finishSeek();
+  const { timeline, position, simulation } = player;
+  return `${timeline.name} ${position.event}+${position.injections} at ${simulation.nowUs / 1e6}`;
+}
+
+describe('a comparison', () => {
+  function compared(text: string, untilUs: number, action: Action, other?: Action) {
+    const player = playerOf(text, untilUs);
+    if (other !== undefined) {
+      player.inject(other, 'other', {});
+      player.switchTo(TRUNK);
+      player.finishSeek();
+    }
+    const first = player.timeline === TRUNK ? player.timelines[player.timelines.length - 1] : TRUNK;
+    player.inject(action, 'change', {});
+    const before = arrived(player);
+    const difference = compareTimelines(
+      player,
+      first,
+      player.timeline,
+      new Texts(player.simulation.plan.system, player.simulation.world),
+    );
+    expect([player.isSeeking, arrived(player)]).toEqual([false, before]);
+    return difference;
+  }
+  const greet = (peer: string, target: number): Action => ({
+    kind: 'operation',
+    name: 'greet',
+    node: [{ kind: 'name', name: peer }],
+    arguments: { target },
+  });
+
+  it('finds the first event that differs, and the numbers', () => {
+    expect(compared(GREETINGS, 1.5e6, crashOf('greeter-2'))).toEqual({
+      lines: ['trunk', 'branch 1'],
+      lastCommonEvent: 8,
+      lastCommonUs: 1_080_000,
+      injected: [[], ['change']],
+      same: 'After it, 2 events are the same. The first event that differs:',
+      first: [
+        { event: 11, timeUs: 2_040_000, text: 'greeter-2 accepts the connection of greeter-1' },
+        { event: 11, timeUs: 2_040_000, text: expect.stringContaining('greeter-2') },
+      ],
+      numbers: [
+        { name: 'greetings correct', values: ['3', '2'] },
+        { name: 'greetings in vain', values: ['1', '2'] },
+        { name: 'round trip', values: ['70ms', '60ms'] },
+      ],
+      numbersAtUs: 6_080_000,
+    });
+  });
+
+  it('says if nothing differs', () => {
+    expect(compared(GREETINGS, 5.5e6, crashOf('greeter-1'))).toMatchObject({
+      same: 'After it, 5 events are the same in both.',
+      first: null,
+      numbersAtUs: 6_080_000,
+    });
+  });
+
+  it('says if one line has no more events', () => {
+    expect(compared(GREETINGS, 7e6, greet('greeter-0', 1))).toMatchObject({
+      lastCommonEvent: 24,
+      same: 'The first event that differs:',
+      first: [null, { event: 25, timeUs: 6_100_000, text: 'a connection from greeter-0 reaches greeter-1' }],
+      numbersAtUs: 6_080_000,
+    });
+  });
+
+  it.each([
+    ['receiver', greet('greeter-0', 2)],
+    ['sender', greet('greeter-2', 1)],
+  ])('tells events apart by their %s', (_, other) => {
+    expect(compared(QUIET, 0, greet('greeter-0', 1), other)).toMatchObject({
+      lines: ['branch 1', 'branch 2'],
+      injected: [['other'], ['change']],
+      same: 'The first event that differs:',
+    });
+  });
+});
+
+function withSystem(text: string, changes: Partial<System>) {
+  const { plan } = loaded(text);
+  return open(text, { plan: { ...plan, system: { ...plan.system, ...changes } } });
+}
+
+function differenceAfterCrash({ act, goTo }: ReturnType<typeof open>, seconds: number, name: string) {
+  goTo(seconds);
+  const { alert } = act({ kind: 'whatIf', action: crashOf(name) }, { kind: 'compare', timeline: 0 });
+  if (alert?.kind !== 'difference') throw new Error('nothing was compared');
+  return alert.difference;
+}
+
+describe('a comparison', () => {
+  it('has three digits of each measure and value, and a dash where a line has none', () => {
+    const { judge } = loaded(GREETINGS).plan.system;
+    const opened = withSystem(GREETINGS, {
+      judge: {
+        ...judge,
+        verdict: (_judged, _atStart, _record, world) => ({
+          verdict: 'correct',
+          measures: { 'mean beats': world.alive(1) ? 1.23456 : 2.34567 },
+        }),
+      },
+      summary: ({ world }) =>
+        world.alive(1)
+          ? { 'beats a second': 3.45678, 'mean of nothing': Number.NaN }
+          : { 'beats a second': Number.NaN, 'mean of nothing': 5_000 },
+    });
+    const { numbers } = differenceAfterCrash(opened, 0.5, 'greeter-1');
+    expect(numbers.filter(({ name }) => !name.startsWith('greetings'))).toEqual([
+      { name: 'mean beats', values: ['1.23', '2.35'] },
+      { name: 'beats a second', values: ['3.46/s', '–'] },
+      { name: 'mean of nothing', values: ['–', '5ms'] },
+    ]);
+  });
+
+  it('speaks of one event in the singular', () => {
+    expect(differenceAfterCrash(open(GREETINGS), 6.07, 'greeter-1').same).toBe(
+      'After it, 1 event is the same in both.',
+    );
+  });
+
+  it('has the numbers of the last common moment if nothing follows', () => {
+    expect(differenceAfterCrash(open(GREETINGS), 7, 'greeter-1')).toMatchObject({
+      same: 'After it, 0 events are the same in both.',
+      first: null,
+      numbersAtUs: 6_080_000,
+    });
+  });
+});

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { GREETINGS, open } from '../open.ts';
+
+const at = (text: string, seconds: number) => open(text).goTo(seconds).view;
+
+test('expectations are shown in plain words, with what "why?" can explain', () => {
+  const text = `${GREETINGS}expect:
+  - all are up: stable within 3s of the last fault
+  - all are up: eventually within 2s of 4s
+  - all are up: sometimes
+  - all are up: violated
+  - all are up: always
+  - greeter-0 has heard a beat: eventually by 9s
+  - greetings correct: 50%
+`;
+  const rows = (seconds: number) =>
+    at(text, seconds).expectations.map((each) => Object.values(each).map(String).join(' | '));
+  expect({ early: rows(1.5), late: rows(10) }).toMatchInlineSnapshot(`
+    {
+      "early": [
+        "all are up: true within 3s of the last fault, and stays true | null | all are up | no fault yet",
+        "all are up: true by 6s | null | all are up | not checked before 4s",
+        "all are up: sometimes | right | null | at 0us",
+        "all are up | null | all are up | still true",
+        "all are up: always | right | all are up | ",
+        "greeter-0 has heard a beat: true by 9s | null | greeter-0 has heard a beat | due by 9s",
+        "greetings correct: exactly 50% | null | null | 100% so far",
+      ],
+      "late": [
+        "all are up: true within 3s of the last fault, and stays true | right | all are up | at once",
+        "all are up: true by 6s | right | all are up | after 1s",
+        "all are up: sometimes | right | null | at 0us",
+        "all are up | shown | all are up | broke at 3s, as expected",
+        "all are up: always | wrong | all are up | false at 3s",
+        "greeter-0 has heard a beat: true by 9s | wrong | greeter-0 has heard a beat | false at the end",
+        "greetings correct: exactly 50% | wrong | null | 75%",
+      ],
+    }
+  `);
+});

@@ -1,0 +1,144 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { SessionAction } from '../../../session/action.ts';
+import type { EventMarker } from '../../../session/playback/event-markers.ts';
+import { Session } from '../../../session/session.ts';
+import { type ExplanationView, questionAt, toExplanationView } from '../../../session/view/explainer.ts';
+import { TestClock } from '../../support/ui/clock.ts';
+import { planFromText } from '../../support/ui/scenarios.ts';
+import { crashOf, GREETINGS, glance, open, QUIET } from '../open.ts';
+
+const greetings = (...all: readonly (readonly [at: string, from: number, to: number])[]) =>
+  `${QUIET}script:\n${all.map(([at, from, to]) => `  - { at: ${at}, greet: { node: greeter-${from}, target: ${to} } }\n`).join('')}`;
+const EXPECTING = `${GREETINGS}expect: [ all are up: always ]\n`;
+const step = (direction: 1 | -1) => ({ kind: 'stepRequest', direction }) as const;
+const hold = (answer: number | null) => ({ kind: 'hold', answer }) as const;
+
+describe('why', () => {
+  function asked(text: string, seconds: number, ...actions: readonly SessionAction[]) {
+    const opened = open(text);
+    opened.goTo(seconds);
+    const state = opened.act(...actions);
+    return { ...opened, told: [glance(state), state.explanation?.question] };
+  }
+  const LOST = 'held: 1 of 1: greeter-0 → greeter-2, lost: hello';
+  const IN_VAIN = '#2, greeter-0: greet 2. Why in vain?';
+  const VIOLATED = 'Why was "all are up" violated at 3s?';
+
+  it('explains the last wrong answer, and holds one that the user chose', () => {
+    expect(asked(GREETINGS, 7, { kind: 'why' }).told).toEqual(['trunk 17 at 4.04 | #2', IN_VAIN]);
+    expect(asked(GREETINGS, 4.04, { kind: 'why' }).told).toEqual(['trunk 17 at 4.04 | #2', IN_VAIN]);
+    expect(asked(GREETINGS, 4.03, { kind: 'why' }).told).toEqual([
+      'trunk 16 at 4.03 | #2 | info: Nothing has gone wrong yet.',
+      undefined,
+    ]);
+    expect(asked(GREETINGS, 7, { kind: 'why', answer: 2 }).told).toEqual([`trunk 17 at 4.04 | #2 | ${LOST}`, IN_VAIN]);
+  });
+
+  it('explains the held request', () => {
+    expect(asked(GREETINGS, 7, hold(1), step(-1), { kind: 'why' }).told).toEqual([
+      'trunk 13 at 2.08 | #1 | held: 2 of 2: greeter-2 → greeter-1: welcome',
+      '#1, greeter-1: greet 2. Why correct?',
+    ]);
+  });
+
+  it('explains a property without a request that has nothing to do with it', () => {
+    const { told, act } = asked(EXPECTING, 7, hold(0), { kind: 'why', property: 'all are up' });
+    expect(told).toEqual(['trunk 14 at 3', VIOLATED]);
+    expect(act({ kind: 'follow' }).view.followed).toBeNull();
+    expect(act({ kind: 'dismiss' })).toMatchObject({ explanation: null, view: { followed: { id: 1 } } });
+  });
+
+  it('keeps the request that was answered when the property broke', () => {
+    const text = `${greetings(['1s', 0, 1], ['1.07s', 1, 0])}faults: [ { at: 1.08s, crash: greeter-0 } ]\nexpect: [ all are up: always ]\n`;
+    expect(asked(text, 2, { kind: 'why', property: 'all are up' }).told[0]).toMatch(/ at 1.08 \| #0$/);
+  });
+
+  it('passes over a property that was allowed to be false', () => {
+    const text = `${GREETINGS}expect: [ all are up: eventually by 6s ]\n`;
+    expect(asked(text, 7, { kind: 'why', property: 'all are up' }).told[1]).toBe(IN_VAIN);
+  });
+
+  it('explains a message in flight where the run is, with the arrows that led to it', () => {
+    const { state, act } = asked(GREETINGS, 2.07);
+    const [{ sequence }] = state().view.flights;
+    const explained = act({ kind: 'why', message: sequence });
+    expect([glance(explained), explained.explanation?.question]).toMatchInlineSnapshot(`
+      [
+        "trunk 12 at 2.07",
+        "Why did greeter-2 send this to greeter-1: welcome?",
+      ]
+    `);
+    expect(explained.view.scene).toMatchObject({ stepsBack: true, arrows: [{ from: 1, to: 2 }] });
+    expect(act({ kind: 'step', events: 1 }).view.followed?.id).toBe(1);
+    expect(act({ kind: 'why', message: sequence }).notice?.text).toBe('Nothing has gone wrong yet.');
+  });
+
+  it('shows the question at once, and does no more work after it is dismissed', () => {
+    const { session, state, wait } = asked(GREETINGS, 7);
+    session.act({ kind: 'why' });
+    expect(state().explanation).toMatchObject({ question: IN_VAIN, steps: [], isFinal: false });
+    expect(state().view.events).toBe(17);
+    session.act({ kind: 'dismiss' });
+    expect(wait(100).explanation).toBeNull();
+  });
+
+  it('stops its work when it is final, and when another question is asked', () => {
+    const { session, clock, wait } = asked(GREETINGS, 7);
+    session.act({ kind: 'why', answer: 0 });
+    session.act({ kind: 'why', answer: 2 });
+    expect([wait(100).explanation, clock.isIdle]).toMatchObject([{ question: IN_VAIN, isFinal: true }, true]);
+  });
+
+  it('tries a cause on the line that was explained', () => {
+    const { act, goTo } = asked(GREETINGS, 2.5, { kind: 'whatIf', action: crashOf('greeter-1') });
+    goTo(4.5);
+    act({ kind: 'why' }, { kind: 'switchTo', timeline: 0 });
+    const { timeline, events } = act({ kind: 'without' }).view;
+    const labels = timeline.injections.map(({ label }) => label);
+    expect([timeline.parent, events, labels]).toEqual([1, 13, ['crash greeter-1', 'without "crash greeter-2" at 3s']]);
+  });
+
+  it.each([
+    [{ kind: 'violated', meaning: 'wrong' }, 'violated'],
+    [{ kind: 'violated', meaning: 'shown' }, 'violated'],
+    [{ kind: 'violated', meaning: 'allowed' }, 'not true'],
+    [{ kind: 'restored', meaning: 'wrong' }, 'true'],
+    [{ kind: 'fault' }, null],
+  ])('asks about the marker %j why it is %s', (parts, state) => {
+    const marker = { event: 5, injections: 0, timeUs: 7, label: 'p', ...parts } as EventMarker;
+    expect(questionAt(marker)).toEqual(state && { kind: 'property', name: 'p', state, event: 5, us: 7 });
+  });
+
+  it('names each process once', () => {
+    const sentences = [{ text: 'a', processes: [2, -1, 0, 2] }];
+    expect(toExplanationView({ question: 'Why?', sentences, steps: [], isFinal: true }).processes).toEqual([2, 0]);
+  });
+});
+
+it('draws the question and the reason first, and the steps later', () => {
+  const clock = new TestClock();
+  const session = new Session({
+    ...planFromText(readFileSync('scenarios/supernode-crossed-answers.yaml', 'utf8')),
+    edits: { overrides: [], seed: undefined },
+    clock,
+    speed: { kind: 'time', factor: 1 },
+    playing: false,
+    fail(error) {
+      throw error;
+    },
+  });
+  session.act({ kind: 'goToMarker', direction: 1, which: 'wrong' });
+  clock.pass(1000);
+  const drawn: ExplanationView[] = [];
+  session.subscribe(() => {
+    const { explanation } = session.getSnapshot();
+    if (explanation !== null) drawn.push(explanation);
+  });
+  session.act({ kind: 'why' });
+  clock.passUntil(() => drawn.at(-1)?.isFinal === true);
+  const [first, last] = [drawn[0], drawn[drawn.length - 1]];
+  expect(first).toMatchObject({ question: last.question, steps: [], isFinal: false });
+  expect(first.sentences[0].text).toBe(last.sentences[0].text);
+  expect(last.steps.length).toBeGreaterThan(0);
+});

@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest';
+import { StatisticsCache } from '../../../session/view/statistics.ts';
+import { TestClock } from '../../support/ui/clock.ts';
+import { crashOf, GREETINGS, playerOf } from '../open.ts';
+
+describe('figures', () => {
+  /** @param lookMs how long each look at the clock takes; computing the figures takes as long. */
+  function isFreshAfter(ms: number, isMoving: boolean, lookMs = 0): boolean {
+    const player = playerOf(GREETINGS);
+    const clock = new TestClock();
+    const statistics = new StatisticsCache(player, clock);
+    clock.pass(10_000);
+    clock.costMs = lookMs;
+    player.forward(1e6);
+    statistics.read(true);
+    clock.costMs = 0;
+    clock.pass(ms - lookMs);
+    player.forward(2e6);
+    return statistics.read(isMoving).event === 9;
+  }
+
+  it('are computed every 400 ms while the run plays, or less often if that is slow', () => {
+    expect([isFreshAfter(399, true), isFreshAfter(400, true), isFreshAfter(0, false)]).toEqual([false, true, true]);
+    expect([isFreshAfter(999, true, 4), isFreshAfter(1_000, true, 4)]).toEqual([false, true]);
+  });
+
+  it('are computed once for an event of a line', () => {
+    const player = playerOf(GREETINGS, 1_010_000);
+    const statistics = new StatisticsCache(player, new TestClock());
+    const first = statistics.read(false);
+    expect(statistics.read(false)).toBe(first);
+    player.inject(crashOf('greeter-0'), 'crash', {});
+    const second = statistics.read(false);
+    expect([first, second].map(({ operations }) => operations[0].aborted)).toEqual([0, 1]);
+    expect(statistics.read(false)).toBe(second);
+  });
+});

@@ -1,0 +1,285 @@
+/** Each part of the screen in its rare states, and on both sides of the sizes at which it changes. */
+import { expect, test } from 'vitest';
+import type { Activity } from '../../../session/state.ts';
+import type { Difference } from '../../../session/view/compare.ts';
+import type { ExplanationView } from '../../../session/view/explainer.ts';
+import type { ViewModel } from '../../../session/view/view-model.ts';
+import { Comparison, Message, PromptDialog, WhatIf } from '../../../tui/components/dialogs.tsx';
+import { Footer } from '../../../tui/components/footer.tsx';
+import { Header } from '../../../tui/components/header.tsx';
+import { Definitions, Help } from '../../../tui/components/help.tsx';
+import { PANELS } from '../../../tui/components/panels.ts';
+import { promptFor } from '../../../tui/model/prompt.ts';
+import type { Ui } from '../../../tui/model/ui.ts';
+import { at, BUSY, finishExplaining, opened } from '../../support/ui/opened.ts';
+import { drawn, gallery, sweep, unstyled } from '../drawn.ts';
+
+const run = opened('chord-come-and-go');
+run.press(...at('103.645s'));
+run.select('178');
+const [{ ui, state }, view] = [run.dashboard.getSnapshot(), run.moment()];
+
+function panel(
+  name: string,
+  columns: number,
+  rows: number,
+  own: Partial<Ui> = {},
+  now: Partial<ViewModel> = {},
+): string {
+  return drawn(PANELS[name], { ui: { ...ui, ...own }, view: { ...view, ...now }, size: { columns, rows } }, columns);
+}
+
+const pin = (name: string, cases: Record<string, string>) =>
+  expect(gallery(cases)).toMatchFileSnapshot(`testdata/${name}.txt`);
+
+const header = (columns: number, rows: number, activity: Partial<Activity> = {}, now: Partial<ViewModel> = {}) =>
+  drawn(Header, { ui, view: { ...view, ...now }, activity: { ...state, ...activity }, columns, rows }, columns);
+
+test('the header says what the session does, and keeps its badges whole', async () => {
+  const long = { about: { ...view.about, title: 'a very long title '.repeat(9) } };
+  await pin('header', {
+    searching: header(70, 0, { searching: true }),
+    travelling: header(70, 0, { seekProgress: 0.379 }),
+    lagging: header(80, 0, { lagging: true }),
+    differs: header(70, 0, { differs: true, recording: 'failing' }, long),
+    recorded: header(70, 0, { recording: 'kept' }, { finished: true, nowUs: view.about.durationUs }),
+    'no sentence of the system': header(70, 0, {}, { scene: { ...view.scene, now: [] }, sentence: 'The last event.' }),
+    ...sweep('no room for the track', 40, 43, (columns) => header(columns, 0).split('\n')[2]),
+  });
+});
+
+test('expectations fill their rows, the wrong ones first, and count the rest', async () => {
+  const standings = (['right', null, 'shown', 'wrong', 'right'] as const).map((rating, index) => ({
+    ...view.expectations[0],
+    rating,
+    text: `rule ${index}`,
+    note: index % 2 === 0 ? '' : 'so far',
+  }));
+  const rowsOf = (rows: number) => (columns: number) =>
+    header(columns, rows, {}, { expectations: standings }).split('\n').slice(3).join('\n');
+  await pin('expectations', { ...sweep('one row', 24, 72, rowsOf(1)), ...sweep('two rows', 24, 44, rowsOf(2)) });
+});
+
+test('the footer has as many keys as fit', async () => {
+  const footer = (columns: number, own: Partial<Ui> = {}, now: Partial<ViewModel> = {}) =>
+    drawn(Footer, { ui: { ...ui, ...own }, view: { ...view, ...now }, size: { columns, rows: 24 } }, columns);
+  const notice = (tone: 'info' | 'good' | 'warn' | 'bad') => footer(40, { notice: { text: 'A notice.', tone } });
+  await pin('footer', {
+    ...sweep('paused', 26, 48, (columns) => unstyled(footer(columns)).replace(/ +/g, ' ')),
+    wide: footer(220),
+    playing: footer(220, { pace: { ...ui.pace, playing: true } }),
+    'at the end': footer(220, { selected: null }, { finished: true, flights: [] }),
+    held: footer(70, {}, { held: '2 of 6: a question' }),
+    notices: (['info', 'good', 'warn', 'bad'] as const).map(notice).join('\n'),
+  });
+});
+
+test('what a scenario is about is cut only beside the picture', async () => {
+  const parts = [
+    ['Shows', 'one two three four five six seven'],
+    ['Look at', 'eight'],
+  ] as const;
+  const about = { about: { ...view.about, parts } };
+  await pin('about', {
+    ...sweep('rows', 2, 5, (rows) => panel('about', 26, rows, {}, about)),
+    narrow: panel('about', 14, 4, {}, about),
+    alone: panel('about', 26, 2, { main: 'about' }, about),
+    empty: panel('about', 50, 2, {}, { about: { ...view.about, parts: [] } }),
+  });
+});
+
+test('answers: without an outcome, wrong, followed, and with the cursor far down', async () => {
+  const [first, second, third] = view.answers;
+  const answers = [
+    { ...first, outcome: null, endUs: null, judgement: { verdict: 'aborted' } },
+    { ...second, judgement: { verdict: 'wrong', why: 'another peer has it' } },
+    third,
+  ];
+  const focused = (cursor: number) => panel('answers', 56, 5, { focus: 'answers', scroll: { answers: cursor } });
+  await pin('answers', {
+    kinds: panel('answers', 60, 6, {}, { answers, followed: third }),
+    ...sweep('cursor', 0, 3, focused),
+    'past the end': panel('answers', 60, 6, { focus: 'answers', scroll: { answers: 9 } }, { answers }),
+  });
+});
+
+test('the log drops its columns in a narrow panel, and scrolls to its first line', async () => {
+  await pin('log', {
+    ...Object.fromEntries([43, 44, 59, 60].map((columns) => [columns, panel('log', columns, 2)])),
+    'one back': panel('log', 60, 2, { scroll: { log: 1 } }),
+    'all back': panel('log', 60, 3, { scroll: { log: 99 } }, { entries: view.entries.slice(-5) }),
+    few: panel('log', 60, 3, { scroll: { log: 99 } }, { entries: view.entries.slice(-2) }),
+  });
+});
+
+test('metrics of a run with crashes, from narrow to wide', async () => {
+  const busy = opened(`${BUSY.chord(8)}measure: { from: 2s }\n`);
+  busy.press(...at('30s'));
+  const now = busy.moment();
+  const gauges = now.gauges.slice(0, 1).flatMap((gauge) => [gauge, { ...gauge, values: [] }]);
+  await pin('metrics', {
+    wide: panel('metrics', 90, 24, {}, now),
+    ...Object.fromEntries(
+      [28, 29, 32, 50].map((columns) => [columns, panel('metrics', columns, 14, {}, { ...now, gauges })]),
+    ),
+    definitions: drawn(Definitions, { ui, view: now, size: { columns: 70, rows: 80 }, scroll: 0 }, 70),
+  });
+});
+
+test('the diagram: its least size, its words, and a selected message', async () => {
+  const [{ sequence }] = view.flights;
+  const names = {
+    texts: Object.create(view.texts, { name: { value: (address: number) => `a-long-name-of-peer-${address}` } }),
+  };
+  await pin('space-time', {
+    ...Object.fromEntries(
+      [
+        [19, 4],
+        [20, 3],
+        [20, 4],
+        [59, 6],
+        [60, 6],
+        [180, 5],
+      ].map(([columns, rows]) => [`${columns}x${rows}`, panel('space-time', columns, rows)]),
+    ),
+    message: panel('space-time', 70, 9, { message: sequence, marked: [view.flights[0].to, view.flights[0].from] }),
+    'long names': panel('space-time', 50, 7, {}, names),
+    empty: panel('space-time', 40, 5, { selected: null }, { entries: [] }),
+  });
+});
+
+test('the inspector opens a part, and keeps its cursor in view', async () => {
+  const inspected = view.inspected && {
+    ...view.inspected,
+    incarnation: 2,
+    host: 'host-9',
+    state: { a: { b: [1, 2], c: 3 }, d: 'four' },
+    lastStep: view.inspected.lastStep && {
+      ...view.inspected.lastStep,
+      before: { a: { b: [1, 5], c: 3 }, d: 'four' },
+    },
+    timers: [
+      { ...view.inspected.timers[0], text: 'a timer with a name that is much too long' },
+      ...view.inspected.timers.slice(1),
+    ],
+  };
+  const own = { focus: 'inspector', toggled: ['a', 'a.b'] };
+  await pin('inspector', {
+    open: panel('inspector', 70, 22, { toggled: own.toggled }, { inspected }),
+    ...Object.fromEntries(
+      [2, 3, 6, 99].map((cursor) => [
+        `cursor ${cursor}`,
+        panel('inspector', 40, 4, { ...own, scroll: { inspector: cursor } }, { inspected }),
+      ]),
+    ),
+  });
+});
+
+test('branches have no cursor without the focus', async () => {
+  await pin('branches', {
+    beside: panel('branches', 80, 5),
+    'with the focus': panel('branches', 110, 2, { focus: 'branches', branch: 4 }),
+  });
+});
+
+test('an explanation gives way to its text in a low panel', async () => {
+  const wrong = opened('supernode-lost-query');
+  wrong.press('!', 'y');
+  finishExplaining(wrong);
+  const found = wrong.dashboard.ui.explanation as ExplanationView;
+  const sentences = found.sentences
+    .slice(0, 2)
+    .map(({ text }, index) => ({ ...found.sentences[0], text: `${index}. ${text.slice(0, 9)}` }));
+  const why = (rows: number, changes: Partial<ExplanationView>) =>
+    panel(
+      'why',
+      50,
+      rows,
+      { selected: null, explanation: { ...found, question: 'Why?', sentences, ...changes } },
+      wrong.moment(),
+    );
+  await pin('why', {
+    ...sweep('rows', 2, 10, (rows) => why(rows, {})),
+    'two steps': why(20, { steps: found.steps.slice(-2) }),
+    unfinished: why(4, { isFinal: false }),
+    'with a cause': why(20, { sentences: found.sentences, steps: [] }),
+    none: panel('why', 20, 2),
+    'no lesson': panel('lesson', 20, 2),
+  });
+});
+
+test('dialogs are as large as their text, within the screen', async () => {
+  const size = { columns: 70, rows: 20 };
+  const difference: Difference = {
+    lines: ['trunk', 'a long branch 1'],
+    injected: [[], ['crash n3']],
+    lastCommonEvent: 1234,
+    lastCommonUs: 2e6,
+    same: 'Then they differ:',
+    first: [{ event: 1235, timeUs: 2.5e6, text: 'n3 answers' }, null],
+    numbers: [
+      { name: 'messages', values: ['10', '9'] },
+      { name: 'live', values: ['4', '3'] },
+    ],
+    numbersAtUs: 3e6,
+  };
+  const compared = (changes: Partial<Difference>, room = size) =>
+    drawn(Comparison, { ui, view, size: room, difference: { ...difference, ...changes } }, room.columns);
+  const lines = ['first', '  second', `     third ${'word '.repeat(22)}`];
+  const message = (columns: number) => drawn(Message, { title: 'A title', lines, size: { columns, rows: 6 } }, columns);
+  const prompt = promptFor('bookmark', 'abcdefghijklmnopqrstuvwxyz');
+  const asked = (columns: number, changes: object) =>
+    drawn(
+      PromptDialog,
+      { ui, view, size: { columns, rows: 9 }, prompt: { ...prompt, ...changes } },
+      Math.max(24, columns),
+    );
+  await pin('dialogs', {
+    comparison: compared({}),
+    'short names': compared({ lines: ['a', 'b'] }),
+    same: compared({ first: null, numbers: [], same: 'They are the same.' }),
+    low: compared({}, { columns: 30, rows: 5 }),
+    ...Object.fromEntries([32, 60, 120].map((columns) => [`message ${columns}`, message(columns)])),
+    'a long title': drawn(Message, { title: 'A title that is longer than the text', lines: ['x'], size }, 70),
+    'long text': asked(22, {}),
+    'cursor in it': asked(30, { cursor: 3, error: 'no '.repeat(40) }),
+    wide: asked(120, {}),
+    'what if': drawn(WhatIf, { ui: { ...ui, selected: null }, view, size: { columns: 90, rows: 30 } }, 90),
+    help: drawn(Help, { ui, view, size: { columns: 44, rows: 12 }, scroll: 3 }, 44),
+  });
+});
+
+test('a picture has its list, card or chart beside it, if there is room', async () => {
+  const list = Array.from({ length: 7 }, (_, index) => [`line ${index}`]);
+  const card = [
+    ['a name that is too long', ['one']],
+    ['b', ['two']],
+  ] as const;
+  const bare = { form: 'circle', marks: [], arrows: [], now: [], detail: [], stepsBack: false } as const;
+  const picture = (columns: number, rows: number, scene: object, own: Partial<Ui> = {}) =>
+    unstyled(
+      panel('picture', columns, rows, own, {
+        scene: { ...bare, ...scene } as ViewModel['scene'],
+        flights: [],
+        losses: [],
+      }),
+    ).replace(/^.*\n?/, '');
+  const steps = [
+    { us: 0, count: 1 },
+    { us: 4e6, count: 7 },
+    { us: 6e6, count: 12 },
+  ];
+  const curve = { steps, most: 12, nowUs: 7.5e6, endUs: 10e6 };
+  await pin('picture', {
+    ...sweep('list, columns', 102, 105, (columns) => picture(columns, 10, { list })),
+    ...sweep('list beside, rows', 5, 10, (rows) => picture(104, rows, { list })),
+    ...sweep('list below, rows', 13, 14, (rows) => picture(40, rows, { list })),
+    'list below, more': picture(40, 22, { list }),
+    ...sweep('card, columns', 62, 64, (columns) => picture(columns, 6, { card })),
+    ...sweep('card of lanes, columns', 102, 104, (columns) => picture(columns, 6, { card, form: 'lanes' })),
+    'card in large type': picture(80, 6, { card }, { large: true }),
+    ...sweep('chart, columns', 43, 44, (columns) => picture(columns, 7, { curve })),
+    'chart with a list': picture(80, 12, { curve, list }),
+    'high chart': picture(80, 20, { curve: { ...curve, most: 1, steps: steps.slice(0, 1) } }),
+  });
+});

@@ -1,0 +1,45 @@
+import { describe, expect, it } from 'vitest';
+import { BINDINGS, findAction, keyLabel, LESSON_BINDINGS } from '../../../tui/keys/bindings.ts';
+
+const bindings = BINDINGS.flatMap((group) => group.bindings);
+
+describe('the table of keys', () => {
+  it('gives no key to two actions', () => {
+    const keys = bindings.flatMap((binding) => binding.keys);
+    expect(keys.filter((key, index) => keys.indexOf(key) !== index)).toEqual([]);
+  });
+
+  it('says of each action what it does, in a word and in a sentence', () => {
+    for (const { short, help } of bindings) {
+      expect(short.length).toBeGreaterThan(0);
+      expect(help).toMatch(/^[A-Z].*[.?]$/);
+    }
+  });
+
+  it.each([
+    ['space', 'play or pause'],
+    ['right', 'event forward'],
+    ['left', 'event back'],
+    [']', 'next marker'],
+    ['g', 'go to'],
+    ['x', 'what if'],
+    ['ctrl+c', 'quit'],
+    ['Z', null],
+  ])('%s is %s', (key, action) => {
+    expect(findAction(key)).toBe(action);
+  });
+
+  it('shows a key by its sign', () => {
+    expect([keyLabel('event back'), keyLabel('enter'), keyLabel('what if')]).toEqual(['←', '⏎', 'x']);
+  });
+});
+
+describe('a key', () => {
+  it('has a word for the footer', async () => {
+    const rows = [...BINDINGS, LESSON_BINDINGS].flatMap(({ title, bindings }) => [
+      title,
+      ...bindings.map(({ keys, short }) => `  ${keys.join(' ')}: ${short}`),
+    ]);
+    await expect(`${rows.join('\n')}\n`).toMatchFileSnapshot('testdata/keys.txt');
+  });
+});

@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest';
+import { parseScript } from '../../../tui/keys/script.ts';
+
+describe('the file of --keys', () => {
+  it('is keys, texts, waits and times, with remarks', () => {
+    const text = '# a demonstration\nspace\n\nat 1m20s\nx\nwait 500ms\n/\ntype n 3\n#\n';
+    expect(parseScript(text, 'keys.txt')).toEqual({
+      ok: true,
+      steps: [
+        { kind: 'key', key: 'space' },
+        { kind: 'at', timeUs: 80_000_000 },
+        { kind: 'key', key: 'x' },
+        { kind: 'wait', ms: 500 },
+        { kind: 'key', key: '/' },
+        { kind: 'key', key: 'n' },
+        { kind: 'key', key: 'space' },
+        { kind: 'key', key: '3' },
+        { kind: 'key', key: '#' },
+      ],
+    });
+  });
+
+  it('names each mistake with its line, and what was meant', () => {
+    const parsed = parseScript('spcae\nleft\nwait long\n', 'keys.txt');
+    expect(parsed).toEqual({
+      ok: false,
+      problems: [
+        'keys.txt:1: there is no key "spcae", did you mean "space"?',
+        'keys.txt:3: "long" is not a duration; expected for example 500ms or 1m20s',
+      ],
+    });
+  });
+});
+
+describe('a key', () => {
+  it.each([
+    ['type', 'k:1: there is no key "type", did you mean "type …"?'],
+    ['wait500ms', 'k:1: there is no key "wait500ms", did you mean "wait 500ms"?'],
+    ['at10s', 'k:1: there is no key "at10s", did you mean "at 10s"?'],
+    ['\nqqqqqqqqqq', 'k:2: there is no key "qqqqqqqqqq"'],
+  ])('%j is no line of a script', (text, problem) => {
+    expect(parseScript(text, 'k')).toEqual({ ok: false, problems: [problem] });
+  });
+});

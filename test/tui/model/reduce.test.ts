@@ -1,0 +1,260 @@
+import { describe, expect, it } from 'vitest';
+import type { Player } from '../../../session/playback/player.ts';
+import { nextSpeed, parseSpeed, SPEEDS, speedText } from '../../../session/playback/speed.ts';
+import { filterText, parseFilter } from '../../../session/view/log-filter.ts';
+import { whatIfChoices } from '../../../session/view/what-if-menu.ts';
+import { actionLabel, toScriptEntry } from '../../../sim/scenario/label.ts';
+import type { ActionName } from '../../../tui/keys/bindings.ts';
+import type { Command, Transition, UiAction } from '../../../tui/model/action.ts';
+import { applyEdit, insertText, promptFor } from '../../../tui/model/prompt.ts';
+import { type Environment, reduce } from '../../../tui/model/reduce.ts';
+import type { Ui } from '../../../tui/model/ui.ts';
+import { momentAt, playedTo, uiOf } from '../../support/ui/panel-props.ts';
+import { livelyPlan, quietPlan } from '../../support/ui/plans.ts';
+import { relay } from '../../support/ui/relay.ts';
+
+const SIZE = { columns: 120, rows: 40 };
+const player = playedTo(quietPlan(), 2_000_000);
+
+function around(of: Player = player, ui: Ui = uiOf(SIZE)): Environment {
+  const view = momentAt(of, ui.selected);
+  return {
+    view,
+    order: [2, 0, 1, 4, 3],
+    panels: ['picture', 'log', 'metrics'],
+    page: 10,
+    pathAtCursor: 'heard',
+    isSeeking: false,
+    colours: 'dark',
+    recordingName: () => 'free.recording',
+  };
+}
+
+function doing(name: ActionName, changes: Partial<Ui> = {}, of: Player = player): Transition {
+  const ui = uiOf(SIZE, changes);
+  return reduce(ui, { type: 'named', name }, around(of, ui));
+}
+
+const PLAYING = { playing: true, direction: 1, speed: { kind: 'time', factor: 1 } } as const;
+const STANDING = { ...PLAYING, playing: false };
+
+describe('time', () => {
+  it.each<[ActionName, Command]>([
+    ['event forward', { kind: 'step', events: 1 }],
+    ['event back', { kind: 'step', events: -1 }],
+    ['ten forward', { kind: 'step', events: 10 }],
+    ['ten back', { kind: 'step', events: -10 }],
+    ['next marker', { kind: 'goToMarker', direction: 1, which: 'all' }],
+    ['previous marker', { kind: 'goToMarker', direction: -1, which: 'all' }],
+    ['next chapter', { kind: 'goToMarker', direction: 1, which: 'chapters' }],
+    ['previous chapter', { kind: 'goToMarker', direction: -1, which: 'chapters' }],
+    ['to the start', { kind: 'goToEvent', event: 5 }],
+    ['to the end', { kind: 'goTo', timeUs: 10_000_000 }],
+  ])('%s, while it stands and while it plays', (name, command) => {
+    for (const pace of [STANDING, PLAYING]) expect(doing(name, { pace }).commands).toEqual([command]);
+  });
+
+  it('plays and pauses', () => {
+    expect(doing('play or pause').commands).toEqual([{ kind: 'play' }]);
+    expect(doing('play or pause', { pace: PLAYING }).commands).toEqual([{ kind: 'pause' }]);
+    expect(doing('play backwards').commands).toEqual([{ kind: 'play', direction: -1 }]);
+    const back = { ...PLAYING, direction: -1 } as const;
+    expect(doing('play backwards', { pace: back }).commands).toEqual([{ kind: 'play', direction: 1 }]);
+    expect(doing('play or pause', { pace: { ...back, playing: false } }).commands).toEqual([{ kind: 'play' }]);
+    expect(doing('full speed').commands).toEqual([{ kind: 'play', speed: { kind: 'max' } }]);
+  });
+
+  it.each(['play or pause', 'close'] as const)('%s stops a long way or a search where it is', (name) => {
+    const ui = uiOf(SIZE, { selected: 1 });
+    const { commands } = reduce(ui, { type: 'named', name }, { ...around(), isSeeking: true });
+    expect(commands).toEqual([{ kind: 'halt' }]);
+  });
+
+  it('does not play on past the end', () => {
+    const over = playedTo(quietPlan(), 10_000_000);
+    const { ui, commands } = doing('play or pause', {}, over);
+    expect(ui.notice?.text).toContain('The run is over');
+    expect(commands).toEqual([]);
+  });
+
+  it('goes faster and slower through the table, and stops at its ends', () => {
+    let speed = SPEEDS[0];
+    const texts = [speedText(speed)];
+    for (let i = 0; i < SPEEDS.length; i++) {
+      speed = nextSpeed(speed, 1);
+      texts.push(speedText(speed));
+    }
+    expect(texts.slice(0, 4)).toEqual(['1 event/s', '4 events/s', '16 events/s', '×0.01']);
+    expect(texts.slice(-2)).toEqual(['max', 'max']);
+    expect(nextSpeed({ kind: 'time', factor: 2 }, 1)).toEqual({ kind: 'time', factor: 3 });
+    expect(nextSpeed({ kind: 'time', factor: 2 }, -1)).toEqual({ kind: 'time', factor: 1 });
+    expect(nextSpeed(SPEEDS[0], -1)).toBe(SPEEDS[0]);
+    expect(doing('faster').commands).toEqual([{ kind: 'setSpeed', speed: { kind: 'time', factor: 3 } }]);
+  });
+
+  it.each([
+    ['max', { kind: 'max' }],
+    ['0.1', { kind: 'time', factor: 0.1 }],
+    ['x10', { kind: 'time', factor: 10 }],
+    ['10x', { kind: 'time', factor: 10 }],
+    ['4/s', { kind: 'events', perSecond: 4 }],
+    ['1 event/s', { kind: 'events', perSecond: 1 }],
+    ['0', null],
+    ['fast', null],
+  ])('--speed %s', (text, speed) => {
+    expect(parseSpeed(text)).toEqual(speed);
+  });
+});
+
+describe('looking', () => {
+  it('goes through the nodes in the order of the picture, and round', () => {
+    const from = (name: ActionName, selected: number | null) => doing(name, { selected }).commands;
+    expect(from('next node', null)).toEqual([{ kind: 'select', peer: 2 }]);
+    expect(from('next node', 2)).toEqual([{ kind: 'select', peer: 0 }]);
+    expect(from('next node', 3)).toEqual([{ kind: 'select', peer: 2 }]);
+    expect(from('previous node', 2)).toEqual([{ kind: 'select', peer: 3 }]);
+  });
+
+  it('shows a panel, and the picture again with the same key', () => {
+    const { ui } = doing('show log');
+    expect([ui.main, ui.focus]).toEqual(['log', 'log']);
+    expect(doing('show log', { main: 'log' }).ui.main).toBe('picture');
+  });
+
+  it('goes through the panels that are to be seen', () => {
+    expect(doing('next panel', { focus: 'picture' }).ui.focus).toBe('log');
+    expect(doing('next panel', { focus: 'metrics' }).ui.focus).toBe('picture');
+    expect(doing('previous panel', { focus: 'picture' }).ui.focus).toBe('metrics');
+  });
+
+  it('scrolls where the focus is', () => {
+    expect(doing('up', { focus: 'log' }).ui.scroll.log).toBe(1);
+    expect(doing('page up', { focus: 'log' }).ui.scroll.log).toBe(10);
+    expect(doing('down', { focus: 'log' }).ui.scroll.log).toBe(0);
+    expect(doing('down', { focus: 'metrics' }).ui.scroll.metrics).toBe(1);
+    expect(doing('down', { focus: 'picture' }).commands).toEqual([{ kind: 'select', peer: 2 }]);
+    expect(doing('down', { overlay: { kind: 'help', scroll: 3 } }).ui.overlay).toEqual({ kind: 'help', scroll: 4 });
+  });
+
+  it('shuts one thing after the other', () => {
+    let ui = uiOf(SIZE, {
+      overlay: { kind: 'help', scroll: 0 },
+      main: 'log',
+      marked: [1],
+      selected: 1,
+      message: 7,
+    });
+    const left: string[] = [];
+    for (let i = 0; i < 5; i++) {
+      const { ui: screen, commands } = reduce(ui, { type: 'named', name: 'close' }, around());
+      ui = { ...ui, ...screen, selected: commands[0]?.kind === 'select' ? commands[0].peer : ui.selected };
+      left.push([ui.overlay?.kind, ui.main, ui.message, ui.marked.length, ui.selected].join(' '));
+    }
+    expect(left).toEqual([' log 7 1 1', ' picture 7 1 1', ' picture  1 1', ' picture  0 1', ' picture  0 ']);
+  });
+
+  it('opens and shuts what the cursor of the inspector is on', () => {
+    const open = doing('enter', { focus: 'inspector', selected: 0 }).ui;
+    expect(open.toggled).toEqual(['heard']);
+    expect(doing('enter', { focus: 'inspector', selected: 0, toggled: ['heard'] }).ui.toggled).toEqual([]);
+  });
+
+  it('takes a notice away with the next key', () => {
+    expect(doing('next node', { notice: { text: 'x', tone: 'info' } }).ui.notice).toBeNull();
+  });
+
+  it('switches colours and large type', () => {
+    expect(doing('colours').ui.colours).toBe('dark');
+    expect(doing('colours', { colours: 'dark' }).ui.colours).toBe('light');
+    expect(doing('large type').ui.large).toBe(true);
+  });
+});
+
+describe('what if', () => {
+  const menu = (ui: Ui, of: Player = player) =>
+    whatIfChoices(ui, momentAt(of, ui.selected)).map(({ key, obstacle }) => `${key}${obstacle === null ? '' : ' –'}`);
+
+  it('offers what can be done with what is selected', () => {
+    expect(menu(uiOf(SIZE))).toEqual(['c –', 'r –', 'z –', 'i –', 'k –', 'g –', 'm –', 'o –', 'j', 'l –', 'h']);
+    expect(menu(uiOf(SIZE, { selected: 1 }))).toEqual(['c', 'r –', 'z', 'i', 'k', 'g', 'm –', 'o', 'j', 'l', 'h']);
+    const crashed = playedTo(livelyPlan(), 2_100_000);
+    expect(menu(uiOf(SIZE, { selected: 1 }), crashed)).toEqual([
+      'c –',
+      'r',
+      'z –',
+      'i',
+      'k',
+      'g',
+      'm –',
+      'o –',
+      'j',
+      'l –',
+      'h',
+    ]);
+  });
+
+  it.each<[string, Partial<Ui>, string, unknown]>([
+    ['c', { selected: 1 }, 'crash n1', { crash: 'n1' }],
+    ['i', { selected: 1 }, 'isolate n1', { isolate: 'n1' }],
+    ['g', { selected: 1 }, 'partition n1 from rest', { partition: ['n1', 'rest'] }],
+    ['g', { selected: 1, marked: [0, 3] }, 'partition n0, n3 from rest', { partition: [['n0', 'n3'], 'rest'] }],
+    ['j', {}, 'join 1', { join: 1 }],
+    ['l', { selected: 2 }, 'leave n2', { leave: 'n2' }],
+    ['h', {}, 'heal', { heal: 'all' }],
+  ])('%s with %j is "%s"', (key, changes, label, entry) => {
+    const ui = uiOf(SIZE, { ...changes, overlay: { kind: 'what-if' } });
+    const { commands, ui: after } = reduce(ui, { type: 'choose', key }, around(player, ui));
+    const [command] = commands;
+    if (command.kind !== 'whatIf') throw new Error(`${command.kind} is no what if`);
+    expect([actionLabel(command.action), toScriptEntry(command.action, relay.operations as never)]).toEqual([
+      label,
+      entry,
+    ]);
+    expect(after.overlay).toBeNull();
+  });
+
+  it('marks and unmarks', () => {
+    expect(doing('mark', { selected: 2 }).ui.marked).toEqual([2]);
+    expect(doing('mark', { selected: 2, marked: [1, 2] }).ui.marked).toEqual([1]);
+    expect(doing('mark').ui.notice?.text).toContain('Select a node first');
+  });
+});
+
+describe('a prompt', () => {
+  it('is edited in the middle, wide characters too', () => {
+    let prompt = insertText(promptFor('seek'), '北x京');
+    prompt = applyEdit(applyEdit(prompt, 'left'), 'left');
+    prompt = insertText(prompt, 'é');
+    expect([prompt.text, prompt.cursor]).toEqual(['北éx京', 2]);
+    expect(applyEdit(prompt, 'rub out').text).toBe('北x京');
+    expect(applyEdit(prompt, 'delete').text).toBe('北é京');
+    expect(applyEdit(prompt, 'start').cursor).toBe(0);
+    expect(applyEdit(applyEdit(prompt, 'start'), 'rub out').text).toBe('北éx京');
+    expect(applyEdit(prompt, 'clear').text).toBe('');
+    expect(insertText(prompt, 'a\nb').text).toBe('北éa bx京');
+  });
+
+  it.each<[Ui['overlay'] extends infer O ? (O extends { prompt: infer P } ? P : never) : never, string]>([
+    [insertText(promptFor('seek'), 'soon'), '"soon" is not a time or an event'],
+    [insertText(promptFor('select'), 'n77'), 'there is no node "n77"'],
+    [insertText(promptFor('filter'), 'kind:noise'), 'no kind "noise"'],
+    [insertText(promptFor('cut'), 'n1'), 'no node is selected'],
+  ])('refuses %j', (prompt, error) => {
+    const ui = uiOf(SIZE, { overlay: { kind: 'prompt', prompt } });
+    const submit: UiAction = { type: 'edit', edit: 'submit' };
+    const { overlay } = reduce(ui, submit, around()).ui;
+    expect(overlay?.kind === 'prompt' && overlay.prompt.error).toContain(error);
+  });
+});
+
+describe('the filter', () => {
+  it.each([
+    ['', { nodes: [], kinds: [], words: [] }],
+    ['node:n1,n2 kind:loss time out', { nodes: ['n1', 'n2'], kinds: ['loss'], words: ['time', 'out'] }],
+    ['kind:op', { nodes: [], kinds: ['operation'], words: [] }],
+    ['node:"Ana María",n2 lost', { nodes: ['Ana María', 'n2'], kinds: [], words: ['lost'] }],
+  ] as const)('%j', (text, filter) => {
+    expect(parseFilter(text)).toEqual(filter);
+    expect(parseFilter(filterText(filter))).toEqual(filter);
+  });
+});

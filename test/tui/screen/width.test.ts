@@ -1,0 +1,62 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { clip, clipStart, pad, widthOf, wrap } from '../../../tui/screen/width.ts';
+import { runs } from '../../support/long.ts';
+
+const anyText = fc.oneof(
+  fc.string({ maxLength: 30 }),
+  fc.string({ unit: 'grapheme-ascii', maxLength: 20 }),
+  fc.constantFrom(
+    '北京 上海',
+    'naïve café',
+    'a👩‍👩‍👧b',
+    'x\u0301y',
+    'tab\there',
+    '한국어',
+
+    'ｆｕｌｌ',
+  ),
+);
+
+describe('the width of a text', () => {
+  it.each([
+    ['plain', 5],
+    ['北京', 4],
+    ['e\u0301', 1],
+    ['👍', 2],
+    ['⣿●▸', 3],
+  ])('%j takes %i columns', (text, columns) => {
+    expect(widthOf(text)).toBe(columns);
+  });
+
+  it('is what is left of a text that is cut, and never more than asked for', () => {
+    fc.assert(
+      fc.property(anyText, fc.nat(24), (text, columns) => {
+        const cut = clip(text, columns);
+        expect(widthOf(cut)).toBeLessThanOrEqual(columns);
+        if (widthOf(text) <= columns) expect(cut).toBe(columns === 0 ? '' : text);
+        expect(widthOf(pad(text, columns))).toBe(columns);
+        for (const line of wrap(text, Math.max(2, columns)))
+          expect(widthOf(line)).toBeLessThanOrEqual(Math.max(2, columns));
+      }),
+      { numRuns: runs(200) },
+    );
+  });
+
+  it('breaks lines between words', () => {
+    expect(wrap('the quick brown fox', 10)).toEqual(['the quick', 'brown fox']);
+    expect(wrap('incomprehensible', 6)).toEqual(['incomp', 'rehens', 'ible']);
+  });
+});
+
+describe('a text', () => {
+  it('is cut at either end', () => {
+    expect([0, 1, 3, 4].map((columns) => clip('abcd', columns))).toEqual(['', '…', 'ab…', 'abcd']);
+    expect([1, 3, 4].map((columns) => clipStart('abcd', columns))).toEqual(['…', '…cd', 'abcd']);
+    expect([pad('ab', 3), pad('ab', 3, 'right'), pad('abcd', 3)]).toEqual(['ab ', ' ab', 'ab…']);
+  });
+
+  it('is broken inside a long word', () => {
+    expect([0, 1, 2].map((columns) => wrap('abc', columns))).toEqual([[], ['a', 'b', 'c'], ['ab', 'c']]);
+  });
+});

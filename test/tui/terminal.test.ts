@@ -1,0 +1,117 @@
+import { PassThrough } from 'node:stream';
+import { stripVTControlCharacters } from 'node:util';
+import { describe, expect, it } from 'vitest';
+import type { ControlsOptions } from '../../tui/controls.ts';
+import type { ScriptStep } from '../../tui/keys/script.ts';
+import { runOnTerminal, type Terminal } from '../../tui/terminal.tsx';
+import { eventually } from '../support/eventually.ts';
+import { TestClock } from '../support/ui/clock.ts';
+import { diskWith } from '../support/ui/memory-disk.ts';
+import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
+import { quietPlan } from '../support/ui/plans.ts';
+
+function terminalOf(more: object = {}) {
+  const modes: boolean[] = [];
+  const stdin = Object.assign(new PassThrough(), {
+    isTTY: true,
+    setRawMode: (isRaw: boolean) => modes.push(isRaw),
+    ref() {},
+    unref() {},
+  });
+  const stdout = Object.assign(new PassThrough({ encoding: 'utf8' }), { isTTY: true, columns: 60, rows: 14, ...more });
+  let all = '';
+  stdout.on('data', (text) => {
+    all += text;
+  });
+  const terminal = { stdin, stdout, env: {} } as unknown as Terminal;
+  return { terminal, stdin, stdout, modes, output: () => all, text: () => stripVTControlCharacters(all) };
+}
+
+const RUN = { plan: quietPlan(), scenario: RELAY_SCENARIO, edits: { overrides: [], seed: undefined } };
+
+describe('on a terminal', () => {
+  function begin(more: Partial<ControlsOptions> = {}, steps: readonly ScriptStep[] | null = null) {
+    const [screen, clock] = [terminalOf(), new TestClock()];
+    const options = {
+      ...RUN,
+      clock,
+      size: { columns: 60, rows: 14 },
+      colours: 'none',
+      large: false,
+      main: 'picture',
+      playing: false,
+      speed: { kind: 'time', factor: 1 },
+      ...more,
+    } as const;
+    const over = runOnTerminal(options, { atUs: null, steps }, screen.terminal);
+    const type = async (key: string, seen: string) => {
+      const from = screen.output().length;
+      screen.stdin.write(key);
+      await eventually(seen, () => {
+        clock.pass(1);
+        return screen.output().slice(from).includes(seen);
+      });
+    };
+    return { ...screen, clock, over, type };
+  }
+
+  it('keys are noted with their times, and a long talk is a short wait', async () => {
+    const { clock, over, type, stdin, modes } = begin();
+    clock.pass(60_000);
+    await type('3', 'Log');
+    clock.pass(700);
+    await type(' ', 'playing');
+    clock.pass(1000);
+    stdin.write('q');
+    const { keys, session, ending } = await over;
+    expect(keys).toEqual([
+      { kind: 'wait', ms: 2000 },
+      { kind: 'key', key: '3' },
+      { kind: 'wait', ms: 700 },
+      { kind: 'key', key: 'space' },
+      { kind: 'at', timeUs: session.player.simulation.nowUs },
+      { kind: 'key', key: 'q' },
+    ]);
+    expect([ending, modes.at(0), modes.at(-1), clock.isIdle]).toEqual(['quit', true, false, true]);
+  });
+
+  it('the screen is drawn whole after ctrl+l, and in a window of another size', async () => {
+    const { over, type, stdin, stdout, output, clock } = begin();
+    await type('3', 'Log');
+    await type('\f', '\u001b[2J');
+    const from = output().length;
+    Object.assign(stdout, { columns: 30 }).emit('resize');
+    await eventually('the new size', () => {
+      clock.pass(1);
+      return /\[2J.*has 30×14/s.test(output().slice(from));
+    });
+    stdin.write('q');
+    await over;
+    expect(stdout.listenerCount('resize')).toBe(0);
+  });
+
+  it('a closed window ends the session, and no handler stays', async () => {
+    const count = () => ['SIGINT', 'SIGTERM', 'SIGHUP', 'exit'].map((name) => process.listenerCount(name));
+    // Ink adds handlers of its own at its first use.
+    await Promise.all([begin()].map(({ stdin, over }) => stdin.write('q') && over));
+    const before = count();
+    const { over, stdout, clock } = begin({}, [
+      { kind: 'wait', ms: 9e9 },
+      { kind: 'key', key: 'q' },
+    ]);
+    stdout.emit('error', new Error('EIO'));
+    expect([(await over).ending, count(), clock.isIdle]).toEqual(['SIGHUP', before, true]);
+  });
+
+  it('an error in a key ends the session, and the recording says that it is unfinished', async () => {
+    const disk = diskWith({ record: 'a.recording' });
+    const clock = new TestClock();
+    const { over, stdin } = begin({ recordings: disk, clock });
+    clock.now = () => {
+      throw new Error('a defect');
+    };
+    stdin.write('3');
+    await expect(over).rejects.toThrow('a defect');
+    expect(disk.files.get('a.recording')).toContain('unfinished');
+  });
+});

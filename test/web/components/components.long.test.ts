@@ -1,0 +1,415 @@
+/** The panels beside the picture, and the timeline: what they show, and what a click asks for. */
+import { describe, expect, it } from 'vitest';
+import { executablePath } from '../../../scripts/browser.ts';
+import { soon } from '../../support/ui/browser.ts';
+import { Harness } from '../harness.ts';
+import { ring, stateOf } from '../states.ts';
+
+const page = stateOf(ring());
+const act = '$act';
+const marker = (seconds: number, kind: string, text: string, property: string | null = null) => ({
+  us: seconds * 1e6,
+  event: seconds * 10,
+  kind,
+  text,
+  property,
+});
+const gauge = (name: string, values: number[], unit = '') => ({
+  name,
+  definition: { unit, description: `What ${name} is.` },
+  values,
+  timesUs: values.map((_, index) => index * 20e6),
+});
+
+describe.skipIf(executablePath === undefined)('a part of the page', () => {
+  const harness = new Harness();
+  const timeline = (changes: object, outline: object | null) => ({
+    page: { ...page, ...changes },
+    outline: outline && { markers: [], wrong: [], gauges: [], ...outline },
+    act,
+    lookAhead: '=() => {}',
+  });
+  const TIMELINE = 'components/timeline Timeline';
+
+  it('the timeline has faults with their names, times of mending, and wrong answers', async () => {
+    const markers = [
+      marker(1, 'violated', 'before any fault', 'a'),
+      marker(10, 'fault', 'crash n1'),
+      marker(11, 'violated', 'a', 'a'),
+      marker(12, 'violated', 'b', 'b'),
+      marker(13, 'fault', 'crash n2'),
+      marker(14, 'restored', 'a', 'a'),
+      marker(15, 'fault', 'join (id 118, via 24)'),
+      marker(16, 'restored', 'b', 'b'),
+      marker(17, 'restored', 'c', 'c'),
+      marker(18, 'fault', 'churn: node-1 crashes'),
+      marker(19, 'fault', 'churn: node-2 crashes'),
+      marker(30, 'fault', 'restart node-12'),
+      marker(50, 'bookmark', 'A bookmark here'),
+      marker(50, 'violated', 'a', 'a'),
+      marker(55, 'restored', 'a', 'a'),
+      marker(80, 'violated', 'b', 'b'),
+    ];
+    const wrong = (...seconds: number[]) =>
+      seconds.map((each, index) => marker(each, 'outcome', `wrong ${index}`, index === 0 ? 'a' : null));
+    await harness.look('all', TIMELINE, timeline({ nowUs: 50e6 }, { markers, wrong: wrong(20, 34) }));
+    await harness.clickAll();
+    await harness.look('many wrong answers', TIMELINE, timeline({}, { wrong: wrong(20, 20.3, 20.5, 32) }), '.below');
+    await harness.look('two near ones', TIMELINE, timeline({}, { wrong: wrong(20, 32) }), '.below');
+    await harness.look(
+      'no fault',
+      TIMELINE,
+      timeline(
+        {},
+        { markers: markers.slice(0, 1), gauges: [gauge('first', [1, Number.NaN, 4]), gauge('second', [1])] },
+      ),
+      '.marks, .bar',
+    );
+    await harness.look('a fault comes first', TIMELINE, timeline({}, { markers: markers.slice(1, 3) }), '.bar');
+    for (const values of [[], [0, 0]])
+      await harness.look(
+        `a metric of ${values}`,
+        TIMELINE,
+        timeline({}, { gauges: [gauge('first', values)] }),
+        'polygon',
+      );
+    await harness.look(
+      'before the outline',
+      TIMELINE,
+      timeline({ markers: markers.slice(1, 2) }, null),
+      '.marks, .bar',
+    );
+    for (const changes of [{ nowUs: 0 }, { finished: true }, { finished: true, playing: true, factor: null }]) {
+      await harness.look(
+        JSON.stringify(changes),
+        TIMELINE,
+        timeline(changes, null),
+        '.controls > button, .now > span > select',
+      );
+      await harness.clickAll('.main');
+    }
+    for (const seconds of [8, 9, 17, 41, 81, 121, 241, 481, 961, 2401, 4801, 14_401, 28_801, 60_000]) {
+      await harness.show(TIMELINE, timeline({ about: { ...page.about, durationUs: seconds * 1e6 } }, null));
+      harness.note(
+        `the scale of ${seconds} s`,
+        (await harness.page.locator('.scale span').allTextContents()).join(' '),
+      );
+    }
+    await harness.pin('timeline');
+  });
+
+  it('the timeline goes where the pointer or a key says, within the run', async () => {
+    const { mouse, keyboard } = harness.page;
+    await harness.show(TIMELINE, timeline({ nowUs: 2e6 }, null));
+    await mouse.move(200, 720);
+    await mouse.down();
+    for (const x of [600, 20, 1200]) await mouse.move(x, 300);
+    await mouse.up();
+    await harness.page.locator('.bar').focus();
+    for (const key of ['PageUp', 'PageDown', 'End', 'Home', 'a']) await keyboard.press(key);
+    await harness.show(TIMELINE, timeline({ nowUs: 100e6 }, null), true);
+    for (const key of ['PageDown', 'Home']) await keyboard.press(key);
+    expect(await harness.calls()).toEqual(
+      [10, 50, 0, 100, 7, 0, 100, 0, 95, 0].map((seconds) => ['act', { kind: 'goTo', timeUs: seconds * 1e6 }]),
+    );
+    for (const speed of ['×3', 'full speed']) await harness.page.getByLabel('Speed').selectOption(speed);
+    expect(await harness.calls()).toEqual(
+      [{ kind: 'time', factor: 3 }, { kind: 'max' }].map((speed) => ['act', { kind: 'setSpeed', speed }]),
+    );
+  });
+
+  it('figures have gaps, and what lies ahead comes from the first run', async () => {
+    const gauges = [gauge('members', [1, 2.34567]), gauge('share', [0, Number.NaN], 'ratio'), gauge('none', [])];
+    const outline = { gauges: [gauge('other', [9]), gauge('members', [1, 3, Number.NaN, 4])] };
+    await harness.look('now', 'components/gauges Gauges', { page: { ...page, gauges, nowUs: 20e6 }, outline, act });
+    for (const x of [300, 550, 750]) {
+      await harness.page.mouse.click(x, 720);
+      harness.note(
+        `at ${x}`,
+        `${await harness.outline('li:first-child > b, li:first-child > b + small, li:first-child .pointed')}${JSON.stringify(await harness.calls())}`,
+      );
+    }
+    await harness.page.mouse.move(0, 0);
+    await harness.page.locator('.pointed').first().waitFor({ state: 'detached' });
+    await harness.pin('figures');
+  });
+
+  it('the diagram has arrows, losses, timers and messages in flight', async () => {
+    const row = (event: number, seconds: number, kind: string, process: number, peer: number, more = {}) => ({
+      event,
+      us: seconds * 1e6,
+      kind,
+      process,
+      peer,
+      at: `n${process}`,
+      from: '',
+      text: `event ${event}`,
+      rating: null,
+      sentAt: null,
+      isOnTheWay: false,
+      ...more,
+    });
+    const rows = [
+      row(1, 1, 'message', 1, 0, { sentAt: -3 }),
+      row(2, 1, 'timer', 0, -1),
+      row(3, 2, 'loss', 1, 0, { sentAt: 1, isOnTheWay: true }),
+      row(4, 3, 'loss', 0, 1, { sentAt: 0 }),
+      row(5, 4, 'reply', 0, 0, { sentAt: 2, rating: 'wrong' }),
+      row(6, 5, 'request', 7, 0, { sentAt: 2 }),
+      row(7, 6, 'request', 0, 7, { sentAt: 2 }),
+      row(8, 7, 'failure', 0, 1),
+    ];
+    const flights = [
+      [0, 1],
+      [1, 1],
+      [0, 7],
+      [7, 0],
+    ].map(([from, to], sequence) => ({ sequence, from, to, sentAtUs: 3e6, progress: 0.25 }));
+    const lanes = [0, 1, 2].map((address) => ({ address, name: `n${address}` }));
+    await harness.look('with times', 'components/space-time SpaceTime', {
+      page: { ...page, spaceTime: { lanes, rows }, flights },
+      act,
+    });
+    await harness.clickAll('g:nth-of-type(3)');
+    await harness.page.locator('.event .row').nth(2).hover({ force: true });
+    await harness.page.getByText('0:02.000 n1: event 3').waitFor();
+    await harness.page.mouse.move(0, 790);
+    await harness.page.getByText('Click an event to go there.').waitFor();
+    const sentences = [
+      { text: 'The reason.' },
+      { text: 'More.' },
+      { text: 'And more.' },
+      { text: 'One cause.', without: {} },
+      { text: 'A remark.' },
+      { text: 'Another cause.', without: {} },
+    ];
+    const why = (changes: object) => ({
+      page: {
+        ...page,
+        explanation: {
+          question: 'Why?',
+          sentences,
+          isFinal: true,
+          diagram: { lanes, rows: rows.slice(0, 2) },
+          ...changes,
+        },
+      },
+      act,
+    });
+    await harness.look('an explanation', 'components/why Why', why({}));
+    await harness.clickAll();
+    await harness.look(
+      'without a cause yet',
+      'components/why Why',
+      why({ sentences: sentences.slice(0, 2), isFinal: false }),
+      '.reason, .causes',
+    );
+    await harness.pin('diagram');
+  });
+
+  it('answers and expectations have a sign for each state', async () => {
+    const [right] = page.answers;
+    const answers = [
+      right,
+      { ...right, id: 7, good: false, verdict: 'wrong', meaning: 'Another peer has it.', why: 'n2 has it' },
+      { ...right, id: 8, good: false, hasOutcome: false, answer: '', verdict: null, meaning: null },
+      { ...right, id: 9 },
+    ];
+    const table = { columns: ['key', 'at'], rows: { 7: ['1', '2'], 9: ['30', 'n2'] } };
+    const side = (changes: object) => ({ page: { ...page, ...changes }, outline: null, act, onFilter: '$filter' });
+    const scene = { ...page.scene, table };
+    await harness.look(
+      'answers',
+      'components/side-panel SidePanel',
+      side({ answers, scene, held: 'held', followedId: 7, counts: { right: 2, wrong: 1, unserved: 1 } }),
+    );
+    await harness.clickAll('.answers button');
+    await harness.look(
+      'followed, but not held',
+      'components/side-panel SidePanel',
+      side({ answers: answers.slice(3), followedId: 9, scene }),
+      '.answers',
+    );
+    await harness.look('none', 'components/side-panel SidePanel', side({ answers: [], scene }), '.answers');
+    const expectations = ['right', 'wrong', 'shown', null].flatMap((rating) => [
+      { text: `${rating} one`, rating, note: '', property: 'a' },
+      { text: `${rating} two`, rating, note: 'a note', property: null },
+    ]);
+    await harness.look('expectations', 'components/side-panel Expectations', { page: { ...page, expectations }, act });
+    await harness.clickAll();
+    await harness.look('no expectations', 'components/side-panel Expectations', {
+      page: { ...page, expectations: [] },
+      act,
+    });
+    await harness.pin('answers');
+  });
+
+  it('the filter writes its parts into its text', async () => {
+    const filter = (text: string, changes = {}) => ({
+      page: { ...page, ...changes },
+      filter: text,
+      onFilter: '$filter',
+    });
+    await harness.look(
+      'an unusual kind',
+      'components/log Filter',
+      filter('word kind:start node:n3', { inspected: null, filterError: 'A mistake.' }),
+    );
+    await harness.clickAll();
+    await harness.page.getByLabel('Kind of event').selectOption('faults');
+    harness.note('faults', await harness.calls());
+    await harness.look('another node is selected', 'components/log Filter', filter('node:n3'), 'label');
+    await harness.clickAll();
+    await harness.look('no node', 'components/log Filter', filter('', { inspected: null }), 'label');
+    const [entry] = page.log;
+    await harness.look('the log', 'components/log Log', {
+      page: {
+        ...page,
+        log: [
+          { ...entry, event: 1, from: 'n2' },
+          { ...entry, event: 2, from: '', rating: 'wrong' },
+        ],
+      },
+      act,
+    });
+    await harness.clickAll();
+    await harness.pin('log');
+  });
+
+  it('a selected process shows its state, and takes a question', async () => {
+    const SELECTED = 'components/inspector Inspector';
+    const state = {
+      list: Array(50).fill(1),
+      none: null,
+      ...Object.fromEntries(Array.from({ length: 11 }, (_, n) => [`n${n}`, n])),
+    };
+    const selected = (changes: object, more = {}) => ({
+      page: {
+        ...page,
+        scene: { ...page.scene, card: undefined },
+        inspected: { ...page.inspected, ...changes },
+        ...more,
+      },
+      act,
+    });
+    await harness.look(
+      'a state',
+      SELECTED,
+      selected({ state, waitsFor: ['n2: ping'], timers: [{ text: 'first', leftUs: 1_250_001 }] }),
+    );
+    await harness.clickAll('button[type=button]');
+    const whatIf = Array.from({ length: 7 }, (_, n) => ({
+      text: `change ${n}`,
+      obstacle: null,
+      does: { kind: 'heal' },
+    }));
+    const down = { ...page.inspected?.peer, status: 'down' };
+    for (const value of [null, 7])
+      await harness.look(
+        `down, with ${value}`,
+        SELECTED,
+        selected({ state: value, peer: down, waitsFor: [], timers: [] }, { whatIf }),
+      );
+    await harness.look(
+      'no operations',
+      SELECTED,
+      selected({ waitsFor: ['a', 'b'], timers: [] }, { operations: [] }),
+      'form, .hint',
+    );
+    await harness.pin('selected');
+    const operations = [
+      { name: 'ask', description: '', arguments: ['a', 'b', 'c', 'd'].map((name) => ({ name, description: '' })) },
+    ];
+    await harness.show(SELECTED, selected({}, { operations }));
+    for (const [name, text] of [
+      ['a', '5'],
+      ['b', '[x, 2]'],
+      ['c', 'a text'],
+    ])
+      await harness.page.getByPlaceholder(name).fill(text);
+    await harness.page.keyboard.press('Enter');
+    expect(await harness.calls()).toEqual([
+      ['act', { kind: 'operate', peer: 'n1', operation: 'ask', arguments: { a: 5, b: ['x', 2], c: 'a text' } }],
+    ]);
+  });
+
+  it('the sentence of the moment, and what stands beside the picture', async () => {
+    const now = (scene: object, changes = {}) => ({
+      page: { ...page, scene: { ...page.scene, ...scene }, ...changes },
+      act,
+      introduces: true,
+    });
+    for (const length of [52, 53])
+      await harness.look(
+        `${length} letters`,
+        'components/status-panel StatusPanel',
+        now({ now: ['x'.repeat(length)] }),
+        'h1',
+      );
+    await harness.look(
+      'the start',
+      'components/status-panel StatusPanel',
+      now({}, { nowUs: 0, playing: true, about: { ...page.about, parts: [['Shows', 'a ring.']] } }),
+    );
+    await harness.look('held', 'components/status-panel StatusPanel', now({ now: [] }, { held: '1 of 2' }));
+    await harness.clickAll();
+    const bars = [0, 0.5, 0.25].map((value) => ({ label: `bar ${value}`, value, text: 'hops' }));
+    const curve = {
+      steps: [
+        { us: 1e6, count: 1 },
+        { us: 3e6, count: 5 },
+      ],
+      most: 5,
+      nowUs: 9e6,
+      endUs: 4e6,
+    };
+    const list = Array.from({ length: 10 }, (_, n) => [`line ${n}`]);
+    await harness.look('all', 'picture/aside Aside', { scene: { bars, curve, list, hint: 'A hint.' } });
+    await harness.look('little', 'picture/aside Aside', {
+      scene: {
+        bars: [{ ...bars[0], value: 4 }],
+        curve: { ...curve, most: 0, steps: curve.steps.slice(0, 1) },
+        hint: 'A hint.',
+        card: [],
+      },
+    });
+    await harness.pin('now');
+  });
+
+  it('branches are a tree, and a finding is a dialog', async () => {
+    const line = (id: number, parent: number | null, isCurrent = false) => ({
+      id,
+      parent,
+      isCurrent,
+      name: `branch ${id}`,
+      seenUpTo: 1200,
+      changes: [{ text: 'crash n1', afterEvent: 1100 }],
+    });
+    await harness.look('a tree', 'components/branches Branches', {
+      page: { ...page, branches: [line(0, null), line(1, 0), line(2, 1, true), line(3, 0)] },
+      act,
+    });
+    await harness.clickAll();
+    const difference = {
+      lines: ['trunk', 'branch 1'],
+      injected: [['a'], ['b', 'c']],
+      lastCommonEvent: 1234,
+      lastCommonUs: 2e6,
+      same: 'Then they differ.',
+      first: [{ timeUs: 2.5e6, text: 'n3 answers' }, null],
+      numbers: [{ name: 'live', values: ['4', '3'] }],
+      numbersAtUs: 3e6,
+    };
+    const alerts = [
+      { kind: 'difference', difference },
+      { kind: 'difference', difference: { ...difference, first: null, numbers: [] } },
+      { kind: 'divergence', lines: ['one', 'two'] },
+      { kind: 'violation', lines: [] },
+    ];
+    for (const alert of alerts)
+      await harness.look(alert.kind, 'components/branches ResultDialog', { page: { ...page, alert }, act });
+    await harness.pin('branches');
+    await harness.page.keyboard.press('Escape');
+    await soon(async () => expect(await harness.run('calls')).toEqual([['act', { kind: 'dismiss' }]]));
+  });
+});

@@ -1,0 +1,194 @@
+/** The editor in a real browser: it completes keys and values, and shows a mistake until it is corrected. */
+import { readFileSync } from 'node:fs';
+import type { Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { serve } from '../../../cli/site/serve.ts';
+import { executablePath, launch } from '../../../scripts/browser.ts';
+import { starterRun } from '../../../web/editor/starter.ts';
+import { decodeRun, encodeRun } from '../../../web/link.ts';
+import { LOCAL, newTab, site, soon } from '../../support/ui/browser.ts';
+import { expectPinned } from '../pinned.ts';
+
+let browser: Browser;
+let server: Server;
+let page: Page;
+let problems: readonly string[];
+
+/** Takes one of the completions that are offered. */
+const choose = (name: string) => page.getByRole('option', { name: new RegExp(`^${name}`) }).click();
+const textOfLine = (line: number) =>
+  page
+    .locator('.cm-line')
+    .nth(line - 1)
+    .textContent();
+const looksOf = (selector: string, ...names: string[]) =>
+  page
+    .locator(selector)
+    .first()
+    .evaluate(
+      new Function('part', 'names', 'return names.map((name) => getComputedStyle(part)[name])') as never,
+      names,
+    );
+async function goToEndOfLine(line: number): Promise<void> {
+  await page
+    .locator('.cm-line')
+    .nth(line - 1)
+    .click();
+  await page.keyboard.press('End');
+}
+
+describe.skipIf(executablePath === undefined)('the editor', () => {
+  beforeAll(async () => {
+    server = await serve(await site(), 0);
+    browser = await launch();
+    ({ page, problems } = await newTab(browser, {}, LOCAL));
+    await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/edit.html`);
+  });
+  afterAll(async () => {
+    await browser?.close();
+    server?.close();
+  });
+
+  it('begins with a small scenario and its run', async () => {
+    await page.frameLocator('iframe').locator('#picture').waitFor();
+    await expectPinned(page, '.editor', 'editor');
+  });
+
+  it('has keys in the accent colour, comments in grey, and letters of one width', async () => {
+    const looks = `[...document.querySelector('.source .text').shadowRoot.querySelectorAll('.cm-line > span')]
+      .slice(0, 2).map((part) => getComputedStyle(part)).map(({ color, fontFamily }) => color + fontFamily.split(',')[0])`;
+    expect(await page.evaluate(looks)).toEqual(['rgb(95, 112, 124)"IBM Plex Mono"', 'rgb(11, 92, 213)"IBM Plex Mono"']);
+  });
+
+  it('has room around its lines', async () => {
+    expect(await looksOf('.cm-content', 'padding')).toEqual(['12px 0px']);
+    expect(await looksOf('.cm-line', 'padding', 'lineHeight')).toEqual(['0px 16px 0px 8px', '23.2px']);
+    expect(await looksOf('.cm-gutters', 'paddingLeft')).toEqual(['12px']);
+  });
+
+  it('explains a key under the pointer', async () => {
+    await page.locator('.cm-line span', { hasText: 'idBits' }).hover();
+    expect(await page.locator('.meaning').textContent()).toMatch(/bits/i);
+    expect(await looksOf('.cm-tooltip', 'borderTopWidth', 'boxShadow')).toEqual([
+      '1px',
+      'rgba(0, 0, 0, 0.18) 0px 6px 24px 0px',
+    ]);
+    expect(await looksOf('.meaning', 'padding', 'fontSize', 'fontFamily')).toEqual([
+      '8px 12px',
+      '15px',
+      '"IBM Plex Sans Variable", system-ui, sans-serif',
+    ]);
+  });
+
+  it('completes a key, and then its value', async () => {
+    await goToEndOfLine(7);
+    await page.keyboard.press('Enter');
+    await page.keyboard.type('stabi');
+    expect(await looksOf('[role=option]', 'padding')).toEqual(['4px 12px']);
+    expect(await looksOf('.cm-completionInfo', 'margin', 'borderTopWidth')).toEqual(['0px 4px', '1px']);
+    expect(await looksOf('.cm-cursor', 'borderLeftWidth')).toEqual(['2px']);
+    await choose('stabilize');
+    expect(await textOfLine(8)).toBe('  stabilize: ');
+    await choose('5s');
+    expect(await textOfLine(8)).toBe('  stabilize: 5s');
+  });
+
+  it('completes a value between brackets', async () => {
+    await goToEndOfLine(11);
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.type(', keys: un');
+    await choose('uniform');
+    expect(await textOfLine(11)).toBe('  - lookup: { rate: 1/s, keys: uniform }');
+  });
+
+  it('shows a mistake at its place until it is corrected', async () => {
+    const mistakes = page.getByRole('list', { name: 'Mistakes' });
+    await goToEndOfLine(3);
+    await page.keyboard.type('x');
+    await soon(async () => expect(await mistakes.textContent()).toMatch(/^3:8nodes: found "8x", expected a number/));
+    expect(await page.locator('.cm-lintRange-error').textContent()).toBe('8x');
+    expect(await looksOf('.cm-lintRange-error', 'textDecorationStyle')).toEqual(['wavy']);
+    expect(await page.getByRole('button', { name: '1 mistake to correct' }).isDisabled()).toBe(true);
+    await expectPinned(page, '.editor', 'editor-mistake');
+    await goToEndOfLine(5);
+    await mistakes.getByRole('button').click();
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Delete');
+    await soon(async () => expect(await mistakes.textContent()).toBe(''));
+  });
+
+  it('knows the processes of the run, as the command does', async () => {
+    const mistakes = page.getByRole('list', { name: 'Mistakes' });
+    const crash = page.locator('.cm-line', { hasText: 'crash: n3' });
+    await crash.click();
+    await page.keyboard.press('End');
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.type('9');
+    const expected = /script\.0\.crash: found "n39", expected the name of a process.*did you mean "n7"\?$/;
+    await soon(async () => expect(await mistakes.textContent()).toMatch(expected));
+    expect(await page.locator('.cm-lintRange-error').textContent()).toBe('n39');
+    await page.keyboard.press('Backspace');
+    await soon(async () => expect(await mistakes.textContent()).toBe(''));
+  });
+
+  it('runs what was changed', async () => {
+    const peers = page.frameLocator('iframe').locator('#picture .peer');
+    await soon(async () => expect(await peers.count()).toBe(8));
+    await goToEndOfLine(3);
+    await page.keyboard.press('Backspace');
+    await page.keyboard.type('5');
+    await page.keyboard.press('Control+Enter');
+    await soon(async () => expect(await peers.count()).toBe(5));
+  });
+
+  it('keeps text and seed in its address', async () => {
+    await page.getByLabel('Seed').fill('7');
+    await soon(async () => expect((await decodeRun(page.url().split('#')[1])).seed).toBe('7'));
+    await page.reload();
+    expect([await textOfLine(3), await page.getByLabel('Seed').inputValue()]).toEqual(['nodes: 5', '7']);
+  });
+
+  it('saves the text, and opens a file', async () => {
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Save').click()]);
+    expect(download.suggestedFilename()).toBe('my-scenario.yaml');
+    expect(readFileSync(await download.path(), 'utf8')).toContain('nodes: 5\n');
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByText('Open', { exact: true }).click(),
+    ]);
+    await chooser.setFiles('scenarios/chord-ring.yaml');
+    await page.locator('header .title', { hasText: 'chord-ring.yaml' }).waitFor();
+    expect([await textOfLine(1), await page.getByLabel('Seed').inputValue()]).toEqual([
+      readFileSync('scenarios/chord-ring.yaml', 'utf8').split('\n')[0],
+      '',
+    ]);
+  });
+
+  it('shows text or run on a phone, and what changed the scenario from outside', async () => {
+    const run = { ...starterRun, overrides: ['nodes=4', 'duration=90s'] };
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.evaluate(`location.hash = '${await encodeRun(run)}'`);
+    await page.getByText('Changed: nodes=4, duration=90s').waitFor();
+    await page.locator('iframe').waitFor({ state: 'attached' });
+    await page.getByRole('tab', { name: 'Run' }).click();
+    const peers = page.frameLocator('iframe').locator('#picture .peer');
+    await soon(async () => expect(await peers.count()).toBe(4));
+    await page.getByRole('tab', { name: 'Text' }).click();
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await soon(async () => expect((await decodeRun(page.url().split('#')[1])).overrides).toEqual([]));
+    await page.getByRole('tab', { name: 'Run' }).click();
+    await page.locator('.editor.shows-run').waitFor();
+    await soon(async () => expect(await peers.count()).toBe(8));
+  });
+
+  it('says that an address is cut', async () => {
+    await page.evaluate("location.hash = 'cut'");
+    await page.getByText(/^This address is incomplete, so its scenario cannot be read/).waitFor();
+  });
+
+  it('keeps to the policy of the site', () => expect(problems).toEqual([]));
+});

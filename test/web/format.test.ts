@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest';
+import { fileName, formatClock, parseClock } from '../../web/format.ts';
+
+it.each([
+  [0, 1, '0:00.0'],
+  [103_645_000, 3, '1:43.645'],
+  [3_723_000_000, 0, '1:02:03'],
+  [3_600_000_000, 0, '1:00:00'],
+])('writes and reads the time %i', (us, decimals, text) => {
+  expect([formatClock(us, decimals), parseClock(text), parseClock(`${text}x`)]).toEqual([text, us, null]);
+});
+
+describe('a time', () => {
+  it.each([
+    [0, 1, '0:00.0'],
+    [103.645, 3, '1:43.645'],
+    [59.94, 1, '0:59.9'],
+    [59.96, 1, '1:00.0'],
+    [119.5, 0, '2:00'],
+    [3599, 0, '59:59'],
+    [3600, 0, '1:00:00'],
+    [7384.5, 1, '2:03:04.5'],
+  ])('of %d s with %i decimals is %s', (seconds, decimals, text) =>
+    expect(formatClock(seconds * 1e6, decimals)).toBe(text),
+  );
+
+  it.each([
+    ['2:03:04.5', 7_384_500_000],
+    ['1:43', 103e6],
+    ['1:4', null],
+    ['43', null],
+  ])('is read from %s', (text, us) => expect(parseClock(text)).toBe(us));
+});
+
+it('a saved file has the name of the scenario and the event', () => {
+  expect(fileName({ about: { file: 'a\\b/ring.v2.yaml' }, events: 12 })).toBe('ring.v2-12');
+});

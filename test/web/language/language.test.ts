@@ -1,0 +1,183 @@
+/** The catalogues are complete, and a text finds its translation. `npm run languages` lists the same findings. */
+import { readFileSync } from 'node:fs';
+import { afterEach, describe, expect, it } from 'vitest';
+import { renderHtmlFile } from '../../../cli/page/html.ts';
+import { EMPTY_TRANSLATIONS, readTranslationFiles } from '../../../cli/page/languages.ts';
+import { leftInPictures } from '../../../scripts/languages/pictures.ts';
+import { completed, keysOf, review } from '../../../scripts/languages/review.ts';
+import {
+  callsIn,
+  englishTexts,
+  shippedRuns,
+  sourcesOfRuns,
+  textsOfLesson,
+  textsOfPlay,
+} from '../../../scripts/languages/texts.ts';
+import { negotiateLanguage } from '../../../web/language/negotiate.ts';
+import { setLanguage, t, tRun } from '../../../web/language/t.ts';
+import { translateRichText } from '../../../web/language/translate-state.ts';
+import type { TranslationFile } from '../../../web/language/translation-file.ts';
+import type { RunData } from '../../../web/run-data.ts';
+import { FIRST_LESSON } from './first-lesson.ts';
+
+const all = readTranslationFiles();
+const speak = (parts: Partial<TranslationFile>, code = 'es') => setLanguage(code, { ...EMPTY_TRANSLATIONS, ...parts });
+afterEach(() => setLanguage('en', null));
+
+describe('the catalogues', () => {
+  const keys = keysOf(englishTexts(shippedRuns()), all.values(), sourcesOfRuns());
+  const lesson = readFileSync(`scenarios/lessons/${FIRST_LESSON}.recording`, 'utf8');
+
+  it('are compared with the page, the verdicts, the titles and the lessons', () => {
+    expect([...all.keys()]).toEqual(expect.arrayContaining(['es', 'pt']));
+    expect(keys.page).toContain('Copy link');
+    expect(keys.verdicts).toEqual(expect.arrayContaining(['ghost', 'aborted', 'The folder was changed.']));
+    expect(keys.titles).toContain('Peers come and go');
+    const ofLessons = ['No server', 'Peer that searches', 'A zombie', 'The same day with Chord'];
+    const ofPlay = ['a ring to play with, in which peers come and go.', 'Time-out', 'straight to all', 'Three hops'];
+    expect(keys.lessons).toEqual(expect.arrayContaining([...ofLessons, ...ofPlay]));
+    expect(keys.lessons).not.toContain('6/min');
+    expect(leftInPictures(lesson, EMPTY_TRANSLATIONS)).toContain('8 members');
+  });
+
+  it.each([...all])('%s lacks nothing, and its values agree (npm run languages)', (_, catalogue) => {
+    // A new scenario needs no translation of its title.
+    const findings = review(catalogue, keys);
+    expect(findings.filter(({ kind, section }) => kind === 'wrong' || section !== 'titles')).toEqual([]);
+    expect(leftInPictures(lesson, catalogue)).toEqual([]);
+  });
+});
+
+it('a page that stands alone has the texts of its own run, and not those of all others', () => {
+  const empty = { page: '', engine: '', style: '' };
+  const spanishOf = (run: RunData | null): TranslationFile =>
+    JSON.parse(/id="language-es">(.*)<\/script>/.exec(renderHtmlFile('', run, empty))?.[1] ?? '');
+  const whole = spanishOf(null);
+  expect(whole).toEqual(all.get('es'));
+  for (const { run, title } of shippedRuns().filter(({ name }) => /^(lessons|play)\//.test(name))) {
+    const { page, titles, lessons } = spanishOf(run);
+    const own = run.recording === null ? textsOfPlay(run) : textsOfLesson(run.recording);
+    expect(own.map((text) => lessons[text])).toEqual(own.map((text) => whole.lessons[text]));
+    expect([titles[title], page]).toEqual([whole.titles[title], whole.page]);
+    expect(Object.keys(lessons).length).toBeLessThan(100);
+  }
+});
+
+describe('a review', () => {
+  const keys = {
+    page: ['Open {file}?', 'Close', '{n} step|{n} steps'],
+    run: [],
+    verdicts: [],
+    titles: [],
+    lessons: [],
+  };
+  const page = {
+    'Open {file}?': '¿Abrir {archivo}?',
+    Close: '',
+    Old: 'Viejo',
+    '{n} step|{n} steps': { one: 'un paso' },
+  };
+  const catalogue = { ...EMPTY_TRANSLATIONS, page };
+
+  it('finds what is missing, unused or wrong', () => {
+    expect(review(catalogue, keys).map(({ kind, key, why }) => [kind, key, why])).toEqual([
+      ['missing', 'Close', undefined],
+      ['unused', 'Old', undefined],
+      ['wrong', 'Open {file}?', 'expected the values {file}, but found {archivo}'],
+      ['wrong', '{n} step|{n} steps', 'expected a text, or plural forms such as { "one": "…", "other": "…" }'],
+    ]);
+  });
+
+  it('adds empty texts, and deletes an entry only if asked', () => {
+    const more = { ...keys, page: [...keys.page, 'New'] };
+    expect(completed(catalogue, more, false).page).toEqual({ ...page, New: '' });
+    expect(completed(catalogue, more, true).page).toEqual({ ...page, New: '', Old: undefined });
+  });
+
+  it('wants the sentences of the other catalogues, as long as the code has their words', () => {
+    const other = { ...EMPTY_TRANSLATIONS, run: { '{n} members': '', 'a former sentence': '' } };
+    expect(keysOf(keys, [other], ["counted(members, 'member')"]).run).toEqual(['{n} members']);
+  });
+
+  it('reads literal calls of t, and the texts of a lesson', () => {
+    const source = `/** t('no') */\nt('It\\'s {a}', { a }); t(\n"Two"); at('no'); t(name); x.t('no');`;
+    expect(callsIn(source)).toEqual(["It's {a}", 'Two']);
+    const recording =
+      'moments: [ { bookmark: A, look: n1, note: "B\\nC\\n\\nD", choices: [ { text: "7", because: E } ] } ]';
+    expect(textsOfLesson(recording)).toEqual(['A', 'B C', 'D', 'E']);
+  });
+});
+
+describe('a text', () => {
+  const steps = (n: number) => t('{n} step|{n} steps', { n });
+
+  it('has the plural of its language', () => {
+    expect([0, 1, 2].map(steps)).toEqual(['0 steps', '1 step', '2 steps']);
+    speak({ page: { '{n} step|{n} steps': { one: '{n} krok', few: '{n} kroki', other: '{n} kroków' } } }, 'pl');
+    expect([1, 2, 5].map(steps)).toEqual(['1 krok', '2 kroki', '5 kroków']);
+  });
+
+  it('stays English if the catalogue lacks it', () => {
+    speak({ page: { Close: '' } });
+    expect([t('Close'), t('constructor'), steps(1), tRun('8 members')]).toEqual([
+      'Close',
+      'constructor',
+      '1 step',
+      '8 members',
+    ]);
+  });
+
+  it('of a run is matched by its form, and keeps its names', () => {
+    setLanguage('es', all.get('es') ?? null);
+    expect(['1 member', '1,000 members', ' in sport, by key', 'board members', 'who has $&.txt?'].map(tRun)).toEqual([
+      '1 miembro',
+      '1,000 miembros',
+      ' en sport, de key',
+      'board members',
+      '¿quién tiene $&.txt?',
+    ]);
+    expect(tRun('Started branch 1: crash n3.')).toBe('Empieza la rama 1: hacer caer n3.');
+    expect(tRun('(false negative)')).toBe('(falso negativo)');
+  });
+
+  it('of a goal or a finding is matched part by part', () => {
+    setLanguage('es', all.get('es') ?? null);
+    const texts = [
+      'path length max: exactly 0',
+      'dark peers: 3 peers, too much',
+      '46.69%, too little',
+      'no false suspicion: false at 11.769s: n0 suspects n4, which is alive',
+    ];
+    expect(texts.map(tRun)).toEqual([
+      'longitud del camino (máx.): exactamente 0',
+      'pares apagados: 3 pares, por encima de la meta',
+      '46.69%, por debajo de la meta',
+      'ninguna sospecha falsa: falso en 11.769s: n0 sospecha de n4, que está vivo',
+    ]);
+  });
+
+  it('keeps its colours when the order of its words changes', () => {
+    speak({ run: { '{a} asks who keeps key {key}.': 'La clave {key} la busca {a}.', 'key {key}': 'clave {key}' } });
+    expect(translateRichText([['3', 'followed'], ' asks who keeps ', ['key 37', 'sought'], '.'])).toEqual([
+      'La ',
+      ['clave 37', 'sought'],
+      ' la busca ',
+      ['3', 'followed'],
+      '.',
+    ]);
+  });
+
+  it('of a lesson is found whatever its line breaks, and one that is not translated stays whole', () => {
+    speak({ lessons: { 'No peer at all': 'Ningún par' }, titles: { 'A ring': 'Un anillo' } });
+    expect([t('No peer\nat all\n'), t('A ring'), t('a|b in {x}')]).toEqual(['Ningún par', 'Un anillo', 'a|b in {x}']);
+  });
+});
+
+it.each([
+  [['pt', 'es'], 'pt'],
+  [[null, 'xx', 'ES-mx', 'en'], 'es'],
+  [['de', 'pt-BR'], 'pt'],
+  [['de'], undefined],
+])('a reader who wishes %j gets %s', (wishes, code) => {
+  expect(negotiateLanguage(wishes, ['en', 'es', 'pt'])).toBe(code);
+});

@@ -1,0 +1,101 @@
+import { describe, it } from 'vitest';
+import { executablePath } from '../../../../scripts/browser.ts';
+import { Harness } from '../../harness.ts';
+import { lesson, stateOf } from '../../states.ts';
+
+const sitting = lesson('03-two-neighbours-crash');
+const page = stateOf(sitting);
+sitting.session.act({ kind: 'lesson', step: { kind: 'goTo', stop: 5 } });
+
+describe.skipIf(executablePath === undefined)('a part of the page', () => {
+  const harness = new Harness('https://course.example/lessons/one.html?lang=en');
+
+  it('a sheet shows what was handed in, and a form says what goes into it', async () => {
+    const answers = ['first try', 'second try', 'wrong', 'none'].map((grade, stop) => ({
+      stop,
+      grade,
+      ask: `Question ${stop}?`,
+      chosen: ['a', 'b'].slice(0, stop),
+    }));
+    const sheet = {
+      name: 'Ana',
+      notes: 'A note.',
+      challenge: 'Mend it',
+      answers,
+      tries: 1,
+      changes: [
+        { label: 'crash n1', us: 2e6 },
+        { label: 'heal', us: 3e6 },
+      ],
+      branch: 'a recording',
+    };
+    const session = (own: object | null) => ({
+      getSnapshot: `=() => (${JSON.stringify({ submission: own, run: { event: 5 } })})`,
+      open: '$open',
+      submission: '=(details) => (calls.push(details), Promise.resolve("text"))',
+    });
+    const reading = (changes: object) => ({
+      submission: { ...sheet, ...changes },
+      session: session(null),
+      onAgain: '$again',
+      onClose: '$close',
+    });
+    await harness.look('all', 'lesson/submission/viewer SubmissionViewer', reading({}));
+    await harness.clickAll();
+    await harness.look(
+      'little',
+      'lesson/submission/viewer SubmissionViewer',
+      reading({ notes: '', challenge: null, answers: [], tries: 0, changes: [], branch: null }),
+    );
+    await harness.look(
+      'one of each',
+      'lesson/submission/viewer SubmissionViewer',
+      reading({ answers: answers.slice(0, 1), changes: sheet.changes.slice(1) }),
+      '.sheet',
+    );
+    const play = (state: object) => ({
+      getSnapshot: `=() => (${JSON.stringify({ challenge: { title: 'Mend it' }, error: null, ...state })})`,
+    });
+    const form = (own: object | null, more = {}) => ({
+      page,
+      session: session(own),
+      play: null,
+      onClose: '$close',
+      ...more,
+    });
+    await harness.look('a form', 'lesson/submission/form SubmissionForm', form(null));
+    await harness.page.getByLabel('Your name').fill(' Ben ');
+    await harness.page.getByLabel('Notes').fill(' My notes ');
+    const [download] = await Promise.all([
+      harness.page.waitForEvent('download'),
+      harness.page.getByText('Save as a recording').click(),
+    ]);
+    harness.note('saved', [
+      download.suggestedFilename(),
+      await harness.calls(),
+      await harness.page.getByRole('status').textContent(),
+    ]);
+    const branches = [
+      { name: 'trunk', isCurrent: false },
+      { name: 'branch 1', isCurrent: true },
+    ];
+    await harness.look(
+      'of a sheet, with play',
+      'lesson/submission/form SubmissionForm',
+      form(sheet, { page: { ...page, lesson: null, branches }, play: play({ isAhead: true }) }),
+    );
+    await harness.page.getByLabel('Your name').fill('Cleo');
+    await harness.look(
+      'again',
+      'lesson/submission/form SubmissionForm',
+      form(null, {
+        play: play({ isAhead: true, error: 'No.' }),
+        page: { ...page, branches: branches.map((line) => ({ ...line, isCurrent: !line.isCurrent })) },
+      }),
+    );
+    await harness.page.getByText('Copy link').click();
+    await harness.page.getByText('Copied').waitFor();
+    harness.note('link', await harness.run("web.link.decodeRun((await navigator.clipboard.readText()).split('#')[1])"));
+    await harness.pin('sheet');
+  });
+});
