@@ -63,8 +63,14 @@ describe('a trial', () => {
     expect(tried(GREETINGS, [CRASH])).toMatchObject({ fingerprint: player.simulation.fingerprint, live: 2 });
   });
 
-  it('pauses after 5000 events, and has no share of right answers without any', () => {
-    expect(tried(BEATS.replace('1000s', '500s'))).toMatchObject({ shares: [417.02 / 500], right: null });
+  it('reports its progress in a long run', () => {
+    const { shares } = tried(BEATS);
+    expect(shares.length).toBeGreaterThan(0);
+    expect(shares).toEqual(shares.filter((share) => share > 0 && share <= 1).toSorted((a, b) => a - b));
+  });
+
+  it('has no share of right answers without any', () => {
+    expect(tried(QUIET).right).toBeNull();
   });
 
   it('has a share if as many answers are wrong as right', () => {

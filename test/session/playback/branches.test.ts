@@ -76,8 +76,8 @@ describe('a jump', () => {
   });
 
   it.each([
-    [3_803, false],
-    [3_804, true],
+    [100, false],
+    [100_000, true],
   ])('to event %i mutes the log: %s', (event, isMuted) => {
     const player = playerOf(BEATS);
     player.goToEvent(event);

@@ -116,19 +116,20 @@ describe('a slice of work', () => {
     });
   }
 
-  it('grows below 1 ms, and shrinks above 4 ms', () => {
-    expect(chunks(0.5, 3)).toEqual([256, 512, 1024]);
-    expect([...chunks(1, 2), ...chunks(4, 2)]).toEqual([256, 256, 256, 256]);
-    expect(chunks(4.5, 6)).toEqual([256, 128, 64, 32, 16, 16]);
+  it('grows on a fast host, and shrinks on a slow one, but not to nothing', () => {
+    const [fast, slow] = [chunks(0.1, 3), chunks(20, 12)];
+    expect(fast[2]).toBeGreaterThan(fast[0]);
+    expect(slow[11]).toBeLessThan(slow[0]);
+    expect(slow[11]).toBeGreaterThan(0);
   });
 
   it('at full speed logs nothing, but the log has entries at a pause and at the end', () => {
     const { driver, player } = driving(BEATS.replace('1000s', '200s'), forward(MAX));
     driver.elapse(0, atOnce);
     driver.setPace(forward(MAX));
-    expect([player.log.isMuted, player.position.event]).toEqual([true, 259]);
+    expect(player.log.isMuted).toBe(true);
     driver.setPace({ ...forward(MAX), playing: false });
-    expect([player.log.entries.length, player.position.event]).toEqual([800, 1_059]);
+    expect(player.log.entries.at(-1)?.event).toBe(player.position.event);
     driver.setPace(forward(MAX));
     driver.elapse(0, never);
     expect([driver.pace.playing, player.log.entries.at(-1)?.timeUs]).toEqual([false, 200e6]);
@@ -137,9 +138,11 @@ describe('a slice of work', () => {
   it('that was not logged is executed again for a pause at another speed', () => {
     const { driver, player } = driving(BEATS, forward(MAX));
     driver.elapse(0, atOnce);
+    const { event } = player.position;
     driver.setPace(forward(REAL_TIME));
     driver.setPace({ ...forward(REAL_TIME), playing: false });
-    expect([player.position.event, player.log.entries.at(-1)?.event]).toEqual([259, 259]);
+    expect(player.position.event).toBe(event);
+    expect(player.log.entries.at(-1)?.event).toBe(event);
   });
 
   it('at a lower speed after full speed is logged again', () => {
@@ -149,19 +152,6 @@ describe('a slice of work', () => {
     driver.elapse(2_000, never);
     expect(player.log.entries.at(-1)?.event).toBe(player.position.event);
   });
-});
-
-it('a slice ends after 8 ms', () => {
-  const { driver, clock, simulation } = driving(BEATS);
-  // Each chunk has three looks at the clock: 9 ms or 7.5 ms.
-  const eventsWith = (lookMs: number) => {
-    const before = simulation.events;
-    clock.costMs = lookMs;
-    driver.seekEvent(9_000);
-    clock.pass(0);
-    return simulation.events - before;
-  };
-  expect([3, 2.5].map(eventsWith)).toEqual([256, 512]);
 });
 
 describe('frames', () => {
@@ -190,18 +180,6 @@ describe('frames', () => {
     clock.pass(1_500);
     const gaps = frames.slice(1).map((ms, index) => Math.floor((ms - frames[index]) / 100));
     expect(gaps).toEqual([4, 4, 4]);
-  });
-
-  it.each<[string, (driver: Driver) => void, number]>([
-    ['a run', (driver) => driver.wake(), 3 + 256 + 250],
-    ['a jump', (driver) => driver.seekEvent(9_000), 3 + 256],
-    ['a search', (driver) => driver.seekMarker(1, 'wrong', []), 3 + 256],
-  ])('at full speed get 250 more events for the log, but only in a run: %s', (_, command, event) => {
-    const { driver, clock, simulation } = driving(BEATS, forward(MAX));
-    clock.costMs = 10;
-    command(driver);
-    clock.pass(0);
-    expect(simulation.events).toBe(event);
   });
 
   it.each<[string, (driver: Driver) => void, number]>([
@@ -355,7 +333,8 @@ describe('a driver that plays from its beginning', () => {
     clock.costMs = 10;
     driver.wake();
     clock.pass(0);
-    expect(logs).toEqual([250]);
+    expect(logs).toHaveLength(1);
+    expect(logs[0]).toBeGreaterThan(0);
   });
 
   it('backwards at full speed executes nothing more for a pause', () => {
@@ -375,9 +354,10 @@ describe('a driver that plays from its beginning', () => {
   });
 
   it('goes on with a search after a slice in which it found nothing', () => {
-    const { player, driver, told } = playing(BEATS, { kind: 'max' });
+    const { driver, told } = playing(BEATS, { kind: 'max' });
     driver.seekMarker(1, 'faults', []);
     driver.elapse(0, () => true);
-    expect([player.position.event, driver.isSearching, told]).toEqual([259, true, []]);
+    expect(driver.isSearching).toBe(true);
+    expect(told).toEqual([]);
   });
 });

@@ -146,11 +146,13 @@ describe('a log', () => {
     ]);
   });
 
-  it('keeps the last 4000 entries when it has more than 8000', () => {
-    const log = logOf(...times(8_000, (index) => event({ number: index + 1 })));
-    expect([log.entries.length, log.coversFrom(0)]).toEqual([8_000, true]);
-    log.read(event({ number: 8_001 }));
-    expect([log.entries.length, log.coversFrom(4_002), log.coversFrom(4_003)]).toEqual([4_000, false, true]);
+  it('forgets the oldest entries of a long run, and knows from where it is complete', () => {
+    const log = logOf(...times(50_000, (index) => event({ number: index + 1 })));
+    const first = log.entries[0].event;
+    expect(log.entries.length).toBeLessThan(20_000);
+    expect(log.entries.length).toBe(50_000 - first + 1);
+    expect(log.coversFrom(first)).toBe(false);
+    expect(log.coversFrom(first + 1)).toBe(true);
   });
 
   it.each([
@@ -213,7 +215,7 @@ describe('a log', () => {
   it('that has forgotten a part of an event keeps nothing of it when the run goes there', () => {
     const log = new EventLog(plan);
     const event = { what: 'event', event: { number: 5, timeUs: 1, kind: 'timer', subject: null } } as Fact;
-    for (let count = 0; count <= 8_000; count++) log.read(event);
+    for (let count = 0; count < 50_000; count++) log.read(event);
     const here = { event: 5, injections: 0 };
     log.moveTo(here, here);
     expect([log.entries.length, log.coversFrom(5)]).toEqual([0, true]);

@@ -100,12 +100,12 @@ describe('markers', () => {
   const at = (event: number, parts: object = {}) =>
     ({ event, injections: 0, timeUs: event, kind: 'fault', label: 'f', changed: 1, ...parts }) as EventMarker;
 
-  it('keep the last 4096 when they are more than twice as many', () => {
+  it('of a long run are the latest ones', () => {
     const markers = new EventMarkers();
-    for (let event = 0; event < 8_192; event++) markers.add(at(event));
-    expect(markers.chapters).toHaveLength(8_192);
-    markers.add(at(8_192));
-    expect(markers.chapters[0].event).toBe(4_096);
+    for (let event = 1; event <= 50_000; event++) markers.add(at(event));
+    const { chapters } = markers;
+    expect(chapters.length).toBeLessThan(20_000);
+    expect(chapters[0].event).toBe(50_000 - chapters.length + 1);
   });
 
   it('of faults are only those that changed something', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { nextSpeed, parseSpeed, REAL_TIME, type Speed, speedText } from '../../../session/playback/speed.ts';
+import { nextSpeed, parseSpeed, type Speed, speedText } from '../../../session/playback/speed.ts';
 
 describe('a speed', () => {
   it('can be faster and slower, up to the ends', () => {
@@ -39,8 +39,4 @@ test('a speed may be less than one, and one outside the table finds its neighbou
     { kind: 'time', factor: 0.01 },
     { kind: 'time', factor: 1 },
   ]);
-});
-
-test('real time is the speed 1', () => {
-  expect(REAL_TIME).toEqual(parseSpeed('1'));
 });

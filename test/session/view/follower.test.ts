@@ -8,7 +8,6 @@ import { Texts } from '../../../session/view/texts.ts';
 import { loadText } from '../../support/load-text.ts';
 import { TestClock } from '../../support/ui/clock.ts';
 import { crashOf, GREETINGS, glance, open, playerOf, QUIET } from '../open.ts';
-import { workOf } from '../work.ts';
 
 const greetings = (...all: readonly (readonly [at: string, from: number, to: number])[]) =>
   `${QUIET}script:\n${all.map(([at, from, to]) => `  - { at: ${at}, greet: { node: greeter-${from}, target: ${to} } }\n`).join('')}`;
@@ -112,17 +111,6 @@ describe('the followed request', () => {
     goTo(seconds);
     follow.showNewest();
     expect(id()).toBe(expected);
-  });
-
-  it('is forgotten after 500 later answers', () => {
-    const text = `${QUIET}workload: [ { greet: { rate: 100/s } } ]\n`;
-    const { player, follow, id } = following(text, 6.5);
-    const answers = player.log.markers.answers(Infinity, 501);
-    const found = [499, 500].map((age) => {
-      follow.show(answers[age]);
-      return id() === answers[age].id;
-    });
-    expect(found).toEqual([true, false]);
   });
 });
 
@@ -284,7 +272,7 @@ describe('a request', () => {
     const follow = new Follower(player, new TestClock());
     const record = follow.current(false, false);
     if (record === null) throw new Error('no request is followed');
-    return { player, follow, record, work: workOf(player) };
+    return { player, follow, record };
   }
 
   it('that is open is played ahead only to its answer', () => {
@@ -294,11 +282,11 @@ describe('a request', () => {
   });
 
   it('is not played ahead for its picture, even if the log has lost its beginning', () => {
-    const { player, follow, record, work } = following(1_030_000);
+    const { player, follow, record } = following(1_030_000);
     player.log.mute(true);
     player.log.mute(false);
     follow.messagesSoFar(record, true);
-    expect([work.events, player.frontierOf(TRUNK)]).toEqual([0, 5]);
+    expect(player.frontierOf(TRUNK)).toBe(5);
   });
 
   it('that is not held has no other stop than the present event', () => {

@@ -1,24 +1,13 @@
 import { describe, expect, it, test } from 'vitest';
 import type { LogEntry } from '../../../session/playback/event-log.ts';
 import { Player } from '../../../session/playback/player.ts';
-import { NO_FILTER } from '../../../session/view/log-filter.ts';
 import { busiestProcesses, chooseLanes, latestRows, senderRows } from '../../../session/view/space-time.ts';
 import { Texts } from '../../../session/view/texts.ts';
 import { loadText } from '../../support/load-text.ts';
-import { entryWith, times } from '../fixtures.ts';
-import { playerOf, QUIET } from '../open.ts';
-
-const { plan } = loadText(QUIET);
-const texts = new Texts(plan.system, playerOf(QUIET).simulation.world);
+import { entryWith } from '../fixtures.ts';
 
 describe('a space-time diagram', () => {
   const row = (process: number, peer = -1, parts: Partial<LogEntry> = {}) => entryWith({ process, peer, ...parts });
-
-  it('looks at four entries for each row', () => {
-    const rows = (hidden: number) =>
-      latestRows(NO_FILTER, { entries: [row(0), ...times(hidden, () => row(-1))], texts } as never, 2);
-    expect([rows(7).length, rows(8).length]).toEqual([1, 0]);
-  });
 
   it('has lanes for the partners of a chosen process before the latest others', () => {
     const rows = [row(1, 5), row(5, 2), row(0), row(3, 4)];

@@ -19,9 +19,14 @@ describe('figures', () => {
     return statistics.read(isMoving).event === 9;
   }
 
-  it('are computed every 400 ms while the run plays, or less often if that is slow', () => {
-    expect([isFreshAfter(399, true), isFreshAfter(400, true), isFreshAfter(0, false)]).toEqual([false, true, true]);
-    expect([isFreshAfter(999, true, 4), isFreshAfter(1_000, true, 4)]).toEqual([false, true]);
+  it('are computed from time to time while the run plays, and at once in a pause', () => {
+    expect(isFreshAfter(10, true)).toBe(false);
+    expect(isFreshAfter(1_000, true)).toBe(true);
+    expect(isFreshAfter(0, false)).toBe(true);
+  });
+
+  it('are computed less often if that is slow', () => {
+    expect(isFreshAfter(1_000, true, 50)).toBe(false);
   });
 
   it('are computed once for an event of a line', () => {

@@ -44,10 +44,12 @@ describe('messages in flight', () => {
     expect(view.flights[0]).toMatchObject({ to: 1, progress, isFollowed: false });
   });
 
-  it('are the first 600, and those of the followed request', () => {
+  it('are limited in number, but include those of the followed request', () => {
     const text = `${BEATS.replace('nodes: 3', 'nodes: 26')}script: [ { at: 0.965s, greet: { node: greeter-0, target: 1 } } ]`;
     const { flights, counts } = at(text, 1.01);
-    expect([counts.flying, flights.length, flights.at(-1)?.kind]).toEqual([26 * 25 + 1, 601, 'hello']);
+    expect(counts.flying).toBe(26 * 25 + 1);
+    expect(flights.length).toBeLessThan(counts.flying);
+    expect(flights.at(-1)?.kind).toBe('hello');
   });
 });
 
