@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { columnLayout, leafLines } from '../../../cli/diff/columns.ts';
+import { columnLayout, leafLines, sideBySide } from '../../../cli/diff/columns.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };
@@ -10,4 +10,27 @@ test('two runs have the width of the terminal, but at least 60 columns', () => {
   expect([40, 200].map(widthIn)).toEqual([60, 200]);
   const many = Array.from({ length: 13 }, () => ({ path: '', left: 1, right: 2 }));
   expect(leafLines(many, 60).at(-1)).toBe('  and 1 other difference');
+});
+
+test('two texts stand side by side, with a mark where they differ', () => {
+  expect(sideBySide('the same', 'the same', 41)).toEqual(['  the same             the same']);
+  expect(sideBySide('one two three four five', 'a', 41)).toEqual([
+    '  one two three four | a',
+    '  five               |',
+  ]);
+  expect(sideBySide('', 'x'.repeat(20), 41)).toEqual([`${' '.repeat(21)}| ${'x'.repeat(18)}`, `${' '.repeat(21)}| xx`]);
+});
+
+test('twelve differences are shown, each with 200 characters', () => {
+  const many = Array.from({ length: 14 }, (_, index) => ({ path: `p${index}`, left: index, right: undefined }));
+  const lines = leafLines(many, 41);
+  expect([lines.length, lines[0], lines.at(-1)]).toEqual([
+    13,
+    '  p0: 0              | p0: (nothing)',
+    '  and 2 other differences',
+  ]);
+  expect(leafLines(many.slice(0, 12), 41)).toHaveLength(12);
+  const [long] = leafLines([{ path: '', left: 'x'.repeat(200), right: 'y'.repeat(199) }], 1000);
+  expect(long.trim()).toBe(`${'x'.repeat(200)}${' '.repeat(297)} | ${'y'.repeat(199)}`);
+  expect(leafLines([{ path: '', left: 'x'.repeat(201), right: 1 }], 1000)[0]).toContain(`${'x'.repeat(200)}…`);
 });

@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { describeStateDifference } from '../../../cli/diff/version-difference.ts';
+import { describeStateDifference, summarizeReport, versionDifferenceLines } from '../../../cli/diff/version-difference.ts';
 import { type MakeRun, StateComparison } from '../../../sim/compare/states.ts';
 import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { greeter, greeters } from '../../support/systems/greeters.ts';
 import { customGreeters } from '../custom-greeters.ts';
+import type { Report } from '../../../sim/report/report.ts';
+import { inShell } from '../../support/cli/fake-shell.ts';
 
 /** Greeters whose first state has more in it, and that count their inputs. */
 function greetersWith(more: (patienceUs: number, self: number) => object = () => ({}), others: object = {}) {
@@ -45,4 +47,66 @@ describe('two versions of the code', () => {
   test('name the parts that only one has, also if all others are the same', () => {
     expect(compared({ size: 1 }, { size: 1, added: 1 })).toEqual({ state: null, notCompared: ['added'] });
   });
+});
+
+test('the outcome of a run is what a user notices first', () => {
+  const report = {
+    result: 'failed',
+    expectations: [
+      { text: 'a: always', result: 'passed', finding: 'held' },
+      { text: 'b: always', result: 'failed', finding: 'false at 4s' },
+    ],
+    operations: [{ plural: 'lookups', verdicts: [{ verdict: 'wrong', count: 3 }] }],
+    messages: { sent: 7 },
+  } as unknown as Report;
+  expect(summarizeReport(report)).toEqual({
+    result: 'failed',
+    'a: always': 'passed',
+    'b: always': 'false at 4s',
+    'lookups wrong': 3,
+    'messages sent': 7,
+  });
+});
+
+test('two versions of the code', async () => {
+  const same = { against: 'HEAD~1', state: null, notCompared: [], outcomes: [], events: 1 };
+  const state = {
+    ...{ us: 2_000_000, process: 'n1', differences: [{ path: 'a', left: 1, right: 2 }] },
+    ...{
+      before: [{ event: 3, text: 'a timer' }],
+      now: [
+        { event: 3, text: 'a timer' },
+        { event: 4, text: 'a message' },
+      ],
+    },
+  };
+  const outcomes = [{ path: 'result', left: 'passed', right: 'failed' }];
+  const { out } = await inShell(async (shell) => {
+    for (const difference of [same, { ...same, notCompared: ['b', 'c.d'], state, outcomes }])
+      shell.out.write(`${versionDifferenceLines(difference, false, shell).join('\n')}\n\n`);
+    return 0;
+  });
+  expect(out).toMatchInlineSnapshot(`
+    "  HEAD~1                                          | now
+
+    All states are the same, in 1 event.
+
+    The outcomes are the same.
+
+      HEAD~1                                          | now
+
+    Only one version has these parts of a state, so they are not compared: b, c.d
+
+    The first state that differs: n1, at 2s
+      a: 1                                            | a: 2
+
+    What led to it
+      event 3: a timer                                  event 3: a timer
+      (nothing)                                       | event 4: a message
+
+    The outcomes
+      result: passed                                  | result: failed
+
+    "
+  `);
 });

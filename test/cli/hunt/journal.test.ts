@@ -1,10 +1,11 @@
 import fs, { mkdtempSync, readFileSync, utimesSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { createJournal, resumeJournal } from '../../../cli/hunt/journal.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
+import { join } from 'node:path';
+import { expect, test, describe } from 'vitest';
+import { createJournal, resumeJournal } from '../../../cli/hunt/journal.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { failing, messageOf, replace } from '../../support/cli/outside.ts';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 
 const root = temporaryFolder();
 const newEnv = () => ({ PEERSCOPE_COMMAND: 'ps', INIT_CWD: mkdtempSync(join(root, 'hunt-')) });
@@ -54,4 +55,40 @@ test('the newest journal of the same runs is resumed', () => {
     `${journals[0]}: cannot be resumed, because it has other runs\n  runs: found "same", expected "none"\n  hint: `,
   );
   expect(() => resumeJournal(folder, { runs: 'x'.repeat(100) }, {})).toThrow('\n  runs: it has changed\n');
+});
+
+describe('a journal', () => {
+  test('returns its entries, without an incomplete last line, and can be continued', () => {
+    const out = join(folder, 'journal');
+    const head = { command: 'test', text: 'several\nlines' };
+    const first = createJournal(out, head, {});
+    for (const entry of [1, 2]) first.journal.append(entry as never);
+    appendFileSync(join(out, 'journal.ndjson'), '{"torn');
+    const second = resumeJournal(out, head, {});
+    expect(second.earlier).toEqual([1, 2]);
+    second.journal.append(3 as never);
+    expect(resumeJournal(out, head, {}).earlier).toEqual([1, 2, 3]);
+  });
+
+  test('of another version is refused, with both versions', () => {
+    const out = join(folder, 'version');
+    const { file } = createJournal(out, {}, {}).journal;
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/"engine":"[^"]+"/, '"engine":"0.0.1"'));
+    expect(() => resumeJournal(out, {}, {})).toThrow(/engine: found "0\.0\.1", expected "\d+\.\d+\.\d+"/);
+  });
+
+  test('of other code is refused, with both hashes; one that names no code is not', () => {
+    const [named, unnamed] = ['code', 'no-code'].map((name) => join(folder, name));
+    createJournal(named, { code: 'aaa' }, {});
+    expect(() => resumeJournal(named, { code: 'bbb' }, {})).toThrow('code: found "aaa", expected "bbb"');
+    const { file } = createJournal(unnamed, {}, {}).journal;
+    expect(resumeJournal(unnamed, { code: 'bbb' }, {}).journal.file).toBe(file);
+  });
+
+  test('with a damaged line in its middle is refused, with the line', () => {
+    const out = join(folder, 'damaged');
+    const { file } = createJournal(out, {}, {}).journal;
+    appendFileSync(file, '1\n{"half\n3\n');
+    expect(() => resumeJournal(out, {}, {})).toThrow(/journal\.ndjson:3: found a damaged line/);
+  });
 });

@@ -3,6 +3,14 @@ import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { comparisonLines } from '../../../cli/study/comparison.ts';
 import { estimateRows } from '../../../cli/study/tables.ts';
 import { resultsOf } from '../../support/sim/study-results.ts';
+import { reportHtml } from '../../../cli/study/report.ts';
+import { exitCodeFor } from '../../../cli/study/study.ts';
+import { resultLines } from '../../../cli/study/text.ts';
+import { systems } from '../../../protocols/registry.ts';
+import { Results } from '../../../sim/study/results.ts';
+import { executeTask, PlanCache } from '../../../sim/study/run.ts';
+import { inShell } from '../../support/cli/fake-shell.ts';
+import { SCENARIO, studyWith } from '../../support/sim/studies.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
 
@@ -14,4 +22,35 @@ test('a published value without a band is shown, but not judged', () => {
     '  ○ published',
     '  The study does not say which figures count as the same.',
   ]);
+});
+
+/** On a full ring of eight peers, lookups need one and a half forwardings in the mean. */
+function resultsWith(published: string): Results {
+  const ring = 'set: { config.idBits: 3, config.maintenance: off, config.successors: 1 }\nvary: { nodes: [8] }\n';
+  const results = new Results(studyWith(`${ring}repeat: 2\nsource: A paper\npublished: ${published}`));
+  const plans = new PlanCache(SCENARIO, systems);
+  for (const task of results.missing()) results.add(executeTask(task, plans));
+  return results;
+}
+
+test('a figure outside its band is marked everywhere, and the command fails', async () => {
+  const table = '[[nodes, path length, within, path length = 3, within], [8, 1.5, 0.2, 50%, 10%]]';
+  const results = resultsWith(table);
+  await inShell(async (shell) => {
+    const text = resultLines(results, paletteFor(shell.out, false, {}), 80).join('\n');
+    expect(text).toMatch(/8 +2 +1\.\d+ ± [\d.]+ +1\.5 /);
+    expect(text).toMatch(/✗ 50 /);
+    expect(text).toMatch(/1 of 2 figures are within their bands\. Outside:\n +- path length = 3, nodes 8: 1\d/);
+    return 0;
+  });
+  expect(estimateRows(results).map((row) => row.slice(-4))).toEqual([
+    ['published', 'band from', 'band to', 'within the band'],
+    [1.5, 1.3, 1.7, 'yes'],
+    [0.5, 0.45, 0.55, 'no'],
+  ]);
+  const html = reportHtml({ results, links: ['run.html#'], code: '', style: '' });
+  expect(html).toContain('Compared with: A paper');
+  expect(html).toMatch(/◇ published/);
+  expect(exitCodeFor(results)).toBe(1);
+  expect(exitCodeFor(resultsWith('[[nodes, path length, within], [8, 1.5, 0.2]]'))).toBe(0);
 });

@@ -1,8 +1,10 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { writeFileSync, mkdirSync } from 'node:fs';
+import { join, dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { JOURNAL, readJournals, studyJournal } from '../../../cli/study/journal.ts';
+import { JOURNAL, readJournals, studyJournal, type JournalLine } from '../../../cli/study/journal.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { sortJournal } from '../../../cli/study/study.ts';
+import { resultsOf } from '../../support/sim/study-results.ts';
 
 const folder = temporaryFolder();
 const at = (name: string) => join(folder, name);
@@ -26,5 +28,42 @@ describe('the journal of a study', () => {
   test('is refused where nothing can be written', () => {
     writeFileSync(at('file'), '');
     expect(() => studyJournal(at('file'), {})).toThrow(`${at('file')}: it cannot be written: `);
+  });
+});
+
+const env = { npm_lifecycle_event: 'sim', INIT_CWD: temporaryFolder() };
+
+function write(file: string, text: string): void {
+  mkdirSync(dirname(join(env.INIT_CWD, file)), { recursive: true });
+  writeFileSync(join(env.INIT_CWD, file), text);
+}
+
+const writeJournal = (file: string, lines: readonly object[]) =>
+  write(file, lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+
+describe('journals', () => {
+  const line = (run: string, code: string, fingerprint = 'f', events = 1) =>
+    ({ run, code, fingerprint, events }) as JournalLine;
+
+  test('are read in the order of their names, and the first line of a run counts', () => {
+    writeJournal('a/journal.ndjson', [line('x', 'new', 'f', 2), line('x', 'old', 'g')]);
+    writeJournal('a/journal-1-of-2.ndjson', [line('y', 'new'), line('x', 'new')]);
+    writeJournal('a/journal-old.ndjson', [line('z', 'new')]);
+    expect(readJournals(['a'], env)).toEqual([line('y', 'new'), line('x', 'new'), line('x', 'old', 'g')]);
+  });
+
+  test('must agree about a run', () => {
+    writeJournal('b/journal.ndjson', [line('y', 'new'), line('x', 'new')]);
+    writeJournal('c/journal.ndjson', [line('x', 'new', 'g')]);
+    expect(() => readJournals(['b', 'c'], env)).toThrow(
+      `${join('c', 'journal.ndjson')}:1: this run has another fingerprint than in ${join('b', 'journal.ndjson')}:2`,
+    );
+  });
+
+  test('keep the lines of other studies and other code behind their own', () => {
+    const results = resultsOf('repeat: 2', () => ({ values: {} }));
+    const [one, two] = results.runs().map((run) => ({ ...run, code: 'new' }));
+    const others = [line('x', 'new'), { ...one, code: 'old' }];
+    expect(sortJournal(results, [others[0], two, others[1]], 'new')).toEqual([one, two, ...others]);
   });
 });

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import { runColumns } from '../../../cli/study/tables.ts';
-import { resultsOf } from '../../support/sim/study-results.ts';
+import { runColumns, estimateRows, runsParquet } from '../../../cli/study/tables.ts';
+import { resultsOf, type Numbers } from '../../support/sim/study-results.ts';
+import { plotFile } from '../../../cli/study/plot-file.ts';
+import { buildPanels } from '../../../sim/study/panels.ts';
 
 test('a run has its value in its column, or infinity if it did not end, or none', () => {
   const results = resultsOf('repeat: 3\nmeasure: convergence time', (_, seed) =>
@@ -9,4 +11,29 @@ test('a run has its value in its column, or infinity if it did not end, or none'
       : { values: {}, unended: seed === 2 ? ['convergence time'] : [] },
   );
   expect(runColumns(results).at(-1)?.data).toEqual([0, Infinity, null]);
+});
+
+const shares = (set: string): Numbers => ({
+  values: { 'lookups wrong': set.includes('nodes=8') ? 0 : 0.02, 'lookups judged': 1_000 },
+});
+
+test('a study without factors has one cell, and one row for each measure', () => {
+  const results = resultsOf('repeat: 4\nmeasure: [lookups wrong, time-outs]', shares);
+  expect(results.cells().map(({ cell, runs }) => [cell.name, runs.length])).toEqual([['all runs', 4]]);
+  const [head, ...rows] = estimateRows(results);
+  expect(head.slice(0, 4)).toEqual(['measure', 'unit', 'runs', 'mean']);
+  expect(rows.map((row) => row.slice(0, 4))).toEqual([
+    ['lookups wrong', 'ratio', 4, 0.02],
+    ['time-outs', 'contacts', 0, null],
+  ]);
+  expect(plotFile(buildPanels(results)[0])).toContain('>lookups wrong (%)</text>');
+});
+
+test('a factor may have the name of a measure', () => {
+  const results = resultsOf('vary: { time-outs: { network.loss: [0, 0.1] } }\nrepeat: 2\nmeasure: time-outs', () => ({
+    values: { 'time-outs': 3 },
+  }));
+  const names = runColumns(results).map(({ name }) => name);
+  expect(names).toEqual(['time-outs (varied)', 'seed', 'fingerprint', 'events', 'time-outs']);
+  expect(runsParquet(results).length).toBeGreaterThan(100);
 });

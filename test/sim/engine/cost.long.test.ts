@@ -16,7 +16,7 @@ const { ringRun } = await import('../../../bench/timers.ts');
 const { reachableBytes } = await import('../../../bench/measure.ts');
 const { SECOND } = await import('../../../sim/index.ts');
 const { systems } = await import('../../../protocols/registry.ts');
-const { problemsOf, run } = await import('../../sweep/support.ts');
+const { problemsOf, run } = await import('../../e2e/scenarios/sweep.ts');
 
 /** What of a simulation is needed here; the loads have types of their own. */
 interface Run {
@@ -118,7 +118,7 @@ describe('a whole run', () => {
   test.each([...systems.keys()])('of %s executes no more code', (system) => {
     expect(RUNS, 'add a run for this system').toHaveProperty(system);
     const [file, now] = RUNS[system];
-    const text = readFileSync(join(import.meta.dirname, '../../sweep/runs', file), 'utf8');
+    const text = readFileSync(join(import.meta.dirname, '../../e2e/scenarios/testdata/metrics', file), 'utf8');
     // The schema of the system is made only once.
     problemsOf(text);
     const work = counter.count(() => run(text));

@@ -1,7 +1,8 @@
-import { expect, it } from 'vitest';
-import { gradeAnswers } from '../../../sim/lesson/grade-answers.ts';
+import { expect, it, describe } from 'vitest';
+import { gradeAnswers, areValuesAllowed, compareLessons } from '../../../sim/lesson/grade-answers.ts';
 import { NO_PROGRESS } from '../../../sim/lesson/progress.ts';
 import { lessonNamed } from '../../support/sim/course.ts';
+import { EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO } from '../../support/sim/small-lessons.ts';
 
 const NAME = '03-two-neighbours-crash';
 
@@ -14,4 +15,50 @@ it.each([
   [['no choice', '42'], 'none'],
 ])('the choices %j are marked %s', (chosen, mark) => {
   expect(gradeAnswers(lessonNamed(NAME), { ...NO_PROGRESS, answers: { 1: chosen } })[1].grade).toBe(mark);
+});
+
+describe('marks', () => {
+  it.each([
+    [[], 'none', []],
+    [['b'], 'first try', ['b']],
+    [['a', 'b'], 'second try', ['a', 'b']],
+    [['a'], 'wrong', ['a']],
+    [['a', 'c', 'b'], 'wrong', ['a', 'c']],
+    [['a', 'a', 'b'], 'wrong', ['a']],
+    [['b', 'a'], 'first try', ['b']],
+    [['z', 'b'], 'none', []],
+  ])('the answers %j are marked as %s', (given, mark, chosen) => {
+    const lesson = lessonWith([NOTE, THINK, PEERS, PEERS.replace('ask: Who?,', ''), TWO]);
+    expect(gradeAnswers(lesson, { ...NO_PROGRESS, answers: { 2: given } })).toEqual([
+      { stop: 2, grade: mark, chosen },
+      { stop: 4, grade: 'none', chosen: [] },
+    ]);
+  });
+
+  it.each([
+    [{ size: 3, on: false }, true],
+    [{ size: 3, on: true }, false],
+    [{ size: 4, on: false }, false],
+    [{ size: 2 }, false],
+    [{ size: 2, on: false, other: 1 }, false],
+  ])('the values %j are allowed: %s', (values, expected) => {
+    expect(areValuesAllowed(lessonWith([NOTE], `{ ${EXERCISE} }`).exercise!, values)).toBe(expected);
+  });
+
+  it.each([
+    ['What?', 'How?', ['questions']],
+    ['green', 'blue', ['questions']],
+    ['right: b', 'right: c', ['right answers']],
+    ['text: red', 'text: pink', ['questions', 'right answers']],
+    ['7, 8', '7', ['exercise']],
+    ['atMost: 1', 'atMost: 2', ['exercise']],
+    ['1, 2, 3', '1, 2', ['exercise']],
+    [EXERCISE, '', ['exercise']],
+    ['a, b, c, d', 'd, c, b, a', []],
+    ['switch', 'lever', []],
+    ['Too cold.', 'No.', []],
+  ])('a copy of the lesson with change %# differs in some parts', (from, to, parts) => {
+    const copy = lessonWith([LIST.replace(from, to), PEERS.replace(from, to)], `{ ${EXERCISE.replace(from, to)} }`);
+    expect(compareLessons(lessonWith([LIST, PEERS], `{ ${EXERCISE} }`), copy)).toEqual(parts);
+  });
 });

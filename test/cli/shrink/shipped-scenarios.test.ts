@@ -1,0 +1,85 @@
+/** The command `shrink`: how small a scenario becomes, and the story that it tells. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { counterexampleYaml } from '../../../sim/hunt/counterexamples.ts';
+import { runScenario } from '../../../sim/hunt/run.ts';
+import { scenarioForSeed } from '../../../sim/hunt/swarm.ts';
+import { entriesOf, type RawMap } from '../../../sim/scenario/raw.ts';
+import { command, hunted, plainOf, scenario, systems } from '../../support/cli/commands.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { isLong } from '../../support/long.ts';
+
+const folder = temporaryFolder();
+
+interface Shrunk {
+  readonly key: string;
+  readonly events: { readonly before: number; readonly after: number };
+  readonly scenario: RawMap;
+  readonly story: { readonly lines: readonly { readonly us: number }[] };
+}
+
+describe('shrink', () => {
+  test.each([
+    ['scenarios/superpeer-crash.yaml', 'no peer goes dark', 8],
+    ...(isLong ? [['scenarios/gossip-zombie.yaml', 'no zombie', 12] as const] : []),
+  ] as const)('%s: to a few events, and a story of them', async (file, property, most) => {
+    const out = join(folder, `${property}.yaml`);
+    const { code, out: text } = await command(
+      ['shrink', file, '--property', property, '--seconds', '15', '--quiet', '--json', '--out', out],
+      {
+        tickMs: 2,
+      },
+    );
+    expect(code).toBe(0);
+    const result = JSON.parse(text) as Shrunk;
+    expect(result.events.after).toBeLessThan(result.events.before / 2);
+    expect(result.story.lines.length).toBeGreaterThan(0);
+    expect(result.story.lines.length).toBeLessThanOrEqual(most);
+    const times = result.story.lines.map(({ us }) => us);
+    expect(times).toEqual([...times].sort((a, b) => a - b));
+    // What was written is a scenario that fails so, told at its end.
+    const small = readFileSync(out, 'utf8');
+    expect(small).toContain('# What leads to it:');
+    expect(runScenario(plainOf(small), { systems }).failures.map(({ key }) => key)).toContain(result.key);
+  });
+
+  test.runIf(isLong)('reduces a ring that splits after a minute of churn to a few members', async () => {
+    const file = join(folder, 'split-ring.yaml');
+    const drawn = scenarioForSeed(hunted(scenario('hunt/chord.yaml')), '10', systems);
+    const [failure] = runScenario(drawn, { systems }).failures.filter(
+      ({ property }) => property === 'at most one ring',
+    );
+    writeFileSync(file, counterexampleYaml(drawn, failure, 'Found: by hunting.'));
+    const out = join(folder, 'split-ring-small.yaml');
+    const { code, out: text } = await command(['shrink', file, '--seconds', '60', '--quiet', '--json', '--out', out], {
+      tickMs: 2,
+    });
+    expect(code).toBe(0);
+    const { key, events, scenario: small, story } = JSON.parse(text) as Shrunk;
+    expect(key).toBe(failure.key);
+    expect(events.before).toBeGreaterThan(5_000);
+    expect(events.after).toBeLessThan(1_000);
+    // What chance did is written out, and no less is left over than the churn was to leave.
+    expect(small.churn).toBeUndefined();
+    expect(entriesOf(small, 'faults').length).toBeLessThanOrEqual(8);
+    const { successors = 8 } = small.config as { successors?: number };
+    expect(successors).toBeGreaterThanOrEqual(2);
+    // With the lines that say when it begins and how it ends.
+    expect(story.lines.length + 2).toBeLessThanOrEqual(15);
+    expect(runScenario(plainOf(readFileSync(out, 'utf8')), { systems }).failures.map((each) => each.key)).toEqual([
+      key,
+    ]);
+  });
+
+  test('reports a scenario that does not fail', async () => {
+    const { code, err } = await command(['shrink', 'scenarios/superpeer-crash-hardened.yaml']);
+    expect([code, err]).toEqual([1, expect.stringMatching(/does not fail, so there is nothing to shrink/)]);
+  });
+
+  test('says that a bound on a metric failed, as the run does', async () => {
+    const expectation = ['--set', 'expect={finds correct: 100%}'];
+    const { code, err } = await command(['shrink', 'scenarios/supernode-lost-query.yaml', ...expectation]);
+    expect([code, err]).toEqual([1, expect.stringMatching(/fails only in .*\n {2}finds correct: exactly 100%/)]);
+  });
+});

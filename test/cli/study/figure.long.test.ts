@@ -1,0 +1,251 @@
+/** Tables, plots and pages of studies with unusual figures. */
+import { describe, expect, test } from 'vitest';
+import { paletteFor } from '../../../cli/shell/terminal.ts';
+import { comparisonLines, verdictText } from '../../../cli/study/comparison.ts';
+import { type PlotStyle, renderFigure, type Series, seriesName } from '../../../cli/study/figure.ts';
+import { panelLines } from '../../../cli/study/panel.ts';
+import { plotFile } from '../../../cli/study/plot-file.ts';
+import { reportHtml } from '../../../cli/study/report.ts';
+import { estimateRows, runColumns } from '../../../cli/study/tables.ts';
+import { methodText, resultLines } from '../../../cli/study/text.ts';
+import { indices } from '../../../sim/base/collections.ts';
+import type { Comparison } from '../../../sim/study/comparison.ts';
+import type { Level } from '../../../sim/study/factors.ts';
+import { buildPanels, type Panel } from '../../../sim/study/panels.ts';
+import { Results } from '../../../sim/study/results.ts';
+import { computeEstimate } from '../../../sim/study/statistics.ts';
+import { withColourNames } from '../../support/cli/colours.ts';
+import { ofValues } from '../../support/sim/observations.ts';
+import { studyWith } from '../../support/sim/studies.ts';
+import { resultsOf } from '../../support/sim/study-results.ts';
+
+const terminal = { write: () => {}, isTerminal: true, columns: 80 };
+const [coloured, plain] = [true, false].map((color) => paletteFor(terminal, color, {}));
+const withValue = (value: number) => () => ({ values: { 'time-outs': value } });
+
+const [USUAL] = buildPanels(resultsOf('vary: { nodes: [8] }\nrepeat: 1\nmeasure: time-outs', withValue(1)));
+const levelOf = (x: number | string): Level => ({
+  label: `at ${x}`,
+  number: typeof x === 'number' ? x : null,
+  edits: [],
+});
+
+/** A panel with one run for each value. */
+function panelOf(values: readonly number[], xs: readonly (number | string)[] = indices(values.length)): Panel {
+  const rows = values.map((value, cell) => ({
+    ...USUAL.rows[0],
+    cell,
+    levels: [levelOf(xs[cell])],
+    estimate: computeEstimate(ofValues([value])),
+  }));
+  return { ...USUAL, rows };
+}
+
+const LOOK: PlotStyle = {
+  attributes: {},
+  options: { width: 400 },
+  x: {},
+  y: {},
+  colours: ['red', 'blue'],
+  symbols: ['circle', 'square', 'star'],
+  legend: () => [],
+};
+
+/** The labels of an axis, each with its place in pixels. */
+function ticksOf(panel: Panel, axis: 'x' | 'y'): readonly (readonly [string, number])[] {
+  const [, group = ''] =
+    new RegExp(`aria-label="${axis}-axis tick label"(.*?)</g>`, 's').exec(renderFigure(panel, LOOK)) ?? [];
+  const texts = group.matchAll(/<text[^>]*translate\(([\d.]+),([\d.]+)\)[^>]*>([^<]*)/g);
+  return [...texts].map(([, x, y, label]) => [label, Math.round(Number(axis === 'x' ? x : y))]);
+}
+
+const labelsOf = (panel: Panel, axis: 'x' | 'y') =>
+  ticksOf(panel, axis)
+    .map(([label]) => label || '·')
+    .join(' ');
+
+describe('the vertical axis', () => {
+  test.each([
+    [[1, 5], '1 2 5'],
+    [[1, 1_999], '1 2 · 10 20 · 100 200 · 1,000'],
+    [[1, 2_000], '1 10 100 1,000'],
+    [[0, 2, 10], '1 2 5 10'],
+    [[0.2, 0.5], '0.2 0.5'],
+    [[1e14, 1e15], '100,000,000,000,000 200,000,000,000,000 500,000,000,000,000'],
+  ])('from %j, if it is logarithmic, has %s', (values, labels) => {
+    expect(labelsOf({ ...panelOf(values), isLogarithmic: true }, 'y')).toBe(labels);
+  });
+
+  test('is linear if no value is above 0', () => {
+    const panel = panelOf([-10, 0]);
+    expect(renderFigure({ ...panel, isLogarithmic: true }, LOOK)).toBe(renderFigure(panel, LOOK));
+  });
+
+  test.each([
+    [[49, 100], '0'],
+    [[50, 100], '50'],
+    [[-10, 100], '−10'],
+  ])('from %j begins at %s', (values, first) => {
+    expect(ticksOf(panelOf(values), 'y')[0][0]).toBe(first);
+  });
+});
+
+describe('the horizontal axis', () => {
+  /** Where the second of three marks is, from 0 to 1. */
+  const middleOf = (xs: readonly (number | string)[]) => {
+    const [first, second, third] = ticksOf(panelOf([1, 2, 3], xs), 'x').map(([, place]) => place);
+    return Number(((second - first) / (third - first)).toFixed(1));
+  };
+
+  test.each([
+    [[1, 4, 19], 0.2],
+    [[1, 4, 20], 0.5],
+    [[0.5, 2, 10], 0.5],
+    [[0, 4, 20], 0.2],
+    [[1, 'off', 19], 0.5],
+  ])('for %j has its second level at %d', (xs, place) => {
+    expect(middleOf(xs)).toBe(place);
+  });
+
+  test('names up to twelve levels', () => {
+    expect([12, 13].map((count) => ticksOf(panelOf(indices(count)), 'x')[0][0])).toEqual(['at 0', '0']);
+  });
+
+  test('has a dot for each level, also if only some are numbers', () => {
+    expect(renderFigure(panelOf([1, 2, 3], [1, 'off', 19]), LOOK).match(/<title>/g)).toHaveLength(3);
+  });
+});
+
+describe('lines', () => {
+  function seriesFor(count: number): readonly Series[] {
+    const panel = panelOf(indices(count));
+    const rows = panel.rows.map((row) => ({ ...row, levels: [levelOf(1), ...row.levels] }));
+    let found: readonly Series[] = [];
+    const legend = (series: readonly Series[]) => {
+      found = series;
+      return [];
+    };
+    renderFigure({ ...panel, rows, factors: [...panel.factors, ...panel.factors], lines: 1 }, { ...LOOK, legend });
+    return found;
+  }
+
+  test('stand side by side, unless there are more than twelve, and their looks repeat', () => {
+    const twelve = seriesFor(12);
+    expect([twelve[0].dx, twelve[11].dx, seriesFor(13)[0].dx]).toEqual([-38.5, 38.5, 0]);
+    expect(twelve.slice(2, 4).map(({ colour, symbol }) => `${colour} ${symbol}`)).toEqual(['red star', 'blue circle']);
+  });
+
+  test('are named by their own factor first', () => {
+    const text = 'vary: { nodes: [8], config.idBits: [9], config.successors: [2] }\nplot: { lines: config.successors }';
+    const [panel] = buildPanels(resultsOf(`${text}\nrepeat: 1`, withValue(1)));
+    expect(seriesName(panel.rows[0], panel)).toBe('config.successors 2, 9');
+  });
+
+  test('for a paper have six colours', () => {
+    const text = 'vary: { nodes: [8], config.idBits: [4, 5, 6, 7, 8, 9] }\nrepeat: 1\nmeasure: time-outs';
+    const colours = new Set(plotFile(buildPanels(resultsOf(text, withValue(1)))[0]).match(/#\w{6}/g));
+    expect(colours.size).toBe(1 + 6);
+  });
+});
+
+test.each([
+  [[null], 'The study does not say which figures count as the same.'],
+  [[true, null], 'The figure is within its band.'],
+  [[false], 'The figure is outside its band:'],
+  [[true, true, null], 'All 2 figures are within their bands.'],
+  [[true, false, false], '1 of 3 figures are within their bands. Outside:'],
+])('the verdict on %j', (all, text) => {
+  expect(verdictText(all.map((isSame) => ({ isSame }) as Comparison))).toBe(text);
+});
+
+describe('a published figure', () => {
+  const PUBLISHED = 'repeat: 1\npublished: [[time-outs, within], [0, 1]]';
+
+  test('without a source, within its band, is good', () => {
+    const lines = comparisonLines(resultsOf(PUBLISHED, withValue(1)), coloured, 80);
+    expect(lines).toEqual(['', coloured.dim('  ○ published'), coloured.good('  The figure is within its band.')]);
+  });
+
+  test('is outside of its band if no run has a value', () => {
+    const results = resultsOf(PUBLISHED, () => ({ values: {} }));
+    expect(estimateRows(results)[1].slice(-4)).toEqual([0, -1, 1, 'no']);
+    expect(withColourNames(panelLines(buildPanels(results)[0], plain, 40).join('\n'))).toMatch(/\n +0 +– +✗ 0 +○$/);
+  });
+});
+
+test('the axis of a table has at least ten columns', () => {
+  expect([29, 28, 27].map((width) => panelLines(panelOf([0, 9]), plain, width).slice(2))).toMatchInlineSnapshot(`
+    [
+      [
+        "  at 0      1  0  ●",
+        "  at 1      1  9            ●",
+      ],
+      [
+        "  at 0      1  0  ●",
+        "  at 1      1  9           ●",
+      ],
+      [
+        "        runs",
+        "  at 0     1  0  ●",
+        "  at 1     1  9           ●",
+      ],
+    ]
+  `);
+});
+
+test.each([
+  [1, '  1 run broke and does not count:', '    all runs, seed 1: no way'],
+  [5, '  5 runs broke and do not count:', '    all runs, seed 5: no way'],
+  [6, '  6 runs broke and do not count:', '    and 1 more run'],
+])('of %i runs that broke, up to five are named', (runs, head, last) => {
+  const lines = resultLines(
+    resultsOf(`repeat: ${runs}`, () => ({ values: {}, broke: 'no way' })),
+    plain,
+    80,
+  );
+  expect([lines.at(-runs - 1), lines.at(-1)]).toEqual([head, last]);
+});
+
+test('the method says how many runs are missing', () => {
+  expect([1, 2].map((runs) => methodText(new Results(studyWith(`repeat: ${runs}`))))).toEqual([
+    '1 run. Not all runs are there yet: 1 is missing.',
+    '2 runs. Means over the runs, with 95 % intervals. Not all runs are there yet: 2 are missing.',
+  ]);
+});
+
+test('a difference is pale unless its interval is clear of 0, and has a sign', () => {
+  const values: Record<string, readonly (number | undefined)[]> = {
+    1: [5, 5],
+    2: [6, 6],
+    3: [4, 4],
+    4: [5, 5],
+    5: [5.5, undefined],
+    6: [],
+    7: [5.5, 5.5],
+    8: [4.5, 4.5],
+    9: [4, undefined],
+  };
+  const results = resultsOf(
+    'vary: { nodes: { from: 1, to: 9, step: 1 } }\nrepeat: 2\nmeasure: time-outs',
+    (set, seed) => {
+      const value = values[set.slice(-1)][seed - 1];
+      return { values: value === undefined ? {} : { 'time-outs': value } };
+    },
+  );
+  const [, table] = reportHtml({ results, links: [], code: '', style: '' }).split('Difference to');
+  expect([...table.matchAll(/<\/td><td>(.*?)<\/td>/g)].map(([, cell]) => cell)).toEqual([
+    '+1 in each run',
+    '-1 in each run',
+    '<span class="unclear">0 in each run</span>',
+    '<span class="unclear">+0.5</span>',
+    '–',
+    '+0.5 in each run',
+    '-0.5 in each run',
+    '<span class="unclear">-1</span>',
+  ]);
+});
+
+test('a column of levels has numbers only if all of them are', () => {
+  const [column] = runColumns(resultsOf("vary: { title: ['1', one] }\nrepeat: 1", withValue(1)));
+  expect(column).toEqual({ name: 'title', data: ['1', 'one'], type: 'STRING' });
+});

@@ -1,0 +1,103 @@
+/** The commands `study` and `verify --sample` with journals that lack runs, or have strange ones. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { codeHash } from '../../../cli/cores/code-hash.ts';
+import type { JournalLine } from '../../../cli/study/journal.ts';
+import { systems } from '../../../protocols/registry.ts';
+import { Results } from '../../../sim/study/results.ts';
+import { executeTask, PlanCache } from '../../../sim/study/run.ts';
+import { decodeRun } from '../../../web/link.ts';
+import { type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { HEAD, SCENARIO, studyWith } from '../../support/sim/studies.ts';
+
+const env = { INIT_CWD: temporaryFolder() };
+const pathOf = (...parts: string[]) => join(env.INIT_CWD, ...parts);
+const command = (args: string, setting: Setting = {}) => sim(args.split(' '), { env, systems, ...setting });
+const AT_ONCE = { signal: { name: 'SIGINT', once: async () => {} } } as const;
+
+const KEYS = 'set: { duration: 2s }\nvary: { nodes: [2, 3] }\nrepeat: 4\nmeasure: time-outs\n';
+writeFileSync(pathOf('ring.yaml'), SCENARIO);
+writeFileSync(pathOf('small.yaml'), HEAD + KEYS);
+
+const code = await codeHash(null);
+const plans = new PlanCache(SCENARIO, systems);
+/** By seed, then by cell. */
+const ALL: readonly JournalLine[] = new Results(studyWith(KEYS))
+  .missing()
+  .map((task) => ({ code, ...executeTask(task, plans) }));
+
+function writeFolder(folder: string, lines: readonly object[]): void {
+  mkdirSync(pathOf(folder), { recursive: true });
+  writeFileSync(pathOf(folder, 'scenario.yaml'), SCENARIO);
+  writeFileSync(pathOf(folder, 'journal.ndjson'), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+}
+
+describe('a study that is interrupted', () => {
+  const CONTINUES = 'The same command continues from here.\n';
+
+  test('has no report without a run of this code', async () => {
+    writeFolder('none', [{ ...ALL[0], code: 'old' }]);
+    expect(await command('study small.yaml --out none --workers 1 --quiet', AT_ONCE)).toMatchObject({
+      code: 130,
+      err: CONTINUES,
+    });
+    expect(existsSync(pathOf('none/report.html'))).toBe(false);
+  });
+
+  test('has no report and no table for a shard', async () => {
+    writeFolder('shard', [ALL[0]]);
+    const outcome = await command('study small.yaml --out shard --workers 1 --quiet --shard 1/1', AT_ONCE);
+    expect(outcome).toEqual({ code: 130, out: '', err: CONTINUES });
+  });
+
+  test('links each cell to the run in its middle, or to the first seed', async () => {
+    const values = [{ 'time-outs': 9 }, { 'time-outs': 0.7 }, {}, { 'time-outs': 0.5 }];
+    writeFolder(
+      'some',
+      values.map((each, index) => ({ ...ALL[2 * index], values: each })),
+    );
+    const { err } = await command('study small.yaml --out some --workers 1 --quiet', AT_ONCE);
+    expect(err).toBe(`some/report.html has the runs so far.\n${CONTINUES}`);
+    const links = readFileSync(pathOf('some/report.html'), 'utf8').matchAll(/<td><a href="run\.html#([^"]*)"/g);
+    const runs = await Promise.all([...links].map(([, link]) => decodeRun(link)));
+    expect(runs.map(({ seed, overrides }) => [seed, overrides.at(-1)])).toEqual([
+      ['4', 'nodes=2'],
+      ['1', 'nodes=3'],
+    ]);
+    expect(readFileSync(pathOf('some/run.html'), 'utf8')).toMatch(/<title>A run/);
+  });
+});
+
+test('a shard fails if a run broke', async () => {
+  writeFolder('broken', [{ ...ALL[0], broke: 'no way' }, ...ALL.slice(1)]);
+  expect((await command('study small.yaml --out broken --quiet --shard 1/1')).code).toBe(1);
+});
+
+describe('`verify --sample`', () => {
+  test('takes runs evenly from those of this scenario, and the line of this code for each', async () => {
+    const forged = ALL.map((line) => ({ ...line, fingerprint: 'forged' }));
+    const strangers = [
+      { ...ALL[0], run: 'another' },
+      { ...ALL[0], run: 'wrong', set: ['nodes={'] },
+    ];
+    writeFolder('out/studies/small', [...strangers, ...forged, { ...ALL[0], code: 'old' }]);
+    expect(await command('verify small.yaml --sample 3')).toEqual({
+      code: 3,
+      out: `DIFFERENT: seed 1, duration=2s, expect=null, nodes=2
+DIFFERENT: seed 2, duration=2s, expect=null, nodes=2
+DIFFERENT: seed 3, duration=2s, expect=null, nodes=3
+3 of 8 runs made again: 3 differences.
+`,
+      err: '',
+    });
+  });
+
+  test('finds the journal beside the study, and lets older code have other values', async () => {
+    writeFolder('beside', [{ ...ALL[0], code: 'old', values: {} }, ALL[1]]);
+    writeFileSync(pathOf('beside/study.yaml'), HEAD + KEYS);
+    const out = '2 of 2 runs made again: no difference.\n';
+    expect(await command('verify beside/study.yaml --sample 5')).toEqual({ code: 0, out, err: '' });
+    expect(await command('verify beside --sample 5', AT_ONCE)).toEqual({ code: 130, out: '', err: '' });
+  });
+});

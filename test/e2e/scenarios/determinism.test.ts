@@ -1,0 +1,33 @@
+/**
+ * Every scenario that ships is one run for each seed: side by side in this process, and in another one. A hundred seeds and more, each as far as there is
+ * time for; `verify` goes to the end.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { afterAll, describe, expect, test } from 'vitest';
+import { FreshProcess } from '../../../cli/verify/fresh-process.ts';
+import { Lockstep, playableFromPlan } from '../../../sim/compare/lockstep.ts';
+import { firstDifference } from '../../../sim/compare/run-digest.ts';
+import { isLong } from '../../support/long.ts';
+import { planFrom } from '../../support/sim/recordings.ts';
+
+const files = readdirSync('scenarios').filter((name) => name.endsWith('.yaml'));
+const SEEDS = isLong ? 6 : 1;
+const STEPS = 250;
+
+const fresh = new FreshProcess(null);
+afterAll(() => fresh.close());
+
+describe('the same run each time', () => {
+  test.each(files)('%s', async (file) => {
+    const text = readFileSync(`scenarios/${file}`, 'utf8');
+    for (let seed = 1; seed <= SEEDS; seed++) {
+      const plan = planFrom(text, [], String(seed));
+      const elsewhere = fresh.track({ file, text, overrides: [], seed: plan.seed, untilUs: null, atMost: STEPS });
+      const lockstep = new Lockstep(playableFromPlan(plan), playableFromPlan(plan));
+      lockstep.play(STEPS);
+      expect([lockstep.diverged, lockstep.agreed]).toEqual([false, lockstep.left.simulation.events]);
+      const { events, nowUs: us, fingerprint } = lockstep.left.simulation;
+      expect(firstDifference({ events, us, fingerprint, trail: lockstep.checksums }, await elsewhere)).toBeNull();
+    }
+  });
+});

@@ -1,0 +1,160 @@
+/** The lessons that ship: whole, with stops enough, and played from beginning to end, also on a pseudo-terminal. */
+import { spawn, spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { playLesson } from '../../../cli/lesson/line-mode.ts';
+import { systems } from '../../../protocols/registry.ts';
+import { createLesson } from '../../../sim/lesson/lesson.ts';
+import { listChoices } from '../../../sim/lesson/question.ts';
+import { readRecording } from '../../../sim/recording/read.ts';
+import { bookmarksOf } from '../../../sim/recording/recording.ts';
+import { parseHeader } from '../../../sim/scenario/header.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { COURSE } from '../../support/sim/course.ts';
+import { planOfRecording } from '../../support/sim/recordings.ts';
+
+const FOLDER = new URL('../../../scenarios/lessons/', import.meta.url);
+/** Those outside the course. `course.test.ts` has the others. */
+const files = readdirSync(FOLDER)
+  .filter((file) => !/^\d/.test(file))
+  .sort();
+const RING = 'chord-adjacent-crash.recording';
+const recordingOf = (file: string) => readRecording(readFileSync(new URL(file, FOLDER)), file);
+
+/** Answers in turn, then enter for ever. */
+function reader(answers: readonly (string | null)[] = []) {
+  const left = [...answers];
+  const prompts: string[] = [];
+  const ask = async (prompt: string) => {
+    prompts.push(prompt);
+    return left.length > 0 ? (left.shift() ?? null) : '';
+  };
+  return { ask, prompts };
+}
+
+async function played(file: string, answers: readonly (string | null)[] = []) {
+  const recording = recordingOf(file);
+  const { shows } = parseHeader(recording.scenario.text);
+  const text: string[] = [];
+  const plain = (each: string) => each;
+  const palette = { heading: plain, good: plain, bad: plain, warning: plain, dim: plain };
+  const keys = reader(answers);
+  const page = { write: (each: string) => void text.push(each), palette, width: 80 };
+  const taught = { lesson: createLesson(recording, shows ?? file), recording, plan: planOfRecording(recording) };
+  const { replay } = await playLesson(taught, keys, page);
+  return { replay, text: text.join(''), prompts: keys.prompts };
+}
+
+describe('the lessons', () => {
+  test('begin with three about how systems work; the others show a flaw, at least one in each system', () => {
+    const plans = files.map((file) => planOfRecording(recordingOf(file)));
+    const flaws = plans.filter(({ expect: all }) => all.some(({ requirement }) => requirement.kind === 'violated'));
+    expect(flaws).toEqual(plans.slice(3));
+    expect(new Set(flaws.map(({ system }) => system.name))).toEqual(new Set(systems.keys()));
+  });
+
+  test.each(files)('%s: has four to seven short stops, and a question at half of them', (file) => {
+    const recording = recordingOf(file);
+    const stops = bookmarksOf(recording);
+    expect(stops.length).toBeGreaterThanOrEqual(4);
+    expect(stops.length).toBeLessThanOrEqual(7);
+    for (const { title, note, ask } of stops) {
+      expect(title).not.toBe('');
+      expect(`${note} ${ask ?? ''}`.trim().split(/\s+/).length, title).toBeLessThanOrEqual(40);
+    }
+    expect(stops.filter(({ ask }) => ask !== null).length).toBeGreaterThanOrEqual(stops.length / 2);
+    expect(recording.ended.how).toBe('complete');
+  });
+
+  test.each(files)('%s: goes from stop to stop to its end, as it was recorded', async (file) => {
+    const { replay, text, prompts } = await played(file);
+    const stops = bookmarksOf(recordingOf(file));
+    expect(replay.divergence).toBeNull();
+    expect(replay.finished).toBe(true);
+    expect([...text.matchAll(/^Stop (\d+) of \d+: (.*)$/gm)].map(([, , title]) => title)).toEqual(
+      stops.map(({ title }) => title),
+    );
+    expect(text.endsWith('The end of the lesson.\n')).toBe(true);
+    expect(prompts.length).toBe(stops.length);
+    // The process that a stop looks at is shown.
+    for (const { choices } of stops)
+      for (const { peer = '' } of listChoices(choices)) expect(replay.simulation.world.named(peer)).toBeDefined();
+    for (const { look } of stops)
+      if (look !== null) expect(text).toMatch(new RegExp(`^ {2}${look}( \\(\\w+\\))?: \\{`, 'm'));
+  });
+
+  test('are the first in a list of scenarios, each with one line: the course in its order, then the extra ones', async () => {
+    const { out } = await sim(['list'], { systems, env: { INIT_CWD: process.cwd() } });
+    const [[heading, command, ...course], extras] = out.split('\n\n').map((part) => part.split('\n'));
+    const first = (line: string) => line.trim().split(' ')[0];
+    expect(heading).toBe('Lessons');
+    expect(command.trim()).toBe(`npm run sim -- replay --lesson scenarios/lessons/${COURSE[0]}.recording`);
+    expect(course.map(first)).toEqual(COURSE.slice(0, 10));
+    expect(extras.map(first)).toEqual(['Extra', 'chord-broken-ring', 'gossip-zombie']);
+    for (const line of [...course, ...extras]) expect(line.length).toBeLessThanOrEqual(80);
+  });
+
+  test('take answers by their letters, give a reason and a second try, and end with the exercise', async () => {
+    const answers = ['', 'b', 'z', 'a', '', '6', '', 'a 2s', '', 'a', '', 'a 1s', '', ''];
+    const { text, prompts } = await played('02-a-peer-joins.recording', answers);
+    const words = text.replace(/\s+/g, ' ');
+    expect(prompts[0]).toBe('[a b c] choose  [p] previous  [q] quit > ');
+    expect(words).toContain(
+      'Guess first. Then the run goes on. ✗ No. It takes its share when it joins. Try again. There is no "z" here. ✓ Right.',
+    );
+    expect(words).toMatch(/Try 1: the goal holds in 1 of 5 runs.*Try 2: .* 3 of 5.*Try 3: .*Hint: .*Try 4: .*✓ Solved/);
+    expect(words.match(/Hint:/g)).toHaveLength(1);
+    expect(prompts.at(-1)).toContain('[enter] next lesson');
+  });
+
+  test('are printed with their answers if there is no reader', async () => {
+    const { out, code } = await sim(['replay', '--lesson', `scenarios/lessons/${COURSE[0]}.recording`], {
+      systems,
+      env: { INIT_CWD: process.cwd() },
+    });
+    expect([code, out.match(/✓ Right/g)?.length]).toEqual([0, 6]);
+    expect(out).toMatch(/The exercise.*Next: A peer joins\n.*--lesson scenarios.lessons.02-a-peer-joins.recording\n$/s);
+  });
+
+  test('can go back, and quit', async () => {
+    const { text, replay } = await played(RING, ['', 'p', 'p', 'q']);
+    const headings = [...text.matchAll(/^Stop (\d+)/gm)].map(([, stop]) => Number(stop));
+    expect(headings).toEqual([1, 2, 1]);
+    expect(replay.finished).toBe(false);
+  });
+
+  test('can go to a stop by number', async () => {
+    const { text } = await played(RING, ['4', '2', null]);
+    expect([...text.matchAll(/^Stop (\d+)/gm)].map(([, stop]) => Number(stop))).toEqual([1, 4, 2]);
+  });
+});
+
+const hasScript = process.platform === 'linux' && spawnSync('script', ['--version']).status === 0;
+if (!hasScript) console.warn('SKIPPED: lessons on a pseudo-terminal. These tests need script (util-linux)');
+
+describe.skipIf(!hasScript)('on a pseudo-terminal', () => {
+  const home = temporaryFolder();
+
+  test('a lesson goes on with enter', async () => {
+    const command = `'${process.execPath}' scripts/sim.mjs replay --no-tui --lesson scenarios/lessons/${RING}`;
+    const child = spawn('script', ['-qec', command, '/dev/null'], {
+      env: { ...process.env, TERM: 'xterm', COLUMNS: '100', XDG_STATE_HOME: home },
+    });
+    let screen = '';
+    let pressed = 0;
+    child.stdout.setEncoding('utf8').on('data', (text: string) => {
+      screen += text;
+      // One enter for each prompt, as a reader would.
+      const prompts = screen.split('[q] quit > ').length - 1;
+      for (; pressed < prompts; pressed++) child.stdin.write('\r');
+    });
+    const code = await new Promise((resolve) => child.on('close', resolve));
+    const stops = bookmarksOf(recordingOf(RING));
+    expect(code).toBe(0);
+    stops.forEach(({ title }, index) => {
+      expect(screen).toContain(`Stop ${index + 1} of ${stops.length}: ${title}`);
+    });
+    expect(screen).toContain('The end of the lesson.');
+    expect(pressed).toBe(stops.length);
+  });
+});

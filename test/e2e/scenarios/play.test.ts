@@ -1,0 +1,34 @@
+/** Each system has its play, and each challenge is a real one. */
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { systems } from '../../../protocols/registry.ts';
+import { eachNth } from '../../support/long.ts';
+import { loaded, tried } from '../../support/sim/play.ts';
+
+describe.each(eachNth(3, [...systems.keys()]))('%s', (name) => {
+  const text = readFileSync(`scenarios/play/${name}.yaml`, 'utf8');
+  const { controls, challenges } = loaded(text).play;
+
+  it('has three to five controls, each at a value of its own', () => {
+    expect([3, 4, 5]).toContain(controls.length);
+    expect(controls.filter(({ at }) => at === null)).toEqual([]);
+    expect(challenges).toHaveLength(3);
+  });
+
+  it('accepts any two controls at their ends', () => {
+    const ends = controls.map(({ positions }) => [positions[0].edits, positions[positions.length - 1].edits]);
+    for (const [index, own] of ends.entries())
+      for (const other of ends.slice(index + 1).flat()) for (const edits of own) loaded(text, [...edits, ...other]);
+  });
+
+  it.each(challenges)('$title is not solved at its start, and solved by its solution', ({ start, goal, solution }) => {
+    const first = tried(text, [...start, goal]);
+    expect(first.expectations.map(({ result }) => result)).toContain('failed');
+    expect(first.hasPassed).toBe(false);
+    const { expectations, hasPassed, shown } = tried(text, [...start, ...solution, goal]);
+    expect(expectations.filter(({ result }) => result !== 'passed')).toEqual([]);
+    expect(hasPassed).toBe(true);
+    expect(shown.filter(({ value }) => value === null)).toEqual([]);
+  });
+});

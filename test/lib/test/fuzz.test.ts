@@ -1,0 +1,102 @@
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { ping } from '../../../docs/examples/ping.ts';
+import { type RegisterTypes, register } from '../../../docs/examples/register.ts';
+import type { TestFunction } from '../../../lib/test/runner.ts';
+import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
+import { readMeanUs } from '../../../sim/scenario/raw.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+
+const folder = temporaryFolder();
+// The file of the tests below. It imports only the register.
+writeFileSync(
+  join(folder, 'some.test.ts'),
+  `import { register } from '${relative(folder, 'docs/examples/register.ts')}';`,
+);
+
+/** Runs a test as a runner would, and returns the message of its failure; null if it passes. */
+async function failureOf(define: (test: TestFunction) => void): Promise<string | null> {
+  const bodies: ((context: unknown) => Promise<void>)[] = [];
+  define((_name, _options, body) => bodies.push(body));
+  try {
+    await bodies[0]({ filePath: join(folder, 'some.test.ts') });
+    return null;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+const fuzzed = (more: FuzzOptions<RegisterTypes>) =>
+  failureOf((runner) =>
+    fuzz('clients see one register', register, {
+      nodes: [2, 6],
+      duration: '10s',
+      loss: '5%',
+      faults: ['crash', 'restart', 'partition'],
+      operations: { read: '5/s', write: '2/s' },
+      always: ['linearizable'],
+      ...more,
+      test: runner,
+    }),
+  );
+
+describe('a register that accepts half of the replicas', () => {
+  test('fails as docs/testing-your-protocol.md quotes it, and again with only that seed', async () => {
+    const message = (await fuzzed({ variant: 'half' })) ?? '';
+    const page = readFileSync('docs/testing-your-protocol.md', 'utf8');
+    const [, quoted] = /```text\n([\s\S]*?)\n```/.exec(page) ?? [];
+    // The page is for users of the npm package.
+    const theirs = message
+      .replaceAll(relative('.', folder), 'test')
+      .replace('npm run sim --', 'npx peerscope')
+      .replace('docs/examples/', '')
+      .replace(/page: \S+/, 'page: xdg-open');
+    expect(theirs).toBe(quoted);
+    expect(readFileSync(join(folder, '__failures__/clients-see-one-register.html'), 'utf8')).toContain('halfIsEnough');
+
+    const [, seed] = /"seed: (\d+)"/.exec(message) ?? [];
+    expect(await fuzzed({ variant: 'half', seed: Number(seed) })).toBe(message);
+  });
+
+  test('leaves a scenario that fails, until the test passes', async () => {
+    const scenario = readFileSync(join(folder, '__failures__/clients-see-one-register.yaml'), 'utf8');
+    expect(simulate(register, scenario).finish().failures).toEqual([expect.stringMatching(/^linearizable: always: /)]);
+    expect(await fuzzed({ variant: 'majority', runs: 5 })).toBeNull();
+    expect(readdirSync(folder)).toEqual(['some.test.ts']);
+  });
+});
+
+test('a property that never becomes true is a failure', async () => {
+  const allGone = { 'all gone': ({ size }: { readonly size: number }) => size === 0 };
+  const message = await failureOf((runner) => fuzz('never', ping, { test: runner, nodes: 2, eventually: allGone }));
+  expect(message).toMatch(/^all gone: it does not hold/);
+  expect(message).toMatch(/ page \S+never\.yaml --out \S+never\.html --systems MODULE$/);
+  // The command does not know this property, so the scenario has to do without it.
+  expect(readFileSync(join(folder, '__failures__/never.yaml'), 'utf8')).not.toContain('expect:');
+});
+
+test('a failure is not made smaller than the options allow', async () => {
+  const allGone = { 'all gone': ({ size }: { readonly size: number }) => size === 0 };
+  const options = { nodes: [3, 5], latency: ['20ms', '80ms'], eventually: allGone } as const;
+  await failureOf((runner) => fuzz('in range', ping, { ...options, test: runner }));
+  const small = parse(readFileSync(join(folder, '__failures__/in-range.yaml'), 'utf8'));
+  expect(small).toMatchObject({ nodes: 3, hunt: { nodes: [3, 5], latency: ['20ms', '80ms'] } });
+  expect(readMeanUs(small.network?.latency ?? '50ms')).toBeGreaterThanOrEqual(20_000);
+});
+
+test('each mistake in the options has its place and a hint', async () => {
+  const mistakes = { loss: '500%', faults: ['crsh'], operations: { chek: '1/s' }, evntually: [] } as object;
+  const message = await failureOf((runner) => fuzz('x', ping, { ...mistakes, test: runner }));
+  expect(message?.replace(/one of: at, .*/, '…')).toBe(
+    `fuzz: operations.chek: found unknown key "chek", expected one of: check
+  hint: did you mean "check"?
+fuzz: faults.0.crsh: found unknown key "crsh", expected …
+  hint: did you mean "crash"?
+fuzz: loss: found "500%", expected a probability from 0 to 1, or from 0% to 100%
+fuzz: evntually: found unknown key "evntually", expected an option of fuzz
+  hint: did you mean "eventually"?`,
+  );
+  expect(existsSync(join(folder, '__failures__/x.yaml'))).toBe(false);
+});

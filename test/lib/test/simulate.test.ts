@@ -1,0 +1,46 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { ping } from '../../../docs/examples/ping.ts';
+import { register } from '../../../docs/examples/register.ts';
+import { simulate } from '../../../lib/test.ts';
+
+describe('a run inside a test', () => {
+  const run = simulate(ping, {
+    nodes: 3,
+    script: [{ at: '1s', check: { node: 'peer-0', peer: 1 } }],
+    faults: [{ at: '20s', crash: 'peer-1' }],
+    expect: [{ 'all in touch': 'always' }],
+  });
+
+  test('knows its processes, operations, messages and metrics', () => {
+    run.runUntil('10s');
+    expect(run.operations).toMatchObject([{ outcome: { kind: 'alive' }, judgement: { verdict: 'correct' } }]);
+    expect(run.node('peer-1')).toMatchObject({ status: 'up', state: { missed: 0 } });
+    expect(run.metric('checks latency', 'max')).toBeGreaterThan(0);
+    expect(run.messages.sentByKind.ping).toBeGreaterThan(20);
+    expect(run.violation('all in touch')).toBeNull();
+  });
+
+  test('continues from there, and says what failed', () => {
+    run.finish();
+    expect(run.node('peer-1').status).toBe('down');
+    expect(run.failures).toEqual([expect.stringMatching(/^all in touch: always: .*missed 3 answers/)]);
+  });
+
+  test('names what a test may have meant', () => {
+    expect(() => run.node('peer1')).toThrow('there is no process "peer1": did you mean "peer-1"?');
+    expect(() => run.violation('in touch')).toThrow('ping has no property "in touch", only: all in touch');
+    expect(() => run.runUntil('soon')).toThrow('found "soon", expected a time such as 30s or 1m30s');
+    expect(() => simulate(ping, 'system: ping\nduration: 5x')).toThrow('scenario:2:11: duration: found "5x"');
+  });
+});
+
+test('with fast-check, a register answers like one value for any number of replicas and any seed', () => {
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 7 }), fc.nat(), (nodes, seed) => {
+      const workload = [{ read: { rate: '5/s' } }, { write: { rate: '5/s' } }];
+      const run = simulate(register, { nodes, seed, duration: '5s', workload }).finish();
+      return run.violation('linearizable') === null;
+    }),
+  );
+});

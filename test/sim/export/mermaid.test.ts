@@ -1,0 +1,73 @@
+import { describe, expect, test } from 'vitest';
+import { indices } from '../../../sim/base/collections.ts';
+import { mermaidDiagram } from '../../../sim/export/mermaid.ts';
+import { type Timeline, TimelineWriter } from '../../../sim/export/timeline.ts';
+import { type OperationRecord, SECOND, Simulation } from '../../../sim/index.ts';
+import { StepRecorder } from '../../../sim/steps/recorder.ts';
+import { loadText } from '../../support/load-text.ts';
+
+function played(keys: string, fromUs = 0) {
+  const timeline = new TimelineWriter(fromUs);
+  const { plan } = loadText(`{ system: greeters, duration: 3s, ${keys} }`);
+  const simulation = new Simulation(plan, { observer: new StepRecorder(timeline) });
+  simulation.runUntil(plan.durationUs);
+  return { timeline, simulation };
+}
+
+const QUIET = 'config: { beat: 1m }';
+const EMPTY: Timeline = { fromUs: 0, only: null, steps: [], losses: [], incidents: [], operations: [] };
+const { simulation: ten } = played(`nodes: 10, ${QUIET}`);
+
+/** One that has no end. */
+const operationAt = (startUs: number, issuer = 0, parts: Partial<OperationRecord> = {}) =>
+  ({
+    issuer,
+    startUs,
+    operation: { kind: 'greet', target: 1 },
+    endUs: null,
+    outcome: null,
+    judgement: null,
+    ...parts,
+  }) as OperationRecord;
+
+describe('a diagram', () => {
+  const diagramOf = (parts: Partial<Timeline>) => mermaidDiagram({ ...EMPTY, ...parts }, ten);
+
+  test('needs a process', () => {
+    const empty = { lines: ['sequenceDiagram', '  %% No messages'], rows: 0, leftOut: 0 };
+    expect(diagramOf({ incidents: [{ us: 0, label: 'heal' }] })).toEqual(empty);
+  });
+
+  test('has at most 60 characters of a text', () => {
+    const incidents = ['x'.repeat(57), 'x'.repeat(58), 'a \n b&'].map((label) => ({ us: SECOND, label }));
+    expect(diagramOf({ incidents, operations: [operationAt(0, 3)] }).lines.slice(1)).toEqual([
+      '  participant p3 as greeter-3',
+      '  Note over p3: 0us greet 1',
+      '  Note over p3: 0us aborted',
+      `  Note over p3,p3: 1s ${'x'.repeat(57)}`,
+      `  Note over p3,p3: 1s ${'x'.repeat(57)}…`,
+      '  Note over p3,p3: 1s a b#38;',
+    ]);
+  });
+
+  test('has a note for what an event says of its process, but none for a start', () => {
+    const [start] = played('nodes: 1').timeline.steps;
+    const event = { ...(start.fact as { event: object }).event, kind: 'rot', says: 'loses its data' };
+    const steps = [start, { ...start, fact: { what: 'event', event } }] as Timeline['steps'];
+    expect(diagramOf({ steps }).lines.slice(2)).toEqual(['  Note over p0: 0us greeter-0 loses its data']);
+  });
+
+  test('has the eight busiest processes, and 60 rows', () => {
+    const operations = [...indices(10), 9, 9, 8].map((issuer) => operationAt(0, issuer));
+    const { lines, rows, leftOut } = diagramOf({ operations });
+    expect(
+      lines
+        .join('\n')
+        .match(/(?<=participant p)\d/g)
+        ?.join(''),
+    ).toBe('01234589');
+    expect([rows, leftOut, lines.at(-1)]).toEqual([22, 4, '  Note over p0,p9: 4 more not shown']);
+    const many = diagramOf({ operations: indices(31).map((us) => operationAt(us)) });
+    expect([many.rows, many.leftOut]).toEqual([60, 2]);
+  });
+});

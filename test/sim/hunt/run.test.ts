@@ -1,0 +1,168 @@
+/** One run of a hunt: when it ends, and what counts as a failure. */
+import { describe, expect, test } from 'vitest';
+import { runPlan, runScenario, ScenarioError, type ScenarioRunOptions } from '../../../sim/hunt/run.ts';
+import { OutOfTime } from '../../../sim/hunt/time-limit.ts';
+import { type Plan, SetupError, Simulation } from '../../../sim/index.ts';
+import { plainOf, systems } from '../../support/cli/commands.ts';
+import { inLine } from '../../support/lines-of.ts';
+import { loadText, SYSTEMS } from '../../support/load-text.ts';
+
+describe('a trial', () => {
+  const text = `
+system: gossip
+variant: described
+seed: 3
+nodes: 3
+duration: 4m
+config: { t1: 20s, t3: 4s, expiry: 1m }
+faults: [ { at: 2s, crash: n2 } ]
+`;
+
+  test('finds the expectations that fail', () => {
+    const { failures } = runScenario(
+      plainOf(`${text}expect: [ { no zombie: always }, { version monotonic: always } ]`),
+      {
+        systems,
+      },
+    );
+    expect(failures.map(({ key, kind }) => [key, kind])).toEqual([
+      ['no zombie: peer holds version # of peer, which was made more than # ago', 'safety'],
+    ]);
+  });
+
+  test('also counts an expected flaw as a failure', () => {
+    const shows = runScenario(plainOf(`${text}expect: [ { no zombie: violated } ]`), { systems });
+    expect(shows.failures.map(({ property }) => property)).toEqual(['no zombie']);
+    const holds = runScenario(plainOf(`${text}expect: [ { version monotonic: violated } ]`), { systems });
+    expect(holds.failures).toEqual([]);
+    const forGood = runScenario(plainOf(`${text}expect: [ { no zombie: violated for good } ]`), { systems });
+    expect(forGood.failures.map(({ property, kind }) => [property, kind])).toEqual([['no zombie', 'liveness']]);
+  });
+
+  test('ignores metrics and `sometimes`', () => {
+    const { failures } = runScenario(plainOf(`${text}expect: [ { dead entries: 0 }, { no zombie: sometimes } ]`), {
+      systems,
+    });
+    expect(failures).toEqual([]);
+  });
+
+  test('ends at the violation, unless it is told to go on', () => {
+    const plain = plainOf(`${text}expect: [ { no zombie: always } ]`);
+    const [short, long] = [runScenario(plain, { systems }), runScenario(plain, { systems, toTheEnd: true })];
+    expect(short.us).toBeLessThan(long.us);
+    expect(long.us).toBe(240_000_000);
+    expect(short.failures[0].key).toBe(long.failures[0].key);
+  });
+
+  test('that has more events than allowed knows nothing of the end', () => {
+    const trial = runScenario(plainOf(`${text}expect: [ { no zombie: stable by 4m } ]`), { systems, atMost: 50 });
+    expect([trial.cutShort, trial.failures]).toEqual([true, []]);
+  });
+
+  test('says what is wrong with a scenario', () => {
+    expect(() => runScenario(plainOf('system: gossip\nduration: 1m\nnodes: 1'), { systems })).toThrow(
+      /at least 2 peers/,
+    );
+  });
+});
+
+const planWith = (keys: string): Plan => loadText(`{ system: greeters, duration: 40s, nodes: 2, ${keys} }`).plan;
+const trialOf = (keys: string, options: Omit<ScenarioRunOptions, 'systems'> = {}) => runPlan(planWith(keys), options);
+
+const DOWN = 'faults: { at: 4500ms, crash: { nodes: greeter-1, restart: after 3s } }';
+const GONE = 'faults: { at: 4500ms, crash: greeter-1 }';
+const MILLION = 'greeter-0 has heard a million beats';
+
+test('what each kind of expectation gives', async () => {
+  const lines = [
+    [DOWN, 'all are up: always'],
+    [DOWN, 'all are up: always from 6s'],
+    [DOWN, 'all are up: never'],
+    [DOWN, 'all are up: sometimes'],
+    [DOWN, 'all are up: violated'],
+    [DOWN, 'all are up: violated for good'],
+    [DOWN, 'all are up: stable by 6s'],
+    [DOWN, 'all are up: stable by 9s'],
+    [DOWN, 'all are up: stable by 6s, all are up: always'],
+    [GONE, 'all are up: violated for good'],
+    [GONE, 'all are up: stable by 6s'],
+    [GONE, 'all are up: eventually within 2s of the last fault'],
+    [GONE, 'all are up: always, greeter-0 has heard a beat: never'],
+    [GONE, 'greeter-0 has heard a beat: stable by 500ms'],
+    [GONE, `${MILLION}: always`],
+    [GONE, `${MILLION}: violated`],
+    [GONE, `${MILLION}: sometimes`],
+    [GONE, `${MILLION}: eventually by 39s`],
+    [GONE, `${MILLION}: eventually by 40s`],
+    [GONE, `${MILLION}: stable within 2s of the last fault`],
+    [GONE, 'greetings: { at least: 1 }'],
+    [GONE, `${MILLION}: violated, all are up: always until 1s`],
+    ['config: { breaksAtBeat: 2 }', 'all are up: always'],
+  ].flatMap(([keys, expected]) => {
+    const { failures, fingerprint: _, ...trial } = trialOf(`${keys}, expect: [ ${expected} ]`);
+    return [`${keys}; ${expected}`, `  ${inLine(trial)}`, ...failures.map((failure) => `  ${inLine(failure)}`), ''];
+  });
+  await expect(lines.join('\n')).toMatchFileSnapshot('testdata/expectations.txt');
+});
+
+describe('a trial', () => {
+  test('is cut short as soon as it has used its events', () => {
+    const { events } = trialOf('seed: 1');
+    const upTo = (atMost: number) => {
+      const trial = trialOf('seed: 1', { atMost });
+      return [trial.events, trial.cutShort];
+    };
+    expect([1, 2, 3, events, events + 1].map(upTo)).toEqual([
+      [2, true],
+      [2, true],
+      [3, true],
+      [events, true],
+      [events, false],
+    ]);
+  });
+
+  test('runs to the very end, also if that is no multiple of its looks', () => {
+    const plan = { ...planWith('seed: 1'), durationUs: 1_000_003 };
+    const whole = new Simulation(plan);
+    whole.run();
+    expect(runPlan(plan, {})).toMatchObject({ us: 1_000_003, fingerprint: whole.fingerprint });
+  });
+
+  test('checks all rules only if it is strict', () => {
+    const plan = planWith('seed: 1');
+    const { greeter } = plan.system.roles;
+    const handle = (state: { beats: number }) => Object.assign(state, { beats: 1 });
+    const roles = { greeter: { ...greeter, machine: { ...greeter.machine, handle } } };
+    const careless = { ...plan, system: { ...plan.system, roles } };
+    expect([{}, { strict: true }].map((options) => runPlan(careless, options).failures.length)).toEqual([0, 1]);
+  });
+
+  test('takes an error of the engine for a failure', () => {
+    const plan = { ...planWith('seed: 1'), actions: null } as unknown as Plan;
+    expect(runPlan(plan, {})).toEqual({
+      failures: [expect.objectContaining({ property: 'no defect', text: 'nothing throws', us: 0, event: 0 })],
+      ...{ events: 0, us: 0, fingerprint: '', cutShort: false, couldFail: true },
+    });
+  });
+
+  test.each([null, { line: 3, column: 4 }])('takes a refusal of the system at %j for a mistake', (place) => {
+    const plan = planWith('seed: 1');
+    const populate = () => {
+      throw Object.assign(new SetupError('no room'), { place });
+    };
+    const refusing = { ...plan, system: { ...plan.system, membership: { ...plan.system.membership, populate } } };
+    const problem = { file: 'scenario', line: null, column: null, ...place, path: '', found: null, hint: null };
+    const problems = [{ ...problem, expected: 'no room' }];
+    expect(() => runPlan(refusing, {})).toThrow(expect.objectContaining({ name: 'ScenarioError', problems }));
+  });
+
+  test('names each mistake of a scenario on a line', () => {
+    const run = () => runScenario({ system: 'greeters', duration: 'long', nodes: 'few' }, { systems: SYSTEMS });
+    expect(run).toThrow(ScenarioError);
+    expect(run).toThrow(/^duration: .*\nnodes: .*$/);
+  });
+
+  test('stops if there is no time', () => {
+    expect(() => trialOf('config: { beat: 10ms }', { hasTime: () => false })).toThrow(OutOfTime);
+  });
+});

@@ -1,0 +1,35 @@
+import { describe, expect, test } from 'vitest';
+import { checkTime, eventBudget, OutOfTime, runWithin, unlessOutOfTime } from '../../../sim/hunt/time-limit.ts';
+import { type Plan, SECOND, Simulation } from '../../../sim/index.ts';
+import { loadText } from '../../support/load-text.ts';
+
+const planWith = (keys: string): Plan => loadText(`{ system: greeters, duration: 40s, nodes: 2, ${keys} }`).plan;
+
+describe('the time', () => {
+  test('is asked for after each 1,000 events of the run', () => {
+    const simulation = new Simulation(planWith('config: { beat: 10ms }'));
+    const asked: unknown[] = [];
+    const hasTime = (events?: number) => asked.push([simulation.events, events]) > 0;
+    expect([runWithin(simulation, 40 * SECOND, 2_100, hasTime), simulation.events]).toEqual([2_100, 2_102]);
+    expect(asked).toEqual([
+      [1_000, 1_000],
+      [2_000, 1_000],
+    ]);
+    expect(runWithin(simulation, 40 * SECOND, 0, hasTime)).toBe(0);
+    expect(runWithin(simulation, simulation.nowUs - 1, 9, hasTime)).toBe(0);
+    expect(() => checkTime(simulation, () => false)).not.toThrow();
+  });
+
+  test('of a budget ends with its last event, and a start counts as 1,000', () => {
+    const hasTime = eventBudget(1_003);
+    expect([hasTime(), hasTime(2), hasTime(1)]).toEqual([true, true, false]);
+  });
+
+  test('is the only reason for no result', () => {
+    const throwing = (error: Error) => () => {
+      throw error;
+    };
+    expect([unlessOutOfTime(() => 7), unlessOutOfTime(throwing(new OutOfTime()))]).toEqual([7, null]);
+    expect(() => unlessOutOfTime(throwing(new Error('other')))).toThrow('other');
+  });
+});

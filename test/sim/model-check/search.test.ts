@@ -1,0 +1,144 @@
+/**
+ * Searches through small scenarios. A question has the bounds, such as `rounds: 1, losses: 1`; the answer
+ * has the size of the search and the shortest path to a violation. A change in what a process may do
+ * changes these numbers.
+ */
+
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import type { Plan, System } from '../../../sim/index.ts';
+import { CheckError } from '../../../sim/model-check/check-error.ts';
+import { moveText } from '../../../sim/model-check/move-text.ts';
+import { checkedProperties, Search } from '../../../sim/model-check/search.ts';
+import { buildModel, type ModelOptions } from '../../../sim/model-check/start.ts';
+import type { ModelWorld } from '../../../sim/model-check/world.ts';
+import { SetupError } from '../../../sim/protocol.ts';
+import { MAX_JOINS } from '../../../sim/scenario/bounds.ts';
+import { inLine } from '../../support/lines-of.ts';
+import { loadText, SYSTEMS } from '../../support/load-text.ts';
+import { testTranscripts } from '../../support/transcripts.ts';
+import { stubs } from './stubs.ts';
+
+const USUAL: ModelOptions = { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 };
+
+testTranscripts('test/sim/model-check/testdata/searches', (text) => {
+  const { plan } = loadText(text);
+  return (question) => {
+    const { depth = 100, states = 3_000, ...options } = parse(`{ ${question} }`);
+    try {
+      const { model, start } = buildModel(plan, { ...USUAL, ...options });
+      const search = new Search(model, start, { depth, states });
+      search.run(Infinity);
+      const { found, ...size } = search.result();
+      if (found === null) return [inLine(size)];
+      const path = found.path.map((step) => moveText(step, model));
+      return [inLine(size), `${found.property}: ${found.violation.message}`, ...path.map((move) => `  ${move}`)];
+    } catch (error) {
+      if (!(error instanceof CheckError || error instanceof SetupError)) throw error;
+      return error.message.split('\n');
+    }
+  };
+});
+
+function modelWith(keys = '', changes: Partial<System> = {}) {
+  const { plan } = loadText(`{ system: stubs, duration: 9s, nodes: 2, ${keys} }`, {
+    systems: new Map([['stubs', stubs]]),
+  });
+  const changed: Plan = { ...plan, system: { ...stubs, ...changes } };
+  return buildModel(changed, { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 });
+}
+
+test.each([
+  [0, 99, 'depth', 3],
+  [1, 99, 'depth', 4],
+  [2, 99, 'covered', 4],
+  [9, 1, 'states', 1],
+  [9, 4, 'states', 4],
+  [9, 5, 'covered', 4],
+])('a search of two actions to depth %i and %i states ends with "%s" and %i states', (depth, states, ending, seen) => {
+  const { model, start } = modelWith(
+    'script: [ { at: 1s, step: { do: poke, node: 0 } }, { at: 1s, step: { do: poke, node: 1 } } ]',
+  );
+  const search = new Search(model, start, { depth, states });
+  search.run(Infinity);
+  expect(search.result()).toMatchObject({ ending, states: seen });
+});
+
+const systems = new Map([...SYSTEMS, ['stubs', stubs]]);
+const planWith = (keys: string): Plan =>
+  loadText(`{ system: stubs, duration: 9s, nodes: 2, ${keys} }`, { systems }).plan;
+const modelFor = (plan: Plan) => buildModel(plan, { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 });
+
+function searchIn(plan: Plan, states = 100): Search {
+  const { model, start } = modelFor(plan);
+  return new Search(model, start, { depth: 9, states });
+}
+
+describe('a search', () => {
+  const PICK = 'script: { at: 1s, pick: { node: 0 } }';
+
+  test('goes on in parts, and says how far it is', () => {
+    const search = searchIn(planWith(PICK));
+    const seen = [0, 1, 1, 1, 2, 1].map((atMost) => {
+      search.run(atMost);
+      const { states, moves, depth, ending, attempts } = search.result();
+      return [states, moves, depth, ending, attempts, search.finished];
+    });
+    expect(seen).toEqual([
+      [1, 0, 0, 'stopped', [0], false],
+      [1, 0, 0, 'stopped', [0], false],
+      [3, 2, 0, 'stopped', [1], false],
+      [3, 2, 1, 'stopped', [1], false],
+      [3, 2, 1, 'stopped', [1], false],
+      [3, 2, 1, 'covered', [1], true],
+    ]);
+  });
+
+  test('ends between two results of one move', () => {
+    const search = searchIn(planWith(PICK), 2);
+    search.run(Infinity);
+    expect(search.result()).toMatchObject({ states: 2, moves: 1, ending: 'states', found: null });
+  });
+
+  test('shows the draw that led to a violation, and remembers that a draw had too many values', () => {
+    const plan = planWith(
+      'script: [ { at: 1s, pick: { node: 0 } }, { at: 1s, do: { node: 1 } } ], expect: { fine: always }',
+    );
+    const { operations } = plan.system;
+    const make: typeof operations.pick.make = (_, { index }) => ({ kind: 'do', what: `nothing ${index(99)}` });
+    const check = (world: ModelWorld) => {
+      const asked = world.pending().map(({ operation }) => (operation as { what?: string }).what);
+      return asked.join() === 'nothing 5,nothing' ? 'five' : null;
+    };
+    const system = { ...plan.system, operations: { ...operations, pick: { ...operations.pick, make } } };
+    const search = searchIn({ ...plan, system: { ...system, properties: { fine: { check } as never } } });
+    search.run(Infinity);
+    const { found, truncated } = search.result();
+    expect([found?.violation.message, found?.path.length, truncated]).toEqual(['five', 2, true]);
+    expect(found?.path[1].after).toEqual(found?.at);
+    expect(found?.path[1].before).toBe(found?.path[0].after);
+  });
+
+  test('ends at once if the first state is wrong', () => {
+    const { ending, found } = searchIn(planWith('expect: { fine: never }')).result();
+    expect([ending, found?.path, found?.violation]).toEqual(['violated', [], { message: 'it holds', processes: [] }]);
+  });
+
+  test('checks only what a single state can break', () => {
+    const plan = planWith('expect: [ fine: always, fine: sometimes, fine: never, fine: stable by 1s, fine: violated ]');
+    expect(checkedProperties(plan).map(({ holds }) => holds)).toEqual([true, false, true]);
+  });
+
+  test('has at most as many actions of one entry as there can be joins', () => {
+    const plan = planWith('faults: { at: 1s, crash: any }');
+    const [entry] = plan.actions;
+    const actsWith = (count: number) => {
+      const action = { ...entry.action, who: [{ kind: 'any', count }] } as typeof entry.action;
+      return modelFor({ ...plan, actions: [{ ...entry, action }] }).model.actions;
+    };
+    expect(actsWith(MAX_JOINS)).toHaveLength(MAX_JOINS);
+    expect(() => actsWith(MAX_JOINS + 1)).toThrow(
+      `"crash any 1" cannot be explored: at most ${MAX_JOINS} processes are possible`,
+    );
+  });
+});

@@ -1,0 +1,552 @@
+import { fc, it, test } from '@fast-check/vitest';
+import { describe, expect } from 'vitest';
+import type { PropertyMonitor } from '../../../sim/engine/measure/monitors.ts';
+import { type Evidence, type ExpectationOutcome, evaluate, type MetricValue } from '../../../sim/report/expectation.ts';
+import { reportOf } from '../../../sim/report/report.ts';
+import {
+  classifyGap,
+  decide,
+  falseIntervals,
+  type PropertyRequirement,
+  type RequirementStatus,
+} from '../../../sim/report/requirement.ts';
+import type { DeadlineStart, Expectation, Requirement } from '../../../sim/scenario/plan.ts';
+import { inLine } from '../../support/lines-of.ts';
+import { runs } from '../../support/long.ts';
+import { clerksRun } from '../../support/systems/clerks.ts';
+import { type Look, looks, watchOf } from './looks.ts';
+
+const END = 100;
+
+interface Given {
+  readonly reachedUs?: number;
+  readonly complete?: boolean;
+  readonly lastFaultUs?: number | null;
+}
+
+function ofProperty(requirement: Requirement, seen: readonly Look[], given: Given = {}) {
+  const watch = watchOf(seen);
+  const evidence: Evidence = {
+    nowUs: given.reachedUs ?? END,
+    finished: given.complete ?? true,
+    lastDisturbanceUs: given.lastFaultUs ?? null,
+    watch: (name) => (name === 'subject' ? watch : undefined),
+    metric: () => ({ value: null, unit: '', why: 'no metrics here' }),
+  };
+  const expectation: Expectation = { text: 'subject: …', place: { line: 7, column: 5 }, subject: SUBJECT, requirement };
+  return evaluate(expectation, evidence);
+}
+
+const SUBJECT = { kind: 'property', name: 'subject' } as const;
+
+/** `0+ 10- 15+`: looked at at 0, 10 and 15, and found true, false, true. */
+function seen(text: string): readonly Look[] {
+  return text.split(' ').map((look) => ({ timeUs: Number(look.slice(0, -1)), holds: look.endsWith('+') }));
+}
+
+const start: DeadlineStart = { kind: 'instant', us: 0 };
+const instant = (us: number): DeadlineStart => ({ kind: 'instant', us });
+const lastFault: DeadlineStart = { kind: 'last fault' };
+const always = (fromUs = 0, untilUs = END): Requirement => ({ kind: 'always', fromUs, untilUs });
+const eventually = (withinUs: number, since: DeadlineStart = start): Requirement => ({
+  kind: 'eventually',
+  withinUs,
+  since,
+});
+const stable = (withinUs: number, since: DeadlineStart = start): Requirement => ({ kind: 'stable', withinUs, since });
+const never: Requirement = { kind: 'never' };
+const sometimes: Requirement = { kind: 'sometimes' };
+const violated: Requirement = { kind: 'violated' };
+const forGood: Requirement = { kind: 'violated for good' };
+
+type Row = readonly [Requirement, string, Given, ExpectationOutcome, string];
+
+describe('what becomes of an expectation on a property', () => {
+  const rows: readonly Row[] = [
+    [always(), '0+ 20+', {}, 'passed', 'held at all 2 checks'],
+    [always(), '0+', {}, 'passed', 'held at its only check'],
+    [always(), '0+ 20-', {}, 'failed', 'false at 20us: broken at 20'],
+    [always(), '0+ 20- 30+', {}, 'failed', 'false at 20us: broken at 20'],
+    [always(), '0+ 20- 20+', {}, 'failed', 'false at 20us: broken at 20'],
+    // Before the window, and after it, it may be what it likes.
+    [always(30), '0- 20+', {}, 'passed', 'held from 30us to 100us'],
+    [always(20), '0- 20+', {}, 'passed', 'held from 20us to 100us'],
+    [always(19), '0- 20+', {}, 'failed', 'false at 19us'],
+    [always(0, 50), '0+ 51-', {}, 'passed', 'held from 0us to 50us'],
+    [always(0, 50), '0+ 50-', {}, 'failed', 'false at 50us: broken at 50'],
+    // A later gap has a message only while it is the present one.
+    [always(10), '0- 5+ 40-', {}, 'failed', 'false at 40us: broken at 40'],
+    [always(10), '0- 5+ 40- 41+', {}, 'failed', 'false at 40us'],
+    [always(), '0+', { reachedUs: 60, complete: false }, 'undecided', 'held so far; the run ended early, at 60us'],
+    [always(0, 50), '0+', { reachedUs: 60, complete: false }, 'passed', 'held at its only check'],
+    [always(), '0+ 50-', { reachedUs: 60, complete: false }, 'failed', 'false at 50us: broken at 50'],
+
+    [never, '0- 10-', {}, 'passed', 'false at all 2 checks'],
+    [never, '0- 10+ 11-', {}, 'failed', 'true at 10us'],
+    [never, '0-', { reachedUs: 60, complete: false }, 'undecided', 'false so far; the run ended early, at 60us'],
+
+    [sometimes, '0- 10+ 11-', {}, 'passed', 'first true at 10us'],
+    [sometimes, '0- 10-', {}, 'failed', 'false at all 2 checks; at last: broken at 10'],
+    [sometimes, '0-', { reachedUs: 60, complete: false }, 'undecided', 'not yet; the run ended early, at 60us'],
+    [sometimes, '0+', { reachedUs: 60, complete: false }, 'passed', 'first true at 0us'],
+
+    [violated, '0+ 10- 11+', {}, 'passed', 'broke at 10us, as expected: broken at 10'],
+    [violated, '0+ 10+', {}, 'failed', 'it never broke: held at all 2 checks'],
+    // What was not true yet cannot break.
+    [violated, '0- 10-', {}, 'failed', 'it was never true, so it could not break: broken at 10'],
+    [violated, '0- 10+', {}, 'failed', 'it never broke: true since 10us and to the end'],
+    [violated, '0- 10+ 20- 30+', {}, 'passed', 'broke at 20us, as expected: broken at 20'],
+    [violated, '0+', { reachedUs: 60, complete: false }, 'undecided', 'still true; the run ended early, at 60us'],
+
+    [forGood, '0- 10+ 20- 30+ 40- 50-', {}, 'passed', 'broke for good at 40us, as expected: broken at 40'],
+    [forGood, '0+ 20- 30+', {}, 'failed', 'it broke at 20us, but is true again since 30us'],
+    [forGood, '0+ 20+', {}, 'failed', 'it never broke: held at all 2 checks'],
+    [forGood, '0-', {}, 'failed', 'it was never true, so it could not break: broken at 0'],
+    [
+      forGood,
+      '0+ 20-',
+      { reachedUs: 60, complete: false },
+      'undecided',
+      'false since 20us; the run ended early, at 60us',
+    ],
+
+    [eventually(50), '0- 30+ 31-', {}, 'passed', 'true at 30us, 20us before the deadline'],
+    [eventually(30), '0- 30+ 31-', {}, 'passed', 'true at 30us, 0us before the deadline'],
+    [eventually(29), '0- 30+ 31-', {}, 'failed', 'still false at the deadline, 29us; true at 30us, 1us late'],
+    [eventually(29), '0- 29-', {}, 'failed', 'still false at the deadline, 29us: broken at 29'],
+    [eventually(20, instant(10)), '0+ 5-', {}, 'failed', 'still false at the deadline, 30us: broken at 5'],
+    [eventually(20, instant(10)), '0+ 10-', {}, 'failed', 'still false at the deadline, 30us: broken at 10'],
+    [eventually(20, instant(10)), '0+', {}, 'passed', 'true already at 10us, 20us before the deadline'],
+    [
+      eventually(20, lastFault),
+      '0+ 40- 45+',
+      { lastFaultUs: 40 },
+      'passed',
+      'true 5us after the last fault (40us), 15us before the deadline',
+    ],
+    [
+      eventually(20, lastFault),
+      '0+ 40- 61+',
+      { lastFaultUs: 40 },
+      'failed',
+      'still false at the deadline, 60us; true at 61us, 1us late',
+    ],
+    [
+      eventually(20, lastFault),
+      '0+',
+      { lastFaultUs: null },
+      'undecided',
+      'no fault has changed anything, so there is no instant to count from',
+    ],
+    [
+      eventually(20, lastFault),
+      '0+',
+      { lastFaultUs: 40, reachedUs: 60, complete: false },
+      'undecided',
+      'true so far; the run ended early, at 60us',
+    ],
+    [eventually(20, instant(90)), '0-', {}, 'undecided', 'the deadline, 110us, is after the end of the run, 100us'],
+    [eventually(20, instant(90)), '0- 95+', {}, 'passed', 'true 5us after 90us, 15us before the deadline'],
+    [
+      eventually(20, instant(50)),
+      '0-',
+      { reachedUs: 60, complete: false },
+      'undecided',
+      'false so far, due by 70us; the run ended early, at 60us',
+    ],
+    [eventually(50), '0- 30+', { reachedUs: 60, complete: false }, 'passed', 'true at 30us, 20us before the deadline'],
+
+    [stable(50), '0- 30+', {}, 'passed', 'true at 30us and to the end, 20us before the deadline'],
+    [stable(50), '0- 30+ 40- 45+', {}, 'passed', 'true at 45us and to the end, 5us before the deadline'],
+    [stable(50), '0- 30+ 40- 55+', {}, 'failed', 'true for good only at 55us, 5us after the deadline'],
+    [stable(50), '0- 30+ 80-', {}, 'failed', 'false at the end, since 80us: broken at 80'],
+    [stable(50), '0+', {}, 'passed', 'true at 0us and to the end, 50us before the deadline'],
+    [
+      stable(20, lastFault),
+      '0+ 40- 45+',
+      { lastFaultUs: 40 },
+      'passed',
+      'true 5us after the last fault (40us) and to the end, 15us before the deadline',
+    ],
+    [
+      stable(20, lastFault),
+      '0+',
+      { lastFaultUs: 90 },
+      'undecided',
+      'the deadline, 110us, is after the end of the run, 100us',
+    ],
+    [
+      stable(50),
+      '0- 30+',
+      { reachedUs: 60, complete: false },
+      'undecided',
+      'true since 30us; the run ended early, at 60us',
+    ],
+    [
+      stable(50),
+      '0+ 30-',
+      { reachedUs: 40, complete: false },
+      'undecided',
+      'false so far, due by 50us; the run ended early, at 40us',
+    ],
+    // Whatever comes after this deadline, it was missed.
+    [stable(50), '0+ 30-', { reachedUs: 60, complete: false }, 'failed', 'false since 30us: broken at 30'],
+  ];
+  it.each(rows)('%j, seen %s, %j: %s', (requirement, text, given, result, finding) => {
+    expect(ofProperty(requirement, seen(text), given)).toMatchObject({ result, finding });
+  });
+
+  it('says when, how long it took and how much was before the deadline', () => {
+    expect(ofProperty(stable(20, lastFault), seen('0+ 40- 45+'), { lastFaultUs: 40 })).toEqual({
+      text: 'subject: …',
+      line: 7,
+      subject: 'subject',
+      requirement: 'stable',
+      result: 'passed',
+      standing: 'met',
+      brief: 'after 5us',
+      finding: 'true 5us after the last fault (40us) and to the end, 15us before the deadline',
+      measured: 5,
+      unit: 'us',
+      margin: 15,
+      firstViolatedUs: null,
+      trueSinceUs: 45,
+    });
+    expect(ofProperty(stable(20, instant(40)), seen('0+ 40- 70+'))).toMatchObject({
+      result: 'failed',
+      measured: 30,
+      margin: -10,
+      firstViolatedUs: 60,
+      trueSinceUs: 70,
+    });
+    expect(ofProperty(always(10), seen('0- 5+ 40-'))).toMatchObject({
+      firstViolatedUs: 40,
+      measured: null,
+      margin: null,
+    });
+  });
+
+  it('is undecided for a property that was never checked', () => {
+    const evidence: Evidence = {
+      nowUs: END,
+      finished: true,
+      lastDisturbanceUs: null,
+      watch: () => undefined,
+      metric: () => ({ value: 1, unit: '' }),
+    };
+    const expectation: Expectation = { text: '', place: null, subject: SUBJECT, requirement: always() };
+    expect(evaluate(expectation, evidence)).toMatchObject({
+      result: 'undecided',
+      finding: 'it was never checked',
+      line: null,
+    });
+    expect(() => evaluate({ ...expectation, requirement: { kind: 'bounds', min: 1, max: null } }, evidence)).toThrow(
+      'bounds on the property "subject"',
+    );
+    const metric = { kind: 'metric', name: 'm', statistic: null } as const;
+    expect(() => evaluate({ ...expectation, subject: metric }, evidence)).toThrow('"always" of the metric "m"');
+  });
+});
+
+describe('the screens say in a few words', () => {
+  const until = (reachedUs: number): Given => ({ reachedUs, complete: false, lastFaultUs: 10 });
+  it.each<[Requirement, string, Given, RequirementStatus, string]>([
+    [sometimes, '0-', until(60), 'open', 'not yet'],
+    [sometimes, '0- 20+ 30-', until(60), 'met', 'at 20us'],
+    [always(), '0+', until(60), 'holding', ''],
+    [always(), '0+ 20- 30+', until(60), 'broken', 'false at 20us'],
+    [always(70), '0+', until(60), 'open', 'not checked before 70us'],
+    [violated, '0-', until(60), 'open', 'not true yet'],
+    [violated, '0+ 20- 30+', until(60), 'met', 'broke at 20us, as expected'],
+    [forGood, '0+ 20-', until(60), 'holding', 'false since 20us, as expected'],
+    [stable(20, lastFault), '0+ 10-', until(20), 'open', 'due by 30us'],
+    [stable(20, lastFault), '0+ 10-', until(40), 'open', 'late, due by 30us'],
+    [stable(20, lastFault), '0+ 10- 15+', until(40), 'holding', 'since 15us'],
+    // Another fault would start the deadline again.
+    [stable(20, lastFault), '0+ 10- 35+', until(40), 'open', '5us late, at 35us'],
+    [stable(20, lastFault), '0+ 10- 35+', { lastFaultUs: 10 }, 'broken', '5us late, at 35us'],
+    [stable(20, lastFault), '0+', until(40), 'holding', 'so far'],
+    [stable(20, lastFault), '0+', { lastFaultUs: null, complete: false }, 'open', 'no fault yet'],
+    [eventually(20, instant(50)), '0-', until(40), 'open', 'not checked before 50us'],
+  ])('%j, seen %s, %j: %s', (requirement, text, given, standing, brief) => {
+    expect(ofProperty(requirement, seen(text), given)).toMatchObject({ standing, brief });
+  });
+});
+
+describe('what becomes of bounds on a metric', () => {
+  function ofMetric(min: number | null, max: number | null, measured: MetricValue, complete = true) {
+    const evidence: Evidence = {
+      nowUs: END,
+      finished: complete,
+      lastDisturbanceUs: null,
+      watch: () => undefined,
+      metric: (name, statistic) => {
+        expect([name, statistic]).toEqual(['path length', 'p99']);
+        return measured;
+      },
+    };
+    const subject = { kind: 'metric', name: 'path length', statistic: 'p99' } as const;
+    return evaluate({ text: '', place: null, subject, requirement: { kind: 'bounds', min, max } }, evidence);
+  }
+  const hops = (value: number): MetricValue => ({ value, unit: 'hops' });
+  const ratio = (value: number): MetricValue => ({ value, unit: 'ratio' });
+
+  it.each<[number | null, number | null, MetricValue, ExpectationOutcome, string, number | null]>([
+    [3, null, hops(3), 'passed', '3 hops', 0],
+    [3, null, hops(2.5), 'failed', '2.5 hops, too little', -0.5],
+    [null, 5, hops(5), 'passed', '5 hops', 0],
+    [null, 5, hops(7), 'failed', '7 hops, too much', -2],
+    [3, 5, hops(3.5), 'passed', '3.5 hops', 0.5],
+    [4, 4, hops(4), 'passed', '4 hops', 0],
+    [4, 4, hops(5), 'failed', '5 hops, too much', -1],
+    [0.99, null, ratio(0.995), 'passed', '99.5%', 0.995 - 0.99],
+    // What misses the bound by less than is shown must not look as if it met it.
+    [0.99, null, ratio(0.9899999), 'failed', '99% (0.9899999), too little', 0.9899999 - 0.99],
+    [3, null, hops(2.9999999), 'failed', '3 hops (2.9999999), too little', 2.9999999 - 3],
+    [1, null, ratio(0.9999999), 'failed', '99.99999%, too little', 0.9999999 - 1],
+    [null, null, hops(4), 'passed', '4 hops', null],
+  ])('at least %j, at most %j, %j: %s', (min, max, measured, result, finding, margin) => {
+    expect(ofMetric(min, max, measured)).toMatchObject({ result, finding, margin, measured: measured.value });
+  });
+
+  it('fails if it bounds the time until something that never happened', () => {
+    const never: MetricValue = { value: null, unit: 'us', why: 'the ring is not ideal', isUnended: true };
+    expect(ofMetric(null, END - 1, never)).toMatchObject({ result: 'failed', finding: 'the ring is not ideal' });
+    // It may still become ideal in time.
+    expect(ofMetric(null, END, never).result).toBe('undecided');
+    expect(ofMetric(null, 5, never, false).result).toBe('undecided');
+  });
+
+  it('is undecided without a value, and before the end', () => {
+    expect(ofMetric(3, null, { value: null, unit: 'hops', why: 'nothing was measured' })).toMatchObject({
+      result: 'undecided',
+      finding: 'nothing was measured',
+      measured: null,
+    });
+    expect(ofMetric(3, null, hops(9), false)).toMatchObject({
+      result: 'undecided',
+      finding: '9 hops so far; the run ended early, at 100us',
+      measured: 9,
+      margin: 6,
+    });
+  });
+});
+
+// --- Against the obvious ---
+
+/** Goes through the looks one by one. The truth between two looks is that of the first; a look that finds the same again adds nothing. */
+function twin(requirement: Requirement, looked: readonly Look[], endUs: number): ExpectationOutcome {
+  const all = looked.filter(({ holds }, index) => index === 0 || holds !== looked[index - 1].holds);
+  /** Whether some look within the window, or the one that was in force as it began, found this. */
+  const finds = (wanted: boolean, fromUs: number, untilUs: number) =>
+    all.some(({ timeUs, holds }, index) => {
+      const nextUs = all[index + 1]?.timeUs ?? Number.POSITIVE_INFINITY;
+      // A look lasts until the next; one that was overtaken at its own instant lasts for that instant.
+      const isWithin = timeUs >= fromUs && timeUs <= untilUs;
+      const lastsInto = timeUs < fromUs && nextUs > fromUs;
+      return holds === wanted && (isWithin || lastsInto);
+    });
+  switch (requirement.kind) {
+    case 'always':
+      return finds(false, requirement.fromUs, requirement.untilUs) ? 'failed' : 'passed';
+    case 'never':
+      return all.some(({ holds }) => holds) ? 'failed' : 'passed';
+    case 'sometimes':
+      return all.some(({ holds }) => holds) ? 'passed' : 'failed';
+    case 'violated':
+      return all.some(({ holds }, index) => index > 0 && !holds) ? 'passed' : 'failed';
+    case 'violated for good':
+      return all.length > 1 && !all[all.length - 1].holds ? 'passed' : 'failed';
+    case 'eventually': {
+      const sinceUs = requirement.since.kind === 'instant' ? requirement.since.us : 0;
+      const deadlineUs = sinceUs + requirement.withinUs;
+      if (finds(true, sinceUs, Math.min(deadlineUs, endUs))) return 'passed';
+      return deadlineUs > endUs ? 'undecided' : 'failed';
+    }
+    case 'stable': {
+      const sinceUs = requirement.since.kind === 'instant' ? requirement.since.us : 0;
+      const deadlineUs = sinceUs + requirement.withinUs;
+      if (deadlineUs > endUs) return 'undecided';
+      const lastFalse = all.findLastIndex(({ holds }) => !holds);
+      if (lastFalse === all.length - 1) return 'failed';
+      const trueUs = lastFalse < 0 ? 0 : all[lastFalse + 1].timeUs;
+      return trueUs <= deadlineUs ? 'passed' : 'failed';
+    }
+    case 'bounds':
+      return 'undecided';
+  }
+}
+
+const us = fc.integer({ min: 0, max: 60 });
+const requirements: fc.Arbitrary<Requirement> = fc.oneof(
+  fc.tuple(us, us).map(([a, b]): Requirement => always(Math.min(a, b), Math.max(a, b))),
+  fc.constantFrom(never, sometimes, violated, forGood),
+  fc.tuple(us, us).map(([within, since]) => eventually(within, instant(since))),
+  fc.tuple(us, us).map(([within, since]) => stable(within, instant(since))),
+);
+
+test.prop([requirements, looks], { numRuns: runs(2000) })(
+  'agrees with going through the looks one by one',
+  (requirement, all) => {
+    const endUs = Math.max(80, all[all.length - 1].timeUs);
+    expect(ofProperty(requirement, all, { reachedUs: endUs }).result).toBe(twin(requirement, all, endUs));
+  },
+);
+
+test.prop([requirements, looks, us], { numRuns: runs(1000) })(
+  'what is decided before the end stays so, whatever the rest of the run brings',
+  (requirement, all, cutUs) => {
+    const endUs = 200;
+    const before = all.filter(({ timeUs }) => timeUs <= cutUs);
+    const early = ofProperty(requirement, before, { reachedUs: cutUs, complete: false }).result;
+    if (early !== 'undecided') expect(ofProperty(requirement, all, { reachedUs: endUs }).result).toBe(early);
+  },
+);
+
+/** `0+ 3-`: true at 0, false at 3. Times are microseconds, and a run ends at 10. */
+const watchIn = (story: string, nowUs = 10) =>
+  watchOf(
+    story
+      .split(' ')
+      .map((look) => ({ timeUs: Number.parseInt(look, 10), holds: look.endsWith('+') }))
+      .filter(({ timeUs }) => timeUs <= nowUs),
+  );
+
+const runAt = (nowUs: number) => ({ nowUs, finished: nowUs === 10, lastDisturbanceUs: nowUs >= 3 ? 3 : null });
+
+function found(requirement: PropertyRequirement, watch: PropertyMonitor, nowUs = 10) {
+  const subject = { kind: 'property', name: 'it' } as const;
+  const metric = () => ({ value: 0, unit: '' });
+  return evaluate({ text: '', place: null, subject, requirement }, { ...runAt(nowUs), watch: () => watch, metric });
+}
+
+const FROM_3 = { kind: 'instant', us: 3 } as const;
+const LAST_FAULT = { kind: 'last fault' } as const;
+
+test('a window from 3us to 6us, with changes and looks at both of its ends', async () => {
+  const requirements: Readonly<Record<string, PropertyRequirement>> = {
+    'always from 3us until 6us': { kind: 'always', fromUs: 3, untilUs: 6 },
+    'eventually within 3us of 3us': { kind: 'eventually', withinUs: 3, since: FROM_3 },
+    'stable within 3us of 3us': { kind: 'stable', withinUs: 3, since: FROM_3 },
+    'stable within 3us of the last fault': { kind: 'stable', withinUs: 3, since: LAST_FAULT },
+    'stable within 7us of the last fault': { kind: 'stable', withinUs: 7, since: LAST_FAULT },
+    'eventually within 8us of the last fault': { kind: 'eventually', withinUs: 8, since: LAST_FAULT },
+  };
+  const stories = ['0-', '0- 3+', '0- 6+', '0- 7+', '0+ 3-', '0+ 6-', '0+ 7- 8+', '0- 4+ 5-'];
+  const lines = Object.entries(requirements).flatMap(([text, requirement]) => [
+    text,
+    ...stories.flatMap((story) => [
+      `  ${story}`,
+      ...[2, 3, 6, 8, 10].map((nowUs) => {
+        const watch = watchIn(story, nowUs);
+        const { standing, brief, finding, measured, margin, firstViolatedUs } = found(requirement, watch, nowUs);
+        const gaps = falseIntervals(watch).map((gap) => classifyGap(requirement, gap, runAt(nowUs)));
+        const numbers = inLine([measured, margin, firstViolatedUs]).replaceAll('null', '-');
+        const sentence = finding.replace(`; the run ended early, at ${nowUs}us`, ' …');
+        return `    ${nowUs} ${[standing, brief, sentence, numbers, gaps.join(' ')].join(' | ')}`.trimEnd();
+      }),
+    ]),
+  ]);
+  const legend = 'Each line: now, standing | brief | finding | [measured, margin, first violated] | each gap';
+  await expect(`${[legend, ...lines].join('\n')}\n`).toMatchFileSnapshot('testdata/windows.txt');
+});
+
+describe('after a check gave up', () => {
+  const gaveUp = (story: string) => ({ ...watchIn(story), gaveUp: { timeUs: 8, message: 'too much to do' } });
+
+  test.each<[PropertyRequirement, string, string]>([
+    [{ kind: 'always', fromUs: 0, untilUs: 10 }, '0+ 4-', 'broken'],
+    [{ kind: 'always', fromUs: 0, untilUs: 10 }, '0+', 'open'],
+    [{ kind: 'never' }, '0- 4+', 'broken'],
+    [{ kind: 'never' }, '0-', 'open'],
+    [{ kind: 'sometimes' }, '0- 4+', 'met'],
+    [{ kind: 'sometimes' }, '0-', 'open'],
+    [{ kind: 'violated' }, '0+ 4-', 'met'],
+    [{ kind: 'violated' }, '0+', 'open'],
+    [{ kind: 'violated for good' }, '0+ 4-', 'open'],
+    [{ kind: 'stable', withinUs: 3, since: FROM_3 }, '0+', 'open'],
+  ])('only what was seen counts: %j, %s', (requirement, story, standing) => {
+    expect(decide(requirement, gaveUp(story), runAt(10))).toEqual({
+      status: standing,
+      atUs: standing === 'open' ? null : 4,
+    });
+  });
+
+  test('an open expectation says so, and a decided one does not', () => {
+    expect(found({ kind: 'never' }, gaveUp('0-'))).toMatchObject({
+      result: 'undecided',
+      brief: 'its check gave up',
+      finding: 'its check gave up at 8us: too much to do',
+    });
+    expect(found({ kind: 'never' }, gaveUp('0- 4+')).finding).toBe('true at 4us');
+  });
+});
+
+test.each([
+  ['0+ 1- 2+ 4-', 'false at 4us: broken at 4'],
+  ['0+ 1- 2+ 4- 5+', 'false at 4us'],
+  ['0+ 1- 2+ 4- 5+ 6-', 'false at 4us'],
+])('a later violation has its message only while it lasts: %s', (story, finding) => {
+  expect(found({ kind: 'always', fromUs: 3, untilUs: 10 }, watchIn(story)).finding).toBe(finding);
+});
+
+describe('bounds', () => {
+  function told(min: number | null, max: number | null, measured: MetricValue, nowUs = 10, fault: number | null = 3) {
+    const subject = { kind: 'metric', name: 'it', statistic: null } as const;
+    const { standing, brief, finding, margin } = evaluate(
+      { text: '', place: null, subject, requirement: { kind: 'bounds', min, max } },
+      { ...runAt(nowUs), lastDisturbanceUs: fault, watch: () => undefined, metric: () => measured },
+    );
+    return [standing, brief, finding, margin];
+  }
+  const EARLY = 'the run ended early, at 5us';
+
+  test.each([
+    [2, 4, 2, 10, ['met', '', '2', 0]],
+    [2, 4, 4, 10, ['met', '', '4', 0]],
+    [2, 9, 3, 10, ['met', '3', '3', 1]],
+    [2, 4, 1.5, 10, ['broken', '1.5', '1.5, too little', -0.5]],
+    [2, 4, 5, 10, ['broken', '5', '5, too much', -1]],
+    [null, null, 5, 10, ['met', '5', '5', null]],
+    [2, 4, 2, 5, ['holding', 'so far', `2 so far; ${EARLY}`, 0]],
+    [2, 9, 3, 5, ['holding', '3 so far', `3 so far; ${EARLY}`, 1]],
+    [2, 4, 1.5, 5, ['open', '1.5 so far', `1.5 so far; ${EARLY}`, -0.5]],
+    [2_000, 4_000, 1_999.75, 10, ['broken', '2,000 (1999.75)', '2,000 (1999.75), too little', -0.25]],
+    [2_000, 4_000, 4_000.25, 10, ['broken', '4,000 (4000.25)', '4,000 (4000.25), too much', -0.25]],
+  ])('from %s to %s with %s at %s', (min, max, value, nowUs, expected) => {
+    expect(told(min, max, { value, unit: '' }, nowUs)).toEqual(expected);
+  });
+
+  test.each([
+    ['longer than the bound since the last fault', 6, 'us', 10, 3, 'broken'],
+    ['as long as the bound', 7, 'us', 10, 3, 'open'],
+    ['longer than the bound since the start', 9, 'us', 10, null, 'broken'],
+    ['as long as the bound since the start', 10, 'us', 10, null, 'open'],
+    ['for rounds, which cannot be compared with a time', 99, 'rounds', 10, 3, 'broken'],
+    ['without an upper bound', null, 'rounds', 10, 3, 'open'],
+    ['in a run that ended early', 1, 'us', 9, 3, 'open'],
+  ])('of a time that goes on, %s', (_, max, unit, nowUs, fault, standing) => {
+    const measured = { value: null, unit, why: 'it goes on', isUnended: true };
+    expect(told(0, max, measured, nowUs, fault)).toEqual([standing, 'no value', 'it goes on', null]);
+  });
+});
+
+const report = (lines: string) => reportOf(clerksRun(lines), { title: '', file: 'a.yaml', overrides: [] });
+const ENDED = { nowUs: 10, finished: true, lastDisturbanceUs: null };
+
+test.each([
+  [4.25, '4.25, too much'],
+  [3.75, '3.75, too little'],
+])('%d is on one side of exactly 4', (value, finding) => {
+  const subject = { kind: 'metric', name: 'it', statistic: null } as const;
+  const evidence = { ...ENDED, watch: () => undefined, metric: () => ({ value, unit: '' }) };
+  const requirement = { kind: 'bounds', min: 4, max: 4 } as const;
+  expect(evaluate({ text: '', place: null, subject, requirement }, evidence).finding).toBe(finding);
+});
+
+test('a deadline that begins after one microsecond counts from there', () => {
+  expect(report('expect: { open: eventually within 1s of 1us }').expectations[0]).toMatchObject({
+    brief: 'at once',
+    finding: 'true already at 1us, 1s before the deadline',
+  });
+});

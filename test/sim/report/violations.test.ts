@@ -1,0 +1,109 @@
+import { describe, expect, test } from 'vitest';
+import type { Action } from '../../../sim/index.ts';
+import { reportOf } from '../../../sim/report/report.ts';
+import { commandTo } from '../../../sim/report/violations.ts';
+import { ask, clerksRun, does, script } from '../../support/systems/clerks.ts';
+
+const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
+const report = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);
+const CRASH: Action = { kind: 'crash', who: [{ kind: 'name', name: '1' }], restartAfterUs: null, guard: false };
+
+describe('a violation', () => {
+  /** The door is closed from 1s to 2s, from 3s to 5s, from 6s to 7s, and then as given. */
+  const doors = (...more: readonly string[]) =>
+    script(...['1s', '2s', '3s', '5s', '6s', '7s', ...more].map((at, index) => does(at, index % 2 ? 'open' : 'close')));
+
+  function told(requirements: readonly string[], lines: string) {
+    const { violations } = report(`expect: [ ${requirements.join(', ')} ]\n${lines}`);
+    return violations.map(({ timeUs, isFailure, message, states }) => [
+      timeUs / 1e6,
+      isFailure,
+      message,
+      states.length,
+    ]);
+  }
+
+  test.each([
+    ['that is the first has its states', ['open: always'], [1, true, 'closed at 1s', 1]],
+    ['that is the last has its states', ['open: always from 5s'], [6, true, 'closed at 6s', 1]],
+    ['between them has only its time', ['open: always from 2s'], [3, true, null, 0]],
+    ['within the first gap has its message', ['open: always from 1500ms'], [1.5, true, 'closed at 1s', 0]],
+    ['within the last gap has its message', ['open: always from 6500ms'], [6.5, true, 'closed at 6s', 0]],
+    ['is the earliest of several', ['open: always from 5s', 'open: always'], [1, true, 'closed at 1s', 1]],
+    ['that was expected is no failure', ['open: violated'], [1, false, 'closed at 1s', 1]],
+    [
+      'is a failure if any expectation failed',
+      ['open: always from 5s', 'open: violated'],
+      [1, true, 'closed at 1s', 1],
+    ],
+  ])('%s', (_, requirements, expected) => {
+    expect(told(requirements, doors())).toEqual([expected]);
+  });
+
+  test('has the last message only if the property has been false since then', () => {
+    expect(told(['open: always from 9s'], doors('8s'))).toEqual([[9, true, 'closed at 8s', 0]]);
+    expect(told(['open: always from 4s'], doors('8s'))).toEqual([[4, true, null, 0]]);
+  });
+
+  test('is not told for a property that should never be true, or was never false', () => {
+    expect(told(['open: never', 'honest: violated'], doors())).toEqual([]);
+  });
+
+  test('has the source of its property, or null', () => {
+    const { violations } = report(`expect: [ open: always, closed: always ]\n${doors()}`);
+    expect(violations.map(({ source, command }) => [source, command])).toEqual([
+      ['the sign', 'peerscope a.yaml --seed 1 --until 1s'],
+      [null, 'peerscope a.yaml --seed 1'],
+    ]);
+  });
+});
+
+describe('the command that explains', () => {
+  const LINES = script(ask('1s'), ask('2s', '1ms', 'wrong'), does('3s', 'close'));
+
+  test.each([
+    ['a failure first', `expect: [ open: violated, closed: always ]\n${LINES}`, 'peerscope why a.yaml --seed 1 closed'],
+    ['then a wrong answer', `expect: [ open: violated ]\n${LINES}`, 'peerscope why a.yaml --seed 1 1'],
+    [
+      'then what was meant to break',
+      `expect: [ open: violated ]\n${script(does('3s', 'close'))}`,
+      'peerscope why a.yaml --seed 1 open',
+    ],
+    ['nothing if all is well', script(ask('1s'), ask('1s', '1m')), null],
+  ])('%s', (_, lines, command) => {
+    expect(report(lines).why).toBe(command);
+  });
+
+  test('begins as the program was started, and is missing after a change by hand', () => {
+    const simulation = clerksRun(LINES, '5s');
+    expect(reportOf(simulation, { ...ABOUT, program: './sim' }).why).toBe('./sim why a.yaml --seed 1 1');
+    simulation.inject(CRASH, 'by hand');
+    expect(reportOf(simulation, ABOUT).why).toBeNull();
+  });
+
+  test('has an exact time, and quotes for the shell', () => {
+    expect(commandTo(1_000_001, { file: "it's.yaml", seed: 'a b', overrides: ['x=1'], systemsOption: 'a$b' })).toBe(
+      "peerscope 'it'\\''s.yaml' --seed 'a b' --set x=1 --systems 'a$b' --until 1.000001s",
+    );
+  });
+});
+
+
+test('of several properties that were meant to break, the first is explained', () => {
+  const doors = script(does('1s', 'close'), does('2s', 'open'));
+  expect(report(`expect: [ closed: violated, open: violated ]\n${doors}`).why).toBe(
+    'peerscope why a.yaml --seed 1 closed',
+  );
+});
+
+test('the first operation of a run can be the wrong answer that is explained', () => {
+  expect(report(script(ask('1s', '1ms', 'wrong'))).why).toBe('peerscope why a.yaml --seed 1 0');
+});
+
+test('a command stops at the first microsecond, but not at the start', () => {
+  const origin = { file: 'a', seed: '1', overrides: [] };
+  expect([0, 1].map((us) => commandTo(us, origin))).toEqual([
+    'peerscope a --seed 1',
+    'peerscope a --seed 1 --until 1us',
+  ]);
+});

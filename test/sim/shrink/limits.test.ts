@@ -1,0 +1,88 @@
+/** What a smaller scenario may not make worse. */
+import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
+import { planFromRaw } from '../../../sim/hunt/run.ts';
+import { SECOND, type System } from '../../../sim/index.ts';
+import { integerSettings, Limits } from '../../../sim/shrink/limits.ts';
+import { plainOf } from '../../support/cli/commands.ts';
+import { SYSTEMS } from '../../support/load-text.ts';
+
+const scenarioOf = (keys: string, system = 'chord') => plainOf(`{ system: ${system}, duration: 9s, ${keys} }`);
+
+function limitsOf(keys: string, system = 'chord'): Limits {
+  const original = scenarioOf(keys, system);
+  return new Limits(original, planFromRaw(original, SYSTEMS));
+}
+
+describe('a smaller scenario', () => {
+  const NODES = 'hunt: { nodes: [ 3, 5 ] }';
+  const LATENCY = 'hunt: { latency: [ 20ms, 50ms ] }';
+
+  test.each([
+    ['config: { successors: 3 }', 'config: { successors: 3 }', true],
+    ['config: { successors: 3 }', 'config: { successors: 2 }', false],
+    ['config: { successors: 3, replicas: 2 }', 'config: { successors: 4, replicas: 1 }', false],
+    ['config: { idBits: 9 }', 'config: { idBits: 3 }', true],
+    [`nodes: 4, ${NODES}`, 'nodes: 2', false],
+    [`nodes: 4, ${NODES}`, 'nodes: 3', true],
+    [`nodes: 4, ${NODES}`, 'nodes: 5', true],
+    [`nodes: 4, ${NODES}`, 'nodes: 6', false],
+    [`nodes: 4, ${NODES}`, 'config: { ids: [ 1, 2 ] }', false],
+    [`nodes: 4, ${NODES}`, 'config: { ids: [ 1, 2, 3 ] }', true],
+    [`nodes: 4, ${NODES}`, 'config: {}', true],
+    [`nodes: 6, ${NODES}`, 'nodes: 2', true],
+    [LATENCY, 'network: { latency: 19ms }', false],
+    [LATENCY, 'network: { latency: { exponential: 20ms } }', true],
+    [LATENCY, 'network: { latency: 51ms }', false],
+    [LATENCY, 'network: { latency: 1ms, rounds: 1s }', true],
+    [LATENCY, 'network: { latency: 1ms, regions: {} }', true],
+    ['hunt: { latency: [ 20ms, 49ms ] }', 'network: { latency: 1ms }', true],
+  ])('of { %s } may have { %s }: %s', (original, smaller, isAllowed) => {
+    expect(limitsOf(original).allows(scenarioOf(smaller))).toBe(isAllowed);
+  });
+
+  test('has the default of a margin that it leaves out', () => {
+    const margins = ['copies', 'spares'];
+    const settings = z.object({ copies: z.int().min(1).default(3), spares: z.int().min(0).optional() });
+    const plan = planFromRaw(scenarioOf('nodes: 2', 'greeters'), SYSTEMS);
+    const allows = (before: object, config: object) =>
+      new Limits({ config: before }, { ...plan, system: { ...plan.system, margins, settings } }).allows({ config });
+    expect([allows({}, { copies: 2 }), allows({}, { copies: 3 })]).toEqual([false, true]);
+    expect([allows({ copies: 4 }, {}), allows({ copies: 3 }, {})]).toEqual([false, true]);
+    expect([allows({ spares: 2 }, {}), allows({}, { spares: 0 })]).toEqual([true, true]);
+  });
+
+  test('of a system that cannot name its members has no size without `nodes`', () => {
+    expect(limitsOf(`nodes: 4, ${NODES}`, 'greeters').allows({ config: { ids: [1] } })).toBe(true);
+  });
+
+  const KEEP = 'churn: [ { crashes: 1/s, keep: 3 }, { leaves: 1/s, keep: 2 } ]';
+
+  test.each([
+    [KEEP, 'nodes: 3, faults: { at: 1s, crash: any }', true],
+    [KEEP, 'nodes: 2, faults: { at: 1s, crash: any }', false],
+    [KEEP, 'nodes: 3, faults: [ { at: 1s, crash: any }, { at: 2s, leave: any } ]', false],
+    [KEEP, 'nodes: 3, faults: [ { at: 1s, crash: any }, { at: 2001ms, leave: any } ]', true],
+    [KEEP, 'nodes: 1, faults: { at: 1s, join: 1 }', true],
+    ['churn: { crashes: 1/s, keep: 1 }', 'nodes: 1, faults: { at: 1s, crash: any }', false],
+    ['nodes: 3', 'nodes: 1, faults: { at: 1s, crash: any }', true],
+  ])('of { %s } may run as { %s } for 2s: %s', (original, smaller, isAllowed) => {
+    const plan = planFromRaw(scenarioOf(smaller, 'greeters'), SYSTEMS);
+    expect(limitsOf(original, 'greeters').allowsRun(plan, 2 * SECOND, () => true)).toBe(isAllowed);
+  });
+});
+
+test('the counts of a system are its whole numbers that cannot be negative', () => {
+  const settings = z.object({
+    copies: z.int().min(1).default(3),
+    spares: z.int().min(0).optional(),
+    offset: z.int().min(-1).default(0),
+    any: z.int().default(2),
+    share: z.number().min(0).default(1),
+  });
+  expect([...integerSettings({ settings } as unknown as System)]).toEqual([
+    ['copies', { min: 1, fallback: 3 }],
+    ['spares', { min: 0, fallback: null }],
+  ]);
+  expect(integerSettings({ settings: z.unknown() } as unknown as System).size).toBe(0);
+});

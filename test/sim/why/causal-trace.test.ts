@@ -1,0 +1,53 @@
+/**
+ * The story of a failure, as `shrink` prints it. `> story` tells all of it, and `> story 9` as much as
+ * nine runs can find out.
+ */
+
+import { expect, test } from 'vitest';
+import { runPlan } from '../../../sim/hunt/run.ts';
+import { SECOND } from '../../../sim/index.ts';
+import { buildCausalTrace, causalTraceWithin, formatCausalTrace } from '../../../sim/why/causal-trace.ts';
+import { loadText } from '../../support/load-text.ts';
+import { testTranscripts } from '../../support/transcripts.ts';
+import { planWith } from './timed-relays.ts';
+
+testTranscripts('test/sim/why/testdata/causal-traces', (text) => {
+  const { plan } = loadText(text);
+  const [failure] = runPlan(plan, { strict: true }).failures;
+  return (question) => {
+    const [, runs] = question.split(' ');
+    if (runs === undefined) return formatCausalTrace(buildCausalTrace(plan, failure, () => true));
+    let left = Number(runs);
+    return formatCausalTrace(causalTraceWithin(plan, failure, (events) => events !== undefined || left-- > 0));
+  };
+});
+
+test('the lines of a story have the time and the event of their first step', () => {
+  const plan = planWith(
+    'config: { beat: 1s, limit: 3 }, script: { at: 1500ms, call: { node: 2 } }, expect: { few calls: always }',
+  );
+  expect(buildCausalTrace(plan, runPlan(plan, {}).failures[0], () => true)).toEqual({
+    fromUs: 1_500_000,
+    lines: [
+      { us: 1_500_000, event: 7, text: 'a client asks relay-2: call', times: 1 },
+      { us: 1_550_000, event: 8, text: expect.stringContaining('relay-2 tells relay-0: call'), times: 1 },
+      { us: 2_050_000, event: 10, text: 'relay-1 tells relay-0: beat', times: 1 },
+    ],
+    ending: 'few calls: too many calls',
+    endUs: 2_050_000,
+  });
+});
+
+test('a story counts equal lines, and its times end in one column', () => {
+  const line = (us: number, times: number) => ({ us, event: 0, text: 'a beat', times });
+  const lines = [line(1, 1), line(1_234_000, 2)];
+  expect(formatCausalTrace({ fromUs: 0, lines, ending: 'the end\nand more', endUs: 2 * SECOND })).toEqual([
+    '   1us  a beat',
+    '1.234s  a beat (2 times)',
+    '    2s  the end',
+  ]);
+  expect(formatCausalTrace({ fromUs: 1, lines: [], ending: 'the end', endUs: 61 * SECOND })).toEqual([
+    ' 1us  nothing relevant happened before',
+    '1m1s  the end',
+  ]);
+});

@@ -1,0 +1,254 @@
+/** What the runner records, and how it judges a re-run. */
+import { describe, expect, test } from 'vitest';
+import { planFromRaw, runPlan } from '../../../sim/hunt/run.ts';
+import { OutOfTime } from '../../../sim/hunt/time-limit.ts';
+import { type Plan, SECOND, Simulation } from '../../../sim/index.ts';
+import { nameOf } from '../../../sim/steps/text.ts';
+import { CounterfactualRunner } from '../../../sim/why/counterfactual-runner.ts';
+import { explain } from '../../../sim/why/explain.ts';
+import { findFix } from '../../../sim/why/fixes.ts';
+import { failureQuestion, runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
+import { plainOf } from '../../support/cli/commands.ts';
+import { systems } from './relays.ts';
+import { failureIn, labFor, planWith } from './timed-relays.ts';
+
+const FEW_DOWN = 'expect: { few are down: always }';
+const always = () => true;
+
+/** By hand, because a tape would choose the same processes and questions again. */
+const outcomeOf = (lab: CounterfactualRunner, plan: Plan) =>
+  runToCompletion(lab.rerunWithInjections({ afterEvent: 0, actions: [] }, plan));
+
+describe('a record', () => {
+  const BUSY = `config: { beat: 10ms }, faults: { at: 4s, crash: 2 }, ${FEW_DOWN}`;
+
+  test('of a long run begins late, and pauses before that too', () => {
+    const plan = planWith(BUSY);
+    const asked: number[] = [];
+    const lab: CounterfactualRunner = new CounterfactualRunner(
+      plan,
+      { ...failureIn(plan), event: 399_999 },
+      () => asked.push(lab.run.events) > 0,
+    );
+    runToCompletion(lab.record());
+    expect([lab.fromUs, lab.draws.packets[0].us, lab.steps.at(-1)?.event.timeUs]).toEqual([3e6, 3_010_000, 4e6]);
+    expect(asked).toEqual([254, 504]);
+    expect(lab.actions.size).toBe(1);
+  });
+
+  test('ends with the event of the failure, even if others have the same time', () => {
+    const plan = planWith(`faults: [ { at: 1s, crash: 1 }, { at: 1s, crash: 2 } ], ${FEW_DOWN}`);
+    const lab = new CounterfactualRunner(plan, failureIn(plan), always);
+    runToCompletion(lab.record());
+    expect([lab.failedEvent, lab.steps.map(({ event }) => event.number)]).toEqual([5, [1, 2, 3, 4, 5]]);
+  });
+
+  test('watches only the property in question', () => {
+    const plan = planWith('faults: { at: 1s, crash: 1 }, expect: [ few calls: always, few are down: always ]');
+    expect(labFor(plan).run.watches.map(({ name }) => name)).toEqual(['few are down']);
+  });
+
+  test('tells what changed something from faults that did not', () => {
+    const lab = labFor(
+      planWith(`script: { at: 2s, ask: { node: 1 } }, ${FEW_DOWN},
+      faults: [ { at: 1s, restart: 2 }, { at: 3s, degrade: { loss: 1%, for: 1s } }, { at: 5s, crash: 1 } ]`),
+    );
+    expect([...lab.actions].map(([{ us }, { fact }]) => [us / SECOND, fact.what])).toEqual([
+      [2, 'input'],
+      [3, 'fault'],
+      [5, 'fault'],
+    ]);
+    expect(lab.idleFaults.map(({ us }) => us / SECOND)).toEqual([1]);
+  });
+
+  test('does not grow in a re-run, and keeps the name of a process that the re-run lacks', () => {
+    const lab = labFor(planWith(`faults: [ { at: 1s, join: 1 }, { at: 2s, crash: 1 } ], ${FEW_DOWN}`));
+    const { length } = lab.steps;
+    const [join] = lab.actions.keys();
+    expect(runToCompletion(lab.rerun({ without: new Set([join]) }, 5))).toBe('fails');
+    const { world } = lab.context;
+    expect([lab.run.world.alive(4), world.size, lab.steps.length]).toEqual([false, 5, length]);
+    expect([nameOf(4, lab.context), world.named('relay-4')?.address, world.named('x')]).toEqual([
+      'relay-4',
+      4,
+      undefined,
+    ]);
+  });
+});
+
+describe('a re-run', () => {
+  test('by hand makes its change right after its event', () => {
+    const lab = labFor(planWith(`config: { beat: 300ms }, faults: { at: 1s, crash: 2 }, ${FEW_DOWN}`));
+    const { step } = [...lab.actions.values()][0];
+    const actions = [{ kind: 'skip', sequence: step.event.sequence } as const];
+    const outcomeAfter = (afterEvent: number) => runToCompletion(lab.rerunWithInjections({ afterEvent, actions }));
+    expect([step.event.number - 1, step.event.number].map(outcomeAfter)).toEqual(['holds', 'fails']);
+  });
+
+  test('that runs out of time in its middle has no outcome', () => {
+    let left = Infinity;
+    const plan = planWith(`config: { beat: 10ms }, faults: { at: 2s, crash: 2 }, ${FEW_DOWN}`);
+    const lab = labFor(plan, failureIn(plan), () => left-- > 0);
+    left = 1;
+    expect(() => runToCompletion(lab.rerun({}, 0))).toThrow(OutOfTime);
+  });
+
+  const crashes = (...all: readonly (readonly [string, number])[]) =>
+    `faults: [ ${all.map(([at, node]) => `{ at: ${at}, crash: ${node} }`)} ]`;
+
+  test.each([
+    ['the same process at another time', crashes(['5001ms', 1]), 'fails'],
+    ['another process earlier', crashes(['4s', 2]), 'fails'],
+    ['another process at the same time', crashes(['5s', 2]), 'fails'],
+    ['another process just after it', crashes(['5000001us', 2]), 'later'],
+    ['another process two seconds later', crashes(['7s', 2]), 'later'],
+    ['another process after that', crashes(['7000001us', 2]), 'holds'],
+  ])('with %s', (_, faults, outcome) => {
+    const expected = 'expect: { all are up: always }';
+    const lab = labFor(planWith(`${crashes(['5s', 1])}, ${expected}`));
+    expect(outcomeOf(lab, planWith(`${faults}, ${expected}`))).toBe(outcome);
+  });
+
+  test.each([
+    ['2999999us', 'holds'],
+    ['3s', 'holds'],
+    ['3000001us', 'fails'],
+  ])('of a property that had held since 3s, with a violation at %s: %s', (at, outcome) => {
+    const plan = planWith(`${FEW_DOWN},
+      faults: [ { at: 2s, crash: { nodes: 1, restart: after 1s } }, { at: 5s, crash: 1 } ]`);
+    const lab = labFor(plan, { ...failureIn(plan), event: 99, us: 5 * SECOND });
+    expect(outcomeOf(lab, planWith(`${crashes([at, 1])}, ${FEW_DOWN}`))).toBe(outcome);
+  });
+
+  test('counts a violation at the start, if that is the one in question', () => {
+    const lab = labFor(planWith(`${crashes(['0s', 1])}, ${FEW_DOWN}`));
+    expect(runToCompletion(lab.rerun({}, 0))).toBe('fails');
+  });
+
+  test('counts an early violation of a property that always held', () => {
+    const lab = labFor(planWith(`${crashes(['5s', 1])}, ${FEW_DOWN}`));
+    const outcomeWith = (at: string) => outcomeOf(lab, planWith(`${crashes([at, 1])}, ${FEW_DOWN}`));
+    expect(outcomeWith('1us')).toBe('fails');
+  });
+
+  describe('of an answer', () => {
+    function labOf(keys: string): CounterfactualRunner {
+      const plan = planWith(keys);
+      const run = new Simulation(plan);
+      run.runUntil(3 * SECOND);
+      const question: WhyQuestion = { kind: 'answer', record: run.history[0], event: run.events, us: run.nowUs };
+      return labFor(plan, question);
+    }
+    const ask = (at = '1s', node = 1, kind = 'ask') => `script: { at: ${at}, ${kind}: { node: ${node} } }`;
+    const DOWN = crashes(['500ms', 3]);
+
+    test.each([
+      ['the same verdict', `${ask()}, ${DOWN}`, 'fails'],
+      ['a good verdict', ask(), 'holds'],
+      ['another bad verdict', `${ask()}, ${crashes(['500ms', 0])}`, 'other'],
+      ['the question at another time', ask('1001ms'), 'other'],
+      ['the question to another process', ask('1s', 2), 'other'],
+      ['a question that waits', `${ask()}, config: { patience: 9s }, faults: { at: 0s, isolate: 0 }`, 'other'],
+    ])('that was wrong, with %s', (_, keys, outcome) => {
+      expect(outcomeOf(labOf(`${ask()}, ${DOWN}`), planWith(keys))).toBe(outcome);
+    });
+
+    test.each([
+      ['the same question', ask('1s', 1, 'call'), 'fails'],
+      ['another question', ask(), 'other'],
+      ['no question', 'seed: 1', 'other'],
+    ])('that never came, with %s', (_, keys, outcome) => {
+      expect(outcomeOf(labOf(ask('1s', 1, 'call')), planWith(keys))).toBe(outcome);
+    });
+  });
+});
+
+test.each([
+  ['by a time', 'stable by 3s', 3 * SECOND],
+  ['by the moment of the question', 'stable by 1s', null],
+  ['by its last false moment', 'stable by 4999999us', 4_999_999],
+  ['by the moment at which it is true again', 'stable by 5s', null],
+  ['in the end', 'violated for good', 4_999_999],
+  ['always', 'always', null],
+])('a property that must be true %s has its deadline', (_, requirement, deadlineUs) => {
+  const plan = planWith(
+    `faults: { at: 1s, crash: { nodes: 1, restart: after 4s } }, expect: { few are down: ${requirement} }`,
+  );
+  const question = { kind: 'property', name: 'few are down', state: 'violated', event: 5, us: SECOND } as const;
+  expect(labFor(plan, question).deadlineUs).toBe(deadlineUs);
+});
+
+const smallPlanWith = (keys: string): Plan =>
+  planFromRaw(plainOf(`{ system: relays, duration: 9s, nodes: 3, ${keys} }`), systems);
+const firstFailureIn = (plan: Plan) => runPlan(plan, {}).failures[0];
+
+const CRASH = 'faults: { at: 1s, crash: 0 }, expect: { careful or quick: always }';
+
+function recordedRunner(plan: Plan): CounterfactualRunner {
+  const lab = new CounterfactualRunner(plan, failureQuestion(firstFailureIn(plan)), always);
+  runToCompletion(lab.record());
+  runToCompletion(lab.recordRest());
+  return lab;
+}
+
+/** The same plan, in which the machine does this first. */
+function withHandler(
+  plan: Plan,
+  first: (ctx: Parameters<Plan['system']['roles'][string]['machine']['handle']>[2]) => void,
+): Plan {
+  const { relay } = plan.system.roles;
+  const handle: typeof relay.machine.handle = (state, input, ctx) => {
+    first(ctx);
+    return relay.machine.handle(state, input, ctx);
+  };
+  return { ...plan, system: { ...plan.system, roles: { relay: { ...relay, machine: { ...relay.machine, handle } } } } };
+}
+
+describe('a runner', () => {
+  test.each([
+    [99_999, Infinity, 0],
+    [100_000, Infinity, 79],
+    [399_999, Infinity, 6 * SECOND],
+    [399_999, 2 * SECOND, 2 * SECOND - 1],
+    [399_999, 0, 0],
+  ])('at event %i, for a question asked at %d, records from %i', (event, startUs, fromUs) => {
+    const question = { kind: 'answer', record: { startUs }, event, us: 8 * SECOND } as WhyQuestion;
+    expect(new CounterfactualRunner(smallPlanWith(CRASH), question, always).fromUs).toBe(fromUs);
+  });
+
+  test('gives up a re-run that goes on and on', () => {
+    const plan = smallPlanWith(`config: { beat: 1s }, ${CRASH}`);
+    const lab = recordedRunner(plan);
+    const outcomeWith = (beat: number) =>
+      runToCompletion(lab.rerun({}, 0, { ...lab.plan, config: { ...(plan.config as object), careful: true, beat } }));
+    expect([outcomeWith(600), outcomeWith(500)]).toEqual(['holds', 'other']);
+  });
+
+  test('learns nothing from a re-run that cannot be made, or that breaks in another way', () => {
+    const lab = recordedRunner(smallPlanWith(`config: { beat: 500ms }, ${CRASH}`));
+    const throwing = withHandler(lab.plan, () => {
+      throw new Error('no way');
+    });
+    expect(runToCompletion(lab.rerun({}, 0, { ...lab.plan, actions: null } as never))).toBe('other');
+    expect(runToCompletion(lab.rerun({}, 0, throwing))).toBe('other');
+    expect(runToCompletion(lab.rerun({}, Infinity, throwing))).toBe('other');
+  });
+
+  test('tries no traits if the plan does not say what it was made of', () => {
+    const { made: _, ...plan } = smallPlanWith(CRASH);
+    expect(runToCompletion(findFix(recordedRunner(plan)))).toEqual([]);
+  });
+
+  test('does not hide an error of `configure`', () => {
+    const plan = smallPlanWith(CRASH);
+    const configure = () => {
+      throw new TypeError('a bug');
+    };
+    const work = explain(
+      { ...plan, system: { ...plan.system, configure } },
+      failureQuestion(firstFailureIn(plan)),
+      always,
+    );
+    expect(() => runToCompletion(work)).toThrow('a bug');
+  });
+});

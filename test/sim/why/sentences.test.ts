@@ -1,0 +1,92 @@
+/** The words for one step, one cause and one cure. */
+import { describe, expect, test } from 'vitest';
+import { type Plan, Simulation } from '../../../sim/index.ts';
+import { CauseSearch } from '../../../sim/why/causes.ts';
+import { relevantMessages } from '../../../sim/why/messages.ts';
+import {
+  causeSentence,
+  formatRoughTime,
+  noCauseSentence,
+  openingSentences,
+  sentence,
+} from '../../../sim/why/sentences.ts';
+import { inLine } from '../../support/lines-of.ts';
+import { labFor, planWith } from './timed-relays.ts';
+
+const FEW_DOWN = 'expect: { few are down: always }';
+
+test('a cause is about the processes that it struck, unless they are more than eight', () => {
+  const sentenceFor = (count: number) => {
+    const lab = labFor(planWith(`nodes: 9, faults: { at: 1s, crash: any ${count} }, ${FEW_DOWN}`));
+    const { text, processes } = causeSentence(new CauseSearch(lab, []).candidates, lab);
+    return [text.match(/relay-\d/g)?.length ?? 0, processes.length];
+  };
+  expect([1, 8, 9].map(sentenceFor)).toEqual([
+    [1, 1],
+    [8, 8],
+    [0, 0],
+  ]);
+});
+
+test('each kind of cause has its sentence, its processes and its labels', async () => {
+  const lab = labFor(
+    planWith(`network: { loss: 99% }, config: { patience: 100ms }, ${FEW_DOWN},
+    faults: [ { at: 500ms, join: 1 }, { at: 700ms, isolate: 3 }, { at: 3s, crash: relay-3 } ],
+    script: [ { at: 1s, call: { node: 1 } }, { at: 2s, ask: { node: 2 } } ]`),
+  );
+  const { candidates: things } = new CauseSearch(lab, []);
+  const faults = things.filter(({ kind }) => kind === 'fault');
+  const causes = [...things.map((thing) => [thing]), faults.slice(0, 2), faults];
+  const lines = causes.map((cause) => `${inLine(causeSentence(cause, lab))}\n`);
+  await expect(lines.join('')).toMatchFileSnapshot('testdata/sentences.txt');
+});
+
+test('a message that matters is asked about with its sender and receiver, also if it was lost', () => {
+  const { steps } = labFor(
+    planWith(`script: [ { at: 1s, call: { node: 1 } }, { at: 1s, call: { node: 2 } }, { at: 2s, call: { node: 1 } } ],
+    faults: [ { at: 1500ms, isolate: 1 }, { at: 3s, crash: 3 } ], ${FEW_DOWN}`),
+  );
+  const found = (sender: number, receiver: number) => {
+    const matters = (_: unknown, from: number, to: number) => from === sender && to === receiver;
+    return relevantMessages({ sentences: [], processes: [], matters }, steps, 9).map(({ fact }) => fact.what);
+  };
+  expect([found(1, 0), found(2, 0), found(0, 1)]).toEqual([['input', 'drop'], ['input'], []]);
+  expect(relevantMessages({ sentences: [], processes: [] }, steps, 9)).toEqual([]);
+});
+
+describe('the opening', () => {
+  function openingAt(plan: Plan, us: number, name: string): readonly string[] {
+    const run = new Simulation(plan);
+    run.runUntil(us);
+    const { sentences } = openingSentences({ kind: 'property', name, state: 'violated', event: run.events, us }, run);
+    return sentences.map(({ text, processes }) => `${text} ${inLine(processes)}`);
+  }
+
+  test('has the reason of an answer only if it came at that moment', () => {
+    const plan = planWith('script: { at: 1s, ask: { node: 1 } }, expect: { no answers: always }');
+    const explain = () => ({ sentences: ['It asked relay-0'], processes: [3] });
+    const talking = { ...plan, system: { ...plan.system, explain } };
+    expect(openingAt(talking, 1_200_000, 'no answers')).toEqual(['It asked relay-0. [3, 0]', 'answered. [1]']);
+    expect(openingAt(talking, 1_200_001, 'no answers')).toEqual([
+      'answered. [1]',
+      'What must hold: The second one gets few answers. [1]',
+    ]);
+  });
+
+  test('of a property that is not watched is its description, and an unknown one has none', () => {
+    const plan = planWith('seed: 1');
+    expect(openingAt(plan, 0, 'all are up')).toEqual(['No process is down. []']);
+    expect(openingAt(plan, 0, 'unknown')).toEqual([]);
+  });
+});
+
+test('times are rounded, and a sentence ends with one full stop', () => {
+  expect([499, 500, 994_400, 1_049_999, 1_050_000].map(formatRoughTime)).toEqual(['0us', '1ms', '994ms', '1s', '1.1s']);
+  expect(['a', 'a.', 'a!', 'a?', 'a. b'].map((text) => sentence(text).text)).toEqual(['a.', 'a.', 'a!', 'a?', 'a. b.']);
+  const needs = 'It needs no fault, no lost message and no other question.';
+  expect([null, 2, 3].map((count) => noCauseSentence(count).text)).toEqual([
+    'The cause is not known: nothing that was tried explained it.',
+    `${needs} It is a race: with other delays it does not always happen.`,
+    `${needs} The protocol did it with all 4 sets of delays that were tried.`,
+  ]);
+});
