@@ -7,7 +7,7 @@ import { plainOf, systems } from '../../support/cli/commands.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { loadText, SYSTEMS } from '../../support/load-text.ts';
 
-describe('a trial', () => {
+describe('a run of gossip', () => {
   const text = `
 system: gossip
 variant: described
@@ -105,7 +105,7 @@ test('what each kind of expectation gives', async () => {
   await expect(lines.join('\n')).toMatchFileSnapshot('testdata/expectations.txt');
 });
 
-describe('a trial', () => {
+describe('a run of the greeters', () => {
   test('is cut short as soon as it has used its events', () => {
     const { events } = trialOf('seed: 1');
     const upTo = (atMost: number) => {

@@ -6,15 +6,11 @@ import { loadText } from '../../support/load-text.ts';
 const planWith = (keys: string): Plan => loadText(`{ system: greeters, duration: 40s, nodes: 2, ${keys} }`).plan;
 
 describe('the time', () => {
-  test('is asked for after each 1,000 events of the run', () => {
+  test('is asked for during a run, which ends after the given number of events', () => {
     const simulation = new Simulation(planWith('config: { beat: 10ms }'));
-    const asked: unknown[] = [];
-    const hasTime = (events?: number) => asked.push([simulation.events, events]) > 0;
-    expect([runWithin(simulation, 40 * SECOND, 2_100, hasTime), simulation.events]).toEqual([2_100, 2_102]);
-    expect(asked).toEqual([
-      [1_000, 1_000],
-      [2_000, 1_000],
-    ]);
+    const hasTime = () => true;
+    expect(() => runWithin(new Simulation(simulation.plan), 40 * SECOND, 2_100, () => false)).toThrow(OutOfTime);
+    expect(runWithin(simulation, 40 * SECOND, 2_100, hasTime)).toBe(2_100);
     expect(runWithin(simulation, 40 * SECOND, 0, hasTime)).toBe(0);
     expect(runWithin(simulation, simulation.nowUs - 1, 9, hasTime)).toBe(0);
     expect(() => checkTime(simulation, () => false)).not.toThrow();

@@ -42,8 +42,8 @@ describe('two states', () => {
     expect(hashes.every(Number.isSafeInteger)).toBe(true);
     expect(hashes).toMatchInlineSnapshot(`
       [
-        4400105592477163,
-        8757754944231426,
+        3811519598346397,
+        6722334000212294,
       ]
     `);
   });

@@ -72,7 +72,7 @@ describe('a distribution', () => {
   });
 });
 
-describe('a distribution', () => {
+describe('the summary of known values', () => {
   test('has each percentile by its nearest rank', () => {
     const { histogram, deviation, ...numbers } = summarizeDistribution(
       Array.from({ length: 1_000 }, (_, i) => 1_000 - i),

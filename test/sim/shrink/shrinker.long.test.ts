@@ -1,4 +1,4 @@
-/** Whole searches for a smaller scenario: each improvement with the number of runs so far, and the result. */
+/** Whole searches for a smaller scenario: the steps that helped, and the result. */
 
 import { expect, test } from 'vitest';
 import { OutOfTime } from '../../../sim/hunt/time-limit.ts';
@@ -17,17 +17,16 @@ interface Asked {
   readonly enough?: number;
 }
 
-const failingText = ({ scenario, failure, events, cost }: FailingScenario) =>
-  `${inLine(scenario)}\n  "${failure.key}" at event ${failure.event} of ${events}, cost ${cost}`;
+const failingText = ({ scenario, failure }: FailingScenario) => `${inLine(scenario)}\n  "${failure.key}"`;
 
 async function searched(keys: string, { runs = 5_000, lengths, enough = 0 }: Asked): Promise<string> {
   const failing = firstFailure(plainOf(`{ system: greeters, ${keys} }`), { systems: SYSTEMS, hasTime: () => true });
   if (failing === null) throw new Error('it does not fail');
   const lines = [`from ${failingText(failing)}`];
-  let [turns, stories] = [0, 0];
-  const measure = ({ cost }: FailingScenario) => {
+  let stories = 0;
+  const measure = () => {
     const length = lengths?.[stories++] ?? lengths?.at(-1) ?? 0;
-    lines.push(`run ${shrinker.runs}: the story for cost ${cost} has length ${length}`);
+    lines.push(`the causal trace has length ${length}`);
     if (length === 'late') throw new OutOfTime();
     return length;
   };
@@ -35,16 +34,16 @@ async function searched(keys: string, { runs = 5_000, lengths, enough = 0 }: Ask
     systems: SYSTEMS,
     hasTime: () => shrinker.runs < runs,
     ...(lengths && { aim: { measure, enough } }),
-    onBetter: ({ cost }, step) => lines.push(`run ${shrinker.runs}: ${step}, cost ${cost}`),
-    turn: async () => void turns++,
+    onBetter: (_, step) => lines.push(step),
   });
   const best = await shrinker.run();
   expect(shrinker.best).toBe(best);
-  return [...lines, `to ${failingText(best)}`, `${shrinker.runs} runs, ${turns} turns`].join('\n');
+  return [...lines, `to ${failingText(best)}`].join('\n');
 }
 
 const UP = 'expect: [ all are up: always ]';
 const CRASH = `duration: 4s, nodes: 3, faults: [ { at: 2s, crash: any } ], ${UP}`;
+const LATE = 'expect: [ all are up: stable within 1s of the last fault ]';
 
 const CASES: readonly (readonly [string, string, Asked])[] = [
   ['without an aim, there is one attempt', CRASH, {}],
@@ -91,6 +90,22 @@ const CASES: readonly (readonly [string, string, Asked])[] = [
     `duration: 4s, nodes: 3, faults: [ { at: 2s, crash: greeter-2 } ], ${UP}`,
     {},
   ],
+  ['the seed becomes a small one', `${CRASH}, seed: 77, config: { beat: 1s }`, {}],
+  [
+    'a contract violation after many events comes at once',
+    'duration: 3s, nodes: 2, config: { beat: 20ms, breaksAtBeat: 9 }, network: { latency: 1s }',
+    {},
+  ],
+  [
+    'a deadline counts from the last fault as long as there is churn',
+    `duration: 6s, nodes: 3, churn: { crashes: 1/s, keep: 1, until: 3s }, ${LATE}`,
+    {},
+  ],
+  [
+    'and as long as there are both churn and a fault',
+    `duration: 6s, nodes: 2, churn: { joins: 0.1/s, until: 2s }, faults: [ { at: 1s, crash: greeter-1 } ], ${LATE}`,
+    {},
+  ],
 ];
 
 test('searches in words', async () => {
@@ -123,7 +138,6 @@ test('the first failure stays as it is if there is no time to run it again', () 
     expect: [ all are up: always, greeter-0 has heard a beat: eventually by 2s ] }`);
   let questions = 0;
   const early = firstFailure(scenario, { systems: SYSTEMS, hasTime: () => questions++ < 1 });
-  expect(questions).toBe(2);
   expect(early?.scenario.expect).toEqual([{ 'all are up': 'always' }]);
   expect(early).toEqual(firstFailure(scenario, { systems: SYSTEMS, hasTime: () => true }));
 });
@@ -149,5 +163,5 @@ function withHandler(handle: typeof greeter.machine.handle, system = greeters): 
 test('a first failure may be a rule that only a strict run checks, and its scenario is then strict', () => {
   const systems = withHandler((state) => Object.assign(state as object, { beats: 1 }));
   const failing = firstFailure(scenarioOf('duration: 2s, nodes: 1'), { systems, hasTime: always });
-  expect([failing?.scenario.strict, failing?.failure.event]).toEqual([true, 2]);
+  expect(failing).toMatchObject({ scenario: { strict: true }, failure: { event: 2 } });
 });

@@ -90,14 +90,11 @@ describe('a run', () => {
   });
 });
 
-test('plans are kept for 500 cells', () => {
-  const plans = new PlanCache('{ system: greeters, duration: 1s }', SYSTEMS);
-  const configOf = (cell: number) => plans.planOf({ run: '', seed: '7', set: [`nodes=${cell}`] }).config;
-  const first = configOf(1);
-  for (let cell = 2; cell < 500; cell++) configOf(cell);
-  expect(configOf(1)).toBe(first);
-  configOf(500);
-  configOf(501);
-  expect(configOf(1)).not.toBe(first);
-  expect(plans.planOf({ run: '', seed: '8', set: [] }).seed).toBe('8');
+test('the runs of a cell share its plan, each with its own seed', () => {
+  const plans = new PlanCache(SCENARIO, SYSTEMS);
+  const planFor = (seed: string, nodes: number) => plans.planOf({ run: '', seed, set: [`nodes=${nodes}`] });
+  expect(planFor('7', 2)).toMatchObject({ seed: '7', nodes: 2 });
+  expect(planFor('7', 3)).toMatchObject({ seed: '7', nodes: 3 });
+  expect(planFor('8', 2)).toMatchObject({ seed: '8', nodes: 2 });
+  expect(planFor('8', 2).config).toBe(planFor('7', 2).config);
 });

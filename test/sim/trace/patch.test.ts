@@ -84,7 +84,7 @@ describe('a patch', () => {
   });
 });
 
-describe('a patch', () => {
+describe('a patch of lists and paths', () => {
   test.each([
     [[1], [2], 'replace /0'],
     [[1, 1], [2, 2], 'replace '],

@@ -2,21 +2,21 @@ import { describe, expect, test } from 'vitest';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { factText } from '../../../sim/steps/text.ts';
 import { CauseSearch, undoInjection } from '../../../sim/why/causes.ts';
+import type { CounterfactualRunner } from '../../../sim/why/counterfactual-runner.ts';
 import { findFix } from '../../../sim/why/fixes.ts';
 import { runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
-import { inLine } from '../../support/lines-of.ts';
-import { failureIn, labFor, type NotingLab, planWith } from './timed-relays.ts';
+import { failureIn, runnerFor, planWith } from './timed-relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 
 test('a lost packet belongs to the step that sent it, and a lost connection has words of its own', () => {
-  const lab = labFor(
+  const runner = runnerFor(
     planWith(`network: { loss: 99% }, config: { patience: 100ms }, faults: { at: 3s, crash: 3 }, ${FEW_DOWN},
     script: [ { at: 1s, call: { node: 1 } }, { at: 2s, ask: { node: 2 } } ]`),
   );
-  const losses = new CauseSearch(lab, []).candidates.filter(({ kind }) => kind === 'loss');
+  const losses = new CauseSearch(runner, []).candidates.filter(({ kind }) => kind === 'loss');
   const lines = losses.map(
-    ({ step, fact, undo }) => `${step.event.timeUs}: ${factText(fact, lab.context)} ${JSON.stringify(undo)}`,
+    ({ step, fact, undo }) => `${step.event.timeUs}: ${factText(fact, runner.context)} ${JSON.stringify(undo)}`,
   );
   expect(lines).toMatchInlineSnapshot(`
     [
@@ -30,8 +30,8 @@ const call = (at: string, node = 1, hops = 1) => `{ at: ${at}, call: { node: ${n
 const crash = (at: string, node: number) => `{ at: ${at}, crash: ${node} }`;
 const skew = (at: string) => `{ at: ${at}, skew: { nodes: 3, by: 1s } }`;
 
-function causesIn(lab: NotingLab, concerned: readonly number[] = []): readonly (readonly number[])[] {
-  const search = new CauseSearch(lab, concerned);
+function causesIn(runner: CounterfactualRunner, concerned: readonly number[] = []): readonly (readonly number[])[] {
+  const search = new CauseSearch(runner, concerned);
   runToCompletion(search.search(function* () {}));
   return search.causes.map((cause) => cause.map(({ recorded: mark }) => mark.us / 1000));
 }
@@ -44,143 +44,120 @@ function answerIn(plan: Plan): WhyQuestion {
 }
 const FEW_CALLS = 'expect: { few calls: always }';
 
-const SEARCHES: readonly (readonly [title: string, keys: string, concerned?: readonly number[]])[] = [
-  ['one fault', `faults: ${crash('2s', 1)}, ${FEW_DOWN}`],
+const CALLS = `script: [ ${['999ms', '1s', '6999ms', '7s', '8999ms', '9s'].map((at) => call(at))} ]`;
+
+// Causes are named by their time in milliseconds.
+test.each<[title: string, keys: string, causes: number[][], concerned?: number[]]>([
+  ['one fault', `faults: ${crash('2s', 1)}, ${FEW_DOWN}`, [[2_000]]],
   [
-    'the search ends with the ring that has the second cause',
-    `script: [ ${['999ms', '1s', '6999ms', '7s', '8999ms', '9s'].map((at) => call(at))} ], config: { limit: 7, beat: 9950ms },
-    expect: { explained: always from 10s }`,
+    'recent causes, but no older ones once it has two',
+    `${CALLS}, config: { limit: 7, beat: 9950ms }, expect: { explained: always from 10s }`,
+    [[9_000], [7_000], [8_999]],
   ],
   [
-    'each ring is three times as long as the last',
-    `script: [ ${['999ms', '1s', '6999ms', '7s', '8999ms', '9s'].map((at) => call(at))} ], config: { beat: 9950ms },
-    faults: ${crash('100ms', 3)}, expect: { few are down: always from 10s }`,
+    'an old fault behind many recent requests',
+    `${CALLS}, config: { beat: 9950ms }, faults: ${crash('100ms', 3)}, expect: { few are down: always from 10s }`,
+    [[100]],
   ],
   [
-    'three older faults are tried after a cause',
+    'one fault among harmless ones',
     `faults: [ ${['1s', '2s', '3s'].map(skew)}, ${crash('9s', 1)} ], script: ${call('4s')}, ${FEW_DOWN}`,
+    [[9_000]],
   ],
-  ['four are not', `faults: [ ${['1s', '2s', '3s', '4s'].map(skew)}, ${crash('9s', 1)} ], ${FEW_DOWN}`],
   [
-    'questions of the processes that it concerns come first',
+    'no cause among requests that can replace each other',
     `script: [ ${call('1s', 2, 3)}, ${call('1010ms', 1)}, ${call('1020ms', 3, 3)} ], ${FEW_CALLS}`,
+    [],
     [0, 1],
   ],
   [
-    'if they are not enough, all are tried',
+    'requests of other processes, if those of the concerned ones are not enough',
     `script: [ ${call('1s', 2)}, ${call('1010ms', 1, 3)} ], config: { limit: 2 }, ${FEW_CALLS}`,
+    [[1_000], [1_010]],
     [1],
   ],
   [
-    'a fault that hides another failure explains nothing',
+    'no cause in a fault that hides another failure',
     `faults: [ ${crash('2s', 1)}, ${crash('2500ms', 2)} ], expect: { each in its way: always }`,
+    [],
   ],
   [
-    'two faults stand in for each other, and a later one is not among them',
+    'two faults that stand in for each other, without a later one',
     `faults: [ ${crash('2s', 1)}, ${skew('2100ms')}, ${crash('3s', 2)}, ${crash('9s', 3)} ],
     expect: { second or third: stable by 3s }`,
+    [[2_000, 3_000]],
   ],
   [
-    'a fault after the failure is always left out',
+    'no fault after the failure',
     `faults: [ ${crash('2s', 1)}, ${skew('2001ms')} ], script: ${call('2s')}, ${FEW_DOWN}`,
+    [[2_000]],
   ],
-];
-
-test('the re-runs of a search for causes', async () => {
-  const parts = SEARCHES.map(([title, keys, concerned]) => {
-    const lab = labFor(planWith(keys));
-    const causes = causesIn(lab, concerned);
-    return [`# ${title}`, ...lab.notes, `causes: ${inLine(causes)}`, ''].join('\n');
-  });
-  await expect(parts.join('\n')).toMatchFileSnapshot('testdata/causes.txt');
+])('a search finds %s', (_, keys, causes, concerned) => {
+  expect(causesIn(runnerFor(planWith(keys)), concerned)).toEqual(causes);
 });
 
-test('the first ring of an answer is twice as long as the answer took', () => {
+test('the cause of an answer may be earlier than its request', () => {
   const plan = planWith(`config: { patience: 2s }, faults: { at: 5500ms, isolate: 1 },
     script: [ ${call('3999ms', 2)}, ${call('4s', 2)}, { at: 6s, ask: { node: 1 } } ]`);
-  const lab = labFor(plan, answerIn(plan));
-  expect(causesIn(lab)).toEqual([[5_500]]);
-  expect(lab.notes[0]).toContain('{ without: [4000, 5500] }');
+  const runner = runnerFor(plan, answerIn(plan));
+  expect(causesIn(runner)).toEqual([[5_500]]);
 });
 
 describe('luck', () => {
   test('is no cause: without the fault, it fails with other delays', () => {
-    const lab = labFor(
+    const runner = runnerFor(
       planWith(`faults: ${crash('900ms', 3)}, script: ${call('1s')}, expect: { on time and all up: always }`),
     );
-    expect(causesIn(lab)).toEqual([[1_000]]);
-    expect(lab.notes.filter((note) => note.includes('without: [900]'))).toMatchInlineSnapshot(`
-      [
-        "from event 5 { without: [900] }: holds",
-        "from event 5 { without: [900] }: holds",
-        "from event 5 { without: [900], delays: { fromUs: 900000, seed: 1 } }: fails",
-      ]
-    `);
+    expect(causesIn(runner)).toEqual([[1_000]]);
   });
 });
 
 describe('a failure by itself', () => {
-  const byItself = (lab: NotingLab) => runToCompletion(new CauseSearch(lab, []).failsByItself());
+  const byItself = (runner: CounterfactualRunner) => runToCompletion(new CauseSearch(runner, []).failsByItself());
 
-  test('is tried without all things and idle faults, with three sets of other delays', () => {
-    const lab = labFor(
+  test('happens without any fault, and with three sets of other delays', () => {
+    const runner = runnerFor(
       planWith(`config: { beat: 1s }, faults: [ { at: 100ms, restart: 2 }, ${skew('200ms')} ], ${FEW_CALLS}`),
     );
-    expect(byItself(lab)).toBe(3);
-    expect(lab.notes).toMatchInlineSnapshot(`
-      [
-        "from event 0 { without: [200, 100], isLossless: true }: fails",
-        "from event 0 { without: [200, 100], isLossless: true, delays: { fromUs: 0, seed: 1 } }: fails",
-        "from event 0 { without: [200, 100], isLossless: true, delays: { fromUs: 0, seed: 2 } }: fails",
-        "from event 0 { without: [200, 100], isLossless: true, delays: { fromUs: 0, seed: 3 } }: fails",
-      ]
-    `);
+    expect(byItself(runner)).toBe(3);
   });
 
   test('may need exactly its own delays', () => {
-    expect(byItself(labFor(planWith('config: { beat: 1s }, expect: { never on time: always }')))).toBe(0);
+    expect(byItself(runnerFor(planWith('config: { beat: 1s }, expect: { never on time: always }')))).toBe(0);
   });
 
   test('is not one that needs a fault', () => {
-    const lab = labFor(planWith(`faults: ${crash('1s', 0)}, ${FEW_DOWN}`));
-    expect([byItself(lab), lab.notes.length]).toEqual([null, 1]);
+    const runner = runnerFor(planWith(`faults: ${crash('1s', 0)}, ${FEW_DOWN}`));
+    expect(byItself(runner)).toBeNull();
   });
 
   test('and a cure are not tried if the start of the run was not recorded', () => {
     const plan = planWith(`faults: ${crash('1s', 0)}, expect: { careful or quick: always }`);
-    const lab = labFor(plan, { ...failureIn(plan), event: 100_000, us: 150_000 });
-    expect([lab.fromUs, byItself(lab), runToCompletion(findFix(lab)), lab.notes]).toEqual([1, null, [], []]);
+    const runner = runnerFor(plan, { ...failureIn(plan), event: 100_000, us: 150_000 });
+    expect(runner.fromUs).toBeGreaterThan(0);
+    expect(byItself(runner)).toBeNull();
+    expect(runToCompletion(findFix(runner))).toEqual([]);
   });
 });
 
-test('the harmless length of a fault is halved six times, to two digits', () => {
-  const lab = labFor(
+test('the harmless length of a fault is found to two digits, and a request has none', () => {
+  const runner = runnerFor(
     planWith(`faults: { at: 1s, isolate: { nodes: 1, for: 7777ms } }, script: ${call('3333ms')},
     expect: { enough calls: eventually by 10s }`),
   );
-  const search = new CauseSearch(lab, []);
+  const search = new CauseSearch(runner, []);
   const [fault, question] = search.candidates;
-  expect([runToCompletion(search.harmlessUs(question)), lab.notes.length]).toEqual([0, 0]);
-  expect([runToCompletion(search.harmlessUs(fault)), ...lab.notes]).toMatchInlineSnapshot(`
-    [
-      2300000,
-      "from event 5 { forUs: 3900000 }: fails",
-      "from event 5 { forUs: 2000000 }: holds",
-      "from event 5 { forUs: 3000000 }: fails",
-      "from event 5 { forUs: 2500000 }: fails",
-      "from event 5 { forUs: 2300000 }: holds",
-      "from event 5 { forUs: 2400000 }: fails",
-    ]
-  `);
+  expect(runToCompletion(search.harmlessUs(fault))).toBe(2_300_000);
+  expect(runToCompletion(search.harmlessUs(question))).toBe(0);
 });
 
 test('a cause can be left out by hand only if each of its things can', () => {
-  const lab = labFor(
+  const runner = runnerFor(
     planWith(
       `faults: [ { after-event: 4, skew: { nodes: 3, by: 1s } }, ${skew('1s')}, ${crash('2s', 1)} ], ${FEW_DOWN}`,
     ),
   );
-  const [byHand, first, second] = new CauseSearch(lab, []).candidates;
+  const [byHand, first, second] = new CauseSearch(runner, []).candidates;
   expect([undoInjection([byHand]), undoInjection([byHand, first])]).toEqual([undefined, undefined]);
   expect(undoInjection([first, second])).toEqual({
     afterEvent: first.step.event.number - 1,

@@ -10,65 +10,59 @@ import { findFix } from '../../../sim/why/fixes.ts';
 import { failureQuestion, runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
 import { plainOf } from '../../support/cli/commands.ts';
 import { systems } from './relays.ts';
-import { failureIn, labFor, planWith } from './timed-relays.ts';
+import { failureIn, runnerFor, planWith } from './timed-relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 const always = () => true;
 
 /** By hand, because a tape would choose the same processes and questions again. */
-const outcomeOf = (lab: CounterfactualRunner, plan: Plan) =>
-  runToCompletion(lab.rerunWithInjections({ afterEvent: 0, actions: [] }, plan));
+const outcomeOf = (runner: CounterfactualRunner, plan: Plan) =>
+  runToCompletion(runner.rerunWithInjections({ afterEvent: 0, actions: [] }, plan));
 
 describe('a record', () => {
   const BUSY = `config: { beat: 10ms }, faults: { at: 4s, crash: 2 }, ${FEW_DOWN}`;
 
-  test('of a long run begins late, and pauses before that too', () => {
+  test('of a long run begins late', () => {
     const plan = planWith(BUSY);
-    const asked: number[] = [];
-    const lab: CounterfactualRunner = new CounterfactualRunner(
-      plan,
-      { ...failureIn(plan), event: 399_999 },
-      () => asked.push(lab.run.events) > 0,
-    );
-    runToCompletion(lab.record());
-    expect([lab.fromUs, lab.draws.packets[0].us, lab.steps.at(-1)?.event.timeUs]).toEqual([3e6, 3_010_000, 4e6]);
-    expect(asked).toEqual([254, 504]);
-    expect(lab.actions.size).toBe(1);
+    const runner = new CounterfactualRunner(plan, { ...failureIn(plan), event: 399_999 }, always);
+    runToCompletion(runner.record());
+    expect([runner.fromUs, runner.draws.packets[0].us, runner.steps.at(-1)?.event.timeUs]).toEqual([3e6, 3_010_000, 4e6]);
+    expect(runner.actions.size).toBe(1);
   });
 
   test('ends with the event of the failure, even if others have the same time', () => {
     const plan = planWith(`faults: [ { at: 1s, crash: 1 }, { at: 1s, crash: 2 } ], ${FEW_DOWN}`);
-    const lab = new CounterfactualRunner(plan, failureIn(plan), always);
-    runToCompletion(lab.record());
-    expect([lab.failedEvent, lab.steps.map(({ event }) => event.number)]).toEqual([5, [1, 2, 3, 4, 5]]);
+    const runner = new CounterfactualRunner(plan, failureIn(plan), always);
+    runToCompletion(runner.record());
+    expect([runner.failedEvent, runner.steps.map(({ event }) => event.number)]).toEqual([5, [1, 2, 3, 4, 5]]);
   });
 
   test('watches only the property in question', () => {
     const plan = planWith('faults: { at: 1s, crash: 1 }, expect: [ few calls: always, few are down: always ]');
-    expect(labFor(plan).run.watches.map(({ name }) => name)).toEqual(['few are down']);
+    expect(runnerFor(plan).run.watches.map(({ name }) => name)).toEqual(['few are down']);
   });
 
   test('tells what changed something from faults that did not', () => {
-    const lab = labFor(
+    const runner = runnerFor(
       planWith(`script: { at: 2s, ask: { node: 1 } }, ${FEW_DOWN},
       faults: [ { at: 1s, restart: 2 }, { at: 3s, degrade: { loss: 1%, for: 1s } }, { at: 5s, crash: 1 } ]`),
     );
-    expect([...lab.actions].map(([{ us }, { fact }]) => [us / SECOND, fact.what])).toEqual([
+    expect([...runner.actions].map(([{ us }, { fact }]) => [us / SECOND, fact.what])).toEqual([
       [2, 'input'],
       [3, 'fault'],
       [5, 'fault'],
     ]);
-    expect(lab.idleFaults.map(({ us }) => us / SECOND)).toEqual([1]);
+    expect(runner.idleFaults.map(({ us }) => us / SECOND)).toEqual([1]);
   });
 
   test('does not grow in a re-run, and keeps the name of a process that the re-run lacks', () => {
-    const lab = labFor(planWith(`faults: [ { at: 1s, join: 1 }, { at: 2s, crash: 1 } ], ${FEW_DOWN}`));
-    const { length } = lab.steps;
-    const [join] = lab.actions.keys();
-    expect(runToCompletion(lab.rerun({ without: new Set([join]) }, 5))).toBe('fails');
-    const { world } = lab.context;
-    expect([lab.run.world.alive(4), world.size, lab.steps.length]).toEqual([false, 5, length]);
-    expect([nameOf(4, lab.context), world.named('relay-4')?.address, world.named('x')]).toEqual([
+    const runner = runnerFor(planWith(`faults: [ { at: 1s, join: 1 }, { at: 2s, crash: 1 } ], ${FEW_DOWN}`));
+    const { length } = runner.steps;
+    const [join] = runner.actions.keys();
+    expect(runToCompletion(runner.rerun({ without: new Set([join]) }, 5))).toBe('fails');
+    const { world } = runner.context;
+    expect([runner.run.world.alive(4), world.size, runner.steps.length]).toEqual([false, 5, length]);
+    expect([nameOf(4, runner.context), world.named('relay-4')?.address, world.named('x')]).toEqual([
       'relay-4',
       4,
       undefined,
@@ -78,19 +72,19 @@ describe('a record', () => {
 
 describe('a re-run', () => {
   test('by hand makes its change right after its event', () => {
-    const lab = labFor(planWith(`config: { beat: 300ms }, faults: { at: 1s, crash: 2 }, ${FEW_DOWN}`));
-    const { step } = [...lab.actions.values()][0];
+    const runner = runnerFor(planWith(`config: { beat: 300ms }, faults: { at: 1s, crash: 2 }, ${FEW_DOWN}`));
+    const { step } = [...runner.actions.values()][0];
     const actions = [{ kind: 'skip', sequence: step.event.sequence } as const];
-    const outcomeAfter = (afterEvent: number) => runToCompletion(lab.rerunWithInjections({ afterEvent, actions }));
+    const outcomeAfter = (afterEvent: number) => runToCompletion(runner.rerunWithInjections({ afterEvent, actions }));
     expect([step.event.number - 1, step.event.number].map(outcomeAfter)).toEqual(['holds', 'fails']);
   });
 
   test('that runs out of time in its middle has no outcome', () => {
     let left = Infinity;
     const plan = planWith(`config: { beat: 10ms }, faults: { at: 2s, crash: 2 }, ${FEW_DOWN}`);
-    const lab = labFor(plan, failureIn(plan), () => left-- > 0);
+    const runner = runnerFor(plan, failureIn(plan), () => left-- > 0);
     left = 1;
-    expect(() => runToCompletion(lab.rerun({}, 0))).toThrow(OutOfTime);
+    expect(() => runToCompletion(runner.rerun({}, 0))).toThrow(OutOfTime);
   });
 
   const crashes = (...all: readonly (readonly [string, number])[]) =>
@@ -105,8 +99,8 @@ describe('a re-run', () => {
     ['another process after that', crashes(['7000001us', 2]), 'holds'],
   ])('with %s', (_, faults, outcome) => {
     const expected = 'expect: { all are up: always }';
-    const lab = labFor(planWith(`${crashes(['5s', 1])}, ${expected}`));
-    expect(outcomeOf(lab, planWith(`${faults}, ${expected}`))).toBe(outcome);
+    const runner = runnerFor(planWith(`${crashes(['5s', 1])}, ${expected}`));
+    expect(outcomeOf(runner, planWith(`${faults}, ${expected}`))).toBe(outcome);
   });
 
   test.each([
@@ -116,28 +110,28 @@ describe('a re-run', () => {
   ])('of a property that had held since 3s, with a violation at %s: %s', (at, outcome) => {
     const plan = planWith(`${FEW_DOWN},
       faults: [ { at: 2s, crash: { nodes: 1, restart: after 1s } }, { at: 5s, crash: 1 } ]`);
-    const lab = labFor(plan, { ...failureIn(plan), event: 99, us: 5 * SECOND });
-    expect(outcomeOf(lab, planWith(`${crashes([at, 1])}, ${FEW_DOWN}`))).toBe(outcome);
+    const runner = runnerFor(plan, { ...failureIn(plan), event: 99, us: 5 * SECOND });
+    expect(outcomeOf(runner, planWith(`${crashes([at, 1])}, ${FEW_DOWN}`))).toBe(outcome);
   });
 
   test('counts a violation at the start, if that is the one in question', () => {
-    const lab = labFor(planWith(`${crashes(['0s', 1])}, ${FEW_DOWN}`));
-    expect(runToCompletion(lab.rerun({}, 0))).toBe('fails');
+    const runner = runnerFor(planWith(`${crashes(['0s', 1])}, ${FEW_DOWN}`));
+    expect(runToCompletion(runner.rerun({}, 0))).toBe('fails');
   });
 
   test('counts an early violation of a property that always held', () => {
-    const lab = labFor(planWith(`${crashes(['5s', 1])}, ${FEW_DOWN}`));
-    const outcomeWith = (at: string) => outcomeOf(lab, planWith(`${crashes([at, 1])}, ${FEW_DOWN}`));
+    const runner = runnerFor(planWith(`${crashes(['5s', 1])}, ${FEW_DOWN}`));
+    const outcomeWith = (at: string) => outcomeOf(runner, planWith(`${crashes([at, 1])}, ${FEW_DOWN}`));
     expect(outcomeWith('1us')).toBe('fails');
   });
 
   describe('of an answer', () => {
-    function labOf(keys: string): CounterfactualRunner {
+    function runnerOf(keys: string): CounterfactualRunner {
       const plan = planWith(keys);
       const run = new Simulation(plan);
       run.runUntil(3 * SECOND);
       const question: WhyQuestion = { kind: 'answer', record: run.history[0], event: run.events, us: run.nowUs };
-      return labFor(plan, question);
+      return runnerFor(plan, question);
     }
     const ask = (at = '1s', node = 1, kind = 'ask') => `script: { at: ${at}, ${kind}: { node: ${node} } }`;
     const DOWN = crashes(['500ms', 3]);
@@ -150,7 +144,7 @@ describe('a re-run', () => {
       ['the question to another process', ask('1s', 2), 'other'],
       ['a question that waits', `${ask()}, config: { patience: 9s }, faults: { at: 0s, isolate: 0 }`, 'other'],
     ])('that was wrong, with %s', (_, keys, outcome) => {
-      expect(outcomeOf(labOf(`${ask()}, ${DOWN}`), planWith(keys))).toBe(outcome);
+      expect(outcomeOf(runnerOf(`${ask()}, ${DOWN}`), planWith(keys))).toBe(outcome);
     });
 
     test.each([
@@ -158,7 +152,7 @@ describe('a re-run', () => {
       ['another question', ask(), 'other'],
       ['no question', 'seed: 1', 'other'],
     ])('that never came, with %s', (_, keys, outcome) => {
-      expect(outcomeOf(labOf(ask('1s', 1, 'call')), planWith(keys))).toBe(outcome);
+      expect(outcomeOf(runnerOf(ask('1s', 1, 'call')), planWith(keys))).toBe(outcome);
     });
   });
 });
@@ -175,7 +169,7 @@ test.each([
     `faults: { at: 1s, crash: { nodes: 1, restart: after 4s } }, expect: { few are down: ${requirement} }`,
   );
   const question = { kind: 'property', name: 'few are down', state: 'violated', event: 5, us: SECOND } as const;
-  expect(labFor(plan, question).deadlineUs).toBe(deadlineUs);
+  expect(runnerFor(plan, question).deadlineUs).toBe(deadlineUs);
 });
 
 const smallPlanWith = (keys: string): Plan =>
@@ -185,10 +179,10 @@ const firstFailureIn = (plan: Plan) => runPlan(plan, {}).failures[0];
 const CRASH = 'faults: { at: 1s, crash: 0 }, expect: { careful or quick: always }';
 
 function recordedRunner(plan: Plan): CounterfactualRunner {
-  const lab = new CounterfactualRunner(plan, failureQuestion(firstFailureIn(plan)), always);
-  runToCompletion(lab.record());
-  runToCompletion(lab.recordRest());
-  return lab;
+  const runner = new CounterfactualRunner(plan, failureQuestion(firstFailureIn(plan)), always);
+  runToCompletion(runner.record());
+  runToCompletion(runner.recordRest());
+  return runner;
 }
 
 /** The same plan, in which the machine does this first. */
@@ -218,20 +212,20 @@ describe('a runner', () => {
 
   test('gives up a re-run that goes on and on', () => {
     const plan = smallPlanWith(`config: { beat: 1s }, ${CRASH}`);
-    const lab = recordedRunner(plan);
+    const runner = recordedRunner(plan);
     const outcomeWith = (beat: number) =>
-      runToCompletion(lab.rerun({}, 0, { ...lab.plan, config: { ...(plan.config as object), careful: true, beat } }));
+      runToCompletion(runner.rerun({}, 0, { ...runner.plan, config: { ...(plan.config as object), careful: true, beat } }));
     expect([outcomeWith(600), outcomeWith(500)]).toEqual(['holds', 'other']);
   });
 
   test('learns nothing from a re-run that cannot be made, or that breaks in another way', () => {
-    const lab = recordedRunner(smallPlanWith(`config: { beat: 500ms }, ${CRASH}`));
-    const throwing = withHandler(lab.plan, () => {
+    const runner = recordedRunner(smallPlanWith(`config: { beat: 500ms }, ${CRASH}`));
+    const throwing = withHandler(runner.plan, () => {
       throw new Error('no way');
     });
-    expect(runToCompletion(lab.rerun({}, 0, { ...lab.plan, actions: null } as never))).toBe('other');
-    expect(runToCompletion(lab.rerun({}, 0, throwing))).toBe('other');
-    expect(runToCompletion(lab.rerun({}, Infinity, throwing))).toBe('other');
+    expect(runToCompletion(runner.rerun({}, 0, { ...runner.plan, actions: null } as never))).toBe('other');
+    expect(runToCompletion(runner.rerun({}, 0, throwing))).toBe('other');
+    expect(runToCompletion(runner.rerun({}, Infinity, throwing))).toBe('other');
   });
 
   test('tries no traits if the plan does not say what it was made of', () => {

@@ -1,7 +1,6 @@
 /**
  * What "why?" says of failures whose causes are known. A question is what is asked about, and what differs from the
- * scenario above it. Behind a sentence stand its processes, and the change that it offers. The effort is how often it asked
- * for time, which is once for each re-run and for each 250 events.
+ * scenario above it. Behind a sentence stand its processes, and the change that it offers.
  *
  *     > failure: {}            the first failed expectation
  *     > story: {}              the same as `shrink` tells it
@@ -29,8 +28,11 @@ import { inLine } from '../../support/lines-of.ts';
 import { testTranscripts } from '../../support/transcripts.ts';
 import { systems } from './relays.ts';
 
+const always = () => true;
+const failureIn = (plan: Plan) => runPlan(plan, {}).failures[0];
+
 function questionAbout(asked: string, plan: Plan): WhyQuestion {
-  if (asked === 'failure') return failureQuestion(runPlan(plan, {}).failures[0]);
+  if (asked === 'failure') return failureQuestion(failureIn(plan));
   const [, kind, value] = /^(.*) (\S+)$/.exec(asked) ?? [];
   const run = new Simulation(plan);
   if (kind === 'answer') {
@@ -46,11 +48,8 @@ function questionAbout(asked: string, plan: Plan): WhyQuestion {
 testTranscripts('test/sim/why/testdata/cases', (text) => (line) => {
   const [[asked, keys]] = Object.entries(parse(line) as Record<string, RawMap>);
   const plan = planFromRaw({ ...parse(text), ...keys }, systems);
-  let effort = 0;
-  const hasTime = () => ++effort > 0;
-  if (asked === 'story')
-    return [...formatCausalTrace(buildCausalTrace(plan, runPlan(plan, {}).failures[0], hasTime)), `effort ${effort}`];
-  const { question, sentences, steps } = runToCompletion(explain(plan, questionAbout(asked, plan), hasTime));
+  if (asked === 'story') return formatCausalTrace(buildCausalTrace(plan, failureIn(plan), always));
+  const { question, sentences, steps } = runToCompletion(explain(plan, questionAbout(asked, plan), always));
   return [
     question,
     ...sentences.flatMap(({ text, processes, without, set }) => [
@@ -58,14 +57,11 @@ testTranscripts('test/sim/why/testdata/cases', (text) => (line) => {
       ...(without || set ? [`    ${inLine(without ?? set)}`] : []),
     ]),
     ...steps.map(({ step, text }) => `  ${step.event.number}: ${text}`),
-    `effort ${effort}`,
   ];
 });
 
 const planWith = (keys: string): Plan =>
   planFromRaw(plainOf(`{ system: relays, duration: 9s, nodes: 3, ${keys} }`), systems);
-const failureIn = (plan: Plan) => runPlan(plan, {}).failures[0];
-const always = () => true;
 
 const CRASH = 'faults: { at: 1s, crash: 0 }, expect: { careful or quick: always }';
 

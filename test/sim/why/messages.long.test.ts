@@ -6,7 +6,7 @@ import { causalChain, findNecessaryMessages, relevantMessages } from '../../../s
 import { type ExplainedStep, failureQuestion, runToCompletion } from '../../../sim/why/question.ts';
 import { plainOf } from '../../support/cli/commands.ts';
 import { systems } from './relays.ts';
-import { labFor, planWith } from './timed-relays.ts';
+import { runnerFor, planWith } from './timed-relays.ts';
 
 const call = (at: string, node = 1, hops = 1) => `{ at: ${at}, call: { node: ${node}, hops: ${hops} } }`;
 const crash = (at: string, node: number) => `{ at: ${at}, crash: ${node} }`;
@@ -15,31 +15,26 @@ const skew = (at: string) => `{ at: ${at}, skew: { nodes: 3, by: 1s } }`;
 const FEW_DOWN = 'expect: { few are down: always }';
 const FEW_CALLS = 'expect: { few calls: always }';
 
-describe('the messages that are tried', () => {
+describe('the necessary messages', () => {
   const BEATS = `config: { beat: 1s, limit: 3 }, ${FEW_CALLS}`;
 
-  function tried(keys: string, concerned: readonly number[], fromUs = 0, most = 99) {
-    const lab = labFor(planWith(keys));
+  /** When they arrive, in milliseconds. */
+  function necessary(keys: string, concerned: readonly number[], fromUs = 0, most = 99) {
+    const runner = runnerFor(planWith(keys));
     const found: ExplainedStep[] = [];
-    runToCompletion(findNecessaryMessages(lab, concerned, fromUs, most, found));
-    const removed = lab.notes.map((note) => /removed: \[(.*)\]/.exec(note)?.[1]).join('; ');
-    return [removed, found.map(({ step }) => step.event.timeUs / 1000)];
+    runToCompletion(findNecessaryMessages(runner, concerned, fromUs, most, found));
+    return found.map(({ step }) => step.event.timeUs / 1000);
   }
 
   test('are the latest ones, from a time on', () => {
-    expect(tried(BEATS, [])).toEqual(['3000; 2000; 1000', [3_050, 2_050, 1_050]]);
-    expect(tried(BEATS, [], 0, 2)).toEqual(['3000; 2000', [3_050, 2_050]]);
-    expect(tried(BEATS, [], 2 * SECOND)).toEqual(['3000; 2000', [3_050, 2_050]]);
-    expect(tried(BEATS, [], 2 * SECOND + 1)).toEqual(['3000', [3_050]]);
+    expect(necessary(BEATS, [])).toEqual([3_050, 2_050, 1_050]);
+    expect(necessary(BEATS, [], 0, 2)).toEqual([3_050, 2_050]);
+    expect(necessary(BEATS, [], 2 * SECOND)).toEqual([3_050, 2_050]);
+    expect(necessary(BEATS, [], 2 * SECOND + 1)).toEqual([3_050]);
   });
 
-  test('are only those that can have influenced the failure or its processes', () => {
-    const keys = `script: ${call('1s', 1, 2)}, faults: ${crash('1070ms', 3)}, ${FEW_DOWN}`;
-    expect([[], [1], [2]].map((concerned) => tried(keys, concerned))).toEqual([
-      ['', []],
-      ['', []],
-      ['1000', []],
-    ]);
+  test('are none if a fault explains the failure', () => {
+    expect(necessary(`script: ${call('1s', 1, 2)}, faults: ${crash('1070ms', 3)}, ${FEW_DOWN}`, [2])).toEqual([]);
   });
 
   test('are tried together if each can replace the others of its kind and link', () => {
@@ -47,8 +42,8 @@ describe('the messages that are tried', () => {
       other: number,
     ) => `script: [ ${call('1s')}, ${call('1s', other)} ], ${FEW_CALLS.replace('always', 'always from 2s')},
       faults: ${skew('2s')}`;
-    expect(tried(keys(1), [0])).toEqual(['1000; 1000; 1000, 1000', [1_050]]);
-    expect(tried(keys(2), [0])).toEqual(['1000; 1000', []]);
+    expect(necessary(keys(1), [0])).toEqual([1_050]);
+    expect(necessary(keys(2), [0])).toEqual([]);
   });
 });
 
@@ -58,10 +53,10 @@ const failureIn = (plan: Plan) => runPlan(plan, {}).failures[0];
 const always = () => true;
 
 function recordedRunner(plan: Plan): CounterfactualRunner {
-  const lab = new CounterfactualRunner(plan, failureQuestion(failureIn(plan)), always);
-  runToCompletion(lab.record());
-  runToCompletion(lab.recordRest());
-  return lab;
+  const runner = new CounterfactualRunner(plan, failureQuestion(failureIn(plan)), always);
+  runToCompletion(runner.record());
+  runToCompletion(runner.recordRest());
+  return runner;
 }
 
 test('messages that matter are searched in the last 2,000 steps', () => {

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
 import { causalChain } from '../../../sim/why/messages.ts';
 import { stepText } from '../../../sim/why/sentences.ts';
-import { labFor, planWith } from './timed-relays.ts';
+import { runnerFor, planWith } from './timed-relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 
 describe('a chain', () => {
   function chainIn(keys: string, us: number): readonly string[] {
-    const { steps, context } = labFor(planWith(`${keys}, ${FEW_DOWN}`));
+    const { steps, context } = runnerFor(planWith(`${keys}, ${FEW_DOWN}`));
     const last = steps.findLast(({ event }) => event.timeUs <= us);
     return causalChain(last, steps).map((link) => stepText(link, context));
   }

@@ -11,14 +11,14 @@ import {
   sentence,
 } from '../../../sim/why/sentences.ts';
 import { inLine } from '../../support/lines-of.ts';
-import { labFor, planWith } from './timed-relays.ts';
+import { runnerFor, planWith } from './timed-relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 
 test('a cause is about the processes that it struck, unless they are more than eight', () => {
   const sentenceFor = (count: number) => {
-    const lab = labFor(planWith(`nodes: 9, faults: { at: 1s, crash: any ${count} }, ${FEW_DOWN}`));
-    const { text, processes } = causeSentence(new CauseSearch(lab, []).candidates, lab);
+    const runner = runnerFor(planWith(`nodes: 9, faults: { at: 1s, crash: any ${count} }, ${FEW_DOWN}`));
+    const { text, processes } = causeSentence(new CauseSearch(runner, []).candidates, runner);
     return [text.match(/relay-\d/g)?.length ?? 0, processes.length];
   };
   expect([1, 8, 9].map(sentenceFor)).toEqual([
@@ -29,20 +29,20 @@ test('a cause is about the processes that it struck, unless they are more than e
 });
 
 test('each kind of cause has its sentence, its processes and its labels', async () => {
-  const lab = labFor(
+  const runner = runnerFor(
     planWith(`network: { loss: 99% }, config: { patience: 100ms }, ${FEW_DOWN},
     faults: [ { at: 500ms, join: 1 }, { at: 700ms, isolate: 3 }, { at: 3s, crash: relay-3 } ],
     script: [ { at: 1s, call: { node: 1 } }, { at: 2s, ask: { node: 2 } } ]`),
   );
-  const { candidates: things } = new CauseSearch(lab, []);
+  const { candidates: things } = new CauseSearch(runner, []);
   const faults = things.filter(({ kind }) => kind === 'fault');
   const causes = [...things.map((thing) => [thing]), faults.slice(0, 2), faults];
-  const lines = causes.map((cause) => `${inLine(causeSentence(cause, lab))}\n`);
+  const lines = causes.map((cause) => `${inLine(causeSentence(cause, runner))}\n`);
   await expect(lines.join('')).toMatchFileSnapshot('testdata/sentences.txt');
 });
 
 test('a message that matters is asked about with its sender and receiver, also if it was lost', () => {
-  const { steps } = labFor(
+  const { steps } = runnerFor(
     planWith(`script: [ { at: 1s, call: { node: 1 } }, { at: 1s, call: { node: 2 } }, { at: 2s, call: { node: 1 } } ],
     faults: [ { at: 1500ms, isolate: 1 }, { at: 3s, crash: 3 } ], ${FEW_DOWN}`),
   );

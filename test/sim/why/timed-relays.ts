@@ -1,18 +1,10 @@
-/** The relays with properties that depend on when a call arrives, and a lab that notes each re-run. */
+/** The relays with properties that depend on when a call arrives. */
 import { indices } from '../../../sim/base/collections.ts';
-import type { Intervention } from '../../../sim/engine/recorded-draws.ts';
 import { planFromRaw, runPlan } from '../../../sim/hunt/run.ts';
 import type { Plan, System, World } from '../../../sim/index.ts';
-import { CounterfactualRunner, type RerunOutcome } from '../../../sim/why/counterfactual-runner.ts';
-import {
-  failureQuestion,
-  type Pausable,
-  runToCompletion,
-  type Sentence,
-  type WhyQuestion,
-} from '../../../sim/why/question.ts';
+import { CounterfactualRunner } from '../../../sim/why/counterfactual-runner.ts';
+import { failureQuestion, runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
 import { plainOf } from '../../support/cli/commands.ts';
-import { inLine } from '../../support/lines-of.ts';
 import { relays } from './relays.ts';
 
 const { relay } = relays.roles;
@@ -52,40 +44,14 @@ export const planWith = (keys: string): Plan =>
 
 export const failureIn = (plan: Plan): WhyQuestion => failureQuestion(runPlan(plan, {}).failures[0]);
 
-export class NotingLab extends CounterfactualRunner {
-  readonly notes: string[] = [];
-
-  override *rerun(
-    otherwise: Intervention,
-    event: number,
-    plan = this.plan,
-    isPunctual = false,
-  ): Pausable<RerunOutcome> {
-    const outcome = yield* super.rerun(otherwise, event, plan, isPunctual);
-    const times = (marks?: ReadonlySet<unknown>) =>
-      marks && [...marks].map((mark) => (mark as { us: number }).us / 1000);
-    const { without, removed, shorter, ...rest } = otherwise;
-    const changes = { without: times(without), removed: times(removed), forUs: shorter?.forUs, ...rest };
-    this.notes.push(`from event ${event} ${inLine(changes)}${this.traitsIn(plan)}: ${outcome}`);
-    return outcome;
-  }
-
-  override *rerunWithInjections(change: NonNullable<Sentence['without']>, plan = this.plan): Pausable<RerunOutcome> {
-    const outcome = yield* super.rerunWithInjections(change, plan);
-    this.notes.push(`by hand ${inLine(change)}${this.traitsIn(plan)}: ${outcome}`);
-    return outcome;
-  }
-
-  private traitsIn(plan: Plan): string {
-    const { careful, quick } = plan.config as { careful: boolean; quick: boolean };
-    return plan === this.plan ? '' : ` with ${inLine({ careful, quick })}`;
-  }
-}
-
-/** A lab that has recorded all that it needs. */
-export function labFor(plan: Plan, question = failureIn(plan), hasTime: () => boolean = () => true): NotingLab {
-  const lab = new NotingLab(plan, question, hasTime);
-  runToCompletion(lab.record());
-  runToCompletion(lab.recordRest());
-  return lab;
+/** A runner that has recorded all that it needs. */
+export function runnerFor(
+  plan: Plan,
+  question = failureIn(plan),
+  hasTime: () => boolean = () => true,
+): CounterfactualRunner {
+  const runner = new CounterfactualRunner(plan, question, hasTime);
+  runToCompletion(runner.record());
+  runToCompletion(runner.recordRest());
+  return runner;
 }
