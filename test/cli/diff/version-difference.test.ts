@@ -1,12 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { describeStateDifference, summarizeReport, versionDifferenceLines } from '../../../cli/diff/version-difference.ts';
+import {
+  describeStateDifference,
+  summarizeReport,
+  versionDifferenceLines,
+} from '../../../cli/diff/version-difference.ts';
 import { type MakeRun, StateComparison } from '../../../sim/compare/states.ts';
 import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { Simulation } from '../../../sim/index.ts';
-import { greeter, greeters } from '../../support/systems/greeters.ts';
-import { customGreeters } from '../custom-greeters.ts';
 import type { Report } from '../../../sim/report/report.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
+import { greeter, greeters } from '../../support/systems/greeters.ts';
+import { customGreeters } from '../custom-greeters.ts';
 
 /** Greeters whose first state has more in it, and that count their inputs. */
 function greetersWith(more: (patienceUs: number, self: number) => object = () => ({}), others: object = {}) {

@@ -1,11 +1,10 @@
-import fs, { mkdtempSync, readFileSync, utimesSync } from 'node:fs';
-import packageJson from '../../../package.json' with { type: 'json' };
+import fs, { appendFileSync, mkdtempSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, describe } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { createJournal, resumeJournal } from '../../../cli/hunt/journal.ts';
+import packageJson from '../../../package.json' with { type: 'json' };
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { failing, messageOf, replace } from '../../support/cli/outside.ts';
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 
 const root = temporaryFolder();
 const newEnv = () => ({ PEERSCOPE_COMMAND: 'ps', INIT_CWD: mkdtempSync(join(root, 'hunt-')) });

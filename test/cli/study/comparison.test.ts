@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { comparisonLines } from '../../../cli/study/comparison.ts';
-import { estimateRows } from '../../../cli/study/tables.ts';
-import { resultsOf } from '../../support/sim/study-results.ts';
 import { reportHtml } from '../../../cli/study/report.ts';
 import { exitCodeFor } from '../../../cli/study/study.ts';
+import { estimateRows } from '../../../cli/study/tables.ts';
 import { resultLines } from '../../../cli/study/text.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { Results } from '../../../sim/study/results.ts';
 import { executeTask, PlanCache } from '../../../sim/study/run.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
 import { SCENARIO, studyWith } from '../../support/sim/studies.ts';
+import { resultsOf } from '../../support/sim/study-results.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
 

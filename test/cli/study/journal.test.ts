@@ -1,9 +1,9 @@
-import { writeFileSync, mkdirSync } from 'node:fs';
-import { join, dirname } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { JOURNAL, readJournals, studyJournal, type JournalLine } from '../../../cli/study/journal.ts';
-import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { JOURNAL, type JournalLine, readJournals, studyJournal } from '../../../cli/study/journal.ts';
 import { sortJournal } from '../../../cli/study/study.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { resultsOf } from '../../support/sim/study-results.ts';
 
 const folder = temporaryFolder();

@@ -7,7 +7,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { FreshProcess } from '../../../cli/verify/fresh-process.ts';
 import { Lockstep, playableFromPlan } from '../../../sim/compare/lockstep.ts';
 import { firstDifference } from '../../../sim/compare/run-digest.ts';
-import { isLong } from '../../support/long.ts';
+import { eachNth, isLong } from '../../support/long.ts';
 import { planFrom } from '../../support/sim/recordings.ts';
 
 const files = readdirSync('scenarios').filter((name) => name.endsWith('.yaml'));
@@ -18,7 +18,7 @@ const fresh = new FreshProcess(null);
 afterAll(() => fresh.close());
 
 describe('the same run each time', () => {
-  test.each(files)('%s', async (file) => {
+  test.each(eachNth(5, files))('%s', async (file) => {
     const text = readFileSync(`scenarios/${file}`, 'utf8');
     for (let seed = 1; seed <= SEEDS; seed++) {
       const plan = planFrom(text, [], String(seed));

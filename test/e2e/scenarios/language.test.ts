@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
 import { WORKLOAD_KEYS } from '../../../sim/scenario/language/activity.ts';
+import { eachNth } from '../../support/long.ts';
 import { differ, problemsOf, simulated } from './sweep.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -160,7 +161,7 @@ function textOf({ system = 'chord', ...said }: Json): string {
   return JSON.stringify({ system, ...BASE[system as Base], ...said });
 }
 
-test.each(SCENARIOS)('%j: each word changes the run', (scenario) => {
+test.each(eachNth(4, SCENARIOS))('%j: each word changes the run', (scenario) => {
   expect(problemsOf(textOf(scenario))).toEqual([]);
   const run = simulated(textOf(scenario));
   const { system: _, ...said } = scenario;

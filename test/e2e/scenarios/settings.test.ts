@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { systems } from '../../../protocols/registry.ts';
 import type { Simulation } from '../../../sim/index.ts';
+import { eachNth } from '../../support/long.ts';
 import { differ, entryOf, problemsOf, simulated } from './sweep.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -300,7 +301,7 @@ function withSetting(config: Json, [key, ...rest]: readonly string[], value: unk
   return { ...config, [key]: inner };
 }
 
-describe.each([...systems])('%s', (name, system) => {
+describe.each(eachNth(5, [...systems]))('%s', (name, system) => {
   const { base, values, needs = {} } = entryOf(SETTINGS, 'SETTINGS', name);
   const schema = z.toJSONSchema(system.settings, { io: 'input', unrepresentable: 'any' }) as Json;
   const scenario = (config: Json, more: Json = {}) => JSON.stringify({ system: name, ...base, ...more, config });

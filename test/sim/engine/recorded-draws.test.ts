@@ -6,8 +6,16 @@ import { indices } from '../../../sim/base/collections.ts';
 import { Engine } from '../../../sim/engine/engine.ts';
 import { scheduleArrival } from '../../../sim/engine/environment/sampling.ts';
 import { FAULT_RATE } from '../../../sim/engine/event-kind.ts';
-import { RecordedDraws, type Intervention } from '../../../sim/engine/recorded-draws.ts';
-import { type OperationDraw, type ProcessView, type ProtocolTypes, Simulation, type World, type Plan, SECOND } from '../../../sim/index.ts';
+import { type Intervention, RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
+import {
+  type OperationDraw,
+  type Plan,
+  type ProcessView,
+  type ProtocolTypes,
+  SECOND,
+  Simulation,
+  type World,
+} from '../../../sim/index.ts';
 import { at, constant, does, fault, joins, MS, planFor, type Story, UDP } from '../../support/engine/scripted-runs.ts';
 import { ask, echo, puppets, tell } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';

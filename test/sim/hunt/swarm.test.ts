@@ -15,6 +15,7 @@ import {
 } from '../../../sim/scenario/raw.ts';
 import { hunted, plainOf, planOf, scenario, systems } from '../../support/cli/commands.ts';
 import { SYSTEMS } from '../../support/load-text.ts';
+import { eachNth } from '../../support/long.ts';
 
 const files = readdirSync(new URL('../../../scenarios/hunt', import.meta.url)).map((name) => `hunt/${name}`);
 const SEEDS = Array.from({ length: 25 }, (_, i) => String(i));
@@ -43,7 +44,7 @@ hunt:
   vary: { config.t2: [1s, 2s, 7s], config.files: [1, 2] }
 `;
 
-describe.each(files)('%s', (file) => {
+describe.each(eachNth(5, files))('%s', (file) => {
   test('makes scenarios that are right, each of them also as a text', () => {
     const base = hunted(scenario(file));
     for (const seed of SEEDS) {

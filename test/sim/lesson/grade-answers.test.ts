@@ -1,5 +1,5 @@
-import { expect, it, describe } from 'vitest';
-import { gradeAnswers, areValuesAllowed, compareLessons } from '../../../sim/lesson/grade-answers.ts';
+import { describe, expect, it } from 'vitest';
+import { areValuesAllowed, compareLessons, gradeAnswers } from '../../../sim/lesson/grade-answers.ts';
 import { NO_PROGRESS } from '../../../sim/lesson/progress.ts';
 import { lessonNamed } from '../../support/sim/course.ts';
 import { EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO } from '../../support/sim/small-lessons.ts';

@@ -27,7 +27,6 @@ describe('distributions', () => {
   });
 });
 
-
 test('a latency of one microsecond has its distribution', () => {
   expect(listDistributions(report(script(ask('1s', '1us'))))[0].name).toBe('asks latency');
 });

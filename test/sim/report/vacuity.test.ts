@@ -44,7 +44,6 @@ describe('an expectation could not have failed', () => {
   });
 });
 
-
 test.each([
   ['open: always from 1us', '', 'nothing that matters for it changed after 1us'],
   ['open: stable after 5s', script(does('0s', 'close'), does('0s', 'open')), null],

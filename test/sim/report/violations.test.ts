@@ -88,7 +88,6 @@ describe('the command that explains', () => {
   });
 });
 
-
 test('of several properties that were meant to break, the first is explained', () => {
   const doors = script(does('1s', 'close'), does('2s', 'open'));
   expect(report(`expect: [ closed: violated, open: violated ]\n${doors}`).why).toBe(

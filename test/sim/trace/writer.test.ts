@@ -3,8 +3,8 @@ import { indices } from '../../../sim/base/collections.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { StepRecorder } from '../../../sim/steps/recorder.ts';
 import { createManifest, TraceWriter } from '../../../sim/trace/writer.ts';
-import { at, does, joins, MS, planFor, type Story, UDP } from '../../support/engine/scripted-runs.ts';
 import { effect } from '../../support/engine/effects.ts';
+import { at, does, joins, MS, planFor, type Story, UDP } from '../../support/engine/scripted-runs.ts';
 import { alarm, ask, doing, echo, enter, remark, tell, tellGroup } from '../../support/engine/scripted-system.ts';
 import { readTrace } from '../../support/sim/trace-reader.ts';
 

@@ -5,7 +5,7 @@ import { CauseSearch, undoInjection } from '../../../sim/why/causes.ts';
 import type { CounterfactualRunner } from '../../../sim/why/counterfactual-runner.ts';
 import { findFix } from '../../../sim/why/fixes.ts';
 import { runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
-import { failureIn, runnerFor, planWith } from './timed-relays.ts';
+import { failureIn, planWith, runnerFor } from './timed-relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 

@@ -10,7 +10,7 @@ import { findFix } from '../../../sim/why/fixes.ts';
 import { failureQuestion, runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
 import { plainOf } from '../../support/cli/commands.ts';
 import { systems } from './relays.ts';
-import { failureIn, runnerFor, planWith } from './timed-relays.ts';
+import { failureIn, planWith, runnerFor } from './timed-relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 const always = () => true;
@@ -26,7 +26,9 @@ describe('a record', () => {
     const plan = planWith(BUSY);
     const runner = new CounterfactualRunner(plan, { ...failureIn(plan), event: 399_999 }, always);
     runToCompletion(runner.record());
-    expect([runner.fromUs, runner.draws.packets[0].us, runner.steps.at(-1)?.event.timeUs]).toEqual([3e6, 3_010_000, 4e6]);
+    expect([runner.fromUs, runner.draws.packets[0].us, runner.steps.at(-1)?.event.timeUs]).toEqual([
+      3e6, 3_010_000, 4e6,
+    ]);
     expect(runner.actions.size).toBe(1);
   });
 
@@ -214,7 +216,9 @@ describe('a runner', () => {
     const plan = smallPlanWith(`config: { beat: 1s }, ${CRASH}`);
     const runner = recordedRunner(plan);
     const outcomeWith = (beat: number) =>
-      runToCompletion(runner.rerun({}, 0, { ...runner.plan, config: { ...(plan.config as object), careful: true, beat } }));
+      runToCompletion(
+        runner.rerun({}, 0, { ...runner.plan, config: { ...(plan.config as object), careful: true, beat } }),
+      );
     expect([outcomeWith(600), outcomeWith(500)]).toEqual(['holds', 'other']);
   });
 

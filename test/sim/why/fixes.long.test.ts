@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/why/fixes.ts';
 import { runToCompletion } from '../../../sim/why/question.ts';
-import { runnerFor, planWith } from './timed-relays.ts';
+import { planWith, runnerFor } from './timed-relays.ts';
 
 test('a fix is the first trait with which the property holds', () => {
   const runner = runnerFor(planWith('faults: { at: 1s, crash: 0 }, expect: { careful or quick: always }'));

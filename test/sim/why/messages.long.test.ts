@@ -6,7 +6,7 @@ import { causalChain, findNecessaryMessages, relevantMessages } from '../../../s
 import { type ExplainedStep, failureQuestion, runToCompletion } from '../../../sim/why/question.ts';
 import { plainOf } from '../../support/cli/commands.ts';
 import { systems } from './relays.ts';
-import { runnerFor, planWith } from './timed-relays.ts';
+import { planWith, runnerFor } from './timed-relays.ts';
 
 const call = (at: string, node = 1, hops = 1) => `{ at: ${at}, call: { node: ${node}, hops: ${hops} } }`;
 const crash = (at: string, node: number) => `{ at: ${at}, crash: ${node} }`;

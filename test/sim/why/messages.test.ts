@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
 import { causalChain } from '../../../sim/why/messages.ts';
 import { stepText } from '../../../sim/why/sentences.ts';
-import { runnerFor, planWith } from './timed-relays.ts';
+import { planWith, runnerFor } from './timed-relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 

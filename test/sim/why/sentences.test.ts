@@ -11,7 +11,7 @@ import {
   sentence,
 } from '../../../sim/why/sentences.ts';
 import { inLine } from '../../support/lines-of.ts';
-import { runnerFor, planWith } from './timed-relays.ts';
+import { planWith, runnerFor } from './timed-relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 

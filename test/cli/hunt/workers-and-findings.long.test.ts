@@ -11,7 +11,6 @@ import { simProcess } from '../../support/cli/as-process.ts';
 import { command, plainOf, ROOT } from '../../support/cli/commands.ts';
 import { inShell, type Setting, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { eventually } from '../../support/eventually.ts';
-import { isLong } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 const endless = fileURLToPath(new URL('./endless-worker.ts', import.meta.url));
@@ -53,46 +52,34 @@ async function huntedByUser(scenario: string, seeds: string, workers: string) {
 }
 
 describe('hunt', () => {
-  test.runIf(isLong)(
-    'finds the zombie and other flaws, and saves each as a scenario that fails in the same way',
-    async () => {
-      const { code, report } = await huntedByUser('scenarios/hunt/gossip.yaml', '4', '2');
-      expect(code).toBe(1);
-      expect(report.seeds).toBe(4);
-      const properties = report.findings.map(({ property }) => property);
-      expect(properties).toContain('no zombie');
-      expect(new Set(report.findings.map(({ key }) => key)).size).toBe(report.findings.length);
-      for (const { key, file } of report.findings) {
-        const { failures } = runScenario(plainOf(readFileSync(file, 'utf8')), { systems });
-        expect(failures.map((failure) => failure.key)).toContain(key);
-      }
-    },
-  );
+  test('finds the zombie and other flaws, and saves each as a scenario that fails in the same way', async () => {
+    const { code, report } = await huntedByUser('scenarios/hunt/gossip.yaml', '4', '2');
+    expect(code).toBe(1);
+    expect(report.seeds).toBe(4);
+    const properties = report.findings.map(({ property }) => property);
+    expect(properties).toContain('no zombie');
+    expect(new Set(report.findings.map(({ key }) => key)).size).toBe(report.findings.length);
+    for (const { key, file } of report.findings) {
+      const { failures } = runScenario(plainOf(readFileSync(file, 'utf8')), { systems });
+      expect(failures.map((failure) => failure.key)).toContain(key);
+    }
+  });
 
-  test.runIf(isLong)('finds the same with one worker as with three', async () => {
+  test('finds the same with one worker as with three', async () => {
     const one = await huntedByUser('scenarios/hunt/chord.yaml', '8', '1');
     const three = await huntedByUser('scenarios/hunt/chord.yaml', '8', '3');
     expect(three.report).toEqual(one.report);
     expect(one.report.findings.some(({ property }) => / ring$/.test(property))).toBe(true);
   });
 
-  test.runIf(isLong)(
-    'replaces a thread that dies and loses no seed; a seed at which each dies is a finding',
-    async () => {
-      vi.stubEnv('PEERSCOPE_TEST_FOLDER', folder);
-      const worker = fileURLToPath(new URL('./dying-worker.ts', import.meta.url));
-      const { report, err } = await hunted(
-        'scenarios/hunt/chord-correct.yaml',
-        { seeds: '8', workers: '1' },
-        { worker },
-      );
-      expect(report.seeds).toBe(8);
-      expect(report.findings.map(({ key, firstSeed }) => [key, firstSeed])).toEqual([
-        ['no defect: the thread dies', 5],
-      ]);
-      expect(err).toMatch(/threads died and replaced/);
-    },
-  );
+  test('replaces a thread that dies and loses no seed; a seed at which each dies is a finding', async () => {
+    vi.stubEnv('PEERSCOPE_TEST_FOLDER', folder);
+    const worker = fileURLToPath(new URL('./dying-worker.ts', import.meta.url));
+    const { report, err } = await hunted('scenarios/hunt/chord-correct.yaml', { seeds: '8', workers: '1' }, { worker });
+    expect(report.seeds).toBe(8);
+    expect(report.findings.map(({ key, firstSeed }) => [key, firstSeed])).toEqual([['no defect: the thread dies', 5]]);
+    expect(err).toMatch(/threads died and replaced/);
+  });
 
   test('that is interrupted reports what was found so far', async () => {
     const out = join(folder, 'interrupted');

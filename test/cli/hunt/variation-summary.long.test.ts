@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { command } from '../../support/cli/commands.ts';
-import { isLong } from '../../support/long.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -47,7 +46,7 @@ test('without faults it says so, and how to add some', async () => {
 `);
 });
 
-test.runIf(isLong)('if nothing could fail, it says that too', async () => {
+test('if nothing could fail, it says that too', async () => {
   const { code, out } = await hunt(written(`${CALM}expect: { ideal ring: sometimes }\nhunt: { nodes: [ 4, 8 ] }`));
   expect(code).toBe(0);
   expect(out.replace(/\s+/g, ' ')).toContain(
@@ -56,7 +55,7 @@ test.runIf(isLong)('if nothing could fail, it says that too', async () => {
   );
 });
 
-test.runIf(isLong)('with --json the same facts are data', async () => {
+test('with --json the same facts are data', async () => {
   const vary = '{ config.successors: [ 2, 3 ] }';
   const text = `${CALM}network: { loss: 2% }\nfaults: { at: 1s, crash: any }\nhunt: { nodes: [ 4, 8 ], vary: ${vary} }`;
   const { out } = await hunt(written(text), '--json');

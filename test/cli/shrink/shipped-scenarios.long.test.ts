@@ -44,7 +44,7 @@ describe('shrink', () => {
     expect(runScenario(plainOf(small), { systems }).failures.map(({ key }) => key)).toContain(result.key);
   });
 
-  test.runIf(isLong)('reduces a ring that splits after a minute of churn to a few members', async () => {
+  test('reduces a ring that splits after a minute of churn to a few members', async () => {
     const file = join(folder, 'split-ring.yaml');
     const drawn = scenarioForSeed(hunted(scenario('hunt/chord.yaml')), '10', systems);
     const [failure] = runScenario(drawn, { systems }).failures.filter(

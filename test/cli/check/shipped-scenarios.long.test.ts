@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { command } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { isLong } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 
@@ -23,7 +22,7 @@ describe('check', () => {
     };
   };
 
-  test.runIf(isLong)('finds the published counter-example to the original Chord by itself', async () => {
+  test('finds the published counter-example to the original Chord by itself', async () => {
     const { code, ending, violation } = await checked('scenarios/check/chord-paper.yaml');
     expect([code, ending, violation?.property]).toEqual([1, 'violated', 'at least one ring']);
     expect(violation?.path.length).toBe(12);
@@ -31,7 +30,7 @@ describe('check', () => {
     expect(violation?.path).toContain('10 crashes');
   });
 
-  test.runIf(isLong)('covers the corrected Chord within a bound', async () => {
+  test('covers the corrected Chord within a bound', async () => {
     const { code, ending, violation, states } = await checked('scenarios/check/chord-correct.yaml', '--depth', '9');
     expect([code, ending, violation]).toEqual([0, 'depth', null]);
     expect(states).toBeGreaterThan(3_000);
@@ -46,7 +45,7 @@ describe('check', () => {
     expect(hardened.violation).toBeNull();
   });
 
-  test.runIf(isLong)('covers two searches at one hardened supernode, a loss among them', async () => {
+  test('covers two searches at one hardened supernode, a loss among them', async () => {
     const file = 'scenarios/check/supernode-hardened.yaml';
     const all = await checked(file, '--after', '2s', '--rounds', '0', '--losses', '1');
     expect([all.code, all.ending, all.violation]).toEqual([0, 'covered', null]);
