@@ -1,7 +1,7 @@
 /**
  * A scenario of each system on a real pseudo-terminal, by the command itself: it opens, plays, pauses, goes back and forth, is resized, inspects, filters,
  * breaks something on a branch, comes back to the trunk, quits. What is on the screen then is compared with runs without a dashboard.
- * `shipped.test.ts` does the like with every scenario, without a terminal.
+ * `shipped-scenarios.test.ts` does the like with every scenario, without a terminal.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

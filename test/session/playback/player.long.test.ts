@@ -1,17 +1,12 @@
-/**
- * Jumps and changes in any order, in a run where crowds join. The player must come to the true run, and the work of
- * each move is pinned: step by step for the first walk, and by a digest for the others.
- */
+/** Seeks and injections in any order, in a run where many processes join in one event. */
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Player } from '../../../session/playback/player.ts';
-import { sha256Hex } from '../../../sim/base/hash.ts';
-import { type Draws, drawsOf } from '../draws.ts';
-import { times } from '../fixtures.ts';
 import { crashOf, loaded } from '../open.ts';
 import { straightFingerprint } from '../straight.ts';
-import { workOf } from '../work.ts';
+import { countEvents } from '../work.ts';
 
-/** Each greeting has five events. The crowds never beat. */
+/** Each greeting has five events. The processes that join never beat. */
 const { plan } = loaded(`system: greeters
 duration: 30s
 nodes: 3
@@ -21,70 +16,104 @@ workload: [ { greet: { rate: 8/s } } ]
 faults: [ { at: 4s, join: { count: 20 } }, { at: 15s, join: { count: 40 } } ]
 `);
 
-/** Near the limits at which the player works differently. */
-const DISTANCES = [0, 1, 2, 15, 16, 17, 31, 32, 33, 63, 64, 65, 130, 399, 400, 401, 800];
+const crash = (afterEvent: number, name: string) => ({ afterEvent, action: crashOf(name), label: name, entry: {} });
+const RECORDED = [crash(90, 'greeter-0'), crash(90, 'greeter-1'), crash(500, 'greeter-2')];
 
-function move(player: Player, { below, oneOf }: Draws): string {
-  const { simulation, log } = player;
-  const distance = oneOf(DISTANCES);
-  const event = simulation.events + oneOf([1, -1]) * distance;
-  const timeUs = oneOf([below(31) * 1e6, simulation.nowUs, simulation.nowUs - 1, simulation.nowUs + 1]);
-  const timeline = oneOf(player.timelines);
-  const change = timeline.injections.at(-1)?.afterEvent ?? 100;
-  const [name, does] = oneOf<readonly [string, () => unknown]>([
-    [`to ${event}`, () => player.goToEvent(event)],
-    [`to ${event}`, () => player.goToEvent(event)],
-    [`to ${event}`, () => player.goToEvent(event)],
-    [`to ${timeUs} us`, () => player.goToTime(timeUs)],
-    [`to ${timeUs} us`, () => player.goToTime(timeUs)],
-    [`${distance} on`, () => player.forward(Infinity, distance)],
-    [`${distance} muted`, () => [log.mute(true), player.forward(Infinity, distance), player.refillLog()]],
-    ['a second muted', () => [log.mute(true), player.forward(simulation.nowUs + 1e6), player.playUntilLogged()]],
-    ['until logged', () => player.playUntilLogged()],
-    ['crash', () => player.inject(crashOf(`greeter-${below(8)}`), 'crash', {})],
-    [`to line ${timeline.id}`, () => player.switchTo(timeline)],
-    [`to the end of line ${timeline.id}`, () => player.goToFrontier(timeline)],
-    [
-      `to the change of line ${timeline.id}`,
-      () =>
-        player.goToPosition(
-          timeline,
-          { event: change, injections: Math.max(0, timeline.injections.length - below(2)) },
-          0,
-        ),
-    ],
-  ]);
-  does();
-  return name;
-}
+/** Near the distances at which the player changes its method. */
+const distance = fc.constantFrom(0, 1, 2, 15, 16, 17, 31, 32, 33, 63, 64, 65, 130, 399, 400, 401, 800);
+const kind = <const T extends string>(...kinds: T[]) => fc.constantFrom(...kinds);
 
-function walk(seed: number): readonly string[] {
-  const player = new Player(plan);
-  const draws = drawsOf(seed);
-  const work = workOf(player, draws.oneOf([2, 8, 1_000]));
-  if (seed % 2 === 1) {
-    const crash = (afterEvent: number, name: string) => ({ afterEvent, action: crashOf(name), label: name, entry: {} });
-    player.addRecording('recording', [crash(90, 'greeter-0'), crash(90, 'greeter-1'), crash(500, 'greeter-2')]);
+const anyMove = fc.oneof(
+  { arbitrary: fc.record({ kind: kind('by events'), distance, direction: fc.constantFrom(1, -1) }), weight: 3 },
+  fc.record({ kind: kind('to a second'), second: fc.nat(30) }),
+  fc.record({ kind: kind('by microseconds'), us: fc.constantFrom(0, 1, -1) }),
+  { arbitrary: fc.record({ kind: kind('play', 'play muted'), distance }), weight: 2 },
+  fc.record({ kind: kind('play a second muted', 'play until logged') }),
+  fc.record({ kind: kind('crash'), process: fc.nat(7) }),
+  {
+    arbitrary: fc.record({
+      kind: kind('switch', 'to the frontier', 'before the injection', 'after the injection'),
+      timeline: fc.nat(9),
+    }),
+    weight: 3,
+  },
+);
+
+type Move = typeof anyMove extends fc.Arbitrary<infer T> ? T : never;
+
+function startMove(player: Player, move: Move): unknown {
+  const { simulation, log, timelines } = player;
+  const timeline = timelines['timeline' in move ? move.timeline % timelines.length : 0];
+  const event = timeline.injections.at(-1)?.afterEvent ?? 100;
+  const injections = timeline.injections.length;
+  switch (move.kind) {
+    case 'by events':
+      return player.goToEvent(simulation.events + move.direction * move.distance);
+    case 'to a second':
+      return player.goToTime(move.second * 1e6);
+    case 'by microseconds':
+      return player.goToTime(simulation.nowUs + move.us);
+    case 'play':
+      return player.forward(Infinity, move.distance);
+    case 'play muted':
+      log.mute(true);
+      player.forward(Infinity, move.distance);
+      return player.refillLog();
+    case 'play a second muted':
+      log.mute(true);
+      player.forward(simulation.nowUs + 1e6);
+      return player.playUntilLogged();
+    case 'play until logged':
+      return player.playUntilLogged();
+    case 'crash':
+      return player.inject(crashOf(`greeter-${move.process}`), 'crash', {});
+    case 'switch':
+      return player.switchTo(timeline);
+    case 'to the frontier':
+      return player.goToFrontier(timeline);
+    case 'before the injection':
+      return player.goToPosition(timeline, { event, injections: Math.max(0, injections - 1) }, 0);
+    case 'after the injection':
+      return player.goToPosition(timeline, { event, injections }, 0);
   }
-  const lines = times(40, () => {
-    Object.assign(work, { calls: 0, checkpoints: 0, restores: 0 });
-    const before = work.events;
-    const name = move(player, draws);
-    player.continueSeek(20);
-    const progress = Math.round(100 * player.progress);
-    player.finishSeek();
-    const { timeline, position, simulation, log } = player;
-    const where = `${timeline.name} ${position.event}+${position.injections} at ${simulation.nowUs}`;
-    const seen = Object.values(player.furthestPosition(timeline)).join(' ');
-    const done = `${work.events - before} events in ${work.calls} calls, ${work.checkpoints} kept, ${work.restores} restored`;
-    return `${name}: ${where}, ${progress}% soon, ${done}, log ${log.entries.length}, ${log.markers.all().length} markers, seen ${seen}`;
-  });
-  expect(player.simulation.fingerprint, `walk ${seed}`).toBe(straightFingerprint(player));
-  return lines;
 }
 
-test('any order of moves comes to the true run, with little work', async () => {
-  const walks = times(10, (index) => walk(index + 1));
-  const digests = walks.map((lines, index) => `walk ${index + 1}: ${sha256Hex(lines.join('\n')).slice(0, 8)}`);
-  await expect(`${[...walks[0], ...digests].join('\n')}\n`).toMatchFileSnapshot('walks-of-a-player.txt');
+/** The speed of the host decides where the player takes checkpoints. */
+const anyWalk = fc.record({
+  eventsPerMs: fc.constantFrom(2, 8, 1_000),
+  hasRecording: fc.boolean(),
+  moves: fc.array(anyMove, { maxLength: 40, size: 'max' }),
+});
+
+function afterEachMove(check: (player: Player, move: Move) => void): void {
+  fc.assert(
+    fc.property(anyWalk, ({ eventsPerMs, hasRecording, moves }) => {
+      const player = new Player(plan);
+      countEvents(player, eventsPerMs);
+      if (hasRecording) player.addRecording('recording', RECORDED);
+      for (const move of moves) {
+        startMove(player, move);
+        player.continueSeek(20);
+        player.finishSeek();
+        check(player, move);
+      }
+    }),
+    { numRuns: 25 },
+  );
+}
+
+test('a position always has the state of a run that goes straight there', () => {
+  afterEachMove((player, move) => {
+    expect(player.simulation.fingerprint).toBe(straightFingerprint(player));
+    if (move.kind === 'to a second') expect(player.simulation.nowUs).toBe(move.second * 1e6);
+  });
+});
+
+test('the log has only the past, in the order of its events', () => {
+  afterEachMove(({ log, position }) => {
+    const events = log.entries.map(({ event }) => event);
+    expect(log.isMuted).toBe(false);
+    expect(events).toEqual(events.toSorted((a, b) => a - b));
+    expect(events.at(-1) ?? 0).toBeLessThanOrEqual(position.event);
+  });
 });

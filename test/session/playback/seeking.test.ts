@@ -8,6 +8,8 @@ import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
 import { digest } from '../../support/digest.ts';
 import { anyParts, babblePlan } from '../../support/engine/plans.ts';
 import { runs } from '../../support/long.ts';
+import { BEATS, crashOf, playerOf } from '../open.ts';
+import { countEvents } from '../work.ts';
 
 const planOf = (parts: PlanParts): Plan => babblePlan(parts) as unknown as Plan;
 
@@ -117,4 +119,26 @@ describe('going', () => {
     toTime(player, -1);
     expect(player.simulation.nowUs).toBe(0);
   });
+});
+
+test('a seek on any timeline starts from a checkpoint nearby, and leaves a log', () => {
+  const player = playerOf(BEATS.replace('1000s', '3000s'));
+  const work = countEvents(player);
+  player.forward(Infinity, 20_000);
+  player.inject(crashOf('greeter-0'), 'crash', {});
+  player.forward(Infinity, 10_000);
+  const [trunk, branch] = player.timelines;
+  for (const [timeline, event] of [
+    [branch, 29_000],
+    [trunk, 19_000],
+    [branch, 25_000],
+    [trunk, 9_000],
+    [branch, 20_010],
+  ] as const) {
+    const before = work.events;
+    player.goTo({ timeline, event, timeUs: null });
+    player.finishSeek();
+    expect(work.events - before).toBeLessThan(8_000);
+    expect(player.log.entries.at(-1)?.event).toBe(event);
+  }
 });
