@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
+import { eachNth } from '../support/long.ts';
 import { keysOf, sit } from '../support/ui/dashboard.ts';
 import { at, opened } from '../support/ui/opened.ts';
 import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
@@ -188,7 +189,7 @@ script:
   - { at: 1s, crash: n1 }
 `;
 
-  it.each<WhatIf>([...WHAT_IFS, ['pause', ['n', 'x', 'z']]])(
+  it.each(eachNth<WhatIf>(4, [...WHAT_IFS, ['pause', ['n', 'x', 'z']]]))(
     '%s: runs headless to the same fingerprint',
     (_name, keys) => {
       const { plan, scenario } = planFromText(TEXT);

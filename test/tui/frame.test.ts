@@ -4,7 +4,7 @@ import type { Plan } from '../../sim/index.ts';
 import { renderFrame } from '../../tui/frame.tsx';
 import { BINDINGS } from '../../tui/keys/bindings.ts';
 import { widthOf } from '../../tui/screen/width.ts';
-import { runs } from '../support/long.ts';
+import { isLong } from '../support/long.ts';
 import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
 import { expectFrame, expectStyledFrame, plainRows } from '../support/ui/frames.ts';
 import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
@@ -96,7 +96,7 @@ describe('no frame is wider than the screen', () => {
         expect(rows.length).toBeLessThanOrEqual(size.rows);
         for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(size.columns);
       }),
-      { numRuns: runs(25) },
+      { numRuns: isLong ? 25 : 4 },
     );
   });
 });

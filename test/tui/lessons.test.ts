@@ -44,7 +44,7 @@ function place({ session }: ReturnType<typeof attend>): unknown {
 }
 
 describe('the lessons that ship', () => {
-  it.each(files)(
+  it.each(eachNth(12, files))(
     '%s: goes from stop to stop to its end, each at its exact moment, with its process selected',
     (file) => {
       const lesson = attend(file);
@@ -71,7 +71,7 @@ describe('the lessons that ship', () => {
     },
   );
 
-  it.each(eachNth(4, readdirSync(FOLDER)))('%s: has room for every note, question and reason', (file) => {
+  it.each(eachNth(24, readdirSync(FOLDER)))('%s: has room for every note, question and reason', (file) => {
     const { press, clock, screen, stops, dashboard } = attend(file);
     stops.forEach((_, index) => {
       press(String(index + 1));

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
+import { isLong } from '../support/long.ts';
 import { sit } from '../support/ui/dashboard.ts';
 import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
 
@@ -47,7 +48,7 @@ describe('the clock on the wall', () => {
     expect(session.getSnapshot().view.entries.length).toBeGreaterThan(300);
   });
 
-  it('answers a key at full speed at once, though frames are few then', () => {
+  it.runIf(isLong)('answers a key at full speed at once, though frames are few then', () => {
     const drawnAtMs: number[] = [];
     const plan = { ...quietPlan(), durationUs: 1e12 };
     const { dashboard, session, clock } = sit(plan, {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { Plan } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
-import { runs } from '../support/long.ts';
+import { eachNth, runs } from '../support/long.ts';
 import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
 import { expectFrame, expectStyledFrame } from '../support/ui/frames.ts';
 import { diskWith, playing, type TestDisk } from '../support/ui/memory-disk.ts';
@@ -192,7 +192,7 @@ script:
   - { at: 1s, crash: n1 }
 `;
 
-  it.each<WhatIf>([...WHAT_IFS, ['pause and resume', ['n', 'x', 'z', '>', 'x', 'z']]])(
+  it.each(eachNth<WhatIf>(4, [...WHAT_IFS, ['pause and resume', ['n', 'x', 'z', '>', 'x', 'z']]]))(
     '%s: is recorded, plays by itself and in the dashboard to the same fingerprint, and is saved as a scenario',
     (_name, keys) => {
       const { plan, scenario } = planFromText(TEXT);

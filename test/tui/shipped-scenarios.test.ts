@@ -38,7 +38,7 @@ describe('every shipped scenario', () => {
     expect(names.length).toBeGreaterThan(20);
   });
 
-  it.each(eachNth(3, names))('%s', (name) => {
+  it.each(eachNth(16, names))('%s', (name) => {
     const { plan, scenario } = shipped(name);
     const sitting = sit(plan, { scenario, colours: 'dark' });
     const { session, press, clock } = sitting;

@@ -14,9 +14,8 @@ const SIZES = [
 describe.each(['chord-churn', 'supernode-failover', 'superpeer-crash', 'news-dead-node', 'gossip-zombie'])(
   '%s',
   (name) => {
-    // The end of chord-churn takes several seconds.
-    const moments =
-      isLong || name !== 'chord-churn' ? (['start', 'fault', 'end'] as const) : (['start', 'fault'] as const);
+    // To play a run to its end takes up to several seconds.
+    const moments = isLong ? (['start', 'fault', 'end'] as const) : (['start', 'fault'] as const);
     it.each(moments)('at its %s', async (moment) => {
       const { plan, scenario } = shipped(name);
       const { dashboard, session, clock, press } = sit(plan, { scenario });

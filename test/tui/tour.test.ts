@@ -1,6 +1,7 @@
 /** What each key changes on the screen, and each panel with each system. The files show only rows that changed. */
 import { expect, test } from 'vitest';
 import { BINDINGS } from '../../tui/keys/bindings.ts';
+import { isLong } from '../support/long.ts';
 import { keysOf } from '../support/ui/dashboard.ts';
 import { styledRows } from '../support/ui/frames.ts';
 import { at, BUSY, finishExplaining, opened, SMALL } from '../support/ui/opened.ts';
@@ -125,7 +126,7 @@ const EACH_KEY = [
   ...['2', '4', '5', '7', '8', 'g', typed('#20'), 'home', '3', '7', '2', '5', 'y', 'escape', 'end'],
 ];
 
-test('each key', async () => {
+test.runIf(isLong)('each key', async () => {
   const pressed = new Set(EACH_KEY.flatMap((step) => step.split(' ')));
   const unused = BINDINGS.flatMap(({ bindings }) => bindings).filter(
     ({ keys }) => !keys.some((key) => pressed.has(key)),

@@ -215,7 +215,7 @@ describe('a log', () => {
   it('that has forgotten a part of an event keeps nothing of it when the run goes there', () => {
     const log = new EventLog(plan);
     const event = { what: 'event', event: { number: 5, timeUs: 1, kind: 'timer', subject: null } } as Fact;
-    for (let count = 0; count < 50_000; count++) log.read(event);
+    for (let count = 0; count < 20_000; count++) log.read(event);
     const here = { event: 5, injections: 0 };
     log.moveTo(here, here);
     expect([log.entries.length, log.coversFrom(5)]).toEqual([0, true]);

@@ -5,36 +5,38 @@ import { register } from '../../../docs/examples/register.ts';
 import type { System } from '../../../sim/index.ts';
 import { CELL_GLYPHS, nodeGlyph } from '../../../tui/picture/glyphs.ts';
 import { widthOf } from '../../../tui/screen/width.ts';
-import { runs } from '../../support/long.ts';
+import { eachNth, isLong } from '../../support/long.ts';
 import { expectFrame, expectStyledFrame } from '../../support/ui/frames.ts';
 import { at, BUSY, finishExplaining, MIDDLE, opened, SMALL } from '../../support/ui/opened.ts';
 
 const LOCK = 'docs/examples/lock/lock.yaml';
 
 describe('the picture, with its colours', () => {
-  it.each([
-    ['chord-ring', 'chord-adjacent-crash', at('30s'), null, /one ring/],
-    ['chord-cut', 'chord-adjacent-crash', at('60.2s'), null, /wrong successor/],
-    ['chord-selected', 'chord-come-and-go', at('103.645s'), '178', /Finger \+16 +216/],
-    ['supernode-asks', 'supernode-search', [...at('10s'), ')'], null, /20 who has .*waits for answers/s],
-    ['supernode-crossed', 'supernode-crossed-answers', ['!'], 'node-3', /21 has file-26.txt/],
-    ['supernode-dead', 'supernode-dead-location', ['!'], 'supernode-1', /dead, but in the index/],
-    ['supernode-forgotten', 'supernode-forgotten', at('65s'), null, /not registered/],
-    ['superpeer-search', 'originals/superpeer', at('6.3s'), 'ana', /Its superpeer +superpeer-2/],
-    ['superpeer-index', 'originals/superpeer', at('9s'), 'superpeer-2', /foto.jpg +ana/],
-    ['superpeer-dark', 'superpeer-crash', at('61.5s'), null, /shut down/],
-    ['news-asked', 'originals/news', at('5.5s'), null, /ana → agent/],
-    ['news-crash', 'originals/news', at('20.5s'), null, /commission1/],
-    ['news-twice', 'news-double-publish', ['!'], null, /✗ published twice: news 103/],
-    ['news-agents', 'news-two-agents', ['!'], null, /outdated/],
-    ['news-orphaned', 'news-orphaned', ['!'], null, /✗/],
-    ['gossip-spread', 'gossip-spread', at('8s'), null, /↓ who knows · → whose folder/],
-    ['gossip-question', 'originals/gossip', at('1m10s'), null, /Who knows/],
-    ['gossip-zombie', 'gossip-zombie', at('10m30s'), 'n1', /should be forgotten/],
-    ['gossip-push-sum', 'gossip-push-sum', at('3s'), null, /mean 7.5/],
-    ['kademlia', 'docs/examples/kademlia/partition.yaml', at('20s'), 'peer-1', /in a bucket/],
-    ['lock', LOCK, ['!'], null, /peer-2/],
-  ])('%s', async (name, scenario, keys, selected, seen) => {
+  it.each(
+    eachNth(3, [
+      ['chord-ring', 'chord-adjacent-crash', at('30s'), null, /one ring/],
+      ['chord-cut', 'chord-adjacent-crash', at('60.2s'), null, /wrong successor/],
+      ['chord-selected', 'chord-come-and-go', at('103.645s'), '178', /Finger \+16 +216/],
+      ['supernode-asks', 'supernode-search', [...at('10s'), ')'], null, /20 who has .*waits for answers/s],
+      ['supernode-crossed', 'supernode-crossed-answers', ['!'], 'node-3', /21 has file-26.txt/],
+      ['supernode-dead', 'supernode-dead-location', ['!'], 'supernode-1', /dead, but in the index/],
+      ['supernode-forgotten', 'supernode-forgotten', at('65s'), null, /not registered/],
+      ['superpeer-search', 'originals/superpeer', at('6.3s'), 'ana', /Its superpeer +superpeer-2/],
+      ['superpeer-index', 'originals/superpeer', at('9s'), 'superpeer-2', /foto.jpg +ana/],
+      ['superpeer-dark', 'superpeer-crash', at('61.5s'), null, /shut down/],
+      ['news-asked', 'originals/news', at('5.5s'), null, /ana → agent/],
+      ['news-crash', 'originals/news', at('20.5s'), null, /commission1/],
+      ['news-twice', 'news-double-publish', ['!'], null, /✗ published twice: news 103/],
+      ['news-agents', 'news-two-agents', ['!'], null, /outdated/],
+      ['news-orphaned', 'news-orphaned', ['!'], null, /✗/],
+      ['gossip-spread', 'gossip-spread', at('8s'), null, /↓ who knows · → whose folder/],
+      ['gossip-question', 'originals/gossip', at('1m10s'), null, /Who knows/],
+      ['gossip-zombie', 'gossip-zombie', at('10m30s'), 'n1', /should be forgotten/],
+      ['gossip-push-sum', 'gossip-push-sum', at('3s'), null, /mean 7.5/],
+      ['kademlia', 'docs/examples/kademlia/partition.yaml', at('20s'), 'peer-1', /in a bucket/],
+      ['lock', LOCK, ['!'], null, /peer-2/],
+    ]),
+  )('%s', async (name, scenario, keys, selected, seen) => {
     const run = opened(scenario);
     run.press(...keys);
     if (selected !== null) run.select(selected);
@@ -44,7 +46,7 @@ describe('the picture, with its colours', () => {
 });
 
 describe('the screen with an explanation', () => {
-  it.each([
+  const EXPLAINED = [
     'chord-come-and-go',
     'supernode-crossed-answers',
     'supernode-lost-query',
@@ -52,7 +54,9 @@ describe('the screen with an explanation', () => {
     'news-dead-node',
     'news-unread-twice',
     'gossip-zombie',
-  ])('%s', async (name) => {
+  ];
+
+  it.each(isLong ? EXPLAINED : [EXPLAINED[1]])('%s', async (name) => {
     const run = opened(name, SMALL);
     run.press('!', 'y');
     finishExplaining(run);
@@ -63,14 +67,14 @@ describe('the screen with an explanation', () => {
 });
 
 describe.each(Object.keys(BUSY))('%s', (system) => {
-  it.each([3, 64, 500])('has room for %i', async (nodes) => {
+  it.each(isLong ? [3, 64, 500] : [3, 64])('has room for %i', async (nodes) => {
     const run = opened(BUSY[system](nodes));
     run.press(...at('1.5s'), 'n');
     await expectFrame(run.picture({ columns: 76, rows: 24 }), `${system}-${nodes}`);
   });
 
   it('fills any size at any moment, and names the selected process', () => {
-    const all = [3, 30, 130].map((nodes) => opened(BUSY[system](nodes)));
+    const all = [3, 30, isLong ? 130 : 60].map((nodes) => opened(BUSY[system](nodes)));
     const sizes = fc.record({ columns: fc.integer({ min: 1, max: 200 }), rows: fc.integer({ min: 1, max: 60 }) });
     fc.assert(
       fc.property(fc.constantFrom(0, 1, 2), fc.nat(400), sizes, fc.nat(2), (which, steps, size, peer) => {
@@ -82,7 +86,7 @@ describe.each(Object.keys(BUSY))('%s', (system) => {
         for (let y = 0; y < size.rows; y++) expect(widthOf(frame.plainRow(y))).toBe(size.columns);
         if (size.columns >= 40 && size.rows >= 12) expect(frame.plain()).toContain(`▸${view().peers[peer].name}`);
       }),
-      { numRuns: runs(60) },
+      { numRuns: isLong ? 60 : 10 },
     );
   });
 });
