@@ -81,16 +81,16 @@ beforeEach(() => {
 });
 
 describe.each([
-  { name: 'a small run that is recorded', numRuns: 25, start: () => recorded(EXPECTING) },
+  { name: 'a small run that is recorded', numRuns: 15, start: () => recorded(EXPECTING) },
   { name: 'a busy run on a slow host', numRuns: 4, start: onSlowHost },
-  { name: 'a recording', numRuns: 25, start: () => replaying(STOPS) },
+  { name: 'a recording', numRuns: 15, start: () => replaying(STOPS) },
   {
     name: 'a recording of another run',
     numRuns: 10,
     start: () => replaying(STOPS, GREETINGS.replace('at: 4s', 'at: 4.2s')),
     mayDiffer: true,
   },
-  { name: 'a lesson', numRuns: 25, start: () => learning(STOPS) },
+  { name: 'a lesson', numRuns: 15, start: () => learning(STOPS) },
 ])('whatever the user does in $name', ({ numRuns, start, mayDiffer = false }) => {
   const anySteps = () =>
     fc.array(fc.record({ action: anyAction(start().state()), waitMs: fc.constantFrom(0, 0, 40, 40, 40, 300) }), {

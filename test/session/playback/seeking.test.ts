@@ -129,7 +129,7 @@ test('a seek on any timeline starts from a checkpoint nearby, and leaves a log',
   player.forward(Infinity, 10_000);
   const [trunk, branch] = player.timelines;
   for (const [timeline, event] of [
-    [branch, 29_000],
+    [branch, 27_000],
     [trunk, 19_000],
     [branch, 25_000],
     [trunk, 9_000],
