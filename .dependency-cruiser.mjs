@@ -1,4 +1,4 @@
-// The allowed imports, as rules: `npm run arrows`.
+// The allowed imports, as rules: `npm run imports`.
 //
 //   protocols → sim/protocol.ts, zod, @noble/hashes
 //   sim       → nothing of ours, a short list of packages; inside, each layer imports only lower ones (SIM_LAYERS)
@@ -9,7 +9,7 @@
 //   lib       → what users of the npm package may import
 //   test, bench, scripts → everything;  no other folder imports lib, tui, web, cli, test, bench or scripts
 //
-// `test/e2e/repository/arrows.test.ts` breaks each rule once, to show that it bites.
+// `test/e2e/repository/import-rules.test.ts` breaks each rule once, to show that it bites.
 
 import { readFileSync } from 'node:fs';
 

@@ -5,7 +5,7 @@ import { escapeText } from '../sim/base/escape.ts';
 import { commandFactory, examples } from './commands/command.ts';
 import { diffCommand, verifyCommand } from './commands/comparing.ts';
 import { checkCommand, type HuntOptions, huntCommand, shrinkCommand, whyCommand } from './commands/failures.ts';
-import { optionsOfAll, takenByNpm } from './commands/npm-flags.ts';
+import { explainSwallowedOptions, listAllOptions } from './commands/npm-flags.ts';
 import { replayCommand, runCommand } from './commands/running.ts';
 import { mergeCommand, studyCommand, workerCommand } from './commands/studies.ts';
 import { exportCommand, listCommand, newCommand, pageCommand, schemaCommand, webCommand } from './commands/tools.ts';
@@ -46,7 +46,7 @@ export async function runProgram(args: readonly string[], shell: Shell): Promise
     const program = createProgram(shell, (ended) => {
       code = ended;
     });
-    const taken = takenByNpm(args, optionsOfAll(program), shell.env);
+    const taken = explainSwallowedOptions(args, listAllOptions(program), shell.env);
     if (taken !== null) throw new InputError(taken);
     await program.parseAsync(args, { from: 'user' });
     return code;

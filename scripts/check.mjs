@@ -7,7 +7,7 @@ const checks = [
   { name: 'format', command: 'biome check --linter-enabled=false', remedy: 'npm run format corrects it' },
   { name: 'lint', command: 'biome lint --error-on-warnings', remedy: 'each message says what to write instead' },
   { name: 'types', command: 'npm run --silent types', remedy: 'npm run types shows it again' },
-  { name: 'arrows', command: 'npm run --silent arrows', remedy: 'each rule gives its reason' },
+  { name: 'imports', command: 'npm run --silent imports', remedy: 'each rule gives its reason' },
   { name: 'schema', command: 'npm run --silent schema -- --check', remedy: 'npm run schema updates the file' },
 ];
 

@@ -44,7 +44,7 @@ if (changed.length === 0) {
   console.log(`Updated ${names}.`);
 }
 
-function drawn({ scenario: file, at, keys, columns, rows }: Frame): string {
+function drawFrame({ scenario: file, at, keys, columns, rows }: Frame): string {
   const text = readFileSync(file, 'utf8');
   const loaded = loadScenario(text, { file, systems });
   if (!loaded.ok) throw new Error(`${file} is invalid: ./peerscope ${file} shows why`);
@@ -58,6 +58,6 @@ function withFrames(page: string, file: string): string {
   return page.replace(/^<!-- frame:(\S+) -->$[\s\S]*?^<!-- \/frame:\1 -->$/gm, (_, name: string) => {
     const frame = FRAMES[name];
     if (frame === undefined) throw new Error(`${file}: there is no frame "${name}" in scripts/frames.ts`);
-    return `<!-- frame:${name} -->\n\n${textBlock(drawn(frame))}\n\n<!-- /frame:${name} -->`;
+    return `<!-- frame:${name} -->\n\n${textBlock(drawFrame(frame))}\n\n<!-- /frame:${name} -->`;
   });
 }

@@ -9,7 +9,9 @@ export function writeTypes(root, out) {
   const args = ['node_modules/typescript/bin/tsc', '-p', 'lib', '--outDir', out];
   const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: ['ignore', process.stderr, 'inherit'] });
   if (status !== 0) throw new Error('the types could not be written');
-  const wanted = reached(['index', 'protocol', 'systems', 'test'].map((name) => join(out, `lib/${name}.d.ts`)));
+  const wanted = collectImportedTypes(
+    ['index', 'protocol', 'systems', 'test'].map((name) => join(out, `lib/${name}.d.ts`)),
+  );
   for (const name of readdirSync(out, { recursive: true, encoding: 'utf8' })) {
     const file = join(out, name);
     if (name.endsWith('.d.ts') && !wanted.has(file)) rmSync(file);
@@ -17,7 +19,7 @@ export function writeTypes(root, out) {
 }
 
 /** These files with types, and those that they import. @param {readonly string[]} files */
-function reached(files) {
+function collectImportedTypes(files) {
   const found = new Set(files);
   // The set grows while the loop runs.
   for (const file of found) {

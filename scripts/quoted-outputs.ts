@@ -50,12 +50,12 @@ async function outputOf(args: string, file: string): Promise<string> {
     onSignal: () => () => {},
     terminal: null,
   };
-  await runProgram(wordsOf(args), shell);
+  await runProgram(splitWords(args), shell);
   if (out.length === 0) throw new Error(`${file}: "${args}" prints nothing but errors:\n${err.join('')}`);
   return out.join('');
 }
 
 /** Words as a shell splits them, with single quotes. */
-export function wordsOf(line: string): readonly string[] {
+export function splitWords(line: string): readonly string[] {
   return [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
 }

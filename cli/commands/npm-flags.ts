@@ -14,19 +14,19 @@ export interface Option {
 }
 
 /** The options of all commands. npm cannot know which command they are for. */
-export function optionsOfAll(program: CommandUnknownOpts): readonly Option[] {
+export function listAllOptions(program: CommandUnknownOpts): readonly Option[] {
   const options = [program, ...program.commands].flatMap((command) => command.options);
   const byName = new Map<string, Option>();
   for (const { long, required } of options) {
     const name = long?.slice(2) ?? '';
     byName.set(name, { name, takesValue: required || byName.get(name)?.takesValue === true });
   }
-  for (const own of NPM_DOES_THEM) byName.delete(own);
+  for (const own of HANDLED_BY_NPM) byName.delete(own);
   return [...byName.values()];
 }
 
 /** npm prints its own version, and says in the environment that no colours are wanted: see `shell/terminal.ts`. */
-const NPM_DOES_THEM = ['version', 'no-color'];
+const HANDLED_BY_NPM = ['version', 'no-color'];
 
 /** npm completes a name that is the beginning of an option of its own. */
 const COMPLETED: Readonly<Record<string, string>> = { view: 'viewer' };
@@ -34,11 +34,15 @@ const COMPLETED: Readonly<Record<string, string>> = { view: 'viewer' };
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The message for the user if npm took options, or null if it took none. */
-export function takenByNpm(args: readonly string[], options: readonly Option[], env: Environment): string | null {
+export function explainSwallowedOptions(
+  args: readonly string[],
+  options: readonly Option[],
+  env: Environment,
+): string | null {
   if (!isStartedByNpm(env)) return null;
   const reached = new Set(args.filter((arg) => arg.startsWith('--')).map((arg) => arg.slice(2).split('=')[0]));
   const taken = options.flatMap(({ name, takesValue }) => {
-    const values = reached.has(name) ? [] : valuesOf(name, env);
+    const values = reached.has(name) ? [] : readNpmValues(name, env);
     return values.map((value) => ({
       option: `--${name}`,
       value: value === 'true' ? null : value,
@@ -48,8 +52,8 @@ export function takenByNpm(args: readonly string[], options: readonly Option[], 
   if (isQuiet(env) && !reached.has('quiet')) taken.push({ option: '--quiet', value: null, takesValue: false });
   if (taken.length === 0) return null;
   const commands = isInProject(env)
-    ? [`npm ${env.npm_lifecycle_event === 'start' ? 'start' : 'run sim'} -- ${optionsOf(taken, '…')}`]
-    : ['npm run sim --', './peerscope'].map((start) => `${start} ${rewritten(args, taken)}`);
+    ? [`npm ${env.npm_lifecycle_event === 'start' ? 'start' : 'run sim'} -- ${formatOptions(taken, '…')}`]
+    : ['npm run sim --', './peerscope'].map((start) => `${start} ${reconstructCommand(args, taken)}`);
   const names = [...new Set(taken.map(({ option }) => option))].join(' and ');
   return [
     `npm took ${names} as its own option, so the simulator did not get it.`,
@@ -60,7 +64,7 @@ export function takenByNpm(args: readonly string[], options: readonly Option[], 
 }
 
 /** npm joins the values of a repeated option with empty lines. */
-function valuesOf(name: string, env: Environment): readonly string[] {
+function readNpmValues(name: string, env: Environment): readonly string[] {
   // npm reads `--no-tui` as the option `tui`, set to off.
   if (name.startsWith('no-')) return env[`npm_config_${name.slice(3)}`] === '' ? ['true'] : [];
   const value = env[`npm_config_${COMPLETED[name] ?? name.replaceAll('-', '_')}`];
@@ -72,7 +76,7 @@ function isQuiet(env: Environment): boolean {
   return env.npm_config_loglevel === 'warn' && env.NPM_CONFIG_LOGLEVEL === undefined;
 }
 
-interface Taken {
+interface SwallowedOption {
   readonly option: string;
   /** Null if npm left it among the arguments. */
   readonly value: string | null;
@@ -80,17 +84,17 @@ interface Taken {
 }
 
 /** The command that the user meant. With two values left over, their options are unknown: `…`. */
-function rewritten(args: readonly string[], taken: readonly Taken[]): string {
+function reconstructCommand(args: readonly string[], taken: readonly SwallowedOption[]): string {
   const scenario = args.find((arg) => /\.ya?ml$/.test(arg)) ?? args[0];
   const leftOver = args.filter((arg) => arg !== scenario);
   const missingValue = taken.filter(({ takesValue, value }) => takesValue && value === null);
   const isClear = missingValue.length === 1 && leftOver.length === 1;
-  const options = optionsOf(taken, isClear ? leftOver[0] : '…');
+  const options = formatOptions(taken, isClear ? leftOver[0] : '…');
   const rest = missingValue.length === 0 ? leftOver : [];
   return [...(scenario === undefined ? [] : [scenario]), ...rest, options].join(' ');
 }
 
-function optionsOf(taken: readonly Taken[], missing: string): string {
+function formatOptions(taken: readonly SwallowedOption[], missing: string): string {
   return taken
     .map(({ option, takesValue, value }) => [option, value ?? (takesValue ? missing : '')].join(' ').trimEnd())
     .join(' ');

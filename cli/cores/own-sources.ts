@@ -4,9 +4,9 @@ import { isBuiltin } from 'node:module';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { orNull } from '../shell/errors.ts';
-import { fileMeant } from '../typescript/meaning.ts';
 import { findPackage, readManifest, resolveImport } from '../typescript/packages.ts';
-import { PEERSCOPE_MODULE, REQUIRE, scriptOf } from '../typescript/script.ts';
+import { resolveTypeScriptImport } from '../typescript/resolve.ts';
+import { PEERSCOPE_MODULE, REQUIRE, transpile } from '../typescript/script.ts';
 
 /**
  * The texts of the module, of the modules that it imports, and of the imported packages with their
@@ -20,11 +20,11 @@ export function readOwnSources(entry: string): readonly string[] {
   for (const file of modules) {
     const text = readFileSync(file, 'utf8');
     // A syntax error is reported when the module is loaded.
-    const code = orNull(() => scriptOf(text, file, true)) ?? text;
+    const code = orNull(() => transpile(text, file, true)) ?? text;
     texts.push(code);
     for (const [, , specifier] of code.matchAll(REQUIRE)) {
       if (isBuiltin(specifier) || PEERSCOPE_MODULE.test(specifier)) continue;
-      const isOwn = fileMeant(specifier, pathToFileURL(file).href) !== null;
+      const isOwn = resolveTypeScriptImport(specifier, pathToFileURL(file).href) !== null;
       const folder = isOwn ? null : findPackage(specifier, dirname(file));
       // An optional import may be missing.
       const found = folder ?? orNull(() => resolveImport(specifier, file));

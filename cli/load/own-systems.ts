@@ -109,9 +109,9 @@ async function describeLoadError(module: string, error: Error): Promise<string> 
 
 /** Node does not tell where it is. */
 async function findSyntaxError(module: string): Promise<string | null> {
-  const { ownScript } = await import('../page/own-script.ts');
+  const { bundleOwnSystems } = await import('../page/own-script.ts');
   try {
-    ownScript(module);
+    bundleOwnSystems(module);
   } catch (error) {
     const [, file, text, place] = /^Error transforming (.+?): (.+) \((\d+:\d+)\)$/.exec((error as Error).message) ?? [];
     if (file !== undefined) return `${text}\n  at ${relative('.', file)}:${place}`;

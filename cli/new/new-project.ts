@@ -14,7 +14,7 @@ import { isClone, PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
 import { pack } from './pack.ts';
-import { type Template, templateFor } from './purpose.ts';
+import { chooseTemplate, type Template } from './purpose.ts';
 
 /** Contents by relative path. */
 type Files = Readonly<Record<string, string | Uint8Array>>;
@@ -55,7 +55,7 @@ export async function newProject(named: string, options: NewOptions, shell: Shel
     if (existsSync(folder) && !statSync(folder).isDirectory()) throw new InputError(`${named}: it is not a folder`);
     if (existsSync(folder) && readdirSync(folder).length > 0)
       throw new InputError(`${named}: this folder has files already`);
-    const template = await templateFor(options, shell);
+    const template = await chooseTemplate(options, shell);
     if (isClone) shell.err.write('Packing Peerscope for the project. The first time, this can take a minute.\n');
     writeAllOrNothing(folder, createFiles(basename(folder), template));
     shell.out.write(`${named} has ${template.contents}. Next:\n  cd ${named}\n  npm install\n  npm start\n`);

@@ -24,8 +24,8 @@ export interface Template {
 }
 
 /** Asks, if the options do not tell and there is a terminal. @throws InputError if they contradict each other. */
-export async function templateFor(options: NewOptions, shell: Shell): Promise<Template> {
-  const purpose = options.for ?? (options.example === undefined ? await asked(shell) : 'protocol');
+export async function chooseTemplate(options: NewOptions, shell: Shell): Promise<Template> {
+  const purpose = options.for ?? (options.example === undefined ? await askForPurpose(shell) : 'protocol');
   const contents = CONTENTS[purpose];
   if (purpose === 'protocol') {
     const { example = 'ping' } = options;
@@ -38,7 +38,7 @@ export async function templateFor(options: NewOptions, shell: Shell): Promise<Te
   return { example: purpose, contents, scripts: { start: `peerscope ${start}` }, systems: null };
 }
 
-async function asked(shell: Shell): Promise<Purpose> {
+async function askForPurpose(shell: Shell): Promise<Purpose> {
   if (shell.terminal === null) return 'protocol';
   const purposes = Object.keys(CONTENTS) as Purpose[];
   const lines = purposes.map((name, index) => `  ${index + 1}  ${name.padEnd(8)}  ${CONTENTS[name]}`);

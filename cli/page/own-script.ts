@@ -7,13 +7,13 @@ import { isBuiltin } from 'node:module';
 import { relative } from 'node:path';
 import { InputError } from '../shell/errors.ts';
 import { resolveImport } from '../typescript/packages.ts';
-import { PEERSCOPE_MODULE, REQUIRE, scriptOf } from '../typescript/script.ts';
+import { PEERSCOPE_MODULE, REQUIRE, transpile } from '../typescript/script.ts';
 
 /**
  * @param entry the path of the module that exports the systems.
  * @throws InputError if they import what a browser cannot have.
  */
-export function ownScript(entry: string): string {
+export function bundleOwnSystems(entry: string): string {
   const numbers = new Map<string, number>();
   const functions: string[] = [];
   const add = (file: string): number => {
@@ -22,7 +22,7 @@ export function ownScript(entry: string): string {
     const number = numbers.size;
     numbers.set(file, number);
     const text = readFileSync(file, 'utf8');
-    const code = file.endsWith('.json') ? `module.exports = ${text}` : scriptOf(text, file, true);
+    const code = file.endsWith('.json') ? `module.exports = ${text}` : transpile(text, file, true);
     functions[number] = code.replace(REQUIRE, (_, __, specifier: string) => {
       const own = PEERSCOPE_MODULE.exec(specifier);
       if (own !== null) return `$peerscope.modules[${JSON.stringify(own[1] ?? own[2] ?? 'index')}]`;

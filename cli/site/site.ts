@@ -9,7 +9,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import type { System } from '../../sim/index.ts';
 import type { Contents } from '../../web/site/contents.ts';
 import { famousModules } from '../load/famous.ts';
-import { bundle, bundled } from '../page/bundle.ts';
+import { bundle, loadAsset } from '../page/bundle.ts';
 import { jsonScriptTag, ROOT as REACT_ROOT, renderDocument, renderHtmlFile } from '../page/html.ts';
 import { languagesAttribute, readTranslationFiles } from '../page/languages.ts';
 import { PROJECT } from '../shell/modules.ts';
@@ -33,10 +33,10 @@ export type Files = ReadonlyMap<string, string | Uint8Array>;
 export async function commonFiles(...modules: readonly (string | null)[]): Promise<Files> {
   const [{ page, engine, style }, siteStyle, editorCode, editorStyle, manualCode] = await Promise.all([
     bundle(...modules),
-    bundled('./web/site/site.css'),
-    bundled('./web/editor/main'),
-    bundled('./web/editor/editor.css'),
-    bundled('./web/site/manual'),
+    loadAsset('./web/site/site.css'),
+    loadAsset('./web/editor/main'),
+    loadAsset('./web/editor/editor.css'),
+    loadAsset('./web/site/manual'),
   ]);
   return new Map([
     ['page.js', page],
@@ -63,7 +63,7 @@ export async function siteFiles(
   leaveOut: (reason: string) => void,
 ): Promise<Files> {
   // A user's own system comes last, so that it can have the name of a famous one.
-  const [common, siteCode] = await Promise.all([commonFiles(...famousModules(), own), bundled('./web/site/main')]);
+  const [common, siteCode] = await Promise.all([commonFiles(...famousModules(), own), loadAsset('./web/site/main')]);
   const runs = listRuns(join(PROJECT, 'scenarios'), systems, leaveOut);
   const bugs = famousBugs();
   const docs = docPages(PROJECT);

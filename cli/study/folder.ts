@@ -12,7 +12,7 @@ import { encodeRun } from '../../web/link.ts';
 import { tryWrite } from '../cores/journal.ts';
 import { writeAtomically } from '../files/write.ts';
 import { ownModule } from '../load/own-systems.ts';
-import { bundle, bundled } from '../page/bundle.ts';
+import { bundle, loadAsset } from '../page/bundle.ts';
 import { escapeHtml, renderDocument, renderHtmlFile, runData } from '../page/html.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -50,7 +50,7 @@ export async function writeResults(folder: string, finished: FinishedStudy, shel
     ...Object.fromEntries(buildPanels(results).map((panel) => [plotName(panel), plotFile(panel)])),
     'CITATION.cff': citation(finished),
     'run.html': await renderRunViewer(shell),
-    'report.html': reportHtml({ results, links, code, style: await bundled('./web/page.css') }),
+    'report.html': reportHtml({ results, links, code, style: await loadAsset('./web/page.css') }),
   };
   write(folder, files, shell.env);
 }

@@ -6,22 +6,22 @@ import { readFileSync } from 'node:fs';
 import module, { type LoadHook, type ResolveHook } from 'node:module';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fileMeant, ownModuleNamed } from './meaning.ts';
-import { scriptOf, TYPESCRIPT } from './script.ts';
+import { resolvePeerscopeModule, resolveTypeScriptImport } from './resolve.ts';
+import { TYPESCRIPT, transpile } from './script.ts';
 
 export const resolve: ResolveHook = (specifier, context, next) => {
-  const own = ownModuleNamed(specifier, context.parentURL);
+  const own = resolvePeerscopeModule(specifier, context.parentURL);
   if (own !== null) return next(own, context);
   const { parentURL } = context;
   if (parentURL === undefined || !needsHooks(parentURL) || module.isBuiltin(specifier)) return next(specifier, context);
-  return next(fileMeant(specifier, parentURL) ?? specifier, context);
+  return next(resolveTypeScriptImport(specifier, parentURL) ?? specifier, context);
 };
 
 export const load: LoadHook = (url, context, next) => {
   if (!needsHooks(url)) return next(url, context);
   const file = fileURLToPath(url);
   const source = () => readFileSync(file, 'utf8');
-  if (TYPESCRIPT.test(file)) return { format: 'module', source: scriptOf(source(), file), shortCircuit: true };
+  if (TYPESCRIPT.test(file)) return { format: 'module', source: transpile(source(), file), shortCircuit: true };
   // TypeScript needs no `with { type: 'json' }`.
   const isPlain = file.endsWith('.json') && context.importAttributes?.type !== 'json';
   return isPlain ? { format: 'module', source: `export default ${source()}`, shortCircuit: true } : next(url, context);

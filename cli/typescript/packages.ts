@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { resolveExports } from 'resolve-pkg-maps';
-import { fileMeant } from './meaning.ts';
+import { resolveTypeScriptImport } from './resolve.ts';
 
 /** The folder of the package that a specifier such as `@scope/name/part` names; null if it is not installed. */
 export function findPackage(specifier: string, folder: string): string | null {
@@ -21,7 +21,7 @@ export function readManifest(folder: string) {
 
 /** The file that an import means. @throws if there is none. */
 export function resolveImport(specifier: string, importer: string): string {
-  const meant = fileMeant(specifier, pathToFileURL(importer).href);
+  const meant = resolveTypeScriptImport(specifier, pathToFileURL(importer).href);
   if (meant !== null) return fileURLToPath(meant);
   try {
     return createRequire(importer).resolve(specifier);

@@ -10,7 +10,7 @@ export const REQUIRE = /\brequire\((['"])([^'"]+)\1\)/g;
 export const PEERSCOPE_MODULE = /^(?:peerscope(?:\/(.*))?|(zod))$/;
 
 /** The text of a module as JavaScript. @param asFunction with `require` in place of imports. */
-export function scriptOf(text: string, file: string, asFunction = false): string {
+export function transpile(text: string, file: string, asFunction = false): string {
   const isTyped = TYPESCRIPT.test(file);
   return transform(text, {
     transforms: [...(isTyped ? (['typescript'] as const) : []), ...(asFunction ? (['imports'] as const) : [])],

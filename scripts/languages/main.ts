@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { EMPTY_TRANSLATIONS, LANGUAGE_FOLDER, readTranslationFiles } from '../../cli/page/languages.ts';
 import { counted } from '../../sim/base/format.ts';
 import { leftInPictures } from './pictures.ts';
-import { completed, type Finding, keysOf, review } from './review.ts';
+import { addMissingKeys, keysOf, review, type TranslationProblem } from './review.ts';
 import { englishTexts, listedLessons, shippedRuns, sourcesOfRuns } from './texts.ts';
 
 const USAGE = `usage: npm run languages -- [CODE ...] [--add] [--prune]
@@ -33,13 +33,14 @@ function main(): boolean {
   const counts = (positionals.length > 0 ? positionals : [...all.keys()]).map((code) => {
     const file = relative('.', join(LANGUAGE_FOLDER, `${code}.json`));
     const found = all.get(code) ?? EMPTY_TRANSLATIONS;
-    const catalogue = writes ? completed(found, keys, values.prune === true) : found;
+    const catalogue = writes ? addMissingKeys(found, keys, values.prune === true) : found;
     if (writes) writeFileSync(file, `${JSON.stringify(catalogue, null, 2)}\n`);
     const findings = review(catalogue, keys);
     const left = new Set(listedLessons(runs).flatMap((recording) => leftInPictures(recording, catalogue)));
-    for (const finding of findings) console.log(`${file}: ${lineOf(finding)}`);
+    for (const finding of findings) console.log(`${file}: ${formatProblem(finding)}`);
     for (const text of left) console.log(`${file}: no key in run matches ${JSON.stringify(text)}`);
-    const count = (kind: Finding['kind']) => `${findings.filter((each) => each.kind === kind).length} ${kind}`;
+    const count = (kind: TranslationProblem['kind']) =>
+      `${findings.filter((each) => each.kind === kind).length} ${kind}`;
     const pictures = `${counted(left.size, 'English text')} in the pictures of lessons`;
     console.log(`${file}: ${count('missing')}, ${count('unused')}, ${count('wrong')}; ${pictures}`);
     return findings.length;
@@ -47,7 +48,7 @@ function main(): boolean {
   return counts.every((count) => count === 0);
 }
 
-function lineOf({ kind, section, key, why }: Finding): string {
+function formatProblem({ kind, section, key, why }: TranslationProblem): string {
   return `${kind} in ${section}: ${JSON.stringify(key)}${why === undefined ? '' : `: ${why}`}`;
 }
 

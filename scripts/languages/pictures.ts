@@ -12,7 +12,7 @@ import { PLACEHOLDER, type TranslationFile } from '../../web/language/translatio
 import { type PageState, toPageState } from '../../web/worker/page-state.ts';
 
 export function leftInPictures(recording: string, { run, verdicts }: TranslationFile): readonly string[] {
-  const { frames, config } = played(recording);
+  const { frames, config } = playRun(recording);
   // Names of processes, files and areas stand in the scenario, or in the defaults of its config.
   const { title: _, expect: __, ...scenario } = parse(parse(recording).scenario);
   const names = new Set(
@@ -58,7 +58,7 @@ function shownIn({ scene, peers, lesson }: PageState, say: typeof tRun): readonl
 }
 
 /** What the page gets at each stop, and the config of the run. */
-function played(text: string): { frames: readonly PageState[]; config: unknown } {
+function playRun(text: string): { frames: readonly PageState[]; config: unknown } {
   const recording = readRecording(new TextEncoder().encode(text), 'lesson');
   const { scenario: source, seed, overrides } = recording;
   const options = { file: source.file, systems, overrides, stored: true, ...(seed === null ? {} : { seed }) };

@@ -9,7 +9,7 @@ import {
 } from '../../web/language/translation-file.ts';
 import type { Texts } from './texts.ts';
 
-export interface Finding {
+export interface TranslationProblem {
   readonly kind: 'missing' | 'unused' | 'wrong';
   readonly section: SectionName;
   readonly key: string;
@@ -32,8 +32,8 @@ export function keysOf(texts: Texts, catalogues: Iterable<TranslationFile>, sour
   return { ...texts, run: [...known].filter((key) => splitPluralForms(key).some(isSaid)) };
 }
 
-export function review(catalogue: TranslationFile, keys: Keys): readonly Finding[] {
-  return SECTIONS.flatMap((section): Finding[] => {
+export function review(catalogue: TranslationFile, keys: Keys): readonly TranslationProblem[] {
+  return SECTIONS.flatMap((section): TranslationProblem[] => {
     const entries = new Map(Object.entries(catalogue[section]));
     const missing = keys[section].filter((key) => (entries.get(key) ?? '') === '');
     const unused = [...entries.keys()].filter((key) => !keys[section].includes(key));
@@ -41,7 +41,7 @@ export function review(catalogue: TranslationFile, keys: Keys): readonly Finding
       ...missing.map((key) => ({ kind: 'missing', section, key }) as const),
       ...unused.map((key) => ({ kind: 'unused', section, key }) as const),
       ...[...entries].flatMap(([key, entry]) => {
-        const why = mistakeIn(key, entry);
+        const why = findProblem(key, entry);
         return why === null ? [] : ({ kind: 'wrong', section, key, why } as const);
       }),
     ];
@@ -50,7 +50,7 @@ export function review(catalogue: TranslationFile, keys: Keys): readonly Finding
 
 const PLURALS = ['zero', 'one', 'two', 'few', 'many', 'other'];
 
-function mistakeIn(key: string, entry: Entry): string | null {
+function findProblem(key: string, entry: Entry): string | null {
   if (entry === '') return null;
   const forms = typeof entry === 'string' ? { other: entry } : (entry ?? {});
   const isForm = ([name, text]: [string, unknown]) => PLURALS.includes(name) && typeof text === 'string' && text !== '';
@@ -68,7 +68,7 @@ function valuesIn(text: string): string {
 }
 
 /** With an empty text for each missing key. Unused entries stay at the end, unless they are to go. */
-export function completed(catalogue: TranslationFile, keys: Keys, prunes: boolean): TranslationFile {
+export function addMissingKeys(catalogue: TranslationFile, keys: Keys, prunes: boolean): TranslationFile {
   const sections = SECTIONS.map((section) => {
     const entries = new Map(Object.entries(catalogue[section]));
     const all = prunes ? keys[section] : [...keys[section], ...entries.keys()];

@@ -20,7 +20,7 @@ type Parts = typeof import('../../cli/new/new-project.ts') &
   typeof import('../../cli/cores/code-hash.ts') &
   typeof import('../../cli/page/bundle.ts') &
   typeof import('../../cli/typescript/hooks.ts') &
-  typeof import('../../cli/typescript/meaning.ts');
+  typeof import('../../cli/typescript/resolve.ts');
 
 const MODULES = [
   'new/new-project',
@@ -28,7 +28,7 @@ const MODULES = [
   'shell/modules',
   'cores/code-hash',
   'page/bundle',
-  'typescript/meaning',
+  'typescript/resolve',
   'typescript/hooks',
 ];
 const [{ text: BUNDLE }] = buildSync({
@@ -159,12 +159,12 @@ describe('the package', () => {
     expect([parts.HUNT_WORKER, parts.VERIFY_CHILD, parts.BUNDLE]).toEqual(['worker.js', 'child.js', '/'].map(beside));
     const urlOf = (name: string) => pathToFileURL(beside(name)).href;
     const elsewhere = pathToFileURL(join(root, '../ring.ts')).href;
-    expect(['peerscope/test', 'zod', 'yaml'].map((name) => parts.ownModuleNamed(name, elsewhere))).toEqual([
+    expect(['peerscope/test', 'zod', 'yaml'].map((name) => parts.resolvePeerscopeModule(name, elsewhere))).toEqual([
       urlOf('test.js'),
       urlOf('zod.js'),
       null,
     ]);
-    expect([urlOf('ring.ts'), undefined].map((importer) => parts.ownModuleNamed('zod', importer))).toEqual([
+    expect([urlOf('ring.ts'), undefined].map((importer) => parts.resolvePeerscopeModule('zod', importer))).toEqual([
       null,
       null,
     ]);
@@ -188,11 +188,11 @@ describe('the package', () => {
   test('has the files of the page ready, and an engine that takes own systems', async () => {
     const names = ['main', 'worker-main', 'worker-own-systems', 'page.css', 'site-main'];
     const packed = names.map((name) => [`build/code/web/${name}.br`, brotliCompressSync(name)]);
-    const { bundle, bundled, home } = await copy('package', { ...Object.fromEntries(packed), 'own.js': 'mine();' });
+    const { bundle, loadAsset, home } = await copy('package', { ...Object.fromEntries(packed), 'own.js': 'mine();' });
     expect(await bundle(null)).toEqual({ page: 'main', engine: 'worker-main', style: 'page.css' });
     expect(bundle()).toBe(bundle(null));
     expect((await bundle(join(home, 'own.js'))).engine).toMatch(/^worker-own-systems\n.*mine\(\);/s);
-    expect(await bundled('./web/site/main')).toBe('site-main');
+    expect(await loadAsset('./web/site/main')).toBe('site-main');
   });
 });
 

@@ -1,6 +1,6 @@
 /** For commands that need a setting of their own, such as a signal. */
 import packageJson from '../../package.json' with { type: 'json' };
-import { wordsOf } from '../../scripts/quoted-outputs.ts';
+import { splitWords } from '../../scripts/quoted-outputs.ts';
 import { withColourNames } from '../support/cli/colours.ts';
 import { type Outcome, type Setting, sim } from '../support/cli/fake-shell.ts';
 
@@ -17,4 +17,4 @@ export function shown({ out, err, code }: Outcome): string {
 }
 
 /** @param line the arguments, as in a shell. */
-export const answerTo = async (line: string, setting: Setting = {}) => shown(await sim(wordsOf(line), setting));
+export const answerTo = async (line: string, setting: Setting = {}) => shown(await sim(splitWords(line), setting));

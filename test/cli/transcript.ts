@@ -7,7 +7,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
-import { wordsOf } from '../../scripts/quoted-outputs.ts';
+import { splitWords } from '../../scripts/quoted-outputs.ts';
 import { withColourNames } from '../support/cli/colours.ts';
 import { FOLDER, type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 
@@ -44,7 +44,7 @@ async function answered(transcript: string, setting: Setting): Promise<string> {
     const [, program, args] = /^\$ (sim|cat)(.*)$/.exec(line) ?? [];
     if (program === 'cat') parts.push(line, ...linesOf(textAt(args.trim(), setting)), '');
     if (program === 'sim') {
-      const { out, err, code } = await sim(wordsOf(args), setting);
+      const { out, err, code } = await sim(splitWords(args), setting);
       const errors = linesOf(err).map((text) => `! ${text}`.trimEnd());
       const answer = [...linesOf(out), ...errors, `[exit ${code}]`].join('\n');
       parts.push(line, args.startsWith(' shrink ') ? maskShrinkerWork(answer) : answer, '');

@@ -4,12 +4,12 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { optionsOfAll, takenByNpm } from '../../../cli/commands/npm-flags.ts';
+import { explainSwallowedOptions, listAllOptions } from '../../../cli/commands/npm-flags.ts';
 import { createProgram } from '../../../cli/program.ts';
 import { processShell } from '../../../cli/shell/shell.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 
-const options = optionsOfAll(createProgram(processShell(), () => {}));
+const options = listAllOptions(createProgram(processShell(), () => {}));
 
 const folder = temporaryFolder();
 copyFileSync('.npmrc', join(folder, '.npmrc'));
@@ -22,7 +22,7 @@ test.each(options)('--$name', ({ name, takesValue }) => {
   const run = (args: readonly string[]) => {
     const out = execFileSync('npm', ['run', 'sim', ...args], { cwd: folder, env, encoding: 'utf8' });
     const [left, told] = JSON.parse(out.trim().split('\n').at(-1) ?? '');
-    return { left, message: takenByNpm(left, options, told) };
+    return { left, message: explainSwallowedOptions(left, options, told) };
   };
   expect(run(typed).message).toContain(`npm run sim -- ${typed.join(' ')}\n`);
   expect(run(['--', ...typed])).toEqual({ left: typed, message: null });

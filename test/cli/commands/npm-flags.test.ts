@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { optionsOfAll, takenByNpm, takenByNpm as takenOf } from '../../../cli/commands/npm-flags.ts';
+import {
+  explainSwallowedOptions,
+  listAllOptions,
+  explainSwallowedOptions as takenOf,
+} from '../../../cli/commands/npm-flags.ts';
 import { createProgram } from '../../../cli/program.ts';
 import { processShell } from '../../../cli/shell/shell.ts';
 import { sim } from '../../support/cli/fake-shell.ts';
@@ -11,8 +15,8 @@ test.each([
   [['3', 'a.yml'], 'a.yml --seed 3'],
   [['a.yaml'], 'a.yaml --seed …'],
 ])('npm took --seed and left %j, so the user meant %s', async (args, meant) => {
-  const { result: options } = await withShell((shell) => optionsOfAll(createProgram(shell, () => {})));
-  const told = takenByNpm(args, options, { npm_lifecycle_event: 'sim', npm_config_seed: 'true' });
+  const { result: options } = await withShell((shell) => listAllOptions(createProgram(shell, () => {})));
+  const told = explainSwallowedOptions(args, options, { npm_lifecycle_event: 'sim', npm_config_seed: 'true' });
   expect(told?.split('./peerscope ')[1]).toBe(meant);
 });
 
@@ -22,7 +26,7 @@ test('a command does not run if npm has taken an option', async () => {
 });
 
 describe('options that npm takes for itself', () => {
-  const OPTIONS = optionsOfAll(createProgram(processShell(), () => {}));
+  const OPTIONS = listAllOptions(createProgram(processShell(), () => {}));
   const takenByNpm = (args: readonly string[], env: Parameters<typeof takenOf>[2]) => takenOf(args, OPTIONS, env);
 
   /** What npm 11 makes of a command line: what is left of it, and what it puts into the environment (measured). */
@@ -81,9 +85,9 @@ describe('options that npm takes for itself', () => {
 });
 
 describe('options that npm has taken', async () => {
-  const { result: options } = await withShell((shell) => optionsOfAll(createProgram(shell, () => {})));
+  const { result: options } = await withShell((shell) => listAllOptions(createProgram(shell, () => {})));
   const told = (args: readonly string[], env: object) =>
-    takenByNpm(args, options, { npm_lifecycle_event: 'sim', ...env });
+    explainSwallowedOptions(args, options, { npm_lifecycle_event: 'sim', ...env });
 
   test('are named once each, with both ways to start', () => {
     expect(told(['a.yml'], { npm_config_seed: '3', npm_config_set: 'a=1\n\nb=2' })).toBe(

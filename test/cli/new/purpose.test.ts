@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { NewOptions } from '../../../cli/commands/tools.ts';
-import { templateFor } from '../../../cli/new/purpose.ts';
+import { chooseTemplate } from '../../../cli/new/purpose.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
 import { withShell } from '../../support/cli/outside.ts';
 import { answering } from '../answering.ts';
 
 describe('new', () => {
-  const asked = (...answers: readonly string[]) => withShell((shell) => templateFor({}, answering(shell, answers)));
+  const asked = (...answers: readonly string[]) => withShell((shell) => chooseTemplate({}, answering(shell, answers)));
 
   test('lists the purposes with their numbers', async () => {
     expect((await asked('')).out).toBe(`What is the project for?
@@ -31,7 +31,7 @@ A number or a name, or Enter for a protocol: \n`);
 async function chosen(options: NewOptions, answers: readonly string[] | null) {
   let example = '';
   const { out, err } = await inShell(async (shell) => {
-    ({ example } = await templateFor(options, answers === null ? shell : answering(shell, answers)));
+    ({ example } = await chooseTemplate(options, answers === null ? shell : answering(shell, answers)));
     return 0;
   });
   return { example, asks: out.includes('What is the project for?'), err };

@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ownScript } from '../../../cli/page/own-script.ts';
+import { bundleOwnSystems } from '../../../cli/page/own-script.ts';
 import { resolve } from '../../../cli/typescript/hooks.ts';
-import { fileMeant } from '../../../cli/typescript/meaning.ts';
+import { resolveTypeScriptImport } from '../../../cli/typescript/resolve.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 
@@ -19,9 +19,9 @@ test("a page has each of a user's modules once, also those of packages", () => {
   });
   const added: unknown[] = [];
   const page = { modules: { index: { x: 3 } }, add: (all: unknown) => added.push(all) };
-  new Function('$peerscope', ownScript(join(folder, 'code/main.js')))(page);
+  new Function('$peerscope', bundleOwnSystems(join(folder, 'code/main.js')))(page);
   expect(added).toEqual([{ all: [1, 2, 3] }]);
-  expect(fileMeant('b', `file://${folder}/main.js`)).toBeNull();
+  expect(resolveTypeScriptImport('b', `file://${folder}/main.js`)).toBeNull();
   const context = { conditions: [], importAttributes: {}, parentURL: undefined };
   expect(resolve('peerscope', context, (url) => ({ url }))).toEqual({
     url: expect.stringMatching(/\/lib\/index\.ts$/),
@@ -56,9 +56,12 @@ describe('a project in TypeScript', () => {
   test('a page gets one script with all modules, in which imports of Peerscope are what the page has', () => {
     const added: unknown[] = [];
     const modules = { zod: { z: 'zod' }, protocol: { defineSystem: 'defined' } };
-    new Function('$peerscope', ownScript(join(folder, 'main.ts')))({ modules, add: (all: unknown) => added.push(all) });
+    new Function('$peerscope', bundleOwnSystems(join(folder, 'main.ts')))({
+      modules,
+      add: (all: unknown) => added.push(all),
+    });
     expect(added).toEqual([{ all: [['zod', 'defined'], { a: 1 }] }]);
-    expect(() => ownScript(join(folder, 'builtin.ts'))).toThrow(
+    expect(() => bundleOwnSystems(join(folder, 'builtin.ts'))).toThrow(
       'builtin.ts: the web UI cannot run this system: it imports node:fs',
     );
   });

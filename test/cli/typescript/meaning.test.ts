@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { fileMeant, ownModuleNamed } from '../../../cli/typescript/meaning.ts';
+import { resolvePeerscopeModule, resolveTypeScriptImport } from '../../../cli/typescript/resolve.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 
@@ -50,18 +50,18 @@ describe('an import means', () => {
     ['xdeep/two', null],
     ['zod', null],
   ])('%s: %s', (specifier, name) => {
-    expect(fileMeant(specifier, importer)).toBe(name === null ? null : urlOf(name));
+    expect(resolveTypeScriptImport(specifier, importer)).toBe(name === null ? null : urlOf(name));
   });
 
   test('what the nearest tsconfig.json says', () => {
-    expect(fileMeant('ring', urlOf('lib/deep/one.ts'))).toBe(urlOf('ring.ts'));
-    expect(fileMeant('ring', urlOf('based/a.ts'))).toBe(urlOf('ring.ts'));
-    expect(fileMeant('ring', urlOf('other/a.ts'))).toBeNull();
+    expect(resolveTypeScriptImport('ring', urlOf('lib/deep/one.ts'))).toBe(urlOf('ring.ts'));
+    expect(resolveTypeScriptImport('ring', urlOf('based/a.ts'))).toBe(urlOf('ring.ts'));
+    expect(resolveTypeScriptImport('ring', urlOf('other/a.ts'))).toBeNull();
   });
 
   test('a module of Peerscope', () => {
     const names = ['peerscope', 'peerscope/protocol', 'peerscope/other', 'zod'];
-    expect(names.map((name) => ownModuleNamed(name, importer)?.replace(/.*\/lib\//, '') ?? null)).toEqual([
+    expect(names.map((name) => resolvePeerscopeModule(name, importer)?.replace(/.*\/lib\//, '') ?? null)).toEqual([
       'index.ts',
       'protocol.ts',
       null,
@@ -94,7 +94,7 @@ describe('aliases that almost match', () => {
     ['./ring.js', 'ring.js'],
     ['./ring', 'ring.ts'],
   ])('%s means %s', (specifier, name) => {
-    expect(fileMeant(specifier, urlOf('main.ts'))).toBe(name && urlOf(name));
+    expect(resolveTypeScriptImport(specifier, urlOf('main.ts'))).toBe(name && urlOf(name));
   });
 
   test.each([
@@ -102,6 +102,6 @@ describe('aliases that almost match', () => {
     ['extends a package that is not installed', 'extends-nothing', 'a', 'ring.ts'],
     ['has a target without ./', 'bare', 'a', 'bare/ring.ts'],
   ])('a tsconfig.json that %s is read', (_, project, specifier, file) => {
-    expect(fileMeant(specifier, urlOf(`${project}/main.ts`))).toBe(urlOf(file));
+    expect(resolveTypeScriptImport(specifier, urlOf(`${project}/main.ts`))).toBe(urlOf(file));
   });
 });

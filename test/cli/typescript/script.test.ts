@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { scriptOf } from '../../../cli/typescript/script.ts';
+import { transpile } from '../../../cli/typescript/script.ts';
 
 test('a script keeps its imports unless it becomes a function, and only TypeScript loses unused ones', () => {
   const text = "import { a } from 'a';\nexport const b = null ?? 1;";
-  expect([scriptOf(text, 'a.js'), scriptOf(text, 'a.mts')]).toEqual([text, '\nexport const b = null ?? 1;']);
-  expect(scriptOf(text, 'a.js', true)).toMatch(/require\('a'\).*exports\.b = b/s);
+  expect([transpile(text, 'a.js'), transpile(text, 'a.mts')]).toEqual([text, '\nexport const b = null ?? 1;']);
+  expect(transpile(text, 'a.js', true)).toMatch(/require\('a'\).*exports\.b = b/s);
 });

@@ -18,7 +18,8 @@ describe('the packages', () => {
 
   test('are installed by each script that needs them', () => {
     const { scripts } = JSON.parse(read('package.json'));
-    const installsItself = (name: string) => /scripts\/(sim|package|prepare|ensure-installed)\.mjs/.test(scripts[name]);
+    const installsItself = (name: string) =>
+      /^npm run |scripts\/(sim|package|prepare|ensure-installed)\.mjs/.test(scripts[name]);
     const lacking = Object.keys(scripts).filter((name) => !installsItself(name) && !installsItself(`pre${name}`));
     expect(lacking, 'add a script "preNAME": "node scripts/ensure-installed.mjs"').toEqual([]);
   });

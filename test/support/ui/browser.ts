@@ -51,7 +51,7 @@ export async function newTab(
   page.on('pageerror', ({ message }) => problems.push(message));
   page.on('console', (message) => {
     if (message.type() === 'error') problems.push(message.text());
-    // For `npm run defects`: which code of the page this test executes.
+    // For `npm run mutants`: which code of the page this test executes.
     if (message.type() === 'debug') Reflect.get(globalThis, '$reached')?.(Number(message.text()));
   });
   page.on('dialog', (dialog) => {

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { renderHtmlFile } from '../../../cli/page/html.ts';
 import { EMPTY_TRANSLATIONS, readTranslationFiles } from '../../../cli/page/languages.ts';
 import { leftInPictures } from '../../../scripts/languages/pictures.ts';
-import { completed, keysOf, review } from '../../../scripts/languages/review.ts';
+import { addMissingKeys, keysOf, review } from '../../../scripts/languages/review.ts';
 import {
   callsIn,
   englishTexts,
@@ -90,8 +90,8 @@ describe('a review', () => {
 
   it('adds empty texts, and deletes an entry only if asked', () => {
     const more = { ...keys, page: [...keys.page, 'New'] };
-    expect(completed(catalogue, more, false).page).toEqual({ ...page, New: '' });
-    expect(completed(catalogue, more, true).page).toEqual({ ...page, New: '', Old: undefined });
+    expect(addMissingKeys(catalogue, more, false).page).toEqual({ ...page, New: '' });
+    expect(addMissingKeys(catalogue, more, true).page).toEqual({ ...page, New: '', Old: undefined });
   });
 
   it('wants the sentences of the other catalogues, as long as the code has their words', () => {

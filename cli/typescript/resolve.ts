@@ -7,13 +7,13 @@ import { createPathsMatcher, findTsconfig, type PathsMatcher, parseTsconfig } fr
 import { orNull } from '../shell/errors.ts';
 
 /** In the bundle, this file is part of another one, and all modules of Peerscope lie beside it. */
-const isBundled = !basename(import.meta.url).startsWith('meaning.');
+const isBundled = !basename(import.meta.url).startsWith('resolve.');
 
 /**
  * The module of Peerscope with this name, as a URL, so that there is one copy of it; null for others.
  * Settings are written with zod, so the user's project may leave it out.
  */
-export function ownModuleNamed(specifier: string, importer: string | undefined): string | null {
+export function resolvePeerscopeModule(specifier: string, importer: string | undefined): string | null {
   if (specifier === 'zod' && isBundled && !isInstalled('zod', importer))
     return new URL('./zod.js', import.meta.url).href;
   const [, name = 'index'] = /^peerscope(?:\/(protocol|systems|test))?$/.exec(specifier) ?? [null, null];
@@ -31,16 +31,16 @@ function isInstalled(name: string, importer: string | undefined): boolean {
 }
 
 /** The file that an import means, if Node would not find it so: `./ring`, `./ring.js`, `@/ring`. */
-export function fileMeant(specifier: string, importer: string): string | null {
+export function resolveTypeScriptImport(specifier: string, importer: string): string | null {
   const from = dirname(fileURLToPath(importer));
   if (/^(?:\.{0,2}\/|file:)/.test(specifier)) {
-    return fileAt(specifier.startsWith('file:') ? fileURLToPath(specifier) : resolve(from, specifier));
+    return findModuleFile(specifier.startsWith('file:') ? fileURLToPath(specifier) : resolve(from, specifier));
   }
   return resolveAlias(specifier, from);
 }
 
 /** A module may leave out the ending, or have that of the file after compilation. */
-function fileAt(path: string): string | null {
+function findModuleFile(path: string): string | null {
   const tried = [path, path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2'), `${path}.ts`, `${path}.js`, join(path, 'index.ts')];
   const found = tried.find((file) => statSync(file, { throwIfNoEntry: false })?.isFile());
   return found === undefined ? null : pathToFileURL(found).href;
@@ -52,7 +52,7 @@ const matchers = new Map<string, PathsMatcher | null>();
 function resolveAlias(specifier: string, folder: string): string | null {
   if (!matchers.has(folder)) matchers.set(folder, readAliases(folder));
   const paths = matchers.get(folder)?.(specifier) ?? [];
-  return paths.map(fileAt).find((file) => file !== null) ?? null;
+  return paths.map(findModuleFile).find((file) => file !== null) ?? null;
 }
 
 /** A tsconfig.json that the compiler would refuse must not stop a run, so this reads as much as it can. */

@@ -1,9 +1,9 @@
-/** Draws defects at random. Each line of code that can have one is equally likely. */
+/** Draws mutants at random. Each line of code that can have one is equally likely. */
 import seedrandom from 'seedrandom';
 import { type Change, changesIn } from './changes.ts';
 import type { Sources } from './sources.ts';
 
-export interface Defect {
+export interface Mutant {
   readonly path: string;
   /** Counted from 1. */
   readonly line: number;
@@ -12,7 +12,7 @@ export interface Defect {
   readonly before: string;
   readonly after: string;
   readonly original: string;
-  /** The file with the defect. */
+  /** The file with the mutant. */
   readonly text: string;
 }
 
@@ -22,17 +22,17 @@ interface SourceLine {
   readonly changes: Change[];
 }
 
-/** @param folders the path of each defect begins with one of them */
-export function* draw(sources: Sources, folders: readonly string[], seed: string): Generator<Defect> {
+/** @param folders the path of each mutant begins with one of them */
+export function* draw(sources: Sources, folders: readonly string[], seed: string): Generator<Mutant> {
   const random = seedrandom(seed);
   const take = <T>(list: T[]): T => list.splice(Math.floor(random() * list.length), 1)[0];
   const lines = linesOf(sources).filter(({ path }) => folders.some((folder) => path.startsWith(folder)));
   while (lines.length > 0) {
     const { path, number, changes } = take(lines);
     while (changes.length > 0) {
-      const defect = defectBy(take(changes), path, number, sources);
-      if (!sources.compiles(path, defect.text)) continue;
-      yield defect;
+      const mutant = createMutant(take(changes), path, number, sources);
+      if (!sources.compiles(path, mutant.text)) continue;
+      yield mutant;
       break;
     }
   }
@@ -49,7 +49,7 @@ function linesOf(sources: Sources): SourceLine[] {
   });
 }
 
-function defectBy({ start, end, text }: Change, path: string, line: number, sources: Sources): Defect {
+function createMutant({ start, end, text }: Change, path: string, line: number, sources: Sources): Mutant {
   const file = sources.files.get(path);
   if (file === undefined) throw new Error(`${path} is no source file`);
   return {

@@ -1,8 +1,8 @@
-/** Runs tests against one defect until one fails. */
+/** Runs tests against one mutant until one fails. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Outcome, runTests } from './copy.ts';
-import type { Defect } from './draw.ts';
+import type { Mutant } from './draw.ts';
 import { QUICK_MS, type TestFile } from './reach.ts';
 
 export interface Verdict {
@@ -14,12 +14,12 @@ export interface Verdict {
 }
 
 /**
- * @param limitMs a defect survives if the tests miss it for this long, as measured without a defect
+ * @param limitMs a mutant survives if the tests miss it for this long, as measured without a mutant
  * @param passed test files that need not run again
  */
-export async function tryDefect(
+export async function tryMutant(
   copy: string,
-  defect: Defect,
+  mutant: Mutant,
   tests: readonly TestFile[],
   limitMs: number,
   passed: readonly string[],
@@ -29,20 +29,20 @@ export async function tryDefect(
   const survived = { caught: false, by: `${all.length} of ${tests.length} test files pass`, passed: all };
   const caught = (by: string): Verdict => ({ caught: true, by, passed: [] });
   if (files.length === 0) return survived;
-  const file = join(copy, defect.path);
-  writeFileSync(file, defect.text);
+  const file = join(copy, mutant.path);
+  writeFileSync(file, mutant.text);
   const { status, output } = await runInOrder(copy, files);
   const failed = /FAIL .*?(test\/\S+)/.exec(output)?.[1];
   // A test with a browser, a terminal or a server may fail by chance, so it must fail twice.
   const isChance = failed?.includes('.long.') && (await runInOrder(copy, [failed])).status === 'passed';
-  writeFileSync(file, defect.original);
+  writeFileSync(file, mutant.original);
   if (status === 'passed') return survived;
   if (status === 'time-out') return caught('time-out');
   if (failed === undefined) return caught('an error outside the tests');
   if (!isChance && (await passes(failed, copy)))
     return caught(/(Test|Hook) timed out/.test(output) ? `time-out in ${failed}` : failed);
   const others = tests.filter(({ path }) => path !== failed);
-  return tryDefect(copy, defect, others, limitMs, passed);
+  return tryMutant(copy, mutant, others, limitMs, passed);
 }
 
 function within(limitMs: number, tests: readonly TestFile[]): readonly string[] {
@@ -58,7 +58,7 @@ function within(limitMs: number, tests: readonly TestFile[]): readonly string[] 
 
 const passing = new Map<string, Promise<Outcome>>();
 
-/** A test that also fails without the defect says nothing about it. */
+/** A test that also fails without the mutant says nothing about it. */
 async function passes(test: string, copy: string): Promise<boolean> {
   const run = passing.get(test) ?? runInOrder(copy, [test]);
   passing.set(test, run);

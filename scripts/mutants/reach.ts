@@ -47,7 +47,7 @@ export async function testFiles(
     path.endsWith('.test.ts') && wanted.some((each) => path.startsWith(each)) && existsSync(join(copy, path));
   const kept = earlier
     .filter(({ path }) => !changed.has(path))
-    .map((test) => ({ ...test, blocks: [...new Set(test.blocks.map((name) => stillKnown(name, changed)))] }));
+    .map((test) => ({ ...test, blocks: [...new Set(test.blocks.map((name) => widenIfChanged(name, changed)))] }));
   const again = known === undefined ? wanted : [...changed].filter(isTest);
   const measured = again.length === 0 ? [] : await measure(copy, sources, again);
   const files = [...kept, ...measured];
@@ -56,7 +56,7 @@ export async function testFiles(
 }
 
 /** A changed source file has other blocks than before: any of them may be executed. */
-function stillKnown(block: string, changed: ReadonlySet<string>): string {
+function widenIfChanged(block: string, changed: ReadonlySet<string>): string {
   const path = block.slice(0, block.lastIndexOf(' '));
   return changed.has(path) ? `${path} ${ANY}` : block;
 }
@@ -72,12 +72,12 @@ async function measure(copy: string, sources: Sources, tests: readonly string[])
   const reportFile = join(folder, 'report.json');
   const args = [...tests, '--reporter=default', '--reporter=json', `--outputFile=${reportFile}`];
   const env = {
-    NODE_OPTIONS: `--import=${join(copy, 'scripts/defects/reached.mjs')}`,
+    NODE_OPTIONS: `--import=${join(copy, 'scripts/mutants/reached.mjs')}`,
     PEERSCOPE_REACHED_FOLDER: folder,
   };
-  // Without a defect no test runs for ever, so a busy machine may take its time.
+  // Without a mutant no test runs for ever, so a busy machine may take its time.
   const { status } = await runTests(copy, args, env, 900_000);
-  if (status === 'time-out') throw new Error('The tests run for ever, also without a defect');
+  if (status === 'time-out') throw new Error('The tests run for ever, also without a mutant');
   execFileSync('git', ['checkout', '--quiet', '.'], { cwd: copy });
   const report: Report = JSON.parse(readFileSync(reportFile, 'utf8'));
   const notes = new Set(readdirSync(folder));
@@ -95,7 +95,7 @@ async function measure(copy: string, sources: Sources, tests: readonly string[])
  * that execute another part of the file or of a file that imports it. Test files share modules, so what a module does
  * once for all, such as building a schema, counts for the first of them only.
  */
-export function testsOf(
+export function rankTests(
   path: string,
   place: number,
   sources: Sources,

@@ -1,4 +1,4 @@
-/** The files that may get a defect, as TypeScript sees them. */
+/** The files that may get a mutant, as TypeScript sees them. */
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { SourceFile } from 'typescript/unstable/ast';

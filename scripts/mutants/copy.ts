@@ -1,4 +1,4 @@
-/** Copies of the project's last commit, in the system's temporary folder. Only they get defects. */
+/** Copies of the project's last commit, in the system's temporary folder. Only they get mutants. */
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, realpathSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ export interface Outcome {
 }
 
 export function copyProject(root: string): string {
-  const copy = mkdtempSync(join(realpathSync(tmpdir()), 'peerscope-defects-'));
+  const copy = mkdtempSync(join(realpathSync(tmpdir()), 'peerscope-mutants-'));
   execFileSync('git', ['clone', '--quiet', root, copy]);
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
   return copy;
@@ -29,7 +29,7 @@ export function runTests(
   const vitest = join(copy, 'node_modules/vitest/vitest.mjs');
   const child = spawn(
     process.execPath,
-    [vitest, 'run', '--mode=all', '--config=scripts/defects/vitest.config.ts', ...args],
+    [vitest, 'run', '--mode=all', '--config=scripts/mutants/vitest.config.ts', ...args],
     {
       cwd: copy,
       env: { ...process.env, ...env },

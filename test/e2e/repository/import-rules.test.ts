@@ -124,7 +124,7 @@ type Report = { summary: { violations: readonly { from: string; rule: { name: st
 const rulesBroken = new Map<string, string[]>();
 let repository: SmallRepository;
 
-describe('the import arrows', () => {
+describe('the import rules', () => {
   beforeAll(() => {
     const cases = [...refused, ...allowed].map(([path, code]) => [path, `${code};\nexport {};\n`]);
     repository = smallRepository(['.dependency-cruiser.mjs', 'package.json', 'scripts'], {
@@ -132,12 +132,12 @@ describe('the import arrows', () => {
       ...Object.fromEntries(cases),
     });
     lendPackages(repository);
-    const { stdout, stderr } = spawnSync('node', ['scripts/arrows.mjs', '--json'], {
+    const { stdout, stderr } = spawnSync('node', ['scripts/import-rules.mjs', '--json'], {
       cwd: repository.path,
       encoding: 'utf8',
       maxBuffer: 64 * 1024 * 1024,
     });
-    if (!stdout.startsWith('{')) throw new Error(`the arrows were not checked: ${stderr}`);
+    if (!stdout.startsWith('{')) throw new Error(`the imports were not checked: ${stderr}`);
     for (const { from, rule } of (JSON.parse(stdout) as Report).summary.violations) {
       rulesBroken.set(from, [...(rulesBroken.get(from) ?? []), rule.name]);
     }

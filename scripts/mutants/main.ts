@@ -1,20 +1,20 @@
 /**
- * `npm run defects -- 90 --seed 1`: plants 90 defects at random, one at a time, and counts how many the
+ * `npm run mutants -- 90 --seed 1`: mutation testing. Makes 90 random mutants, and counts how many the
  * tests catch. It works on copies of the last commit. If you stop it, the same command continues.
  * With a higher `--limit`, it tries the survivors with more tests.
- * `--in tui,web` plants them in other folders, and `--tests test/tui,test/web` runs only those tests.
+ * `--in tui,web` makes them in other folders, and `--tests test/tui,test/web` runs only those tests.
  */
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { tryDefect, type Verdict } from './catch.ts';
+import { tryMutant, type Verdict } from './catch.ts';
 import { copyProject } from './copy.ts';
-import { type Defect, draw } from './draw.ts';
-import { testFiles, testsOf } from './reach.ts';
+import { draw, type Mutant } from './draw.ts';
+import { rankTests, testFiles } from './reach.ts';
 import { FOLDERS, readSources } from './sources.ts';
 
-interface TriedDefect extends Verdict {
+interface TriedMutant extends Verdict {
   readonly place: string;
   readonly change: string;
   readonly seconds: number;
@@ -36,11 +36,11 @@ const limitMs = 1000 * Number(values.limit);
 
 const root = process.cwd();
 const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).trim();
-const results = `out/defects/${values.tests.replaceAll('/', '-')}`;
+const results = `out/mutants/${values.tests.replaceAll('/', '-')}`;
 const folder = `${results}/${commit}`;
 mkdirSync(folder, { recursive: true });
 const log = `${folder}/seed-${values.seed}-${values.in.replaceAll('/', '-')}.jsonl`;
-const earlier: readonly TriedDefect[] = existsSync(log)
+const earlier: readonly TriedMutant[] = existsSync(log)
   ? readFileSync(log, 'utf8')
       .trim()
       .split('\n')
@@ -54,47 +54,47 @@ process.on('exit', () => {
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 const sources = readSources(copies[0]);
 const tests = await testFiles(copies[0], sources, join(root, results), values.tests.split(','));
-const defects = draw(sources, values.in.split(','), values.seed);
-const entries: TriedDefect[] = [];
+const mutants = draw(sources, values.in.split(','), values.seed);
+const entries: TriedMutant[] = [];
 let drawn = 0;
-await Promise.all(copies.map(tryDefects));
+await Promise.all(copies.map(tryMutants));
 sources.close();
 report();
 
-async function tryDefects(copy: string): Promise<void> {
+async function tryMutants(copy: string): Promise<void> {
   while (drawn < count) {
     drawn += 1;
-    const { value: defect } = defects.next();
-    if (defect === undefined) return;
-    const place = `${defect.path}:${defect.line}`;
+    const { value: mutant } = mutants.next();
+    if (mutant === undefined) return;
+    const place = `${mutant.path}:${mutant.line}`;
     const known = earlier.findLast((each) => each.place === place);
-    const entry = known?.caught ? known : await measure(copy, place, defect, known?.passed ?? []);
+    const entry = known?.caught ? known : await measure(copy, place, mutant, known?.passed ?? []);
     entries.push(entry);
-    console.log(`${entries.length}/${count} ${lineOf(entry)}`);
+    console.log(`${entries.length}/${count} ${formatResult(entry)}`);
   }
 }
 
-async function measure(copy: string, place: string, defect: Defect, passed: readonly string[]): Promise<TriedDefect> {
+async function measure(copy: string, place: string, mutant: Mutant, passed: readonly string[]): Promise<TriedMutant> {
   const started = performance.now();
-  const verdict = await tryDefect(copy, defect, testsOf(defect.path, defect.start, sources, tests), limitMs, passed);
+  const verdict = await tryMutant(copy, mutant, rankTests(mutant.path, mutant.start, sources, tests), limitMs, passed);
   const seconds = Math.round((performance.now() - started) / 1000);
-  const entry = { place, change: `${inLine(defect.before)} → ${inLine(defect.after)}`, ...verdict, seconds };
+  const entry = { place, change: `${abbreviate(mutant.before)} → ${abbreviate(mutant.after)}`, ...verdict, seconds };
   appendFileSync(log, `${JSON.stringify(entry)}\n`);
   return entry;
 }
 
-function inLine(text: string): string {
+function abbreviate(text: string): string {
   const line = text.replace(/\s+/g, ' ');
   return line.length > 80 ? `${line.slice(0, 79)}…` : line;
 }
 
-function lineOf({ place, change, caught, by, seconds }: TriedDefect): string {
+function formatResult({ place, change, caught, by, seconds }: TriedMutant): string {
   return `${caught ? 'caught  ' : 'SURVIVED'} ${place}  ${change}  (${by}, ${seconds} s)`;
 }
 
 function report(): void {
   const survivors = entries.filter(({ caught }) => !caught);
-  const share = (all: readonly TriedDefect[]): string => {
+  const share = (all: readonly TriedMutant[]): string => {
     const caught = all.filter((entry) => entry.caught).length;
     return `${caught} of ${all.length} (${Math.round((100 * caught) / all.length)} %)`;
   };
@@ -104,5 +104,5 @@ function report(): void {
     if (here.length > 0) console.log(`  ${name}: ${share(here)}`);
   }
   console.log(`By a time-out: ${entries.filter(({ by }) => by.startsWith('time-out')).length}`);
-  if (survivors.length > 0) console.log(`\nSurvivors:\n${survivors.map(lineOf).join('\n')}`);
+  if (survivors.length > 0) console.log(`\nSurvivors:\n${survivors.map(formatResult).join('\n')}`);
 }

@@ -1,7 +1,7 @@
-/** The mistakes that `npm run defects` plants. */
+/** The mutants that `npm run mutants` makes. */
 import { expect, test } from 'vitest';
-import { draw } from '../../../scripts/defects/draw.ts';
-import { readSources } from '../../../scripts/defects/sources.ts';
+import { draw } from '../../../scripts/mutants/draw.ts';
+import { readSources } from '../../../scripts/mutants/sources.ts';
 import { smallRepository } from '../../support/repository.ts';
 
 const SOURCE = `export type Side = 'left or right';
@@ -25,6 +25,6 @@ test('are one for each line of code, all compile, and types and assertions have 
   sources.close();
   repository.remove();
   expect(again).toEqual(several[0]);
-  for (const defects of several) expect(defects.map(([line]) => line).sort()).toEqual([3, 5]);
+  for (const mutants of several) expect(mutants.map(([line]) => line).sort()).toEqual([3, 5]);
   expect(new Set(several.flat().map(String)).size).toBeGreaterThan(6);
 });

@@ -20,7 +20,7 @@ export default defineConfig((env) => {
     test: {
       ...test,
       setupFiles:
-        order === undefined ? ['scripts/defects/note-test-file.ts', 'test/support/seed.ts'] : ['test/support/seed.ts'],
+        order === undefined ? ['scripts/mutants/note-test-file.ts', 'test/support/seed.ts'] : ['test/support/seed.ts'],
       // Probes and a busy machine make tests slower, and a test that fails for that reason would count.
       testTimeout: 120_000,
       hookTimeout: 120_000,
