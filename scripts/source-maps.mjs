@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 /** By the URL of a file in the bundle. @type {Map<string, SourceMap | null>} */
 const maps = new Map();
 
-export function useSourceMaps() {
+export function enableSourceMaps() {
   Error.prepareStackTrace = (error, frames) =>
     [String(error), ...frames.map((frame) => `    at ${inSource(String(frame))}`)].join('\n');
 }

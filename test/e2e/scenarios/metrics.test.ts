@@ -17,15 +17,15 @@ const SHIPPED = ['news-unread-twice.yaml', 'news-unread-lost.yaml'].map((file) =
 /** What no scenario brings about, by system, and why. */
 const NEVER: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   supernode: {
-    'malformed datagrams': 'the network changes no message; see test/supernode/machines.test.ts',
+    'malformed datagrams': 'the network changes no message; see test/protocols/supernode/supernode.test.ts',
     'verdict lost': 'only a supernode that forgets what it has confirmed',
   },
-  gossip: { 'verdict lost': 'only a peer that forgets what it has confirmed; see test/judges/gossip.ts' },
+  gossip: { 'verdict lost': 'only a peer that forgets what it has confirmed; see test/protocols/judges/' },
   superpeer: { 'verdict wrong': 'only a superpeer with a wrong index' },
   news: {
     'areas undecided': 'only a history that is too long for a test',
-    'verdict stale': 'only a broken commission; see test/news/judge.test.ts',
-    'verdict wrong': 'only a broken commission; see test/news/judge.test.ts',
+    'verdict stale': 'only a broken service; see test/protocols/news/judge/',
+    'verdict wrong': 'only a broken service; see test/protocols/news/judge/',
   },
 };
 

@@ -30,7 +30,7 @@ type Pinned = Readonly<Record<string, Pick<Report['run'], 'events' | 'fingerprin
 const pinned: Pinned = existsSync(PINNED) ? JSON.parse(readFileSync(PINNED, 'utf8')) : {};
 
 const shipped = readdirSync(join(ROOT, 'scenarios'), { recursive: true, encoding: 'utf8' })
-  // Those in hunt/ and check/ promise nothing of one run: hunts vary them, searches take their parts in every order (test/hunt, test/model-check).
+  // Those in hunt/ and check/ promise nothing of one run: hunts vary them, searches take their parts in every order.
   .filter((name) => name.endsWith('.yaml') && !/^(hunt|check|studies)[\\/]/.test(name))
   .map((name) => join('scenarios', name).replaceAll('\\', '/'))
   .sort();

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../sim/index.ts';
 import { StepRecorder } from '../../../sim/steps/recorder.ts';
 import { createManifest, TraceWriter } from '../../../sim/trace/writer.ts';
-import { planFor, type Story } from '../../engine/support/stories.ts';
+import { planFor, type Story } from '../../support/engine/scripted-runs.ts';
 import { TraceValidator } from '../../support/sim/trace-reader.ts';
 
 function traced(story: Story): readonly string[] {
