@@ -44,7 +44,7 @@ const refused: readonly (readonly [path: string, code: string, ...rules: string[
   ['protocols/chord/b1.ts', "import '../gossip/state.ts'", 'protocols-stand-alone'],
   ['protocols/chord/b2.ts', "import '../registry.ts'", 'protocols-stand-alone'],
   ['protocols/common/b3.ts', "import '../chord/state.ts'", 'protocols-stand-alone'],
-  ['protocols/chord/c1.ts', "import '../../../cli/main.ts'", 'protocols-know-no-user', 'no-imports-of-cli'],
+  ['protocols/chord/c1.ts', "import '../../cli/main.ts'", 'protocols-know-no-user', 'no-imports-of-cli'],
   ['protocols/chord/c2.ts', "import '../../tui/app.tsx'", 'protocols-know-no-user', 'no-imports-of-tui'],
   [
     'protocols/chord/c3.ts',
@@ -78,7 +78,7 @@ const refused: readonly (readonly [path: string, code: string, ...rules: string[
   ['sim/g2.ts', "import 'fs'", 'no-node-behind-the-screens'],
   ['sim/g3.ts', "import type { Socket } from 'node:net'", 'no-node-behind-the-screens'],
   ['sim/g4.ts', "import '../session/session.ts'", 'sim-knows-nothing-of-ours'],
-  ['protocols/chord/g5.ts', "import '../../../session/session.ts'", 'protocols-know-no-user'],
+  ['protocols/chord/g5.ts', "import '../../session/session.ts'", 'protocols-know-no-user'],
   ['session/l1.ts', "import '../tui/app.tsx'", 'session-draws-nothing', 'no-imports-of-tui'],
   ['session/l2.ts', "import 'react'", 'session-draws-nothing'],
   ['session/l3.ts', "import 'node:fs'", 'no-node-behind-the-screens'],
@@ -100,7 +100,7 @@ const refused: readonly (readonly [path: string, code: string, ...rules: string[
 ];
 
 const allowed: readonly (readonly [path: string, code: string])[] = [
-  ['protocols/chord/p1.ts', "import '../../../sim/protocol.ts'"],
+  ['protocols/chord/p1.ts', "import '../../sim/protocol.ts'"],
   ['protocols/chord/p2.ts', "import '../common/ring.ts'"],
   ['protocols/chord/p3.ts', "import './state.ts'"],
   ['protocols/chord/p4.ts', "import { z } from 'zod'; import { sha1 } from '@noble/hashes/legacy.js'"],
