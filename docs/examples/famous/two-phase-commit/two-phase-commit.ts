@@ -26,9 +26,7 @@ import {
 } from 'peerscope/protocol';
 
 type Decision = 'commit' | 'cancel';
-/**
- * One try to decide a payment. Round 0 is the coordinator's; later rounds overrule earlier ones.
- */
+/** One attempt to decide a payment. Round 0 is the coordinator's; later rounds overrule it. */
 type Round = { readonly payment: OperationId; readonly round: number };
 type Proposal = { readonly round: number; readonly decision: Decision };
 /** What an acceptor has saved about a payment. It ignores rounds before `round`. */
@@ -43,10 +41,7 @@ interface DurableState {
   readonly decided: Readonly<Record<OperationId, Decision>>;
 }
 
-/**
- * The round that this process leads: the answers that it waits for, who gave them, and the latest
- * proposal.
- */
+/** The round that this process leads: what it waits for, who replied, and the latest proposal. */
 interface Attempt extends Round, AcceptorState {
   readonly awaits: 'vote' | 'known' | 'saved';
   readonly from: readonly Address[];
@@ -128,10 +123,7 @@ function onAcceptorMessage(state: State, from: Address, message: Message, ctx: C
   return next;
 }
 
-/**
- * Counts an answer, and takes the next step when there are enough: all votes, or a majority of the
- * acceptors.
- */
+/** Counts a reply, and goes on with all votes, or with a majority of the acceptors. */
 function countReply(state: State, sender: Address, message: Message, ctx: Ctx): State {
   const { attempt } = state;
   const { kind, payment, round } = message;
@@ -166,10 +158,9 @@ function end(state: State, payment: OperationId, decision: Decision, ctx: Ctx): 
   return save({ ...state, balance: state.balance + change, lock, attempt, decided }, ctx);
 }
 
-/** The time is random, so that two banks do not overrule each other for ever. */
-function wait(payment: OperationId, ctx: Ctx): void {
+/** The timeout is random, so that two banks do not overrule each other for ever. */
+const wait = (payment: OperationId, ctx: Ctx) =>
   ctx.setTimer({ kind: 'no decision', payment }, SECOND + ctx.random.int(SECOND));
-}
 
 function save(state: State, ctx: Ctx): State {
   const { attempt: _, ...saved } = state;
