@@ -11,7 +11,7 @@ import { type Plan, planOf, Simulation } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { inShell, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 import { isLong } from '../support/long.ts';
-import { keysOf, sit } from '../support/ui/dashboard.ts';
+import { keysOf, openDashboard } from '../support/ui/dashboard.ts';
 import { breakers, systems } from './violating-system.ts';
 
 const BREAKERS = fileURLToPath(new URL('./violating-system.ts', import.meta.url));
@@ -185,7 +185,7 @@ describe('the dashboard', () => {
   const plan = planOf(breakers, { variant: 'throws', durationUs: 10_000_000 }) as unknown as Plan;
 
   test('stops at the event at which a machine threw, shows it, and can step back', () => {
-    const { session, clock, press, screen } = sit(plan);
+    const { session, clock, press, screen } = openDashboard(plan);
     press('space');
     clock.pass(9_000);
     const { events } = session.player.simulation;
@@ -203,7 +203,7 @@ describe('the dashboard', () => {
   });
 
   test('rejects actions at that event, because the run has ended', () => {
-    const { session, press, screen } = sit(plan);
+    const { session, press, screen } = openDashboard(plan);
     press('end', 'escape', ...keysOf('xj'));
     expect(screen()).toContain('Step back first');
     expect(session.player.timelines).toHaveLength(1);

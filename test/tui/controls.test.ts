@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
 import { eachNth } from '../support/long.ts';
-import { keysOf, sit } from '../support/ui/dashboard.ts';
-import { at, opened } from '../support/ui/opened.ts';
+import { keysOf, openDashboard } from '../support/ui/dashboard.ts';
+import { at, openScenario } from '../support/ui/open-scenario.ts';
 import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
 import { planFromText, shipped } from '../support/ui/scenarios.ts';
 import { WHAT_IFS, type WhatIf } from './what-ifs.ts';
 
 describe('the dashboard', () => {
   it('steps back ten and forward ten to the same fingerprint', () => {
-    const { session, press } = sit(quietPlan());
+    const { session, press } = openDashboard(quietPlan());
     press('g', ...keysOf('2s'), 'enter', 'right');
     const { simulation } = session.player;
     const [event, fingerprint] = [simulation.events, simulation.fingerprint];
@@ -18,7 +18,7 @@ describe('the dashboard', () => {
   });
 
   it('selects, inspects and filters', () => {
-    const { dashboard, press, screen } = sit(quietPlan());
+    const { dashboard, press, screen } = openDashboard(quietPlan());
     press('g', ...keysOf('2s'), 'enter', 's', ...keysOf('n3'), 'enter');
     expect(dashboard.ui.selected).toBe(3);
     expect(screen()).toContain('▸n3');
@@ -33,7 +33,7 @@ describe('the dashboard', () => {
   });
 
   it('crashes a node on a branch, and the trunk knows nothing of it', () => {
-    const { session, press, screen } = sit(quietPlan());
+    const { session, press, screen } = openDashboard(quietPlan());
     press('g', ...keysOf('2s'), 'enter', 'n', 'x', 'c');
     expect(session.player.timeline.name).toBe('branch 1');
     expect(screen()).toContain('branch 1');
@@ -44,7 +44,7 @@ describe('the dashboard', () => {
   });
 
   it('says why where nothing can be done', () => {
-    const { dashboard, session, press, screen } = sit(quietPlan());
+    const { dashboard, session, press, screen } = openDashboard(quietPlan());
     press('x', 'c');
     expect(screen()).toContain('select a node first (n)');
     press('escape', 'n', 'x', 'r');
@@ -53,7 +53,7 @@ describe('the dashboard', () => {
   });
 
   it('compares a branch with the trunk', () => {
-    const { dashboard, session, press, screen } = sit(quietPlan());
+    const { dashboard, session, press, screen } = openDashboard(quietPlan());
     press('g', ...keysOf('2s'), 'enter', 'n', 'x', 'c', 'c');
     expect(dashboard.ui.overlay?.kind).toBe('difference');
     const text = screen();
@@ -66,7 +66,7 @@ describe('the dashboard', () => {
   });
 
   it('finds the markers, forward and back', () => {
-    const { dashboard, session, press } = sit(livelyPlan());
+    const { dashboard, session, press } = openDashboard(livelyPlan());
     const { simulation } = session.player;
     press('}');
     expect(dashboard.ui.notice?.text).toBe('crash n1, restart after 500ms, all up is not true for now');
@@ -84,19 +84,19 @@ describe('the dashboard', () => {
 
   it('finds what went wrong, also if only the end of the run shows it', () => {
     const late = 'system: chord\nduration: 2m\nnodes: 8\nfaults: { at: 1m, crash: n3 }\nexpect:\n';
-    const { dashboard, session, press } = sit(
+    const { dashboard, session, press } = openDashboard(
       planFromText(`${late}  - ideal ring: stable within 1s of the last fault`).plan,
     );
     press('!');
     expect(dashboard.ui.notice).toMatchObject({ text: 'ideal ring violated', tone: 'bad' });
     expect(session.player.simulation.nowUs).toBe(60_000_000);
-    const inTime = sit(planFromText(`${late}  - ideal ring: stable within 1m of the last fault`).plan);
+    const inTime = openDashboard(planFromText(`${late}  - ideal ring: stable within 1m of the last fault`).plan);
     inTime.press('!');
     expect(inTime.dashboard.ui.notice?.text).toBe('Nothing found up to the end.');
   });
 
   it('keeps bookmarks with notes, and goes to them', () => {
-    const { dashboard, session, press, screen } = sit(quietPlan());
+    const { dashboard, session, press, screen } = openDashboard(quietPlan());
     press('g', ...keysOf('1s'), 'enter', 'b', ...keysOf('look here'), 'enter');
     const { simulation } = session.player;
     const marked = simulation.events;
@@ -110,7 +110,7 @@ describe('the dashboard', () => {
   });
 
   it('goes where it is told, and says where it can not', () => {
-    const { session, press, screen } = sit(quietPlan());
+    const { session, press, screen } = openDashboard(quietPlan());
     const { simulation } = session.player;
     press('g', ...keysOf('#200'), 'enter');
     expect(simulation.events).toBe(200);
@@ -127,7 +127,7 @@ describe('the dashboard', () => {
   });
 
   it('loses the selected message', () => {
-    const { dashboard, session, press } = sit(quietPlan());
+    const { dashboard, session, press } = openDashboard(quietPlan());
     press('g', ...keysOf('2s'), 'enter');
     for (let i = 0; i < 50 && session.getSnapshot().view.flights.length === 0; i++) press('right');
     press('m');
@@ -139,7 +139,7 @@ describe('the dashboard', () => {
   });
 
   it('starts an operation, and says what is wrong with its arguments', () => {
-    const { session, press, screen } = sit(quietPlan());
+    const { session, press, screen } = openDashboard(quietPlan());
     press('g', ...keysOf('2s'), 'enter', 'n', 'x', 'o');
     press('ctrl+u', ...keysOf('ask of=nobody'), 'enter');
     expect(screen()).toMatch(/of: Invalid input/);
@@ -151,7 +151,7 @@ describe('the dashboard', () => {
   });
 
   it('quits once, and leaves the trunk for the report', () => {
-    const { session, press, quits } = sit(quietPlan());
+    const { session, press, quits } = openDashboard(quietPlan());
     press('g', ...keysOf('2s'), 'enter', 'right', 'right');
     const { simulation } = session.player;
     const [event, fingerprint] = [simulation.events, simulation.fingerprint];
@@ -162,7 +162,7 @@ describe('the dashboard', () => {
   });
 
   it('has the fingerprint of the bare run after everything', () => {
-    const { session, press, clock } = sit(livelyPlan());
+    const { session, press, clock } = openDashboard(livelyPlan());
     press('n', 'space');
     clock.pass(1500);
     press('r');
@@ -193,7 +193,7 @@ script:
     '%s: runs headless to the same fingerprint',
     (_name, keys) => {
       const { plan, scenario } = planFromText(TEXT);
-      const { session, press, written } = sit(plan, { scenario });
+      const { session, press, written } = openDashboard(plan, { scenario });
       press('g', ...keysOf('2.5s'), 'enter', ...keys);
       expect(session.player.timeline.id).toBeGreaterThan(0);
       press('end');
@@ -211,7 +211,7 @@ script:
 
   it('has the edits of the command line in it', () => {
     const { plan, scenario } = shipped('chord-ring');
-    const { press, written } = sit(plan, {
+    const { press, written } = openDashboard(plan, {
       scenario,
       edits: { overrides: ['config.idBits=10', 'workload='], seed: '7' },
     });
@@ -224,7 +224,7 @@ script:
   });
 
   it('takes the place of a file that is there only if it is told so twice', () => {
-    const { dashboard, press, screen, written } = sit(quietPlan());
+    const { dashboard, press, screen, written } = openDashboard(quietPlan());
     written.set('mine.yaml', 'precious');
     press('g', ...keysOf('1s'), 'enter', 'n', 'x', 'c', 'w', 'ctrl+u', ...keysOf('mine.yaml'), 'enter');
     expect(screen()).toContain('mine.yaml exists already; ⏎ again replaces it');
@@ -235,7 +235,7 @@ script:
   });
 
   it('is refused on the trunk', () => {
-    const { dashboard, press } = sit(quietPlan());
+    const { dashboard, press } = openDashboard(quietPlan());
     press('w');
     expect(dashboard.ui.notice?.text).toContain('The trunk is the scenario itself');
   });
@@ -248,13 +248,13 @@ it.each([
   ['v', 'info', 'Select a node first: n for the next one, s by name.'],
   ['enter', 'info', 'Select a node first: n for the next one, s by name.'],
 ])('%s says why nothing happens', (keys, tone, text) => {
-  const { press, dashboard } = opened('system: chord\nnodes: 3\nduration: 2s\n');
+  const { press, dashboard } = openScenario('system: chord\nnodes: 3\nduration: 2s\n');
   press(...keys.split(' '));
   expect(dashboard.ui.notice).toEqual({ text, tone });
 });
 
 it.each(['? ?', 'd d', 'x 9', '? enter'])('%s leaves nothing open', (keys) => {
-  const { press, dashboard } = sit(quietPlan());
+  const { press, dashboard } = openDashboard(quietPlan());
   press(...keys.split(' '));
   expect(dashboard.ui.overlay).toBeNull();
 });
@@ -266,7 +266,7 @@ it.each([
   ['d pagedown up', { kind: 'definitions', scroll: 9 }],
   ['? pagedown pageup C L ctrl+l', { kind: 'help', scroll: 0 }],
 ])('%s scrolls a page', (keys, overlay) => {
-  const { press, dashboard } = sit(quietPlan());
+  const { press, dashboard } = openDashboard(quietPlan());
   press(...keys.split(' '));
   expect(dashboard.ui.overlay).toEqual(overlay);
 });
@@ -278,13 +278,13 @@ it.each([
   ['7 down enter', 'answers', 0],
   ['end 7 down enter escape', 'answers', 0],
 ])('%s stops at the first line', (keys, panel, scroll) => {
-  const { press, dashboard } = sit(quietPlan());
+  const { press, dashboard } = openDashboard(quietPlan());
   press(...keys.split(' '));
   expect(dashboard.ui.scroll[panel]).toBe(scroll);
 });
 
 it('the cursor of the answers stops at the last one', () => {
-  const { press, dashboard, session } = sit(quietPlan());
+  const { press, dashboard, session } = openDashboard(quietPlan());
   press(...at('2s'), '7', 'pagedown', 'pagedown');
   expect(dashboard.ui.scroll.answers).toBe(session.getSnapshot().view.answers.length - 1);
 });
@@ -294,7 +294,7 @@ it.each([
   ['16', ['none', '16', 'none']],
   ['none', ['none', 'none', 'none']],
 ] as const)('a terminal with the colours %s has these in turn', (colours, others) => {
-  const { press, dashboard } = sit(quietPlan(), { colours });
+  const { press, dashboard } = openDashboard(quietPlan(), { colours });
   const next = () => {
     press('C');
     return dashboard.theme.colours;
@@ -307,13 +307,13 @@ it.each([
   ['end r r', 1],
   ['end r space r', -1],
 ])('after %s the run plays in the direction %i', (keys, direction) => {
-  const { press, dashboard } = sit(quietPlan());
+  const { press, dashboard } = openDashboard(quietPlan());
   press(...keys.split(' '));
   expect(dashboard.ui.pace).toMatchObject({ playing: true, direction });
 });
 
 it('a selected message is explained, and belongs to its branch', () => {
-  const run = opened('chord-come-and-go');
+  const run = openScenario('chord-come-and-go');
   run.press(...at('103.645s'), 'm');
   const { message } = run.dashboard.ui;
   run.press('t');
@@ -325,7 +325,7 @@ it('a selected message is explained, and belongs to its branch', () => {
 });
 
 it('enter opens a part of the state, and closes it again', () => {
-  const { press, dashboard } = opened('chord-ring');
+  const { press, dashboard } = openScenario('chord-ring');
   press('n', 'enter');
   for (let rows = 0; rows < 20 && dashboard.ui.toggled.length < 2; rows++) press('down', 'enter');
   const [first] = dashboard.ui.toggled;
@@ -334,14 +334,14 @@ it('enter opens a part of the state, and closes it again', () => {
 });
 
 it.each(['[1', '"1', '*a', '{'])('the value %s is refused, and the session goes on', (value) => {
-  const { press, dashboard } = opened('chord-ring');
+  const { press, dashboard } = openScenario('chord-ring');
   press('n', 'x', 'o', ...keysOf(`lookup key=${value}`), 'enter');
   const error = `key: found ${value}, expected a number, a word, "a text" or [a, list]`;
   expect(dashboard.ui.overlay).toMatchObject({ prompt: { error } });
 });
 
 it('tells its listeners of each key, until they leave', () => {
-  const { press, dashboard, clock } = sit(quietPlan());
+  const { press, dashboard, clock } = openDashboard(quietPlan());
   const seen: string[] = [];
   const leave = dashboard.subscribe(() => seen.push(dashboard.ui.main));
   press('3');
@@ -354,7 +354,7 @@ it('tells its listeners of each key, until they leave', () => {
 
 describe('q', () => {
   it.each(['?', 'd'])('closes the page of %s, and quits only after that', (key) => {
-    const { press, quits, dashboard, screen } = sit(quietPlan());
+    const { press, quits, dashboard, screen } = openDashboard(quietPlan());
     press(key);
     expect(screen()).toContain('q close');
     press('q');
@@ -364,9 +364,9 @@ describe('q', () => {
   });
 
   const onBranch = () => {
-    const sitting = sit(quietPlan(), { warns: true, size: { columns: 80, rows: 24 } });
-    sitting.press('g', ...keysOf('2s'), 'enter', 'n', 'x', 'c');
-    return sitting;
+    const harness = openDashboard(quietPlan(), { warns: true, size: { columns: 80, rows: 24 } });
+    harness.press('g', ...keysOf('2s'), 'enter', 'n', 'x', 'c');
+    return harness;
   };
 
   it('warns before it drops a branch', () => {
@@ -396,14 +396,14 @@ it.each([
   [['backspace', 'h'], 'ash'],
   [['end', 's'], 'asks'],
 ])('in the prompt for an operation, %j gives "%s"', (keys, text) => {
-  const { press, dashboard } = sit(quietPlan());
+  const { press, dashboard } = openDashboard(quietPlan());
   press('g', ...keysOf('2s'), 'enter', 'n', 'x', 'o', ...keys);
   expect(dashboard.ui.overlay).toMatchObject({ prompt: { text } });
 });
 
 it.each(['space', '?', 'x', 'g'])('ctrl+z after %s pauses and suspends, and what is open stays', (key) => {
   let suspended = 0;
-  const { press, dashboard } = sit(quietPlan(), { suspend: () => suspended++ });
+  const { press, dashboard } = openDashboard(quietPlan(), { suspend: () => suspended++ });
   press(key);
   const { overlay } = dashboard.ui;
   press('ctrl+z');

@@ -5,7 +5,7 @@ import { renderFrame } from '../../tui/frame.tsx';
 import { BINDINGS } from '../../tui/keys/bindings.ts';
 import { widthOf } from '../../tui/screen/width.ts';
 import { isLong } from '../support/long.ts';
-import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
+import { type DashboardHarness, keysOf, openDashboard } from '../support/ui/dashboard.ts';
 import { expectFrame, expectStyledFrame, plainRows } from '../support/ui/frames.ts';
 import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
 import { planFromText } from '../support/ui/scenarios.ts';
@@ -17,10 +17,10 @@ const SIZES = [
 ];
 
 /** At a moment when much is going on. */
-function busy(size: { columns: number; rows: number }, ...keys: readonly string[]): Sitting {
-  const sitting = sit(livelyPlan(), { size, colours: 'dark' });
-  sitting.press('g', ...keysOf('4.3s'), 'enter', ...keys);
-  return sitting;
+function busy(size: { columns: number; rows: number }, ...keys: readonly string[]): DashboardHarness {
+  const harness = openDashboard(livelyPlan(), { size, colours: 'dark' });
+  harness.press('g', ...keysOf('4.3s'), 'enter', ...keys);
+  return harness;
 }
 
 describe('a frame', () => {
@@ -90,7 +90,7 @@ describe('no frame is wider than the screen', () => {
   ])('%s', (_name, plan) => {
     fc.assert(
       fc.property(anySize, anyKeys, fc.nat(8), fc.boolean(), (size, pressed, seconds, large) => {
-        const { dashboard, press } = sit(plan(), { size, large, colours: 'dark' });
+        const { dashboard, press } = openDashboard(plan(), { size, large, colours: 'dark' });
         press('g', ...keysOf(`${seconds}s`), 'enter', ...pressed);
         const rows = plainRows(dashboard);
         expect(rows.length).toBeLessThanOrEqual(size.rows);
@@ -103,7 +103,10 @@ describe('no frame is wider than the screen', () => {
 
 describe('without colours', () => {
   it('a frame says the same in letters and shapes: no style tells what no character tells', () => {
-    const { dashboard, press, screen } = sit(livelyPlan(), { size: { columns: 100, rows: 30 }, colours: 'dark' });
+    const { dashboard, press, screen } = openDashboard(livelyPlan(), {
+      size: { columns: 100, rows: 30 },
+      colours: 'dark',
+    });
     press('g', ...keysOf('4.3s'), 'enter', 's', ...keysOf('n2'), 'enter', 'v');
     const coloured = screen();
     press('C', 'C');

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { type DashboardFlags, type DashboardOptions, dashboard, frameText } from '../../tui/index.ts';
 import type { Terminal } from '../../tui/terminal.tsx';
 import { diskWith } from '../support/ui/memory-disk.ts';
-import { MIDDLE, opened, SMALL } from '../support/ui/opened.ts';
+import { MIDDLE, openScenario, SMALL } from '../support/ui/open-scenario.ts';
 import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
 import { quietPlan } from '../support/ui/plans.ts';
 import { planFromText, shipped } from '../support/ui/scenarios.ts';
@@ -137,7 +137,7 @@ describe('the first screen', () => {
   });
 
   it('gives all of it on a key', () => {
-    const run = opened('chord-churn', SMALL);
+    const run = openScenario('chord-churn', SMALL);
     run.press('8');
     expect(run.screen()).toMatch(/Expect: one ordered ring all the time/);
   });

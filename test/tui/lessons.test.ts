@@ -13,7 +13,7 @@ import { promptFor } from '../../tui/model/prompt.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import type { Size } from '../../tui/screen/surface.ts';
 import { eachNth } from '../support/long.ts';
-import { keysOf, sit } from '../support/ui/dashboard.ts';
+import { keysOf, openDashboard } from '../support/ui/dashboard.ts';
 import { expectFrame, expectStyledFrame } from '../support/ui/frames.ts';
 import { teaching } from '../support/ui/memory-disk.ts';
 import { uiOf } from '../support/ui/panel-props.ts';
@@ -31,10 +31,10 @@ function attend(file: string, size: Size = SIZE) {
   const recording = recordingOf(file);
   const { plan, scenario } = planFromText(recording.scenario.text, recording.scenario.file);
   const disk = teaching(recording, scenario);
-  const sitting = sit(plan, { scenario, size, recordings: disk, main: 'picture' });
-  sitting.session.driver.redraw();
-  sitting.clock.pass(500);
-  return { ...sitting, recording, stops: bookmarksOf(recording), disk };
+  const harness = openDashboard(plan, { scenario, size, recordings: disk, main: 'picture' });
+  harness.session.driver.redraw();
+  harness.clock.pass(500);
+  return { ...harness, recording, stops: bookmarksOf(recording), disk };
 }
 
 /** Where the run stands. */
@@ -244,7 +244,7 @@ describe('a lesson that is another run', () => {
   it('says so', () => {
     const recording = recordingOf(RING);
     const { plan, scenario } = planFromText(recording.scenario.text.replace('variant: described', 'variant: paper'));
-    const { session, clock, screen } = sit(plan, { scenario, recordings: teaching(recording, scenario) });
+    const { session, clock, screen } = openDashboard(plan, { scenario, recordings: teaching(recording, scenario) });
     session.driver.redraw();
     clock.pass(3000);
     expect(screen()).toContain('The run differs from the recording');
@@ -274,7 +274,10 @@ describe('a stop before something is done at the same event', () => {
       ended: { event: 150, us: 0, how: 'stopped', fingerprint: '' } as const,
     };
     const recording = recordAgain(given, plan, 'test', 1000);
-    const { session, clock, press, screen } = sit(plan, { scenario, recordings: teaching(recording, scenario) });
+    const { session, clock, press, screen } = openDashboard(plan, {
+      scenario,
+      recordings: teaching(recording, scenario),
+    });
     session.driver.redraw();
     clock.pass(200);
     const shown = () => [session.player.simulation.fingerprint, session.getSnapshot().view.inspected?.peer.status];
@@ -344,7 +347,9 @@ describe('the keys of a lesson', () => {
     const { press, screen } = attend(RING, { columns: 200, rows: 60 });
     press('?');
     for (const { help } of LESSON_BINDINGS.bindings) expect(screen()).toContain(help.slice(0, 40));
-    const other = sit(planFromText(recordingOf(RING).scenario.text).plan, { size: { columns: 200, rows: 60 } });
+    const other = openDashboard(planFromText(recordingOf(RING).scenario.text).plan, {
+      size: { columns: 200, rows: 60 },
+    });
     other.press('?');
     expect(other.screen()).not.toContain(LESSON_BINDINGS.title);
   });

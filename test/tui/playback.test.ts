@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
 import { isLong } from '../support/long.ts';
-import { sit } from '../support/ui/dashboard.ts';
+import { openDashboard } from '../support/ui/dashboard.ts';
 import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
 
 describe('the clock on the wall', () => {
   it('does nothing while nothing moves', () => {
-    const { clock, frames } = sit(quietPlan());
+    const { clock, frames } = openDashboard(quietPlan());
     clock.pass(1000);
     expect(frames()).toBe(0);
     expect(clock.isIdle).toBe(true);
   });
 
   it('plays virtual time at its pace, and shows some fifteen frames a second', () => {
-    const { session, clock, frames, press } = sit(quietPlan());
+    const { session, clock, frames, press } = openDashboard(quietPlan());
     press('space');
     clock.pass(2000);
     const { simulation } = session.player;
@@ -24,7 +24,7 @@ describe('the clock on the wall', () => {
   });
 
   it('plays a number of events a second', () => {
-    const { session, clock, press } = sit(quietPlan(), { speed: { kind: 'events', perSecond: 4 } });
+    const { session, clock, press } = openDashboard(quietPlan(), { speed: { kind: 'events', perSecond: 4 } });
     const before = session.player.simulation.events;
     press('space');
     clock.pass(5000);
@@ -33,7 +33,10 @@ describe('the clock on the wall', () => {
   });
 
   it('shows as many frames at full speed as before, whatever the rate of events', () => {
-    const { dashboard, session, clock, frames } = sit(livelyPlan(), { speed: { kind: 'max' }, playing: true });
+    const { dashboard, session, clock, frames } = openDashboard(livelyPlan(), {
+      speed: { kind: 'max' },
+      playing: true,
+    });
     clock.costMs = 1.5;
     session.driver.redraw();
     clock.pass(8000);
@@ -51,7 +54,7 @@ describe('the clock on the wall', () => {
   it.runIf(isLong)('answers a key at full speed at once, though frames are few then', () => {
     const drawnAtMs: number[] = [];
     const plan = { ...quietPlan(), durationUs: 1e12 };
-    const { dashboard, session, clock } = sit(plan, {
+    const { dashboard, session, clock } = openDashboard(plan, {
       speed: { kind: 'max' },
       playing: true,
       changed() {
@@ -79,7 +82,7 @@ describe('the clock on the wall', () => {
   });
 
   it('pauses at full speed with a log to read, and a step back at hand', () => {
-    const { session, clock, press } = sit({ ...quietPlan(), durationUs: 1e12 }, { speed: { kind: 'max' } });
+    const { session, clock, press } = openDashboard({ ...quietPlan(), durationUs: 1e12 }, { speed: { kind: 'max' } });
     const { player } = session;
     press('space');
     clock.costMs = 1.5;
@@ -107,7 +110,7 @@ describe('the clock on the wall', () => {
   });
 
   it('plays backwards to the beginning, and stands', () => {
-    const { dashboard, session, clock, press } = sit(quietPlan());
+    const { dashboard, session, clock, press } = openDashboard(quietPlan());
     press('g', '3', 's', 'enter', 'r');
     clock.pass(1000);
     expect(session.player.simulation.nowUs).toBeGreaterThan(1_900_000);
@@ -119,7 +122,7 @@ describe('the clock on the wall', () => {
   });
 
   it('does not make up for a time when nothing ran: the machine slept', () => {
-    const { session, clock, press } = sit(quietPlan());
+    const { session, clock, press } = openDashboard(quietPlan());
     press('space');
     clock.pass(100);
     const before = session.player.simulation.nowUs;
@@ -131,7 +134,7 @@ describe('the clock on the wall', () => {
   });
 
   it('answers a key within a slice, however long the way is', () => {
-    const { dashboard, session, clock } = sit(livelyPlan());
+    const { dashboard, session, clock } = openDashboard(livelyPlan());
     clock.costMs = 3;
     dashboard.press('end');
     clock.pass(30);
@@ -145,7 +148,7 @@ describe('the clock on the wall', () => {
 
   it('draws where a way ends, and counts quick keys from where they lead', () => {
     const drawn: number[] = [];
-    const { dashboard, session, clock } = sit(quietPlan(), {
+    const { dashboard, session, clock } = openDashboard(quietPlan(), {
       changed: () => drawn.push(session.player.simulation.events),
     });
     dashboard.press('end');
@@ -183,7 +186,7 @@ describe('the clock on the wall', () => {
         },
       },
     };
-    const { dashboard, session, clock, screen } = sit(broken);
+    const { dashboard, session, clock, screen } = openDashboard(broken);
     dashboard.press('space');
     clock.pass(1000);
     expect(screen()).toContain('a defect');

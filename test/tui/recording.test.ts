@@ -6,7 +6,7 @@ import type { Plan } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { eachNth, runs } from '../support/long.ts';
-import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
+import { type DashboardHarness, keysOf, openDashboard } from '../support/ui/dashboard.ts';
 import { expectFrame, expectStyledFrame } from '../support/ui/frames.ts';
 import { diskWith, playing, type TestDisk } from '../support/ui/memory-disk.ts';
 import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
@@ -30,21 +30,24 @@ function bookmark(said: string): readonly string[] {
   return ['b', ...keysOf(said), 'enter'];
 }
 
-/** A sitting that is recorded from its beginning. */
-function recorded(plan: Plan, changes: Parameters<typeof sit>[1] = {}): Sitting & { readonly disk: TestDisk } {
+/** A harness that is recorded from its beginning. */
+function recorded(
+  plan: Plan,
+  changes: Parameters<typeof openDashboard>[1] = {},
+): DashboardHarness & { readonly disk: TestDisk } {
   const disk = diskWith({ record: FILE, ...(changes.scenario === undefined ? {} : { scenario: changes.scenario }) });
-  return { ...sit(plan, { recordings: disk, ...changes }), disk };
+  return { ...openDashboard(plan, { recordings: disk, ...changes }), disk };
 }
 
-/** Leaves the sitting; what was recorded. */
-function left({ session }: Sitting): Recording {
+/** Leaves the harness; what was recorded. */
+function left({ session }: DashboardHarness): Recording {
   const recording = session.recordings?.finish('stopped') ?? null;
   if (recording === null) throw new Error('nothing was recorded');
   return recording;
 }
 
 /** Presses a key until that is said. */
-function pressUntil({ dashboard, press }: Sitting, key: string, notice: string): void {
+function pressUntil({ dashboard, press }: DashboardHarness, key: string, notice: string): void {
   for (let i = 0; i < 100; i++) {
     press(key);
     if (dashboard.ui.notice?.text.split(' ✓')[0] === notice) return;
@@ -53,7 +56,7 @@ function pressUntil({ dashboard, press }: Sitting, key: string, notice: string):
 }
 
 /** Two things are done and three said, one of them before anything is done at the same event. */
-const STORY = [
+const SESSION = [
   ...to('1s'),
   ...bookmark('Before | All is well. | What if n1 crashes?'),
   ...['s', ...keysOf('n1'), 'enter', 'x', 'c'],
@@ -66,11 +69,11 @@ const STORY = [
 
 describe('a session that is recorded', () => {
   it('leaves the branch that is looked at, with all that was done and said, which plays to the same moment', () => {
-    const sitting = recorded(quietPlan());
-    sitting.press(...STORY);
-    const { simulation } = sitting.session.player;
+    const harness = recorded(quietPlan());
+    harness.press(...SESSION);
+    const { simulation } = harness.session.player;
     const shown = [simulation.events, simulation.nowUs, simulation.fingerprint];
-    const { ended, moments } = left(sitting);
+    const { ended, moments } = left(harness);
     expect([ended.event, ended.us, ended.fingerprint]).toEqual(shown);
     expect(ended.how).toBe('stopped');
     expect(
@@ -84,48 +87,48 @@ describe('a session that is recorded', () => {
       'partition n3 from n4',
       ['End', '', null, 'n3'],
     ]);
-    const replay = replayed(sitting.disk.read(FILE), quietPlan());
+    const replay = replayed(harness.disk.read(FILE), quietPlan());
     expect(replay.divergence).toBeNull();
     expect(replay.simulation.fingerprint).toBe(ended.fingerprint);
   });
 
   it('keeps the selected node and the open panel with a bookmark', () => {
-    const sitting = recorded(quietPlan());
-    sitting.press('s', ...keysOf('n1'), 'enter', ...bookmark('Picture'), '5', ...bookmark('Inspector'));
-    expect(bookmarksOf(left(sitting)).map(({ look, panel }) => [look, panel])).toEqual([
+    const harness = recorded(quietPlan());
+    harness.press('s', ...keysOf('n1'), 'enter', ...bookmark('Picture'), '5', ...bookmark('Inspector'));
+    expect(bookmarksOf(left(harness)).map(({ look, panel }) => [look, panel])).toEqual([
       ['n1', null],
       ['n1', 'inspector'],
     ]);
   });
 
   it('records what was seen of the branch, also what lies ahead of where it is left', () => {
-    const sitting = recorded(quietPlan());
-    sitting.press(...STORY, ...to('1500ms'));
-    const { ended, moments } = left(sitting);
+    const harness = recorded(quietPlan());
+    harness.press(...SESSION, ...to('1500ms'));
+    const { ended, moments } = left(harness);
     expect(moments).toHaveLength(5);
     expect(ended.us).toBeGreaterThanOrEqual(3_400_000);
-    sitting.press();
-    expect(replayed(sitting.disk.read(FILE), quietPlan()).divergence).toBeNull();
+    harness.press();
+    expect(replayed(harness.disk.read(FILE), quietPlan()).divergence).toBeNull();
   });
 
   it('records the trunk where the trunk is looked at', () => {
-    const sitting = recorded(quietPlan());
-    sitting.press(...STORY, 't');
-    const { moments } = left(sitting);
+    const harness = recorded(quietPlan());
+    harness.press(...SESSION, 't');
+    const { moments } = left(harness);
     expect(moments.map((moment) => (moment.kind === 'bookmark' ? moment.title : moment.label))).toEqual(['Before']);
   });
 
   it('says that the run was played to its end', () => {
-    const sitting = recorded(quietPlan());
-    sitting.press('end');
-    expect(left(sitting).ended).toMatchObject({ us: 10_000_000, how: 'complete' });
+    const harness = recorded(quietPlan());
+    harness.press('end');
+    expect(left(harness).ended).toMatchObject({ us: 10_000_000, how: 'complete' });
   });
 
   it('has a valid recording in its file at every moment', () => {
-    const sitting = recorded(livelyPlan());
-    const { disk, clock } = sitting;
+    const harness = recorded(livelyPlan());
+    const { disk, clock } = harness;
     for (const keys of [to('1s'), bookmark('a'), ['n', 'x', 'c'], to('5s'), ['x', 'j'], ['t'], to('6s'), ['space']]) {
-      sitting.press(...keys);
+      harness.press(...keys);
       clock.pass(3000);
       const recording = disk.read(FILE);
       expect(replayed(recording, livelyPlan()).divergence).toBeNull();
@@ -135,20 +138,20 @@ describe('a session that is recorded', () => {
   });
 
   it('writes at once what was done or said', () => {
-    const sitting = recorded(quietPlan());
-    sitting.press(...to('1s'), 'n', 'x', 'c');
-    sitting.clock.pass(100);
-    expect(injectionsOf(sitting.disk.read(FILE))).toHaveLength(1);
-    sitting.press(...bookmark('here'));
-    sitting.clock.pass(100);
-    expect(bookmarksOf(sitting.disk.read(FILE))).toHaveLength(1);
+    const harness = recorded(quietPlan());
+    harness.press(...to('1s'), 'n', 'x', 'c');
+    harness.clock.pass(100);
+    expect(injectionsOf(harness.disk.read(FILE))).toHaveLength(1);
+    harness.press(...bookmark('here'));
+    harness.clock.pass(100);
+    expect(bookmarksOf(harness.disk.read(FILE))).toHaveLength(1);
   });
 
   it('does nothing at all while nothing moves', () => {
-    const sitting = recorded(quietPlan());
-    sitting.press(...to('1s'));
-    sitting.clock.pass(5000);
-    expect(sitting.clock.isIdle).toBe(true);
+    const harness = recorded(quietPlan());
+    harness.press(...to('1s'));
+    harness.clock.pass(5000);
+    expect(harness.clock.isIdle).toBe(true);
   });
 
   it('is left with the event at which a machine broke', () => {
@@ -165,14 +168,14 @@ describe('a session that is recorded', () => {
       },
     };
     const broken: Plan = { ...quietPlan(), system: { ...system, roles: { node: { ...node, machine } } } };
-    const sitting = recorded(broken);
-    sitting.press(...to('1s'), ...bookmark('a'), 'space');
-    sitting.clock.pass(9000);
-    expect(sitting.screen()).toContain('it broke, as it should');
-    const recording = sitting.session.recordings?.finish('stopped');
+    const harness = recorded(broken);
+    harness.press(...to('1s'), ...bookmark('a'), 'space');
+    harness.clock.pass(9000);
+    expect(harness.screen()).toContain('it broke, as it should');
+    const recording = harness.session.recordings?.finish('stopped');
     expect(recording?.ended.how).toBe('broken');
-    expect(bookmarksOf(sitting.disk.read(FILE))).toHaveLength(1);
-    const replay = replayed(sitting.disk.read(FILE), broken);
+    expect(bookmarksOf(harness.disk.read(FILE))).toHaveLength(1);
+    const replay = replayed(harness.disk.read(FILE), broken);
     expect(replay.divergence).toBeNull();
     expect(replay.simulation.breakdown?.message).toContain('it broke, as it should');
     expect(steps).toBeGreaterThan(0);
@@ -196,23 +199,23 @@ script:
     '%s: is recorded, plays by itself and in the dashboard to the same fingerprint, and is saved as a scenario',
     (_name, keys) => {
       const { plan, scenario } = planFromText(TEXT);
-      const sitting = recorded(plan, { scenario });
-      sitting.press(...to('2.5s'), ...keys);
-      const done = sitting.session.player.timeline.injections.length;
+      const harness = recorded(plan, { scenario });
+      harness.press(...to('2.5s'), ...keys);
+      const done = harness.session.player.timeline.injections.length;
       expect(done).toBeGreaterThan(0);
-      sitting.press('end');
-      const { fingerprint } = sitting.session.player.simulation;
-      left(sitting);
-      const recording = sitting.disk.read(FILE);
+      harness.press('end');
+      const { fingerprint } = harness.session.player.simulation;
+      left(harness);
+      const recording = harness.disk.read(FILE);
       expect(injectionsOf(recording)).toHaveLength(done);
       expect(replayed(recording, plan).simulation.fingerprint).toBe(fingerprint);
-      const again = sit(plan, { scenario, recordings: playing(recording, scenario) });
+      const again = openDashboard(plan, { scenario, recordings: playing(recording, scenario) });
       again.press('end');
       again.clock.pass(2000);
       expect(again.session.player.simulation.fingerprint).toBe(fingerprint);
       expect(again.dashboard.ui.notice?.text).toMatch(/This is the recorded run: all \d+ fingerprints agree/);
       again.press('w', 'ctrl+u', ...keysOf('b.yaml'), 'enter');
-      const saved = sit(planFromText(again.written.get('b.yaml') ?? '').plan);
+      const saved = openDashboard(planFromText(again.written.get('b.yaml') ?? '').plan);
       saved.press('end');
       expect(saved.session.player.simulation.fingerprint).toBe(fingerprint);
     },
@@ -252,11 +255,11 @@ describe('whatever is done', () => {
     fc.assert(
       fc.property(fc.array(deed, { minLength: 3, maxLength: 14 }), fc.nat(50), (deeds, seed) => {
         const plan = livelyPlan(seed);
-        const sitting = recorded(plan);
-        const { session, clock } = sitting;
+        const harness = recorded(plan);
+        const { session, clock } = harness;
         for (const key of deeds.flat()) {
           if (key === 'pass') clock.pass(700);
-          else sitting.press(key);
+          else harness.press(key);
         }
         // To the last moment of the line, which is where the recording ends.
         session.driver.stop();
@@ -264,12 +267,12 @@ describe('whatever is done', () => {
         session.player.finishSeek();
         const { events, fingerprint } = session.player.simulation;
         const { length } = session.player.timeline.injections;
-        left(sitting);
-        const recording = sitting.disk.read(FILE);
+        left(harness);
+        const recording = harness.disk.read(FILE);
         expect([recording.ended.event, recording.ended.fingerprint]).toEqual([events, fingerprint]);
         expect(injectionsOf(recording)).toHaveLength(length);
         expect(replayed(recording, plan).divergence).toBeNull();
-        const again = sit(plan, { recordings: playing(recording) });
+        const again = openDashboard(plan, { recordings: playing(recording) });
         again.press('end');
         again.clock.pass(3000);
         const { simulation } = again.session.player;
@@ -284,14 +287,14 @@ describe('whatever is done', () => {
 describe('R', () => {
   it('records the branch that is looked at from its beginning, under a name that is free', () => {
     const disk = diskWith();
-    const sitting = sit(quietPlan(), { recordings: disk });
+    const harness = openDashboard(quietPlan(), { recordings: disk });
     disk.files.set('relay-branch-1.recording', 'of somebody else');
-    sitting.press(...STORY, 'R', 'enter');
-    expect(sitting.dashboard.ui.notice?.text).toBe('Recording branch 1 into relay-branch-1-2.recording.');
-    expect(sitting.screen()).toMatch(/● rec {3}branch 1 /);
-    sitting.press('>');
-    const { fingerprint } = sitting.session.player.simulation;
-    left(sitting);
+    harness.press(...SESSION, 'R', 'enter');
+    expect(harness.dashboard.ui.notice?.text).toBe('Recording branch 1 into relay-branch-1-2.recording.');
+    expect(harness.screen()).toMatch(/● rec {3}branch 1 /);
+    harness.press('>');
+    const { fingerprint } = harness.session.player.simulation;
+    left(harness);
     expect(disk.files.get('relay-branch-1.recording')).toBe('of somebody else');
     expect(disk.read('relay-branch-1-2.recording').ended.fingerprint).toBe(fingerprint);
     expect(disk.read('relay-branch-1-2.recording').moments).toHaveLength(5);
@@ -299,7 +302,7 @@ describe('R', () => {
 
   it('takes the place of a file that is there only if it is told so twice', () => {
     const disk = diskWith();
-    const { dashboard, press, screen } = sit(quietPlan(), { recordings: disk });
+    const { dashboard, press, screen } = openDashboard(quietPlan(), { recordings: disk });
     disk.files.set('mine.txt', 'precious');
     press('R', 'ctrl+u', ...keysOf('mine.txt'), 'enter');
     expect(screen()).toContain('mine.txt exists already; ⏎ again replaces it');
@@ -312,30 +315,30 @@ describe('R', () => {
 
   it('says where it cannot be written, at once and later', () => {
     const disk = diskWith();
-    const sitting = sit(quietPlan(), { recordings: disk });
+    const harness = openDashboard(quietPlan(), { recordings: disk });
     disk.refuse('no space left on the device');
-    sitting.press('R', 'enter');
-    expect(sitting.screen()).toContain('relay.recording: no space left on the device');
-    expect(sitting.session.recordings?.path).toBeNull();
+    harness.press('R', 'enter');
+    expect(harness.screen()).toContain('relay.recording: no space left on the device');
+    expect(harness.session.recordings?.path).toBeNull();
     disk.refuse(null);
-    sitting.press('escape', 'R', 'enter');
-    expect(sitting.screen()).toContain('● rec');
+    harness.press('escape', 'R', 'enter');
+    expect(harness.screen()).toContain('● rec');
     disk.refuse('no space left on the device');
-    sitting.press(...to('1s'), 'n', 'x', 'c');
-    sitting.clock.pass(100);
-    expect(sitting.dashboard.ui.notice?.text).toBe('Not recorded: relay.recording: no space left on the device');
-    expect(sitting.screen()).toContain('✗ not recorded');
+    harness.press(...to('1s'), 'n', 'x', 'c');
+    harness.clock.pass(100);
+    expect(harness.dashboard.ui.notice?.text).toBe('Not recorded: relay.recording: no space left on the device');
+    expect(harness.screen()).toContain('✗ not recorded');
     disk.refuse(null);
-    sitting.clock.pass(3000);
-    expect(sitting.screen()).toContain('● rec');
+    harness.clock.pass(3000);
+    expect(harness.screen()).toContain('● rec');
     expect(injectionsOf(disk.read('relay.recording'))).toHaveLength(1);
   });
 
   it('goes on in another file', () => {
     const disk = diskWith({ record: FILE });
-    const sitting = sit(quietPlan(), { recordings: disk });
-    sitting.press(...to('1s'), 'R', 'ctrl+u', ...keysOf('b.recording'), 'enter', ...to('2s'));
-    left(sitting);
+    const harness = openDashboard(quietPlan(), { recordings: disk });
+    harness.press(...to('1s'), 'R', 'ctrl+u', ...keysOf('b.recording'), 'enter', ...to('2s'));
+    left(harness);
     expect(disk.read(FILE).ended).toMatchObject({ us: 1_000_000, how: 'stopped' });
     expect(disk.read('b.recording').ended.us).toBe(2_000_000);
   });
@@ -354,18 +357,18 @@ describe('R', () => {
         }
       );
     };
-    const sitting = sit(quietPlan(), { recordings: { ...disk, open, record: FILE } });
+    const harness = openDashboard(quietPlan(), { recordings: { ...disk, open, record: FILE } });
     isFull = true;
-    sitting.press(...to('1s'), 'R', 'ctrl+u', ...keysOf('b.recording'), 'enter');
-    expect(sitting.screen()).toContain(`${FILE}: no space left on the device`);
-    sitting.press('enter');
-    expect(sitting.dashboard.ui.notice?.text).toBe('Recording the trunk into b.recording.');
-    left(sitting);
+    harness.press(...to('1s'), 'R', 'ctrl+u', ...keysOf('b.recording'), 'enter');
+    expect(harness.screen()).toContain(`${FILE}: no space left on the device`);
+    harness.press('enter');
+    expect(harness.dashboard.ui.notice?.text).toBe('Recording the trunk into b.recording.');
+    left(harness);
     expect(disk.read('b.recording').ended.us).toBe(1_000_000);
   });
 
   it('is refused where nothing can be recorded', () => {
-    const { press, screen } = sit(quietPlan());
+    const { press, screen } = openDashboard(quietPlan());
     press('R', ...keysOf('a'), 'enter');
     expect(screen()).toContain('recording is not possible here');
   });
@@ -373,14 +376,14 @@ describe('R', () => {
 
 describe('a recording that is played', () => {
   const recording = (() => {
-    const sitting = recorded(quietPlan());
-    sitting.press(...STORY);
-    return left(sitting);
+    const harness = recorded(quietPlan());
+    harness.press(...SESSION);
+    return left(harness);
   })();
-  const open = (changes: Parameters<typeof sit>[1] = {}, plan = quietPlan()) => {
-    const sitting = sit(plan, { recordings: playing(recording), ...changes });
-    sitting.session.driver.redraw();
-    return sitting;
+  const open = (changes: Parameters<typeof openDashboard>[1] = {}, plan = quietPlan()) => {
+    const harness = openDashboard(plan, { recordings: playing(recording), ...changes });
+    harness.session.driver.redraw();
+    return harness;
   };
 
   it('plays to where it ends, stands there, and can be played on', () => {
@@ -398,11 +401,11 @@ describe('a recording that is played', () => {
   });
 
   it('has its bookmarks for markers, each with what was done by then', () => {
-    const sitting = open();
-    const { dashboard, session, press, screen } = sitting;
+    const harness = open();
+    const { dashboard, session, press, screen } = harness;
     const found: unknown[] = [];
     for (let i = 0; i < 3; i++) {
-      pressUntil(sitting, '}', ['Before', 'After', 'End'][i]);
+      pressUntil(harness, '}', ['Before', 'After', 'End'][i]);
       const { events, nowUs, fingerprint, injections } = session.player.simulation;
       found.push([events, nowUs, fingerprint, injections.length]);
     }
@@ -415,7 +418,7 @@ describe('a recording that is played', () => {
     expect(screen()).toContain('⚑');
     expect(dashboard.ui.notice?.text).toMatch(/^End ✓ all \d+ fingerprints agree$/);
     // Back past both things that were done.
-    pressUntil(sitting, '{', 'Before');
+    pressUntil(harness, '{', 'Before');
     expect(session.player.simulation.injections).toHaveLength(0);
     expect(session.player.simulation.fingerprint).toBe(before.fingerprint);
     // From between: on, with what was done there.
@@ -444,9 +447,9 @@ describe('a recording that is played', () => {
   });
 
   it('is played in the trunk where nothing was done in it', () => {
-    const sitting = recorded(quietPlan());
-    sitting.press(...to('2s'), ...bookmark('only said'));
-    const plain = left(sitting);
+    const harness = recorded(quietPlan());
+    harness.press(...to('2s'), ...bookmark('only said'));
+    const plain = left(harness);
     const { dashboard, session, press } = open({ recordings: playing(plain) });
     press('}');
     expect(session.player.timeline.name).toBe('trunk');
@@ -455,9 +458,9 @@ describe('a recording that is played', () => {
 
   it('can be recorded itself, with what is done beside it', () => {
     const disk = { ...diskWith({ record: 'b.recording' }), replay: playing(recording).replay };
-    const sitting = sit(quietPlan(), { recordings: disk });
-    sitting.press(...to('1500ms'), 's', ...keysOf('n0'), 'enter', 'x', 'c', ...to('3s'));
-    const made = left(sitting);
+    const harness = openDashboard(quietPlan(), { recordings: disk });
+    harness.press(...to('1500ms'), 's', ...keysOf('n0'), 'enter', 'x', 'c', ...to('3s'));
+    const made = left(harness);
     expect(made.moments.map((moment) => (moment.kind === 'bookmark' ? moment.title : moment.label))).toEqual([
       'Before',
       'crash n1',
@@ -511,11 +514,11 @@ describe('a recording that is played', () => {
 
 describe('frames with recordings', () => {
   it('while one is made', async () => {
-    const sitting = recorded(quietPlan(), { size: { columns: 80, rows: 24 } });
-    sitting.press(...STORY);
-    await expectFrame(sitting.dashboard, 'recorded-80x24');
-    await expectStyledFrame(sitting.dashboard, 'recorded-80x24');
-    sitting.press('R');
-    await expectFrame(sitting.dashboard, 'recorded-prompt-80x24');
+    const harness = recorded(quietPlan(), { size: { columns: 80, rows: 24 } });
+    harness.press(...SESSION);
+    await expectFrame(harness.dashboard, 'recorded-80x24');
+    await expectStyledFrame(harness.dashboard, 'recorded-80x24');
+    harness.press('R');
+    await expectFrame(harness.dashboard, 'recorded-prompt-80x24');
   });
 });

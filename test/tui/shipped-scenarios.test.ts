@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
 import { widthOf } from '../../tui/screen/width.ts';
 import { eachNth } from '../support/long.ts';
-import { keysOf, type Sitting, sit } from '../support/ui/dashboard.ts';
+import { type DashboardHarness, keysOf, openDashboard } from '../support/ui/dashboard.ts';
 import { plainRows } from '../support/ui/frames.ts';
 import { shipped } from '../support/ui/scenarios.ts';
 
@@ -23,7 +23,7 @@ const names = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
 let looks = 0;
 
 /** All that is to be seen, at the next size. */
-function look({ dashboard, session }: Sitting): void {
+function look({ dashboard, session }: DashboardHarness): void {
   const size = SIZES[looks++ % SIZES.length];
   dashboard.resize(size);
   const rows = plainRows(dashboard);
@@ -40,10 +40,10 @@ describe('every shipped scenario', () => {
 
   it.each(eachNth(16, names))('%s', (name) => {
     const { plan, scenario } = shipped(name);
-    const sitting = sit(plan, { scenario, colours: 'dark' });
-    const { session, press, clock } = sitting;
+    const harness = openDashboard(plan, { scenario, colours: 'dark' });
+    const { session, press, clock } = harness;
     const { simulation } = session.player;
-    look(sitting);
+    look(harness);
     press('space');
     clock.pass(700);
     press('space');
@@ -54,14 +54,14 @@ describe('every shipped scenario', () => {
     expect([simulation.events, simulation.fingerprint]).toEqual([event, fingerprint]);
     for (const key of ['2', '3', '4', '6', '1']) {
       press(key);
-      look(sitting);
+      look(harness);
     }
     press('n', 'enter', 'down', 'enter');
-    look(sitting);
+    look(harness);
     press('escape', '/', ...keysOf('kind:timer'), 'enter', 'escape', 'm');
-    look(sitting);
+    look(harness);
     press('escape', 'x', 'c');
-    look(sitting);
+    look(harness);
     press('escape', 't');
     expect([simulation.events, simulation.fingerprint]).toEqual([event, fingerprint]);
     const bare = new Simulation(plan);

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../support/long.ts';
-import { sit } from '../support/ui/dashboard.ts';
+import { openDashboard } from '../support/ui/dashboard.ts';
 import { screenText } from '../support/ui/frames.ts';
 import { shipped } from '../support/ui/scenarios.ts';
 
@@ -18,7 +18,7 @@ describe.each(['chord-churn', 'supernode-failover', 'superpeer-crash', 'news-dea
     const moments = isLong ? (['start', 'fault', 'end'] as const) : (['start', 'fault'] as const);
     it.each(moments)('at its %s', async (moment) => {
       const { plan, scenario } = shipped(name);
-      const { dashboard, session, clock, press } = sit(plan, { scenario });
+      const { dashboard, session, clock, press } = openDashboard(plan, { scenario });
       if (moment === 'end') press('end');
       if (moment === 'fault') {
         session.act({ kind: 'goToMarker', direction: 1, which: 'faults' });

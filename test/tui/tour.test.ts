@@ -4,9 +4,9 @@ import { BINDINGS } from '../../tui/keys/bindings.ts';
 import { isLong } from '../support/long.ts';
 import { keysOf } from '../support/ui/dashboard.ts';
 import { styledRows } from '../support/ui/frames.ts';
-import { at, BUSY, finishExplaining, opened, SMALL } from '../support/ui/opened.ts';
+import { at, BUSY, finishExplaining, openScenario, SMALL } from '../support/ui/open-scenario.ts';
 
-type Run = ReturnType<typeof opened>;
+type Run = ReturnType<typeof openScenario>;
 
 /** @param steps keys, or sizes such as `60x20`. */
 function transcript(run: Run, steps: readonly string[]): string {
@@ -133,14 +133,16 @@ test.runIf(isLong)('each key', async () => {
   );
   // It stops the process, so a real terminal tests it.
   expect(unused.map(({ action }) => action)).toEqual(['suspend']);
-  await expect(transcript(opened('chord-come-and-go', SMALL), EACH_KEY)).toMatchFileSnapshot('testdata/tour/keys.txt');
+  await expect(transcript(openScenario('chord-come-and-go', SMALL), EACH_KEY)).toMatchFileSnapshot(
+    'testdata/tour/keys.txt',
+  );
 });
 
 test.each(Object.keys(BUSY))('each panel with %s, in the middle of a request', async (system) => {
-  const run = opened(BUSY[system](8), { columns: 100, rows: 30 });
+  const run = openScenario(BUSY[system](8), { columns: 100, rows: 30 });
   run.press(...at('6s'));
-  run.stepUntil(() => run.moment().flights.length > 0);
-  run.select(run.moment().peers[run.moment().flights[0].from].name);
+  run.stepUntil(() => run.view().flights.length > 0);
+  run.select(run.view().peers[run.view().flights[0].from].name);
   const steps = [
     '5',
     'pagedown pagedown pagedown',
@@ -162,7 +164,7 @@ test.each(Object.keys(BUSY))('each panel with %s, in the middle of a request', a
 });
 
 test('the other colours come in turn', () => {
-  const { dashboard, press } = opened('chord-ring');
+  const { dashboard, press } = openScenario('chord-ring');
   const next = () => {
     press('C');
     return dashboard.getSnapshot().ui.colours;

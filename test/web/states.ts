@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { readRecording } from '../../sim/recording/read.ts';
 import { toPageState } from '../../web/worker/page-state.ts';
-import { type Sitting, sit } from '../support/ui/dashboard.ts';
+import { type DashboardHarness, openDashboard } from '../support/ui/dashboard.ts';
 import { teaching } from '../support/ui/memory-disk.ts';
-import { at, opened } from '../support/ui/opened.ts';
+import { at, openScenario } from '../support/ui/open-scenario.ts';
 import { planFromText } from '../support/ui/scenarios.ts';
 
 export const RING = `title: A small ring
@@ -16,12 +16,12 @@ network: { latency: 100ms }
 script: [ { at: 1s, lookup: { node: n0, key: 30 } }, { at: 2s, lookup: { node: n1, key: 9 } } ]
 `;
 
-export const stateOf = ({ session }: Pick<Sitting, 'session'>, filter = '') =>
+export const stateOf = ({ session }: Pick<DashboardHarness, 'session'>, filter = '') =>
   toPageState(session.getSnapshot(), filter);
 
 /** Four peers. One lookup is answered, and one is on its way. */
 export function ring() {
-  const run = opened(RING);
+  const run = openScenario(RING);
   run.press(...at('2.05s'));
   run.select('n1');
   return run;
@@ -30,10 +30,10 @@ export function ring() {
 export function lesson(name: string) {
   const recording = readRecording(readFileSync(`scenarios/lessons/${name}.recording`), name);
   const { plan, scenario } = planFromText(recording.scenario.text, recording.scenario.file);
-  const sitting = sit(plan, { scenario, recordings: teaching(recording, scenario) });
-  sitting.session.driver.redraw();
-  sitting.clock.pass(500);
-  return sitting;
+  const harness = openDashboard(plan, { scenario, recordings: teaching(recording, scenario) });
+  harness.session.driver.redraw();
+  harness.clock.pass(500);
+  return harness;
 }
 
 export const RUN = {

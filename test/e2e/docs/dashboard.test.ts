@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { PANELS } from '../../../tui/components/panels.ts';
 import { BINDINGS, keyText } from '../../../tui/keys/bindings.ts';
 import { parseScript } from '../../../tui/keys/script.ts';
-import { sit } from '../../support/ui/dashboard.ts';
+import { openDashboard } from '../../support/ui/dashboard.ts';
 import { quietPlan } from '../../support/ui/plans.ts';
 
 const page = readFileSync('docs/dashboard.md', 'utf8');
@@ -27,7 +27,7 @@ describe('the page on the dashboard', () => {
     const text = [...page.matchAll(/```text\n([\s\S]*?)```/g)][0][1];
     const parsed = parseScript(text, 'docs/dashboard.md');
     if (!parsed.ok) throw new Error(parsed.problems.join('\n'));
-    const { session, press, quits } = sit(quietPlan());
+    const { session, press, quits } = openDashboard(quietPlan());
     for (const step of parsed.steps) {
       if (step.kind === 'key') press(step.key);
       else if (step.kind === 'at') press('g', ...`${step.timeUs}us`, 'enter');

@@ -7,7 +7,7 @@ import type { ShownScene } from '../../../session/picture/scene.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { arrangePanels } from '../../../tui/screen/layout.ts';
 import { eachNth, isLong } from '../../support/long.ts';
-import { finishExplaining, MIDDLE, opened, SMALL } from '../../support/ui/opened.ts';
+import { finishExplaining, MIDDLE, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 
 const SCENARIOS = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.yaml') && !/^studies[\\/]/.test(file))
@@ -49,7 +49,7 @@ const counts = { arrows: 0, names: 0 };
 
 describe.each(eachNth(5, SCENARIOS))('%s', (file) => {
   it('draws only messages as arrows', () => {
-    const { plan, session, moment: view } = opened(file);
+    const { plan, session, view } = openScenario(file);
     const invented = witness(plan);
     const { player } = session;
     // While a run plays, its figures are not made again for each moment.
@@ -66,8 +66,8 @@ describe.each(eachNth(5, SCENARIOS))('%s', (file) => {
   });
 
   it('labels each process that the explanation of its first failure names', () => {
-    const run = opened(file);
-    const { session, moment: view, dashboard } = run;
+    const run = openScenario(file);
+    const { session, view, dashboard } = run;
     const { player } = session;
     player.log.mute(true);
     const first = () => player.log.markers.after(-1, 'wrong');

@@ -11,7 +11,7 @@ import {
 import { readRecording } from '../../../sim/recording/read.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { TestClock } from '../../support/ui/clock.ts';
-import { sit } from '../../support/ui/dashboard.ts';
+import { openDashboard } from '../../support/ui/dashboard.ts';
 import { diskWith, teaching } from '../../support/ui/memory-disk.ts';
 import { planFromText } from '../../support/ui/scenarios.ts';
 import { BEATS, crashOf, GREETINGS, loaded, open, playerOf } from '../open.ts';
@@ -250,7 +250,7 @@ describe('a replay', () => {
 test('a jump is checked against the recording, also if the session ends before its frame', () => {
   const recording = readRecording(readFileSync('scenarios/lessons/chord-adjacent-crash.recording'), 'a.recording');
   const { plan, scenario } = planFromText(recording.scenario.text, recording.scenario.file);
-  const { session } = sit(plan, { scenario, recordings: teaching(recording, scenario) });
+  const { session } = openDashboard(plan, { scenario, recordings: teaching(recording, scenario) });
   session.act({ kind: 'goToEvent', event: 500 });
   session.player.finishSeek();
   expect(session.finish('stopped').replay?.simulation.events).toBe(500);

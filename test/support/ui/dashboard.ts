@@ -8,7 +8,7 @@ import { TestClock } from './clock.ts';
 import { screenText } from './frames.ts';
 import { RELAY_SCENARIO } from './panel-props.ts';
 
-export interface Sitting {
+export interface DashboardHarness {
   readonly dashboard: Controls;
   readonly session: Session;
   readonly clock: TestClock;
@@ -22,7 +22,10 @@ export interface Sitting {
   screen(): string;
 }
 
-export function sit(plan: Plan, changes: Partial<ControlsOptions> & { readonly scenario?: Scenario } = {}): Sitting {
+export function openDashboard(
+  plan: Plan,
+  changes: Partial<ControlsOptions> & { readonly scenario?: Scenario } = {},
+): DashboardHarness {
   const clock = new TestClock();
   const written = new Map<string, string>();
   let frames = 0;

@@ -29,7 +29,7 @@ export function playedTo(plan: Plan, timeUs: number): Player {
   return player;
 }
 
-export function momentAt(
+export function viewModelOf(
   player: Player,
   selected: number | null = null,
   scenario = RELAY_SCENARIO,

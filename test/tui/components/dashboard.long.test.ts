@@ -2,7 +2,7 @@
 import { it } from 'vitest';
 import { keysOf } from '../../support/ui/dashboard.ts';
 import { expectStyledFrame } from '../../support/ui/frames.ts';
-import { at, finishExplaining, opened } from '../../support/ui/opened.ts';
+import { at, finishExplaining, openScenario } from '../../support/ui/open-scenario.ts';
 
 const typed = (text: string) => [...keysOf(text), 'enter'];
 
@@ -32,7 +32,7 @@ const STEPS: readonly (readonly [name: string, keys: readonly string[]])[] = [
 const SIZES = ['40x12', '39x12', '60x20', '79x30', '100x24', '160x50'];
 
 it('shows each step, and the last one in several sizes', async () => {
-  const run = opened('chord-come-and-go');
+  const run = openScenario('chord-come-and-go');
   for (const [name, keys] of STEPS) {
     for (const key of keys) {
       run.press(key);

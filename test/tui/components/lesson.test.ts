@@ -5,25 +5,25 @@ import type { LessonProgress } from '../../../session/lesson/progress.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { Lesson } from '../../../tui/components/lesson.tsx';
 import type { Ui } from '../../../tui/model/ui.ts';
-import { sit } from '../../support/ui/dashboard.ts';
+import { openDashboard } from '../../support/ui/dashboard.ts';
 import { teaching } from '../../support/ui/memory-disk.ts';
 import { planFromText } from '../../support/ui/scenarios.ts';
-import { drawn, gallery, sweep, unstyled } from '../drawn.ts';
+import { gallery, renderPart, sweep, unstyled } from '../render-part.ts';
 
 function attend(name: string) {
   const recording = readRecording(readFileSync(`scenarios/lessons/${name}.recording`), name);
   const { plan, scenario } = planFromText(recording.scenario.text, recording.scenario.file);
-  const sitting = sit(plan, { scenario, recordings: teaching(recording, scenario) });
-  const { dashboard, session, clock } = sitting;
+  const harness = openDashboard(plan, { scenario, recordings: teaching(recording, scenario) });
+  const { dashboard, session, clock } = harness;
   session.driver.redraw();
   clock.pass(500);
   const panel = (rows = 16, own: Partial<Ui> = {}) =>
-    drawn(
+    renderPart(
       Lesson,
       { ui: { ...dashboard.ui, ...own }, view: session.getSnapshot().view, size: { columns: 64, rows } },
       64,
     );
-  return { ...sitting, panel };
+  return { ...harness, panel };
 }
 
 test('from the first guess to the next lesson', async () => {

@@ -11,13 +11,13 @@ import { Definitions, Help } from '../../../tui/components/help.tsx';
 import { PANELS } from '../../../tui/components/panels.ts';
 import { promptFor } from '../../../tui/model/prompt.ts';
 import type { Ui } from '../../../tui/model/ui.ts';
-import { at, BUSY, finishExplaining, opened } from '../../support/ui/opened.ts';
-import { drawn, gallery, sweep, unstyled } from '../drawn.ts';
+import { at, BUSY, finishExplaining, openScenario } from '../../support/ui/open-scenario.ts';
+import { gallery, renderPart, sweep, unstyled } from '../render-part.ts';
 
-const run = opened('chord-come-and-go');
+const run = openScenario('chord-come-and-go');
 run.press(...at('103.645s'));
 run.select('178');
-const [{ ui, state }, view] = [run.dashboard.getSnapshot(), run.moment()];
+const [{ ui, state }, view] = [run.dashboard.getSnapshot(), run.view()];
 
 function panel(
   name: string,
@@ -26,14 +26,18 @@ function panel(
   own: Partial<Ui> = {},
   now: Partial<ViewModel> = {},
 ): string {
-  return drawn(PANELS[name], { ui: { ...ui, ...own }, view: { ...view, ...now }, size: { columns, rows } }, columns);
+  return renderPart(
+    PANELS[name],
+    { ui: { ...ui, ...own }, view: { ...view, ...now }, size: { columns, rows } },
+    columns,
+  );
 }
 
 const pin = (name: string, cases: Record<string, string>) =>
   expect(gallery(cases)).toMatchFileSnapshot(`testdata/${name}.txt`);
 
 const header = (columns: number, rows: number, activity: Partial<Activity> = {}, now: Partial<ViewModel> = {}) =>
-  drawn(Header, { ui, view: { ...view, ...now }, activity: { ...state, ...activity }, columns, rows }, columns);
+  renderPart(Header, { ui, view: { ...view, ...now }, activity: { ...state, ...activity }, columns, rows }, columns);
 
 test('the header says what the session does, and keeps its badges whole', async () => {
   const long = { about: { ...view.about, title: 'a very long title '.repeat(9) } };
@@ -62,7 +66,7 @@ test('expectations fill their rows, the wrong ones first, and count the rest', a
 
 test('the footer has as many keys as fit', async () => {
   const footer = (columns: number, own: Partial<Ui> = {}, now: Partial<ViewModel> = {}) =>
-    drawn(Footer, { ui: { ...ui, ...own }, view: { ...view, ...now }, size: { columns, rows: 24 } }, columns);
+    renderPart(Footer, { ui: { ...ui, ...own }, view: { ...view, ...now }, size: { columns, rows: 24 } }, columns);
   const notice = (tone: 'info' | 'good' | 'warn' | 'bad') => footer(40, { notice: { text: 'A notice.', tone } });
   await pin('footer', {
     ...sweep('paused', 26, 48, (columns) => unstyled(footer(columns)).replace(/ +/g, ' ')),
@@ -113,16 +117,16 @@ test('the log drops its columns in a narrow panel, and scrolls to its first line
 });
 
 test('metrics of a run with crashes, from narrow to wide', async () => {
-  const busy = opened(`${BUSY.chord(8)}measure: { from: 2s }\n`);
+  const busy = openScenario(`${BUSY.chord(8)}measure: { from: 2s }\n`);
   busy.press(...at('30s'));
-  const now = busy.moment();
+  const now = busy.view();
   const gauges = now.gauges.slice(0, 1).flatMap((gauge) => [gauge, { ...gauge, values: [] }]);
   await pin('metrics', {
     wide: panel('metrics', 90, 24, {}, now),
     ...Object.fromEntries(
       [28, 29, 32, 50].map((columns) => [columns, panel('metrics', columns, 14, {}, { ...now, gauges })]),
     ),
-    definitions: drawn(Definitions, { ui, view: now, size: { columns: 70, rows: 80 }, scroll: 0 }, 70),
+    definitions: renderPart(Definitions, { ui, view: now, size: { columns: 70, rows: 80 }, scroll: 0 }, 70),
   });
 });
 
@@ -183,7 +187,7 @@ test('branches have no cursor without the focus', async () => {
 });
 
 test('an explanation gives way to its text in a low panel', async () => {
-  const wrong = opened('supernode-lost-query');
+  const wrong = openScenario('supernode-lost-query');
   wrong.press('!', 'y');
   finishExplaining(wrong);
   const found = wrong.dashboard.ui.explanation as ExplanationView;
@@ -196,7 +200,7 @@ test('an explanation gives way to its text in a low panel', async () => {
       50,
       rows,
       { selected: null, explanation: { ...found, question: 'Why?', sentences, ...changes } },
-      wrong.moment(),
+      wrong.view(),
     );
   await pin('why', {
     ...sweep('rows', 2, 10, (rows) => why(rows, {})),
@@ -224,12 +228,13 @@ test('dialogs are as large as their text, within the screen', async () => {
     numbersAtUs: 3e6,
   };
   const compared = (changes: Partial<Difference>, room = size) =>
-    drawn(Comparison, { ui, view, size: room, difference: { ...difference, ...changes } }, room.columns);
+    renderPart(Comparison, { ui, view, size: room, difference: { ...difference, ...changes } }, room.columns);
   const lines = ['first', '  second', `     third ${'word '.repeat(22)}`];
-  const message = (columns: number) => drawn(Message, { title: 'A title', lines, size: { columns, rows: 6 } }, columns);
+  const message = (columns: number) =>
+    renderPart(Message, { title: 'A title', lines, size: { columns, rows: 6 } }, columns);
   const prompt = promptFor('bookmark', 'abcdefghijklmnopqrstuvwxyz');
   const asked = (columns: number, changes: object) =>
-    drawn(
+    renderPart(
       PromptDialog,
       { ui, view, size: { columns, rows: 9 }, prompt: { ...prompt, ...changes } },
       Math.max(24, columns),
@@ -240,12 +245,12 @@ test('dialogs are as large as their text, within the screen', async () => {
     same: compared({ first: null, numbers: [], same: 'They are the same.' }),
     low: compared({}, { columns: 30, rows: 5 }),
     ...Object.fromEntries([32, 60, 120].map((columns) => [`message ${columns}`, message(columns)])),
-    'a long title': drawn(Message, { title: 'A title that is longer than the text', lines: ['x'], size }, 70),
+    'a long title': renderPart(Message, { title: 'A title that is longer than the text', lines: ['x'], size }, 70),
     'long text': asked(22, {}),
     'cursor in it': asked(30, { cursor: 3, error: 'no '.repeat(40) }),
     wide: asked(120, {}),
-    'what if': drawn(WhatIf, { ui: { ...ui, selected: null }, view, size: { columns: 90, rows: 30 } }, 90),
-    help: drawn(Help, { ui, view, size: { columns: 44, rows: 12 }, scroll: 3 }, 44),
+    'what if': renderPart(WhatIf, { ui: { ...ui, selected: null }, view, size: { columns: 90, rows: 30 } }, 90),
+    help: renderPart(Help, { ui, view, size: { columns: 44, rows: 12 }, scroll: 3 }, 44),
   });
 });
 

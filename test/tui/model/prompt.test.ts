@@ -11,7 +11,7 @@ import {
 } from '../../../tui/model/prompt.ts';
 import type { PromptPurpose } from '../../../tui/model/ui.ts';
 import { inLine } from '../../support/lines-of.ts';
-import { at, opened } from '../../support/ui/opened.ts';
+import { at, openScenario } from '../../support/ui/open-scenario.ts';
 
 const ANSWERS: Readonly<Record<PromptPurpose, readonly string[]>> = {
   seek: ['start', 'end', '#1,200', '+#3', '-#3', '5s', '+1s', '-1s', '-1h', '5m', '5m1s', 'stop 1', 'soon'],
@@ -25,10 +25,10 @@ const ANSWERS: Readonly<Record<PromptPurpose, readonly string[]>> = {
 };
 
 it('has its labels, its proposal, and a result for each input', async () => {
-  const run = opened('chord-come-and-go');
+  const run = openScenario('chord-come-and-go');
   run.press(...at('103.645s'));
   run.select('178');
-  const [{ ui }, view] = [run.dashboard.getSnapshot(), run.moment()];
+  const [{ ui }, view] = [run.dashboard.getSnapshot(), run.view()];
   const lines = (Object.keys(ANSWERS) as PromptPurpose[]).flatMap((purpose) => [
     `${inLine(promptLabels(purpose, ui, view))} begins with "${initialText(purpose, ui, view)}"`,
     ...ANSWERS[purpose].map((text) => {
@@ -66,9 +66,9 @@ it.each([
 });
 
 it('an argument can have one letter as its name, and a list as its value', () => {
-  const run = opened('chord-ring');
+  const run = openScenario('chord-ring');
   run.press('n');
-  expect(submitPrompt(promptFor('operate', 'ask a=[x, 2] b=3'), run.dashboard.ui, run.moment())).toMatchObject({
+  expect(submitPrompt(promptFor('operate', 'ask a=[x, 2] b=3'), run.dashboard.ui, run.view())).toMatchObject({
     commands: [{ operation: 'ask', arguments: { a: ['x', 2], b: 3 } }],
   });
 });

@@ -9,7 +9,7 @@ import type { Command, Transition, UiAction } from '../../../tui/model/action.ts
 import { applyEdit, insertText, promptFor } from '../../../tui/model/prompt.ts';
 import { type Environment, reduce } from '../../../tui/model/reduce.ts';
 import type { Ui } from '../../../tui/model/ui.ts';
-import { momentAt, playedTo, uiOf } from '../../support/ui/panel-props.ts';
+import { playedTo, uiOf, viewModelOf } from '../../support/ui/panel-props.ts';
 import { livelyPlan, quietPlan } from '../../support/ui/plans.ts';
 import { relay } from '../../support/ui/relay.ts';
 
@@ -17,7 +17,7 @@ const SIZE = { columns: 120, rows: 40 };
 const player = playedTo(quietPlan(), 2_000_000);
 
 function around(of: Player = player, ui: Ui = uiOf(SIZE)): Environment {
-  const view = momentAt(of, ui.selected);
+  const view = viewModelOf(of, ui.selected);
   return {
     view,
     order: [2, 0, 1, 4, 3],
@@ -172,7 +172,9 @@ describe('looking', () => {
 
 describe('what if', () => {
   const menu = (ui: Ui, of: Player = player) =>
-    whatIfChoices(ui, momentAt(of, ui.selected)).map(({ key, obstacle }) => `${key}${obstacle === null ? '' : ' –'}`);
+    whatIfChoices(ui, viewModelOf(of, ui.selected)).map(
+      ({ key, obstacle }) => `${key}${obstacle === null ? '' : ' –'}`,
+    );
 
   it('offers what can be done with what is selected', () => {
     expect(menu(uiOf(SIZE))).toEqual(['c –', 'r –', 'z –', 'i –', 'k –', 'g –', 'm –', 'o –', 'j', 'l –', 'h']);

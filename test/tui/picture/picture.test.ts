@@ -7,7 +7,7 @@ import { CELL_GLYPHS, nodeGlyph } from '../../../tui/picture/glyphs.ts';
 import { widthOf } from '../../../tui/screen/width.ts';
 import { eachNth, isLong } from '../../support/long.ts';
 import { expectFrame, expectStyledFrame } from '../../support/ui/frames.ts';
-import { at, BUSY, finishExplaining, MIDDLE, opened, SMALL } from '../../support/ui/opened.ts';
+import { at, BUSY, finishExplaining, MIDDLE, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 
 const LOCK = 'docs/examples/lock/lock.yaml';
 
@@ -37,7 +37,7 @@ describe('the picture, with its colours', () => {
       ['lock', LOCK, ['!'], null, /peer-2/],
     ]),
   )('%s', async (name, scenario, keys, selected, seen) => {
-    const run = opened(scenario);
+    const run = openScenario(scenario);
     run.press(...keys);
     if (selected !== null) run.select(selected);
     expect(run.picture().plain()).toMatch(seen);
@@ -57,7 +57,7 @@ describe('the screen with an explanation', () => {
   ];
 
   it.each(isLong ? EXPLAINED : [EXPLAINED[1]])('%s', async (name) => {
-    const run = opened(name, SMALL);
+    const run = openScenario(name, SMALL);
     run.press('!', 'y');
     finishExplaining(run);
     await expectFrame(run.dashboard, `why-${name}-80x24`);
@@ -68,17 +68,17 @@ describe('the screen with an explanation', () => {
 
 describe.each(Object.keys(BUSY))('%s', (system) => {
   it.each(isLong ? [3, 64, 500] : [3, 64])('has room for %i', async (nodes) => {
-    const run = opened(BUSY[system](nodes));
+    const run = openScenario(BUSY[system](nodes));
     run.press(...at('1.5s'), 'n');
     await expectFrame(run.picture({ columns: 76, rows: 24 }), `${system}-${nodes}`);
   });
 
   it('fills any size at any moment, and names the selected process', () => {
-    const all = [3, 30, isLong ? 130 : 60].map((nodes) => opened(BUSY[system](nodes)));
+    const all = [3, 30, isLong ? 130 : 60].map((nodes) => openScenario(BUSY[system](nodes)));
     const sizes = fc.record({ columns: fc.integer({ min: 1, max: 200 }), rows: fc.integer({ min: 1, max: 60 }) });
     fc.assert(
       fc.property(fc.constantFrom(0, 1, 2), fc.nat(400), sizes, fc.nat(2), (which, steps, size, peer) => {
-        const { session, picture, moment: view } = all[which];
+        const { session, picture, view } = all[which];
         session.player.forward(Infinity, steps);
         session.act({ kind: 'select', peer });
         const frame = picture(size);
@@ -106,21 +106,21 @@ describe('signs', () => {
   const ring = (more: string) => `system: chord\nduration: 1m\nnodes: 8\nnetwork: { latency: 40ms }\n${more}`;
 
   it('shows who joins, and once more in the legend', () => {
-    const run = opened(ring('faults: [ { at: 5s, join: 2 } ]'));
+    const run = openScenario(ring('faults: [ { at: 5s, join: 2 } ]'));
     run.press(...at('5s'));
     expect(run.picture().plain().match(/◌/g)).toHaveLength(3);
   });
 
   it('crosses out what was lost', () => {
-    const run = opened(ring('faults: [ { at: 1s, isolate: n1 } ]'));
+    const run = openScenario(ring('faults: [ { at: 1s, isolate: n1 } ]'));
     expect(run.picture().plain()).not.toContain('×');
-    run.stepUntil(() => run.moment().losses.length > 0);
+    run.stepUntil(() => run.view().losses.length > 0);
     expect(run.picture().plain()).toContain('×');
   });
 
   it('shows the selected message, and who is marked', () => {
-    const run = opened(ring(''));
-    run.stepUntil(() => run.moment().flights.some(({ from, to }) => from !== to));
+    const run = openScenario(ring(''));
+    run.stepUntil(() => run.view().flights.some(({ from, to }) => from !== to));
     run.select('n2');
     run.press('v');
     run.select('n3');
@@ -129,18 +129,18 @@ describe('signs', () => {
   });
 
   it('has an open dot where news is on its way to a peer that lacks it', () => {
-    const run = opened('gossip-spread');
-    const isComing = () => run.moment().scene.marks.some(({ cells }) => cells?.some(({ kind }) => kind === 'coming'));
+    const run = openScenario('gossip-spread');
+    const isComing = () => run.view().scene.marks.some(({ cells }) => cells?.some(({ kind }) => kind === 'coming'));
     run.stepUntil(isComing);
-    expect(run.moment().flights.length).toBeGreaterThan(0);
+    expect(run.view().flights.length).toBeGreaterThan(0);
     expect(run.picture().plain()).toMatch(/n\d+ +●.*○.*○ on its way/s);
   });
 
   it('goes through the peers of a ring by identifier', () => {
-    const run = opened(ring(''));
+    const run = openScenario(ring(''));
     const ids = Array.from({ length: 8 }, () => {
       run.press('n');
-      return Number(run.moment().scene.card?.[0][1][0]);
+      return Number(run.view().scene.card?.[0][1][0]);
     });
     expect(ids).toEqual([...new Set(ids)].sort((a, b) => a - b));
   });
@@ -149,7 +149,7 @@ describe('signs', () => {
 describe('a system of your own', () => {
   const text = 'system: register\nnodes: 4\nduration: 5s\nscript: [ { at: 1s, write: { node: replica-1, value: 7 } } ]';
   const drawn = (changes: object) => {
-    const run = opened(text, MIDDLE, new Map([['register', { ...register, ...changes } as unknown as System]]));
+    const run = openScenario(text, MIDDLE, new Map([['register', { ...register, ...changes } as unknown as System]]));
     run.press(...at('2s'));
     return run;
   };
@@ -161,13 +161,13 @@ describe('a system of your own', () => {
   it('shows the values with one line', () => {
     expect(
       drawn({})
-        .moment()
+        .view()
         .scene.marks.map(({ note }) => note),
     ).toEqual(Array(4).fill('holds 7'));
   });
 
   it('is drawn in the order of its view, with its links', () => {
-    const { scene } = drawn({ scene: undefined, view: () => ({ order: [2, 0], links: [[2, 3]] }) }).moment();
+    const { scene } = drawn({ scene: undefined, view: () => ({ order: [2, 0], links: [[2, 3]] }) }).view();
     expect(scene.marks.map(({ process, at: turn }) => [process, turn])).toEqual([
       [2, 0],
       [0, 0.25],

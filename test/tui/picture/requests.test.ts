@@ -2,14 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import { plainText } from '../../../session/picture/legend.ts';
 import { expectStyledFrame } from '../../support/ui/frames.ts';
-import { at, opened } from '../../support/ui/opened.ts';
+import { at, openScenario } from '../../support/ui/open-scenario.ts';
 
 describe('a request of chord-churn', () => {
-  const run = opened('chord-churn');
+  const run = openScenario('chord-churn');
 
   it('has an arrow from the asker to each peer that it asked', () => {
     run.press('!');
-    const { arrows, detail } = run.moment().scene;
+    const { arrows, detail } = run.view().scene;
     expect(arrows.map(({ from, to, step, isWrong }) => [from, to, step, isWrong])).toEqual([
       [55, 12, 1, false],
       [55, 35, 2, true],
@@ -19,10 +19,10 @@ describe('a request of chord-churn', () => {
   });
 
   it('takes one key for each message, from the question to the answer and back', () => {
-    const answer = run.moment().events;
+    const answer = run.view().events;
     const told = (key: string) => {
       run.press(key);
-      return run.moment().held?.split(': ').slice(0, 2).join(': ');
+      return run.view().held?.split(': ').slice(0, 2).join(': ');
     };
     const messages = ['n55 → n12', 'n12 → n55', 'n55 → n35', 'n35 → n55', 'n55 → n51', 'n51 → n55'].map(
       (text, index) => `${index + 1} of 6: ${text}`,
@@ -30,22 +30,22 @@ describe('a request of chord-churn', () => {
     const back = [...messages.slice(0, -1).toReversed(), 'The question. Messages: 6'];
     expect(back.map(() => told('('))).toEqual(back);
     expect(messages.map(() => told(')'))).toEqual(messages);
-    expect(run.moment().events).toBe(answer);
-    expect(run.moment().followed?.judgement?.verdict).toBe('wrong');
+    expect(run.view().events).toBe(answer);
+    expect(run.view().followed?.judgement?.verdict).toBe('wrong');
   });
 });
 
 describe('an answer that is chosen in the list', () => {
   const chosen = () => {
-    const run = opened('chord-come-and-go');
+    const run = openScenario('chord-come-and-go');
     run.press(...at('40s'), '7', 'down', 'down', 'down');
-    const { id } = run.moment().answers[3];
+    const { id } = run.view().answers[3];
     run.press('enter');
     return { ...run, id };
   };
 
   it('keeps the cursor, and is the one that "why?" explains', async () => {
-    const { moment: view, press, session, dashboard, id } = chosen();
+    const { view, press, session, dashboard, id } = chosen();
     press('(');
     expect([view().followed?.id, view().answers[3].id]).toEqual([id, id]);
     await expectStyledFrame(dashboard, 'held');
@@ -54,7 +54,7 @@ describe('an answer that is chosen in the list', () => {
   });
 
   it('names its people, and lets all others step back until Escape', () => {
-    const { moment: view, press } = chosen();
+    const { view, press } = chosen();
     const people = new Set(view().scene.arrows.flatMap(({ from, to }) => [from, to]));
     const faded = () => view().scene.marks.filter(({ tone }) => tone === 'faded');
     expect(people.size).toBeGreaterThan(1);
@@ -65,31 +65,27 @@ describe('an answer that is chosen in the list', () => {
   });
 
   it('is let go when the user goes to another time', () => {
-    const { moment: view, press } = chosen();
+    const { view, press } = chosen();
     press(...at('50s'));
     expect(view().held).toBeNull();
   });
 });
 
 it('says so if there is no request yet', () => {
-  const run = opened('chord-come-and-go');
+  const run = openScenario('chord-come-and-go');
   run.press(')');
   expect(run.screen()).toContain('No operation has begun yet.');
 });
 
 it('follows no other request when a property has just broken', () => {
-  const run = opened('superpeer-crash');
+  const run = openScenario('superpeer-crash');
   run.press('!');
-  expect(run.moment().followed).toBeNull();
-  expect(run.moment().sentence).toMatch(/^✗ "no peer goes dark" is violated: peer-12 shut down/);
+  expect(run.view().followed).toBeNull();
+  expect(run.view().sentence).toMatch(/^✗ "no peer goes dark" is violated: peer-12 shut down/);
 });
 
 it.each([1, 100, Infinity])('shows the ring as it is at the end, at the speed %d', (factor) => {
-  const {
-    session,
-    clock,
-    moment: view,
-  } = opened(
+  const { session, clock, view } = openScenario(
     'system: chord\nnodes: 12\nduration: 20s\nfaults: [ { at: 2s, crash: any 3 }, { at: 19.5s, crash: any } ]',
   );
   session.act({ kind: 'play', speed: factor === Infinity ? { kind: 'max' } : { kind: 'time', factor } });

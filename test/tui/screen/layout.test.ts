@@ -4,7 +4,7 @@ import type { ViewModel } from '../../../session/view/view-model.ts';
 import type { Ui } from '../../../tui/model/ui.ts';
 import { arrangePanels } from '../../../tui/screen/layout.ts';
 import { uiOf } from '../../support/ui/panel-props.ts';
-import { gallery, sweep } from '../drawn.ts';
+import { gallery, sweep } from '../render-part.ts';
 
 const lesson = (isOver: boolean, exercise: object | null) =>
   ({ lesson: { state: { isOver }, lesson: { exercise } } }) as Ui;

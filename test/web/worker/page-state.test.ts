@@ -1,13 +1,13 @@
 /** What the worker sends to the page. */
 import { describe, expect, it } from 'vitest';
-import { at, BUSY, finishExplaining, opened } from '../../support/ui/opened.ts';
+import { at, BUSY, finishExplaining, openScenario } from '../../support/ui/open-scenario.ts';
 import { lesson, ring, stateOf } from '../states.ts';
 
 describe('the state of the page', () => {
   const rows = (values: readonly object[]) => values.map((value) => `${JSON.stringify(value)}\n`).join('');
 
   it('has the last 120 events, and 40 of them in a diagram with 6 lanes', async () => {
-    const run = opened(BUSY.chord(12));
+    const run = openScenario(BUSY.chord(12));
     run.press(...at('20s'));
     const { log, spaceTime, answers } = stateOf(run);
     expect([log.length, spaceTime.rows.length, spaceTime.lanes.length]).toEqual([120, 40, 6]);
@@ -48,7 +48,7 @@ describe('the state of the page', () => {
   });
 
   it('has an explanation with the words of its steps', () => {
-    const run = opened('supernode-lost-query');
+    const run = openScenario('supernode-lost-query');
     run.press('!', 'y');
     finishExplaining(run);
     const { diagram } = stateOf(run).explanation ?? {};

@@ -5,7 +5,7 @@ import { ThemeContext } from '../../tui/components/text.tsx';
 import { getTheme } from '../../tui/screen/theme.ts';
 import { withWords } from '../support/ui/frames.ts';
 
-export function drawn<Props extends object>(part: ComponentType<Props>, props: Props, columns: number): string {
+export function renderPart<Props extends object>(part: ComponentType<Props>, props: Props, columns: number): string {
   const box = createElement(Box, { flexDirection: 'column', width: columns }, createElement(part, props));
   const rows = renderToString(createElement(ThemeContext, { value: getTheme('dark') }, box), { columns }).split('\n');
   return rows.map(withWords).join('\n').trimEnd();

@@ -3,7 +3,7 @@ import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 import { drawPicture } from '../../../tui/picture/picture.ts';
 import type { Size } from '../../../tui/screen/surface.ts';
 import { systems } from '../sim/why.ts';
-import { keysOf, type Sitting, sit } from './dashboard.ts';
+import { type DashboardHarness, keysOf, openDashboard } from './dashboard.ts';
 
 export const SMALL = { columns: 80, rows: 24 };
 export const MIDDLE = { columns: 120, rows: 40 };
@@ -11,34 +11,34 @@ export const MIDDLE = { columns: 120, rows: 40 };
 export const at = (time: string) => ['g', ...keysOf(time), 'enter'];
 
 /** A dashboard with a shipped scenario, a file, or the text of a scenario. */
-export function opened(source: string, size: Size = MIDDLE, others = systems) {
+export function openScenario(source: string, size: Size = MIDDLE, others = systems) {
   const isText = source.includes('\n');
   const file = isText ? 'test.yaml' : source.endsWith('.yaml') ? source : `scenarios/${source}.yaml`;
   const loaded = loadScenario(isText ? source : readFileSync(file, 'utf8'), { file, systems: others });
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
-  const sitting = sit(loaded.plan, { scenario: loaded.scenario, size, colours: 'dark' });
-  const view = () => sitting.session.getSnapshot().view;
+  const harness = openDashboard(loaded.plan, { scenario: loaded.scenario, size, colours: 'dark' });
+  const view = () => harness.session.getSnapshot().view;
   return {
-    ...sitting,
+    ...harness,
     plan: loaded.plan,
-    moment: view,
-    picture: (room: Size = { columns: 110, rows: 30 }) => drawPicture(view(), sitting.dashboard.getSnapshot().ui, room),
+    view,
+    picture: (room: Size = { columns: 110, rows: 30 }) => drawPicture(view(), harness.dashboard.getSnapshot().ui, room),
     select(name: string) {
       const peer = view().peers.find((each) => each.name === name);
       if (peer === undefined) throw new Error(`there is no ${name}`);
-      sitting.session.act({ kind: 'select', peer: peer.address });
+      harness.session.act({ kind: 'select', peer: peer.address });
     },
     /** Steps forward until it is true. */
     stepUntil(isThere: () => boolean) {
       for (let steps = 0; !isThere(); steps++) {
         if (steps === 3000) throw new Error('it did not happen in 3,000 events');
-        sitting.press('right');
+        harness.press('right');
       }
     },
   };
 }
 
-export function finishExplaining({ session, clock }: Sitting): void {
+export function finishExplaining({ session, clock }: DashboardHarness): void {
   clock.passUntil(() => session.getSnapshot().explanation?.isFinal !== false);
 }
 
