@@ -1,5 +1,4 @@
 /** The command line: its help, its messages for invalid input, and its report of a bug. */
-
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { createProgram, reportError } from '../../cli/program.ts';
@@ -7,7 +6,7 @@ import { InternalError } from '../../cli/shell/errors.ts';
 import { processShell } from '../../cli/shell/shell.ts';
 import { inShell, sim } from '../support/cli/fake-shell.ts';
 import { withShell } from '../support/cli/outside.ts';
-import { compareTranscript } from './transcript.ts';
+import { compareTranscript, copiedFolder } from './transcript.ts';
 
 test('the help of each command', () => compareTranscript(`${import.meta.dirname}/testdata/help.txt`));
 
@@ -98,4 +97,27 @@ describe('what goes wrong in a run', () => {
       `This is a bug in Peerscope, not in the scenario:\n  oh\nPlease report it with the scenario and this message.\n${end}`,
     ]);
   });
+});
+
+const FEW = 'system: greeters\nnodes: 2\nduration: 3s\nnetwork: { latency: 10ms }\nexpect: [{ all are up: always }]\n';
+const env = copiedFolder({
+  'few.yaml': FEW,
+  'odd/list.yaml': '- a\n',
+  'odd/cut.yaml': 'system: [greeters\n',
+  'odd/empty.yaml': '',
+  'odd/short.yml': 'system: greeters\n',
+  'odd/folder.yaml/notes.txt': '',
+});
+
+test('arguments that are invalid or in conflict', () =>
+  compareTranscript(`${import.meta.dirname}/testdata/arguments.txt`, { env }));
+
+test('a run may stop at its very end', async () => {
+  expect((await sim(['few.yaml', '--until', '3s'], { env })).code).toBe(0);
+});
+
+test('each command is proposed after a typing mistake', async () => {
+  const { result: program } = await withShell((shell) => createProgram(shell, () => {}));
+  for (const name of [...program.commands.map((command) => command.name()), 'help'])
+    expect((await sim([`${name}x`], { env })).err).toContain(`did you mean the command "${name}"?`);
 });

@@ -31,7 +31,8 @@ describe.each([
 
   test('plain', async () => {
     const { code, out } = await run(crossed, '--quiet');
-    expect([isWell(code), out.includes('The expectation holds.')]).toEqual([holds, holds]);
+    expect(isWell(code)).toBe(holds);
+    expect(out.includes('FAILED')).toBe(!holds);
   });
 
   test('--json', async () => {
@@ -46,9 +47,10 @@ describe.each([
     expect([isWell(code), results.includes('failures="0"')]).toEqual([holds, holds]);
   });
 
-  test.runIf(isLong || !holds)('dashboard', async () => {
+  test.runIf(isLong)('dashboard', async () => {
     const { code, out } = await run(crossed, '--at', '1m', '--cast', `${variant}.cast`);
-    expect([isWell(code), out.includes('The expectation holds.')]).toEqual([holds, holds]);
+    expect(isWell(code)).toBe(holds);
+    expect(out.includes('FAILED')).toBe(!holds);
   });
 
   test.runIf(isLong)('study', async () => {

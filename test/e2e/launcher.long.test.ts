@@ -1,5 +1,4 @@
-/** The script `./peerscope`, started from other folders. */
-
+/** The script `./peerscope`, which starts the command in a clone. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -20,6 +19,20 @@ function started(cwd: string, command: string, args: readonly string[], path = '
 }
 
 describe('./peerscope', () => {
+  test('passes flags on, also those that npm would take', () => {
+    const { code, out } = started(root, './peerscope', [
+      'chord-ring',
+      '--until',
+      '1s',
+      '--strict',
+      '--seed',
+      '3',
+      '--json',
+    ]);
+    expect(code).toBeLessThan(2);
+    expect(JSON.parse(out).scenario).toMatchObject({ seed: '3', overrides: ['strict=true'] });
+  });
+
   test('reads and writes files from the folder of the user', () => {
     const args = ['ring.yaml', '--set', "title=it's $HOME", '--trace', 'ring.ndjson', '--quiet'];
     expect(started(join(folder, 'homework'), join(root, 'peerscope'), args)).toMatchObject({ code: 0, err: '' });

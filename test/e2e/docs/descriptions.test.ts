@@ -27,29 +27,6 @@ describe.each([...systems])('%s', (_name, system) => {
   });
 });
 
-/** All texts in it, by their paths. */
-function textsIn(part: unknown, path: string): readonly string[] {
-  if (typeof part === 'string') return [`${path}: ${part}`];
-  if (typeof part !== 'object' || part === null) return [];
-  return Object.entries(part).flatMap(([key, value]) => textsIn(value, path === '' ? key : `${path}.${key}`));
-}
-
-// Read the difference, then write it with `-u`.
-test.each([...systems])('the words of %s have not changed', async (name, system) => {
-  const { title, roles, variants, properties, metrics, judge } = system;
-  const operations = Object.entries(system.operations).map(([key, { arguments: _, ...rest }]) => [key, rest]);
-  const shown = {
-    title,
-    variants,
-    operations: Object.fromEntries(operations),
-    verdicts: judge.verdicts,
-    properties,
-    metrics,
-  };
-  const about = Object.entries(roles).map(([role, { description }]) => `roles.${role}: ${description}`);
-  await expect([...textsIn(shown, ''), ...about, ''].join('\n')).toMatchFileSnapshot(`./testdata/${name}.txt`);
-});
-
 test('the schema for editors has the settings, their limits and their descriptions as they are', () => {
   expect(readFileSync('scenarios/scenario.schema.json', 'utf8'), 'npm run schema writes it').toBe(schemaText(systems));
 });

@@ -1,37 +1,76 @@
-/** No flaw looks better than its cure: in each scenario whose head names the setting that mends its flaw. */
+/**
+ * The header comment of a scenario that shows a bug names its fix: "With `--set variant=hardened` …
+ * these expectations fail". An expectation that cannot fail proves nothing, so each such claim is run.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { systems } from '../../../protocols/registry.ts';
+import { Simulation } from '../../../sim/index.ts';
+import { reportOf } from '../../../sim/report/report.ts';
+import { expectsViolation } from '../../../sim/report/requirement.ts';
+import { loadText } from '../../support/load-text.ts';
 import { eachNth, isLong } from '../../support/long.ts';
 import { rightAnswers } from '../../support/protocols/right-answers.ts';
 
-/** These take several seconds each. */
-const LONG = ['chord-churn.yaml', 'supernode-hardened.yaml', 'superpeer-large.yaml'];
-const FOLDER = join(import.meta.dirname, '../../../scenarios');
+const scenarios = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
+  .map((file) => file.replaceAll('\\', '/'))
+  .filter((file) => file.endsWith('.yaml') && !file.startsWith('studies/'))
+  .sort()
+  .map((file) => {
+    const text = readFileSync(`scenarios/${file}`, 'utf8');
+    const header = text.split(/\n(?!#)/)[0].replace(/\n#\s*/g, ' ');
+    const showsBug = loadText(text, { systems }).plan.expect.some(({ requirement }) =>
+      expectsViolation(requirement.kind),
+    );
+    return { file, text, header, showsBug };
+  });
 
-/** The flawed run, and the mended one, as edits of the scenario. */
-interface Pair {
-  readonly file: string;
-  readonly text: string;
-  readonly flawed: readonly string[];
-  readonly mended: readonly string[];
+/** The results of the expectations with the first `--set` that the header names. */
+function runWithFix({ file, text, header }: (typeof scenarios)[number]) {
+  const edit = /`--set ([^`]+)`/.exec(header)?.[1];
+  if (edit === undefined) throw new Error(`the header of ${file} does not say which \`--set …\` fixes its bug`);
+  const simulation = new Simulation(loadText(text, { systems, overrides: [edit] }).plan);
+  simulation.run();
+  return reportOf(simulation, { title: '', file, overrides: [edit] }).expectations;
 }
 
-const pairs = readdirSync(FOLDER).flatMap((file): readonly Pair[] => {
-  if (!file.endsWith('.yaml') || (LONG.includes(file) && !isLong)) return [];
-  const text = readFileSync(join(FOLDER, file), 'utf8');
-  const [, edit] = /^#.*--set ((?:variant|traits\.\w+)=\w+)`/m.exec(text) ?? [];
-  if (edit === undefined) return [];
-  const isCure = edit !== 'variant=described';
-  return [{ file, text, flawed: isCure ? [] : [edit], mended: isCure ? [edit] : [] }];
+describe('with its fix, the bug does not occur', () => {
+  const withBug = scenarios.filter(({ showsBug }) => showsBug);
+
+  test('many scenarios show a bug', () => {
+    expect(withBug.length).toBeGreaterThan(10);
+  });
+
+  test.each(eachNth(10, withBug))('$file', (scenario) => {
+    const occurred = runWithFix(scenario).filter(
+      ({ requirement, result }) => expectsViolation(requirement) && result !== 'failed',
+    );
+    expect(occurred.map(({ text, finding }) => `${text}: ${finding}`)).toEqual([]);
+  });
 });
 
-test('the heads of the scenarios name many cures', () => {
-  expect(pairs.length).toBeGreaterThan(20);
+const claimsFailure = /`--set [^`]+`.*these expectations (then )?fail/;
+const others = scenarios.filter(({ showsBug, header }) => !showsBug && claimsFailure.test(header));
+
+test.each(eachNth(10, others))('$file fails as its header says', (scenario) => {
+  expect(runWithFix(scenario).map(({ result }) => result)).toContain('failed');
 });
 
-test.each(eachNth(3, pairs))('$file', ({ text, flawed, mended }) => {
-  const [flaw, cure] = [rightAnswers(text, flawed), rightAnswers(text, mended)];
-  // Where the flaw is not about answers, both are equal but for chance.
-  expect(cure.share).toBeGreaterThanOrEqual(flaw.share - 2 * Math.hypot(flaw.error, cure.error));
+describe('no bug gives more correct responses than its fix', () => {
+  const pairs = scenarios.flatMap(({ file, text }) => {
+    const [, edit] = /^#.*--set ((?:variant|traits\.\w+)=\w+)`/m.exec(text) ?? [];
+    if (edit === undefined || file.includes('/')) return [];
+    const isFix = edit !== 'variant=described';
+    return [{ file, text, withBug: isFix ? [] : [edit], withFix: isFix ? [edit] : [] }];
+  });
+
+  test('many headers name a variant or a trait', () => {
+    expect(pairs.length).toBeGreaterThan(20);
+  });
+
+  test.runIf(isLong).each(pairs)('$file', ({ text, withBug, withFix }) => {
+    const [bug, fix] = [rightAnswers(text, withBug), rightAnswers(text, withFix)];
+    // If the bug does not affect responses, both shares are equal but for chance.
+    expect(fix.share).toBeGreaterThanOrEqual(bug.share - 2 * Math.hypot(bug.error, fix.error));
+  });
 });

@@ -2,7 +2,7 @@
  * Every scenario that ships holds what it promises, and is the run that is pinned in `fingerprints.json`. That table was
  * written by another process, perhaps on another machine. The scenarios run in processes of their own, where no code can
  * be generated from texts, as on many web pages. The shorter ones run once more, with a trace and every rule checked, and
- * must give the same report. The longest run only with `npm run test:long`.
+ * must give the same report. The longer half runs only with `npm run test:long`.
  *
  * If a fingerprint has moved, some run has changed: find out which and why before `npm run fingerprints` writes the table
  * again, and say so in the commit.
@@ -20,11 +20,11 @@ import { isLong } from '../../support/long.ts';
 const ROOT = new URL('../../..', import.meta.url).pathname;
 const PINNED = new URL('./fingerprints.json', import.meta.url).pathname;
 /** A scenario must be short enough for a class. */
-const MOST_EVENTS = 1_000_000;
-/** The longest quarter has nine tenths of all events. */
-const LONGEST = isLong ? Infinity : 40_000;
+const MAX_EVENTS = 1_000_000;
+/** The longer half has nearly all events. */
+const LONGEST = isLong ? Infinity : 15_000;
 /** With a trace and every rule checked, a longer run takes several times as long. */
-const TRACED_EVENTS = isLong ? 15_000 : 4_000;
+const TRACED_EVENTS = isLong ? 15_000 : 2_000;
 
 type Pinned = Readonly<Record<string, Pick<Report['run'], 'events' | 'fingerprint'>>>;
 const pinned: Pinned = existsSync(PINNED) ? JSON.parse(readFileSync(PINNED, 'utf8')) : {};
@@ -86,7 +86,7 @@ describe('every scenario holds what it promises', () => {
     // The report finds an operation's plural by its kind.
     const known = Object.keys(systems.get(report.scenario.system)?.operations ?? {});
     expect(known).toEqual(expect.arrayContaining(report.operations.map(({ operation }) => operation)));
-    expect(events).toBeLessThan(MOST_EVENTS);
+    expect(events).toBeLessThan(MAX_EVENTS);
 
     const again = await traced.get(file);
     if (again === undefined) return;

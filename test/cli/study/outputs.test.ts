@@ -1,0 +1,157 @@
+/**
+ * What a study shows of its results: as text, tables, plots and a page. The files in `testdata/outputs/` are for readers too.
+ * `npx vitest run test/cli/study/outputs.test.ts -u` writes them again; look at the difference.
+ */
+
+import { join } from 'node:path';
+import { parseHTML } from 'linkedom';
+import { expect, test } from 'vitest';
+import { paletteFor } from '../../../cli/shell/terminal.ts';
+import { plotFile, plotName } from '../../../cli/study/plot-file.ts';
+import { reportHtml } from '../../../cli/study/report.ts';
+import { exitCodeFor } from '../../../cli/study/study.ts';
+import { differenceRows, estimateRows, runColumns } from '../../../cli/study/tables.ts';
+import { resultLines } from '../../../cli/study/text.ts';
+import packageJson from '../../../package.json' with { type: 'json' };
+import { csvText } from '../../../sim/report/csv.ts';
+import { buildPanels } from '../../../sim/study/panels.ts';
+import { withColourNames } from '../../support/cli/colours.ts';
+import { type NumbersOf, resultsOf } from '../../support/sim/study-results.ts';
+
+const OUTPUTS = join(import.meta.dirname, 'testdata/outputs');
+const terminal = { write: () => {}, isTerminal: true, columns: 80 };
+const coloured = paletteFor(terminal, true, {});
+const plain = paletteFor(terminal, false, {});
+
+/** The number in an edit such as `nodes=16`. */
+const numberIn = (set: string, path: string): number => Number.parseFloat(set.split(`${path}=`)[1] ?? '0');
+
+const latency: NumbersOf = (set, seed) => ({
+  values: {
+    'lookups latency mean': 1000 * (numberIn(set, 'nodes') + 10 * numberIn(set, 'network.loss') + seed),
+    'lookups wrong': numberIn(set, 'network.loss') / 100,
+    'lookups judged': 1000,
+  },
+});
+
+const endless: NumbersOf = (set, seed) =>
+  seed <= (set.includes('nodes=8') ? 1 : 5)
+    ? { values: {}, unended: ['convergence time'] }
+    : { values: { 'convergence time': 1e6 * seed } };
+
+const CASES: Readonly<Record<string, readonly [text: string, numbersOf: NumbersOf]>> = {
+  'two-factors': [
+    'vary: { nodes: [8, 16, 160], loss: { network.loss: [0%, 5%] } }\nrepeat: 3\nwarm-up: 1m\nmeasure: [lookups latency mean, lookups wrong]',
+    latency,
+  ],
+  'named-levels': [
+    `vary: { churn: { low: { churn.joins: 1/m }, high: { churn.joins: 1/s } }, nodes: [8, 9] }
+repeat: { until: 5%, at least: 2, at most: 3 }
+measure: time-outs`,
+    (set, seed) => ({ values: { 'time-outs': set.includes('1/s') ? 40 + seed : 12 } }),
+  ],
+  published: [
+    `source: A paper, table 2
+vary: { nodes: [8, 16, 32] }
+repeat: 2
+published:
+  - [nodes, path length, within, time-outs]
+  - [8, 2, 0.5, 0]
+  - [16, 3, [2.9, 4], 1]
+  - [32, 9, 10%, ~]`,
+    (set, seed) => ({
+      values: { 'path length': Math.log2(numberIn(set, 'nodes')) - 1 + seed / 10, 'time-outs': seed },
+    }),
+  ],
+  'did-not-end': ['vary: { nodes: [8, 16] }\nrepeat: 8\nmeasure: convergence time', endless],
+  'one-cell': ['repeat: 1\nmeasure: [lookups wrong, time-outs]', latency],
+  drawn: [
+    'design: { latin hypercube: 5 }\nvary: { network.loss: { from: 0%, to: 90% }, config.stabilize: { from: 1s, to: 9s } }\nrepeat: 2\nmeasure: time-outs',
+    (set, seed) => ({ values: { 'time-outs': Math.round(numberIn(set, 'network.loss')) + seed } }),
+  ],
+  shares: [
+    'vary: { nodes: [8, 16] }\nrepeat: 2\nmeasure: [path length = 0, path length = 1, path length = 2]',
+    (_, seed) => ({ values: { 'path length = 1': 0.5, 'path length = 2': 0.3 + seed / 10, 'path length count': 100 } }),
+  ],
+  logarithmic: [
+    'vary: { nodes: [8, 16, 32] }\nrepeat: 3\nplot: { scale: log }\nmeasure: [time-outs, path length]',
+    (set, seed) => ({
+      values: { 'time-outs': (numberIn(set, 'nodes') - 8) ** 3 * seed, 'path length': numberIn(set, 'nodes') * seed },
+    }),
+  ],
+  broken: [
+    'vary: { nodes: [8, 16] }\nrepeat: 4\nmeasure: time-outs',
+    (set, seed) => (seed > 1 ? { values: {}, broke: `rule ${seed} of ${set.at(-1)}` } : { values: { 'time-outs': 3 } }),
+  ],
+};
+
+test.each(Object.entries(CASES))('%s', async (name, [text, numbersOf]) => {
+  const results = resultsOf(text, numbersOf);
+  const columns = runColumns(results).map(({ name, type, data }) => `${name} (${type}): ${[...data].join(', ')}`);
+  const parts = [
+    withColourNames(resultLines(results, coloured, 80).join('\n')),
+    csvText(estimateRows(results)),
+    csvText(differenceRows(results)),
+    `${columns.join('\n')}\n`,
+    ...buildPanels(results).map((panel) => `${plotName(panel)}\n${outlinePlot(plotFile(panel))}\n`),
+    `The exit code is ${exitCodeFor(results)}.\n`,
+  ];
+  await expect(short(parts.join('\n'))).toMatchFileSnapshot(join(OUTPUTS, `${name}.txt`));
+});
+
+test.each(['two-factors', 'published', 'did-not-end', 'drawn'])('%s as a page', async (name) => {
+  const results = resultsOf(...CASES[name]);
+  const links = results.cells().map((_, cell) => `run.html#${cell}`);
+  const html = reportHtml({ results, links, code: 'c0de', style: '' }).replaceAll(packageJson.version, 'VERSION');
+  await expect(outlinePage(html)).toMatchFileSnapshot(join(OUTPUTS, `${name}.page.txt`));
+});
+
+test('the axis of a table has the room that the terminal leaves', () => {
+  const axisAt = (width: number) => {
+    const lines = resultLines(resultsOf(...CASES.published), plain, width);
+    const [least, , most] = lines.slice(lines.findIndex((line) => line.startsWith('  8 ')));
+    return most.indexOf('○') - least.indexOf('├') + 1;
+  };
+  expect([50, 80, 200].map(axisAt)).toEqual([11, 41, 60]);
+});
+
+/** A line for each group of labels or marks, with the marks' positions in whole pixels. */
+function outlinePlot(svg: string): string {
+  const groups = [...parseHTML(svg).document.querySelectorAll('g[aria-label]:not([aria-hidden])')];
+  const position = (mark: Element) =>
+    ['transform', 'd', 'cx', 'cy', 'x1', 'y1', 'y2']
+      .flatMap((name) =>
+        name === 'd' && mark.hasAttribute('transform') ? [] : (mark.getAttribute(name)?.match(/[\d.]+/g) ?? []),
+      )
+      .map((number) => Math.round(Number(number)))
+      .join(',');
+  return groups
+    .map((group) => {
+      const marks = [...group.children].map((mark) =>
+        mark.tagName.toLowerCase() === 'text' ? mark.textContent : position(mark),
+      );
+      return `  ${group.getAttribute('aria-label')}: ${marks.join(' | ')}`;
+    })
+    .join('\n');
+}
+
+/** A line for each block of text, row of a table and tooltip of a plot, with its links and classes. */
+function outlinePage(html: string): string {
+  const { body } = parseHTML(html).document;
+  for (const link of body.querySelectorAll('td a')) link.append(` (${link.getAttribute('href')})`);
+  for (const span of body.querySelectorAll('td [class], td[class]')) span.append(` <${span.className}>`);
+  const textOf = (element: Element) => {
+    if (element.matches('tr')) return [...element.children].map((cell) => cell.textContent).join(' | ');
+    const link = element.closest('a')?.getAttribute('href');
+    return link ? `${element.textContent} (${link})` : element.textContent;
+  };
+  const blocks = [...body.querySelectorAll('h1, h2, p, li, pre, figcaption, tr, svg title')];
+  return blocks.map((element) => `${element.tagName.toLowerCase()}: ${textOf(element)}\n`).join('');
+}
+
+/** Six digits are more than one can see. Only files of tables have carriage returns. */
+function short(text: string): string {
+  return text
+    .replaceAll('\r\n', '\n')
+    .replace(/\d+\.\d{4,}(e-\d+)?/g, (number) => String(Number(Number(number).toPrecision(6))));
+}
