@@ -81,8 +81,9 @@ export function intervalText(estimate: Estimate | null, scale: Scale): string {
   const { value, interval } = shown;
   if (interval === null || interval[0] === Number.POSITIVE_INFINITY) return valueOrNever(value * factor);
   const [low, high] = interval.map((end) => end * factor);
-  // Identical runs give no estimate of the variance.
-  if (low === high) return `${valueOrNever(value * factor)} in each run`;
+  // Identical runs give no estimate of the variance. Their differences may have rounding errors.
+  if (low === high || high - low < 1e-12 * Math.abs(value * factor))
+    return `${valueOrNever(value * factor)} in each run`;
   if (isMedian || unit === '%') return bracketText(value * factor, low, high);
   const decimals = decimalsOf((high - low) / 2);
   return `${(value * factor).toFixed(decimals)} ± ${((high - low) / 2).toFixed(decimals)}`;

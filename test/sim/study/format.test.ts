@@ -43,6 +43,10 @@ describe('results as text', () => {
     expect(intervalText(estimateWith({ mean: 0, low: -half, high: half }), PLAIN)).toBe(text);
   });
 
+  test('rounding errors in equal differences are no interval', () => {
+    expect(intervalText(computeEstimate(ofValues([4.1 - 2.1, 4.2 - 2.2])), PLAIN)).toBe('2 in each run');
+  });
+
   test.each([
     [{ p50: 3, p50Interval: null }, '3'],
     [{ p50: 3, p50Interval: [3, 3] }, '3 in each run'],
