@@ -66,5 +66,5 @@ async function passes(test: string, copy: string): Promise<boolean> {
 }
 
 function runInOrder(copy: string, files: readonly string[]): Promise<Outcome> {
-  return runTests(copy, [...files, '--bail=1', '--maxWorkers=1'], { PEERSCOPE_ORDER: files.join(' ') });
+  return runTests(copy, [...files, '--bail=1'], { PEERSCOPE_ORDER: files.join(' '), VITEST_MAX_WORKERS: '1' });
 }

@@ -20,6 +20,9 @@ export function copyProject(root: string): string {
   return copy;
 }
 
+/** Vitest's mode: all tests, or with `--short` those of `npm test`. */
+const MODE = process.argv.includes('--short') ? 'test' : 'all';
+
 export function runTests(
   copy: string,
   args: readonly string[],
@@ -29,7 +32,7 @@ export function runTests(
   const vitest = join(copy, 'node_modules/vitest/vitest.mjs');
   const child = spawn(
     process.execPath,
-    [vitest, 'run', '--mode=all', '--config=scripts/mutants/vitest.config.ts', ...args],
+    [vitest, 'run', `--mode=${MODE}`, '--config=scripts/mutants/vitest.config.ts', ...args],
     {
       cwd: copy,
       env: { ...process.env, ...env },

@@ -3,6 +3,7 @@
  * tests catch. It works on copies of the last commit. If you stop it, the same command continues.
  * With a higher `--limit`, it tries the survivors with more tests.
  * `--in tui,web` makes them in other folders, and `--tests test/tui,test/web` runs only those tests.
+ * `--short` runs only those of `npm test`.
  */
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -29,6 +30,7 @@ const { values, positionals } = parseArgs({
     // Tests in a browser wait most of the time, so more workers than cores can help.
     workers: { type: 'string', default: '2' },
     tests: { type: 'string', default: 'test/' },
+    short: { type: 'boolean', default: false },
   },
 });
 const count = Number(positionals[0] ?? 90);
@@ -36,7 +38,7 @@ const limitMs = 1000 * Number(values.limit);
 
 const root = process.cwd();
 const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).trim();
-const results = `out/mutants/${values.tests.replaceAll('/', '-')}`;
+const results = `out/mutants/${values.tests.replaceAll('/', '-')}${values.short ? 'short' : ''}`;
 const folder = `${results}/${commit}`;
 mkdirSync(folder, { recursive: true });
 const log = `${folder}/seed-${values.seed}-${values.in.replaceAll('/', '-')}.jsonl`;
