@@ -159,6 +159,7 @@ export default {
           'zod',
           'yaml',
           'fastest-levenshtein',
+          'fflate',
         ),
       },
     },
