@@ -1,4 +1,5 @@
 /** Downloads, and exports of the picture as SVG and PNG. */
+import { escapeText } from '../sim/base/escape.ts';
 
 export function download(name: string, content: Blob): void {
   const link = document.createElement('a');
@@ -29,7 +30,8 @@ svg{background:var(--ground);font-family:${getComputedStyle(drawing).fontFamily}
   const { ground } = document.documentElement.dataset;
   if (ground !== undefined) copy.dataset.ground = ground;
   addMessages(drawing, copy);
-  return { text: new XMLSerializer().serializeToString(copy), width, height };
+  // Labels have users' text, and XML has no way to write most control characters.
+  return { text: escapeText(new XMLSerializer().serializeToString(copy)), width, height };
 }
 
 /** Messages in flight are on a canvas above the picture. */

@@ -4,6 +4,7 @@
  */
 import * as Plot from '@observablehq/plot';
 import { parseHTML } from 'linkedom';
+import { escapeText } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import type { Factor, Level } from '../../sim/study/factors.ts';
 import { displayEstimate, heading, intervalText, numberText, withUnit } from '../../sim/study/format.ts';
@@ -82,7 +83,8 @@ export function renderFigure(panel: Panel, style: PlotStyle, links: readonly str
   element.removeAttribute('style');
   element.removeAttribute('class');
   for (const [key, value] of Object.entries(style.attributes)) element.setAttribute(key, value);
-  return element.outerHTML.replace(/<style>[^<]*<\/style>/, '');
+  // Names come from the user's file, and XML has no way to write most control characters.
+  return escapeText(element.outerHTML.replace(/<style>[^<]*<\/style>/, ''));
 }
 
 /** The part of `SVGElement` that linkedom implements. */

@@ -1,6 +1,7 @@
 /** A sequence diagram for Mermaid (https://mermaid.js.org), which GitHub and many editors draw. */
 
 import { countEach } from '../base/collections.ts';
+import { escapeLine } from '../base/escape.ts';
 import { formatDuration } from '../base/time.ts';
 import type { Address } from '../contract/protocol-types.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -108,5 +109,5 @@ function messageRow({ us, process, fact }: TimelineStep, context: TextContext): 
 /** Mermaid reads some characters as syntax or HTML, unless they are written as entity codes. */
 function escapeLabel(text: string): string {
   const short = text.length <= MAX_CHARACTERS ? text : `${text.slice(0, MAX_CHARACTERS)}…`;
-  return short.replace(/\s+/g, ' ').replace(/[#;<>&%{}]/g, (character) => `#${character.charCodeAt(0)};`);
+  return escapeLine(short.replace(/\s+/g, ' ')).replace(/[#;<>&%{}]/g, (character) => `#${character.charCodeAt(0)};`);
 }

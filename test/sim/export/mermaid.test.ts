@@ -39,14 +39,14 @@ describe('a diagram', () => {
   });
 
   test('has at most 60 characters of a text', () => {
-    const incidents = ['x'.repeat(57), 'x'.repeat(58), 'a \n b&'].map((label) => ({ us: SECOND, label }));
+    const incidents = ['x'.repeat(57), 'x'.repeat(58), 'a \n b&\u001b'].map((label) => ({ us: SECOND, label }));
     expect(diagramOf({ incidents, operations: [operationAt(0, 3)] }).lines.slice(1)).toEqual([
       '  participant p3 as greeter-3',
       '  Note over p3: 0us greet 1',
       '  Note over p3: 0us aborted',
       `  Note over p3,p3: 1s ${'x'.repeat(57)}`,
       `  Note over p3,p3: 1s ${'x'.repeat(57)}…`,
-      '  Note over p3,p3: 1s a b#38;',
+      '  Note over p3,p3: 1s a b#38;\\u001b',
     ]);
   });
 
