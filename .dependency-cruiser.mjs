@@ -156,6 +156,7 @@ export default {
           '@types/seedrandom',
           '@noble/hashes',
           '@rgrove/parse-xml',
+          'd3-dsv',
           'zod',
           'yaml',
           'fastest-levenshtein',
