@@ -1,3 +1,5 @@
+import { parseDocument } from 'yaml';
+
 /** Whether a version of Peerscope, such as `0.2.0`, comes before another one. */
 export function isEarlier(version: string, other: string): boolean {
   const [parts, others] = [version, other].map((text) => text.split('.').map((part) => Number.parseInt(part, 10)));
@@ -5,11 +7,27 @@ export function isEarlier(version: string, other: string): boolean {
   return index >= 0 && (parts[index] ?? 0) < others[index];
 }
 
-/** The first version in which scenarios have `version`, and in which some runs changed. */
-const WITH_VERSIONS = '0.4.0';
+/** The last version that changed runs. */
+const LAST_CORRECTED = '0.5.0';
+
+interface StoredRun {
+  readonly engine: string;
+  readonly scenario: { readonly text: string };
+  readonly overrides: readonly string[];
+}
 
 /** Adds a `version` override to a run of an earlier version, so that it replays unchanged. */
-export function pinVersion<T extends { readonly engine: string; readonly overrides: readonly string[] }>(run: T): T {
-  const { engine, overrides } = run;
-  return isEarlier(engine, WITH_VERSIONS) ? { ...run, overrides: [`version=${engine}`, ...overrides] } : run;
+export function pinVersion<T extends StoredRun>(run: T): T {
+  const { engine, scenario, overrides } = run;
+  const pin = `version=${engine}`;
+  // A submission is a copy of its lesson, which has the override already.
+  if (!isEarlier(engine, LAST_CORRECTED) || overrides.includes(pin)) return run;
+  return asksForEarlier(scenario.text, engine) ? run : { ...run, overrides: [pin, ...overrides] };
+}
+
+/** Whether the scenario's own `version` is even earlier. An override would replace it. */
+function asksForEarlier(scenario: string, engine: string): boolean {
+  if (!scenario.includes('version')) return false;
+  const version = parseDocument(scenario).get('version');
+  return typeof version === 'string' && isEarlier(version, engine);
 }

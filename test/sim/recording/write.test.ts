@@ -68,9 +68,14 @@ describe('a recording with one of everything', () => {
     expect(read(recordingText({ ...FULL, moments })).moments).toEqual(moments);
   });
 
-  test('of a version before 0.4.0 says so in its first edit', () => {
-    const overrides = (engine: string) => read(recordingText({ ...FULL, engine })).overrides;
-    expect([overrides('0.3.9'), overrides('0.4.0')]).toEqual([['version=0.3.9', 'nodes=3'], ['nodes=3']]);
+  test.each([
+    ['0.3.9', '', ['version=0.3.9', 'nodes=3']],
+    ['0.4.0', '', ['version=0.4.0', 'nodes=3']],
+    ['0.4.0', 'version: 0.3.0\n', ['nodes=3']],
+    ['0.5.0', '', ['nodes=3']],
+  ])('of version %s, whose scenario begins with %j, plays with the edits %j', (engine, start, overrides) => {
+    const scenario = { ...FULL.scenario, text: start + FULL.scenario.text };
+    expect(read(recordingText({ ...FULL, engine, scenario })).overrides).toEqual(overrides);
   });
 });
 
