@@ -3,6 +3,7 @@ import type { Observation } from '../contract/world.ts';
 import { Streams } from '../random/streams.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { type ContractViolation, ContractViolationError, callSystem, systemFrames } from './contract-violation.ts';
+import { ActiveFaults } from './environment/active-faults.ts';
 import { Environment } from './environment/environment.ts';
 import { Injections } from './environment/injections.ts';
 import { EVENTS, REPLY } from './event-kind.ts';
@@ -71,6 +72,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   readonly transport: Transport<P>;
   readonly machines: Machines<P>;
   readonly history: History<P>;
+  readonly activeFaults: ActiveFaults<P>;
   readonly environment: Environment<P>;
   readonly injections: Injections<P>;
   readonly measurements: Measurements<P>;
@@ -110,6 +112,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     this.transport = new Transport(this);
     this.machines = new Machines(this);
     this.history = new History(plan.system.judge, plan.measureFromUs, options.keepFirst);
+    this.activeFaults = new ActiveFaults(this);
     this.environment = new Environment(this);
     this.injections = new Injections(this);
     try {

@@ -34,7 +34,6 @@ function scenarioHandler(carryOut: Parameters<Engine['environment']['handle']>[1
   return (event, { environment }) => environment.handle(event, carryOut);
 }
 
-const onRestart = scenarioHandler(({ target, extra }, { actions }) => actions.onRestart(target, extra));
 const onAction = scenarioHandler(({ target }, { actions }) => actions.injectPlanned(target));
 const onActionEnd = scenarioHandler((event, { actions }) => actions.onEnd(event));
 const onChurn = scenarioHandler((event, { churn }) => churn.onChurn(event));
@@ -64,8 +63,8 @@ export const FAILURE = kind(8, 'failure', 'pair', (event, { transport }) => tran
 export const RETRANSMIT = kind(9, 'retransmit', 'pair', (event, { transport }) => transport.onRetransmit(event));
 /** An input that waited during a pause reaches its process. */
 export const HELD = kind(10, 'held', 'process', (event, { lifecycle }) => lifecycle.releaseHeld(event));
-/** A process restarts. */
-export const RESTART = kind(11, 'restart', 'process', onRestart);
+/** A crash ends: the process restarts, unless another fault keeps it down. */
+export const RESTART = kind(11, 'restart', 'process', onActionEnd);
 /** A timed action of the scenario starts. */
 export const ACTION = kind(12, 'action', 'scenario', onAction);
 /** A fault with a duration ends. */

@@ -11,10 +11,13 @@ export const crashHost = defineFault({
   inject: ({ who, restartAfterUs }, run) =>
     run.eachHost(
       who,
-      (process) => run.control.crashHost(process) || run.noChange(`host ${process.host} was already down`),
-      restartAfterUs,
+      (process) => run.start(process, restartAfterUs) || run.noChange(`host ${process.host} was already down`),
     ),
-  end: (process, control) => control.restartHost(process),
+  lasting: {
+    on: 'host',
+    apply: (active, process, control) =>
+      active.length > 0 ? control.crashHost(process) : control.restartHost(process),
+  },
   members: 'return',
 });
 

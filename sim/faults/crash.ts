@@ -11,10 +11,13 @@ export const crash = defineFault({
   inject: ({ who, restartAfterUs, guard }, run) =>
     run.eachProcess(who, (process) => {
       if (guard && !run.mayFail(process)) return run.noChange(`the failure guard protects ${process.name}`);
-      if (!run.control.crash(process)) return run.noChange(`${process.name} was not running`);
-      if (restartAfterUs !== null) run.restartAfter(process, restartAfterUs);
-      return true;
+      const hasStarted = process.status !== 'gone' && run.start(process, restartAfterUs);
+      return hasStarted || run.noChange(`${process.name} was not running`);
     }),
+  lasting: {
+    on: 'process',
+    apply: (active, process, control) => (active.length > 0 ? control.crash(process) : control.restart(process)),
+  },
   explored: 'crash',
   members: 'go',
 });
@@ -28,7 +31,9 @@ export const restart = defineFault({
   entry: ({ who }) => nodeFaultEntry(who),
   inject: ({ who }, run) =>
     run.eachProcess(who, (process) => {
-      if (run.control.restart(process)) return true;
+      // If its host is down, it now starts with the host.
+      const wasCrashed = run.isCrashed(process);
+      if (run.control.restart(process) || wasCrashed) return true;
       const { name, status, hostRecord } = process;
       const isHeldBack = status === 'down' && !hostRecord.up;
       return run.noChange(isHeldBack ? `host ${hostRecord.name} is down` : `${name} was not down but ${status}`);

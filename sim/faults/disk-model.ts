@@ -7,6 +7,17 @@ export interface DiskFault {
   readonly latencyUs: number | null;
 }
 
+/** A refused write cannot be lost, and a lost write cannot tear. */
+const PRECEDENCE = ['refused', 'lost', 'torn'] as const;
+
+/** The effect of overlapping faults: latencies add up. Null for a disk that works. */
+export function combineDiskFaults(faults: readonly DiskFault[]): DiskFault | null {
+  if (faults.length === 0) return null;
+  const writes = PRECEDENCE.find((kind) => faults.some((fault) => fault.writes === kind)) ?? null;
+  const latencyUs = faults.reduce((sum, fault) => sum + (fault.latencyUs ?? 0), 0);
+  return { writes, latencyUs: latencyUs === 0 ? null : latencyUs };
+}
+
 /** What the disk holds after a write. */
 export function afterWrite(fault: DiskFault | null, held: unknown, written: unknown): unknown {
   if (fault?.writes === 'lost') return held;

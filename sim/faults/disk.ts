@@ -4,6 +4,7 @@ import { refuse } from '../scenario/expectation.ts';
 import { durationText } from '../scenario/quantities.ts';
 import { selectorText } from '../scenario/selector.ts';
 import { settings, zPeriod } from '../scenario/units.ts';
+import { combineDiskFaults } from './disk-model.ts';
 import { defineFault } from './fault.ts';
 import { forText, nodeFaultEntry, nodes, processDuration } from './parts.ts';
 
@@ -33,7 +34,12 @@ export const disk = defineFault({
   },
   entry: ({ who, writes, latencyUs, forUs }) =>
     nodeFaultEntry(who, { writes, latency: latencyUs && durationText(latencyUs), for: forUs && durationText(forUs) }),
-  inject: ({ who, writes, latencyUs, forUs }, run) =>
-    run.eachProcess(who, (process) => run.control.setDisk(process, { writes, latencyUs }), forUs),
-  end: (process, control) => control.setDisk(process, null),
+  inject: ({ who, forUs }, run) => run.eachProcess(who, (process) => run.start(process, forUs)),
+  lasting: {
+    on: 'process',
+    apply(active, process, control) {
+      control.setDisk(process, combineDiskFaults(active.map(({ args }) => args)));
+      return true;
+    },
+  },
 });

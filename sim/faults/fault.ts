@@ -20,14 +20,30 @@ export interface Fault<Args> {
   entry(args: Args): unknown;
   /** Applies the fault. Returns how many processes, hosts or messages it changed at once. */
   inject(args: Args, run: FaultRun): number;
-  /** Ends what `eachProcess` or `eachHost` started. Returns whether that changed anything. */
-  end?(process: ProcessRecord, control: ProcessControl): boolean;
+  /** For a fault that `FaultRun.start` starts. */
+  readonly lasting?: Lasting<Args>;
   /** Its effect on one process in `check`. Without this, `check` does not support it. */
   readonly explored?: 'crash' | 'restart' | 'leave';
   /** For `shrink`: whether processes leave or return. */
   readonly members?: 'go' | 'return';
   /** Keys that `shrink` must not remove: without them the fault would be stronger. */
   readonly keeps?: readonly string[];
+}
+
+/** A kind of fault that lasts on a process or a host, and how several of them compose. */
+export interface Lasting<Args> {
+  readonly on: 'process' | 'host';
+  /**
+   * Gives the target the combined effect of its active faults of this kind. Called whenever one
+   * starts or ends. Returns false if the target was in that condition already.
+   * @param active oldest first; empty after the last has ended.
+   */
+  apply(active: readonly ActiveFault<Args>[], process: ProcessRecord, control: ProcessControl, nowUs: number): boolean;
+}
+
+export interface ActiveFault<Args> {
+  readonly args: Args;
+  readonly sinceUs: number;
 }
 
 /** Infers the type of the arguments from the schema. */
@@ -38,15 +54,21 @@ export function defineFault<Args>(fault: Fault<Args>): Fault<Args> {
 /** The part of the run that faults can use. */
 export interface FaultRun {
   readonly control: ProcessControl;
-  /** Calls `act` for each selected process, until `forUs` is over. Returns how many it changed. */
-  eachProcess(who: Selector, act: (process: ProcessRecord) => boolean, forUs?: number | null): number;
+  /** Calls `act` for each selected process. Returns how many it changed. */
+  eachProcess(who: Selector, act: (process: ProcessRecord) => boolean): number;
   /** The same, once for each host of the selected processes. */
-  eachHost(who: Selector, act: (process: ProcessRecord) => boolean, forUs?: number | null): number;
+  eachHost(who: Selector, act: (process: ProcessRecord) => boolean): number;
+  /**
+   * Adds this fault to the active faults of the process or its host, until `forUs` is over. Returns
+   * false if an earlier fault has the same effect for at least as long.
+   */
+  start(process: ProcessRecord, forUs: number | null): boolean;
+  /** Whether a crash of its own keeps the process down, even if its host is up. */
+  isCrashed(process: ProcessRecord): boolean;
   /** Records for the report why the fault changed nothing. */
   noChange(why: string): false;
   /** Whether the system's failure guard allows this process to crash or leave. */
   mayFail(process: ProcessRecord): boolean;
-  restartAfter(process: ProcessRecord, delayUs: number): void;
   /** The processes on each side now. `rest` means all that no side names. */
   sides(selectors: readonly Selector[]): readonly AddressSet[];
   /** Returns 0, because only affected messages count. @param why the report's text until then. */
@@ -60,7 +82,10 @@ export interface FaultRun {
   suppress(kind: 'deliver' | 'skip', number: number): boolean;
 }
 
-/** Actions on processes and hosts. Each returns whether it changed anything. */
+/**
+ * Actions on processes and hosts. Each returns whether it changed anything. `restart`, `resume` and
+ * `restartHost` end all active crashes, pauses or host crashes of their target.
+ */
 export interface ProcessControl {
   crash(process: ProcessRecord): boolean;
   restart(process: ProcessRecord): boolean;
@@ -72,7 +97,7 @@ export interface ProcessControl {
   /** Sets the clock of the process's host. @param rate 1 is the correct speed. */
   setClock(process: ProcessRecord, offsetUs: number, rate: number): void;
   /** @param fault null for a disk that works. */
-  setDisk(process: ProcessRecord, fault: DiskFault | null): boolean;
+  setDisk(process: ProcessRecord, fault: DiskFault | null): void;
 }
 
 /** An active fault of the network. */

@@ -10,12 +10,14 @@ export const pause = defineFault({
   label: ({ who, forUs }) => `pause ${selectorText(who)}${forText(forUs)}`,
   entry: ({ who, forUs }) => nodeFaultEntry(who, { for: forUs && durationText(forUs) }),
   inject: ({ who, forUs }, run) =>
-    run.eachProcess(
-      who,
-      (process) => run.control.pause(process) || run.noChange(`${process.name} was not running`),
-      forUs,
-    ),
-  end: (process, control) => control.resume(process),
+    run.eachProcess(who, (process) => {
+      if (!process.live) return run.noChange(`${process.name} was not running`);
+      return run.start(process, forUs) || run.noChange(`${process.name} was already paused`);
+    }),
+  lasting: {
+    on: 'process',
+    apply: (active, process, control) => (active.length > 0 ? control.pause(process) : control.resume(process)),
+  },
 });
 
 export const resume = defineFault({

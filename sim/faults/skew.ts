@@ -4,16 +4,19 @@ import { refuse } from '../scenario/expectation.ts';
 import { durationText } from '../scenario/quantities.ts';
 import { selectorEntry, selectorText } from '../scenario/selector.ts';
 import { settings, zSignedDuration } from '../scenario/units.ts';
-import { defineFault } from './fault.ts';
+import { type ActiveFault, defineFault } from './fault.ts';
 import { forText, nodes, processDuration, withoutDefaults } from './parts.ts';
+
+/** Also for the sum of overlapping drifts, so that a clock never stops. */
+const MAX_DRIFT_PPM = 500_000;
 
 const clock = settings({
   nodes,
   by: zSignedDuration.optional().describe('The clock jumps by this duration.'),
   drift: z
     .number()
-    .min(-500_000)
-    .max(500_000)
+    .min(-MAX_DRIFT_PPM)
+    .max(MAX_DRIFT_PPM)
     .optional()
     .describe('The clock runs fast (positive) or slow, in microseconds per second (parts per million).'),
   for: processDuration,
@@ -35,17 +38,32 @@ export const skew = defineFault({
     nodes: selectorEntry(who),
     ...withoutDefaults({ by: durationText(offsetUs), drift: driftPpm, for: forUs && durationText(forUs) }),
   }),
-  inject: ({ who, offsetUs, driftPpm, forUs }, run) =>
-    run.eachHost(
-      who,
-      (process) => {
-        run.control.setClock(process, offsetUs, 1 + driftPpm / 1e6);
-        return true;
-      },
-      forUs,
-    ),
-  end(process, control) {
-    control.setClock(process, 0, 1);
-    return true;
+  inject: ({ who, forUs }, run) => run.eachHost(who, (process) => run.start(process, forUs)),
+  lasting: {
+    on: 'host',
+    apply(active, process, control, nowUs) {
+      const { offsetUs, driftPpm } = combineSkews(active, nowUs);
+      control.setClock(process, offsetUs, 1 + driftPpm / 1e6);
+      return true;
+    },
   },
 });
+
+interface Skew {
+  readonly offsetUs: number;
+  readonly driftPpm: number;
+}
+
+/** The error of a clock now: the sum of all jumps, and of what it has drifted since each began. */
+function combineSkews(active: readonly ActiveFault<Skew>[], nowUs: number): Skew {
+  let offsetUs = 0;
+  let driftPpm = 0;
+  let sumPpm = 0;
+  for (const [index, { args, sinceUs }] of active.entries()) {
+    sumPpm += args.driftPpm;
+    driftPpm = Math.max(-MAX_DRIFT_PPM, Math.min(sumPpm, MAX_DRIFT_PPM));
+    const untilNextUs = (active[index + 1]?.sinceUs ?? nowUs) - sinceUs;
+    offsetUs += args.offsetUs + (untilNextUs * driftPpm) / 1e6;
+  }
+  return { offsetUs, driftPpm };
+}

@@ -8,6 +8,7 @@ import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Participant, System, Traits } from '../contract/system.ts';
 import type { FaultAction } from '../faults/kinds.ts';
 import type { Distribution } from '../random/distributions.ts';
+import type { EngineCorrection } from './corrections.ts';
 import type { Selector } from './selector.ts';
 
 export type { Selector, SelectorTerm } from './selector.ts';
@@ -47,6 +48,8 @@ export interface Plan<P extends ProtocolTypes = ProtocolTypes> {
   readonly measureFromUs: number;
   /** The files that the scenario names. */
   readonly files?: readonly ReadFile[];
+  /** The corrections that came after the scenario's `version`. The run is made without them. */
+  readonly uncorrected?: readonly EngineCorrection[];
 }
 
 export interface ReadFile {

@@ -1,15 +1,16 @@
-import type { Address, Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { Cut, Degradation, FaultRun, ProcessControl, Unnumbered } from '../../faults/fault.ts';
 import { FAULTS } from '../../faults/kinds.ts';
 import type { AddressSet } from '../../scenario/address-set.ts';
 import type { Action, FaultRate, Selector, TimedAction } from '../../scenario/plan.ts';
 import { callSystem } from '../contract-violation.ts';
-import { ACTION, ACTION_END, FAULT_RATE, isMessage, RESTART } from '../event-kind.ts';
+import { ACTION, ACTION_END, FAULT_RATE, isMessage } from '../event-kind.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
 import type { SnapshotOf } from '../part.ts';
 import { EnginePart } from '../part.ts';
 import type { ProcessRecord } from '../processes/process-record.ts';
-import { drawAny, matches, resolve, resolveSides } from '../processes/selection.ts';
+import { resolve, resolveSides } from '../processes/selection.ts';
+import type { ListedFault } from './active-faults.ts';
 import { scheduleArrival } from './sampling.ts';
 
 /** How often a fault fired, and what it changed. A fault that changed nothing tested nothing. */
@@ -31,14 +32,6 @@ export interface FaultTally {
   why: string | null;
 }
 
-/** The payload of the event that ends a fault. */
-interface FaultEnd {
-  readonly id: number;
-  readonly kind: string;
-  /** The process or host of the fault; null for a fault of the network. */
-  readonly target: string | null;
-}
-
 /**
  * Carries out the scenario's actions (faults, membership changes, operations and steps) and counts
  * what they change. The faults themselves are in `sim/faults`; this class is their `FaultRun`.
@@ -48,31 +41,21 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
   private readonly plan = this.engine.plan;
   /** One for each action, then one for each fault rate, then one for each injection. */
   readonly tallies = [...this.plan.actions, ...this.plan.faultRates].map(createTally);
-  /** The action that is being injected: its kind, its tally, and the tally's index. */
-  private kind = '';
+  /** The action that is being injected, its tally, and the tally's index. */
+  private action!: Action;
   private tally!: FaultTally;
   private fault = -1;
+  /** The id of the next fault of the network. */
   private nextId = 1;
-  /** The id of the next fault to end, by kind and by process or host. */
-  private endings = new Map<string, number>();
-  /** The processes of each service manager; `any` is already drawn. */
-  private supervised: readonly Selector[] = [];
 
   begin(): void {
     const { engine, plan } = this;
-    this.supervised = plan.supervise.map(({ who }) => drawAny(who, engine.members, engine.streams.faults));
     plan.actions.forEach((timed, index) => {
       if (timed.afterEvent === null) engine.schedule(timed.atUs, ACTION, index, -1, 0, null);
     });
     plan.faultRates.forEach((rate, index) => {
       this.scheduleFaultRate(index, rate, rate.fromUs);
     });
-  }
-
-  /** Schedules a restart if the crashed process has a service manager. */
-  crashed(process: ProcessRecord<P>): void {
-    const manager = this.supervised.findIndex((who) => matches(process, who, this.engine.members));
-    if (manager >= 0) this.restartAfter(process, this.plan.supervise[manager].afterUs);
   }
 
   /** Carries out one of the plan's actions, by its index. */
@@ -89,7 +72,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
   }
 
   private inject(action: Action, tally: FaultTally, fault: number): void {
-    this.kind = action.kind;
+    this.action = action;
     this.tally = tally;
     this.fault = fault;
     if (this.engine.environment.isSkipping) {
@@ -124,16 +107,22 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
 
   // --- For faults ---
 
-  eachProcess(who: Selector, act: (process: ProcessRecord) => boolean, forUs: number | null = null): number {
-    const hasChanged = (process: ProcessRecord) =>
-      act(process) && this.scheduleEnd(forUs, process, String(process.address));
-    return this.select(who).filter(hasChanged).length;
+  eachProcess(who: Selector, act: (process: ProcessRecord) => boolean): number {
+    return this.select(who).filter(act).length;
   }
 
-  eachHost(who: Selector, act: (process: ProcessRecord) => boolean, forUs: number | null = null): number {
+  eachHost(who: Selector, act: (process: ProcessRecord) => boolean): number {
     const hosts = new Set<string>();
     const processes = this.select(who).filter(({ host }) => !hosts.has(host) && hosts.add(host));
-    return processes.filter((process) => act(process) && this.scheduleEnd(forUs, process, process.host)).length;
+    return processes.filter(act).length;
+  }
+
+  start({ address }: ProcessRecord, forUs: number | null): boolean {
+    return this.engine.activeFaults.start(this.action, this.engine.processes[address], forUs);
+  }
+
+  isCrashed(process: ProcessRecord): boolean {
+    return this.engine.activeFaults.isCrashed(process);
   }
 
   private select(who: Selector): readonly ProcessRecord[] {
@@ -149,10 +138,6 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
 
   mayFail(process: ProcessRecord): boolean {
     return this.engine.lifecycle.mayFail(process);
-  }
-
-  restartAfter(process: ProcessRecord, delayUs: number): void {
-    this.engine.schedule(delayUs, RESTART, process.address, -1, process.incarnation, null);
   }
 
   sides(selectors: readonly Selector[]): readonly AddressSet[] {
@@ -171,10 +156,10 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
 
   /** Counts no change yet: only affected messages count. */
   private startNetworkFault(forUs: number | null, why: string): number {
-    const ending: FaultEnd = { id: this.nextId++, kind: this.kind, target: null };
+    const id = this.nextId++;
     this.tally.lasts = true;
     this.tally.why ??= why;
-    if (forUs !== null) this.engine.schedule(forUs, ACTION_END, -1, -1, 0, ending);
+    if (forUs !== null) this.engine.schedule(forUs, ACTION_END, -1, -1, 0, id);
     this.engine.recordDisturbance();
     return 0;
   }
@@ -212,34 +197,12 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     tally.why = null;
   }
 
-  /**
-   * Schedules the end of the fault. A later fault of the same kind on the same target supersedes
-   * it.
-   */
-  private scheduleEnd(forUs: number | null, { address }: ProcessRecord, where: string): true {
-    const key = `${this.kind} ${where}`;
-    this.endings.delete(key);
-    if (forUs !== null) {
-      const ending: FaultEnd = { id: this.nextId++, kind: this.kind, target: key };
-      this.endings.set(key, ending.id);
-      this.engine.schedule(forUs, ACTION_END, address, -1, 0, ending);
-    }
-    return true;
-  }
-
+  /** The payload is the id of a fault of the network, or the fault of the process `target`. */
   onEnd({ target, payload }: Pick<ScheduledEvent, 'target' | 'payload'>): void {
-    const { id, kind, target: key } = payload as FaultEnd;
-    const { engine, endings } = this;
-    const changes =
-      key === null
-        ? engine.network.end(id)
-        : endings.get(key) === id && endings.delete(key) && FAULTS[kind].end?.(engine.processes[target], this.control);
-    if (changes) engine.recordDisturbance();
-  }
-
-  onRestart(address: Address, incarnation: number): void {
-    const process = this.engine.processes[address];
-    if (process.incarnation === incarnation && this.engine.lifecycle.restart(process)) this.engine.recordDisturbance();
+    const { network, activeFaults, processes } = this.engine;
+    const hasChanged =
+      target < 0 ? network.end(payload as number) : activeFaults.end(payload as ListedFault, processes[target]);
+    if (hasChanged) this.engine.recordDisturbance();
   }
 
   private joinMany(args: Readonly<Record<string, unknown>>, count: number): number {
@@ -315,15 +278,14 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
   }
 
   snapshot() {
-    const { tallies, nextId, endings } = this;
-    return { tallies: tallies.map((tally) => ({ ...tally })), nextId, endings: new Map(endings) };
+    const { tallies, nextId } = this;
+    return { tallies: tallies.map((tally) => ({ ...tally })), nextId };
   }
 
   restore(state: SnapshotOf<Actions<P>>): void {
     this.tallies.length = 0;
     for (const tally of state.tallies) this.tallies.push({ ...tally });
     this.nextId = state.nextId;
-    this.endings = new Map(state.endings);
   }
 }
 

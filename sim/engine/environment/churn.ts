@@ -208,7 +208,9 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
     const churn = this.plan.churn[index];
     if (engine.environment.isSkipping || this.countMembers(index) <= churn.keep) return false;
     if (churn.guard && !engine.lifecycle.mayFail(process)) return false;
-    const removed = crashes ? engine.lifecycle.crash(process) : engine.lifecycle.askToLeave(process);
+    const removed = crashes
+      ? process.live && engine.activeFaults.start({ kind: 'crash' }, process, null)
+      : engine.lifecycle.askToLeave(process);
     if (removed) this.recordChange(index, crashes ? 'crashes' : 'leaves', process);
     return removed;
   }

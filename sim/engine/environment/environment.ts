@@ -29,6 +29,7 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   begin(): void {
+    this.engine.activeFaults.begin();
     this.actions.begin();
     this.churn.begin();
     this.workloads.begin();

@@ -106,6 +106,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     const { engine } = this;
     const { membership } = engine.plan.system;
     const canStart = process.status === 'down' || (process.status === 'gone' && returns);
+    engine.activeFaults.clear('crash', process);
     if (!canStart || !process.hostRecord.up) return false;
     this.startAgain(process, membership.reboot?.(engine.world, process, engine.streams.faults) ?? process.boot);
     return true;
@@ -113,6 +114,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
 
   private startAgain(process: ProcessRecord<P>, boot: P['Boot']): ProcessRecord<P> {
     this.end(process, 'gone');
+    this.engine.activeFaults.clear('crash', process);
     process.boot = boot;
     if (this.engine.freeze) deepFreeze(boot);
     this.start(process);
@@ -123,7 +125,6 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
   crash(process: ProcessRecord<P>): boolean {
     if (!process.live) return false;
     this.end(process, 'down');
-    this.engine.environment.actions.crashed(process);
     return true;
   }
 
@@ -142,6 +143,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     // An earlier effect of the same step may have ended it.
     if (!process.live) return;
     engine.members.ended(process, status, engine.nowUs);
+    engine.activeFaults.clear('pause', process);
     engine.timers.clear(process.address);
     this.dropHeld(process);
     engine.transport.ended(process);
@@ -167,6 +169,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
 
   resume(process: ProcessRecord<P>): boolean {
     if (process.status !== 'paused') return false;
+    this.engine.activeFaults.clear('pause', process);
     process.status = 'up';
     if (process.held?.length === 0) process.held = null;
     else this.scheduleHeld(process);
@@ -228,7 +231,10 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     const host = process.hostRecord;
     if (host.up) return false;
     host.up = true;
-    for (const address of host.processes) this.restart(this.engine.processes[address], false);
+    const { activeFaults, processes } = this.engine;
+    activeFaults.clear('crashHost', process);
+    for (const address of host.processes)
+      if (!activeFaults.isCrashed(processes[address])) this.restart(processes[address], false);
     return true;
   }
 
@@ -236,8 +242,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     this.engine.members.setClock(process, this.engine.nowUs, offsetUs, rate);
   }
 
-  setDisk(process: ProcessRecord<P>, fault: DiskFault | null): boolean {
+  setDisk(process: ProcessRecord<P>, fault: DiskFault | null): void {
     process.disk = fault;
-    return true;
   }
 }

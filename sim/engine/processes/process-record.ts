@@ -5,13 +5,18 @@ import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { ProcessStatus, ProcessView } from '../../contract/world.ts';
 import type { DiskFault } from '../../faults/disk-model.ts';
 import type { Stream } from '../../random/stream.ts';
+import type { ListedFault } from '../environment/active-faults.ts';
 import type { SnapshotOf } from '../part.ts';
+
+const NO_FAULTS: readonly ListedFault[] = [];
 
 /** A computer with its own clock, on which processes run. */
 export class Host {
   readonly name: string;
   /** Replaced, not changed: `push` reserves memory for 17 items, and most hosts need one. */
   processes: readonly Address[];
+  /** Its active faults, from which `up` and its clock follow. Replaced, not changed. */
+  faults = NO_FAULTS;
   up = true;
   /** Whether its clock differs from virtual time. */
   skewed = false;
@@ -116,6 +121,8 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
   readonly hostRecord: Host;
   status: ProcessStatus = 'down';
   durable: P['Durable'] | null = null;
+  /** Its active faults: crashes, pauses and those of its disk. Replaced, not changed. */
+  faults = NO_FAULTS;
   /** Null if its disk works. It stays after a crash. */
   disk: DiskFault | null = null;
   /** Whether it waits for a slow disk. Its inputs wait too. */
@@ -214,15 +221,16 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
       fields: { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex, stream },
       stream: stream?.snapshot() ?? null,
       held: this.held?.slice() ?? null,
+      faults: this.faults,
       disk: this.disk,
       isWriting: this.isWriting,
     };
   }
 
-  restore({ fields, stream, held, disk, isWriting }: SnapshotOf<ProcessRecord<P>>): void {
+  restore({ fields, stream, held, faults, disk, isWriting }: SnapshotOf<ProcessRecord<P>>): void {
     // On another branch, this address may have belonged to another process.
     this.table.add(this);
-    Object.assign(this, fields, { disk, isWriting });
+    Object.assign(this, fields, { faults, disk, isWriting });
     this.held = held?.slice() ?? null;
     if (stream !== null) this.stream?.restore(stream);
   }

@@ -2,6 +2,7 @@ import { formatDuration } from '../../base/time.ts';
 import type { Traits } from '../../contract/system.ts';
 import { SetupError, type System } from '../../contract/system.ts';
 import { MAX_SAMPLES } from '../bounds.ts';
+import { ENGINE_CORRECTIONS, type EngineCorrection } from '../corrections.ts';
 import { operationArguments, type WorkloadSettings } from '../language/activity.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Plan, WorkloadPlan } from '../plan.ts';
@@ -52,7 +53,13 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     ...(settings.sample === undefined ? {} : { sampleUs: settings.sample }),
     measureFromUs: draft.instant(['measure', 'from'], settings.measure.from),
   });
-  return draft.files.length === 0 ? plan : { ...plan, files: draft.files };
+  const corrections = Object.keys(ENGINE_CORRECTIONS) as EngineCorrection[];
+  const uncorrected = corrections.filter((name) => draft.isBefore(ENGINE_CORRECTIONS[name].since));
+  return {
+    ...plan,
+    ...(draft.files.length === 0 ? {} : { files: draft.files }),
+    ...(uncorrected.length === 0 ? {} : { uncorrected }),
+  };
 }
 
 function buildConfiguration(

@@ -69,7 +69,7 @@ describe('a clock', () => {
       skew(3, 0, { offsetUs: 2 * S, forUs: 4 * S }),
       ...[2, 4, 6, 8].map((seconds) => doing(seconds * S, 0, [])),
     ]);
-    expect(logOf(simulation, 0).slice(1)).toEqual(['3.000 do', '6.000 do', '8.000 do', '8.000 do']);
+    expect(logOf(simulation, 0).slice(1)).toEqual(['3.000 do', '7.000 do', '8.000 do', '8.000 do']);
   });
 
   test('belongs to the host: all its processes use it, and the fault counts the host once', () => {

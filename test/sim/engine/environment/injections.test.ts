@@ -55,10 +55,9 @@ describe('injections', () => {
     };
     simulation.inject(crash, 'crash');
     expect(simulation.finished).toBe(false);
-    simulation.inject({ ...crash, restartAfterUs: null }, 'again');
     simulation.run();
     expect(simulation.finished).toBe(true);
-    // The second crash found no process running, and the restarts of the first came at that same last instant.
+    // The restarts came at that same last instant.
     expect(simulation.nowUs).toBe(1_500_000);
     const live = [0, 1, 2, 3].filter((address) => simulation.world.alive(address));
     expect(live).toEqual([0, 1, 2, 3]);

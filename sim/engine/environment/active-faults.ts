@@ -1,0 +1,100 @@
+import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { ActiveFault, Lasting } from '../../faults/fault.ts';
+import { FAULTS } from '../../faults/kinds.ts';
+import type { Selector } from '../../scenario/plan.ts';
+import { ACTION_END, RESTART } from '../event-kind.ts';
+import { EnginePart } from '../part.ts';
+import type { ProcessRecord } from '../processes/process-record.ts';
+import { drawAny, matches } from '../processes/selection.ts';
+
+/** An entry in the list of a process or host. */
+export interface ListedFault extends ActiveFault<{ readonly kind: string }> {
+  /** Infinity if only another action ends it. */
+  readonly untilUs: number;
+}
+
+/**
+ * Faults that last on a process or a host. Each target has a list of its active faults, which is
+ * part of its checkpoint. Whenever the list changes, the kind of fault computes the target's
+ * condition from all its entries (`Lasting.apply`). So no fault has to undo anything, and the end
+ * of one leaves the others as they would be alone. The network has such lists too.
+ */
+export class ActiveFaults<P extends ProtocolTypes> extends EnginePart<P> {
+  /**
+   * If false, a fault of a disk or clock replaces the earlier one, a second pause or crash is
+   * ignored, and a host restarts all its crashed processes.
+   */
+  private readonly composes = !this.engine.plan.uncorrected?.includes('faultsCompose');
+  /** The processes of each service manager; `any` is already drawn. */
+  private supervised: readonly Selector[] = [];
+
+  begin(): void {
+    const { plan, members, streams } = this.engine;
+    this.supervised = plan.supervise.map(({ who }) => drawAny(who, members, streams.faults));
+  }
+
+  /** @returns false if it adds nothing: an earlier fault has its effect for at least as long. */
+  start(args: { readonly kind: string }, process: ProcessRecord<P>, forUs: number | null): boolean {
+    const { engine } = this;
+    const { kind } = args;
+    const earlier = this.composes ? this.of(kind, process) : [];
+    const started = { args, sinceUs: engine.nowUs };
+    const hasChanged = this.apply(kind, process, [...earlier, started]);
+    // A crash ends with the first restart: that of a service manager, or its own.
+    const delaysUs = [kind === 'crash' ? this.supervisorDelayUs(process) : null, forUs].filter((us) => us !== null);
+    const fault = { ...started, untilUs: engine.nowUs + Math.min(...delaysUs) };
+    const extendsEffect = this.composes && earlier.every(({ untilUs }) => untilUs < fault.untilUs);
+    if (!hasChanged && !extendsEffect) return false;
+    this.replace(kind, process, [...earlier, fault]);
+    const [event, extra] = kind === 'crash' ? [RESTART, process.incarnation] : [ACTION_END, 0];
+    for (const us of delaysUs) engine.schedule(us, event, process.address, -1, extra, fault);
+    return true;
+  }
+
+  /** The time of a fault is over. @returns whether that changed anything. */
+  end(fault: ListedFault, process: ProcessRecord<P>): boolean {
+    const { kind } = fault.args;
+    const active = this.of(kind, process);
+    if (!active.includes(fault)) return false;
+    const others = active.filter((each) => each !== fault);
+    this.replace(kind, process, others);
+    return this.apply(kind, process, others);
+  }
+
+  /** Forgets all faults of this kind, whose effect something else has ended. */
+  clear(kind: string, process: ProcessRecord<P>): void {
+    if (targetOf(kind, process).faults.length > 0) this.replace(kind, process, []);
+  }
+
+  /** Whether a crash of its own keeps the process down, even if its host is up. */
+  isCrashed(process: ProcessRecord): boolean {
+    return this.composes && this.of('crash', process).length > 0;
+  }
+
+  private of(kind: string, process: ProcessRecord): readonly ListedFault[] {
+    return targetOf(kind, process).faults.filter(({ args }) => args.kind === kind);
+  }
+
+  private replace(kind: string, process: ProcessRecord, faults: readonly ListedFault[]): void {
+    const target = targetOf(kind, process);
+    target.faults = [...target.faults.filter(({ args }) => args.kind !== kind), ...faults];
+  }
+
+  private apply(kind: string, process: ProcessRecord, active: readonly ActiveFault<unknown>[]): boolean {
+    return lastingOf(kind).apply(active, process, this.engine.lifecycle, this.engine.nowUs);
+  }
+
+  private supervisorDelayUs(process: ProcessRecord<P>): number | null {
+    const { members, plan } = this.engine;
+    const manager = this.supervised.findIndex((who) => matches(process, who, members));
+    return manager < 0 ? null : plan.supervise[manager].afterUs;
+  }
+}
+
+function lastingOf(kind: string): Lasting<unknown> {
+  return FAULTS[kind].lasting as Lasting<unknown>;
+}
+
+function targetOf(kind: string, process: ProcessRecord): { faults: readonly ListedFault[] } {
+  return lastingOf(kind).on === 'host' ? process.hostRecord : process;
+}
