@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { ringSize } from '../../../protocols/chord/identifiers.ts';
 import { isLong } from '../../support/long.ts';
-import { Script } from './script.ts';
+import { Ring } from './ring.ts';
 
 /**
  * Hops to a key at this distance in nodes: one if the successor list spans it, else one to the farthest finger before
@@ -20,16 +20,16 @@ function hops(distance: number, listed: number): number {
 function measured(nodes: number, idBits: number, listed: number, routing: string): number {
   const spacing = nodes === 1600 ? 1 : ringSize(idBits) / nodes;
   const ids = Array.from({ length: nodes }, (_, i) => i * spacing);
-  const script = Script.still('paper', idBits, ids, { successors: listed, resolve: 'list', routing });
+  const ring = Ring.manual('paper', idBits, ids, { successors: listed, resolve: 'list', routing });
   for (let i = 1; i <= nodes; i++) {
     const key = (i * spacing) % ringSize(idBits);
-    script.simulation.inject(
+    ring.simulation.inject(
       { kind: 'operation', name: 'lookup', node: [{ kind: 'name', name: '0' }], arguments: { key } },
       'lookup',
     );
   }
-  script.simulation.runUntil(script.simulation.nowUs + 1);
-  const { history } = script.simulation;
+  ring.simulation.runUntil(ring.simulation.nowUs + 1);
+  const { history } = ring.simulation;
   expect(history.map((record) => record.judgement?.verdict)).toEqual(history.map(() => 'correct'));
   expect(history.length).toBe(nodes);
   let sum = 0;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isOther, isUsable, sameList, samePeer } from '../../../protocols/chord/state.ts';
-import { p } from './conversation.ts';
+import { p } from './peers.ts';
 
 test('peers are the same if their fields are; padding differs by identifier', () => {
   expect([samePeer({ ...p(1) }, p(1)), samePeer(null, null), samePeer(p(-1), p(-1))]).toEqual([true, true, true]);

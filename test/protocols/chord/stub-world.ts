@@ -7,7 +7,7 @@ import { blankState, EMPTY_DIRECTORY, type PeerState } from '../../../protocols/
 import type { Boot, ChordTypes, ChordWorld, Operation, Outcome, Route } from '../../../protocols/chord/types.ts';
 import { type OperationRecord, type ProcessView, planOf, SECOND } from '../../../sim/index.ts';
 import type { Parts } from '../../support/protocols/runs.ts';
-import { files, p, type Tables, withTables } from './conversation.ts';
+import { files, p, type Tables, withTables } from './peers.ts';
 
 type Process = ProcessView<ChordTypes>;
 export type GivenPeer = Tables & Partial<Pick<Process, 'status' | 'name' | 'host' | 'startedAtUs' | 'stoppedAtUs'>>;

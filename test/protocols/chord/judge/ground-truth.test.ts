@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findPrincipals } from '../../../../protocols/chord/judge/ground-truth.ts';
-import { p } from '../conversation.ts';
+import { p } from '../peers.ts';
 
 test.each([
   [

@@ -8,7 +8,7 @@ import {
   storedFiles,
 } from '../../../../protocols/chord/judge/state.ts';
 import type { ChordWorld, Note, Operation } from '../../../../protocols/chord/types.ts';
-import { file, files, p } from '../conversation.ts';
+import { file, files, p } from '../peers.ts';
 import { DOWN, recordOf, worldOf } from '../stub-world.ts';
 
 const IDS = [8, 20, 40, 63];

@@ -17,7 +17,7 @@ import { planOf, type RunSummary, SECOND, Simulation, type World } from '../../.
 import { collectStatistics, lookUpMetric } from '../../../../sim/report/metrics.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
 import type { Statistic } from '../../../../sim/scenario/plan.ts';
-import { files, p } from '../conversation.ts';
+import { files, p } from '../peers.ts';
 import { worldOf } from '../stub-world.ts';
 
 function measured(text: string): (name: string, statistic?: Statistic) => number | null {

@@ -16,7 +16,7 @@ import {
 import type { ChordTypes } from '../../../../protocols/chord/types.ts';
 import { formatNumber, planOf, type World } from '../../../../sim/index.ts';
 import { sections } from '../../../support/protocols/words.ts';
-import { files, p } from '../conversation.ts';
+import { files, p } from '../peers.ts';
 import { DOWN, type GivenPeer, type Moment, worldOf } from '../stub-world.ts';
 
 /** Identifier and list of each live member; all other identifiers are dead peers. */

@@ -11,7 +11,7 @@ import {
   withoutMember,
 } from '../../../../protocols/chord/judge/timeline.ts';
 import type { Peer } from '../../../../protocols/chord/state.ts';
-import { p } from '../conversation.ts';
+import { p } from '../peers.ts';
 
 const peers: readonly Peer[] = Array.from({ length: 16 }, (_, i) => Object.freeze({ id: (i * 7) % 16, address: i }));
 

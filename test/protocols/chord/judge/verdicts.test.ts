@@ -5,7 +5,7 @@ import { chord } from '../../../../protocols/chord/index.ts';
 import type { Operation, Outcome } from '../../../../protocols/chord/types.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { at, crash, operation, type Parts, run } from '../../../support/protocols/runs.ts';
-import { file, files, p } from '../conversation.ts';
+import { file, files, p } from '../peers.ts';
 import { DOWN, found, type Moment, recordOf, routeTo, worldOf } from '../stub-world.ts';
 
 const IDS = [8, 20, 40, 63];

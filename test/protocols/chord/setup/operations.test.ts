@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { hashToFullIdentifier, hashToIdentifier } from '../../../../protocols/chord/identifiers.ts';
 import { chord } from '../../../../protocols/chord/index.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
-import { file, files, p } from '../conversation.ts';
+import { file, files, p } from '../peers.ts';
 import { type Moment, worldOf } from '../stub-world.ts';
 
 const { operations } = chord;

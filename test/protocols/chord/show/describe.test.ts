@@ -9,7 +9,7 @@ import { blankState, type Peer, type PeerState } from '../../../../protocols/cho
 import type { ChordTypes, Note, Operation, Outcome, Route, Timer } from '../../../../protocols/chord/types.ts';
 import { NO_PROCESS, planOf } from '../../../../sim/index.ts';
 import { letterOf, messageLines, type Samples, sections, textLines } from '../../../support/protocols/words.ts';
-import { files as filesWithKeys, p } from '../conversation.ts';
+import { files as filesWithKeys, p } from '../peers.ts';
 import { found as foundOutcome, routeTo, worldOf } from '../stub-world.ts';
 
 const peer = (address: number): Peer => ({ id: 10 * address, address });

@@ -5,7 +5,7 @@ import { chord } from '../../../../protocols/chord/index.ts';
 import type { ChordTypes, Operation } from '../../../../protocols/chord/types.ts';
 import type { Arrow, Scene, SceneFocus, ViewFocus } from '../../../../sim/protocol.ts';
 import { sections } from '../../../support/protocols/words.ts';
-import { files } from '../conversation.ts';
+import { files } from '../peers.ts';
 import { DOWN, found, type Moment, recordOf, routeTo, worldOf } from '../stub-world.ts';
 
 const GIVEN_IDS = [0, 16, 17, 32, 48];

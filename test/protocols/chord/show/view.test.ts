@@ -10,15 +10,15 @@ import { type Observer, planOf, SECOND, Simulation } from '../../../../sim/index
 import { byAddress, messageText, type ViewFocus } from '../../../../sim/protocol.ts';
 import { isLong } from '../../../support/long.ts';
 import { checkRest } from '../../../support/rest.ts';
-import { file, p } from '../conversation.ts';
-import { Script } from '../script.ts';
+import { file, p } from '../peers.ts';
+import { Ring } from '../ring.ts';
 import { DOWN, found, type Moment, recordOf, worldOf } from '../stub-world.ts';
 
 const IDS = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56];
-const ring = (settings: Readonly<Record<string, unknown>> = {}) =>
-  Script.still('paper', 6, IDS, { successors: 2, replicas: 2, ...settings });
+const ringWith = (settings: Readonly<Record<string, unknown>> = {}) =>
+  Ring.manual('paper', 6, IDS, { successors: 2, replicas: 2, ...settings });
 
-function pictureOf({ simulation }: Script, selected: number | null = null): ChordView {
+function pictureOf({ simulation }: Ring, selected: number | null = null): ChordView {
   return chord.view(simulation.world, simulation.judged as JudgeState, { selected });
 }
 
@@ -26,7 +26,7 @@ const peerAt = (view: ChordView, id: number) => view.peers.find((peer) => peer.i
 
 describe('the ring', () => {
   test('has the peers by identifier, with pointers that are right', () => {
-    const view = pictureOf(ring());
+    const view = pictureOf(ringWith());
     expect(view).toMatchObject({ idBits: 6, ringSize: 64, members: 10, rings: 1, selected: null });
     expect(view.peers.map(({ id }) => id)).toEqual(IDS);
     for (const { successor, predecessor, onRing } of view.peers) {
@@ -35,10 +35,10 @@ describe('the ring', () => {
   });
 
   test('shows a pointer at a dead peer as broken, and one past a live peer as stale', () => {
-    const script = ring();
-    script.fail(14);
-    script.join(26, 8);
-    const view = pictureOf(script);
+    const ring = ringWith();
+    ring.fail(14);
+    ring.join(26, 8);
+    const view = pictureOf(ring);
     expect(peerAt(view, 14)).toMatchObject({ status: 'down', successor: null, onRing: false });
     expect(peerAt(view, 8)?.successor).toEqual({ id: 14, state: 'broken' });
     expect(peerAt(view, 21)).toMatchObject({
@@ -49,13 +49,13 @@ describe('the ring', () => {
   });
 
   test('keeps those that crashed and leaves out those that left', () => {
-    const script = ring().leave(14);
-    script.fail(21);
-    expect(pictureOf(script).peers.map(({ id }) => id)).toEqual(IDS.filter((id) => id !== 14));
+    const ring = ringWith().leave(14);
+    ring.fail(21);
+    expect(pictureOf(ring).peers.map(({ id }) => id)).toEqual(IDS.filter((id) => id !== 14));
   });
 
   test('has the keys as dots on the arc of the peer in charge', () => {
-    const view = pictureOf(ring().at(1, 'upload', { file: 'K24', key: 24 }));
+    const view = pictureOf(ringWith().at(1, 'upload', { file: 'K24', key: 24 }));
     expect(peerAt(view, 32)).toMatchObject({ keys: [24], files: 1 });
     expect(peerAt(view, 38), 'a copy is no dot').toMatchObject({ keys: [], files: 1 });
   });
@@ -63,8 +63,8 @@ describe('the ring', () => {
 
 describe.each(['iterative', 'recursive'])('lookups in flight, %s', (routing) => {
   test('are shown hop by hop', () => {
-    const script = ring({ routing });
-    const { simulation } = script;
+    const ring = ringWith({ routing });
+    const { simulation } = ring;
     const action = {
       kind: 'operation',
       name: 'lookup',
@@ -74,8 +74,8 @@ describe.each(['iterative', 'recursive'])('lookups in flight, %s', (routing) => 
     simulation.inject(action, 'lookup');
     const paths: (readonly number[])[] = [];
     const begun = simulation.events;
-    while (script.simulation.world.pending().length > 0) {
-      for (const { operation, key, path, isMaintenance } of pictureOf(script).lookups) {
+    while (ring.simulation.world.pending().length > 0) {
+      for (const { operation, key, path, isMaintenance } of pictureOf(ring).lookups) {
         expect([operation, key, isMaintenance]).toEqual([simulation.world.pending()[0].id, 54, false]);
         if (paths.at(-1)?.length !== path.length) paths.push(path);
       }
@@ -91,8 +91,8 @@ describe.each(['iterative', 'recursive'])('lookups in flight, %s', (routing) => 
 
 describe('the selected peer', () => {
   test('has its finger table, its list and its files', () => {
-    const script = ring().at(8, 'upload', { file: 'K7', key: 7 });
-    const { selected } = pictureOf(script, script.process(8).address);
+    const ring = ringWith().at(8, 'upload', { file: 'K7', key: 7 });
+    const { selected } = pictureOf(ring, ring.process(8).address);
     expect(selected).toMatchObject({ name: '8', id: 8, predecessor: { id: 1, state: 'right' }, shared: ['K7'] });
     expect(selected?.successors.map(({ id }) => id)).toEqual([14, 21]);
     expect(selected?.fingers.map(({ start, to }) => [start, to?.id])).toEqual([
@@ -107,10 +107,10 @@ describe('the selected peer', () => {
   });
 
   test('marks what is not as it should be', () => {
-    const script = ring();
-    script.fail(14);
-    script.fail(21);
-    const { selected } = pictureOf(script, script.process(8).address);
+    const ring = ringWith();
+    ring.fail(14);
+    ring.fail(21);
+    const { selected } = pictureOf(ring, ring.process(8).address);
     expect(selected?.successors).toEqual([
       { id: 14, state: 'broken' },
       { id: 21, state: 'broken' },
@@ -120,14 +120,14 @@ describe('the selected peer', () => {
   });
 
   test('may be one that is down', () => {
-    const script = ring();
-    script.fail(8);
-    expect(pictureOf(script, script.process(8).address).selected).toMatchObject({ id: 8 });
+    const ring = ringWith();
+    ring.fail(8);
+    expect(pictureOf(ring, ring.process(8).address).selected).toMatchObject({ id: 8 });
   });
 });
 
 test('is JSON as it stands', () => {
-  const view = pictureOf(ring({ files: { perPeer: 1 } }), 0);
+  const view = pictureOf(ringWith({ files: { perPeer: 1 } }), 0);
   expect(JSON.parse(JSON.stringify(view))).toEqual(view);
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { byKey, countBefore, fileIn, withFiles, withoutFiles } from '../../../../protocols/chord/storage/files.ts';
-import { file, files as filesWithKeys } from '../conversation.ts';
+import { file, files as filesWithKeys } from '../peers.ts';
 
 test('files are sorted by key, and then by name', () => {
   const [a, b, c] = ['a', 'b', 'c'].map((name) => ({ ...file(5), name }));

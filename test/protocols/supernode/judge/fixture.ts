@@ -3,7 +3,7 @@ import type { SupernodeWorld } from '../../../../protocols/supernode/judge/groun
 import type { SupernodeState } from '../../../../protocols/supernode/state.ts';
 import type { SupernodeOperation, SupernodeOutcome, SupernodeTypes } from '../../../../protocols/supernode/types.ts';
 import { momentOf, recordOf } from '../../../support/protocols/random-runs.ts';
-import { sought } from '../names.ts';
+import { sought } from '../../../support/protocols/supernode/harness.ts';
 
 /** The supernodes are 0 and 1. */
 export const [ZOE, EVA, ANA] = [2, 3, 4];

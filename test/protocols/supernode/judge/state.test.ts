@@ -9,8 +9,7 @@ import type { State } from '../../../../protocols/supernode/state.ts';
 import type { SupernodeNote, SupernodeTypes } from '../../../../protocols/supernode/types.ts';
 import { MILLISECOND as MS, type RunSummary, SECOND } from '../../../../sim/index.ts';
 import { momentOf, recordOf } from '../../../support/protocols/random-runs.ts';
-import { idFor } from '../../../support/protocols/supernode/harness.ts';
-import { sought } from '../names.ts';
+import { idFor, sought } from '../../../support/protocols/supernode/harness.ts';
 
 /** The supernodes are 0 and 1. Zoe and Ana belong to 0. */
 const [ZOE, EVA, ANA] = [2, 3, 4];

@@ -3,8 +3,7 @@ import { supernode } from '../../../../protocols/supernode/index.ts';
 import { hashContent } from '../../../../protocols/supernode/resources.ts';
 import { type Random, SECOND } from '../../../../sim/index.ts';
 import { momentOf } from '../../../support/protocols/random-runs.ts';
-import { idFor } from '../../../support/protocols/supernode/harness.ts';
-import { sought } from '../names.ts';
+import { idFor, sought } from '../../../support/protocols/supernode/harness.ts';
 
 /** The catalogue has a, b and c. Node 3 gets files that have other contents than their names give. */
 const FILES = `duration: 5s, config: { wanted: [c] }, participants: { ana: { files: [a, b] }, eva: {} }, script: [

@@ -10,8 +10,10 @@ import type {
   SupernodeTypes,
 } from '../../../../protocols/supernode/types.ts';
 import { byAddress, messageText } from '../../../../sim/index.ts';
-import { configOf, idFor, nodeAt, supernodeAt } from '../../../support/protocols/supernode/harness.ts';
+import { Driver } from '../../../support/protocols/driver.ts';
+import { configOf, idFor } from '../../../support/protocols/supernode/harness.ts';
 import { letterOf, messageLines, type Samples, sections, textLines } from '../../../support/protocols/words.ts';
+import { nodeFixture, supernodeFixture } from '../machines.ts';
 
 const song = { id: idFor('song'), name: 'song' };
 const film = { id: idFor('film'), name: 'film' };
@@ -111,10 +113,12 @@ const notes: Samples<SupernodeNote> = {
 };
 
 function statesOf(): readonly SupernodeTypes['State'][] {
-  const supernode = supernodeAt('described');
-  supernode.registers(2, 'a', 'b');
-  const node = nodeAt('described');
-  node.isRegistered();
+  const supernode = new Driver(supernodeFixture, { variant: 'described' });
+  supernode.run('start supernode');
+  supernode.run('request from n2: register {name: n2, resources: [{key: #a, location: http://n2:8000/files/a}]}');
+  const node = new Driver(nodeFixture);
+  node.run('start node');
+  node.run('reply from n0: registered');
   return [supernode.state, node.state];
 }
 

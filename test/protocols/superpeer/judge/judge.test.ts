@@ -6,7 +6,8 @@ import type { PeerState } from '../../../../protocols/superpeer/state.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { StillWorld } from '../../../support/protocols/news/stub-world.ts';
 import { at, crash, named, operation, type Parts, partition } from '../../../support/protocols/runs.ts';
-import { configOf, peerAt, peers, run } from '../../../support/protocols/superpeer/harness.ts';
+import { configOf, peers, run } from '../../../support/protocols/superpeer/harness.ts';
+import { stateAfter } from '../machines.ts';
 
 /** Peers 1 and 5 belong to the first superpeer. They check it only every ten seconds. */
 const base: Parts = {
@@ -65,10 +66,11 @@ describe('the judge', () => {
   const { judge } = superpeer;
 
   function registered(): PeerState {
-    const peer = peerAt('described');
-    peer.isAssigned(1);
-    peer.isRegistered(1);
-    return peer.state;
+    return stateAfter(
+      'start peer',
+      'reply from n4: assigned {superpeers: [1]}',
+      'reply from n1: registered',
+    ) as PeerState;
   }
 
   test('notes a new home if only the partners of a peer have changed', () => {

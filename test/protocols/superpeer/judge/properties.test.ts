@@ -4,7 +4,7 @@ import { explainDark, flaws } from '../../../../protocols/superpeer/judge/explai
 import { PROPERTIES } from '../../../../protocols/superpeer/judge/properties.ts';
 import type { PeerState, State, SuperpeerState } from '../../../../protocols/superpeer/state.ts';
 import { SECOND } from '../../../../sim/index.ts';
-import { superpeerAt } from '../../../support/protocols/superpeer/harness.ts';
+import { stateAfter } from '../machines.ts';
 import { ANA, ASLEEP, EVA, moment, RESTART, ZOE } from './fixture.ts';
 
 describe('orphans', () => {
@@ -133,11 +133,10 @@ test.each([
   ['searches', ['found elsewhere']],
   ['handled', []],
 ] as const)('a change of only the field %s of a superpeer concerns %j', (field, names) => {
-  const machine = superpeerAt('described');
-  const before = machine.state;
-  machine.registers(9, ['a']);
-  machine.isAsked(7, 'b');
-  const after: SuperpeerState = { ...before, [field]: machine.state[field] };
+  const before = stateAfter('start superpeer') as SuperpeerState;
+  const requests = ['request from n9: register {name: p9, resources: [a]}', 'request from n9: search {name: b}'];
+  const busy = stateAfter('start superpeer', ...requests) as SuperpeerState;
+  const after: SuperpeerState = { ...before, [field]: busy[field] };
   const touched = Object.entries(superpeer.properties).filter(([, { touchedBy }]) => touchedBy?.(before, after));
   expect(touched.map(([name]) => name)).toEqual(names);
 });

@@ -9,8 +9,9 @@ import type {
   SuperpeerOutcome,
   SuperpeerTypes,
 } from '../../../../protocols/superpeer/types.ts';
-import { balancerAt, configOf, peerAt, superpeerAt } from '../../../support/protocols/superpeer/harness.ts';
+import { configOf } from '../../../support/protocols/superpeer/harness.ts';
 import { letterOf, messageLines, type Samples, sections, textLines } from '../../../support/protocols/words.ts';
+import { stateAfter } from '../machines.ts';
 
 const query = { origin: 0, startedAtUs: 0, number: 1 };
 const entries = [
@@ -121,11 +122,11 @@ const notes: Samples<SuperpeerNote> = {
 };
 
 function statesOf(): readonly SuperpeerTypes['State'][] {
-  const superpeer = superpeerAt('described');
-  superpeer.registers(5, ['film', 'song']);
-  const peer = peerAt('described');
-  peer.isAssigned(0);
-  return [superpeer.state, peer.state, balancerAt().state];
+  return [
+    stateAfter('start superpeer', 'request from n5: register {name: peer-5, resources: [film, song]}'),
+    stateAfter('start peer', 'reply from n4: assigned {superpeers: [0]}'),
+    stateAfter('start balancer'),
+  ];
 }
 
 test('messages, operations and states have texts for people', async () => {
