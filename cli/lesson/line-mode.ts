@@ -3,7 +3,7 @@
  */
 import { createInterface } from 'node:readline';
 import { escapeDeep, escapeText } from '../../sim/base/escape.ts';
-import { capitalize } from '../../sim/base/format.ts';
+import { formatTitle } from '../../sim/base/format.ts';
 import type { Plan } from '../../sim/index.ts';
 import { formatSettingValue } from '../../sim/lesson/exercise.ts';
 import { describeGoal, runAttemptToEnd } from '../../sim/lesson/exercise-runs.ts';
@@ -66,7 +66,9 @@ export async function playLesson(
   const { lesson, recording, plan, work } = loaded;
   let run = new LessonRun(recording, plan);
   let state = initialLessonState(lesson, work);
-  output.write(`${output.palette.heading(escapeText(capitalize(lesson.title)))}\n`);
+  output.write(
+    `${output.palette.heading(escapeText(formatTitle({ title: lesson.title, file: recording.scenario.file })))}\n`,
+  );
   for (let before: LessonState | null = null; state.leaves === 0; ) {
     if (before !== null && stepIndexOf(state) < stepIndexOf(before)) run = new LessonRun(recording, plan);
     if (before !== null && stepIndexOf(state) === stepIndexOf(before))

@@ -1,7 +1,7 @@
 /** Formats the result of a replay. */
 import packageJson from '../../package.json' with { type: 'json' };
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
-import { capitalize, counted, formatNumber } from '../../sim/base/format.ts';
+import { counted, formatNumber, formatTitle } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { bookmarksOf, injectionsOf } from '../../sim/recording/recording.ts';
 import { divergenceLines, type Replay } from '../../sim/recording/replay.ts';
@@ -56,7 +56,7 @@ export function replaySummaryLines(
   );
   const same = `The same run: ${counted(simulation.events, 'event')} to ${formatDuration(simulation.nowUs)}, fingerprint ${simulation.fingerprint}, ${counted(checks, 'check')}.`;
   return [
-    palette.heading(escapeText(capitalize(scenario.title))),
+    palette.heading(escapeText(formatTitle(scenario))),
     ...hangingIndent('', escapeLine(parts.join(', ')), 0, width),
     ...entries,
     ...(sheet === undefined

@@ -1,6 +1,6 @@
 /** The report as text, in order of interest. The result comes last, where people look when a run ends. */
 
-import { capitalize, counted } from '../../sim/base/format.ts';
+import { counted, formatTitle } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
 import type { Report } from '../../sim/report/report.ts';
@@ -51,7 +51,7 @@ function section(title: string, lines: readonly string[], { palette }: ReportLay
 }
 
 function headLines({ scenario, run }: Report, { palette, width }: ReportLayout): readonly string[] {
-  const { title, file, system, variant, nodes, seed, overrides, files = [] } = scenario;
+  const { file, system, variant, nodes, seed, overrides, files = [] } = scenario;
   const facts = [
     `${system}, variant ${variant}`,
     ...(nodes === null ? [] : [counted(nodes, 'node')]),
@@ -59,7 +59,7 @@ function headLines({ scenario, run }: Report, { palette, width }: ReportLayout):
     ...overrides.map((override) => `with ${override}`),
   ];
   return [
-    ...wrapText(capitalize(title), width).map(palette.heading),
+    ...wrapText(formatTitle(scenario), width).map(palette.heading),
     ...paragraph(`${file}: ${facts.join(', ')}`, 0, width).map(palette.dim),
     ...files.flatMap((read) => paragraph(`${read.file}: ${read.form}`, 0, width)).map(palette.dim),
     ...earlyEnd(run).map(palette.warning),

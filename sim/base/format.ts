@@ -69,7 +69,17 @@ export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** Titles come from a sentence at the head of the file, or are its name. */
-export function headline({ title, file }: { readonly title: string; readonly file: string }): string {
-  return title === file ? title : capitalize(title).replace(/\.$/, '');
+interface Titled {
+  readonly title: string;
+  readonly file: string;
+}
+
+/** A scenario without a title has the path of its file instead, and a path keeps its case. */
+export function formatTitle({ title, file }: Titled): string {
+  return title === file ? title : capitalize(title);
+}
+
+/** The title without the full stop that it has if it comes from the head of the file. */
+export function headline(scenario: Titled): string {
+  return formatTitle(scenario).replace(/\.$/, '');
 }

@@ -8,7 +8,7 @@ import { speedText } from '../../session/playback/speed.ts';
 import type { Activity } from '../../session/state.ts';
 import type { ExpectationStatus } from '../../session/view/expectations.ts';
 import { clockText, type ViewModel } from '../../session/view/view-model.ts';
-import { capitalize, formatNumber } from '../../sim/base/format.ts';
+import { formatNumber, formatTitle } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { Ui } from '../model/ui.ts';
 import { toSpans } from '../picture/glyphs.ts';
@@ -41,11 +41,11 @@ export function Header(props: HeaderProps) {
 }
 
 function Title({ view, activity }: Pick<HeaderProps, 'view' | 'activity'>) {
-  const { system, variant, seed, title } = view.about;
+  const { system, variant, seed } = view.about;
   const left: readonly Span[] = [
     [` ${system}`, bold(ACCENT)],
     [` ${variant}  `, ACCENT],
-    [capitalize(title), PLAIN],
+    [formatTitle(view.about), PLAIN],
   ];
   return <SplitRow left={left} right={[...badgeSpans(view, activity), [`seed ${seed} `, MUTED]]} />;
 }

@@ -1,6 +1,14 @@
 import { fc, it, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { counted, exactSeconds, formatNumber, formatShare, formatValue, headline } from '../../../sim/base/format.ts';
+import {
+  counted,
+  exactSeconds,
+  formatNumber,
+  formatShare,
+  formatTitle,
+  formatValue,
+  headline,
+} from '../../../sim/base/format.ts';
 import { parseDuration } from '../../../sim/protocol.ts';
 
 describe('numbers for people', () => {
@@ -110,4 +118,12 @@ test('an exact time has no zeros at its end', () => {
 test('a headline is a sentence without its full stop, or the name of the file as it is', () => {
   expect(headline({ title: 'a ring. It heals.', file: 'a.yaml' })).toBe('A ring. It heals');
   expect(headline({ title: 'a.yaml', file: 'a.yaml' })).toBe('a.yaml');
+});
+
+test.each([
+  ['a small ring.', 'A small ring.', 'A small ring'],
+  ['runs/ring.yaml', 'runs/ring.yaml', 'runs/ring.yaml'],
+])('the title %s of runs/ring.yaml is shown as %s', (title, sentence, short) => {
+  expect(formatTitle({ title, file: 'runs/ring.yaml' })).toBe(sentence);
+  expect(headline({ title, file: 'runs/ring.yaml' })).toBe(short);
 });
