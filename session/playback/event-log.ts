@@ -249,7 +249,9 @@ export class EventLog implements StepReader {
   /** These parts say more than the entry of their event, so they replace it if they fit. */
   private refineOrAdd(parts: EntryFields, fits: (last: LogEntry) => boolean): void {
     const last = this.kept.at(-1);
-    if (last !== undefined && isPlaceholder(last, this.currentEvent) && fits(last))
+    // An injection is no part of the event before it: other timelines share that entry.
+    const isSameStep = last?.injections === this.position().injections;
+    if (isSameStep && isPlaceholder(last, this.currentEvent) && fits(last))
       this.kept[this.kept.length - 1] = { ...last, ...parts };
     else this.add(parts);
   }

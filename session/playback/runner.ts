@@ -24,13 +24,16 @@ export interface Bound {
 
 /**
  * Identifies the state of a run, for caches. Runs are deterministic, so timeline, position and time
- * determine the simulation. The log and the markers also depend on what was executed before.
+ * determine the simulation. The log, the markers and the frontiers also depend on what was executed
+ * before.
  */
 export interface RunVersion extends Position {
   readonly timeline: Timeline;
   readonly nowUs: number;
   readonly logLength: number;
   readonly chapterCount: number;
+  /** The sum of the frontiers of all timelines. They only grow, so it changes with each of them. */
+  readonly frontiers: number;
 }
 
 export interface InjectionResult {
@@ -88,7 +91,8 @@ export class Runner {
   get version(): RunVersion {
     const { timeline, log } = this;
     const [logLength, chapterCount] = [log.entries.length, log.markers.chapterCount];
-    return { timeline, ...this.position, nowUs: this.simulation.nowUs, logLength, chapterCount };
+    const frontiers = this.timelines.reduce((sum, each) => sum + this.frontierOf(each), 0);
+    return { timeline, ...this.position, nowUs: this.simulation.nowUs, logLength, chapterCount, frontiers };
   }
 
   get position(): Position {

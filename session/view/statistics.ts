@@ -42,6 +42,7 @@ export class StatisticsCache {
   private readonly clock: Clock;
   private statistics: Statistics;
   private timeline: Player['timeline'];
+  private injections: number;
   private atMs = -Infinity;
   private costMs = 0;
 
@@ -50,18 +51,21 @@ export class StatisticsCache {
     this.clock = clock;
     this.statistics = computeStatistics(player.simulation);
     this.timeline = player.timeline;
+    this.injections = player.position.injections;
   }
 
   /**
    * @param isMoving whether the run plays: then statistics that are a little old are good enough.
    */
   read(isMoving: boolean): Statistics {
-    const { simulation, timeline } = this.player;
-    if (this.statistics.event === simulation.events && this.timeline === timeline) return this.statistics;
+    const { simulation, timeline, position } = this.player;
+    const isHere = this.statistics.event === position.event && this.injections === position.injections;
+    if (isHere && this.timeline === timeline) return this.statistics;
     const now = this.clock.now();
     if (isMoving && now - this.atMs < Math.max(REFRESH_MS, this.costMs / REFRESH_SHARE)) return this.statistics;
     this.statistics = computeStatistics(simulation);
     this.timeline = timeline;
+    this.injections = position.injections;
     this.atMs = now;
     this.costMs = this.clock.now() - now;
     return this.statistics;

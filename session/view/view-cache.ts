@@ -11,7 +11,6 @@ import type { SessionContext } from '../context.ts';
 import { concealAnswer } from '../lesson/conceal.ts';
 import { findViewer, hiddenParts, type LessonProgress } from '../lesson/progress.ts';
 import type { RunVersion } from '../playback/runner.ts';
-import type { Speed } from '../playback/speed.ts';
 import { bookmarksOn, type PlacedBookmark } from '../recording/cues.ts';
 import { isShallowEqual } from '../shallow-equal.ts';
 import type { ExplanationView } from './explainer.ts';
@@ -32,7 +31,8 @@ interface ViewInputs {
   readonly lesson: LessonProgress | null;
   /** Whether the run is playing, seeking or searching. */
   readonly isBusy: boolean;
-  readonly playing: boolean;
+  /** Virtual time for each unit of real time; null unless the run plays at such a speed. */
+  readonly speedFactor: number | null;
 }
 
 /** How long a lost message and a stopped process stay in the picture, in real time. */
@@ -50,12 +50,12 @@ export class ViewCache {
   }
 
   read(lesson: LessonProgress | null): ViewModel {
-    const { player, driver } = this.context;
+    const { player } = this.context;
     const inputs = this.collectInputs(lesson);
     const { cached } = this;
     if (cached !== null && isShallowEqual(player.version, cached.version) && isShallowEqual(inputs, cached.inputs))
       return cached.view;
-    const view = build(this.context, inputs, driver.pace.speed);
+    const view = build(this.context, inputs);
     // The version is read afterwards: to trace a request, `build` may seek back and refill the log.
     this.cached = { version: player.version, inputs, view };
     return view;
@@ -64,7 +64,7 @@ export class ViewCache {
   private collectInputs(lesson: LessonProgress | null): ViewInputs {
     const { player, driver, follower, explainer, selected, bookmarks } = this.context;
     const { isBusy } = driver;
-    const { playing } = driver.pace;
+    const { playing, speed } = driver.pace;
     const statistics = this.statistics.read(isBusy);
     const current = follower.current(playing, player.isSeeking || driver.isSearching);
     const { heldAt } = follower;
@@ -82,17 +82,15 @@ export class ViewCache {
       isAtExplained,
       lesson,
       isBusy,
-      playing,
+      speedFactor: playing && speed.kind === 'time' ? speed.factor : null,
     };
   }
 }
 
 type Sources = Pick<SessionContext, 'player' | 'follower' | 'texts' | 'options'>;
 
-/** @param speed is not an input: it matters only during play, when the next frame is new anyway. */
-function build({ player, follower, texts, options }: Sources, inputs: ViewInputs, speed: Speed): ViewModel {
-  const { statistics, selected, followed, heldAt, explanation, isAtExplained, lesson, isBusy, playing } = inputs;
-  const speedFactor = playing && speed.kind === 'time' ? speed.factor : null;
+function build({ player, follower, texts, options }: Sources, inputs: ViewInputs): ViewModel {
+  const { statistics, selected, followed, heldAt, explanation, isAtExplained, lesson, isBusy, speedFactor } = inputs;
   const { simulation } = player;
   const explainedSteps = isAtExplained ? (explanation?.steps ?? []) : [];
   const bookmarks = bookmarksOn(player.timeline, inputs.bookmarks);
