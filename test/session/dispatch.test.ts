@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { type SessionAction, toRefusal } from '../../session/action.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
-import { SetupError } from '../../sim/index.ts';
 import { loadText } from '../support/load-text.ts';
 import { diskWith } from '../support/ui/memory-disk.ts';
 import { BEATS, bookmark, crashOf, GREETINGS, glance, open, QUIET } from './open.ts';
@@ -11,12 +10,11 @@ const PLAY = { kind: 'play' } as const;
 const CRASH = { kind: 'whatIf', action: crashOf('greeter-1') } as const;
 const marker = (direction: 1 | -1, which: 'all' | 'chapters' | 'faults' | 'wrong' = 'chapters') =>
   ({ kind: 'goToMarker', direction, which }) as const;
-const greet = (peer: string, follows?: boolean): SessionAction => ({
+const greet = (peer: string): SessionAction => ({
   kind: 'operate',
   peer,
   operation: 'greet',
   arguments: { target: 0 },
-  ...(follows !== undefined && { follows }),
 });
 
 describe('a run that plays', () => {
@@ -153,57 +151,13 @@ describe('bookmarks', () => {
   });
 });
 
-describe('an operation by hand', () => {
-  it.each([
-    [true, 4],
-    [false, 3],
-    [undefined, 3],
-  ])('with follows: %s leaves the picture with #%i', (follows, id) => {
-    const { act, goTo } = open(GREETINGS);
-    goTo(7);
-    expect(glance(act(greet('greeter-1', follows)))).toMatch(`#${id} | good: Started branch 1: `);
-  });
-
-  it('that is refused leaves the picture as it is', () => {
-    const { session, state, act, goTo } = open(GREETINGS);
-    goTo(7);
-    act({ kind: 'hold', answer: 0 });
-    const refusal = session.act({
-      kind: 'operate',
-      peer: 'greeter-0',
-      operation: 'greet',
-      arguments: { target: 'x' },
-      follows: true,
-    });
-    expect(refusal?.why).toMatch(/^target: /);
-    expect(state().view.held).not.toBeNull();
-  });
-
-  function failing(error: Error) {
-    const { plan } = loadText(QUIET);
-    const make = () => {
-      throw error;
-    };
-    const operations = { greet: { ...plan.system.operations.greet, make } };
-    return open(QUIET, { plan: { ...plan, system: { ...plan.system, operations } } });
-  }
-
-  it('that the system cannot make is refused, and starts no branch', () => {
-    const { session, state } = failing(new SetupError('target: it has no such peer'));
-    expect(session.act(greet('greeter-0'))).toEqual({ why: 'target: it has no such peer' });
-    expect([glance(state()), state().view.timelines.length, session.player.position]).toEqual([
-      'trunk 3 at 0',
-      1,
-      { event: 3, injections: 0 },
-    ]);
-  });
-});
-
 describe('saving', () => {
   const SAVE = { kind: 'save', path: 'a.yaml', mayReplace: false } as const;
 
-  it('needs a place for files', () => {
-    expect(open(QUIET).session.act(SAVE)).toEqual({ why: 'saving is not possible here' });
+  it('needs a place for files, and so does recording', () => {
+    const { session } = open(QUIET);
+    expect(session.act(SAVE)).toEqual({ why: 'saving is not possible here' });
+    expect(session.act({ ...SAVE, kind: 'record' })).toEqual({ why: 'recording is not possible here' });
   });
 
   it('says why a file cannot be written', () => {
@@ -216,7 +170,7 @@ describe('saving', () => {
   });
 });
 
-describe('a screen', () => {
+describe('a UI', () => {
   it('gets a frame for each action until it unsubscribes', () => {
     const { session, act } = open(QUIET);
     let frames = 0;
@@ -227,7 +181,7 @@ describe('a screen', () => {
     expect(frames).toBe(2);
   });
 
-  it('gets the same moment until the run or the view changes', () => {
+  it('gets the same view model until the run or the view changes', () => {
     const { act, goTo } = open(GREETINGS);
     const { view } = goTo(1.5);
     expect(act({ kind: 'setSpeed', speed: { kind: 'max' } }).view).toBe(view);
@@ -295,7 +249,7 @@ script: [ { at: 1s, greet: { node: greeter-0, target: 1 } }, { at: 1s, greet: { 
     expect(goTo(2)).toMatchObject({ alert: null, notice });
   });
 
-  it('stays where it is for a line that does not exist', () => {
+  it('stays where it is for a timeline that does not exist', () => {
     expect(glance(open(QUIET).act({ kind: 'switchTo', timeline: 4 }))).toBe(
       'trunk 3 at 0 | info: You are already on the trunk.',
     );
@@ -331,7 +285,7 @@ describe('the end of a session', () => {
     expect(rest).toEqual({ made: null, problem: null, replay: null, lesson: null });
   });
 
-  it('has the recording and its line, or why there is none', () => {
+  it('has the recording and its timeline, or why there is none', () => {
     const results = [null, 'the disk is full'].map((refusal) => {
       const recordings = diskWith({ scenario: loadText(GREETINGS).scenario, record: 'a.recording' });
       const { session, act, goTo } = open(GREETINGS, { recordings });

@@ -1,9 +1,11 @@
 /** Sessions on a clock that the test moves, and runs so small that each event can be counted. */
+
 import type { SessionAction } from '../../session/action.ts';
 import { Player } from '../../session/playback/player.ts';
+import type { Injection } from '../../session/playback/timeline.ts';
 import { Session, type SessionOptions } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
-import type { Action } from '../../sim/index.ts';
+import type { Action, System } from '../../sim/index.ts';
 import { loadText } from '../support/load-text.ts';
 import { TestClock } from '../support/ui/clock.ts';
 
@@ -27,19 +29,38 @@ export const GREETINGS = `${QUIET}script:
 faults: [ { at: 3s, crash: greeter-2 }, { at: 5s, restart: greeter-2 } ]
 `;
 
+/** The same with an invariant, which the crash violates. */
+export const EXPECTING = `${GREETINGS}expect: [ all are up: always ]\n`;
+
+/** A scenario with these greetings. */
+export const greetings = (...all: readonly (readonly [at: string, from: number, to: number])[]) =>
+  `${QUIET}script:\n${all.map(([at, from, to]) => `  - { at: ${at}, greet: { node: greeter-${from}, target: ${to} } }\n`).join('')}`;
+
 /** At each full second: three timers, and then nine beats. */
 export const BEATS = 'system: greeters\nduration: 1000s\nnodes: 3\nnetwork: { latency: 20ms }\n';
 
-const USUAL = new Map([QUIET, GREETINGS, BEATS].map((text) => [text, loadText(text)]));
+const cache = new Map<string, ReturnType<typeof loadText>>();
 
-/** To read a scenario takes longer than to run these, so the usual ones are read once. */
-export const loaded = (text: string) => USUAL.get(text) ?? loadText(text);
+/** To read a scenario takes longer than to run these, so each is read once. Plans are immutable. */
+export function loaded(text: string) {
+  const found = cache.get(text) ?? loadText(text);
+  cache.set(text, found);
+  return found;
+}
 
 export const crashOf = (name: string): Action => ({
   kind: 'crash',
   who: [{ kind: 'name', name }],
   restartAfterUs: null,
   guard: false,
+});
+
+export const crashAfter = (afterEvent: number, name: string, atUs?: number): Injection => ({
+  afterEvent,
+  action: crashOf(name),
+  label: `crash ${name}`,
+  entry: {},
+  ...(atUs !== undefined && { atUs }),
 });
 
 export const bookmark = (title: string, panel: string | null = null): SessionAction => ({
@@ -54,6 +75,13 @@ export function playerOf(text: string, untilUs?: number): Player {
   const player = new Player(loaded(text).plan);
   if (untilUs !== undefined) player.forward(untilUs);
   return player;
+}
+
+/** Completes the seek. @returns timeline, event, injections and time, on one line. */
+export function arrive(player: Player): string {
+  player.finishSeek();
+  const { timeline, position, simulation } = player;
+  return `${timeline.name} ${position.event}+${position.injections} at ${simulation.nowUs / 1e6}`;
 }
 
 export function open(text: string, changes: Partial<SessionOptions> = {}) {
@@ -92,6 +120,14 @@ export function open(text: string, changes: Partial<SessionOptions> = {}) {
   const goTo = (seconds: number) => act({ kind: 'goTo', timeUs: Math.round(seconds * 1e6) });
   return { session, clock, state, wait, act, goTo };
 }
+
+/** A session whose system has other parts. */
+export function openWith(text: string, changes: Partial<System>) {
+  const { plan } = loaded(text);
+  return open(text, { plan: { ...plan, system: { ...plan.system, ...changes } } });
+}
+
+export const viewAt = (text: string, seconds: number) => open(text).goTo(seconds).view;
 
 /** Where the run is and what it follows, on one line. */
 export function glance({ view, pace, notice }: SessionState): string {

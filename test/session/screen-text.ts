@@ -2,10 +2,8 @@
 
 import { speedText } from '../../session/playback/speed.ts';
 import type { SessionState } from '../../session/state.ts';
-import type { ExplanationView } from '../../session/view/explainer.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { whatIfChoices } from '../../session/view/what-if-menu.ts';
-import { formatDuration } from '../../sim/index.ts';
 import { inLine, linesOf } from '../support/lines-of.ts';
 
 /** What every screen shows, without the parts of `partLines`. */
@@ -25,30 +23,16 @@ export function screenLines(state: SessionState): readonly string[] {
         ]),
     ...(notice === null ? [] : [`notice (${notice.tone}): ${notice.text}${next}`]),
     ...(alert === null ? [] : linesOf('finding', alert)),
-    ...(explanation === null ? [] : explanationLines(explanation)),
+    ...(explanation === null ? [] : [`why: ${explanation.question}`]),
   ];
 }
 
-export function explanationLines({ question, sentences, steps, processes }: ExplanationView): readonly string[] {
-  return [
-    question,
-    ...sentences.map(({ text }) => `- ${text}`),
-    ...steps.map(({ entry, text }) => `${formatDuration(entry.timeUs)}  ${text}`),
-    `concerned: ${processes.join(' ')}`,
-  ];
-}
-
-/** A part of the moment, such as `flights`; the menu "What if …?", or the last lines of the log. */
+/** A part of the view model, such as `counts`, or the menu "What if …?". */
 export function partLines({ view, selected }: SessionState, part: string): readonly string[] {
   if (part === 'menu') {
     return whatIfChoices({ selected, marked: [], message: null }, view).map(
       ({ key, text, obstacle }) => `${key}  ${text}${obstacle === null ? '' : ` (${obstacle})`}`,
     );
   }
-  if (part !== 'log') return linesOf(part, view[part as keyof ViewModel]);
-  const { texts, entries } = view;
-  return entries.slice(-25).map((entry) => {
-    const mark = entry.rating === null ? '' : ` ${entry.rating}`;
-    return `${entry.event} ${texts.name(entry.process)} ${entry.kind}: ${texts.entry(entry)}${entry.bad ? ' !' : ''}${mark}`;
-  });
+  return linesOf(part, view[part as keyof ViewModel]);
 }

@@ -1,16 +1,16 @@
 /** A user who does one thing after another, often without waiting for a frame. */
+
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { SessionAction } from '../../session/action.ts';
 import type { SessionState } from '../../session/state.ts';
 import { diskWith } from '../support/ui/memory-disk.ts';
-import { BEATS, bookmark, crashOf, GREETINGS, loaded, open } from './open.ts';
+import { BEATS, bookmark, crashOf, EXPECTING, GREETINGS, loaded, open } from './open.ts';
 import { crashAt, learning, recordingOf, replaying, stopAt } from './recorded.ts';
 import { screenLines } from './screen-text.ts';
 import { straightFingerprint } from './straight.ts';
 import { countEvents } from './work.ts';
 
-const EXPECTING = `${GREETINGS}expect: [ all are up: always ]\n`;
 const LIVELY = `${BEATS.replace('1000s', '60s')}workload: [ { greet: { rate: 1/s } } ]\nfaults: [ { at: 30s, crash: greeter-2 } ]\n`;
 const choices = { peers: ['greeter-0', 'greeter-1'], right: 'greeter-1' };
 const STOPS = recordingOf(

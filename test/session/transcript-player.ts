@@ -3,16 +3,12 @@
  *
  *     > step, events: -1     an action of the session, with its fields
  *     > choose c             a choice of the menu "What if …?"
- *     > choose m 41          the same, with that message selected
- *     > mark 0 2             marks peers for a partition
  *     > wait 500             milliseconds on the user's clock
- *     > cost 2               from now on, each look at the clock takes that long
- *     > show peers figures   parts of the moment that the screen shows
+ *     > show peers counts    parts of the view model
  *     > file saved.yaml      what was written there
  *     > refuse no space      no file can be written from now on; without a reason they can again
  *     > finish               ends the session
- *     > replay a.recording   plays that recording in a new session; `lesson` plays it as a lesson.
- *                            A seed after the name makes the run differ from it.
+ *     > replay a.recording   plays that recording in a new session
  *
  * After each step come the lines of the screen that it changed.
  */
@@ -20,7 +16,6 @@ import { parse } from 'yaml';
 import { parseSpeed } from '../../session/playback/speed.ts';
 import { Session } from '../../session/session.ts';
 import { whatIfChoices } from '../../session/view/what-if-menu.ts';
-import { createLesson } from '../../sim/lesson/lesson.ts';
 import { inLine } from '../support/lines-of.ts';
 import { loadText } from '../support/load-text.ts';
 import { TestClock } from '../support/ui/clock.ts';
@@ -38,7 +33,6 @@ class TranscriptPlayer {
   private readonly disk: TestDisk;
   private session: Session;
   private shown: readonly string[] = [];
-  private marked: readonly number[] = [];
 
   constructor(scenario: string) {
     this.text = scenario;
@@ -62,17 +56,10 @@ class TranscriptPlayer {
       case 'wait':
         this.clock.pass(Number(argument));
         return this.changes();
-      case 'cost':
-        this.clock.costMs = Number(argument);
-        return [];
-      case 'mark':
-        this.marked = rest.map(Number);
-        return [];
       case 'choose':
-        return [this.choose(rest[0], rest[1] === undefined ? null : Number(rest[1])), ...this.changes()];
+        return [this.choose(argument), ...this.changes()];
       case 'replay':
-      case 'lesson':
-        this.replay(rest[0], word === 'lesson', rest[1]);
+        this.replay(argument);
         return this.changes();
     }
     const { speed, ...fields } = parse(`{ kind: ${command} }`);
@@ -83,13 +70,13 @@ class TranscriptPlayer {
     return [...(refusal === null ? [] : [`refused: ${inLine(refusal)}`]), ...this.changes()];
   }
 
-  private open(recordings: TestDisk, seed?: string): Session {
-    const { plan, scenario } = loadText(this.text, seed === undefined ? {} : { seed });
+  private open(recordings: TestDisk): Session {
+    const { plan, scenario } = loadText(this.text);
     const { files } = this.disk;
     return new Session({
       plan,
       scenario,
-      edits: { overrides: [], seed },
+      edits: { overrides: [], seed: undefined },
       clock: this.clock,
       speed: { kind: 'time', factor: 1 },
       playing: false,
@@ -105,11 +92,10 @@ class TranscriptPlayer {
     });
   }
 
-  private replay(file: string, isLesson: boolean, seed?: string): void {
+  private replay(file: string): void {
     const recording = this.disk.read(file);
     const { scenario } = loadText(this.text);
-    const lesson = isLesson ? createLesson(recording, scenario.title) : null;
-    this.session = this.open(diskWith({ scenario, replay: { file, recording, lesson } }), seed);
+    this.session = this.open(diskWith({ scenario, replay: { file, recording, lesson: null } }));
     this.shown = [];
     this.clock.pass(100);
   }
@@ -118,14 +104,14 @@ class TranscriptPlayer {
     const { simulation, made, problem } = this.session.finish('stopped');
     return [
       `event ${simulation.events} at ${simulation.nowUs / 1e6} s`,
-      made === null ? 'no recording' : `${made.path} has ${made.timeline}, ${inLine(made.recording.ended)}`,
+      made === null ? 'no recording' : `${made.path} has ${made.timeline}, up to event ${made.recording.ended.event}`,
       ...(problem === null ? [] : [String(problem)]),
     ];
   }
 
-  private choose(key: string, message: number | null): string {
+  private choose(key: string): string {
     const { view, selected } = this.session.getSnapshot();
-    const choice = whatIfChoices({ selected, marked: this.marked, message }, view).find((each) => each.key === key);
+    const choice = whatIfChoices({ selected, marked: [], message: null }, view).find((each) => each.key === key);
     if (choice === undefined) return 'There is no such choice.';
     const { text, obstacle, does } = choice;
     if (obstacle !== null || typeof does === 'string') return `${text}: ${obstacle ?? does}`;

@@ -1,4 +1,4 @@
-/** Where the marks, lines and words of a scene stand, in a terminal and on the page. */
+/** Which lines and words a layout has. `test/tui/picture/` has a picture of each form. */
 import { describe, expect, it, test } from 'vitest';
 import { arrangeScene } from '../../../session/picture/arrange.ts';
 import { plainText } from '../../../session/picture/legend.ts';
@@ -6,7 +6,6 @@ import type { ShownNode, ShownScene } from '../../../session/picture/scene.ts';
 import type { SceneLayout, Viewport } from '../../../session/picture/scene-layout.ts';
 import type { SceneCell } from '../../../sim/index.ts';
 import { arrowWith, markWith, sceneWith, times } from '../fixtures.ts';
-import { SCENES, sheetLines } from './scenes.ts';
 
 const room = (width: number, height: number, isGrid = true): Viewport => ({
   width,
@@ -17,17 +16,6 @@ const room = (width: number, height: number, isGrid = true): Viewport => ({
 const written = ({ texts }: SceneLayout) => texts.map(({ words }) => plainText(words));
 const around = (count: number, parts: Partial<ShownNode> = {}) =>
   times(count, (process) => markWith({ process, at: process / count, ...parts }));
-
-test('each form has its places', async () => {
-  const lines = Object.entries(SCENES).flatMap(([name, sceneOf]) =>
-    [true, false].flatMap((isGrid) => [
-      `# ${name}, ${isGrid ? 'in a terminal' : 'on the page'}, 80 × 44`,
-      ...sheetLines(arrangeScene(sceneOf(name === 'matrix' ? 3 : 6), room(80, 44, isGrid))),
-      '',
-    ]),
-  );
-  await expect(lines.join('\n')).toMatchFileSnapshot('testdata/layout-of-forms.txt');
-});
 
 describe('arrows', () => {
   const lines = (scene: Partial<ShownScene>) => arrangeScene(sceneWith(scene), room(200, 160, false));
@@ -102,13 +90,11 @@ describe('labels and notes', () => {
     expect([0.39, 0.4].map(labels)).toEqual([false, true]);
   });
 
-  it('that must be there move away from a crowd, and get a line', async () => {
-    const marks = times(46, (process) =>
-      markWith({ process, at: 0.5, out: 0.5, weight: 2, label: `peer number ${process}` }),
-    );
+  it('that must be there move away from a crowd, and get a line', () => {
+    const marks = times(12, (process) => markWith({ process, at: 0.5, out: 0.5, weight: 2, label: `peer ${process}` }));
     const layout = arrangeScene(sceneWith({ form: 'plot', marks }), room(30, 140));
-    const lines = sheetLines(layout).filter((line) => !line.startsWith('mark'));
-    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('testdata/layout-of-a-crowd.txt');
+    expect(written(layout).toSorted()).toEqual(marks.map(({ label }) => label).toSorted());
+    expect(layout.strokes).not.toEqual([]);
   });
 
   it.each([

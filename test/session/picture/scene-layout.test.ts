@@ -1,4 +1,4 @@
-/** The sheet that a picture is laid out on: places, sizes, and texts that cover nothing. */
+/** The layout of a picture: places, sizes, and texts that cover nothing. */
 import { describe, expect, it, test } from 'vitest';
 import type { ShownNode } from '../../../session/picture/scene.ts';
 import {
@@ -14,7 +14,8 @@ import {
 } from '../../../session/picture/scene-layout.ts';
 import { markWith } from '../fixtures.ts';
 
-const sheetOf = (isGrid: boolean) => new SceneLayout({ width: 40, height: 20, isGrid, widthOf: (text) => text.length });
+const createLayout = (isGrid: boolean) =>
+  new SceneLayout({ width: 40, height: 20, isGrid, widthOf: (text) => text.length });
 const at = (x: number, y: number) => ({ x, y });
 const RIGHT = at(1, 0);
 
@@ -31,7 +32,7 @@ describe('a mark', () => {
     [{ least: 3 }, 1, 3, 0.28],
   ])('%j with %i of space has a radius of %d, and %d in a terminal', (parts, space, ...expected) => {
     const sizes = [false, true].map((isGrid) => {
-      const layout = sheetOf(isGrid);
+      const layout = createLayout(isGrid);
       layout.put(markWith({ process: 0, ...parts }), at(5, 5), RIGHT, space);
       return layout.nodes[0].size;
     });
@@ -39,7 +40,7 @@ describe('a mark', () => {
   });
 
   it('stands in the middle of its cell, unless it is smaller than the cell', () => {
-    const layout = sheetOf(true);
+    const layout = createLayout(true);
     const [large, small] = [markWith({ process: 0 }), markWith({ process: 1 })];
     layout.put(large, at(5.9, 4.2), RIGHT, 10);
     layout.put(small, at(8.9, 7.9), RIGHT, 1);
@@ -53,7 +54,7 @@ describe('a mark', () => {
   });
 
   it('has a route to each other mark that is drawn', () => {
-    const layout = sheetOf(false);
+    const layout = createLayout(false);
     layout.put(markWith({ process: 0 }), at(2, 4), RIGHT, 10);
     layout.put(markWith({ process: 1 }), at(10, 8), RIGHT, 10);
     expect(layout.route(0, 1)).toMatchObject([at(2, 4), at(6, 6), at(10, 8)]);
@@ -82,8 +83,8 @@ describe('a text', () => {
     [{ y: 0.9 }, false, null],
     [{ y: 19 }, false, at(20, 19)],
     [{ y: 19.1 }, false, null],
-  ])('%j stays on the sheet (terminal: %s)', (parts, isGrid, place) => {
-    const layout = sheetOf(isGrid);
+  ])('%j stays in the viewport (terminal: %s)', (parts, isGrid, place) => {
+    const layout = createLayout(isGrid);
     const expected = place && { ...tenLetters(parts), ...place };
     expect(layout.write(tenLetters(parts))).toEqual(expected);
     expect(layout.texts).toEqual(expected === null ? [] : [expected]);
@@ -99,14 +100,14 @@ describe('a text', () => {
     [15, 10, false],
     [15, 11, true],
   ])('keeps one letter away from another one: is (%i, %i) free? %s', (x, y, isFree) => {
-    const layout = sheetOf(false);
+    const layout = createLayout(false);
     layout.write(tenLetters({ x: 15, isLabel: true }));
     expect(layout.write(tenLetters({ x, y, isLabel: true })) !== null).toBe(isFree);
   });
 
   it('does not cover a place that is reserved', () => {
     const isFree = ([x, y]: readonly number[]) => {
-      const layout = sheetOf(false);
+      const layout = createLayout(false);
       layout.reserve(at(10, 10), 2);
       return layout.write({ words: ['x'], x, y, align: 0, isLabel: true }) !== null;
     };
@@ -115,8 +116,8 @@ describe('a text', () => {
   });
 });
 
-test('a zoomed sheet has all places further apart, and signs of the same size', () => {
-  const layout = sheetOf(false);
+test('a zoomed layout has all places further apart, and signs of the same size', () => {
+  const layout = createLayout(false);
   layout.put(markWith({ process: 0 }), at(2, 4), RIGHT, 10);
   layout.put(markWith({ process: 1 }), at(10, 8), RIGHT, 10);
   layout.write({ words: ['hi'], x: 30, y: 15, align: 0 });

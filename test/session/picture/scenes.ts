@@ -1,8 +1,7 @@
-/** Scenes of each form, with any number of marks, and a sheet as text. */
+/** Scenes of each form, with any number of marks. */
 
 import { CELLS } from '../../../session/picture/legend.ts';
 import type { ShownNode, ShownScene } from '../../../session/picture/scene.ts';
-import type { Point, SceneLayout } from '../../../session/picture/scene-layout.ts';
 import type { Arrow, RichText, SceneCell, SceneLink } from '../../../sim/index.ts';
 import { arrowWith, markWith, sceneWith, times } from '../fixtures.ts';
 
@@ -113,23 +112,3 @@ export const SCENES: Readonly<Record<string, (count: number) => ShownScene>> = {
       arrows: arrows(2, count),
     }),
 };
-
-const short = (value: number) => Math.round(value * 100 + 1e-6) / 100;
-const place = ({ x, y }: Point) => `${short(x)},${short(y)}`;
-const said = (words: RichText) => words.map((each) => (typeof each === 'string' ? each : `${each[0]}<${each[1]}>`));
-
-/** All that a painter draws. */
-export function sheetLines({ ring, nodes: spots, strokes, texts, cells }: SceneLayout): readonly string[] {
-  return [
-    ...(ring === null ? [] : [`ring ${place(ring)} radius ${short(ring.radius)}`]),
-    ...spots.map(
-      (spot) =>
-        `mark "${spot.node.label}" ${place(spot)} radius ${short(spot.size)} space ${short(spot.space)} side ${place(spot.side)} weight ${spot.node.weight}`,
-    ),
-    ...strokes.map(({ kind, curve, ends }) => `${kind} ${curve.map(place).join(' ')}${ends ? ` (${ends})` : ''}`),
-    ...texts.map(
-      (text) => `${text.isLabel ? 'label' : 'text'} ${place(text)} align ${text.align}: ${said(text.words).join('')}`,
-    ),
-    ...cells.map((cell) => `cell ${place(cell)} size ${short(cell.size)} ${cell.kind} ${cell.tone}`),
-  ];
-}

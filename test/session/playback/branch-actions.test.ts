@@ -1,13 +1,9 @@
 /** An operation that the user starts by hand, and why it may be refused. */
+
 import { describe, expect, it, test } from 'vitest';
 import { z } from 'zod';
-import type { System } from '../../../sim/index.ts';
-import { loaded, open, QUIET } from '../open.ts';
-
-function withSystem(text: string, changes: Partial<System>) {
-  const { plan } = loaded(text);
-  return open(text, { plan: { ...plan, system: { ...plan.system, ...changes } } });
-}
+import { SetupError } from '../../../sim/index.ts';
+import { GREETINGS, loaded, open, openWith, QUIET } from '../open.ts';
 
 describe('an operation by hand', () => {
   const { greet } = loaded(QUIET).plan.system.operations;
@@ -15,14 +11,41 @@ describe('an operation by hand', () => {
     ({ kind: 'operate', peer: 'greeter-0', operation, arguments: given }) as const;
 
   it('that does not exist is refused with the names of all', () => {
-    const { session } = withSystem(QUIET, { operations: { greet, wave: greet } });
+    const { session } = openWith(QUIET, { operations: { greet, wave: greet } });
     expect(session.act(operate('bow'))).toEqual({ why: 'there is no operation "bow"; expected one of greet, wave' });
   });
 
   it('whose arguments do not fit together is refused under its own name', () => {
     const rule = z.object({}).refine(() => false, 'nothing fits');
-    const { session } = withSystem(QUIET, { operations: { greet: { ...greet, arguments: rule } } });
+    const { session } = openWith(QUIET, { operations: { greet: { ...greet, arguments: rule } } });
     expect(session.act(operate('greet'))).toEqual({ why: 'greet: nothing fits' });
+  });
+
+  it('that the system cannot make is refused, and starts no branch', () => {
+    const make = () => {
+      throw new SetupError('target: it has no such peer');
+    };
+    const { session, state } = openWith(QUIET, { operations: { greet: { ...greet, make } } });
+    expect(session.act(operate('greet'))).toEqual({ why: 'target: it has no such peer' });
+    expect(state().view.timelines).toHaveLength(1);
+    expect(session.player.position).toEqual({ event: 3, injections: 0 });
+  });
+
+  it('with a wrong argument is refused, and leaves the picture as it is', () => {
+    const { session, state, act, goTo } = open(GREETINGS);
+    goTo(7);
+    act({ kind: 'hold', answer: 0 });
+    expect(session.act({ ...operate('greet', { target: 'x' }), follows: true })?.why).toMatch(/^target: /);
+    expect(state().view.held).not.toBeNull();
+  });
+
+  it.each([
+    [true, 4],
+    [false, 3],
+  ])('with follows: %s leaves the picture with request #%i', (follows, id) => {
+    const { act, goTo } = open(GREETINGS);
+    goTo(7);
+    expect(act({ ...operate('greet', { target: 1 }), follows }).view.followed?.id).toBe(id);
   });
 
   it('is saved with the arguments that the user gave', () => {
@@ -31,7 +54,7 @@ describe('an operation by hand', () => {
   });
 });
 
-test('a defect of the engine in an operation by hand is no refusal, and leaves the run as it was', () => {
+test('a bug of the engine in an operation by hand is no refusal, and leaves the run as it was', () => {
   const { session, state } = open(QUIET);
   const { simulation } = session.player;
   const { fingerprint } = simulation;

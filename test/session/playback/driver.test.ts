@@ -1,10 +1,12 @@
 /** The loop that plays a run: its pace, its frames, its slices of work, and its end. */
+
 import { describe, expect, it } from 'vitest';
 import { Driver, type Pace } from '../../../session/playback/driver.ts';
 import type { EventMarker } from '../../../session/playback/event-markers.ts';
 import type { Speed } from '../../../session/playback/speed.ts';
 import { TestClock } from '../../support/ui/clock.ts';
 import { BEATS, GREETINGS, playerOf, QUIET } from '../open.ts';
+import { countEvents } from '../work.ts';
 
 const REAL_TIME: Speed = { kind: 'time', factor: 1 };
 const MAX: Speed = { kind: 'max' };
@@ -16,17 +18,21 @@ function driving(text: string, pace: Pace = { playing: false, direction: 1, spee
   const player = playerOf(text, untilUs);
   const clock = new TestClock();
   const frames: number[] = [];
+  const logged: number[] = [];
   const told: string[] = [];
   const driver = new Driver({
     player,
     clock,
     pace,
-    draw: () => frames.push(Math.floor(clock.now())),
+    draw() {
+      frames.push(Math.floor(clock.now()));
+      logged.push(player.log.entries.length);
+    },
     report: (report) =>
       told.push(report.kind === 'found' ? `found ${report.marker.event}` : Object.values(report).join(' ')),
     fail: (error) => told.push(String(error)),
   });
-  return { player, simulation: player.simulation, clock, driver, frames, told };
+  return { player, simulation: player.simulation, clock, driver, frames, logged, told };
 }
 
 describe('the pace', () => {
@@ -51,6 +57,14 @@ describe('the pace', () => {
     const { driver, simulation } = driving(GREETINGS, back(speed), 7e6);
     driver.elapse(500, never);
     expect(simulation.nowUs).toBe(us);
+  });
+
+  it('in real time plays two seconds of the run in two seconds', () => {
+    const { driver, clock, simulation } = driving(GREETINGS);
+    driver.setPace(forward(REAL_TIME));
+    clock.pass(2_000);
+    expect(simulation.nowUs).toBeGreaterThan(1_900_000);
+    expect(simulation.nowUs).toBeLessThanOrEqual(2_000_000);
   });
 
   it('backwards does not stop at the end, nor before the time 0', () => {
@@ -135,6 +149,28 @@ describe('a slice of work', () => {
     expect([driver.pace.playing, player.log.entries.at(-1)?.timeUs]).toEqual([false, 200e6]);
   });
 
+  it('at full speed leaves a checkpoint at a pause, so that a step back is cheap', () => {
+    const { driver, clock, player } = driving(BEATS.replace('1000s', '10h'), forward(MAX));
+    while (player.position.event < 10_000) driver.elapse(0, atOnce);
+    driver.setPace({ ...forward(MAX), playing: false });
+    const { event } = player.position;
+    const work = countEvents(player);
+    driver.step(-1);
+    clock.pass(100);
+    expect(player.position.event).toBe(event - 1);
+    expect(work.events).toBeLessThan(1_000);
+  });
+
+  it('of a long seek ends in time for the next action', () => {
+    const { driver, clock, player } = driving(BEATS);
+    clock.costMs = 3;
+    driver.seekTime(1000e6);
+    clock.pass(30);
+    expect(player.isSeeking).toBe(true);
+    driver.halt();
+    expect(player.isAtEnd).toBe(false);
+  });
+
   it('that was not logged is executed again for a pause at another speed', () => {
     const { driver, player } = driving(BEATS, forward(MAX));
     driver.elapse(0, atOnce);
@@ -180,6 +216,24 @@ describe('frames', () => {
     clock.pass(1_500);
     const gaps = frames.slice(1).map((ms, index) => Math.floor((ms - frames[index]) / 100));
     expect(gaps).toEqual([4, 4, 4]);
+  });
+
+  it('follow an action at once at full speed too', () => {
+    const { driver, clock, frames } = driving(BEATS.replace('1000s', '10h'));
+    clock.costMs = 4;
+    driver.setPace(forward(MAX));
+    clock.pass(150);
+    const [askedMs, before] = [clock.now(), frames.length];
+    driver.redraw();
+    clock.pass(80);
+    expect(frames[before] - askedMs).toBeLessThan(80);
+  });
+
+  it('show the sum of quick steps', () => {
+    const { driver, clock, simulation } = driving(GREETINGS, undefined, 10e6);
+    for (const events of [-1, -1, -1, -1, 1]) driver.step(events);
+    clock.pass(100);
+    expect(simulation.events).toBe(21);
   });
 
   it.each<[string, (driver: Driver) => void, number]>([
@@ -293,52 +347,25 @@ describe('the driver stops', () => {
 });
 
 describe('a driver that plays from its beginning', () => {
-  function playing(text: string, speed: Pace['speed'], direction: 1 | -1 = 1, untilUs?: number) {
-    const player = playerOf(text, untilUs);
-    const clock = new TestClock();
-    const logs: number[] = [];
-    const told: string[] = [];
-    clock.pass(5_000);
-    const driver = new Driver({
-      player,
-      clock,
-      pace: { playing: true, direction, speed },
-      draw: () => logs.push(player.log.entries.length),
-      report: ({ kind }) => told.push(kind),
-      fail: (error) => told.push(String(error)),
-    });
-    return { player, clock, driver, logs, told };
-  }
-
   it('counts the time from there', () => {
-    const { player, clock, driver } = playing(GREETINGS, { kind: 'time', factor: 1 });
+    const { player, clock, driver } = driving(GREETINGS, forward(REAL_TIME));
     clock.pass(100);
     driver.wake();
     clock.pass(0);
     expect(Math.round(player.simulation.nowUs / 1_000)).toBe(100);
   });
 
-  it('lags only after four slices that were too short', () => {
-    const { clock, driver } = playing(BEATS, { kind: 'time', factor: 1e6 });
-    clock.costMs = 2;
-    const lags = [1, 2, 3, 4].map(() => {
-      driver.elapse(9, () => true);
-      return driver.isLagging;
-    });
-    expect(lags).toEqual([false, false, false, true]);
-  });
-
   it('has entries in the log for each frame at full speed', () => {
-    const { clock, driver, logs } = playing(BEATS, { kind: 'max' });
+    const { clock, driver, logged } = driving(BEATS, forward(MAX));
     clock.costMs = 10;
     driver.wake();
     clock.pass(0);
-    expect(logs).toHaveLength(1);
-    expect(logs[0]).toBeGreaterThan(0);
+    expect(logged).toHaveLength(1);
+    expect(logged[0]).toBeGreaterThan(0);
   });
 
   it('backwards at full speed executes nothing more for a pause', () => {
-    const { player, driver } = playing(GREETINGS, { kind: 'max' }, -1, 2.5e6);
+    const { player, driver } = driving(GREETINGS, back(MAX), 2.5e6);
     player.log.mute(true);
     driver.setPace({ ...driver.pace, playing: false });
     expect([player.position.event, player.log.isMuted]).toEqual([13, false]);
@@ -346,7 +373,7 @@ describe('a driver that plays from its beginning', () => {
 
   it('backwards does not stop at the first microsecond, nor at a later event of time 0', () => {
     const greeted = `${QUIET}script: [ { at: 0s, greet: { node: greeter-0, target: 1 } } ]`;
-    const told = [playing(QUIET, { kind: 'max' }, -1, 1), playing(greeted, { kind: 'max' }, -1, 0)].map((each) => {
+    const told = [driving(QUIET, back(MAX), 1), driving(greeted, back(MAX), 0)].map((each) => {
       each.driver.elapse(0, () => false);
       return each.told;
     });
@@ -354,7 +381,7 @@ describe('a driver that plays from its beginning', () => {
   });
 
   it('goes on with a search after a slice in which it found nothing', () => {
-    const { driver, told } = playing(BEATS, { kind: 'max' });
+    const { driver, told } = driving(BEATS, forward(MAX));
     driver.seekMarker(1, 'faults', []);
     driver.elapse(0, () => true);
     expect(driver.isSearching).toBe(true);

@@ -1,13 +1,13 @@
 /** The log of a run: an entry for each thing that happens, its text, and what the log forgets. */
 import { describe, expect, it, test } from 'vitest';
 import { createEntry, EventLog, type LogEntry } from '../../../session/playback/event-log.ts';
+import { TRUNK } from '../../../session/playback/timeline.ts';
 import { Texts } from '../../../session/view/texts.ts';
-import type { ObservedEvent } from '../../../sim/index.ts';
+import type { Action, ObservedEvent } from '../../../sim/index.ts';
 import type { Fact } from '../../../sim/steps/recorder.ts';
-import { inLine } from '../../support/lines-of.ts';
 import { loadText } from '../../support/load-text.ts';
 import { entryWith, recordWith, times } from '../fixtures.ts';
-import { GREETINGS, loaded, open, playerOf, QUIET } from '../open.ts';
+import { GREETINGS, open, playerOf, QUIET } from '../open.ts';
 
 const { plan } = loadText(QUIET);
 const texts = new Texts(plan.system, playerOf(QUIET).simulation.world);
@@ -30,10 +30,10 @@ const eventWith = (parts: Partial<ObservedEvent>): ObservedEvent => ({
 
 const RUNS = {
   'greetings, a crash and a restart': `${GREETINGS}expect: [ all are up: always ]`,
-  'a flaw that is expected, and a property that is not true yet': `${QUIET.replace('1h', '9s')}faults: [ { at: 1s, leave: greeter-1 } ]
+  'a violation that is expected, and a property that is not true yet': `${QUIET.replace('1h', '9s')}faults: [ { at: 1s, leave: greeter-1 } ]
 expect: [ all are up: violated, greeter-0 has heard a beat: eventually by 10s ]`,
   'a property that must never hold': `${QUIET.replace('1h', '9s')}expect: [ greeter-0 has heard a beat: never ]`,
-  'a pause, a cut, and a question whose process ends': `${QUIET}script:
+  'a pause, a cut, and a request whose process ends': `${QUIET}script:
   - { at: 1s, greet: { node: greeter-0, target: 1 } }
   - { at: 3s, greet: { node: greeter-0, target: 2 } }
   - { at: 5s, greet: { node: greeter-0, target: 1 } }
@@ -43,31 +43,32 @@ faults:
   - { at: 3.05s, isolate: greeter-2 }
   - { at: 5.07s, crash: greeter-0 }
 expect: [ all are up: eventually by 1s ]`,
-  'a broken rule': QUIET.replace('1h', '1s, breaksAtBeat: 1'),
+  'a contract violation': QUIET.replace('1h', '1s, breaksAtBeat: 1'),
 };
 
 test('each thing that happens has an entry, and the important ones a marker', async () => {
   const lines = Object.entries(RUNS).flatMap(([name, text]) => {
     const { log } = playerOf(text, 10e6);
     const entries = log.entries.map((entry) => {
-      const { event, timeUs, kind, process, peer, bad, rating, sequence, cause, bornUs, operation, step } = entry;
-      const more = inLine({
-        process,
-        peer,
-        bad,
-        mark: rating,
-        sequence,
-        cause,
-        bornUs,
-        operation,
-        step: step !== null,
-      });
-      return `${event} at ${timeUs} ${kind}: ${texts.entry(entry)} ${more}`;
+      const { event, kind, process, peer, bad, rating, operation } = entry;
+      const parts = [
+        `${event} ${kind}${process < 0 ? '' : ` at ${process}`}${peer < 0 ? '' : ` from ${peer}`}: ${texts.entry(entry)}`,
+        operation !== null && `request ${operation}`,
+        rating,
+        bad && 'bad',
+      ];
+      return parts.filter(Boolean).join(' | ');
     });
     const markers = log.markers.all().map((marker) => `marker ${marker.event}: ${texts.marker(marker)}`);
     return [`# ${name}`, ...entries, ...markers, ''];
   });
   await expect(lines.join('\n')).toMatchFileSnapshot('testdata/event-log.txt');
+});
+
+test('an entry has its cause, the time at which it was sent, and the state before it', () => {
+  const [accepted, request] = playerOf(GREETINGS, 1_060_000).log.entries.slice(-2);
+  expect(request).toMatchObject({ cause: accepted.sequence, bornUs: 1_040_000, step: { before: { starts: 1 } } });
+  expect(accepted.step).toBeNull();
 });
 
 test.each(['always', 'violated'])('a property that is expected as %s has just broken only in its event', (expected) => {
@@ -139,7 +140,7 @@ describe('a log', () => {
     expect(log.markers.all().map((marker) => texts.marker(marker))).toEqual(['greeter-0: greet 1 is aborted']);
   });
 
-  it('has a broken rule of no process', () => {
+  it('has a contract violation of no process', () => {
     const breakdown = { rule: 'a rule', process: null, message: 'it broke', timeUs: 0, stack: [] } as never;
     expect(logOf({ what: 'breakdown', breakdown }).entries).toMatchObject([
       { process: -1, bad: true, rating: 'wrong' },
@@ -158,7 +159,7 @@ describe('a log', () => {
   it.each([
     ['back', 8, 13, 9, [3, 8]],
     ['to where it is', 13, 13, 15, [3, 13]],
-    ['to another line', 9, 8, 0, [9, 13]],
+    ['to another timeline', 9, 8, 0, [9, 13]],
   ])('keeps what is still the past when the run goes %s', (_, to, shared, length, covered) => {
     const { log } = playerOf(GREETINGS, 2.5e6);
     log.moveTo({ event: to, injections: 0 }, { event: shared, injections: 0 });
@@ -176,34 +177,6 @@ describe('a log', () => {
     player.log.moveTo({ event: to, injections: 0 }, player.position);
     expect([player.log.entries, player.log.coversFrom(to), player.log.coversFrom(7)]).toEqual([[], true, !isSameStart]);
   });
-});
-
-test('each step of an explanation has an entry', () => {
-  const event = eventWith({ process: 2 });
-  const usual = { event: 9, timeUs: 500, sequence: 20, cause: 10, bornUs: 400, operation: 3 };
-  const message = { kind: 'hello' };
-  const entries = [
-    createEntry(
-      { what: 'input', process: 1, input: { kind: 'datagram', from: 0, message, group: null } as never },
-      event,
-    ),
-    createEntry({ what: 'drop', drop: { reason: 'cut', from: 0, to: 1, message } as never }, event),
-    createEntry({ what: 'fault', label: 'crash' } as Fact, event),
-    createEntry({ what: 'event', event }, event),
-    createEntry({ what: 'event', event }, { ...event, says: 'has saved' }),
-  ];
-  const expected: readonly Partial<LogEntry>[] = [
-    { kind: 'message', process: 1, peer: 0, subject: message },
-    { kind: 'loss', process: 1, peer: 0, subject: message, detail: 'cut', bad: true, cause: 20, bornUs: 500 },
-    { kind: 'fault', detail: 'crash', bad: true },
-    { kind: 'start', process: 2, detail: 'starts' },
-    { kind: 'start', process: 2, detail: 'has saved' },
-  ];
-  expect(entries).toEqual(expected.map((parts) => entryWith({ ...usual, ...parts })));
-});
-
-describe('a log', () => {
-  const { plan } = loaded(QUIET);
 
   it('has a marker for a property that is false at first, but none for one that holds', () => {
     const log = new EventLog(plan);
@@ -231,5 +204,49 @@ describe('a log', () => {
   it('tells what happens in the first microsecond', () => {
     const { view } = open(`${QUIET}faults: [ { at: 1us, crash: greeter-0 } ]`).goTo(1);
     expect(view.sentence).toBe('crash greeter-0');
+  });
+});
+
+test('each step of an explanation has an entry', () => {
+  const event = eventWith({ process: 2 });
+  const usual = { event: 9, timeUs: 500, sequence: 20, cause: 10, bornUs: 400, operation: 3 };
+  const message = { kind: 'hello' };
+  const entries = [
+    createEntry(
+      { what: 'input', process: 1, input: { kind: 'datagram', from: 0, message, group: null } as never },
+      event,
+    ),
+    createEntry({ what: 'drop', drop: { reason: 'cut', from: 0, to: 1, message } as never }, event),
+    createEntry({ what: 'fault', label: 'crash' } as Fact, event),
+    createEntry({ what: 'event', event }, event),
+    createEntry({ what: 'event', event }, { ...event, says: 'has saved' }),
+  ];
+  const expected: readonly Partial<LogEntry>[] = [
+    { kind: 'message', process: 1, peer: 0, subject: message },
+    { kind: 'loss', process: 1, peer: 0, subject: message, detail: 'cut', bad: true, cause: 20, bornUs: 500 },
+    { kind: 'fault', detail: 'crash', bad: true },
+    { kind: 'start', process: 2, detail: 'starts' },
+    { kind: 'start', process: 2, detail: 'has saved' },
+  ];
+  expect(entries).toEqual(expected.map((parts) => entryWith({ ...usual, ...parts })));
+});
+
+describe.each([
+  ['a fault', GREETINGS, 3.5],
+  ['a restart', GREETINGS, 5.5],
+  ['an event of the network', GREETINGS, 4.03],
+  ['an answer', GREETINGS, 4.5],
+  ['churn', `${QUIET}churn: { crashes: 5/s }`, 9],
+])('after %s, the log of the trunk has nothing of a change', (_, text, seconds) => {
+  it.each<[string, Action]>([
+    ['that was undone', { kind: 'join', arguments: {}, count: 0 }],
+    ['on a branch', { kind: 'join', arguments: {}, count: 1 }],
+  ])('%s', (_, action) => {
+    const player = playerOf(text, seconds * 1e6);
+    const before = [...player.log.entries];
+    player.inject(action, 'a change', {});
+    player.switchTo(TRUNK);
+    player.finishSeek();
+    expect(player.log.entries).toEqual(before);
   });
 });

@@ -1,22 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type EventMarker, EventMarkers, earliest, isWrong, latest } from '../../../session/playback/event-markers.ts';
-import type { OperationRecord } from '../../../sim/index.ts';
+import {
+  type EventMarker,
+  EventMarkers,
+  earliest,
+  isOfProperty,
+  isWrong,
+  latest,
+} from '../../../session/playback/event-markers.ts';
+import type { Player } from '../../../session/playback/player.ts';
 import { runs } from '../../support/long.ts';
 import { recordWith } from '../fixtures.ts';
-
-const record = (id: number): OperationRecord => ({
-  id,
-  issuer: id % 7,
-  operation: { kind: 'ask' },
-  startUs: id,
-  endUs: null,
-  status: 'pending',
-  outcome: null,
-  judgement: null,
-  startSequence: id,
-  scripted: false,
-});
+import { crashOf, playerOf, QUIET } from '../open.ts';
 
 interface Said {
   readonly gap: number;
@@ -33,7 +28,7 @@ function both(all: readonly Said[]): { markers: EventMarkers; plain: EventMarker
     event += gap;
     const at = { event, injections: 0, timeUs: 10 * event };
     if (kind === 'begun') plain.push({ ...at, kind, process: i % 7, operation: { kind: 'ask' } });
-    else if (kind === 'ended') plain.push({ ...at, kind, record: record(i), good });
+    else if (kind === 'ended') plain.push({ ...at, kind, record: recordWith({ id: i }), good });
     else plain.push({ ...at, kind, label: `f${i}`, changed: 1 });
   });
   for (const marker of plain) markers.add(marker);
@@ -94,9 +89,7 @@ describe('markers', () => {
     const branch = markers.upTo({ event: 19_000, injections: 0 }).all();
     expect(branch.at(-1)).toEqual(plain[18_999]);
   });
-});
 
-describe('markers', () => {
   const at = (event: number, parts: object = {}) =>
     ({ event, injections: 0, timeUs: event, kind: 'fault', label: 'f', changed: 1, ...parts }) as EventMarker;
 
@@ -132,10 +125,6 @@ describe('markers', () => {
     ]);
     expect([latest(a, b), latest(a, c), latest(null, b), latest(undefined, undefined)]).toEqual([a, c, b, null]);
   });
-});
-
-describe('markers', () => {
-  const at = (event: number, parts: object = {}) => ({ event, injections: 0, timeUs: 0, ...parts }) as EventMarker;
 
   it('of neighbouring events have an order', () => {
     expect([earliest(at(2), at(1)), latest(at(2), at(1)), latest(at(1), null)]).toEqual([at(1), at(2), at(1)]);
@@ -148,4 +137,46 @@ describe('markers', () => {
     const record = recordWith({ judgement: { verdict } });
     expect(isWrong(at(1, { kind: 'ended', good: false, record }))).toBe(expected);
   });
+});
+
+describe('a property that is false from 2 s to 5 s', () => {
+  const expecting = (requirement: string) =>
+    playerOf(`${QUIET}faults: { at: 2s, crash: { nodes: greeter-1, restart: after 3s } }
+expect: [ all are up: ${requirement} ]`);
+
+  const meanings = ({ log }: Player) =>
+    log.markers.chapters
+      .filter((marker) => isOfProperty(marker, 'all are up'))
+      .flatMap(({ kind, meaning }) => (kind === 'violated' ? meaning : []));
+
+  it.each([
+    ['always', 'wrong'],
+    ['always from 3s', 'wrong'],
+    ['always until 1s', 'allowed'],
+    ['stable within 4s of 2s', 'allowed'],
+    ['stable within 1s of 2s', 'wrong'],
+    ['stable by 4s', 'wrong'],
+    ['stable by 6s', 'allowed'],
+    ['sometimes', 'allowed'],
+    ['violated', 'shown'],
+    ['violated for good', 'allowed'],
+  ])('and expected "%s" is %s', (requirement, meaning) => {
+    const player = expecting(requirement);
+    player.forward(Infinity);
+    expect(meanings(player)).toEqual([meaning]);
+  });
+});
+
+it('a deadline after the last fault is missed only at the end, and is open again on a branch', () => {
+  const player = playerOf(`${QUIET}faults: { at: 2s, crash: greeter-1 }
+expect: [ all are up: stable within 1s of the last fault ]`);
+  const meanings = () => player.log.markers.chapters.flatMap((marker) => ('meaning' in marker ? marker.meaning : []));
+  player.forward(8e6);
+  expect(meanings()).toEqual(['allowed']);
+  player.forward(Infinity);
+  player.goToTime(7e6);
+  player.finishSeek();
+  expect(meanings()).toEqual(['wrong']);
+  player.inject(crashOf('greeter-2'), 'crash', {});
+  expect(meanings()).toEqual(['allowed']);
 });

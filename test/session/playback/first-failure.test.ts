@@ -1,31 +1,13 @@
-/** Where `why` goes: to what failed, or else to the first flaw that the scenario expects. */
+/** Where `why` goes: to what failed, or else to the first violation that the scenario expects. */
+
 import { describe, expect, it, test } from 'vitest';
+import type { EventMarker } from '../../../session/playback/event-markers.ts';
 import { findFirstFailure, findFirstViolation } from '../../../session/playback/first-failure.ts';
 import { Player } from '../../../session/playback/player.ts';
-import { Texts } from '../../../session/view/texts.ts';
 import { loadText } from '../../support/load-text.ts';
 import { BEATS, playerOf, QUIET } from '../open.ts';
 
 const turn = async () => {};
-
-async function found(expected: string, rest = ''): Promise<readonly string[]> {
-  const { plan } = loadText(`system: greeters
-duration: 20s
-nodes: 3
-faults: [ { at: 5s, crash: greeter-1 }, { at: 7s, restart: greeter-1 }, { at: 12s, crash: greeter-2 } ]
-expect: [ ${expected} ]
-${rest}
-`);
-  const player = new Player(plan);
-  const texts = new Texts(plan.system, player.simulation.world);
-  const { failed, any } = await findFirstFailure(player, turn);
-  const broken = await findFirstViolation(new Player(plan), 'all are up', turn);
-  const deaf = await findFirstViolation(new Player(plan), 'greeter-0 has heard a beat', turn);
-  const never = await findFirstViolation(new Player(plan), 'greeter-0 has heard a million beats', turn);
-  return [failed, any, broken, deaf, never].map((marker) =>
-    marker === null ? 'none' : `${texts.marker(marker)} at ${marker.timeUs / 1e6} s`,
-  );
-}
 
 const GREETING = 'script: [ { at: 6s, greet: { node: greeter-0, target: 1 } } ]';
 
@@ -42,88 +24,32 @@ test('plays no further than a wrong answer, or than it may', async () => {
   }
 });
 
-test('finds the wrong answer, the failed property, or the expected flaw', async () => {
-  expect([
-    await found('all are up: always'),
-    await found('all are up: always from 10s'),
-    await found('all are up: violated'),
-    await found('all are up: sometimes'),
-    await found('all are up: sometimes', GREETING),
-    await found('all are up: always', GREETING),
-    await found('all are up: violated for good', GREETING),
-    await found('greeter-0 has heard a beat: always'),
-    await found('greeter-0 has heard a million beats: stable by 9s'),
-  ]).toMatchInlineSnapshot(`
-    [
-      [
-        "all are up violated at 5 s",
-        "all are up violated at 5 s",
-        "all are up violated at 5 s",
-        "none",
-        "none",
-      ],
-      [
-        "all are up violated at 12 s",
-        "all are up violated at 12 s",
-        "all are up violated at 12 s",
-        "none",
-        "none",
-      ],
-      [
-        "none",
-        "all are up violated at 5 s",
-        "all are up violated at 5 s",
-        "none",
-        "none",
-      ],
-      [
-        "none",
-        "none",
-        "all are up is not true for now at 5 s",
-        "none",
-        "none",
-      ],
-      [
-        "greeter-0: greet 1 is in vain at 6.1 s",
-        "greeter-0: greet 1 is in vain at 6.1 s",
-        "all are up is not true for now at 5 s",
-        "none",
-        "none",
-      ],
-      [
-        "all are up violated at 5 s",
-        "all are up violated at 5 s",
-        "all are up violated at 5 s",
-        "none",
-        "none",
-      ],
-      [
-        "greeter-0: greet 1 is in vain at 6.1 s",
-        "greeter-0: greet 1 is in vain at 6.1 s",
-        "all are up violated at 12 s",
-        "none",
-        "none",
-      ],
-      [
-        "greeter-0 has heard a beat violated at 0 s",
-        "greeter-0 has heard a beat violated at 0 s",
-        "none",
-        "greeter-0 has heard a beat violated at 0 s",
-        "none",
-      ],
-      [
-        "greeter-0 has heard a million beats violated at 0 s",
-        "greeter-0 has heard a million beats violated at 0 s",
-        "none",
-        "none",
-        "greeter-0 has heard a million beats violated at 0 s",
-      ],
-    ]
-  `);
+const CRASHES = `system: greeters
+duration: 20s
+nodes: 3
+faults: [ { at: 5s, crash: greeter-1 }, { at: 7s, restart: greeter-1 }, { at: 12s, crash: greeter-2 } ]
+`;
+
+// The greeting fails at 6.1 s. Times are in seconds, and null is "none".
+test.each([
+  { expected: 'all are up: always', more: '', failed: 5, any: 5, violation: 5 },
+  { expected: 'all are up: always from 10s', more: '', failed: 12, any: 12, violation: 12 },
+  { expected: 'all are up: violated', more: '', failed: null, any: 5, violation: 5 },
+  { expected: 'all are up: sometimes', more: '', failed: null, any: null, violation: 5 },
+  { expected: 'all are up: sometimes', more: GREETING, failed: 6.1, any: 6.1, violation: 5 },
+  { expected: 'all are up: always', more: GREETING, failed: 5, any: 5, violation: 5 },
+  { expected: 'all are up: violated for good', more: GREETING, failed: 6.1, any: 6.1, violation: 12 },
+  { expected: 'greeter-0 has heard a beat: always', more: '', failed: 0, any: 0, violation: null },
+  { expected: 'greeter-0 has heard a million beats: stable by 9s', more: '', failed: 0, any: 0, violation: null },
+])('with $expected, the first failure is at $failed', async ({ expected, more, ...times }) => {
+  const text = `${CRASHES}expect: [ ${expected} ]\n${more}`;
+  const { failed, any } = await findFirstFailure(playerOf(text), turn);
+  const violation = await findFirstViolation(playerOf(text), 'all are up', turn);
+  const seconds = (marker: EventMarker | null) => marker && marker.timeUs / 1e6;
+  expect({ failed: seconds(failed), any: seconds(any), violation: seconds(violation) }).toEqual(times);
 });
 
-describe('the first break of a property', () => {
-  const turn = async () => {};
+describe('the first violation of a property', () => {
   const timeOf = async (text: string, property: string) =>
     (await findFirstViolation(playerOf(text), property, turn))?.timeUs;
   const HEARD = 'greeter-0 has heard a beat';

@@ -1,67 +1,115 @@
-import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
-import { Player } from '../../../session/playback/player.ts';
-import { type Action, Simulation } from '../../../sim/index.ts';
-import { runs } from '../../support/long.ts';
-import { livelyPlan, quietPlan } from '../../support/ui/plans.ts';
+/** Seeking: a position has the state of a run that goes straight there, whatever the way. */
 
-/** The fingerprint after each event of an undisturbed run. */
-function fingerprints(plan = livelyPlan()): Map<number, string> {
-  const simulation = new Simulation(plan);
-  const found = new Map([[simulation.events, simulation.fingerprint]]);
-  while (simulation.step()) found.set(simulation.events, simulation.fingerprint);
-  return found;
+import fc from 'fast-check';
+import { describe, expect, it, test } from 'vitest';
+import { Player } from '../../../session/playback/player.ts';
+import { TRUNK } from '../../../session/playback/timeline.ts';
+import { type Plan, Simulation } from '../../../sim/index.ts';
+import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
+import { digest } from '../../support/digest.ts';
+import { anyParts, babblePlan } from '../../support/engine/plans.ts';
+import { runs } from '../../support/long.ts';
+import { livelyPlan } from '../../support/ui/plans.ts';
+import { arrive, BEATS, crashOf, GREETINGS, playerOf, QUIET } from '../open.ts';
+import { countEvents } from '../work.ts';
+
+const planOf = (parts: PlanParts): Plan => babblePlan(parts) as unknown as Plan;
+
+/** The run right after an event: the first moment that has come so far, on a straight way. */
+function atEvent(parts: PlanParts, event: number): Simulation {
+  const simulation = new Simulation(planOf(parts));
+  while (simulation.events < event && simulation.step()) {
+    // On and on.
+  }
+  return simulation;
 }
 
-const crash = (name: string): Action => ({
-  kind: 'crash',
-  who: [{ kind: 'name', name }],
-  restartAfterUs: null,
-  guard: false,
-});
-const join = (count: number): Action => ({ kind: 'join', arguments: {}, count });
+function atTime(parts: PlanParts, timeUs: number): Simulation {
+  const simulation = new Simulation(planOf(parts));
+  simulation.runUntil(timeUs);
+  return simulation;
+}
 
-describe('moving about in a run', () => {
-  it('changes nothing: the run has the fingerprint that it has without a dashboard', () => {
-    const alone = new Simulation(livelyPlan());
-    alone.run();
-    const player = new Player(livelyPlan());
-    player.forward(Infinity);
-    expect(player.simulation.fingerprint).toBe(alone.fingerprint);
-    expect(player.simulation.finished).toBe(true);
-  });
+function toEvent(player: Player, event: number): void {
+  player.goToEvent(event);
+  player.finishSeek();
+}
 
-  it('is exact back and forth, whatever the way', () => {
-    const known = fingerprints();
-    const player = new Player(livelyPlan());
-    const events = [...known.keys()];
+function toTime(player: Player, timeUs: number): void {
+  player.goToTime(timeUs);
+  player.finishSeek();
+}
+
+type Move =
+  | { readonly kind: 'event'; readonly event: number }
+  | { readonly kind: 'time'; readonly timeUs: number }
+  | { readonly kind: 'play'; readonly aheadUs: number; readonly atMost: number; readonly muted: boolean };
+
+const move: fc.Arbitrary<Move> = fc.oneof(
+  fc.record({ kind: fc.constant('event' as const), event: fc.nat(900) }),
+  fc.record({ kind: fc.constant('time' as const), timeUs: fc.nat(1_600_000) }),
+  fc.record({
+    kind: fc.constant('play' as const),
+    aheadUs: fc.nat(300_000),
+    atMost: fc.constantFrom(1, 5, 40, Infinity),
+    muted: fc.boolean(),
+  }),
+);
+
+describe('a seek in any run', () => {
+  test('to an event or a time, from anywhere, comes to the same moment as going there straight', () => {
     fc.assert(
-      fc.property(
-        fc.array(
-          fc.oneof(
-            fc.nat(events.length - 1).map((index) => ({ to: 'event' as const, event: events[index] })),
-            fc.nat(10_000_000).map((timeUs) => ({ to: 'time' as const, timeUs })),
-            fc.nat(200).map((count) => ({ to: 'forward' as const, count })),
-          ),
-          { maxLength: 12 },
-        ),
-        (moves) => {
-          for (const move of moves) {
-            if (move.to === 'forward') player.forward(Infinity, move.count);
-            else if (move.to === 'event') player.goToEvent(move.event);
-            else player.goToTime(move.timeUs);
-            player.finishSeek();
-            if (move.to === 'event') expect(player.simulation.events).toBe(move.event);
-            if (move.to === 'time') expect(player.simulation.nowUs).toBe(move.timeUs);
-            expect(player.simulation.fingerprint).toBe(known.get(player.simulation.events));
+      fc.property(anyParts, fc.array(move, { minLength: 1, maxLength: 8 }), (parts, moves) => {
+        const player = new Player(planOf(parts));
+        const { simulation } = player;
+        for (const step of moves) {
+          if (step.kind === 'play') {
+            player.log.mute(step.muted);
+            player.forward(simulation.nowUs + step.aheadUs, step.atMost);
+            player.playUntilLogged();
+          } else if (step.kind === 'event') {
+            toEvent(player, step.event);
+            expect(digest(simulation)).toEqual(digest(atEvent(parts, step.event)));
+          } else {
+            toTime(player, step.timeUs);
+            expect(digest(simulation)).toEqual(digest(atTime(parts, step.timeUs)));
           }
-        },
-      ),
-      { numRuns: runs(30) },
+        }
+        simulation.run();
+        expect(digest(simulation)).toEqual(digest(atTime(parts, Infinity)));
+      }),
+      { seed: 51, numRuns: runs(30) },
     );
   });
 
-  it('shows the same history, series and log after going back and forth as after going straight on', () => {
+  test('to a time goes after all events of it, also from in the midst of them', () => {
+    const parts: PlanParts = { nodes: 6, network: { roundUs: 50_000 } };
+    const player = new Player(planOf(parts));
+    const end = atTime(parts, 100_000);
+    for (const event of [end.events - 3, end.events - 1, end.events, end.events + 2]) {
+      toEvent(player, event);
+      toTime(player, 100_000);
+      expect(digest(player.simulation)).toEqual(digest(end));
+    }
+  });
+
+  test('to an event that many joined in comes to right after all of them', () => {
+    const parts: PlanParts = {
+      nodes: 2,
+      actions: [{ atUs: 300_000, action: { kind: 'join', arguments: {}, count: 20 } }],
+    };
+    const before = atTime(parts, 299_999).events;
+    for (const event of [before, before + 1, before + 10, before + 21, before + 22]) {
+      const player = new Player(planOf(parts));
+      toEvent(player, event);
+      expect(digest(player.simulation)).toEqual(digest(atEvent(parts, event)));
+      player.forward(900_000);
+      toEvent(player, event);
+      expect(digest(player.simulation)).toEqual(digest(atEvent(parts, event)));
+    }
+  });
+
+  test('back and forth leaves the same history, series and log as going straight on', () => {
     const straight = new Player(livelyPlan());
     straight.goToTime(6_000_000);
     straight.finishSeek();
@@ -80,168 +128,107 @@ describe('moving about in a run', () => {
     expect(wandering.log.markers.all()).toEqual(straight.log.markers.all());
   });
 
-  it('lands on the nearest event where a crowd joins in one', () => {
-    const player = new Player(livelyPlan());
-    player.goToTime(2_999_999);
-    player.finishSeek();
-    const before = player.simulation.events;
-    while (player.simulation.nowUs < 3_000_000 && player.forward(Infinity, 1) > 0);
-    const after = player.simulation.events;
-    expect(after - before).toBeGreaterThan(40);
-    player.goToEvent(after - 20);
-    player.finishSeek();
-    expect(player.simulation.events).toBe(after);
-    player.goToEvent(1);
-    player.finishSeek();
-    player.goToEvent(after + 5);
-    player.finishSeek();
-    expect(player.simulation.events).toBe(after + 5);
+  test('beyond the ends stays at the ends', () => {
+    const player = new Player(planOf({ nodes: 3 }));
+    toEvent(player, 1e9);
+    expect(player.simulation.finished).toBe(true);
+    toEvent(player, -5);
+    expect(player.simulation.events).toBe(player.firstEvent);
+    expect(player.firstEvent).toBe(3);
+    toTime(player, 1e18);
+    expect(player.simulation.finished).toBe(true);
+    toTime(player, -1);
+    expect(player.simulation.nowUs).toBe(0);
   });
 });
 
-describe('what if', () => {
-  it('branches off, and the trunk stays what it was', () => {
-    const known = fingerprints();
-    const player = new Player(livelyPlan());
-    player.goToTime(1_500_000);
-    player.finishSeek();
-    const trunk = player.timeline;
-    const { isKept } = player.inject(crash('n2'), 'crash n2', { crash: 'n2' });
-    expect(isKept).toBe(true);
-    expect(player.timeline.name).toBe('branch 1');
-    expect(player.simulation.world.process(2).status).toBe('down');
-    const forkedAt = player.simulation.events;
-    player.goToTime(9_000_000);
-    player.finishSeek();
-    const branch = player.timeline;
-    const [onBranch, fingerprint] = [player.simulation.events, player.simulation.fingerprint];
-    player.switchTo(trunk);
-    player.finishSeek();
-    expect(player.simulation.events).toBe(forkedAt);
-    expect(player.simulation.fingerprint).toBe(known.get(forkedAt));
-    expect(player.simulation.world.process(2).status).toBe('up');
-    player.goToTime(9_500_000);
-    player.finishSeek();
-    expect(player.simulation.fingerprint).toBe(known.get(player.simulation.events));
-    player.switchTo(branch);
-    player.finishSeek();
-    expect(player.simulation.events).toBe(onBranch);
-    expect(player.simulation.fingerprint).toBe(fingerprint);
+describe('a seek in a small run', () => {
+  it('says how much of it is done', () => {
+    const player = playerOf(GREETINGS, 1.5e6);
+    const progress = (jump: () => void, events: number) => {
+      jump();
+      const before = player.progress;
+      player.continueSeek(events);
+      return [before, player.progress];
+    };
+    expect(player.progress).toBe(1);
+    expect(progress(() => player.goToEvent(16), 2)).toEqual([0, 0.25]);
+    expect(progress(() => player.goToEvent(10), 0)).toEqual([1, 1]);
+    expect(progress(() => player.goToTime(8e6), 5)).toEqual([2.02 / 8, 0.5]);
+    expect(progress(() => player.goToTime(0), 9)).toEqual([1, 1]);
   });
 
-  it('is done again wherever the branch passes that moment', () => {
-    const player = new Player(livelyPlan());
-    player.goToTime(1_500_000);
-    player.finishSeek();
-    player.inject(crash('n2'), 'crash n2', { crash: 'n2' });
-    const forkedAt = player.simulation.events;
-    player.forward(Infinity, 500);
-    const [event, fingerprint] = [player.simulation.events, player.simulation.fingerprint];
-    player.goToEvent(forkedAt - 50);
-    player.finishSeek();
-    expect(player.simulation.world.process(2).status).toBe('up');
-    expect(player.timeline.name).toBe('branch 1');
-    player.goToTime(1_499_000);
-    player.finishSeek();
+  it.each([
+    [1_999_999, 'trunk 8+0 at 1.999999'],
+    [2_000_000, 'trunk 8+0 at 1.08'],
+    [1_000_000, 'trunk 8+0 at 1.08'],
+  ])('to event 8 and then to %i us passes no other event', (us, expected) => {
+    const player = playerOf(GREETINGS);
+    player.goToPosition(TRUNK, { event: 8, injections: 0 }, us);
+    expect(arrive(player)).toBe(expected);
+  });
+
+  it.each([
+    [24, 10e6, 'trunk 24+0 at 10'],
+    [24, 10e6 + 1, 'trunk 24+0 at 6.08'],
+    [0, 0.5e6, 'trunk 3+0 at 0.5'],
+  ])('to event %i and then to %i us stays within the run', (event, us, expected) => {
+    const player = playerOf(GREETINGS);
+    player.goToPosition(TRUNK, { event, injections: 0 }, us);
+    expect(arrive(player)).toBe(expected);
+  });
+
+  it('goes to a whole microsecond', () => {
+    const player = playerOf(GREETINGS);
+    player.goToTime(1_500_000.9);
+    expect(arrive(player)).toBe('trunk 8+0 at 1.5');
+  });
+
+  it('beyond the end has a log there, and one that is stopped logs again', () => {
+    const player = playerOf(GREETINGS);
+    player.goToEvent(9_000);
+    player.continueSeek(1);
+    expect(player.log.isMuted).toBe(true);
+    player.cancelSeek();
+    expect([player.log.isMuted, player.isSeeking]).toEqual([false, false]);
+    player.goToEvent(9_000);
+    expect([arrive(player), player.log.entries.at(-1)?.event]).toEqual(['trunk 24+0 at 10', 24]);
+  });
+
+  it.each([
+    [100, false],
+    [100_000, true],
+  ])('to event %i mutes the log: %s', (event, isMuted) => {
+    const player = playerOf(BEATS);
     player.goToEvent(event);
+    player.continueSeek(1);
+    expect(player.log.isMuted).toBe(isMuted);
+  });
+
+  it('needs a timeline of this run', () => {
+    const other = { id: 7, name: 'other', parent: 0, injections: [] };
+    expect(() => playerOf(QUIET).switchTo(other)).toThrow('the line other has no markers');
+  });
+});
+
+test('a seek on any timeline starts from a checkpoint nearby, and leaves a log', () => {
+  const player = playerOf(BEATS.replace('1000s', '3000s'));
+  const work = countEvents(player);
+  player.forward(Infinity, 20_000);
+  player.inject(crashOf('greeter-0'), 'crash', {});
+  player.forward(Infinity, 10_000);
+  const [trunk, branch] = player.timelines;
+  for (const [timeline, event] of [
+    [branch, 27_000],
+    [trunk, 19_000],
+    [branch, 25_000],
+    [trunk, 9_000],
+    [branch, 20_010],
+  ] as const) {
+    const before = work.events;
+    player.goTo({ timeline, event, timeUs: null });
     player.finishSeek();
-    expect(player.simulation.world.process(2).status).toBe('down');
-    expect(player.simulation.fingerprint).toBe(fingerprint);
-  });
-
-  it('makes a branch longer at its end, and another branch before', () => {
-    const player = new Player(quietPlan());
-    player.forward(Infinity, 100);
-    player.inject(crash('n1'), 'crash n1', { crash: 'n1' });
-    player.forward(Infinity, 100);
-    player.inject(crash('n2'), 'crash n2', { crash: 'n2' });
-    expect(player.timelines.map((timeline) => timeline.injections.map(({ label }) => label))).toEqual([
-      [],
-      ['crash n1', 'crash n2'],
-    ]);
-    player.forward(Infinity, 100);
-    player.goToEvent(player.simulation.events - 50);
-    player.finishSeek();
-    player.inject(crash('n3'), 'crash n3', { crash: 'n3' });
-    expect(player.timelines.map((timeline) => timeline.injections.map(({ label }) => label))).toEqual([
-      [],
-      ['crash n1', 'crash n2'],
-      ['crash n1', 'crash n2', 'crash n3'],
-    ]);
-    expect(player.timeline).toBe(player.timelines[2]);
-  });
-
-  it('is taken back where it changes nothing', () => {
-    const player = new Player(quietPlan());
-    player.forward(Infinity, 100);
-    player.inject(crash('n1'), 'crash n1', { crash: 'n1' });
-    const { fingerprint } = player.simulation;
-    const { isKept, tally } = player.inject(crash('n1'), 'crash n1', { crash: 'n1' });
-    expect(isKept).toBe(false);
-    expect(tally.why).toBe('n1 was not running');
-    expect(player.simulation.fingerprint).toBe(fingerprint);
-    expect(player.timelines).toHaveLength(2);
-  });
-
-  it('is, from between two events too, what a scenario with the action after that event is', () => {
-    const player = new Player(quietPlan());
-    player.goToTime(1_234_567);
-    player.finishSeek();
-    player.inject(join(3), 'join 3', { join: 3 });
-    player.forward(Infinity, 40);
-    player.inject(crash('n6'), 'crash n6', { crash: 'n6' });
-    player.forward(Infinity);
-    const actions = player.timeline.injections.map(({ action, afterEvent, label }) => ({ action, afterEvent, label }));
-    const plan = quietPlan();
-    const headless = new Simulation({ ...plan, actions: actions.map((each) => ({ ...each, atUs: 0, place: null })) });
-    headless.run();
-    expect(player.simulation.fingerprint).toBe(headless.fingerprint);
-    expect(player.simulation.events).toBe(headless.events);
-  });
-
-  it('keeps every line the same through random wanderings', () => {
-    type Move =
-      | { do: 'time'; share: number }
-      | { do: 'forward'; count: number }
-      | { do: 'crash'; node: number }
-      | { do: 'join' }
-      | { do: 'switch'; to: number };
-    const moves = fc.array(
-      fc.oneof(
-        fc.record({ do: fc.constant('time' as const), share: fc.double({ min: 0, max: 1, noNaN: true }) }),
-        fc.record({ do: fc.constant('forward' as const), count: fc.nat(300) }),
-        fc.record({ do: fc.constant('crash' as const), node: fc.nat(5) }),
-        fc.record({ do: fc.constant('join' as const) }),
-        fc.record({ do: fc.constant('switch' as const), to: fc.nat(10) }),
-      ),
-      { maxLength: 14 },
-    );
-    fc.assert(
-      fc.property(fc.nat(1000), moves, (seed, script: readonly Move[]) => {
-        const plan = livelyPlan(seed);
-        const player = new Player(plan);
-        for (const move of script) {
-          if (move.do === 'time') player.goToTime(move.share * plan.durationUs);
-          else if (move.do === 'forward') player.forward(Infinity, move.count);
-          else if (move.do === 'crash') player.inject(crash(`n${move.node}`), `crash n${move.node}`, {});
-          else if (move.do === 'join') player.inject(join(7), 'join 7', {});
-          else player.switchTo(player.timelines[move.to % player.timelines.length]);
-          player.finishSeek();
-          const reference = new Simulation({
-            ...plan,
-            actions: [
-              ...plan.actions,
-              ...player.timeline.injections.map((each) => ({ ...each, atUs: 0, place: null })),
-            ],
-          });
-          while (reference.events < player.simulation.events && reference.step());
-          expect([player.simulation.events, player.simulation.fingerprint]).toEqual([
-            reference.events,
-            reference.fingerprint,
-          ]);
-        }
-      }),
-      { numRuns: runs(25) },
-    );
-  });
+    expect(work.events - before).toBeLessThan(8_000);
+    expect(player.log.entries.at(-1)?.event).toBe(event);
+  }
 });

@@ -6,18 +6,10 @@ import {
   TRUNK,
   timelineText,
 } from '../../../session/playback/timeline.ts';
-import { crashOf } from '../open.ts';
+import { crashAfter } from '../open.ts';
 
-const crash = (afterEvent: number, name: string, atUs?: number): Injection => ({
-  afterEvent,
-  action: crashOf(name),
-  label: `crash ${name}`,
-  entry: {},
-  ...(atUs !== undefined && { atUs }),
-});
-
-test('lines share their moments up to the first change that differs', () => {
-  const [a, b, c] = [crash(5, 'a'), crash(9, 'b'), crash(7, 'c')];
+test('timelines share their positions up to the first change that differs', () => {
+  const [a, b, c] = [crashAfter(5, 'a'), crashAfter(9, 'b'), crashAfter(7, 'c')];
   const line = (...injections: Injection[]) => ({ ...TRUNK, injections });
   expect([
     lastCommonPosition(line(a, b), line(a, c)),

@@ -1,16 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { Player } from '../../../session/playback/player.ts';
 import { TRUNK } from '../../../session/playback/timeline.ts';
 import { compareTimelines } from '../../../session/view/compare.ts';
 import { Texts } from '../../../session/view/texts.ts';
-import type { Action, System } from '../../../sim/index.ts';
-import { crashOf, GREETINGS, loaded, open, playerOf, QUIET } from '../open.ts';
+import type { Action } from '../../../sim/index.ts';
+import { arrive, BEATS, crashOf, GREETINGS, loaded, open, openWith, playerOf, QUIET } from '../open.ts';
 
-/** After the jump that is under way: line, event, injections and time. */
-function arrived(player: Player): string {
-  player.finishSeek();
-  const { timeline, position, simulation } = player;
-  return `${timeline.name} ${position.event}+${position.injections} at ${simulation.nowUs / 1e6}`;
+function differenceAfterCrash({ act, goTo }: ReturnType<typeof open>, seconds: number, name: string) {
+  goTo(seconds);
+  const { alert } = act({ kind: 'whatIf', action: crashOf(name) }, { kind: 'compare', timeline: 0 });
+  if (alert?.kind !== 'difference') throw new Error('nothing was compared');
+  return alert.difference;
 }
 
 describe('a comparison', () => {
@@ -23,14 +22,14 @@ describe('a comparison', () => {
     }
     const first = player.timeline === TRUNK ? player.timelines[player.timelines.length - 1] : TRUNK;
     player.inject(action, 'change', {});
-    const before = arrived(player);
+    const before = arrive(player);
     const difference = compareTimelines(
       player,
       first,
       player.timeline,
       new Texts(player.simulation.plan.system, player.simulation.world),
     );
-    expect([player.isSeeking, arrived(player)]).toEqual([false, before]);
+    expect([player.isSeeking, arrive(player)]).toEqual([false, before]);
     return difference;
   }
   const greet = (peer: string, target: number): Action => ({
@@ -87,24 +86,10 @@ describe('a comparison', () => {
       same: 'The first event that differs:',
     });
   });
-});
 
-function withSystem(text: string, changes: Partial<System>) {
-  const { plan } = loaded(text);
-  return open(text, { plan: { ...plan, system: { ...plan.system, ...changes } } });
-}
-
-function differenceAfterCrash({ act, goTo }: ReturnType<typeof open>, seconds: number, name: string) {
-  goTo(seconds);
-  const { alert } = act({ kind: 'whatIf', action: crashOf(name) }, { kind: 'compare', timeline: 0 });
-  if (alert?.kind !== 'difference') throw new Error('nothing was compared');
-  return alert.difference;
-}
-
-describe('a comparison', () => {
   it('has three digits of each measure and value, and a dash where a line has none', () => {
     const { judge } = loaded(GREETINGS).plan.system;
-    const opened = withSystem(GREETINGS, {
+    const opened = openWith(GREETINGS, {
       judge: {
         ...judge,
         verdict: (_judged, _atStart, _record, world) => ({
@@ -138,4 +123,18 @@ describe('a comparison', () => {
       numbersAtUs: 6_080_000,
     });
   });
+});
+
+it('a comparison of long timelines stops before their end', () => {
+  const player = playerOf(BEATS.replace('1000s', '5000s'));
+  const branches = ['one', 'two'].map((label) => {
+    player.switchTo(TRUNK);
+    player.finishSeek();
+    player.inject(crashOf('greeter-0'), label, {});
+    return player.timeline;
+  });
+  const { plan, world } = player.simulation;
+  const { same } = compareTimelines(player, branches[0], branches[1], new Texts(plan.system, world));
+  expect(same).toMatch(/events are the same in both/);
+  expect(player.hasRunToEnd(branches[0])).toBe(false);
 });

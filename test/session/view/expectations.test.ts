@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest';
-import { GREETINGS, open } from '../open.ts';
-
-const at = (text: string, seconds: number) => open(text).goTo(seconds).view;
+import { GREETINGS, viewAt } from '../open.ts';
 
 test('expectations are shown in plain words, with what "why?" can explain', () => {
   const text = `${GREETINGS}expect:
@@ -14,7 +12,7 @@ test('expectations are shown in plain words, with what "why?" can explain', () =
   - greetings correct: 50%
 `;
   const rows = (seconds: number) =>
-    at(text, seconds).expectations.map((each) => Object.values(each).map(String).join(' | '));
+    viewAt(text, seconds).expectations.map((each) => Object.values(each).map(String).join(' | '));
   expect({ early: rows(1.5), late: rows(10) }).toMatchInlineSnapshot(`
     {
       "early": [

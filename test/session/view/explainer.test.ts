@@ -1,16 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { SessionAction } from '../../../session/action.ts';
 import type { EventMarker } from '../../../session/playback/event-markers.ts';
-import { Session } from '../../../session/session.ts';
 import { type ExplanationView, questionAt, toExplanationView } from '../../../session/view/explainer.ts';
-import { TestClock } from '../../support/ui/clock.ts';
-import { planFromText } from '../../support/ui/scenarios.ts';
-import { crashOf, GREETINGS, glance, open, QUIET } from '../open.ts';
+import { crashOf, EXPECTING, GREETINGS, glance, greetings, loaded, open, openWith, QUIET } from '../open.ts';
 
-const greetings = (...all: readonly (readonly [at: string, from: number, to: number])[]) =>
-  `${QUIET}script:\n${all.map(([at, from, to]) => `  - { at: ${at}, greet: { node: greeter-${from}, target: ${to} } }\n`).join('')}`;
-const EXPECTING = `${GREETINGS}expect: [ all are up: always ]\n`;
 const step = (direction: 1 | -1) => ({ kind: 'stepRequest', direction }) as const;
 const hold = (answer: number | null) => ({ kind: 'hold', answer }) as const;
 
@@ -116,29 +109,46 @@ describe('why', () => {
   });
 });
 
-it('draws the question and the reason first, and the steps later', () => {
-  const clock = new TestClock();
-  const session = new Session({
-    ...planFromText(readFileSync('scenarios/supernode-crossed-answers.yaml', 'utf8')),
-    edits: { overrides: [], seed: undefined },
-    clock,
-    speed: { kind: 'time', factor: 1 },
-    playing: false,
-    fail(error) {
-      throw error;
-    },
-  });
-  session.act({ kind: 'goToMarker', direction: 1, which: 'wrong' });
-  clock.pass(1000);
-  const drawn: ExplanationView[] = [];
-  session.subscribe(() => {
-    const { explanation } = session.getSnapshot();
-    if (explanation !== null) drawn.push(explanation);
-  });
+it('draws the question first, and the steps later', () => {
+  const { session, clock, state, goTo } = open(GREETINGS);
+  goTo(7);
+  const drawn: (ExplanationView | null)[] = [];
+  session.subscribe(() => drawn.push(state().explanation));
   session.act({ kind: 'why' });
   clock.passUntil(() => drawn.at(-1)?.isFinal === true);
-  const [first, last] = [drawn[0], drawn[drawn.length - 1]];
-  expect(first).toMatchObject({ question: last.question, steps: [], isFinal: false });
-  expect(first.sentences[0].text).toBe(last.sentences[0].text);
-  expect(last.steps.length).toBeGreaterThan(0);
+  expect(drawn[0]).toMatchObject({ question: drawn.at(-1)?.question, steps: [], isFinal: false });
+  expect(drawn.at(-1)?.steps).not.toEqual([]);
+});
+
+describe('a branch without a cause', () => {
+  /** The property is violated only by both crashes together. */
+  function explained() {
+    const text = `${QUIET}faults: [ { at: 1s, crash: greeter-1 }, { at: 2s, crash: greeter-2 } ]
+expect: [ all are up: always ]`;
+    const property = loaded(text).plan.system.properties['all are up'];
+    const check: typeof property.check = (world) =>
+      world.alive(1) || world.alive(2) ? null : { message: 'two are down', processes: [1, 2] };
+    const opened = openWith(text, { properties: { 'all are up': { ...property, check } } });
+    opened.act({ kind: 'goTo', timeUs: 3e6 }, { kind: 'why' });
+    const leaveOut = (cause?: number) =>
+      /greeter-\d/.exec(opened.act({ kind: 'without', cause }).view.timeline.injections[0].label)?.[0];
+    return { ...opened, leaveOut };
+  }
+
+  it('needs an explanation', () => {
+    expect(open(GREETINGS).act({ kind: 'without' }).view.timelines).toHaveLength(1);
+  });
+
+  it('does not violate the property', () => {
+    const { leaveOut, goTo } = explained();
+    expect(leaveOut(1)).toBe('greeter-2');
+    expect(goTo(10).view.expectations).toMatchObject([{ rating: 'right' }]);
+  });
+
+  it('takes the causes in turn, and the first one again after a new question', () => {
+    const { leaveOut, act } = explained();
+    expect([leaveOut(), leaveOut(), leaveOut()]).toEqual(['greeter-1', 'greeter-2', 'greeter-1']);
+    act({ kind: 'switchTo', timeline: 0 }, { kind: 'goTo', timeUs: 3e6 }, { kind: 'why' });
+    expect(leaveOut()).toBe('greeter-1');
+  });
 });

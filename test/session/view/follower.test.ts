@@ -1,20 +1,15 @@
 /** The request that the picture follows or holds. `../open.ts` lists the events of the run. */
-import { describe, expect, it, test } from 'vitest';
+
+import { describe, expect, it } from 'vitest';
 import type { SessionAction } from '../../../session/action.ts';
-import { Player } from '../../../session/playback/player.ts';
 import { TRUNK } from '../../../session/playback/timeline.ts';
 import { Follower } from '../../../session/view/follower.ts';
 import { Texts } from '../../../session/view/texts.ts';
-import { loadText } from '../../support/load-text.ts';
 import { TestClock } from '../../support/ui/clock.ts';
-import { crashOf, GREETINGS, glance, open, playerOf, QUIET } from '../open.ts';
-
-const greetings = (...all: readonly (readonly [at: string, from: number, to: number])[]) =>
-  `${QUIET}script:\n${all.map(([at, from, to]) => `  - { at: ${at}, greet: { node: greeter-${from}, target: ${to} } }\n`).join('')}`;
+import { crashOf, EXPECTING, GREETINGS, glance, greetings, open, playerOf } from '../open.ts';
 
 /** Three greetings that are under way together. They end at 1.08, 1.09 and 1.1 s. */
 const TOGETHER = greetings(['1s', 0, 1], ['1.01s', 1, 2], ['1.02s', 2, 0]);
-const EXPECTING = `${GREETINGS}expect: [ all are up: always ]\n`;
 const step = (direction: 1 | -1) => ({ kind: 'stepRequest', direction }) as const;
 const hold = (answer: number | null) => ({ kind: 'hold', answer }) as const;
 
@@ -72,6 +67,15 @@ describe('the followed request', () => {
     expect(id(true)).toBe(0);
     clock.pass(1);
     expect([id(false), id(true)]).toEqual([0, 2]);
+  });
+
+  it('that the user chose stays while the run plays', () => {
+    const { follow, clock, goTo, id } = following(TOGETHER, 1.03);
+    const chosen = follow.next()?.id;
+    goTo(2);
+    id(true);
+    clock.pass(9_000);
+    expect(id(true)).toBe(chosen);
   });
 
   it('that was shown after a chosen one gives way like any other', () => {
@@ -236,34 +240,6 @@ it('an answer is traced if the log begins in the instant of its question', () =>
   player.log.mute(false);
   player.forward(2e6);
   expect(follow.messagesSoFar(answer(0), true)[0].sentIn).toBe(4);
-});
-
-const { plan: lossyPlan } = loadText(`system: greeters
-duration: 10s
-nodes: 4
-network: { latency: 20ms, loss: 10% }
-workload: [ { greet: { rate: 1/s } } ]
-faults: [ { at: 3s, crash: greeter-1 } ]
-`);
-
-test('an answer stays for 1.5 seconds while the run plays, unless the user chose it', () => {
-  const run = new Player(lossyPlan);
-  const clock = new TestClock();
-  const follow = new Follower(run, clock);
-  const idAfter = (ms: number) => {
-    clock.pass(ms);
-    return follow.current(true, false)?.id;
-  };
-  run.forward(2_500_000);
-  const first = idAfter(0);
-  run.forward(6_000_000);
-  expect([idAfter(0), idAfter(1_499)]).toEqual([first, first]);
-  const next = idAfter(1);
-  expect(next).not.toBe(first);
-  follow.next();
-  expect([idAfter(0), idAfter(9_000)]).toEqual([next, next]);
-  follow.release();
-  expect(follow.current(true, true)?.id).toBe(next);
 });
 
 describe('a request', () => {

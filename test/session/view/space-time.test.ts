@@ -1,10 +1,9 @@
 import { describe, expect, it, test } from 'vitest';
 import type { LogEntry } from '../../../session/playback/event-log.ts';
-import { Player } from '../../../session/playback/player.ts';
+import { NO_FILTER } from '../../../session/view/log-filter.ts';
 import { busiestProcesses, chooseLanes, latestRows, senderRows } from '../../../session/view/space-time.ts';
-import { Texts } from '../../../session/view/texts.ts';
-import { loadText } from '../../support/load-text.ts';
 import { entryWith } from '../fixtures.ts';
+import { GREETINGS, viewAt } from '../open.ts';
 
 describe('a space-time diagram', () => {
   const row = (process: number, peer = -1, parts: Partial<LogEntry> = {}) => entryWith({ process, peer, ...parts });
@@ -26,38 +25,12 @@ describe('a space-time diagram', () => {
   });
 });
 
-const { plan: lossyPlan } = loadText(`system: greeters
-duration: 10s
-nodes: 4
-network: { latency: 20ms, loss: 10% }
-workload: [ { greet: { rate: 1/s } } ]
-faults: [ { at: 3s, crash: greeter-1 } ]
-`);
-const player = new Player(lossyPlan);
-player.forward(4_600_000);
-const lossyTexts = new Texts(lossyPlan.system, player.simulation.world);
-const { entries } = player.log;
-const line = (entry: LogEntry) =>
-  `${entry.event} ${lossyTexts.name(entry.process)} ${entry.kind} ${lossyTexts.entry(entry)}`;
-
-test('a space-time diagram has rows and lanes for the latest events', async () => {
-  const rows = latestRows({ nodes: [], kinds: [], words: [] }, { entries, texts: lossyTexts } as never, 30);
-  const rowOf = senderRows(rows);
-  const lanes = [
-    chooseLanes(rows, [], 9),
-    chooseLanes(rows, [], 2),
-    chooseLanes(rows, [2], 2),
-    chooseLanes(rows, [3, 1, 0], 2),
-  ];
-  const most = [
-    busiestProcesses(rows, [0, 1, 2, 3], 2),
-    busiestProcesses(rows, [3, 1], 1),
-    busiestProcesses(rows, [3, 1], 5),
-  ];
-  const lines = [
-    ...rows.map((row, index) => `${index}: ${line(row)}, sent in row ${rowOf(row)}`),
-    `lanes: ${lanes.join(' | ')}`,
-    `busiest: ${most.join(' | ')}`,
-  ];
-  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('testdata/space-time.txt');
+test('the rows are the latest events, without those of the network', () => {
+  const rows = latestRows(NO_FILTER, viewAt(GREETINGS, 2.07), 4);
+  expect(rows.map(({ event, kind }) => `${event} ${kind}`)).toEqual([
+    '8 reply',
+    '8 outcome',
+    '9 operation',
+    '12 request',
+  ]);
 });

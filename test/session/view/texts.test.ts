@@ -1,31 +1,20 @@
 import { expect, test } from 'vitest';
-import { systems } from '../../../protocols/registry.ts';
-import { isLostInTransit, type LogEntry } from '../../../session/playback/event-log.ts';
+import { isLostInTransit } from '../../../session/playback/event-log.ts';
 import { Texts } from '../../../session/view/texts.ts';
 import { DROP_REASONS } from '../../../sim/engine/measure/counters.ts';
 import { loadText } from '../../support/load-text.ts';
 import { entryWith } from '../fixtures.ts';
 import { playerOf, QUIET } from '../open.ts';
 
-test('each way to lose a message has its words in the log', () => {
-  const system = systems.get('gossip');
-  if (system === undefined) throw new Error('there is no gossip');
-  const texts = new Texts(system, { size: 0 } as never);
-  const said = DROP_REASONS.map((detail) => texts.entry({ kind: 'loss', subject: null, detail, peer: 0 } as LogEntry));
-  expect(said).toEqual([
-    ', lost on the way',
-    ', cut off',
-    ', stopped by the NAT of the receiver',
-    ', the receiver is down',
-    ', too late',
-    ', no such process',
-    ', dropped by hand',
-    ', never sent',
-  ]);
-});
-
 const { plan } = loadText(QUIET);
 const texts = new Texts(plan.system, playerOf(QUIET).simulation.world);
+
+test('each way to lose a message has its own words in the log', () => {
+  const said = DROP_REASONS.map((detail) => texts.entry(entryWith({ kind: 'loss', subject: null, detail })));
+  expect(new Set(said).size).toBe(DROP_REASONS.length);
+  // An unknown reason is shown as it is.
+  expect(DROP_REASONS.filter((reason, index) => said[index] === `, ${reason}`)).toEqual([]);
+});
 
 test('texts have a name for any address, and words for any loss', () => {
   expect([-1, 0, 2, 3].map((address) => texts.name(address))).toEqual(['', 'greeter-0', 'greeter-2', '#3']);

@@ -1,4 +1,5 @@
-/** The moment that a screen shows: messages, losses, gauges, the selected process, and their limits. */
+/** The view model: messages, losses, gauges, the selected process, and their limits. */
+
 import { describe, expect, it, test } from 'vitest';
 import { z } from 'zod';
 import type { Speed } from '../../../session/playback/speed.ts';
@@ -6,21 +7,14 @@ import { countAnswers } from '../../../session/view/statistics.ts';
 import { clockText, collectGauges, shortDuration } from '../../../session/view/view-model.ts';
 import { selectedPeer } from '../../../session/view/what-if-menu.ts';
 import { UNSERVED } from '../../../sim/contract/engine-verdicts.ts';
-import { type Plan, planOf, type Scene, type SceneFocus, type Simulation, type System } from '../../../sim/index.ts';
+import { type Plan, planOf, type Scene, type SceneFocus, type Simulation } from '../../../sim/index.ts';
 import { alarm, doing, puppets } from '../../support/engine/scripted-system.ts';
 import { loadText } from '../../support/load-text.ts';
-import { BEATS, GREETINGS, open, QUIET } from '../open.ts';
-
-const at = (text: string, seconds: number) => open(text).goTo(seconds).view;
-
-function withSystem(text: string, changes: Partial<System>) {
-  const { plan } = loadText(text);
-  return open(text, { plan: { ...plan, system: { ...plan.system, ...changes } } });
-}
+import { BEATS, GREETINGS, open, openWith, QUIET, viewAt } from '../open.ts';
 
 describe('messages in flight', () => {
   it('have come part of their way', () => {
-    expect(at(GREETINGS, 1.045).flights).toEqual([
+    expect(viewAt(GREETINGS, 1.045).flights).toEqual([
       {
         sequence: 12,
         transport: 'request',
@@ -46,7 +40,7 @@ describe('messages in flight', () => {
 
   it('are limited in number, but include those of the followed request', () => {
     const text = `${BEATS.replace('nodes: 3', 'nodes: 26')}script: [ { at: 0.965s, greet: { node: greeter-0, target: 1 } } ]`;
-    const { flights, counts } = at(text, 1.01);
+    const { flights, counts } = viewAt(text, 1.01);
     expect(counts.flying).toBe(26 * 25 + 1);
     expect(flights.length).toBeLessThan(counts.flying);
     expect(flights.at(-1)?.kind).toBe('hello');
@@ -71,8 +65,8 @@ describe('losses', () => {
     const { act, goTo } = open(LOSSY);
     expect(goTo(1.00005).view.losses).toEqual([0, 1].map((to) => ({ ...loss, to })));
     expect(act({ kind: 'step', events: 1 }).view.losses).toEqual([]);
-    expect(at(LOSSY, 1).losses).toHaveLength(6);
-    expect(at(GREETINGS, 4.5).losses).toMatchObject([{ from: 0, to: 2, isOnTheWay: false }]);
+    expect(viewAt(LOSSY, 1).losses).toHaveLength(6);
+    expect(viewAt(GREETINGS, 4.5).losses).toMatchObject([{ from: 0, to: 2, isOnTheWay: false }]);
   });
 
   it.each<[number, Speed, number]>([
@@ -97,19 +91,19 @@ describe('losses', () => {
     [3.999, { kind: 'max' }, true],
     [4, { kind: 'max' }, false],
   ])('a process that crashed at 1 s has a mark at %d s and the speed %j: %s', (seconds, speed, isShown) => {
-    const { scene } = speed === null ? at(CRASHED, seconds) : playing(CRASHED, seconds, speed);
+    const { scene } = speed === null ? viewAt(CRASHED, seconds) : playing(CRASHED, seconds, speed);
     expect(scene.marks).toHaveLength(isShown ? 3 : 2);
   });
 
   it('a paused run shows a crash for 3 s whatever its speed, and not at its end', () => {
     expect(open(CRASHED, { speed: time(10) }).goTo(4).view.scene.marks).toHaveLength(2);
-    expect(at(`${QUIET}faults: [ { at: 9.999999s, crash: greeter-2 } ]`, 10).scene.marks).toHaveLength(2);
+    expect(viewAt(`${QUIET}faults: [ { at: 9.999999s, crash: greeter-2 } ]`, 10).scene.marks).toHaveLength(2);
   });
 });
 
 describe('answers', () => {
   it('are the last 60', () => {
-    expect(at(`${QUIET}workload: [ { greet: { rate: 100/s } } ]`, 1).answers).toHaveLength(60);
+    expect(viewAt(`${QUIET}workload: [ { greet: { rate: 100/s } } ]`, 1).answers).toHaveLength(60);
   });
 
   it('that lie ahead of a held one are listed, but not in the picture', () => {
@@ -118,14 +112,14 @@ describe('answers', () => {
       shown = answers.map(({ id }) => id);
       return { form: 'ring', marks: [] };
     };
-    const { act, goTo } = withSystem(GREETINGS, { scene });
+    const { act, goTo } = openWith(GREETINGS, { scene });
     goTo(7);
     const { view } = act({ kind: 'hold', answer: 1 });
     expect([view.answers.length, shown, view.scene.stepsBack]).toEqual([4, [1, 0], true]);
   });
 
   it('are good only if the judge says so', () => {
-    expect(['correct', 'in vain', 'aborted'].map(at(QUIET, 0).isGood)).toEqual([true, false, false]);
+    expect(['correct', 'in vain', 'aborted'].map(viewAt(QUIET, 0).isGood)).toEqual([true, false, false]);
   });
 
   it('are counted without those whose process ended first', () => {
@@ -146,7 +140,7 @@ describe('answers', () => {
 describe('the sentence', () => {
   it('tells the last event if no request is followed', () => {
     const text = `${BEATS}faults: [ { at: 1.5s, crash: greeter-2 } ]`;
-    expect([0.5, 1.1, 1.5].map((seconds) => at(text, seconds).sentence)).toEqual([
+    expect([0.5, 1.1, 1.5].map((seconds) => viewAt(text, seconds).sentence)).toEqual([
       'Nothing has happened yet.',
       'greeter-1: beat',
       'crash greeter-2',
@@ -155,11 +149,11 @@ describe('the sentence', () => {
 
   it('tells a property that has just broken, in at most 100 letters', () => {
     const text = `${GREETINGS}expect: [ all are up: always ]`;
-    expect(at(text, 3).scene.now).toEqual([['✗ ', 'wrong'], '"all are up" is violated: greeter-2 is missing']);
+    expect(viewAt(text, 3).scene.now).toEqual([['✗ ', 'wrong'], '"all are up" is violated: greeter-2 is missing']);
     const property = loadText(text).plan.system.properties['all are up'];
     const check: typeof property.check = (world) =>
       world.alive(2) ? null : { message: 'x'.repeat(99), processes: [] };
-    const { sentence } = withSystem(text, { properties: { 'all are up': { ...property, check } } }).goTo(3).view;
+    const { sentence } = openWith(text, { properties: { 'all are up': { ...property, check } } }).goTo(3).view;
     expect(sentence).toBe(`✗ "all are up" is violated: ${'x'.repeat(71)}…`);
   });
 });
@@ -183,7 +177,7 @@ describe('the selected process', () => {
 
   it('may not exist yet', () => {
     expect([inspected(2, 0)?.peer.name, inspected(3, 0)]).toEqual(['greeter-2', null]);
-    expect(selectedPeer({ selected: 3 }, at(QUIET, 0))).toBeNull();
+    expect(selectedPeer({ selected: 3 }, viewAt(QUIET, 0))).toBeNull();
   });
 
   it('has the numbers of its timers', () => {
@@ -200,7 +194,7 @@ describe('the selected process', () => {
 test('an argument of an operation may have no description', () => {
   const { greet } = loadText(QUIET).plan.system.operations;
   const operations = { greet: { ...greet, arguments: z.object({ target: z.int() }) } };
-  expect(withSystem(QUIET, { operations }).state().view.operations).toEqual([
+  expect(openWith(QUIET, { operations }).state().view.operations).toEqual([
     { name: 'greet', description: 'Say hello to another process.', arguments: [{ name: 'target', description: '' }] },
   ]);
 });
@@ -233,6 +227,7 @@ test.each([
   [999_500, '1.00s'],
   [59_949_999, '59.9s'],
   [59_950_000, '1m'],
+  [61_400_000, '1m1s'],
   [-1, '-1us'],
 ])('%d us has at most three digits: %s', (us, text) => {
   expect(shortDuration(us)).toBe(text);
@@ -249,19 +244,4 @@ test.each([
   [3_661_000_001, 3_600_000_000, '1:01:01.000001'],
 ])('%i us in a run of %i us is %s', (us, durationUs, text) => {
   expect(clockText(us, durationUs)).toBe(text);
-});
-
-test.each([
-  [999, '999us'],
-  [1_000, '1.00ms'],
-  [12_345, '12.3ms'],
-  [100_000, '100ms'],
-  [999_000, '999ms'],
-  [1_000_000, '1.00s'],
-  [59_900_000, '59.9s'],
-  [60_000_000, '1m'],
-  [61_400_000, '1m1s'],
-  [-2_000, '-2.00ms'],
-])('%i us is short: %s', (us, text) => {
-  expect(shortDuration(us)).toBe(text);
 });

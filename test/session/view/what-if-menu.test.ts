@@ -1,13 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { cutLink, whatIfChoices } from '../../../session/view/what-if-menu.ts';
-import { crashOf, open, QUIET } from '../open.ts';
-
-const at = (text: string, seconds: number) => open(text).goTo(seconds).view;
+import { crashOf, QUIET, viewAt } from '../open.ts';
 
 describe('the menu "What if …?"', () => {
   const text = `${QUIET}script: [ { at: 2s, greet: { node: greeter-0, target: 1 } } ]
 faults: [ { at: 1s, pause: greeter-1 }, { at: 1s, crash: greeter-2 } ]`;
-  const view = at(text, 2.05);
+  const view = viewAt(text, 2.05);
   const named = (...names: readonly string[]) => names.map((name) => ({ kind: 'name', name }));
   const menu = (selected: number | null, marked: readonly number[] = [], message: number | null = null) =>
     whatIfChoices({ selected, marked, message }, view);

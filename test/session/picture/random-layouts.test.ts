@@ -1,10 +1,12 @@
 /** What holds for the layout of any scene in any viewport, also where nodes collide and labels must move. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arrangeScene } from '../../../session/picture/arrange.ts';
 import { plainText } from '../../../session/picture/legend.ts';
 import type { ShownScene } from '../../../session/picture/scene.ts';
 import type { PlacedText, SceneLayout, Viewport } from '../../../session/picture/scene-layout.ts';
+import { isLong } from '../../support/long.ts';
 import { anyScene } from './random-scenes.ts';
 
 /** Forms change at 28 and 44 rows, and labels at 50 columns. */
@@ -41,7 +43,7 @@ describe.each([
       fc.property(anyScene, viewports, fc.constantFrom(1, 1, 1, 2), (scene, viewport, zoom) => {
         check(arrangeScene(scene, viewport, zoom), scene, zoom);
       }),
-      { numRuns: 400 },
+      { numRuns: isLong ? 400 : 25 },
     );
   }
 

@@ -6,7 +6,6 @@ import { plainText } from '../../../session/picture/legend.ts';
 import type { ShownScene } from '../../../session/picture/scene.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { arrangePanels } from '../../../tui/screen/layout.ts';
-import { eachNth, isLong } from '../../support/long.ts';
 import { finishExplaining, MIDDLE, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 
 const SCENARIOS = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
@@ -15,7 +14,7 @@ const SCENARIOS = readdirSync('scenarios', { recursive: true, encoding: 'utf8' }
   .sort()
   .concat('docs/examples/lock/lock.yaml', 'docs/examples/kademlia/partition.yaml', 'docs/examples/ping.yaml');
 
-const MOST_EVENTS = isLong ? 40_000 : 10_000;
+const MOST_EVENTS = 40_000;
 
 /** The stage of a page with an explanation, in letters: 1280 × 800, and a phone. */
 const PAGES = [
@@ -47,7 +46,7 @@ const keyOf = (from: number, to: number, message: unknown) => `${from} ${to} ${J
 
 const counts = { arrows: 0, names: 0 };
 
-describe.each(eachNth(5, SCENARIOS))('%s', (file) => {
+describe.each(SCENARIOS)('%s', (file) => {
   it('draws only messages as arrows', () => {
     const { plan, session, view } = openScenario(file);
     const invented = witness(plan);
@@ -107,6 +106,6 @@ describe.each(eachNth(5, SCENARIOS))('%s', (file) => {
 });
 
 it('has seen many arrows and names', () => {
-  expect(counts.arrows).toBeGreaterThan(isLong ? 5000 : 300);
-  expect(counts.names).toBeGreaterThan(isLong ? 80 : 10);
+  expect(counts.arrows).toBeGreaterThan(5000);
+  expect(counts.names).toBeGreaterThan(80);
 });
