@@ -4,7 +4,7 @@ import { drawOtherPeer, drawOtherPeers } from '../../../protocols/gossip/partner
 import type { Random } from '../../../sim/index.ts';
 import { NO_PROCESS } from '../../../sim/protocol.ts';
 import { Stream } from '../../../sim/random/stream.ts';
-import { FIRST } from '../../support/protocols/news/harness.ts';
+import { FIRST } from '../../support/protocols/first.ts';
 import { configOf, contextOf } from './context.ts';
 
 describe('partners', () => {

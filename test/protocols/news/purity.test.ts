@@ -17,7 +17,7 @@ import {
   stepOf,
 } from '../../../sim/index.ts';
 import { runs } from '../../support/long.ts';
-import { FIRST } from '../../support/protocols/news/harness.ts';
+import { FIRST } from '../../support/protocols/first.ts';
 import { crash, everything, isolate, often, runNews, withRoles } from './runs.ts';
 
 const parts = {

@@ -29,8 +29,8 @@ export interface Fixture<P extends ProtocolTypes = ProtocolTypes> {
   expand?(text: string): string;
   /** Abbreviates a line of output. */
   abbreviate?(line: string): string;
-  /** The value of an effect as text. Default: all its fields. */
-  describe?(effect: Effect<P>): string | undefined;
+  /** The value of an effect as text, or null to leave the effect out. Default: all its fields. */
+  describe?(effect: Effect<P>): string | null;
   /** The fields of a state whose changes are printed after each step. */
   watch?(state: P['State']): object | undefined;
   /** What `show` prints. */
@@ -183,7 +183,7 @@ export class Driver<P extends ProtocolTypes = ProtocolTypes> {
       if (kind === 'setTimer') process.timers.set(name, value);
       if (kind === 'save') this.disks.set(self, value);
     }
-    return [...effects.map((effect) => this.formatEffect(effect)), ...this.formatChanges(before, state)];
+    return [...effects.flatMap((effect) => this.formatEffect(effect)), ...this.formatChanges(before, state)];
   }
 
   private endRequest(self: Address, to: Address, kind: string | undefined, last: boolean): unknown {
@@ -213,9 +213,11 @@ export class Driver<P extends ProtocolTypes = ProtocolTypes> {
     return lines;
   }
 
-  private formatEffect(effect: Effect): string {
-    const text = this.fixture.describe?.(effect) ?? (effect.value === null ? '' : formatValue(effect.value));
-    return text === '' ? formatHead(effect) : `${formatHead(effect)}: ${text}`;
+  private formatEffect(effect: Effect): readonly string[] {
+    const { describe = ({ value }) => (value === null ? '' : formatValue(value)) } = this.fixture;
+    const text = describe(effect);
+    if (text === null) return [];
+    return [text === '' ? formatHead(effect) : `${formatHead(effect)}: ${text}`];
   }
 
   /** `state {}` is a new object with the same fields: the engine compares references, and sees a change. */

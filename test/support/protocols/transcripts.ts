@@ -9,11 +9,11 @@ import { parseValues } from './values.ts';
 
 /**
  * Makes a test of each file in `testdata/transcripts/` of this folder. `-u` rewrites their outputs.
- * @param prefix selects the files by the start of their names.
+ * @param names selects the files, if the folder has several fixtures.
  */
-export function testMachineTranscripts(testFolder: string, fixture: Fixture, prefix = ''): void {
+export function testMachineTranscripts(testFolder: string, fixture: Fixture, names = /./): void {
   const folder = join(testFolder, 'testdata/transcripts');
-  test.each(readdirSync(folder).filter((name) => name.startsWith(prefix)))('%s', async (name) => {
+  test.each(readdirSync(folder).filter((name) => names.test(name)))('%s', async (name) => {
     const path = join(folder, name);
     await expect(playTranscript(readFileSync(path, 'utf8'), fixture)).toMatchFileSnapshot(path);
   });

@@ -5,7 +5,7 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\]:,]|(?:[^\s{}[\]:,"]|:(?=[\w/]))+/g;
 const WORD = /^[\w#](?:[\w#./;-]|:(?=[\w/]))*$/;
-const SCALAR = /^(?:".*"|-?\d+(?:\.\d+)?|true|false|null)$/;
+const SCALAR = /^(?:".*"|-?\d+(?:\.\d+)?(?:e-\d+)?|true|false|null)$/;
 
 /**
  * Reads all values of a text.

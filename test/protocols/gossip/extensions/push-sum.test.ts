@@ -1,16 +1,11 @@
 // Push-sum: what is never made or lost, what a lost message changes, and how fast the estimates agree.
 
 import { fc, test as property } from '@fast-check/vitest';
-import { describe, expect, test } from 'vitest';
-import type { GossipMessage } from '../../../../protocols/gossip/messages.ts';
-import { peer } from '../../../../protocols/gossip/peer.ts';
+import { expect, test } from 'vitest';
 import { TOPOLOGIES } from '../../../../protocols/gossip/setup/topology.ts';
-import type { PeerState, PushSum } from '../../../../protocols/gossip/state.ts';
-import type { Activity, GossipOperation, GossipTypes } from '../../../../protocols/gossip/types.ts';
-import { type Input, SECOND, startOf, stepOf } from '../../../../sim/index.ts';
+import type { GossipTypes } from '../../../../protocols/gossip/types.ts';
+import { SECOND } from '../../../../sim/index.ts';
 import { runs } from '../../../support/long.ts';
-import { FIRST } from '../../../support/protocols/news/harness.ts';
-import { configOf, contextOf } from '../context.ts';
 import { type Run, run } from '../runs.ts';
 
 interface Options {
@@ -83,56 +78,4 @@ test('on a line, the end rule of the exercise fires long before the estimates ar
   const stopped = onLine('rounds');
   expect(stopped.summary['rounds until the last stop']).toBeLessThan(50);
   expect(stopped.watch('means accurate').holds).toBe(false);
-});
-
-const NOW = 100 * SECOND;
-const BOOT = { publishes: true, files: ['a'], neighbours: null, value: 0 };
-
-const got = (message: GossipMessage): Input<GossipTypes> => ({ kind: 'datagram', from: 3, message, group: null });
-const asked = (operation: GossipOperation): Input<GossipTypes> => ({ kind: 'operation', id: 7, operation });
-const timer = (kind: Activity | 'suspect'): Input<GossipTypes> => ({ kind: 'timer', timer: { kind } });
-
-/** Peer 0 of four, hardened and without a failure detector, takes one input. */
-function take(settings: Record<string, unknown>, some: Partial<PeerState>, input: Input<GossipTypes>) {
-  const ctx = contextOf(configOf({ settings: { suspicion: 'never', ...settings } }), 0, NOW, FIRST);
-  const before = { ...startOf(peer, BOOT, null, ctx).state, ...some };
-  const { state, effects } = stepOf(peer, before, input, ctx);
-  const values = (kind: string) => effects.filter((effect) => effect.kind === kind).map(({ value }) => value);
-  const timers = effects.filter(({ kind }) => kind === 'setTimer').map(({ name, us }) => `${name} ${us}`);
-  const [outcome] = values('complete');
-  return { state, isSame: state === before, effects, sent: values('send'), notes: values('note'), outcome, timers };
-}
-
-describe('push-sum', () => {
-  const PART: PushSum = { sum: 0, weight: 1, before: 0, hasNews: true, unchanged: 1, rounds: 4 };
-  const round = (some: Partial<PushSum>, stop = 'rounds') =>
-    take({ pushSum: { every: '1s', stop } }, { pushSum: { ...PART, ...some } }, timer('share'));
-
-  test.each<readonly [Partial<PushSum>, string, number]>([
-    [{ sum: 0.9e-10 }, 'rounds', 2],
-    [{ sum: 1e-10 }, 'rounds', 0],
-    [{ sum: -1e-10 }, 'rounds', 0],
-    [{ rounds: 0 }, 'rounds', 1],
-    [{ rounds: 1, hasNews: false }, 'rounds', 2],
-    [{ hasNews: false }, 'arrivals', 1],
-    [{}, 'arrivals', 2],
-    [{}, 'never', 1],
-  ])('with %j and the rule %s has %i rounds without a change', (some, stop, unchanged) => {
-    expect(round(some, stop).state.pushSum).toMatchObject({ unchanged, hasNews: false });
-  });
-
-  test('stops after three such rounds, and then does nothing', () => {
-    expect(round({ unchanged: 2 })).toMatchObject({ sent: [], timers: [], notes: [{ kind: 'stopped', rounds: 4 }] });
-    expect(round({ unchanged: 3 })).toMatchObject({ isSame: true, effects: [] });
-  });
-
-  test('keeps a weight that is too small to share', () => {
-    expect(round({ weight: 1e-250 }).sent).toEqual([{ kind: 'share', sum: 0, weight: 0.5e-250 }]);
-    expect(round({ weight: 0.9e-250 })).toMatchObject({ sent: [], timers: ['share 1000000'], isSame: false });
-  });
-
-  test('that is switched off ignores its inputs', () => {
-    const inputs = [timer('share'), got({ kind: 'share', sum: 1, weight: 1 }), asked({ kind: 'estimate' })];
-    expect(inputs.map((input) => take({}, {}, input))).toMatchObject(Array(3).fill({ isSame: true, effects: [] }));
-  });
 });

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../../protocols/gossip/index.ts';
 import { type Action, MINUTE, planOf, SECOND, type Selector, Simulation } from '../../../../sim/index.ts';
-import { FIRST } from '../../../support/protocols/news/harness.ts';
+import { FIRST } from '../../../support/protocols/first.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
 import { run } from '../runs.ts';
 

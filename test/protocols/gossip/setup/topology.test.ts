@@ -11,7 +11,7 @@ import {
 import type { Random } from '../../../../sim/index.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
 import { isLong } from '../../../support/long.ts';
-import { FIRST } from '../../../support/protocols/news/harness.ts';
+import { FIRST } from '../../../support/protocols/first.ts';
 
 const shape = fc.constantFrom(...TOPOLOGIES.filter((topology) => topology !== 'full'));
 

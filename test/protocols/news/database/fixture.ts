@@ -1,7 +1,7 @@
 import type { LogEntry } from '../../../../protocols/news/database/log.ts';
 import type { Statement } from '../../../../protocols/news/database/statements.ts';
 import { initialTables } from '../../../../protocols/news/database/tables.ts';
-import { configOf } from '../../../support/protocols/news/harness.ts';
+import { configOf } from '../config.ts';
 
 export const [SELF, OTHER, ARBITER] = [0, 1, 2];
 export const config = configOf('hardened', { users: 1, areas: 1, standby: true, queueLimit: 2, compactAfter: 2 });

@@ -5,7 +5,7 @@ import { initialTables, scan, type Tables } from '../../../../protocols/news/dat
 import { execute } from '../../../../protocols/news/database/transactions.ts';
 import { deepFreeze } from '../../../../sim/engine/processes/freeze.ts';
 import { runs } from '../../../support/long.ts';
-import { configOf } from '../../../support/protocols/news/harness.ts';
+import { configOf } from '../config.ts';
 import { draft, newTwin, smallConfig, statementOf } from './arbitraries.ts';
 
 const CONFIG = smallConfig();

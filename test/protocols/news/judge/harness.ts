@@ -22,8 +22,8 @@ import {
   SECOND,
   type Violation,
 } from '../../../../sim/index.ts';
-import { configOf } from '../../../support/protocols/news/harness.ts';
 import { recordOf, StillWorld } from '../../../support/protocols/news/stub-world.ts';
+import { configOf } from '../config.ts';
 
 /** An outcome without its retries and the process that answered. */
 type Given = { readonly kind: Outcome['kind'] } & Readonly<Record<string, unknown>>;

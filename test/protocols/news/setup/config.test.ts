@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { news } from '../../../../protocols/news/index.ts';
-import { configOf } from '../../../support/protocols/news/harness.ts';
 import { problemsIn } from '../../../support/protocols/problems.ts';
+import { configOf } from '../config.ts';
 
 const SCENARIOS = [
   'config: { healthEvery: 2s, healthTimeout: 2s }',

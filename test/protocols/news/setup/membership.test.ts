@@ -3,7 +3,7 @@ import { news } from '../../../../protocols/news/index.ts';
 import type { GatewayState } from '../../../../protocols/news/state.ts';
 import type { NewsTypes } from '../../../../protocols/news/types.ts';
 import { MILLISECOND, type ProcessSpec, SECOND } from '../../../../sim/index.ts';
-import { FIRST } from '../../../support/protocols/news/harness.ts';
+import { FIRST } from '../../../support/protocols/first.ts';
 import { JudgeHarness } from '../judge/harness.ts';
 import { at, crash, everything, runNews } from '../runs.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { news } from '../../../../protocols/news/index.ts';
 import { MILLISECOND, planOf, Simulation } from '../../../../sim/index.ts';
-import { FIRST } from '../../../support/protocols/news/harness.ts';
+import { FIRST } from '../../../support/protocols/first.ts';
 import { JudgeHarness } from '../judge/harness.ts';
 import { ask, everything, runNews, work } from '../runs.ts';
 

@@ -6,8 +6,9 @@ import { systems } from '../../../../protocols/registry.ts';
 import { type Participant, Simulation } from '../../../../sim/index.ts';
 import { buildTranscript } from '../../../../sim/report/transcript.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
-import { configOf, FIRST } from '../../../support/protocols/news/harness.ts';
+import { FIRST } from '../../../support/protocols/first.ts';
 import { problemsIn } from '../../../support/protocols/problems.ts';
+import { configOf } from '../config.ts';
 
 function load(text: string) {
   return loadScenario(text, { file: 'news.yaml', systems });

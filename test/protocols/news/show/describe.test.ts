@@ -14,8 +14,8 @@ import { MESSAGES, type Message } from '../../../../protocols/news/messages.ts';
 import { describe } from '../../../../protocols/news/show/describe.ts';
 import type { State } from '../../../../protocols/news/state.ts';
 import type { NewsTypes, Note } from '../../../../protocols/news/types.ts';
-import { configOf } from '../../../support/protocols/news/harness.ts';
 import { letterOf, messageLines, type Samples, sections, textLines } from '../../../support/protocols/words.ts';
+import { configOf } from '../config.ts';
 
 const session = { user: 'ana', token: 1 };
 const row = (id: number, text: string): NewsRow => ({ id, area: 'sport', author: 'ana', text, at: 0 });
