@@ -39,6 +39,7 @@ const system = defineSystem<ChordTypes, JudgeState, ChordSettings, ChordView>({
   defaultVariant: 'paper',
   corrections: [
     { since: '0.4.0', what: 'After a partition, the rings become one again.', formerly: { reunite: 'off' } },
+    { since: '0.5.0', what: "Files use the bandwidth of the network's links.", formerly: { filesUseLinks: false } },
   ],
   configure,
   roles: { peer: { description: 'A place on the ring: server and client alike.', machine: peer } },

@@ -101,8 +101,14 @@ export interface RingUpdate {
   readonly heir: Peer | null;
 }
 
+/** Part of each message that carries whole files, and not only their names. */
+export interface WithContents {
+  /** The size of their contents, if these use the network's links. */
+  readonly contentBytes?: number;
+}
+
 /** Keep these files. Answered when they have arrived and the copies behind are made. */
-export interface Store {
+export interface Store extends WithContents {
   readonly kind: 'store';
   readonly files: readonly SharedFile[];
   /** On how many peers, this one included, going on from successor to successor. */
@@ -146,8 +152,8 @@ export interface Neighbours {
 
 /** Answers with files: they take time to send. */
 export type Transfer =
-  | { readonly kind: 'keys'; readonly files: readonly SharedFile[] }
-  | { readonly kind: 'file'; readonly file: SharedFile };
+  | ({ readonly kind: 'keys'; readonly files: readonly SharedFile[] } & WithContents)
+  | ({ readonly kind: 'file'; readonly file: SharedFile } & WithContents);
 
 export type Reply =
   | {
@@ -201,7 +207,7 @@ export function listText(peers: readonly Peer[], nameOf: NameOf, separator = ' '
 const filesText = (files: readonly SharedFile[]) =>
   files.length === 1 ? files[0].name : counted(files.length, 'file');
 
-// Sizes on the wire, in bytes. Contents of files count in transfer times, not here.
+// Sizes on the wire, in bytes.
 
 /** Addresses, ports and lengths of a packet, and the message's kind. */
 const HEADER = 28 + 1;
@@ -225,9 +231,11 @@ const peerMessage = (purpose: Purpose): MessageKind<Kinded & { readonly peer: Pe
   text: ({ kind, peer }, nameOf) => `${kind} ${peerText(peer, nameOf)}`,
 });
 
-const filesMessage = (purpose: Purpose): MessageKind<Kinded & { readonly files: readonly SharedFile[] }> => ({
+const filesMessage = (
+  purpose: Purpose,
+): MessageKind<Kinded & WithContents & { readonly files: readonly SharedFile[] }> => ({
   purpose,
-  bytes: ({ files }) => HEADER + FILE * files.length + 8,
+  bytes: ({ files, contentBytes = 0 }) => HEADER + FILE * files.length + 8 + contentBytes,
   text: ({ kind, files }) => `${kind} ${filesText(files)}`,
 });
 
@@ -309,7 +317,11 @@ export const MESSAGES: MessageTable<Message> = {
   },
   stored: { purpose: 'files', bytes: HEADER + NUMBER, text: ({ holders }) => `stored by ${holders}` },
   fetch: { purpose: 'files', bytes: HEADER + FILE, text: ({ name }) => `fetch ${name}` },
-  file: { purpose: 'files', bytes: HEADER + FILE, text: ({ file }) => `file ${file.name}` },
+  file: {
+    purpose: 'files',
+    bytes: ({ contentBytes = 0 }) => HEADER + FILE + contentBytes,
+    text: ({ file }) => `file ${file.name}`,
+  },
   noFile: plain('files'),
   elsewhere: peerMessage('files'),
 };

@@ -16,6 +16,7 @@ import {
   type Simulation,
 } from '../../sim/index.ts';
 import { type Fact, type FactOf, type StepReader, StepRecorder } from '../../sim/steps/recorder.ts';
+import { dropCause } from '../../sim/steps/text.ts';
 import { EventMarkers } from './event-markers.ts';
 import { comparePositions, type Position } from './timeline.ts';
 
@@ -83,7 +84,7 @@ export function notTrueText({ timeUs }: { readonly timeUs: number }): string {
   return timeUs === 0 ? 'is not true yet' : 'is not true for now';
 }
 
-const NETWORK_EVENTS = new Set(['connect', 'accept', 'retransmit', 'timeout', 'held', 'failure']);
+const NETWORK_EVENTS = new Set(['connect', 'accept', 'retransmit', 'blocked', 'timeout', 'held', 'failure']);
 
 export class EventLog implements StepReader {
   /** The markers of the current timeline. */
@@ -291,8 +292,9 @@ export function createEntry(
     : { ...entry, kind: 'start', process, detail: says ?? 'starts' };
 }
 
-function lossFields({ reason, from, to, message }: ObservedDrop): EntryFields {
-  return { kind: 'loss', process: to, peer: from, subject: message, detail: reason, bad: true };
+function lossFields(drop: ObservedDrop): EntryFields {
+  const { from, to, message } = drop;
+  return { kind: 'loss', process: to, peer: from, subject: message, detail: dropCause(drop), bad: true };
 }
 
 /** Whether the entry only says that there was an event, and not yet what it was about. */

@@ -105,6 +105,8 @@ export interface ConfigureSetup {
    * if it has no `participants:`.
    */
   readonly participants: readonly Participant[];
+  /** Whether some link has a bandwidth, so that large messages need longer timeouts. */
+  readonly limitsBandwidth?: boolean;
 }
 
 /** A process that a scenario describes: `ana: { host: laptop, files: [tarea.txt] }`. */

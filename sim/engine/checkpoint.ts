@@ -26,6 +26,7 @@ const PARTS = [
   'members',
   'transport',
   'transfers',
+  'natFilter',
   'network',
   'counters',
   'environment',

@@ -1,6 +1,7 @@
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Observation } from '../contract/world.ts';
 import { Streams } from '../random/streams.ts';
+import type { EngineCorrection } from '../scenario/corrections.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { type ContractViolation, ContractViolationError, callSystem, systemFrames } from './contract-violation.ts';
 import { ActiveFaults } from './environment/active-faults.ts';
@@ -16,6 +17,7 @@ import { Measurements } from './measure/measurements.ts';
 import { Operations } from './measure/operations.ts';
 import { Network } from './network/network.ts';
 import { queueArrivals } from './network/path/arrivals.ts';
+import { NatFilter } from './network/path/nat-filter.ts';
 import { Transfers } from './network/path/transfers.ts';
 import { Transport } from './network/transport.ts';
 import { type Observer, toObservedEvent } from './observer.ts';
@@ -69,6 +71,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   readonly streams: Streams;
   readonly network: Network;
   readonly transfers: Transfers<P>;
+  readonly natFilter: NatFilter<P>;
   readonly transport: Transport<P>;
   readonly machines: Machines<P>;
   readonly history: History<P>;
@@ -107,7 +110,9 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     this.freeze = options.freeze ?? plan.strict;
     if (this.freeze) deepFreeze(plan.config);
     this.streams = new Streams(plan.seed);
-    this.network = new Network(plan.network, this.streams, (fault) => this.environment.actions.onAffected(fault));
+    this.natFilter = new NatFilter(this);
+    const onAffected = (fault: number) => this.environment.actions.onAffected(fault);
+    this.network = new Network(plan.network, this.streams, onAffected, !this.natFilter.isOn);
     this.transfers = new Transfers(this);
     this.transport = new Transport(this);
     this.machines = new Machines(this);
@@ -121,6 +126,11 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
       this.contractViolation = this.toContractViolation(error);
     }
     this.measurements = new Measurements(this, options.gauges ?? true);
+  }
+
+  /** False if the scenario asks for a version before this correction. */
+  has(correction: EngineCorrection): boolean {
+    return this.plan.uncorrected?.includes(correction) !== true;
   }
 
   /** Starts the first processes and schedules the scenario's actions. */
@@ -149,7 +159,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
    * Handles events up to a time or a count, and returns how many. Stops at a contract violation.
    */
   advance(limitUs: number, atMost: number): number {
-    const { queue, measurements, injections } = this;
+    const { queue, measurements, injections, natFilter } = this;
     let handled = 0;
     try {
       while (handled < atMost && this.contractViolation === null) {
@@ -169,7 +179,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
         }
         handled++;
         queue.remove(event);
-        this.handle(event);
+        this.handle(natFilter.isOn ? natFilter.filter(event) : event);
       }
     } catch (error) {
       this.recordViolation(error);

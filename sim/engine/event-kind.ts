@@ -83,6 +83,8 @@ export const START = kind(18, 'start', 'process', () => {}, 'starts');
 export const TRANSMITTED = kind(19, 'transmitted', 'scenario', (_, { transport }) => transport.onTransmitted());
 /** A slow disk has finished a write. */
 export const SAVED = kind(20, 'saved', 'process', (event, { lifecycle }) => lifecycle.onSaved(event), 'has saved');
+/** A packet reaches the NAT of its receiver, which drops it. Takes the place of its arrival. */
+export const BLOCKED = kind(21, 'blocked', 'pair', (event, { transport }) => transport.onBlocked(event));
 
 export function isMessage({ kind }: ScheduledEvent): boolean {
   return kind === DATAGRAM || kind === REQUEST || kind === REPLY;

@@ -73,6 +73,8 @@ export interface ObservedDrop {
   readonly from: Address;
   readonly to: Address;
   readonly message: Kinded;
+  /** With the reason `dead`: it was the sender that ended, before it had sent the whole message. */
+  readonly isSenderDown?: boolean;
 }
 
 export function toObservedEvent<P extends ProtocolTypes>(

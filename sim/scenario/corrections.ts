@@ -1,11 +1,15 @@
 /**
- * Corrections of the engine that change runs. A scenario with an earlier `version` keeps the old
- * behaviour, so that its recordings replay. Search for a name to find its old path.
+ * Corrections of the engine that change runs, each with the first version that has it. A scenario
+ * with an earlier `version` keeps the old behaviour, so that its recordings replay. Search for a
+ * name to find its old path.
  */
-import type { Correction } from '../contract/system.ts';
-
 export const ENGINE_CORRECTIONS = {
-  faultsCompose: { since: '0.5.0', what: 'Overlapping faults compose, and each ends only its own effect.' },
-} as const satisfies Record<string, Correction>;
+  /** Overlapping faults compose, and each ends only its own effect. */
+  faultsCompose: '0.5.0',
+  /** A NAT decides about a packet when it arrives, not when it is sent. */
+  natDecidesAtArrival: '0.5.0',
+  /** A crash cancels the event that would end a slow write. */
+  crashCancelsWrite: '0.5.0',
+} as const;
 
 export type EngineCorrection = keyof typeof ENGINE_CORRECTIONS;

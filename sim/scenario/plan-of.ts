@@ -68,12 +68,19 @@ export function configureSystem<P extends ProtocolTypes>(
   return { config: system.configure(settings, traits, setup), made: { settings, traits } };
 }
 
-function setupOf({ defaultVariant }: Pick<System, 'defaultVariant'>, parts: PlanParts): ConfigureSetup {
+/** What `configure` learns about the scenario. */
+export function setupOf({ defaultVariant }: Pick<System, 'defaultVariant'>, parts: PlanParts): ConfigureSetup {
   return {
     variant: parts.variant ?? defaultVariant,
     nodes: parts.nodes ?? null,
     participants: parts.participants ?? [],
+    limitsBandwidth: limitsBandwidth({ ...QUIET_NETWORK, ...parts.network }),
   };
+}
+
+function limitsBandwidth({ bandwidth, access, links, roundUs }: NetworkPlan): boolean {
+  const hasLimit = bandwidth !== null || access.length > 0 || links.some((link) => link.bandwidth !== undefined);
+  return hasLimit && roundUs === null;
 }
 
 /** Fills in the defaults of all parts that are missing. */

@@ -6,7 +6,7 @@ import { messageText, type NameOf, plainText } from '../contract/messages.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ResponseText, System } from '../contract/system.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
-import type { ObservedEvent } from '../engine/observer.ts';
+import type { ObservedDrop, ObservedEvent } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { kindedNote } from './note.ts';
 import type { Fact } from './recorder.ts';
@@ -73,8 +73,8 @@ export function factText(fact: Fact, context: TextContext): string {
       return `${name(fact.process)}: ${kind === 'note' ? valueText(kind, value as Kinded, context) : kind}`;
     }
     case 'drop': {
-      const { from, to, message, reason } = fact.drop;
-      return `${messageLine('datagram', from, to, message, context)}, ${DROP_TEXTS[reason]}`;
+      const { from, to, message } = fact.drop;
+      return `${messageLine('datagram', from, to, message, context)}, ${DROP_TEXTS[dropCause(fact.drop)]}`;
     }
     case 'began':
     case 'ended': {
@@ -114,6 +114,8 @@ function eventText({ kind, process, peer, subject, says, bornUs }: ObservedEvent
       return `the fault that began at ${formatDuration(bornUs)} ends`;
     case 'connect':
       return `a connection from ${from} reaches ${at}`;
+    case 'blocked':
+      return `the NAT of ${at} blocks a packet from ${from}`;
     case 'accept':
       return `${from} accepts the connection of ${at}`;
     default:
@@ -149,11 +151,17 @@ export function messageLine(
   return `${nameOf(from, context)} ${VERBS[kind]} ${nameOf(to, context)}: ${valueText('message', message, context)}`;
 }
 
+/** The key of its text in `DROP_TEXTS`. */
+export function dropCause({ reason, isSenderDown }: ObservedDrop): string {
+  return isSenderDown ? 'senderDown' : reason;
+}
+
 export const DROP_TEXTS: Readonly<Record<string, string>> = {
   lost: 'lost on the way',
   cut: 'cut off',
   nat: 'stopped by the NAT of the receiver',
   dead: 'the receiver is down',
+  senderDown: 'the sender is down',
   late: 'too late',
   unknown: 'no such process',
   removed: 'dropped by hand',

@@ -1,6 +1,7 @@
 /** Finds the traits of a system that would have prevented a failure. */
 import { SetupError, type Traits } from '../contract/system.ts';
 import type { Plan } from '../scenario/plan.ts';
+import { setupOf } from '../scenario/plan-of.ts';
 import { DELAY_SEEDS, minimizeSubset } from './causes.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { Pausable } from './question.ts';
@@ -51,7 +52,11 @@ function withTraits(plan: Plan, traits: readonly Trait[]): Plan | null {
   try {
     return {
       ...plan,
-      config: plan.system.configure(plan.made?.settings, { ...plan.made?.traits, ...Object.fromEntries(traits) }, plan),
+      config: plan.system.configure(
+        plan.made?.settings,
+        { ...plan.made?.traits, ...Object.fromEntries(traits) },
+        setupOf(plan.system, plan),
+      ),
     };
   } catch (error) {
     if (error instanceof SetupError) return null;

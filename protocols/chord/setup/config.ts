@@ -111,10 +111,16 @@ export const chordSettings = settings({
     .default(2)
     .describe('How often a recursive lookup is tried again, each time by another first hop.'),
   paths: z.boolean().default(true).describe("Whether outcomes keep the lookup's path; off saves memory in large runs."),
-  bandwidth: zBandwidth.optional().describe('Rate at which files travel between peers; without it they take no time.'),
+  bandwidth: zBandwidth
+    .optional()
+    .describe("Rate of each file transfer, in addition to the time on the network's links."),
+  filesUseLinks: z
+    .boolean()
+    .default(true)
+    .describe("Whether the contents of files use the bandwidth of the network's links."),
   transferTimeout: zPeriod
     .prefault('30s')
-    .describe('How long a peer waits for files that it has asked for, if there is a `bandwidth`.'),
+    .describe('How long a peer waits for a file transfer, if there is a `bandwidth` here or in the network.'),
   start: z
     .enum(['ideal', 'staggered', 'manual'])
     .default('ideal')
@@ -207,6 +213,8 @@ export function configure(given: ChordSettings, overridden: Traits, setup: Confi
     keepsPaths: given.paths,
     /** Bits a second, or null for no limit. */
     bandwidth: given.bandwidth ?? null,
+    /** False too if no link has a limit: then files take no longer than other messages. */
+    filesUseLinks: given.filesUseLinks && setup.limitsBandwidth === true,
     transferTimeoutUs: given.transferTimeout,
     start: given.start,
     joinEveryUs: given.joinEvery,

@@ -8,7 +8,8 @@
  * its predecessor names the predecessor. If the owner lacks a file, a reader tries the peers behind
  * it.
  *
- * A transfer takes size / bandwidth. The peer that was asked waits that long before it answers.
+ * A message with files is as large as they are, so it shares the network's links with others. With
+ * the setting `bandwidth`, the peer that was asked also waits size / bandwidth before it answers.
  */
 import type { Address, OfKind, OperationId, RequestId } from '../../../sim/protocol.ts';
 import { findSuccessor } from '../chord.ts';
@@ -109,10 +110,11 @@ export function replicaRequest(files: readonly SharedFile[], copies: number, fir
 }
 
 export function sendStore(state: PeerState, to: Peer, order: StoreRequest, tag: Tag, ctx: ChordContext): PeerState {
-  const { rpcTimeoutUs, bandwidth } = ctx.config;
+  const { rpcTimeoutUs, transferTimeoutUs, bandwidth, filesUseLinks } = ctx.config;
+  const roundTripUs = filesUseLinks ? transferTimeoutUs : rpcTimeoutUs;
   // Each copy is a round trip and a transfer more.
-  const timeoutUs = order.copies * (rpcTimeoutUs + transferUs(totalBytes(order.files), bandwidth));
-  return ask(state, to, { kind: 'store', ...order }, tag, ctx, timeoutUs);
+  const timeoutUs = order.copies * (roundTripUs + transferUs(totalBytes(order.files), bandwidth));
+  return ask(state, to, withContents({ kind: 'store', ...order }, ctx), tag, ctx, timeoutUs);
 }
 
 function completeStore(state: PeerState, found: StoreLookup, at: Peer, holders: number, ctx: ChordContext): PeerState {
@@ -142,10 +144,17 @@ function failStore(state: PeerState, found: StoreLookup, ctx: ChordContext): Pee
 
 type TransferTimer = OfKind<Timer, 'transferred'>;
 
+function contentBytesOf(message: Store | Transfer): number {
+  return totalBytes(message.kind === 'file' ? [message.file] : message.files);
+}
+
+function withContents<M extends Store | Transfer>(message: M, { config }: ChordContext): M {
+  return config.filesUseLinks ? { ...message, contentBytes: contentBytesOf(message) } : message;
+}
+
 /** Continues when the transfer has ended: at once if that takes no time. */
 function afterTransfer(state: PeerState, id: RequestId, message: Store | Transfer, ctx: ChordContext): PeerState {
-  const bytes = totalBytes(message.kind === 'file' ? [message.file] : message.files);
-  const us = transferUs(bytes, ctx.config.bandwidth);
+  const us = transferUs(contentBytesOf(message), ctx.config.bandwidth);
   const timer: TransferTimer = { kind: 'transferred', request: id, message };
   if (us === 0) return onTransferred(state, timer, ctx);
   ctx.setTimer(timer, us, id);
@@ -154,7 +163,7 @@ function afterTransfer(state: PeerState, id: RequestId, message: Store | Transfe
 
 /** Files have arrived, or an answer with files has been sent. */
 export function onTransferred(state: PeerState, { request: id, message }: TransferTimer, ctx: ChordContext): PeerState {
-  if (message.kind !== 'store') return reply(state, id, message, ctx);
+  if (message.kind !== 'store') return reply(state, id, withContents(message, ctx), ctx);
   const { files, copies, first } = message;
   const next = nextInChain(state, first, copies);
   if (next === null) ctx.reply(id, { kind: 'stored', holders: 1 });
@@ -174,7 +183,7 @@ function peerBefore(state: PeerState, key: number): Peer | null {
 
 /** How long a peer waits for an answer that brings files. */
 function transferTimeoutUs({ config }: ChordContext): number {
-  return config.bandwidth === null ? config.rpcTimeoutUs : config.transferTimeoutUs;
+  return config.bandwidth === null && !config.filesUseLinks ? config.rpcTimeoutUs : config.transferTimeoutUs;
 }
 
 // Download

@@ -24,7 +24,7 @@ export class ActiveFaults<P extends ProtocolTypes> extends EnginePart<P> {
    * If false, a fault of a disk or clock replaces the earlier one, a second pause or crash is
    * ignored, and a host restarts all its crashed processes.
    */
-  private readonly composes = !this.engine.plan.uncorrected?.includes('faultsCompose');
+  private readonly composes = this.engine.has('faultsCompose');
   /** The processes of each service manager; `any` is already drawn. */
   private supervised: readonly Selector[] = [];
 

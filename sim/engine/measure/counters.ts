@@ -9,7 +9,7 @@ const NO_DROPS = {
   cut: 0,
   /** The NAT of its receiver dropped it. */
   nat: 0,
-  /** Its receiver was not running, or ended before it handled the message. */
+  /** Its receiver ended before it had handled the message, or its sender before it had sent it. */
   dead: 0,
   /** A second answer, or an answer to a request that has ended. */
   late: 0,

@@ -43,6 +43,7 @@ export class Network {
   private readonly random: Stream;
   /** Called for each fault that affects a message. */
   private readonly onAffected: (fault: number) => void;
+  private readonly natDecidesAtSending: boolean;
   private cuts: readonly Cut[] = [];
   private degradations: readonly Degradation[] = [];
   private readonly defaultLink: Link;
@@ -58,7 +59,8 @@ export class Network {
   /** The delay of all messages if links are equal, constant and lossless, else −1. For speed. */
   uniformDelayUs = -1;
 
-  constructor(plan: NetworkPlan, streams: Streams, onAffected: (fault: number) => void) {
+  constructor(plan: NetworkPlan, streams: Streams, onAffected: (fault: number) => void, natDecidesAtSending = false) {
+    this.natDecidesAtSending = natDecidesAtSending;
     this.plan = plan;
     this.streams = streams;
     this.random = streams.network;
@@ -74,7 +76,7 @@ export class Network {
       plan.regions === null || plan.roundUs !== null
         ? null
         : plan.regions.latency.map((row) => row.map((latency) => ({ ...this.defaultLink, latency })));
-    this.path = new Path(plan, streams, (selector) => selector);
+    this.path = new Path(plan, streams, (selector) => selector, natDecidesAtSending);
     this.updateUniformDelay();
   }
 
@@ -88,7 +90,7 @@ export class Network {
       from: [],
       to: [],
     }));
-    this.path = new Path(this.plan, this.streams, drawAnyIn);
+    this.path = new Path(this.plan, this.streams, drawAnyIn, this.natDecidesAtSending);
     this.updateUniformDelay();
     for (const process of members.processes) this.place(process, members);
   }

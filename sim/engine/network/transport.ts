@@ -9,6 +9,7 @@ import type { SnapshotOf } from '../part.ts';
 import { EnginePart } from '../part.ts';
 import { carriesMessage } from '../processes/machines.ts';
 import { CLOSED, type ProcessRecord } from '../processes/process-record.ts';
+import type { BlockedPacket } from './path/nat-filter.ts';
 import { type PendingRequest, RequestTable } from './request-table.ts';
 import { ShortTimeouts } from './short-timeouts.ts';
 
@@ -130,12 +131,13 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
       this.drop('lost', from, to, message);
     } else {
       const packet = engine.schedule(engine.draws?.delayUs(delayUs) ?? delayUs, DATAGRAM, to, from, group, message);
+      engine.natFilter.sent(packet, 0, isTransfer);
       if (isTransfer) engine.transfers.begin(packet, bytes, network.bottlenecks(link, from, to));
     }
     if (!isTransfer && network.chance(duplicate)) {
       engine.counters.duplicated++;
       const againUs = pathUs + network.delayUs(network.link(from, to), from, to, 0, engine.nowUs + pathUs);
-      engine.schedule(againUs, DATAGRAM, to, from, group, message);
+      engine.natFilter.sent(engine.schedule(againUs, DATAGRAM, to, from, group, message), 0, false);
     }
   }
 
@@ -260,7 +262,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     const { address } = process;
     const stopped = this.engine.transfers.stop(address, process.status === 'down');
     for (const { kind, peer, target, extra, payload } of stopped) {
-      this.drop('dead', peer, target, payload as Kinded);
+      this.drop('dead', peer, target, payload as Kinded, target !== address);
       const request = kind === REPLY ? this.requests.get(extra) : null;
       if (request !== null) request.answered = false;
     }
@@ -310,27 +312,42 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     const delayUs = leftUs + network.delayUs(link, from, to, queuedBytes, engine.nowUs + leftUs);
     if (isOnItsWay && !this.isLost(loss)) {
       const packet = engine.schedule(engine.draws?.delayUs(delayUs) ?? delayUs, stage, to, from, id, payload);
+      engine.natFilter.sent(packet, attempt, isTransfer);
       if (isTransfer) engine.transfers.begin(packet, bytes, network.bottlenecks(link, from, to));
       return;
     }
+    this.retry(isOnItsWay ? 'lost' : pathUs, id, from, to, { stage, payload, attempt }, engine.nowUs);
+  }
+
+  /** A segment did not get through. TCP sends it again, until it gives up. */
+  private retry(reason: DropReason, id: RequestId, from: Address, to: Address, lost: Segment, sentUs: number): void {
+    const { engine } = this;
+    const { stage, payload, attempt } = lost;
     if (!this.overTcp || attempt >= this.plan.retries) {
-      this.dropSegment(isOnItsWay ? 'lost' : pathUs, stage, from, to, payload);
+      this.dropSegment(reason, stage, from, to, payload);
       return;
     }
     // Doubled each time (RFC 6298, 5.5). A shift would overflow for long timeouts.
     let waitUs = this.plan.rtoUs;
     for (let i = 0; i < attempt; i++) waitUs += waitUs;
     engine.counters.retransmitted++;
-    const again: Retransmission = { stage, payload, attempt: attempt + 1 };
-    engine.schedule(waitUs, RETRANSMIT, from, to, id, again);
+    const again: Segment = { stage, payload, attempt: attempt + 1 };
+    engine.schedule(Math.max(0, sentUs + waitUs - engine.nowUs), RETRANSMIT, from, to, id, again);
+  }
+
+  onBlocked({ target: to, peer: from, bornUs, payload: blocked }: ScheduledEvent): void {
+    const { packet, attempt } = blocked as BlockedPacket;
+    const { kind: stage, extra: id, payload } = packet;
+    if (stage === DATAGRAM) this.drop('nat', from, to, payload as Kinded);
+    else this.retry('nat', id, from, to, { stage, payload: payload as Content, attempt }, bornUs);
   }
 
   onRetransmit({ extra: id, target, peer: to, payload: again }: ScheduledEvent): void {
-    const { stage, payload, attempt } = again as Retransmission;
+    const { stage, payload, attempt } = again as Segment;
     const from = this.engine.processes[target];
     // A process's sockets end with it, but its host sends refusals and resets.
     const alive = stage === FAILURE ? from.hostRecord.up : from.live;
-    if (!alive) this.dropSegment('dead', stage, from.address, to, payload);
+    if (!alive) this.dropSegment('dead', stage, from.address, to, payload, true);
     else if (this.requests.get(id) === null) this.dropSegment('late', stage, from.address, to, payload);
     else this.segment(stage, id, from.address, to, payload, attempt);
   }
@@ -342,15 +359,22 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     for (const { peer, target, payload } of transfers.onEnd(isCut)) this.drop('cut', peer, target, payload as Kinded);
   }
 
-  private dropSegment(reason: DropReason, stage: number, from: Address, to: Address, payload: Content): void {
-    if (stage === REQUEST || stage === REPLY) this.drop(reason, from, to, payload as Kinded);
+  private dropSegment(
+    reason: DropReason,
+    stage: number,
+    from: Address,
+    to: Address,
+    payload: Content,
+    isSenderDown = false,
+  ): void {
+    if (stage === REQUEST || stage === REPLY) this.drop(reason, from, to, payload as Kinded, isSenderDown);
   }
 
   // --- Helpers ---
 
-  drop(reason: DropReason, from: Address, to: Address, message: Kinded): void {
+  drop(reason: DropReason, from: Address, to: Address, message: Kinded, isSenderDown = false): void {
     this.engine.counters.drop(reason);
-    this.engine.observer?.dropped?.({ reason, from, to, message });
+    this.engine.observer?.dropped?.({ reason, from, to, message, ...(isSenderDown && { isSenderDown }) });
   }
 
   private isLost(loss: number): boolean {
@@ -378,7 +402,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     for (const event of this.engine.queue.snapshot()) {
       if (isMessage(event)) count++;
       else if (event.kind === RETRANSMIT) {
-        const { stage } = event.payload as Retransmission;
+        const { stage } = event.payload as Segment;
         if (stage === REQUEST || stage === REPLY) count++;
       }
     }
@@ -398,7 +422,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
   }
 }
 
-interface Retransmission {
+interface Segment {
   readonly stage: number;
   readonly payload: Content;
   readonly attempt: number;

@@ -185,7 +185,8 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
   releaseHeld({ target, extra: incarnation }: ScheduledEvent): void {
     const process = this.engine.processes[target];
     const { held } = process;
-    if (held === null || process.status !== 'up' || process.isWriting || process.incarnation !== incarnation) return;
+    if (held === null || process.status !== 'up' || process.write !== null || process.incarnation !== incarnation)
+      return;
     const next = held.shift();
     if (held.length === 0) process.held = null;
     else this.scheduleHeld(process);
@@ -195,18 +196,17 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
 
   /** The process waits for a slow disk, and carries out the rest of its effects afterwards. */
   waitForDisk(process: ProcessRecord<P>, latencyUs: number, data: unknown, effects: readonly Effect<P>[]): void {
-    process.isWriting = true;
     process.held = [{ input: { kind: 'rest', effects }, timerId: -1 }, ...(process.held ?? [])];
     const result = afterWrite(process.disk, process.durable, data);
-    this.engine.schedule(latencyUs, SAVED, process.address, -1, process.incarnation, result);
+    process.write = this.engine.schedule(latencyUs, SAVED, process.address, -1, process.incarnation, result);
   }
 
   /** After a crash, the write has never happened. */
   onSaved(event: ScheduledEvent): void {
     const process = this.engine.processes[event.target];
-    if (!process.isWriting || process.incarnation !== event.extra) return;
+    if (process.write !== event) return;
     process.durable = event.payload;
-    process.isWriting = false;
+    process.write = null;
     this.releaseHeld(event);
   }
 
@@ -216,7 +216,8 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
         this.engine.transport.drop('dead', input.from, process.address, input.message);
     }
     process.held = null;
-    process.isWriting = false;
+    if (process.write !== null && this.engine.has('crashCancelsWrite')) this.engine.queue.remove(process.write);
+    process.write = null;
   }
 
   crashHost(process: ProcessRecord<P>): boolean {

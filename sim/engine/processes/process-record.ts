@@ -6,6 +6,7 @@ import type { ProcessStatus, ProcessView } from '../../contract/world.ts';
 import type { DiskFault } from '../../faults/disk-model.ts';
 import type { Stream } from '../../random/stream.ts';
 import type { ListedFault } from '../environment/active-faults.ts';
+import type { ScheduledEvent } from '../event-queue.ts';
 import type { SnapshotOf } from '../part.ts';
 
 const NO_FAULTS: readonly ListedFault[] = [];
@@ -125,8 +126,8 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
   faults = NO_FAULTS;
   /** Null if its disk works. It stays after a crash. */
   disk: DiskFault | null = null;
-  /** Whether it waits for a slow disk. Its inputs wait too. */
-  isWriting = false;
+  /** The end of the write to a slow disk that it waits for, or null. Its inputs wait too. */
+  write: ScheduledEvent | null = null;
   boot: P['Boot'];
   startedAtUs = 0;
   stoppedAtUs: number | null = null;
@@ -223,14 +224,14 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
       held: this.held?.slice() ?? null,
       faults: this.faults,
       disk: this.disk,
-      isWriting: this.isWriting,
+      write: this.write,
     };
   }
 
-  restore({ fields, stream, held, faults, disk, isWriting }: SnapshotOf<ProcessRecord<P>>): void {
+  restore({ fields, stream, held, faults, disk, write }: SnapshotOf<ProcessRecord<P>>): void {
     // On another branch, this address may have belonged to another process.
     this.table.add(this);
-    Object.assign(this, fields, { faults, disk, isWriting });
+    Object.assign(this, fields, { faults, disk, write });
     this.held = held?.slice() ?? null;
     if (stream !== null) this.stream?.restore(stream);
   }

@@ -32,12 +32,12 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     traits: settings.traits as Traits,
     nodes: settings.nodes ?? null,
     participants: expandParticipants(settings.participants ?? {}, draft),
+    network: networkPlan(settings.network, draft),
   };
   const plan = completePlan(system, buildConfiguration(system, settings, setup, draft), {
     ...setup,
     seed: settings.seed,
     durationUs: settings.duration,
-    network: networkPlan(settings.network, draft),
     churn,
     workload: draft
       .entries('workload', settings.workload as readonly LoadByOperation[] | LoadByOperation)
@@ -54,7 +54,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     measureFromUs: draft.instant(['measure', 'from'], settings.measure.from),
   });
   const corrections = Object.keys(ENGINE_CORRECTIONS) as EngineCorrection[];
-  const uncorrected = corrections.filter((name) => draft.isBefore(ENGINE_CORRECTIONS[name].since));
+  const uncorrected = corrections.filter((name) => draft.isBefore(ENGINE_CORRECTIONS[name]));
   return {
     ...plan,
     ...(draft.files.length === 0 ? {} : { files: draft.files }),

@@ -67,6 +67,7 @@ const SETTINGS: Readonly<Record<string, Settings>> = {
       lookupRetries: 0,
       paths: false,
       bandwidth: '1Mbit/s',
+      filesUseLinks: false,
       transferTimeout: '200ms',
       start: 'staggered',
       joinEvery: '1s',
@@ -78,6 +79,7 @@ const SETTINGS: Readonly<Record<string, Settings>> = {
     },
     needs: {
       ping: { variant: 'described' },
+      filesUseLinks: { network: { bandwidth: '8Mbit/s' } },
       // Its bootstrap peer is dead.
       joinRetry: {
         faults: [

@@ -204,7 +204,9 @@ describe('after a visit to another branch', () => {
 
   function arrivalUs(run: Simulation, to: number): number {
     run.inject(does(0, 0, tell(to, 1)).action, 'send');
-    return run.nextEventUs;
+    const { delivered } = run.counters;
+    while (run.step()) if (run.counters.delivered > delivered) return run.nowUs;
+    return Infinity;
   }
 
   test.each(networks)('a newcomer has its own %s again', (_, network, us) => {

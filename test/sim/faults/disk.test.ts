@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { defineMachine, defineSystem, type ProtocolTypes, settings } from '../../../lib/protocol.ts';
 import { type Scenario, simulate } from '../../../lib/test.ts';
+import { Simulation } from '../../../sim/index.ts';
 
 interface Pair {
   readonly a: number;
@@ -87,6 +88,20 @@ describe('a slow disk', () => {
     const done = start(slow, put('3s', 2), reboot('3.5s'), put('3.8s', 3));
     expect(done.runUntil('3.7s').nodes[0].state).toEqual({ a: 1, b: 1 });
     expect(ends(done.finish())).toEqual(['aborted 3500000', 'completed 4800000']);
+  });
+
+  test.each([
+    ['does not say', '0.5.0', 0],
+    ['with version 0.4.0 says', '0.4.0', 1],
+  ])('%s after a crash that the process has saved', (_, version, events) => {
+    const script = [{ at: '2s', disk: { nodes: 'all', ...slow } }, put('3s', 2), reboot('3.5s')];
+    const { plan } = simulate(
+      store,
+      JSON.stringify({ system: 'store', duration: '9s', version, nodes: 1, script }),
+    ).simulation;
+    const kinds: string[] = [];
+    new Simulation(plan, { observer: { event: ({ kind }) => kinds.push(kind) } }).run();
+    expect(kinds.filter((kind) => kind === 'saved')).toHaveLength(events);
   });
 
   test.each([

@@ -13,11 +13,14 @@ import { linkKey, type PathModel } from './model.ts';
 export class Nat implements PathModel {
   private readonly plan: NatPlan;
   private readonly random: StreamFamily;
+  /** As before the correction `natDecidesAtArrival`. */
+  private readonly decidesAtSending: boolean;
   private isInside: boolean[] = [];
   /** Until when the NAT lets packets in, by the link from the host inside to the one outside. */
   private openUntilUs = new Map<number, number>();
 
-  constructor(plan: NatPlan, random: StreamFamily) {
+  constructor(plan: NatPlan, random: StreamFamily, decidesAtSending = false) {
+    this.decidesAtSending = decidesAtSending;
     this.plan = plan;
     this.random = random;
   }
@@ -28,9 +31,32 @@ export class Nat implements PathModel {
   }
 
   send(from: number, to: number, _bytes: number, nowUs: number): 0 | DropReason {
-    if (this.isInside[from]) this.openUntilUs.set(linkKey(from, to), nowUs + this.plan.timeoutUs);
-    if (!this.isInside[to]) return 0;
-    return (this.openUntilUs.get(linkKey(to, from)) ?? 0) > nowUs ? 0 : 'nat';
+    this.open(from, to, nowUs);
+    return this.decidesAtSending && !this.isOpen(to, from, nowUs) ? 'nat' : 0;
+  }
+
+  /**
+   * Whether a packet that arrives now passes.
+   * @param transferSinceUs for a large message: when it began. Its many packets, and their
+   * acknowledgements, have kept both NATs open since then.
+   */
+  admits(from: number, to: number, transferSinceUs: number | null, nowUs: number): boolean {
+    if (transferSinceUs === null) return this.isOpen(to, from, nowUs);
+    this.open(from, to, nowUs);
+    if (!this.isOpen(to, from, transferSinceUs)) return false;
+    this.open(to, from, nowUs);
+    return true;
+  }
+
+  private open(host: number, other: number, nowUs: number): void {
+    if (!this.isInside[host]) return;
+    const key = linkKey(host, other);
+    // A packet that waits for the access link has opened it for a later time already.
+    this.openUntilUs.set(key, Math.max(nowUs + this.plan.timeoutUs, this.openUntilUs.get(key) ?? 0));
+  }
+
+  private isOpen(host: number, other: number, atUs: number): boolean {
+    return !this.isInside[host] || (this.openUntilUs.get(linkKey(host, other)) ?? 0) > atUs;
   }
 
   snapshot() {

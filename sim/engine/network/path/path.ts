@@ -21,13 +21,19 @@ export class Path {
   readonly accessLinks: AccessLinks | null;
   /** The streams that packets draw from. */
   readonly randoms: Stream[];
+  private readonly nat: Nat | null;
   private readonly distances: Plane | Matrix | null;
   /** In the order in which a packet meets them. */
   private readonly models: readonly PathModel[];
   private readonly hosts = new HostNumbers();
 
   /** @param drawn replaces `any` in a selector by a draw. */
-  constructor(plan: NetworkPlan, streams: Streams, drawn: (selector: Selector) => Selector) {
+  constructor(
+    plan: NetworkPlan,
+    streams: Streams,
+    drawn: (selector: Selector) => Selector,
+    natDecidesAtSending = false,
+  ) {
     const { access, nat, bursts, distances, roundUs } = plan;
     const withDrawn = <T extends { readonly who: Selector }>(part: T): T => ({ ...part, who: drawn(part.who) });
     const distancesOf = (part: PlanePlan | MatrixPlan) =>
@@ -38,7 +44,8 @@ export class Path {
     // In lock-step rounds messages take no time.
     this.accessLinks = access.length === 0 || roundUs !== null ? null : new AccessLinks(access.map(withDrawn));
     if (this.accessLinks !== null) models.push(this.accessLinks);
-    if (nat !== null) models.push(new Nat(withDrawn(nat), streams.family('nat')));
+    this.nat = nat && new Nat(withDrawn(nat), streams.family('nat'), natDecidesAtSending);
+    if (this.nat !== null) models.push(this.nat);
     this.randoms = bursts === null ? [streams.network] : [streams.network, streams.named('bursts')];
     if (bursts !== null) models.push(new Bursts(bursts, this.randoms[1]));
     this.distances = distances === null || roundUs !== null ? null : distancesOf(distances);
@@ -68,6 +75,11 @@ export class Path {
       delayUs += verdict;
     }
     return delayUs;
+  }
+
+  /** Whether the NAT of its receiver lets a packet in. See `Nat.admits`. */
+  passesNat(from: Address, to: Address, transferSinceUs: number | null, nowUs: number): boolean {
+    return this.nat?.admits(this.hosts.of(from), this.hosts.of(to), transferSinceUs, nowUs) ?? true;
   }
 
   /** The part of the delay that belongs to the two hosts. */

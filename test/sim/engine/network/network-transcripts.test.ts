@@ -160,14 +160,14 @@ testStories('./testdata/network.txt', {
   },
   'a NAT closes exactly at its time-out, and only packets from inside open it': {
     network: { nat: { who: who(1), share: 1, timeoutUs: 100 * MS } },
-    actions: [does(0, 0, tell(1, 1)), does(10, 1, tell(0, 2)), does(109.999, 0, tell(1, 3)), does(110, 0, tell(1, 4))],
+    actions: [does(0, 0, tell(1, 1)), does(60, 1, tell(0, 2)), does(109.999, 0, tell(1, 3)), does(110, 0, tell(1, 4))],
   },
   'a request that a NAT stops over UDP': {
     network: { requests: UDP, nat: { who: who(1), share: 1, timeoutUs: 100 * MS } },
     actions: [does(0, 0, ask(1, echo(1)))],
   },
   'a NAT opens when the packet has left the access line': {
-    network: { access: [{ who: who(1), up: FAST, down: null }], nat: { who: who(1), share: 1, timeoutUs: 10 * MS } },
+    network: { access: [{ who: who(1), up: FAST, down: null }], nat: { who: who(1), share: 1, timeoutUs: 60 * MS } },
     actions: [does(0, 1, tell(0, 1_000)), does(10.5, 0, tell(1, 2))],
   },
   'packets wait for both access lines, and the last line of each direction wins': {

@@ -157,6 +157,26 @@ describe('a host behind a NAT', () => {
     expect(simulation.counters.droppedBy.nat).toBe(3);
   });
 
+  test('reaches another one if both send at about the same time (hole punching)', () => {
+    const sends = [doing(0, 0, [tell(1, 1)]), doing(0.02 * S, 1, [tell(0, 2)])];
+    const { simulation } = run(sends, { nat: { ...nat, who: who(0, 1) } });
+    expect(storyOf(simulation, 1)).toEqual(['0.050 echo 1 from 0']);
+    expect(storyOf(simulation, 0)).toEqual(['0.070 echo 2 from 1']);
+  });
+
+  test('does not get a packet that is sent before the time-out, and arrives after it', () => {
+    const { simulation } = run([doing(0, 1, [tell(0, 1)]), doing(1.96 * S, 0, [tell(1, 2)])], { nat });
+    expect(storyOf(simulation, 1)).toEqual([]);
+  });
+
+  test('before 0.5.0, does not get a packet that is sent before the NAT opens', () => {
+    const actions = [doing(0, 0, [tell(1, 1)]), doing(0.02 * S, 1, [tell(0, 2)])];
+    const plan = planOf(puppets, { actions, network: { nat } });
+    const simulation = new Simulation({ ...plan, uncorrected: ['natDecidesAtArrival'] });
+    simulation.run();
+    expect(storyOf(simulation, 1)).toEqual([]);
+  });
+
   test('can ask others. Their requests time out, unless it contacts them meanwhile', () => {
     const { simulation } = run(
       [

@@ -64,6 +64,24 @@ describe('files on a line', () => {
   });
 });
 
+describe('a transfer that takes longer than the time-out of a NAT keeps it open', () => {
+  const nat = { who: who(1), share: 1, timeoutUs: 0.5 * S };
+
+  test('for itself', () => {
+    const simulation = run([doing(0, 1, [{ ...ask(0, echo(7)), us: 30 * S }])], { access, nat });
+    expect(storyOf(simulation, 1)).toEqual(['1.400 echoed 7 for 7 from 0']);
+  });
+
+  test('for a response', () => {
+    const simulation = run([doing(0, 1, [file(0, 1)]), doing(1.2 * S, 0, [tell(1, 2)])], { access, nat });
+    expect(storyOf(simulation, 1)).toEqual(['1.300 echo 2 from 0']);
+  });
+
+  test('but does not open it from outside', () => {
+    expect(storyOf(run([doing(0, 0, [file(1, 1)])], { access, nat }), 1)).toEqual([]);
+  });
+});
+
 describe('a file does not arrive', () => {
   const asked = doing(0, 1, [{ ...ask(0, echo(7)), us: 30 * S }]);
 

@@ -1,0 +1,53 @@
+import type { ProtocolTypes } from '../../../contract/protocol-types.ts';
+import { BLOCKED } from '../../event-kind.ts';
+import { ScheduledEvent } from '../../event-queue.ts';
+import type { SnapshotOf } from '../../part.ts';
+import { EnginePart } from '../../part.ts';
+
+interface SentPacket {
+  /** How often it was sent before. */
+  readonly attempt: number;
+  readonly isTransfer: boolean;
+}
+
+/** The payload of the event that takes the place of a packet's arrival. */
+export interface BlockedPacket {
+  readonly packet: ScheduledEvent;
+  readonly attempt: number;
+}
+
+/**
+ * Asks the NAT of the receiver when a packet arrives. So two hosts behind NATs reach each other if
+ * both send at about the same time: *hole punching* (RFC 5128, section 3.3).
+ */
+export class NatFilter<P extends ProtocolTypes> extends EnginePart<P> {
+  /** False without a NAT, and if it has decided when the packet was sent. */
+  readonly isOn = this.engine.plan.network.nat !== null && this.engine.has('natDecidesAtArrival');
+  /** Packets on their way between hosts, by the sequence number of their arrival. */
+  private inFlight = new Map<number, SentPacket>();
+
+  sent({ sequence }: ScheduledEvent, attempt: number, isTransfer: boolean): void {
+    if (this.isOn) this.inFlight.set(sequence, { attempt, isTransfer });
+  }
+
+  /** The event that happens now: this one, unless it is a packet that a NAT blocks. */
+  filter(event: ScheduledEvent): ScheduledEvent {
+    const { timeUs, sequence, target, peer, cause, bornUs } = event;
+    const sent = this.inFlight.get(sequence);
+    if (sent === undefined) return event;
+    this.inFlight.delete(sequence);
+    if (this.engine.network.path.passesNat(peer, target, sent.isTransfer ? bornUs : null, timeUs)) return event;
+    const payload: BlockedPacket = { packet: event, attempt: sent.attempt };
+    const blocked = new ScheduledEvent(timeUs, sequence, BLOCKED, target, peer, 0, payload, cause, bornUs);
+    blocked.operation = event.operation;
+    return blocked;
+  }
+
+  snapshot() {
+    return [...this.inFlight];
+  }
+
+  restore(inFlight: SnapshotOf<NatFilter<P>>): void {
+    this.inFlight = new Map(inFlight);
+  }
+}

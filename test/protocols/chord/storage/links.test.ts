@@ -1,0 +1,46 @@
+/** The contents of files travel on the links of the network. */
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../../../../lib/test.ts';
+import { chord } from '../../../../protocols/chord/index.ts';
+import { SECOND } from '../../../../sim/index.ts';
+
+/** 5 MB take 5 s at 8 Mbit/s. The key 100 belongs to 130, and to 110 after it has joined. */
+function run(more: string, replicas = 1) {
+  const scenario = `system: chord
+duration: 2m
+config: { idBits: 8, ids: [10, 70, 130, 200], replicas: ${replicas}, repair: off }
+script:
+  - { at: 5s, upload: { node: '10', file: film, key: 100, size: 5MB } }
+  - { at: 1m, download: { node: '70', file: film, key: 100 } }
+${more}`;
+  const finished = simulate(chord, scenario).finish();
+  const [upload, download] = finished.operations.map(({ startUs, endUs, judgement }) => ({
+    verdict: judgement?.verdict,
+    seconds: Math.floor(((endUs ?? Infinity) - startUs) / SECOND),
+  }));
+  return { upload, download, counters: finished.simulation.counters };
+}
+
+describe.each([
+  'network: { access: { up: 8Mbit/s, down: 8Mbit/s } }',
+  'network: { bandwidth: 8Mbit/s }',
+  'network: { links: [ { between: [all, all], bandwidth: 8Mbit/s } ] }',
+])('with %s', (network) => {
+  test('an upload and a download of 5 MB take 5 s each', () => {
+    const taken = { verdict: 'correct', seconds: 5 };
+    expect(run(network)).toMatchObject({ upload: taken, download: taken });
+  });
+
+  test('version 0.4.0 ignores the limit', () => {
+    expect(run(`${network}\nversion: 0.4.0`).download).toEqual({ verdict: 'correct', seconds: 0 });
+  });
+});
+
+test('each copy is one more transfer', () => {
+  expect(run('network: { bandwidth: 8Mbit/s }', 3).upload).toEqual({ verdict: 'correct', seconds: 15 });
+});
+
+test('so is the hand-over to a newcomer, but not a message that only names the file', () => {
+  const { counters } = run('network: { bandwidth: 8Mbit/s }\nfaults: [ { at: 20s, join: { id: 110 } } ]');
+  expect(Math.floor(counters.bytes / 5_000_000)).toBe(3);
+});
