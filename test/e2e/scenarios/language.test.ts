@@ -129,7 +129,7 @@ const ELSEWHERE: Readonly<Record<string, string>> = {
   expect: 'expectations.test.ts',
   'faults.join': 'its arguments: operations.test.ts',
   'workload.lookup.with': 'for arguments with a name of the language: test/sim/scenario/planning/plan.test.ts',
-  'faults.lose': 'its number comes from another run: test/sim/engine/network/conservation.test.ts',
+  'faults.lose': 'its number comes from another run: test/sim/engine/random-runs.test.ts',
 };
 
 /** `network.loss`, and the place in the scenario where it stands. */

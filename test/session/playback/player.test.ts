@@ -6,14 +6,14 @@ import { Player } from '../../../session/playback/player.ts';
 import { TRUNK } from '../../../session/playback/timeline.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
-import { digest } from '../../support/digest.ts';
-import { anyParts, babblePlan } from '../../support/engine/plans.ts';
+import { observableState } from '../../support/engine/observable-state.ts';
+import { anyParts, randomPlan } from '../../support/engine/random-plans.ts';
 import { runs } from '../../support/long.ts';
 import { livelyPlan } from '../../support/ui/plans.ts';
 import { arrive, BEATS, crashOf, GREETINGS, playerOf, QUIET } from '../open.ts';
 import { countEvents } from '../work.ts';
 
-const planOf = (parts: PlanParts): Plan => babblePlan(parts) as unknown as Plan;
+const planOf = (parts: PlanParts): Plan => randomPlan(parts) as unknown as Plan;
 
 /** The run right after an event: the first moment that has come so far, on a straight way. */
 function atEvent(parts: PlanParts, event: number): Simulation {
@@ -69,14 +69,14 @@ describe('a seek in any run', () => {
             player.playUntilLogged();
           } else if (step.kind === 'event') {
             toEvent(player, step.event);
-            expect(digest(simulation)).toEqual(digest(atEvent(parts, step.event)));
+            expect(observableState(simulation)).toEqual(observableState(atEvent(parts, step.event)));
           } else {
             toTime(player, step.timeUs);
-            expect(digest(simulation)).toEqual(digest(atTime(parts, step.timeUs)));
+            expect(observableState(simulation)).toEqual(observableState(atTime(parts, step.timeUs)));
           }
         }
         simulation.run();
-        expect(digest(simulation)).toEqual(digest(atTime(parts, Infinity)));
+        expect(observableState(simulation)).toEqual(observableState(atTime(parts, Infinity)));
       }),
       { seed: 51, numRuns: runs(30) },
     );
@@ -89,7 +89,7 @@ describe('a seek in any run', () => {
     for (const event of [end.events - 3, end.events - 1, end.events, end.events + 2]) {
       toEvent(player, event);
       toTime(player, 100_000);
-      expect(digest(player.simulation)).toEqual(digest(end));
+      expect(observableState(player.simulation)).toEqual(observableState(end));
     }
   });
 
@@ -102,10 +102,10 @@ describe('a seek in any run', () => {
     for (const event of [before, before + 1, before + 10, before + 21, before + 22]) {
       const player = new Player(planOf(parts));
       toEvent(player, event);
-      expect(digest(player.simulation)).toEqual(digest(atEvent(parts, event)));
+      expect(observableState(player.simulation)).toEqual(observableState(atEvent(parts, event)));
       player.forward(900_000);
       toEvent(player, event);
-      expect(digest(player.simulation)).toEqual(digest(atEvent(parts, event)));
+      expect(observableState(player.simulation)).toEqual(observableState(atEvent(parts, event)));
     }
   });
 

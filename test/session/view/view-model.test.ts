@@ -8,7 +8,7 @@ import { clockText, collectGauges, shortDuration } from '../../../session/view/v
 import { selectedPeer } from '../../../session/view/what-if-menu.ts';
 import { UNSERVED } from '../../../sim/contract/engine-verdicts.ts';
 import { type Plan, planOf, type Scene, type SceneFocus, type Simulation } from '../../../sim/index.ts';
-import { alarm, doing, puppets } from '../../support/engine/scripted-system.ts';
+import { alarm, doing, scripted } from '../../support/engine/scripted-system.ts';
 import { loadText } from '../../support/load-text.ts';
 import { BEATS, GREETINGS, open, openWith, QUIET, viewAt } from '../open.ts';
 
@@ -181,7 +181,7 @@ describe('the selected process', () => {
   });
 
   it('has the numbers of its timers', () => {
-    const plan = planOf(puppets, { durationUs: 1e6, actions: [doing(10, 'puppet-0', [alarm(0, 50), alarm(7, 60)])] });
+    const plan = planOf(scripted, { durationUs: 1e6, actions: [doing(10, 'peer-0', [alarm(0, 50), alarm(7, 60)])] });
     const { act } = open(QUIET, { plan: plan as unknown as Plan });
     const { view } = act({ kind: 'goTo', timeUs: 20 }, { kind: 'select', peer: 0 });
     expect(view.inspected?.timers).toEqual([

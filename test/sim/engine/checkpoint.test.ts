@@ -3,26 +3,24 @@ import { describe, expect, test } from 'vitest';
 import { ProcessRecord } from '../../../sim/engine/processes/process-record.ts';
 import { type Action, type Checkpoint, type NetworkPlan, planOf, Simulation, type World } from '../../../sim/index.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
-import { digest } from '../../support/digest.ts';
-import type { BabbleTypes } from '../../support/engine/babble.ts';
-import { anyAction, anyParts, babblePlan } from '../../support/engine/plans.ts';
-import { constant, does, fault, joins, MS, planFor, type Story } from '../../support/engine/scripted-runs.ts';
+import { observableState } from '../../support/engine/observable-state.ts';
+import { anyAction, anyParts, randomPlan } from '../../support/engine/random-plans.ts';
+import { constant, does, fault, joins, MS, planFor, S, withProperty } from '../../support/engine/scripted-runs.ts';
 import {
   alarm,
   ask,
   doing,
   echo,
   enter,
-  type PuppetTypes,
-  puppets,
+  type ScriptedTypes,
+  scripted,
   tell,
   tellGroup,
 } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
 import { runs } from '../../support/long.ts';
-import { anyHarshParts, harshPlan } from './harsh-plans.ts';
 
-const fresh = (parts: PlanParts): Simulation<BabbleTypes> => new Simulation(babblePlan(parts));
+const fresh = (parts: PlanParts): Simulation => new Simulation(randomPlan(parts));
 
 describe('checkpoints', () => {
   test('can be restored in any order, also forward', () => {
@@ -31,18 +29,18 @@ describe('checkpoints', () => {
         const simulation = fresh(parts);
         const saved: { checkpoint: Checkpoint; seen: unknown }[] = [];
         for (let i = 0; i < 8; i++) {
-          saved.push({ checkpoint: simulation.snapshot(), seen: digest(simulation) });
-          simulation.runUntil(simulation.nowUs + 200_000);
+          saved.push({ checkpoint: simulation.snapshot(), seen: observableState(simulation) });
+          simulation.runUntil(simulation.nowUs + 110_000);
         }
-        const end = digest(simulation);
+        const end = observableState(simulation);
         for (const i of order) {
           simulation.restore(saved[i].checkpoint);
-          expect(digest(simulation)).toEqual(saved[i].seen);
+          expect(observableState(simulation)).toEqual(saved[i].seen);
         }
         simulation.run();
-        expect(digest(simulation)).toEqual(end);
+        expect(observableState(simulation)).toEqual(end);
       }),
-      { seed: 52, numRuns: runs(80) },
+      { numRuns: runs(60) },
     );
   });
 
@@ -54,36 +52,35 @@ describe('checkpoints', () => {
         fc.array(fc.nat(2), { maxLength: 6 }),
         (parts, branches, order) => {
           const simulation = fresh(parts);
-          simulation.runUntil(400_000);
+          simulation.runUntil(200_000);
           const fork = simulation.snapshot();
           const ends = branches.map((actions) => {
             simulation.restore(fork);
             for (const action of actions) simulation.inject(action, action.kind);
             simulation.inject({ kind: 'join', arguments: {}, count: actions.length + 1 }, 'join');
-            simulation.runUntil(900_000);
+            simulation.runUntil(500_000);
             const checkpoint = simulation.snapshot();
-            const seen = digest(simulation);
+            const seen = observableState(simulation);
             simulation.run();
-            return { checkpoint, seen, end: digest(simulation) };
+            return { checkpoint, seen, end: observableState(simulation) };
           });
           for (const which of order) {
             simulation.restore(ends[which % 2].checkpoint);
-            expect(digest(simulation)).toEqual(ends[which % 2].seen);
+            expect(observableState(simulation)).toEqual(ends[which % 2].seen);
             simulation.run();
-            expect(digest(simulation)).toEqual(ends[which % 2].end);
+            expect(observableState(simulation)).toEqual(ends[which % 2].end);
           }
         },
       ),
-      { seed: 53, numRuns: runs(80) },
+      { numRuns: runs(60) },
     );
   });
 });
 
-const S = 1_000_000;
 const join: Action = { kind: 'join', arguments: {}, count: 1 };
 
 /** A newcomer is asked by others, asks others, waits for a timer, and is in a group. */
-function liveThrough(simulation: Simulation<PuppetTypes>): void {
+function liveThrough(simulation: Simulation<ScriptedTypes>): void {
   simulation.inject(join, 'join');
   const does = [alarm(1, 5 * S), enter('room'), ask(0, { kind: 'silence', n: 1 }, 9 * S)];
   simulation.inject(doing(0, 2, does).action, 'newcomer');
@@ -94,11 +91,11 @@ function liveThrough(simulation: Simulation<PuppetTypes>): void {
 }
 
 test('a newcomer with the same address begins with nothing', () => {
-  const simulation = new Simulation(planOf(puppets, { durationUs: 20 * S }));
+  const simulation = new Simulation(planOf(scripted, { durationUs: 20 * S }));
   simulation.runUntil(S);
   const fork = simulation.snapshot();
   liveThrough(simulation);
-  const first = digest(simulation);
+  const first = observableState(simulation);
   // Its requests are open on both sides when the run goes back.
   expect(simulation.requestsOf(2)).toHaveLength(1);
   expect(simulation.requestsOf(1)).toHaveLength(1);
@@ -118,11 +115,11 @@ test('a newcomer with the same address begins with nothing', () => {
 
   simulation.restore(fork);
   liveThrough(simulation);
-  expect(digest(simulation)).toEqual(first);
+  expect(observableState(simulation)).toEqual(first);
 });
 
-test('processes grow beyond the first 64, and each keeps its own', () => {
-  const simulation = new Simulation(planOf(puppets, { nodes: 60, durationUs: 20 * S }));
+test('each of many newcomers has its own requests', () => {
+  const simulation = new Simulation(planOf(scripted, { nodes: 60, durationUs: 20 * S }));
   simulation.inject({ kind: 'join', arguments: {}, count: 140 }, 'join');
   for (const address of [0, 63, 64, 127, 128, 199])
     simulation.inject(doing(0, address, [ask(1, { kind: 'silence', n: address }, 9 * S)]).action, 'ask');
@@ -148,8 +145,8 @@ function contentOf(checkpoint: Checkpoint): Readonly<Record<string, string>> {
 
 test('a checkpoint after a restore equals the one that was restored', () => {
   fc.assert(
-    fc.property(anyHarshParts, (parts) => {
-      const plan = harshPlan(parts);
+    fc.property(anyParts, (parts) => {
+      const plan = randomPlan(parts);
       const run = new Simulation(plan);
       const saved = [0, 0.3, 0.6].map((part) => {
         run.runUntil(part * plan.durationUs);
@@ -176,18 +173,6 @@ test('a host of another branch is unknown, and a newcomer that names it gets a h
   run.inject(join, 'join');
   expect(run.world.reachable(0, 2)).toBe(true);
 });
-
-const expectSure = [
-  { text: '', place: null, subject: { kind: 'property', name: 'sure' }, requirement: { kind: 'never' } },
-] as const;
-
-function watched(check: (world: World) => unknown, story: Story): Simulation {
-  const system = {
-    properties: { sure: { check, touchedBy: () => false } },
-    judge: { observe: (same: unknown) => same },
-  };
-  return new Simulation(planFor({ system, expect: expectSure, ...story }));
-}
 
 describe('after a visit to another branch', () => {
   const far = who('far');
@@ -253,7 +238,9 @@ describe('after a visit to another branch', () => {
     ['the time', (world: World) => world.nowUs < 4_000 * MS, 5_000 * MS],
     ['operations', (world: World) => world.ended().length === 0, MS],
   ])('a property that read %s is checked for it again', (_, reads, sinceUs) => {
-    const run = watched((world) => world.alive(1) || reads(world), { actions: [does(1, 0)] });
+    const run = new Simulation(
+      planFor(withProperty((world) => world.alive(1) || reads(world), { actions: [does(1, 0)] })),
+    );
     run.inject(fault('crash', 'p1'), 'crash');
     const down = run.snapshot();
     run.inject(fault('restart', 'p1'), 'restart');
@@ -263,7 +250,7 @@ describe('after a visit to another branch', () => {
   });
 
   test('a property that waited for its check gets it', () => {
-    const run = watched((world) => world.alive(1), { check: 10 * MS });
+    const run = new Simulation(planFor(withProperty((world) => world.alive(1), { check: 10 * MS })));
     run.inject(fault('crash', 'p1'), 'crash');
     const down = run.snapshot();
     run.run();

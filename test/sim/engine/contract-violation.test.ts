@@ -19,8 +19,8 @@ import {
   type System,
 } from '../../../sim/index.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
-import { at, does, fault, joins, MS, planFor, type Story } from '../../support/engine/scripted-runs.ts';
-import { alarm, ask, doing, echo, type PuppetTypes, puppets } from '../../support/engine/scripted-system.ts';
+import { at, does, fault, joins, MS, planFor, type RunSpec } from '../../support/engine/scripted-runs.ts';
+import { alarm, ask, doing, echo, type ScriptedTypes, scripted } from '../../support/engine/scripted-system.ts';
 
 type Ctx = Context<ProtocolTypes>;
 type Act = (ctx: Ctx, input?: unknown) => unknown;
@@ -39,11 +39,11 @@ function acting(handle: Act, start: Act = nothing, startExtra = start) {
       handle: (_: unknown, input: unknown, ctx: Ctx) => handle(ctx, input),
     },
   });
-  return { roles: { puppet: role(start), extra: role(startExtra) }, gauges: () => ({}), judge: { watches: undefined } };
+  return { roles: { peer: role(start), extra: role(startExtra) }, gauges: () => ({}), judge: { watches: undefined } };
 }
 
-function ran(story: Story): Simulation {
-  const run = new Simulation(planFor(story));
+function ran(spec: RunSpec): Simulation {
+  const run = new Simulation(planFor(spec));
   run.runUntil(Infinity);
   return run;
 }
@@ -95,7 +95,7 @@ describe('a machine', () => {
 
   test('learns from `save` whether the disk is full', () => {
     const disk = (ms: number, writes: string) => at(ms, 'disk', { nodes: 'p0', writes });
-    const stateAfter = (...actions: NonNullable<Story['actions']>) =>
+    const stateAfter = (...actions: NonNullable<RunSpec['actions']>) =>
       ran({ system: acting((ctx) => ctx.save(1)), actions: [...actions, does(2, 0)] }).world.process(0).state;
     expect([stateAfter(), stateAfter(disk(1, 'lost')), stateAfter(disk(1, 'refused'))]).toEqual([true, true, false]);
   });
@@ -122,7 +122,7 @@ describe('another part of a system', () => {
   const watching = (name: string) =>
     [{ text: '', place: null, subject: { kind: 'property', name }, requirement: { kind: 'never' } }] as const;
 
-  test.each<[string, string, Story]>([
+  test.each<[string, string, RunSpec]>([
     [
       'declared verdicts',
       'there is a verdict "odd", but the system declares only: correct, wrong',
@@ -143,8 +143,8 @@ describe('another part of a system', () => {
       'the property "odd" threw: found a promise: a check cannot be async',
       { system: { properties: { odd: { check: async () => null } } }, expect: watching('odd') },
     ],
-  ])('breaks the rule "%s": %s', (rule, message, story) => {
-    expect(ran(story).breakdown).toMatchObject({ rule, message, process: null, input: null });
+  ])('breaks the rule "%s": %s', (rule, message, spec) => {
+    expect(ran(spec).breakdown).toMatchObject({ rule, message, process: null, input: null });
   });
 
   test('that describes no processes breaks the run before any starts, and an observer is told', () => {
@@ -155,10 +155,10 @@ describe('another part of a system', () => {
   });
 
   test('can refuse an entry of the scenario, and the error gets its place', () => {
-    const placeOf = (story: Story) => {
+    const placeOf = (spec: RunSpec) => {
       const error = new SetupError('no');
-      const operations = { do: { ...puppets.operations.do, make: thrower(error) } };
-      expect(() => ran({ system: { operations, membership: { join: thrower(error) } }, ...story })).toThrow(error);
+      const operations = { do: { ...scripted.operations.do, make: thrower(error) } };
+      expect(() => ran({ system: { operations, membership: { join: thrower(error) } }, ...spec })).toThrow(error);
       return error.place?.line ?? null;
     };
     const place = (line: number) => ({ line, column: 1 });
@@ -270,7 +270,7 @@ const S = 1_000_000;
 const lost = () => {
   throw new RangeError('lost');
 };
-const { membership, judge, operations } = puppets;
+const { membership, judge, operations } = scripted;
 const join = { atUs: S, action: { kind: 'join', arguments: {}, count: 1 } } as const;
 const act = doing(S, 0, []);
 const watched = { text: '', place: null, requirement: { kind: 'never' } } as const;
@@ -302,25 +302,25 @@ test.each<[string, Parts, PlanParts]>([
     { properties: { sure: { description: '', check: () => ({ processes: [] }) } } },
     { expect: [{ ...watched, subject: { kind: 'property', name: 'sure' } }] },
   ],
-  ['the system puppets has no role boss', { membership: { ...membership, populate: () => [spec('boss', 'a')] } }, {}],
+  ['the system scripted has no role boss', { membership: { ...membership, populate: () => [spec('boss', 'a')] } }, {}],
   [
     'two processes are named a',
-    { membership: { ...membership, populate: () => [spec('puppet', 'a'), spec('puppet', 'a')] } },
+    { membership: { ...membership, populate: () => [spec('peer', 'a'), spec('peer', 'a')] } },
     {},
   ],
 ])('%s', (message, parts, plan) => {
   const simulation = new Simulation(
-    planOf({ ...puppets, ...parts } as unknown as System, { durationUs: 5 * S, ...plan }),
+    planOf({ ...scripted, ...parts } as unknown as System, { durationUs: 5 * S, ...plan }),
   );
   simulation.runUntil(5 * S);
   expect(simulation.breakdown).toMatchObject({ message, process: null, input: null });
 });
 
 test.each([
-  [doing(S, 0, [ask(1, echo(1), 0)]), 'puppet-0 sent a request with a time-out of 0 us'],
-  [doing(S, 1, [{ ...ask(0, echo(1)), value: null }]), 'puppet-1 tried to request a message without a kind'],
+  [doing(S, 0, [ask(1, echo(1), 0)]), 'peer-0 sent a request with a time-out of 0 us'],
+  [doing(S, 1, [{ ...ask(0, echo(1)), value: null }]), 'peer-1 tried to request a message without a kind'],
 ])('%#: a machine has a name, and its input is kept', (action, message) => {
-  const simulation = new Simulation(planOf(puppets, { durationUs: 5 * S, actions: [action] }));
+  const simulation = new Simulation(planOf(scripted, { durationUs: 5 * S, actions: [action] }));
   simulation.runUntil(5 * S);
   expect(simulation.breakdown).toMatchObject({ rule: 'valid effects', message, timeUs: S, event: 3 });
   expect(simulation.breakdown?.input).toMatchObject({ kind: 'operation', id: 0 });
@@ -328,9 +328,9 @@ test.each([
 });
 
 test('what happened to a process that could not start is forgotten', () => {
-  const shy = { ...puppets.roles.puppet, machine: { ...puppets.roles.puppet.machine, start: lost } };
+  const shy = { ...scripted.roles.peer, machine: { ...scripted.roles.peer.machine, start: lost } };
   const simulation = new Simulation(
-    planOf({ ...puppets, roles: { ...puppets.roles, extra: shy } } as unknown as System, {
+    planOf({ ...scripted, roles: { ...scripted.roles, extra: shy } } as unknown as System, {
       durationUs: 5 * S,
       actions: [join],
     }),
@@ -341,21 +341,21 @@ test('what happened to a process that could not start is forgotten', () => {
 });
 
 test('time that stands still because of a timer', () => {
-  const { puppet } = puppets.roles;
-  const busy: Machine<PuppetTypes> = {
-    ...puppet.machine,
+  const { peer } = scripted.roles;
+  const busy: Machine<ScriptedTypes> = {
+    ...peer.machine,
     handle(state, _input, ctx) {
       passOn([alarm(1, 0)], ctx);
       return state;
     },
   };
-  const system = { ...puppets, roles: { ...puppets.roles, puppet: { ...puppet, machine: busy } } } as unknown as System;
+  const system = { ...scripted, roles: { ...scripted.roles, peer: { ...peer, machine: busy } } } as unknown as System;
   const simulation = new Simulation(planOf(system, { actions: [doing(S, 0, [])] }));
   simulation.runUntil(5 * S);
   // Two starts, the operation, 100,000 timers, and one too many.
   expect(simulation.breakdown).toMatchObject({
     rule: 'time advances',
-    message: 'the timer alarm of puppet-0 fires forever at one time: it is always set again without a delay',
+    message: 'the timer alarm of peer-0 fires forever at one time: it is always set again without a delay',
     timeUs: S,
     event: 100_004,
   });

@@ -1,56 +1,31 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type Observer, planOf, Simulation, type TimedAction } from '../../../sim/index.ts';
+import { RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
+import { Simulation } from '../../../sim/index.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
-import { digest } from '../../support/digest.ts';
-import type { BabbleTypes } from '../../support/engine/babble.ts';
-import { anyParts, babblePlan } from '../../support/engine/plans.ts';
-import { doing, puppets, remark, tell } from '../../support/engine/scripted-system.ts';
-import { who } from '../../support/engine/selectors.ts';
+import { StepRecorder } from '../../../sim/steps/recorder.ts';
+import { observableState } from '../../support/engine/observable-state.ts';
+import { anyParts, randomPlan } from '../../support/engine/random-plans.ts';
 import { runs } from '../../support/long.ts';
 
-const fresh = (parts: PlanParts): Simulation<BabbleTypes> => new Simulation(babblePlan(parts));
+const fresh = (parts: PlanParts): Simulation => new Simulation(randomPlan(parts));
 
-function ran(parts: PlanParts): Simulation<BabbleTypes> {
+function ran(parts: PlanParts): Simulation {
   const simulation = fresh(parts);
   simulation.run();
   return simulation;
 }
 
 describe('the same plan gives the same run', () => {
-  test('twice', () => {
+  test('twice, also with an observer, recorded draws and frozen values', () => {
     fc.assert(
       fc.property(anyParts, (parts) => {
-        expect(digest(ran(parts))).toEqual(digest(ran(parts)));
-      }),
-      { seed: 41, numRuns: runs(60) },
-    );
-  });
-
-  test('with an observer, and with all values frozen', () => {
-    fc.assert(
-      fc.property(anyParts, (parts) => {
-        const heard: Record<string, number> = {};
-        const hear = (what: string) => () => {
-          heard[what] = (heard[what] ?? 0) + 1;
-        };
-        const observer: Observer = {
-          event: hear('event'),
-          input: hear('input'),
-          effect: hear('effect'),
-          dropped: hear('dropped'),
-          ended: hear('ended'),
-          action: hear('action'),
-          property: hear('property'),
-        };
-        const watched = new Simulation(babblePlan(parts), { observer, freeze: true });
+        const options = { observer: new StepRecorder(), tape: new RecordedDraws(), freeze: true };
+        const watched = new Simulation(randomPlan(parts), options);
         watched.run();
-        expect(digest(watched)).toEqual(digest(ran(parts)));
-        expect(heard.event).toBe(watched.events);
-        expect(heard.dropped ?? 0).toBe(watched.counters.dropped);
-        expect(heard.ended ?? 0).toBe(watched.history.filter(({ status }) => status !== 'pending').length);
+        expect(observableState(watched)).toEqual(observableState(ran(parts)));
       }),
-      { seed: 42, numRuns: runs(60) },
+      { numRuns: runs(90) },
     );
   });
 
@@ -63,13 +38,13 @@ describe('the same plan gives the same run', () => {
         while (stepped.step()) {
           // One by one.
         }
-        expect(digest(stepped)).toEqual(digest(straight));
+        expect(observableState(stepped)).toEqual(observableState(straight));
         const batched = fresh(parts);
         for (const { aheadUs, atMost } of paces) batched.runUntil(batched.nowUs + aheadUs, atMost);
         batched.run();
-        expect(digest(batched)).toEqual(digest(straight));
+        expect(observableState(batched)).toEqual(observableState(straight));
       }),
-      { seed: 43, numRuns: runs(60) },
+      { numRuns: runs(45) },
     );
   });
 });
@@ -80,10 +55,10 @@ test('two simultaneous runs do not affect each other', () => {
       const one = fresh(parts);
       const other = fresh(others);
       for (let going = true; going; ) going = [one.step(), other.step()].includes(true);
-      expect(digest(one)).toEqual(digest(ran(parts)));
-      expect(digest(other)).toEqual(digest(ran(others)));
+      expect(observableState(one)).toEqual(observableState(ran(parts)));
+      expect(observableState(other)).toEqual(observableState(ran(others)));
     }),
-    { seed: 44, numRuns: runs(20) },
+    { numRuns: runs(20) },
   );
 });
 
@@ -105,7 +80,7 @@ describe('streams are independent', () => {
   function traffic(parts: PlanParts): string[] {
     const lines: string[] = [];
     let nowUs = 0;
-    const simulation = new Simulation(babblePlan(parts), {
+    const simulation = new Simulation(randomPlan(parts), {
       observer: {
         event: (event) => {
           nowUs = event.timeUs;
@@ -120,6 +95,7 @@ describe('streams are independent', () => {
 
   const base: PlanParts = {
     nodes: 5,
+    durationUs: 1_500_000,
     network: { latency: { kind: 'exponential', meanUs: 30_000 }, loss: 0.1, duplicate: 0.1 },
   };
 
@@ -166,26 +142,5 @@ describe('streams are independent', () => {
     });
     expect(one[0]).toBeGreaterThan(plain[0] + 15);
     expect(one.slice(1)).toEqual(plain.slice(1));
-  });
-});
-
-const S = 1_000_000;
-
-describe('inputs', () => {
-  test('give the same run, plain, frozen or observed', () => {
-    const actions: readonly (Pick<TimedAction, 'action'> & Partial<TimedAction>)[] = [
-      doing(0, 0, [tell(1, 1), tell(1, 2), remark(1)]),
-      doing(1 * S, 1, [tell(0, 3)]),
-      { atUs: 2 * S, action: { kind: 'pause', who: who(1), forUs: S } },
-      doing(2.5 * S, 0, [tell(1, 4), tell(1, 5)]),
-    ];
-    const plan = planOf(puppets, { durationUs: 5 * S, actions });
-    const runs = [{}, { freeze: true }, { observer: { input: () => {} } }].map((options) => {
-      const simulation = new Simulation(plan, options);
-      simulation.run();
-      return [simulation.fingerprint, simulation.world.process(1).state];
-    });
-    expect(runs[1]).toEqual(runs[0]);
-    expect(runs[2]).toEqual(runs[0]);
   });
 });

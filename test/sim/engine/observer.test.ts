@@ -8,8 +8,8 @@ import {
   Simulation,
   type SimulationOptions,
 } from '../../../sim/index.ts';
-import { at, constant, joins, MS, planFor, type Story, UDP } from '../../support/engine/scripted-runs.ts';
-import { alarm, ask, doing, echo, puppets, tell } from '../../support/engine/scripted-system.ts';
+import { at, constant, joins, MS, planFor, type RunSpec, UDP } from '../../support/engine/scripted-runs.ts';
+import { alarm, ask, doing, echo, scripted, tell } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
 
 const S = 1_000_000;
@@ -40,7 +40,7 @@ test('each thing is told once, in order', () => {
   const first: string[] = [];
   const subject = { kind: 'property', name: 'all are up' } as const;
   const simulation = new Simulation(
-    planOf(puppets, {
+    planOf(scripted, {
       durationUs: 3 * S,
       expect: [{ text: '', place: null, subject, requirement: { kind: 'never' } }],
       actions: [
@@ -55,9 +55,9 @@ test('each thing is told once, in order', () => {
   );
   simulation.runUntil(3 * S);
   expect(first.join('\n')).toMatchInlineSnapshot(`
-    "1: start 0 -1 #-1 from #-1 at 0 puppet-0
+    "1: start 0 -1 #-1 from #-1 at 0 peer-0
     effect 0 save
-    2: start 1 -1 #-1 from #-1 at 0 puppet-1
+    2: start 1 -1 #-1 from #-1 at 0 peer-1
     effect 1 save
     property ["all are up",true,null]
     3: action -1 -1 #0 from #-1 at 0
@@ -82,7 +82,7 @@ test('each thing is told once, in order', () => {
     input 0 reply
     10: action -1 -1 #1 from #-1 at 0
     action ["crash 1, restart after 10us",1,false,true]
-    property ["all are up",false,"puppet-1 is not"]
+    property ["all are up",false,"peer-1 is not"]
     11: action -1 -1 #2 from #-1 at 0
     action ["partition 0 from 1 for 5us",0,true,true]
     12: action -1 -1 #3 from #-1 at 0
@@ -93,7 +93,7 @@ test('each thing is told once, in order', () => {
     action ["do (effects [{\\"kind\\":\\"send\\",\\"target\\":99,\\"value\\":{\\"kind\\":\\"echo\\",\\"n\\":3},\\"tag\\":null,\\"us\\":0,\\"name\\":\\"\\"}]) at 0",1,false,false]
     13: action-end -1 -1 #13 from #2 at 1000000
     14: restart 1 -1 #12 from #1 at 1000000
-    15: start 1 -1 #-1 from #12 at 1000010 puppet-1
+    15: start 1 -1 #-1 from #12 at 1000010 peer-1
     effect 1 save
     property ["all are up",true,null]
     16: action -1 -1 #4 from #-1 at 0
@@ -104,8 +104,8 @@ test('each thing is told once, in order', () => {
   `);
 });
 
-function ran(story: Story, options: SimulationOptions = {}): Simulation {
-  const run = new Simulation(planFor(story), options);
+function ran(spec: RunSpec, options: SimulationOptions = {}): Simulation {
+  const run = new Simulation(planFor(spec), options);
   run.run();
   return run;
 }
@@ -147,7 +147,7 @@ test('a start, and a timer that was set at it, belong to no operation although t
     return null;
   };
   const role = { machine: { start, handle: () => null } };
-  const system = { roles: { puppet: role, extra: role }, gauges: () => ({}) };
+  const system = { roles: { peer: role, extra: role }, gauges: () => ({}) };
   const lines: string[] = [];
   const run = new Simulation(planFor({ nodes: 1, system, actions: [doing(MS, 0, []), joins(2)] }), {
     observer: { event: ({ kind, operation }) => lines.push(`${kind} ${operation}`) },

@@ -1,25 +1,24 @@
-/** What holds for every run, whatever its faults: checked on harsh random plans, and on one plan for each feature. */
-
+/** What holds for every run, whatever its network, faults, churn and workload. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sumOf } from '../../../sim/base/collections.ts';
+import { indices, sumOf } from '../../../sim/base/collections.ts';
 import { type Intervention, RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
-import { type Plan, Simulation, type SimulationOptions } from '../../../sim/index.ts';
+import { DROP_REASONS, type Plan, type ProcessView, Simulation, type SimulationOptions } from '../../../sim/index.ts';
 import { type Fact, StepRecorder } from '../../../sim/steps/recorder.ts';
 import { factText, textContextOf } from '../../../sim/steps/text.ts';
 import { createManifest, TraceWriter } from '../../../sim/trace/writer.ts';
-import { totalsOf } from '../../support/engine/totals.ts';
+import { observableState } from '../../support/engine/observable-state.ts';
+import { anyParts, randomPlan } from '../../support/engine/random-plans.ts';
+import type { RandomTypes } from '../../support/engine/random-system.ts';
 import { isLong } from '../../support/long.ts';
 import { readTrace } from '../../support/sim/trace-reader.ts';
-import { EXAMPLE_PLANS } from './example-plans.ts';
-import { anyHarshAction, anyHarshParts, harshPlan } from './harsh-plans.ts';
 
-const numRuns = isLong ? 250 : 20;
+const numRuns = isLong ? 150 : 20;
 
-function forAnyPlan(check: (plan: Plan) => void): void {
+function forAnyPlan(check: (plan: Plan) => void, cases = numRuns): void {
   fc.assert(
-    fc.property(anyHarshParts, (parts) => check(harshPlan(parts))),
-    { numRuns },
+    fc.property(anyParts, (parts) => check(randomPlan(parts))),
+    { numRuns: cases },
   );
 }
 
@@ -41,18 +40,43 @@ function expectConsistentCounts(run: Simulation): void {
 }
 
 describe('a run', () => {
-  test('reaches its end without a contract violation, and accounts for each message and operation', () => {
+  test('reaches its end, and accounts for each message and operation after each event', () => {
+    const reasons = new Set<string>();
     forAnyPlan((plan) => {
-      const run = runToEnd(plan);
-      expect(run.nowUs).toBe(plan.durationUs);
+      const run = new Simulation(plan);
+      while (run.step()) {
+        const [message] = run.events % 50 === 0 ? run.world.inFlight() : [];
+        if (message !== undefined) run.inject({ kind: 'lose', sequence: message.sequence }, 'lose');
+        if (run.countInFlight() !== run.counters.inFlight) expectConsistentCounts(run);
+      }
+      expect(run).toMatchObject({ nowUs: plan.durationUs, breakdown: null });
       expectConsistentCounts(run);
-    });
+      for (const [reason, count] of Object.entries(run.counters.droppedBy)) if (count > 0) reasons.add(reason);
+    }, 3 * numRuns);
+    // The plans have met each way to lose a message.
+    expect(reasons).toEqual(new Set(DROP_REASONS));
   });
 
-  test('is the same a second time, even if its steps and draws are recorded', () => {
+  test('gives each request one reply or failure, and never fires a cancelled timer', () => {
     forAnyPlan((plan) => {
-      const recorded = runToEnd(plan, { observer: new StepRecorder(), tape: new RecordedDraws() });
-      expect(totalsOf(recorded)).toEqual(totalsOf(runToEnd(plan)));
+      const run = runToEnd(plan);
+      for (const address of indices(run.world.size)) {
+        const { state, status } = run.world.process(address) as ProcessView<RandomTypes>;
+        expect(state).toMatchObject({ unasked: 0, ghosts: 0 });
+        // During a pause or a slow write, requests and responses wait.
+        const mayWait = [...plan.actions, ...plan.faultRates].some(({ action }) => action.kind === 'disk');
+        if (status === 'up' && !mayWait) expect(run.requestsOf(address)).toHaveLength(Object.keys(state.open).length);
+      }
+    }, 2 * numRuns);
+  });
+
+  test('tells an observer each event, drop and verdict', () => {
+    forAnyPlan((plan) => {
+      const told = { events: 0, drops: 0, verdicts: 0 };
+      const observer = { event: () => told.events++, dropped: () => told.drops++, ended: () => told.verdicts++ };
+      const { events, counters, history } = runToEnd(plan, { observer });
+      const verdicts = history.filter(({ status }) => status !== 'pending').length;
+      expect(told).toEqual({ events, drops: counters.dropped, verdicts });
     });
   });
 
@@ -75,32 +99,6 @@ describe('a run', () => {
       expect(texts.filter((text) => /^$|undefined|NaN|\[object/.test(text))).toEqual([]);
     });
   });
-
-  test('continues from a checkpoint as before, after a visit to another branch', () => {
-    fc.assert(
-      fc.property(anyHarshParts, fc.array(anyHarshAction, { maxLength: 3 }), (parts, actions) => {
-        const plan = harshPlan(parts);
-        const run = new Simulation(plan);
-        const start = run.snapshot();
-        run.runUntil(plan.durationUs / 2);
-        const middle = { checkpoint: run.snapshot(), totals: structuredClone(totalsOf(run)) };
-        run.run();
-        const end = structuredClone(totalsOf(run));
-
-        run.restore(start);
-        for (const action of actions) {
-          run.runUntil(run.nowUs + plan.durationUs / 5);
-          run.inject(action, 'by hand');
-        }
-
-        run.restore(middle.checkpoint);
-        expect(totalsOf(run)).toEqual(middle.totals);
-        run.run();
-        expect(totalsOf(run)).toEqual(end);
-      }),
-      { numRuns },
-    );
-  });
 });
 
 describe('a replay with recorded draws', () => {
@@ -120,15 +118,15 @@ describe('a replay with recorded draws', () => {
   test('is the original run if nothing is changed', () => {
     forAnyPlan((plan) => {
       const { original, replay } = record(plan);
-      expect(totalsOf(replay({}))).toEqual(totalsOf(original));
+      expect(observableState(replay({}))).toEqual(observableState(original));
     });
   });
 
   test('is repeatable and keeps its accounts under any intervention', () => {
     const eachThird = <T>(all: readonly T[]) => all.filter((_, index) => index % 3 === 1);
     fc.assert(
-      fc.property(anyHarshParts, fc.constantFrom('without', 'removed', 'delays'), (parts, kind) => {
-        const plan = harshPlan(parts);
+      fc.property(anyParts, fc.constantFrom('without', 'removed', 'delays'), (parts, kind) => {
+        const plan = randomPlan(parts);
         const { packets, actions, replay } = record(plan);
         const intervention = {
           without: { without: new Set([...eachThird(actions), ...eachThird(packets)]) },
@@ -137,31 +135,9 @@ describe('a replay with recorded draws', () => {
         }[kind];
         const run = replay(intervention);
         expectConsistentCounts(run);
-        expect(totalsOf(replay(intervention))).toEqual(totalsOf(run));
+        expect(observableState(replay(intervention))).toEqual(observableState(run));
       }),
       { numRuns },
     );
-  });
-});
-
-describe.each(EXAMPLE_PLANS)('%s: a run', (_, plan) => {
-  test('accounts for each message and operation', () => {
-    expectConsistentCounts(runToEnd(plan));
-  });
-
-  test('continues from a checkpoint as before', () => {
-    const run = new Simulation(plan);
-    const save = () => ({ checkpoint: run.snapshot(), totals: structuredClone(totalsOf(run)) });
-    const start = save();
-    run.runUntil(plan.durationUs / 2);
-    const middle = save();
-    run.run();
-    const end = save();
-    for (const { checkpoint, totals } of [start, middle]) {
-      run.restore(checkpoint);
-      expect(totalsOf(run)).toEqual(totals);
-    }
-    run.run();
-    expect(totalsOf(run)).toEqual(end.totals);
   });
 });

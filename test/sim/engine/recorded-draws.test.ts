@@ -16,8 +16,18 @@ import {
   Simulation,
   type World,
 } from '../../../sim/index.ts';
-import { at, constant, does, fault, joins, MS, planFor, type Story, UDP } from '../../support/engine/scripted-runs.ts';
-import { ask, echo, puppets, tell } from '../../support/engine/scripted-system.ts';
+import {
+  at,
+  constant,
+  does,
+  fault,
+  joins,
+  MS,
+  planFor,
+  type RunSpec,
+  UDP,
+} from '../../support/engine/scripted-runs.ts';
+import { ask, echo, scripted, tell } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
 import { planIn } from '../../support/sim/why.ts';
 
@@ -163,16 +173,16 @@ describe('an act of a re-run', () => {
   });
 });
 
-test.each<[string, Story]>([
+test.each<[string, RunSpec]>([
   ['a fault', { actions: [at(1, 'crash', '2')] }],
   ['a question', { actions: [does(1, 2)] }],
   ['churn', { churn: [{ crashesPerSecond: 1_000, fromUs: MS, untilUs: 9 * MS, keep: 0, guard: true }] }],
-])('%s leaves out a process that only the tape has', (_, story) => {
+])('%s leaves out a process that only the tape has', (_, spec) => {
   const tape = new RecordedDraws();
   const ran = (newcomers: number) => {
     const system = { membership: { churns: ({ address }: { address: number }) => address === 2 } };
-    const actions = [joins(0, {}, newcomers), ...(story.actions ?? [])];
-    const run = new Simulation(planFor({ ...story, system, actions }), { tape });
+    const actions = [joins(0, {}, newcomers), ...(spec.actions ?? [])];
+    const run = new Simulation(planFor({ ...spec, system, actions }), { tape });
     run.run();
     return run.faults[1]?.changed ?? run.churn[0].crashes;
   };
@@ -181,8 +191,8 @@ test.each<[string, Story]>([
   expect(ran(0)).toBe(0);
 });
 
-function ran(story: Story, tape: RecordedDraws): Simulation {
-  const run = new Simulation(planFor(story), { tape });
+function ran(spec: RunSpec, tape: RecordedDraws): Simulation {
+  const run = new Simulation(planFor(spec), { tape });
   run.run();
   return run;
 }
@@ -195,35 +205,35 @@ function asking(word: string, ...able: readonly number[]) {
     effects: [],
     outcome: 'done',
   });
-  return { operations: { do: { ...puppets.operations.do, issuable, make } } };
+  return { operations: { do: { ...scripted.operations.do, issuable, make } } };
 }
 
 const questionsOf = ({ history }: Simulation) => history.map(({ issuer, operation }) => [issuer, operation.kind]);
 
 test('one of two faults of the same instant can be left out', () => {
-  const [story, tape] = [{ actions: [at(1, 'crash', 'p0'), at(1, 'crash', 'p1')] }, new RecordedDraws()];
-  const first = new Simulation(planFor(story), { tape });
+  const [spec, tape] = [{ actions: [at(1, 'crash', 'p0'), at(1, 'crash', 'p1')] }, new RecordedDraws()];
+  const first = new Simulation(planFor(spec), { tape });
   first.step();
   const { currentAction: act } = tape;
   first.run();
   tape.replayWith({ without: new Set([act]) });
-  const { world } = ran(story, tape);
+  const { world } = ran(spec, tape);
   expect([world.alive(0), world.alive(1)]).toEqual([true, false]);
 });
 
 const sessions = { length: constant(100), downtime: constant(10), crashes: 1 };
 
-test.each<[string, Story]>([
+test.each<[string, RunSpec]>([
   ['a script', { actions: [joins(1)] }],
   ['churn', { churn: [{ sessions, keep: 0, untilUs: 100 * MS }] }],
-])('a newcomer of %s is that of the tape only if it gets the same address', (_, story) => {
+])('a newcomer of %s is that of the tape only if it gets the same address', (_, spec) => {
   const tape = new RecordedDraws();
   const newcomer = (word: string, nodes: number) => {
     const membership = {
       churns: ({ address }: ProcessView) => address === 0,
       join: ({ size }: World) => ({ role: 'extra', name: `${word}-${size}`, host: null, boot: null }),
     };
-    return ran({ ...story, nodes, system: { membership } }, tape).world.process(nodes).name;
+    return ran({ ...spec, nodes, system: { membership } }, tape).world.process(nodes).name;
   };
   expect(newcomer('old', 2)).toBe('old-2');
   tape.replayWith({});
@@ -238,16 +248,16 @@ test('each process of a script gets its own question again, although an earlier 
   expect(questionsOf(ran({ actions, system: asking('new', 1) }, tape))).toEqual([[1, 'old for 1']]);
 });
 
-test.each<[string, Story, readonly unknown[]]>([
+test.each<[string, RunSpec, readonly unknown[]]>([
   ['asks it the same question', { system: asking('new', 0, 1) }, [[0, 'old for 0']]],
   ['asks no other if it cannot answer', { system: asking('new', 1) }, []],
   ['asks no other if it is down', { system: asking('new', 0, 1), actions: [at(0, 'crash', 'p0')] }, []],
-])('a workload keeps to the process on the tape, and %s', (_, story, questions) => {
+])('a workload keeps to the process on the tape, and %s', (_, spec, questions) => {
   const tape = new RecordedDraws();
   const workload = [{ operation: 'do', arrivals: { kind: 'every', us: 1 }, fromUs: 5, untilUs: 5 }] as const;
   ran({ workload, system: asking('old', 0) }, tape);
   tape.replayWith({});
-  const run = ran({ workload, ...story }, tape);
+  const run = ran({ workload, ...spec }, tape);
   expect([questionsOf(run), run.skipped, run.unserved]).toEqual([questions, {}, {}]);
 });
 
@@ -277,10 +287,10 @@ test.each([
   ['a datagram', tell(1, 1)],
   ['a request', ask(1, echo(1))],
 ])('%s can be removed from a network without any loss', (_, sends) => {
-  const [story, tape] = [{ network: { requests: UDP }, actions: [does(0, 0, sends)] }, new RecordedDraws()];
-  ran(story, tape);
+  const [spec, tape] = [{ network: { requests: UDP }, actions: [does(0, 0, sends)] }, new RecordedDraws()];
+  ran(spec, tape);
   tape.replayWith({ removed: new Set([tape.packets[0]]) });
-  expect(ran(story, tape).counters).toMatchObject({ sent: 1, delivered: 0, dropped: 1, droppedBy: { removed: 1 } });
+  expect(ran(spec, tape).counters).toMatchObject({ sent: 1, delivered: 0, dropped: 1, droppedBy: { removed: 1 } });
 });
 
 function played(plan: Plan, tape: RecordedDraws | null, otherwise?: Intervention): Simulation {

@@ -2,23 +2,23 @@ import { describe, expect, test } from 'vitest';
 import { Engine } from '../../../sim/engine/engine.ts';
 import { RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
 import { Simulation, type SimulationOptions, type World } from '../../../sim/index.ts';
-import { at, does, fault, MS, planFor, type Story } from '../../support/engine/scripted-runs.ts';
+import { at, does, fault, MS, planFor, type RunSpec } from '../../support/engine/scripted-runs.ts';
 import { alarm } from '../../support/engine/scripted-system.ts';
 
 const expecting = (name: string, kind: 'property' | 'metric' = 'property') =>
   [{ text: '', place: null, subject: { kind, name, statistic: null }, requirement: { kind: 'never' } }] as const;
 
-function ran(story: Story, options: SimulationOptions = {}): Simulation {
-  const run = new Simulation(planFor(story), options);
+function ran(spec: RunSpec, options: SimulationOptions = {}): Simulation {
+  const run = new Simulation(planFor(spec), options);
   run.run();
   return run;
 }
 
 /** A property that no change of a state touches, with a judge that does not change. */
-function watching(check: (world: World) => unknown, story: Story = {}): Story {
+function watching(check: (world: World) => unknown, spec: RunSpec = {}): RunSpec {
   const properties = { sure: { check, touchedBy: () => false } };
   return {
-    ...story,
+    ...spec,
     system: { properties, judge: { observe: (judged: unknown) => judged } },
     expect: expecting('sure'),
   };

@@ -1,8 +1,8 @@
 /** Faults and scripted actions at their limits. `testdata/faults.txt` has the transcripts; `-u` rewrites it. */
 import type { OperationDraw, ProcessView, ProtocolTypes } from '../../../sim/index.ts';
 import { effect } from '../../support/engine/effects.ts';
-import { at, does, fault, joins, MS, testStories, UDP } from '../../support/engine/scripted-runs.ts';
-import { alarm, ask, doing, echo, puppets, tell } from '../../support/engine/scripted-system.ts';
+import { at, does, fault, joins, MS, testTranscripts, UDP } from '../../support/engine/scripted-runs.ts';
+import { alarm, ask, doing, echo, scripted, tell } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
 
 const scale = (ms: number, group: string, size: number) =>
@@ -10,13 +10,13 @@ const scale = (ms: number, group: string, size: number) =>
 const nap = (ms: number, node: number) =>
   ({ atUs: ms * MS, action: { kind: 'operation', name: 'nap', node: who(node), arguments: {} } }) as const;
 const withDo = (changes: object) => ({
-  operations: { ...puppets.operations, do: { ...puppets.operations.do, ...changes } },
+  operations: { ...scripted.operations, do: { ...scripted.operations.do, ...changes } },
 });
-const again = { join: () => ({ role: 'puppet', name: null, host: null, boot: 'again', again: 1 }) };
+const again = { join: () => ({ role: 'peer', name: null, host: null, boot: 'again', again: 1 }) };
 const save = effect<never>('save', { value: { boots: 7 } as never });
 const slowDisk = (ms: number) => at(ms, 'disk', { nodes: 'p0', latency: '100ms' });
 
-testStories('./testdata/faults.txt', {
+testTranscripts('./testdata/faults.txt', {
   'faults that find nothing to change say why, and disturb nothing': {
     actions: [
       at(1, 'crash', { nodes: 'p0', guard: true }),
@@ -30,7 +30,7 @@ testStories('./testdata/faults.txt', {
       at(9, 'isolate', '2'),
       at(10, 'skip', 0),
       joins(11, { name: 'none left' }, 2),
-      scale(12, 'puppet', 2),
+      scale(12, 'peer', 2),
     ],
   },
   'a process that is down cannot crash, leave, pause or be asked': {

@@ -12,10 +12,10 @@ import {
   ask,
   doing,
   echo,
+  inputsOf,
   logOf,
-  type PuppetTypes,
-  puppets,
-  storyOf,
+  type ScriptedTypes,
+  scripted,
   tell,
 } from '../../support/engine/scripted-system.ts';
 import { any, who } from '../../support/engine/selectors.ts';
@@ -30,8 +30,8 @@ function run(
   actions: readonly Timed[],
   parts: PlanParts = {},
   options: SimulationOptions = {},
-): Simulation<PuppetTypes> {
-  const simulation = new Simulation(planOf(puppets, { nodes: 4, durationUs: 20 * S, ...parts, actions }), options);
+): Simulation<ScriptedTypes> {
+  const simulation = new Simulation(planOf(scripted, { nodes: 4, durationUs: 20 * S, ...parts, actions }), options);
   simulation.run();
   expect(simulation.counters.inFlight).toBe(simulation.countInFlight());
   return simulation;
@@ -78,10 +78,10 @@ const chatter = (seconds: number, nodes = 4): Timed[] =>
   );
 
 /** The senders and receivers of the messages that were sent at that time, as `01 02 10 …`. */
-function heard(simulation: Simulation<PuppetTypes>, seconds: number): string {
+function heard(simulation: Simulation<ScriptedTypes>, seconds: number): string {
   const pairs: string[] = [];
   for (let to = 0; to < simulation.world.size; to++) {
-    for (const line of storyOf(simulation, to)) {
+    for (const line of inputsOf(simulation, to)) {
       const [, , n, , from] = line.split(' ');
       if (n === String(Math.round(seconds))) pairs.push(`${from}${to}`);
     }
@@ -90,7 +90,7 @@ function heard(simulation: Simulation<PuppetTypes>, seconds: number): string {
 }
 
 const ALL = '01 02 03 10 12 13 20 21 23 30 31 32';
-const tallyOf = (simulation: Simulation<PuppetTypes>, label: string) => {
+const tallyOf = (simulation: Simulation<ScriptedTypes>, label: string) => {
   const tally = simulation.faults.find((fault) => fault.label.startsWith(label));
   if (tally === undefined) throw new Error(`no fault ${label}`);
   const { struck, changed, why, isFault } = tally;
@@ -180,7 +180,7 @@ describe('an isolation', () => {
 
   test('with `answers` informs the sender', () => {
     const simulation = run([at(1, isolate(who(0), { answers: true })), doing(2 * S, 1, [ask(0, echo(1))])]);
-    expect(storyOf(simulation, 1)).toEqual(['2.000 unreachable of 1 to 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['2.000 unreachable of 1 to 0']);
   });
 
   test('without a matching process changes nothing', () => {
@@ -212,11 +212,11 @@ describe('a degradation', () => {
     const { counters } = simulation;
     expect(Math.abs(counters.droppedBy.lost - 300)).toBeLessThan(50);
     expect(Math.abs(counters.duplicated - 200)).toBeLessThan(45);
-    expect(storyOf(simulation, 0)).toEqual(['2.050 echo 1 from 1']);
-    expect(storyOf(simulation, 2)).toEqual(['2.050 echo 1 from 0']);
-    const times = storyOf(simulation, 1).map((line) => Number(line.split(' ')[0]));
+    expect(inputsOf(simulation, 0)).toEqual(['2.050 echo 1 from 1']);
+    expect(inputsOf(simulation, 2)).toEqual(['2.050 echo 1 from 0']);
+    const times = inputsOf(simulation, 1).map((line) => Number(line.split(' ')[0]));
     expect(Math.abs(mean(times) - 2.55)).toBeLessThan(0.04);
-    const order = storyOf(simulation, 1).map((line) => Number(line.split(' ')[2]));
+    const order = inputsOf(simulation, 1).map((line) => Number(line.split(' ')[2]));
     expect(order.filter((n, i) => i > 0 && n < order[i - 1]).length).toBeGreaterThan(200);
     expect(tallyOf(simulation, 'degrade').changed).toBeGreaterThanOrEqual(1000);
   });
@@ -276,28 +276,28 @@ describe('healing', () => {
 describe('a fault that changes nothing says why', () => {
   const down: Action = { kind: 'crash', who: who(0), restartAfterUs: null, guard: false };
   const cases: readonly (readonly [string, readonly Action[], string])[] = [
-    ['crash', [down, down], 'puppet-0 was not running'],
+    ['crash', [down, down], 'peer-0 was not running'],
     ['crash', [{ ...down, who: who('ghost') } as Action], 'no process matches'],
     ['crash', [{ ...down, who: who(77) } as Action], 'no process matches'],
-    ['crash', [{ ...down, guard: true } as Action], 'the failure guard protects puppet-0'],
-    ['restart', [{ kind: 'restart', who: who(0) }], 'puppet-0 was not down but up'],
-    ['restart host', [{ kind: 'restartHost', who: who(0) }], 'host puppet-0 was up'],
+    ['crash', [{ ...down, guard: true } as Action], 'the failure guard protects peer-0'],
+    ['restart', [{ kind: 'restart', who: who(0) }], 'peer-0 was not down but up'],
+    ['restart host', [{ kind: 'restartHost', who: who(0) }], 'host peer-0 was up'],
     [
       'crash host',
       [
         { kind: 'crashHost', who: who(0), restartAfterUs: null },
         { kind: 'crashHost', who: who(0), restartAfterUs: null },
       ],
-      'host puppet-0 was already down',
+      'host peer-0 was already down',
     ],
-    ['pause', [down, { kind: 'pause', who: who(0), forUs: null }], 'puppet-0 was not running'],
-    ['resume', [{ kind: 'resume', who: who(0) }], 'puppet-0 was not paused'],
-    ['leave', [down, { kind: 'leave', who: who(0), guard: false }], 'puppet-0 was not running'],
-    ['leave', [{ kind: 'leave', who: who(0), guard: true }], 'the failure guard protects puppet-0'],
+    ['pause', [down, { kind: 'pause', who: who(0), forUs: null }], 'peer-0 was not running'],
+    ['resume', [{ kind: 'resume', who: who(0) }], 'peer-0 was not paused'],
+    ['leave', [down, { kind: 'leave', who: who(0), guard: false }], 'peer-0 was not running'],
+    ['leave', [{ kind: 'leave', who: who(0), guard: true }], 'the failure guard protects peer-0'],
     ['join', [{ kind: 'join', arguments: { name: 'none left' }, count: 2 }], 'no process can join now'],
-    ['scale', [{ kind: 'scale', group: 'puppet', size: 4 }], 'puppet already had that size'],
+    ['scale', [{ kind: 'scale', group: 'peer', size: 4 }], 'peer already had that size'],
     ['lose', [{ kind: 'lose', sequence: 12_345 }], 'that message is not in flight'],
-    ['do', [down, doing(0, 0, []).action], 'puppet-0 was not running'],
+    ['do', [down, doing(0, 0, []).action], 'peer-0 was not running'],
     ['do', [doing(0, 'ghost', []).action], 'no process matches'],
   ];
   for (const [label, actions, why] of cases) {
@@ -323,13 +323,13 @@ describe('a fault that changes nothing says why', () => {
 
   test('a process that cannot run the operation is skipped', () => {
     const system = {
-      ...puppets,
-      operations: { ...puppets.operations, do: { ...puppets.operations.do, issuable: () => false } },
+      ...scripted,
+      operations: { ...scripted.operations, do: { ...scripted.operations.do, issuable: () => false } },
     };
     const simulation = new Simulation(planOf(system, { actions: [doing(0, 0, [], 'done')] }));
     simulation.run();
     expect(simulation.history).toEqual([]);
-    expect(simulation.faults[0]).toMatchObject({ changed: 0, why: 'puppet-0 cannot do that now' });
+    expect(simulation.faults[0]).toMatchObject({ changed: 0, why: 'peer-0 cannot do that now' });
   });
 });
 
@@ -337,13 +337,13 @@ describe('membership', () => {
   test('joins the given number of processes; scaling joins or removes processes', () => {
     const simulation = run([
       at(1, { kind: 'join', arguments: {}, count: 3 }),
-      at(2, { kind: 'scale', group: 'puppet', size: 6 }),
+      at(2, { kind: 'scale', group: 'peer', size: 6 }),
       at(3, { kind: 'scale', group: 'extra', size: 1 }),
     ]);
     const roles = Array.from({ length: simulation.world.size }, (_, address) => simulation.world.process(address))
       .filter(({ status }) => status === 'up')
       .map(({ role }) => role);
-    expect(roles.filter((role) => role === 'puppet')).toHaveLength(6);
+    expect(roles.filter((role) => role === 'peer')).toHaveLength(6);
     expect(roles.filter((role) => role === 'extra')).toHaveLength(1);
     expect(simulation.faults.map(({ changed }) => changed)).toEqual([3, 2, 2]);
     expect(logOf(simulation, 5)).toEqual(['1.000 start 1', '3.000 leave']);
@@ -351,8 +351,8 @@ describe('membership', () => {
 
   test('a restart uses the boot value from the system', () => {
     const system = {
-      ...puppets,
-      membership: { ...puppets.membership, reboot: () => 'again' },
+      ...scripted,
+      membership: { ...scripted.membership, reboot: () => 'again' },
     };
     const simulation = new Simulation(
       planOf(system, { actions: [at(1, { kind: 'crash', who: who(0), restartAfterUs: S, guard: false })] }),
@@ -377,15 +377,15 @@ describe('selectors', () => {
   };
 
   test('match a process, else a host, else an address, else a role; each process once', () => {
-    expect(paused(who('puppet-2'))).toBe('2');
+    expect(paused(who('peer-2'))).toBe('2');
     expect(paused(who('host-1'))).toBe('234');
     expect(paused(who(2))).toBe('2');
     // The newcomer is named 3.
     expect(paused(who(3))).toBe('4');
-    expect(paused(who('puppet'))).toBe('0123');
+    expect(paused(who('peer'))).toBe('0123');
     expect(paused(who('extra'))).toBe('4');
     expect(paused(who('all'))).toBe('01234');
-    expect(paused([{ kind: 'range', from: 1, to: 2 }, ...who(2, 'puppet-0')])).toBe('012');
+    expect(paused([{ kind: 'range', from: 1, to: 2 }, ...who(2, 'peer-0')])).toBe('012');
     expect(paused([{ kind: 'range', from: 3, to: 99 }])).toBe('34');
   });
 
@@ -415,14 +415,14 @@ describe('selectors', () => {
 
 describe('messages lost by hand', () => {
   test('are named by the sequence number of their arrival', () => {
-    const simulation = new Simulation(planOf(puppets, { nodes: 2, actions: [doing(0, 0, [tell(1, 1), tell(1, 2)])] }));
+    const simulation = new Simulation(planOf(scripted, { nodes: 2, actions: [doing(0, 0, [tell(1, 1), tell(1, 2)])] }));
     simulation.step();
     const [first, second] = simulation.world.inFlight();
     expect(first).toMatchObject({ from: 0, to: 1, transport: 'datagram', sentAtUs: 0, arrivesAtUs: 50 * MS });
     expect(simulation.inject({ kind: 'lose', sequence: first.sequence }, 'lose')).toMatchObject({ changed: 1 });
     expect(simulation.world.inFlight()).toEqual([second]);
     simulation.run();
-    expect(storyOf(simulation, 1)).toEqual(['0.050 echo 2 from 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['0.050 echo 2 from 0']);
     expect(simulation.counters.droppedBy.removed).toBe(1);
   });
 });
@@ -431,7 +431,7 @@ describe('faults by rate', () => {
   test('are a Poisson process within their time window', () => {
     const times: number[] = [];
     const simulation = new Simulation(
-      planOf(puppets, {
+      planOf(scripted, {
         nodes: 10,
         durationUs: 1000 * S,
         faultRates: [

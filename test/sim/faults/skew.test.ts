@@ -7,10 +7,10 @@ import {
   ask,
   doing,
   echo,
+  inputsOf,
   logOf,
-  type PuppetTypes,
-  puppets,
-  storyOf,
+  type ScriptedTypes,
+  scripted,
   tell,
 } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
@@ -21,8 +21,8 @@ describe('a clock', () => {
 
   type Timed = Pick<TimedAction, 'action'> & Partial<TimedAction>;
 
-  function run(actions: readonly Timed[], perHost = 1): Simulation<PuppetTypes> {
-    const simulation = new Simulation(planOf(puppets, { durationUs: 20 * S, actions, settings: { perHost } }));
+  function run(actions: readonly Timed[], perHost = 1): Simulation<ScriptedTypes> {
+    const simulation = new Simulation(planOf(scripted, { durationUs: 20 * S, actions, settings: { perHost } }));
     simulation.run();
     return simulation;
   }
@@ -41,7 +41,7 @@ describe('a clock', () => {
   test('that runs fast makes timers and time-outs fire early', () => {
     const times: number[] = [];
     const simulation = new Simulation(
-      planOf(puppets, {
+      planOf(scripted, {
         durationUs: 20 * S,
         actions: [
           skew(1, 0, { driftPpm: 250_000 }),
@@ -54,13 +54,13 @@ describe('a clock', () => {
     // A second of its own lasts 0.8 s.
     expect(times).toEqual([5.8 * S, 6.6 * S]);
     // At 5 s it shows 1 + 4 · 1.25.
-    expect(storyOf(simulation, 0)).toEqual(['7.000 alarm 1', '8.000 timeout of 2 to 1']);
+    expect(inputsOf(simulation, 0)).toEqual(['7.000 alarm 1', '8.000 timeout of 2 to 1']);
   });
 
   test('that runs slow makes them fire late', () => {
     const simulation = run([skew(0, 0, { driftPpm: -500_000 }), doing(2 * S, 0, [alarm(1, S), tell(1, 4)])]);
     expect(logOf(simulation, 0)).toEqual(['0.000 start 1', '1.000 do', '2.000 alarm 1']);
-    expect(storyOf(simulation, 1)).toEqual(['2.050 echo 4 from 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['2.050 echo 4 from 0']);
   });
 
   test('is correct after the end of the last fault', () => {

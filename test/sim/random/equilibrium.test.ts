@@ -4,7 +4,7 @@ import { type Distribution, planOf, Simulation } from '../../../sim/index.ts';
 import { meanUs, residualUs } from '../../../sim/random/equilibrium.ts';
 import { Stream } from '../../../sim/random/stream.ts';
 import { seedOf } from '../../../sim/random/streams.ts';
-import { type PuppetTypes, puppets } from '../../support/engine/scripted-system.ts';
+import { type ScriptedTypes, scripted } from '../../support/engine/scripted-system.ts';
 import { confidence, mean } from '../../support/engine/statistics.ts';
 import { testVector } from './test-vector.ts';
 
@@ -47,7 +47,7 @@ describe('a start in equilibrium', () => {
 
   function run(equilibrium: boolean): { readonly up: readonly number[]; readonly ends: number } {
     const churn = [{ sessions: { ...sessions, equilibrium, return: true } }];
-    const simulation = new Simulation(planOf(puppets, { nodes: 1_000, durationUs: 100 * S, churn }));
+    const simulation = new Simulation(planOf(scripted, { nodes: 1_000, durationUs: 100 * S, churn }));
     const up = [0, 5, 20, 100].map((second) => {
       simulation.runUntil(second * S);
       return countUp(simulation);
@@ -55,7 +55,7 @@ describe('a start in equilibrium', () => {
     return { up, ends: simulation.churn[0].crashes };
   }
 
-  const countUp = ({ world }: Simulation<PuppetTypes>) =>
+  const countUp = ({ world }: Simulation<ScriptedTypes>) =>
     Array.from({ length: world.size }, (_, address) => world.alive(address)).filter(Boolean).length;
 
   test('has the same share of processes up, and the same rate of failures, from the first second on', () => {

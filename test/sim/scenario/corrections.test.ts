@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../lib/test.ts';
-import { puppets } from '../../support/engine/scripted-system.ts';
+import { scripted } from '../../support/engine/scripted-system.ts';
 
 const uncorrected = (line: string) =>
-  simulate(puppets, `system: puppets\nduration: 1s\n${line}`).simulation.plan.uncorrected;
+  simulate(scripted, `system: scripted\nduration: 1s\n${line}`).simulation.plan.uncorrected;
 
 test('a scenario runs without the corrections that came after its version', () => {
   expect(uncorrected('version: 0.4.0')).toContain('faultsCompose');

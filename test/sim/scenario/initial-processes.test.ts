@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { defineMachine, defineSystem, type Plan, type PopulateSetup, planOf, Simulation } from '../../../sim/index.ts';
 import { Streams } from '../../../sim/random/streams.ts';
 import { createInitialProcesses, takeInitialProcesses } from '../../../sim/scenario/initial-processes.ts';
-import { MS, planFor, type Story } from '../../support/engine/scripted-runs.ts';
+import { MS, planFor, type RunSpec } from '../../support/engine/scripted-runs.ts';
 
 const peer = defineMachine({ start: (boot) => boot });
 /** Each peer starts with a number that is drawn. */
@@ -51,13 +51,13 @@ test('a run is the same, with them and without', () => {
 });
 
 describe('the processes of the start', () => {
-  function described(story: Story, isLoaded = false) {
+  function described(spec: RunSpec, isLoaded = false) {
     const boots: string[] = [];
     const populate = (_: unknown, { absent, random }: PopulateSetup) => {
       boots.push(`${random.int(1_000)} without ${[...absent]}`);
-      return ['a', 'b'].map((name) => ({ role: 'puppet', name, host: null, boot: boots.at(-1) }));
+      return ['a', 'b'].map((name) => ({ role: 'peer', name, host: null, boot: boots.at(-1) }));
     };
-    const plan = planFor({ system: { membership: { populate } }, ...story });
+    const plan = planFor({ system: { membership: { populate } }, ...spec });
     if (isLoaded) createInitialProcesses(plan);
     return { boot: new Simulation(plan).world.process(0).boot, boots };
   }

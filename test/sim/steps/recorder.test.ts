@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../sim/index.ts';
 import { type Fact, type RunStep, StepRecorder } from '../../../sim/steps/recorder.ts';
-import { at, joins, MS, planFor, type Story } from '../../support/engine/scripted-runs.ts';
+import { at, joins, MS, planFor, type RunSpec } from '../../support/engine/scripted-runs.ts';
 
-function recorded(story: Story) {
+function recorded(spec: RunSpec) {
   const all: { fact: Fact; step: RunStep | null }[] = [];
   const recorder = new StepRecorder({ read: (fact, step) => all.push({ fact, step }) });
-  const run = new Simulation(planFor(story), { observer: recorder });
+  const run = new Simulation(planFor(spec), { observer: recorder });
   return { all, recorder, run };
 }
 

@@ -12,17 +12,17 @@ import {
   valueText,
 } from '../../../sim/steps/text.ts';
 import { effect } from '../../support/engine/effects.ts';
-import { at, joins, MS, planFor, type Story } from '../../support/engine/scripted-runs.ts';
+import { at, joins, MS, planFor, type RunSpec } from '../../support/engine/scripted-runs.ts';
 import { alarm, doing, remark } from '../../support/engine/scripted-system.ts';
 
 type NameOf = (address: number) => string;
 
 const runWith = (describe: object) => new Simulation(planFor({ system: { describe } }));
 
-function recorded(story: Story) {
+function recorded(spec: RunSpec) {
   const all: { fact: Fact; step: RunStep | null }[] = [];
   const recorder = new StepRecorder({ read: (fact, step) => all.push({ fact, step }) });
-  const run = new Simulation(planFor(story), { observer: recorder });
+  const run = new Simulation(planFor(spec), { observer: recorder });
   return { all, recorder, run };
 }
 

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../sim/index.ts';
 import { StepRecorder } from '../../../sim/steps/recorder.ts';
 import { createManifest, TraceWriter } from '../../../sim/trace/writer.ts';
-import { planFor, type Story } from '../../support/engine/scripted-runs.ts';
+import { planFor, type RunSpec } from '../../support/engine/scripted-runs.ts';
 import { TraceValidator } from '../../support/sim/trace-reader.ts';
 
-function traced(story: Story): readonly string[] {
-  const plan = planFor(story);
+function traced(spec: RunSpec): readonly string[] {
+  const plan = planFor(spec);
   const lines: string[] = [];
   const manifest = createManifest({ plan, file: 'a.yaml', text: '', overrides: [], engine: '1.0.0' });
   const writer = new TraceWriter(manifest, (line) => lines.push(line));

@@ -4,12 +4,12 @@ import { Simulation } from '../../../sim/index.ts';
 import { StepRecorder } from '../../../sim/steps/recorder.ts';
 import { createManifest, TraceWriter } from '../../../sim/trace/writer.ts';
 import { effect } from '../../support/engine/effects.ts';
-import { at, does, joins, MS, planFor, type Story, UDP } from '../../support/engine/scripted-runs.ts';
+import { at, does, joins, MS, planFor, type RunSpec, UDP } from '../../support/engine/scripted-runs.ts';
 import { alarm, ask, doing, echo, enter, remark, tell, tellGroup } from '../../support/engine/scripted-system.ts';
 import { readTrace } from '../../support/sim/trace-reader.ts';
 
-function traced(story: Story): readonly string[] {
-  const plan = planFor(story);
+function traced(spec: RunSpec): readonly string[] {
+  const plan = planFor(spec);
   const lines: string[] = [];
   const manifest = createManifest({ plan, file: 'a.yaml', text: '', overrides: [], engine: '1.0.0' });
   const writer = new TraceWriter(manifest, (line) => lines.push(line));
@@ -41,7 +41,7 @@ describe('the writer', () => {
         does(11, 0, alarm(1, -1)),
       ],
     });
-    // An operation of a puppet repeats all its effects.
+    // An operation of a process repeats all its effects.
     const short = (key: string, value: unknown) => (key === 'effects' && Array.isArray(value) ? undefined : value);
     const text = [...readTrace(lines)].flatMap((line) => {
       if (line.type !== 'event') return [stringify(line)];

@@ -1,15 +1,24 @@
-/** Short runs of puppets, told step by step: what happened, and what the run has counted in the end. */
+/** Short runs of the scripted system, and their transcripts: each step, and the counts at the end. */
 import { expect, test } from 'vitest';
 import { formatDuration } from '../../../sim/base/time.ts';
 import { FAULTS } from '../../../sim/faults/kinds.ts';
-import { type Action, type PlanParts, planOf, Simulation, type System } from '../../../sim/index.ts';
+import {
+  type Action,
+  type PlanParts,
+  planOf,
+  Simulation,
+  type SimulationOptions,
+  type System,
+  type World,
+} from '../../../sim/index.ts';
 import { type Fact, type RunStep, StepRecorder } from '../../../sim/steps/recorder.ts';
 import { factText, type TextContext, textContextOf } from '../../../sim/steps/text.ts';
 import { eachNth } from '../long.ts';
-import { doing, puppets } from './scripted-system.ts';
-import { totalsOf } from './totals.ts';
+import { observableState } from './observable-state.ts';
+import { doing, scripted } from './scripted-system.ts';
 
 export const MS = 1_000;
+export const S = 1_000_000;
 export const UDP = { transport: 'udp', rtoUs: 200 * MS, retries: 0 } as const;
 export const constant = (ms: number) => ({ kind: 'constant', us: ms * MS }) as const;
 
@@ -23,7 +32,7 @@ export const at = (ms: number, kind: string, entry: unknown) => ({ atUs: ms * MS
 export const joins = (ms: number, args: Record<string, unknown> = {}, count = 1) =>
   ({ atUs: ms * MS, action: { kind: 'join', arguments: args, count } }) as const;
 
-/** A puppet carries out these effects, and its operation ends. */
+/** A process carries out these effects, and its operation ends. */
 export const does = (ms: number, node: number | string, ...effects: Parameters<typeof doing>[2]) => ({
   ...doing(ms * MS, node, effects, 'done'),
   label: `do at ${node}`,
@@ -31,18 +40,18 @@ export const does = (ms: number, node: number | string, ...effects: Parameters<t
 
 type Changes = { readonly [Key in keyof System]?: object };
 
-/** Puppets named p0, p1, …. The number of a message is its size in bytes. */
-export function puppetsWith({ membership, judge, ...rest }: Changes = {}): System {
+/** Processes named p0, p1, …. The number of a message is its size in bytes. */
+export function scriptedWith({ membership, judge, ...rest }: Changes = {}): System {
   const sized = { purpose: 'tests', bytes: ({ n }: { n: number }) => n, text: short };
-  const populate: typeof puppets.membership.populate = (config, setup) =>
-    puppets.membership.populate(config, setup).map((spec, address) => ({ ...spec, name: `p${address}` }));
+  const populate: typeof scripted.membership.populate = (config, setup) =>
+    scripted.membership.populate(config, setup).map((spec, address) => ({ ...spec, name: `p${address}` }));
   return {
-    ...puppets,
+    ...scripted,
     messages: Object.fromEntries(['echo', 'echoed', 'silence', 'slowly', 'twice', 'quit'].map((kind) => [kind, sized])),
     describe: { operation: ({ kind }: { kind: string }) => kind, timer: short },
     ...rest,
-    membership: { ...puppets.membership, populate, ...membership },
-    judge: { ...puppets.judge, ...judge },
+    membership: { ...scripted.membership, populate, ...membership },
+    judge: { ...scripted.judge, ...judge },
   } as unknown as System;
 }
 
@@ -50,24 +59,43 @@ function short({ kind, n }: { kind: string; n: number }): string {
   return `${kind} ${n}`;
 }
 
-export interface Story extends PlanParts {
+export interface RunSpec extends PlanParts {
   readonly system?: Changes;
 }
 
-export function planFor({ system, ...parts }: Story) {
-  return planOf(puppetsWith(system), { durationUs: 5_000 * MS, sampleUs: 2_000 * MS, ...parts });
+export function planFor({ system, ...parts }: RunSpec) {
+  return planOf(scriptedWith(system), { durationUs: 5_000 * MS, sampleUs: 2_000 * MS, ...parts });
 }
 
-/** Compares the stories with a file, and repeats each one from its checkpoints. */
-export function testStories(file: string, stories: Readonly<Record<string, Story>>): void {
-  test('the stories are as the file tells them', async () => {
-    const texts = Object.entries(stories).map(([name, story]) => [`# ${name}`, ...told(story), ''].join('\n'));
+export function runToEnd(spec: RunSpec, options: SimulationOptions = {}): Simulation {
+  const run = new Simulation(planFor(spec), options);
+  run.run();
+  return run;
+}
+
+/** An `expect` that makes a run watch this property or metric. */
+export const expecting = (name: string, kind: 'property' | 'metric' = 'property') =>
+  [{ text: '', place: null, subject: { kind, name, statistic: null }, requirement: { kind: 'never' } }] as const;
+
+/** Adds a property that no change of a state touches, with a judge that never changes. */
+export function withProperty(check: (world: World) => unknown, spec: RunSpec = {}): RunSpec {
+  const system = {
+    properties: { sure: { check, touchedBy: () => false } },
+    judge: { observe: (same: unknown) => same },
+  };
+  return { ...spec, system, expect: expecting('sure') };
+}
+
+/** Compares the transcripts with a file, which `-u` rewrites, and repeats each run from checkpoints. */
+export function testTranscripts(file: string, specs: Readonly<Record<string, RunSpec>>): void {
+  test('the transcripts are those in the file', async () => {
+    const texts = Object.entries(specs).map(([name, spec]) => [`# ${name}`, ...transcribe(spec), ''].join('\n'));
     await expect(texts.join('\n')).toMatchFileSnapshot(file);
   });
 
-  test.each(Object.entries(stories))('is the same from its checkpoints: %s', (_, story) => {
-    const run = new Simulation(planFor(story));
-    const seen = () => JSON.stringify(totalsOf(run));
+  test.each(Object.entries(specs))('is the same from its checkpoints: %s', (_, spec) => {
+    const run = new Simulation(planFor(spec));
+    const seen = () => JSON.stringify(observableState(run));
     const checkpoints = [];
     do {
       expect(run.countInFlight()).toBe(run.counters.inFlight);
@@ -83,10 +111,10 @@ export function testStories(file: string, stories: Readonly<Record<string, Story
   });
 }
 
-function told(story: Story): readonly string[] {
+function transcribe(spec: RunSpec): readonly string[] {
   const steps = new Set<RunStep>();
   const recorder = new StepRecorder({ read: (_, step) => step !== null && steps.add(step) });
-  const run = new Simulation(planFor(story), { observer: recorder });
+  const run = new Simulation(planFor(spec), { observer: recorder });
   run.runUntil(Infinity);
   const context = textContextOf(run);
   const lines = [...steps].flatMap(({ event, facts }) => {
@@ -113,7 +141,7 @@ function countsOf(run: Simulation): readonly string[] {
   return [
     ...tallies.map(({ label, struck, changed, lasts, why }) =>
       [
-        `${label}: struck ${struck}`,
+        `${label}: fired ${struck}`,
         `changed ${changed}${lasts ? ' and lasts' : ''}`,
         ...(why === null ? [] : [why]),
       ].join(', '),

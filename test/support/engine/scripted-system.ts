@@ -1,5 +1,5 @@
 /**
- * A system for tests that want a certain thing to happen: a puppet does what an operation tells it to, answers requests in the way
+ * A system for tests that want a certain thing to happen: a process does what an operation tells it to, answers requests in the way
  * that they ask for, and writes down what it meets with the time on its own clock. Its log reads like a transcript:
  *
  * ```
@@ -26,31 +26,31 @@ import {
 } from '../../../sim/index.ts';
 import { effect } from './effects.ts';
 
-export interface PuppetConfig {
+export interface ScriptedConfig {
   readonly nodes: number;
   readonly perHost: number;
 }
 
-/** How a puppet answers a request with this message; sent as a datagram it is only written down. */
-export type PuppetMessage =
+/** How a process answers a request with this message; sent as a datagram it is only written down. */
+export type ScriptedMessage =
   | { readonly kind: 'echo' | 'silence' | 'twice' | 'quit' | 'echoed'; readonly n: number }
   | { readonly kind: 'slowly'; readonly n: number; readonly us: number };
 
-export type PuppetTimer =
+export type ScriptedTimer =
   | { readonly kind: 'alarm' | 'bell'; readonly n: number }
   | { readonly kind: 'answer'; readonly n: number; readonly id: number };
 
-export interface PuppetTypes extends ProtocolTypes {
-  Config: PuppetConfig;
+export interface ScriptedTypes extends ProtocolTypes {
+  Config: ScriptedConfig;
   Boot: string | null;
   Durable: { readonly boots: number };
   State: { readonly log: readonly string[] };
-  Message: PuppetMessage;
-  Timer: PuppetTimer;
+  Message: ScriptedMessage;
+  Timer: ScriptedTimer;
   /** Carries out these effects, then ends with an outcome if it is told to. */
   Operation: {
     readonly kind: 'do' | 'step';
-    readonly effects: readonly Effect<PuppetTypes>[];
+    readonly effects: readonly Effect<ScriptedTypes>[];
     readonly outcome: string | null;
   };
   Outcome: { readonly kind: string };
@@ -58,10 +58,10 @@ export interface PuppetTypes extends ProtocolTypes {
   Tag: number;
 }
 
-type State = PuppetTypes['State'];
-type PuppetEffect = Effect<PuppetTypes>;
+type State = ScriptedTypes['State'];
+type ScriptedEffect = Effect<ScriptedTypes>;
 
-const machine: Machine<PuppetTypes> = {
+const machine: Machine<ScriptedTypes> = {
   start(boot, durable, ctx) {
     const boots = (durable?.boots ?? 0) + 1;
     const told = boot === null ? '' : ` ${boot}`;
@@ -79,7 +79,7 @@ function wrote(state: State, nowUs: number, line: string): State {
   return { log: [...state.log, `${(nowUs / 1e6).toFixed(3)} ${line}`] };
 }
 
-function lineOf(input: Input<PuppetTypes>): string {
+function lineOf(input: Input<ScriptedTypes>): string {
   switch (input.kind) {
     case 'datagram':
       return `${input.message.kind} ${input.message.n} from ${input.from}${input.group === null ? '' : ` in ${input.group}`}`;
@@ -98,7 +98,7 @@ function lineOf(input: Input<PuppetTypes>): string {
   }
 }
 
-function answer(input: Input<PuppetTypes>, ctx: Context<PuppetTypes>): void {
+function answer(input: Input<ScriptedTypes>, ctx: Context<ScriptedTypes>): void {
   switch (input.kind) {
     case 'leave':
       ctx.exit();
@@ -117,7 +117,7 @@ function answer(input: Input<PuppetTypes>, ctx: Context<PuppetTypes>): void {
   }
 }
 
-function answerRequest({ message, id }: RequestInput<PuppetTypes>, ctx: Context<PuppetTypes>): void {
+function answerRequest({ message, id }: RequestInput<ScriptedTypes>, ctx: Context<ScriptedTypes>): void {
   const echoed = { kind: 'echoed', n: message.n } as const;
   switch (message.kind) {
     case 'echo':
@@ -135,26 +135,26 @@ function answerRequest({ message, id }: RequestInput<PuppetTypes>, ctx: Context<
   }
 }
 
-const puppetSettings = settings({
-  perHost: z.int().min(1).default(1).describe('Puppets on one host.'),
+const scriptedSettings = settings({
+  perHost: z.int().min(1).default(1).describe('Processes on one host.'),
 });
 
 /** What the judge has seen: every observation as a line. */
 type Seen = readonly string[];
 
-export const puppets: System<PuppetTypes, Seen, z.output<typeof puppetSettings>, null> = {
-  name: 'puppets',
+export const scripted: System<ScriptedTypes, Seen, z.output<typeof scriptedSettings>, null> = {
+  name: 'scripted',
   title: 'Processes that do what the test says',
-  settings: puppetSettings,
+  settings: scriptedSettings,
   variants: { plain: { description: 'The only one.', traits: {} } },
   defaultVariant: 'plain',
   configure: (said, _traits, setup) => ({ nodes: setup.nodes ?? 2, perHost: said.perHost }),
   roles: {
-    puppet: { description: 'Does what it is told.', machine },
+    peer: { description: 'Does what it is told.', machine },
     extra: { description: 'The same, under another name.', machine },
   },
   membership: {
-    populate: (config) => Array.from({ length: config.nodes }, (_, i) => spec('puppet', null, hostOf(config, i), null)),
+    populate: (config) => Array.from({ length: config.nodes }, (_, i) => spec('peer', null, hostOf(config, i), null)),
     joinArguments: settings({
       name: z.string().optional().describe('Its name.'),
       host: z.string().optional().describe('Its host.'),
@@ -183,7 +183,7 @@ export const puppets: System<PuppetTypes, Seen, z.output<typeof puppetSettings>,
       }),
       make: (args) => ({
         kind: 'do',
-        effects: (args.effects as readonly PuppetEffect[] | undefined) ?? [],
+        effects: (args.effects as readonly ScriptedEffect[] | undefined) ?? [],
         outcome: (args.outcome as string | undefined) ?? null,
       }),
     },
@@ -247,26 +247,26 @@ export const puppets: System<PuppetTypes, Seen, z.output<typeof puppetSettings>,
       touchedBy: () => false,
     },
   },
-  metrics: { lines: { unit: 'lines', description: 'What all puppets have written.' } },
+  metrics: { lines: { unit: 'lines', description: 'What all scripted have written.' } },
   gauges: (world) => ({ lines: lines(world) }),
   view: () => null,
 };
 
-function spec(role: string, name: string | null, host: string | null, boot: string | null): ProcessSpec<PuppetTypes> {
+function spec(role: string, name: string | null, host: string | null, boot: string | null): ProcessSpec<ScriptedTypes> {
   return { role, name, host, boot };
 }
 
-function hostOf(config: PuppetConfig, address: Address): string | null {
+function hostOf(config: ScriptedConfig, address: Address): string | null {
   return config.perHost === 1 ? null : `host-${Math.floor(address / config.perHost)}`;
 }
 
-function liveOf(world: World<PuppetTypes>, role: string): Address[] {
+function liveOf(world: World<ScriptedTypes>, role: string): Address[] {
   return Array.from({ length: world.size }, (_, address) => address).filter(
     (address) => world.alive(address) && world.process(address).role === role,
   );
 }
 
-function lines(world: World<PuppetTypes>): number {
+function lines(world: World<ScriptedTypes>): number {
   let count = 0;
   for (let address = 0; address < world.size; address++) count += world.process(address).state.log.length;
   return count;
@@ -276,11 +276,11 @@ function last(state: State): string {
   return state.log[state.log.length - 1] ?? '';
 }
 
-function at(world: World<PuppetTypes>): string {
+function at(world: World<ScriptedTypes>): string {
   return (world.nowUs / 1e6).toFixed(3);
 }
 
-function observed(observation: Parameters<typeof puppets.judge.observe>[1]): string {
+function observed(observation: Parameters<typeof scripted.judge.observe>[1]): string {
   switch (observation.kind) {
     case 'started':
       return `${observation.address} started`;
@@ -295,27 +295,27 @@ function observed(observation: Parameters<typeof puppets.judge.observe>[1]): str
   }
 }
 
-// --- Pulling the strings ---
+// --- For tests ---
 
-/** What a puppet has written down. */
-export function logOf(simulation: Simulation<PuppetTypes>, address: Address): readonly string[] {
+/** What a process has written down. */
+export function logOf(simulation: Simulation<ScriptedTypes>, address: Address): readonly string[] {
   return simulation.world.process(address).state.log;
 }
 
 /** Its log from the second line on: without its start. */
-export function storyOf(simulation: Simulation<PuppetTypes>, address: Address): readonly string[] {
+export function inputsOf(simulation: Simulation<ScriptedTypes>, address: Address): readonly string[] {
   return logOf(simulation, address)
     .slice(1)
     .filter((line) => !line.endsWith(' do'));
 }
 
-/** An action at that time that has a puppet do this. */
+/** An action at that time that has a process do this. */
 export function doing(
   atUs: number,
   node: Address | string,
-  effects: readonly PuppetEffect[],
+  effects: readonly ScriptedEffect[],
   outcome?: string,
-): { readonly atUs: number; readonly action: PuppetAction } {
+): { readonly atUs: number; readonly action: ScriptedAction } {
   return {
     atUs,
     action: {
@@ -327,20 +327,20 @@ export function doing(
   };
 }
 
-export interface PuppetAction {
+export interface ScriptedAction {
   readonly kind: 'operation';
   readonly name: string;
   readonly node: readonly [{ readonly kind: 'name'; readonly name: string }];
   readonly arguments: Readonly<Record<string, unknown>>;
 }
 
-export const ask = (to: Address, message: PuppetMessage, timeoutUs = 1_000_000): PuppetEffect =>
+export const ask = (to: Address, message: ScriptedMessage, timeoutUs = 1_000_000): ScriptedEffect =>
   effect('request', { target: to, value: message, tag: message.n, us: timeoutUs });
-export const tell = (to: Address, n: number): PuppetEffect => effect('send', { target: to, value: echo(n) });
-export const tellGroup = (group: string, n: number): PuppetEffect =>
+export const tell = (to: Address, n: number): ScriptedEffect => effect('send', { target: to, value: echo(n) });
+export const tellGroup = (group: string, n: number): ScriptedEffect =>
   effect('multicast', { name: group, value: echo(n) });
-export const enter = (group: string): PuppetEffect => effect('joinGroup', { name: group });
-export const alarm = (n: number, us: number, kind: 'alarm' | 'bell' = 'alarm'): PuppetEffect =>
+export const enter = (group: string): ScriptedEffect => effect('joinGroup', { name: group });
+export const alarm = (n: number, us: number, kind: 'alarm' | 'bell' = 'alarm'): ScriptedEffect =>
   effect('setTimer', { target: n, value: { kind, n }, us, name: kind });
-export const remark = (n: number): PuppetEffect => effect('note', { value: { kind: 'noted', n } });
-export const echo = (n: number): PuppetMessage => ({ kind: 'echo', n });
+export const remark = (n: number): ScriptedEffect => effect('note', { value: { kind: 'noted', n } });
+export const echo = (n: number): ScriptedMessage => ({ kind: 'echo', n });

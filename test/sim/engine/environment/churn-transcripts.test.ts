@@ -1,8 +1,8 @@
 /** Churn and workloads at their limits. `testdata/churn.txt` has the transcripts; `-u` rewrites it. */
 import type { Machine, ProcessView, SessionsPlan, World } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
-import { at, constant, does, MS, testStories } from '../../../support/engine/scripted-runs.ts';
-import { type PuppetTypes, puppets } from '../../../support/engine/scripted-system.ts';
+import { at, constant, does, MS, testTranscripts } from '../../../support/engine/scripted-runs.ts';
+import { type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
 const sessions = (more: Partial<SessionsPlan> = {}) => ({
@@ -19,17 +19,17 @@ const trace = (crashes: number, changesMs: Readonly<Record<string, readonly numb
   crashes,
   processes: Object.entries(changesMs).map(([name, all]) => ({ name, changesUs: all.map((ms) => ms * MS) })),
 });
-const { machine } = puppets.roles.puppet;
+const { machine } = scripted.roles.peer;
 /** It never finishes its goodbye. */
-const lingering: Machine<PuppetTypes> = {
+const lingering: Machine<ScriptedTypes> = {
   start: machine.start,
   handle: (state, input, ctx) => (input.kind === 'leave' ? state : machine.handle(state, input, ctx)),
 };
-const lingers = { roles: { ...puppets.roles, puppet: { description: '', machine: lingering } } };
+const lingers = { roles: { ...scripted.roles, peer: { description: '', machine: lingering } } };
 const eachUs = { operation: 'do', arrivals: { kind: 'every', us: 1 }, arguments: { outcome: 'done' } } as const;
-const withDo = (changes: object) => ({ operations: { do: { ...puppets.operations.do, ...changes } } });
+const withDo = (changes: object) => ({ operations: { do: { ...scripted.operations.do, ...changes } } });
 
-testStories('./testdata/churn.txt', {
+testTranscripts('./testdata/churn.txt', {
   'a session may end at the last moment of the churn': {
     system: { membership: notFirst },
     churn: [{ sessions: sessions(), ...once, place: { line: 7, column: 3 } }],

@@ -4,7 +4,7 @@ import { type ChurnPlan, type ProcessView, planOf, Simulation } from '../../../.
 import { loadScenario } from '../../../../sim/scenario/load.ts';
 import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
 import { constant, planFor } from '../../../support/engine/scripted-runs.ts';
-import { type PuppetTypes, puppets } from '../../../support/engine/scripted-system.ts';
+import { type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 import { mean } from '../../../support/engine/statistics.ts';
 import { eachNth } from '../../../support/long.ts';
@@ -15,7 +15,7 @@ const S = 1_000_000;
 
 /** Who came and went: `12.5 6 started`. */
 function comings(
-  simulation: Simulation<PuppetTypes>,
+  simulation: Simulation<ScriptedTypes>,
 ): { readonly at: number; readonly address: number; readonly what: string }[] {
   return (simulation.judged as readonly string[]).map((line) => {
     const [at, address, what] = line.split(' ');
@@ -23,13 +23,13 @@ function comings(
   });
 }
 
-function run(churn: Partial<ChurnPlan>, parts: PlanParts = {}): Simulation<PuppetTypes> {
-  const simulation = new Simulation(planOf(puppets, { nodes: 20, durationUs: 400 * S, ...parts, churn: [churn] }));
+function run(churn: Partial<ChurnPlan>, parts: PlanParts = {}): Simulation<ScriptedTypes> {
+  const simulation = new Simulation(planOf(scripted, { nodes: 20, durationUs: 400 * S, ...parts, churn: [churn] }));
   simulation.run();
   return simulation;
 }
 
-const count = (simulation: Simulation<PuppetTypes>, what: string) =>
+const count = (simulation: Simulation<ScriptedTypes>, what: string) =>
   comings(simulation).filter((coming) => coming.what === what).length;
 
 /** Within 3.3 deviations of a Poisson count. */
@@ -95,8 +95,8 @@ churn: { leaves: 20/s, keep: 16 }
 
   test('picks only members that churn, and keeps the minimum number of those', () => {
     const system = {
-      ...puppets,
-      membership: { ...puppets.membership, churns: ({ address }: ProcessView<PuppetTypes>) => address % 2 === 0 },
+      ...scripted,
+      membership: { ...scripted.membership, churns: ({ address }: ProcessView<ScriptedTypes>) => address % 2 === 0 },
     };
     const simulation = new Simulation(
       planOf(system, { nodes: 20, durationUs: 100 * S, churn: [{ crashesPerSecond: 5, keep: 3 }] }),
@@ -108,7 +108,7 @@ churn: { leaves: 20/s, keep: 16 }
   });
 
   test('counts newcomers that cannot join', () => {
-    const system = { ...puppets, membership: { ...puppets.membership, join: () => null } };
+    const system = { ...scripted, membership: { ...scripted.membership, join: () => null } };
     const simulation = new Simulation(planOf(system, { churn: [{ joinsPerSecond: 5 }] }));
     simulation.run();
     expect(simulation.world.size).toBe(2);

@@ -1,17 +1,17 @@
 /** A mistake that a system finds only during the run has the place of the scenario's entry. */
 import { expect, test } from 'vitest';
 import { type PlanParts, planOf, SetupError, Simulation, type System } from '../../../../sim/index.ts';
-import { puppets } from '../../../support/engine/scripted-system.ts';
+import { scripted } from '../../../support/engine/scripted-system.ts';
 import { any } from '../../../support/engine/selectors.ts';
 
 const refuse = () => {
   throw new SetupError('not today');
 };
-const { do: spec } = puppets.operations;
+const { do: spec } = scripted.operations;
 const system = {
-  ...puppets,
+  ...scripted,
   operations: { do: { ...spec, make: refuse } },
-  membership: { ...puppets.membership, join: refuse },
+  membership: { ...scripted.membership, join: refuse },
 } as unknown as System;
 const action = { kind: 'operation', name: 'do', node: any(1), arguments: {} } as const;
 const place = { line: 7, column: 5 };
@@ -41,9 +41,9 @@ test('a trace that names some processes of the run, and another one', () => {
   const trace = {
     file: 'a.csv',
     crashes: 0,
-    processes: ['puppet-0', 'ana'].map((name) => ({ name, changesUs: [0, 9] })),
+    processes: ['peer-0', 'ana'].map((name) => ({ name, changesUs: [0, 9] })),
   };
-  expect(errorOf(() => new Simulation(planOf(puppets, { churn: [{ trace, place }] })))).toMatchObject({
+  expect(errorOf(() => new Simulation(planOf(scripted, { churn: [{ trace, place }] })))).toMatchObject({
     message: 'a.csv names processes of this run, but also "ana", which is none',
     place,
   });

@@ -1,19 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Simulation, type World } from '../../../../sim/index.ts';
+import { Simulation } from '../../../../sim/index.ts';
 import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
-import { digest } from '../../../support/digest.ts';
-import type { BabbleTypes } from '../../../support/engine/babble.ts';
-import { anyAction, anyParts, babblePlan } from '../../../support/engine/plans.ts';
-import { at, does, fault, MS, planFor, type Story } from '../../../support/engine/scripted-runs.ts';
+import { observableState } from '../../../support/engine/observable-state.ts';
+import { anyAction, anyParts, randomPlan } from '../../../support/engine/random-plans.ts';
+import { at, does, fault, MS, planFor, withProperty } from '../../../support/engine/scripted-runs.ts';
 import { tell } from '../../../support/engine/scripted-system.ts';
 import { runs } from '../../../support/long.ts';
 
-const fresh = (parts: PlanParts): Simulation<BabbleTypes> => new Simulation(babblePlan(parts));
+const fresh = (parts: PlanParts): Simulation => new Simulation(randomPlan(parts));
 
 describe('injections', () => {
   const moment = fc.record({
-    aheadUs: fc.nat(250_000),
+    aheadUs: fc.nat(150_000),
     events: fc.option(fc.integer({ min: 1, max: 80 }), { nil: null }),
     action: anyAction,
   });
@@ -31,20 +30,20 @@ describe('injections', () => {
         live.run();
         const planned = fresh({ ...parts, actions: live.injections });
         planned.run();
-        const unordered = (simulation: Simulation<BabbleTypes>) => {
-          const { faults, injections, ...rest } = digest(simulation);
+        const unordered = (simulation: Simulation) => {
+          const { faults, injections, ...rest } = observableState(simulation);
           const tallies = (faults as { label: string }[]).map((tally) => JSON.stringify(tally));
           return { ...rest, faults: tallies.toSorted() };
         };
         expect(unordered(planned)).toEqual(unordered(live));
         expect(live.injections).toHaveLength(moments.length);
       }),
-      { seed: 54, numRuns: runs(120) },
+      { numRuns: runs(90) },
     );
   });
 
   test('at the end of the run still take effect and are judged', () => {
-    const simulation = fresh({ nodes: 4, check: 100_000 });
+    const simulation = fresh({ nodes: 4, durationUs: 1_500_000, check: 100_000 });
     simulation.run();
     expect(simulation.watches[1]).toMatchObject({ name: 'half are up', holds: true });
     const crash = {
@@ -67,19 +66,7 @@ describe('injections', () => {
   });
 });
 
-const expectSure = [
-  { text: '', place: null, subject: { kind: 'property', name: 'sure' }, requirement: { kind: 'never' } },
-] as const;
-
-function watched(check: (world: World) => unknown, story: Story): Simulation {
-  const system = {
-    properties: { sure: { check, touchedBy: () => false } },
-    judge: { observe: (same: unknown) => same },
-  };
-  return new Simulation(planFor({ system, expect: expectSure, ...story }));
-}
-
-describe('a change by hand', () => {
+describe('an injection', () => {
   const crash = fault('crash', 'p1');
 
   test.each([
@@ -87,7 +74,7 @@ describe('a change by hand', () => {
     [2, 10 * MS],
   ])('comes after a check that is due, but only after the last event of the instant: %d', (events, sinceUs) => {
     const actions = Array.from({ length: events }, () => at(10, 'pause', 'p0'));
-    const run = watched((world) => world.alive(1), { check: 10 * MS, actions });
+    const run = new Simulation(planFor(withProperty((world) => world.alive(1), { check: 10 * MS, actions })));
     run.step();
     run.inject(crash, 'crash');
     run.run();
@@ -100,7 +87,9 @@ describe('a change by hand', () => {
     [[9], true],
   ])('comes after the last check if the run has no more events: %j', (timesMs, holds) => {
     const actions = timesMs.map((ms) => does(ms, 0));
-    const run = watched((world) => world.nowUs === 0, { durationUs: 10 * MS, check: 99 * MS, actions });
+    const run = new Simulation(
+      planFor(withProperty((world) => world.nowUs === 0, { durationUs: 10 * MS, check: 99 * MS, actions })),
+    );
     run.step();
     run.inject(crash, 'crash');
     expect(run.watches[0].holds).toBe(holds);

@@ -9,30 +9,34 @@ import {
   type WorkloadPlan,
 } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
-import { does, planFor, type Story } from '../../../support/engine/scripted-runs.ts';
-import { doing, type PuppetTypes, puppets } from '../../../support/engine/scripted-system.ts';
+import { does, planFor, type RunSpec } from '../../../support/engine/scripted-runs.ts';
+import { doing, type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
 const S = 1_000_000;
 const every = (seconds: number) => ({ kind: 'every' as const, us: seconds * S });
 
-/** Puppets with clients. Those with other addresses can never be asked. */
-function asked(canAnswer: (address: number) => boolean, users = canAnswer): System<PuppetTypes> {
-  const { do: spec } = puppets.operations;
+/** Processes with clients. Those with other addresses can never be asked. */
+function asked(canAnswer: (address: number) => boolean, users = canAnswer): System<ScriptedTypes> {
+  const { do: spec } = scripted.operations;
   return {
-    ...puppets,
+    ...scripted,
     operations: {
       do: {
         ...spec,
-        issuable: ({ address }: ProcessView<PuppetTypes>) => canAnswer(address),
-        users: ({ address }: ProcessView<PuppetTypes>) => users(address),
+        issuable: ({ address }: ProcessView<ScriptedTypes>) => canAnswer(address),
+        users: ({ address }: ProcessView<ScriptedTypes>) => users(address),
       },
     },
-  } as System<PuppetTypes>;
+  } as System<ScriptedTypes>;
 }
 
-/** Puppet 0 gives up after 5 of 20 seconds. */
-function run(load: Partial<WorkloadPlan>, parts: PlanParts = {}, system = asked(() => true)): Simulation<PuppetTypes> {
+/** Process 0 gives up after 5 of 20 seconds. */
+function run(
+  load: Partial<WorkloadPlan>,
+  parts: PlanParts = {},
+  system = asked(() => true),
+): Simulation<ScriptedTypes> {
   const simulation = new Simulation(
     planOf(system, {
       durationUs: 20 * S,
@@ -68,7 +72,7 @@ describe('a process that gave up', () => {
 
 test('a process that is asked shows all that a system may want to know', () => {
   const views: unknown[] = [];
-  const { do: spec } = puppets.operations;
+  const { do: spec } = scripted.operations;
   const issuable = ({
     address,
     name,
@@ -80,7 +84,7 @@ test('a process that is asked shows all that a system may want to know', () => {
     startedAtUs,
     stoppedAtUs,
     state,
-  }: ProcessView<PuppetTypes>) => {
+  }: ProcessView<ScriptedTypes>) => {
     views.push({
       address,
       name,
@@ -95,10 +99,10 @@ test('a process that is asked shows all that a system may want to know', () => {
     });
     return false;
   };
-  const system = { ...puppets, operations: { do: { ...spec, issuable } } } as System<PuppetTypes>;
+  const system = { ...scripted, operations: { do: { ...spec, issuable } } } as System<ScriptedTypes>;
   const crash = { kind: 'crash', who: who(1), restartAfterUs: S, guard: false } as const;
   run({ perNode: true, issuers: who(1), fromUs: 18 * S }, { actions: [{ atUs: S, action: crash }] }, system);
-  const view = { address: 1, name: 'puppet-1', role: 'puppet', host: 'puppet-1', status: 'up', boot: null };
+  const view = { address: 1, name: 'peer-1', role: 'peer', host: 'peer-1', status: 'up', boot: null };
   expect(views).toEqual([1, 2].map(() => ({ ...view, incarnation: 2, startedAtUs: 2 * S, stoppedAtUs: S, lines: 1 })));
 });
 
@@ -106,7 +110,7 @@ describe('a process that cannot answer', () => {
   const none = () => false;
   const all = () => true;
 
-  test.each<[string, Partial<WorkloadPlan>, System<PuppetTypes>, object, object]>([
+  test.each<[string, Partial<WorkloadPlan>, System<ScriptedTypes>, object, object]>([
     ['with clients', { perNode: true }, asked(none, all), { do: 40 }, {}],
     ['without clients', { perNode: true }, asked(none, none), {}, { do: 40 }],
     ['among all', {}, asked(none, all), { do: 20 }, {}],
@@ -116,8 +120,8 @@ describe('a process that cannot answer', () => {
   });
 
   test('is only busy if nothing says who its clients are', () => {
-    const { do: spec } = puppets.operations;
-    const busy = { ...puppets, operations: { do: { ...spec, issuable: none } } } as System<PuppetTypes>;
+    const { do: spec } = scripted.operations;
+    const busy = { ...scripted, operations: { do: { ...spec, issuable: none } } } as System<ScriptedTypes>;
     expect(run({}, { actions: [] }, busy)).toMatchObject({ unserved: {}, skipped: { do: 20 } });
     const crash = { kind: 'crash', who: who('all'), restartAfterUs: null, guard: false } as const;
     expect(run({}, { actions: [{ atUs: 0, action: crash }] }, busy)).toMatchObject({
@@ -127,8 +131,8 @@ describe('a process that cannot answer', () => {
   });
 });
 
-function ran(story: Story): Simulation {
-  const run = new Simulation(planFor(story));
+function ran(spec: RunSpec): Simulation {
+  const run = new Simulation(planFor(spec));
   run.runUntil(Infinity);
   return run;
 }
@@ -137,7 +141,7 @@ describe('unserved questions', () => {
   const eachUs = { operation: 'do', arrivals: { kind: 'every', us: 1 }, arguments: { outcome: 'done' } } as const;
   const all = () => true;
   const notFirst = ({ address }: ProcessView) => address > 0;
-  const withDo = (changes: object) => ({ operations: { do: { ...puppets.operations.do, ...changes } } });
+  const withDo = (changes: object) => ({ operations: { do: { ...scripted.operations.do, ...changes } } });
   const givesUp = [does(0, 0, effect('exit'))];
 
   test.each([
@@ -148,7 +152,7 @@ describe('unserved questions', () => {
     expect(ran({ system: withDo({ users: all }), workload, actions: givesUp }).unserved).toEqual(unserved);
   });
 
-  test.each<[string, object, NonNullable<Story['actions']>, string, boolean]>([
+  test.each<[string, object, NonNullable<RunSpec['actions']>, string, boolean]>([
     ['gave up', { users: all }, givesUp, 'all', true],
     ['gave up, but has no clients', { users: notFirst }, givesUp, 'all', false],
     ['gave up, but is not asked', { users: all }, givesUp, 'p1', false],

@@ -10,30 +10,30 @@ import {
 } from '../../../../sim/index.ts';
 import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
 import { planFor } from '../../../support/engine/scripted-runs.ts';
-import { type PuppetTypes, puppets } from '../../../support/engine/scripted-system.ts';
+import { type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { any, who } from '../../../support/engine/selectors.ts';
 import { chiSquare, chiSquareBound, serialCorrelation } from '../../../support/engine/statistics.ts';
 
 const S = 1_000_000;
 
-type Draw = OperationDraw<PuppetTypes, readonly string[]>;
+type Draw = OperationDraw<ScriptedTypes, readonly string[]>;
 
-/** The puppets, with an operation that asks for one of ten keys. */
-function asking(make: (draw: Draw) => string | null = (draw) => `key ${draw.index(10)}`): System<PuppetTypes> {
-  const { do: deed } = puppets.operations;
+/** The processes, with an operation that asks for one of ten keys. */
+function asking(make: (draw: Draw) => string | null = (draw) => `key ${draw.index(10)}`): System<ScriptedTypes> {
+  const { do: deed } = scripted.operations;
   const operation = (draw: Draw) => {
     const outcome = make(draw);
     return outcome === null ? null : ({ kind: 'do', effects: [], outcome } as const);
   };
   return {
-    ...puppets,
+    ...scripted,
     operations: { ask: { ...deed, plural: 'asks', make: (_args, draw) => operation(draw as Draw) } },
-  } as System<PuppetTypes>;
+  } as System<ScriptedTypes>;
 }
 
 type Load = Partial<WorkloadPlan> & Pick<WorkloadPlan, 'arrivals'>;
 
-function run(load: Load, parts: PlanParts = {}, system = asking()): Simulation<PuppetTypes> {
+function run(load: Load, parts: PlanParts = {}, system = asking()): Simulation<ScriptedTypes> {
   const simulation = new Simulation(
     planOf(system, { nodes: 5, durationUs: 200 * S, ...parts, workload: [{ operation: 'ask', ...load }] }),
   );
@@ -44,9 +44,9 @@ function run(load: Load, parts: PlanParts = {}, system = asking()): Simulation<P
 const rate = (perSecond: number) => ({ kind: 'rate' as const, perSecond });
 const every = (us: number) => ({ kind: 'every' as const, us });
 const near = (found: number, expected: number) => Math.abs(found - expected) < 3.3 * Math.sqrt(expected);
-const startsOf = (simulation: Simulation<PuppetTypes>, issuer?: number) =>
+const startsOf = (simulation: Simulation<ScriptedTypes>, issuer?: number) =>
   simulation.history.filter((record) => issuer === undefined || record.issuer === issuer).map(({ startUs }) => startUs);
-const countByIssuer = (simulation: Simulation<PuppetTypes>) =>
+const countByIssuer = (simulation: Simulation<ScriptedTypes>) =>
   Array.from({ length: simulation.world.size }, (_, issuer) => startsOf(simulation, issuer).length);
 
 describe('arrivals', () => {
@@ -136,10 +136,10 @@ describe('issuers', () => {
 
   test('must be live and able to run the operation; without one, the arrival is skipped', () => {
     const picky = asking();
-    const system: System<PuppetTypes> = {
+    const system: System<ScriptedTypes> = {
       ...picky,
       operations: {
-        ask: { ...picky.operations.ask, issuable: ({ address }: ProcessView<PuppetTypes>) => address >= 3 },
+        ask: { ...picky.operations.ask, issuable: ({ address }: ProcessView<ScriptedTypes>) => address >= 3 },
       },
     };
     const simulation = run(
@@ -205,7 +205,7 @@ test('each question of a workload is made for its own process, and with the judg
     return { kind: seen.length === 2 ? 'unseen' : 'do', effects: [], outcome: 'done' };
   };
   const judge = { begins: ({ kind }: { kind: string }) => kind === 'do' };
-  const system = { judge, operations: { do: { ...puppets.operations.do, make } } };
+  const system = { judge, operations: { do: { ...scripted.operations.do, make } } };
   const workload = [{ operation: 'do', arrivals: { kind: 'every', us: 1 }, perNode: true, count: 3 }] as const;
   new Simulation(planFor({ system, workload })).run();
   expect(seen).toEqual([

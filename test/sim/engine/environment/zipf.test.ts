@@ -4,7 +4,7 @@ import { type OperationDraw, type ProtocolTypes, Simulation } from '../../../../
 import { Stream } from '../../../../sim/random/stream.ts';
 import { seedOf } from '../../../../sim/random/streams.ts';
 import { MS, planFor } from '../../../support/engine/scripted-runs.ts';
-import { puppets } from '../../../support/engine/scripted-system.ts';
+import { scripted } from '../../../support/engine/scripted-system.ts';
 import { chiSquare, chiSquareBound } from '../../../support/engine/statistics.ts';
 import { testVector } from '../../random/test-vector.ts';
 
@@ -78,7 +78,7 @@ test('each workload draws with its own exponent, for the given number of items',
     ...({ operation: 'do', arrivals: { kind: 'every', us: MS }, count: 3 } as const),
     ...({ arguments: { exponent }, keys: { kind: 'zipf', exponent } } as const),
   }));
-  new Simulation(planFor({ system: { operations: { do: { ...puppets.operations.do, make } } }, workload })).run();
+  new Simulation(planFor({ system: { operations: { do: { ...scripted.operations.do, make } } }, workload })).run();
   expect(drawn).toHaveLength(12);
   expect(drawn).toEqual(expected);
 });

@@ -13,8 +13,8 @@ import {
   type System,
   type World,
 } from '../../../../sim/index.ts';
-import { at, does, MS, planFor, puppetsWith, type Story } from '../../../support/engine/scripted-runs.ts';
-import { doing, type PuppetTypes, puppets } from '../../../support/engine/scripted-system.ts';
+import { at, does, MS, planFor, type RunSpec, scriptedWith } from '../../../support/engine/scripted-runs.ts';
+import { doing, type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
 interface ShopTypes extends ProtocolTypes {
@@ -65,8 +65,8 @@ function listsIn(columns: Columns): Readonly<Record<string, readonly number[]>> 
 
 const S = 1_000_000;
 
-function run(judge: object, parts: PlanParts): Simulation<PuppetTypes> {
-  const system = { ...puppets, judge: { ...puppets.judge, ...judge } } as unknown as System<PuppetTypes>;
+function run(judge: object, parts: PlanParts): Simulation<ScriptedTypes> {
+  const system = { ...scripted, judge: { ...scripted.judge, ...judge } } as unknown as System<ScriptedTypes>;
   const simulation = new Simulation(planOf(system, { durationUs: 20 * S, nodes: 3, ...parts }));
   simulation.run();
   return simulation;
@@ -117,8 +117,8 @@ test('the stretch of an answer is its time, divided by that of a round trip to t
   expect(found({ actions: [pause, doing(S, 0, [], '1')] })).toEqual([10]);
 });
 
-function ran(story: Story, options: SimulationOptions = {}): Simulation {
-  const run = new Simulation(planFor(story), options);
+function ran(spec: RunSpec, options: SimulationOptions = {}): Simulation {
+  const run = new Simulation(planFor(spec), options);
   run.run();
   return run;
 }
@@ -169,7 +169,7 @@ describe('the history', () => {
     expect(listsIn(shop.history.warmUp)).toEqual({ right: [4, 8] });
   });
 
-  const { judge } = puppetsWith();
+  const { judge } = scriptedWith();
   const asked = { kind: 'do' };
   const end = (history: History<never>, id: number, kind: string, endUs = 9) =>
     history.complete(id, { kind } as never, endUs, [], null as never);

@@ -10,7 +10,7 @@ import {
   type SimulationOptions,
   type System,
 } from '../../../../sim/index.ts';
-import { does, MS, planFor, type Story } from '../../../support/engine/scripted-runs.ts';
+import { does, MS, planFor, type RunSpec } from '../../../support/engine/scripted-runs.ts';
 import { tell } from '../../../support/engine/scripted-system.ts';
 import { mean } from '../../../support/engine/statistics.ts';
 import { eachNth, isLong } from '../../../support/long.ts';
@@ -109,15 +109,15 @@ describe('a warm-up', () => {
 const expecting = (name: string, kind: 'property' | 'metric' = 'property') =>
   [{ text: '', place: null, subject: { kind, name, statistic: null }, requirement: { kind: 'never' } }] as const;
 
-function ran(story: Story, options: SimulationOptions = {}): Simulation {
-  const run = new Simulation(planFor(story), options);
+function ran(spec: RunSpec, options: SimulationOptions = {}): Simulation {
+  const run = new Simulation(planFor(spec), options);
   run.run();
   return run;
 }
 
 describe('gauges', () => {
   const OWN = ['live processes', 'messages sent', 'operations begun'];
-  const sampled = (story: Story, gauges: boolean) => [...ran(story, { gauges }).series.values.keys()];
+  const sampled = (spec: RunSpec, gauges: boolean) => [...ran(spec, { gauges }).series.values.keys()];
 
   test('of the system are read only if something shows or expects them', () => {
     expect(sampled({}, true)).toEqual([...OWN, 'lines']);

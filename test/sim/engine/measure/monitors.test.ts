@@ -10,8 +10,8 @@ import {
   type World,
 } from '../../../../sim/index.ts';
 import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
-import { at, does, MS, planFor, type Story } from '../../../support/engine/scripted-runs.ts';
-import { alarm, doing, type PuppetTypes, puppets, remark, tell } from '../../../support/engine/scripted-system.ts';
+import { at, does, MS, planFor, type RunSpec } from '../../../support/engine/scripted-runs.ts';
+import { alarm, doing, remark, type ScriptedTypes, scripted, tell } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
 const S = 1_000_000;
@@ -29,9 +29,9 @@ const watching = (...names: readonly string[]): readonly Expectation[] =>
 function run(
   actions: readonly Timed[],
   parts: PlanParts = {},
-  system: System<PuppetTypes> = puppets as System<PuppetTypes>,
+  system: System<ScriptedTypes> = scripted as System<ScriptedTypes>,
   options: SimulationOptions = {},
-): Simulation<PuppetTypes> {
+): Simulation<ScriptedTypes> {
   const simulation = new Simulation(
     planOf(system, {
       durationUs: 10 * S,
@@ -49,7 +49,7 @@ const crash = (atUs: number, name: string | number, restartAfterUs: number | nul
   atUs,
   action: { kind: 'crash', who: who(name), restartAfterUs, guard: false },
 });
-const watchOf = (simulation: Simulation<PuppetTypes>, name: string) => {
+const watchOf = (simulation: Simulation<ScriptedTypes>, name: string) => {
   const watch = simulation.watches.find((candidate) => candidate.name === name);
   if (watch === undefined) throw new Error(`${name} is not watched`);
   return watch;
@@ -57,10 +57,10 @@ const watchOf = (simulation: Simulation<PuppetTypes>, name: string) => {
 
 describe('checks', () => {
   /** A judge that notices nothing: whatever it notices may touch every property. */
-  const unjudged: System<PuppetTypes> = {
-    ...puppets,
-    judge: { ...puppets.judge, init: () => [], observe: (judged: unknown) => judged },
-  } as unknown as System<PuppetTypes>;
+  const unjudged: System<ScriptedTypes> = {
+    ...scripted,
+    judge: { ...scripted.judge, init: () => [], observe: (judged: unknown) => judged },
+  } as unknown as System<ScriptedTypes>;
   const busy = [
     ...Array.from({ length: 100 }, (_, i) => doing(i * 10_000, i % 2, [tell(1 - (i % 2), i)])),
     crash(5 * S, 0, S),
@@ -76,11 +76,11 @@ describe('checks', () => {
   });
 
   test('happen after each change of a state if the property has no `touchedBy`', () => {
-    const { touchedBy: _, ...anything } = puppets.properties['no bell rings'];
+    const { touchedBy: _, ...anything } = scripted.properties['no bell rings'];
     const system = {
       ...unjudged,
-      properties: { ...puppets.properties, 'no bell rings': anything },
-    } as System<PuppetTypes>;
+      properties: { ...scripted.properties, 'no bell rings': anything },
+    } as System<ScriptedTypes>;
     // Beside the three: 100 operations, 100 datagrams.
     expect(watchOf(run(busy, {}, system), 'no bell rings').checks).toBe(203);
     expect(watchOf(run(busy, {}, system), 'all are up').checks).toBe(3);
@@ -89,13 +89,13 @@ describe('checks', () => {
   test('happen once more at the end if they read the time, and count if they find something new', () => {
     const until = (endUs: number) => ({
       description: '',
-      check: ({ nowUs }: World<PuppetTypes>) => (nowUs < endUs ? null : { message: 'it is late', processes: [] }),
+      check: ({ nowUs }: World<ScriptedTypes>) => (nowUs < endUs ? null : { message: 'it is late', processes: [] }),
       touchedBy: () => false,
     });
     const system = {
       ...unjudged,
       properties: { 'before 10 s': until(10 * S), 'before 11 s': until(11 * S) },
-    } as System<PuppetTypes>;
+    } as System<ScriptedTypes>;
     const simulation = run([], { expect: watching('before 10 s', 'before 11 s') }, system);
     expect(watchOf(simulation, 'before 10 s')).toMatchObject({ holds: false, sinceUs: 10 * S, checks: 2 });
     expect(watchOf(simulation, 'before 11 s')).toMatchObject({ holds: true, sinceUs: 0, checks: 1 });
@@ -143,13 +143,13 @@ describe('series', () => {
 
   test('of a gauge that is sometimes missing contain NaN', () => {
     const system = {
-      ...puppets,
+      ...scripted,
       metrics: { late: { unit: '', description: '' }, early: { unit: '', description: '' } },
       gauges: ({ nowUs }: { nowUs: number }) => ({
         ...(nowUs >= 4 * S ? { late: 2 } : {}),
         ...(nowUs < 4 * S ? { early: 1 } : {}),
       }),
-    } as unknown as System<PuppetTypes>;
+    } as unknown as System<ScriptedTypes>;
     const { values } = run([], { sampleUs: 2 * S }, system).series;
     expect(values.get('late')).toEqual([Number.NaN, Number.NaN, 2, 2, 2]);
     expect(values.get('early')).toEqual([1, 1, Number.NaN, Number.NaN, Number.NaN]);
@@ -161,7 +161,7 @@ test('it stays as it was, and the first reason is kept', () => {
     const message = nowUs < 3 * S ? 'too many orders' : 'still too many';
     return nowUs < 2 * S ? null : { message, processes: [], gaveUp: true as const };
   };
-  const system = { ...puppets, properties: { sure: { description: '', check } } } as unknown as System;
+  const system = { ...scripted, properties: { sure: { description: '', check } } } as unknown as System;
   const subject = { kind: 'property', name: 'sure' } as const;
   const simulation = new Simulation(
     planOf(system, {
@@ -216,12 +216,12 @@ describe('a property', () => {
     const { firstViolation, lastViolation, holds, sinceUs } = watchOf(simulation, 'no bell rings');
     expect(firstViolation).toMatchObject({
       timeUs: 1_000_001,
-      violation: { message: 'puppet-0 hears a bell', processes: [0] },
-      states: [{ address: 0, name: 'puppet-0', state: { log: ['0.000 start 1', '1.000 do', '1.000 bell 1'] } }],
+      violation: { message: 'peer-0 hears a bell', processes: [0] },
+      states: [{ address: 0, name: 'peer-0', state: { log: ['0.000 start 1', '1.000 do', '1.000 bell 1'] } }],
     });
     // Two starts, an action, then the bell.
     expect(firstViolation?.event).toBe(4);
-    expect(lastViolation?.message).toBe('puppet-1 hears a bell');
+    expect(lastViolation?.message).toBe('peer-1 hears a bell');
     expect([holds, sinceUs]).toEqual([false, 2_000_005]);
     expect(simulation.summary().holdsSinceUs['no bell rings']).toBeNull();
   });
@@ -245,8 +245,8 @@ describe('a property', () => {
   });
 
   test('can read the judge’s state', () => {
-    const system: System<PuppetTypes> = {
-      ...puppets,
+    const system: System<ScriptedTypes> = {
+      ...scripted,
       properties: {
         'little is noted': {
           description: 'Fewer than two things were noted.',
@@ -258,7 +258,7 @@ describe('a property', () => {
           touchedBy: () => false,
         },
       },
-    } as System<PuppetTypes>;
+    } as System<ScriptedTypes>;
     const simulation = run(
       [doing(1 * S, 0, [remark(1)]), doing(2 * S, 1, [remark(2)])],
       { expect: watching('little is noted') },
@@ -269,12 +269,12 @@ describe('a property', () => {
 
   test('reports each change to an observer', () => {
     const heard: unknown[] = [];
-    run([crash(3 * S, 1, S)], { expect: watching('all are up') }, puppets as System<PuppetTypes>, {
+    run([crash(3 * S, 1, S)], { expect: watching('all are up') }, scripted as System<ScriptedTypes>, {
       observer: { property: (...args) => heard.push(args) },
     });
     expect(heard).toEqual([
       ['all are up', true, null],
-      ['all are up', false, 'puppet-1 is not'],
+      ['all are up', false, 'peer-1 is not'],
       ['all are up', true, null],
     ]);
   });
@@ -282,17 +282,17 @@ describe('a property', () => {
   const expecting = (name: string, kind: 'property' | 'metric' = 'property') =>
     [{ text: '', place: null, subject: { kind, name, statistic: null }, requirement: { kind: 'never' } }] as const;
 
-  function ran(story: Story, options: SimulationOptions = {}): Simulation {
-    const run = new Simulation(planFor(story), options);
+  function ran(spec: RunSpec, options: SimulationOptions = {}): Simulation {
+    const run = new Simulation(planFor(spec), options);
     run.run();
     return run;
   }
 
   /** A property that no change of a state touches, with a judge that does not change. */
-  function withProperty(check: (world: World) => unknown, story: Story = {}): Story {
+  function withProperty(check: (world: World) => unknown, spec: RunSpec = {}): RunSpec {
     const properties = { sure: { check, touchedBy: () => false } };
     return {
-      ...story,
+      ...spec,
       system: { properties, judge: { observe: (judged: unknown) => judged } },
       expect: expecting('sure'),
     };
@@ -335,12 +335,12 @@ describe('a property', () => {
   });
 
   test('gives up if it first reads the operations after some were forgotten', () => {
-    const story = withProperty((world) => world.alive(1) || world.ended().length > 0, {
+    const spec = withProperty((world) => world.alive(1) || world.ended().length > 0, {
       workload: [{ operation: 'do', arrivals: { kind: 'every', us: 1 }, count: 2, arguments: { outcome: 'done' } }],
       actions: [at(3, 'crash', 'p1')],
     });
-    expect(ran(story, { keepFirst: 2 }).watches[0].gaveUp).toBeNull();
-    expect(ran(story, { keepFirst: 1 }).watches[0].gaveUp).toEqual({
+    expect(ran(spec, { keepFirst: 2 }).watches[0].gaveUp).toBeNull();
+    expect(ran(spec, { keepFirst: 1 }).watches[0].gaveUp).toEqual({
       timeUs: 3 * MS,
       message: 'its check read the operations only after the run had forgotten some: read them in each check',
     });
@@ -413,7 +413,7 @@ describe('whether a step matters', () => {
   function asked(handle: (state: number) => number) {
     const [touchedBy, watches] = [vi.fn(() => true), vi.fn(() => false)];
     const system = {
-      roles: { puppet: { machine: { start: () => 0, handle } } },
+      roles: { peer: { machine: { start: () => 0, handle } } },
       properties: { sure: { check: () => null, touchedBy } },
       judge: { watches, observe: (judged: unknown) => judged },
       gauges: () => ({}),

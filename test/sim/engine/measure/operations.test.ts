@@ -1,21 +1,28 @@
 import { describe, expect, test } from 'vitest';
 import { type OperationRecord, planOf, Simulation, type TimedAction } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
-import { alarm, doing, type PuppetTypes, puppets, remark, storyOf } from '../../../support/engine/scripted-system.ts';
+import {
+  alarm,
+  doing,
+  inputsOf,
+  remark,
+  type ScriptedTypes,
+  scripted,
+} from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
 const S = 1_000_000;
 
 type Timed = Pick<TimedAction, 'action'> & Partial<TimedAction>;
 
-function run(actions: readonly Timed[], system = puppets, seed = 1): Simulation<PuppetTypes> {
+function run(actions: readonly Timed[], system = scripted, seed = 1): Simulation<ScriptedTypes> {
   const simulation = new Simulation(planOf(system, { seed, durationUs: 10 * S, actions }), { freeze: true });
   simulation.run();
   return simulation;
 }
 
 const done = (id: number, outcome = 'done') =>
-  effect<PuppetTypes>('complete', { target: id, value: { kind: outcome } });
+  effect<ScriptedTypes>('complete', { target: id, value: { kind: outcome } });
 const nap = (atUs: number): Timed => ({
   atUs,
   action: { kind: 'operation', name: 'nap', node: who(0), arguments: {} },
@@ -56,7 +63,7 @@ describe('an operation', () => {
   test('is aborted when its process ends, by a crash, an exit or its host, and only then', () => {
     const ended: (readonly [number, string])[] = [];
     const simulation = new Simulation(
-      planOf(puppets, {
+      planOf(scripted, {
         nodes: 4,
         durationUs: 10 * S,
         actions: [
@@ -84,13 +91,13 @@ describe('an operation', () => {
 
   test('must be completed by its own process', () => {
     expect(() => run([doing(1 * S, 0, []), doing(2 * S, 1, [done(0)])])).toThrow(
-      /puppet-1 completed operation 0, which was issued at another process/,
+      /peer-1 completed operation 0, which was issued at another process/,
     );
   });
 
   test('that is a step is neither recorded nor judged', () => {
     const simulation = run([nap(1 * S), nap(2 * S)]);
-    expect(storyOf(simulation, 0)).toEqual(['1.000 step', '2.000 step']);
+    expect(inputsOf(simulation, 0)).toEqual(['1.000 step', '2.000 step']);
     expect(simulation.history).toEqual([]);
     expect(simulation.judged).toEqual([]);
     expect(simulation.faults.map(({ isFault, changed }) => [isFault, changed])).toEqual([
@@ -103,9 +110,9 @@ describe('an operation', () => {
 describe('the fingerprint', () => {
   const of = (verdict: string, measure: number | undefined) =>
     run([doing(1 * S, 0, [], 'done')], {
-      ...puppets,
+      ...scripted,
       judge: {
-        ...puppets.judge,
+        ...scripted.judge,
         verdict: () => (measure === undefined ? { verdict } : { verdict, measures: { hops: measure } }),
       },
     }).fingerprint;
@@ -153,13 +160,13 @@ describe('the judge', () => {
   test('sees the first state of a process when it starts', () => {
     const seen: unknown[] = [];
     const system = {
-      ...puppets,
+      ...scripted,
       judge: {
-        ...puppets.judge,
-        observe: (...args: Parameters<typeof puppets.judge.observe>) => {
+        ...scripted.judge,
+        observe: (...args: Parameters<typeof scripted.judge.observe>) => {
           const [, observation, world] = args;
           if (observation.kind === 'started') seen.push(world.process(observation.address).state);
-          return puppets.judge.observe(...args);
+          return scripted.judge.observe(...args);
         },
       },
     };

@@ -1,6 +1,6 @@
 /** Messages and files at the limits of the network. `testdata/network.txt` has the transcripts; `-u` rewrites it. */
 import { effect } from '../../../support/engine/effects.ts';
-import { at, constant, does, joins, MS, testStories, UDP } from '../../../support/engine/scripted-runs.ts';
+import { at, constant, does, joins, MS, testTranscripts, UDP } from '../../../support/engine/scripted-runs.ts';
 import { alarm, ask, echo, enter, tell, tellGroup } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
@@ -11,7 +11,7 @@ const silence = (n: number) => ({ kind: 'silence', n }) as const;
 const lines = { access: [{ who: who('all'), up: FAST, down: FAST }] };
 const point = (address: number, x: number, y: number) => ({ who: who(address), point: [x * MS, y * MS] as const });
 
-testStories('./testdata/network.txt', {
+testTranscripts('./testdata/network.txt', {
   'addresses just outside the run have no process': {
     actions: [does(0, 0, tell(-1, 1), tell(2, 2), ask(-1, echo(3)), ask(2, echo(4)))],
   },

@@ -17,10 +17,10 @@ import {
   doing,
   echo,
   enter,
-  type PuppetMessage,
-  type PuppetTypes,
-  puppets,
-  storyOf,
+  inputsOf,
+  type ScriptedMessage,
+  type ScriptedTypes,
+  scripted,
   tell,
   tellGroup,
 } from '../../../support/engine/scripted-system.ts';
@@ -41,8 +41,8 @@ interface Setup {
 function run(
   actions: readonly (Pick<TimedAction, 'action'> & Partial<TimedAction>)[],
   { nodes = 3, perHost = 1, network = {}, seed = 1, bytes }: Setup = {},
-): Simulation<PuppetTypes> {
-  const system = bytes === undefined ? puppets : { ...puppets, messages: messagesOf(bytes) };
+): Simulation<ScriptedTypes> {
+  const system = bytes === undefined ? scripted : { ...scripted, messages: messagesOf(bytes) };
   const simulation = new Simulation(
     planOf(system, { nodes, seed, durationUs: 20 * S, network, actions, settings: { perHost } }),
     { freeze: true },
@@ -52,7 +52,7 @@ function run(
   return simulation;
 }
 
-function messagesOf(bytes: number | (() => number)): MessageTable<PuppetMessage> {
+function messagesOf(bytes: number | (() => number)): MessageTable<ScriptedMessage> {
   const message = { purpose: 'tests', bytes };
   return { echo: message, silence: message, twice: message, quit: message, echoed: message, slowly: message };
 }
@@ -69,10 +69,10 @@ const everyPair = (nodes: number, n = 1) =>
     ),
   );
 /** When each process heard from each other one: `0→1: 0.050`. */
-function arrivals(simulation: Simulation<PuppetTypes>): Record<string, string> {
+function arrivals(simulation: Simulation<ScriptedTypes>): Record<string, string> {
   const found: Record<string, string> = {};
   for (let to = 0; to < simulation.world.size; to++) {
-    for (const line of storyOf(simulation, to)) {
+    for (const line of inputsOf(simulation, to)) {
       const [at, , , , from] = line.split(' ');
       found[`${from}→${to}`] = at;
     }
@@ -86,8 +86,8 @@ describe('datagrams', () => {
       { action: { kind: 'crash', who: who(2), restartAfterUs: null, guard: false } },
       doing(0, 0, [tell(1, 5), tell(2, 6), tell(99, 7), tell(-1, 8), tell(0, 9)]),
     ]);
-    expect(storyOf(simulation, 0)).toEqual(['0.000 echo 9 from 0']);
-    expect(storyOf(simulation, 1)).toEqual(['0.050 echo 5 from 0']);
+    expect(inputsOf(simulation, 0)).toEqual(['0.000 echo 9 from 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['0.050 echo 5 from 0']);
     expect(simulation.counters.droppedBy).toMatchObject({ dead: 1, unknown: 2, lost: 0 });
   });
 
@@ -100,11 +100,11 @@ describe('datagrams', () => {
     expect(Math.abs(counters.droppedBy.lost - 400)).toBeLessThan(3.3 * Math.sqrt(2000 * 0.2 * 0.8));
     expect(Math.abs(counters.duplicated - 200)).toBeLessThan(3.3 * Math.sqrt(2000 * 0.1 * 0.9));
     expect(counters.delivered).toBe(2000 - counters.droppedBy.lost + counters.duplicated);
-    const order = storyOf(simulation, 1).map((line) => Number(line.split(' ')[2]));
+    const order = inputsOf(simulation, 1).map((line) => Number(line.split(' ')[2]));
     const overtaken = order.filter((n, i) => i > 0 && n < order[i - 1]).length;
     // Exponential delays: each neighbour overtakes with probability one half.
     expect(overtaken / order.length).toBeGreaterThan(0.4);
-    const delays = storyOf(simulation, 1).map((line) => Number(line.split(' ')[0]));
+    const delays = inputsOf(simulation, 1).map((line) => Number(line.split(' ')[0]));
     expect(Math.abs(mean(delays) - 0.05)).toBeLessThan(confidence(delays));
   });
 
@@ -116,7 +116,7 @@ describe('datagrams', () => {
         Array.from({ length: 50 }, (_, i) => tell(1, i)),
       ),
     ]);
-    expect(storyOf(simulation, 1)).toEqual(Array.from({ length: 50 }, (_, i) => `0.050 echo ${i} from 0`));
+    expect(inputsOf(simulation, 1)).toEqual(Array.from({ length: 50 }, (_, i) => `0.050 echo ${i} from 0`));
   });
 
   test('between processes on one host have no loss, no partition and their own latency', () => {
@@ -129,7 +129,7 @@ describe('datagrams', () => {
       ],
       { perHost: 2, network: { loss: 0.999, localLatency: constant(3 * MS) } },
     );
-    expect(storyOf(simulation, 1)).toEqual(['0.003 echo 1 from 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['0.003 echo 1 from 0']);
     expect(simulation.counters.droppedBy.cut).toBe(1);
   });
 });
@@ -142,9 +142,9 @@ describe('multicast', () => {
       doing(1 * S, 0, [tellGroup('room', 7)]),
       doing(2 * S, 1, [tellGroup('room', 8), tellGroup('nowhere', 9)]),
     ]);
-    expect(storyOf(simulation, 0)).toEqual(['1.000 echo 7 from 0 in room', '2.050 echo 8 from 1 in room']);
-    expect(storyOf(simulation, 1)).toEqual([]);
-    expect(storyOf(simulation, 2)).toEqual(['1.050 echo 7 from 0 in room', '2.050 echo 8 from 1 in room']);
+    expect(inputsOf(simulation, 0)).toEqual(['1.000 echo 7 from 0 in room', '2.050 echo 8 from 1 in room']);
+    expect(inputsOf(simulation, 1)).toEqual([]);
+    expect(inputsOf(simulation, 2)).toEqual(['1.050 echo 7 from 0 in room', '2.050 echo 8 from 1 in room']);
     expect(simulation.counters.sent).toBe(4);
   });
 
@@ -160,9 +160,9 @@ describe('multicast', () => {
       ],
       { nodes: 5 },
     );
-    expect(storyOf(simulation, 0)).toEqual(['2.050 echo 7 from 4 in room', '2.050 echo 8 from 4 in other']);
-    expect(storyOf(simulation, 1)).toEqual(['2.050 echo 8 from 4 in other']);
-    expect(storyOf(simulation, 2)).toEqual([]);
+    expect(inputsOf(simulation, 0)).toEqual(['2.050 echo 7 from 4 in room', '2.050 echo 8 from 4 in other']);
+    expect(inputsOf(simulation, 1)).toEqual(['2.050 echo 8 from 4 in other']);
+    expect(inputsOf(simulation, 2)).toEqual([]);
     expect(simulation.counters.sent).toBe(4);
   });
 
@@ -175,7 +175,7 @@ describe('multicast', () => {
       ],
       { nodes, network: { loss: 0.25, duplicate: 0.25 } },
     );
-    const heard = Array.from({ length: nodes }, (_, node) => storyOf(simulation, node).length);
+    const heard = Array.from({ length: nodes }, (_, node) => inputsOf(simulation, node).length);
     expect(heard[0]).toBe(1);
     const times = (count: number) => heard.slice(1).filter((n) => n === count).length / (nodes - 1);
     // Lost and not doubled; got once (lost but doubled, or neither); got twice.
@@ -217,8 +217,8 @@ describe('links', () => {
       ],
       { network: { regions } },
     );
-    expect(storyOf(simulation, 0)).toEqual(['1.030 echo 1 from 3']);
-    expect(storyOf(simulation, 3)).toEqual(['1.020 echo 2 from 0']);
+    expect(inputsOf(simulation, 0)).toEqual(['1.030 echo 1 from 3']);
+    expect(inputsOf(simulation, 3)).toEqual(['1.020 echo 2 from 0']);
   });
 
   test('in the region `rest` belong to processes without a region, and later lines win', () => {
@@ -253,7 +253,7 @@ describe('links', () => {
     ];
     const simulation = run(everyPair(3), { network: { links } });
     expect(arrivals(simulation)).toEqual({ '0→1': '0.020', '0→2': '0.020', '2→0': '0.010' });
-    expect(storyOf(simulation, 2)).toHaveLength(2);
+    expect(inputsOf(simulation, 2)).toHaveLength(2);
   });
 
   test('`rest` in a rule means all processes that its other end does not name', () => {
@@ -269,7 +269,7 @@ describe('links', () => {
 
   test('`any` in a rule is drawn once, and does not change with new processes', () => {
     const links = [rule(any(1), who('all'), { loss: 1 })];
-    const silent = (simulation: Simulation<PuppetTypes>) =>
+    const silent = (simulation: Simulation<ScriptedTypes>) =>
       [0, 1, 2, 3].filter((from) => !Object.keys(arrivals(simulation)).some((pair) => pair.startsWith(`${from}→`)));
     const found = new Set<number>();
     for (let seed = 1; seed <= 8; seed++) {
@@ -289,9 +289,9 @@ describe('links', () => {
       network: { bandwidth: 1_000_000 },
       bytes: 1250,
     });
-    expect(storyOf(simulation, 1)).toEqual(['0.060 echo 1 from 0', '0.070 echo 2 from 0', '0.080 echo 4 from 0']);
-    expect(storyOf(simulation, 2)).toEqual(['0.060 echo 3 from 0']);
-    expect(storyOf(simulation, 0)).toEqual(['0.060 echo 5 from 1']);
+    expect(inputsOf(simulation, 1)).toEqual(['0.060 echo 1 from 0', '0.070 echo 2 from 0', '0.080 echo 4 from 0']);
+    expect(inputsOf(simulation, 2)).toEqual(['0.060 echo 3 from 0']);
+    expect(inputsOf(simulation, 0)).toEqual(['0.060 echo 5 from 1']);
   });
 
   test('become free again, and requests use bandwidth too', () => {
@@ -299,13 +299,13 @@ describe('links', () => {
       network: { bandwidth: 1_000_000 },
       bytes: 1250,
     });
-    expect(storyOf(simulation, 1)).toEqual([
+    expect(inputsOf(simulation, 1)).toEqual([
       '0.060 echo 1 from 0',
       // Connection set-up has no bytes of its own but waits its turn: 10 + 50 + 50, then 10 + 50.
       '0.170 asked to echo 2 by 0',
       '1.060 echo 3 from 0',
     ]);
-    expect(storyOf(simulation, 0)).toEqual(['0.230 echoed 2 for 2 from 1']);
+    expect(inputsOf(simulation, 0)).toEqual(['0.230 echoed 2 for 2 from 1']);
     // Two datagrams, a request and its reply.
     expect(simulation.counters.bytes).toBe(4 * 1250);
   });
@@ -330,15 +330,15 @@ describe('lock-step rounds', () => {
       ],
       { network: inRounds },
     );
-    expect(storyOf(simulation, 0)).toEqual(['0.030 echo 5 from 1', '0.100 alarm 1', '0.100 alarm 2', '0.200 alarm 3']);
-    expect(storyOf(simulation, 1)).toEqual(['0.200 alarm 4']);
+    expect(inputsOf(simulation, 0)).toEqual(['0.030 echo 5 from 1', '0.100 alarm 1', '0.100 alarm 2', '0.200 alarm 3']);
+    expect(inputsOf(simulation, 1)).toEqual(['0.200 alarm 4']);
   });
 
   test('all timers of a round fire before the messages that they cause', () => {
-    // Each puppet is asked at once by all the others when their timers fire: no puppet hears of it before its own timer has fired.
+    // Each process is asked at once by all the others when their timers fire: no process hears of it before its own timer has fired.
     const order: string[] = [];
     const simulation = new Simulation(
-      planOf(puppets, {
+      planOf(scripted, {
         nodes: 5,
         durationUs: S,
         network: inRounds,
@@ -387,8 +387,8 @@ describe('lock-step rounds', () => {
       ],
       { perHost: 2, network },
     );
-    expect(storyOf(simulation, 1)).toEqual(['0.000 echo 1 from 0']);
-    expect(storyOf(simulation, 2)).toEqual([
+    expect(inputsOf(simulation, 1)).toEqual(['0.000 echo 1 from 0']);
+    expect(inputsOf(simulation, 2)).toEqual([
       '0.000 echo 2 from 0',
       '0.000 asked to echo 3 by 0',
       '1.030 echo 4 from 0',

@@ -2,15 +2,15 @@
 import { describe, expect, test } from 'vitest';
 import { type ObservedDrop, type ObservedEvent, Simulation } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
-import { at, constant, does, MS, planFor, type Story, UDP } from '../../../support/engine/scripted-runs.ts';
+import { at, constant, does, MS, planFor, type RunSpec, UDP } from '../../../support/engine/scripted-runs.ts';
 import { ask, echo, tell } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
 const FAST = 8_000_000;
 
-function watched(story: Story) {
+function watched(spec: RunSpec) {
   const [events, drops] = [[] as ObservedEvent[], [] as ObservedDrop[]];
-  const run = new Simulation(planFor(story), {
+  const run = new Simulation(planFor(spec), {
     observer: { event: (event) => events.push(event), dropped: (drop) => drops.push(drop) },
   });
   run.run();
@@ -42,7 +42,7 @@ describe('a request and its reply', () => {
   const distances = { kind: 'matrix', size: 2, delaysUs: new Uint32Array([0, 5_000, 7_000, 0]) } as const;
   const access = [{ who: who('all'), up: FAST, down: FAST }];
 
-  test.each<[string, number, Story['network'], readonly number[]]>([
+  test.each<[string, number, RunSpec['network'], readonly number[]]>([
     ['a link', 1_000, { bandwidth: FAST }, [51_000, 102_000]],
     ['a link', 10_000, { bandwidth: FAST }, [60_000, 120_000]],
     ['a long link', 1_000, { bandwidth: FAST, distances }, [56_000, 114_000]],

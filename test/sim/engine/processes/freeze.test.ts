@@ -1,20 +1,28 @@
 import { describe, expect, test } from 'vitest';
 import { deepFreeze, freezeAndCheck } from '../../../../sim/engine/processes/freeze.ts';
 import { type Machine, planOf, Simulation, type System, type TimedAction } from '../../../../sim/index.ts';
-import { ask, doing, echo, type PuppetTypes, puppets, remark, tell } from '../../../support/engine/scripted-system.ts';
+import {
+  ask,
+  doing,
+  echo,
+  remark,
+  type ScriptedTypes,
+  scripted,
+  tell,
+} from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
 const S = 1_000_000;
 
-type PuppetMachine = Machine<PuppetTypes>;
+type PuppetMachine = Machine<ScriptedTypes>;
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-const honest = puppets.roles.puppet.machine as PuppetMachine;
+const honest = scripted.roles.peer.machine as PuppetMachine;
 
-/** The puppets with another machine. */
-function withMachine(machine: PuppetMachine): System<PuppetTypes> {
+/** The processes with another machine. */
+function withMachine(machine: PuppetMachine): System<ScriptedTypes> {
   const role = { description: 'Breaks a rule.', machine };
-  return { ...puppets, roles: { puppet: role, extra: role } } as System<PuppetTypes>;
+  return { ...scripted, roles: { peer: role, extra: role } } as System<ScriptedTypes>;
 }
 
 /** Made again for each run: one that freezes leaves them frozen. */
@@ -24,7 +32,7 @@ const actions = (): readonly (Pick<TimedAction, 'action'> & Partial<TimedAction>
   doing(3 * S, 0, [tell(1, 3)]),
 ];
 
-function run(system: System<PuppetTypes>, freeze: boolean): Simulation<PuppetTypes> {
+function run(system: System<ScriptedTypes>, freeze: boolean): Simulation<ScriptedTypes> {
   const simulation = new Simulation(planOf(system, { durationUs: 5 * S, actions: actions() }), { freeze });
   simulation.run();
   return simulation;
@@ -83,28 +91,28 @@ describe('a machine that changes', () => {
   for (const [what, machine] of Object.entries(culprits)) {
     test(`${what} is caught`, () => {
       const system = withMachine(machine);
-      expect(() => run(system, true)).toThrow(/puppet-\d threw on \w+: Cannot .*event \d+/);
+      expect(() => run(system, true)).toThrow(/peer-\d threw on \w+: Cannot .*event \d+/);
       // Nothing is checked unless the run asks for it.
       expect(() => run(system, false)).not.toThrow();
     });
   }
 
   test('nothing is accepted', () => {
-    expect(run(withMachine(honest), true).fingerprint).toBe(run(puppets as System<PuppetTypes>, false).fingerprint);
+    expect(run(withMachine(honest), true).fingerprint).toBe(run(scripted as System<ScriptedTypes>, false).fingerprint);
   });
 });
 
 test('a judge that changes its own past is caught', () => {
   const system = {
-    ...puppets,
+    ...scripted,
     judge: {
-      ...puppets.judge,
+      ...scripted.judge,
       observe: (seen: string[]) => {
         seen.push('more');
         return seen;
       },
     },
-  } as unknown as System<PuppetTypes>;
+  } as unknown as System<ScriptedTypes>;
   expect(() => run(system, true)).toThrow(/the judge threw: Cannot add property/);
 });
 

@@ -1,14 +1,14 @@
 /** In some systems processes come back after they have left. */
 import { expect, test } from 'vitest';
 import { type Action, planOf, Simulation, type System } from '../../../../sim/index.ts';
-import { puppets } from '../../../support/engine/scripted-system.ts';
+import { scripted } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
 const S = 1_000_000;
 const leave: Action = { kind: 'leave', who: who(0), guard: false };
 
 function statuses(returns: boolean, ...actions: readonly Action[]): readonly string[] {
-  const system = { ...puppets, membership: { ...puppets.membership, returns } } as unknown as System;
+  const system = { ...scripted, membership: { ...scripted.membership, returns } } as unknown as System;
   const simulation = new Simulation(
     planOf(system, {
       durationUs: 20 * S,
@@ -31,20 +31,20 @@ test('a restart brings back a process that has left, if the system says so', () 
 
 test('a join can bring one back too, unless its host is down', () => {
   const join: Action = { kind: 'join', arguments: {}, count: 1 };
-  const again = { role: 'puppet', name: null, host: null, boot: 'again', again: 0 };
-  const system = { ...puppets, membership: { ...puppets.membership, join: () => again } } as unknown as System;
+  const again = { role: 'peer', name: null, host: null, boot: 'again', again: 0 };
+  const system = { ...scripted, membership: { ...scripted.membership, join: () => again } } as unknown as System;
   const simulation = new Simulation(planOf(system));
   expect(simulation.inject(join, 'join')).toMatchObject({ changed: 1, why: null });
   expect(simulation.world.process(0)).toMatchObject({ status: 'up', incarnation: 2, boot: 'again' });
   simulation.inject({ kind: 'crashHost', who: who(0), restartAfterUs: null }, 'crash');
-  expect(simulation.inject(join, 'join')).toMatchObject({ changed: 0, why: 'host puppet-0 is down' });
+  expect(simulation.inject(join, 'join')).toMatchObject({ changed: 0, why: 'host peer-0 is down' });
 });
 
 test('a system without groups has nothing to scale', () => {
-  const { scale: _, ...membership } = puppets.membership;
-  const simulation = new Simulation(planOf({ ...puppets, membership } as unknown as System));
+  const { scale: _, ...membership } = scripted.membership;
+  const simulation = new Simulation(planOf({ ...scripted, membership } as unknown as System));
   const tally = simulation.inject({ kind: 'scale', group: 'a', size: 3 }, 'scale');
-  expect(tally).toMatchObject({ changed: 0, why: 'the system puppets has no groups to scale' });
+  expect(tally).toMatchObject({ changed: 0, why: 'the system scripted has no groups to scale' });
 });
 
 test('the start of a host brings back only those that crashed with it', () => {

@@ -14,11 +14,11 @@ import {
   ask,
   doing,
   echo,
+  inputsOf,
   logOf,
-  type PuppetTypes,
-  puppets,
   remark,
-  storyOf,
+  type ScriptedTypes,
+  scripted,
   tell,
 } from '../../../support/engine/scripted-system.ts';
 import { any, who } from '../../../support/engine/selectors.ts';
@@ -38,9 +38,9 @@ type Timed = Pick<TimedAction, 'action'> & Partial<TimedAction>;
 function run(
   actions: readonly Timed[],
   { nodes = 3, perHost = 1, supervise = [], seed = 1 }: Setup = {},
-): Simulation<PuppetTypes> {
+): Simulation<ScriptedTypes> {
   const simulation = new Simulation(
-    planOf(puppets, { nodes, seed, durationUs: 20 * S, actions, supervise, settings: { perHost } }),
+    planOf(scripted, { nodes, seed, durationUs: 20 * S, actions, supervise, settings: { perHost } }),
     { freeze: true },
   );
   simulation.run();
@@ -55,7 +55,7 @@ const crash = (names: Selector, restartAfterUs: number | null = null): Action =>
   restartAfterUs,
   guard: false,
 });
-const statusOf = (simulation: Simulation<PuppetTypes>, address: number) => {
+const statusOf = (simulation: Simulation<ScriptedTypes>, address: number) => {
   const { status, incarnation, startedAtUs } = simulation.world.process(address);
   return `${status} ${incarnation} ${startedAtUs / S}`;
 };
@@ -74,7 +74,7 @@ describe('a crash', () => {
   test('keeps the final state visible', () => {
     const simulation = run([doing(0, 0, [alarm(1, 500 * MS)]), at(1, crash(who(0)))]);
     expect(statusOf(simulation, 0)).toBe('down 1 0');
-    expect(storyOf(simulation, 0)).toEqual(['0.500 alarm 1']);
+    expect(inputsOf(simulation, 0)).toEqual(['0.500 alarm 1']);
     expect(simulation.timersOf(0)).toEqual([]);
     expect(simulation.requestsOf(0)).toEqual([]);
     expect(simulation.world.alive(0)).toBe(false);
@@ -131,23 +131,23 @@ describe('an exit', () => {
       doing(3 * S, 1, [tell(0, 5), ask(0, echo(6))]),
     ]);
     expect(statusOf(simulation, 0)).toBe('gone 1 0');
-    expect(storyOf(simulation, 0)).toEqual([]);
-    expect(storyOf(simulation, 1)).toEqual(['1.050 echo 7 from 0', '3.100 refused of 6 to 0']);
+    expect(inputsOf(simulation, 0)).toEqual([]);
+    expect(inputsOf(simulation, 1)).toEqual(['1.050 echo 7 from 0', '3.100 refused of 6 to 0']);
     expect(simulation.history[0].status).toBe('aborted');
     expect(simulation.history[1]).toMatchObject({ status: 'completed', judgement: { verdict: 'correct' } });
     expect(simulation.judged).toContain('1.000 0 noted 3');
     expect(simulation.faults[2]).toMatchObject({
       label: 'restart 0',
       changed: 0,
-      why: 'puppet-0 was not down but gone',
+      why: 'peer-0 was not down but gone',
     });
   });
 
   test('in the first step removes the process’s timers and requests', () => {
-    const shy: typeof puppets = {
-      ...puppets,
+    const shy: typeof scripted = {
+      ...scripted,
       roles: {
-        ...puppets.roles,
+        ...scripted.roles,
         extra: {
           description: 'Goes as soon as it has come.',
           machine: {
@@ -156,7 +156,7 @@ describe('an exit', () => {
               ctx.exit();
               return { log: [] };
             },
-            handle: puppets.roles.puppet.machine.handle,
+            handle: scripted.roles.peer.machine.handle,
           },
         },
       },
@@ -169,7 +169,7 @@ describe('an exit', () => {
     );
     simulation.run();
     expect(statusOf(simulation, 2)).toBe('gone 1 1');
-    expect(storyOf(simulation, 0)).toEqual(['1.050 echo 1 from 2']);
+    expect(inputsOf(simulation, 0)).toEqual(['1.050 echo 1 from 2']);
     expect(simulation.judged).toEqual(['1.000 2 started', '1.000 2 gone']);
     expect(simulation.history).toEqual([]);
   });
@@ -178,7 +178,7 @@ describe('an exit', () => {
 describe('a request to leave', () => {
   test('reaches the process, which then exits', () => {
     const simulation = run([at(1, { kind: 'leave', who: who(0), guard: false })]);
-    expect(storyOf(simulation, 0)).toEqual(['1.000 leave']);
+    expect(inputsOf(simulation, 0)).toEqual(['1.000 leave']);
     expect(statusOf(simulation, 0)).toBe('gone 1 0');
     expect(simulation.judged).toEqual(['1.000 0 gone']);
   });
@@ -188,7 +188,7 @@ describe('a request to leave', () => {
       at(1, { kind: 'pause', who: who(0), forUs: 2 * S }),
       at(2, { kind: 'leave', who: who(0), guard: false }),
     ]);
-    expect(storyOf(simulation, 0)).toEqual(['3.000 leave']);
+    expect(inputsOf(simulation, 0)).toEqual(['3.000 leave']);
   });
 });
 
@@ -204,7 +204,7 @@ describe('a host', () => {
     );
     expect(logOf(simulation, 0)).toEqual(['4.000 start 2']);
     expect(logOf(simulation, 1)).toEqual(['4.000 start 2']);
-    expect(storyOf(simulation, 2)).toEqual(['2.500 timeout of 7 to 1']);
+    expect(inputsOf(simulation, 2)).toEqual(['2.500 timeout of 7 to 1']);
     expect(logOf(simulation, 3)).toEqual(['0.000 start 1']);
   });
 
@@ -258,7 +258,7 @@ describe('a host', () => {
     expect(logOf(simulation, 0)).toEqual(['2.500 start 2']);
     expect(statusOf(simulation, 0)).toBe('up 2 2.5');
     expect(simulation.counters.droppedBy.dead).toBe(2);
-    expect(storyOf(simulation, 1)).toEqual(['2.000 timeout of 2 to 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['2.000 timeout of 2 to 0']);
   });
 
   test('can get a new process', () => {
@@ -270,11 +270,11 @@ describe('a host', () => {
       ],
       { perHost: 2 },
     );
-    expect(storyOf(simulation, 0)).toEqual(['2.000 echo 1 from 3']);
+    expect(inputsOf(simulation, 0)).toEqual(['2.000 echo 1 from 3']);
     expect(statusOf(simulation, 3)).toBe('down 1 1');
     expect(simulation.world.process(3)).toMatchObject({ name: 'guest', host: 'host-0', role: 'extra' });
     expect(simulation.world.named('guest')?.address).toBe(3);
-    expect(simulation.world.named('puppet-0')?.address).toBe(0);
+    expect(simulation.world.named('peer-0')?.address).toBe(0);
     expect(simulation.world.named('nobody')).toBeUndefined();
   });
 });
@@ -287,7 +287,7 @@ describe('a pause', () => {
       doing(1.2 * S, 1, [tell(0, 4), ask(0, echo(5), 5 * S)]),
       doing(1.3 * S, 0, [], 'done'),
     ]);
-    expect(storyOf(simulation, 0)).toEqual([
+    expect(inputsOf(simulation, 0)).toEqual([
       '3.000 echoed 3 for 3 from 2',
       '3.000 alarm 2',
       '3.000 echo 4 from 1',
@@ -295,7 +295,7 @@ describe('a pause', () => {
       '3.000 alarm 1',
     ]);
     expect(simulation.history[2]).toMatchObject({ startUs: 1.3 * S, endUs: 3 * S, status: 'completed' });
-    expect(storyOf(simulation, 1)).toEqual(['3.050 echoed 5 for 5 from 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['3.050 echoed 5 for 5 from 0']);
   });
 
   test('delivers waiting inputs before those that arrive when it ends', () => {
@@ -325,7 +325,7 @@ describe('a pause', () => {
       at(2, { kind: 'pause', who: who(0), forUs: S }),
       doing(2 * S, 1, [tell(0, 3)]),
     ]);
-    expect(storyOf(simulation, 0)).toEqual(['3.000 echo 1 from 1', '3.000 echo 2 from 1', '3.000 echo 3 from 1']);
+    expect(inputsOf(simulation, 0)).toEqual(['3.000 echo 1 from 1', '3.000 echo 2 from 1', '3.000 echo 3 from 1']);
   });
 
   test('is not ended by the end of an earlier pause', () => {
@@ -335,7 +335,7 @@ describe('a pause', () => {
       at(3, { kind: 'pause', who: who(0), forUs: 3 * S }),
       doing(3.5 * S, 1, [tell(0, 1)]),
     ]);
-    expect(storyOf(simulation, 0)).toEqual(['6.000 echo 1 from 1']);
+    expect(inputsOf(simulation, 0)).toEqual(['6.000 echo 1 from 1']);
   });
 
   test('does not let a timer fire that is cancelled or moved afterwards', () => {
@@ -345,14 +345,14 @@ describe('a pause', () => {
       // Waits before the timers, and is let go before them.
       doing(1.1 * S, 0, [effect('cancelTimer', { name: 'alarm', target: 1 }), alarm(2, S)]),
     ]);
-    expect(storyOf(simulation, 0)).toEqual(['3.000 alarm 3', '4.000 alarm 2']);
+    expect(inputsOf(simulation, 0)).toEqual(['3.000 alarm 3', '4.000 alarm 2']);
   });
 
   test('leaves a process live for judges and selectors', () => {
     const simulation = run([at(1, { kind: 'pause', who: who(0), forUs: null }), doing(2 * S, 1, [ask(0, echo(1))])]);
     expect(statusOf(simulation, 0)).toBe('paused 1 0');
     expect(simulation.world.alive(0)).toBe(true);
-    expect(storyOf(simulation, 1)).toEqual(['3.000 timeout of 1 to 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['3.000 timeout of 1 to 0']);
     expect(simulation.countInFlight()).toBe(1);
   });
 });
@@ -369,12 +369,12 @@ describe('timers', () => {
         effect('cancelTimer', { name: 'alarm', target: 5 }),
       ]),
     ]);
-    expect(storyOf(simulation, 0)).toEqual(['0.200 alarm 2', '0.250 bell 1', '0.300 alarm 1']);
+    expect(inputsOf(simulation, 0)).toEqual(['0.200 alarm 2', '0.250 bell 1', '0.300 alarm 1']);
   });
 
   test('are listed, soonest first', () => {
     const simulation = new Simulation(
-      planOf(puppets, { actions: [doing(0, 0, [alarm(1, 900), alarm(2, 300), alarm(3, 900), alarm(4, 0)])] }),
+      planOf(scripted, { actions: [doing(0, 0, [alarm(1, 900), alarm(2, 300), alarm(3, 900), alarm(4, 0)])] }),
     );
     simulation.step();
     expect(simulation.timersOf(0).map(({ id, firesAtUs }) => [id, firesAtUs])).toEqual([
@@ -399,19 +399,19 @@ describe('names', () => {
   });
 
   test('an error names its event, time and seed', () => {
-    expect(() => run([at(1, { kind: 'join', arguments: { name: 'puppet-0' }, count: 1 })])).toThrow(
+    expect(() => run([at(1, { kind: 'join', arguments: { name: 'peer-0' }, count: 1 })])).toThrow(
       /event \d+, at 1000000 us, seed 1/,
     );
   });
 
   test('an error of a machine does so too', () => {
     const broken = {
-      ...puppets,
+      ...scripted,
       roles: {
-        puppet: {
+        peer: {
           description: 'Fails at its first input.',
           machine: {
-            ...puppets.roles.puppet.machine,
+            ...scripted.roles.peer.machine,
             handle: () => {
               throw new TypeError('no such finger');
             },
@@ -420,6 +420,6 @@ describe('names', () => {
       },
     };
     const simulation = new Simulation(planOf(broken, { seed: 'tuesday', actions: [doing(S, 1, [])] }));
-    expect(() => simulation.run()).toThrow(/puppet-1.*no such finger.*event \d+, at 1000000 us, seed tuesday/);
+    expect(() => simulation.run()).toThrow(/peer-1.*no such finger.*event \d+, at 1000000 us, seed tuesday/);
   });
 });

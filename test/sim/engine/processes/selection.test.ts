@@ -7,11 +7,11 @@ import type { Engine } from '../../../../sim/engine/engine.ts';
 import { drawAny, matches, resolve, resolveSides } from '../../../../sim/engine/processes/selection.ts';
 import { planOf, type Selector, Simulation } from '../../../../sim/index.ts';
 import { Streams } from '../../../../sim/random/streams.ts';
-import { puppets } from '../../../support/engine/scripted-system.ts';
+import { scripted } from '../../../support/engine/scripted-system.ts';
 import { any, who } from '../../../support/engine/selectors.ts';
 
-/** Six puppets on three hosts; the last one is down. */
-const simulation = new Simulation(planOf(puppets, { nodes: 6, settings: { perHost: 2 } }));
+/** Six processes on three hosts; the last one is down. */
+const simulation = new Simulation(planOf(scripted, { nodes: 6, settings: { perHost: 2 } }));
 simulation.inject({ kind: 'crash', who: who(5), restartAfterUs: null, guard: false }, 'crash');
 // The simulation keeps its engine to itself.
 const population = (simulation as unknown as { engine: Engine }).engine.members;
@@ -19,11 +19,11 @@ const { processes } = population;
 const random = () => new Streams('1').faults;
 
 test.each<[string, Selector, readonly number[]]>([
-  ['a name', who('puppet-2'), [2]],
+  ['a name', who('peer-2'), [2]],
   ['a host', who('host-1'), [2, 3]],
   ['an address', who(4), [4]],
   ['an address that no process has', who(6), []],
-  ['a role', who('puppet'), [0, 1, 2, 3, 4, 5]],
+  ['a role', who('peer'), [0, 1, 2, 3, 4, 5]],
   ['a range', [{ kind: 'range', from: 4, to: 9 }], [4, 5]],
   ['all', who('all'), [0, 1, 2, 3, 4, 5]],
   ['several, once', [...who(3, 'host-1'), ...who(0)], [0, 2, 3]],

@@ -13,7 +13,7 @@ describe('a packet waits for the access line of its receiver', () => {
       if (ctx.self === 0) ctx.send(1, echo(1_000));
       return null;
     };
-    const roles = { puppet: { machine: { start } } };
+    const roles = { peer: { machine: { start } } };
     expect(new Simulation(planFor({ network, system: { roles } })).nextEventUs).toBe(51 * MS);
   });
 

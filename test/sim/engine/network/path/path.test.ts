@@ -7,9 +7,9 @@ import {
   ask,
   doing,
   echo,
-  type PuppetTypes,
-  puppets,
-  storyOf,
+  inputsOf,
+  type ScriptedTypes,
+  scripted,
   tell,
 } from '../../../../support/engine/scripted-system.ts';
 import { who } from '../../../../support/engine/selectors.ts';
@@ -30,8 +30,8 @@ function run(actions: readonly (Pick<TimedAction, 'action'> & Partial<TimedActio
   const message = { purpose: 'tests', bytes: 1250 };
   const messages = { echo: message, silence: message, twice: message, quit: message, echoed: message, slowly: message };
   const arrivals: Arrival[] = [];
-  const plan = planOf({ ...puppets, messages }, { nodes: 8, durationUs: 600 * S, network, actions });
-  const simulation: Simulation<PuppetTypes> = new Simulation(plan, {
+  const plan = planOf({ ...scripted, messages }, { nodes: 8, durationUs: 600 * S, network, actions });
+  const simulation: Simulation<ScriptedTypes> = new Simulation(plan, {
     observer: {
       event({ kind, process, peer, bornUs, timeUs }) {
         if (kind === 'datagram') arrivals.push({ from: peer, to: process, sentUs: bornUs, us: timeUs });
@@ -98,12 +98,12 @@ describe('an access line', () => {
       ],
     });
     // Ten milliseconds for the line of each host, and fifty between them.
-    expect([1, 2, 3].map((to) => storyOf(simulation, to))).toEqual([
+    expect([1, 2, 3].map((to) => inputsOf(simulation, to))).toEqual([
       ['0.070 echo 1 from 0'],
       ['0.080 echo 2 from 0'],
       ['0.090 echo 3 from 0'],
     ]);
-    expect(storyOf(simulation, 0)).toEqual(['0.080 echo 4 from 1']);
+    expect(inputsOf(simulation, 0)).toEqual(['0.080 echo 4 from 1']);
   });
 
   test('serves packets in the order in which they arrive, like a queue with one server', () => {
@@ -152,29 +152,29 @@ describe('a host behind a NAT', () => {
       ],
       { nat },
     );
-    expect(storyOf(simulation, 0)).toEqual(['1.050 echo 2 from 1']);
-    expect(storyOf(simulation, 1)).toEqual(['2.050 echo 3 from 0']);
+    expect(inputsOf(simulation, 0)).toEqual(['1.050 echo 2 from 1']);
+    expect(inputsOf(simulation, 1)).toEqual(['2.050 echo 3 from 0']);
     expect(simulation.counters.droppedBy.nat).toBe(3);
   });
 
   test('reaches another one if both send at about the same time (hole punching)', () => {
     const sends = [doing(0, 0, [tell(1, 1)]), doing(0.02 * S, 1, [tell(0, 2)])];
     const { simulation } = run(sends, { nat: { ...nat, who: who(0, 1) } });
-    expect(storyOf(simulation, 1)).toEqual(['0.050 echo 1 from 0']);
-    expect(storyOf(simulation, 0)).toEqual(['0.070 echo 2 from 1']);
+    expect(inputsOf(simulation, 1)).toEqual(['0.050 echo 1 from 0']);
+    expect(inputsOf(simulation, 0)).toEqual(['0.070 echo 2 from 1']);
   });
 
   test('does not get a packet that is sent before the time-out, and arrives after it', () => {
     const { simulation } = run([doing(0, 1, [tell(0, 1)]), doing(1.96 * S, 0, [tell(1, 2)])], { nat });
-    expect(storyOf(simulation, 1)).toEqual([]);
+    expect(inputsOf(simulation, 1)).toEqual([]);
   });
 
   test('before 0.5.0, does not get a packet that is sent before the NAT opens', () => {
     const actions = [doing(0, 0, [tell(1, 1)]), doing(0.02 * S, 1, [tell(0, 2)])];
-    const plan = planOf(puppets, { actions, network: { nat } });
+    const plan = planOf(scripted, { actions, network: { nat } });
     const simulation = new Simulation({ ...plan, uncorrected: ['natDecidesAtArrival'] });
     simulation.run();
-    expect(storyOf(simulation, 1)).toEqual([]);
+    expect(inputsOf(simulation, 1)).toEqual([]);
   });
 
   test('can ask others. Their requests time out, unless it contacts them meanwhile', () => {
@@ -187,8 +187,8 @@ describe('a host behind a NAT', () => {
       ],
       { nat },
     );
-    expect(storyOf(simulation, 1)).toEqual(['0.200 echoed 1 for 1 from 0', '5.350 asked to echo 3 by 3']);
-    expect(storyOf(simulation, 2)).toEqual(['6.000 timeout of 2 to 1']);
+    expect(inputsOf(simulation, 1)).toEqual(['0.200 echoed 1 for 1 from 0', '5.350 asked to echo 3 by 3']);
+    expect(inputsOf(simulation, 2)).toEqual(['6.000 timeout of 2 to 1']);
   });
 });
 

@@ -7,9 +7,9 @@ import {
   ask,
   doing,
   echo,
-  type PuppetTypes,
-  puppets,
-  storyOf,
+  inputsOf,
+  type ScriptedTypes,
+  scripted,
   tell,
 } from '../../../../support/engine/scripted-system.ts';
 import { who } from '../../../../support/engine/selectors.ts';
@@ -21,10 +21,10 @@ const Mbit = 1_000_000;
 function run(actions: readonly (Pick<TimedAction, 'action'> & Partial<TimedAction>)[], network: Partial<NetworkPlan>) {
   const small = { purpose: 'tests', bytes: 100 };
   const messages = { echo: small, silence: small, twice: small, quit: small, echoed: { ...small, bytes: 1_000_000 } };
-  const system = { ...puppets, messages: { ...messages, slowly: { ...small, bytes: 1_000_000 } } };
+  const system = { ...scripted, messages: { ...messages, slowly: { ...small, bytes: 1_000_000 } } };
   const latency = { kind: 'constant' as const, us: 100_000 };
   const plan = planOf(system, { nodes: 4, durationUs: 60 * S, network: { latency, ...network }, actions });
-  const simulation: Simulation<PuppetTypes> = new Simulation(plan);
+  const simulation: Simulation<ScriptedTypes> = new Simulation(plan);
   simulation.run();
   return simulation;
 }
@@ -35,29 +35,29 @@ const access = [{ who: who(0), up: 8 * Mbit, down: 8 * Mbit }];
 describe('files on a line', () => {
   test('that begin together end together', () => {
     const simulation = run([doing(0, 0, [file(1, 1), file(2, 2), file(3, 3)])], { access });
-    const stories = [1, 2, 3].map((address) => storyOf(simulation, address));
-    expect(stories).toEqual([['3.100 slowly 1 from 0'], ['3.100 slowly 2 from 0'], ['3.100 slowly 3 from 0']]);
+    const specs = [1, 2, 3].map((address) => inputsOf(simulation, address));
+    expect(specs).toEqual([['3.100 slowly 1 from 0'], ['3.100 slowly 2 from 0'], ['3.100 slowly 3 from 0']]);
   });
 
   test('become slower when another one begins, and faster when it ends', () => {
     const simulation = run([doing(0, 0, [file(1, 1)]), doing(0.5 * S, 0, [file(2, 2)])], { access });
     // The first one has a half left for a half of the line.
-    expect(storyOf(simulation, 1)).toEqual(['1.600 slowly 1 from 0']);
-    expect(storyOf(simulation, 2)).toEqual(['2.100 slowly 2 from 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['1.600 slowly 1 from 0']);
+    expect(inputsOf(simulation, 2)).toEqual(['2.100 slowly 2 from 0']);
   });
 
   test('use the lines of both hosts at the same time, and go as fast as the slower one', () => {
     const simulation = run([doing(0, 0, [file(1, 1)])], {
       access: [...access, { who: who(1), up: null, down: 4 * Mbit }],
     });
-    expect(storyOf(simulation, 1)).toEqual(['2.100 slowly 1 from 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['2.100 slowly 1 from 0']);
   });
 
   test('let small messages pass, also on a link with a bandwidth', () => {
     const both = [doing(0, 0, [file(1, 1)]), doing(0.2 * S, 0, [tell(1, 2)])];
     for (const network of [{ access }, { bandwidth: 8 * Mbit }])
-      expect(storyOf(run(both, network), 1)).toEqual(['0.300 echo 2 from 0', '1.100 slowly 1 from 0']);
-    expect(storyOf(run(both, { access, transfers: 'queued' }), 1)).toEqual([
+      expect(inputsOf(run(both, network), 1)).toEqual(['0.300 echo 2 from 0', '1.100 slowly 1 from 0']);
+    expect(inputsOf(run(both, { access, transfers: 'queued' }), 1)).toEqual([
       '1.100 slowly 1 from 0',
       '1.100 echo 2 from 0',
     ]);
@@ -69,16 +69,16 @@ describe('a transfer that takes longer than the time-out of a NAT keeps it open'
 
   test('for itself', () => {
     const simulation = run([doing(0, 1, [{ ...ask(0, echo(7)), us: 30 * S }])], { access, nat });
-    expect(storyOf(simulation, 1)).toEqual(['1.400 echoed 7 for 7 from 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['1.400 echoed 7 for 7 from 0']);
   });
 
   test('for a response', () => {
     const simulation = run([doing(0, 1, [file(0, 1)]), doing(1.2 * S, 0, [tell(1, 2)])], { access, nat });
-    expect(storyOf(simulation, 1)).toEqual(['1.300 echo 2 from 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['1.300 echo 2 from 0']);
   });
 
   test('but does not open it from outside', () => {
-    expect(storyOf(run([doing(0, 0, [file(1, 1)])], { access, nat }), 1)).toEqual([]);
+    expect(inputsOf(run([doing(0, 0, [file(1, 1)])], { access, nat }), 1)).toEqual([]);
   });
 });
 
@@ -91,7 +91,7 @@ describe('a file does not arrive', () => {
       action: { kind: 'crash' as const, who: who(0), restartAfterUs: null, guard: false },
     };
     const simulation = run([asked, crash], { access });
-    expect(storyOf(simulation, 1)).toEqual(['0.900 reset of 7 to 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['0.900 reset of 7 to 0']);
     expect(simulation.counters.droppedBy.dead).toBe(1);
   });
 
@@ -99,7 +99,7 @@ describe('a file does not arrive', () => {
     const sides = [who(0), who(1)];
     const partition = { kind: 'partition' as const, sides, oneWay: false, answers: false, forUs: 5 * S };
     const simulation = run([asked, { atUs: 0.8 * S, action: partition }], { access });
-    expect(storyOf(simulation, 1)).toEqual(['30.000 timeout of 7 to 0']);
+    expect(inputsOf(simulation, 1)).toEqual(['30.000 timeout of 7 to 0']);
   });
 });
 

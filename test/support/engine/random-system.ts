@@ -1,7 +1,7 @@
 /**
  * A system that does everything that a machine may do, at random, from each process's own stream: datagrams, multicasts, requests that are
  * answered at once, later, twice or never, timers set, moved and cancelled, groups joined and left, things saved, operations completed or not,
- * sometimes an exit. For properties of the engine that must hold whatever happens. A babbler keeps accounts of its requests, so that
+ * sometimes an exit. For properties of the engine that must hold whatever happens. A process keeps accounts of its requests, so that
  * "exactly one reply or failure follows each" can be read off its state.
  */
 import { z } from 'zod';
@@ -17,7 +17,7 @@ import {
   type World,
 } from '../../../sim/protocol.ts';
 
-export interface BabbleConfig {
+export interface RandomConfig {
   readonly nodes: number;
   readonly perHost: number;
   readonly tickUs: number;
@@ -25,11 +25,11 @@ export interface BabbleConfig {
   readonly exits: number;
 }
 
-export interface BabbleTypes extends ProtocolTypes {
-  Config: BabbleConfig;
+export interface RandomTypes extends ProtocolTypes {
+  Config: RandomConfig;
   Boot: { readonly generation: number };
   Durable: { readonly boots: number };
-  State: BabbleState;
+  State: RandomState;
   Message: { readonly kind: 'chat' | 'query' | 'shout' | 'answer'; readonly n: number };
   Timer: { readonly kind: 'tick' | 'spare' } | { readonly kind: 'later'; readonly id: RequestId };
   Operation: { readonly kind: 'query'; readonly key: number };
@@ -38,7 +38,7 @@ export interface BabbleTypes extends ProtocolTypes {
   Tag: { readonly n: number; readonly operation: number };
 }
 
-export interface BabbleState {
+export interface RandomState {
   readonly heard: number;
   readonly boots: number;
   /** Requests sent so far, and those that wait: number and deadline on the own clock. */
@@ -51,12 +51,12 @@ export interface BabbleState {
   readonly ghosts: number;
 }
 
-type State = BabbleState;
-type Ctx = Context<BabbleTypes>;
+type State = RandomState;
+type Ctx = Context<RandomTypes>;
 
 const BLANK: State = { heard: 0, boots: 0, asked: 0, open: {}, unasked: 0, spareSet: false, ghosts: 0 };
 
-const machine = defineMachine<BabbleTypes>({
+const machine = defineMachine<RandomTypes>({
   start(boot, durable, ctx) {
     const boots = (durable?.boots ?? 0) + 1 + boot.generation;
     ctx.setTimer({ kind: 'tick' }, ctx.random.int(ctx.config.tickUs));
@@ -77,7 +77,7 @@ const machine = defineMachine<BabbleTypes>({
   },
 });
 
-function onTimer(state: State, { timer }: TimerInput<BabbleTypes>, ctx: Ctx): State {
+function onTimer(state: State, { timer }: TimerInput<RandomTypes>, ctx: Ctx): State {
   switch (timer.kind) {
     case 'later':
       ctx.reply(timer.id, { kind: 'answer', n: 1 });
@@ -86,11 +86,11 @@ function onTimer(state: State, { timer }: TimerInput<BabbleTypes>, ctx: Ctx): St
       return { ...state, spareSet: false, ghosts: state.ghosts + (state.spareSet ? 0 : 1) };
     case 'tick':
       ctx.setTimer({ kind: 'tick' }, ctx.config.tickUs);
-      return babble(state, ctx);
+      return actAtRandom(state, ctx);
   }
 }
 
-function babble(state: State, ctx: Ctx): State {
+function actAtRandom(state: State, ctx: Ctx): State {
   const { random, config } = ctx;
   if (random.chance(config.exits)) {
     ctx.multicast('room', { kind: 'shout', n: 0 });
@@ -137,7 +137,7 @@ function ask(state: State, operation: number, ctx: Ctx): State {
   return { ...state, asked: n + 1, open: { ...state.open, [n]: ctx.nowUs + timeoutUs } };
 }
 
-function onRequest(state: State, { id }: RequestInput<BabbleTypes>, ctx: Ctx): State {
+function onRequest(state: State, { id }: RequestInput<RandomTypes>, ctx: Ctx): State {
   switch (ctx.random.int(6)) {
     case 0:
       break;
@@ -154,16 +154,16 @@ function onRequest(state: State, { id }: RequestInput<BabbleTypes>, ctx: Ctx): S
   return state;
 }
 
-function settled(state: State, tag: BabbleTypes['Tag'], kind: 'answered' | 'failed', ctx: Ctx): State {
+function settled(state: State, tag: RandomTypes['Tag'], kind: 'answered' | 'failed', ctx: Ctx): State {
   const { [String(tag.n)]: deadline, ...open } = state.open;
   if (tag.operation >= 0) ctx.complete(tag.operation, { kind });
   return { ...state, open, unasked: state.unasked + (deadline === undefined ? 1 : 0) };
 }
 
-const babbleSettings = settings({
+const randomSettings = settings({
   perHost: z.int().min(1).default(1).describe('Processes on one host.'),
-  tickUs: z.int().min(1).default(50_000).describe('Time between two deeds.'),
-  exits: z.number().min(0).max(1).default(0).describe('Probability that a deed is an exit.'),
+  tickUs: z.int().min(1).default(50_000).describe('Time between two ticks.'),
+  exits: z.number().min(0).max(1).default(0).describe('Probability that a tick is an exit.'),
 });
 
 interface Judged {
@@ -174,22 +174,22 @@ interface Judged {
 /** One of five messages is a large one. */
 const sized = { purpose: 'tests', bytes: ({ n }: { readonly n: number }) => (n % 5 === 0 ? 5_000 : 100) };
 
-export const babblers: System<BabbleTypes, Judged, z.output<typeof babbleSettings>, null> = {
-  name: 'babble',
+export const randomSystem: System<RandomTypes, Judged, z.output<typeof randomSettings>, null> = {
+  name: 'random',
   title: 'Processes that do everything at random',
-  settings: babbleSettings,
+  settings: randomSettings,
   variants: { plain: { description: 'The only one.', traits: {} } },
   defaultVariant: 'plain',
   configure: (said, _traits, setup) => ({ nodes: setup.nodes ?? 4, ...said }),
-  roles: { babbler: { description: 'Does everything at random.', machine } },
+  roles: { peer: { description: 'Does everything at random.', machine } },
   membership: {
-    populate: (config) => Array.from({ length: config.nodes }, (_, i) => babbler(hostOf(config, i), 0)),
+    populate: (config) => Array.from({ length: config.nodes }, (_, i) => processOn(hostOf(config, i), 0)),
     joinArguments: settings({}),
     join: (world, _args, random) =>
-      world.size > 40 ? null : babbler(hostOf(world.config, random.int(world.config.nodes)), 1),
+      world.size > 40 ? null : processOn(hostOf(world.config, random.int(world.config.nodes)), 1),
     scale(world, _group, size) {
       const live = Array.from({ length: world.size }, (_, i) => i).filter((address) => world.alive(address));
-      const join = Array.from({ length: Math.min(4, Math.max(0, size - live.length)) }, () => babbler(null, 2));
+      const join = Array.from({ length: Math.min(4, Math.max(0, size - live.length)) }, () => processOn(null, 2));
       return { join, leave: live.slice(size) };
     },
     reboot: (_world, process, random) => ({ generation: process.boot.generation + random.int(2) }),
@@ -247,7 +247,7 @@ export const babblers: System<BabbleTypes, Judged, z.output<typeof babbleSetting
   view: () => null,
 };
 
-function loud(world: World<BabbleTypes>) {
+function loud(world: World<RandomTypes>) {
   for (let address = 0; address < world.size; address++) {
     const { state, name } = world.process(address);
     if (world.alive(address) && state.heard >= 5) return { message: `${name} has heard much`, processes: [address] };
@@ -255,10 +255,10 @@ function loud(world: World<BabbleTypes>) {
   return null;
 }
 
-function babbler(host: string | null, generation: number) {
-  return { role: 'babbler', name: null, host, boot: { generation } };
+function processOn(host: string | null, generation: number) {
+  return { role: 'peer', name: null, host, boot: { generation } };
 }
 
-function hostOf(config: BabbleConfig, address: Address): string | null {
+function hostOf(config: RandomConfig, address: Address): string | null {
   return config.perHost === 1 ? null : `host-${Math.floor(address / config.perHost)}`;
 }

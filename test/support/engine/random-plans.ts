@@ -1,6 +1,6 @@
 /**
- * Random plans of the babbling system with extreme settings, harsh faults, and the optional parts of
- * the contract. Most times are multiples of 25 ms, so that many things happen at the same instant.
+ * Plans of `randomSystem` with every kind of network, fault, churn and workload, and the optional
+ * parts of the contract. Most times are multiples of 25 ms, so that many things happen at the same instant.
  */
 import fc from 'fast-check';
 import {
@@ -12,8 +12,8 @@ import {
   type System,
   type World,
 } from '../../../sim/index.ts';
-import { type BabbleTypes, babblers } from '../../support/engine/babble.ts';
-import { any, who } from '../../support/engine/selectors.ts';
+import { type RandomTypes, randomSystem } from './random-system.ts';
+import { any, who } from './selectors.ts';
 
 const STEP_US = 25_000;
 const STEPS = 32;
@@ -42,9 +42,10 @@ const side = oneof({ weight: 2, arbitrary: selector }, constant(who('rest')));
 const delay = oneof(
   kind('constant', { us: stepsUs(0, 2) }),
   kind('exponential', { meanUs: stepsUs(0, 2).map((us) => us + 1_000) }),
+  kind('pareto', { minimumUs: between(1, 20_000), shape: constant(1.5) }),
 );
 
-export const anyHarshAction = oneof(
+export const anyAction = oneof(
   kind('crash', { who: selector, restartAfterUs: forUs, guard: boolean() }),
   kind('restart', { who: selector }),
   kind('crashHost', { who: selector, restartAfterUs: forUs }),
@@ -64,7 +65,12 @@ export const anyHarshAction = oneof(
     forUs,
   }),
   kind('heal'),
-  kind('skew', { who: selector, offsetUs: constantFrom(0, 7_000), driftPpm: constantFrom(0, 250_000), forUs }),
+  kind('skew', {
+    who: selector,
+    offsetUs: constantFrom(0, 7_000, -7_000),
+    driftPpm: constantFrom(0, 250_000, -500_000),
+    forUs,
+  }),
   kind('disk', {
     who: selector,
     writes: constantFrom('lost', 'torn', 'refused'),
@@ -73,7 +79,7 @@ export const anyHarshAction = oneof(
   }),
   kind('disk', { who: selector, writes: constant(null), latencyUs: constant(STEP_US), forUs }),
   kind('join', { arguments: constant({}), count: between(1, 2) }),
-  kind('scale', { group: constant('babblers'), size: between(1, 7) }),
+  kind('scale', { group: constant('peers'), size: between(1, 7) }),
   kind('operation', { name: constant('query'), node: selector, arguments: constant({}) }),
   kind('lose', { sequence: nat(150) }),
   kind('skip', { sequence: nat(30) }),
@@ -86,7 +92,7 @@ const withOneOf = (common: fc.Arbitrary<object>, ...others: fc.Arbitrary<object>
 
 const requests = record({ transport: constantFrom('tcp', 'udp'), rtoUs: constant(STEP_US), retries: nat(2) });
 const plainNetwork = record({ requests, latency: kind('constant', { us: stepsUs(0, 1) }) });
-const harshNetwork = record({
+const fullNetwork = record({
   requests,
   latency: delay,
   localLatency: delay,
@@ -154,13 +160,13 @@ const workload = record({
   ...timeWindow,
 });
 
-type Babbler = ProcessView<BabbleTypes>;
-const hasHeard = ({ state }: Babbler) => state.heard > 0;
+type Peer = ProcessView<RandomTypes>;
+const hasHeard = ({ state }: Peer) => state.heard > 0;
 
 /** Parts of the contract that a system may leave out. */
 const OPTIONAL = {
   membership: {
-    churns: ({ address }: Babbler) => address !== 1,
+    churns: ({ address }: Peer) => address !== 1,
     hasJoined: hasHeard,
     returns: true,
     mayFail: (_: World, address: number) => address % 2 === 0,
@@ -170,45 +176,49 @@ const OPTIONAL = {
 };
 
 const PROPERTIES = {
-  ...babblers.properties,
+  ...randomSystem.properties,
   'few wait': { description: '', touchedBy: () => false, check: (world: World) => world.pending().length < 2 },
   'few fly': { description: '', touchedBy: () => false, check: (world: World) => world.inFlight().length < 6 },
   'is early': { description: '', check: (world: World) => world.nowUs < STEPS * STEP_US },
 };
 
 /** Plain data, so that a counterexample can be read. */
-export interface HarshParts extends PlanParts {
+export interface RandomParts extends PlanParts {
   /** Which keys of `OPTIONAL` the system has. */
-  readonly optional: readonly string[];
+  readonly optional?: readonly string[];
   /** The names of the properties that the run watches. */
-  readonly watched: readonly string[];
+  readonly watched?: readonly string[];
 }
 
-export const anyHarshParts = record({
+export const anyParts = record({
   optional: fc.subarray(Object.values(OPTIONAL).flatMap(Object.keys)),
   watched: fc.subarray(Object.keys(PROPERTIES)),
   seed: nat(1_000_000),
   nodes: between(2, 6),
   settings: record({ perHost: constantFrom(1, 1, 2), tickUs: stepsUs(2, 3), exits: constantFrom(0, 0.05) }),
-  network: oneof(plainNetwork, { weight: 3, arbitrary: harshNetwork }),
-  actions: some(record({ atUs: stepsUs(0, STEPS), afterEvent: seldom(between(1, 100)), action: anyHarshAction }), 8),
-  faultRates: some(record({ perSecond: constant(4), action: anyHarshAction, ...timeWindow }), 1),
+  network: oneof(plainNetwork, { weight: 3, arbitrary: fullNetwork }),
+  actions: some(record({ atUs: stepsUs(0, STEPS), afterEvent: seldom(between(1, 100)), action: anyAction }), 8),
+  faultRates: some(record({ perSecond: constant(4), action: anyAction, ...timeWindow }), 1),
   churn: some(churn, 2),
   workload: some(workload, 2),
   supervise: some(record({ who: selector, afterUs: stepsUs(0, 3) }), 1),
   check: constantFrom('event', 'auto', 4 * STEP_US),
   strict: constantFrom(false, false, false, true),
   measureFromUs: constantFrom(0, 8 * STEP_US),
-}) as fc.Arbitrary<HarshParts>;
+}) as fc.Arbitrary<RandomParts>;
 
-export function harshPlan({ optional, watched, ...parts }: HarshParts): Plan {
+export function randomPlan({
+  optional = [],
+  watched = Object.keys(randomSystem.properties),
+  ...parts
+}: RandomParts): Plan {
   const chosen = (all: object) => Object.fromEntries(Object.entries(all).filter(([key]) => optional.includes(key)));
   const system = {
-    ...babblers,
+    ...randomSystem,
     selectors: { loud: hasHeard },
-    membership: { ...babblers.membership, ...chosen(OPTIONAL.membership) },
-    operations: { query: { ...babblers.operations.query, ...chosen(OPTIONAL.query) } },
-    judge: { ...babblers.judge, ...chosen(OPTIONAL.judge) },
+    membership: { ...randomSystem.membership, ...chosen(OPTIONAL.membership) },
+    operations: { query: { ...randomSystem.operations.query, ...chosen(OPTIONAL.query) } },
+    judge: { ...randomSystem.judge, ...chosen(OPTIONAL.judge) },
     properties: PROPERTIES,
   } as unknown as System;
   return planOf(system, {

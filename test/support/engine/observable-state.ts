@@ -1,0 +1,40 @@
+import { concatValues } from '../../../sim/engine/measure/columns.ts';
+import type { ProtocolTypes, Simulation } from '../../../sim/index.ts';
+
+/**
+ * All that a report or a UI can read of a run at this moment, and all that decides its future, as a
+ * copy. Two runs are at the same moment if these are equal.
+ */
+export function observableState<P extends ProtocolTypes>(run: Simulation<P>) {
+  const { world, counters, series, ended, nowUs, events, finished, fingerprint } = run;
+  const { sent, duplicated, delivered, dropped, droppedBy, retransmitted, bytes } = counters;
+  const { world: _, countEnded: __, ...summary } = run.summary();
+  const { streams, members, queue } = run.snapshot();
+  const addresses = Array.from({ length: world.size }, (_, address) => address);
+  return structuredClone({
+    position: { nowUs, events, finished, fingerprint, violation: run.breakdown?.message },
+    messages: { sent, duplicated, delivered, dropped, droppedBy, retransmitted, bytes },
+    processes: addresses.map((address) => {
+      const { name, role, host, status, incarnation, state, boot, startedAtUs, stoppedAtUs } = world.process(address);
+      const waiting = { timers: run.timersOf(address), requests: run.requestsOf(address) };
+      const reaches = addresses.filter((to) => world.reachable(address, to));
+      return { name, role, host, status, incarnation, state, boot, startedAtUs, stoppedAtUs, reaches, ...waiting };
+    }),
+    streams: [streams, members.processes.map(({ state }) => state.stream)],
+    future: queue
+      .toSorted((a, b) => a.sequence - b.sequence)
+      .map(({ timeUs, sequence, kind, target, peer, extra, cause, bornUs, payload }) => {
+        return { timeUs, sequence, kind, target, peer, extra, cause, bornUs, payload };
+      }),
+    operations: { history: run.history, skipped: run.skipped, unserved: run.unserved, firstBadUs: ended.firstBadUs },
+    columns: [ended.latencies, ended.warmUp, ended.measures].map(({ all }) =>
+      all.map((column) => [column.operation, column.name, ...concatValues([column])]),
+    ),
+    judge: { state: run.judged, corrected: ended.corrected, watches: run.watches },
+    faults: run.faults,
+    injections: run.injections,
+    environment: { churn: run.churn, lastDisturbanceUs: run.lastDisturbanceUs, shortTimeouts: run.shortTimeouts },
+    series: { timesUs: series.timesUs, values: series.values },
+    summary,
+  });
+}
