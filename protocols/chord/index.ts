@@ -12,7 +12,9 @@
  * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`
  * the texts and pictures.
  */
+
 import { defineSystem } from '../../sim/protocol.ts';
+import { DISK_CORRECTION } from '../common/disk.ts';
 import { withReportOrder } from '../common/report-order.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
@@ -40,6 +42,22 @@ const system = defineSystem<ChordTypes, JudgeState, ChordSettings, ChordView>({
   corrections: [
     { since: '0.4.0', what: 'After a partition, the rings become one again.', formerly: { reunite: 'off' } },
     { since: '0.5.0', what: "Files use the bandwidth of the network's links.", formerly: { filesUseLinks: false } },
+    DISK_CORRECTION,
+    {
+      since: '0.5.0',
+      what: 'With recursive routing, too, the rings merge after a long partition.',
+      formerly: { retriesReunionLookups: true },
+    },
+    {
+      since: '0.5.0',
+      what: 'A peer that drops a successor which is twice in its list keeps its low fingers.',
+      formerly: { losesLowFingers: true },
+    },
+    {
+      since: '0.5.0',
+      what: 'Uploads and downloads refuse a key beyond the ring.',
+      formerly: { acceptsAnyFileKey: true },
+    },
   ],
   configure,
   roles: { peer: { description: 'A place on the ring: server and client alike.', machine: peer } },

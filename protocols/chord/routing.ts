@@ -103,7 +103,9 @@ export function onLookupTimeout(state: PeerState, number: number, ctx: ChordCont
   if (asked === undefined) return state;
   const rest = without(state, asked);
   const lookup = { ...asked.lookup, timeouts: asked.lookup.timeouts + 1 };
-  const triesAgain = lookup.timeouts <= ctx.config.lookupRetries && isMember(state);
+  // A retry starts from this peer's own tables, so it says nothing about another ring.
+  const mayRetry = lookup.goal.kind !== 'reunite' || ctx.config.retriesReunionLookups;
+  const triesAgain = mayRetry && lookup.timeouts <= ctx.config.lookupRetries && isMember(state);
   return triesAgain ? findSuccessor(rest, lookup, ctx) : fail(rest, lookup, ctx);
 }
 

@@ -111,7 +111,9 @@ export function dropHead(state: PeerState, ctx: ChordContext): PeerState {
   // In a ring of two it is the predecessor too, and `stabilize` would take it back from there.
   const isBoth = config.traits.rejoinsWhenIsolated && samePeer(state.predecessor, head);
   const cleaned = replaceFinger(isBoth ? withPredecessor(state, null) : state, head.address, null);
-  return withSuccessors(cleaned, orFallback(cleaned, rest, config), config);
+  // The next entry may be the same peer. It counts as a new successor, and gets the low fingers.
+  const emptied = config.losesLowFingers ? cleaned : { ...cleaned, successors: NONE };
+  return withSuccessors(emptied, orFallback(cleaned, rest, config), config);
 }
 
 /**

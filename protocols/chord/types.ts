@@ -139,6 +139,8 @@ export type Outcome =
   | { readonly kind: 'notStored'; readonly file: SharedFile; readonly route: Route }
   /** A client can upload only what the peer has (`files.shared: by upload`). */
   | { readonly kind: 'notInDirectory'; readonly name: string }
+  /** The peer could not save the file that a client uploads or downloads. */
+  | { readonly kind: 'diskFull'; readonly name: string }
   | { readonly kind: 'fetched'; readonly file: SharedFile; readonly from: Peer; readonly route: Route }
   /** All peers that were asked answered, and none had it. */
   | { readonly kind: 'noSuchFile'; readonly name: string; readonly route: Route }

@@ -17,7 +17,9 @@
  * Traits fix the flaws of the original (`setup/variants.ts`). The calls into `extensions/hooks.ts`
  * are for parts that the original does not have; they change nothing in what a peer stores.
  */
+
 import type { Address } from '../../sim/protocol.ts';
+import { trySave } from '../common/disk.ts';
 import { find, put, retain, without } from './by-origin.ts';
 import { onAdopted, onExpired, onPublished, startStrategy } from './extensions/hooks.ts';
 import { type AgedMetadata, isNewer, isSame, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
@@ -33,7 +35,7 @@ export function start(boot: PeerBoot, durable: PeerDurable | null, ctx: GossipCo
   const incarnation = config.traits.incarnations ? (durable?.incarnation ?? 0) + 1 : 0;
   // Saved before the first message: a peer that used an incarnation twice would be ignored again,
   // as without the trait.
-  if (config.traits.incarnations) ctx.save({ folder, incarnation });
+  const isSaved = !config.traits.incarnations || trySave({ folder, incarnation }, ctx);
 
   if (boot.publishes) ctx.setTimer(LOOK, config.randomPhase ? ctx.random.int(config.t1Us) : 0);
   if (config.strategy === 'described') {
@@ -42,7 +44,8 @@ export function start(boot: PeerBoot, durable: PeerDurable | null, ctx: GossipCo
   } else startStrategy(ctx);
   if (config.expiryUs !== null) startPeriodic(EXPIRE, config.t4Us, ctx);
   const own = { origin: self, incarnation, version: UNPUBLISHED, files: NOTHING };
-  return firstState(own, folder, boot.neighbours, ctx.nowUs);
+  const state = firstState(own, folder, boot.neighbours, ctx.nowUs);
+  return isSaved ? state : { ...state, isUnsaved: true };
 }
 
 /** The period of an activity is over. */
@@ -64,9 +67,15 @@ export function onPeriod(state: PeerState, activity: Periodic, ctx: GossipContex
   }
 }
 
-/** Activity 1: reads the folder and publishes its file names as the next version. */
+/**
+ * Activity 1: reads the folder and publishes its file names as the next version. It publishes
+ * nothing until its incarnation is on disk.
+ */
 export function look(state: PeerState, ctx: GossipContext): PeerState {
   const { origin, incarnation, version } = state.own;
+  if (state.isUnsaved === true) {
+    return ctx.save({ folder: state.folder, incarnation }) ? look({ ...state, isUnsaved: false }, ctx) : state;
+  }
   const own = { origin, incarnation, version: version + 1, files: state.folder };
   ctx.note({ kind: 'updated', own });
   ctx.note({ kind: 'knows', store: state.store });

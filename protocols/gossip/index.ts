@@ -13,7 +13,9 @@
  * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`
  * the texts and pictures.
  */
+
 import { defineSystem } from '../../sim/protocol.ts';
+import { DISK_CORRECTION } from '../common/disk.ts';
 import { withReportOrder } from '../common/report-order.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
@@ -51,6 +53,7 @@ const system = defineSystem<GossipTypes, JudgeState, GossipSettings, GossipView>
   flaws,
   corrections: [
     { since: '0.3.0', what: 'Lists of members use no metadata older than `maxAge`, if the variant promises that.' },
+    DISK_CORRECTION,
   ],
   scene,
   seenBy,

@@ -1,14 +1,17 @@
 /**
  * Clients' operations: changes of the folder, and queries, which a peer answers from its own store.
  */
+
 import type { Address, OperationId } from '../../sim/protocol.ts';
+import { saveAndConfirm } from '../common/disk.ts';
+import { complete } from '../common/replies.ts';
 import { find, put } from './by-origin.ts';
 import { type Metadata, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
 import type { GossipConfig } from './setup/config.ts';
 import type { PeerState, StoreEntry } from './state.ts';
 import type { GossipContext, GossipOutcome, Source } from './types.ts';
 
-/** Changes the folder, and saves it at once. Other peers learn of it after the next version. */
+/** Changes the folder, if it can save it. Other peers learn of it after the next version. */
 export function changeFolder(
   state: PeerState,
   id: OperationId,
@@ -16,13 +19,12 @@ export function changeFolder(
   present: boolean,
   ctx: GossipContext,
 ): PeerState {
-  const changed = state.folder.includes(file) !== present;
-  ctx.complete(id, { kind: 'folder', changed });
-  if (!changed) return state;
+  if (state.folder.includes(file) === present) return complete(state, id, { kind: 'folder', changed: false }, ctx);
   const others = state.folder.filter((name) => name !== file);
   const folder = present ? sortedNames([...others, file]) : others;
-  ctx.save({ folder, incarnation: state.own.incarnation });
-  return { ...state, folder };
+  const confirm = () => ctx.complete(id, { kind: 'folder', changed: true });
+  const isSaved = saveAndConfirm({ folder, incarnation: state.own.incarnation }, confirm, ctx);
+  return isSaved ? { ...state, folder } : complete(state, id, { kind: 'diskFull' }, ctx);
 }
 
 export function whoHas({ own, ownMadeAtUs, store }: PeerState, file: string, ctx: GossipContext): GossipOutcome {

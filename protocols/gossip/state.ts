@@ -68,6 +68,8 @@ export interface PeerState {
   /** Its own metadata, which no message can change; version −1 until it publishes. */
   readonly own: Metadata;
   readonly ownMadeAtUs: number;
+  /** True while a full disk keeps it from saving its incarnation. */
+  readonly isUnsaved?: boolean;
   /** The files in its folder now, sorted. The next version will name them. */
   readonly folder: readonly string[];
   /** The peers that it may contact; null for all. */

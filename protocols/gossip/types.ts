@@ -80,6 +80,8 @@ export type GossipOutcome =
   | { readonly kind: 'estimate'; readonly mean: number }
   /** A peer of the quorum did not answer. */
   | { readonly kind: 'noQuorum' }
+  /** The peer could not save the change, and did not make it. */
+  | { readonly kind: 'diskFull' }
   | { readonly kind: 'stepped' };
 
 export type GossipNote =

@@ -10,7 +10,9 @@
  * A key consists of the client's incarnation, the request's number, and the number below which all
  * requests have ended. The database can forget the answers to those (RIFL: Lee et al., SOSP 2015).
  */
+
 import { type Address, defineMachine, type OperationId } from '../../sim/protocol.ts';
+import { trySave } from '../common/disk.ts';
 import { isAreaOperation, type Operation, type Outcome, type StatementResult } from './database/statements.ts';
 import { tryNextAgent } from './gateway.ts';
 import { mayBeExecuted } from './messages.ts';
@@ -22,10 +24,19 @@ export const OWN: OperationId = -1;
 
 function start({ opening, ...boot }: ClientBoot, durable: ClientDurable | null, ctx: ClientContext): ClientState {
   const incarnation = (durable?.incarnation ?? 0) + 1;
-  ctx.save({ incarnation });
+  const unsaved = trySave({ incarnation }, ctx) ? {} : { isUnsaved: true };
   // Spreads the clients over the agents.
   const agent = ctx.self % boot.agents.length;
-  const state: ClientState = { ...boot, token: null, agent, incarnation, nextNumber: 1, open: [], ended: 0 };
+  const state: ClientState = {
+    ...boot,
+    ...unsaved,
+    token: null,
+    agent,
+    incarnation,
+    nextNumber: 1,
+    open: [],
+    ended: 0,
+  };
   if (opening === null) return state;
   return begin(state, OWN, { kind: durable === null ? opening : 'login' }, ctx);
 }
@@ -68,6 +79,11 @@ function begin(state: ClientState, id: OperationId, operation: Operation, ctx: C
 
 /** Sends the request to the service that the agent offered, or asks the agent first. */
 function ask(state: ClientState, attempt: Attempt, ctx: ClientContext): ClientState {
+  if (state.isUnsaved === true && ctx.config.traits.idempotencyKeys) {
+    // After a restart it would use the same keys again, and get the answers to other requests.
+    if (!ctx.save({ incarnation: state.incarnation })) return tryAgain(state, { kind: 'ask', attempt }, false, ctx);
+    return ask({ ...state, isUnsaved: false }, attempt, ctx);
+  }
   const { operation, offer, avoid } = attempt;
   const agent = state.agents[state.agent];
   if (isAreaOperation(operation) && offer === null) {

@@ -22,7 +22,9 @@
  * The original calls a service a *comisión*. So the keys of settings, states and messages say
  * `commission`.
  */
+
 import { defineSystem } from '../../sim/protocol.ts';
+import { DISK_CORRECTION } from '../common/disk.ts';
 import { withReportOrder } from '../common/report-order.ts';
 import { agent } from './agent.ts';
 import { client } from './client.ts';
@@ -82,6 +84,7 @@ const system = defineSystem<NewsTypes, JudgeState, NewsSettings, NewsView>({
   messages: MESSAGES,
   describe,
   flaws,
+  corrections: [DISK_CORRECTION],
   scene,
   view,
 });

@@ -102,6 +102,8 @@ export type Reply =
   | { readonly kind: 'healthy' }
   | { readonly kind: 'result'; readonly answer: StatementResult }
   | { readonly kind: 'busy' }
+  /** A database or the arbiter could not save the change, and did not make it. */
+  | { readonly kind: 'diskFull' }
   | { readonly kind: 'notPrimary'; readonly primary: Address | null }
   | { readonly kind: 'followed' }
   | { readonly kind: 'shipped'; readonly ok: boolean; readonly epoch: number; readonly end: Position }
@@ -164,6 +166,7 @@ export const MESSAGES: MessageTable<Message> = {
   },
   result: { purpose: 'transactions', ...WITH_ANSWER },
   busy: { purpose: 'transactions', bytes: ENVELOPE, text: () => 'too busy' },
+  diskFull: { purpose: 'transactions', bytes: ENVELOPE, text: () => 'the disk is full' },
   notPrimary: { purpose: 'transactions', bytes: ENVELOPE, text: () => 'not the primary' },
 
   follow: { purpose: 'replication', bytes: ENVELOPE, text: () => 'send me your log' },

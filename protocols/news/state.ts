@@ -29,6 +29,8 @@ export interface ClientState extends Omit<ClientBoot, 'opening'> {
   /** Index of the agent that it asks. */
   readonly agent: number;
   readonly incarnation: number;
+  /** True while a full disk keeps it from saving its incarnation. */
+  readonly isUnsaved?: boolean;
   readonly nextNumber: number;
   /** Numbers of the open requests, ascending. */
   readonly open: readonly number[];

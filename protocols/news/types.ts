@@ -51,6 +51,8 @@ export type Note =
   | { readonly kind: 'dropped'; readonly commission: string }
   | { readonly kind: 'readmitted'; readonly commission: string }
   | { readonly kind: 'assigned'; readonly area: string; readonly commission: string }
+  /** A primary that waits for no standby has written this log entry to its disk. */
+  | { readonly kind: 'committed'; readonly entry: number }
   | { readonly kind: 'tookOver'; readonly epoch: number }
   | { readonly kind: 'expelledStandby'; readonly epoch: number }
   | { readonly kind: 'admittedStandby'; readonly epoch: number }

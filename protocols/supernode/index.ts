@@ -12,7 +12,9 @@
  * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`
  * the texts and pictures.
  */
+
 import { defineSystem } from '../../sim/protocol.ts';
+import { DISK_CORRECTION } from '../common/disk.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
 import { METRICS } from './judge/metrics.ts';
@@ -54,6 +56,7 @@ export const supernode = defineSystem<SupernodeTypes, JudgeState, SupernodeSetti
   describe,
   explain,
   flaws,
+  corrections: [DISK_CORRECTION],
   scene,
   view,
 });

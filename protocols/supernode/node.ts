@@ -7,7 +7,9 @@
  * Its files are on disk and survive a crash; after a restart it registers again. It leaves without
  * a message, as in the original: its supernode notices by the health checks.
  */
+
 import { byMessage, defineMachine, type OperationId, type RequestHandlers } from '../../sim/protocol.ts';
+import { DISK_FULL, trySave } from '../common/disk.ts';
 import { complete, fail, reply } from '../common/replies.ts';
 import type { ToNode } from './messages.ts';
 import { becomeRegistered, homeOf, onRegistrationFailed, register } from './node-registration.ts';
@@ -22,7 +24,8 @@ const VERSIONS_PER_START = 1_000_000;
 function start(boot: NodeBoot, durable: NodeDisk | null, ctx: SupernodeContext): NodeState {
   const files = durable?.files ?? boot.files;
   const starts = (durable?.starts ?? 0) + 1;
-  ctx.save({ files, starts });
+  // A start that is not saved will be counted again, so its versions stay below those of that start.
+  const version = starts * VERSIONS_PER_START - (trySave({ files, starts }, ctx) ? 0 : VERSIONS_PER_START / 2);
   const state: NodeState = {
     role: 'node',
     name: boot.name,
@@ -32,7 +35,7 @@ function start(boot: NodeBoot, durable: NodeDisk | null, ctx: SupernodeContext):
     resources: files.map(hashFile),
     home: 0,
     registered: false,
-    version: starts * VERSIONS_PER_START,
+    version,
     registering: null,
     queued: null,
     paused: [],
@@ -146,7 +149,7 @@ function health(state: NodeState, { id, from }: Incoming<'health'>, ctx: Superno
   return state.registered ? state : { ...state, registered: true };
 }
 
-/** Saves its files and registers again. */
+/** Saves its files and registers again. With a full disk it refuses the change. */
 function change(
   state: NodeState,
   resources: readonly Resource[],
@@ -154,6 +157,10 @@ function change(
   outcome: RegistrationOutcome,
   ctx: SupernodeContext,
 ): NodeState {
-  ctx.save({ files: resources.map(({ name, content }) => ({ name, content })), starts: state.starts });
-  return register({ ...state, resources }, [{ operation, outcome }], ctx);
+  const { starts } = state;
+  const files = resources.map(({ name, content }) => ({ name, content }));
+  if (!trySave({ files, starts }, ctx)) return fail(state, operation, DISK_FULL, ctx);
+  // This write has also saved the start.
+  const version = Math.max(state.version, starts * VERSIONS_PER_START);
+  return register({ ...state, resources, version }, [{ operation, outcome }], ctx);
 }

@@ -13,7 +13,9 @@
  * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`
  * the texts and pictures.
  */
+
 import { defineSystem } from '../../sim/protocol.ts';
+import { DISK_CORRECTION } from '../common/disk.ts';
 import { withReportOrder } from '../common/report-order.ts';
 import { balancer } from './balancer.ts';
 import { explain, flaws } from './judge/explain.ts';
@@ -61,6 +63,14 @@ const system = defineSystem<SuperpeerTypes, JudgeState, SuperpeerSettings, Super
   describe,
   explain,
   flaws,
+  corrections: [
+    DISK_CORRECTION,
+    {
+      since: '0.5.0',
+      what: 'A peer that stores an upload does not renew its registration by that.',
+      formerly: { renewsOnUpload: true },
+    },
+  ],
   scene,
   view,
 });

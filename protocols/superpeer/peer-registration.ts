@@ -11,7 +11,9 @@
  * registered. But a peer must never be registered with two superpeers. So it waits until the old
  * one must have removed it, since the peer misses pings too.
  */
+
 import type { Address, DatagramInput, FailureReason } from '../../sim/protocol.ts';
+import { trySave } from '../common/disk.ts';
 import type { Message } from './messages.ts';
 import { evictionBoundUs, groupCount, membersOf } from './setup/config.ts';
 import type { Partner, PeerState } from './state.ts';
@@ -46,8 +48,24 @@ function takeFromList(state: PeerState, ctx: SuperpeerContext): PeerState {
   return moveTo({ ...state, nextGroup }, membersOf(ctx.config, state.nextGroup), ctx);
 }
 
-/** The peer belongs to these superpeers now. Saved first: it may crash before they answer. */
-export function moveTo(state: PeerState, superpeers: readonly Address[], ctx: SuperpeerContext): PeerState {
+/**
+ * The peer belongs to these superpeers now. Saved first: it may crash before they answer. If the
+ * disk is full it waits, since after a restart it would also register with its old superpeers.
+ */
+function moveTo(state: PeerState, superpeers: readonly Address[], ctx: SuperpeerContext): PeerState {
+  const home = withHome(state, superpeers, ctx);
+  const mustWait = !save(home, ctx) && ctx.config.traits.waitsOutRegistration;
+  return mustWait ? waitToSeek(state, ctx.config.retryEveryUs, ctx) : registerAll(home, ctx);
+}
+
+/** The same at a start. The next start would choose these superpeers too, even with a full disk. */
+export function returnTo(state: PeerState, superpeers: readonly Address[], ctx: SuperpeerContext): PeerState {
+  const home = withHome(state, superpeers, ctx);
+  save(home, ctx);
+  return registerAll(home, ctx);
+}
+
+function withHome(state: PeerState, superpeers: readonly Address[], ctx: SuperpeerContext): PeerState {
   const partners = superpeers.map(
     (superpeer): Partner => ({
       superpeer,
@@ -60,9 +78,7 @@ export function moveTo(state: PeerState, superpeers: readonly Address[], ctx: Su
       lastContactUs: ctx.nowUs,
     }),
   );
-  const home: PeerState = { ...state, phase: 'home', partners, wasRegistered: false };
-  save(home, ctx);
-  return registerAll(home, ctx);
+  return { ...state, phase: 'home', partners, wasRegistered: false };
 }
 
 function waitToSeek(state: PeerState, delayUs: number, ctx: SuperpeerContext): PeerState {
@@ -70,9 +86,9 @@ function waitToSeek(state: PeerState, delayUs: number, ctx: SuperpeerContext): P
   return { ...state, phase: 'waiting' };
 }
 
-/** Writes to disk what must survive a crash. */
-export function save({ resources, starts, partners }: PeerState, ctx: SuperpeerContext): void {
-  ctx.save({ resources, starts, home: partners.map((partner) => partner.superpeer) });
+/** Writes to disk what must survive a crash. @returns false if the disk is full. */
+export function save({ resources, starts, partners }: PeerState, ctx: SuperpeerContext): boolean {
+  return trySave({ resources, starts, home: partners.map((partner) => partner.superpeer) }, ctx);
 }
 
 // --- Registering ---

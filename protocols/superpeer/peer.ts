@@ -6,6 +6,7 @@
  * directly. Before it leaves it unregisters. Its resources are on disk: a peer that is started
  * again, after a crash or an exit, still has them.
  */
+
 import {
   type Address,
   byMessage,
@@ -14,13 +15,13 @@ import {
   type OperationId,
   type RequestHandlers,
 } from '../../sim/protocol.ts';
+import { DISK_FULL } from '../common/disk.ts';
 import { complete, fail, reply } from '../common/replies.ts';
 import type { Datagram, Message, ToPeer, ToSuperpeer } from './messages.ts';
 import {
   becomeRegistered,
   keepAlive,
   livePartners,
-  moveTo,
   onAssigned,
   onAssignmentFailed,
   onGoodbye,
@@ -29,6 +30,7 @@ import {
   onPartnerReply,
   partnerOf,
   registerAll,
+  returnTo,
   save,
   seek,
   withPartner,
@@ -57,12 +59,13 @@ function start(boot: PeerBoot, durable: PeerDisk | null, ctx: SuperpeerContext):
     pendingChanges: [],
     answered: 0,
   };
-  save(state, ctx);
+  const old = ctx.config.traits.waitsOutRegistration ? (durable?.home ?? []) : [];
+  // A full disk does no harm here: only a change makes a new version, and that saves `starts` too.
+  ctx.save({ resources: state.resources, starts, home: ctx.config.trustsDisk ? [] : old });
   // A random phase, so that the peers of a superpeer do not all ask at the same instant.
   ctx.setTimer({ kind: 'keepAlive' }, 1 + ctx.random.int(ctx.config.keepAliveEveryUs));
-  const old = ctx.config.traits.waitsOutRegistration ? (durable?.home ?? []) : [];
   const home = old.length === 0 && boot.knowsGroup ? membersOf(ctx.config, boot.group) : old;
-  return home.length > 0 ? moveTo(state, home, ctx) : seek(state, ctx);
+  return home.length > 0 ? returnTo(state, home, ctx) : seek(state, ctx);
 }
 
 const DATAGRAMS: DatagramHandlers<PeerRole, Datagram> = { goodbye: onGoodbye };
@@ -194,6 +197,7 @@ function fetch(state: PeerState, { id, message: { name } }: Incoming<'fetch'>, c
 /** Stores an uploaded file, and registers again. */
 function store(state: PeerState, { id, message: { name } }: Incoming<'store'>, ctx: SuperpeerContext): PeerState {
   const next = state.resources.includes(name) ? state : changeTo(state, [...state.resources, name], ctx);
+  if (next === null) return reply(state, id, { kind: 'uploadFailed', reason: DISK_FULL }, ctx);
   const version = ctx.config.traits.ordersRegistrations ? next.version : null;
   return reply(next, id, { kind: 'stored', version, resources: next.resources }, ctx);
 }
@@ -208,12 +212,13 @@ function change(
   ctx: SuperpeerContext,
 ): PeerState {
   const pendingChanges = [...state.pendingChanges, { operation, version: state.version + 1 }];
-  return changeTo({ ...state, pendingChanges }, resources, ctx);
+  return changeTo({ ...state, pendingChanges }, resources, ctx) ?? fail(state, operation, DISK_FULL, ctx);
 }
 
-function changeTo(state: PeerState, resources: readonly string[], ctx: SuperpeerContext): PeerState {
+/** @returns null if the disk is full. */
+function changeTo(state: PeerState, resources: readonly string[], ctx: SuperpeerContext): PeerState | null {
   const changed = { ...state, resources, version: state.version + 1 };
-  save(changed, ctx);
+  if (!save(changed, ctx)) return null;
   return state.phase === 'home' ? registerAll(changed, ctx) : changed;
 }
 

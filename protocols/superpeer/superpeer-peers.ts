@@ -96,10 +96,17 @@ export function onStored(
   answer: Message,
   ctx: SuperpeerContext,
 ): SuperpeerState {
+  if (answer.kind === 'uploadFailed')
+    ctx.reply(request, { ...answer, reason: `the peer did not store it: ${answer.reason}` });
   if (answer.kind !== 'stored') return state;
   ctx.reply(request, { kind: 'uploaded', peer });
   const known = get(state.registrations, peer);
-  return known === undefined ? state : registerPeer(state, peer, { ...answer, name: known.name }, ctx);
+  if (known === undefined) return state;
+  const next = registerPeer(state, peer, { ...answer, name: known.name }, ctx);
+  if (ctx.config.renewsOnUpload) return next;
+  // The peer may be waiting for this registration to expire, so its missed pings still count.
+  const registration = { ...get(next.registrations, peer)!, number: known.number };
+  return { ...next, registrations: set(next.registrations, peer, registration), strikes: state.strikes };
 }
 
 // --- Partners ---

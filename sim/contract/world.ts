@@ -113,8 +113,8 @@ export interface Judgement {
 export type Observation<P extends ProtocolTypes = ProtocolTypes> =
   /** Started or restarted; the process already has its first state. */
   | { readonly kind: 'started'; readonly address: Address }
-  /** Crashed (`down`) or exited (`gone`). */
-  | { readonly kind: 'stopped'; readonly address: Address; readonly status: 'down' | 'gone' }
+  /** Crashed (`down`) or exited (`gone`). `wasSaving`: a slow disk had not finished its write. */
+  | { readonly kind: 'stopped'; readonly address: Address; readonly status: 'down' | 'gone'; readonly wasSaving?: true }
   /** A state changed, and the judge's `watches` returned true. */
   | { readonly kind: 'changed'; readonly address: Address; readonly before: P['State']; readonly after: P['State'] }
   | { readonly kind: 'noted'; readonly address: Address; readonly note: P['Note'] }

@@ -1,7 +1,8 @@
 /** The judge of Chord. It knows which peers were members when, and which files were stored. */
 
 import type { Judge } from '../../../sim/protocol.ts';
-import { isMember, NONE, type SharedFile } from '../state.ts';
+import { followRestarts, NO_RESTARTS } from '../../common/durability.ts';
+import { isMember, NONE, type PeerState, type SharedFile } from '../state.ts';
 import type { ChordTypes, ChordWorld, Note } from '../types.ts';
 import { isLiveMember, liveMembers } from './ground-truth.ts';
 import { type JudgeState, withFile } from './state.ts';
@@ -12,6 +13,7 @@ export const judge: Judge<ChordTypes, JudgeState> = {
   init(world) {
     const timeline = { members: liveMembers(world), changes: null };
     return {
+      ...NO_RESTARTS,
       timeline,
       placed: findInitialFiles(world),
       added: null,
@@ -25,7 +27,7 @@ export const judge: Judge<ChordTypes, JudgeState> = {
   watches: (before, after) => before.phase !== after.phase,
   begins: ({ kind }) => kind === 'upload',
 
-  observe(judgeState, seen, world) {
+  observe: followRestarts(listOwnFiles, (judgeState, seen, world) => {
     switch (seen.kind) {
       case 'started':
       case 'changed':
@@ -40,7 +42,7 @@ export const judge: Judge<ChordTypes, JudgeState> = {
       case 'began':
         return { ...judgeState, uploads: judgeState.uploads + 1 };
     }
-  },
+  }),
 
   verdict,
 
@@ -51,6 +53,10 @@ export const judge: Judge<ChordTypes, JudgeState> = {
 
   verdicts: VERDICTS,
 };
+
+function listOwnFiles({ directory: { shared, downloaded } }: PeerState): readonly string[] {
+  return [...shared, ...downloaded].map(({ name }) => name);
+}
 
 function withNote(judgeState: JudgeState, note: Note, world: ChordWorld): JudgeState {
   if (note.kind === 'stored') return withFile(judgeState, note.file);

@@ -7,6 +7,7 @@
  */
 
 import type { Property, Violation } from '../../../sim/protocol.ts';
+import { FILES_SURVIVE } from '../../common/durability.ts';
 import { arcLength, between, fingerStart, successorIndex } from '../identifiers.ts';
 import { idealSuccessors } from '../setup/ideal.ts';
 import { NONE, type Peer, type PeerState, sameList, samePeer } from '../state.ts';
@@ -284,6 +285,7 @@ export const PROPERTIES: Readonly<Record<string, ChordProperty>> = {
     check: keysInPlace,
     touchedBy: storesTouched,
   },
+  'files survive restarts': FILES_SURVIVE,
   'ordered merges (informative)': {
     description:
       'An appendage joins the ring where it belongs. Not to be required: correct Chord breaks it too, and repairs it.',

@@ -1,9 +1,10 @@
+import type { DurabilityState } from '../../common/durability.ts';
 import { entriesOf, get, set, type Trie } from '../../common/trie.ts';
 import type { SharedFile } from '../state.ts';
 import { fileIn } from '../storage/files.ts';
 import type { MembershipTimeline } from './timeline.ts';
 
-export interface JudgeState {
+export interface JudgeState extends DurabilityState {
   readonly timeline: MembershipTimeline;
   /** The files that are stored at the start, sorted by key. */
   readonly placed: readonly SharedFile[];

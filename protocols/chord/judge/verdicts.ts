@@ -32,7 +32,7 @@ export const VERDICTS: Judge<ChordTypes, JudgeState>['verdicts'] = {
     description:
       'the peer that was named is on the ring, and was never the successor meanwhile; or the answer is about another key or file.',
   },
-  failed: { good: false, description: 'no answer: time-outs, or no peer left to ask.' },
+  failed: { good: false, description: 'no answer: time-outs, no peer left to ask, or a full disk.' },
   'false negative': {
     good: false,
     description:
@@ -100,6 +100,8 @@ function verdictOn(outcome: Outcome, evidence: Evidence): Judgement {
       return judgeFiles(outcome.files, evidence);
     case 'notInDirectory':
       return judgeAbsence(outcome.name, evidence);
+    case 'diskFull':
+      return { verdict: 'failed', why: `${outcome.name} was not saved: the disk is full` };
     case 'fetched':
       return CORRECT;
   }

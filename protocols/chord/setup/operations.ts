@@ -22,10 +22,7 @@ function makeLookup(args: Arguments, draw: Draw): Operation {
   const { idBits, ringSize } = draw.world.config;
   const { name, items } = args as { name?: string; items?: number };
   const key = givenKey(args, draw);
-  if (key !== undefined) {
-    if (key >= ringSize) throw new SetupError(`lookup: key ${key} does not fit, idBits allows 0 to ${ringSize - 1}`);
-    return { kind: 'lookup', key };
-  }
+  if (key !== undefined) return { kind: 'lookup', key: checkKey('lookup', key, ringSize) };
   if (name !== undefined) return { kind: 'lookup', key: hashToIdentifier(name, idBits), name };
   if (items !== undefined) return { kind: 'lookup', key: hashToIdentifier(`item-${draw.index(items)}`, idBits) };
   return { kind: 'lookup', key: draw.index(ringSize) };
@@ -39,11 +36,18 @@ function makeUpload(args: Arguments, draw: Draw): Operation | null {
   }
   const name = (args.file as string | undefined) ?? `file-${judgeState.uploads}`;
   const bytes = (args.size as number | undefined) ?? world.config.fileBytes;
-  return { kind: 'upload', file: { key: resolveKey(args, name, draw), name, bytes } };
+  return { kind: 'upload', file: { key: resolveKey('upload', args, name, draw), name, bytes } };
 }
 
-function resolveKey(args: Arguments, name: string, draw: Draw): number {
-  return givenKey(args, draw) ?? hashToIdentifier(name, draw.world.config.idBits);
+function resolveKey(operation: string, args: Arguments, name: string, draw: Draw): number {
+  const { idBits, ringSize, acceptsAnyFileKey } = draw.world.config;
+  const key = givenKey(args, draw) ?? hashToIdentifier(name, idBits);
+  return acceptsAnyFileKey ? key : checkKey(operation, key, ringSize);
+}
+
+function checkKey(operation: string, key: number, ringSize: number): number {
+  if (key < ringSize) return key;
+  throw new SetupError(`${operation}: key ${key} does not fit, idBits allows 0 to ${ringSize - 1}`);
 }
 
 /** The argument `key`: a number, or a full identifier. */
@@ -54,7 +58,7 @@ function givenKey({ key }: Arguments, { world }: Draw): number | undefined {
 function makeDownload(args: Arguments, draw: Draw): Operation | null {
   const { judged: judgeState } = draw;
   const given = args.file as string | undefined;
-  if (given !== undefined) return { kind: 'download', key: resolveKey(args, given, draw), name: given };
+  if (given !== undefined) return { kind: 'download', key: resolveKey('download', args, given, draw), name: given };
   const count = storedCount(judgeState);
   if (count === 0) return null;
   const { key, name } = storedFile(judgeState, draw.index(count));

@@ -83,6 +83,7 @@ const outcome = byKind<Outcome>({
   stored: ({ file, at, holders, route }, nameOf) =>
     `stored ${file.name} at ${peerText(at, nameOf)}, ${counted(holders, 'holder')}, ${routeText(route, nameOf)}`,
   notInDirectory: ({ name }) => `this peer has no ${name}`,
+  diskFull: ({ name }) => `${name} not saved: the disk is full`,
   notStored: ({ file, route }, nameOf) => `${file.name} not stored, ${routeText(route, nameOf)}`,
   fetched: ({ file, from, route }, nameOf) =>
     `fetched ${file.name} from ${peerText(from, nameOf)}, ${routeText(route, nameOf)}`,

@@ -11,7 +11,10 @@
  * A message with files is as large as they are, so it shares the network's links with others. With
  * the setting `bandwidth`, the peer that was asked also waits size / bandwidth before it answers.
  */
+
 import type { Address, OfKind, OperationId, RequestId } from '../../../sim/protocol.ts';
+import { saveAndConfirm, trySave } from '../../common/disk.ts';
+import { complete } from '../../common/replies.ts';
 import { findSuccessor } from '../chord.ts';
 import { betweenOrLast } from '../identifiers.ts';
 import { newLookup, toRoute } from '../lookup.ts';
@@ -19,7 +22,6 @@ import type { FetchLookup, FetchProgress, Store, StoreLookup, Tag, Transfer } fr
 import { ask, reply } from '../sending.ts';
 import { transferUs } from '../setup/config.ts';
 import {
-  type Directory,
   isKnown,
   isOther,
   isResponsible,
@@ -47,13 +49,6 @@ export function dropFiles(state: PeerState, files: readonly SharedFile[], ctx: C
   return { ...state, store };
 }
 
-function withDirectory(state: PeerState, directory: Directory, ctx: ChordContext): PeerState {
-  const { shared, downloaded } = state.directory;
-  if (directory.shared === shared && directory.downloaded === downloaded) return state;
-  ctx.save(directory);
-  return { ...state, directory };
-}
-
 // Upload
 
 /**
@@ -69,7 +64,9 @@ export function upload(state: PeerState, operation: OperationId, file: SharedFil
   const shared = withFiles(directory.shared, [file]);
   const { unshared } = directory;
   const rest = unshared === undefined ? {} : { unshared: withoutFiles(unshared, [file]) };
-  const next = withDirectory(state, { ...directory, shared, ...rest }, ctx);
+  const next = shared === directory.shared ? state : { ...state, directory: { ...directory, shared, ...rest } };
+  if (next !== state && !trySave(next.directory, ctx))
+    return complete(state, operation, { kind: 'diskFull', name: file.name }, ctx);
   return findSuccessor(next, newLookup({ kind: 'upload', operation, file }, file.key), ctx);
 }
 
@@ -218,10 +215,14 @@ function completeFetch(
   from: Peer,
   ctx: ChordContext,
 ): PeerState {
-  ctx.complete(found.goal.operation, { kind: 'fetched', file, from, route: toRoute(found, ctx.config) });
-  const { directory } = state;
-  if (fileIn(directory.shared, file.key, file.name) !== null) return state;
-  return withDirectory(state, { ...directory, downloaded: withFiles(directory.downloaded, [file]) }, ctx);
+  const { operation } = found.goal;
+  const fetched = { kind: 'fetched', file, from, route: toRoute(found, ctx.config) } as const;
+  const { shared, downloaded } = state.directory;
+  const isKept = [shared, downloaded].some((files) => fileIn(files, file.key, file.name) !== null);
+  if (isKept) return complete(state, operation, fetched, ctx);
+  const directory = { ...state.directory, downloaded: withFiles(downloaded, [file]) };
+  const isSaved = saveAndConfirm(directory, () => ctx.complete(operation, fetched), ctx);
+  return isSaved ? { ...state, directory } : complete(state, operation, { kind: 'diskFull', name: file.name }, ctx);
 }
 
 /**

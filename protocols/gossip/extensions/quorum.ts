@@ -34,6 +34,7 @@ export function read(state: PeerState, id: OperationId, origin: Address, quorum:
 /** Publishes the next version at once. */
 export function write(state: PeerState, id: OperationId, quorum: number, ctx: GossipContext): PeerState {
   const next = look(state, ctx);
+  if (next.isUnsaved === true) return complete(next, id, { kind: 'diskFull' }, ctx);
   return askQuorum(next, id, ctx.self, quorum, { kind: 'write', carried: carryOwn(next, ctx) }, ctx);
 }
 

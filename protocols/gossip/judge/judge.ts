@@ -5,7 +5,9 @@
  * For each version it keeps the number of its holders, not a list of them: 100,000 peers with one
  * update cost one number.
  */
+
 import { type Address, counted, type Judge } from '../../../sim/protocol.ts';
+import { followRestarts } from '../../common/durability.ts';
 import { addDuration } from '../../common/durations.ts';
 import { forEach, get, remove, set } from '../../common/trie.ts';
 import { liveProcesses, nameOf, violation } from '../../common/world.ts';
@@ -24,11 +26,14 @@ export const judge: Judge<GossipTypes, JudgeState> = {
     const first = { ...EMPTY_JUDGE_STATE, live: peers.length };
     return peers.reduce((judgeState, { address }) => trackPeer(judgeState, address, world), first);
   },
-  observe(judgeState, seen, world) {
-    if (seen.kind === 'changed') return onChanged(judgeState, seen.address, seen.before, seen.after, world);
-    if (seen.kind === 'started') return onStarted(judgeState, seen.address, world);
-    return seen.kind === 'stopped' ? onStopped(judgeState, seen.address, world) : judgeState;
-  },
+  observe: followRestarts(
+    ({ folder }) => folder,
+    (judgeState, seen, world) => {
+      if (seen.kind === 'changed') return onChanged(judgeState, seen.address, seen.before, seen.after, world);
+      if (seen.kind === 'started') return onStarted(judgeState, seen.address, world);
+      return seen.kind === 'stopped' ? onStopped(judgeState, seen.address, world) : judgeState;
+    },
+  ),
   watches: (before, after) =>
     before.store !== after.store || before.own !== after.own || before.suspects !== after.suspects,
   verdict,

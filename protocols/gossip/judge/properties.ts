@@ -1,4 +1,5 @@
 /** The invariants and liveness properties, and the flaws that violate them. */
+
 import {
   type Address,
   formatDuration,
@@ -7,6 +8,7 @@ import {
   type Property,
   type Violation,
 } from '../../../sim/protocol.ts';
+import { FILES_SURVIVE } from '../../common/durability.ts';
 import { entriesOf, forEach, get } from '../../common/trie.ts';
 import { nameOf, violation } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
@@ -144,6 +146,7 @@ export const PROPERTIES = {
     check: checkSuspicions,
     touchedBy: suspicionsTouched,
   },
+  'files survive restarts': FILES_SURVIVE,
 } satisfies Readonly<Record<string, GossipProperty>>;
 
 /**

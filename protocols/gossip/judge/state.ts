@@ -1,5 +1,7 @@
 /** The judge's state: an immutable value. */
+
 import type { Violation } from '../../../sim/protocol.ts';
+import { NO_RESTARTS } from '../../common/durability.ts';
 import { NO_DURATIONS } from '../../common/durations.ts';
 import type { Trie } from '../../common/trie.ts';
 import type { OriginHistory } from './ground-truth.ts';
@@ -15,6 +17,7 @@ const NO_VIOLATIONS: Violations = { count: 0, last: null };
 export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
 
 export const EMPTY_JUDGE_STATE = {
+  ...NO_RESTARTS,
   /** Number of live peers, paused ones included. */
   live: 0,
   /** By origin: its versions, and how far they have spread. */

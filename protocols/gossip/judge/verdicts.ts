@@ -46,6 +46,7 @@ export const VERDICTS: Judge<GossipTypes, JudgeState>['verdicts'] = {
     description: 'There was nothing to do: the folder had the file already, or did not have it.',
   },
   lost: { good: false, description: 'The change was confirmed, but the folder is not as the user wanted it.' },
+  failed: { good: false, description: 'The peer refused the change, because its disk is full.' },
 };
 
 export function verdict(
@@ -63,6 +64,7 @@ export function verdict(
   }
   if (outcome?.kind === 'members') return verdictOnMembers(judgeState, outcome.members, issuer, world);
   if (outcome?.kind === 'noQuorum') return { verdict: 'unanswered' };
+  if (outcome?.kind === 'diskFull') return { verdict: 'failed' };
   if (outcome?.kind === 'estimate') return verdictOnEstimate(outcome.mean, world);
   if (outcome?.kind === 'folder') return verdictOnChange(operation, outcome.changed, world.process(issuer));
   return { verdict: 'done' };

@@ -10,6 +10,7 @@ import {
   zPeriod,
   zProbability,
 } from '../../../sim/protocol.ts';
+import type { DiskSettings } from '../../common/disk.ts';
 import { checkAddresses } from '../../common/endpoints.ts';
 import { filesNamedBy } from '../../common/participants.ts';
 import { readTraits } from '../../common/traits.ts';
@@ -128,7 +129,11 @@ export type GossipSettings = z.output<typeof gossipSettings>;
 export type GossipConfig = Readonly<ReturnType<typeof configure>>;
 
 /** @throws SetupError for settings that contradict each other. */
-export function configure(chosen: GossipSettings, traits: Traits, { nodes, participants }: ConfigureSetup) {
+export function configure(
+  chosen: GossipSettings & DiskSettings,
+  traits: Traits,
+  { nodes, participants }: ConfigureSetup,
+) {
   const unnamed = nodes ?? Math.min(DEFAULT_NODES, chosen.listed ?? DEFAULT_NODES);
   const started = participants.length || unnamed;
   const peers = chosen.listed ?? started;
@@ -181,6 +186,7 @@ export function configure(chosen: GossipSettings, traits: Traits, { nodes, parti
     spreadBoundUs: spreadBoundUs(chosen, peers, topology),
     slackUs: chosen.slack,
     traits: readTraits(VARIANTS.described.traits, traits),
+    trustsDisk: chosen.trustsDisk === true,
   };
 }
 

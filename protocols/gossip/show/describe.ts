@@ -47,6 +47,7 @@ export const describe: Describe<GossipTypes> = {
     members: ({ members }, nameOf) => members.map(({ origin }) => nameOf(origin)).join(', '),
     estimate: ({ mean }) => formatNumber(mean, 6),
     noQuorum: 'a peer of the quorum did not answer',
+    diskFull: 'refused: its disk is full',
     stepped: 'done',
   }),
   answer: (outcome, { nameOf }) =>

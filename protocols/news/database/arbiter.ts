@@ -3,7 +3,9 @@
  * compare-and-set on the epoch, and takes no part in transactions. `replication.ts` explains the
  * configuration.
  */
+
 import { byMessage, defineMachine, type RequestHandlers } from '../../../sim/protocol.ts';
+import { trySave } from '../../common/disk.ts';
 import { reply } from '../../common/replies.ts';
 import type { ArbiterRequest, Configuration } from '../messages.ts';
 import type { ArbiterBoot, ArbiterState } from '../state.ts';
@@ -22,7 +24,7 @@ const REQUESTS: RequestHandlers<ArbiterTypes, ArbiterRequest> = {
     const configuration = granted
       ? { epoch: epoch + 1, primary: message.primary, inSync: message.inSync }
       : state.configuration;
-    if (granted) ctx.save(configuration);
+    if (granted && !trySave(configuration, ctx)) return reply(state, id, { kind: 'diskFull' }, ctx);
     ctx.reply(id, { kind: 'configuration', configuration, granted });
     return granted ? { ...state, configuration } : state;
   },

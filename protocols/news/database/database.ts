@@ -1,11 +1,13 @@
 /**
  * The database executes transactions one after the other, in the order of their arrival. A
  * transaction is committed when it is in the log; then the database answers. A crash loses the
- * queue, but nothing that was committed.
+ * queue, but nothing that was committed. With a full disk it refuses all transactions that write.
  *
  * With a standby it is one of a pair: `replication.ts` says when an answer waits for the standby.
  */
+
 import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '../../../sim/protocol.ts';
+import { trySave } from '../../common/disk.ts';
 import { reply } from '../../common/replies.ts';
 import type { DatabaseRequest } from '../messages.ts';
 import type { DatabaseBoot, DatabaseDurable, DatabaseState } from '../state.ts';
@@ -34,6 +36,7 @@ function start({ seed, ...boot }: DatabaseBoot, saved: DatabaseDurable | null, c
     configuration: { epoch: 0, primary: boot.databases[0], inSync: boot.databases },
     joined: 0,
   };
+  // If this write fails, the next start has the same seed.
   if (saved === null) ctx.save(durable);
   const tables = replay(durable.log, ctx.config);
   const state: DatabaseState = {
@@ -64,14 +67,10 @@ export const database = defineMachine<DatabaseTypes>({
   onReply(state, { message, tag }, ctx) {
     if (message.kind === 'configuration') return onConfiguration(state, message, ctx);
     if (message.kind === 'shipped' && tag.kind === 'ship') return onShipped(state, message, tag, ctx);
-    return state;
+    return message.kind === 'diskFull' ? onRequestFailed(state, tag, ctx) : state;
   },
 
-  onFailure(state, { tag }, ctx) {
-    if (tag.kind === 'ship') return onShipFailure(state, tag, ctx);
-    // The arbiter did not answer: the heartbeat tries again.
-    return tag.kind === 'follow' ? state : withReplication(state, { changing: false });
-  },
+  onFailure: (state, { tag }, ctx) => onRequestFailed(state, tag, ctx),
 
   onTimer(state, { timer }, ctx) {
     switch (timer.kind) {
@@ -84,6 +83,12 @@ export const database = defineMachine<DatabaseTypes>({
     }
   },
 });
+
+function onRequestFailed(state: DatabaseState, tag: DatabaseTypes['Tag'], ctx: DatabaseContext): DatabaseState {
+  if (tag.kind === 'ship') return onShipFailure(state, tag, ctx);
+  // The request was for the arbiter: the heartbeat tries again.
+  return tag.kind === 'follow' ? state : withReplication(state, { changing: false });
+}
 
 function onTransact(
   state: DatabaseState,
@@ -112,8 +117,16 @@ function executeNext(state: DatabaseState, ctx: DatabaseContext): DatabaseState 
     const position = { number: endOf(log).number + 1, epoch: configuration.epoch };
     const entry = { ...position, atUs: ctx.nowUs, transaction, answer };
     durable = { ...durable, log: append(log, [entry], state.committedUpTo, ctx.config) };
-    ctx.save(durable);
+    if (!trySave(durable, ctx)) return reply(withQueue(state, queue, ctx), id, { kind: 'diskFull' }, ctx);
+    // The note waits for a slow disk. Until then the judge must not count the transaction.
+    if (!state.replication.required) ctx.note({ kind: 'committed', entry: position.number });
   }
+  const executed = [...state.executed, { id, answer }];
+  return answerExecuted({ ...withQueue(state, queue, ctx), durable, tables, executed }, ctx);
+}
+
+/** Continues with the rest of the queue. */
+function withQueue(state: DatabaseState, queue: DatabaseState['queue'], ctx: DatabaseContext): DatabaseState {
   if (queue.length > 0) ctx.setTimer({ kind: 'execute' }, ctx.config.transactionUs);
-  return answerExecuted({ ...state, durable, tables, queue, executed: [...state.executed, { id, answer }] }, ctx);
+  return { ...state, queue };
 }

@@ -21,10 +21,14 @@
  *    on waits for it. It stops waiting only when the arbiter has confirmed a new configuration,
  *    since its own requests may arrive late. For the same reason a primary that restarts takes a
  *    new epoch first.
+ * 6. No process acts on a log entry or a configuration that it could not save. So a standby with a
+ *    full disk is expelled.
  *
  * So any one of the three processes may fail. If the arbiter fails, the pair continues as it is.
  */
+
 import type { Address, OfKind, RequestId } from '../../../sim/protocol.ts';
+import { trySave } from '../../common/disk.ts';
 import { reply } from '../../common/replies.ts';
 import type { Configuration, Message, Ship } from '../messages.ts';
 import type { DatabaseState, Replication } from '../state.ts';
@@ -155,7 +159,8 @@ export function onShip(state: DatabaseState, id: RequestId, message: Ship, ctx: 
   const next = logged ?? heard;
   const { durable } = next;
   // Saved before the answer.
-  if (durable !== state.durable) ctx.save(durable);
+  if (durable !== state.durable && !trySave(durable, ctx))
+    return reply({ ...heard, durable: state.durable }, id, { kind: 'diskFull' }, ctx);
   const end = endOf(durable.log);
   return reply(next, id, { kind: 'shipped', ok: logged !== null, epoch: durable.configuration.epoch, end }, ctx);
 }
@@ -229,7 +234,7 @@ export function onConfiguration(
 
 function follow(state: DatabaseState, configuration: Configuration, ctx: DatabaseContext): DatabaseState {
   const durable = { ...state.durable, configuration };
-  ctx.save(durable);
+  if (!trySave(durable, ctx)) return askAgainLater(state, ctx);
   return { ...becomeStandby(state, ctx), durable };
 }
 
@@ -239,7 +244,7 @@ function lead(before: DatabaseState, configuration: Configuration, ctx: Database
   const durable = { ...before.durable, configuration };
   const state = { ...before, durable };
   const follower = inSync.find((address) => address !== ctx.self);
-  ctx.save(durable);
+  if (!trySave(durable, ctx)) return askAgainLater(before, ctx);
   if (state.duty === 'standby') ctx.note({ kind: 'tookOver', epoch });
 
   if (follower === undefined) {
@@ -265,6 +270,11 @@ function becomeStandby(state: DatabaseState, ctx: DatabaseContext): DatabaseStat
   ctx.cancelTimer('execute');
   ctx.setTimer({ kind: 'takeover' }, ctx.config.takeoverAfterUs);
   return { ...state, duty: 'standby', queue: [], executed: [], replication: ALONE };
+}
+
+/** The configuration could not be saved. As after a restart, the heartbeat asks the arbiter. */
+function askAgainLater(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
+  return { ...becomeStandby(state, ctx), duty: 'asking' };
 }
 
 function askArbiter(state: DatabaseState, ctx: DatabaseContext): DatabaseState {

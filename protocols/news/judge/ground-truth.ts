@@ -7,7 +7,7 @@ import type { Address, OperationId } from '../../../sim/protocol.ts';
 import { type LogEntry, positionOf } from '../database/log.ts';
 import { UNKNOWN } from '../database/replication.ts';
 import type { NewsRow, Statement } from '../database/statements.ts';
-import { get, has, keysOf, newsKey, put, removedRows, type Tables } from '../database/tables.ts';
+import { get, has, keysOf, newsKey, put, remove, removedRows, type Tables } from '../database/tables.ts';
 import { execute } from '../database/transactions.ts';
 import type { NewsConfig } from '../setup/config.ts';
 import type { DatabaseState } from '../state.ts';
@@ -44,7 +44,7 @@ export function findPrimary(world: NewsWorld, judgeState: Pick<JudgeState, 'data
 /** Follows the log entries that were committed since the last call. */
 export function followLog(judgeState: JudgeState, world: NewsWorld): JudgeState {
   const primary = findPrimary(world, judgeState);
-  if (primary === null) return judgeState;
+  if (primary === null || primary === judgeState.writing) return judgeState;
   const { durable, committed, committedUpTo } = world.process(primary).state as DatabaseState;
   const { epoch } = durable.configuration;
   const checked = checkNothingUndone(judgeState, primary, world);
@@ -86,6 +86,8 @@ function applyEntry(judgeState: JudgeState, { transaction, answer }: LogEntry, n
   }
   const key = changedKey(statement);
   if (key !== null) next = { ...next, changedAt: put(next.changedAt, key, next.clock) };
+  if (answer.kind === 'done' && (statement.kind === 'deleteArea' || statement.kind === 'deleteAreaRow'))
+    next = { ...next, lostNews: remove(next.lostNews, statement.area) };
   if (answer.kind !== 'published' || (statement.kind !== 'publish' && statement.kind !== 'insertNews')) return next;
   const { area, text } = statement;
   const author = statement.kind === 'publish' ? statement.session.user : statement.author;
@@ -173,9 +175,9 @@ function recordRemoval(
   const { name } = world.process(next.primary);
   const message = `${name} has lost ${quoteNews(next, id)} by ${author} in ${area}: neither the news nor the area was deleted`;
   const removed = withAnomaly(next, 'removed by another', message, processes);
-  return has(judgeState.acknowledged, numberKey(id))
-    ? withAnomaly(removed, 'lost publish', message, processes)
-    : removed;
+  if (!has(judgeState.acknowledged, numberKey(id))) return removed;
+  const lostNews = put(removed.lostNews, area, quoteNews(next, id));
+  return withAnomaly({ ...removed, lostNews }, 'lost publish', message, processes);
 }
 
 function mayRemove(statement: Statement, { id, area, author }: RemovedNews): boolean {

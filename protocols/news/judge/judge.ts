@@ -2,6 +2,7 @@
  * The judge: it follows the log, the clients, and which processes are up. It rates each outcome.
  */
 import type { Address, Judge, Judgement, Observation, OperationId, OperationRecord } from '../../../sim/protocol.ts';
+import { endOf } from '../database/log.ts';
 import type { NewsRow, Outcome } from '../database/statements.ts';
 import { get, keysOf, memberKey, put, remove, scan } from '../database/tables.ts';
 import { operationText } from '../messages.ts';
@@ -37,14 +38,17 @@ function init(world: NewsWorld): JudgeState {
 function observe(judgeState: JudgeState, seen: Observation<NewsTypes>, world: NewsWorld): JudgeState {
   switch (seen.kind) {
     case 'changed':
+      if (isWritingCommit(seen.before, seen.after) && !world.config.trustsDisk)
+        return { ...judgeState, writing: seen.address };
       return trackCommits(judgeState, world);
     case 'started':
-      return trackCommits(withProcess(judgeState, seen.address, true, world), world);
+      return trackCommits(withProcess(endWrite(judgeState, seen.address), seen.address, true, world), world);
     case 'stopped':
       return onStopped(withProcess(judgeState, seen.address, false, world), seen.address, world);
     case 'began':
       return onBegan(judgeState, seen.record, world);
     case 'noted':
+      if (seen.note.kind === 'committed') return trackCommits(endWrite(judgeState, seen.address), world);
       return seen.note.kind === 'ended' ? onEnded(judgeState, seen.note.id, seen.note.outcome, world) : judgeState;
   }
 }
@@ -55,6 +59,17 @@ function watches(before: State, after: State): boolean {
   return (
     before.committed !== after.committed || before.duty !== after.duty || before.committedUpTo !== after.committedUpTo
   );
+}
+
+/** A primary without a standby commits in the step that begins the write. A note says when it ends. */
+function isWritingCommit(before: State, after: State): boolean {
+  if (after.role !== 'database' || before.role !== 'database') return false;
+  const entry = endOf(before.durable.log).number + 1;
+  return before.duty === 'primary' && after.committedUpTo === entry && endOf(after.durable.log).number === entry;
+}
+
+function endWrite(judgeState: JudgeState, address: Address): JudgeState {
+  return judgeState.writing === address ? { ...judgeState, writing: null } : judgeState;
 }
 
 function trackCommits(judgeState: JudgeState, world: NewsWorld): JudgeState {
@@ -128,7 +143,7 @@ function recordAnomaly(
   }
   if (outcome.kind === 'published' && verdict === 'lost') return record('lost publish');
   if (operation.kind !== 'read' || outcome.kind !== 'news') return judgeState;
-  if (verdict === 'lost') return record('unread lost');
+  if (verdict === 'lost' && operation.unread) return record('unread lost');
   // The verdict may have another reason: it names only the first mistake.
   const again = operation.unread ? findRedelivery(judgeState, open, operation.area, outcome.news) : null;
   return again === null ? judgeState : record('unread twice', again);

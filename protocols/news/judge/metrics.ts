@@ -124,8 +124,11 @@ function countMeasured(run: Run, what: keyof JudgeState['totals']): number {
   return run.judged.totals[what] - run.before.judged.totals[what];
 }
 
+/** The present second is not over yet, so only its elapsed part counts. */
 function recentThroughput(sample: Sample): number {
-  return countRecent(sample, 'answered') / Math.min(WINDOW_SECONDS, Math.max(1, sample.world.nowUs / SECOND));
+  const now = sample.world.nowUs / SECOND;
+  const windowStart = Math.max(0, Math.floor(now) + 1 - WINDOW_SECONDS);
+  return countRecent(sample, 'answered') / Math.max(1, now - windowStart);
 }
 
 function throughput(run: Run): number {

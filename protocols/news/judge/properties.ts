@@ -84,7 +84,7 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
   },
   'no operation fails needlessly': forbidAnomaly(
     'needless failure',
-    'A client gives up an operation only if all agents, all commissions or all databases were down at some moment. Broken links do not count.',
+    'A client gives up an operation only if all agents, all commissions or all databases were down at some moment. Broken links and full disks do not count.',
     'Flaw 1, the dead node, and flaw 6, no fail-over',
   ),
   'one database acknowledges': {

@@ -106,6 +106,8 @@ export const EMPTY_JUDGE_STATE = {
   /** The primary database, whose log the judge follows, and the epoch of its configuration. */
   primary: 0 as Address,
   epoch: 0,
+  /** The database whose state has a commit that is not on its disk yet, or null. */
+  writing: null as Address | null,
   tables: EMPTY_TABLES,
   /** The last log entry that the judge has followed. */
   upTo: { number: 0, epoch: 0 } as Position,
@@ -120,6 +122,8 @@ export const EMPTY_JUDGE_STATE = {
   lastCommit: 0,
   /** By news id: the operation whose client learned that it was published. */
   acknowledged: EMPTY_TABLE as Table<OperationId>,
+  /** By area: the text of some acknowledged news that the database has lost. */
+  lostNews: EMPTY_TABLE as Table<string>,
   // Operations of clients.
   open: EMPTY_TABLE as Table<OpenOperation>,
   /** By area and user. */

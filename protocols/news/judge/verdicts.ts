@@ -140,6 +140,7 @@ function rateReading(
     checkShownTwice(reading) ??
     (unread ? (checkUnreadTwice(reading) ?? checkUnreadLost(reading)) : null) ??
     checkMissing(reading) ??
+    (config.trustsDisk ? null : checkLostNews(reading)) ??
     CORRECT
   );
 }
@@ -230,6 +231,13 @@ function checkMissing({ judgeState, open, area, unread, news, shown, there, limi
   );
   if (left === undefined) return null;
   return makeRating('stale', `leaves out "${left.text}", which existed all the time`, left.author === open.user);
+}
+
+/** A reading of all news should also show those that the database has lost. */
+function checkLostNews({ judgeState, area, unread, news, limit }: Reading): Rating | null {
+  const lost = get(judgeState.lostNews, area);
+  if (lost === undefined || unread || (limit !== null && news.length >= limit)) return null;
+  return makeRating('lost', `leaves out ${lost}, which was acknowledged and then lost`);
 }
 
 // --- Lists and refusals ---

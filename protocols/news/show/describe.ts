@@ -35,6 +35,7 @@ export const describe: Describe<NewsTypes> = {
     dropped: ({ commission }) => `${commission} does not answer`,
     readmitted: ({ commission }) => `${commission} answers again`,
     assigned: ({ area, commission }) => `${commission} serves ${area}`,
+    committed: ({ entry }) => `committed log entry ${entry}`,
     tookOver: ({ epoch }) => `is the primary now, epoch ${epoch}`,
     expelledStandby: ({ epoch }) => `continues without the standby, epoch ${epoch}`,
     admittedStandby: ({ epoch }) => `the standby is in sync, epoch ${epoch}`,

@@ -10,6 +10,7 @@
  * forgotten it or removed it as dead: the judge must notice such mistakes.
  */
 import type { Address, Judge } from '../../../sim/protocol.ts';
+import { followRestarts } from '../../common/durability.ts';
 import { addDuration } from '../../common/durations.ts';
 import { itemsOf } from '../../common/holder-index.ts';
 import { findRegistries } from '../../common/registrations.ts';
@@ -40,12 +41,15 @@ export const judge: Judge<SupernodeTypes, JudgeState> = {
       ? before.registrations !== (after as SupernodeState).registrations
       : nodeChanged(before, after),
 
-  observe: createObserver<SupernodeTypes, JudgeState>(SEARCHES, {
-    started: onStarted,
-    stopped: onStopped,
-    changed: onChanged,
-    noted: onNote,
-  }),
+  observe: followRestarts(
+    (state) => (state.role === 'node' ? state.resources.map(({ name }) => name) : null),
+    createObserver<SupernodeTypes, JudgeState>(SEARCHES, {
+      started: onStarted,
+      stopped: onStopped,
+      changed: onChanged,
+      noted: onNote,
+    }),
+  ),
   verdict: verdictOn,
 };
 

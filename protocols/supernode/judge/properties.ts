@@ -1,5 +1,7 @@
 /** The invariants and liveness properties, and the flaws that violate them. */
+
 import { type Address, formatDuration, type Property, type Violation } from '../../../sim/protocol.ts';
+import { FILES_SURVIVE } from '../../common/durability.ts';
 import { itemsOf } from '../../common/holder-index.ts';
 import { checkIndexes } from '../../common/registrations.ts';
 import { addressesIn, forEach, has } from '../../common/trie.ts';
@@ -75,6 +77,7 @@ export const PROPERTIES = {
       foundByGroup > 0 ? null : violation('no search has found a resource through the group yet'),
     touchedBy: searchEnded,
   },
+  'files survive restarts': FILES_SURVIVE,
 } satisfies Record<string, Property<SupernodeTypes, JudgeState>>;
 
 // --- When to check again ---

@@ -1,5 +1,7 @@
 /** The judge's state: an immutable value. */
+
 import type { Address } from '../../../sim/protocol.ts';
+import { NO_RESTARTS } from '../../common/durability.ts';
 import { NO_DURATIONS } from '../../common/durations.ts';
 import { NO_SEARCHES } from '../../common/searches.ts';
 import { EMPTY_TIMELINE } from '../../common/timeline.ts';
@@ -8,6 +10,7 @@ import type { Trie } from '../../common/trie.ts';
 export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
 
 export const EMPTY_JUDGE_STATE = {
+  ...NO_RESTARTS,
   ...NO_SEARCHES,
   /** Sources are locations, keys are resource ids, holders are nodes. */
   timeline: EMPTY_TIMELINE,

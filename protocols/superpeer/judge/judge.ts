@@ -9,6 +9,7 @@
  * live superpeer has it in its index, the search went wrong; otherwise the registration did.
  */
 import type { Address, Judge } from '../../../sim/protocol.ts';
+import { followRestarts } from '../../common/durability.ts';
 import { addDuration } from '../../common/durations.ts';
 import { type Item, itemsOf } from '../../common/holder-index.ts';
 import { addIncident } from '../../common/incidents.ts';
@@ -38,12 +39,15 @@ export const judge: Judge<SuperpeerTypes, JudgeState> = {
     return activityChanged(before, after);
   },
 
-  observe: createObserver<SuperpeerTypes, JudgeState>(SEARCHES, {
-    started: onStarted,
-    stopped: onStopped,
-    changed: onChanged,
-    noted: onNote,
-  }),
+  observe: followRestarts(
+    (state) => (state.role === 'peer' ? state.resources : null),
+    createObserver<SuperpeerTypes, JudgeState>(SEARCHES, {
+      started: onStarted,
+      stopped: onStopped,
+      changed: onChanged,
+      noted: onNote,
+    }),
+  ),
   verdict: verdictOn,
 };
 

@@ -1,5 +1,7 @@
 /** The invariants and liveness properties, and the flaws that violate them. */
+
 import { type Address, formatDuration, type Property, type Violation } from '../../../sim/protocol.ts';
+import { FILES_SURVIVE } from '../../common/durability.ts';
 import { checkIndexes } from '../../common/registrations.ts';
 import { addressesIn } from '../../common/trie.ts';
 import { firstViolation, nameOf, violation, violationListing } from '../../common/world.ts';
@@ -51,7 +53,7 @@ export const PROPERTIES = {
   're-homed in time': {
     description:
       'A live peer whose superpeer has died is registered with another one within a time that follows from the periods and ' +
-      'time-outs, if a live superpeer exists. It may be late because of a partition or loss.',
+      'time-outs, if a live superpeer exists. It may be late because of a partition, loss or a full disk.',
     source: 'hardened: after the crash of a superpeer its live peers are registered again within a limited time',
     check: checkRehoming,
   },
@@ -83,6 +85,7 @@ export const PROPERTIES = {
     touchedBy: (before, after) =>
       before.role === 'superpeer' && after.role === 'superpeer' && before.searches !== after.searches,
   },
+  'files survive restarts': FILES_SURVIVE,
 } satisfies Record<string, Property<SuperpeerTypes, JudgeState>>;
 
 // --- When to check again ---

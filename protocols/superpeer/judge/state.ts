@@ -1,5 +1,7 @@
 /** The judge's state: an immutable value. */
+
 import type { Address } from '../../../sim/protocol.ts';
+import { NO_RESTARTS } from '../../common/durability.ts';
 import { NO_DURATIONS } from '../../common/durations.ts';
 import { NO_INCIDENTS } from '../../common/incidents.ts';
 import { NO_SEARCHES } from '../../common/searches.ts';
@@ -9,6 +11,7 @@ import type { Trie } from '../../common/trie.ts';
 export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
 
 export const EMPTY_JUDGE_STATE = {
+  ...NO_RESTARTS,
   ...NO_SEARCHES,
   /** Sources and holders are peers, keys are resource names. */
   timeline: EMPTY_TIMELINE,

@@ -3,10 +3,11 @@ import type { Address, Judgement, OfKind, OperationRecord } from '../../../sim/p
 import { holdersOf } from '../../common/holder-index.ts';
 import { formatNames } from '../../common/incidents.ts';
 import { findRegistries } from '../../common/registrations.ts';
-import { correctIf, verdictOnUnregistered } from '../../common/searches.ts';
+import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches.ts';
 import { everServed, findPresentSince, findServingSince } from '../../common/timeline.ts';
 import { forEach, get } from '../../common/trie.ts';
 import { nameOf, namesOf } from '../../common/world.ts';
+import { partnerOf } from '../peer-registration.ts';
 import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../types.ts';
 import { isServing, keysOf, liveSuperpeers, type SuperpeerWorld, servesNow } from './ground-truth.ts';
 import type { JudgeState } from './state.ts';
@@ -111,13 +112,30 @@ export function verdictOnSearch(
 }
 
 /**
- * A live superpeer must have registered the peer, and all that have must know the change. A
- * resource that the peer has changed again meanwhile does not count.
+ * The peer's own superpeers must know the change. One that it has left may still have its old
+ * registration, after a pause or in a partition: that loses nothing.
  */
 function verdictOnIndexed(issuer: Address, operation: SuperpeerOperation, world: SuperpeerWorld): Judgement {
+  const { state } = world.process(issuer);
+  const all = findRegistries(issuer, liveSuperpeers(world));
+  const byAll = verdictOnIndexes(all, issuer, operation, world);
+  if (byAll === CORRECT || state.role !== 'peer') return byAll;
+  const own = all.filter(([superpeer]) => partnerOf(state, superpeer)?.lost === false);
+  return verdictOnIndexes(own, issuer, operation, world) === CORRECT ? { ...CORRECT, formerly: 'lost' } : byAll;
+}
+
+/**
+ * Some superpeer must have registered the peer, and all these must know the change. A resource that
+ * the peer has changed again meanwhile does not count.
+ */
+function verdictOnIndexes(
+  knowing: ReturnType<typeof liveSuperpeers>,
+  issuer: Address,
+  operation: SuperpeerOperation,
+  world: SuperpeerWorld,
+): Judgement {
   const { name, state } = world.process(issuer);
   const own = state.role === 'peer' ? state.resources : [];
-  const knowing = findRegistries(issuer, liveSuperpeers(world));
   if (knowing.length === 0) return { verdict: 'lost', why: `no live superpeer has registered ${name}` };
   const isUnknown = (resource: string | null, isThere: boolean) =>
     resource !== null &&

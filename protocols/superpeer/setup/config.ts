@@ -12,6 +12,7 @@ import {
   zPeriod,
   zSize,
 } from '../../../sim/protocol.ts';
+import type { DiskSettings } from '../../common/disk.ts';
 import { filesNamedBy, filterByRole } from '../../common/participants.ts';
 import { readTraits } from '../../common/traits.ts';
 import { checkParticipants } from './participants.ts';
@@ -122,6 +123,11 @@ export const superpeerSettings = settings({
 
 export type SuperpeerSettings = z.output<typeof superpeerSettings>;
 
+/** Settings that only the `corrections` in `index.ts` give, for the runs of earlier versions. */
+interface FormerSettings extends DiskSettings {
+  readonly renewsOnUpload?: boolean;
+}
+
 /** Two neighbours. */
 export type Edge = readonly [Address, Address];
 
@@ -136,7 +142,11 @@ const DEFAULT_FILES = 5;
 export type SuperpeerConfig = Readonly<ReturnType<typeof configure>>;
 
 /** @throws SetupError for settings that contradict each other. */
-export function configure(chosen: SuperpeerSettings, overridden: Traits, { nodes, participants }: ConfigureSetup) {
+export function configure(
+  chosen: SuperpeerSettings & FormerSettings,
+  overridden: Traits,
+  { nodes, participants }: ConfigureSetup,
+) {
   const { topology, forward } = chosen;
   const traits = readTraits(VARIANTS.described.traits, overridden);
   const drawable =
@@ -181,6 +191,8 @@ export function configure(chosen: SuperpeerSettings, overridden: Traits, { nodes
     transferTimeUs: chosen.transferTime,
     transferTimeoutUs: chosen.transferTimeout,
     fileBytes: chosen.fileSize,
+    renewsOnUpload: chosen.renewsOnUpload === true,
+    trustsDisk: chosen.trustsDisk === true,
   };
 }
 

@@ -142,6 +142,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     const { engine } = this;
     // An earlier effect of the same step may have ended it.
     if (!process.live) return;
+    const saving = process.write === null ? {} : ({ wasSaving: true } as const);
     engine.members.ended(process, status, engine.nowUs);
     engine.activeFaults.clear('pause', process);
     engine.timers.clear(process.address);
@@ -149,7 +150,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     engine.transport.ended(process);
     engine.operations.abort(process.address);
     engine.observer?.stopped?.(process.address, status);
-    engine.observe({ kind: 'stopped', address: process.address, status });
+    engine.observe({ kind: 'stopped', address: process.address, status, ...saving });
   }
 
   askToLeave(process: ProcessRecord<P>): boolean {

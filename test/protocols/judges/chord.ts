@@ -6,7 +6,7 @@ import type { Peer, PeerState, SharedFile } from '../../../protocols/chord/state
 import type { Outcome, Route } from '../../../protocols/chord/types.ts';
 import { SECOND } from '../../../sim/index.ts';
 import { at, crash, operation } from '../../support/protocols/runs.ts';
-import { answering, withState } from './mutants.ts';
+import { answering, neverSaving, withState } from './mutants.ts';
 import type { Judges } from './table.ts';
 
 const IDS = [10, 20, 30, 40];
@@ -130,6 +130,12 @@ export const chordJudges: Judges = {
       by: 'a peer that goes past the ring on its way there',
       machines: pointing({ 10: [30], 20: [40], 30: [10], 40: [30] }),
       finds: '10s: 20 goes on to 40, past 30',
+    },
+    'files survive restarts': {
+      by: 'a peer that saves nothing',
+      machines: { peer: neverSaving(peer) },
+      parts: { actions: [at(12 * SECOND, crash('10', SECOND))] },
+      finds: '13s: 10 restarted without K15',
     },
   },
 

@@ -7,7 +7,7 @@ import { peer } from '../../../protocols/gossip/peer.ts';
 import type { GossipOutcome, GossipTypes, Source } from '../../../protocols/gossip/types.ts';
 import { type Machine, MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import { at, crash, operation } from '../../support/protocols/runs.ts';
-import { answering, believing, ignoring, withState } from './mutants.ts';
+import { answering, believing, ignoring, neverSaving, withState } from './mutants.ts';
 import type { Judges } from './table.ts';
 
 /** Its metadata must be gone after another minute and the time that it takes to spread. */
@@ -140,9 +140,24 @@ export const gossipJudges: Judges = {
       parts: { ...oneDies, settings: { expiry: 'never' } },
       finds: '1m58.507s: n0 trusts n3, which is dead',
     },
+    'files survive restarts': {
+      by: 'a peer that saves nothing',
+      machines: { peer: neverSaving(peer) },
+      parts: {
+        actions: [at(5 * SECOND, operation('addFile', 'n1', { file: 'new' })), at(12 * SECOND, crash('n1', SECOND))],
+      },
+      finds: '13s: n1 restarted without new',
+    },
   },
 
   answers: [
+    {
+      asks: ['addFile', 'n0', { file: 'new' }],
+      by: 'a peer that blames its disk',
+      machines: saying(() => ({ kind: 'diskFull' })),
+      insteadOf: 'done',
+      finds: 'failed',
+    },
     {
       asks: ['whoHas', 'n0', { file: 'new' }],
       by: 'a peer that names no holder',

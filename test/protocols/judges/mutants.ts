@@ -90,3 +90,8 @@ export function believing<P extends ProtocolTypes>(
     handle: (before, input, ctx) => taken(stepOf(machine, before, input, misled(ctx)), ctx),
   };
 }
+
+/** A machine that never writes to its disk. */
+export function neverSaving<P extends ProtocolTypes>(machine: Machine<P>): Machine<P> {
+  return withEffects(machine, (effect) => (effect.kind === 'save' ? null : effect));
+}

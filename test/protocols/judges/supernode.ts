@@ -8,7 +8,7 @@ import type { SupernodeOutcome } from '../../../protocols/supernode/types.ts';
 import { MINUTE, passOn, SECOND, startOf } from '../../../sim/index.ts';
 import { at, crash, operation } from '../../support/protocols/runs.ts';
 import { DEMONSTRATION, idFor } from '../../support/protocols/supernode/harness.ts';
-import { answering, believing, ignoring, withEffects, withState } from './mutants.ts';
+import { answering, believing, ignoring, neverSaving, withEffects, withState } from './mutants.ts';
 import type { Judges } from './table.ts';
 
 const filmIsSought = { actions: [at(10 * SECOND, operation('find', 'node-2', { resource: 'film.avi' }))] };
@@ -116,6 +116,17 @@ export const supernodeJudges: Judges = {
       machines: { supernode: deafToGroup },
       parts: filmIsSought,
       finds: '0us: no search has found a resource through the group yet',
+    },
+    'files survive restarts': {
+      by: 'a node that saves nothing',
+      machines: { node: neverSaving(node) },
+      parts: {
+        actions: [
+          at(5 * SECOND, operation('addResource', 'node-2', { resource: 'new' })),
+          at(12 * SECOND, crash('node-2', SECOND)),
+        ],
+      },
+      finds: '13s: node-2 restarted without new',
     },
   },
 

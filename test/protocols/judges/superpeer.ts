@@ -9,7 +9,7 @@ import type { PeerRole, SuperpeerOutcome } from '../../../protocols/superpeer/ty
 import { type Machine, MINUTE, passOn, SECOND, startOf } from '../../../sim/index.ts';
 import { at, crash, operation } from '../../support/protocols/runs.ts';
 import { peers } from '../../support/protocols/superpeer/harness.ts';
-import { answering, believing, ignoring, withEffects, withState } from './mutants.ts';
+import { answering, believing, ignoring, neverSaving, withEffects, withState } from './mutants.ts';
 import type { Judges } from './table.ts';
 
 const filmIsSought = { actions: [at(10 * SECOND, operation('search', 'peer-1', { resource: 'film' }))] };
@@ -135,6 +135,17 @@ export const superpeerJudges: Judges = {
       machines: { superpeer: keepsFilesSecret },
       parts: filmIsSought,
       finds: '0us: no search has found a resource through another superpeer yet',
+    },
+    'files survive restarts': {
+      by: 'a peer that saves nothing',
+      machines: { peer: neverSaving(peer) },
+      parts: {
+        actions: [
+          at(5 * SECOND, operation('addResource', 'peer-1', { resource: 'new' })),
+          at(12 * SECOND, crash('peer-1', SECOND)),
+        ],
+      },
+      finds: '13s: peer-1 restarted without new',
     },
   },
 

@@ -278,7 +278,8 @@ test('a property is checked again after a change of what it reads, and only then
     Object.entries(changes)
       .filter(([key, value]) => chord.properties[name].touchedBy?.(state, { ...state, [key]: value }))
       .map(([key]) => key);
-  for (const name of Object.keys(chord.properties)) {
+  // That one reads only the judge's state.
+  for (const name of Object.keys(chord.properties).filter((name) => name !== 'files survive restarts')) {
     const ofRing = name.startsWith('ideal')
       ? ['successors', 'phase', 'predecessor', 'fingers']
       : ['successors', 'phase'];

@@ -31,6 +31,14 @@ describe('the numbers', () => {
     });
   });
 
+  test('show a steady rate, wherever in a second they are read', () => {
+    const harness = new JudgeHarness();
+    for (let operation = 1; operation <= 240; operation++) {
+      harness.at(operation / 20, -1).rate('user1', { kind: 'listAreas' }, refused('not logged in'));
+      if (operation >= 220) expect(gaugesOf(harness.at(operation / 20))['operations per second']).toBeCloseTo(20);
+    }
+  });
+
   test('of rates count the operations of the last ten seconds', () => {
     const harness = new JudgeHarness();
     const rates = (seconds: number) => {

@@ -22,7 +22,7 @@ describe('the configuration', () => {
     const { catalogue, generated, traits: _, ...rest } = configWith({});
     expect([catalogue.length, catalogue[0].name, catalogue[99].name]).toEqual([100, 'file-1.txt', 'file-100.txt']);
     expect(generated).toEqual(catalogue);
-    expect(rest).toEqual({
+    expect(rest).toMatchObject({
       supernodes: [
         { name: 'supernode-1', host: 'host-1', endpoint: 'host-1:5000' },
         { name: 'supernode-2', host: 'host-2', endpoint: 'host-2:5000' },

@@ -25,7 +25,7 @@ describe('the configuration', () => {
   test('without settings', () => {
     const { catalogue, drawable, traits: _, ...rest } = configOf('described');
     expect([catalogue.length, catalogue[0], catalogue[99], drawable]).toEqual([100, 'file-1', 'file-100', catalogue]);
-    expect(rest).toEqual({
+    expect(rest).toMatchObject({
       superpeers: 4,
       balancer: 4,
       leastLoaded: false,

@@ -1,0 +1,69 @@
+/**
+ * Whether processes keep their files across a restart. The other checks of the file-sharing systems
+ * take the files of a live process as the ground truth, so they cannot notice a lost write.
+ */
+import type { Observation, ProcessView, Property, ProtocolTypes, Violation, World } from '../../sim/protocol.ts';
+import { formatNames } from './incidents.ts';
+import { get, remove, set, type Trie } from './trie.ts';
+import { violation } from './world.ts';
+
+export type DurabilityState = Readonly<typeof NO_RESTARTS>;
+
+/** The part of a judge's state that is about restarts. */
+export const NO_RESTARTS = {
+  /** By stopped process: the names of the files that it had. */
+  filesAtStop: null as Trie<readonly string[]>,
+  /** The first restart with other files. */
+  lostWrite: null as Violation | null,
+};
+
+type Observe<P extends ProtocolTypes, J> = (judgeState: J, seen: Observation<P>, world: World<P>) => J;
+
+/**
+ * A judge's `observe` that also follows stops and starts.
+ * @param listFiles the names of the files that a process keeps on disk; null if it has no disk.
+ */
+export function followRestarts<P extends ProtocolTypes, J extends DurabilityState>(
+  listFiles: (state: P['State']) => readonly string[] | null,
+  observe: Observe<P, J>,
+): Observe<P, J> {
+  return (before, seen, world) => {
+    const judgeState = observe(before, seen, world);
+    if (seen.kind !== 'started' && seen.kind !== 'stopped') return judgeState;
+    const process = world.process(seen.address);
+    const files = listFiles(process.state);
+    if (files === null) return judgeState;
+    if (seen.kind === 'started') return checkRestart(judgeState, process, files);
+    // A change that was still being saved was not confirmed, so it may be lost.
+    if (seen.wasSaving) return judgeState;
+    return { ...judgeState, filesAtStop: set(judgeState.filesAtStop, seen.address, files) };
+  };
+}
+
+function checkRestart<J extends DurabilityState>(
+  judgeState: J,
+  { address, name }: Pick<ProcessView, 'address' | 'name'>,
+  files: readonly string[],
+): J {
+  const before = get(judgeState.filesAtStop, address);
+  if (before === undefined) return judgeState;
+  const difference = describeDifference(before, files);
+  const found = difference === null ? null : violation(`${name} restarted ${difference}`, [address]);
+  const filesAtStop = remove(judgeState.filesAtStop, address);
+  return { ...judgeState, filesAtStop, lostWrite: judgeState.lostWrite ?? found };
+}
+
+function describeDifference(before: readonly string[], after: readonly string[]): string | null {
+  const lost = before.filter((file) => !after.includes(file));
+  if (lost.length > 0) return `without ${formatNames(lost)}`;
+  const back = after.filter((file) => !before.includes(file));
+  return back.length === 0 ? null : `with ${formatNames(back)}, which it had removed`;
+}
+
+export const FILES_SURVIVE: Property<ProtocolTypes, DurabilityState> = {
+  description: 'A process restarts with the files that it had when it stopped, unless it was still saving a change.',
+  source: 'durability; broken by a disk that loses or tears a write',
+  check: (_world, { lostWrite }) => lostWrite,
+  // The engine knows when the judge's state changes.
+  touchedBy: () => false,
+};
