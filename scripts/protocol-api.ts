@@ -4,7 +4,7 @@ import { exportsOf } from './package-reference.mjs';
 /** By the file that declares an export. The first group that fits has it. */
 const GROUPS: readonly (readonly [title: string, files: RegExp])[] = [
   ['Machines', /contract\/(machine|input|effect|protocol-types)\.ts|\/random\//],
-  ['Systems', /contract\/(define-)?system\.ts/],
+  ['Systems', /contract\/(define-system|system|describe|metrics)\.ts/],
   ['The world, for judges and properties', /contract\/(world|violation)\.ts/],
   ['Small helpers', /contract\/helpers\.ts/],
   ['Checks', /sim\/linearizability\//],

@@ -3,11 +3,13 @@
 export { counted, formatNumber } from './base/format.ts';
 export * from './base/time.ts';
 export * from './contract/define-system.ts';
+export type * from './contract/describe.ts';
 export type * from './contract/effect.ts';
 export * from './contract/helpers.ts';
 export type * from './contract/input.ts';
 export * from './contract/machine.ts';
 export * from './contract/messages.ts';
+export type * from './contract/metrics.ts';
 export * from './contract/protocol-types.ts';
 export * from './contract/scene.ts';
 export * from './contract/system.ts';

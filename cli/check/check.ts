@@ -4,6 +4,7 @@ import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { ContractViolationError, formatContractViolation, systemFrames } from '../../sim/engine/contract-violation.ts';
 import { formatDuration, parseDuration, SetupError } from '../../sim/index.ts';
+import { listReachedBounds, listUnchecked, type ReachedBound } from '../../sim/model-check/bounds.ts';
 import { CheckError } from '../../sim/model-check/check-error.ts';
 import { moveText } from '../../sim/model-check/move-text.ts';
 import type { Model } from '../../sim/model-check/moves.ts';
@@ -42,17 +43,18 @@ async function checkAndPrint(file: string, options: CheckOptions, shell: Shell):
   const bounds = {
     depth: parseInteger('--depth', options.depth, 1),
     states: parseInteger('--states', options.states, 1),
+    ...modelOptions(options),
   };
   const { model, search } = withInputErrors(file, () => {
-    const made = buildModel(plan, modelOptions(options));
+    const made = buildModel(plan, bounds);
     return { model: made.model, search: new Search(made.model, made.start, bounds) };
   });
   const signal = await explore(search, file, options, shell);
   const result = search.result();
-  print(file, result, model, options, shell);
+  print({ file, result, model, bounds: listReachedBounds(result, bounds) }, options, shell);
   if (result.found !== null) return EXIT.expectationFailed;
   if (signal !== null) return exitAfter(signal);
-  return EXIT.ok;
+  return result.gaveUp === null ? EXIT.ok : EXIT.expectationFailed;
 }
 
 function modelOptions({ rounds, losses, duplicates, timeouts, after }: CheckOptions): ModelOptions {
@@ -102,40 +104,61 @@ function progressText({ states, moves, depth }: Search, elapsedMs: number): stri
 }
 
 const ENDINGS = {
-  covered: 'all reachable states were explored',
-  depth: 'all states up to this depth were explored; --depth sets the limit',
-  states: 'the search reached the limit on states; --states sets it',
+  covered: 'all states within the bounds were explored',
+  depth: 'all states up to this depth were explored',
+  states: 'the search reached the limit on states',
   stopped: 'interrupted',
   violated: 'found a violation, with a shortest path',
 } as const;
 
-function print(file: string, result: SearchResult, model: Model, { json, color }: CheckOptions, shell: Shell): void {
-  const { states, moves, depth, ending, found, truncated, attempts } = result;
+interface FinishedSearch {
+  readonly file: string;
+  readonly result: SearchResult;
+  readonly model: Model;
+  readonly bounds: readonly ReachedBound[];
+}
+
+function print(search: FinishedSearch, { json, color }: CheckOptions, shell: Shell): void {
+  const { file, result, model, bounds } = search;
+  const { states, moves, depth, ending, found, truncated, gaveUp, attempts } = result;
   const idle = model.actions.filter((_, act) => attempts[act] === 0).map(({ label }) => label);
+  const unchecked = listUnchecked(model);
   const path = found === null ? [] : found.path.map((step) => moveText(step, model));
   if (json === true) {
     const violation = found === null ? null : { property: found.property, message: found.violation.message, path };
-    printJson(shell, { file, states, moves, depth, ending, truncated, idle, violation });
+    printJson(shell, { file, states, moves, depth, ending, truncated, idle, bounds, unchecked, gaveUp, violation });
     return;
   }
   const layout = layoutFor(shell, color);
   const { palette } = layout;
+  const omissions = [
+    ...idle.map((label) => `  "${escapeLine(label)}" was not possible in any explored state`),
+    ...unchecked.map((text) => `  not checked: ${escapeLine(text)}`),
+  ];
   printLines(shell, [
     palette.heading(
       `${escapeLine(file)}: ${counted(states, 'state')}, ${counted(moves, 'move')}, depth ${depth}: ${ENDINGS[ending]}`,
     ),
-    ...(truncated ? [palette.warning('  some random draws have too many values; not all of them were tried')] : []),
-    ...idle.map((label) => palette.warning(`  "${escapeLine(label)}" was not possible in any explored state`)),
     ...(found === null
-      ? [palette.good(`  ${propertyNames(model)}: never violated`)]
+      ? [...noViolationLines(search, layout), ...omissions.map(palette.warning)]
       : counterexampleLines(found, path, model, layout)),
   ]);
 }
 
-function propertyNames({ plan }: Model): string {
-  return checkedProperties(plan)
-    .map(({ property }) => property)
-    .join(', ');
+function noViolationLines(
+  { result: { gaveUp }, model, bounds }: FinishedSearch,
+  { palette, width }: Layout,
+): readonly string[] {
+  const names = new Set(checkedProperties(model.plan).map(({ property }) => property));
+  const outcome =
+    gaveUp === null
+      ? `${[...names].join(', ')}: no violation within these bounds:`
+      : `undecided: the check of "${gaveUp.property}" gave up: ${gaveUp.message}. The search had these bounds:`;
+  const lines = paragraph(escapeText(outcome), 2, width);
+  return [
+    ...(gaveUp === null ? lines : lines.map(palette.warning)),
+    ...bounds.flatMap(({ text }) => hangingIndent('- ', text, 4, width)),
+  ];
 }
 
 const STATE_CHARACTERS = 300;

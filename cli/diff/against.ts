@@ -58,6 +58,7 @@ export async function diffAgainst(
     ...describeStateDifference(comparison),
     outcomes,
     events: now.events,
+    ...(limitUs < source.plan.durationUs && { untilUs: limitUs }),
   };
   if (options.json === true) printJson(shell, result);
   else printLines(shell, versionDifferenceLines(result, options.color, shell));

@@ -37,9 +37,10 @@ export async function diff(a: string, b: string | undefined, options: DiffOption
   const untilUs = Math.min(left.limitUs, right.limitUs);
   const lockstep = withRunErrors({ seed: left.seed }, a, () => new Lockstep(left.make, right.make, untilUs));
   const { state, signal } = await play(lockstep, a, shell);
+  const isCut = [lockstep.left, lockstep.right].some(({ simulation }) => untilUs < simulation.plan.durationUs);
   if (options.json === true) {
     if (signal !== null) return exitAfter(signal);
-    printJson(shell, toJson(lockstep, state, [left.name, right.name]));
+    printJson(shell, { ...toJson(lockstep, state, [left.name, right.name]), ...(isCut && { untilUs }) });
     return lockstep.diverged || state !== null ? EXIT.expectationFailed : EXIT.ok;
   }
   const layout = columnLayout(shell, options.color);
@@ -52,6 +53,8 @@ export async function diff(a: string, b: string | undefined, options: DiffOption
     );
     if (simulation.breakdown !== null)
       shell.out.write(`Both end there: ${formatContractViolation(simulation.breakdown)}\n`);
+    else if (signal !== null) shell.out.write('The rest was not compared: interrupted.\n');
+    else if (isCut) shell.out.write(`What happens after ${formatDuration(untilUs)} was not compared.\n`);
     if (signal !== null) return exitAfter(signal);
     return state === null ? EXIT.ok : EXIT.expectationFailed;
   }

@@ -26,6 +26,8 @@ export interface VersionDifference {
   readonly outcomes: readonly Difference[];
   /** The number of events with this version. */
   readonly events: number;
+  /** There if the runs were compared only up to this time. */
+  readonly untilUs?: number;
 }
 
 interface Cause {
@@ -76,13 +78,14 @@ export function summarizeReport({
 }
 
 export function versionDifferenceLines(
-  { against, state, notCompared, outcomes, events }: VersionDifference,
+  { against, state, notCompared, outcomes, events, untilUs }: VersionDifference,
   color: boolean,
   shell: Shell,
 ): readonly string[] {
   const { palette, width } = columnLayout(shell, color);
   const { heading, dim } = palette;
   const lines = [...sideBySide(against, 'now', width).map(heading), ''];
+  if (untilUs !== undefined) lines.push(dim(`What happens after ${formatDuration(untilUs)} was not compared.`), '');
   if (notCompared.length > 0)
     lines.push(
       dim(`Only one version has these parts of a state, so they are not compared: ${notCompared.join(', ')}`),

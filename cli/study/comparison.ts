@@ -12,10 +12,13 @@ export function comparisonLines(results: Results, palette: Palette, width: numbe
   if (comparisons.length === 0) return [];
   const scales = chooseScales(results);
   const outside = comparisons.filter(({ isSame }) => isSame === false);
+  const hasBands = comparisons.some(({ isSame }) => isSame !== null);
   return [
     '',
     ...paragraph(`○ published${source === null ? '' : `: ${source}`}`, 2, width).map(palette.dim),
-    ...paragraph(verdictText(comparisons), 2, width).map(outside.length === 0 ? palette.good : palette.bad),
+    ...paragraph(verdictText(comparisons), 2, width).map(
+      outside.length > 0 ? palette.bad : hasBands ? palette.good : palette.warning,
+    ),
     ...outside.flatMap((each) => hangingIndent('- ', outsideText(each, results, scales[each.measure]), 4, width)),
   ];
 }

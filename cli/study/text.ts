@@ -36,7 +36,12 @@ export function methodText(results: Results): string {
   const missing = results.missing().length;
   const verb = missing === 1 ? 'is' : 'are';
   const soFar = missing === 0 ? '' : ` Not all runs are there yet: ${formatNumber(missing)} ${verb} missing.`;
-  return `${what}.${means}${warmUp}${soFar}`;
+  return `${what}.${means}${warmUp}${soFar}${undecidedText(results)}`;
+}
+
+function undecidedText(results: Results): string {
+  const count = results.cells().flatMap(({ runs }) => runs.filter(({ undecided }) => undecided)).length;
+  return count === 0 ? '' : ` In ${counted(count, 'run')} an expectation was undecided, which counts as not met.`;
 }
 
 function brokenLines(cells: readonly CellResult[], palette: Palette, width: number): readonly string[] {

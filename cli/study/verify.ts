@@ -28,7 +28,12 @@ export async function verifyStudy(file: string, sample: number, shell: Shell): P
     );
   const text = readText(join(folder, SCENARIO), shell.env);
   const code = await codeHash(ownModule(shell));
-  const lines = dedupeRuns(filterByScenario(text, readJournals([folder], shell.env)), code);
+  const journal = readJournals([folder], shell.env);
+  const lines = dedupeRuns(filterByScenario(text, journal), code);
+  if (lines.length === 0) {
+    const why = journal.length === 0 ? 'is empty' : `has no run of ${SCENARIO} as it is now`;
+    throw new InputError(`${folder}: no run was compared, because ${JOURNAL} ${why}\n  hint: run the study again`);
+  }
   const chosen = sampleEvenly(lines, sample);
   const again = new Map<string, RunResult>();
   const missing = () => chosen.flatMap(({ run, seed, set }) => (again.has(run) ? [] : { run, seed, set }));

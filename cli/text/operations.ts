@@ -2,7 +2,7 @@ import { sparkline } from '../../session/view/sparkline.ts';
 import { formatNumber, formatShare } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { listDistributions, type NamedDistribution } from '../../sim/report/histogram-table.ts';
-import type { OperationsReport, VerdictReport } from '../../sim/report/operations.ts';
+import { type OperationsReport, type VerdictReport, verdictName } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { definitionLines, hangingIndent, type ReportLayout, table } from './layout.ts';
 import { formatBrief, unitSuffix } from './quantities.ts';
@@ -39,11 +39,13 @@ function verdictLines({ plural, verdicts }: OperationsReport, layout: ReportLayo
   const counts = verdicts.map(
     (verdict) => `${formatNumber(verdict.count)} ${colourVerdict(verdict, layout)} (${formatShare(verdict.share, 2)})`,
   );
-  const defined = verdicts.flatMap(({ verdict, description }) => definitionLines(verdict, description, layout));
+  const defined = verdicts.flatMap((each) => definitionLines(verdictName(each), each.description, layout));
   return [...hangingIndent(`${plural}: `, counts.join(', '), 2, layout.width), ...defined];
 }
 
-function colourVerdict({ verdict, good }: VerdictReport, { palette }: ReportLayout): string {
+function colourVerdict(report: VerdictReport, { palette }: ReportLayout): string {
+  const { verdict, good, judged } = report;
+  if (judged === false) return verdictName(report);
   if (good) return palette.good(verdict);
   return verdict === 'aborted' ? verdict : palette.bad(verdict);
 }

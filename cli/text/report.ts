@@ -1,5 +1,6 @@
 /** The report as text, in order of interest. The result comes last, where people look when a run ends. */
 
+import { groupBy } from '../../sim/base/collections.ts';
 import { counted, formatTitle } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
@@ -22,7 +23,7 @@ export function reportText(report: Report, layout: ReportLayout): string {
     section('What happened', overviewLines(report, layout), layout),
     [...transcriptLines(report, layout), ...missedFaultLines(report, layout)],
     section('Was it right?', [...verdictCountLines(report, layout), ...warningLines(report, layout)], layout),
-    section('Expectations', expectationLines(report, layout), layout),
+    section('Expectations', [...expectationLines(report, layout), ...limitLines(report, layout)], layout),
     section('What broke', [...contractViolationLines(report, layout), ...violationLines(report, layout)], layout),
     section('How much', numberLines(report, layout), layout),
     ...(layout.details ? detailSections(report, layout) : []),
@@ -100,6 +101,15 @@ function expectationLines({ expectations, scenario, run }: Report, layout: Repor
       ? shortExpectation(expectation, layout)
       : wholeExpectation(expectation, scenario.file, layout),
   );
+}
+
+/** Each bound once: in a large run, all properties have the same one. */
+function limitLines({ expectations }: Report, { palette, width }: ReportLayout): readonly string[] {
+  const limited = expectations.filter(({ limitedBy }) => limitedBy !== undefined);
+  return [...groupBy(limited, ({ limitedBy }) => limitedBy)].flatMap(([limit, results]) => {
+    const subjects = [...new Set(results.map(({ subject }) => subject))];
+    return hangingIndent('! ', `${limit}: ${subjects.join(', ')}`, 2, width).map(palette.warning);
+  });
 }
 
 /** The expectations that do not hold, with their reasons. */

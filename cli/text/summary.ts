@@ -1,6 +1,6 @@
 /** A run in a few sentences and numbers, for readers who do not want the details. */
 import { counted, formatNumber } from '../../sim/base/format.ts';
-import type { VerdictReport } from '../../sim/report/operations.ts';
+import { type VerdictReport, verdictName } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { hangingIndent, paragraph, type ReportLayout, table } from './layout.ts';
 import { countIfAny, formatBrief, unitSuffix } from './quantities.ts';
@@ -88,8 +88,9 @@ function countsText(verdicts: readonly VerdictReport[], { palette }: ReportLayou
   const counts = names.map((name) => {
     const same = verdicts.filter(({ verdict }) => verdict === name);
     const total = same.reduce((sum, { count }) => sum + count, 0);
-    const text = `${formatNumber(total)} ${name}`;
+    const text = `${formatNumber(total)} ${verdictName(same[0])}`;
     if (name === 'aborted') return { rank: 2, total, text };
+    if (same[0].judged === false) return { rank: 0, total, text };
     if (same[0].good) return { rank: 0, total, text: palette.good(`✓ ${text}`) };
     return { rank: 1, total, text: palette.bad(`✗ ${text}`) };
   });

@@ -1,7 +1,8 @@
 /** The transcript: each operation with its full response, and the faults between them. */
 
 import { counted } from '../../sim/base/format.ts';
-import type { ResponseText } from '../../sim/contract/system.ts';
+import type { ResponseText } from '../../sim/contract/describe.ts';
+import { NOT_JUDGED } from '../../sim/contract/no-judge.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ActionLine, AnswerLine, TranscriptLine } from '../../sim/report/transcript.ts';
@@ -89,8 +90,9 @@ function answerLines(line: AnswerLine, columns: Columns, layout: ReportLayout): 
 }
 
 /** A bad verdict is in capitals, to be seen also without colours. */
-function verdictLabel({ verdict, good, endUs }: AnswerLine, { palette }: ReportLayout): string {
+function verdictLabel({ verdict, good, judged, endUs }: AnswerLine, { palette }: ReportLayout): string {
   if (endUs === null) return palette.warning('… no answer yet');
+  if (judged === false) return palette.dim(`– ${NOT_JUDGED}`);
   if (good === null) return palette.dim(`– ${verdict ?? 'done'}`);
   return good ? palette.good(`✓ ${verdict}`) : palette.bad(`✗ ${verdict?.toUpperCase()}`);
 }

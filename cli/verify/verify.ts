@@ -15,7 +15,7 @@ import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, type Shell, withSignalHandler } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
-import { paletteFor } from '../shell/terminal.ts';
+import { type Palette, paletteFor } from '../shell/terminal.ts';
 import { eventWithOrigin } from '../text/event-origin.ts';
 import { FreshProcess } from './fresh-process.ts';
 
@@ -30,6 +30,8 @@ interface VerifyResult {
   readonly runs: number;
   readonly events: number;
   readonly flaw: VerifyFailure | null;
+  /** The options that ended a run early, so that its rest was not compared. Missing for none. */
+  readonly limitedBy?: readonly string[];
 }
 
 export async function verify(files: readonly string[], options: VerifyOptions, shell: Shell): Promise<ExitCode> {
@@ -55,10 +57,8 @@ export async function verify(files: readonly string[], options: VerifyOptions, s
       const verdict = await verifySeeds(source, seeds, { shell, status, atMost, goesOn });
       const { runs, events, flaw } = verdict;
       verdicts.push({ file: source.file, ...verdict });
-      const what =
-        flaw === null ? palette.good('same') : palette.bad(`${flaw.kind} with seed ${escapeLine(flaw.seed)}`);
       const count = `${counted(runs, 'seed')}, ${counted(events, 'event')}`;
-      print(`${escapeLine(source.file).padEnd(width)}  ${count}: ${what}\n`);
+      print(`${escapeLine(source.file).padEnd(width)}  ${count}: ${outcomeText(verdict, goesOn(), palette)}\n`);
       if (flaw !== null) print(`${flaw.lines.map(escapeLine).join('\n')}\n`);
       if (!goesOn()) break;
     }
@@ -74,6 +74,12 @@ export async function verify(files: readonly string[], options: VerifyOptions, s
   print(`${whole}: ${found}${broken === 0 ? '' : `, ${counted(broken, 'broken rule')}`}.\n`);
   if (differences > 0) return EXIT.diverged;
   return broken > 0 ? EXIT.expectationFailed : EXIT.ok;
+}
+
+function outcomeText({ flaw, limitedBy }: VerifyResult, isComplete: boolean, palette: Palette): string {
+  if (flaw !== null) return palette.bad(`${flaw.kind} with seed ${escapeLine(flaw.seed)}`);
+  if (!isComplete) return palette.warning('undecided: interrupted');
+  return palette.good('same') + (limitedBy === undefined ? '' : ` up to ${limitedBy.join(' and ')}`);
 }
 
 const BATCH = 5_000;
@@ -93,16 +99,19 @@ async function verifySeeds(source: Source, seeds: number, context: VerifyContext
   const fresh = new FreshProcess(ownModule(shell));
   let events = 0;
   let runs = 0;
+  const limits = new Set<string>();
   try {
     for (const seed of chooseSeeds(source.plan.seed, seeds)) {
       if (!goesOn()) break;
       const { flaw, track } = await verifySeed(source, seed, fresh, context);
       runs++;
       events += track.events;
+      if (track.events >= context.atMost) limits.add(`--events ${context.atMost}`);
+      else if (source.limitUs < source.plan.durationUs) limits.add(`--until ${formatDuration(source.limitUs)}`);
       status?.show(() => escapeLine(`${source.file}: seed ${runs} of ${seeds}, ${counted(events, 'event')}`));
       if (flaw !== null) return { runs, events, flaw: { seed, ...flaw } };
     }
-    return { runs, events, flaw: null };
+    return { runs, events, flaw: null, ...(limits.size > 0 && { limitedBy: [...limits] }) };
   } finally {
     fresh.close();
     status?.leave();

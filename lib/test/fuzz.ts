@@ -1,6 +1,7 @@
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
+import { missingFieldWarnings } from '../../sim/report/missing-fields.ts';
 import { entriesOf, type RawMap, withKey } from '../../sim/scenario/raw.ts';
 import { formatCausalTrace } from '../../sim/why/causal-trace.ts';
 import { errorAtCallSite } from './caller.ts';
@@ -9,7 +10,9 @@ import { FailureFiles } from './failure-files.ts';
 import { findTestFile, runnerTest, type TestFunction } from './runner.ts';
 import { type AnySystem, systemsWith } from './scenario.ts';
 import { type FuzzFailure, findFailure } from './search.ts';
+import { UndecidedTally } from './undecided.ts';
 import { loadVariations, type Variations } from './variations.ts';
+import { warnOnce } from './warnings.ts';
 
 export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings = unknown>
   extends Variations<P, Settings> {
@@ -26,7 +29,7 @@ export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings =
 /**
  * Defines a test that runs the system many times. Each run has another network, other faults and
  * other operations, within the options. If a property or the contract is violated, the test shrinks
- * the run, and fails with its causal trace.
+ * the run, and fails with its causal trace. It also fails if it could not decide a property.
  *
  * ```ts
  * fuzz('the ring heals', ring, { nodes: [3, 12], faults: ['crash', 'partition'], eventually: ['one ring'] });
@@ -48,13 +51,32 @@ export function fuzz<P extends ProtocolTypes, Settings>(
     const seeds = seed === undefined ? seedsUpTo(runs ?? (seconds === undefined ? 100 : Infinity)) : [seed];
     // A single seed gets no time limit: a run that is cut short would pass.
     const endMs = performance.now() + (seed === undefined ? (seconds ?? Infinity) : Infinity) * 1000;
-    const found = await findFailure(base, seeds, systemsWith(own), () => performance.now() < endMs);
+    const undecided = new UndecidedTally();
+    const warnings: string[] = [];
+    const found = await findFailure(
+      base,
+      seeds,
+      systemsWith(own),
+      () => performance.now() < endMs,
+      (each, run) => {
+        undecided.add(each, run);
+        if (each === seed || each <= RUNS_WITH_WARNINGS) warnings.push(...missingFieldWarnings(run));
+      },
+    );
     const files = new FailureFiles(findTestFile(context), name);
-    if (found === null) return files.remove();
-    const toSeeIt = await files.write(scenarioText(found, name, system), system.name);
-    throw errorHere(failureMessage(found, toSeeIt));
+    if (found !== null) {
+      const toSeeIt = await files.write(scenarioText(found, name, system), system.name);
+      throw errorHere(failureMessage(found, toSeeIt));
+    }
+    files.remove();
+    warnOnce(warnings, system);
+    if (undecided.reasons.length > 0)
+      throw errorHere(`No run failed, but the test is undecided: ${undecided.reasons.join('; ')}`);
   });
 }
+
+/** A misspelt field shows in nearly every run, so later ones are not searched for it. */
+const RUNS_WITH_WARNINGS = 5;
 
 function* seedsUpTo(count: number): Generator<number> {
   for (let seed = 1; seed <= count; seed++) yield seed;

@@ -1,5 +1,6 @@
 /** Searches for a failing run, and shrinks it. The same seed gives the same result on any host. */
 
+import type { Simulation } from '../../sim/engine/simulation.ts';
 import { planFromRaw, runScenario } from '../../sim/hunt/run.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { eventBudget, type HasTime, unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
@@ -20,17 +21,24 @@ export interface FuzzFailure {
   readonly why: readonly string[];
 }
 
-/** @param hasTime limits only the search, not the shrinking. @returns null if no seed fails. */
+/**
+ * @param hasTime limits only the search, not the shrinking.
+ * @param inspect gets each run after its last event.
+ * @returns null if no seed fails.
+ */
 export async function findFailure(
   base: HuntBase,
   seeds: Iterable<number>,
   systems: Systems,
   hasTime: HasTime,
+  inspect: (seed: number, simulation: Simulation) => void,
 ): Promise<FuzzFailure | null> {
   for (const seed of seeds) {
     if (!hasTime()) return null;
     const scenario = scenarioForSeed(base, String(seed), systems);
-    const outcome = unlessOutOfTime(() => runScenario(scenario, { systems, strict: true, hasTime }));
+    const outcome = unlessOutOfTime(() =>
+      runScenario(scenario, { systems, strict: true, hasTime, inspect: (run) => inspect(seed, run) }),
+    );
     if (outcome === null) return null;
     if (outcome.failures.length > 0) return shrinkAndExplain(scenario, seed, systems);
     await yieldToRunner();

@@ -1,5 +1,5 @@
 import { indices } from '../../sim/base/collections.ts';
-import { checkProperty } from '../../sim/contract/violation.ts';
+import { checkPropertyFully } from '../../sim/contract/violation.ts';
 import { formatContractViolation } from '../../sim/engine/contract-violation.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
 import { findFailures } from '../../sim/hunt/failure.ts';
@@ -7,6 +7,7 @@ import { eventBudget } from '../../sim/hunt/time-limit.ts';
 import { type OperationRecord, type ProcessView, type ProtocolTypes, parseDuration } from '../../sim/protocol.ts';
 import { type MessagesReport, messagesReport } from '../../sim/report/messages.ts';
 import { collectStatistics, lookUpMetric } from '../../sim/report/metrics.ts';
+import { missingFieldWarnings } from '../../sim/report/missing-fields.ts';
 import { type Report, reportOf } from '../../sim/report/report.ts';
 import type { Statistic } from '../../sim/scenario/plan.ts';
 import { didYouMean } from '../../sim/scenario/problem.ts';
@@ -14,6 +15,7 @@ import { explainFailure } from '../../sim/why/causal-trace.ts';
 import { planWithInjections } from '../../sim/why/question.ts';
 import { errorAtCallSite } from './caller.ts';
 import { type AnySystem, type Duration, loadPlan, type Scenario } from './scenario.ts';
+import { warnOnce } from './warnings.ts';
 
 /**
  * Prepares a run, at time 0. Move it with `runUntil` and `finish`, and ask it at any time:
@@ -82,7 +84,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
     return this.simulation.history;
   }
 
-  /** What is wrong with a property of the system now; null if it holds. */
+  /** What is wrong with a property now; null if it holds. `undecided: …` if its check gave up. */
   violation(property: string): string | null {
     const { plan, world, judged } = this.simulation;
     const { properties } = plan.system;
@@ -90,13 +92,20 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
       const names = Object.keys(properties).join(', ');
       throw errorAtCallSite(this.violation)(`${plan.system.name} has no property "${property}", only: ${names}`);
     }
-    return checkProperty(properties[property], world, judged)?.message ?? null;
+    const found = checkPropertyFully(properties[property], world, judged);
+    if (found !== null) return found.gaveUp === true ? `undecided: ${found.message}` : found.message;
+    if (this.simulation.finished) warnOnce(missingFieldWarnings(this.simulation, [property]), plan.system);
+    return null;
   }
 
-  /** The entries of `expect:` that have failed, each with the reason. */
+  /** The entries of `expect:` that have failed, with the reasons. At the end, also undecided ones. */
   get failures(): readonly string[] {
-    const failed = this.report.expectations.filter(({ result }) => result === 'failed');
-    return failed.map(({ text, finding }) => `${text}: ${finding}`);
+    const { finished, plan } = this.simulation;
+    if (finished) warnOnce(missingFieldWarnings(this.simulation), plan.system);
+    return this.report.expectations.flatMap(({ text, result, finding }) => {
+      if (result === 'failed') return `${text}: ${finding}`;
+      return result === 'undecided' && finished ? `${text}: undecided: ${finding}` : [];
+    });
   }
 
   /** A metric of the report: `metric('lookups latency', 'p99')`. Null if there is no value. */

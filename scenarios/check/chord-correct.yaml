@@ -1,6 +1,6 @@
 # Shows: the corrected Chord keeps its ring and its invariant, in every order of three members, a joiner and a crash.
 # Look at: npm run sim -- check scenarios/check/chord-correct.yaml
-# Expect: all states are covered, and nothing is violated. Only crashes that the proof allows can happen (guard).
+# Expect: no violation in any state within the bounds. Only crashes that the proof allows can happen (guard).
 system: chord
 variant: correct
 duration: 1m

@@ -1,10 +1,12 @@
 /** The English texts that a catalogue should have, found in the project itself. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
 import { listRuns, type SiteRun } from '../../cli/site/contents.ts';
 import { systems } from '../../protocols/registry.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
+import { NOT_JUDGED, NOT_JUDGED_MEANING } from '../../sim/contract/no-judge.ts';
 import { arrangeCourse } from '../../sim/lesson/course.ts';
 import { splitParagraphs } from '../../sim/lesson/lesson.ts';
 import { headerSections, parseHeader } from '../../sim/scenario/header.ts';
@@ -15,7 +17,8 @@ import type { RunData } from '../../web/run-data.ts';
 export type Texts = Readonly<Record<Exclude<SectionName, 'run'>, readonly string[]>>;
 
 export function englishTexts(runs: readonly SiteRun[]): Texts {
-  const verdicts = [ENGINE_VERDICTS, ...[...systems.values()].map(({ judge }) => judge.verdicts)];
+  const unjudged = { [NOT_JUDGED]: { description: NOT_JUDGED_MEANING } };
+  const verdicts = [ENGINE_VERDICTS, unjudged, ...[...systems.values()].map(({ judge }) => judge.verdicts)];
   const once = (texts: readonly string[]) => [...new Set(texts)];
   return {
     page: once(sourcesIn('web').flatMap(callsIn)),

@@ -1,5 +1,6 @@
 /** Builds the current scene: the system's own scene, plus what is the same for all systems. */
 
+import { isUnjudged, NOT_JUDGED } from '../../sim/contract/no-judge.ts';
 import {
   type Address,
   type Arrow,
@@ -140,7 +141,9 @@ function describeOperation(followed: OperationRecord, isWrong: boolean, texts: T
     ' → ',
     ...clipText([texts.outcome(outcome)], 48),
     ' ',
-    [`(${judgement.verdict})`, isWrong ? 'wrong' : 'right'],
+    isUnjudged(texts.system, judgement.verdict)
+      ? [`(${NOT_JUDGED})`, 'quiet']
+      : [`(${judgement.verdict})`, isWrong ? 'wrong' : 'right'],
   ];
 }
 

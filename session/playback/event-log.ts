@@ -4,6 +4,7 @@
  * later entries go.
  */
 
+import { isUnjudged, verdictText } from '../../sim/contract/no-judge.ts';
 import {
   type Address,
   type ContractViolation,
@@ -204,12 +205,13 @@ export class EventLog implements StepReader {
     const good = this.plan.system.judge.verdicts[verdict]?.good ?? false;
     this.markers.add({ ...this.now(), kind: 'ended', record, good });
     const { issuer: process, outcome: subject, startUs: bornUs, id: operation } = record;
-    const rating = good ? 'right' : verdict === 'aborted' ? null : 'wrong';
+    const isRated = verdict !== 'aborted' && !isUnjudged(this.plan.system, verdict);
+    const rating = isRated ? (good ? 'right' : 'wrong') : null;
     this.add({
       kind: 'outcome',
       process,
       subject,
-      detail: verdict,
+      detail: verdictText(this.plan.system, verdict),
       bad: rating === 'wrong',
       rating,
       bornUs,

@@ -2,6 +2,7 @@
 
 import { formatNumber, formatValue } from '../../sim/base/format.ts';
 import type { ObservedEvent } from '../../sim/index.ts';
+import { verdictName } from '../../sim/report/operations.ts';
 import { factText } from '../../sim/steps/text.ts';
 import type { Player } from '../playback/player.ts';
 import { lastCommonPosition, type Timeline } from '../playback/timeline.ts';
@@ -92,7 +93,7 @@ function numbersAt(player: Player, timeline: Timeline, timeUs: number): Readonly
   const { operations, measures, values } = computeStatistics(player.simulation);
   return new Map([
     ...operations.flatMap(({ plural, verdicts }) =>
-      verdicts.map(({ verdict, count }) => [`${plural} ${verdict}`, formatNumber(count)] as const),
+      verdicts.map((each) => [`${plural} ${verdictName(each)}`, formatNumber(each.count)] as const),
     ),
     ...measures.map(({ name, unit, distribution }) => [name, formatValue(distribution.mean, unit, 3)] as const),
     ...values.flatMap(({ name, unit, value }) =>

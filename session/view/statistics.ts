@@ -21,13 +21,16 @@ export interface AnswerCounts {
   readonly wrong: number;
   /** No process could answer, or none could know. */
   readonly unserved: number;
+  /** The system has no judge. */
+  readonly unjudged: number;
 }
 
 /** How many answers were right. Those whose process ended first do not count. */
 export function countAnswers({ operations }: Pick<Statistics, 'operations'>): AnswerCounts {
-  const counts = { right: 0, wrong: 0, unserved: 0 };
-  for (const { verdict, good, count } of operations.flatMap((each) => each.verdicts)) {
+  const counts = { right: 0, wrong: 0, unserved: 0, unjudged: 0 };
+  for (const { verdict, good, judged, count } of operations.flatMap((each) => each.verdicts)) {
     if (verdict === UNSERVED) counts.unserved += count;
+    else if (judged === false) counts.unjudged += count;
     else if (verdict !== 'aborted') counts[good ? 'right' : 'wrong'] += count;
   }
   return counts;

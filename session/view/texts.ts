@@ -1,5 +1,6 @@
 /** Texts for what happens in a run: the system's own texts, or JSON where it has none. */
 
+import { verdictText } from '../../sim/contract/no-judge.ts';
 import { type Address, formatDuration, type Kinded, type System, type World } from '../../sim/index.ts';
 import { DROP_TEXTS, readableState, valueText } from '../../sim/steps/text.ts';
 import { type LogEntry, notTrueText } from '../playback/event-log.ts';
@@ -60,9 +61,10 @@ export class Texts {
       case 'begun':
         return `${this.name(marker.process)}: ${this.operation(marker.operation)}`;
       case 'ended':
-        return `${this.name(marker.record.issuer)}: ${this.operation(marker.record.operation)} is ${
-          marker.record.judgement?.verdict ?? 'aborted'
-        }`;
+        return `${this.name(marker.record.issuer)}: ${this.operation(marker.record.operation)} is ${verdictText(
+          this.system,
+          marker.record.judgement?.verdict ?? 'aborted',
+        )}`;
       case 'bookmark':
         return marker.label;
     }

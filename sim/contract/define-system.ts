@@ -1,16 +1,9 @@
 import { z } from 'zod';
 import type { Machine } from './machine.ts';
+import type { MetricDefinition, RunSummary } from './metrics.ts';
+import { acceptAll } from './no-judge.ts';
 import type { ProtocolTypes } from './protocol-types.ts';
-import type {
-  Judge,
-  Membership,
-  MetricDefinition,
-  OperationSpec,
-  Property,
-  Role,
-  RunSummary,
-  System,
-} from './system.ts';
+import type { Judge, Membership, OperationSpec, Property, Role, System } from './system.ts';
 import type { CheckResult, Violation } from './violation.ts';
 import type { ProcessView, World } from './world.ts';
 
@@ -51,14 +44,15 @@ export interface MetricSpec<P extends ProtocolTypes, J> extends MetricDefinition
 export type GaugeSample<P extends ProtocolTypes, J> = Pick<RunSummary<P, J>, 'world' | 'judged'>;
 
 /** A property whose check may describe the violation with a string. */
-type PropertyParts<P extends ProtocolTypes, J> = Omit<Property<P, J>, 'check'> & {
+type PropertyParts<P extends ProtocolTypes, J> = Omit<Property<P, J>, 'check' | 'checkFully'> & {
   check(world: World<P>, judgeState: J): CheckResult;
+  checkFully?(world: World<P>, judgeState: J): CheckResult;
 };
 
 /**
  * Makes a system, with defaults for the missing parts. By default, the scenario's `participants:`
- * start, or its `nodes:` (or 8) processes of the first role; more may join, and every answer is
- * correct. The configuration is the settings, the traits and `nodes`, their number. The boot value
+ * start, or its `nodes:` (or 8) processes of the first role; more may join, and answers are not
+ * judged. The configuration is the settings, the traits and `nodes`, their number. The boot value
  * of a process has the keys that `membership.participants` allows, or their defaults.
  */
 export function defineSystem<P extends ProtocolTypes, J = null, Settings = unknown, View = null>(
@@ -101,7 +95,7 @@ export function defineSystem<P extends ProtocolTypes, J = null, Settings = unkno
     judge: {
       init: () => null as J,
       observe: (judgeState) => judgeState,
-      verdict: () => ({ verdict: 'correct' }),
+      verdict: acceptAll,
       verdicts: {
         correct: { good: true, description: 'The answer was right.' },
         wrong: { good: false, description: 'The answer was not right.' },

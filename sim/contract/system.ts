@@ -1,7 +1,9 @@
 import type { ZodObject, ZodType } from 'zod';
 import type { Random } from '../random/random.ts';
+import type { Describe, ViewFocus } from './describe.ts';
 import type { Machine } from './machine.ts';
-import type { MessageTable, NameOf } from './messages.ts';
+import type { MessageTable } from './messages.ts';
+import type { MetricDefinition, RunSummary } from './metrics.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
 import type { Scene, SceneFocus } from './scene.ts';
 import type { Violation } from './violation.ts';
@@ -320,6 +322,11 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
    */
   check(world: World<P>, judgeState: J): Violation | null;
   /**
+   * The complete check, if `check` saves work and may see a violation late. It has the last word:
+   * at the end of a run, and in each state of a model check.
+   */
+  checkFully?(world: World<P>, judgeState: J): Violation | null;
+  /**
    * Whether this change of a state can change the result; must be fast. Default: each change can.
    */
   touchedBy?(before: P['State'], after: P['State']): boolean;
@@ -343,111 +350,4 @@ export interface Reason {
    * prevented the error. The explanation shows it, and whether it was lost.
    */
   readonly matters?: (message: Kinded, from: Address, to: Address) => boolean;
-}
-
-/** The unit and the meaning of a number in the report. */
-export interface MetricDefinition {
-  /** True for a summary number that includes the warm-up; others cover the measured time. */
-  readonly wholeRun?: true;
-  /** The property that must be watched during the run, or there is no such number. */
-  readonly watches?: string;
-  /** `hops`, `us`, `1/s`, … ; `us` is shown as a duration, `ratio` as a percentage. */
-  readonly unit: string;
-  readonly description: string;
-}
-
-/** The totals at one time of a run. */
-export interface RunTotals<J = unknown> {
-  readonly judged: J;
-  /** Empty at the start of the run. */
-  readonly gauges: Readonly<Record<string, number>>;
-  readonly sentByKind: Readonly<Record<string, number>>;
-  readonly processUpUs: number;
-}
-
-/**
- * The data for the summary. Its operations, messages and up time cover the measured time, which
- * begins after the warm-up. The judge's own counts and those of processes include the warm-up:
- * subtract `before`.
- */
-export interface RunSummary<P extends ProtocolTypes, J> {
-  readonly world: World<P>;
-  readonly judged: J;
-  /** The start of the measured time; 0 without a warm-up. */
-  readonly measuredFromUs: number;
-  readonly before: RunTotals<J>;
-  /** How many operations ended with this verdict; without one, with any outcome. */
-  countEnded(operation: string, verdict?: string): number;
-  /** Messages sent, by kind. Each copy of a multicast counts; retransmissions do not. */
-  readonly sentByKind: Readonly<Record<string, number>>;
-  /** For each watched property: since when it has been true, or null if it is false now. */
-  readonly holdsSinceUs: Readonly<Record<string, number | null>>;
-  /** When the last fault or membership change by the environment began or ended, or null. */
-  readonly lastDisturbanceUs: number | null;
-  /** The sum of the up times of all processes, in virtual time. */
-  readonly processUpUs: number;
-}
-
-/** Texts for timers, operations, outcomes, notes and states. */
-export interface Describe<P extends ProtocolTypes> {
-  timer?(timer: P['Timer'], nameOf?: NameOf): string;
-  operation?(operation: P['Operation'], nameOf?: NameOf): string;
-  /** On one line, for the log. */
-  outcome?(outcome: P['Outcome'], nameOf?: NameOf): string;
-  /** The same in full, for the transcript of the report. Default: the text of `outcome`. */
-  answer?(outcome: P['Outcome'], asked: ResponseContext<P>): ResponseText | string;
-  note?(note: P['Note'], nameOf?: NameOf): string;
-  /**
-   * The state for people. Reports show only its beginning: put the most important fields first.
-   * Default: the state itself.
-   */
-  state?(state: P['State'], nameOf?: NameOf): unknown;
-}
-
-/** The context for formatting the response to an operation. */
-export interface ResponseContext<P extends ProtocolTypes> {
-  readonly operation: P['Operation'];
-  readonly config: P['Config'];
-  readonly nameOf: NameOf;
-}
-
-/** A response formatted for people: a sentence or a list of names, and a table if it has rows. */
-export interface ResponseText {
-  readonly text: string;
-  readonly table?: ResponseTable;
-}
-
-/** The table of a response: the names of its columns, and its rows. */
-export interface ResponseTable {
-  readonly columns: readonly string[];
-  readonly rows: readonly (readonly string[])[];
-}
-
-/** A message that belongs to an operation. */
-export interface OperationMessage {
-  readonly from: Address;
-  readonly to: Address;
-  readonly kind: 'message' | 'request' | 'reply';
-  /** The message's own kind. */
-  readonly message: string;
-  /** The message itself; null if the log no longer has it. */
-  readonly subject: Kinded | null;
-}
-
-/** What `view` can return: the processes are drawn on a circle, in this order, with the links. */
-export interface CircleView {
-  /** Processes that are missing here come last. */
-  readonly order: readonly Address[];
-  /** Pairs of processes to connect by a line, such as the selected one and those that it knows. */
-  readonly links: readonly (readonly [Address, Address])[];
-}
-
-/** What the viewer looks at, for `view`. */
-export interface ViewFocus {
-  /** The process that the user selected, or null. */
-  readonly selected: Address | null;
-  /** The client's operation that the UI follows; none if it is left out. */
-  readonly followed?: OperationRecord | null;
-  /** The messages that it has caused so far, in order. */
-  readonly legs?: readonly OperationMessage[];
 }

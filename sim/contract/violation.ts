@@ -16,16 +16,35 @@ export interface Violation {
   readonly gaveUp?: true;
 }
 
+/** The parts of a property that check it. */
+interface Checks<P extends ProtocolTypes> {
+  check(world: World<P>, judgeState: unknown): Violation | null;
+  checkFully?(world: World<P>, judgeState: unknown): Violation | null;
+}
+
 /**
  * Runs the check of a property and normalizes its result; null if the property holds.
  * @throws TypeError if the result is invalid.
  */
 export function checkProperty<P extends ProtocolTypes>(
-  property: { check(world: World<P>, judgeState: unknown): Violation | null },
+  property: Checks<P>,
   world: World<P>,
   judgeState: unknown,
 ): Violation | null {
-  const finding = property.check(world, judgeState) as CheckResult;
+  return toViolation(property.check(world, judgeState));
+}
+
+/** The same with the complete check, if the property has one. */
+export function checkPropertyFully<P extends ProtocolTypes>(
+  property: Checks<P>,
+  world: World<P>,
+  judgeState: unknown,
+): Violation | null {
+  if (property.checkFully === undefined) return checkProperty(property, world, judgeState);
+  return toViolation(property.checkFully(world, judgeState));
+}
+
+function toViolation(finding: CheckResult): Violation | null {
   if (finding === null || finding === undefined || finding === true) return null;
   if (finding === false) return { message: 'it does not hold', processes: [] };
   if (typeof finding === 'string') return { message: finding, processes: [] };

@@ -1,5 +1,5 @@
+import type { RunSummary } from '../contract/metrics.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { RunSummary } from '../contract/system.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
 import type { Plan, TimedAction } from '../scenario/plan.ts';
 import { type Checkpoint, restoreCheckpoint, takeCheckpoint } from './checkpoint.ts';
@@ -84,7 +84,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   /** The numbers of all ended operations. */
-  get ended(): Pick<History<P>, 'latencies' | 'warmUp' | 'measures' | 'firstBadUs' | 'corrected'> {
+  get ended(): Pick<History<P>, 'latencies' | 'warmUp' | 'measures' | 'firstBadUs' | 'corrected' | 'forgotten'> {
     return this.engine.history;
   }
 
@@ -100,6 +100,12 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
 
   get watches(): readonly PropertyMonitor[] {
     return this.engine.measurements.monitors.all;
+  }
+
+  /** The time between two checks of the properties; null if they are checked after each event. */
+  get checkPeriodUs(): number | null {
+    const { checkEachEvent, checkUs } = this.engine.measurements;
+    return checkEachEvent ? null : checkUs;
   }
 
   get faults(): readonly FaultTally[] {

@@ -3,6 +3,7 @@
 import { countEach } from '../base/collections.ts';
 import { escapeLine } from '../base/escape.ts';
 import { formatDuration } from '../base/time.ts';
+import { verdictText } from '../contract/no-judge.ts';
 import type { Address } from '../contract/protocol-types.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { describeResponse, factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/text.ts';
@@ -91,7 +92,8 @@ function collectStatements(
     })),
     ...operations.map((record) => {
       const answer = record.outcome === null ? '' : `: ${describeResponse(record, simulation).text}`;
-      return note(record.endUs ?? record.startUs, record.issuer, `${record.judgement?.verdict ?? 'aborted'}${answer}`);
+      const verdict = verdictText(simulation.plan.system, record.judgement?.verdict ?? 'aborted');
+      return note(record.endUs ?? record.startUs, record.issuer, verdict + answer);
     }),
   ];
   return rows.sort((a, b) => a.us - b.us);

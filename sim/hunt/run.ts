@@ -29,6 +29,8 @@ export interface ScenarioRunOptions {
   readonly toTheEnd?: boolean;
   /** Default: there is always time. */
   readonly hasTime?: HasTime;
+  /** Gets the run after its last event, unless the engine has thrown. */
+  readonly inspect?: (simulation: Simulation) => void;
 }
 
 /** The scenario is invalid. It came from the user, or a hunt or the shrinker made it. */
@@ -65,7 +67,13 @@ const FAILURE_CHECKS = 40;
 /** @throws ScenarioError, OutOfTime */
 export function runPlan(
   plan: Plan,
-  { atMost = 20_000_000, strict = false, toTheEnd = false, hasTime = () => true }: Omit<ScenarioRunOptions, 'systems'>,
+  {
+    atMost = 20_000_000,
+    strict = false,
+    toTheEnd = false,
+    hasTime = () => true,
+    inspect,
+  }: Omit<ScenarioRunOptions, 'systems'>,
 ): RunOutcome {
   let simulation: Simulation | null = null;
   try {
@@ -74,10 +82,10 @@ export function runPlan(
       const untilUs = look === FAILURE_CHECKS ? plan.durationUs : Math.floor((plan.durationUs / FAILURE_CHECKS) * look);
       const budget = atMost - simulation.events;
       if (budget <= 0 || runWithin(simulation, untilUs, budget, hasTime) >= budget)
-        return summarizeRun(simulation, true);
+        return summarizeRun(simulation, true, inspect);
       if (!toTheEnd && findFailures(simulation).length > 0) break;
     }
-    return summarizeRun(simulation, false);
+    return summarizeRun(simulation, false, inspect);
   } catch (error) {
     if (error instanceof OutOfTime) throw error;
     if (error instanceof SetupError) throw new ScenarioError([setupProblem(error)]);
@@ -87,7 +95,8 @@ export function runPlan(
   }
 }
 
-function summarizeRun(simulation: Simulation, cutShort: boolean): RunOutcome {
+function summarizeRun(simulation: Simulation, cutShort: boolean, inspect: ScenarioRunOptions['inspect']): RunOutcome {
+  inspect?.(simulation);
   const { events, nowUs, fingerprint } = simulation;
   return {
     failures: findFailures(simulation),

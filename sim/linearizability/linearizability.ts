@@ -14,9 +14,10 @@
  * search (`search.ts`) has a budget; beyond it the answer is `undecided`.
  */
 
-import { firstIndex, groupBy } from '../base/collections.ts';
+import { groupBy } from '../base/collections.ts';
 import type { History, HistoryEntry, SequentialModel } from './model.ts';
 import { findOrder } from './search.ts';
+import { shortenViolation } from './shorten.ts';
 
 /** The result of the check of a history. */
 export type Linearizability<Operation, Outcome> =
@@ -28,7 +29,10 @@ export type Linearizability<Operation, Outcome> =
   | {
       readonly kind: 'violated';
       readonly part: string;
-      /** Operations that no order explains, whatever the others did. Each one is necessary. */
+      /**
+       * Operations that no order explains, whatever the others did. Each one is necessary, unless
+       * the history was too long to find out.
+       */
       readonly core: History<Operation, Outcome>;
       /** Operations that do not matter: with any effect, or none, they cannot explain the core. */
       readonly others: History<Operation, Outcome>;
@@ -59,7 +63,7 @@ export function checkLinearizability<State, Operation, Outcome>(
     const found = findOrder(model, operations, budget);
     steps += found.steps;
     if (found.kind === 'violated') {
-      return { kind: 'violated', part, ...shortestViolation(model, operations, budget), of: operations.length, steps };
+      return { kind: 'violated', part, ...shortenViolation(model, operations, budget), of: operations.length, steps };
     }
     if (found.kind === 'undecided') undecided ??= { kind: 'undecided', part, steps: found.steps };
     else order.push(...found.order.map((index) => indices[index]));
@@ -67,87 +71,7 @@ export function checkLinearizability<State, Operation, Outcome>(
   return undecided ?? { kind: 'linearizable', order, steps };
 }
 
-interface Core<Operation, Outcome> {
-  readonly core: History<Operation, Outcome>;
-  readonly others: History<Operation, Outcome>;
-}
-
-/** The budget's share for each search while shrinking: a slow refutation explains little. */
-const SHRINKING_SHARE = 0.02;
-
-/**
- * Finds the few operations that show the violation. First the shortest violated prefix (a violation
- * never disappears later, so binary search works); operations that had not ended by then become
- * optional. Then the model's narrowings are applied, and reads are removed one by one. At last,
- * `splitCore` separates the operations that do not matter.
- */
-function shortestViolation<State, Operation, Outcome>(
-  model: SequentialModel<State, Operation, Outcome>,
-  history: History<Operation, Outcome>,
-  budget: number,
-): Core<Operation, Outcome> {
-  const quick = Math.max(2_000, Math.floor(budget * SHRINKING_SHARE));
-  const violated = (candidate: History<Operation, Outcome>) => findOrder(model, candidate, quick).kind === 'violated';
-
-  let core = shortestPrefix(history, violated);
-  for (const narrow of model.narrowings?.(core) ?? []) {
-    const narrowed = narrow(core);
-    if (narrowed.length < core.length && violated(narrowed)) core = narrowed;
-  }
-  for (let i = core.length - 1; i >= 0; i--) {
-    if (model.reads?.(core[i].operation, core[i].outcome) !== true) continue;
-    const without = core.filter((_, index) => index !== i);
-    if (violated(without)) core = without;
-  }
-  return splitCore(core, violated);
-}
-
-function shortestPrefix<Operation, Outcome>(
-  history: History<Operation, Outcome>,
-  violated: (candidate: History<Operation, Outcome>) => boolean,
-): History<Operation, Outcome> {
-  const ends = history.flatMap(({ end }) => (end === null ? [] : [end])).sort((a, b) => a - b);
-  const first = firstIndex(ends.length - 1, (index) => violated(prefixUntil(history, ends[index])));
-  const shortest = prefixUntil(history, ends[first]);
-  return violated(shortest) ? shortest : history;
-}
-
-/** The history as it was known at that time. */
-function prefixUntil<Operation, Outcome>(
-  history: History<Operation, Outcome>,
-  until: number,
-): History<Operation, Outcome> {
-  return history
-    .filter(({ start }) => start <= until)
-    .map((recorded) => (recorded.end !== null && recorded.end > until ? withoutOutcome(recorded) : recorded));
-}
-
-function withoutOutcome<Operation, Outcome>(
-  recorded: HistoryEntry<Operation, Outcome>,
-): HistoryEntry<Operation, Outcome> {
-  return { ...recorded, outcome: null, end: null };
-}
-
-/**
- * Separates the operations that do not matter: no order explains the rest, with or without them.
- */
-function splitCore<Operation, Outcome>(
-  history: History<Operation, Outcome>,
-  violated: (candidate: History<Operation, Outcome>) => boolean,
-): Core<Operation, Outcome> {
-  let weakened = history;
-  const irrelevant = new Set<number>();
-  for (const [i, recorded] of history.entries()) {
-    const candidate = weakened.map((other, index) => (index === i ? withoutOutcome(other) : other));
-    if (recorded.end !== null && !violated(candidate)) continue;
-    weakened = candidate;
-    irrelevant.add(i);
-  }
-  return {
-    core: weakened.filter((_, index) => !irrelevant.has(index)),
-    others: weakened.filter((_, index) => irrelevant.has(index)),
-  };
-}
+const MAX_LINES = 30;
 
 /** Formats a violation for people: one operation per line, in order of their starts. */
 export function formatViolation<Operation, Outcome>(
@@ -158,10 +82,12 @@ export function formatViolation<Operation, Outcome>(
   const { core, of, part } = violation;
   const lines = [...core]
     .sort((a, b) => a.start - b.start)
+    .slice(-MAX_LINES)
     .map(
       (recorded) =>
         `  ${time(recorded.start)} … ${recorded.end === null ? 'open' : time(recorded.end)}  ${text(recorded)}`,
     );
   const head = `no order explains ${core.length} of ${of} operations${part === '' ? '' : ` on ${part}`}:`;
-  return [head, ...lines].join('\n');
+  const earlier = core.length > MAX_LINES ? [`  … ${core.length - MAX_LINES} earlier ones, then:`] : [];
+  return [head, ...earlier, ...lines].join('\n');
 }

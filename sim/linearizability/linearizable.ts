@@ -1,7 +1,8 @@
 import { formatDuration } from '../base/time.ts';
+import type { Describe } from '../contract/describe.ts';
 import { plainText } from '../contract/messages.ts';
 import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { Describe, Property } from '../contract/system.ts';
+import type { Property } from '../contract/system.ts';
 import type { Violation } from '../contract/violation.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
 import { extendOrder, type IdentifiedEntry, type Order } from './incremental.ts';

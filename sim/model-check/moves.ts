@@ -5,7 +5,7 @@ import { FAULTS } from '../faults/kinds.ts';
 import type { Action, Selector, SourceLocation } from '../scenario/plan.ts';
 import { enumerateChoices, type ScriptedRandom } from './choices.ts';
 import { type ModelContext, StateBuilder } from './machine.ts';
-import { type ModelMessage, type ModelState, stateHash } from './state.ts';
+import { type ModelMessage, type ModelProcess, type ModelState, stateHash } from './state.ts';
 import { ModelWorld } from './world.ts';
 
 /** An action of the scenario, which can happen once, at any time. */
@@ -60,6 +60,23 @@ export function enabledMoves(at: ModelState, model: Model): readonly Move[] {
     if (left.duplicates > 0 && kind === 'datagram') moves.push({ kind: 'duplicate', message });
   });
   return moves;
+}
+
+/** The options that limit how often something may happen on a path. */
+export type Budget = 'rounds' | 'losses' | 'duplicates' | 'timeouts';
+
+/** The budgets that rule out a move in this state. */
+export function exhaustedBudgets({ messages, requests, processes, left }: ModelState, model: Model): readonly Budget[] {
+  const udp = model.plan.network.requests.transport === 'udp';
+  const hasDatagram = messages.some(({ kind }) => kind === 'datagram');
+  const isSpent = ({ timers, fired }: ModelProcess) =>
+    timers.some(({ timer }) => (fired[timer.kind] ?? 0) >= model.bounds.rounds);
+  const budgets: Budget[] = [];
+  if (processes.some(isSpent)) budgets.push('rounds');
+  if (left.losses === 0 && (udp ? messages.length > 0 : hasDatagram)) budgets.push('losses');
+  if (left.duplicates === 0 && hasDatagram) budgets.push('duplicates');
+  if (left.timeouts === 0 && requests.some(({ failure }) => failure === null)) budgets.push('timeouts');
+  return budgets;
 }
 
 /** The next states after a move: one for each possible random draw. */

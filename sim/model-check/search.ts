@@ -6,10 +6,10 @@
  * the possible moves in it, and `machine.ts` carries them out. `choices.ts` tries every value of a
  * random draw. `start.ts` makes the first state, and `move-text.ts` describes a path.
  */
-import { checkProperty, type Violation } from '../contract/violation.ts';
+import { checkPropertyFully, type Violation } from '../contract/violation.ts';
 import { truthInEachState } from '../report/requirement.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { enabledMoves, type Model, type Move, successorStates } from './moves.ts';
+import { type Budget, enabledMoves, exhaustedBudgets, type Model, type Move, successorStates } from './moves.ts';
 import { type ModelState, stateHash } from './state.ts';
 import { ModelWorld } from './world.ts';
 
@@ -43,6 +43,10 @@ export interface SearchResult {
   readonly ending: 'covered' | 'violated' | 'depth' | 'states' | 'stopped';
   /** Whether a random draw had too many values to try them all. */
   readonly truncated: boolean;
+  /** The budgets that ruled out a move in some state. */
+  readonly exhausted: readonly Budget[];
+  /** The first check that gave up in some state; null if none did. */
+  readonly gaveUp: { readonly property: string; readonly message: string } | null;
   /** For each action of the model, in how many states it was tried. */
   readonly attempts: readonly number[];
   readonly found: ViolatingPath | null;
@@ -84,7 +88,11 @@ export class Search {
   private place = 0;
   /** The state that is being explored, and its remaining moves, in reverse order. */
   private current: { readonly state: ModelState; readonly node: number; readonly left: Move[] } | null = null;
+  /** The length of the paths to the states of the frontier. */
+  private level = 0;
   private truncated = false;
+  private readonly exhausted = new Set<Budget>();
+  private gaveUp: SearchResult['gaveUp'] = null;
   private readonly attempts: number[];
   private ending: SearchResult['ending'] | null = null;
   private found: ViolatingPath | null = null;
@@ -110,23 +118,27 @@ export class Search {
       const move = this.current?.left.pop();
       if (this.current !== null && move !== undefined) this.attempt(this.current.state, this.current.node, move);
       else if (this.place === this.frontier.length) this.deepen();
-      else {
-        const { state, node } = this.frontier[this.place++];
-        this.current = { state, node, left: enabledMoves(state, this.model).toReversed() };
-      }
+      else this.expand(this.frontier[this.place++]);
     }
   }
 
   result(): SearchResult {
-    const { states, moves, depth, truncated, found, attempts } = this;
-    return { states, moves, depth, ending: this.ending ?? 'stopped', truncated, attempts: attempts.slice(), found };
+    const { states, moves, depth, truncated, gaveUp, found } = this;
+    const [exhausted, attempts] = [[...this.exhausted], this.attempts.slice()];
+    return { states, moves, depth, ending: this.ending ?? 'stopped', truncated, exhausted, gaveUp, attempts, found };
+  }
+
+  private expand({ state, node }: { readonly state: ModelState; readonly node: number }): void {
+    const moves = enabledMoves(state, this.model);
+    for (const budget of exhaustedBudgets(state, this.model)) this.exhausted.add(budget);
+    if (moves.length > 0 && this.level === this.bounds.depth) this.ending = 'depth';
+    else this.current = { state, node, left: moves.toReversed() };
   }
 
   private deepen(): void {
     if (this.next.length === 0) this.ending = 'covered';
-    else if (this.depth === this.bounds.depth) this.ending = 'depth';
     else {
-      this.depth++;
+      this.level++;
       this.frontier = this.next;
       this.next = [];
       this.place = 0;
@@ -148,6 +160,7 @@ export class Search {
     if (this.seen.has(hash)) return;
     this.seen.add(hash);
     this.states++;
+    if (origin.move !== null) this.depth = this.level + 1;
     const node = this.origins.push(origin) - 1;
     const broken = this.findViolation(state);
     if (broken !== null) {
@@ -163,8 +176,9 @@ export class Search {
     const { plan, nowUs } = this.model;
     const world = new ModelWorld(state, plan, nowUs);
     for (const { property, holds } of this.checked) {
-      const violation = checkProperty(plan.system.properties[property], world, state.judged);
-      if (holds ? violation !== null : violation === null)
+      const violation = checkPropertyFully(plan.system.properties[property], world, state.judged);
+      if (violation?.gaveUp === true) this.gaveUp ??= { property, message: violation.message };
+      else if (holds ? violation !== null : violation === null)
         return { property, violation: violation ?? { message: 'it holds', processes: [] } };
     }
     return null;

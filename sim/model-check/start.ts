@@ -42,7 +42,7 @@ function requireInitiallyTrue({ plan, nowUs }: ModelContext, start: ModelState):
   for (const { text, subject, requirement } of plan.expect) {
     if (requirement.kind !== 'violated') continue;
     const violation = checkProperty(plan.system.properties[subject.name], world, start.judged);
-    if (violation === null) continue;
+    if (violation === null || violation.gaveUp === true) continue;
     throw new CheckError(
       `"${text}" needs a property that is true at first, but it is false at the start of the search: ${violation.message}\n` +
         '  hint: start later, with --after 5s',

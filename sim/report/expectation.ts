@@ -83,7 +83,7 @@ function assess({ subject, requirement }: Expectation, evidence: Evidence): Asse
   }
   if (subject.kind !== 'property') throw new Error(`"${requirement.kind}" of the metric "${subject.name}"`);
   const monitor = evidence.watch(subject.name);
-  if (monitor === undefined || monitor.holds === null)
+  if (monitor === undefined || (monitor.holds === null && monitor.gaveUp === null))
     return { standing: 'open', brief: 'not checked yet', finding: 'it was never checked' };
   const decision = decide(requirement, monitor, evidence);
   if (decision.status === 'open' && monitor.gaveUp !== null) {

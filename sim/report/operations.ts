@@ -2,6 +2,7 @@
 
 import { groupBy } from '../base/collections.ts';
 import { ENGINE_VERDICTS, UNSERVED } from '../contract/engine-verdicts.ts';
+import { isUnjudged, NOT_JUDGED, NOT_JUDGED_MEANING } from '../contract/no-judge.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
@@ -48,6 +49,13 @@ export interface VerdictReport {
   readonly count: number;
   /** The share of all requests that have ended, including aborted and unserved ones. */
   readonly share: number;
+  /** There if the system has no judge, so that `correct` only means "answered". */
+  readonly judged?: false;
+}
+
+/** The name of a verdict in the report, for people. */
+export function verdictName({ verdict, judged }: Pick<VerdictReport, 'verdict' | 'judged'>): string {
+  return judged === false ? NOT_JUDGED : verdict;
 }
 
 /** A measure of the judge over the operations. */
@@ -111,7 +119,10 @@ function countVerdicts(ended: readonly Column[], unserved: number, system: Syste
   if (unserved > 0) counts.set(UNSERVED, (counts.get(UNSERVED) ?? 0) + unserved);
   const total = countValues(ended) + unserved;
   return Array.from(counts, ([verdict, count]) => {
-    return { verdict, ...verdictNamed(system, verdict), count, share: count / total };
+    const report = { verdict, ...verdictNamed(system, verdict), count, share: count / total };
+    return isUnjudged(system, verdict)
+      ? { ...report, description: NOT_JUDGED_MEANING, judged: false as const }
+      : report;
   }).sort((a, b) => Number(b.good) - Number(a.good) || b.count - a.count);
 }
 

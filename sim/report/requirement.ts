@@ -152,13 +152,14 @@ type TruthHistory = Pick<PropertyMonitor, 'holds' | 'trueIntervals' | 'firstViol
 export function falseIntervals({ holds, trueIntervals, firstViolation }: TruthHistory): readonly Interval[] {
   if (holds === null) return [];
   const [first] = trueIntervals;
-  // The first check is at time 0, so any time before the first interval is a gap.
-  if (first === undefined) return [{ fromUs: 0, untilUs: null }];
-  const falseAtFirst = first.fromUs > 0 || (firstViolation?.timeUs === 0 && first.untilUs !== 0);
+  // It is 0 for a property that is false at first, unless the first checks gave up.
+  const falseUs = firstViolation?.timeUs ?? Infinity;
+  if (first === undefined) return [{ fromUs: falseUs, untilUs: null }];
+  const falseAtFirst = falseUs < first.fromUs || (falseUs === first.fromUs && first.untilUs !== falseUs);
   const later = trueIntervals.flatMap(({ untilUs }, index) =>
     untilUs === null ? [] : [{ fromUs: untilUs, untilUs: trueIntervals[index + 1]?.fromUs ?? null }],
   );
-  return falseAtFirst ? [{ fromUs: 0, untilUs: first.fromUs }, ...later] : later;
+  return falseAtFirst ? [{ fromUs: falseUs, untilUs: first.fromUs }, ...later] : later;
 }
 
 /** The first time from `fromUs` to `untilUs` (inclusive) in one of the intervals, or null. */

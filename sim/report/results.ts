@@ -1,6 +1,7 @@
 import { formatDuration } from '../base/time.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Statistic } from '../scenario/plan.ts';
+import { describeLimit, isBetweenChecks } from './coverage.ts';
 import { type Evaluation, type ExpectationOutcome, evaluate, type MetricValue } from './expectation.ts';
 import { lookUpMetric, type RunStatistics } from './metrics.ts';
 import { whyItCouldNotFail } from './vacuity.ts';
@@ -8,7 +9,16 @@ import { whyItCouldNotFail } from './vacuity.ts';
 export interface ExpectationResult extends Evaluation {
   /** Why nothing in this run could have broken the expectation; null if something could. */
   readonly couldNotFail: string | null;
+  /** The bound that may have hidden something: `checked only every 6s`. Missing if there is none. */
+  readonly limitedBy?: string;
 }
+
+const UNSEEN = {
+  standing: 'open',
+  result: 'undecided',
+  brief: 'no check in that time',
+  finding: 'no check fell into that time; "check: event" checks after each event',
+} as const;
 
 export function evaluateExpectations(simulation: Simulation, statistics: RunStatistics): readonly ExpectationResult[] {
   const { plan, nowUs, finished, lastDisturbanceUs, watches } = simulation;
@@ -20,13 +30,17 @@ export function evaluateExpectations(simulation: Simulation, statistics: RunStat
     metric: (name: string, statistic: Statistic | null) => measureMetric(simulation, statistics, name, statistic),
   };
   return plan.expect.map((expectation) => {
-    const evaluation = evaluate(expectation, evidence);
+    const seen = evaluate(expectation, evidence);
+    const evaluation =
+      seen.result === 'passed' && isBetweenChecks(expectation, simulation) ? { ...seen, ...UNSEEN } : seen;
     const isDone = finished && evaluation.result !== 'failed';
-    return { ...evaluation, couldNotFail: isDone ? whyItCouldNotFail(expectation, simulation, statistics) : null };
+    const couldNotFail = isDone ? whyItCouldNotFail(expectation, simulation, statistics) : null;
+    const limitedBy = describeLimit(expectation, simulation);
+    return { ...evaluation, couldNotFail, ...(limitedBy !== null && { limitedBy }) };
   });
 }
 
-/** Like `lookUpMetric`, but a convergence time has no value while its property is false. */
+/** Like `lookUpMetric`, but a convergence time has no value while its property is false or undecided. */
 export function measureMetric(
   { plan, watches }: Simulation,
   statistics: RunStatistics,
@@ -36,6 +50,8 @@ export function measureMetric(
   const measured = lookUpMetric(statistics, name, statistic);
   const definition = plan.system.metrics[name];
   const monitor = watches.find((each) => each.name === definition?.watches);
+  if (monitor?.gaveUp != null)
+    return { value: null, unit: definition.unit, why: `there is no value: the check of "${monitor.name}" gave up` };
   if (measured.value !== null || monitor?.holds !== false) return measured;
   const why = `there is no value: "${monitor.name}" is false since ${formatDuration(monitor.sinceUs)}`;
   return { value: null, unit: definition.unit, why, isUnended: true };

@@ -1,6 +1,9 @@
 /** The transcript: who asked what, and which answer they got, in full. */
+
+import type { ResponseText } from '../contract/describe.ts';
+import { isUnjudged } from '../contract/no-judge.ts';
 import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { ResponseText, System } from '../contract/system.ts';
+import type { System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import { countValues } from '../engine/measure/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -33,6 +36,8 @@ export interface AnswerLine {
   readonly verdict: string | null;
   /** Null for operations without a verdict, and for those whose process ended first. */
   readonly good: boolean | null;
+  /** There if the system has no judge, so that `correct` only means "answered". */
+  readonly judged?: false;
   /** Why the judge gave a bad verdict. */
   readonly why: string | null;
 }
@@ -131,6 +136,7 @@ function answerLine(record: OperationRecord, simulation: Simulation): AnswerLine
     answer: outcome === null ? null : describeResponse(record, simulation),
     verdict: judgement?.verdict ?? null,
     good: isGood(record, simulation.plan.system),
+    ...(isUnjudged(simulation.plan.system, judgement?.verdict) && { judged: false }),
     why: judgement?.why ?? null,
   };
 }

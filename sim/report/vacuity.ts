@@ -1,4 +1,5 @@
 import { formatDuration } from '../base/time.ts';
+import { hasJudge } from '../contract/no-judge.ts';
 import type { System } from '../contract/system.ts';
 import type { PropertyMonitor } from '../engine/measure/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -20,6 +21,7 @@ export function whyItCouldNotFail(
     if (subject.kind !== 'metric') return null;
     const measured = lookUpMetric(statistics, subject.name, subject.statistic);
     if (measured.value === null) return measured.why;
+    if (!hasJudge(plan.system) && countsWrongAnswers(subject.name, statistics)) return 'the system has no judge';
     return isWithinAnyway(subject.name, requirement, plan.system) ? 'every possible value is within the bounds' : null;
   }
   const monitor = watches.find(({ name }) => name === subject.name);
@@ -27,6 +29,11 @@ export function whyItCouldNotFail(
   const hasAnswers = statistics.operations.some(({ completed, warmUp }) => completed > 0 || warmUp !== undefined);
   const isAboutAnswers = plan.system.properties[subject.name]?.aboutAnswers === true;
   return isAboutAnswers && !hasAnswers ? 'no client got an answer' : whyUntouched(requirement, monitor);
+}
+
+/** The share of `correct` answers is not among these: crashes and unserved requests lower it. */
+function countsWrongAnswers(metric: string, { operations }: RunStatistics): boolean {
+  return operations.some(({ plural }) => metric === `${plural} wrong`);
 }
 
 /** Requirements that hold if nothing happens. The others need an event. */

@@ -3,6 +3,7 @@ import { counted, formatNumber } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
+import { missingFieldWarnings } from './missing-fields.ts';
 
 const NAMES_SHOWN = 5;
 /** A process that started less than this share of the run ago may still be about to join. */
@@ -11,7 +12,29 @@ const MIN_AGE_SHARE = 0.1;
 const MIN_TIMED_OUT_SHARE = 0.1;
 
 export function collectWarnings(simulation: Simulation): readonly string[] {
-  return [...notJoinedWarnings(simulation), ...shortTimeouts(simulation), ...unusedSessions(simulation.plan)];
+  return [
+    ...notJoinedWarnings(simulation),
+    ...shortTimeouts(simulation),
+    ...unusedSessions(simulation.plan),
+    ...partialHistory(simulation),
+    ...(simulation.finished ? missingFieldWarnings(simulation) : []),
+  ];
+}
+
+/** A long run keeps all operations only from the first time that something reads them. */
+function partialHistory(simulation: Simulation): readonly string[] {
+  const { ended, plan, world, breakdown } = simulation;
+  if (ended.forgotten === 0 || breakdown !== null) return [];
+  let isRead = false;
+  const readEnded = () => {
+    isRead = true;
+    return world.ended();
+  };
+  plan.system.summary?.({ ...simulation.summary(), world: Object.create(world, { ended: { value: readEnded } }) });
+  if (!isRead) return [];
+  return [
+    `A metric reads world.ended(), which lacks ${counted(ended.forgotten, 'operation')} of this long run. Count them in the judge, or use countEnded.`,
+  ];
 }
 
 /** `7 of 8 peers could not join: n1, n2, n3, n4, n5 and 2 more.` */

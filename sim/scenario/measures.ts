@@ -1,5 +1,6 @@
 /** The measures that a study, or `play:` in a scenario, can name. They have the report's names. */
-import type { MetricDefinition, System } from '../contract/system.ts';
+import type { MetricDefinition } from '../contract/metrics.ts';
+import type { System } from '../contract/system.ts';
 import { derivedMetrics, STATISTICS } from './language/expect.ts';
 import type { Statistic } from './plan.ts';
 

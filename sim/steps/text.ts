@@ -1,10 +1,12 @@
 /** Texts for events and messages, so that all commands describe them in the same words. */
 
 import { formatDuration } from '../base/time.ts';
+import type { ResponseText } from '../contract/describe.ts';
 import type { Input } from '../contract/input.ts';
 import { messageText, type NameOf, plainText } from '../contract/messages.ts';
+import { verdictText } from '../contract/no-judge.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { ResponseText, System } from '../contract/system.ts';
+import type { System } from '../contract/system.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
 import type { ObservedDrop, ObservedEvent } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -13,7 +15,7 @@ import type { Fact } from './recorder.ts';
 
 /** The system and the processes that a text needs for its names. */
 export interface TextContext {
-  readonly system: Pick<System, 'describe' | 'messages' | 'corrections'>;
+  readonly system: Pick<System, 'describe' | 'messages' | 'corrections' | 'judge'>;
   readonly world: Pick<World, 'size' | 'process' | 'named'>;
 }
 
@@ -79,7 +81,8 @@ export function factText(fact: Fact, context: TextContext): string {
     case 'began':
     case 'ended': {
       const { issuer, operation, judgement } = fact.record;
-      const verdict = judgement === null ? '' : `, ${judgement.verdict}${because(judgement.why)}`;
+      const verdict =
+        judgement === null ? '' : `, ${verdictText(context.system, judgement.verdict)}${because(judgement.why)}`;
       return `${name(issuer)}: ${valueText('operation', operation, context)}${verdict}`;
     }
     case 'stopped':

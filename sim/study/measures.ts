@@ -22,6 +22,8 @@ export interface RunMeasures {
   readonly values: RunValues;
   /** The measures whose time had not ended when the run did. Left out if there are none. */
   readonly unended?: readonly string[];
+  /** There if no expectation failed, but one was undecided. The run has not met them. */
+  readonly undecided?: true;
 }
 
 /** @param isExpected whether the run has the scenario's own expectations. */
@@ -29,8 +31,8 @@ export function measureRun(simulation: Simulation, isExpected: boolean): RunMeas
   const statistics = collectStatistics(simulation);
   const values: Record<string, number> = {};
   const unended: string[] = [];
-  if (isExpected)
-    values[EXPECTATIONS_MET.name] = overallOutcome(evaluateExpectations(simulation, statistics)) === 'passed' ? 1 : 0;
+  const outcome = isExpected ? overallOutcome(evaluateExpectations(simulation, statistics)) : null;
+  if (outcome !== null) values[EXPECTATIONS_MET.name] = outcome === 'passed' ? 1 : 0;
   for (const { name, statistic } of measureQueries(simulation.plan.system)) {
     const { value, isUnended } = measureMetric(simulation, statistics, name, statistic);
     const measure = statistic === null ? name : `${name} ${statistic}`;
@@ -38,7 +40,11 @@ export function measureRun(simulation: Simulation, isExpected: boolean): RunMeas
     if (!isMissing) values[measure] = value;
     if (isUnended === true && statistic === null) unended.push(measure);
   }
-  return { values: { ...values, ...computeShares(simulation) }, ...(unended.length === 0 ? {} : { unended }) };
+  return {
+    values: { ...values, ...computeShares(simulation) },
+    ...(unended.length === 0 ? {} : { unended }),
+    ...(outcome === 'undecided' && { undecided: true }),
+  };
 }
 
 /** The value of a measure; null if the run has none. */

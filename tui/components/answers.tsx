@@ -1,14 +1,16 @@
 /** What clients asked, and the answers, the latest first. Wrong ones say why. */
+
 import { countAnswers } from '../../session/view/statistics.ts';
 import { shortDuration } from '../../session/view/view-model.ts';
 import { formatNumber } from '../../sim/base/format.ts';
+import { hasJudge, isUnjudged, NOT_JUDGED } from '../../sim/contract/no-judge.ts';
 import type { OperationRecord } from '../../sim/index.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, BAD, bold, MUTED, PLAIN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
 import { Panel, type PanelProps } from './panel.tsx';
-import { NO_ANSWER, RATING_SYMBOLS } from './symbols.ts';
+import { NO_ANSWER, RATING_SYMBOLS, UNJUDGED } from './symbols.ts';
 import { Lines, TextRow } from './text.tsx';
 
 export function Answers(props: PanelProps) {
@@ -36,9 +38,9 @@ export function Answers(props: PanelProps) {
 }
 
 function countSpans({ view }: PanelProps): readonly Span[] {
-  const { right, wrong, unserved } = countAnswers(view.statistics);
+  const { right, wrong, unserved, unjudged } = countAnswers(view.statistics);
   return [
-    [`${formatNumber(right)} right`, MUTED],
+    [hasJudge(view.texts.system) ? `${formatNumber(right)} right` : `${formatNumber(unjudged)} ${NOT_JUDGED}`, MUTED],
     [wrong === 0 ? '' : `, ${formatNumber(wrong)} wrong`, BAD],
     [unserved === 0 ? '' : `, ${formatNumber(unserved)} unserved`, BAD],
   ];
@@ -48,7 +50,8 @@ function answerLines(record: OperationRecord, { view }: PanelProps): readonly (r
   const { texts, followed } = view;
   const { issuer, operation, outcome, judgement, startUs, endUs } = record;
   const isGood = judgement !== null && view.isGood(judgement.verdict);
-  const [glyph, style] = isGood ? RATING_SYMBOLS.right : outcome === null ? NO_ANSWER : RATING_SYMBOLS.wrong;
+  const accepted = isUnjudged(texts.system, judgement?.verdict) ? UNJUDGED : RATING_SYMBOLS.right;
+  const [glyph, style] = isGood ? accepted : outcome === null ? NO_ANSWER : RATING_SYMBOLS.wrong;
   const isFollowed = record.id === followed?.id;
   const line: readonly Span[] = [
     [` ${glyph} `, style],

@@ -5,13 +5,14 @@ import { type Gauge, shortDuration, type ViewModel } from '../../session/view/vi
 import { formatShare, formatValue } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/base/time.ts';
 import type { MeasureReport, OperationsReport } from '../../sim/report/operations.ts';
+import { verdictName } from '../../sim/report/operations.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { FAINT, INFO, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Span } from '../screen/surface.ts';
 import { pad } from '../screen/width.ts';
 import { Panel, type PanelProps, ScrollView } from './panel.tsx';
-import { NO_ANSWER, RATING_SYMBOLS } from './symbols.ts';
+import { NO_ANSWER, RATING_SYMBOLS, UNJUDGED } from './symbols.ts';
 
 type Spans = readonly Span[];
 
@@ -62,11 +63,13 @@ function labelSpans(name: string, value: string, width: number): Spans {
 function verdictSpans({ verdicts, completed, aborted, pending }: OperationsReport): Spans {
   const shares = completed + aborted === 0 ? [] : verdicts;
   return [
-    ...shares.flatMap(({ verdict, good, share }): Spans => {
-      const [glyph, style] = good ? RATING_SYMBOLS.right : verdict === 'aborted' ? NO_ANSWER : RATING_SYMBOLS.wrong;
+    ...shares.flatMap((each): Spans => {
+      const { verdict, good, judged, share } = each;
+      const accepted = judged === false ? UNJUDGED : RATING_SYMBOLS.right;
+      const [glyph, style] = good ? accepted : verdict === 'aborted' ? NO_ANSWER : RATING_SYMBOLS.wrong;
       return [
         [` ${glyph} ${formatShare(share, 1)} `, style],
-        [verdict, MUTED],
+        [verdictName(each), MUTED],
       ];
     }),
     [pending > 0 ? ` ${pending} pending` : '', INFO],
@@ -106,7 +109,7 @@ export function listDefinitions({
   const known = new Set(statistics.values.map(({ name }) => name));
   return [
     ...statistics.operations.flatMap(({ plural, verdicts }) =>
-      verdicts.map(({ verdict, description }) => [`${plural} ${verdict}`, description] as const),
+      verdicts.map((each) => [`${plural} ${verdictName(each)}`, each.description] as const),
     ),
     ...[...statistics.measures, ...statistics.values].map(({ name, description }) => [name, description] as const),
     ...gauges

@@ -14,5 +14,8 @@ export const RATING_SYMBOLS: Readonly<Record<Rating, StyledSymbol>> = {
 /** The process ended before it could answer, which is no wrong answer. */
 export const NO_ANSWER: StyledSymbol = ['–', MUTED];
 
+/** The system has no judge. */
+export const UNJUDGED: StyledSymbol = ['·', MUTED];
+
 /** A property that may be false for a while. */
 export const FALSE_FOR_NOW: StyledSymbol = ['◇', MUTED];

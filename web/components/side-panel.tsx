@@ -63,7 +63,7 @@ function OperationList({ page, act }: SidePanelProps) {
   return (
     <section className="answers">
       <p className="hint">
-        {t('{n} right', { n: counts.right })}
+        {page.hasJudge ? t('{n} right', { n: counts.right }) : t('{n} not judged', { n: counts.unjudged })}
         {counts.wrong > 0 && `, ${t('{n} wrong', { n: counts.wrong })}`}
         {counts.unserved > 0 && `, ${t('{n} unserved', { n: counts.unserved })}`}
       </p>
@@ -89,16 +89,17 @@ function OperationRow({ page, answer, act }: SidePanelProps & { readonly answer:
   const [question, text] = [tRun(answer.question), tRun(answer.answer)];
   const verdictLabel = verdict === null ? '' : `${tVerdict(verdict)}: ${tVerdict(meaning ?? '')}`;
   const { columns, rows } = page.scene.table ?? {};
+  const symbol = operationSymbol(answer, page.hasJudge);
   const values = good ? rows?.[id] : null;
   return (
-    <li className={operationSymbol(answer)}>
+    <li className={symbol}>
       <button
         type="button"
         title={`${at}: ${question}: ${text}\n${verdictLabel}`.trim()}
         aria-pressed={page.held !== null && page.followedId === id}
         onClick={() => act({ kind: 'hold', answer: id })}
       >
-        <b>{SYMBOLS[operationSymbol(answer)]}</b>
+        <b>{SYMBOLS[symbol]}</b>
         {values == null ? (
           <span>
             {at}: {question} <i>{good ? text : ''}</i>
@@ -123,11 +124,12 @@ function OperationRow({ page, answer, act }: SidePanelProps & { readonly answer:
   );
 }
 
-const SYMBOLS = { good: '✓', wrong: '✕', shown: '✕', open: '◷', ended: '–' } as const;
+const SYMBOLS = { good: '✓', wrong: '✕', shown: '✕', open: '◷', ended: '–', unjudged: '·' } as const;
 
 /** An operation whose process ended first has no outcome, so it does not count as wrong. */
-function operationSymbol({ good, hasOutcome }: OperationView): 'good' | 'wrong' | 'ended' {
-  return good ? 'good' : hasOutcome ? 'wrong' : 'ended';
+function operationSymbol({ good, hasOutcome }: OperationView, hasJudge: boolean): keyof typeof SYMBOLS {
+  if (good) return hasJudge ? 'good' : 'unjudged';
+  return hasOutcome ? 'wrong' : 'ended';
 }
 
 function expectationSymbol(rating: ExpectationStatus['rating']): keyof typeof SYMBOLS {

@@ -15,6 +15,7 @@ import type { TimelineInfo, ViewModel } from '../../session/view/view-model.ts';
 import { whatIfChoices } from '../../session/view/what-if-menu.ts';
 import { headline } from '../../sim/base/format.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
+import { hasJudge, isUnjudged, NOT_JUDGED, NOT_JUDGED_MEANING } from '../../sim/contract/no-judge.ts';
 import type { OperationRecord } from '../../sim/index.ts';
 import { toLessonView } from './lesson-view.ts';
 
@@ -65,6 +66,7 @@ export function toPageState(state: SessionState, filter: string) {
     followedId: followed?.id,
     answers: view.answers.map((record) => toOperationView(record, view)),
     counts: countAnswers(statistics),
+    hasJudge: hasJudge(view.texts.system),
     markers: chapters.map((marker) => toMarkerView(marker, texts)),
     /** The latest events that pass the filter, oldest first. */
     log: lastMatching(chosen, entries, texts, LOG_ROWS).map((entry) => toLogRow(entry, texts)),
@@ -154,6 +156,7 @@ export function toOperationView(record: OperationRecord, { texts, isGood }: View
       verdict === null
         ? null
         : ((texts.system.judge.verdicts[verdict] ?? ENGINE_VERDICTS[verdict])?.description ?? null),
+    ...(isUnjudged(texts.system, judgement?.verdict) && { verdict: NOT_JUDGED, meaning: NOT_JUDGED_MEANING }),
     why: judgement?.why ?? null,
     startUs,
     endUs: endUs ?? startUs,

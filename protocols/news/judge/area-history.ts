@@ -4,7 +4,7 @@
  *
  * The judge records the history of each area. It checks a history each time that it has grown by
  * half, so that all checks together cost little more than the last one, and at once when an outcome
- * looks wrong. The summary checks every history at the end of the run.
+ * looks wrong. Such a check may give up, so `checkAllAreas` has the last word, at the end.
  *
  * A list of areas or subscriptions counts as one operation on each area. Readings and publications
  * are recorded with the ids of the news. If a client never got the id of its publication, the log
@@ -31,7 +31,7 @@ const MIN_GROWTH = 8;
 
 /** Steps of the model that a check may take. The check at the end may take more. */
 const budgetFor = (length: number): number => Math.max(20_000, 8 * length);
-export const FINAL_BUDGET = 200_000;
+const FINAL_BUDGET = 200_000;
 
 /** The record of an area that exists at the start. */
 export function initialRecord(tables: Tables, area: string): AreaRecord {
@@ -138,6 +138,29 @@ function recordIn(
     message: result.kind === 'violated' ? explain(area, result, next) : '',
   };
   return { ...next, areas: put(next.areas, area, checked) };
+}
+
+export interface AreaResult extends Pick<AreaRecord, 'found' | 'message'> {
+  readonly area: string;
+}
+
+/** The property and the metrics ask about the same state. */
+const finalResults = new WeakMap<JudgeState, readonly AreaResult[]>();
+
+/** The complete check of each area. */
+export function checkAllAreas(judgeState: JudgeState, readLimit: number | null): readonly AreaResult[] {
+  const results =
+    finalResults.get(judgeState) ?? keysOf(judgeState.areas).map((area) => checkFully(judgeState, area, readLimit));
+  finalResults.set(judgeState, results);
+  return results;
+}
+
+function checkFully(judgeState: JudgeState, area: string, readLimit: number | null): AreaResult {
+  const record = get(judgeState.areas, area)!;
+  if (record.found === 'violated') return { area, found: 'violated', message: record.message };
+  const budget = Math.max(FINAL_BUDGET, budgetFor(record.history.size));
+  const result = checkArea(judgeState, area, record, readLimit, budget);
+  return { area, found: result.kind, message: result.kind === 'violated' ? explain(area, result, judgeState) : '' };
 }
 
 /** Checks the history of an area up to now, including operations that have not ended. */

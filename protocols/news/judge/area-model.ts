@@ -138,7 +138,8 @@ type AreaHistory = History<AreaEvent, AreaOutcome>;
  * one user. If an order explains the whole history, it also explains each of these.
  */
 function* narrowings(history: AreaHistory): Iterable<(history: AreaHistory) => AreaHistory> {
-  for (const news of newsIn(history)) {
+  // A history ends with its violation, so the latest news is the most likely cause.
+  for (const news of [...newsIn(history)].reverse()) {
     yield (whole) => whole.filter(concerns(news)).map((recorded) => restrictToNews(recorded, news));
   }
   for (const user of new Set(history.map(({ operation }) => operation.user))) {

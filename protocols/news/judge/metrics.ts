@@ -3,10 +3,10 @@ import { type GaugeSample, type MetricSpec, memoize, type RunSummary, SECOND } f
 import { mean, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
 import { liveIn } from '../../common/world.ts';
-import { get, keysOf } from '../database/tables.ts';
+import { keysOf } from '../database/tables.ts';
 import type { State } from '../state.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';
-import { checkArea, FINAL_BUDGET } from './area-history.ts';
+import { type AreaResult, checkAllAreas } from './area-history.ts';
 import { servedBy } from './ground-truth.ts';
 import { WINDOW_SECONDS } from './judge.ts';
 import type { JudgeState } from './state.ts';
@@ -92,19 +92,19 @@ export const METRICS: Readonly<Record<string, Metric>> = {
     unit: 'count',
     description: 'Areas whose history was checked for linearizability at the end of the run.',
     wholeRun: true,
-    summary: (run) => checkAllAreas(run).length,
+    summary: ({ judged }) => judged.areas.size,
   },
   'areas not linearizable': {
     unit: 'count',
     description: 'Areas whose history is not linearizable.',
     wholeRun: true,
-    summary: (run) => checkAllAreas(run).filter((result) => result === 'violated').length,
+    summary: countViolatedAreas,
   },
   'areas undecided': {
     unit: 'count',
     description: 'Areas whose history was too long to check completely.',
     wholeRun: true,
-    summary: (run) => checkAllAreas(run).filter((result) => result === 'undecided').length,
+    summary: (run) => countAreas(run, 'undecided'),
   },
 };
 
@@ -184,11 +184,11 @@ function maximum(values: readonly number[]): number {
 
 // --- Linearizability ---
 
-/** The result of the final check of each area's history. */
-const checkAllAreas = memoize(({ world, judged: judgeState }: Run) =>
-  keysOf(judgeState.areas).map((area) => {
-    const record = get(judgeState.areas, area)!;
-    if (record.found === 'violated') return 'violated';
-    return checkArea(judgeState, area, record, world.config.readLimit, FINAL_BUDGET).kind;
-  }),
-);
+function countAreas({ world, judged }: Run, wanted: AreaResult['found']): number {
+  return checkAllAreas(judged, world.config.readLimit).filter(({ found }) => found === wanted).length;
+}
+
+/** No value instead of 0 if a search gave up: that area may be violated. */
+function countViolatedAreas(run: Run): number {
+  return countAreas(run, 'violated') || (countAreas(run, 'undecided') === 0 ? 0 : Number.NaN);
+}

@@ -1,9 +1,11 @@
 /** The invariants and liveness properties, and the flaws that violate them. */
+
 import type { Address, Property, Violation } from '../../../sim/protocol.ts';
 import { processesWithRole, violation } from '../../common/world.ts';
 import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from '../database/tables.ts';
 import type { State } from '../state.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';
+import { checkAllAreas } from './area-history.ts';
 import { failoverBoundUs, lateMessage, servedBy } from './ground-truth.ts';
 import type { Anomaly, JudgeState } from './state.ts';
 
@@ -44,6 +46,7 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
       const record = scan(areas).find(({ found }) => found === 'violated');
       return record === undefined ? null : violation(record.message);
     },
+    checkFully: checkAreaHistories,
     aboutAnswers: true,
     touchedBy: touchesJudge,
   },
@@ -116,6 +119,16 @@ function forbidAnomaly(anomaly: Anomaly, description: string, source: string): N
 /** These properties depend only on the judge's state, and the engine knows when that changes. */
 function touchesJudge(): boolean {
   return false;
+}
+
+function checkAreaHistories(world: NewsWorld, judgeState: JudgeState): Violation | null {
+  const results = checkAllAreas(judgeState, world.config.readLimit);
+  const violated = results.find(({ found }) => found === 'violated');
+  if (violated !== undefined) return violation(violated.message);
+  const undecided = results.filter(({ found }) => found === 'undecided').map(({ area }) => area);
+  if (undecided.length === 0) return null;
+  const message = `the search for an order reached its limit on steps in ${undecided.join(', ')}`;
+  return { message, processes: [], gaveUp: true };
 }
 
 // --- Nothing outlives its area ---

@@ -1,5 +1,5 @@
+import type { RunSummary, RunTotals } from '../../contract/metrics.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
-import type { RunSummary, RunTotals } from '../../contract/system.ts';
 import { callSystem, checkDeclared } from '../contract-violation.ts';
 import type { Engine } from '../engine.ts';
 import type { SnapshotOf } from '../part.ts';
@@ -18,8 +18,8 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
   readonly checkEachEvent: boolean;
   /** The time of the next measurement. */
   nextUs = 0;
+  readonly checkUs: number;
   private readonly samplesGauges: boolean;
-  private readonly checkUs: number;
   private nextCheckUs: number;
   private nextSampleUs: number;
   /** The totals at the start of the measured time; null before. */

@@ -1,6 +1,6 @@
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { Property } from '../../contract/system.ts';
-import { checkProperty, type Violation } from '../../contract/violation.ts';
+import { checkProperty, checkPropertyFully, type Violation } from '../../contract/violation.ts';
 import type { World } from '../../contract/world.ts';
 import { callSystem } from '../contract-violation.ts';
 import type { Engine } from '../engine.ts';
@@ -24,7 +24,7 @@ export interface Interval {
 /** The results for one property so far. */
 export interface PropertyMonitor {
   readonly name: string;
-  /** Null before the first check. */
+  /** Null before the first check that did not give up. */
   readonly holds: boolean | null;
   /** When `holds` last changed. */
   readonly sinceUs: number;
@@ -126,28 +126,32 @@ export class Monitors<P extends ProtocolTypes> {
   }
 
   /**
-   * Checks the properties that read the time once more, at the end of the run: they may have
-   * changed since the last event that touched them. A check that finds nothing new does not count.
+   * The last check, of properties that have a complete check, and of those that read the time: they
+   * may have changed since the last event. A check that finds nothing new does not count.
    */
   checkAtEnd(run: Engine<P>, changed: (monitor: PropertyMonitor) => void): void {
     this.check(run, changed);
     for (let i = 0; i < this.readsTime.length; i++) {
-      if (!this.readsTime[i]) continue;
+      if (!this.readsTime[i] && this.properties[i][1].checkFully === undefined) continue;
       const before = this.watches[i];
-      const after = applyCheck(before, this.violationNow(i, run), run);
-      if (after.holds === before.holds) continue;
+      const after = applyCheck(before, this.violationNow(i, run, checkPropertyFully), run);
+      if (after.holds === before.holds && after.gaveUp === before.gaveUp) continue;
       this.watches[i] = after;
-      changed(after);
+      if (after.holds !== before.holds) changed(after);
     }
   }
 
-  private violationNow(index: number, { world, judgeState, history }: Engine<P>): Violation | null {
+  private violationNow(
+    index: number,
+    { world, judgeState, history }: Engine<P>,
+    check = checkProperty,
+  ): Violation | null {
     const { reads } = world;
     const [name, property] = this.properties[index];
     reads.operations = false;
     reads.messages = false;
     reads.time = false;
-    const violation = callSystem(`the property "${name}"`, () => checkProperty(property, world, judgeState));
+    const violation = callSystem(`the property "${name}"`, () => check(property, world, judgeState));
     this.readsOperations[index] = reads.operations;
     this.readsTime[index] = reads.time;
     // Each event can change the messages in flight.
@@ -189,7 +193,7 @@ function applyCheck<P extends ProtocolTypes>(
   const checks = monitor.checks + 1;
   if (violation?.gaveUp === true) {
     const gaveUp = monitor.gaveUp ?? { timeUs: nowUs, message: violation.message };
-    return { ...monitor, holds: monitor.holds ?? true, checks, checkedUs: nowUs, gaveUp };
+    return { ...monitor, checks, checkedUs: nowUs, gaveUp };
   }
   const holds = violation === null;
   const lastViolation = violation ?? monitor.lastViolation;

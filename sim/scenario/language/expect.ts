@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ENGINE_VERDICTS } from '../../contract/engine-verdicts.ts';
-import type { MetricDefinition, System } from '../../contract/system.ts';
+import type { MetricDefinition } from '../../contract/metrics.ts';
+import type { System } from '../../contract/system.ts';
 import { expectation, expecting } from '../expectation.ts';
 import type { Statistic } from '../plan.ts';
 import { parsePercentage } from '../quantities.ts';

@@ -28,7 +28,7 @@ function greetersWith(more: (patienceUs: number, self: number) => object = () =>
 describe('diff', () => {
   test('ends at a signal, and says how far both runs are the same', async () => {
     expect(await answerTo('diff long.yaml', { env, signal })).toMatch(
-      /^No different event: [\d,]+ events to [\w.]+, fingerprint \w+\.\n\[exit 143\]$/,
+      /^No different event: [\d,]+ events to [\w.]+, fingerprint \w+\.\n.*not compared: interrupted\.\n\[exit 143\]$/,
     );
   });
 

@@ -93,6 +93,14 @@ DIFFERENT: seed 3, duration=2s, expect=null, nodes=3
     });
   });
 
+  test.each([
+    ['is empty', []],
+    ['has no run of scenario.yaml', [{ ...ALL[0], run: 'another' }]],
+  ])('refuses to pass if the journal %s', async (why, lines) => {
+    writeFolder('nothing', lines);
+    expect(await command('verify nothing --sample 1')).toEqual({ code: 2, out: '', err: expect.stringContaining(why) });
+  });
+
   test('finds the journal beside the study, and lets older code have other values', async () => {
     writeFolder('beside', [{ ...ALL[0], code: 'old', values: {} }, ALL[1]]);
     writeFileSync(pathOf('beside/study.yaml'), HEAD + KEYS);

@@ -1,44 +1,12 @@
-import childProcess from 'node:child_process';
-import { EventEmitter } from 'node:events';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { InternalError } from '../../../cli/shell/errors.ts';
 import { outOfMemory } from '../../../cli/shell/memory.ts';
-import type { TrackRequest } from '../../../cli/verify/child.ts';
 import { FreshProcess } from '../../../cli/verify/fresh-process.ts';
 import { digestRun } from '../../../sim/compare/run-digest.ts';
-import { replace } from '../../support/cli/outside.ts';
 import { planFrom } from '../../support/sim/recordings.ts';
+import { type Child, children } from './fake-child.ts';
 
 const FEW = 'system: greeters\nseed: 2\nnodes: 2\nduration: 3s\n';
-
-class Child extends EventEmitter {
-  readonly requests: TrackRequest[] = [];
-  exitCode: number | null = null;
-  isEnded = false;
-  onRequest = (_: TrackRequest) => {};
-
-  send(request: TrackRequest): void {
-    this.requests.push(request);
-    this.onRequest(request);
-  }
-
-  kill(): void {
-    this.isEnded = true;
-  }
-}
-
-/** Each new process does what the test says. @returns those that were started. */
-function children(onRequest: (request: TrackRequest, child: Child) => void, isReady = true): readonly Child[] {
-  const all: Child[] = [];
-  replace(childProcess, 'fork', () => () => {
-    const child = new Child();
-    child.onRequest = (request) => void setImmediate(() => onRequest(request, child));
-    if (isReady) setImmediate(() => child.emit('message', 'ready'));
-    all.push(child);
-    return child;
-  });
-  return all;
-}
 
 describe('the other process', () => {
   const REQUEST = { file: 'few.yaml', text: FEW, overrides: [], seed: '1', untilUs: null, atMost: null };

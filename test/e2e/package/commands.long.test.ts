@@ -97,7 +97,7 @@ const ROWS: Readonly<Record<string, (user: User) => Promise<void>>> = {
     const property = { chord: 'at most one ring', payments: 'paid once', lock: 'one holder' }[system];
     const lines = [`system: ${system}`, 'duration: 1s', participants || 'nodes: 2', `expect: { ${property}: always }`];
     writeFileSync(join(out, 'check.yaml'), lines.join('\n'));
-    expect(await run(`check ${out}/check.yaml --rounds 1`)).toContain('never violated');
+    expect(await run(`check ${out}/check.yaml --rounds 1`)).toContain('no violation within these bounds');
   },
   async study({ run, scenario, out }) {
     await run(`study ${scenario} ${STUDY} --out ${out}/study`);

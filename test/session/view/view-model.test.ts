@@ -133,6 +133,7 @@ describe('answers', () => {
       right: 2,
       wrong: 4,
       unserved: 8,
+      unjudged: 0,
     });
   });
 });

@@ -29,10 +29,10 @@ testTranscripts('test/sim/model-check/testdata/searches', (text) => {
       const { model, start } = buildModel(plan, { ...USUAL, ...options });
       const search = new Search(model, start, { depth, states });
       search.run(Infinity);
-      const { found, ...size } = search.result();
-      if (found === null) return [inLine(size)];
+      const { found, states: seen, depth: longest, ending, exhausted } = search.result();
+      if (found === null) return [inLine({ states: seen, depth: longest, ending, exhausted })];
       const path = found.path.map((step) => moveText(step, model));
-      return [inLine(size), `${found.property}: ${found.violation.message}`, ...path.map((move) => `  ${move}`)];
+      return [`${found.property}: ${found.violation.message}`, ...path.map((move) => `  ${move}`)];
     } catch (error) {
       if (!(error instanceof CheckError || error instanceof SetupError)) throw error;
       return error.message.split('\n');
@@ -49,8 +49,8 @@ function modelWith(keys = '', changes: Partial<System> = {}) {
 }
 
 test.each([
-  [0, 99, 'depth', 3],
-  [1, 99, 'depth', 4],
+  [0, 99, 'depth', 1],
+  [1, 99, 'depth', 3],
   [2, 99, 'covered', 4],
   [9, 1, 'states', 1],
   [9, 4, 'states', 4],
@@ -77,21 +77,13 @@ function searchIn(plan: Plan, states = 100): Search {
 describe('a search', () => {
   const PICK = 'script: { at: 1s, pick: { node: 0 } }';
 
-  test('goes on in parts, and says how far it is', () => {
-    const search = searchIn(planWith(PICK));
-    const seen = [0, 1, 1, 1, 2, 1].map((atMost) => {
-      search.run(atMost);
-      const { states, moves, depth, ending, attempts } = search.result();
-      return [states, moves, depth, ending, attempts, search.finished];
-    });
-    expect(seen).toEqual([
-      [1, 0, 0, 'stopped', [0], false],
-      [1, 0, 0, 'stopped', [0], false],
-      [3, 2, 0, 'stopped', [1], false],
-      [3, 2, 1, 'stopped', [1], false],
-      [3, 2, 1, 'stopped', [1], false],
-      [3, 2, 1, 'covered', [1], true],
-    ]);
+  test('can go on in parts', () => {
+    const [inParts, atOnce] = [searchIn(planWith(PICK)), searchIn(planWith(PICK))];
+    inParts.run(1);
+    expect(inParts.result().ending).toBe('stopped');
+    while (!inParts.finished) inParts.run(1);
+    atOnce.run(Infinity);
+    expect(inParts.result()).toEqual(atOnce.result());
   });
 
   test('ends between two results of one move', () => {

@@ -346,10 +346,10 @@ describe('a property', () => {
     });
   });
 
-  test('that gives up counts as true at first, and stays false if it was', () => {
+  test('that gives up has no value at first, and stays false if it was', () => {
     const gaveUp = { message: 'too hard', processes: [], gaveUp: true };
     expect(ran(withProperty(() => gaveUp)).watches).toMatchObject([
-      { holds: true, everHeld: false, checks: 1, sinceUs: 0 },
+      { holds: null, everHeld: false, checks: 1, sinceUs: 0 },
     ]);
     const later = withProperty((world) => (world.alive(1) ? 'no' : gaveUp), { actions: [at(1, 'crash', 'p1')] });
     expect(ran(later).watches).toMatchObject([{ holds: false, checks: 2, checkedUs: MS }]);

@@ -1,0 +1,68 @@
+/** How a system shows itself to people: its texts, and its view. */
+import type { NameOf } from './messages.ts';
+import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
+import type { OperationRecord } from './world.ts';
+
+/** Texts for timers, operations, outcomes, notes and states. */
+export interface Describe<P extends ProtocolTypes> {
+  timer?(timer: P['Timer'], nameOf?: NameOf): string;
+  operation?(operation: P['Operation'], nameOf?: NameOf): string;
+  /** On one line, for the log. */
+  outcome?(outcome: P['Outcome'], nameOf?: NameOf): string;
+  /** The same in full, for the transcript of the report. Default: the text of `outcome`. */
+  answer?(outcome: P['Outcome'], asked: ResponseContext<P>): ResponseText | string;
+  note?(note: P['Note'], nameOf?: NameOf): string;
+  /**
+   * The state for people. Reports show only its beginning: put the most important fields first.
+   * Default: the state itself.
+   */
+  state?(state: P['State'], nameOf?: NameOf): unknown;
+}
+
+/** The context for formatting the response to an operation. */
+export interface ResponseContext<P extends ProtocolTypes> {
+  readonly operation: P['Operation'];
+  readonly config: P['Config'];
+  readonly nameOf: NameOf;
+}
+
+/** A response formatted for people: a sentence or a list of names, and a table if it has rows. */
+export interface ResponseText {
+  readonly text: string;
+  readonly table?: ResponseTable;
+}
+
+/** The table of a response: the names of its columns, and its rows. */
+export interface ResponseTable {
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+/** A message that belongs to an operation. */
+export interface OperationMessage {
+  readonly from: Address;
+  readonly to: Address;
+  readonly kind: 'message' | 'request' | 'reply';
+  /** The message's own kind. */
+  readonly message: string;
+  /** The message itself; null if the log no longer has it. */
+  readonly subject: Kinded | null;
+}
+
+/** What `view` can return: the processes are drawn on a circle, in this order, with the links. */
+export interface CircleView {
+  /** Processes that are missing here come last. */
+  readonly order: readonly Address[];
+  /** Pairs of processes to connect by a line, such as the selected one and those that it knows. */
+  readonly links: readonly (readonly [Address, Address])[];
+}
+
+/** What the viewer looks at, for `view`. */
+export interface ViewFocus {
+  /** The process that the user selected, or null. */
+  readonly selected: Address | null;
+  /** The client's operation that the UI follows; none if it is left out. */
+  readonly followed?: OperationRecord | null;
+  /** The messages that it has caused so far, in order. */
+  readonly legs?: readonly OperationMessage[];
+}

@@ -1,0 +1,46 @@
+/** What a system says about its metrics, and what it gets to compute them. */
+import type { ProtocolTypes } from './protocol-types.ts';
+import type { World } from './world.ts';
+
+/** The unit and the meaning of a number in the report. */
+export interface MetricDefinition {
+  /** True for a summary number that includes the warm-up; others cover the measured time. */
+  readonly wholeRun?: true;
+  /** The property that must be watched during the run, or there is no such number. */
+  readonly watches?: string;
+  /** `hops`, `us`, `1/s`, … ; `us` is shown as a duration, `ratio` as a percentage. */
+  readonly unit: string;
+  readonly description: string;
+}
+
+/** The totals at one time of a run. */
+export interface RunTotals<J = unknown> {
+  readonly judged: J;
+  /** Empty at the start of the run. */
+  readonly gauges: Readonly<Record<string, number>>;
+  readonly sentByKind: Readonly<Record<string, number>>;
+  readonly processUpUs: number;
+}
+
+/**
+ * The data for the summary. Its operations, messages and up time cover the measured time, which
+ * begins after the warm-up. The judge's own counts and those of processes include the warm-up:
+ * subtract `before`.
+ */
+export interface RunSummary<P extends ProtocolTypes, J> {
+  readonly world: World<P>;
+  readonly judged: J;
+  /** The start of the measured time; 0 without a warm-up. */
+  readonly measuredFromUs: number;
+  readonly before: RunTotals<J>;
+  /** How many operations ended with this verdict; without one, with any outcome. */
+  countEnded(operation: string, verdict?: string): number;
+  /** Messages sent, by kind. Each copy of a multicast counts; retransmissions do not. */
+  readonly sentByKind: Readonly<Record<string, number>>;
+  /** For each watched property: since when it has been true, or null if it is false now. */
+  readonly holdsSinceUs: Readonly<Record<string, number | null>>;
+  /** When the last fault or membership change by the environment began or ended, or null. */
+  readonly lastDisturbanceUs: number | null;
+  /** The sum of the up times of all processes, in virtual time. */
+  readonly processUpUs: number;
+}

@@ -1,0 +1,26 @@
+/**
+ * A system without a judge. Its answers have the verdict `correct` in data, because fingerprints,
+ * JSON and expectations depend on that name. Texts for people say "not judged".
+ */
+import type { System } from './system.ts';
+import type { Judgement } from './world.ts';
+
+export const NOT_JUDGED = 'not judged';
+export const NOT_JUDGED_MEANING = 'The system has no judge, so the answer may be right or wrong.';
+
+/** Has a mark, because the module of a user's own system may have another copy of this function. */
+export const acceptAll = Object.assign((): Judgement => ({ verdict: 'correct' }), { acceptsAll: true });
+
+export function hasJudge({ judge }: Pick<System, 'judge'>): boolean {
+  return !('acceptsAll' in judge.verdict);
+}
+
+/** Whether an operation has this verdict only because the system has no judge. */
+export function isUnjudged(system: Pick<System, 'judge'>, verdict: string | undefined): boolean {
+  return verdict === 'correct' && !hasJudge(system);
+}
+
+/** The name of a verdict for people. */
+export function verdictText(system: Pick<System, 'judge'>, verdict: string): string {
+  return isUnjudged(system, verdict) ? NOT_JUDGED : verdict;
+}

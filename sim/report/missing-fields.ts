@@ -1,0 +1,109 @@
+/**
+ * Finds fields that a property reads although nothing has them. JavaScript gives `undefined` for a
+ * misspelt field, so such a property may hold whatever the system does. The check runs once more,
+ * on a world that notes what it reads. The result is only a warning, because a field may be optional.
+ */
+
+import { indices } from '../base/collections.ts';
+import type { ProtocolTypes } from '../contract/protocol-types.ts';
+import type { Property } from '../contract/system.ts';
+import type { OperationRecord, ProcessView, World } from '../contract/world.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import { didYouMean } from '../scenario/problem.ts';
+
+/** Limits on the cost. A few operations show which fields a check reads. */
+const MAX_PROCESSES = 128;
+const MAX_OPERATIONS = 50;
+
+/** Warnings about the properties that were never false in this run. */
+export function missingFieldWarnings(simulation: Simulation, names = neverFalse(simulation)): readonly string[] {
+  if (simulation.world.size > MAX_PROCESSES || simulation.breakdown !== null) return [];
+  return names.flatMap((name) =>
+    findMissingFields(simulation.plan.system.properties[name], simulation).map(
+      (field) => `The property "${name}" may be unable to fail: it reads ${field}`,
+    ),
+  );
+}
+
+function neverFalse({ watches }: Simulation): readonly string[] {
+  return watches
+    .filter(({ firstViolation, gaveUp }) => firstViolation === null && gaveUp === null)
+    .map(({ name }) => name);
+}
+
+function findMissingFields(property: Property<ProtocolTypes>, simulation: Simulation): readonly string[] {
+  const { world, judged } = simulation;
+  const reads = new MissingReads();
+  try {
+    property.check(watchWorld(world, reads), reads.watch('judgeState', judged));
+  } catch {
+    // The run has reported the errors of real checks. This one sees only some operations.
+  }
+  if (reads.found.size === 0) return [];
+  const processes = indices(world.size).map((address) => world.process(address));
+  const holders: Readonly<Record<string, readonly unknown[]>> = {
+    state: processes.map(({ state }) => state),
+    operation: simulation.history.map(({ operation }) => operation),
+    outcome: simulation.history.map(({ outcome }) => outcome),
+  };
+  return [...reads.found.values()].flatMap(({ owner, field, holder }) => {
+    // Roles and kinds have different fields, so it is enough if one has it.
+    const known = [
+      ...new Set((holders[owner] ?? [holder]).flatMap((each) => (isRecord(each) ? Object.keys(each) : []))),
+    ];
+    if (known.includes(field)) return [];
+    const hint = didYouMean(field, known);
+    return `${owner}.${field}, which does not exist at the end of the run${hint === null ? '.' : `; ${hint}`}`;
+  });
+}
+
+function watchWorld(world: World, reads: MissingReads): World {
+  const watchProcess = (process: ProcessView) => {
+    const { address, name, role, host, status, incarnation, boot, startedAtUs, stoppedAtUs } = process;
+    const view = { address, name, role, host, status, incarnation, boot, startedAtUs, stoppedAtUs };
+    return reads.watch('process', { ...view, state: reads.watch('state', process.state) });
+  };
+  const watchRecords = (records: readonly OperationRecord[]) =>
+    records.slice(0, MAX_OPERATIONS).map((record) => {
+      const operation = reads.watch('operation', record.operation);
+      return reads.watch('record', { ...record, operation, outcome: reads.watch('outcome', record.outcome) });
+    });
+  const { nowUs, seed, size } = world;
+  return {
+    nowUs,
+    seed,
+    size,
+    config: reads.watch('config', world.config),
+    process: (address) => watchProcess(world.process(address)),
+    named: (name) => {
+      const process = world.named(name);
+      return process && watchProcess(process);
+    },
+    alive: (address) => world.alive(address),
+    reachable: (from, to) => world.reachable(from, to),
+    inFlight: () => world.inFlight(),
+    pending: () => watchRecords(world.pending()),
+    ended: () => watchRecords(world.ended()),
+  };
+}
+
+class MissingReads {
+  readonly found = new Map<string, { readonly owner: string; readonly field: string; readonly holder: object }>();
+
+  /** Only its own fields are watched: deeper objects are often tables, in which keys may be absent. */
+  watch<T>(owner: string, value: T): T {
+    if (!isRecord(value)) return value;
+    return new Proxy(value, {
+      get: (holder, field) => {
+        // `JSON.stringify` asks each object for `toJSON`.
+        if (typeof field === 'string' && !(field in holder) && field !== 'toJSON')
+          this.found.set(`${owner}.${field}`, { owner, field, holder });
+        return Reflect.get(holder, field);
+      },
+    });
+  }
+}
+
+function isRecord(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,65 @@
+/** A test never passes on a check that gave up, or that checked nothing. */
+import { join } from 'node:path';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
+import type { System } from '../../../sim/index.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { countersWith, GAVE_UP, TWO_REQUESTS } from '../../support/systems/counters.ts';
+
+const filePath = join(temporaryFolder(), 'some.test.ts');
+const ALWAYS = `${TWO_REQUESTS}expect: { fine: always }`;
+const holding = countersWith(() => null);
+const givingUp = countersWith(() => GAVE_UP);
+
+function fuzzed(system: System, options: FuzzOptions): Promise<void> {
+  return new Promise((resolve) => {
+    const defaults = { nodes: 2, duration: '5s', runs: 3, operations: { next: '2/s' } };
+    fuzz('a test', system, { ...defaults, ...options, test: (_name, _options, body) => resolve(body({ filePath })) });
+  });
+}
+
+describe('fuzz', () => {
+  test('passes if its property held', () => fuzzed(holding, { always: ['fine'] }));
+
+  test.each([
+    ['a check gave up', givingUp, { always: ['fine'] }, 'too much to do'],
+    ['it had no time for a run', holding, { always: ['fine'], seconds: 0 }, 'no run was completed'],
+    [
+      'no run had a fault to count from',
+      holding,
+      { eventually: ['fine'], faults: [{ restart: 'any' }], within: '1s' },
+      'no run decided',
+    ],
+  ])('is undecided if %s', async (_, system, options, reason) => {
+    await expect(fuzzed(system, options)).rejects.toThrow(new RegExp(`undecided: .*${reason}`));
+  });
+});
+
+describe('a single run', () => {
+  test('lists an undecided expectation among its failures, but not before its end', () => {
+    const run = simulate(givingUp, ALWAYS);
+    expect(run.runUntil('5s').failures).toEqual([]);
+    expect(run.finish().failures).toEqual([expect.stringMatching(/^fine: always: undecided: /)]);
+  });
+
+  test('tells a check that gave up from a violation, and uses the complete check', () => {
+    const lazy = countersWith(() => null, { checkFully: () => GAVE_UP });
+    expect(simulate(lazy, TWO_REQUESTS).violation('fine')).toBe('undecided: too much to do');
+  });
+});
+
+describe('a misspelt field gets one warning', () => {
+  afterEach(() => vi.restoreAllMocks());
+
+  test.each([
+    ['in fuzz', (system: System) => fuzzed(system, { always: ['fine'] })],
+    ['in failures', (system: System) => simulate(system, ALWAYS).finish().failures],
+    ['in violation', (system: System) => simulate(system, TWO_REQUESTS).finish().violation('fine')],
+  ])('%s', async (_, use) => {
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    const system = countersWith((world) => !world.process(0).state.cuont);
+    await use(system);
+    await use(system);
+    expect(warn.mock.calls.map(([text]) => text)).toEqual([expect.stringContaining('state.cuont')]);
+  });
+});
