@@ -1,7 +1,7 @@
 /** Reads a file that the user opens: a scenario, a recording, or an HTML file with a run. */
 
-import { extractEmbeddedRun } from '../session/recording/html-file.ts';
 import { decodeText, decodeTextLossy } from '../sim/files/text.ts';
+import { extractEmbeddedRun } from '../sim/recording/html-file.ts';
 import { RECORDING_HEADER } from '../sim/recording/recording.ts';
 import { t } from './language/t.ts';
 import type { RunData } from './run-data.ts';

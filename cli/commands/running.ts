@@ -83,12 +83,12 @@ Exit codes: 0 the same run as recorded, 2 the file is not a complete recording, 
     examples: [
       'scenarios/chord-churn.yaml --record churn.recording',
       'replay churn.recording',
-      'replay homework                      # checks a folder, and marks its answer sheets',
+      'replay homework                      # grades a folder or a zip file of submissions',
       'replay lesson.recording --hand-in ana.recording --name Ana',
       'replay --lesson scenarios/lessons/01-a-key-finds-its-peer.recording',
     ],
   })
-    .argument('<recording>', 'a file that --record or the dashboard wrote, or a folder of them')
+    .argument('<recording>', 'a file that --record or the dashboard wrote, or a folder or zip file of them')
     .option('--lesson', 'go from bookmark to bookmark, with their notes and questions')
     .option('--rewrite', 'play the file and write it again, after you edited it or the program changed')
     .addOption(
@@ -103,7 +103,7 @@ Exit codes: 0 the same run as recorded, 2 the file is not a complete recording, 
     .option('--challenge <title>', 'hand in: the challenge of play that the run is for')
     .option('--branch <file>', 'hand in: your "what if" in a lesson, as --record wrote it')
     .option('--against <path>', 'folder: your lesson or scenario, or a folder of them (default: the shipped ones)')
-    .option('--marks <file>', 'folder: write the marks as a table (CSV)')
+    .option('--marks <file>', 'folder: write the grades as a table (CSV)')
     .option(...AS_JSON)
     .option(...QUIET)
     .option(...NO_TUI)

@@ -1,6 +1,6 @@
 /** Reads scenarios from the disk, and explains why one cannot be read. */
 import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { decodeText } from '../../sim/files/text.ts';
 import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/bounds.ts';
 import { isTooLong } from '../../sim/scenario/data.ts';
@@ -45,6 +45,12 @@ export function findStudyQuestion(text: string): string | null {
 
 export function isFolder(path: string, env: Shell['env']): boolean {
   return statSync(resolveUserPath(path, env), { throwIfNoEntry: false })?.isDirectory() === true;
+}
+
+/** Whether a path is this folder, or below it. Both are absolute. */
+export function isInside(path: string, folder: string): boolean {
+  const way = relative(folder, path);
+  return way.split(sep)[0] !== '..' && !isAbsolute(way);
 }
 
 /** A scenario's text, or a file of keys. @throws like `readBytes`. */

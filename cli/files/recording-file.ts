@@ -1,11 +1,11 @@
 /** Recordings on the disk. Each write replaces the whole file at once, so it is always valid. */
 import { rmSync } from 'node:fs';
-import { extractEmbeddedRun } from '../../session/recording/html-file.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
+import { MAX_RECORDING_BYTES } from '../../sim/lesson/homework/files.ts';
+import { extractEmbeddedRun } from '../../sim/recording/html-file.ts';
 import { looksLikeRecording, type ReadOptions, RecordingError, readRecording } from '../../sim/recording/read.ts';
 import type { Recording, RecordingEnd } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { MAX_DATA_LENGTH } from '../../sim/scenario/bounds.ts';
 import type { RunData } from '../../web/run-data.ts';
 import { describeError, InputError, orNull, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -101,9 +101,6 @@ function describeWriteError(error: unknown): string {
   const { code } = error as NodeJS.ErrnoException;
   return code === 'ENOENT' || code === 'ENOTDIR' ? 'there is no such folder' : describeError(error);
 }
-
-/** Enough for a scenario of 1 MiB with its data, and a long session. */
-export const MAX_RECORDING_BYTES = 4 * 1_048_576 + MAX_DATA_LENGTH;
 
 /** Whether the file begins like a recording; false if it cannot be read. */
 export function isRecording(file: string, env: Shell['env']): boolean {

@@ -1,63 +1,79 @@
-/** The grades of a folder: a text table for each task, and one CSV table for all files. */
+/** The grades of a folder as text and as JSON. `sim/lesson/homework/tables.ts` has their content. */
 
 import { escapeLine } from '../../sim/base/escape.ts';
-import type { AnswerGrade } from '../../sim/lesson/grade-answers.ts';
-import type { GoalGrade } from '../../sim/lesson/grade-goal.ts';
-import type { GradedSubmission } from '../../sim/lesson/grade-submission.ts';
-import type { CsvTable } from '../../sim/report/csv.ts';
+import { counted } from '../../sim/base/format.ts';
+import type { FileRow, SubmissionRow } from '../../sim/lesson/homework/files.ts';
+import {
+  COLUMNS,
+  type ColumnName,
+  gradesByTask,
+  isSuspect,
+  percent,
+  type QuestionSummary,
+  type TaskGrades,
+  ungradedRows,
+} from '../../sim/lesson/homework/tables.ts';
 import { hangingIndent, type Layout, table } from '../text/layout.ts';
 
-/** `file` is its name in the folder. */
-export type SubmissionRow = GradedSubmission & { readonly file: string };
-
-/** A file that is not a submission, or that cannot be read. */
-export interface OtherRow {
-  readonly file: string;
-  readonly text: string;
-}
-
-const GRADE_SYMBOLS: Readonly<Record<AnswerGrade, string>> = {
-  'first try': '1',
-  'second try': '2',
-  wrong: 'x',
-  none: '-',
-};
 const MAX_NAME_WIDTH = 20;
 /** The CSV table has the notes in full. */
 const MAX_NOTES_WIDTH = 300;
+const KEY = '1 right at the first try, 2 at the second, x wrong, - no answer';
 
-export function gradeLines(rows: readonly SubmissionRow[], layout: Layout): readonly string[] {
-  const tasks = [...new Set(rows.map(({ task }) => task))].sort();
-  const key = '1 right at the first try, 2 at the second, x wrong, - no answer';
-  return [
+export function gradeLines(rows: readonly FileRow[], layout: Layout): readonly string[] {
+  const tasks = gradesByTask(rows);
+  const others = ungradedRows(rows).map(({ file, student, text }) =>
+    escapeLine(`${file}${student === undefined ? '' : ` (${student})`}: ${text}`),
+  );
+  const blocks = [
     ...tasks.flatMap((task) => [
-      layout.palette.heading(escapeLine(task)),
-      ...taskLines(
-        rows
-          .filter((row) => row.task === task)
-          .sort((a, b) => a.submission.name.localeCompare(b.submission.name, 'en')),
-        layout,
-      ),
-      '',
+      [layout.palette.heading(escapeLine(task.task)), ...tableLines(task, layout)],
+      summaryLines(task, layout),
+      task.rows.flatMap((row) => detailLines(row, layout)),
     ]),
-    ...(rows.some(({ answers }) => answers.length > 0) ? [layout.palette.dim(key), ''] : []),
-  ].slice(0, -1);
+    tasks.some(({ questions }) => questions.length > 0) ? [layout.palette.dim(KEY)] : [],
+    others,
+  ];
+  return blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])).slice(1);
 }
 
-function taskLines(rows: readonly SubmissionRow[], layout: Layout): readonly string[] {
-  const { palette, width } = layout;
-  const columns: Record<string, (row: SubmissionRow) => string> = {
-    student: ({ submission }) => truncate(escapeLine(submission.name), MAX_NAME_WIDTH),
-    answers: ({ answers }) => answers.map(({ grade }) => GRADE_SYMBOLS[grade]).join(' '),
-    right: (row) => (row.answers.length === 0 ? '' : `${countCorrect(row)}/${row.answers.length}`),
-    goal: ({ goal }) => (goal === null ? '' : goalText(goal)),
-    run: ({ run }) => (run === 'differs' ? palette.bad(run) : run),
-    sheet: ({ check }) => (check === 'ok' ? check : palette.bad(check)),
+function tableLines({ rows, columns }: TaskGrades, { palette, width }: Layout): readonly string[] {
+  const cell = (row: SubmissionRow, column: ColumnName) => {
+    const text = COLUMNS[column](row);
+    if (column === 'student') return truncate(text, MAX_NAME_WIDTH);
+    return isSuspect(row, column) ? palette.bad(text) : text;
   };
-  const shown = Object.entries(columns).filter(([, cell]) => rows.some((row) => cell(row) !== ''));
-  const cells = [shown.map(([name]) => palette.dim(name)), ...rows.map((row) => shown.map(([, cell]) => cell(row)))];
-  const aligns = shown.map(() => 'left' as const);
-  return [...table(cells, aligns, 2, width), '', ...rows.flatMap((row) => detailLines(row, layout))];
+  const cells = [
+    columns.map((name) => palette.dim(name)),
+    ...rows.map((row) => columns.map((name) => cell(row, name))),
+  ];
+  return table(
+    cells,
+    columns.map(() => 'left'),
+    2,
+    width,
+  );
+}
+
+/** One submission needs no summary. */
+function summaryLines({ rows, questions, reached }: TaskGrades, { width }: Layout): readonly string[] {
+  const all = rows.length;
+  if (all === 1 || (questions.length === 0 && reached === null)) return [];
+  return [
+    `  ${counted(all, 'submission')}${questions.length === 0 ? '' : ', and their first choices'}`,
+    ...questions.flatMap((each, index) => hangingIndent(`question ${index + 1}: `, choicesText(each, all), 4, width)),
+    ...(reached === null ? [] : [`    goal: ${percent(reached, all)} reached it`]),
+  ];
+}
+
+function choicesText({ choices, unanswered }: QuestionSummary, all: number): string {
+  const chosen = choices
+    .filter(({ count, isRight }) => count > 0 || isRight)
+    .sort((a, b) => b.count - a.count)
+    .map(({ count, letter, isRight }, index) =>
+      [percent(count, all), index === 0 && 'chose', letter, isRight && '(right)'].filter(Boolean).join(' '),
+    );
+  return [...chosen, ...(unanswered === 0 ? [] : [`${percent(unanswered, all)} no answer`])].join(', ');
 }
 
 function detailLines(
@@ -68,7 +84,8 @@ function detailLines(
   const line = (label: string, text: string) =>
     text === '' ? [] : hangingIndent(`${label}: `, escapeLine(text), 4, width);
   return [
-    ...hangingIndent('', `${escapeLine(submission.name)} ${palette.dim(`(${escapeLine(file)})`)}`, 2, width),
+    // Not wrapped, so that the name of the file can be searched for.
+    `  ${escapeLine(submission.name)} ${palette.dim(`(${escapeLine(file)})`)}`,
     ...remarks.flatMap((remark) => hangingIndent('! ', escapeLine(remark), 4, width)).map(palette.bad),
     ...line(goal?.result === 'reached' ? 'solution' : 'tried', goal?.values.join(', ') ?? ''),
     ...line('changed', changes.join(', ')),
@@ -80,37 +97,27 @@ function detailLines(
 const truncate = (text: string, max: number) =>
   [...text].length <= max ? text : `${[...text].slice(0, max - 1).join('')}…`;
 
-const countGrade = ({ answers }: GradedSubmission, wanted: AnswerGrade) =>
-  answers.filter(({ grade }) => grade === wanted).length;
-const countCorrect = (row: GradedSubmission) => countGrade(row, 'first try') + countGrade(row, 'second try');
-const goalText = ({ result, attempts }: GoalGrade) =>
-  result === 'reached' && attempts ? `${result}, try ${attempts}` : result;
+/** `docs/teaching.md` describes it. */
+export function gradesJson(rows: readonly FileRow[]): unknown {
+  return {
+    files: rows.map(fileJson),
+    tasks: gradesByTask(rows).map(({ task, rows, questions, reached }) => ({
+      task,
+      submissions: rows.length,
+      questions,
+      reached,
+    })),
+  };
+}
 
-export function gradesCsv(rows: readonly (SubmissionRow | OtherRow)[]): CsvTable {
-  const questionCount = Math.max(0, ...rows.map((row) => ('submission' in row ? row.answers.length : 0)));
-  type Column = readonly [name: string, cell: (row: SubmissionRow) => string | number | null];
-  const columns: readonly Column[] = [
-    ['student', ({ submission }) => escapeLine(submission.name)],
-    ['task', ({ task }) => escapeLine(task)],
-    ...(Object.keys(GRADE_SYMBOLS) as AnswerGrade[]).map((grade): Column => [grade, (row) => countGrade(row, grade)]),
-    ['goal', ({ goal }) => goal?.result ?? null],
-    ['tries', ({ goal }) => goal?.attempts ?? null],
-    ['values', ({ goal }) => goal?.values.join(', ') ?? null],
-    ['run', ({ run }) => run],
-    ['changes', ({ changes }) => changes.join(', ')],
-    ['sheet', ({ check }) => check],
-    ['notes', ({ submission, bookmarks }) => [submission.notes, ...bookmarks].join('\n').trim()],
-    ...Array.from({ length: questionCount }, (_, index): Column[] => [
-      [`question ${index + 1}`, ({ answers }) => answers[index]?.grade ?? null],
-      [`chosen ${index + 1}`, ({ answers }) => answers[index]?.chosen.join(' | ') ?? null],
-    ]).flat(),
-  ];
-  return [
-    ['file', ...columns.map(([name]) => name), 'remarks'],
-    ...rows.map((row) =>
-      'submission' in row
-        ? [row.file, ...columns.map(([, cell]) => cell(row)), row.remarks.join('. ')]
-        : [row.file, ...columns.map(() => null), row.text],
-    ),
-  ];
+function fileJson(row: FileRow): unknown {
+  const { file, status } = row;
+  if (status !== 'graded') return { file, status, student: row.student ?? null, remarks: [row.text] };
+  const { submission, task, answers, goal, run, changes, check, bookmarks, remarks } = row;
+  return {
+    ...{ file, status, student: submission.name, task },
+    answers: answers.map(({ grade, chosen }) => ({ grade, chosen })),
+    goal: goal && { result: goal.result, tries: goal.attempts, values: goal.values },
+    ...{ run, changes, sheet: check, notes: submission.notes, bookmarks, remarks },
+  };
 }

@@ -2,11 +2,12 @@
  * The user's own systems: `--systems my-systems.ts`, or once for all commands in `package.json`:
  * `"peerscope": { "systems": "my-systems.ts" }`.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { System } from '../../sim/index.ts';
 import { parseJsonLine } from '../cores/journal.ts';
+import { isInside } from '../files/read.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
@@ -20,7 +21,7 @@ export function withOwnSystems(
   option: () => string | undefined,
   named: () => readonly string[],
 ): Shell {
-  const shell = { ...outside, systemsOption: option, named };
+  const shell = { ...outside, systemsOption: option, named, builtInSystems: outside.systems };
   return { ...shell, systems: async () => addOwnSystems(await outside.systems(), ownModule(shell)) };
 }
 
@@ -45,9 +46,19 @@ export function ownModule({
   return ofProject ?? (files.length === 0 ? null : famousModuleFor(files));
 }
 
-/** The module that the nearest `package.json` names, in this folder or above it. */
-export function findProjectModule(env: Shell['env'], folder = '.'): string | null {
-  const file = findUpwards('package.json', resolveUserPath(folder, env));
+/**
+ * The module that the nearest `package.json` names, in this folder or above it.
+ * @param untrusted a folder of submissions. No `package.json` in or below it is read.
+ */
+export function findProjectModule(env: Shell['env'], folder = '.', untrusted: string | null = null): string | null {
+  let start = resolveUserPath(folder, env);
+  if (untrusted !== null) {
+    // Symbolic links must not give one folder two names.
+    const [real, refused] = [start, untrusted].map((path) => realpathSync.native(path));
+    if (isInside(real, refused) && dirname(refused) === refused) return null;
+    start = isInside(real, refused) ? dirname(refused) : real;
+  }
+  const file = findUpwards('package.json', start);
   if (file === null) return null;
   const { peerscope } = parseJsonLine(readFileSync(file, 'utf8'), file) as { peerscope?: { systems?: string } };
   const named = peerscope?.systems;

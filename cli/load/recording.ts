@@ -1,10 +1,18 @@
+import { dirname } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { Plan } from '../../sim/index.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { formatProblems, loadScenario, type Scenario } from '../../sim/scenario/load.ts';
+import { isInside } from '../files/read.ts';
 import { loadRecording } from '../files/recording-file.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
+import { resolveUserPath } from '../shell/user.ts';
+import { FAMOUS } from './famous.ts';
+import { systemsForRecording } from './recording-systems.ts';
+
+const SYSTEMS_HINT = '--systems names a module with your own';
+const NOT_TRUSTED = '; a package.json in or below the folder of a submission is never used';
 
 /** A recording that can be played. */
 export interface LoadedRecording {
@@ -12,6 +20,8 @@ export interface LoadedRecording {
   readonly recording: Recording;
   readonly plan: Plan;
   readonly scenario: Scenario;
+  /** The module that was loaded for its system; null if none was needed. */
+  readonly module: string | null;
 }
 
 /**
@@ -24,14 +34,19 @@ export async function loadPlayableRecording(
 ): Promise<LoadedRecording> {
   const { scenario, overrides, seed } = recording;
   const name = `${file} (the scenario in it, ${scenario.file})`;
-  const options = { file: name, systems: await shell.systems(), overrides, stored: true };
+  const path = resolveUserPath(file, shell.env);
+  const untrusted = recording.sheet === undefined ? null : dirname(path);
+  const { systems, module } = await systemsForRecording(recording, untrusted, shell, isInside(path, FAMOUS));
+  const options = { file: name, systems, overrides, stored: true };
   const loaded = loadScenario(scenario.text, seed === null ? options : { ...options, seed });
   if (!loaded.ok) {
     const version = recording.engine === packageJson.version ? '' : ` of version ${recording.engine}`;
+    const hint =
+      loaded.problems[0].path === 'system' ? `\n  hint: ${SYSTEMS_HINT}${untrusted === null ? '' : NOT_TRUSTED}` : '';
     throw new InputError(
-      `${file}: version ${packageJson.version} cannot read the scenario in this recording${version}:\n${formatProblems(loaded.problems, scenario.text)}`,
+      `${file}: version ${packageJson.version} cannot read the scenario in this recording${version}:\n${formatProblems(loaded.problems, scenario.text)}${hint}`,
     );
   }
   // Only the messages above name the recording too.
-  return { file, recording, plan: loaded.plan, scenario: { ...loaded.scenario, file: scenario.file } };
+  return { file, recording, plan: loaded.plan, scenario: { ...loaded.scenario, file: scenario.file }, module };
 }

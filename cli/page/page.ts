@@ -34,8 +34,8 @@ export async function writePage(source: Source, target: OutputTarget, shell: She
   await write(await scenarioRun(source, shell), target, shell);
 }
 
-async function write({ title, run }: TitledRun, target: OutputTarget, shell: Shell): Promise<void> {
-  const html = renderHtmlFile(title, run, await bundle(ownModule(shell)));
+async function write({ title, run, module }: TitledRun, target: OutputTarget, shell: Shell): Promise<void> {
+  const html = renderHtmlFile(title, run, await bundle(module));
   tryOrExplain(`${target.path}: the page cannot be written`, () => writeTo(target, html), describeWriteFailure);
   shell.err.write(`${escapeLine(target.path)}: ${(html.length / 1e6).toFixed(1)} MB; open it in a browser\n`);
 }
@@ -43,6 +43,8 @@ async function write({ title, run }: TitledRun, target: OutputTarget, shell: She
 interface TitledRun {
   readonly title: string;
   readonly run: RunData;
+  /** The module with more systems that it needs. */
+  readonly module: string | null;
 }
 
 /** An HTML file would take too long to open at a later event. */
@@ -50,19 +52,20 @@ const MAX_EVENTS = 1_000_000;
 
 async function scenarioRun({ plan, title, file, text, seed, overrides }: Source, shell: Shell): Promise<TitledRun> {
   const event = (await findFirstFailure(new Player(plan), shell.turn, MAX_EVENTS)).any?.event ?? null;
-  return { title, run: runData({ file, text }, { seed: seed ?? null, overrides, event }) };
+  return { title, run: runData({ file, text }, { seed: seed ?? null, overrides, event }), module: ownModule(shell) };
 }
 
 async function recordingRun(file: string, options: PageOptions, shell: Shell): Promise<TitledRun> {
   if (options.seed !== undefined || options.set !== undefined) {
     throw new InputError(`${file} is a recording: its seed and its scenario stay as they are`);
   }
-  const { recording, scenario } = await loadPlayableRecording(file, shell);
+  const { recording, scenario, module } = await loadPlayableRecording(file, shell);
   const { title } = scenario;
   const { engine, seed, overrides } = recording;
   const event = createLesson(recording, title).stops.length > 0 ? null : 0;
   return {
     title,
+    module,
     run: runData(recording.scenario, { engine, seed, overrides, recording: recordingText(recording), event }),
   };
 }

@@ -18,7 +18,7 @@ export async function replay(file: string, options: ReplayOptions, shell: Shell)
     const { rewrite } = await import('./rewrite.ts');
     return rewrite(file, shell);
   }
-  if (isFolder(file, shell.env)) {
+  if (isHomework(file, shell)) {
     const { replayFolder } = await import('../lesson/grade-folder.ts');
     return replayFolder(file, options, shell);
   }
@@ -40,13 +40,16 @@ export async function replay(file: string, options: ReplayOptions, shell: Shell)
   return (await replayLive(recorded, { lesson: null }, options, shell)).code;
 }
 
-function refuseStrayOptions(file: string, options: ReplayOptions, { env }: Shell): void {
+const isHomework = (file: string, { env }: Shell) => /\.zip$/i.test(file) || isFolder(file, env);
+
+function refuseStrayOptions(file: string, options: ReplayOptions, shell: Shell): void {
   const given = (...names: readonly (keyof ReplayOptions)[]) => names.find((name) => options[name] !== undefined);
   const submitOption = given('name', 'notes', 'challenge', 'branch');
   const folderOption = given('marks', 'against');
   if (submitOption && options.handIn === undefined) throw new InputError(`--${submitOption} works only with --hand-in`);
-  if (folderOption && !isFolder(file, env)) throw new InputError(`--${folderOption}: ${file} is no folder`);
-  if (options.handIn !== undefined && isFolder(file, env))
+  if (folderOption && !isHomework(file, shell))
+    throw new InputError(`--${folderOption}: ${file} is not a folder or a zip file`);
+  if (options.handIn !== undefined && isHomework(file, shell))
     throw new InputError(`--hand-in: ${file} is a folder; expected a lesson or a recording`);
 }
 

@@ -10,6 +10,10 @@ export interface Shell {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The systems that scenarios may name. Loaded only when needed: `--help` needs none. */
   readonly systems: () => Promise<ReadonlyMap<string, System>>;
+  /** The same without the user's own: it loads no code of theirs. Default: `systems`. */
+  readonly builtInSystems?: Shell['systems'];
+  /** Whether a child process has the same built-in systems, because they are those of the registry. */
+  readonly canFork?: boolean;
   /** The value of `--systems`, if it was given: a module with the user's own systems. */
   readonly systemsOption: () => string | undefined;
   /** The arguments of the command, without its options. */
@@ -70,6 +74,7 @@ export function processShell(): Shell {
     err: createSink(process.stderr),
     env: process.env,
     systems: async () => (await import('../../protocols/registry.ts')).systems,
+    canFork: true,
     systemsOption: () => undefined,
     nowMs: () => performance.now(),
     turn: () => new Promise((resolve) => setImmediate(resolve)),

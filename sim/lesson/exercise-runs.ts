@@ -8,6 +8,7 @@ import { collectStatistics } from '../report/metrics.ts';
 import { evaluateExpectations } from '../report/results.ts';
 import { type LoadResult, loadScenario } from '../scenario/load.ts';
 import { shortProblemText } from '../scenario/problem.ts';
+import type { Budget } from './budget.ts';
 import type { Exercise } from './course.ts';
 import { initialValues, toOverrides } from './exercise.ts';
 import type { Attempt, SeedRun, SettingValues } from './progress.ts';
@@ -18,16 +19,25 @@ export type FullExercise = Exercise & { readonly scenario: string };
 /** Events between two pauses. */
 const SLICE = 2_000;
 
-/** Pauses often, so that a UI stays responsive. Yields the number of finished runs. */
-export function* runAttempt(exercise: FullExercise, values: SettingValues, system: System): Generator<number, Attempt> {
+/**
+ * Pauses often, so that a UI stays responsive. Yields the number of finished runs.
+ * @param budget for grading, where the exercise may be a student's.
+ */
+export function* runAttempt(
+  exercise: FullExercise,
+  values: SettingValues,
+  system: System,
+  budget?: Budget,
+): Generator<number, Attempt> {
   const runs: SeedRun[] = [];
   for (const seed of exercise.seeds) {
-    const simulation = startSimulation(load(exercise, values, system, seed));
+    const simulation = startSimulation(load(exercise, values, system, seed, budget));
     if (typeof simulation === 'string') {
       runs.push({ seed, passed: false, finding: simulation, messages: 0 });
       continue;
     }
-    while (simulation.runUntil(simulation.plan.durationUs, SLICE) === SLICE) yield runs.length;
+    if (budget !== undefined) budget.runToEnd(simulation);
+    else while (simulation.runUntil(simulation.plan.durationUs, SLICE) === SLICE) yield runs.length;
     runs.push(evaluateRun(simulation, seed));
     yield runs.length;
   }
@@ -35,14 +45,26 @@ export function* runAttempt(exercise: FullExercise, values: SettingValues, syste
 }
 
 /** The same without pauses. */
-export function runAttemptToEnd(exercise: FullExercise, values: SettingValues, system: System): Attempt {
-  const steps = runAttempt(exercise, values, system);
+export function runAttemptToEnd(
+  exercise: FullExercise,
+  values: SettingValues,
+  system: System,
+  budget?: Budget,
+): Attempt {
+  const steps = runAttempt(exercise, values, system, budget);
   for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
 }
 
-function load({ scenario }: FullExercise, values: SettingValues, system: System, seed: number): LoadResult {
+function load(
+  { scenario }: FullExercise,
+  values: SettingValues,
+  system: System,
+  seed: number,
+  budget?: Budget,
+): LoadResult {
   const systems = new Map([[system.name, system]]);
-  return loadScenario(scenario, { file: 'the exercise', systems, overrides: toOverrides(values), seed });
+  const checkSize = budget?.requireProcesses;
+  return loadScenario(scenario, { file: 'the exercise', systems, overrides: toOverrides(values), seed, checkSize });
 }
 
 /** A simulation, or an error message if the values are inconsistent. */

@@ -15,6 +15,9 @@ export interface GradedAnswer {
   readonly grade: AnswerGrade;
   /** The choices that count, in order. */
   readonly chosen: readonly string[];
+  readonly question: string;
+  /** All its choices, with the letters that students see. */
+  readonly choices: readonly { readonly letter: string; readonly text: string; readonly isRight: boolean }[];
 }
 
 /** One for each question that has choices. */
@@ -24,7 +27,12 @@ export function gradeAnswers({ stops }: Lesson, { answers }: StudentProgress): r
     const chosen = possibleChoices(bookmark, answers[stop] ?? []);
     const isRight = presentQuestion(bookmark, chosen)?.feedback?.kind === 'right';
     const grade = chosen.length === 0 ? 'none' : !isRight ? 'wrong' : chosen.length === 1 ? 'first try' : 'second try';
-    return { stop, grade, chosen };
+    const right = listChoices(bookmark.choices)
+      .filter((choice) => choice.right)
+      .map(choiceText);
+    const offered = presentQuestion(bookmark, [])?.choices ?? [];
+    const choices = offered.map(({ letter, text }) => ({ letter, text, isRight: right.includes(text) }));
+    return { stop, grade, chosen, question: bookmark.ask, choices };
   });
 }
 

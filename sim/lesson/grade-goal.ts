@@ -12,9 +12,9 @@ import type { Plan } from '../scenario/plan.ts';
 import { moveControl, resetControls } from '../scenario/play.ts';
 import type { AssignedScenario } from './assignments.ts';
 import { exercisePanel, hasPassed } from './exercise.ts';
-import { type FullExercise, runAttempt } from './exercise-runs.ts';
+import { type FullExercise, runAttemptToEnd } from './exercise-runs.ts';
 import { areValuesAllowed } from './grade-answers.ts';
-import { type GradingHost, type LoadedRun, runInSlices } from './grading-host.ts';
+import { type Grader, type LoadedRun, loadRun } from './grader.ts';
 import type { Attempt } from './progress.ts';
 
 export interface GoalGrade {
@@ -31,16 +31,12 @@ export interface GoalGrade {
   readonly falseClaims: readonly string[];
 }
 
-/** Results of attempts, shared between students who chose the same values. */
-export type AttemptCache = Map<string, Attempt>;
-
-export async function gradeExercise(
+export function gradeExercise(
   exercise: FullExercise,
   claimed: readonly Attempt[],
   system: System,
-  cache: AttemptCache,
-  host: Pick<GradingHost, 'turn'>,
-): Promise<GoalGrade> {
+  { cache, budget }: Pick<Grader, 'cache' | 'budget'>,
+): GoalGrade {
   const falseClaims = new Set<string>();
   const attempts: Attempt[] = [];
   for (const claim of claimed) {
@@ -49,8 +45,8 @@ export async function gradeExercise(
       continue;
     }
     const key = JSON.stringify([exercise, claim.values]);
-    const found = cache.get(key) ?? (await runInSlices(runAttempt(exercise, claim.values, system), host));
-    cache.set(key, found);
+    const found = cache.attempts.get(key) ?? runAttemptToEnd(exercise, claim.values, system, budget);
+    cache.attempts.set(key, found);
     attempts.push(found);
     if (hasPassed(found)) break;
     if (hasPassed(claim)) falseClaims.add('it says that a try reached the goal, but that try fails');
@@ -72,9 +68,9 @@ export async function gradeChallenge(
   submission: LoadedRun,
   title: string,
   assigned: AssignedScenario,
-  host: GradingHost,
+  grader: Grader,
 ): Promise<GoalGrade> {
-  const load = (overrides: readonly string[]) => host.load({ ...submission.recording, ...assigned, overrides });
+  const load = (overrides: readonly string[]) => loadRun({ ...submission.recording, ...assigned, overrides }, grader);
   const positionsOf = ({ scenario }: LoadedRun) => scenario.play?.controls.map(({ at }) => at) ?? [];
   const { play } = (await load(assigned.overrides)).scenario;
   const challenge = play?.challenges.find((each) => each.title === title);
@@ -98,17 +94,14 @@ export async function gradeChallenge(
     others.every((edit) => assigned.overrides.includes(edit));
   if (!isFair) return { ...missed, values, remark: 'it changes more than the challenge allows' };
   if (injectionsOf(recording).length > 0) return { ...missed, values, remark: 'changes by hand do not count' };
-  const isReached = await runInSlices(meetsExpectations(allowed.plan), host);
+  const isReached = meetsExpectations(allowed.plan, grader);
   return { ...missed, values, result: isReached ? 'reached' : 'missed' };
 }
 
-/** Events between two pauses. */
-const SLICE = 5_000;
-
 /** @throws Error on a contract violation. */
-function* meetsExpectations(plan: Plan): Generator<undefined, boolean> {
+function meetsExpectations(plan: Plan, { budget }: Grader): boolean {
   const simulation = new Simulation(plan);
-  while (simulation.runUntil(plan.durationUs, SLICE) === SLICE) yield;
+  budget.runToEnd(simulation);
   if (simulation.breakdown !== null) throw new Error(formatContractViolation(simulation.breakdown));
   return overallOutcome(evaluateExpectations(simulation, collectStatistics(simulation))) === 'passed';
 }

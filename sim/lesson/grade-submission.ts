@@ -1,11 +1,21 @@
 /** Grades one submission: its answers, its goal, its run, and whether it can be trusted. */
+
+import { sha256Hex } from '../base/hash.ts';
 import { formatDuration } from '../base/time.ts';
-import type { Recording, Submission } from '../recording/recording.ts';
+import { injectionsOf, type RecordedEntry, type Recording, type Submission } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
-import { type Assignments, findAssignedLesson, findAssignedScenario, titleOf } from './assignments.ts';
+import type { Action } from '../scenario/plan.ts';
+import {
+  type AssignedScenario,
+  type Assignments,
+  findAssignedLesson,
+  findAssignedScenario,
+  titleOf,
+} from './assignments.ts';
+import { BUDGET_STEP } from './budget.ts';
 import { compareLessons, type GradedAnswer, gradeAnswers } from './grade-answers.ts';
-import { type AttemptCache, type GoalGrade, gradeChallenge, gradeExercise } from './grade-goal.ts';
-import { type GradingHost, type LoadedRun, runInSlices } from './grading-host.ts';
+import { type GoalGrade, gradeChallenge, gradeExercise } from './grade-goal.ts';
+import { type Grader, type LoadedRun, loadRun } from './grader.ts';
 import { createLesson } from './lesson.ts';
 import { NO_PROGRESS } from './progress.ts';
 import { hasTasks, studentEntries, submittedBranch } from './submission.ts';
@@ -38,40 +48,37 @@ export interface GradedSubmission {
   readonly remarks: readonly string[];
 }
 
-export interface Grader {
-  readonly assignments: Assignments;
-  readonly cache: AttemptCache;
-  readonly host: GradingHost;
-}
-
 interface GradedTask extends Pick<GradedSubmission, 'task' | 'answers' | 'goal'> {
   /** How the submitted task differs from the teacher's; null if the teacher has no such task. */
   readonly differences: readonly string[] | null;
   /** The student's seed and overrides. */
   readonly edits: readonly string[];
+  /** The injections and bookmarks that are not the teacher's. */
+  readonly entries: readonly RecordedEntry[];
 }
 
 export async function gradeSubmission(
   submitted: SubmittedFile,
   submission: Submission,
+  assignments: Assignments,
   grader: Grader,
 ): Promise<GradedSubmission> {
   const { recording, isEdited } = submitted;
-  const recorded = await grader.host.load(recording);
-  const { differences, edits, ...task } = await (hasTasks(recording) ? gradeLesson : gradeRun)(
+  const recorded = await loadRun(recording, grader);
+  const differs = findDivergence(recorded, grader);
+  const { differences, edits, entries, ...task } = await (hasTasks(recording) ? gradeLesson : gradeRun)(
     recorded,
     submission,
+    assignments,
     grader,
   );
   const isTask = hasTasks(recording) || submission.challenge !== undefined;
-  const entries = studentEntries(recording);
   const changes = [
     ...edits,
     ...entries.flatMap((each) => (each.kind === 'injection' ? `${each.label} at ${formatDuration(each.us)}` : [])),
   ];
-  const differs = await findDivergence(recorded, grader.host);
   const isOwn = !isTask && differences?.length !== 0;
-  const [origin, ...aboutOrigin] = isTask ? checkOrigin(differences, grader.assignments) : (['ok'] as const);
+  const [origin, ...aboutOrigin] = isTask ? checkOrigin(differences, assignments) : (['ok'] as const);
   const falseClaims = [
     ...(isEdited ? ['its digest does not match its content'] : []),
     ...(task.goal?.falseClaims ?? []),
@@ -101,69 +108,90 @@ function checkOrigin(
 ): readonly [GradedSubmission['check'], ...string[]] {
   if (differences?.length === 0) return ['ok'];
   if (differences !== null) return ['other task', `it differs from yours in: ${differences.join(', ')}; yours counts`];
-  if (areNamed) return ['other task', 'its task is none of yours; marked by the copy in the sheet'];
-  return ['not compared', 'marked by the copy of the task in the sheet; name yours with --against'];
+  if (areNamed) return ['other task', 'its task is none of yours; graded by its own copy'];
+  return ['not compared', 'graded by its own copy of the task; name yours with --against'];
 }
 
 async function gradeLesson(
   recorded: LoadedRun,
   { work = NO_PROGRESS }: Submission,
+  assignments: Assignments,
   grader: Grader,
 ): Promise<GradedTask> {
   const { recording } = recorded;
-  const original = findAssignedLesson(recording, grader.assignments);
+  const original = findAssignedLesson(recording, assignments);
   const assigned = original ?? recording;
   const lesson = createLesson(assigned, titleOf(assigned));
-  const { plan } = await grader.host.load(assigned);
   const runOf = ({ scenario, seed, overrides }: Recording) => JSON.stringify([scenario.text, seed, overrides]);
   const differences = [
     ...compareLessons(lesson, createLesson(recording, '')),
     ...(runOf(assigned) === runOf(recording) ? [] : ['scenario']),
   ];
+  const { plan } = runOf(assigned) === runOf(recording) ? recorded : await loadRun(assigned, grader);
   const { exercise, title, details } = lesson;
   return {
     task: details.part === undefined ? title : `${title}, part ${details.part}`,
     answers: gradeAnswers(lesson, work),
-    goal: exercise && (await gradeExercise(exercise, work.tries, plan.system, grader.cache, grader.host)),
+    goal: exercise && gradeExercise(exercise, work.tries, plan.system, grader),
     differences: original === undefined ? null : differences,
     edits: [],
+    entries: studentEntries(recording),
   };
 }
 
 async function gradeRun(
   recorded: LoadedRun,
   { challenge }: Submission,
-  { assignments, host }: Grader,
+  assignments: Assignments,
+  grader: Grader,
 ): Promise<GradedTask> {
   const { recording } = recorded;
   const { scenario, seed, overrides, engine } = recording;
   const original = findAssignedScenario(recording, assignments);
-  const assigned = original ?? { scenario, seed: null, overrides: [] };
+  const assigned: AssignedScenario = original ?? { scenario, seed: null, overrides: [] };
+  // The command records the seed of a run even if it is the scenario's own.
+  const given = seed === assigned.seed ? recorded : await loadRun({ ...recording, seed: assigned.seed }, grader);
   return {
     task: challenge === undefined ? titleOf(assigned) : `${titleOf(assigned)}: ${challenge}`,
     answers: [],
-    goal: challenge === undefined ? null : await gradeChallenge(recorded, challenge, assigned, host),
+    goal: challenge === undefined ? null : await gradeChallenge(recorded, challenge, assigned, grader),
     differences: original === undefined ? null : original.scenario.text === scenario.text ? [] : ['scenario'],
+    entries: recording.moments.filter((entry) => !assigned.moments?.some((each) => isSameEntry(each, entry))),
     edits: [
-      ...(seed === null || seed === assigned.seed ? [] : [`seed ${seed}`]),
+      ...(seed === null || given.plan.seed === recorded.plan.seed ? [] : [`seed ${seed}`]),
       ...overrides.filter((edit) => edit !== `version=${engine}` && !assigned.overrides.includes(edit)),
     ],
   };
+}
+
+function isSameEntry(a: RecordedEntry, b: RecordedEntry): boolean {
+  const textOf = (entry: RecordedEntry) => (entry.kind === 'injection' ? entry.label : `${entry.title}\n${entry.note}`);
+  return a.us === b.us && textOf(a) === textOf(b);
 }
 
 /**
  * Replays the recording and the submitted branch.
  * @returns the number of the first event that differs, or null if both replay identically.
  */
-async function findDivergence({ recording, plan }: LoadedRun, host: GradingHost): Promise<number | null> {
+export function findDivergence({ recording, plan }: LoadedRun, { budget, cache }: Grader): number | null {
   for (const each of [recording, submittedBranch(recording)]) {
-    const differs = each && (await runInSlices(playInSlices(new Replay(each, plan)), host));
-    if (differs !== null) return differs;
+    if (each === null) continue;
+    const digest = sha256Hex(JSON.stringify({ ...each, sheet: undefined }));
+    if (cache.replayed.has(digest)) continue;
+    budget.requireEvents(each.ended.event);
+    budget.requireProcesses(countAddedProcesses([...plan.actions, ...injectionsOf(each)]));
+    const replay = new Replay(each, plan);
+    do budget.spend(replay.play(BUDGET_STEP), replay.simulation);
+    while (!replay.finished);
+    if (replay.divergence !== null) return replay.divergence.differs;
+    cache.replayed.add(digest);
   }
   return null;
 }
 
-function* playInSlices(replay: Replay): Generator<unknown, number | null> {
-  while (!replay.finished) yield replay.play(2_000);
-  return replay.divergence?.differs ?? null;
+/** Many actions can happen between two checks of the budget, and each can add many processes. */
+function countAddedProcesses(entries: readonly { readonly action: Action }[]): number {
+  const added = ({ action }: (typeof entries)[number]) =>
+    action.kind === 'join' ? action.count : action.kind === 'scale' ? action.size : 0;
+  return entries.reduce((sum, entry) => sum + added(entry), 0);
 }

@@ -138,7 +138,8 @@ function loadTree(parsed: Tree, text: string, options: LoadOptions, problems: Pr
     addIssues(result.error.issues, schema, tree, problems);
     return null;
   }
-  if (isTooLarge(result.data.nodes ?? 0, root, options, problems)) return null;
+  const participants = Object.values(result.data.participants ?? {}).reduce((sum, { count = 1 }) => sum + count, 0);
+  if (isTooLarge(result.data.nodes ?? participants, root, options, problems)) return null;
   const draft = new ScenarioDraft(tree, result.data, files, problems);
   const plan = planFromSettings(system, result.data, draft);
   if (problems.none && options.stored !== true) checkNames(plan, result.data, draft);

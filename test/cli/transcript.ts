@@ -61,7 +61,9 @@ const maskShrinkerWork = (text: string) =>
 
 /** The lines of a table end with a carriage return too, but not those of a transcript. */
 const textAt = (file: string, { env }: Setting) =>
-  readFileSync(join(env?.INIT_CWD ?? FOLDER, file), 'utf8').replaceAll('\r\n', '\n');
+  readFileSync(join(env?.INIT_CWD ?? FOLDER, file), 'utf8')
+    .replaceAll('\r\n', '\n')
+    .replace(/^\ufeff/, '');
 
 function linesOf(text: string): readonly string[] {
   return text === '' ? [] : text.replace(/\n$/, '').split('\n');

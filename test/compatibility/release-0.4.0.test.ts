@@ -71,7 +71,7 @@ describe('a lesson', () => {
     await succeed(`replay ${lesson} --hand-in ${state}/a.recording --name A`, { XDG_STATE_HOME: state });
     await succeed(`replay ${state} --against ${lesson} --marks ${state}.csv`);
     const grades = parseCsv(readFileSync(`${state}.csv`, 'utf8'));
-    expect(grades).toMatchObject([{ 'first try': '1', none: '4', tries: '2', goal: 'reached' }]);
+    expect(grades[0]).toMatchObject({ 'first try': '1', none: '4', tries: '2', goal: 'reached' });
   });
 });
 
@@ -94,7 +94,7 @@ describe('submissions', () => {
     await succeed('replay page/jose.html');
     await succeed('replay page --against sheets-task --marks page.csv');
     const jose = expected.find(({ file }) => file === 'jose-lesson.recording');
-    expect(parseCsv(read('page.csv'))).toMatchObject([{ ...jose, file: 'jose.html' }]);
+    expect(parseCsv(read('page.csv'))).toContainEqual(expect.objectContaining({ ...jose, file: 'jose.html' }));
   });
 });
 

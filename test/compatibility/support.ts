@@ -23,7 +23,8 @@ export function copyOfRelease(version: string, folder: string): string {
 
 /** The rows of a CSV text, each with its cells by the names of the columns. */
 export function parseCsv(text: string): readonly Readonly<Record<string, string>>[] {
-  const lines = text.match(/(?:"[^"]*"|[^"\r\n])+/g) ?? [];
+  // The grades have a byte order mark.
+  const lines = text.replace(/^\ufeff/, '').match(/(?:"[^"]*"|[^"\r\n])+/g) ?? [];
   const [header, ...rows] = lines.map((line) =>
     Array.from(`${line},`.matchAll(/((?:"[^"]*"|[^",])*),/g), ([, cell]) => cell),
   );

@@ -29,7 +29,12 @@ export function toSubmissionView({ recording, lesson }: ReplayedFile) {
     answers:
       lesson === null
         ? []
-        : gradeAnswers(lesson, work).map((answer) => ({ ...answer, ask: lesson.stops[answer.stop].ask ?? '' })),
+        : gradeAnswers(lesson, work).map(({ stop, grade, chosen, question }) => ({
+            stop,
+            grade,
+            chosen,
+            ask: question,
+          })),
     tries: work.tries.length,
     changes: studentEntries(recording).flatMap((entry) =>
       entry.kind === 'injection' ? { label: entry.label, us: entry.us } : [],

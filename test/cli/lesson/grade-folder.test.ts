@@ -1,48 +1,105 @@
-import { describe, expect, test } from 'vitest';
-import { systems as shipped } from '../../../protocols/registry.ts';
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { FAMOUS } from '../../../cli/load/famous.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
-import { draft, SCENARIO, writeCourse } from '../../support/cli/small-course.ts';
-import { root } from '../../support/repository.ts';
+import { claim, LESSON_DRAFTS, SCENARIO } from '../../support/cli/small-course.ts';
+import {
+  linkTo,
+  plainDraft,
+  recordDraft,
+  submissionText,
+  withScenario,
+  workText,
+  zipOf,
+} from '../../support/sim/homework.ts';
+import { compareTranscript } from '../transcript.ts';
 
 const folder = temporaryFolder();
-const env = { INIT_CWD: folder, npm_lifecycle_event: 'sim' };
-const run = (scenario: string, more = '') => draft('{}', '  []\n', scenario).replace('lesson:\n  {}\n', more);
-const read = await writeCourse(folder, {
-  plain: run(SCENARIO),
+const env = { INIT_CWD: folder };
+const replay = (...args: readonly string[]) => sim(['replay', ...args], { env });
+
+const [first, second, plain] = [LESSON_DRAFTS.first, LESSON_DRAFTS.second, plainDraft(SCENARIO)].map((text) =>
+  recordDraft(text),
+);
+const edited = recordDraft(plainDraft(SCENARIO, "seed: '5'\noverrides: [nodes=3]", '[{ bookmark: Gone, at: 3s }]'));
+const differs = withScenario(plain, SCENARIO.replace('1500ms', '2s'));
+const solved = { answers: { 0: ['Too short'] }, tries: [claim('5ms', false), claim('1s', true)] };
+
+writeFiles(folder, {
+  'lessons/first.recording': recordingText(first),
+  'lessons/week 2/second.rec': recordingText(second),
+  'teacher/patience.yaml': SCENARIO,
+  'class/Zoe_1_assignsubmission_file/a.recording': workText(second, 'Zoe', solved, ' Two\nlines \u001b[2J'),
+  'class/Zoe_1_assignsubmission_file/report.pdf': '%PDF',
+  'class/b.txt': [first, second]
+    .map((part) => linkTo(workText(part, 'A name that is too long', { answers: { 0: ['Enough', 'Too short'] } })))
+    .join('\n'),
+  'class/c.recording': workText(second, 'Cleo', { tries: [claim('9s', true)] }, 'word '.repeat(61)),
+  'class/d.recording': workText(first, 'Dan', {}).replace('Dan', 'Dora'),
+  'class/e.md': linkTo(recordingText(edited)),
+  'class/f.recording': submissionText(withScenario(plain, 'system: greeters\nnodes: 1000000\nduration: 1s'), 'Max'),
+  'one/a.recording': workText(first, 'Ana', { answers: { 0: ['Enough'] } }),
+  'runs.zip': zipOf({
+    a: submissionText(plain, 'Ana'),
+    b: submissionText(edited, 'Ben'),
+    c: submissionText(differs, 'Cleo'),
+  }),
 });
-const plain = read('plain');
 
-describe('a folder', () => {
-  test('has the exit code of its first file that is not good', async () => {
-    const differs = recordingText({
-      ...plain,
-      scenario: { ...plain.scenario, text: SCENARIO.replace('1500ms', '2s') },
-    });
-    writeFiles(folder, {
-      'first/a.recording': recordingText(plain),
-      'first/b.recording': differs,
-      'first/c.recording': '',
-      'last/a.recording': '',
-      'last/b.recording': differs,
-    });
-    const codeOf = async (name: string) => (await sim(['replay', name], { env })).code;
-    expect([await codeOf('first'), await codeOf('last')]).toEqual([3, 2]);
+test('a teacher grades folders', () => compareTranscript(`${import.meta.dirname}/testdata/grade-folder.txt`, { env }));
+
+test.each([
+  [{ 'a.recording': recordingText(plain), 'b.pdf': '%PDF', 'package.json': '{' }, 0],
+  [{ 'a.recording': recordingText(plain), 'b.recording': recordingText(differs), 'c.recording': '' }, 3],
+  [{ 'a.recording': '', 'b.recording': recordingText(differs) }, 2],
+])('the exit code is that of the first file with a problem, and other files have none (%#)', async (files, code) => {
+  writeFiles(join(folder, `code-${code}`), files);
+  expect((await replay(`code-${code}`)).code).toBe(code);
+});
+
+test('--json has each file, and the summary', async () => {
+  const { files, tasks } = JSON.parse((await replay('class', '--against', 'lessons', '--json')).out);
+  expect(files).toHaveLength(8);
+  expect(files[0]).toMatchObject({
+    student: 'Zoe',
+    answers: [{ grade: 'first try' }],
+    goal: { result: 'reached', tries: 2 },
   });
-
-  test('is not marked if the systems cannot be loaded', async () => {
-    writeFiles(folder, { 'alone/a.recording': recordingText(plain) });
-    const { code, out, err } = await sim(['replay', 'alone', '--systems', 'nowhere.ts'], { env });
-    expect([code, out, err]).toEqual([2, '', expect.stringContaining('nowhere.ts')]);
+  expect(files.at(-1)).toMatchObject({ file: 'f.recording', status: 'failed', student: 'Max' });
+  expect(tasks[1]).toMatchObject({
+    task: 'Waiting, part 2',
+    submissions: 3,
+    reached: 1,
+    questions: [{ unanswered: 1 }],
   });
 });
 
-describe('a folder of shipped runs', () => {
-  const setting = { systems: shipped, env: { INIT_CWD: root } };
+test('--marks can write the grades into the folder, again and again', async () => {
+  writeFiles(folder, { 'again/a.recording': workText(first, 'Ana', {}) });
+  for (const _ of [1, 2]) await replay('again', '--against', 'lessons', '--marks', 'again/grades.csv', '--force');
+  expect(readFileSync(join(folder, 'again/grades.csv'), 'utf8')).toMatch(/^\ufefffile,.*\r\na\.recording,Ana,.*\r\n$/);
+});
 
-  test('a folder without any is refused', async () => {
-    const { code, err } = await sim(['replay', 'docs/decisions'], setting);
-    expect([code, err]).toEqual([2, 'docs/decisions: there is no recording or page in this folder\n']);
-  });
+test('a symbolic link that leaves the folder is not followed', async () => {
+  writeFiles(folder, { 'linked/b.recording': recordingText(plain) });
+  symlinkSync(join(folder, 'one/a.recording'), join(folder, 'linked/a.recording'));
+  symlinkSync(folder, join(folder, 'linked/up'));
+  const { out } = await replay('linked');
+  expect(out.match(/^\S+(?=: it is a symbolic link)/gm)).toEqual(['a.recording', 'up']);
+});
+
+test('grades that need a look are in colour', async () => {
+  const { out } = await sim(['replay', 'runs.zip', '--against', 'teacher'], { env, isTerminal: true });
+  expect(out).toContain('\u001b[31mdiffers');
+});
+
+test("a lesson of a famous bug is graded, and its notes are not the student's", async () => {
+  const lesson = join(FAMOUS, 'paid-twice/paid-twice.recording');
+  writeFiles(folder, { 'famous/notes.txt': '' });
+  await replay(lesson, '--hand-in', 'famous/pia.recording', '--name', 'Pia');
+  const { files } = JSON.parse((await replay('famous', '--json')).out);
+  expect(files[1]).toMatchObject({ student: 'Pia', run: 'unchanged', sheet: 'ok', bookmarks: [] });
 });

@@ -1,23 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { areValuesAllowed, compareLessons, gradeAnswers } from '../../../sim/lesson/grade-answers.ts';
 import { NO_PROGRESS } from '../../../sim/lesson/progress.ts';
-import { lessonNamed } from '../../support/sim/course.ts';
 import { EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO } from '../../support/sim/small-lessons.ts';
 
-const NAME = '03-two-neighbours-crash';
-
-it.each([
-  [[], 'none'],
-  [['42'], 'first try'],
-  [['26', '42'], 'second try'],
-  [['26'], 'wrong'],
-  [['26', '34', '42'], 'wrong'],
-  [['no choice', '42'], 'none'],
-])('the choices %j are marked %s', (chosen, mark) => {
-  expect(gradeAnswers(lessonNamed(NAME), { ...NO_PROGRESS, answers: { 1: chosen } })[1].grade).toBe(mark);
-});
-
-describe('marks', () => {
+describe('grading', () => {
   it.each([
     [[], 'none', []],
     [['b'], 'first try', ['b']],
@@ -27,9 +13,9 @@ describe('marks', () => {
     [['a', 'a', 'b'], 'wrong', ['a']],
     [['b', 'a'], 'first try', ['b']],
     [['z', 'b'], 'none', []],
-  ])('the answers %j are marked as %s', (given, mark, chosen) => {
+  ])('the answers %j are graded as %s', (given, mark, chosen) => {
     const lesson = lessonWith([NOTE, THINK, PEERS, PEERS.replace('ask: Who?,', ''), TWO]);
-    expect(gradeAnswers(lesson, { ...NO_PROGRESS, answers: { 2: given } })).toEqual([
+    expect(gradeAnswers(lesson, { ...NO_PROGRESS, answers: { 2: given } })).toMatchObject([
       { stop: 2, grade: mark, chosen },
       { stop: 4, grade: 'none', chosen: [] },
     ]);

@@ -8,8 +8,14 @@ export async function simProcess(
   args: readonly string[],
   during: (child: ChildProcess) => unknown = () => {},
   nodeOptions = '',
+  /** Where the user is. */
+  folder?: string,
 ): Promise<Omit<Outcome, 'code'> & { readonly code: number | null }> {
-  const env = { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} ${nodeOptions}` };
+  const env = {
+    ...process.env,
+    NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} ${nodeOptions}`,
+    ...(folder && { PEERSCOPE_COMMAND: 'peerscope', INIT_CWD: folder }),
+  };
   const child = spawn(process.execPath, ['scripts/sim.mjs', ...args], { cwd: ROOT, env });
   const [out, err]: [string[], string[]] = [[], []];
   child.stdout.setEncoding('utf8').on('data', (text: string) => out.push(text));

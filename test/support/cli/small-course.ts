@@ -46,16 +46,26 @@ export const draft = (details: string, moments = QUESTION + END, scenario = SCEN
 const next = (name: string) => `next: { name: ${name}, title: The lesson ${name} }`;
 
 /** `first` and `second` are the parts of one lesson. */
-const DRAFTS = {
+export const LESSON_DRAFTS = {
   first: draft(`title: Waiting\n  number: 1\n  part: 1\n  minutes: 2\n  ${next('second')}`, QUESTION),
   second: draft(`title: Waiting\n  number: 1\n  part: 2\n  minutes: 3\n  ${next('extra')}\n  ${EXERCISE}`),
   extra: draft('title: More', END),
 };
 
+const crash = { kind: 'crash', who: [{ kind: 'name', name: 'greeter-1' }], restartAfterUs: null, guard: false };
+/** An injection, as a draft has it. */
+export const CRASH = `{ inject: crash, at: 2s, action: '${JSON.stringify(crash)}' }`;
+
+/** An attempt at the exercise of `second`, with the result that a submission claims for it. */
+export const claim = (patience: string, passed: boolean) => ({
+  values: { 'config.patience': patience, nodes: 2 },
+  runs: [{ seed: 1, passed, finding: '', messages: 0 }],
+});
+
 /** Writes the lessons into `lessons/`. @returns a function that reads a recording of the folder. */
 export async function writeCourse(folder: string, others: Readonly<Record<string, string>> = {}) {
   const drafts = {
-    ...Object.fromEntries(Object.entries(DRAFTS).map(([name, text]) => [`lessons/${name}`, text])),
+    ...Object.fromEntries(Object.entries(LESSON_DRAFTS).map(([name, text]) => [`lessons/${name}`, text])),
     ...others,
   };
   for (const [name, text] of Object.entries(drafts)) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { extractEmbeddedRun } from '../../../session/recording/html-file.ts';
+import { extractEmbeddedRun } from '../../../sim/recording/html-file.ts';
 
 test('a page that was exported has its run, and other texts have none', () => {
   const page = '<!doctype html><p></p><script type="application/json" id="run">{"a":\n1}</script>';

@@ -1,0 +1,13 @@
+/** The entry of the process in `grading-process.ts`. It gets the setup, and then one file at a time. */
+import type { FoundRecording } from '../../sim/lesson/homework/files.ts';
+import type { GradeFile } from '../../sim/lesson/homework/grade-file.ts';
+import { processShell } from '../shell/shell.ts';
+import { createGrader, type GradingSetup } from './grading-process.ts';
+
+let grade: GradeFile | null = null;
+
+process.on('message', async (message) => {
+  if (grade !== null) return void process.send?.(await grade(message as FoundRecording));
+  const setup = message as GradingSetup;
+  grade = createGrader(setup, { ...processShell(), systemsOption: () => setup.systemsOption });
+});

@@ -1,0 +1,47 @@
+/**
+ * The systems for a recording. It may come from a stranger, and so may the files beside it. So a
+ * project's module is loaded only if the recording needs it, and never that of a submission.
+ */
+import { basename } from 'node:path';
+import { memoize } from '../../sim/base/collections.ts';
+import type { System } from '../../sim/index.ts';
+import type { Recording } from '../../sim/recording/recording.ts';
+import { parseRawScenario } from '../../sim/scenario/load.ts';
+import { isRawMap } from '../../sim/scenario/raw.ts';
+import type { Shell } from '../shell/shell.ts';
+import { famousModules } from './famous.ts';
+import { addOwnSystems, findProjectModule, ownModule } from './own-systems.ts';
+
+export interface RecordingSystems {
+  readonly systems: ReadonlyMap<string, System>;
+  /** The module that was loaded for them; null if none was needed. */
+  readonly module: string | null;
+}
+
+/**
+ * @param untrusted a folder of submissions. No `package.json` in or below it counts.
+ * @param isOfGallery whether it is a file of the famous bugs, whose names a project may use too.
+ */
+export async function systemsForRecording(
+  recording: Recording,
+  untrusted: string | null,
+  shell: Shell,
+  isOfGallery = false,
+): Promise<RecordingSystems> {
+  const builtIn = await (shell.builtInSystems ?? shell.systems)();
+  const load = async (module: string | null) => ({ systems: await addOwnSystems(builtIn, module), module });
+  const name = systemNameOf(recording);
+  const has = ({ systems }: RecordingSystems) => name === '' || systems.has(name) || systems.has(name.toLowerCase());
+  let found = await load(shell.systemsOption() === undefined ? null : ownModule(shell));
+  if (!has(found) && found.module === null && !isOfGallery)
+    found = await load(findProjectModule(shell.env, '.', untrusted));
+  if (has(found)) return found;
+  const famous = famousModules().find((module) => basename(module, '.ts') === name.toLowerCase());
+  return famous === undefined ? found : load(famous);
+}
+
+/** Empty if the scenario names none; the loader then says what is wrong. */
+const systemNameOf = memoize(({ scenario, overrides }: Recording): string => {
+  const raw = parseRawScenario(scenario.text, { file: scenario.file, overrides });
+  return raw.ok && isRawMap(raw.scenario) && typeof raw.scenario.system === 'string' ? raw.scenario.system : '';
+});

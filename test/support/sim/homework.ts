@@ -1,0 +1,90 @@
+/** Submissions with runs of a few dozen events, and the forms in which students send them. */
+import { deflateRawSync } from 'node:zlib';
+import { zipSync } from 'fflate';
+import { renderHtmlFile, runData } from '../../../cli/page/html.ts';
+import type { InputFile } from '../../../sim/lesson/homework/files.ts';
+import { NO_PROGRESS, type StudentProgress } from '../../../sim/lesson/progress.ts';
+import { readRecording } from '../../../sim/recording/read.ts';
+import { recordAgain } from '../../../sim/recording/recorder.ts';
+import type { Recording, Submission } from '../../../sim/recording/recording.ts';
+import { recordingText } from '../../../sim/recording/write.ts';
+import { loadScenario } from '../../../sim/scenario/load.ts';
+import { systems as greeters } from '../systems/greeters.ts';
+
+export type Contents = Readonly<Record<string, string | Uint8Array>>;
+
+export const toBytes = (content: string | Uint8Array) =>
+  typeof content === 'string' ? new TextEncoder().encode(content) : content;
+
+/** Plays a draft, as `replay --rewrite` does. */
+export function recordDraft(text: string, systems = greeters): Recording {
+  const draft = readRecording(toBytes(text), 'draft', { draft: true });
+  const { scenario, overrides, seed } = draft;
+  const loaded = loadScenario(scenario.text, { file: 'draft', systems, overrides, ...(seed === null ? {} : { seed }) });
+  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+  return recordAgain(draft, loaded.plan, '0.5.0', 0);
+}
+
+/** @param more lines such as `seed: '5'`. */
+export const plainDraft = (scenario: string, more = '', moments = '[]') =>
+  `peerscope-recording: 1\nfile: patience.yaml\n${more}\nmoments: ${moments}\nscenario: ${JSON.stringify(scenario)}\n`;
+
+export const withScenario = (of: Recording, text: string): Recording => ({ ...of, scenario: { ...of.scenario, text } });
+
+export const submissionText = (of: Recording, name: string, more: Partial<Submission> = {}) =>
+  recordingText({ ...of, sheet: { name, notes: '', ...more } });
+
+export const workText = (of: Recording, name: string, work: Partial<StudentProgress>, notes = '') =>
+  submissionText(of, name, { work: { ...NO_PROGRESS, ...work }, notes });
+
+const runWith = (recording: string | null) => runData({ file: 'a.yaml', text: '' }, { recording });
+
+export const linkTo = (recording: string | null) =>
+  `https://course.example/run.html#${deflateRawSync(JSON.stringify(runWith(recording))).toString('base64url')}`;
+
+/** The head and the run of a real HTML file, without the simulator. */
+export const htmlWith = (recording: string | null) =>
+  renderHtmlFile('A run', runWith(recording), { page: '', engine: '', style: '' });
+
+export const zipOf = (files: Contents) =>
+  zipSync(Object.fromEntries(Object.entries(files).map(([name, content]) => [name, toBytes(content)])));
+
+export const inputFiles = (files: Contents): readonly InputFile[] =>
+  Object.entries(files).map(([name, content]) => ({
+    name,
+    size: toBytes(content).length,
+    read: () => toBytes(content),
+  }));
+
+/** Each gives the files of one student, whose names begin with `id`. */
+export const FORMS: Readonly<Record<string, (id: string, recording: string) => Contents>> = {
+  'a recording': (id, text) => ({ [`${id}.recording`]: text }),
+  'a recording with a second extension': (id, text) => ({ [`${id}.recording.txt`]: text }),
+  'a recording without an extension': (id, text) => ({ [id]: text }),
+  'a recording that Notepad saved': (id, text) => ({
+    [`${id}.REC`]: Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le'),
+  }),
+  'a recording in an email': (id, text) => ({ [`${id}.eml`]: `Subject: Homework\n\n${text}\nBye\n` }),
+  'an HTML file': (id, text) => ({ [`${id}.HTML`]: htmlWith(text) }),
+  'an HTML file that a browser saved': (id, text) => ({
+    [`${id}.htm`]: htmlWith(text).replace('<!doctype html>', '<!DOCTYPE html>\n<!-- saved from url=(0004)here -->'),
+  }),
+  'a link': (id, text) => ({ [`${id}.txt`]: `See ${linkTo(text)}.\nBye` }),
+  'a link that was wrapped and quoted': (id, text) => ({
+    [`${id}.md`]: `> ${linkTo(text).replace(/.{70}/g, '$&\r\n> ')}\r\nBye`,
+  }),
+  'a shortcut': (id, text) => ({
+    [`${id}.url`]: `[InternetShortcut]\nURL=${linkTo(text).replace('#', '?lang=es#')}\n`,
+  }),
+  'a folder of Moodle': (id, text) => ({
+    [`${id} Pérez_17_assignsubmission_file/work.recording`]: text,
+    [`${id} Pérez_17_assignsubmission_file/.DS_Store`]: '\0',
+  }),
+  "Moodle's online text": (id, text) => ({
+    [`${id}_17_assignsubmission_onlinetext/onlinetext.html`]: `<!DOCTYPE html><a href="${linkTo(text)}">${linkTo(text).slice(0, 60)}…</a>`,
+  }),
+  'a zip file of macOS': (id, text) => ({
+    [`${id}.zip`]: zipOf({ 'work/a.recording': text, '__MACOSX/work/._a.recording': '\0', '._work': '\0' }),
+  }),
+  'a zip file in a zip file': (id, text) => ({ [`${id}.ZIP`]: zipOf({ inner: zipOf({ 'a.html': htmlWith(text) }) }) }),
+};
