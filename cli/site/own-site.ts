@@ -1,7 +1,12 @@
 /** The site of a user's folder: a page for each lesson and scenario, and its README as the start page. */
-import { basename } from 'node:path';
+import { basename, relative } from 'node:path';
 import { systems as builtIn } from '../../protocols/registry.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
+import { type AssignedScenario, createAssignments } from '../../sim/lesson/assignments.ts';
+import { readRecording } from '../../sim/recording/read.ts';
 import type { OwnContents } from '../../web/site/contents.ts';
+import { isInside } from '../files/read.ts';
+import { FAMOUS } from '../load/famous.ts';
 import { addOwnSystems, findProjectModule, ownModule } from '../load/own-systems.ts';
 import { escapeHtml, jsonScriptTag } from '../page/html.ts';
 import { InputError } from '../shell/errors.ts';
@@ -13,7 +18,7 @@ import { docPages } from './docs.ts';
 import { ownFolder } from './own-folder.ts';
 import { encodePath, filePath, followLinks, isStartPage, pagePath, runPath } from './own-pages.ts';
 import { isRun, ownRuns, type SiteContext } from './own-runs.ts';
-import { commonFiles, type Files, runPage, textPage } from './site.ts';
+import { commonFiles, type Files, gradingPage, runPage, textPage } from './site.ts';
 
 export interface OwnSite {
   readonly files: Files;
@@ -31,6 +36,9 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
     throw new InputError(`${named}: ${what}\n  hint: ${commandName(env)} new ${named} --for course`);
   }
   const own = (shell.systemsOption() === undefined ? findProjectModule(env, named) : null) ?? ownModule(shell);
+  // The folder may be a stranger's, and the module runs with the user's rights.
+  if (own !== null && !isInside(own, FAMOUS))
+    shell.err.write(`${escapeLine(`${named}: loading the systems in ${relative(resolveUserPath('.', env), own)}`)}\n`);
   const context: SiteContext = { folder, env, errors: [] };
   const runs = ownRuns(context, await addOwnSystems(builtIn, own));
   const { pages, files, reached } = followLinks(start, context, (name) => runs.has(name));
@@ -48,6 +56,7 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
       ...[...runs].map(([name, { title, run }]) => [runPath(name), runPage(runPath(name), title, run)] as const),
       ...[...files].map(([name, bytes]) => [filePath(name), bytes] as const),
       ...[...pages].map(([name, page]) => text(pagePath(name), page, true)),
+      ['grade.html', gradingPage(createAssignments([...runs].map(toAssignment), true))],
       text('index.html', { ...home, html: home.html + lists }, true),
     ]),
   };
@@ -55,6 +64,11 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
 
 const text = (path: string, { title, html }: { readonly title: string; readonly html: string }, isOwn: boolean) =>
   [path, textPage(path, title, `<main class="text">${html}</main>`, isOwn)] as const;
+
+function toAssignment([name, { run }]: readonly [string, SiteRun]): AssignedScenario {
+  if (run.recording === null) return { scenario: run.scenario, seed: null, overrides: [] };
+  return readRecording(new TextEncoder().encode(run.recording), name);
+}
 
 /** Lessons with a number come first, in its order. */
 function buildContents(runs: readonly (readonly [string, SiteRun])[]): OwnContents {

@@ -4,10 +4,12 @@
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { basename, join, posix } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { System } from '../../sim/index.ts';
+import type { Assignments } from '../../sim/lesson/assignments.ts';
 import type { Contents } from '../../web/site/contents.ts';
+import { loadAssignments } from '../lesson/assignments.ts';
 import { famousModules } from '../load/famous.ts';
 import { bundle, loadAsset } from '../page/bundle.ts';
 import { jsonScriptTag, ROOT as REACT_ROOT, renderDocument, renderHtmlFile } from '../page/html.ts';
@@ -31,12 +33,13 @@ export type Files = ReadonlyMap<string, string | Uint8Array>;
 
 /** What every site has: the simulator, the editor, and the page for links. @param modules those with more systems. */
 export async function commonFiles(...modules: readonly (string | null)[]): Promise<Files> {
-  const [{ page, engine, style }, siteStyle, editorCode, editorStyle, manualCode] = await Promise.all([
+  const [{ page, engine, style }, siteStyle, editorCode, editorStyle, manualCode, gradingCode] = await Promise.all([
     bundle(...modules),
     loadAsset('./web/site/site.css'),
     loadAsset('./web/editor/main'),
     loadAsset('./web/editor/editor.css'),
     loadAsset('./web/site/manual'),
+    loadAsset('./web/grading/main'),
   ]);
   return new Map([
     ['page.js', page],
@@ -46,6 +49,7 @@ export async function commonFiles(...modules: readonly (string | null)[]): Promi
     ['editor.js', editorCode],
     ['editor.css', editorStyle],
     ['manual.js', manualCode],
+    ['grading.js', gradingCode],
     // "Save as one page" puts a run into it.
     ['one-page.txt', renderHtmlFile('A run', null, { page, engine, style })],
     ...[...readTranslationFiles()].map(
@@ -76,6 +80,7 @@ export async function siteFiles(
       const path = `${runPath(name)}.html`;
       return [path, runPage(path, title, run)] as const;
     }),
+    ['grade.html', gradingPage(loadAssignments(undefined, {}))],
     ['famous/index.html', textPage('famous/index.html', 'Famous bugs', galleryHtml(bugs))],
     ...bugs.map(({ name, title, lesson }) => {
       const path = `famous/${name}.html`;
@@ -122,6 +127,18 @@ function editorPage(): string {
   const body = `${REACT_ROOT}
 <script src="./editor.js"></script>`;
   return sitePage('edit.html', 'Write a scenario', body, ['page.css', 'editor.css']);
+}
+
+/** The paths of the assignments on this computer are not published. */
+export function gradingPage(assignments: Assignments): string {
+  const scenarios = assignments.scenarios.map((each) => ({
+    ...each,
+    scenario: { ...each.scenario, file: basename(each.scenario.file) },
+  }));
+  const body = `${REACT_ROOT}
+${jsonScriptTag({ ...assignments, scenarios }, 'assignments')}
+<script src="./grading.js"></script>`;
+  return sitePage('grade.html', 'Grade homework', body, ['page.css', 'site.css']);
 }
 
 function docPage({ name, title, html }: DocPage, systems: ReadonlyMap<string, System>): string {

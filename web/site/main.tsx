@@ -43,6 +43,7 @@ function Home({ course, extras, systems }: Contents) {
           <a href="famous/index.html">{t('Famous bugs')}</a>
           <a href="edit.html">{t('Write a scenario')}</a>
           <a href="run.html">{t('Open a recording')}</a>
+          <a href="grade.html">{t('Grade homework')}</a>
           <a href="docs/browser.html">{t('Help')}</a>
         </nav>
         <LanguageMenu />

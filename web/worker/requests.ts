@@ -9,6 +9,7 @@
 import { loadLessonDraft, pauseAndLocate, validateDraftStop, visitStop, writeLesson } from './author.ts';
 import { exportAnswers, exportRecording } from './downloads.ts';
 import { complete, diagnose, hover } from './editor/service.ts';
+import { gradeFile, readAssignments, startGrading } from './grading.ts';
 import { computeOutline } from './outline.ts';
 import { preview } from './preview.ts';
 import { act, openSession, setFilter } from './session.ts';
@@ -36,6 +37,10 @@ const HANDLERS = {
   diagnose,
   complete,
   hover,
+  // The homework of a class
+  readAssignments,
+  startGrading,
+  gradeFile,
 };
 
 type Handlers = typeof HANDLERS;

@@ -2,6 +2,7 @@
 import type { Clock } from '../../session/clock.ts';
 import type { Session } from '../../session/session.ts';
 import type { System } from '../../sim/index.ts';
+import type { GradeFile } from '../../sim/lesson/homework/grade-file.ts';
 import type { Schema } from './editor/schema.ts';
 
 export type Systems = ReadonlyMap<string, System>;
@@ -17,10 +18,12 @@ export interface WorkerState {
   previews: number;
   /** The JSON Schema of scenarios; null until the editor needs it. */
   schema: Schema | null;
+  /** Null until a `startGrading` request. */
+  gradeFile: GradeFile | null;
 }
 
 export function createWorkerState(systems: Systems, clock: Clock): WorkerState {
-  return { systems, clock, session: null, filter: '', previews: 0, schema: null };
+  return { systems, clock, session: null, filter: '', previews: 0, schema: null, gradeFile: null };
 }
 
 /** @throws Error if no run is open. */

@@ -1,0 +1,30 @@
+/** Grades the recordings of a class, one request for each, so that the UI can stop a file that hangs. */
+import { decodeText, decodeTextLossy } from '../../sim/files/text.ts';
+import { type AssignedScenario, type Assignments, createAssignments } from '../../sim/lesson/assignments.ts';
+import type { FileRow, FoundRecording } from '../../sim/lesson/homework/files.ts';
+import { createFileGrader } from '../../sim/lesson/homework/grade-file.ts';
+import { extractEmbeddedRun } from '../../sim/recording/html-file.ts';
+import { readRecording } from '../../sim/recording/read.ts';
+import type { RunData } from '../run-data.ts';
+import type { WorkerState } from './state.ts';
+
+export function startGrading({ assignments }: { readonly assignments: Assignments }, state: WorkerState): void {
+  state.gradeFile = createFileGrader({ systemsFor: async () => state.systems, assignments: () => assignments });
+}
+
+export function gradeFile({ found }: { readonly found: FoundRecording }, state: WorkerState): Promise<FileRow> {
+  if (state.gradeFile === null) throw new Error('Grading has not started.');
+  return state.gradeFile(found);
+}
+
+/** The teacher's own lessons and scenarios, as with `--against`. @throws RecordingError */
+export function readAssignments({ files }: { readonly files: readonly FoundRecording[] }): Assignments {
+  return createAssignments(files.map(readAssignment), true);
+}
+
+function readAssignment({ file, bytes }: FoundRecording): AssignedScenario {
+  if (/\.ya?ml$/i.test(file)) return { scenario: { file, text: decodeText(bytes) }, seed: null, overrides: [] };
+  const run = extractEmbeddedRun(decodeTextLossy(bytes)) as RunData | null;
+  if (run?.recording === null) return { scenario: run.scenario, seed: run.seed, overrides: run.overrides };
+  return readRecording(run === null ? bytes : new TextEncoder().encode(run.recording), file);
+}
