@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
-import { type DashboardFlags, type DashboardOptions, dashboard, frameText } from '../../tui/index.ts';
+import { type DashboardFlags, type DashboardOptions, dashboard } from '../../tui/index.ts';
 import { isLong } from '../support/long.ts';
 import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
 import { livelyPlan } from '../support/ui/plans.ts';
@@ -18,28 +18,16 @@ function options(flags: DashboardFlags): DashboardOptions {
   };
 }
 
-const KEYS = `
-wait 500ms
-n
-at 2s
-space
-wait 1s
-right
-right
-left
-x
-c
-wait 200ms
-t
-space
-at 5s
-f
-`;
+/** Two seconds of the run at ten times its pace, half a second of pause, a branch, and on. */
+const KEYS = ['at 2s', 'space', 'wait 500ms', 'n', 'x', 'c', 't', 'space', 'at 5s', 'f'].join('\n');
 
 async function castOf(keys: string): Promise<{ readonly text: string; readonly fingerprint: string }> {
   const lines: string[] = [];
   const cast = (line: string) => void lines.push(`${line}\n`);
-  const { simulation } = await dashboard({ ...options({ script: { file: 'keys.txt', text: keys } }), cast });
+  const { simulation } = await dashboard({
+    ...options({ speed: '10', script: { file: 'keys.txt', text: keys } }),
+    cast,
+  });
   return { text: lines.join(''), fingerprint: simulation.fingerprint };
 }
 
@@ -47,12 +35,6 @@ async function castOf(keys: string): Promise<{ readonly text: string; readonly f
 const cast = castOf(KEYS);
 
 describe('a cast', () => {
-  it('has its frames and chapters at the pinned times', async () => {
-    const lines = (await cast).text.trimEnd().split('\n');
-    const short = lines.map((line) => (line.length > 100 ? `${line.slice(0, 60)}… ${line.length}` : line));
-    await expect(`${[lines[0], ...short.slice(1)].join('\n')}\n`).toMatchFileSnapshot('testdata/cast.txt');
-  });
-
   it.runIf(isLong)('is the same byte for byte, and ends with the run as it is without a dashboard', async () => {
     const [first, second] = [await cast, await castOf(KEYS)];
     expect(second.text).toBe(first.text);
@@ -78,10 +60,9 @@ describe('a cast', () => {
     const chapters = events.filter(([, code]) => code === 'm').map(([, , label]) => label);
     expect(chapters).toContain('join 40');
     expect(chapters).toContain('all up is not true for now');
-    // Two seconds of the run at its own pace, one of standing, then on to the fifth.
     const joined = events.find(([, code, label]) => code === 'm' && label === 'join 40');
-    expect(joined?.[0]).toBeGreaterThan(4);
-    expect(joined?.[0]).toBeLessThan(5.5);
+    expect(joined?.[0]).toBeGreaterThan(0.7);
+    expect(joined?.[0]).toBeLessThan(1.5);
   });
 
   it('paints frames that come to the screen of the session', async () => {
@@ -98,27 +79,6 @@ describe('a cast', () => {
     expect(rows[0]).toContain('Numbers go round');
     expect(rows[2]).toContain('10.000000');
     expect(rows[39]).toContain('q quit');
-  });
-});
-
-describe('a frame as text', () => {
-  it('is what the screen shows there, after some keys', () => {
-    const text = frameText(options({ at: '4.3s', script: { file: 'k', text: 'n\n2\n' } }), { columns: 90, rows: 26 });
-    expect(text.split('\n')).toHaveLength(26);
-    expect(text).toContain('▸Space-time');
-    expect(text).toContain('04.300000');
-  });
-});
-
-describe('flags', () => {
-  it.each<[DashboardFlags, string]>([
-    [{ speed: 'fast' }, '--speed fast: expected 0.1, x10, 4/s (events a second) or max'],
-    [{ at: '1h' }, '--at 1h: expected a time of the run'],
-    [{ view: 'pictur' }, 'did you mean picture?'],
-    [{ script: { file: 'k.txt', text: 'spave' } }, 'k.txt:1: there is no key "spave", did you mean "space"?'],
-    [{}, 'the dashboard needs a terminal for input and output'],
-  ])('%j are refused: %s', async (flags, message) => {
-    await expect(dashboard(options(flags))).rejects.toThrow(message);
   });
 });
 

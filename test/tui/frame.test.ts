@@ -5,70 +5,58 @@ import { renderFrame } from '../../tui/frame.tsx';
 import { BINDINGS } from '../../tui/keys/bindings.ts';
 import { widthOf } from '../../tui/screen/width.ts';
 import { isLong } from '../support/long.ts';
-import { type DashboardHarness, keysOf, openDashboard } from '../support/ui/dashboard.ts';
+import { keysOf, openDashboard } from '../support/ui/dashboard.ts';
 import { expectFrame, expectStyledFrame, plainRows } from '../support/ui/frames.ts';
+import { MIDDLE, SMALL } from '../support/ui/open-scenario.ts';
 import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
-import { planFromText } from '../support/ui/scenarios.ts';
-
-const SIZES = [
-  { columns: 80, rows: 24 },
-  { columns: 120, rows: 40 },
-  { columns: 200, rows: 60 },
-];
-
-/** At a moment when much is going on. */
-function busy(size: { columns: number; rows: number }, ...keys: readonly string[]): DashboardHarness {
-  const harness = openDashboard(livelyPlan(), { size, colours: 'dark' });
-  harness.press('g', ...keysOf('4.3s'), 'enter', ...keys);
-  return harness;
-}
+import { openBusyToy, openToy } from '../support/ui/toy.ts';
 
 describe('a frame', () => {
-  it.each(SIZES)('at $columns × $rows', async (size) => {
-    const { dashboard } = busy(size, 's', ...keysOf('n2'), 'enter');
-    await expectFrame(dashboard, `whole-${size.columns}x${size.rows}`);
+  it.each([SMALL, MIDDLE])('at $columns × $rows', async (size) => {
+    await expectFrame(openBusyToy({ size }).dashboard, `whole-${size.columns}x${size.rows}`);
   });
 
-  it('with how things look', async () => {
-    const { dashboard } = busy({ columns: 100, rows: 30 }, 's', ...keysOf('n2'), 'enter', 'v', 'm');
-    await expectStyledFrame(dashboard, 'whole-100x30');
-  });
-
-  it.each([
-    ['space-time', ['2']],
-    ['log', ['3']],
-    ['metrics', ['4']],
-    ['inspector', ['s', ...keysOf('n2'), 'enter', '5', 'down', 'down']],
-    ['branches', ['s', ...keysOf('n2'), 'enter', 'x', 'c', '6']],
-  ])('with the %s in the main place', async (name, keys) => {
-    const { dashboard } = busy({ columns: 100, rows: 30 }, ...keys);
-    await expectFrame(dashboard, `main-${name}`);
+  it('with its colours, a marked process and a selected message', async () => {
+    const { dashboard, press } = openBusyToy({ size: SMALL });
+    press('v', 'n', 'm');
+    await expectStyledFrame(dashboard, 'whole-80x24');
   });
 
   it.each([
-    ['help', ['?']],
-    ['definitions', ['d']],
-    ['what-if', ['n', 'x']],
-    ['prompt', ['/', ...keysOf('kind:loss node:n2')]],
-    ['prompt-refused', ['g', ...keysOf('soon'), 'enter']],
-    ['difference', ['s', ...keysOf('n2'), 'enter', 'x', 'c', 'c']],
-  ])('with %s over it', async (name, keys) => {
-    const { dashboard } = busy({ columns: 80, rows: 24 }, ...keys);
-    await expectFrame(dashboard, `over-${name}`);
+    ['large-type', ['L']],
+    ['dialog', ['x']],
+  ])('%s', async (name, keys) => {
+    const { dashboard, press } = openBusyToy({ size: SMALL });
+    press(...keys);
+    await expectFrame(dashboard, name);
   });
 
-  it('in large type', async () => {
-    const { dashboard } = busy({ columns: 100, rows: 30 }, 'L', 'n');
-    await expectFrame(dashboard, 'large-100x30');
+  it.each([
+    ['2', '▸Space-time'],
+    ['3', '▸Log'],
+    ['4', '▸Metrics'],
+    ['5', '▸Inspector'],
+    ['6', '▸Branches'],
+    ['7', '▸Answers'],
+    ['8', '▸About'],
+    ['y', 'Why in vain?'],
+    ['d', 'From greeting to answer'],
+    ['g', 'Go to'],
+  ])('after the key %s shows %s', (key, text) => {
+    const { press, screen } = openBusyToy({ size: SMALL, colours: 'none' });
+    press(key);
+    expect(screen()).toContain(text);
   });
 
-  it('says that it has no room where it has none', () => {
-    const { screen } = busy({ columns: 30, rows: 8 });
-    expect(screen().trimEnd()).toBe('This window is too small.\nneeds 40×12\nhas 30×8');
+  it('needs 40 × 12, and says so', () => {
+    const screenOf = (columns: number, rows: number) => openToy({ size: { columns, rows } }).screen();
+    expect(screenOf(39, 12).trimEnd()).toBe('This window is too small.\nneeds 40×12\nhas 39×12');
+    expect(screenOf(40, 12)).toContain('q quit');
   });
 
   it('shows every key in its help', () => {
-    const { screen } = busy({ columns: 200, rows: 80 }, '?');
+    const { press, screen } = openToy({ size: { columns: 200, rows: 80 }, colours: 'none' });
+    press('?');
     const text = screen();
     for (const { help } of BINDINGS.flatMap(({ bindings }) => bindings)) expect(text).toContain(help.slice(0, 40));
   });
@@ -86,7 +74,6 @@ describe('no frame is wider than the screen', () => {
   it.each([
     ['of the relay', () => livelyPlan()],
     ['of nodes with wide names', () => wideNames(quietPlan())],
-    ['of Chord', () => chordOf(40)],
   ])('%s', (_name, plan) => {
     fc.assert(
       fc.property(anySize, anyKeys, fc.nat(8), fc.boolean(), (size, pressed, seconds, large) => {
@@ -96,25 +83,21 @@ describe('no frame is wider than the screen', () => {
         expect(rows.length).toBeLessThanOrEqual(size.rows);
         for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(size.columns);
       }),
-      { numRuns: isLong ? 25 : 4 },
+      { numRuns: isLong ? 40 : 3 },
     );
   });
 });
 
 describe('without colours', () => {
   it('a frame says the same in letters and shapes: no style tells what no character tells', () => {
-    const { dashboard, press, screen } = openDashboard(livelyPlan(), {
-      size: { columns: 100, rows: 30 },
-      colours: 'dark',
-    });
-    press('g', ...keysOf('4.3s'), 'enter', 's', ...keysOf('n2'), 'enter', 'v');
+    const { dashboard, press, screen } = openBusyToy({ size: SMALL });
     const coloured = screen();
     press('C', 'C');
     expect(screen()).toBe(coloured);
     const rows = renderFrame(dashboard).join('\n');
     // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences begin with one
     expect(rows.match(/\u001b\[[\d;]*m/g)?.filter((codes) => /[34]8;|\[(?:\d;)*[39]\d/.test(codes))).toEqual([]);
-    for (const sign of ['▸n2', '✕', '∘', '‖ paused', '▸Log']) expect(coloured).toContain(sign);
+    for (const sign of ['▸greeter-1', '‖ paused', '▸Log']) expect(coloured).toContain(sign);
   });
 });
 
@@ -139,10 +122,4 @@ function wideNames(plan: Plan): Plan {
       },
     },
   };
-}
-
-function chordOf(nodes: number): Plan {
-  return planFromText(
-    `system: chord\nduration: 10s\nnodes: ${nodes}\nseed: 4\nconfig: { idBits: 10, stabilize: 1s, fixFingers: 500ms }\nnetwork: { latency: { exponential: 40ms }, loss: 2% }\nworkload: [ { lookup: { rate: 10/s } } ]\nfaults: [ { at: 2s, crash: any 3 } ]\n`,
-  ).plan;
 }

@@ -1,18 +1,18 @@
-/** A lesson of the course in the dashboard on a real terminal. `lessons.test.ts` has all of them without a terminal. */
+/** A lesson of the course in the dashboard on a real terminal.  */
 import { describe, expect, it } from 'vitest';
 import { choiceText, listChoices, presentQuestion } from '../../sim/lesson/question.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
-import { fileOf, lessonNamed } from '../support/sim/course.ts';
+import { fileOf, lessonNamed, REPAIRS } from '../support/sim/course.ts';
 import { hasTmux, TmuxTerminal } from '../support/ui/tmux.ts';
 
 if (!hasTmux) console.warn('SKIPPED: lessons on a real terminal. These tests need tmux: apt-get install tmux');
 
-const NAME = '03-two-neighbours-crash';
+const NAME = '02-a-peer-joins';
 const home = temporaryFolder();
 
 describe.skipIf(!hasTmux)('a lesson on a terminal of 80 × 24', () => {
   it('takes a wrong choice and a second try at each stop, then the exercise, and opens the next lesson', async () => {
-    const { stops } = lessonNamed(NAME);
+    const { stops, exercise, details } = lessonNamed(NAME);
     const sim = `XDG_STATE_HOME='${home}' '${process.execPath}' scripts/sim.mjs`;
     const command = `${sim} replay --lesson ${fileOf(NAME)} && ${sim} list | grep ✓`;
     const terminal = new TmuxTerminal({ columns: 80, rows: 24 }, command);
@@ -33,12 +33,13 @@ describe.skipIf(!hasTmux)('a lesson on a terminal of 80 × 24', () => {
       }
       await terminal.until(/▸Lesson the exercise/);
       await press('enter', 'Try 1');
-      await press('b', '[2]');
-      await press('enter', 'Try 2');
-      await press('enter', 'Try 3', 'Hint:');
-      await press('b', '2 [3]');
-      await press('enter', '✓ Solved.', 'Next: Ask all at once');
-      await press('enter', 'Three supernodes');
+      // The values of the setting come in turn.
+      const { values, given = values[0] } = exercise?.change[0] ?? { values: [] };
+      const [solution] = Object.values(REPAIRS[2].right[0]);
+      const presses = (values.indexOf(solution) - values.indexOf(given) + values.length) % values.length;
+      terminal.press(...Array<string>(presses).fill('a'));
+      await press('enter', '✓ Solved.', `Next: ${details.next?.title}`);
+      await press('enter', lessonNamed(details.next?.name ?? '').stops[0].title);
       terminal.press('q');
       expect(await terminal.left(0)).toContain(`${NAME} ✓`);
     } finally {

@@ -1,37 +1,19 @@
-import { PassThrough } from 'node:stream';
-import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import type { ControlsOptions } from '../../tui/controls.ts';
 import type { ScriptStep } from '../../tui/keys/script.ts';
-import { runOnTerminal, type Terminal } from '../../tui/terminal.tsx';
+import { runOnTerminal } from '../../tui/terminal.tsx';
 import { eventually } from '../support/eventually.ts';
 import { TestClock } from '../support/ui/clock.ts';
 import { diskWith } from '../support/ui/memory-disk.ts';
 import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
 import { quietPlan } from '../support/ui/plans.ts';
-
-function terminalOf(more: object = {}) {
-  const modes: boolean[] = [];
-  const stdin = Object.assign(new PassThrough(), {
-    isTTY: true,
-    setRawMode: (isRaw: boolean) => modes.push(isRaw),
-    ref() {},
-    unref() {},
-  });
-  const stdout = Object.assign(new PassThrough({ encoding: 'utf8' }), { isTTY: true, columns: 60, rows: 14, ...more });
-  let all = '';
-  stdout.on('data', (text) => {
-    all += text;
-  });
-  const terminal = { stdin, stdout, env: {} } as unknown as Terminal;
-  return { terminal, stdin, stdout, modes, output: () => all, text: () => stripVTControlCharacters(all) };
-}
+import { fakeTerminal } from './fake-terminal.ts';
 
 const RUN = { plan: quietPlan(), scenario: RELAY_SCENARIO, edits: { overrides: [], seed: undefined } };
 
 describe('on a terminal', () => {
   function begin(more: Partial<ControlsOptions> = {}, steps: readonly ScriptStep[] | null = null) {
-    const [screen, clock] = [terminalOf(), new TestClock()];
+    const [screen, clock] = [fakeTerminal(), new TestClock()];
     const options = {
       ...RUN,
       clock,
@@ -55,7 +37,7 @@ describe('on a terminal', () => {
     return { ...screen, clock, over, type };
   }
 
-  it('keys are noted with their times, and a long talk is a short wait', async () => {
+  it('keys are noted with their times, and a long pause is a short wait', async () => {
     const { clock, over, type, stdin, modes } = begin();
     clock.pass(60_000);
     await type('3', 'Log');
@@ -108,10 +90,10 @@ describe('on a terminal', () => {
     const clock = new TestClock();
     const { over, stdin } = begin({ recordings: disk, clock });
     clock.now = () => {
-      throw new Error('a defect');
+      throw new Error('a bug');
     };
     stdin.write('3');
-    await expect(over).rejects.toThrow('a defect');
+    await expect(over).rejects.toThrow('a bug');
     expect(disk.files.get('a.recording')).toContain('unfinished');
   });
 });

@@ -16,21 +16,21 @@ export function plainRows(dashboard: Controls): readonly string[] {
   return renderFrame(dashboard).map((row) => stripVTControlCharacters(row).trimEnd());
 }
 
-/** The frame must be what its file says. `npx vitest run test/tui -u` writes the file; read the difference. */
+/** Fingerprints and event numbers are not what a frame is about. Their masks are as wide as they are. */
+const mask = (text: string) => text.replace(/\b[0-9a-f]{16}\b|#[\d,]+/g, (found) => '#'.repeat(found.length));
+
+/** The frame must be what its file says. `npm test -- test/tui -u` writes the file; read the difference. */
 export async function expectFrame(shown: Controls | Surface, name: string): Promise<void> {
   const text = 'plain' in shown ? shown.plain() : screenText(shown);
-  await expect(`${text}\n`).toMatchFileSnapshot(`./testdata/${name}.txt`);
+  await expect(`${mask(text)}\n`).toMatchFileSnapshot(`./testdata/${name}.txt`);
 }
 
 /** The same with styles: `⟨bad bold⟩✕⟨⟩`. The dashboard must have the dark colours. */
 export async function expectStyledFrame(shown: Controls | Surface, name: string): Promise<void> {
   const rows = 'styledRows' in shown ? shown.styledRows(getTheme('dark')) : renderFrame(shown);
   const text = rows.map(withWords).join('\n');
-  await expect(`${text}\n`).toMatchFileSnapshot(`./testdata/${name}.styled.txt`);
+  await expect(`${mask(text)}\n`).toMatchFileSnapshot(`./testdata/${name}.styled.txt`);
 }
-
-/** The rows with their styles, as in those files. */
-export const styledRows = (dashboard: Controls): readonly string[] => renderFrame(dashboard).map(withWords);
 
 const colourOf = (tone: Tone) =>
   getTheme('dark')

@@ -19,3 +19,35 @@ export function shipped(name: string): LoadedScenario {
   const file = `scenarios/${name}.yaml`;
   return planFromText(readFileSync(file, 'utf8'), file);
 }
+
+const SMALL_RUN = 'duration: 20s\nnetwork: { latency: 40ms }\n';
+
+/**
+ * For the one frame that each shipped system has on each UI: a small run without faults, which has
+ * answered some requests at 5 s.
+ */
+export const SHOWCASES: Readonly<Record<string, string>> = {
+  chord: `system: chord
+config: { idBits: 6, ids: [2, 10, 18, 26, 34, 42, 50, 58], successors: 2, stabilize: 5s, fixFingers: 5s }
+script: [ { at: 4s, lookup: { node: '2', key: 45 } } ]
+${SMALL_RUN}`,
+  supernode: `system: supernode
+nodes: 6
+config: { supernodes: 2, catalogue: 12, filesPerNode: 2 }
+workload: [ { find: { rate: 1/s, from: 2s } } ]
+${SMALL_RUN}`,
+  superpeer: `system: superpeer
+nodes: 6
+config: { superpeers: 2, catalogue: 12, numFiles: 2 }
+workload: [ { search: { rate: 1/s, from: 2s } } ]
+${SMALL_RUN}`,
+  news: `system: news
+config: { users: 3, commissions: 2, replicas: 2, areas: 2 }
+workload: [ { publish: { rate: 1/s } } ]
+${SMALL_RUN}`,
+  gossip: `system: gossip
+nodes: 4
+config: { t1: 10s, t2: 1s, t3: 1s }
+workload: [ { whoHas: { rate: 1/s, from: 2s } } ]
+${SMALL_RUN}`,
+};

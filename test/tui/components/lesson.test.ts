@@ -1,76 +1,61 @@
-/** A lesson of the course in the terminal: guesses, reasons, the exercise, and the way to the next lesson. */
-import { readFileSync } from 'node:fs';
+/** The panel of a lesson: guesses, reasons, the exercise, and the way to the next lesson. */
 import { expect, test } from 'vitest';
 import type { LessonProgress } from '../../../session/lesson/progress.ts';
-import { readRecording } from '../../../sim/recording/read.ts';
+import type { LessonDetails } from '../../../sim/lesson/course.ts';
 import { Lesson } from '../../../tui/components/lesson.tsx';
 import type { Ui } from '../../../tui/model/ui.ts';
-import { openDashboard } from '../../support/ui/dashboard.ts';
-import { teaching } from '../../support/ui/memory-disk.ts';
-import { planFromText } from '../../support/ui/scenarios.ts';
+import { at } from '../../support/ui/open-scenario.ts';
+import { COURSE_DETAILS, openLesson, toyLesson } from '../../support/ui/toy.ts';
 import { gallery, renderPart, sweep, unstyled } from '../render-part.ts';
 
-function attend(name: string) {
-  const recording = readRecording(readFileSync(`scenarios/lessons/${name}.recording`), name);
-  const { plan, scenario } = planFromText(recording.scenario.text, recording.scenario.file);
-  const harness = openDashboard(plan, { scenario, recordings: teaching(recording, scenario) });
-  const { dashboard, session, clock } = harness;
-  session.driver.redraw();
-  clock.pass(500);
-  const panel = (rows = 16, own: Partial<Ui> = {}) =>
-    renderPart(
-      Lesson,
-      { ui: { ...dashboard.ui, ...own }, view: session.getSnapshot().view, size: { columns: 64, rows } },
-      64,
-    );
-  return { ...harness, panel };
+function attend(details: LessonDetails) {
+  const harness = openLesson(toyLesson(details));
+  const { dashboard, session } = harness;
+  const panel = (rows = 14, own: Partial<Ui> = {}) => {
+    const props = { ui: { ...dashboard.ui, ...own }, view: session.getSnapshot().view, size: { columns: 56, rows } };
+    return renderPart(Lesson, props, 56).replace(/\n{3,}/g, '\n\n');
+  };
+  return { ...harness, panel, progress: () => dashboard.ui.lesson as LessonProgress };
 }
 
 test('from the first guess to the next lesson', async () => {
-  const { dashboard, press, clock, panel, quits } = attend('03-two-neighbours-crash');
+  const { press, clock, panel, progress, quits } = attend(COURSE_DETAILS);
   const after = (...keys: string[]) => {
     press(...keys);
+    clock.pass(100);
     return panel();
   };
-  const tried = () => {
+  const afterTry = () => {
     press('enter');
-    clock.passUntil(() => dashboard.ui.lesson?.trying === null);
+    clock.passUntil(() => progress().trying === null);
     return panel();
   };
-  const { stops } = (dashboard.ui.lesson as LessonProgress).lesson;
   const cases = {
     asks: panel(),
-    'without the focus': panel(16, { focus: 'log' }).split('\n').at(-1) ?? '',
-    ...sweep('low, rows', 7, 10, (rows) => unstyled(panel(rows))),
-    'no such letter': after('f'),
-    'first guess': after('a'),
-    'second guess': after('B'),
+    'without the focus': panel(14, { focus: 'log' }).split('\n').at(-1) ?? '',
+    ...sweep('low, rows', 7, 9, (rows) => unstyled(panel(rows))),
+    'first guess': after('b'),
+    'second guess': after('A'),
     'on the way': after('enter'),
-    'last stop': after(String(stops.length), 'a', 'b'),
+    elsewhere: after('2', ...at('8s')),
+    'last stop': after('3', 'a', 'b'),
     exercise: after('enter'),
-    running: panel(16, { lesson: { ...(dashboard.ui.lesson as LessonProgress), trying: 2 } }),
-    missed: tried(),
-    changed: after('b', 'b'),
-    solved: tried(),
+    running: panel(14, { lesson: { ...progress(), trying: 1 } }),
+    missed: afterTry(),
+    changed: after('a'),
+    solved: afterTry(),
   };
-  await expect(gallery(cases)).toMatchFileSnapshot('testdata/course.txt');
+  await expect(gallery(cases)).toMatchFileSnapshot('testdata/lesson.txt');
   expect(quits()).toBe(0);
   press('enter');
   expect(quits()).toBe(1);
 });
 
-test('the end of a lesson without an exercise', async () => {
-  const { dashboard, panel } = attend('chord-adjacent-crash');
-  const lesson = dashboard.ui.lesson as LessonProgress;
+test('the end of a lesson without an exercise says whether the recording was checked', () => {
+  const { panel, progress } = attend({});
   const ended = (agreed: number | null) =>
-    panel(9, { lesson: { ...lesson, agreed, state: { ...lesson.state, isOver: true } } });
-  await expect(gallery({ plain: ended(null), checked: ended(4) })).toMatchFileSnapshot('testdata/end.txt');
-});
-
-test('another stop begins at the top of its note', () => {
-  const { dashboard, press } = attend('chord-adjacent-crash');
-  press('down', 'down');
-  expect(dashboard.ui.scroll.lesson).toBe(2);
-  press('2');
-  expect(dashboard.ui.scroll.lesson).toBe(0);
+    panel(9, { lesson: { ...progress(), agreed, state: { ...progress().state, isOver: true } } });
+  expect(ended(null)).toContain('The end of the lesson.');
+  expect(ended(null)).not.toContain('fingerprints');
+  expect(ended(4)).toContain('All 4 fingerprints');
 });

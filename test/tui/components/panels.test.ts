@@ -1,4 +1,5 @@
 /** Each part of the screen in its rare states, and on both sides of the sizes at which it changes. */
+
 import { expect, test } from 'vitest';
 import type { Activity } from '../../../session/state.ts';
 import type { Difference } from '../../../session/view/compare.ts';
@@ -11,12 +12,10 @@ import { Definitions, Help } from '../../../tui/components/help.tsx';
 import { PANELS } from '../../../tui/components/panels.ts';
 import { promptFor } from '../../../tui/model/prompt.ts';
 import type { Ui } from '../../../tui/model/ui.ts';
-import { at, BUSY, finishExplaining, openScenario } from '../../support/ui/open-scenario.ts';
+import { openBusyToy } from '../../support/ui/toy.ts';
 import { gallery, renderPart, sweep, unstyled } from '../render-part.ts';
 
-const run = openScenario('chord-come-and-go');
-run.press(...at('103.645s'));
-run.select('178');
+const run = openBusyToy();
 const [{ ui, state }, view] = [run.dashboard.getSnapshot(), run.view()];
 
 function panel(
@@ -34,7 +33,7 @@ function panel(
 }
 
 const pin = (name: string, cases: Record<string, string>) =>
-  expect(gallery(cases)).toMatchFileSnapshot(`testdata/${name}.txt`);
+  expect(gallery(cases).replace(/\b[0-9a-f]{16}\b/g, '#'.repeat(16))).toMatchFileSnapshot(`testdata/${name}.txt`);
 
 const header = (columns: number, rows: number, activity: Partial<Activity> = {}, now: Partial<ViewModel> = {}) =>
   renderPart(Header, { ui, view: { ...view, ...now }, activity: { ...state, ...activity }, columns, rows }, columns);
@@ -47,6 +46,7 @@ test('the header says what the session does, and keeps its badges whole', async 
     lagging: header(80, 0, { lagging: true }),
     differs: header(70, 0, { differs: true, recording: 'failing' }, long),
     recorded: header(70, 0, { recording: 'kept' }, { finished: true, nowUs: view.about.durationUs }),
+    'no title': header(70, 0, {}, { about: { ...view.about, title: view.about.file } }).split('\n')[0],
     'no sentence of the system': header(70, 0, {}, { scene: { ...view.scene, now: [] }, sentence: 'The last event.' }),
     ...sweep('no room for the track', 40, 43, (columns) => header(columns, 0).split('\n')[2]),
   });
@@ -93,16 +93,16 @@ test('what a scenario is about is cut only beside the picture', async () => {
 });
 
 test('answers: without an outcome, wrong, followed, and with the cursor far down', async () => {
-  const [first, second, third] = view.answers;
+  const [first, second, , third] = view.answers;
   const answers = [
     { ...first, outcome: null, endUs: null, judgement: { verdict: 'aborted' } },
     { ...second, judgement: { verdict: 'wrong', why: 'another peer has it' } },
     third,
   ];
-  const focused = (cursor: number) => panel('answers', 56, 5, { focus: 'answers', scroll: { answers: cursor } });
+  const focused = (cursor: number) => panel('answers', 56, 4, { focus: 'answers', scroll: { answers: cursor } });
   await pin('answers', {
     kinds: panel('answers', 60, 6, {}, { answers, followed: third }),
-    ...sweep('cursor', 0, 3, focused),
+    ...sweep('cursor', 1, 2, focused),
     'past the end': panel('answers', 60, 6, { focus: 'answers', scroll: { answers: 9 } }, { answers }),
   });
 });
@@ -116,22 +116,19 @@ test('the log drops its columns in a narrow panel, and scrolls to its first line
   });
 });
 
-test('metrics of a run with crashes, from narrow to wide', async () => {
-  const busy = openScenario(`${BUSY.chord(8)}measure: { from: 2s }\n`);
-  busy.press(...at('30s'));
-  const now = busy.view();
-  const gauges = now.gauges.slice(0, 1).flatMap((gauge) => [gauge, { ...gauge, values: [] }]);
+test('metrics from narrow to wide', async () => {
+  const gauges = view.gauges.slice(0, 1).flatMap((gauge) => [gauge, { ...gauge, values: [] }]);
+  const warmedUp = { about: { ...view.about, measuredFromUs: 2e6 }, counts: { ...view.counts, lost: 3 } };
   await pin('metrics', {
-    wide: panel('metrics', 90, 24, {}, now),
-    ...Object.fromEntries(
-      [28, 29, 32, 50].map((columns) => [columns, panel('metrics', columns, 14, {}, { ...now, gauges })]),
-    ),
-    definitions: renderPart(Definitions, { ui, view: now, size: { columns: 70, rows: 80 }, scroll: 0 }, 70),
+    wide: panel('metrics', 90, 24, {}, warmedUp),
+    ...Object.fromEntries([28, 50].map((columns) => [columns, panel('metrics', columns, 14, {}, { gauges })])),
+    definitions: unstyled(renderPart(Definitions, { ui, view, size: { columns: 70, rows: 50 }, scroll: 0 }, 70)),
   });
 });
 
 test('the diagram: its least size, its words, and a selected message', async () => {
   const [{ sequence }] = view.flights;
+  const untilAnswer = view.entries.filter(({ timeUs }) => timeUs >= 5e6 && timeUs < 7.5e6);
   const names = {
     texts: Object.create(view.texts, { name: { value: (address: number) => `a-long-name-of-peer-${address}` } }),
   };
@@ -143,10 +140,10 @@ test('the diagram: its least size, its words, and a selected message', async () 
         [20, 4],
         [59, 6],
         [60, 6],
-        [180, 5],
       ].map(([columns, rows]) => [`${columns}x${rows}`, panel('space-time', columns, rows)]),
     ),
     message: panel('space-time', 70, 9, { message: sequence, marked: [view.flights[0].to, view.flights[0].from] }),
+    'arrows and a failure': panel('space-time', 70, 12, {}, { entries: untilAnswer, flights: [] }),
     'long names': panel('space-time', 50, 7, {}, names),
     empty: panel('space-time', 40, 5, { selected: null }, { entries: [] }),
   });
@@ -164,7 +161,7 @@ test('the inspector opens a part, and keeps its cursor in view', async () => {
     },
     timers: [
       { ...view.inspected.timers[0], text: 'a timer with a name that is much too long' },
-      ...view.inspected.timers.slice(1),
+      ...view.inspected.timers,
     ],
   };
   const own = { focus: 'inspector', toggled: ['a', 'a.b'] };
@@ -187,26 +184,19 @@ test('branches have no cursor without the focus', async () => {
 });
 
 test('an explanation gives way to its text in a low panel', async () => {
-  const wrong = openScenario('supernode-lost-query');
-  wrong.press('!', 'y');
-  finishExplaining(wrong);
-  const found = wrong.dashboard.ui.explanation as ExplanationView;
-  const sentences = found.sentences
-    .slice(0, 2)
-    .map(({ text }, index) => ({ ...found.sentences[0], text: `${index}. ${text.slice(0, 9)}` }));
+  const steps = view.entries
+    .filter(({ kind, timeUs }) => ['operation', 'request', 'reply'].includes(kind) && timeUs < 2e6)
+    .map((entry) => ({ entry, text: '' }));
+  const found = { question: 'Why?', steps, processes: [0, 1], isFinal: true };
+  const sentences = ['The reason.', 'A remark.'].map((text) => ({ text, processes: [] }));
+  const cause = { text: 'A cause that is long enough to need a second line in this panel.', without: {} };
   const why = (rows: number, changes: Partial<ExplanationView>) =>
-    panel(
-      'why',
-      50,
-      rows,
-      { selected: null, explanation: { ...found, question: 'Why?', sentences, ...changes } },
-      wrong.view(),
-    );
+    panel('why', 50, rows, { selected: null, explanation: { ...found, sentences, ...changes } });
   await pin('why', {
-    ...sweep('rows', 2, 10, (rows) => why(rows, {})),
-    'two steps': why(20, { steps: found.steps.slice(-2) }),
+    ...sweep('rows', 2, 10, (rows) => unstyled(why(rows, {}))),
+    'two steps': why(20, { steps: steps.slice(-2) }),
     unfinished: why(4, { isFinal: false }),
-    'with a cause': why(20, { sentences: found.sentences, steps: [] }),
+    'with a cause': why(20, { sentences: [...sentences, cause] as never, steps: [] }),
     none: panel('why', 20, 2),
     'no lesson': panel('lesson', 20, 2),
   });
@@ -239,12 +229,14 @@ test('dialogs are as large as their text, within the screen', async () => {
       { ui, view, size: { columns, rows: 9 }, prompt: { ...prompt, ...changes } },
       Math.max(24, columns),
     );
-  await pin('dialogs', {
+  await pin('comparison', {
     comparison: compared({}),
-    'short names': compared({ lines: ['a', 'b'] }),
+    'short names': unstyled(compared({ lines: ['a', 'b'] })),
     same: compared({ first: null, numbers: [], same: 'They are the same.' }),
     low: compared({}, { columns: 30, rows: 5 }),
-    ...Object.fromEntries([32, 60, 120].map((columns) => [`message ${columns}`, message(columns)])),
+  });
+  await pin('dialogs', {
+    ...Object.fromEntries([32, 120].map((columns) => [`message ${columns}`, message(columns)])),
     'a long title': renderPart(Message, { title: 'A title that is longer than the text', lines: ['x'], size }, 70),
     'long text': asked(22, {}),
     'cursor in it': asked(30, { cursor: 3, error: 'no '.repeat(40) }),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BINDINGS, findAction, keyLabel, LESSON_BINDINGS } from '../../../tui/keys/bindings.ts';
+import { BINDINGS, findAction, keyLabel } from '../../../tui/keys/bindings.ts';
 
 const bindings = BINDINGS.flatMap((group) => group.bindings);
 
@@ -31,15 +31,5 @@ describe('the table of keys', () => {
 
   it('shows a key by its sign', () => {
     expect([keyLabel('event back'), keyLabel('enter'), keyLabel('what if')]).toEqual(['←', '⏎', 'x']);
-  });
-});
-
-describe('a key', () => {
-  it('has a word for the footer', async () => {
-    const rows = [...BINDINGS, LESSON_BINDINGS].flatMap(({ title, bindings }) => [
-      title,
-      ...bindings.map(({ keys, short }) => `  ${keys.join(' ')}: ${short}`),
-    ]);
-    await expect(`${rows.join('\n')}\n`).toMatchFileSnapshot('testdata/keys.txt');
   });
 });

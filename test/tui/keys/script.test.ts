@@ -30,9 +30,7 @@ describe('the file of --keys', () => {
       ],
     });
   });
-});
 
-describe('a key', () => {
   it.each([
     ['type', 'k:1: there is no key "type", did you mean "type …"?'],
     ['wait500ms', 'k:1: there is no key "wait500ms", did you mean "wait 500ms"?'],

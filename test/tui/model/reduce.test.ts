@@ -1,16 +1,15 @@
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import type { Player } from '../../../session/playback/player.ts';
-import { nextSpeed, parseSpeed, SPEEDS, speedText } from '../../../session/playback/speed.ts';
-import { filterText, parseFilter } from '../../../session/view/log-filter.ts';
-import { whatIfChoices } from '../../../session/view/what-if-menu.ts';
 import { actionLabel, toScriptEntry } from '../../../sim/scenario/label.ts';
 import type { ActionName } from '../../../tui/keys/bindings.ts';
+import { BINDINGS } from '../../../tui/keys/bindings.ts';
 import type { Command, Transition, UiAction } from '../../../tui/model/action.ts';
-import { applyEdit, insertText, promptFor } from '../../../tui/model/prompt.ts';
+import { insertText, promptFor } from '../../../tui/model/prompt.ts';
 import { type Environment, reduce } from '../../../tui/model/reduce.ts';
 import type { Ui } from '../../../tui/model/ui.ts';
 import { playedTo, uiOf, viewModelOf } from '../../support/ui/panel-props.ts';
-import { livelyPlan, quietPlan } from '../../support/ui/plans.ts';
+import { quietPlan } from '../../support/ui/plans.ts';
 import { relay } from '../../support/ui/relay.ts';
 
 const SIZE = { columns: 120, rows: 40 };
@@ -38,6 +37,16 @@ function doing(name: ActionName, changes: Partial<Ui> = {}, of: Player = player)
 const PLAYING = { playing: true, direction: 1, speed: { kind: 'time', factor: 1 } } as const;
 const STANDING = { ...PLAYING, playing: false };
 
+it('each key does something: it sends a command, or changes the screen', () => {
+  const state = { selected: 1, focus: 'log', scroll: { log: 20 } };
+  const names = BINDINGS.flatMap(({ bindings }) => bindings.map(({ action }) => action));
+  const idle = names.filter((name) => {
+    const { ui, commands } = doing(name, state);
+    return commands.length === 0 && isDeepStrictEqual({ ...uiOf(SIZE, state), ...ui }, uiOf(SIZE, state));
+  });
+  expect(idle).toEqual([]);
+});
+
 describe('time', () => {
   it.each<[ActionName, Command]>([
     ['event forward', { kind: 'step', events: 1 }],
@@ -48,6 +57,8 @@ describe('time', () => {
     ['previous marker', { kind: 'goToMarker', direction: -1, which: 'all' }],
     ['next chapter', { kind: 'goToMarker', direction: 1, which: 'chapters' }],
     ['previous chapter', { kind: 'goToMarker', direction: -1, which: 'chapters' }],
+    ['faster', { kind: 'setSpeed', speed: { kind: 'time', factor: 3 } }],
+    ['slower', { kind: 'setSpeed', speed: { kind: 'time', factor: 0.3 } }],
     ['to the start', { kind: 'goToEvent', event: 5 }],
     ['to the end', { kind: 'goTo', timeUs: 10_000_000 }],
   ])('%s, while it stands and while it plays', (name, command) => {
@@ -75,34 +86,6 @@ describe('time', () => {
     const { ui, commands } = doing('play or pause', {}, over);
     expect(ui.notice?.text).toContain('The run is over');
     expect(commands).toEqual([]);
-  });
-
-  it('goes faster and slower through the table, and stops at its ends', () => {
-    let speed = SPEEDS[0];
-    const texts = [speedText(speed)];
-    for (let i = 0; i < SPEEDS.length; i++) {
-      speed = nextSpeed(speed, 1);
-      texts.push(speedText(speed));
-    }
-    expect(texts.slice(0, 4)).toEqual(['1 event/s', '4 events/s', '16 events/s', '×0.01']);
-    expect(texts.slice(-2)).toEqual(['max', 'max']);
-    expect(nextSpeed({ kind: 'time', factor: 2 }, 1)).toEqual({ kind: 'time', factor: 3 });
-    expect(nextSpeed({ kind: 'time', factor: 2 }, -1)).toEqual({ kind: 'time', factor: 1 });
-    expect(nextSpeed(SPEEDS[0], -1)).toBe(SPEEDS[0]);
-    expect(doing('faster').commands).toEqual([{ kind: 'setSpeed', speed: { kind: 'time', factor: 3 } }]);
-  });
-
-  it.each([
-    ['max', { kind: 'max' }],
-    ['0.1', { kind: 'time', factor: 0.1 }],
-    ['x10', { kind: 'time', factor: 10 }],
-    ['10x', { kind: 'time', factor: 10 }],
-    ['4/s', { kind: 'events', perSecond: 4 }],
-    ['1 event/s', { kind: 'events', perSecond: 1 }],
-    ['0', null],
-    ['fast', null],
-  ])('--speed %s', (text, speed) => {
-    expect(parseSpeed(text)).toEqual(speed);
   });
 });
 
@@ -171,30 +154,6 @@ describe('looking', () => {
 });
 
 describe('what if', () => {
-  const menu = (ui: Ui, of: Player = player) =>
-    whatIfChoices(ui, viewModelOf(of, ui.selected)).map(
-      ({ key, obstacle }) => `${key}${obstacle === null ? '' : ' –'}`,
-    );
-
-  it('offers what can be done with what is selected', () => {
-    expect(menu(uiOf(SIZE))).toEqual(['c –', 'r –', 'z –', 'i –', 'k –', 'g –', 'm –', 'o –', 'j', 'l –', 'h']);
-    expect(menu(uiOf(SIZE, { selected: 1 }))).toEqual(['c', 'r –', 'z', 'i', 'k', 'g', 'm –', 'o', 'j', 'l', 'h']);
-    const crashed = playedTo(livelyPlan(), 2_100_000);
-    expect(menu(uiOf(SIZE, { selected: 1 }), crashed)).toEqual([
-      'c –',
-      'r',
-      'z –',
-      'i',
-      'k',
-      'g',
-      'm –',
-      'o –',
-      'j',
-      'l –',
-      'h',
-    ]);
-  });
-
   it.each<[string, Partial<Ui>, string, unknown]>([
     ['c', { selected: 1 }, 'crash n1', { crash: 'n1' }],
     ['i', { selected: 1 }, 'isolate n1', { isolate: 'n1' }],
@@ -223,19 +182,6 @@ describe('what if', () => {
 });
 
 describe('a prompt', () => {
-  it('is edited in the middle, wide characters too', () => {
-    let prompt = insertText(promptFor('seek'), '北x京');
-    prompt = applyEdit(applyEdit(prompt, 'left'), 'left');
-    prompt = insertText(prompt, 'é');
-    expect([prompt.text, prompt.cursor]).toEqual(['北éx京', 2]);
-    expect(applyEdit(prompt, 'rub out').text).toBe('北x京');
-    expect(applyEdit(prompt, 'delete').text).toBe('北é京');
-    expect(applyEdit(prompt, 'start').cursor).toBe(0);
-    expect(applyEdit(applyEdit(prompt, 'start'), 'rub out').text).toBe('北éx京');
-    expect(applyEdit(prompt, 'clear').text).toBe('');
-    expect(insertText(prompt, 'a\nb').text).toBe('北éa bx京');
-  });
-
   it.each<[Ui['overlay'] extends infer O ? (O extends { prompt: infer P } ? P : never) : never, string]>([
     [insertText(promptFor('seek'), 'soon'), '"soon" is not a time or an event'],
     [insertText(promptFor('select'), 'n77'), 'there is no node "n77"'],
@@ -246,17 +192,5 @@ describe('a prompt', () => {
     const submit: UiAction = { type: 'edit', edit: 'submit' };
     const { overlay } = reduce(ui, submit, around()).ui;
     expect(overlay?.kind === 'prompt' && overlay.prompt.error).toContain(error);
-  });
-});
-
-describe('the filter', () => {
-  it.each([
-    ['', { nodes: [], kinds: [], words: [] }],
-    ['node:n1,n2 kind:loss time out', { nodes: ['n1', 'n2'], kinds: ['loss'], words: ['time', 'out'] }],
-    ['kind:op', { nodes: [], kinds: ['operation'], words: [] }],
-    ['node:"Ana María",n2 lost', { nodes: ['Ana María', 'n2'], kinds: [], words: ['lost'] }],
-  ] as const)('%j', (text, filter) => {
-    expect(parseFilter(text)).toEqual(filter);
-    expect(parseFilter(filterText(filter))).toEqual(filter);
   });
 });

@@ -28,12 +28,10 @@ describe('dots', () => {
     canvas.drawOn(surface);
     expect(surface.styleAt(0, 0)).toBe(style('bad'));
   });
-});
 
-describe('a surface', () => {
   const surface = () => new Surface({ columns: 4, rows: 2 });
 
-  it('takes the later of two dots with the same rank, and none beyond the edge', () => {
+  it('of the same rank take the later look, and none is drawn beyond the edge', () => {
     const [canvas, cells] = [new Canvas(2, 2), surface()];
     canvas.dot(0, 0, BAD);
     canvas.dot(1, 3, ACCENT);

@@ -75,9 +75,7 @@ describe('a surface', () => {
     // Without colours these two are the same.
     expect(surface.styledRows(getTheme('none'))[0]).toBe('abcd');
   });
-});
 
-describe('a surface', () => {
   const surface = () => new Surface({ columns: 4, rows: 2 });
 
   it('has nothing outside', () => {

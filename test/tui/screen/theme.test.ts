@@ -13,9 +13,7 @@ describe('a theme', () => {
   it('has nothing faint in large type', () => {
     expect(getTheme('dark', true).change(null, style('muted'))).toBe('\u001b[1m');
   });
-});
 
-describe('a theme', () => {
   it('ends styles in the order opposite to their start', () => {
     expect(
       getTheme('16').paint([

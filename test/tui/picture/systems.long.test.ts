@@ -1,0 +1,98 @@
+/** What a reader must see in the pictures of the shipped systems. No frame is pinned here. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { widthOf } from '../../../tui/screen/width.ts';
+import { at, openScenario } from '../../support/ui/open-scenario.ts';
+
+it.each([
+  ['chord-adjacent-crash', at('30s'), null, /one ring/],
+  ['chord-adjacent-crash', at('60.2s'), null, /wrong successor/],
+  ['chord-come-and-go', at('103.645s'), '178', /Finger \+16/],
+  ['supernode-search', [...at('10s'), ')'], null, /20 who has .*waits for answers/s],
+  ['supernode-crossed-answers', ['!'], 'node-3', /21 has file-26.txt/],
+  ['supernode-dead-location', ['!'], 'supernode-1', /dead, but in the index/],
+  ['supernode-forgotten', at('65s'), null, /not registered/],
+  ['originals/superpeer', at('6.3s'), 'ana', /Its superpeer +superpeer-2/],
+  ['originals/superpeer', at('9s'), 'superpeer-2', /foto.jpg +ana/],
+  ['superpeer-crash', at('61.5s'), null, /shut down/],
+  ['originals/news', at('5.5s'), null, /ana → agent/],
+  ['originals/news', at('20.5s'), null, /commission1/],
+  ['news-double-publish', ['!'], null, /✗ published twice: news/],
+  ['news-two-agents', ['!'], null, /outdated/],
+  ['news-orphaned', ['!'], null, /✗/],
+  ['gossip-spread', at('8s'), null, /↓ who knows · → whose folder/],
+  ['originals/gossip', at('1m10s'), null, /Who knows/],
+  ['gossip-zombie', at('10m30s'), 'n1', /should be forgotten/],
+  ['gossip-push-sum', at('3s'), null, /mean 7.5/],
+  ['docs/examples/kademlia/partition.yaml', at('20s'), 'peer-1', /in a bucket/],
+  ['docs/examples/lock/lock.yaml', ['!'], null, /peer-2/],
+])('%s after %j, with %s selected, shows %s', (scenario, keys, selected, seen) => {
+  const run = openScenario(scenario);
+  run.press(...keys);
+  if (selected !== null) run.select(selected);
+  expect(run.picture().plain()).toMatch(seen);
+});
+
+const network = 'seed: 4\nduration: 2m\nnetwork: { latency: { uniform: [20ms, 60ms] }, loss: 1% }\n';
+const crashes = 'faults: [ { rate: 60/min, crash: { nodes: any, restart: after 2s } } ]\n';
+const servers = (nodes: number) => Math.min(8, Math.ceil(nodes / 10));
+
+/** A busy run of each system, with about this number of processes. */
+const BUSY: Readonly<Record<string, (nodes: number) => string>> = {
+  chord: (nodes) =>
+    `system: chord\nnodes: ${nodes}\nconfig: { idBits: 12, stabilize: 1s, files: { perPeer: 1 } }\nworkload: [ { lookup: { rate: 5/s } } ]\n${network}${crashes}`,
+  supernode: (nodes) =>
+    `system: supernode\nnodes: ${nodes}\nconfig: { supernodes: ${servers(nodes)}, catalogue: 60 }\nworkload: [ { find: { rate: 5/s } } ]\n${network}${crashes}`,
+  superpeer: (nodes) =>
+    `system: superpeer\nnodes: ${nodes}\nconfig: { superpeers: ${servers(nodes)}, catalogue: 60 }\nworkload: [ { search: { rate: 5/s } } ]\n${network}${crashes}`,
+  news: (nodes) =>
+    `system: news\nconfig: { users: ${nodes}, commissions: ${servers(nodes)}, standby: true }\nworkload: [ { publish: { rate: 5/s } }, { read: { rate: 5/s } } ]\n${network}${crashes}`,
+  gossip: (nodes) =>
+    `system: gossip\nnodes: ${nodes}\nconfig: { t1: 10s, t2: 500ms, t3: 500ms, suspicion: 3s }\n${network}${crashes}`,
+};
+
+describe.each(Object.keys(BUSY))('%s', (system) => {
+  it('fills any size at any moment, and names the selected process', () => {
+    const all = [3, 30, 130].map((nodes) => openScenario(BUSY[system](nodes)));
+    const sizes = fc.record({ columns: fc.integer({ min: 1, max: 200 }), rows: fc.integer({ min: 1, max: 60 }) });
+    fc.assert(
+      fc.property(fc.constantFrom(0, 1, 2), fc.nat(400), sizes, fc.nat(2), (which, steps, size, peer) => {
+        const { session, picture, view } = all[which];
+        session.player.forward(Infinity, steps);
+        session.act({ kind: 'select', peer });
+        const frame = picture(size);
+        expect([frame.columns, frame.rows]).toEqual([size.columns, size.rows]);
+        for (let y = 0; y < size.rows; y++) expect(widthOf(frame.plainRow(y))).toBe(size.columns);
+        if (size.columns >= 40 && size.rows >= 12) expect(frame.plain()).toContain(`▸${view().peers[peer].name}`);
+      }),
+      { numRuns: 40 },
+    );
+  });
+});
+
+describe('a picture', () => {
+  const ring = (more: string) => `system: chord\nduration: 1m\nnodes: 8\nnetwork: { latency: 40ms }\n${more}`;
+
+  it('shows who joins, and once more in the legend', () => {
+    const run = openScenario(ring('faults: [ { at: 5s, join: 2 } ]'));
+    run.press(...at('5s'));
+    expect(run.picture().plain().match(/◌/g)).toHaveLength(3);
+  });
+
+  it('has an open dot where news is on its way to a peer that lacks it', () => {
+    const run = openScenario('gossip-spread');
+    const isComing = () => run.view().scene.marks.some(({ cells }) => cells?.some(({ kind }) => kind === 'coming'));
+    run.stepUntil(isComing);
+    expect(run.view().flights.length).toBeGreaterThan(0);
+    expect(run.picture().plain()).toMatch(/n\d+ +●.*○.*○ on its way/s);
+  });
+
+  it('goes through the peers of a ring by identifier', () => {
+    const run = openScenario(ring(''));
+    const ids = Array.from({ length: 8 }, () => {
+      run.press('n');
+      return Number(run.view().scene.card?.[0][1][0]);
+    });
+    expect(ids).toEqual([...new Set(ids)].sort((a, b) => a - b));
+  });
+});

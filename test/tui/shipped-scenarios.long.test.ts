@@ -1,0 +1,70 @@
+/** Every shipped scenario in the dashboard, without a terminal: what one does to one of them works with each, at every size. */
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { Simulation } from '../../sim/index.ts';
+import { widthOf } from '../../tui/screen/width.ts';
+import { type DashboardHarness, keysOf, openDashboard } from '../support/ui/dashboard.ts';
+import { plainRows } from '../support/ui/frames.ts';
+import { shipped } from '../support/ui/scenarios.ts';
+
+const SIZES = [
+  { columns: 62, rows: 18 },
+  { columns: 80, rows: 24 },
+  { columns: 120, rows: 40 },
+];
+
+const names = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
+  // Hunts and checks vary the same systems.
+  .filter((file) => file.endsWith('.yaml') && !/^(hunt|check|studies|papers)[\\/]/.test(file))
+  .map((file) => file.replace(/\.yaml$/, ''))
+  .sort();
+
+let looks = 0;
+
+/** All that is to be seen, at the next size. */
+function look({ dashboard, session }: DashboardHarness): void {
+  const size = SIZES[looks++ % SIZES.length];
+  dashboard.resize(size);
+  const rows = plainRows(dashboard);
+  expect(rows).toHaveLength(size.rows);
+  for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(size.columns);
+  expect(rows[0]).toContain(session.getSnapshot().view.about.system);
+  expect(rows.at(-1)).toContain('q quit');
+}
+
+describe('every shipped scenario', () => {
+  it('is there', () => {
+    expect(names.length).toBeGreaterThan(20);
+  });
+
+  it.each(names)('%s', (name) => {
+    const { plan, scenario } = shipped(name);
+    const harness = openDashboard(plan, { scenario });
+    const { session, press, clock } = harness;
+    const { simulation } = session.player;
+    look(harness);
+    press('space');
+    clock.pass(700);
+    press('space');
+    // To where something goes on, which in most is soon.
+    session.player.forward(Infinity, 300);
+    const [event, fingerprint] = [simulation.events, simulation.fingerprint];
+    press('<', '>');
+    expect([simulation.events, simulation.fingerprint]).toEqual([event, fingerprint]);
+    for (const key of ['2', '3', '4', '6', '7', '1']) {
+      press(key);
+      look(harness);
+    }
+    press('n', 'enter', 'down', 'enter');
+    look(harness);
+    press('escape', '/', ...keysOf('kind:timer'), 'enter', 'escape', 'm');
+    look(harness);
+    press('escape', 'x', 'c');
+    look(harness);
+    press('escape', 't');
+    expect([simulation.events, simulation.fingerprint]).toEqual([event, fingerprint]);
+    const bare = new Simulation(plan);
+    while (bare.events < event && bare.step());
+    expect(bare.fingerprint).toBe(fingerprint);
+  });
+});

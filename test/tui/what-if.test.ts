@@ -1,0 +1,109 @@
+/** The keys of "What if …?": each change starts a branch, which can be compared, saved and recorded. */
+import { describe, expect, it } from 'vitest';
+import { Simulation } from '../../sim/index.ts';
+import { Replay } from '../../sim/recording/replay.ts';
+import { loadText } from '../support/load-text.ts';
+import { keysOf } from '../support/ui/dashboard.ts';
+import { diskWith } from '../support/ui/memory-disk.ts';
+import { SMALL } from '../support/ui/open-scenario.ts';
+import { openBusyToy, openToy, TOY } from '../support/ui/toy.ts';
+
+/** Replaces the text of a prompt, and submits it. */
+const type = (text: string) => ['ctrl+u', ...keysOf(text), 'enter'];
+
+it.each([
+  [['x', 'c'], /^crash greeter-1$/],
+  [['s', ...type('greeter-2'), 'x', 'r'], /^restart greeter-2$/],
+  [['x', 'z', 'right', 'x', 'z'], /^pause greeter-1; resume greeter-1$/],
+  [['x', 'i', '>', 'x', 'h'], /^isolate greeter-1; heal$/],
+  [['x', 'k', ...type('greeter-3')], /^partition greeter-1 from greeter-3$/],
+  [['v', 'N', 'v', 'x', 'g'], /^partition greeter-1, greeter-0 from rest$/],
+  [['x', 'j'], /^join 1$/],
+  [['x', 'l'], /^leave greeter-1$/],
+  [['x', 'o', ...type('greet target=0')], /^greet \(target 0\) at greeter-1$/],
+  [['m', 'x', 'm'], /^lose message \d+$/],
+])('%j is %s, and gives the same run as a saved scenario and as a recording', (keys, labels) => {
+  const disk = diskWith({ record: 'a.recording' });
+  const { press, view, written, session, plan } = openBusyToy({ recordings: disk });
+  press(...keys, 'end', 'w', ...type('branch.yaml'));
+  const { timeline, fingerprint } = view();
+  expect(timeline.injections.map(({ label }) => label).join('; ')).toMatch(labels);
+
+  const saved = new Simulation(loadText(written.get('branch.yaml') ?? '').plan);
+  saved.run();
+  expect(saved.fingerprint).toBe(fingerprint);
+
+  session.finish('stopped');
+  const replay = new Replay(disk.read('a.recording'), plan);
+  while (!replay.finished) replay.play();
+  expect(replay.divergence).toBeNull();
+  expect(replay.simulation.fingerprint).toBe(fingerprint);
+});
+
+it('says why a choice is not possible, and starts no branch', () => {
+  const { dashboard, press, view } = openToy();
+  press('x', 'c');
+  expect(dashboard.ui.notice?.text).toContain('select a node first');
+  press('escape', 'n', 'x', 'r');
+  expect(dashboard.ui.notice?.text).toBe('greeter-0 is not down');
+  expect(view().timelines).toHaveLength(1);
+});
+
+it.each([
+  ['greet target=nobody', /^target: /],
+  ['beg', /^there is no operation "beg"/],
+])('keeps the prompt open for the operation "%s", with the reason', (text, error) => {
+  const { dashboard, press } = openBusyToy();
+  press('x', 'o', ...type(text));
+  expect(dashboard.ui.overlay).toMatchObject({ prompt: { error: expect.stringMatching(error) } });
+});
+
+describe('on a branch', () => {
+  function onBranch(edits = { overrides: [] as string[], seed: undefined as string | undefined }) {
+    const run = openBusyToy({ size: SMALL, edits });
+    run.press('x', 'c');
+    return run;
+  }
+
+  it('t goes back to the trunk', () => {
+    const { press, view } = onBranch();
+    press('t');
+    expect(view()).toMatchObject({ timeline: { name: 'trunk' }, inspected: { peer: { status: 'up' } } });
+  });
+
+  it('the panel of branches goes to the one at its cursor', () => {
+    const { press, view } = onBranch();
+    press('6', 'up', 'enter');
+    expect(view().timeline.name).toBe('trunk');
+    press('down', 'enter');
+    expect(view().timeline.name).toBe('branch 1');
+  });
+
+  it('c compares it with the trunk in a dialog', () => {
+    const { dashboard, press, screen } = onBranch();
+    press('c');
+    expect(screen()).toContain('trunk and branch 1');
+    press('escape');
+    expect(dashboard.ui.overlay).toBeNull();
+  });
+
+  it('w saves it with the comments of its scenario and the edits of the command line', () => {
+    const { press, written } = onBranch({ overrides: ['config.patience=2s'], seed: '7' });
+    press('w', 'enter');
+    const text = written.get('test-branch-1.yaml');
+    expect(text).toContain(TOY.split('\n')[0]);
+    expect(text).toContain('# slow, so that the log is short');
+    expect(text).toContain('patience: 2s');
+    expect(text).toMatch(/^seed: "?7"?$/m);
+  });
+
+  it('w replaces a file only after a second enter', () => {
+    const { press, screen, written } = onBranch();
+    written.set('mine.yaml', 'precious');
+    press('w', ...type('mine.yaml'));
+    expect(screen()).toContain('mine.yaml exists already; ⏎ again replaces it');
+    expect(written.get('mine.yaml')).toBe('precious');
+    press('enter');
+    expect(written.get('mine.yaml')).toContain('crash: greeter-1');
+  });
+});
