@@ -69,11 +69,8 @@ function run(
 describe('as a process', () => {
   test('returns 1 when an expectation failed', async () => {
     const crash = 'faults=[{ at: 10s, crash: n3 }]';
-    const { code, out } = await run([...NODE, scenario('cut.yaml', '20s'), '--quiet', '--set', crash]);
-    expect([code, out.trimEnd().split('\n').at(-2)]).toEqual([
-      1,
-      expect.stringMatching(/^0 of 1 expectations hold, 1 failed\./),
-    ]);
+    const { code, out } = await run([...NODE, scenario('cut.yaml', '20s'), '--json', '--set', crash]);
+    expect({ code, result: JSON.parse(out).result }).toEqual({ code: 1, result: 'failed' });
   });
 
   test('returns 2 for a wrong input, without a stack', async () => {

@@ -83,7 +83,7 @@ describe('as a process', () => {
     });
     expect([code, signal]).toEqual([130, null]);
     expect(out).toMatch(/^interrupted at \S+ of 1000h0m/m);
-    expect(out).toContain('OPEN    ideal ring: always');
+    expect(out).toContain('ideal ring: always');
     expect(readFileSync(trace, 'utf8')).toMatch(/\n\{"type":"end",.*"complete":false,.*\}\n$/);
   });
 });

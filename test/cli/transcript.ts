@@ -3,24 +3,35 @@
  * its standard error behind `!`, and its exit code. `$ cat FILE` shows a file that a command has written. Lines with `#` are
  * for the reader. `npx vitest run test/cli -u` writes the answers again; read the difference.
  */
+
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
+import { runProgram } from '../../cli/program.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { splitWords } from '../../scripts/quoted-outputs.ts';
 import { withColourNames } from '../support/cli/colours.ts';
-import { FOLDER, type Setting, sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { FOLDER, inShell, type Outcome, type Setting, temporaryFolder } from '../support/cli/fake-shell.ts';
 
 /**
  * Compares a transcript with what the commands in it answer now.
  * @param named names for texts that are not always the same.
  */
-export async function compareTranscript(path: string, setting: Setting = {}, named: Named = {}): Promise<void> {
+export async function compareTranscript(
+  path: string,
+  setting: TranscriptSetting = {},
+  named: Named = {},
+): Promise<void> {
   let text = await answered(readFileSync(path, 'utf8'), setting);
   // A new version changes no transcript.
   for (const [what, found] of Object.entries({ VERSION: packageJson.version, ...named }))
     text = text.replaceAll(found, what);
   await expect(withColourNames(text)).toMatchFileSnapshot(path);
+}
+
+interface TranscriptSetting extends Setting {
+  /** Only the report's own test shows its text. Other transcripts have `[the report]`. */
+  readonly showsReport?: boolean;
 }
 
 type Named = Readonly<Record<string, string>>;
@@ -36,7 +47,7 @@ export function copiedFolder(files: Readonly<Record<string, string>> = {}): { re
   return { INIT_CWD: folder };
 }
 
-async function answered(transcript: string, setting: Setting): Promise<string> {
+async function answered(transcript: string, setting: TranscriptSetting): Promise<string> {
   const parts: string[] = [];
   // A file may have comments too, but no command behind them.
   for (const [line] of transcript.matchAll(/^(?:# .*(?=\n\$ )|\$ .*)$/gm)) {
@@ -44,13 +55,25 @@ async function answered(transcript: string, setting: Setting): Promise<string> {
     const [, program, args] = /^\$ (sim|cat)(.*)$/.exec(line) ?? [];
     if (program === 'cat') parts.push(line, ...linesOf(textAt(args.trim(), setting)), '');
     if (program === 'sim') {
-      const { out, err, code } = await sim(splitWords(args), setting);
+      const { out, err, code } = await runMasked(splitWords(args), setting);
       const errors = linesOf(err).map((text) => `! ${text}`.trimEnd());
       const answer = [...linesOf(out), ...errors, `[exit ${code}]`].join('\n');
       parts.push(line, args.startsWith(' shrink ') ? maskShrinkerWork(answer) : answer, '');
     }
   }
   return parts.join('\n');
+}
+
+function runMasked(args: readonly string[], setting: TranscriptSetting): Promise<Outcome> {
+  // The command writes the report at once, and its head names the variant.
+  const mask = (text: string) => {
+    if (!/^\S+: \S+, variant /m.test(text)) return text;
+    return setting.showsReport ? text.replace(/\b[0-9a-f]{16}\b/, 'FINGERPRINT') : '[the report]\n';
+  };
+  return inShell((shell) => {
+    const out = { ...shell.out, write: (text: string) => shell.out.write(mask(text)) };
+    return runProgram(args, { ...shell, out });
+  }, setting);
 }
 
 /** How many runs the shrinker needs, and which steps it takes on the way, is no promise. */

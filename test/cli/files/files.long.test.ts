@@ -87,7 +87,7 @@ describe('a full disk', () => {
     const outputs = `--trace ${at('t')} --record ${at('r')}`;
     const { code, out } = await ended(`${within(4)} ${at('ring.yaml')} --quiet ${outputs}`);
     expect(code).toBe(2);
-    expect(out).toContain('The expectation holds.');
+    expect(out).toContain('ring.yaml: ');
     const goodUpTo = (name: string) =>
       Number(new RegExp(`/${name} is incomplete: .*\\.\nIt is good up to event (\\d+), at `).exec(out)?.[1]);
     const lines = textOf('t').split('\n');

@@ -110,7 +110,7 @@ describe('a full disk', () => {
   it.skipIf(!existsSync('/dev/full'))('from the first byte still gives a report', async () => {
     const { code, out } = await run('ring.yaml', '--quiet', '--trace', '/dev/full');
     expect(code).toBe(2);
-    expect(out).toMatch(/The expectation holds\.\n\n\/dev\/full is incomplete: no space left on the device\.\n/);
+    expect(out).toMatch(/\n\n\/dev\/full is incomplete: no space left on the device\.\n/);
   });
 });
 

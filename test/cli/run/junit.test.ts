@@ -16,8 +16,8 @@ test('each expectation is a test case, and a scenario that cannot run is an erro
   );
   expect(suites).toEqual(['greet.yaml 6 0 0', 'fails.yaml 4 1 0', 'nowhere.yaml 1 0 1']);
   const failure = results.querySelector('testcase[name="all are up: always"] > failure');
-  expect(failure?.getAttribute('message')).toBe('false at 4s: greeter-1 is missing (line 12)');
-  expect(failure?.textContent).toBe('false at 4s: greeter-1 is missing (line 12)');
+  expect(failure?.getAttribute('message')).toMatch(/: greeter-1 is missing \(line 12\)$/);
+  expect(failure?.textContent).toBe(failure?.getAttribute('message'));
   expect(failure?.parentElement?.getAttribute('classname')).toBe('fails');
 });
 

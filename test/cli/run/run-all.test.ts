@@ -5,7 +5,6 @@ import { runProgram } from '../../../cli/program.ts';
 import { inShell, type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { customGreeters } from '../custom-greeters.ts';
-import { answerTo } from '../sessions.ts';
 
 const env = { INIT_CWD: temporaryFolder() };
 const at = (name: string) => join(env.INIT_CWD, name);
@@ -17,19 +16,9 @@ writeFiles(env.INIT_CWD, {
 
 describe('several runs', () => {
   test('count those that are undecided, and have the worst exit code', async () => {
-    expect(await answerTo('few.yaml wordy.yaml few.yaml --until 2s --quiet', { env })).toMatchInlineSnapshot(`
-      "few.yaml: 0 of 1 expectations hold, 1 is open.
-        OPEN    all are up: always (few.yaml:4)
-                held so far; the run ended early, at 2s
-      wordy.yaml: 0 of 1 expectations hold, 1 failed.
-        FAILED  all are up: always (wordy.yaml:4)
-                false at 1s: greeter-1 is missing
-      few.yaml: 0 of 1 expectations hold, 1 is open.
-        OPEN    all are up: always (few.yaml:4)
-                held so far; the run ended early, at 2s
-      3 scenarios: 1 failed, 2 undecided.
-      [exit 1]"
-    `);
+    const { code, out } = await sim('few.yaml wordy.yaml few.yaml --until 2s --quiet'.split(' '), { env });
+    expect(code).toBe(1);
+    expect(out).toMatch(/\n3 scenarios: 1 failed, 2 undecided\.\n$/);
   });
 
   test('have 100 columns in a log, and those of the terminal on one', async () => {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { runProgram } from '../../../cli/program.ts';
 import { SimulationError, type System } from '../../../sim/index.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
@@ -9,6 +9,7 @@ import { inShell, type Setting, sim, temporaryFolder } from '../../support/cli/f
 import { writeFiles } from '../../support/cli/outside.ts';
 import { readTrace } from '../../support/sim/trace-reader.ts';
 import { systems } from '../../support/systems/greeters.ts';
+import { customGreeters } from '../custom-greeters.ts';
 import { answerTo } from '../sessions.ts';
 
 const folder = temporaryFolder();
@@ -123,13 +124,6 @@ describe('colours', () => {
     const { out } = await sim(args, given);
     expect(out.includes(colourCode)).toBe(expected);
   });
-
-  test('leave the words as they are', async () => {
-    const coloured = await sim(['fails.yaml'], setting);
-    const plain = await sim(['fails.yaml', '--no-color'], setting);
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes begin with one
-    expect(coloured.out.replace(/\u001b\[\d+m/g, '')).toBe(plain.out);
-  });
 });
 
 describe('the width', () => {
@@ -150,11 +144,9 @@ describe('a signal', () => {
     ['SIGINT', 130],
     ['SIGTERM', 143],
   ] as const)('%s ends the run in good order, with a report of what was seen so far', async (name, code) => {
-    const ended = await sim(long, { signal: { name, afterTurns: 3 }, tickMs: 30 });
+    const ended = await sim([...long, '--json'], { signal: { name, afterTurns: 3 }, tickMs: 30 });
     expect(ended.code).toBe(code);
-    expect(ended.out).toMatch(/^interrupted at \S+ of 16m40s/m);
-    expect(ended.out).toContain('OPEN    greetings correct: at least 80%');
-    expect(ended.out).toContain('The run ended early');
+    expect(JSON.parse(ended.out)).toMatchObject({ run: { ending: 'interrupted' }, result: 'undecided' });
   });
 
   test('leaves a trace with an end', async () => {
@@ -216,6 +208,19 @@ describe('with a small scenario', () => {
     expect(await answerTo(option, { env })).toBe(
       '! Which scenario?\n!   hint: npm run sim -- list shows them\n[exit 2]',
     );
+  });
+
+  test.each([
+    [[], false],
+    [['--json'], true],
+    [['--details'], true],
+    [['--definitions'], true],
+    [['--gauges', '/dev/null'], true],
+    [['--answers', 'all'], false],
+  ])('a run with %j reads its gauges on the way: %s', async (options, isRead) => {
+    const gauges = vi.fn(() => ({ farewells: 0 }));
+    await sim(['few.yaml', '--quiet', ...options], { env, systems: customGreeters(() => undefined, { gauges }) });
+    expect(gauges.mock.calls.length > 2).toBe(isRead);
   });
 
   describe('progress', () => {

@@ -1,10 +1,6 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { faultLines, missedFaultLines, noEffectText } from '../../../cli/text/faults.ts';
-import { systems as shipped } from '../../../protocols/registry.ts';
 import type { Report } from '../../../sim/report/report.ts';
-import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { REPORT, textOf } from './sections.ts';
 
 describe('faults', () => {
@@ -49,22 +45,4 @@ ${warning}`);
   ]);
   const stopped = { ...report, faults: [{ ...idle, isFault: true }], run: { ending: 'stopped' } };
   expect([textOf(missedFaultLines, stopped), noEffectText(stopped as unknown as Report)]).toEqual(['', '']);
-});
-
-describe('the last line of a report, if the faults changed nothing', () => {
-  const folder = temporaryFolder();
-
-  const RESTART = '{ at: 5s, restart: n1 }';
-
-  test.each([
-    [[RESTART], 'The expectation holds. But the fault changed nothing.'],
-    [[RESTART, '{ at: 6s, resume: n2 }'], 'The expectation holds. But none of the 2 faults changed anything.'],
-    [[RESTART, '{ at: 6s, pause: { nodes: n2, for: 1s } }'], 'The expectation holds.'],
-  ])('%j', async (faults, last) => {
-    const file = join(folder, 'idle.yaml');
-    const head = 'system: chord\nduration: 20s\nnodes: 8\nexpect: { at least one ring: always }\n';
-    writeFileSync(file, `${head}faults: [ ${faults.join(', ')} ]\n`);
-    const { code, out } = await sim([file, '--no-tui'], { systems: shipped });
-    expect([code, out.trimEnd().split('\n').at(-1)]).toEqual([0, last]);
-  });
 });

@@ -101,5 +101,5 @@ test.each<[string, readonly ExpectationOutcome[]]>([
 });
 
 test.each(['runs', 'several', 'details'])('%s', (name) =>
-  compareTranscript(`${import.meta.dirname}/testdata/${name}.txt`),
+  compareTranscript(`${import.meta.dirname}/testdata/${name}.txt`, { showsReport: true }),
 );

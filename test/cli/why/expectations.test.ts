@@ -29,7 +29,7 @@ describe('why', () => {
   it('explains a deadline that was missed, as the report does', async () => {
     const report = await told(['late.yaml', '--quiet', '--no-tui']);
     expect(report).toContain('true for good only at 1m15.51s, 14.51s after the deadline');
-    expect(report).toContain('What broke ideal ring: at 1m1s n0 (1348904): its successor list is');
+    expect(report).toContain('ideal ring: at 1m1s n0 (1348904): its successor list is');
     const text = await told(['why', 'late.yaml']);
     expect(text).toContain('Why was "ideal ring" violated at 1m? n0 (1348904): its successor list is');
     expect(text).toContain('"ideal ring: stable within 1s of the last fault" failed: 14.51s late, at 1m15.51s.');

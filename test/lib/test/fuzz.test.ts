@@ -8,6 +8,7 @@ import type { TestFunction } from '../../../lib/test/runner.ts';
 import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
 import { readMeanUs } from '../../../sim/scenario/raw.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { isLong } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 // The file of the tests below. It imports only the register.
@@ -42,7 +43,8 @@ const fuzzed = (more: FuzzOptions<RegisterTypes>) =>
     }),
   );
 
-describe('a register that accepts half of the replicas', () => {
+// Each failure writes an HTML file, which takes seconds.
+describe.runIf(isLong)('a register that accepts half of the replicas', () => {
   test('fails as docs/testing-your-protocol.md quotes it, and again with only that seed', async () => {
     const message = (await fuzzed({ variant: 'half' })) ?? '';
     const page = readFileSync('docs/testing-your-protocol.md', 'utf8');

@@ -1,8 +1,11 @@
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { lock } from '../../../docs/examples/lock/lock.ts';
 import { ping } from '../../../docs/examples/ping.ts';
 import { register } from '../../../docs/examples/register.ts';
 import { simulate } from '../../../lib/test.ts';
+import { LOCK } from '../../support/sim/why.ts';
 
 describe('a run inside a test', () => {
   const run = simulate(ping, {
@@ -43,4 +46,12 @@ test('with fast-check, a register answers like one value for any number of repli
       return run.violation('linearizable') === null;
     }),
   );
+});
+
+const CAUSE = 'Without "pause peer-1 for 3s" at 37.5s, it would not have happened.';
+
+test('a test gets the same sentences, and none while nothing has failed', () => {
+  const run = simulate(lock, readFileSync(LOCK, 'utf8'));
+  expect(run.runUntil('30s').why()).toBe('');
+  expect(run.finish().why().split('\n')).toContain(CAUSE);
 });

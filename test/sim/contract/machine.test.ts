@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { EffectList } from '../../../sim/contract/context.ts';
 import { defineMachine, type Input, type ProtocolTypes, passOn, startOf, stepOf } from '../../../sim/index.ts';
 import { Streams } from '../../../sim/random/streams.ts';
 import { effect } from '../../support/engine/effects.ts';
@@ -40,4 +41,16 @@ test('a step returns its state and its effects, which another machine can pass o
     state: { boot: 'boot', durable: 'saved', self: 3, nowUs: 5 },
     effects,
   });
+});
+
+test('a timer has the id 0 by default, and a save succeeds', () => {
+  const list = new EffectList();
+  list.setTimer({ kind: 'tick' }, 5);
+  list.cancelTimer('tick');
+  expect(list.save(1)).toBe(true);
+  expect(list.rows).toEqual([
+    effect('setTimer', { value: { kind: 'tick' }, us: 5, name: 'tick' }),
+    effect('cancelTimer', { name: 'tick' }),
+    effect('save', { value: 1 }),
+  ]);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { byMessage, bytesOf, kindsFor, messageText, plainText } from '../../../sim/contract/messages.ts';
+import { byAddress, byMessage, bytesOf, kindsFor, messageText, plainText } from '../../../sim/contract/messages.ts';
 
 describe('a message', () => {
   const table = {
@@ -22,6 +22,10 @@ describe('a message', () => {
     ]);
     expect(plainText({ kind: 'ask', key: 3 } as never)).toBe('ask {"key":3}');
     expect([kindsFor(table, 'answers'), kindsFor(table, 'other')]).toEqual([['short'], []]);
+  });
+
+  test('names a process by its address if it has no other name', () => {
+    expect(messageText(table, { kind: 'short', to: 3 }, byAddress)).toBe('to process 3');
   });
 
   test('goes to the handler for its kind', () => {

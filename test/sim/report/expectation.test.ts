@@ -1,19 +1,11 @@
 import { fc, it, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import type { PropertyMonitor } from '../../../sim/engine/measure/monitors.ts';
-import { type Evidence, type ExpectationOutcome, evaluate, type MetricValue } from '../../../sim/report/expectation.ts';
-import { reportOf } from '../../../sim/report/report.ts';
-import {
-  classifyGap,
-  decide,
-  falseIntervals,
-  type PropertyRequirement,
-  type RequirementStatus,
-} from '../../../sim/report/requirement.ts';
+import { type Evidence, type ExpectationOutcome, evaluate } from '../../../sim/report/expectation.ts';
+import { decide, type PropertyRequirement, type RequirementStatus } from '../../../sim/report/requirement.ts';
 import type { DeadlineStart, Expectation, Requirement } from '../../../sim/scenario/plan.ts';
-import { inLine } from '../../support/lines-of.ts';
 import { runs } from '../../support/long.ts';
-import { clerksRun } from '../../support/systems/clerks.ts';
+import { clerksReport } from '../../support/systems/clerks.ts';
 import { type Look, looks, watchOf } from './looks.ts';
 
 const END = 100;
@@ -109,6 +101,8 @@ describe('what becomes of an expectation on a property', () => {
       'undecided',
       'false since 20us; the run ended early, at 60us',
     ],
+
+    [forGood, '0+', { reachedUs: 60, complete: false }, 'undecided', 'true since 0us; the run ended early, at 60us'],
 
     [eventually(50), '0- 30+ 31-', {}, 'passed', 'true at 30us, 20us before the deadline'],
     [eventually(30), '0- 30+ 31-', {}, 'passed', 'true at 30us, 0us before the deadline'],
@@ -219,6 +213,10 @@ describe('what becomes of an expectation on a property', () => {
       firstViolatedUs: 60,
       trueSinceUs: 70,
     });
+    expect(ofProperty(eventually(29), seen('0- 30+'))).toMatchObject({ margin: -1, firstViolatedUs: 29 });
+    expect(ofProperty(eventually(29), seen('0-'))).toMatchObject({ margin: null, firstViolatedUs: 29 });
+    expect(ofProperty(stable(20), seen('0+ 70-'))).toMatchObject({ firstViolatedUs: 70 });
+    expect(ofProperty(stable(20), seen('0+ 70- 80+'))).toMatchObject({ firstViolatedUs: 70, trueSinceUs: 80 });
     expect(ofProperty(always(10), seen('0- 5+ 40-'))).toMatchObject({
       firstViolatedUs: 40,
       measured: null,
@@ -248,7 +246,7 @@ describe('what becomes of an expectation on a property', () => {
   });
 });
 
-describe('the screens say in a few words', () => {
+describe('the UIs say in a few words', () => {
   const until = (reachedUs: number): Given => ({ reachedUs, complete: false, lastFaultUs: 10 });
   it.each<[Requirement, string, Given, RequirementStatus, string]>([
     [sometimes, '0-', until(60), 'open', 'not yet'],
@@ -256,6 +254,13 @@ describe('the screens say in a few words', () => {
     [always(), '0+', until(60), 'holding', ''],
     [always(), '0+ 20- 30+', until(60), 'broken', 'false at 20us'],
     [always(70), '0+', until(60), 'open', 'not checked before 70us'],
+    [never, '0- 20+', until(60), 'broken', 'true at 20us'],
+    [sometimes, '0-', {}, 'broken', 'never true'],
+    [violated, '0+', {}, 'broken', 'it never broke'],
+    [forGood, '0+ 20- 30+', {}, 'broken', 'true again since 30us'],
+    [stable(50), '0+ 80-', {}, 'broken', 'false at the end'],
+    [stable(50), '0- 30+', {}, 'met', 'at 30us'],
+    [stable(20, lastFault), '0+', {}, 'open', 'no fault'],
     [violated, '0-', until(60), 'open', 'not true yet'],
     [violated, '0+ 20- 30+', until(60), 'met', 'broke at 20us, as expected'],
     [forGood, '0+ 20-', until(60), 'holding', 'false since 20us, as expected'],
@@ -270,65 +275,6 @@ describe('the screens say in a few words', () => {
     [eventually(20, instant(50)), '0-', until(40), 'open', 'not checked before 50us'],
   ])('%j, seen %s, %j: %s', (requirement, text, given, standing, brief) => {
     expect(ofProperty(requirement, seen(text), given)).toMatchObject({ standing, brief });
-  });
-});
-
-describe('what becomes of bounds on a metric', () => {
-  function ofMetric(min: number | null, max: number | null, measured: MetricValue, complete = true) {
-    const evidence: Evidence = {
-      nowUs: END,
-      finished: complete,
-      lastDisturbanceUs: null,
-      watch: () => undefined,
-      metric: (name, statistic) => {
-        expect([name, statistic]).toEqual(['path length', 'p99']);
-        return measured;
-      },
-    };
-    const subject = { kind: 'metric', name: 'path length', statistic: 'p99' } as const;
-    return evaluate({ text: '', place: null, subject, requirement: { kind: 'bounds', min, max } }, evidence);
-  }
-  const hops = (value: number): MetricValue => ({ value, unit: 'hops' });
-  const ratio = (value: number): MetricValue => ({ value, unit: 'ratio' });
-
-  it.each<[number | null, number | null, MetricValue, ExpectationOutcome, string, number | null]>([
-    [3, null, hops(3), 'passed', '3 hops', 0],
-    [3, null, hops(2.5), 'failed', '2.5 hops, too little', -0.5],
-    [null, 5, hops(5), 'passed', '5 hops', 0],
-    [null, 5, hops(7), 'failed', '7 hops, too much', -2],
-    [3, 5, hops(3.5), 'passed', '3.5 hops', 0.5],
-    [4, 4, hops(4), 'passed', '4 hops', 0],
-    [4, 4, hops(5), 'failed', '5 hops, too much', -1],
-    [0.99, null, ratio(0.995), 'passed', '99.5%', 0.995 - 0.99],
-    // What misses the bound by less than is shown must not look as if it met it.
-    [0.99, null, ratio(0.9899999), 'failed', '99% (0.9899999), too little', 0.9899999 - 0.99],
-    [3, null, hops(2.9999999), 'failed', '3 hops (2.9999999), too little', 2.9999999 - 3],
-    [1, null, ratio(0.9999999), 'failed', '99.99999%, too little', 0.9999999 - 1],
-    [null, null, hops(4), 'passed', '4 hops', null],
-  ])('at least %j, at most %j, %j: %s', (min, max, measured, result, finding, margin) => {
-    expect(ofMetric(min, max, measured)).toMatchObject({ result, finding, margin, measured: measured.value });
-  });
-
-  it('fails if it bounds the time until something that never happened', () => {
-    const never: MetricValue = { value: null, unit: 'us', why: 'the ring is not ideal', isUnended: true };
-    expect(ofMetric(null, END - 1, never)).toMatchObject({ result: 'failed', finding: 'the ring is not ideal' });
-    // It may still become ideal in time.
-    expect(ofMetric(null, END, never).result).toBe('undecided');
-    expect(ofMetric(null, 5, never, false).result).toBe('undecided');
-  });
-
-  it('is undecided without a value, and before the end', () => {
-    expect(ofMetric(3, null, { value: null, unit: 'hops', why: 'nothing was measured' })).toMatchObject({
-      result: 'undecided',
-      finding: 'nothing was measured',
-      measured: null,
-    });
-    expect(ofMetric(3, null, hops(9), false)).toMatchObject({
-      result: 'undecided',
-      finding: '9 hops so far; the run ended early, at 100us',
-      measured: 9,
-      margin: 6,
-    });
   });
 });
 
@@ -421,36 +367,6 @@ function found(requirement: PropertyRequirement, watch: PropertyMonitor, nowUs =
 }
 
 const FROM_3 = { kind: 'instant', us: 3 } as const;
-const LAST_FAULT = { kind: 'last fault' } as const;
-
-test('a window from 3us to 6us, with changes and looks at both of its ends', async () => {
-  const requirements: Readonly<Record<string, PropertyRequirement>> = {
-    'always from 3us until 6us': { kind: 'always', fromUs: 3, untilUs: 6 },
-    'eventually within 3us of 3us': { kind: 'eventually', withinUs: 3, since: FROM_3 },
-    'stable within 3us of 3us': { kind: 'stable', withinUs: 3, since: FROM_3 },
-    'stable within 3us of the last fault': { kind: 'stable', withinUs: 3, since: LAST_FAULT },
-    'stable within 7us of the last fault': { kind: 'stable', withinUs: 7, since: LAST_FAULT },
-    'eventually within 8us of the last fault': { kind: 'eventually', withinUs: 8, since: LAST_FAULT },
-  };
-  const stories = ['0-', '0- 3+', '0- 6+', '0- 7+', '0+ 3-', '0+ 6-', '0+ 7- 8+', '0- 4+ 5-'];
-  const lines = Object.entries(requirements).flatMap(([text, requirement]) => [
-    text,
-    ...stories.flatMap((story) => [
-      `  ${story}`,
-      ...[2, 3, 6, 8, 10].map((nowUs) => {
-        const watch = watchIn(story, nowUs);
-        const { standing, brief, finding, measured, margin, firstViolatedUs } = found(requirement, watch, nowUs);
-        const gaps = falseIntervals(watch).map((gap) => classifyGap(requirement, gap, runAt(nowUs)));
-        const numbers = inLine([measured, margin, firstViolatedUs]).replaceAll('null', '-');
-        const sentence = finding.replace(`; the run ended early, at ${nowUs}us`, ' …');
-        return `    ${nowUs} ${[standing, brief, sentence, numbers, gaps.join(' ')].join(' | ')}`.trimEnd();
-      }),
-    ]),
-  ]);
-  const legend = 'Each line: now, standing | brief | finding | [measured, margin, first violated] | each gap';
-  await expect(`${[legend, ...lines].join('\n')}\n`).toMatchFileSnapshot('testdata/windows.txt');
-});
-
 describe('after a check gave up', () => {
   const gaveUp = (story: string) => ({ ...watchIn(story), gaveUp: { timeUs: 8, message: 'too much to do' } });
 
@@ -490,62 +406,8 @@ test.each([
   expect(found({ kind: 'always', fromUs: 3, untilUs: 10 }, watchIn(story)).finding).toBe(finding);
 });
 
-describe('bounds', () => {
-  function told(min: number | null, max: number | null, measured: MetricValue, nowUs = 10, fault: number | null = 3) {
-    const subject = { kind: 'metric', name: 'it', statistic: null } as const;
-    const { standing, brief, finding, margin } = evaluate(
-      { text: '', place: null, subject, requirement: { kind: 'bounds', min, max } },
-      { ...runAt(nowUs), lastDisturbanceUs: fault, watch: () => undefined, metric: () => measured },
-    );
-    return [standing, brief, finding, margin];
-  }
-  const EARLY = 'the run ended early, at 5us';
-
-  test.each([
-    [2, 4, 2, 10, ['met', '', '2', 0]],
-    [2, 4, 4, 10, ['met', '', '4', 0]],
-    [2, 9, 3, 10, ['met', '3', '3', 1]],
-    [2, 4, 1.5, 10, ['broken', '1.5', '1.5, too little', -0.5]],
-    [2, 4, 5, 10, ['broken', '5', '5, too much', -1]],
-    [null, null, 5, 10, ['met', '5', '5', null]],
-    [2, 4, 2, 5, ['holding', 'so far', `2 so far; ${EARLY}`, 0]],
-    [2, 9, 3, 5, ['holding', '3 so far', `3 so far; ${EARLY}`, 1]],
-    [2, 4, 1.5, 5, ['open', '1.5 so far', `1.5 so far; ${EARLY}`, -0.5]],
-    [2_000, 4_000, 1_999.75, 10, ['broken', '2,000 (1999.75)', '2,000 (1999.75), too little', -0.25]],
-    [2_000, 4_000, 4_000.25, 10, ['broken', '4,000 (4000.25)', '4,000 (4000.25), too much', -0.25]],
-  ])('from %s to %s with %s at %s', (min, max, value, nowUs, expected) => {
-    expect(told(min, max, { value, unit: '' }, nowUs)).toEqual(expected);
-  });
-
-  test.each([
-    ['longer than the bound since the last fault', 6, 'us', 10, 3, 'broken'],
-    ['as long as the bound', 7, 'us', 10, 3, 'open'],
-    ['longer than the bound since the start', 9, 'us', 10, null, 'broken'],
-    ['as long as the bound since the start', 10, 'us', 10, null, 'open'],
-    ['for rounds, which cannot be compared with a time', 99, 'rounds', 10, 3, 'broken'],
-    ['without an upper bound', null, 'rounds', 10, 3, 'open'],
-    ['in a run that ended early', 1, 'us', 9, 3, 'open'],
-  ])('of a time that goes on, %s', (_, max, unit, nowUs, fault, standing) => {
-    const measured = { value: null, unit, why: 'it goes on', isUnended: true };
-    expect(told(0, max, measured, nowUs, fault)).toEqual([standing, 'no value', 'it goes on', null]);
-  });
-});
-
-const report = (lines: string) => reportOf(clerksRun(lines), { title: '', file: 'a.yaml', overrides: [] });
-const ENDED = { nowUs: 10, finished: true, lastDisturbanceUs: null };
-
-test.each([
-  [4.25, '4.25, too much'],
-  [3.75, '3.75, too little'],
-])('%d is on one side of exactly 4', (value, finding) => {
-  const subject = { kind: 'metric', name: 'it', statistic: null } as const;
-  const evidence = { ...ENDED, watch: () => undefined, metric: () => ({ value, unit: '' }) };
-  const requirement = { kind: 'bounds', min: 4, max: 4 } as const;
-  expect(evaluate({ text: '', place: null, subject, requirement }, evidence).finding).toBe(finding);
-});
-
 test('a deadline that begins after one microsecond counts from there', () => {
-  expect(report('expect: { open: eventually within 1s of 1us }').expectations[0]).toMatchObject({
+  expect(clerksReport('expect: { open: eventually within 1s of 1us }').expectations[0]).toMatchObject({
     brief: 'at once',
     finding: 'true already at 1us, 1s before the deadline',
   });

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { binsOf, buildHistogram } from '../../../sim/report/histogram.ts';
+import { histogramRows, listDistributions } from '../../../sim/report/histogram-table.ts';
+import { ask, clerksReport, script } from '../../support/systems/clerks.ts';
 
 describe('a histogram', () => {
   const of = (...values: readonly number[]) => buildHistogram(Float64Array.from(values));
@@ -41,4 +43,44 @@ describe('a histogram', () => {
   test('has edges with twelve digits', () => {
     expect(binsOf({ from: 1 / 3, width: 0, counts: [1] })[0].from).toBe(0.333333333333);
   });
+});
+
+describe('distributions', () => {
+  const names = (...entries: readonly string[]) =>
+    listDistributions(clerksReport(script(...entries))).map(({ name }) => name);
+
+  test('have the latency of the good answers only if there are others too', () => {
+    expect(names(ask('1s'))).toEqual(['asks latency', 'visits', 'wait']);
+    expect(names(ask('1s'), ask('1s', '1ms', 'wrong'))).toEqual([
+      'asks latency',
+      'asks correct latency',
+      'visits',
+      'wait',
+    ]);
+    expect(names(ask('1s', '1ms', 'wrong'))).toEqual(['asks latency', 'visits', 'wait']);
+  });
+
+  test('have no latency that is always 0, or was never measured', () => {
+    expect(names(ask('1s', '0'))).toEqual(['visits', 'wait']);
+    expect(names(ask('1s', '1m'))).toEqual([]);
+  });
+});
+
+test('a latency of one microsecond has its distribution', () => {
+  expect(listDistributions(clerksReport(script(ask('1s', '1us'))))[0].name).toBe('asks latency');
+});
+
+test('the table has a row for each bin of each distribution', () => {
+  expect(
+    histogramRows(clerksReport(script(ask('1s', '1us'), ask('1s', '2us'), ask('1s', '2us')))).map(String),
+  ).toMatchInlineSnapshot(`
+    [
+      "name,unit,from,to,count",
+      "asks latency,us,1,2,1",
+      "asks latency,us,2,3,2",
+      "visits,,1,1,3",
+      "wait,us,1,2,1",
+      "wait,us,2,3,2",
+    ]
+  `);
 });

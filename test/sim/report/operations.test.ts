@@ -1,11 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../sim/index.ts';
 import { collectStatistics } from '../../../sim/report/metrics.ts';
-import { reportOf } from '../../../sim/report/report.ts';
-import { ask, clerks, clerksPlan, clerksRun, script } from '../../support/systems/clerks.ts';
-
-const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
-const report = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);
+import { ask, clerks, clerksPlan, clerksReport, script } from '../../support/systems/clerks.ts';
 
 /** Two seconds of warm-up. The second clerk crashes at 1.5s and at 6s, and is away in between for a while. */
 const BUSY = `measure: { from: 2s }
@@ -32,7 +28,7 @@ ${script(
 
 describe('operations', () => {
   test('are counted from the end of the warm-up, with the good verdicts first', () => {
-    const [{ verdicts, latency, correctLatency, ...counts }] = report(BUSY).operations;
+    const [{ verdicts, latency, correctLatency, ...counts }] = clerksReport(BUSY).operations;
     expect(counts).toEqual({
       operation: 'ask',
       plural: 'asks',
@@ -59,7 +55,7 @@ describe('operations', () => {
 
   test('that the judge calls unserved are added to those that no process took', () => {
     const lines = `faults: { at: 1s, crash: 1 }\n${script(ask('2s', '1ms', 'unserved'), ask('2s', '1ms', 'fair', 1))}`;
-    expect(report(lines).operations[0].verdicts).toMatchObject([{ verdict: 'unserved', count: 2, share: 1 }]);
+    expect(clerksReport(lines).operations[0].verdicts).toMatchObject([{ verdict: 'unserved', count: 2, share: 1 }]);
   });
 
   test.each([
@@ -68,11 +64,11 @@ describe('operations', () => {
     ['one began in the warm-up', `measure: { from: 2s }\n${script(ask('1s'))}`, ['ask']],
     ['the workload had no time for one', 'workload: { ask: { rate: 1/1000h } }', ['ask']],
   ])('are in the report, or not, if %s', (_, lines, names) => {
-    expect(report(lines).operations.map(({ operation }) => operation)).toEqual(names);
+    expect(clerksReport(lines).operations.map(({ operation }) => operation)).toEqual(names);
   });
 
   test('without a possible question are skipped', () => {
-    const { operations } = report('workload: { ask: { every: 1s, verdict: skipped } }');
+    const { operations } = clerksReport('workload: { ask: { every: 1s, verdict: skipped } }');
     expect(operations).toMatchObject([{ begun: 0, skipped: 10, latency: null, timeToCorrectUs: null }]);
   });
 

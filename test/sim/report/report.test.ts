@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Expectation, planOf, Simulation } from '../../../sim/index.ts';
 import { type RunMetadata, reportOf } from '../../../sim/report/report.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
-import { clerksRun } from '../../support/systems/clerks.ts';
+import { ABOUT, clerksReport } from '../../support/systems/clerks.ts';
 import { greeters } from '../../support/systems/greeters.ts';
 
 const SECOND = 1_000_000;
@@ -197,14 +197,6 @@ describe('a report', () => {
     expect(faults[3]).toMatchObject({ isFault: false, label: 'greet (target 1) at greeter-0' });
   });
 
-  it('reports a fault rate that never caused a fault', () => {
-    const action = { kind: 'crash', who: named('greeter-1'), restartAfterUs: null, guard: false } as const;
-    const { faults } = run({ actions: [], faultRates: [{ perSecond: 0.000001, action }] }).report;
-    expect(faults).toMatchObject([
-      { struck: 0, nothingBecause: 'with a rate of 0.000001/s, it never happened in this run' },
-    ]);
-  });
-
   it('counts the joins, leaves and crashes of churn, and processes that could not join', () => {
     const membership = { ...greeters.membership, join: () => null };
     const churn = [{ crashesPerSecond: 1, keep: 1, place: place(21) }, { joinsPerSecond: 1 }];
@@ -260,16 +252,13 @@ describe('the expectations of a run', () => {
     });
     expect(report.expectations.map(({ result }) => result)).toEqual(Array(6).fill('passed'));
     expect(report.result).toBe('passed');
-    expect(report.expectations[0].finding).toBe('broke at 5s, as expected: greeter-2 is missing');
     expect(report.expectations[1]).toMatchObject({ measured: 3 * SECOND, margin: 2 * SECOND });
   });
 
   it('fail with the violation, the states, and a command to repeat it', () => {
     const { simulation, report } = run({ expect: [expectation('all are up', always)] });
     expect(report.result).toBe('failed');
-    expect(report.expectations).toMatchObject([
-      { line: 20, result: 'failed', finding: 'false at 5s: greeter-2 is missing', firstViolatedUs: 5 * SECOND },
-    ]);
+    expect(report.expectations).toMatchObject([{ line: 20, result: 'failed', firstViolatedUs: 5 * SECOND }]);
     expect(report.violations).toEqual([
       {
         property: 'all are up',
@@ -285,31 +274,6 @@ describe('the expectations of a run', () => {
     ]);
   });
 
-  it('show an expected violation, but not as a failure', () => {
-    const { violations } = run({ expect: [expectation('all are up', { kind: 'violated' })] }).report;
-    expect(violations).toMatchObject([{ property: 'all are up', isFailure: false, timeUs: 5 * SECOND }]);
-  });
-
-  it('show a violation as a failure if only one of two expectations wants it', () => {
-    const both = [expectation('all are up', { kind: 'violated' }), expectation('all are up', always)];
-    expect(run({ expect: both }).report.violations).toMatchObject([{ isFailure: true, timeUs: 5 * SECOND }]);
-  });
-
-  it('that concern a later violation than the first say when, though the states of then are gone', () => {
-    const late = { kind: 'always', fromUs: SECOND, untilUs: 20 * SECOND } as const;
-    const { violations } = run({ expect: [expectation('greeter-0 has heard a million beats', late)] }).report;
-    expect(violations).toMatchObject([{ timeUs: SECOND, event: null, message: 'not yet', states: [] }]);
-  });
-
-  it('quote arguments for the shell in the command', () => {
-    const { simulation } = run({ expect: [expectation('all are up', always)] });
-    const overrides = ["config.beat='2s'"];
-    const odd: RunMetadata = { title: '', file: 'my scenarios/a.yaml', overrides, program: './peerscope' };
-    expect(reportOf(simulation, odd).violations[0].command).toBe(
-      "./peerscope 'my scenarios/a.yaml' --seed 7 --set 'config.beat='\\''2s'\\''' --until 5s",
-    );
-  });
-
   it('are undecided when the run ends early, which is not a success', () => {
     const expectations = [
       expectation('all are up', always),
@@ -323,14 +287,11 @@ describe('the expectations of a run', () => {
   });
 });
 
-const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
-const report = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);
-
 it('the report names the files of the scenario, if it has any', () => {
-  expect(report('churn: { trace: a }\ndata: { a: "x,0,5" }').scenario.files).toEqual([
+  expect(clerksReport('churn: { trace: a }\ndata: { a: "x,0,5" }').scenario.files).toEqual([
     { file: 'a', form: '1 participant with 1 session' },
   ]);
-  expect(report('').scenario).toStrictEqual({
+  expect(clerksReport('').scenario).toStrictEqual({
     ...ABOUT,
     sha256: null,
     system: 'clerks',

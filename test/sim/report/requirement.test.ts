@@ -5,10 +5,8 @@ import {
   decide,
   falseIntervals,
   firstWithin,
-  isDecidedAtTheEnd,
   type PropertyRequirement,
   trueSince,
-  truthInEachState,
 } from '../../../sim/report/requirement.ts';
 import { runs } from '../../support/long.ts';
 import { type Look, looks, watchOf } from './looks.ts';
@@ -145,19 +143,6 @@ test.prop([requirements, looks], { numRuns: runs(5000) })(
   },
 );
 
-test.each([
-  ['always', false, true],
-  ['never', false, false],
-  ['sometimes', false, null],
-  ['violated', false, true],
-  ['violated for good', true, null],
-  ['eventually', true, null],
-  ['stable', true, null],
-  ['bounds', false, null],
-] as const)('%s is decided at the end: %s; its truth in each state: %s', (kind, isAtTheEnd, truth) => {
-  expect([isDecidedAtTheEnd(kind), truthInEachState(kind)]).toEqual([isAtTheEnd, truth]);
-});
-
 const ENDED = { nowUs: 10, finished: true, lastDisturbanceUs: null };
 
 describe('a gap', () => {
@@ -185,4 +170,17 @@ describe('a gap', () => {
       'shown',
     ]);
   });
+});
+
+test.each<[PropertyRequirement, number, string]>([
+  [{ ...stable, since: lastFault }, 100, 'wrong'],
+  // Another fault would start the deadline again.
+  [{ ...stable, since: lastFault }, 80, 'allowed'],
+  [stable, 80, 'wrong'],
+  [stable, 49, 'allowed'],
+  [{ kind: 'never' }, 100, 'allowed'],
+  [{ kind: 'sometimes' }, 100, 'allowed'],
+])('for %j at %d, a gap that lasts since 10 is %s', (requirement, nowUs, meaning) => {
+  const run = { nowUs, finished: nowUs === 100, lastDisturbanceUs: 5 };
+  expect(classifyGap(requirement, { fromUs: 10, untilUs: null }, run)).toBe(meaning);
 });

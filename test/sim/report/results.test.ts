@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { collectStatistics, lookUpMetric } from '../../../sim/report/metrics.ts';
 import { describeMetric } from '../../../sim/report/operations.ts';
-import { reportOf } from '../../../sim/report/report.ts';
 import { measureMetric } from '../../../sim/report/results.ts';
 import type { Statistic } from '../../../sim/scenario/plan.ts';
-import { ask, clerks, clerksRun, does, script } from '../../support/systems/clerks.ts';
-
-const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
-const report = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);
+import { ask, clerks, clerksReport, clerksRun, does, script } from '../../support/systems/clerks.ts';
 
 /** Two seconds of warm-up. The second clerk crashes at 1.5s and at 6s, and is away in between for a while. */
 const BUSY = `measure: { from: 2s }
@@ -128,7 +124,7 @@ describe('values', () => {
   const LINES = `measure: { from: 2s }\nsample: 1s\n${script(does('6s', 'close'))}`;
 
   test('say from when they count, and what they wait for', () => {
-    const values = report(LINES).values.map(({ description, unit, readings, ...rest }) => ({
+    const values = clerksReport(LINES).values.map(({ description, unit, readings, ...rest }) => ({
       ...rest,
       readings: readings?.count,
     }));
@@ -149,6 +145,12 @@ describe('values', () => {
   });
 
   test('that are no numbers are null in the series', () => {
-    expect(report(LINES).series.values.doors).toEqual([1, 1, 1, 1, 1, 1, null, null, null, null]);
+    expect(clerksReport(LINES).series.values.doors).toEqual([1, 1, 1, 1, 1, 1, null, null, null, null]);
   });
+});
+
+test('a bound on a convergence time fails if the property stays false for longer', () => {
+  const resultWith = (lines: string) => clerksReport(`expect: { time to open: { at most: 5s } }\n${lines}`).result;
+  expect(resultWith('')).toBe('passed');
+  expect(resultWith(script(does('3s', 'close')))).toBe('failed');
 });

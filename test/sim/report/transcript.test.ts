@@ -1,10 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { reportOf } from '../../../sim/report/report.ts';
 import { buildTranscript, type TranscriptChoice } from '../../../sim/report/transcript.ts';
-import { ask, clerksRun, does, script } from '../../support/systems/clerks.ts';
-
-const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
-const report = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);
+import { ask, clerksReport, clerksRun, does, script } from '../../support/systems/clerks.ts';
 
 describe('the transcript', () => {
   /** Each line in a few words, then the number of questions that are left out. */
@@ -78,6 +74,6 @@ describe('the transcript', () => {
   });
 
   test('has no action that has not happened yet', () => {
-    expect(report('faults: { at: 4s, crash: 1 }', '3s').transcript.lines).toEqual([]);
+    expect(clerksReport('faults: { at: 4s, crash: 1 }', '3s').transcript.lines).toEqual([]);
   });
 });

@@ -1,9 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { reportOf } from '../../../sim/report/report.ts';
-import { ask, clerksRun, does, script } from '../../support/systems/clerks.ts';
-
-const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
-const report = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);
+import { ask, clerksReport, does, script } from '../../support/systems/clerks.ts';
 
 describe('an expectation could not have failed', () => {
   const ANYWAY = 'every possible value is within the bounds';
@@ -36,11 +32,11 @@ describe('an expectation could not have failed', () => {
     ['honest: always', script(ask('1s'), does('2s', 'close')), null],
     ['honest: always', `measure: { from: 5s }\n${script(ask('1s'), does('2s', 'close'))}`, null],
   ])('%s, %#', (expectation, lines, why) => {
-    expect(report(`expect: { ${expectation} }\n${lines}`).expectations[0].couldNotFail).toBe(why);
+    expect(clerksReport(`expect: { ${expectation} }\n${lines}`).expectations[0].couldNotFail).toBe(why);
   });
 
   test('only if the run has ended', () => {
-    expect(report('expect: { open: always }', '9s').expectations[0].couldNotFail).toBeNull();
+    expect(clerksReport('expect: { open: always }', '9s').expectations[0].couldNotFail).toBeNull();
   });
 });
 
@@ -49,7 +45,7 @@ test.each([
   ['open: stable after 5s', script(does('0s', 'close'), does('0s', 'open')), null],
   ['asks: { at least: 0.5 }', script(ask('1s')), null],
 ])('whether "%s" could have failed', (expectation, lines, why) => {
-  expect(report(`expect: { ${expectation} }\n${lines}`).expectations).toMatchObject([
+  expect(clerksReport(`expect: { ${expectation} }\n${lines}`).expectations).toMatchObject([
     { result: 'passed', couldNotFail: why },
   ]);
 });

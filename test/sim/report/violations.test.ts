@@ -2,10 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { commandTo } from '../../../sim/report/violations.ts';
-import { ask, clerksRun, does, script } from '../../support/systems/clerks.ts';
+import { ABOUT, ask, clerksReport, clerksRun, does, script } from '../../support/systems/clerks.ts';
 
-const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
-const report = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);
 const CRASH: Action = { kind: 'crash', who: [{ kind: 'name', name: '1' }], restartAfterUs: null, guard: false };
 
 describe('a violation', () => {
@@ -14,7 +12,7 @@ describe('a violation', () => {
     script(...['1s', '2s', '3s', '5s', '6s', '7s', ...more].map((at, index) => does(at, index % 2 ? 'open' : 'close')));
 
   function told(requirements: readonly string[], lines: string) {
-    const { violations } = report(`expect: [ ${requirements.join(', ')} ]\n${lines}`);
+    const { violations } = clerksReport(`expect: [ ${requirements.join(', ')} ]\n${lines}`);
     return violations.map(({ timeUs, isFailure, message, states }) => [
       timeUs / 1e6,
       isFailure,
@@ -50,7 +48,7 @@ describe('a violation', () => {
   });
 
   test('has the source of its property, or null', () => {
-    const { violations } = report(`expect: [ open: always, closed: always ]\n${doors()}`);
+    const { violations } = clerksReport(`expect: [ open: always, closed: always ]\n${doors()}`);
     expect(violations.map(({ source, command }) => [source, command])).toEqual([
       ['the sign', 'peerscope a.yaml --seed 1 --until 1s'],
       [null, 'peerscope a.yaml --seed 1'],
@@ -71,7 +69,7 @@ describe('the command that explains', () => {
     ],
     ['nothing if all is well', script(ask('1s'), ask('1s', '1m')), null],
   ])('%s', (_, lines, command) => {
-    expect(report(lines).why).toBe(command);
+    expect(clerksReport(lines).why).toBe(command);
   });
 
   test('begins as the program was started, and is missing after a change by hand', () => {
@@ -90,13 +88,13 @@ describe('the command that explains', () => {
 
 test('of several properties that were meant to break, the first is explained', () => {
   const doors = script(does('1s', 'close'), does('2s', 'open'));
-  expect(report(`expect: [ closed: violated, open: violated ]\n${doors}`).why).toBe(
+  expect(clerksReport(`expect: [ closed: violated, open: violated ]\n${doors}`).why).toBe(
     'peerscope why a.yaml --seed 1 closed',
   );
 });
 
 test('the first operation of a run can be the wrong answer that is explained', () => {
-  expect(report(script(ask('1s', '1ms', 'wrong'))).why).toBe('peerscope why a.yaml --seed 1 0');
+  expect(clerksReport(script(ask('1s', '1ms', 'wrong'))).why).toBe('peerscope why a.yaml --seed 1 0');
 });
 
 test('a command stops at the first microsecond, but not at the start', () => {

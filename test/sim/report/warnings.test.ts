@@ -1,8 +1,7 @@
 /** Each warning of a report, at its limit and next to it. */
 import { describe, expect, test } from 'vitest';
-import { reportOf } from '../../../sim/report/report.ts';
 import { collectWarnings } from '../../../sim/report/warnings.ts';
-import { clerksRun, script } from '../../support/systems/clerks.ts';
+import { clerksReport, clerksRun, script } from '../../support/systems/clerks.ts';
 
 const warnings = (lines: string, until?: string) => collectWarnings(clerksRun(lines, until));
 
@@ -95,10 +94,8 @@ describe('of measured sessions', () => {
   });
 });
 
-const report = (lines: string) => reportOf(clerksRun(lines), { title: '', file: 'a.yaml', overrides: [] });
-
 test('five processes that could not join are all named', () => {
-  expect(report('participants: { a: { count: 5, lost: true } }').warnings).toEqual([
+  expect(clerksReport('participants: { a: { count: 5, lost: true } }').warnings).toEqual([
     '5 of 5 clerks could not join: a-1, a-2, a-3, a-4, a-5.',
   ]);
 });

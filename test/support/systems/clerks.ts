@@ -2,6 +2,7 @@
  * A system that does what a scenario says, so that a test can have any report. A clerk answers each
  * question after a given time, with a given verdict. Its door is open until a step closes it.
  */
+
 import { z } from 'zod';
 import { Simulation } from '../../../sim/index.ts';
 import {
@@ -15,6 +16,7 @@ import {
   type World,
   zDuration,
 } from '../../../sim/protocol.ts';
+import { reportOf } from '../../../sim/report/report.ts';
 import { loadText } from '../load-text.ts';
 
 interface Ask {
@@ -171,3 +173,7 @@ export const ask = (at: string, takes = '1ms', verdict = 'correct', node = 0) =>
 
 /** A step of the first clerk. */
 export const does = (at: string, what: string) => `{ at: ${at}, step: { node: 0, do: ${what} } }`;
+
+export const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
+
+export const clerksReport = (lines: string, until?: string) => reportOf(clerksRun(lines, until), ABOUT);

@@ -3,7 +3,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { isLong } from '../../support/long.ts';
 
 const RED = `
 import { fuzz } from '../lib/test.ts';
@@ -16,11 +15,11 @@ fuzz('one ring', chord, {
 });
 `;
 
-describe.runIf(isLong)('a red test of a system that the command knows', () => {
+describe('a red test of a system that the command knows', () => {
   test.each([
     ['Vitest', 'node_modules/vitest/vitest.mjs run --root'],
     ['Node', '--import tsx --test'],
-  ])('%s shows the story, and there is a page', (runner, args) => {
+  ])('%s shows the causal trace, and there is a page', (runner, args) => {
     // In the repository, because a test looks for packages in the folders above it.
     const folder = mkdtempSync('out-red-test-');
     try {

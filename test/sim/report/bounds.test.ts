@@ -1,0 +1,59 @@
+import { describe, expect, test } from 'vitest';
+import { evaluate, type MetricValue } from '../../../sim/report/expectation.ts';
+
+describe('bounds on a metric', () => {
+  function assess(min: number | null, max: number | null, measured: MetricValue, nowUs = 10, fault: number | null = 3) {
+    const subject = { kind: 'metric', name: 'it', statistic: null } as const;
+    const { standing, brief, finding, margin } = evaluate(
+      { text: '', place: null, subject, requirement: { kind: 'bounds', min, max } },
+      { nowUs, finished: nowUs === 10, lastDisturbanceUs: fault, watch: () => undefined, metric: () => measured },
+    );
+    return [standing, brief, finding, margin];
+  }
+  const EARLY = 'the run ended early, at 5us';
+
+  test.each([
+    [2, 4, 2, 10, ['met', '', '2', 0]],
+    [2, 4, 4, 10, ['met', '', '4', 0]],
+    [2, 9, 3, 10, ['met', '3', '3', 1]],
+    [2, 4, 1.5, 10, ['broken', '1.5', '1.5, too little', -0.5]],
+    [2, 4, 5, 10, ['broken', '5', '5, too much', -1]],
+    [4, 4, 4.25, 10, ['broken', '4.25', '4.25, too much', -0.25]],
+    [4, 4, 3.75, 10, ['broken', '3.75', '3.75, too little', -0.25]],
+    [null, null, 5, 10, ['met', '5', '5', null]],
+    [2, 4, 2, 5, ['holding', 'so far', `2 so far; ${EARLY}`, 0]],
+    [2, 9, 3, 5, ['holding', '3 so far', `3 so far; ${EARLY}`, 1]],
+    [2, 4, 1.5, 5, ['open', '1.5 so far', `1.5 so far; ${EARLY}`, -0.5]],
+    [2_000, 4_000, 1_999.75, 10, ['broken', '2,000 (1999.75)', '2,000 (1999.75), too little', -0.25]],
+    [2_000, 4_000, 4_000.25, 10, ['broken', '4,000 (4000.25)', '4,000 (4000.25), too much', -0.25]],
+  ])('from %s to %s with %s at %s', (min, max, value, nowUs, expected) => {
+    expect(assess(min, max, { value, unit: '' }, nowUs)).toEqual(expected);
+  });
+
+  test.each([
+    ['longer than the bound since the last fault', 6, 'us', 10, 3, 'broken'],
+    ['as long as the bound', 7, 'us', 10, 3, 'open'],
+    ['longer than the bound since the start', 9, 'us', 10, null, 'broken'],
+    ['as long as the bound since the start', 10, 'us', 10, null, 'open'],
+    ['for rounds, which cannot be compared with a time', 99, 'rounds', 10, 3, 'broken'],
+    ['without an upper bound', null, 'rounds', 10, 3, 'open'],
+    ['in a run that ended early', 1, 'us', 9, 3, 'open'],
+  ])('of a time that goes on, %s', (_, max, unit, nowUs, fault, standing) => {
+    const measured = { value: null, unit, why: 'it goes on', isUnended: true };
+    expect(assess(0, max, measured, nowUs, fault)).toEqual([standing, 'no value', 'it goes on', null]);
+  });
+
+  test.each([
+    [0.99, 0.995, 'ratio', '99.5%'],
+    [3, 2.5, 'hops', '2.5 hops, too little'],
+    // A value that misses the bound must not look as if it met it.
+    [0.99, 0.9899999, 'ratio', '99% (0.9899999), too little'],
+    [1, 0.9999999, 'ratio', '99.99999%, too little'],
+  ])('of at least %d show %d with its unit', (min, value, unit, finding) => {
+    expect(assess(min, null, { value, unit })).toContain(finding);
+  });
+
+  test('are undecided without a value', () => {
+    expect(assess(3, null, { value: null, unit: 'hops', why: 'none' })).toEqual(['open', 'no value', 'none', null]);
+  });
+});
