@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 
 /** These count what the engine executes, which depends on what ran before in the same process. */
-const ALONE = ['test/sim/engine/cost.long.test.ts', 'test/sim/engine/scalability.test.ts'];
+const ALONE = ['test/sim/engine/cost.long.test.ts', 'test/sim/engine/scalability.long.test.ts'];
 
 /** `test/README.md` explains the modes. */
 const hasLongTests = (mode: string) => ['long', 'all', 'random'].includes(mode);

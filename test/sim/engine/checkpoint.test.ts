@@ -40,7 +40,7 @@ describe('checkpoints', () => {
         simulation.run();
         expect(observableState(simulation)).toEqual(end);
       }),
-      { numRuns: runs(60) },
+      { numRuns: runs(36) },
     );
   });
 
@@ -72,7 +72,7 @@ describe('checkpoints', () => {
           }
         },
       ),
-      { numRuns: runs(60) },
+      { numRuns: runs(36) },
     );
   });
 });

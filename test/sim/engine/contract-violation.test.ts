@@ -9,18 +9,15 @@ import {
 import { Engine } from '../../../sim/engine/engine.ts';
 import {
   type Context,
-  type Machine,
   type ProtocolTypes,
-  passOn,
   planOf,
-  SetupError,
   Simulation,
   SimulationError,
   type System,
 } from '../../../sim/index.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
-import { at, does, fault, joins, MS, planFor, type RunSpec } from '../../support/engine/scripted-runs.ts';
-import { alarm, ask, doing, echo, type ScriptedTypes, scripted } from '../../support/engine/scripted-system.ts';
+import { at, does, expecting, fault, joins, MS, planFor, type RunSpec, S } from '../../support/engine/scripted-runs.ts';
+import { ask, doing, echo, scripted } from '../../support/engine/scripted-system.ts';
 
 type Ctx = Context<ProtocolTypes>;
 type Act = (ctx: Ctx, input?: unknown) => unknown;
@@ -70,10 +67,17 @@ describe('a machine', () => {
       'sent a request with a time-out of Infinity us',
       only((ctx) => ctx.request(0, ping, 0, Infinity)),
     ],
+    ['valid effects', 'sent a request with a time-out of NaN us', only((ctx) => ctx.request(0, ping, 0, Number.NaN))],
+    ['valid effects', 'set the timer tick to NaN us', only((ctx) => ctx.setTimer(tick, Number.NaN))],
     ['valid effects', 'tried to send a message without a kind', only((ctx) => ctx.send(0, {} as never))],
   ])('breaks the rule "%s": %s', (rule, what, handle) => {
     const { breakdown } = ran({ system: acting(handle), strict: true, actions: [does(1, 1)] });
     expect(breakdown).toMatchObject({ rule, message: `p1 ${what}`, process: 1, timeUs: MS, event: 3 });
+  });
+
+  test('that cannot start ends the run before a property is checked', () => {
+    const { watches } = ran({ system: acting(nothing, () => undefined), expect: expecting('all are up') });
+    expect(watches).toMatchObject([{ holds: null, checks: 0, everHeld: false }]);
   });
 
   test('may not end the operation of another process', () => {
@@ -89,21 +93,9 @@ describe('a machine', () => {
     expect(brokeDown.mock.calls).toMatchObject([
       [{ message: 'p0 returned no state on start', input: null, stack: [] }],
     ]);
+    expect(run.world.process(1)).toMatchObject({ state: null, status: 'down', incarnation: 0 });
     expect(run.step()).toBe(false);
     expect(() => run.run()).toThrow(new SimulationError('p0 returned no state on start (event 1, at 0 us, seed 1)'));
-  });
-
-  test('learns from `save` whether the disk is full', () => {
-    const disk = (ms: number, writes: string) => at(ms, 'disk', { nodes: 'p0', writes });
-    const stateAfter = (...actions: NonNullable<RunSpec['actions']>) =>
-      ran({ system: acting((ctx) => ctx.save(1)), actions: [...actions, does(2, 0)] }).world.process(0).state;
-    expect([stateAfter(), stateAfter(disk(1, 'lost')), stateAfter(disk(1, 'refused'))]).toEqual([true, true, false]);
-  });
-
-  test('can move a timer whose id is not a number', () => {
-    const start = only((ctx) => [5, 7].map((us) => ctx.setTimer(tick, us, Number.NaN)));
-    const run = new Simulation(planFor({ system: acting(nothing, start) }));
-    expect(run.timersOf(0)).toEqual([{ timer: tick, id: Number.NaN, firesAtUs: 7 }]);
   });
 
   test('that exits at each start gets no workload', () => {
@@ -119,9 +111,6 @@ describe('a machine', () => {
 });
 
 describe('another part of a system', () => {
-  const watching = (name: string) =>
-    [{ text: '', place: null, subject: { kind: 'property', name }, requirement: { kind: 'never' } }] as const;
-
   test.each<[string, string, RunSpec]>([
     [
       'declared verdicts',
@@ -141,7 +130,7 @@ describe('another part of a system', () => {
     [
       'no exception',
       'the property "odd" threw: found a promise: a check cannot be async',
-      { system: { properties: { odd: { check: async () => null } } }, expect: watching('odd') },
+      { system: { properties: { odd: { check: async () => null } } }, expect: expecting('odd') },
     ],
   ])('breaks the rule "%s": %s', (rule, message, spec) => {
     expect(ran(spec).breakdown).toMatchObject({ rule, message, process: null, input: null });
@@ -152,23 +141,6 @@ describe('another part of a system', () => {
     const run = new Simulation(planFor({ system: { membership: { populate: thrower('lost') } } }), { observer });
     expect([observer.brokeDown.mock.calls, observer.event.mock.calls]).toEqual([[[run.breakdown]], []]);
     expect(run.judged).toBeNull();
-  });
-
-  test('can refuse an entry of the scenario, and the error gets its place', () => {
-    const placeOf = (spec: RunSpec) => {
-      const error = new SetupError('no');
-      const operations = { do: { ...scripted.operations.do, make: thrower(error) } };
-      expect(() => ran({ system: { operations, membership: { join: thrower(error) } }, ...spec })).toThrow(error);
-      return error.place?.line ?? null;
-    };
-    const place = (line: number) => ({ line, column: 1 });
-    const workload = [{ operation: 'do', arrivals: { kind: 'every', us: MS }, place: place(3) }] as const;
-    expect([
-      placeOf({ actions: [{ ...joins(1), place: place(1) }] }),
-      placeOf({ faultRates: [{ action: joins(0).action, perSecond: 9, place: place(2) }] }),
-      placeOf({ workload }),
-      placeOf({ churn: [{ joinsPerSecond: 9 }], workload: [{ ...workload[0], untilUs: -1 }] }),
-    ]).toEqual([1, 2, 3, null]);
   });
 });
 
@@ -257,6 +229,7 @@ describe('the frames of an exception', () => {
 
   test('are none if the simulator itself threw, or does not know its own place', () => {
     expect(framesAt('/lib/dist/main.js', '/lib/dist/c.js', '/home/d.js')).toEqual([]);
+    expect(systemFrames('lost')).toEqual([]);
     expect(framesAt('', '/home/d.js')).toEqual([]);
     expect(systemFrames(Object.assign(new Error(), { stack: undefined }))).toEqual([]);
   });
@@ -266,7 +239,6 @@ describe('the frames of an exception', () => {
   });
 });
 
-const S = 1_000_000;
 const lost = () => {
   throw new RangeError('lost');
 };
@@ -327,40 +299,6 @@ test.each([
   expect(() => simulation.run()).toThrow(`${message} (event 3, at 1000000 us, seed 1)`);
 });
 
-test('what happened to a process that could not start is forgotten', () => {
-  const shy = { ...scripted.roles.peer, machine: { ...scripted.roles.peer.machine, start: lost } };
-  const simulation = new Simulation(
-    planOf({ ...scripted, roles: { ...scripted.roles, extra: shy } } as unknown as System, {
-      durationUs: 5 * S,
-      actions: [join],
-    }),
-  );
-  simulation.runUntil(5 * S);
-  expect(simulation.breakdown).toMatchObject({ message: 'extra-2 threw on start: lost' });
-  expect([simulation.world.size, simulation.world.named('extra-2')]).toEqual([2, undefined]);
-});
-
-test('time that stands still because of a timer', () => {
-  const { peer } = scripted.roles;
-  const busy: Machine<ScriptedTypes> = {
-    ...peer.machine,
-    handle(state, _input, ctx) {
-      passOn([alarm(1, 0)], ctx);
-      return state;
-    },
-  };
-  const system = { ...scripted, roles: { ...scripted.roles, peer: { ...peer, machine: busy } } } as unknown as System;
-  const simulation = new Simulation(planOf(system, { actions: [doing(S, 0, [])] }));
-  simulation.runUntil(5 * S);
-  // Two starts, the operation, 100,000 timers, and one too many.
-  expect(simulation.breakdown).toMatchObject({
-    rule: 'time advances',
-    message: 'the timer alarm of peer-0 fires forever at one time: it is always set again without a delay',
-    timeUs: S,
-    event: 100_004,
-  });
-});
-
 /** An exception as another engine, or another place of the project, would write it. */
 function thrown(...lines: readonly string[]): Error {
   const error = new Error('lost');
@@ -393,10 +331,6 @@ test.each([
   expect(systemFrames(thrown(...lines))).toEqual(frames);
 });
 
-test('what is no error has no frames', () => {
-  expect(systemFrames('lost')).toEqual([]);
-});
-
 test.each([
   ["Cannot assign to read only property 'a' of object", 'no mutation'],
   ['Cannot add property 2, object is not extensible', 'no mutation'],
@@ -408,7 +342,6 @@ test.each([
   expect(ruleViolatedBy(new Error(message))).toBe('no exception');
 });
 
-test('the text has the first line of code', () => {
-  expect(formatContractViolation({ message: 'n1 threw', stack: [] })).toBe('n1 threw');
+test('the text of a violation has the first frame', () => {
   expect(formatContractViolation({ message: 'n1 threw', stack: ['a (b.ts:1:2)', 'c'] })).toBe('n1 threw (a b.ts:1:2)');
 });

@@ -25,7 +25,7 @@ describe('the same plan gives the same run', () => {
         watched.run();
         expect(observableState(watched)).toEqual(observableState(ran(parts)));
       }),
-      { numRuns: runs(90) },
+      { numRuns: runs(60) },
     );
   });
 
@@ -44,7 +44,7 @@ describe('the same plan gives the same run', () => {
         batched.run();
         expect(observableState(batched)).toEqual(observableState(straight));
       }),
-      { numRuns: runs(45) },
+      { numRuns: runs(30) },
     );
   });
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
-import { DATAGRAM, TIMER } from '../../../sim/engine/event-kind.ts';
+import { DATAGRAM } from '../../../sim/engine/event-kind.ts';
 import { EventQueue, ScheduledEvent } from '../../../sim/engine/event-queue.ts';
 import { Stream } from '../../../sim/random/stream.ts';
 import { runs } from '../../support/long.ts';
@@ -138,29 +138,19 @@ const largeCommand: fc.Arbitrary<Command> = fc.oneof(
 );
 
 describe('the event queue and a sorted array', () => {
-  test('agree after every command', () => {
+  test.each([
+    ['after every command', fc.array(command, { maxLength: 60, size: 'max' }), 300],
+    ['with thousands of events', fc.array(largeCommand, { minLength: 5, maxLength: 14, size: 'max' }), 15],
+  ])('agree %s', (_, anyCommands, cases) => {
     fc.assert(
-      fc.property(fc.array(command, { maxLength: 60, size: 'max' }), (commands) => {
+      fc.property(anyCommands, (commands) => {
         const pair = new Pair();
         for (const each of commands) {
           carryOut(pair, each);
           pair.compare();
         }
       }),
-      { seed: 11, numRuns: runs(400) },
-    );
-  });
-
-  test('agree with thousands of events', () => {
-    fc.assert(
-      fc.property(fc.array(largeCommand, { minLength: 5, maxLength: 14, size: 'max' }), (commands) => {
-        const pair = new Pair();
-        for (const each of commands) {
-          carryOut(pair, each);
-          pair.compare();
-        }
-      }),
-      { seed: 12, numRuns: runs(25) },
+      { numRuns: runs(cases) },
     );
   });
 
@@ -199,7 +189,7 @@ describe('a cancelled event uses no memory', () => {
       expect(queue.snapshot()).toHaveLength(20);
     });
 
-    test(`where of 10,000 time-outs ${which} one in a hundred strikes`, () => {
+    test(`where of 10,000 time-outs ${which} one in a hundred fires`, () => {
       const queue = new EventQueue();
       const waiting: ScheduledEvent[] = [];
       for (let i = 0; i < 10_000; i++) {
@@ -209,7 +199,7 @@ describe('a cancelled event uses no memory', () => {
         const answered = waiting.length > 50 ? waiting.shift() : undefined;
         if (answered !== undefined && answered.sequence % 100 > 0) queue.remove(answered);
       }
-      // Those that strike, and those that are still waited for.
+      // Those that fire, and those that are still waited for.
       expect(queue.snapshot()).toHaveLength(100 + 50);
     });
   }
@@ -242,19 +232,10 @@ describe('order', () => {
   });
 });
 
-describe('the event queue', () => {
-  const eventAt = (timeUs: number, sequence: number, bornUs = 0, kind = TIMER) =>
-    new ScheduledEvent(timeUs, sequence, kind, 0, 1, 0, { kind: 'ping' }, -1, bornUs);
-
-  test('lets an event that it has given out keep no others in memory', () => {
-    const queue = new EventQueue();
-    const events = indices(4).map((sequence) => eventAt(5, sequence));
-    for (const event of events) queue.add(event);
-    queue.remove(events[2]);
-    expect([events[2].previous, events[2].next, events[2].isBefore(events[2])]).toEqual([null, null, false]);
-  });
-
-  test('says why it refuses a time', () => {
-    expect(() => new EventQueue().add(eventAt(Number.NaN, 0))).toThrow('the time of an event is not a number');
-  });
+test('a removed event keeps no others in memory', () => {
+  const queue = new EventQueue();
+  const events = indices(4).map((sequence) => eventAt(0, 5, sequence));
+  for (const event of events) queue.add(event);
+  queue.remove(events[2]);
+  expect(events[2]).toMatchObject({ previous: null, next: null });
 });

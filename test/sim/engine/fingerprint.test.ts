@@ -1,35 +1,32 @@
+/** The fingerprints of the shipped scenarios pin its bits; these tests say what it covers. */
 import { describe, expect, test } from 'vitest';
 import { Fingerprint, hashText } from '../../../sim/engine/fingerprint.ts';
+import { at, does, MS, runToEnd } from '../../support/engine/scripted-runs.ts';
+import { doing } from '../../support/engine/scripted-system.ts';
 
-describe('a fingerprint', () => {
-  const textAfter = (change: (fingerprint: Fingerprint) => void) => {
-    const fingerprint = new Fingerprint();
-    change(fingerprint);
-    return fingerprint.text;
+describe('the fingerprint', () => {
+  const withVerdict = (verdict: string, hops?: number) => {
+    const judge = { verdict: () => ({ verdict, ...(hops !== undefined && { measures: { hops } }) }) };
+    return runToEnd({ system: { judge }, actions: [does(1, 0)] }).fingerprint;
   };
-  const mixed = (...values: readonly number[]) =>
-    textAfter((fingerprint) => {
-      for (const value of values) fingerprint.mix(value);
-    });
 
-  test('begins with the digits of π, and keeps zeros in front', () => {
-    expect(mixed()).toBe('243f6a8885a308d3');
-    expect(textAfter((each) => each.restore({ high: 1, low: -1 }))).toBe('00000001ffffffff');
+  test('includes verdicts and their measures', () => {
+    const measured = [0, 1, 1.5, 2 ** 40].map((hops) => withVerdict('correct', hops));
+    expect(new Set([withVerdict('correct'), withVerdict('wrong'), ...measured]).size).toBe(6);
   });
 
-  test('takes an event as three numbers', () => {
-    expect(textAfter((each) => each.mixEvent(5, -6, 7))).toBe(mixed(5, -6, 7));
+  test('includes aborted operations', () => {
+    const crashAfter = (operation: ReturnType<typeof doing>) => runToEnd({ actions: [operation, at(2, 'crash', 0)] });
+    expect(crashAfter(doing(MS, 0, [])).fingerprint).not.toBe(crashAfter(does(1, 0)).fingerprint);
   });
 
-  test.each([
-    [7, 7, 0],
-    [3 * 2 ** 32 + 5, 5, 3],
-    [0.25, 250_000, 0],
-  ])('takes %d as the halves %d and %d', (value, low, high) => {
-    expect(textAfter((each) => each.mixNumber(value))).toBe(mixed(low, high));
+  test('has sixteen hexadecimal digits, with zeros in front', () => {
+    const fingerprint = new Fingerprint();
+    fingerprint.restore({ high: 1, low: -1 });
+    expect(fingerprint.text).toBe('00000001ffffffff');
   });
 
-  test('takes texts by FNV-1a', () => {
+  test('hashes texts with FNV-1a', () => {
     expect(['', 'a', 'foobar'].map((text) => hashText(text) >>> 0)).toEqual([0x811c9dc5, 0xe40c292c, 0xbf9cf968]);
   });
 });

@@ -1,59 +1,56 @@
 import { describe, expect, test } from 'vitest';
+import { indices } from '../../../sim/base/collections.ts';
 import { Engine } from '../../../sim/engine/engine.ts';
 import { DATAGRAM, TIMEOUT, TIMER } from '../../../sim/engine/event-kind.ts';
 import { ScheduledEvent } from '../../../sim/engine/event-queue.ts';
 import { checkTimeAdvances } from '../../../sim/engine/livelock.ts';
-import { does, planFor } from '../../support/engine/scripted-runs.ts';
-
-test('the events and timers of the first instant are counted from nothing', () => {
-  const engine = new Engine(planFor({ actions: [does(0, 0), does(0, 1)] }), {});
-  const counts = () => [engine.eventsAtThisInstant, engine.timersAtThisInstant];
-  engine.begin();
-  expect(counts()).toEqual([0, 0]);
-  engine.advance(0, Infinity);
-  expect(counts()).toEqual([2, 0]);
-});
-
-const eventAt = (timeUs: number, sequence: number, bornUs = 0, kind = TIMER) =>
-  new ScheduledEvent(timeUs, sequence, kind, 0, 1, 0, { kind: 'ping' }, -1, bornUs);
+import { type Context, type ProtocolTypes, Simulation } from '../../../sim/index.ts';
+import { does, MS, planFor } from '../../support/engine/scripted-runs.ts';
+import { alarm } from '../../support/engine/scripted-system.ts';
 
 describe('time stands still', () => {
-  const timerText = 'the timer ping of p0 fires forever at one time: it is always set again without a delay';
+  test('if a timer is always set again without a delay', () => {
+    const handle = (state: null, _: unknown, ctx: Context<ProtocolTypes>) => {
+      ctx.setTimer({ kind: 'tick' }, 0);
+      return state;
+    };
+    const system = { roles: { peer: { machine: { start: () => null, handle } } }, gauges: () => ({}) };
+    const run = new Simulation(planFor({ system, actions: [does(1, 0)] }));
+    run.runUntil(Infinity);
+    expect(run.breakdown).toMatchObject({
+      rule: 'time advances',
+      message: 'the timer tick of p0 fires forever at one time: it is always set again without a delay',
+      timeUs: MS,
+    });
+  });
 
-  function outcomeOf(nodes: number, events: number, timers: number, event: ScheduledEvent): string {
+  /** Checks one more event, at an instant that has had so many events and timers. */
+  function checkAfter(nodes: number, count: number, kind: number, bornUs = 5) {
     const engine = new Engine(planFor({ nodes }), {});
-    Object.assign(engine, { eventsAtThisInstant: events, timersAtThisInstant: timers });
-    try {
-      checkTimeAdvances(event, engine);
-      return `${engine.eventsAtThisInstant} events, ${engine.timersAtThisInstant} timers`;
-    } catch (error) {
-      return (error as Error).message;
-    }
+    Object.assign(engine, { eventsAtThisInstant: count, timersAtThisInstant: count });
+    return () => checkTimeAdvances(new ScheduledEvent(5, 0, kind, 0, 1, 0, { kind: 'ping' }, -1, bornUs), engine);
   }
 
-  test.each([
-    [2, 0, 7, '1 events, 1 timers'],
-    [2, 100_000, 99_999, '100001 events, 100000 timers'],
-    [2, 100_000, 100_000, timerText],
-    [1_001, 200_000, 100_099, '200001 events, 100100 timers'],
-    [1_001, 200_000, 100_100, timerText],
-  ])('with %d processes, after %d events and %d timers, and one more timer: %s', (nodes, events, timers, text) => {
-    expect(outcomeOf(nodes, events, timers, eventAt(5, 0, 5))).toBe(text);
+  test('if messages without a delay never end', () => {
+    expect(checkAfter(2, 1e8, DATAGRAM)).toThrow(/more than \d+ events at one time: p1 and p0 keep sending ping$/);
+    expect(checkAfter(2, 1e8, TIMEOUT)).toThrow(/events at one time$/);
   });
 
-  test('not because of timers that were set earlier, or of other events', () => {
-    expect(outcomeOf(2, 200_000, 100_000, eventAt(5, 0, 4))).toBe('200001 events, 100000 timers');
-    expect(outcomeOf(2, 200_000, 100_001, eventAt(5, 0, 5, DATAGRAM))).toBe('200001 events, 100001 timers');
+  test('but not if many timers that were set earlier fire together', () => {
+    const check = checkAfter(2, 0, TIMER, 4);
+    expect(() => indices(200_000).forEach(check)).not.toThrow();
   });
 
-  test.each([
-    [2, 1_000_000],
-    [300, 1_800_000],
-    [1_001, 20_000_000],
-  ])('with %d processes after %d events', (nodes, most) => {
-    const text = `there are more than ${most} events at one time`;
-    expect(outcomeOf(nodes, most - 1, 0, eventAt(5, 0, 5, DATAGRAM))).toBe(`${most} events, 0 timers`);
-    expect(outcomeOf(nodes, most, 0, eventAt(5, 0, 5, DATAGRAM))).toBe(`${text}: p1 and p0 keep sending ping`);
-    expect(outcomeOf(nodes, most, 0, eventAt(5, 0, 5, TIMEOUT))).toBe(text);
+  test('nor if each of a thousand processes sends to all others, or sets a hundred timers', () => {
+    expect(checkAfter(1_001, 2_000_000, DATAGRAM)).not.toThrow();
+    expect(checkAfter(2_000, 150_000, TIMER)).not.toThrow();
+  });
+
+  test('nor because of the events of earlier instants', () => {
+    const engine = new Engine(planFor({ actions: [does(1, 0), does(1, 0, alarm(1, 0))] }), {});
+    engine.begin();
+    Object.assign(engine, { eventsAtThisInstant: 1e8, timersAtThisInstant: 1e8 });
+    engine.advance(5 * MS, Infinity);
+    expect(engine.contractViolation).toBeNull();
   });
 });

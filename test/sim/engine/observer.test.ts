@@ -1,21 +1,12 @@
 /** What an observer is told of a run. */
 import { describe, expect, test } from 'vitest';
-import {
-  type Context,
-  type Observer,
-  type ProtocolTypes,
-  planOf,
-  Simulation,
-  type SimulationOptions,
-} from '../../../sim/index.ts';
-import { at, constant, joins, MS, planFor, type RunSpec, UDP } from '../../support/engine/scripted-runs.ts';
+import { type Context, type Observer, type ProtocolTypes, planOf, Simulation } from '../../../sim/index.ts';
+import { at, constant, does, joins, MS, planFor, runToEnd, S, UDP } from '../../support/engine/scripted-runs.ts';
 import { alarm, ask, doing, echo, scripted, tell } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
 
-const S = 1_000_000;
-
 /** Writes down each call with its values. */
-function scribe(lines: string[]): Observer {
+function recordCalls(lines: string[]): Observer {
   const write =
     (what: string) =>
     (...values: readonly unknown[]) =>
@@ -44,14 +35,14 @@ test('each thing is told once, in order', () => {
       durationUs: 3 * S,
       expect: [{ text: '', place: null, subject, requirement: { kind: 'never' } }],
       actions: [
-        doing(0, 0, [tell(1, 1), ask(1, echo(2)), alarm(1, 5_000)], 'done'),
+        does(0, 0, tell(1, 1), ask(1, echo(2)), alarm(1, 5_000)),
         { atUs: S, action: { kind: 'crash', who: who(1), restartAfterUs: 10, guard: false } },
         { atUs: S, action: { kind: 'partition', sides: [who(0), who(1)], oneWay: false, answers: false, forUs: 5 } },
-        doing(S, 0, [tell(99, 3)]),
+        { ...doing(S, 0, [tell(99, 3)]), label: 'send' },
         doing(2 * S, 0, [alarm(1, -1)]),
       ],
     }),
-    { observer: scribe(first) },
+    { observer: recordCalls(first) },
   );
   simulation.runUntil(3 * S);
   expect(first.join('\n')).toMatchInlineSnapshot(`
@@ -68,7 +59,7 @@ test('each thing is told once, in order', () => {
     effect 0 setTimer
     effect 0 complete
     ended 0 correct
-    action ["do (effects [{\\"kind\\":\\"send\\",\\"target\\":1,\\"value\\":{\\"kind\\":\\"echo\\",\\"n\\":1},\\"tag\\":null,\\"us\\":0,\\"name\\":\\"\\"},{\\"kind\\":\\"request\\",\\"target\\":1,\\"value\\":{\\"kind\\":\\"echo\\",\\"n\\":2},\\"tag\\":2,\\"us\\":1000000,\\"name\\":\\"\\"},{\\"kind\\":\\"setTimer\\",\\"target\\":1,\\"value\\":{\\"kind\\":\\"alarm\\",\\"n\\":1},\\"tag\\":null,\\"us\\":5000,\\"name\\":\\"alarm\\"}], outcome done) at 0",1,false,false]
+    action ["do at 0",1,false,false]
     4: timer 0 -1 #8 from #0 at 0 alarm
     input 0 timer
     5: datagram 1 0 #5 from #0 at 0 echo
@@ -90,7 +81,7 @@ test('each thing is told once, in order', () => {
     input 0 operation
     effect 0 send
     dropped unknown 0 99 echo
-    action ["do (effects [{\\"kind\\":\\"send\\",\\"target\\":99,\\"value\\":{\\"kind\\":\\"echo\\",\\"n\\":3},\\"tag\\":null,\\"us\\":0,\\"name\\":\\"\\"}]) at 0",1,false,false]
+    action ["send",1,false,false]
     13: action-end -1 -1 #13 from #2 at 1000000
     14: restart 1 -1 #12 from #1 at 1000000
     15: start 1 -1 #-1 from #12 at 1000010 peer-1
@@ -104,19 +95,16 @@ test('each thing is told once, in order', () => {
   `);
 });
 
-function ran(spec: RunSpec, options: SimulationOptions = {}): Simulation {
-  const run = new Simulation(planFor(spec), options);
-  run.run();
-  return run;
-}
-
 describe('an observer', () => {
   const actions = [doing(0, 0, [ask(1, echo(1)), alarm(1, 200 * MS)]), at(150, 'crash', 'p0')];
   const network = { requests: UDP, latency: constant(50), access: [{ who: who('all'), up: null, down: 8e6 }] };
 
   test('learns which pending operation has led to an event', () => {
     const lines: string[] = [];
-    ran({ network, actions }, { observer: { event: ({ kind, operation }) => lines.push(`${kind} ${operation}`) } });
+    runToEnd(
+      { network, actions },
+      { observer: { event: ({ kind, operation }) => lines.push(`${kind} ${operation}`) } },
+    );
     expect(lines).toEqual(['start null', 'start null', 'action null', 'request 0', 'reply 0', 'action null']);
   });
 
@@ -136,7 +124,7 @@ describe('an observer', () => {
     const told = new Set<string>();
     const names = ['created', 'event', 'input', 'effect', 'began', 'ended', 'action', 'stopped'];
     const observer = Object.fromEntries(names.map((name) => [name, () => told.add(name)]));
-    ran({ network, actions }, { observer: { ...observer, isMuted: true } });
+    runToEnd({ network, actions }, { observer: { ...observer, isMuted: true } });
     expect([...told]).toEqual(['created', 'began', 'action', 'ended', 'stopped']);
   });
 });

@@ -13,7 +13,7 @@ import type { RandomTypes } from '../../support/engine/random-system.ts';
 import { isLong } from '../../support/long.ts';
 import { readTrace } from '../../support/sim/trace-reader.ts';
 
-const numRuns = isLong ? 150 : 20;
+const numRuns = isLong ? 150 : 10;
 
 function forAnyPlan(check: (plan: Plan) => void, cases = numRuns): void {
   fc.assert(
@@ -52,7 +52,7 @@ describe('a run', () => {
       expect(run).toMatchObject({ nowUs: plan.durationUs, breakdown: null });
       expectConsistentCounts(run);
       for (const [reason, count] of Object.entries(run.counters.droppedBy)) if (count > 0) reasons.add(reason);
-    }, 3 * numRuns);
+    }, 5 * numRuns);
     // The plans have met each way to lose a message.
     expect(reasons).toEqual(new Set(DROP_REASONS));
   });

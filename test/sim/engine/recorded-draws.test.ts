@@ -1,4 +1,4 @@
-/** Which packet or act of a re-run is which one on the tape, and what it then draws. */
+/** Which recorded packet or action a re-run matches, and what it then draws. */
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -25,6 +25,7 @@ import {
   MS,
   planFor,
   type RunSpec,
+  runToEnd,
   UDP,
 } from '../../support/engine/scripted-runs.ts';
 import { ask, echo, scripted, tell } from '../../support/engine/scripted-system.ts';
@@ -33,7 +34,7 @@ import { planIn } from '../../support/sim/why.ts';
 
 const ping = { kind: 'ping' };
 
-/** A tape with packets of one name at these times. */
+/** Recorded draws with packets of one name at these times. */
 function recorded(...timesUs: readonly number[]) {
   const engine = new Engine(planFor({}), {});
   const tape = new RecordedDraws();
@@ -85,7 +86,7 @@ describe('a packet of a re-run', () => {
     ]);
   });
 
-  test('that the tape does not have draws by its name, number and time', () => {
+  test('that was not recorded draws by its name, number and time', () => {
     const { tape, send } = recorded();
     tape.replayWith({ removed: new Set() });
     const draws = [send(5), send(5), send(5, 'again'), send(6)];
@@ -124,8 +125,8 @@ describe('a packet of a re-run', () => {
   });
 });
 
-describe('an act of a re-run', () => {
-  test('draws and chooses what it did on the tape; further choices are its own', () => {
+describe('an action of a re-run', () => {
+  test('draws and chooses what was recorded; further choices are its own', () => {
     const { engine, tape } = recorded();
     const { workload, churn, faults } = engine.streams;
     const draws = () => [workload, churn, faults].map((stream) => stream.double());
@@ -177,7 +178,7 @@ test.each<[string, RunSpec]>([
   ['a fault', { actions: [at(1, 'crash', '2')] }],
   ['a question', { actions: [does(1, 2)] }],
   ['churn', { churn: [{ crashesPerSecond: 1_000, fromUs: MS, untilUs: 9 * MS, keep: 0, guard: true }] }],
-])('%s leaves out a process that only the tape has', (_, spec) => {
+])('%s leaves out a process that only the recorded run has', (_, spec) => {
   const tape = new RecordedDraws();
   const ran = (newcomers: number) => {
     const system = { membership: { churns: ({ address }: { address: number }) => address === 2 } };
@@ -190,12 +191,6 @@ test.each<[string, RunSpec]>([
   tape.replayWith({});
   expect(ran(0)).toBe(0);
 });
-
-function ran(spec: RunSpec, tape: RecordedDraws): Simulation {
-  const run = new Simulation(planFor(spec), { tape });
-  run.run();
-  return run;
-}
 
 /** A system whose questions begin with `word`, and in which only the processes `able` can answer. */
 function asking(word: string, ...able: readonly number[]) {
@@ -217,7 +212,7 @@ test('one of two faults of the same instant can be left out', () => {
   const { currentAction: act } = tape;
   first.run();
   tape.replayWith({ without: new Set([act]) });
-  const { world } = ran(spec, tape);
+  const { world } = runToEnd(spec, { tape });
   expect([world.alive(0), world.alive(1)]).toEqual([true, false]);
 });
 
@@ -226,14 +221,14 @@ const sessions = { length: constant(100), downtime: constant(10), crashes: 1 };
 test.each<[string, RunSpec]>([
   ['a script', { actions: [joins(1)] }],
   ['churn', { churn: [{ sessions, keep: 0, untilUs: 100 * MS }] }],
-])('a newcomer of %s is that of the tape only if it gets the same address', (_, spec) => {
+])('a newcomer of %s is the recorded one only if it gets the same address', (_, spec) => {
   const tape = new RecordedDraws();
   const newcomer = (word: string, nodes: number) => {
     const membership = {
       churns: ({ address }: ProcessView) => address === 0,
       join: ({ size }: World) => ({ role: 'extra', name: `${word}-${size}`, host: null, boot: null }),
     };
-    return ran({ ...spec, nodes, system: { membership } }, tape).world.process(nodes).name;
+    return runToEnd({ ...spec, nodes, system: { membership } }, { tape }).world.process(nodes).name;
   };
   expect(newcomer('old', 2)).toBe('old-2');
   tape.replayWith({});
@@ -243,25 +238,25 @@ test.each<[string, RunSpec]>([
 test('each process of a script gets its own question again, although an earlier one cannot answer', () => {
   const tape = new RecordedDraws();
   const actions = [{ atUs: MS, action: { ...does(1, 0).action, node: who('all') } }];
-  ran({ actions, system: asking('old', 0, 1) }, tape);
+  runToEnd({ actions, system: asking('old', 0, 1) }, { tape });
   tape.replayWith({});
-  expect(questionsOf(ran({ actions, system: asking('new', 1) }, tape))).toEqual([[1, 'old for 1']]);
+  expect(questionsOf(runToEnd({ actions, system: asking('new', 1) }, { tape }))).toEqual([[1, 'old for 1']]);
 });
 
 test.each<[string, RunSpec, readonly unknown[]]>([
   ['asks it the same question', { system: asking('new', 0, 1) }, [[0, 'old for 0']]],
   ['asks no other if it cannot answer', { system: asking('new', 1) }, []],
   ['asks no other if it is down', { system: asking('new', 0, 1), actions: [at(0, 'crash', 'p0')] }, []],
-])('a workload keeps to the process on the tape, and %s', (_, spec, questions) => {
+])('a workload keeps to the recorded process, and %s', (_, spec, questions) => {
   const tape = new RecordedDraws();
   const workload = [{ operation: 'do', arrivals: { kind: 'every', us: 1 }, fromUs: 5, untilUs: 5 }] as const;
-  ran({ workload, system: asking('old', 0) }, tape);
+  runToEnd({ workload, system: asking('old', 0) }, { tape });
   tape.replayWith({});
-  const run = ran({ workload, ...spec }, tape);
+  const run = runToEnd({ workload, ...spec }, { tape });
   expect([questionsOf(run), run.skipped, run.unserved]).toEqual([questions, {}, {}]);
 });
 
-test('a Poisson process waits as long as on the tape, except for its first arrival', () => {
+test('a Poisson process waits as long as in the recorded run, except for its first arrival', () => {
   const tape = new RecordedDraws();
   const waitUs = (nowUs: number, perSecond: number) => {
     const engine = new Engine(planFor({}), { tape });
@@ -278,7 +273,7 @@ test('a Poisson process waits as long as on the tape, except for its first arriv
 
 test('a connection and an acceptance of the same instant and link are each the first of their kind', () => {
   const tape = new RecordedDraws();
-  ran({ actions: [does(0, 1, ask(0, echo(1))), does(50, 0, ask(1, echo(2)))] }, tape);
+  runToEnd({ actions: [does(0, 1, ask(0, echo(1))), does(50, 0, ask(1, echo(2)))] }, { tape });
   const sent = tape.packets.filter(({ us }) => us === 50 * MS);
   expect(sent.map(({ from, to, number }) => `${from} to ${to}: ${number}`)).toEqual(['0 to 1: 0', '0 to 1: 0']);
 });
@@ -288,9 +283,14 @@ test.each([
   ['a request', ask(1, echo(1))],
 ])('%s can be removed from a network without any loss', (_, sends) => {
   const [spec, tape] = [{ network: { requests: UDP }, actions: [does(0, 0, sends)] }, new RecordedDraws()];
-  ran(spec, tape);
+  runToEnd(spec, { tape });
   tape.replayWith({ removed: new Set([tape.packets[0]]) });
-  expect(ran(spec, tape).counters).toMatchObject({ sent: 1, delivered: 0, dropped: 1, droppedBy: { removed: 1 } });
+  expect(runToEnd(spec, { tape }).counters).toMatchObject({
+    sent: 1,
+    delivered: 0,
+    dropped: 1,
+    droppedBy: { removed: 1 },
+  });
 });
 
 function played(plan: Plan, tape: RecordedDraws | null, otherwise?: Intervention): Simulation {
@@ -300,24 +300,10 @@ function played(plan: Plan, tape: RecordedDraws | null, otherwise?: Intervention
   return run;
 }
 
-test.each([
-  'chord-churn',
-  'chord-nat',
-  'gossip-lossy',
-  'gossip-push-sum',
-  'news-double-publish',
-  'supernode-lost-query',
-  'superpeer-partition',
-])('%s is the same run while a tape records it, and while it repeats it', (name) => {
-  const [plan, tape] = [planIn(`scenarios/${name}.yaml`), new RecordedDraws()];
-  const { fingerprint } = played(plan, null);
-  expect([played(plan, tape).fingerprint, played(plan, tape, {}).fingerprint]).toEqual([fingerprint, fingerprint]);
-});
-
 const lossy = planIn('test/sim/why/testdata/scenarios/ping.yaml', ['network.latency={ exponential: 20ms }']);
 const latencies = ({ history }: Simulation) => history.map(({ startUs, endUs }) => (endUs ?? startUs) - startUs);
 
-test('without one question the later answers take another time, but not with a tape', () => {
+test('without one operation the later ones take another time, but not with recorded draws', () => {
   const tape = new RecordedDraws();
   const first = new Simulation(lossy, { tape });
   while (!first.history.some(({ endUs, startUs }) => (endUs ?? 0) - startUs > 1_000)) first.step();
@@ -333,7 +319,7 @@ test('without one question the later answers take another time, but not with a t
   expect(changed(byHand)).toBeGreaterThan(10);
 });
 
-test('a tape can end all losses, remove a packet, and change delays from a time on', () => {
+test('an intervention can end all losses, remove a packet, and change delays from a time on', () => {
   const [plan, tape] = [planIn('test/sim/why/testdata/scenarios/ping.yaml'), new RecordedDraws()];
   played(plan, tape);
   expect(played(plan, tape, { removed: new Set(tape.packets.slice(0, 1)) }).counters.droppedBy.removed).toBe(1);

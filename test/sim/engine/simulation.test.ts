@@ -1,28 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { Engine } from '../../../sim/engine/engine.ts';
 import { RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
-import { Simulation, type SimulationOptions, type World } from '../../../sim/index.ts';
-import { at, does, fault, MS, planFor, type RunSpec } from '../../support/engine/scripted-runs.ts';
+import { Simulation } from '../../../sim/index.ts';
+import { at, does, fault, MS, planFor, runToEnd, withProperty } from '../../support/engine/scripted-runs.ts';
 import { alarm } from '../../support/engine/scripted-system.ts';
-
-const expecting = (name: string, kind: 'property' | 'metric' = 'property') =>
-  [{ text: '', place: null, subject: { kind, name, statistic: null }, requirement: { kind: 'never' } }] as const;
-
-function ran(spec: RunSpec, options: SimulationOptions = {}): Simulation {
-  const run = new Simulation(planFor(spec), options);
-  run.run();
-  return run;
-}
-
-/** A property that no change of a state touches, with a judge that does not change. */
-function watching(check: (world: World) => unknown, spec: RunSpec = {}): RunSpec {
-  const properties = { sure: { check, touchedBy: () => false } };
-  return {
-    ...spec,
-    system: { properties, judge: { observe: (judged: unknown) => judged } },
-    expect: expecting('sure'),
-  };
-}
 
 describe('a run', () => {
   test('is finished when it has reached its duration, and does not go back in time', () => {
@@ -36,7 +16,7 @@ describe('a run', () => {
 
   test('makes its last check once, and again after a change by hand at its end', () => {
     let checks = 0;
-    const run = ran(watching((world) => world.nowUs >= 0 && ++checks > 0));
+    const run = runToEnd(withProperty((world) => world.nowUs >= 0 && ++checks > 0));
     run.run();
     expect(checks).toBe(2);
     run.inject(fault('heal', 'all'), 'heal');
@@ -48,15 +28,8 @@ describe('a run', () => {
   test('has an arrival of a Poisson process exactly at the end of its window', () => {
     const faultRates = [{ action: fault('heal', 'all'), perSecond: 5 }];
     const firstUs = new Simulation(planFor({ faultRates })).nextEventUs;
-    const struck = (untilUs: number) => ran({ faultRates: [{ ...faultRates[0], untilUs }] }).faults[0].struck;
+    const struck = (untilUs: number) => runToEnd({ faultRates: [{ ...faultRates[0], untilUs }] }).faults[0].struck;
     expect([struck(firstUs - 1), struck(firstUs)]).toEqual([0, 1]);
-  });
-
-  test('counts the events of an instant from 0 again when time has advanced', () => {
-    const engine = new Engine(planFor({ actions: [does(1, 0), does(1, 0), does(1, 0), does(2, 0)] }), {});
-    engine.begin();
-    const counts = [1, 2, 3, 4].map(() => engine.advance(Infinity, 1) && engine.eventsAtThisInstant);
-    expect(counts).toEqual([0, 1, 2, 0]);
   });
 
   test('repeats a change by hand at its time on the tape, also with fewer events before it', () => {

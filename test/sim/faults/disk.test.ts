@@ -2,7 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { defineMachine, defineSystem, type ProtocolTypes, settings } from '../../../lib/protocol.ts';
 import { type Scenario, simulate } from '../../../lib/test.ts';
+import { afterWrite } from '../../../sim/faults/disk-model.ts';
 import { Simulation } from '../../../sim/index.ts';
+import { effect } from '../../support/engine/effects.ts';
+import { at, does, testTranscripts } from '../../support/engine/scripted-runs.ts';
+import { tell } from '../../support/engine/scripted-system.ts';
 
 interface Pair {
   readonly a: number;
@@ -12,30 +16,29 @@ interface Pair {
 interface Types extends ProtocolTypes {
   State: Pair;
   Durable: Pair;
-  Operation: { readonly kind: 'put' | 'quit'; readonly value: number };
+  Operation: { readonly kind: 'put'; readonly value: number };
   Outcome: { readonly kind: 'saved' | 'full' };
 }
 
-const operation = (kind: 'put' | 'quit') => ({
-  description: kind,
+const putOperation = {
+  description: 'Saves a value twice.',
   arguments: settings({ value: z.int() }),
-  make: ({ value }: Readonly<Record<string, unknown>>) => ({ kind, value: Number(value) }),
-});
+  make: ({ value }: Readonly<Record<string, unknown>>) => ({ kind: 'put', value: Number(value) }) as const,
+};
 
 const store = defineSystem<Types>({
   name: 'store',
   roles: {
     s: defineMachine<Types>({
       start: (_, saved) => saved ?? { a: 0, b: 0 },
-      onOperation(_, { id, operation: { kind, value } }, ctx) {
-        if (kind === 'quit') ctx.exit();
+      onOperation(_, { id, operation: { value } }, ctx) {
         const pair = { a: value, b: value };
         ctx.complete(id, { kind: ctx.save(pair) ? 'saved' : 'full' });
         return pair;
       },
     }),
   },
-  operations: { put: operation('put'), quit: operation('quit') },
+  operations: { put: putOperation },
 });
 
 type Script = NonNullable<Scenario<Types>['script']>;
@@ -103,31 +106,58 @@ describe('a slow disk', () => {
     new Simulation(plan, { observer: { event: ({ kind }) => kinds.push(kind) } }).run();
     expect(kinds.filter((kind) => kind === 'saved')).toHaveLength(events);
   });
-
-  test.each([
-    ['ends before', '100ms', 4_000_000],
-    ['ends after', '2s', 5_500_000],
-  ])('and a pause that %s the write', (_, length, endUs) => {
-    const done = run(slow, put('3s', 2), { at: '3.5s', pause: { nodes: 'all', for: length } });
-    expect(ends(done)).toEqual([`completed ${endUs}`]);
-  });
-
-  test('holds back an exit too', () => {
-    const done = run(slow, { at: '3s', quit: { value: 2 } });
-    expect([ends(done), done.nodes[0].stoppedAtUs]).toEqual([['completed 4000000'], 4_000_000]);
-  });
-
-  test('goes on from a checkpoint in the middle of a write', () => {
-    const { simulation } = start(slow, put('3s', 2), put('3.2s', 3), reboot('9s')).runUntil('3.5s');
-    const checkpoint = simulation.snapshot();
-    simulation.run();
-    const { fingerprint } = simulation;
-    simulation.restore(checkpoint);
-    simulation.run();
-    expect([simulation.fingerprint, simulation.world.process(0).state]).toEqual([fingerprint, { a: 3, b: 3 }]);
-  });
 });
 
 test('a fault of a disk must say what is wrong', () => {
   expect(() => run({})).toThrow(/expected writes \(lost, torn or refused\) or latency/);
+});
+
+test.each([
+  [
+    { a: 1, b: 1, c: 1, d: 1 },
+    { a: 1, b: 2, c: 2, d: 2 },
+    { a: 1, b: 2, c: 2, d: 1 },
+  ],
+  [
+    { a: 1, b: 1 },
+    { a: 2, b: 2 },
+    { a: 2, b: 1 },
+  ],
+  [{ a: 1, gone: 1 }, { a: 2 }, { a: 2 }],
+  [
+    { a: [1], b: 1 },
+    { a: [1], b: 2 },
+    { a: [1], b: 2 },
+  ],
+  [
+    [1, 1, 1, 1],
+    [2, 2, 2, 2],
+    [2, 2, 1, 1],
+  ],
+  [null, { a: 2, b: 2 }, { a: 2, b: 2 }],
+  ['old', { a: 2, b: 2 }, { a: 2, b: 2 }],
+  [{ a: 1 }, 'new', 'new'],
+  [{ a: 1 }, null, null],
+])('a disk that holds %j and tears %j then holds %j', (held, written, result) => {
+  expect(afterWrite({ writes: 'torn', latencyUs: null }, Object.freeze(held), written)).toStrictEqual(result);
+});
+
+const save = effect<never>('save', { value: { boots: 7 } as never });
+
+const slowDisk = (ms: number) => at(ms, 'disk', { nodes: 'p0', latency: '100ms' });
+
+testTranscripts('./testdata/disk.txt', {
+  'effects before a slow write happen at once, and later ones wait': {
+    actions: [slowDisk(1), does(2, 0, tell(1, 1), save, tell(1, 2), save, tell(1, 3)), does(3, 0, tell(1, 4))],
+  },
+  'an exit before a slow write waits for it': { actions: [slowDisk(1), does(2, 0, effect('exit'), save)] },
+  'a slow write that ends in a pause goes on after it': {
+    actions: [slowDisk(1), does(2, 0, save, tell(1, 1)), at(3, 'pause', { nodes: 'p0', for: '200ms' })],
+  },
+  'a pause that ends during a slow write releases nothing': {
+    actions: [slowDisk(1), does(2, 0, save, tell(1, 1)), at(3, 'pause', { nodes: 'p0', for: '10ms' })],
+  },
+  'the write of an earlier incarnation does not end that of the next': {
+    actions: [slowDisk(1), does(2, 0, save), at(3, 'crash', { nodes: 'p0', restart: '10ms' }), does(20, 0, tell(1, 1))],
+  },
 });

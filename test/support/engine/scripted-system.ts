@@ -175,7 +175,7 @@ export const scripted: System<ScriptedTypes, Seen, z.output<typeof scriptedSetti
   },
   operations: {
     do: {
-      plural: 'deeds',
+      plural: 'operations',
       description: 'Does something.',
       arguments: settings({
         effects: z.array(z.unknown()).optional().describe('What.'),
@@ -298,12 +298,12 @@ function observed(observation: Parameters<typeof scripted.judge.observe>[1]): st
 // --- For tests ---
 
 /** What a process has written down. */
-export function logOf(simulation: Simulation<ScriptedTypes>, address: Address): readonly string[] {
-  return simulation.world.process(address).state.log;
+export function logOf(simulation: Pick<Simulation, 'world'>, address: Address): readonly string[] {
+  return (simulation.world.process(address).state as State).log;
 }
 
-/** Its log from the second line on: without its start. */
-export function inputsOf(simulation: Simulation<ScriptedTypes>, address: Address): readonly string[] {
+/** Its log without its start and its operations. */
+export function inputsOf(simulation: Pick<Simulation, 'world'>, address: Address): readonly string[] {
   return logOf(simulation, address)
     .slice(1)
     .filter((line) => !line.endsWith(' do'));

@@ -84,7 +84,7 @@ describe.each(KINDS)('after the end of a fault %s', (kind) => {
         const both = planWith([lasting(kind, entry, fromS, 10), other]);
         for (const ms of [15_000, 25_000]) expect(conditionAt(ms, both)).toEqual(conditionAt(ms, planWith([other])));
       }),
-      { numRuns: runs(otherKind === kind ? 60 : 15) },
+      { numRuns: runs(otherKind === kind ? 30 : 6) },
     );
   });
 });

@@ -1,17 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { systems } from '../../../../protocols/registry.ts';
 import { type ChurnPlan, type ProcessView, planOf, Simulation } from '../../../../sim/index.ts';
-import { loadScenario } from '../../../../sim/scenario/load.ts';
 import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
-import { constant, planFor } from '../../../support/engine/scripted-runs.ts';
+import { at, constant, planFor, S } from '../../../support/engine/scripted-runs.ts';
 import { type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
-import { who } from '../../../support/engine/selectors.ts';
 import { mean } from '../../../support/engine/statistics.ts';
-import { eachNth } from '../../../support/long.ts';
-
-const MS = 1_000;
-const MINUTE = 60_000_000;
-const S = 1_000_000;
 
 /** Who came and went: `12.5 6 started`. */
 function comings(
@@ -70,20 +62,12 @@ describe('churn by rates', () => {
     expect(count(simulation, 'down') + count(simulation, 'gone')).toBe(13);
   });
 
-  test('counts no process that is saying goodbye, and asks none twice', () => {
-    const scenario = `system: chord
-duration: 3m
-nodes: 32
-network: { latency: 100ms }
-churn: { leaves: 20/s, keep: 16 }
-`;
-    const loaded = loadScenario(scenario, { file: 'keep.yaml', systems });
-    if (!loaded.ok) throw new Error('the scenario is wrong');
-    const simulation = new Simulation(loaded.plan);
-    simulation.run();
-    expect(simulation.churn[0].leaves).toBe(16);
-    const present = Array.from({ length: 32 }, (_, address) => simulation.world.alive(address));
-    expect(present.filter(Boolean)).toHaveLength(16);
+  test('counts no process that is still leaving, and asks none twice', () => {
+    // The paused processes leave only at the end of their pause.
+    const actions = [at(0, 'pause', { nodes: 'all', for: '100s' })];
+    const simulation = run({ leavesPerSecond: 5, keep: 7 }, { actions });
+    expect(simulation.churn[0].leaves).toBe(13);
+    expect(count(simulation, 'gone')).toBe(13);
   });
 
   test('respects the failure guard if the scenario asks for it', () => {
@@ -170,7 +154,7 @@ describe('sessions', () => {
       { sessions: { length: { kind: 'constant', us: 10 * S }, downtime, crashes: 0 }, untilUs: 15 * S, keep: 0 },
       {
         nodes: 2,
-        actions: [{ atUs: 5 * S, action: { kind: 'pause', who: who(0), forUs: 20 * S } }],
+        actions: [at(5_000, 'pause', { nodes: 0, for: '20s' })],
         durationUs: 60 * S,
       },
     );
@@ -182,33 +166,6 @@ describe('sessions', () => {
     ]);
   });
 
-  test('of a process that exits by itself are not replaced', () => {
-    const simulation = run(
-      { sessions: { length: { kind: 'constant', us: 10 * S }, downtime, crashes: 0 }, untilUs: 15 * S },
-      { nodes: 3, actions: [{ atUs: 5 * S, action: { kind: 'leave', who: who(0), guard: false } }] },
-    );
-    expect(comings(simulation).map(({ at, address, what }) => `${at} ${address} ${what}`)).toEqual([
-      '5 0 gone',
-      '10 1 gone',
-      '12 3 started',
-    ]);
-  });
-
-  test('start again after a restart', () => {
-    const simulation = run(
-      { sessions: { length: { kind: 'constant', us: 10 * S }, downtime, crashes: 0 }, untilUs: 15 * S },
-      {
-        nodes: 2,
-        actions: [{ atUs: 4 * S, action: { kind: 'crash', who: who(0), restartAfterUs: 500 * MS, guard: false } }],
-      },
-    );
-    const ends = comings(simulation).filter(({ what }) => what === 'gone');
-    expect(ends.map(({ at, address }) => [at, address])).toEqual([
-      [10, 1],
-      [14.5, 0],
-    ]);
-  });
-
   test('of length 0 do not stop time', () => {
     const nothing = { kind: 'constant' as const, us: 0 };
     const simulation = run(
@@ -216,74 +173,6 @@ describe('sessions', () => {
       { nodes: 2, durationUs: S },
     );
     expect(simulation.finished).toBe(true);
-  });
-});
-
-describe('sessions in every system', () => {
-  /** Sessions of two minutes, half of which end in a crash. */
-  const sessions = {
-    length: { kind: 'exponential' as const, meanUs: 2 * MINUTE },
-    downtime: { kind: 'constant' as const, us: 0 },
-    crashes: 0.5,
-  };
-
-  const variants = [...systems].flatMap(([name, system]) =>
-    Object.keys(system.variants).map((variant) => [name, variant] as const),
-  );
-
-  test.each(eachNth(7, variants))(
-    '%s, %s: each one that comes has one too, so churn goes on to the end',
-    (name, variant) => {
-      const system = systems.get(name)!;
-      // Without `return`, new processes replace most of them.
-      const returns = variant !== system.defaultVariant || undefined;
-      const nodes = name === 'news' ? null : 20;
-      const simulation = new Simulation(
-        // A quiet minute at the end, in which the last ones leave.
-        planOf(system, {
-          variant,
-          nodes,
-          durationUs: 21 * MINUTE,
-          sampleUs: 21 * MINUTE,
-          churn: [{ sessions: { ...sessions, return: returns }, untilUs: 20 * MINUTE }],
-        }),
-      );
-      const { world } = simulation;
-      const addresses = () => Array.from({ length: world.size }, (_, address) => address);
-      const rolesUp = () =>
-        addresses()
-          .filter((address) => world.alive(address))
-          .map((address) => world.process(address).role)
-          .sort();
-      const population = rolesUp();
-      simulation.run();
-
-      const starts = addresses().reduce((sum, address) => sum + world.process(address).incarnation, 0);
-      const newcomers = starts - population.length;
-      const expected = 10 * population.filter((role) => ['peer', 'node', 'client'].includes(role)).length;
-      expect(near(newcomers, expected), `${newcomers} newcomers, expected about ${expected}`).toBe(true);
-      expect(rolesUp()).toEqual(population);
-      const [{ joins, returns: cameBack, leaves, crashes, notJoined }] = simulation.churn;
-      expect([joins + cameBack, leaves + crashes, notJoined]).toEqual([newcomers, newcomers, 0]);
-      if (returns === true) expect(joins).toBe(0);
-    },
-  );
-
-  test('of a paused peer: it leaves when it is resumed, and then returns', () => {
-    const ended = { ...sessions, length: { kind: 'constant' as const, us: 10 * S }, crashes: 0 };
-    const simulation = new Simulation(
-      planOf(systems.get('gossip')!, {
-        nodes: 2,
-        durationUs: 40 * S,
-        churn: [{ sessions: ended, untilUs: 15 * S, keep: 0 }],
-        actions: [{ atUs: 5 * S, action: { kind: 'pause', who: who(0), forUs: 20 * S } }],
-      }),
-    );
-    simulation.runUntil(24 * S);
-    expect(simulation.world.process(0)).toMatchObject({ status: 'paused', incarnation: 1 });
-    simulation.run();
-    expect(simulation.world.process(0)).toMatchObject({ status: 'up', incarnation: 2 });
-    expect(simulation.churn[0]).toMatchObject({ leaves: 2, returns: 2, notJoined: 0 });
   });
 });
 

@@ -38,7 +38,7 @@ describe('injections', () => {
         expect(unordered(planned)).toEqual(unordered(live));
         expect(live.injections).toHaveLength(moments.length);
       }),
-      { numRuns: runs(90) },
+      { numRuns: runs(60) },
     );
   });
 

@@ -9,11 +9,10 @@ import {
   type WorkloadPlan,
 } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
-import { does, planFor, type RunSpec } from '../../../support/engine/scripted-runs.ts';
+import { at, does, MS, type RunSpec, runToEnd, S, testTranscripts } from '../../../support/engine/scripted-runs.ts';
 import { doing, type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
-const S = 1_000_000;
 const every = (seconds: number) => ({ kind: 'every' as const, us: seconds * S });
 
 /** Processes with clients. Those with other addresses can never be asked. */
@@ -131,17 +130,13 @@ describe('a process that cannot answer', () => {
   });
 });
 
-function ran(spec: RunSpec): Simulation {
-  const run = new Simulation(planFor(spec));
-  run.runUntil(Infinity);
-  return run;
-}
+const eachUs = { operation: 'do', arrivals: { kind: 'every', us: 1 }, arguments: { outcome: 'done' } } as const;
 
-describe('unserved questions', () => {
-  const eachUs = { operation: 'do', arrivals: { kind: 'every', us: 1 }, arguments: { outcome: 'done' } } as const;
+const withDo = (changes: object) => ({ operations: { do: { ...scripted.operations.do, ...changes } } });
+
+describe('unserved operations', () => {
   const all = () => true;
   const notFirst = ({ address }: ProcessView) => address > 0;
-  const withDo = (changes: object) => ({ operations: { do: { ...scripted.operations.do, ...changes } } });
   const givesUp = [does(0, 0, effect('exit'))];
 
   test.each([
@@ -149,7 +144,7 @@ describe('unserved questions', () => {
     [1, { do: 1 }],
   ])('of a process that gave up count from the first whole period: %d', (periods, unserved) => {
     const workload = [{ ...eachUs, perNode: true, issuers: who(0), fromUs: 5, untilUs: 5 + periods }];
-    expect(ran({ system: withDo({ users: all }), workload, actions: givesUp }).unserved).toEqual(unserved);
+    expect(runToEnd({ system: withDo({ users: all }), workload, actions: givesUp }).unserved).toEqual(unserved);
   });
 
   test.each<[string, object, NonNullable<RunSpec['actions']>, string, boolean]>([
@@ -162,6 +157,28 @@ describe('unserved questions', () => {
     ['can answer', { users: all }, [], 'all', false],
   ])('come before those that another takes, or do not, if a process %s', (_, changes, actions, issuers, some) => {
     const workload = [{ ...eachUs, issuers: who(issuers), fromUs: 5, count: 20 }];
-    expect('do' in ran({ system: withDo(changes), workload, actions }).unserved).toBe(some);
+    expect('do' in runToEnd({ system: withDo(changes), workload, actions }).unserved).toBe(some);
   });
+});
+
+testTranscripts('./testdata/unserved.txt', {
+  'unserved operations count from the first moment after the warm-up': {
+    measureFromUs: 6,
+    workload: [{ ...eachUs, issuers: who(1), fromUs: 5, untilUs: 7 }],
+    actions: [at(0, 'crash', 'p1')],
+  },
+  'a process without clients of its own can still be asked': {
+    system: withDo({ users: () => false }),
+    workload: [{ ...eachUs, issuers: who(1), untilUs: 0 }],
+  },
+  'a process that gave up would have been asked by two workloads, beside a script': {
+    system: withDo({ users: () => true }),
+    workload: [0, 1].map(() => ({ ...eachUs, perNode: true, issuers: who(0), fromUs: 10 * MS, untilUs: 10 * MS + 5 })),
+    actions: [does(1, 0, effect('exit')), does(2, 0)],
+  },
+  'a process that was asked to leave has no clients, and neither has one that gave up and came back': {
+    system: { ...withDo({ users: () => true }), membership: { returns: true } },
+    workload: [{ ...eachUs, perNode: true, fromUs: 10 * MS, untilUs: 10 * MS + 5 }],
+    actions: [at(1, 'leave', 'p1'), does(1, 0, effect('exit')), at(2, 'restart', 'p0'), at(3, 'crash', 'p0')],
+  },
 });

@@ -1,4 +1,6 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { pickAmong } from '../../../../sim/engine/environment/sampling.ts';
 import {
   type OperationDraw,
   type ProcessView,
@@ -8,26 +10,25 @@ import {
   type System,
   type WorkloadPlan,
 } from '../../../../sim/index.ts';
+import { Stream } from '../../../../sim/random/stream.ts';
 import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
-import { planFor } from '../../../support/engine/scripted-runs.ts';
+import { at, planFor, S, testTranscripts } from '../../../support/engine/scripted-runs.ts';
 import { type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { any, who } from '../../../support/engine/selectors.ts';
 import { chiSquare, chiSquareBound, serialCorrelation } from '../../../support/engine/statistics.ts';
-
-const S = 1_000_000;
 
 type Draw = OperationDraw<ScriptedTypes, readonly string[]>;
 
 /** The processes, with an operation that asks for one of ten keys. */
 function asking(make: (draw: Draw) => string | null = (draw) => `key ${draw.index(10)}`): System<ScriptedTypes> {
-  const { do: deed } = scripted.operations;
+  const { do: spec } = scripted.operations;
   const operation = (draw: Draw) => {
     const outcome = make(draw);
     return outcome === null ? null : ({ kind: 'do', effects: [], outcome } as const);
   };
   return {
     ...scripted,
-    operations: { ask: { ...deed, plural: 'asks', make: (_args, draw) => operation(draw as Draw) } },
+    operations: { ask: { ...spec, plural: 'asks', make: (_args, draw) => operation(draw as Draw) } },
   } as System<ScriptedTypes>;
 }
 
@@ -187,18 +188,7 @@ describe('keys', () => {
   });
 });
 
-test('an arrival without a possible operation is skipped and does not count for the limit', () => {
-  let turn = 0;
-  const simulation = run(
-    { arrivals: rate(10), count: 100 },
-    {},
-    asking(() => (turn++ % 2 === 0 ? null : 'key 1')),
-  );
-  expect(simulation.history).toHaveLength(100);
-  expect(simulation.skipped).toEqual({ ask: 100 });
-});
-
-test('each question of a workload is made for its own process, and with the judge’s present state', () => {
+test('each operation of a workload is made for its own process, and with the judge’s present state', () => {
   const seen: unknown[] = [];
   const make = (_: unknown, { issuer, judged }: OperationDraw<ProtocolTypes, readonly string[]>) => {
     seen.push([issuer, judged.length]);
@@ -213,4 +203,51 @@ test('each question of a workload is made for its own process, and with the judg
     [1, 1],
     [0, 1],
   ]);
+});
+
+test('a single address is drawn as often as several are, so that later draws do not depend on their number', () => {
+  const [one, several] = [[5], [5, 6]].map((addresses) => {
+    const random = new Stream(7);
+    return [pickAmong(addresses, random, () => false), random.double()];
+  });
+  expect(one).toEqual(several);
+});
+
+test('a wanted address is picked whenever there is one, however few are wanted', () => {
+  const addresses = fc.array(fc.nat(50), { maxLength: 40, size: 'max' });
+  fc.assert(
+    fc.property(addresses, addresses, fc.nat(50), fc.nat(), (first, more, wanted, seed) => {
+      const picked = pickAmong(first, new Stream(seed), (address) => address === wanted, more);
+      expect(picked).toBe([...first, ...more].includes(wanted) ? wanted : null);
+    }),
+  );
+});
+
+test('an arrival without a possible operation is skipped, and does not count for the limit', () => {
+  let turn = 0;
+  const system = asking(() => (turn++ % 2 === 0 ? null : 'key 1'));
+  expect(run({ arrivals: rate(10), count: 100 }, {}, system)).toMatchObject({
+    history: { length: 100 },
+    skipped: { ask: 100 },
+  });
+});
+
+const eachUs = { operation: 'do', arrivals: { kind: 'every', us: 1 }, arguments: { outcome: 'done' } } as const;
+
+const withDo = (changes: object) => ({ operations: { do: { ...scripted.operations.do, ...changes } } });
+
+testTranscripts('./testdata/workloads.txt', {
+  'a workload asks at both ends of its window': { workload: [{ ...eachUs, issuers: who(1), fromUs: 5, untilUs: 7 }] },
+  'a workload stops at its count, and a question that is skipped counts': {
+    workload: [{ ...eachUs, issuers: who(1), fromUs: 5, count: 2 }],
+    actions: [at(0, 'skip', 1)],
+  },
+  'the workload of a process ends with it, and the next incarnation has its own': {
+    workload: [{ ...eachUs, perNode: true, issuers: who(0), untilUs: 3 }],
+    actions: [at(0.001, 'crash', 'p0'), at(0.001, 'restart', 'p0'), at(0.003, 'crash', 'p0')],
+  },
+  'a workload with nothing to ask for is skipped, not unserved': {
+    system: withDo({ make: () => null, users: () => true }),
+    workload: [{ ...eachUs, fromUs: 5, untilUs: 6 }],
+  },
 });

@@ -9,11 +9,10 @@ import {
   type ProtocolTypes,
   planOf,
   Simulation,
-  type SimulationOptions,
   type System,
   type World,
 } from '../../../../sim/index.ts';
-import { at, does, MS, planFor, type RunSpec, scriptedWith } from '../../../support/engine/scripted-runs.ts';
+import { at, does, MS, planFor, runToEnd, S, scriptedWith } from '../../../support/engine/scripted-runs.ts';
 import { doing, type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
@@ -63,8 +62,6 @@ function listsIn(columns: Columns): Readonly<Record<string, readonly number[]>> 
   return Object.fromEntries(columns.all.map((column) => [column.name, [...concatValues([column])]]));
 }
 
-const S = 1_000_000;
-
 function run(judge: object, parts: PlanParts): Simulation<ScriptedTypes> {
   const system = { ...scripted, judge: { ...scripted.judge, ...judge } } as unknown as System<ScriptedTypes>;
   const simulation = new Simulation(planOf(system, { durationUs: 20 * S, nodes: 3, ...parts }));
@@ -90,7 +87,7 @@ test('the first bad answer counts after the warm-up, and an aborted operation is
   const actions = [
     doing(1 * S, 0, [], 'bad'),
     doing(4 * S, 1, []),
-    { atUs: 5 * S, action: { kind: 'crash', who: who(1), restartAfterUs: null, guard: false } as const },
+    at(5_000, 'crash', 1),
     doing(6 * S, 0, [], 'done'),
     doing(7 * S, 0, [], 'bad'),
     doing(8 * S, 0, [], 'bad'),
@@ -116,12 +113,6 @@ test('the stretch of an answer is its time, divided by that of a round trip to t
   const pause = { atUs: S, action: { kind: 'pause', who: who(0), forUs: S } as const };
   expect(found({ actions: [pause, doing(S, 0, [], '1')] })).toEqual([10]);
 });
-
-function ran(spec: RunSpec, options: SimulationOptions = {}): Simulation {
-  const run = new Simulation(planFor(spec), options);
-  run.run();
-  return run;
-}
 
 describe('the history', () => {
   test('of one branch does not change after a run has tried another branch', () => {
@@ -159,14 +150,6 @@ describe('the history', () => {
     expect(kept).toEqual([0, 1, 2, 100, 200, 300, 333, 400, 500, 600, 666, 700, 800, 900, 999]);
     expect(shop.history.countEnded('buy', 'right')).toBe(996);
     expect(shop.history.countEnded('buy')).toBe(1_000);
-  });
-
-  test('measures operations after the warm-up, and only counts earlier ones', () => {
-    const shop = new Shop(10);
-    for (const item of [4, 8, 6, 2]) shop.sell(item);
-    expect(listsIn(shop.history.latencies)).toEqual({ right: [6, 2] });
-    expect(listsIn(shop.history.measures)).toEqual({ item: [6, 2] });
-    expect(listsIn(shop.history.warmUp)).toEqual({ right: [4, 8] });
   });
 
   const { judge } = scriptedWith();
@@ -224,7 +207,7 @@ describe('the history', () => {
   test('has no stretch if the mean delay is infinite', () => {
     const system = { judge: { stretch: { metric: 'stretch', found: () => 1 } } };
     const network = { latency: { kind: 'pareto', minimumUs: MS, shape: 1 } } as const;
-    expect(ran({ system, network, actions: [does(1, 0)] }).ended.measures.all.map(({ name }) => name)).toEqual([
+    expect(runToEnd({ system, network, actions: [does(1, 0)] }).ended.measures.all.map(({ name }) => name)).toEqual([
       'seen',
     ]);
   });

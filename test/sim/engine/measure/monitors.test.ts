@@ -1,33 +1,27 @@
 import { describe, expect, test, vi } from 'vitest';
 import { violationAt } from '../../../../sim/engine/measure/monitors.ts';
-import {
-  type Expectation,
-  planOf,
-  Simulation,
-  type SimulationOptions,
-  type System,
-  type TimedAction,
-  type World,
-} from '../../../../sim/index.ts';
+import { planOf, Simulation, type SimulationOptions, type System, type World } from '../../../../sim/index.ts';
 import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
-import { at, does, MS, planFor, type RunSpec } from '../../../support/engine/scripted-runs.ts';
+import {
+  at,
+  does,
+  expecting,
+  MS,
+  planFor,
+  type RunSpec,
+  runToEnd,
+  S,
+  withProperty,
+} from '../../../support/engine/scripted-runs.ts';
 import { alarm, doing, remark, type ScriptedTypes, scripted, tell } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
-const S = 1_000_000;
-
-type Timed = Pick<TimedAction, 'action'> & Partial<TimedAction>;
-
-const watching = (...names: readonly string[]): readonly Expectation[] =>
-  names.map((name) => ({
-    text: name,
-    place: null,
-    subject: { kind: 'property', name },
-    requirement: { kind: 'sometimes' },
-  }));
+const watching = (...names: readonly string[]) => names.flatMap((name) => expecting(name));
+const crash = (atUs: number, nodes: number, restartUs?: number) =>
+  at(atUs / MS, 'crash', { nodes, restart: restartUs && `${restartUs}us` });
 
 function run(
-  actions: readonly Timed[],
+  actions: RunSpec['actions'],
   parts: PlanParts = {},
   system: System<ScriptedTypes> = scripted as System<ScriptedTypes>,
   options: SimulationOptions = {},
@@ -45,10 +39,6 @@ function run(
   return simulation;
 }
 
-const crash = (atUs: number, name: string | number, restartAfterUs: number | null = null): Timed => ({
-  atUs,
-  action: { kind: 'crash', who: who(name), restartAfterUs, guard: false },
-});
 const watchOf = (simulation: Simulation<ScriptedTypes>, name: string) => {
   const watch = simulation.watches.find((candidate) => candidate.name === name);
   if (watch === undefined) throw new Error(`${name} is not watched`);
@@ -110,53 +100,9 @@ describe('checks', () => {
     ]);
     expect(watchOf(simulation, 'all are up')).toMatchObject({ holds: false, sinceUs: 10 * S });
   });
-
-  test('by period miss short violations', () => {
-    const simulation = run([doing(1.1 * S, 0, [alarm(1, 1, 'bell'), alarm(2, 2)])], { check: S });
-    expect(watchOf(simulation, 'no bell rings')).toMatchObject({ holds: true, firstViolation: null });
-  });
-
-  test('happen after each event in small runs, and a hundred times in large ones, by default', () => {
-    const few = run(busy, { nodes: 128, check: 'auto' });
-    const many = run(busy, { nodes: 129, check: 'auto' });
-    expect(watchOf(few, 'all are up').sinceUs).toBe(6 * S);
-    expect(watchOf(many, 'all are up').trueIntervals).toEqual([
-      { fromUs: 0, untilUs: 5 * S },
-      { fromUs: 6 * S, untilUs: null },
-    ]);
-    expect(watchOf(few, 'all are up').checks).toBeGreaterThan(watchOf(many, 'all are up').checks);
-  });
 });
 
-describe('series', () => {
-  test('have one sample in each period, at a random time', () => {
-    const simulation = run([crash(2 * S, 0), { atUs: 4 * S, action: { kind: 'join', arguments: {}, count: 3 } }], {
-      sampleUs: 2 * S,
-    });
-    const { timesUs, values, periodUs } = simulation.series;
-    expect(periodUs).toBe(2 * S);
-    expect(timesUs.map((us) => Math.floor(us / periodUs))).toEqual([0, 1, 2, 3, 4]);
-    expect(new Set(timesUs.map((us) => us % periodUs)).size).toBe(5);
-    expect(values.get('live processes')).toEqual([2, 1, 4, 4, 4]);
-    expect(values.get('lines')).toEqual([2, 2, 5, 5, 5]);
-  });
-
-  test('of a gauge that is sometimes missing contain NaN', () => {
-    const system = {
-      ...scripted,
-      metrics: { late: { unit: '', description: '' }, early: { unit: '', description: '' } },
-      gauges: ({ nowUs }: { nowUs: number }) => ({
-        ...(nowUs >= 4 * S ? { late: 2 } : {}),
-        ...(nowUs < 4 * S ? { early: 1 } : {}),
-      }),
-    } as unknown as System<ScriptedTypes>;
-    const { values } = run([], { sampleUs: 2 * S }, system).series;
-    expect(values.get('late')).toEqual([Number.NaN, Number.NaN, 2, 2, 2]);
-    expect(values.get('early')).toEqual([1, 1, Number.NaN, Number.NaN, Number.NaN]);
-  });
-});
-
-test('it stays as it was, and the first reason is kept', () => {
+test('a property whose check gives up stays as it was, and keeps the first reason', () => {
   const check = ({ nowUs }: World) => {
     const message = nowUs < 3 * S ? 'too many orders' : 'still too many';
     return nowUs < 2 * S ? null : { message, processes: [], gaveUp: true as const };
@@ -180,10 +126,6 @@ test('it stays as it was, and the first reason is kept', () => {
     },
   ]);
 });
-
-const allAreUp = [
-  { text: '', place: null, subject: { kind: 'property', name: 'all are up' }, requirement: { kind: 'never' } },
-] as const;
 
 describe('a property', () => {
   test('is true for periods that are exact to the microsecond', () => {
@@ -267,41 +209,10 @@ describe('a property', () => {
     expect(watchOf(simulation, 'little is noted').trueIntervals).toEqual([{ fromUs: 0, untilUs: 2 * S }]);
   });
 
-  test('reports each change to an observer', () => {
-    const heard: unknown[] = [];
-    run([crash(3 * S, 1, S)], { expect: watching('all are up') }, scripted as System<ScriptedTypes>, {
-      observer: { property: (...args) => heard.push(args) },
-    });
-    expect(heard).toEqual([
-      ['all are up', true, null],
-      ['all are up', false, 'peer-1 is not'],
-      ['all are up', true, null],
-    ]);
-  });
-
-  const expecting = (name: string, kind: 'property' | 'metric' = 'property') =>
-    [{ text: '', place: null, subject: { kind, name, statistic: null }, requirement: { kind: 'never' } }] as const;
-
-  function ran(spec: RunSpec, options: SimulationOptions = {}): Simulation {
-    const run = new Simulation(planFor(spec), options);
-    run.run();
-    return run;
-  }
-
-  /** A property that no change of a state touches, with a judge that does not change. */
-  function withProperty(check: (world: World) => unknown, spec: RunSpec = {}): RunSpec {
-    const properties = { sure: { check, touchedBy: () => false } };
-    return {
-      ...spec,
-      system: { properties, judge: { observe: (judged: unknown) => judged } },
-      expect: expecting('sure'),
-    };
-  }
-
   const periods = (run: Simulation) => run.watches[0].trueIntervals.map(({ fromUs, untilUs }) => [fromUs, untilUs]);
 
   test('that reads the messages in flight is checked after each event', () => {
-    const run = ran(withProperty((world) => world.inFlight().length === 0, { actions: [does(1, 0, tell(1, 1))] }));
+    const run = runToEnd(withProperty((world) => world.inFlight().length === 0, { actions: [does(1, 0, tell(1, 1))] }));
     expect(periods(run)).toEqual([
       [0, MS],
       [51 * MS, null],
@@ -310,7 +221,7 @@ describe('a property', () => {
 
   test('that reads operations is checked when one begins, and when it ends', () => {
     const actions = [at(0, 'disk', { nodes: 'p0', latency: '5ms' }), does(1, 0, { ...remark(1), kind: 'save' })];
-    expect(periods(ran(withProperty((world) => world.pending().length === 0, { actions })))).toEqual([
+    expect(periods(runToEnd(withProperty((world) => world.pending().length === 0, { actions })))).toEqual([
       [0, MS],
       [6 * MS, null],
     ]);
@@ -321,7 +232,7 @@ describe('a property', () => {
     let checks = 0;
     const calm = { check: () => ++checks > 0, touchedBy: () => false };
     const system = { properties: { reader, calm }, judge: { observe: (judged: unknown) => judged } };
-    ran({
+    runToEnd({
       system,
       expect: [...expecting('reader'), ...expecting('calm')],
       actions: [does(1, 0, tell(1, 1), remark(1))],
@@ -331,7 +242,9 @@ describe('a property', () => {
 
   test('is checked when a process stops or starts by itself', () => {
     const exit = { ...remark(1), kind: 'exit' } as const;
-    expect(periods(ran(withProperty((world) => world.alive(0), { actions: [does(1, 0, exit)] })))).toEqual([[0, MS]]);
+    expect(periods(runToEnd(withProperty((world) => world.alive(0), { actions: [does(1, 0, exit)] })))).toEqual([
+      [0, MS],
+    ]);
   });
 
   test('gives up if it first reads the operations after some were forgotten', () => {
@@ -339,8 +252,8 @@ describe('a property', () => {
       workload: [{ operation: 'do', arrivals: { kind: 'every', us: 1 }, count: 2, arguments: { outcome: 'done' } }],
       actions: [at(3, 'crash', 'p1')],
     });
-    expect(ran(spec, { keepFirst: 2 }).watches[0].gaveUp).toBeNull();
-    expect(ran(spec, { keepFirst: 1 }).watches[0].gaveUp).toEqual({
+    expect(runToEnd(spec, { keepFirst: 2 }).watches[0].gaveUp).toBeNull();
+    expect(runToEnd(spec, { keepFirst: 1 }).watches[0].gaveUp).toEqual({
       timeUs: 3 * MS,
       message: 'its check read the operations only after the run had forgotten some: read them in each check',
     });
@@ -348,17 +261,17 @@ describe('a property', () => {
 
   test('that gives up has no value at first, and stays false if it was', () => {
     const gaveUp = { message: 'too hard', processes: [], gaveUp: true };
-    expect(ran(withProperty(() => gaveUp)).watches).toMatchObject([
+    expect(runToEnd(withProperty(() => gaveUp)).watches).toMatchObject([
       { holds: null, everHeld: false, checks: 1, sinceUs: 0 },
     ]);
     const later = withProperty((world) => (world.alive(1) ? 'no' : gaveUp), { actions: [at(1, 'crash', 'p1')] });
-    expect(ran(later).watches).toMatchObject([{ holds: false, checks: 2, checkedUs: MS }]);
+    expect(runToEnd(later).watches).toMatchObject([{ holds: false, checks: 2, checkedUs: MS }]);
   });
 
   test('keeps its first violation, its first break and its last one', () => {
     const crashes = [10, 20, 30].map((ms) => at(ms, 'crash', { nodes: 'p1', restart: '1ms' }));
     const check = (world: World) => (world.nowUs > 0 && world.alive(1)) || `at ${world.nowUs}`;
-    const run = ran(withProperty(check, { actions: [at(5, 'pause', 'p0'), ...crashes] }));
+    const run = runToEnd(withProperty(check, { actions: [at(5, 'pause', 'p0'), ...crashes] }));
     const found = [0, 10, 20, 30].map((ms) => violationAt(run.watches[0], ms * MS)?.violation.message ?? null);
     expect(found).toEqual(['at 0', 'at 10000', null, 'at 30000']);
     expect(run.summary().holdsSinceUs).toEqual({ sure: 31 * MS });
@@ -382,8 +295,8 @@ describe('a property', () => {
   test('is watched for a metric that needs it', () => {
     const system = { metrics: { lines: { unit: '', description: '', watches: 'all are up' } } };
     const names = (metric: string) =>
-      ran({ system, expect: expecting(metric, 'metric') }).watches.map(({ name }) => name);
-    expect([names('lines'), names('deeds')]).toEqual([['all are up'], []]);
+      runToEnd({ system, expect: expecting(metric, 'metric') }).watches.map(({ name }) => name);
+    expect([names('lines'), names('operations')]).toEqual([['all are up'], []]);
   });
 
   test.each([
@@ -391,23 +304,21 @@ describe('a property', () => {
     [129, 5_000 * MS, 50 * MS],
     [129, 40, 7],
   ])('of %d processes in a run of %d us is found false at %d us', (nodes, durationUs, sinceUs) => {
-    const run = ran({ nodes, durationUs, expect: expecting('all are up'), actions: [at(0.007, 'crash', 'p1')] });
+    const run = runToEnd({ nodes, durationUs, expect: expecting('all are up'), actions: [at(0.007, 'crash', 'p1')] });
     expect(run.watches[0]).toMatchObject({ holds: false, sinceUs });
   });
 });
 
 test('a check that is due at the time to which a run goes is made', () => {
-  const run = new Simulation(planFor({ check: 10 * MS, expect: allAreUp, actions: [at(1, 'crash', 'p1')] }));
+  const run = new Simulation(
+    planFor({ check: 10 * MS, expect: expecting('all are up'), actions: [at(1, 'crash', 'p1')] }),
+  );
   const holdsAt = (us: number) => {
     run.runUntil(us);
     return run.watches[0].holds;
   };
   expect([10 * MS - 1, 10 * MS].map(holdsAt)).toEqual([true, false]);
 });
-
-const expectSure = [
-  { text: '', place: null, subject: { kind: 'property', name: 'sure' }, requirement: { kind: 'never' } },
-] as const;
 
 describe('whether a step matters', () => {
   function asked(handle: (state: number) => number) {
@@ -419,7 +330,7 @@ describe('whether a step matters', () => {
       gauges: () => ({}),
     };
     const actions = [1, 2, 3].map((ms) => does(ms, 0));
-    new Simulation(planFor({ system, check: 'event', expect: expectSure, actions })).run();
+    new Simulation(planFor({ system, check: 'event', expect: expecting('sure'), actions })).run();
     return { property: touchedBy.mock.calls.length, judge: watches.mock.calls.length };
   }
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type OperationRecord, planOf, Simulation, type TimedAction } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
+import { at, joins, S } from '../../../support/engine/scripted-runs.ts';
 import {
   alarm,
   doing,
@@ -10,8 +11,6 @@ import {
   scripted,
 } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
-
-const S = 1_000_000;
 
 type Timed = Pick<TimedAction, 'action'> & Partial<TimedAction>;
 
@@ -68,9 +67,9 @@ describe('an operation', () => {
         durationUs: 10 * S,
         actions: [
           ...[0, 1, 2, 3, 0].map((node) => doing(1 * S, node, [])),
-          { atUs: 2 * S, action: { kind: 'crash', who: who(0), restartAfterUs: S, guard: false } },
-          { atUs: 3 * S, action: { kind: 'leave', who: who(1), guard: false } },
-          { atUs: 4 * S, action: { kind: 'crashHost', who: who(2), restartAfterUs: null } },
+          at(2_000, 'crash', { nodes: 0, restart: '1s' }),
+          at(3_000, 'leave', 1),
+          at(4_000, 'crashHost', 2),
           doing(5 * S, 0, [done(0)]),
         ],
       }),
@@ -89,12 +88,6 @@ describe('an operation', () => {
     expect(ended).toEqual([0, 4, 1, 2].map((id) => [id, 'aborted']));
   });
 
-  test('must be completed by its own process', () => {
-    expect(() => run([doing(1 * S, 0, []), doing(2 * S, 1, [done(0)])])).toThrow(
-      /peer-1 completed operation 0, which was issued at another process/,
-    );
-  });
-
   test('that is a step is neither recorded nor judged', () => {
     const simulation = run([nap(1 * S), nap(2 * S)]);
     expect(inputsOf(simulation, 0)).toEqual(['1.000 step', '2.000 step']);
@@ -107,46 +100,12 @@ describe('an operation', () => {
   });
 });
 
-describe('the fingerprint', () => {
-  const of = (verdict: string, measure: number | undefined) =>
-    run([doing(1 * S, 0, [], 'done')], {
-      ...scripted,
-      judge: {
-        ...scripted.judge,
-        verdict: () => (measure === undefined ? { verdict } : { verdict, measures: { hops: measure } }),
-      },
-    }).fingerprint;
-
-  test('includes verdicts and their measures', () => {
-    const prints = [
-      of('correct', undefined),
-      of('wrong', undefined),
-      of('correct', 0),
-      of('correct', 1),
-      of('correct', 1.5),
-      of('correct', 2 ** 40),
-    ];
-    expect(new Set(prints).size).toBe(prints.length);
-    expect(of('correct', 1.5)).toBe(of('correct', 1.5));
-  });
-
-  test('includes aborted operations', () => {
-    const crash: Timed = { atUs: 2 * S, action: { kind: 'crash', who: who(0), restartAfterUs: null, guard: false } };
-    const twice = [run([doing(S, 0, []), crash]), run([doing(S, 0, [], 'done'), crash])];
-    expect(twice[0].fingerprint).not.toBe(twice[1].fingerprint);
-  });
-
-  test('has sixteen hexadecimal digits', () => {
-    expect(run([]).fingerprint).toMatch(/^[0-9a-f]{16}$/);
-  });
-});
-
 describe('the judge', () => {
   test('begins after the first starts, and observes each watched change before the effects of the step', () => {
     const simulation = run([
       doing(1 * S, 0, [alarm(1, S, 'bell'), alarm(2, S)]),
-      { atUs: 3 * S, action: { kind: 'crash', who: who(0), restartAfterUs: S, guard: false } },
-      { atUs: 5 * S, action: { kind: 'join', arguments: {}, count: 1 } },
+      at(3_000, 'crash', { nodes: 0, restart: '1s' }),
+      joins(5_000),
     ]);
     expect(simulation.judged).toEqual([
       '1.000 0 began 0',
@@ -170,17 +129,13 @@ describe('the judge', () => {
         },
       },
     };
-    run([{ atUs: 3 * S, action: { kind: 'crash', who: who(0), restartAfterUs: S, guard: false } }], system);
+    run([at(3_000, 'crash', { nodes: 0, restart: '1s' })], system);
     expect(seen).toEqual([{ log: ['4.000 start 2'] }]);
   });
 });
 
 test('the summary contains sent messages and up times', () => {
-  const simulation = run([
-    { atUs: 2 * S, action: { kind: 'crash', who: who(0), restartAfterUs: 3 * S, guard: false } },
-    { atUs: 6 * S, action: { kind: 'join', arguments: {}, count: 1 } },
-    { atUs: 9 * S, action: { kind: 'leave', who: who(2), guard: false } },
-  ]);
+  const simulation = run([at(2_000, 'crash', { nodes: 0, restart: '3s' }), joins(6_000), at(9_000, 'leave', 2)]);
   // 2 + 5 of the first, 10 of the second, 3 of the third.
   expect(simulation.summary().processUpUs).toBe(20 * S);
   expect(simulation.lastDisturbanceUs).toBe(9 * S);

@@ -1,63 +1,35 @@
 import { describe, expect, test } from 'vitest';
-import type { MessageTable } from '../../../../sim/contract/messages.ts';
-import { Engine } from '../../../../sim/engine/engine.ts';
-import {
-  type LinkRule,
-  type NetworkPlan,
-  planOf,
-  type RegionsPlan,
-  Simulation,
-  type TimedAction,
-} from '../../../../sim/index.ts';
+import { indices } from '../../../../sim/base/collections.ts';
+import type { LinkRule, NetworkPlan, RegionsPlan, Simulation } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
-import { fault, MS, planFor } from '../../../support/engine/scripted-runs.ts';
 import {
-  alarm,
-  ask,
-  doing,
-  echo,
-  enter,
-  inputsOf,
-  type ScriptedMessage,
-  type ScriptedTypes,
-  scripted,
-  tell,
-  tellGroup,
-} from '../../../support/engine/scripted-system.ts';
+  at,
+  constant,
+  does,
+  joins,
+  MS,
+  type RunSpec,
+  runToEnd,
+  S,
+  testTranscripts,
+  UDP,
+} from '../../../support/engine/scripted-runs.ts';
+import { alarm, ask, doing, echo, enter, inputsOf, tell, tellGroup } from '../../../support/engine/scripted-system.ts';
 import { any, who } from '../../../support/engine/selectors.ts';
 import { confidence, mean } from '../../../support/engine/statistics.ts';
 
-const S = 1_000_000;
-
-interface Setup {
-  readonly nodes?: number;
+interface Setup extends RunSpec {
   readonly perHost?: number;
-  readonly network?: Partial<NetworkPlan>;
-  readonly seed?: number;
   /** The size of every message. */
   readonly bytes?: number | (() => number);
 }
 
-function run(
-  actions: readonly (Pick<TimedAction, 'action'> & Partial<TimedAction>)[],
-  { nodes = 3, perHost = 1, network = {}, seed = 1, bytes }: Setup = {},
-): Simulation<ScriptedTypes> {
-  const system = bytes === undefined ? scripted : { ...scripted, messages: messagesOf(bytes) };
-  const simulation = new Simulation(
-    planOf(system, { nodes, seed, durationUs: 20 * S, network, actions, settings: { perHost } }),
-    { freeze: true },
-  );
-  simulation.run();
-  expect(simulation.counters.inFlight).toBe(0);
-  return simulation;
+function run(actions: RunSpec['actions'], { perHost = 1, bytes = 100, ...spec }: Setup = {}): Simulation {
+  const sized = { purpose: 'tests', bytes };
+  const system = { messages: { echo: sized, echoed: sized } };
+  return runToEnd({ nodes: 3, durationUs: 20 * S, actions, settings: { perHost }, system, ...spec }, { freeze: true });
 }
 
-function messagesOf(bytes: number | (() => number)): MessageTable<ScriptedMessage> {
-  const message = { purpose: 'tests', bytes };
-  return { echo: message, silence: message, twice: message, quit: message, echoed: message, slowly: message };
-}
-
-const constant = (us: number) => ({ kind: 'constant' as const, us });
 const everyPair = (nodes: number, n = 1) =>
   Array.from({ length: nodes }, (_, from) =>
     doing(
@@ -69,7 +41,7 @@ const everyPair = (nodes: number, n = 1) =>
     ),
   );
 /** When each process heard from each other one: `0→1: 0.050`. */
-function arrivals(simulation: Simulation<ScriptedTypes>): Record<string, string> {
+function arrivals(simulation: Simulation): Record<string, string> {
   const found: Record<string, string> = {};
   for (let to = 0; to < simulation.world.size; to++) {
     for (const line of inputsOf(simulation, to)) {
@@ -81,14 +53,10 @@ function arrivals(simulation: Simulation<ScriptedTypes>): Record<string, string>
 }
 
 describe('datagrams', () => {
-  test('are dropped if the receiver is down or does not exist', () => {
-    const simulation = run([
-      { action: { kind: 'crash', who: who(2), restartAfterUs: null, guard: false } },
-      doing(0, 0, [tell(1, 5), tell(2, 6), tell(99, 7), tell(-1, 8), tell(0, 9)]),
-    ]);
-    expect(inputsOf(simulation, 0)).toEqual(['0.000 echo 9 from 0']);
-    expect(inputsOf(simulation, 1)).toEqual(['0.050 echo 5 from 0']);
-    expect(simulation.counters.droppedBy).toMatchObject({ dead: 1, unknown: 2, lost: 0 });
+  test('with a constant delay stay in order, and are dropped if the receiver is down', () => {
+    const simulation = run([at(0, 'crash', 2), does(0, 0, tell(2, 0), ...indices(50).map((n) => tell(1, n)))]);
+    expect(inputsOf(simulation, 1)).toEqual(indices(50).map((n) => `0.050 echo ${n} from 0`));
+    expect(simulation.counters.droppedBy.dead).toBe(1);
   });
 
   test('are lost, duplicated and reordered at the configured rates', () => {
@@ -108,27 +76,11 @@ describe('datagrams', () => {
     expect(Math.abs(mean(delays) - 0.05)).toBeLessThan(confidence(delays));
   });
 
-  test('with a constant delay stay in order', () => {
-    const simulation = run([
-      doing(
-        0,
-        0,
-        Array.from({ length: 50 }, (_, i) => tell(1, i)),
-      ),
-    ]);
-    expect(inputsOf(simulation, 1)).toEqual(Array.from({ length: 50 }, (_, i) => `0.050 echo ${i} from 0`));
-  });
-
   test('between processes on one host have no loss, no partition and their own latency', () => {
-    const simulation = run(
-      [
-        {
-          action: { kind: 'partition', sides: [who(0), who('rest')], oneWay: false, answers: false, forUs: null },
-        },
-        doing(0, 0, [tell(1, 1), tell(2, 2)]),
-      ],
-      { perHost: 2, network: { loss: 0.999, localLatency: constant(3 * MS) } },
-    );
+    const simulation = run([at(0, 'partition', [0, 'rest']), doing(0, 0, [tell(1, 1), tell(2, 2)])], {
+      perHost: 2,
+      network: { loss: 0.999, localLatency: constant(3) },
+    });
     expect(inputsOf(simulation, 1)).toEqual(['0.003 echo 1 from 0']);
     expect(simulation.counters.droppedBy.cut).toBe(1);
   });
@@ -154,8 +106,8 @@ describe('multicast', () => {
         ...[0, 1, 2, 3].map((node) => doing(0, node, [enter('room'), enter('other')])),
         doing(0, 4, [enter('room')]),
         doing(1 * S, 1, [effect('leaveGroup', { name: 'room' }), effect('leaveGroup', { name: 'nowhere' })]),
-        { atUs: S, action: { kind: 'crash', who: who(2), restartAfterUs: 1, guard: false } },
-        { atUs: S, action: { kind: 'leave', who: who(3), guard: false } },
+        at(1_000, 'crash', { nodes: 2, restart: '1us' }),
+        at(1_000, 'leave', 3),
         doing(2 * S, 4, [tellGroup('room', 7), tellGroup('other', 8)]),
       ],
       { nodes: 5 },
@@ -191,8 +143,8 @@ describe('links', () => {
     names: ['here', 'there'],
     placement: [{ region: 1, who: who(1, 3) }],
     latency: [
-      [constant(1 * MS), constant(20 * MS)],
-      [constant(30 * MS), constant(4 * MS)],
+      [constant(1), constant(20)],
+      [constant(30), constant(4)],
     ],
   };
 
@@ -209,14 +161,9 @@ describe('links', () => {
 
   test('of new processes follow their region', () => {
     const regions: RegionsPlan = { ...far, placement: [{ region: 1, who: who('extra') }] };
-    const simulation = run(
-      [
-        { action: { kind: 'join', arguments: { name: 'late' }, count: 1 } },
-        doing(S, 'late', [tell(0, 1)]),
-        doing(S, 0, [tell(3, 2)]),
-      ],
-      { network: { regions } },
-    );
+    const simulation = run([joins(0, { name: 'late' }), doing(S, 'late', [tell(0, 1)]), doing(S, 0, [tell(3, 2)])], {
+      network: { regions },
+    });
     expect(inputsOf(simulation, 0)).toEqual(['1.030 echo 1 from 3']);
     expect(inputsOf(simulation, 3)).toEqual(['1.020 echo 2 from 0']);
   });
@@ -229,7 +176,7 @@ describe('links', () => {
         { region: 1, who: who(0, 1) },
         { region: 0, who: who(1) },
       ],
-      latency: [1, 2, 3].map((row) => [1, 2, 3].map((column) => constant((10 * row + column) * MS))),
+      latency: [1, 2, 3].map((row) => [1, 2, 3].map((column) => constant(10 * row + column))),
     };
     expect(arrivals(run(everyPair(3), { network: { regions } }))).toMatchObject({
       '0→1': '0.021',
@@ -247,8 +194,8 @@ describe('links', () => {
 
   test('follow rules: the last that matches wins, key by key, one way or both', () => {
     const links = [
-      rule(who('all'), who('all'), { latency: constant(10 * MS), loss: 1 }),
-      rule(who(0), who(1, 2), { latency: constant(20 * MS), loss: 0 }),
+      rule(who('all'), who('all'), { latency: constant(10), loss: 1 }),
+      rule(who(0), who(1, 2), { latency: constant(20), loss: 0 }),
       rule(who(0), who(2), { bothWays: true, loss: 0, duplicate: 1 }),
     ];
     const simulation = run(everyPair(3), { network: { links } });
@@ -257,7 +204,7 @@ describe('links', () => {
   });
 
   test('`rest` in a rule means all processes that its other end does not name', () => {
-    const links = [rule(who(0, 1), who('rest'), { latency: constant(10 * MS) })];
+    const links = [rule(who(0, 1), who('rest'), { latency: constant(10) })];
     expect(arrivals(run(everyPair(4), { nodes: 4, network: { links } }))).toMatchObject({
       '0→1': '0.050',
       '0→2': '0.010',
@@ -269,14 +216,15 @@ describe('links', () => {
 
   test('`any` in a rule is drawn once, and does not change with new processes', () => {
     const links = [rule(any(1), who('all'), { loss: 1 })];
-    const silent = (simulation: Simulation<ScriptedTypes>) =>
+    const silent = (simulation: Simulation) =>
       [0, 1, 2, 3].filter((from) => !Object.keys(arrivals(simulation)).some((pair) => pair.startsWith(`${from}→`)));
     const found = new Set<number>();
     for (let seed = 1; seed <= 8; seed++) {
-      const simulation = run(
-        [{ action: { kind: 'join', arguments: {}, count: 3 } }, ...everyPair(4), ...everyPair(4, 2)],
-        { nodes: 4, seed, network: { links } },
-      );
+      const simulation = run([joins(0, {}, 3), ...everyPair(4), ...everyPair(4, 2)], {
+        nodes: 4,
+        seed,
+        network: { links },
+      });
       expect(silent(simulation)).toHaveLength(1);
       found.add(silent(simulation)[0]);
     }
@@ -335,54 +283,24 @@ describe('lock-step rounds', () => {
   });
 
   test('all timers of a round fire before the messages that they cause', () => {
-    // Each process is asked at once by all the others when their timers fire: no process hears of it before its own timer has fired.
     const order: string[] = [];
-    const simulation = new Simulation(
-      planOf(scripted, {
-        nodes: 5,
-        durationUs: S,
-        network: inRounds,
-        actions: [
-          ...[0, 1, 2, 3, 4].map((node) =>
-            doing(0, node, [
-              effect('setTimer', { value: { kind: 'answer', n: node, id: 0 }, us: 50 * MS, name: 'answer' }),
-              alarm(node, 70 * MS),
-            ]),
-          ),
-          ...[0, 1, 2].map((node) => doing(100 * MS, node, [tell(4, node)])),
-        ],
-      }),
-      { observer: { event: ({ kind, timeUs }) => timeUs === ROUND && order.push(kind) } },
-    );
-    simulation.run();
-    expect(order.filter((kind) => kind === 'timer')).toHaveLength(10);
-    expect(order.lastIndexOf('timer')).toBeLessThan(order.indexOf('datagram'));
+    const actions = indices(3).flatMap((node) => [does(0, node, alarm(1, 70 * MS)), does(100, node, tell(0, node))]);
+    runToEnd({ nodes: 3, network: inRounds, actions }, { observer: { event: ({ kind }) => order.push(kind) } });
+    expect(order.slice(-6).join(' ')).toBe('timer timer timer datagram datagram datagram');
   });
 
   test('regions, rules and bandwidth do not delay messages, but faults can', () => {
     const network: Partial<NetworkPlan> = {
       ...inRounds,
       bandwidth: 1000,
-      localLatency: constant(5 * MS),
-      regions: { names: ['a'], placement: [], latency: [[constant(5 * MS)]] },
-      links: [{ from: who('all'), to: who('all'), bothWays: false, latency: constant(5 * MS), bandwidth: 1000 }],
+      localLatency: constant(5),
+      regions: { names: ['a'], placement: [], latency: [[constant(5)]] },
+      links: [{ from: who('all'), to: who('all'), bothWays: false, latency: constant(5), bandwidth: 1000 }],
     };
     const simulation = run(
       [
         doing(0, 0, [tell(1, 1), tell(2, 2), ask(2, echo(3))]),
-        {
-          atUs: S,
-          action: {
-            kind: 'degrade',
-            from: who('all'),
-            to: who('all'),
-            bothWays: false,
-            extraLatency: constant(30 * MS),
-            loss: 0,
-            duplicate: 0,
-            forUs: null,
-          },
-        },
+        at(1_000, 'degrade', { latency: '30ms' }),
         doing(S, 0, [tell(2, 4)]),
       ],
       { perHost: 2, network },
@@ -396,34 +314,54 @@ describe('lock-step rounds', () => {
   });
 });
 
-describe('the network takes its short cut', () => {
-  const networkWith = (network: Partial<NetworkPlan>) => {
-    const engine = new Engine(planFor({ network }), {});
-    engine.begin();
-    return engine;
-  };
+/** A byte takes a microsecond. */
+const FAST = 8_000_000;
+const lines = { access: [{ who: who('all'), up: FAST, down: FAST }] };
+const silence = (n: number) => ({ kind: 'silence', n }) as const;
+const point = (address: number, x: number, y: number) => ({ who: who(address), point: [x * MS, y * MS] as const });
 
-  test.each<[Partial<NetworkPlan>, number]>([
-    [{}, 50 * MS],
-    [{ roundUs: MS }, 0],
-    [{ loss: 0.1 }, -1],
-    [{ duplicate: 0.1 }, -1],
-    [{ bandwidth: 8 }, -1],
-    [{ bursts: { begin: 0.1, end: 1 } }, -1],
-    [{ latency: { kind: 'exponential', meanUs: MS } }, -1],
-  ])('only if all delays are equal and nothing is lost: %j', (network, delayUs) => {
-    expect(networkWith(network).network.uniformDelayUs).toBe(delayUs);
-  });
-
-  test('again when its faults are over', () => {
-    const engine = networkWith({});
-    const delayAfter = (kind: string, entry: unknown) => {
-      engine.injections.inject(fault(kind, entry), kind);
-      return engine.network.uniformDelayUs;
-    };
-    expect([delayAfter('isolate', 'p0'), delayAfter('heal', 'all')]).toEqual([-1, 50 * MS]);
-    expect(delayAfter('degrade', { loss: 1, for: '1ms' })).toBe(-1);
-    engine.advance(MS, Infinity);
-    expect(engine.network.uniformDelayUs).toBe(50 * MS);
-  });
+testTranscripts('./testdata/network.txt', {
+  'in rounds no time-out is short, and nothing on the path takes time': {
+    settings: { perHost: 2 },
+    nodes: 3,
+    network: {
+      ...lines,
+      requests: UDP,
+      roundUs: 100 * MS,
+      bandwidth: 8,
+      distances: { kind: 'plane', sideUs: 100 * MS, at: [] },
+    },
+    actions: [does(30, 0, ask(2, silence(1), MS), tell(1, 2), alarm(1, 70 * MS), alarm(2, 70 * MS + 1))],
+  },
+  'leaving a group removes only that member, and an unknown group has none': {
+    nodes: 3,
+    actions: [
+      does(0, 2, enter('a'), enter('b')),
+      does(1, 0, enter('a'), effect('leaveGroup', { name: 'b' }), effect('leaveGroup', { name: 'c' })),
+      does(2, 1, effect('leaveGroup', { name: 'a' }), tellGroup('a', 1), tellGroup('b', 2), tellGroup('c', 3)),
+    ],
+  },
+  'a copy of a datagram waits behind it, and takes no bandwidth': {
+    network: {
+      duplicate: 1,
+      bandwidth: FAST,
+      distances: { kind: 'plane', sideUs: 1, at: [point(0, 0, 0), point(1, 3, 4)] },
+    },
+    actions: [does(0, 0, tell(1, 1_000), tell(1, 500))],
+  },
+  'a datagram that is lost uses the link, and its copy may arrive': {
+    network: { duplicate: 1, loss: 1, bandwidth: FAST },
+    actions: [does(0, 0, tell(1, 1_000))],
+  },
+  'a rule that says one thing leaves the others as they are': {
+    network: {
+      duplicate: 1,
+      bandwidth: FAST,
+      links: [
+        { from: who(0), to: who(1), bothWays: false, latency: constant(10) },
+        { from: who(1), to: who(0), bothWays: false, duplicate: 0, bandwidth: FAST / 2 },
+      ],
+    },
+    actions: [does(0, 0, tell(1, 1_000)), does(0, 1, tell(0, 1_000))],
+  },
 });

@@ -14,13 +14,13 @@ import { who } from '../../../support/engine/selectors.ts';
 
 const S = 1_000_000;
 
-type PuppetMachine = Machine<ScriptedTypes>;
+type ScriptedMachine = Machine<ScriptedTypes>;
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-const honest = scripted.roles.peer.machine as PuppetMachine;
+const honest = scripted.roles.peer.machine as ScriptedMachine;
 
 /** The processes with another machine. */
-function withMachine(machine: PuppetMachine): System<ScriptedTypes> {
+function withMachine(machine: ScriptedMachine): System<ScriptedTypes> {
   const role = { description: 'Breaks a rule.', machine };
   return { ...scripted, roles: { peer: role, extra: role } } as System<ScriptedTypes>;
 }
@@ -39,7 +39,7 @@ function run(system: System<ScriptedTypes>, freeze: boolean): Simulation<Scripte
 }
 
 /** Steps that change what they were given; each breaks the rule on another argument. */
-const culprits: Readonly<Record<string, PuppetMachine>> = {
+const culprits: Readonly<Record<string, ScriptedMachine>> = {
   'its state': {
     ...honest,
     handle(state, input, ctx) {

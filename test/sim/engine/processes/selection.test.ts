@@ -3,12 +3,15 @@
 import { expect, test } from 'vitest';
 import { raft } from '../../../../docs/examples/famous/raft/raft.ts';
 import { simulate } from '../../../../lib/test.ts';
+import { indices } from '../../../../sim/base/collections.ts';
 import type { Engine } from '../../../../sim/engine/engine.ts';
 import { drawAny, matches, resolve, resolveSides } from '../../../../sim/engine/processes/selection.ts';
 import { planOf, type Selector, Simulation } from '../../../../sim/index.ts';
 import { Streams } from '../../../../sim/random/streams.ts';
+import { fault, joins, MS, runToEnd } from '../../../support/engine/scripted-runs.ts';
 import { scripted } from '../../../support/engine/scripted-system.ts';
 import { any, who } from '../../../support/engine/selectors.ts';
+import { chiSquare, chiSquareBound } from '../../../support/engine/statistics.ts';
 
 /** Six processes on three hosts; the last one is down. */
 const simulation = new Simulation(planOf(scripted, { nodes: 6, settings: { perHost: 2 } }));
@@ -32,6 +35,20 @@ test.each<[string, Selector, readonly number[]]>([
   expect(processes.filter((process) => matches(process, selector, population)).map(({ address }) => address)).toEqual(
     addresses,
   );
+});
+
+test('a name comes before an address', () => {
+  const { world } = runToEnd({
+    actions: [joins(1, { name: '0' }), { atUs: 2 * MS, action: { ...fault('crash', 'p0'), who: who(0) } }],
+  });
+  expect(indices(3).filter((address) => !world.alive(address))).toEqual([2]);
+});
+
+test('`any` draws each live process with the same probability', () => {
+  const stream = random();
+  const counts = [0, 0, 0, 0, 0];
+  for (let i = 0; i < 1_000; i++) for (const address of resolve(any(2), population, stream)) counts[address]++;
+  expect(chiSquare(counts, Array(5).fill(400))).toBeLessThan(chiSquareBound(4));
 });
 
 test('`any` draws live processes, without repeating one', () => {

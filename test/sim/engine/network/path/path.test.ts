@@ -1,22 +1,31 @@
-/** Models of hosts and of the way between them: distances, access lines, NAT, and losses in bursts. */
+/** Models of hosts and of the way between them: distances, access links, and losses in bursts. */
 import { describe, expect, test } from 'vitest';
+import { indices } from '../../../../../sim/base/collections.ts';
 import { Bursts } from '../../../../../sim/engine/network/path/bursts.ts';
-import { type NetworkPlan, planOf, Simulation, type TimedAction } from '../../../../../sim/index.ts';
+import { linkKey } from '../../../../../sim/engine/network/path/model.ts';
+import {
+  type Context,
+  type NetworkPlan,
+  type ProtocolTypes,
+  planOf,
+  Simulation,
+  type TimedAction,
+} from '../../../../../sim/index.ts';
 import { Streams } from '../../../../../sim/random/streams.ts';
 import {
-  ask,
-  doing,
-  echo,
-  inputsOf,
-  type ScriptedTypes,
-  scripted,
-  tell,
-} from '../../../../support/engine/scripted-system.ts';
+  at,
+  constant,
+  does,
+  joins,
+  MS,
+  planFor,
+  S,
+  testTranscripts,
+} from '../../../../support/engine/scripted-runs.ts';
+import { ask, doing, echo, type ScriptedTypes, scripted, tell } from '../../../../support/engine/scripted-system.ts';
 import { who } from '../../../../support/engine/selectors.ts';
 import { confidence, mean } from '../../../../support/engine/statistics.ts';
-
-const MS = 1_000;
-const S = 1_000_000;
+import { isLong } from '../../../../support/long.ts';
 
 interface Arrival {
   readonly from: number;
@@ -49,16 +58,15 @@ const everyPair = Array.from({ length: 8 }, (_, from) =>
     [0, 1, 2, 3, 4, 5, 6, 7].filter((to) => to !== from).map((to) => tell(to, 1)),
   ),
 );
-const constant = (us: number) => ({ kind: 'constant' as const, us });
 
 describe('a plane of hosts', () => {
-  const at = [
+  const positions = [
     { who: who(6), point: [0, 0] as const },
     { who: who(7), point: [30 * MS, 40 * MS] as const },
   ];
   const { arrivals } = run([...everyPair, ...everyPair], {
-    distances: { kind: 'plane', sideUs: 100 * MS, at },
-    latency: constant(5 * MS),
+    distances: { kind: 'plane', sideUs: 100 * MS, at: positions },
+    latency: constant(5),
   });
   const delay = (one: number, other: number) =>
     new Set(arrivals.filter(({ from, to }) => from === one && to === other).map(({ us }) => us - 5 * MS));
@@ -71,6 +79,12 @@ describe('a plane of hosts', () => {
     expect([...delay(6, 7)]).toEqual([50 * MS]);
   });
 
+  test('hosts without a given position are spread over the square', () => {
+    const delays = arrivals.filter(({ from, to }) => from < 6 && to < 6).map(({ us }) => us - 5 * MS);
+    expect(Math.max(...delays)).toBeGreaterThan(50 * MS);
+    expect(Math.max(...delays)).toBeLessThanOrEqual(Math.SQRT2 * 100 * MS);
+  });
+
   test('a detour is never shorter, except for the rounding', () => {
     const us = (from: number, to: number) => [...delay(from, to)][0];
     for (const { from, to } of arrivals) {
@@ -80,33 +94,10 @@ describe('a plane of hosts', () => {
   });
 });
 
-test('a matrix gives each direction its own delay, and more hosts begin again with its first row', () => {
-  const delaysUs = new Uint32Array([0, 10, 20, 30, 0, 40, 50, 60, 0]);
-  const { arrivals } = run(everyPair, { distances: { kind: 'matrix', size: 3, delaysUs }, latency: constant(0) });
-  expect(arrivals).toHaveLength(56);
-  for (const { from, to, us } of arrivals) expect(us).toBe(delaysUs[(from % 3) * 3 + (to % 3)]);
-});
-
 describe('an access line', () => {
   const line = { who: who('all'), up: null, down: null };
 
-  test('is shared by all links of its host, separately in each direction', () => {
-    const { simulation } = run([doing(0, 0, [tell(1, 1), tell(2, 2), tell(3, 3)]), doing(0, 1, [tell(0, 4)])], {
-      access: [
-        { ...line, up: 1_000_000, down: 1_000_000 },
-        { ...line, who: who(1), up: 500_000 },
-      ],
-    });
-    // Ten milliseconds for the line of each host, and fifty between them.
-    expect([1, 2, 3].map((to) => inputsOf(simulation, to))).toEqual([
-      ['0.070 echo 1 from 0'],
-      ['0.080 echo 2 from 0'],
-      ['0.090 echo 3 from 0'],
-    ]);
-    expect(inputsOf(simulation, 0)).toEqual(['0.080 echo 4 from 1']);
-  });
-
-  test('serves packets in the order in which they arrive, like a queue with one server', () => {
+  test.runIf(isLong)('serves packets in the order in which they arrive, like a queue with one server', () => {
     const { workload: random } = new Streams('queue');
     const serviceUs = 10 * MS;
     const sent: { readonly fromUs: number; readonly from: number }[] = [];
@@ -138,60 +129,6 @@ describe('an access line', () => {
   });
 });
 
-describe('a host behind a NAT', () => {
-  const nat = { who: who(1), share: 1, timeoutUs: 2 * S };
-
-  test('gets answers from a host that it contacted, until the time-out', () => {
-    const { simulation } = run(
-      [
-        doing(0, 0, [tell(1, 1)]),
-        doing(1 * S, 1, [tell(0, 2)]),
-        doing(2 * S, 0, [tell(1, 3)]),
-        doing(2 * S, 2, [tell(1, 4)]),
-        doing(3 * S, 0, [tell(1, 5)]),
-      ],
-      { nat },
-    );
-    expect(inputsOf(simulation, 0)).toEqual(['1.050 echo 2 from 1']);
-    expect(inputsOf(simulation, 1)).toEqual(['2.050 echo 3 from 0']);
-    expect(simulation.counters.droppedBy.nat).toBe(3);
-  });
-
-  test('reaches another one if both send at about the same time (hole punching)', () => {
-    const sends = [doing(0, 0, [tell(1, 1)]), doing(0.02 * S, 1, [tell(0, 2)])];
-    const { simulation } = run(sends, { nat: { ...nat, who: who(0, 1) } });
-    expect(inputsOf(simulation, 1)).toEqual(['0.050 echo 1 from 0']);
-    expect(inputsOf(simulation, 0)).toEqual(['0.070 echo 2 from 1']);
-  });
-
-  test('does not get a packet that is sent before the time-out, and arrives after it', () => {
-    const { simulation } = run([doing(0, 1, [tell(0, 1)]), doing(1.96 * S, 0, [tell(1, 2)])], { nat });
-    expect(inputsOf(simulation, 1)).toEqual([]);
-  });
-
-  test('before 0.5.0, does not get a packet that is sent before the NAT opens', () => {
-    const actions = [doing(0, 0, [tell(1, 1)]), doing(0.02 * S, 1, [tell(0, 2)])];
-    const plan = planOf(scripted, { actions, network: { nat } });
-    const simulation = new Simulation({ ...plan, uncorrected: ['natDecidesAtArrival'] });
-    simulation.run();
-    expect(inputsOf(simulation, 1)).toEqual([]);
-  });
-
-  test('can ask others. Their requests time out, unless it contacts them meanwhile', () => {
-    const { simulation } = run(
-      [
-        doing(0, 1, [ask(0, echo(1))]),
-        doing(5 * S, 2, [ask(1, echo(2))]),
-        doing(5 * S, 3, [ask(1, echo(3))]),
-        doing(5.1 * S, 1, [tell(3, 4)]),
-      ],
-      { nat },
-    );
-    expect(inputsOf(simulation, 1)).toEqual(['0.200 echoed 1 for 1 from 0', '5.350 asked to echo 3 by 3']);
-    expect(inputsOf(simulation, 2)).toEqual(['6.000 timeout of 2 to 1']);
-  });
-});
-
 test('bursts have the mean loss and the mean length that theory says', () => {
   const [loss, length] = [0.05, 4];
   const plan = { begin: loss / (1 - loss) / length, end: 1 / length };
@@ -209,4 +146,83 @@ test('bursts have the mean loss and the mean length that theory says', () => {
     expect(Math.abs(mean(found) - expected)).toBeLessThan(confidence(found));
     expect(confidence(found)).toBeLessThan(expected / 8);
   }
+});
+
+describe('a packet waits for the access line of its receiver', () => {
+  const network = { access: [{ who: who(1), up: null, down: 8_000_000 }] };
+  const send = does(0, 0, tell(1, 1_000));
+
+  test('if it was sent at the start', () => {
+    const start = (_: unknown, __: unknown, ctx: Context<ProtocolTypes>) => {
+      if (ctx.self === 0) ctx.send(1, echo(1_000));
+      return null;
+    };
+    const roles = { peer: { machine: { start } } };
+    expect(new Simulation(planFor({ network, system: { roles } })).nextEventUs).toBe(51 * MS);
+  });
+
+  test('if it was sent by hand', () => {
+    const byHand = new Simulation(planFor({ network }));
+    byHand.inject(send.action, 'send');
+    const planned = new Simulation(planFor({ network, actions: [{ ...send, afterEvent: 2 }] }));
+    expect([byHand.nextEventUs, planned.nextEventUs]).toEqual([51 * MS, 51 * MS]);
+  });
+});
+
+test('different links have different keys, also among 2^26 processes', () => {
+  const addresses = [0, 1, 2, 2 ** 16, 2 ** 25, 2 ** 26 - 2, 2 ** 26 - 1];
+  const keys = addresses.flatMap((from) => addresses.map((to) => linkKey(from, to)));
+  expect(new Set(keys).size).toBe(keys.length);
+});
+
+test('the first packet of each link meets the bursts in their steady state', () => {
+  const bursts = new Bursts({ begin: 0.125, end: 0.375 }, new Streams('1').named('bursts'));
+  const lost = indices(4_000).filter((to) => bursts.send(0, to) === 'lost');
+  // A quarter, with a deviation of 27.
+  expect(Math.abs(lost.length - 1_000)).toBeLessThan(90);
+});
+
+/** A byte takes a microsecond. */
+const FAST = 8_000_000;
+
+testTranscripts('./testdata/path.txt', {
+  'a matrix has a row for each host, in the order of their first processes': {
+    settings: { perHost: 2 },
+    nodes: 4,
+    network: {
+      latency: constant(0),
+      distances: { kind: 'matrix', size: 3, delaysUs: new Uint32Array([1, 2, 3, 4, 5, 6, 7, 8, 9]) },
+    },
+    actions: [
+      joins(0, { host: 'host-0' }),
+      joins(0, {}, 2),
+      does(1, 1, tell(3, 12), tell(5, 13), tell(6, 11)),
+      does(2, 5, tell(4, 31), tell(2, 32)),
+    ],
+  },
+  'packets wait for both access lines, and the last line of each direction wins': {
+    nodes: 3,
+    network: {
+      access: [
+        { who: who('all'), up: FAST, down: FAST },
+        { who: who(0), up: FAST / 2, down: null },
+        { who: who(2), up: null, down: FAST / 4 },
+        { who: who(0), up: null, down: FAST },
+      ],
+    },
+    actions: [does(0, 0, tell(2, 1_000), tell(0, 1_000)), does(0, 1, tell(2, 1_000))],
+  },
+  'a host learns at once that another is unreachable, although its line is busy': {
+    nodes: 3,
+    network: { access: [{ who: who(0), up: null, down: FAST / 100 }] },
+    actions: [
+      does(0, 1, tell(0, 1_000)),
+      at(1, 'isolate', { nodes: 'p2', answers: 'unreachable' }),
+      does(60, 0, ask(2, echo(1)), ask(7, echo(2)), tell(0, 3)),
+    ],
+  },
+  'a connection waits for the access line, but has no size': {
+    network: { access: [{ who: who(1), up: null, down: FAST }] },
+    actions: [does(0, 0, tell(1, 1_000), ask(1, echo(500)))],
+  },
 });

@@ -1,8 +1,9 @@
-/** Files share the lines on their way, and small messages pass them. */
+/** Files share the links on their way, and small messages pass them. */
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../../../protocols/registry.ts';
 import { type NetworkPlan, planOf, Simulation, type TimedAction } from '../../../../../sim/index.ts';
 import { loadScenario } from '../../../../../sim/scenario/load.ts';
+import { at, constant, does, runToEnd, S, testTranscripts } from '../../../../support/engine/scripted-runs.ts';
 import {
   ask,
   doing,
@@ -14,7 +15,6 @@ import {
 } from '../../../../support/engine/scripted-system.ts';
 import { who } from '../../../../support/engine/selectors.ts';
 
-const S = 1_000_000;
 const Mbit = 1_000_000;
 
 /** `slowly` is a file of 1 MB, which takes 1 s at 8 Mbit/s; the others have 100 bytes. */
@@ -64,42 +64,13 @@ describe('files on a line', () => {
   });
 });
 
-describe('a transfer that takes longer than the time-out of a NAT keeps it open', () => {
-  const nat = { who: who(1), share: 1, timeoutUs: 0.5 * S };
-
-  test('for itself', () => {
-    const simulation = run([doing(0, 1, [{ ...ask(0, echo(7)), us: 30 * S }])], { access, nat });
-    expect(inputsOf(simulation, 1)).toEqual(['1.400 echoed 7 for 7 from 0']);
-  });
-
-  test('for a response', () => {
-    const simulation = run([doing(0, 1, [file(0, 1)]), doing(1.2 * S, 0, [tell(1, 2)])], { access, nat });
-    expect(inputsOf(simulation, 1)).toEqual(['1.300 echo 2 from 0']);
-  });
-
-  test('but does not open it from outside', () => {
-    expect(inputsOf(run([doing(0, 0, [file(1, 1)])], { access, nat }), 1)).toEqual([]);
-  });
-});
-
 describe('a file does not arrive', () => {
   const asked = doing(0, 1, [{ ...ask(0, echo(7)), us: 30 * S }]);
 
   test('if its sender crashes meanwhile; a client over TCP learns it at once', () => {
-    const crash = {
-      atUs: 0.8 * S,
-      action: { kind: 'crash' as const, who: who(0), restartAfterUs: null, guard: false },
-    };
-    const simulation = run([asked, crash], { access });
+    const simulation = run([asked, at(800, 'crash', 0)], { access });
     expect(inputsOf(simulation, 1)).toEqual(['0.900 reset of 7 to 0']);
     expect(simulation.counters.droppedBy.dead).toBe(1);
-  });
-
-  test('if a partition separates the two at its end', () => {
-    const sides = [who(0), who(1)];
-    const partition = { kind: 'partition' as const, sides, oneWay: false, answers: false, forUs: 5 * S };
-    const simulation = run([asked, { atUs: 0.8 * S, action: partition }], { access });
-    expect(inputsOf(simulation, 1)).toEqual(['30.000 timeout of 7 to 0']);
   });
 });
 
@@ -124,4 +95,55 @@ script:
   };
   expect(verdicts('shared')).toEqual(['correct', 'correct']);
   expect(verdicts('queued')).not.toEqual(['correct', 'correct']);
+});
+
+test('a file passes a link of one bit per second', () => {
+  const durationUs = 20_000 * S;
+  const spec = { durationUs, sampleUs: durationUs, network: { bandwidth: 1 }, actions: [does(0, 0, tell(1, 2_000))] };
+  expect(inputsOf(runToEnd(spec), 1)).toEqual(['16000.050 echo 2000 from 0']);
+});
+
+/** A byte takes a microsecond. */
+const FAST = 8_000_000;
+const lines = { access: [{ who: who('all'), up: FAST, down: FAST }] };
+
+testTranscripts('./testdata/transfers.txt', {
+  '1,500 bytes wait in the queue, and 1,501 are a file that others pass': {
+    network: { bandwidth: FAST },
+    actions: [does(0, 0, tell(1, 1_500), tell(1, 1)), does(100, 0, tell(1, 1_501), tell(1, 1))],
+  },
+  'a file is not copied, and takes no time without a limit on its way': {
+    network: { duplicate: 1, access: [{ who: who(1), up: FAST, down: null }] },
+    actions: [does(0, 0, tell(1, 10_000))],
+  },
+  'files in other directions and on other links keep their speed': {
+    nodes: 3,
+    network: { bandwidth: FAST },
+    actions: [does(0, 0, tell(1, 10_000), tell(2, 20_000)), does(4, 1, tell(0, 30_000), tell(2, 40_000))],
+  },
+  'a host sends and receives files at the same time': {
+    network: lines,
+    actions: [does(0, 0, tell(1, 10_000)), does(0, 1, tell(0, 20_000))],
+  },
+  'a file that is lost by hand leaves its share to the other': {
+    network: { bandwidth: FAST },
+    actions: [does(0, 0, tell(1, 10_000), tell(1, 20_000)), at(4, 'lose', 2)],
+  },
+  'the file of a process that leaves arrives, but not one for it': {
+    network: { bandwidth: FAST },
+    actions: [does(0, 0, tell(1, 10_000)), does(0, 1, tell(0, 20_000)), at(4, 'leave', 'p0')],
+  },
+  'a crash stops only the files of its process that have not left': {
+    nodes: 3,
+    network: lines,
+    actions: [does(0, 0, tell(2, 2_000), tell(2, 20_000)), does(0, 1, tell(2, 10_000)), at(7, 'crash', 'p0')],
+  },
+  'a partition stops the files that end during it': {
+    network: { bandwidth: FAST },
+    actions: [does(0, 0, tell(1, 2_000), tell(1, 20_000)), at(1, 'isolate', { nodes: 'p1', for: '10ms' })],
+  },
+  'without latency a file arrives when it has left': {
+    network: { bandwidth: FAST, latency: constant(0) },
+    actions: [does(0, 0, tell(1, 2_000)), at(1, 'isolate', 'p1')],
+  },
 });

@@ -1,9 +1,7 @@
-/** Churn and workloads at their limits. `testdata/churn.txt` has the transcripts; `-u` rewrites it. */
+/** Sessions and traces of sessions at their limits. */
 import type { Machine, ProcessView, SessionsPlan, World } from '../../../../sim/index.ts';
-import { effect } from '../../../support/engine/effects.ts';
-import { at, constant, does, MS, testTranscripts } from '../../../support/engine/scripted-runs.ts';
+import { at, constant, MS, testTranscripts } from '../../../support/engine/scripted-runs.ts';
 import { type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
-import { who } from '../../../support/engine/selectors.ts';
 
 const sessions = (more: Partial<SessionsPlan> = {}) => ({
   length: constant(100),
@@ -26,10 +24,8 @@ const lingering: Machine<ScriptedTypes> = {
   handle: (state, input, ctx) => (input.kind === 'leave' ? state : machine.handle(state, input, ctx)),
 };
 const lingers = { roles: { ...scripted.roles, peer: { description: '', machine: lingering } } };
-const eachUs = { operation: 'do', arrivals: { kind: 'every', us: 1 }, arguments: { outcome: 'done' } } as const;
-const withDo = (changes: object) => ({ operations: { do: { ...scripted.operations.do, ...changes } } });
 
-testTranscripts('./testdata/churn.txt', {
+testTranscripts('./testdata/sessions.txt', {
   'a session may end at the last moment of the churn': {
     system: { membership: notFirst },
     churn: [{ sessions: sessions(), ...once, place: { line: 7, column: 3 } }],
@@ -141,37 +137,5 @@ testTranscripts('./testdata/churn.txt', {
   },
   'two entries of churn have their own tallies': {
     churn: [{ trace: trace(0, { p0: [0, 10] }) }, { trace: trace(1, { p1: [0, 30] }), keep: 0 }],
-  },
-  'a workload asks at both ends of its window': { workload: [{ ...eachUs, issuers: who(1), fromUs: 5, untilUs: 7 }] },
-  'a workload stops at its count, and a question that is skipped counts': {
-    workload: [{ ...eachUs, issuers: who(1), fromUs: 5, count: 2 }],
-    actions: [at(0, 'skip', 1)],
-  },
-  'the workload of a process ends with it, and the next incarnation has its own': {
-    workload: [{ ...eachUs, perNode: true, issuers: who(0), untilUs: 3 }],
-    actions: [at(0.001, 'crash', 'p0'), at(0.001, 'restart', 'p0'), at(0.003, 'crash', 'p0')],
-  },
-  'unserved questions count from the first moment after the warm-up': {
-    measureFromUs: 6,
-    workload: [{ ...eachUs, issuers: who(1), fromUs: 5, untilUs: 7 }],
-    actions: [at(0, 'crash', 'p1')],
-  },
-  'a process without clients of its own can still be asked': {
-    system: withDo({ users: () => false }),
-    workload: [{ ...eachUs, issuers: who(1), untilUs: 0 }],
-  },
-  'a workload with nothing to ask for is skipped, not unserved': {
-    system: withDo({ make: () => null, users: () => true }),
-    workload: [{ ...eachUs, fromUs: 5, untilUs: 6 }],
-  },
-  'a process that gave up would have been asked by two workloads, beside a script': {
-    system: withDo({ users: () => true }),
-    workload: [0, 1].map(() => ({ ...eachUs, perNode: true, issuers: who(0), fromUs: 10 * MS, untilUs: 10 * MS + 5 })),
-    actions: [does(1, 0, effect('exit')), does(2, 0)],
-  },
-  'a process that was asked to leave has no clients, and neither has one that gave up and came back': {
-    system: { ...withDo({ users: () => true }), membership: { returns: true } },
-    workload: [{ ...eachUs, perNode: true, fromUs: 10 * MS, untilUs: 10 * MS + 5 }],
-    actions: [at(1, 'leave', 'p1'), does(1, 0, effect('exit')), at(2, 'restart', 'p0'), at(3, 'crash', 'p0')],
   },
 });

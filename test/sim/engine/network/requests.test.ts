@@ -1,11 +1,82 @@
-/** When packets leave and arrive, to the microsecond. At 8 Mbit/s a byte takes a microsecond. */
+/** Requests at their limits: short time-outs, retransmissions, and late or foreign replies. */
 import { describe, expect, test } from 'vitest';
 import { type ObservedDrop, type ObservedEvent, Simulation } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
-import { at, constant, does, MS, planFor, type RunSpec, UDP } from '../../../support/engine/scripted-runs.ts';
+import {
+  at,
+  constant,
+  does,
+  MS,
+  planFor,
+  type RunSpec,
+  testTranscripts,
+  UDP,
+} from '../../../support/engine/scripted-runs.ts';
 import { ask, echo, tell } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
+const TCP = { transport: 'tcp', rtoUs: 100 * MS, retries: 2 } as const;
+const silence = (n: number) => ({ kind: 'silence', n }) as const;
+
+testTranscripts('./testdata/requests.txt', {
+  'addresses just outside the run have no process': {
+    actions: [does(0, 0, tell(-1, 1), tell(2, 2), ask(-1, echo(3)), ask(2, echo(4)))],
+  },
+  'a time-out is short if it is less than the round trip over UDP': {
+    network: { requests: UDP },
+    actions: [does(0, 0, ask(1, silence(1), 100 * MS), ask(1, echo(2), 99 * MS), ask(1, echo(3), 98 * MS))],
+  },
+  'a time-out is short if it is less than two round trips over TCP, but never on one host': {
+    actions: [does(0, 1, ask(0, silence(1), 200 * MS), ask(0, echo(2), 40 * MS), ask(1, echo(3), 50))],
+  },
+  'a round trip has the delays of both directions, with rules and distances': {
+    network: {
+      requests: UDP,
+      distances: { kind: 'matrix', size: 2, delaysUs: new Uint32Array([0, 1_000, 2_000, 0]) },
+      links: [
+        { from: who(0), to: who(1), bothWays: false, latency: constant(10) },
+        { from: who(0), to: who(1), bothWays: true, loss: 0 },
+      ],
+    },
+    actions: [does(0, 0, ask(1, echo(1), MS))],
+  },
+  'a reply is not sent again by a process that has crashed, but its host repeats a reset': {
+    network: { requests: TCP },
+    actions: [
+      does(0, 0, ask(1, echo(1)), ask(1, silence(2))),
+      at(120, 'isolate', { nodes: 'p1', for: '60ms' }),
+      at(160, 'crash', 'p1'),
+    ],
+  },
+  'a host that is down does not repeat a refusal': {
+    network: { requests: TCP },
+    actions: [
+      at(0, 'crash', 'p1'),
+      does(0, 0, ask(1, echo(1))),
+      at(10, 'isolate', { nodes: 'p1', for: '60ms' }),
+      at(60, 'crashHost', 'p1'),
+    ],
+  },
+  'a request reaches its receiver although it has timed out': {
+    actions: [does(0, 0, ask(1, echo(1), 120 * MS), ask(1, echo(2), 70 * MS))],
+  },
+  'over UDP a request that is cut off is not sent again': {
+    network: { requests: { ...UDP, retries: 3 } },
+    actions: [at(0, 'isolate', 'p1'), does(0, 0, ask(1, echo(1)))],
+  },
+  'only the receiver of a request can answer it': {
+    nodes: 3,
+    network: { requests: UDP },
+    actions: [
+      does(0, 0, ask(1, silence(1))),
+      does(10, 1, effect('reply', { target: 0x100_0000, value: echo(2) })),
+      does(60, 2, effect('reply', { target: 0x100_0000, value: echo(3) })),
+      does(70, 1, effect('reply', { target: 0x100_0000, value: echo(4) })),
+    ],
+  },
+});
+
+/** A byte takes a microsecond. */
 const FAST = 8_000_000;
 
 function watched(spec: RunSpec) {
@@ -58,33 +129,5 @@ describe('a request and its reply', () => {
   test('a reply to no request is dropped, and has no receiver', () => {
     const { drops } = watched({ actions: [does(0, 1, effect('reply', { target: 5, value: echo(1) }))] });
     expect(drops).toEqual([{ reason: 'late', from: 1, to: -1, message: echo(1) }]);
-  });
-});
-
-describe('a file', () => {
-  test('passes a link of one bit per second', () => {
-    const durationUs = 20_000_000 * MS;
-    const actions = [does(0, 0, tell(1, 2_000))];
-    const { timesOf } = watched({ durationUs, sampleUs: durationUs, network: { bandwidth: 1 }, actions });
-    expect(timesOf('datagram')).toEqual([16_000_050 * MS]);
-  });
-
-  test('with a microsecond of latency is stopped by a partition when it has left', () => {
-    const { drops } = watched({
-      network: { bandwidth: FAST, latency: constant(0.001) },
-      actions: [does(0, 0, tell(1, 2_000)), at(1, 'isolate', 'p1')],
-    });
-    expect(drops).toEqual([{ reason: 'cut', from: 0, to: 1, message: echo(2_000) }]);
-  });
-
-  test('keeps the event of its end while a longer one begins on another link', () => {
-    const { eventsOf } = watched({
-      network: { bandwidth: FAST },
-      actions: [does(0, 0, tell(1, 10_000)), does(4, 1, tell(0, 20_000))],
-    });
-    expect(eventsOf('transmitted').map(({ bornUs, timeUs }) => [bornUs, timeUs])).toEqual([
-      [0, 10 * MS],
-      [10 * MS, 24 * MS],
-    ]);
   });
 });

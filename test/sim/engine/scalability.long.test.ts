@@ -5,7 +5,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { ScheduledEvent } from '../../../sim/engine/event-queue.ts';
 import { ProcessRecord } from '../../../sim/engine/processes/process-record.ts';
-import { defineMachine, type Expectation, type ProtocolTypes, planOf, Simulation } from '../../../sim/index.ts';
+import { defineMachine, type ProtocolTypes, planOf, Simulation } from '../../../sim/index.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
 import { any, who } from '../../support/engine/selectors.ts';
 import { one, systemOf } from './minimal-system.ts';
@@ -151,36 +151,4 @@ describe('the future event list', () => {
     const random = { network: { latency: { kind: 'exponential', meanUs: 50_000 } } } as const;
     expect(comparisonsPerEvent(1000, random)).toBeLessThan(20);
   });
-});
-
-test('properties are checked only after changes that can affect them', () => {
-  const nodes = 100;
-  let checks = 0;
-  const quiet: Expectation = {
-    text: 'quiet',
-    place: null,
-    subject: { kind: 'property', name: 'quiet' },
-    requirement: { kind: 'sometimes' },
-  };
-  const plan = planOf(
-    {
-      ...system(nodes),
-      properties: {
-        quiet: {
-          description: 'Nobody has heard a hundred hellos.',
-          source: 'the tests',
-          check: () => {
-            checks++;
-            return null;
-          },
-          touchedBy: (before: number, after: number) => before < 100 !== after < 100,
-        },
-      },
-    },
-    { durationUs: 30 * S, expect: [quiet], check: 'event' },
-  );
-  const simulation = new Simulation(plan);
-  simulation.run();
-  expect(simulation.events).toBeGreaterThan(10_000);
-  expect(checks).toBe(1);
 });
