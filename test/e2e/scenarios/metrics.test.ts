@@ -17,7 +17,7 @@ const SHIPPED = ['news-unread-twice.yaml', 'news-unread-lost.yaml'].map((file) =
 /** What no scenario brings about, by system, and why. */
 const NEVER: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   supernode: {
-    'malformed datagrams': 'the network changes no message; see test/protocols/supernode/supernode.test.ts',
+    'malformed datagrams': 'the network changes no message; see test/protocols/supernode/transcripts.test.ts',
     'verdict lost': 'only a supernode that forgets what it has confirmed',
   },
   gossip: { 'verdict lost': 'only a peer that forgets what it has confirmed; see test/protocols/judges/' },

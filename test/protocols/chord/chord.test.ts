@@ -4,8 +4,10 @@ import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { closestPrecedingNode } from '../../../protocols/chord/chord.ts';
 import { arcLength, between, ringSize } from '../../../protocols/chord/identifiers.ts';
+import { chord } from '../../../protocols/chord/index.ts';
 import { idealFingers, idealSuccessors } from '../../../protocols/chord/setup/ideal.ts';
 import { blankState, type PeerState } from '../../../protocols/chord/state.ts';
+import { formatExampleRun } from '../../support/protocols/example-run.ts';
 import { p } from './peers.ts';
 import { Ring } from './ring.ts';
 
@@ -117,4 +119,11 @@ test.prop([fc.uniqueArray(id, { minLength: 1, maxLength: 20 }), fc.integer({ min
 test('a peer that has no fingers yet goes by its list', () => {
   const state = { ...blankState({ me: p(21), bootstraps: [] }), successors: [-30, 32].map(p) };
   expect([31, 50].map((key) => closestPrecedingNode(state, key, 64))).toEqual([null, p(32)]);
+});
+
+test('the results, violations and metrics of a small run with faults', async () => {
+  const scenario = `variant: paper,
+    config: { idBits: 8, ids: [10, 60, 110, 160, 210], successors: 2, replicas: 2, files: { perPeer: 2 } },
+    faults: [{ at: 4s, crash: { nodes: '60', restart: after 5s } }, { at: 5s, join: { id: 130 } }, { at: 8s, leave: '110' }]`;
+  await expect(formatExampleRun(chord, scenario)).toMatchFileSnapshot('testdata/example-run.txt');
 });

@@ -4,15 +4,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import type { ChordTypes } from '../../../protocols/chord/types.ts';
-import { type Expectation, MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../../sim/index.ts';
+import { MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../../sim/index.ts';
 import { eachNth, isLong } from '../../support/long.ts';
+import { watching } from '../../support/protocols/runs.ts';
 
 const CHURN_US = 2 * MINUTE;
 const QUIET_US = 4 * MINUTE;
-
-function watched(name: string): Expectation {
-  return { text: name, place: null, subject: { kind: 'property', name }, requirement: { kind: 'sometimes' } };
-}
 
 function run(
   variant: string,
@@ -51,7 +48,7 @@ function run(
       { operation: 'upload', arrivals: { kind: 'rate', perSecond: 0.1 }, untilUs: CHURN_US },
       { operation: 'download', arrivals: { kind: 'rate', perSecond: 0.5 } },
     ],
-    expect: properties.map(watched),
+    expect: properties.map(watching),
     check: 'event',
   });
   const simulation = new Simulation(plan);

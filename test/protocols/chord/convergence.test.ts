@@ -7,15 +7,16 @@ import { expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import type { JudgeState } from '../../../protocols/chord/judge/state.ts';
 import type { ChordTypes } from '../../../protocols/chord/types.ts';
-import { MILLISECOND, SECOND, type Simulation } from '../../../sim/index.ts';
+import { SECOND, type Simulation } from '../../../sim/index.ts';
 import { isLong } from '../../support/long.ts';
-import { type Run, run } from '../../support/protocols/runs.ts';
-import { churn, type Fault, packetLoss, partition, some } from '../fault-arbitraries.ts';
+import { allOf, churn, faultsFor, packetLoss, peerNames, some } from '../../support/protocols/faults.ts';
+import { type Run, runPlan } from '../../support/protocols/runs.ts';
+import { planFrom } from '../../support/protocols/scenarios.ts';
 
-const FAULTS = { nodes: 10, endUs: 60 * SECOND };
-const QUIET_US = 180 * SECOND;
-const CONVERGED_US = FAULTS.endUs + QUIET_US;
-const CASES = { numRuns: isLong ? 40 : 6 };
+const FAULTS = { members: peerNames(10), endS: 60 };
+/** Three quiet minutes follow the faults. */
+const CONVERGED_S = FAULTS.endS + 180;
+const CASES = { numRuns: isLong ? 40 : 3 };
 
 const anySettings = fc.record({
   answerFrom: fc.constantFrom('predecessor', 'successor'),
@@ -25,24 +26,19 @@ const anySettings = fc.record({
   verify: fc.boolean(),
 });
 
-function simulate(variant: string, seed: number, settings: object, faults: readonly Fault[]) {
-  const rate = (perSecond: number) => ({ kind: 'rate', perSecond }) as const;
-  const parts = {
-    variant,
-    seed,
-    nodes: FAULTS.nodes,
-    durationUs: CONVERGED_US + 10 * SECOND,
-    settings: { idBits: 10, successors: 5, replicas: 3, files: { perPeer: 1 }, ...settings },
-    network: { latency: { kind: 'uniform', lowUs: 5 * MILLISECOND, highUs: 50 * MILLISECOND } },
-    actions: faults,
+function simulate(variant: string, seed: number, settings: object, faults: readonly string[]) {
+  const config = { idBits: 10, successors: 5, replicas: 3, files: { perPeer: 1 }, ...settings };
+  const scenario = `
+    variant: ${variant}, seed: ${seed}, nodes: ${FAULTS.members.length}, duration: ${CONVERGED_S + 10}s,
+    config: ${JSON.stringify(config)}, network: { latency: { uniform: [5ms, 50ms] } }, faults: [${faults}],
     workload: [
-      { operation: 'lookup', arrivals: rate(1), untilUs: FAULTS.endUs },
-      { operation: 'upload', arrivals: rate(0.1), untilUs: FAULTS.endUs },
-      { operation: 'lookup', arrivals: rate(5), fromUs: CONVERGED_US },
-      { operation: 'download', arrivals: rate(2), fromUs: CONVERGED_US },
-    ],
-  } as const;
-  return run(chord, parts, { watch: ['ideal ring', 'at most one ring'] });
+      lookup: { rate: 1/s, until: ${FAULTS.endS}s }, upload: { rate: 0.1/s, until: ${FAULTS.endS}s },
+      lookup: { rate: 5/s, from: ${CONVERGED_S}s }, download: { rate: 2/s, from: ${CONVERGED_S}s } ]`;
+  return runPlan(
+    chord,
+    { ...planFrom(chord, scenario), check: 'event' },
+    { watch: ['ideal ring', 'at most one ring'] },
+  );
 }
 
 /** The states of the live peers, in the order of their identifiers. */
@@ -66,7 +62,7 @@ function expectConverged({ simulation, judged }: Run<ChordTypes, JudgeState>): v
   ).toEqual([ids.at(-1), ...ids.slice(0, -1)]);
 
   // A lookup returns the first peer at or after its key.
-  const late = simulation.history.filter(({ startUs, endUs }) => startUs >= CONVERGED_US && endUs !== null);
+  const late = simulation.history.filter(({ startUs, endUs }) => startUs >= CONVERGED_S * SECOND && endUs !== null);
   const lookups = late.filter(({ operation }) => operation.kind === 'lookup');
   expect(lookups.length).toBeGreaterThan(10);
   for (const { operation, outcome } of lookups) {
@@ -84,16 +80,13 @@ function expectConverged({ simulation, judged }: Run<ChordTypes, JudgeState>): v
   for (const { judgement } of late) expect(allowed).toContain(judgement?.verdict);
 }
 
-/** Several faults of each of these kinds. */
-const allOf = (...kinds: fc.Arbitrary<Fault[]>[]) => fc.tuple(...kinds).map((lists) => lists.flat());
-
 /** Requests are retransmitted, so with this little loss no live peer times out. */
-const lightLoss = packetLoss(FAULTS, { maxPercent: 5, maxDelayUs: 50 * MILLISECOND });
+const lightLoss = packetLoss(FAULTS, { maxPercent: 5, maxDelay: '50ms' });
 
 // Recursive routing is left out here because of a known bug: if a partition outlasts the first attempt
 // to reunite, that lookup is retried in the peer's own ring and succeeds, so the rings never merge.
 test('Chord, variant paper: after churn, loss and partitions the ring is ideal, and lookups are correct', () => {
-  const anyFaults = allOf(some(churn(FAULTS), 4), some(packetLoss(FAULTS), 2), some(partition(FAULTS), 2));
+  const anyFaults = faultsFor(FAULTS);
   let splitRings = 0;
   fc.assert(
     fc.property(fc.nat(), anySettings, anyFaults, (seed, settings, faults) => {

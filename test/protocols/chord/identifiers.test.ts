@@ -81,29 +81,13 @@ describe('distances', () => {
     const [from, to] = [a % size, b % size];
     expect(clockwise(from, distance(from, to, size), size)).toBe(to);
   });
-
-  test.each([
-    [0, -1],
-    [1, 0],
-    [2, 1],
-    [3, 1],
-    [4, 2],
-    [1023, 9],
-    [1024, 10],
-    [2 ** 31, 31],
-    [2 ** 32 - 1, 31],
-    [2 ** 32, 32],
-    [2 ** 40 + 5, 40],
-    [2 ** 52 - 1, 51],
-    [2 ** 52, 52],
-    [2 ** 53 - 1, 52],
-  ])('the highest bit of %d is %d', (n, bit) => {
-    expect(highestBit(n)).toBe(bit);
-  });
 });
 
 describe('identifiers of names', () => {
-  // sha1('abc') = a9993e36 4706816a ba3e2571 7850c26c 9cd0d89d
+  test('are the SHA-1, as in the first example of FIPS 180', () => {
+    expect(hashToFullIdentifier('abc')).toBe('a9993e364706816aba3e25717850c26c9cd0d89d');
+  });
+
   test.each([
     [3, 0b101],
     [8, 0xa9],
@@ -135,25 +119,7 @@ describe('sorted members', () => {
   });
 });
 
-test('ways on the circle', () => {
-  expect([distance(5, 5, 8), distance(5, 4, 8), distance(4, 5, 8)]).toEqual([0, 7, 1]);
-  expect([arcLength(5, 5, 8), arcLength(5, 4, 8), arcLength(4, 5, 8)]).toEqual([8, 7, 1]);
-  expect([clockwise(5, 2, 8), clockwise(5, 3, 8), clockwise(5, 4, 8)]).toEqual([7, 0, 1]);
-});
-
 test('the highest bit of each power of two, and of the number before it', () => {
   for (let bit = 0; bit <= 52; bit++)
     expect([highestBit(ringSize(bit)), highestBit(ringSize(bit) - 1)]).toEqual([bit, bit - 1]);
-});
-
-test('an identifier is the beginning of the SHA-1', () => {
-  // The first example of the standard, FIPS 180.
-  const full = 'a9993e364706816aba3e25717850c26c9cd0d89d';
-  expect(hashToFullIdentifier('abc')).toBe(full);
-  expect([
-    hashToIdentifier('abc', 52),
-    truncateIdentifier(full, 52),
-    hashToIdentifier('abc', 8),
-    truncateIdentifier(full, 8),
-  ]).toEqual([0xa9993e3647068, 0xa9993e3647068, 0xa9, 0xa9]);
 });

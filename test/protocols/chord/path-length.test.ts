@@ -39,6 +39,7 @@ function measured(nodes: number, idBits: number, listed: number, routing: string
 
 // A ring of 1,600 is equally spaced in a circle of 2,048 only up to its last node; node 0's lookups never notice.
 describe.each([
+  [64, 6, 1, '3.000'],
   [1024, 10, 1, '5.000'],
   [1024, 20, 1, '5.000'],
   [1600, 11, 1, '5.160'],
@@ -50,7 +51,7 @@ describe.each([
     expect((sum / nodes).toFixed(3)).toBe(expected);
   });
 
-  test.runIf(isLong || listed > 1).each(['iterative', 'recursive'])('so does the machine, %s', (routing) => {
+  test.runIf(isLong || nodes < 100).each(['iterative', 'recursive'])('so does the machine, %s', (routing) => {
     expect(measured(nodes, idBits, listed, routing).toFixed(3)).toBe(expected);
   });
 });

@@ -14,7 +14,7 @@ import {
   setItemsExclusively,
 } from '../../../protocols/common/holder-index.ts';
 import { entriesOf } from '../../../protocols/common/trie.ts';
-import { frozen } from '../../support/protocols/runs.ts';
+import { deepFreeze } from '../../../sim/engine/processes/freeze.ts';
 
 interface Thing {
   readonly key: string;
@@ -36,10 +36,10 @@ describe('an index', () => {
     const model = new Map<number, readonly Thing[]>();
     for (const one of commands) {
       if (one.kind === 'enter') {
-        index = setItems(frozen(index), one.holder, one.things);
+        index = setItems(deepFreeze(index), one.holder, one.things);
         model.set(one.holder, one.things);
       } else {
-        index = removeHolder(frozen(index), one.holder);
+        index = removeHolder(deepFreeze(index), one.holder);
         model.delete(one.holder);
       }
       for (const key of KEYS) {
@@ -67,8 +67,8 @@ describe('an index', () => {
         for (const key of keys) model.set(key, one.holder);
         index =
           one.kind === 'enter'
-            ? setItemsExclusively(frozen(index), one.holder, one.things)
-            : removeHolder(frozen(index), one.holder);
+            ? setItemsExclusively(deepFreeze(index), one.holder, one.things)
+            : removeHolder(deepFreeze(index), one.holder);
         const held = entriesOf(index.byKey).flatMap(([key, all]) => all.map(({ holder }) => [String(key), holder]));
         expect(Object.fromEntries(held)).toEqual(Object.fromEntries(model));
       }

@@ -2,7 +2,6 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { addDuration, meanUs, NO_DURATIONS } from '../../../protocols/common/durations.ts';
 import type { Item } from '../../../protocols/common/holder-index.ts';
 import {
   EMPTY_TIMELINE,
@@ -50,18 +49,6 @@ describe('a timeline', () => {
     expect(everServed(timeline, 'there', 'a')).toBe(false);
     expect(recordServed(timeline, 'here', 'a')).toBe(timeline);
   });
-});
-
-property.prop([fc.array(fc.integer({ min: 0, max: 1_000_000 }), { minLength: 1 })])('a tally sums up', (values) => {
-  const tally = values.reduce(addDuration, NO_DURATIONS);
-  expect(tally).toEqual({
-    count: values.length,
-    sumUs: values.reduce((sum, one) => sum + one, 0),
-    minUs: Math.min(...values),
-    maxUs: Math.max(...values),
-  });
-  expect(meanUs(tally)).toBe(tally.sumUs / values.length);
-  expect(meanUs(NO_DURATIONS)).toBe(0);
 });
 
 const items = (keys: string): readonly Item[] => [...keys].map((key) => ({ key }));

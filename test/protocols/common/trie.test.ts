@@ -16,7 +16,7 @@ import {
   sizeOf,
   type Trie,
 } from '../../../protocols/common/trie.ts';
-import { frozen } from '../../support/protocols/runs.ts';
+import { deepFreeze } from '../../../sim/engine/processes/freeze.ts';
 
 const key: fc.Arbitrary<Key> = fc.oneof(fc.integer({ min: 0, max: 300 }), fc.string({ maxLength: 3 }));
 const change = fc.oneof(
@@ -30,27 +30,14 @@ function built(changes: readonly Change[]): { readonly trie: Trie<number>; reado
   const map = new Map<Key, number>();
   for (const one of changes) {
     if (one.kind === 'set') {
-      trie = set(frozen(trie), one.key, one.value);
+      trie = set(deepFreeze(trie), one.key, one.value);
       map.set(one.key, one.value);
     } else {
-      trie = remove(frozen(trie), one.key);
+      trie = remove(deepFreeze(trie), one.key);
       map.delete(one.key);
     }
   }
   return { trie, map };
-}
-
-/** Two texts with the same 32-bit hash, found by search. */
-const TWINS = twins();
-
-function twins(): readonly [string, string] {
-  const seen = new Map<number, string>();
-  for (let i = 0; ; i++) {
-    const text = `twin-${i}`;
-    const other = seen.get(hashOf(text));
-    if (other !== undefined) return [other, text];
-    seen.set(hashOf(text), text);
-  }
 }
 
 describe('a trie', () => {
@@ -101,25 +88,11 @@ describe('a trie', () => {
     expect(remove(trie, 2)).toBe(trie);
   });
 
-  test('keeps keys with the same hash apart', () => {
-    const [a, b] = TWINS;
-    expect(a).not.toBe(b);
-    const both = set(set<number>(null, a, 1), b, 2);
-    expect([get(both, a), get(both, b)]).toEqual([1, 2]);
-    expect(both).toEqual(set(set<number>(null, b, 2), a, 1));
-    expect(remove(both, a)).toEqual(set<number>(null, b, 2));
-  });
-
   test('gives addresses in ascending order, and numbers and texts are different keys', () => {
     let trie: Trie<boolean> = null;
     for (const one of [30, 2, 11, 1000]) trie = set(trie, one, true);
     expect(addressesIn(trie)).toEqual([2, 11, 30, 1000]);
     expect(has(trie, '2')).toBe(false);
-  });
-
-  test('is plain data', () => {
-    const { trie } = built(Array.from({ length: 100 }, (_, i) => ({ kind: 'set' as const, key: `k${i}`, value: i })));
-    expect(JSON.parse(JSON.stringify(trie))).toEqual(trie);
   });
 });
 

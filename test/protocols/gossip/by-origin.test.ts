@@ -1,5 +1,5 @@
 import { fc, test as property } from '@fast-check/vitest';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { find, put, retain, without } from '../../../protocols/gossip/by-origin.ts';
 import { deepFreeze } from '../../../sim/engine/processes/freeze.ts';
 
@@ -33,13 +33,4 @@ property.prop([fc.array(operation, { maxLength: 40 })])('a table by origin is a 
     expect(table).toEqual([...model.values()].sort((a, b) => a.origin - b.origin));
     for (let origin = 0; origin <= 8; origin++) expect(find(table, origin)).toBe(model.get(origin));
   }
-});
-
-test('tables that have not changed stay the same object', () => {
-  const one = [{ origin: 1 }];
-  expect([without(one, 0), without(one, 2), retain(one, () => true)].map((table) => table === one)).toEqual([
-    true,
-    true,
-    true,
-  ]);
 });

@@ -2,24 +2,29 @@
 
 import { expect } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
+import type { PROPERTIES } from '../../../protocols/gossip/judge/properties.ts';
 import { peer } from '../../../protocols/gossip/peer.ts';
 import type { GossipConfig } from '../../../protocols/gossip/setup/config.ts';
 import type { PeerState } from '../../../protocols/gossip/state.ts';
 import type { GossipTypes } from '../../../protocols/gossip/types.ts';
 import { deepFreeze } from '../../../sim/engine/processes/freeze.ts';
 import {
+  type Action,
   type Address,
   type Context,
   type Machine,
   type MachineEnvironment,
   passOn,
   type Random,
+  SECOND,
   type Step,
   startOf,
   stepOf,
   type Traits,
 } from '../../../sim/index.ts';
 import { Stream } from '../../../sim/random/stream.ts';
+import { FIRST } from '../../support/protocols/first.ts';
+import { at, operation } from '../../support/protocols/runs.ts';
 
 export interface Options {
   readonly nodes?: number;
@@ -75,4 +80,34 @@ function twice(ctx: Context<GossipTypes>, take: () => Step<GossipTypes>): PeerSt
   expect(JSON.parse(JSON.stringify(first))).toEqual(first);
   passOn(deepFreeze(first).effects, ctx);
   return first.state;
+}
+
+export type PropertyName = keyof typeof PROPERTIES;
+
+/** Settings with which nothing happens but what the script says. */
+export const STILL = {
+  settings: {
+    t1: '1d',
+    t2: '1d',
+    t3: '1d',
+    phase: 'together',
+    files: 0,
+    suspicion: '100s',
+    t4: '10s',
+    expiry: '3m',
+    maxAge: '2m',
+  },
+  network: { latency: { kind: 'constant', us: 10_000 } },
+} as const;
+
+/** A script of actions, each at a second. */
+export const script = (lines: readonly (readonly [number, Action])[]) =>
+  lines.map(([atS, action]) => at(Math.round(atS * SECOND), action));
+
+export const step = (node: string, args: Readonly<Record<string, unknown>>) => operation('step', node, args);
+
+/** Draws these numbers, and notes the ranges that were asked for. */
+export function drawing(...numbers: number[]): Random & { readonly ranges: number[] } {
+  const ranges: number[] = [];
+  return { ...FIRST, ranges, int: (count) => numbers[ranges.push(count) - 1] ?? 0 };
 }

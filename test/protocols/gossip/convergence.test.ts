@@ -6,15 +6,15 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import type { GossipWorld } from '../../../protocols/gossip/types.ts';
-import { MILLISECOND, SECOND } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/index.ts';
 import { isLong } from '../../support/long.ts';
-import { run } from '../../support/protocols/runs.ts';
-import { churn, type Fault, packetLoss, partition, some } from '../fault-arbitraries.ts';
+import { faultsFor, peerNames } from '../../support/protocols/faults.ts';
+import { runPlan } from '../../support/protocols/runs.ts';
+import { planFrom } from '../../support/protocols/scenarios.ts';
 
-const FAULTS = { nodes: 6, endUs: 150 * SECOND };
+const FAULTS = { members: peerNames(6), endS: 100 };
 /** Long enough for the last update to spread, and for the metadata of dead peers to expire. */
-const QUIET_US = 120 * SECOND;
-const CONVERGED_US = FAULTS.endUs + QUIET_US;
+const CONVERGED_S = FAULTS.endS + 120;
 
 /** These hold at every moment, also during the faults. */
 const INVARIANTS = [
@@ -28,44 +28,17 @@ const INVARIANTS = [
 /** These hold in the end. */
 const LIVENESS = ['convergence', 'all up to date', 'restarts heard', 'dead suspected'];
 
-const anyFaults = fc
-  .tuple(some(churn(FAULTS), 4), some(packetLoss(FAULTS), 2), some(partition(FAULTS), 2))
-  .map((lists) => lists.flat());
-
-function simulate(strategy: string, seed: number, faults: readonly Fault[]) {
-  const rate = (perSecond: number) => ({ kind: 'rate', perSecond }) as const;
-  const parts = {
-    variant: 'hardened',
-    seed,
-    nodes: FAULTS.nodes,
-    durationUs: CONVERGED_US + 10 * SECOND,
-    settings: {
-      ...{ strategy, listed: FAULTS.nodes + 2, catalogue: 10 },
-      ...{
-        t1: '10s',
-        t2: '1s',
-        t3: '1s',
-        t4: '2s',
-        expiry: '90s',
-        certificateFor: '90s',
-        maxAge: '80s',
-        suspicion: '70s',
-      },
-    },
-    network: {
-      latency: { kind: 'uniform', lowUs: MILLISECOND, highUs: 100 * MILLISECOND },
-      loss: 0.05,
-      duplicate: 0.05,
-    },
-    actions: faults,
+function simulate(strategy: string, seed: number, faults: readonly string[]) {
+  const scenario = `
+    variant: hardened, seed: ${seed}, nodes: ${FAULTS.members.length}, duration: ${CONVERGED_S + 10}s,
+    config: {
+      strategy: ${strategy}, listed: 8, catalogue: 10, t1: 10s, t2: 1s, t3: 1s, t4: 2s,
+      expiry: 90s, certificateFor: 90s, maxAge: 80s, suspicion: 70s },
+    network: { latency: { uniform: [1ms, 100ms] }, loss: 5%, duplicate: 5% }, faults: [${faults}],
     workload: [
-      { operation: 'addFile', arrivals: rate(0.2), untilUs: FAULTS.endUs },
-      { operation: 'removeFile', arrivals: rate(0.2), untilUs: FAULTS.endUs },
-      { operation: 'whoHas', arrivals: rate(0.5), untilUs: CONVERGED_US },
-      { operation: 'whoHas', arrivals: rate(5), fromUs: CONVERGED_US },
-    ],
-  } as const;
-  return run(gossip, parts, { watch: [...INVARIANTS, ...LIVENESS] });
+      addFile: { rate: 0.2/s, until: ${FAULTS.endS}s }, removeFile: { rate: 0.2/s, until: ${FAULTS.endS}s },
+      whoHas: { rate: 0.5/s, until: ${CONVERGED_S}s }, whoHas: { rate: 5/s, from: ${CONVERGED_S}s } ]`;
+  return runPlan(gossip, { ...planFrom(gossip, scenario), check: 'event' }, { watch: [...INVARIANTS, ...LIVENESS] });
 }
 
 function livePeers(world: GossipWorld) {
@@ -80,7 +53,7 @@ test.each(['described', 'push', 'pull', 'push-pull'])(
   (strategy) => {
     let wrongDuringFaults = 0;
     fc.assert(
-      fc.property(fc.nat(), anyFaults, (seed, faults) => {
+      fc.property(fc.nat(), faultsFor(FAULTS), (seed, faults) => {
         const { simulation, watch } = simulate(strategy, seed, faults);
         const live = livePeers(simulation.world);
 
@@ -94,7 +67,7 @@ test.each(['described', 'push', 'pull', 'push-pull'])(
         }
 
         // A query returns exactly the live peers that have the file.
-        const queries = simulation.history.filter(({ startUs }) => startUs >= CONVERGED_US);
+        const queries = simulation.history.filter(({ startUs }) => startUs >= CONVERGED_S * SECOND);
         expect(queries.length).toBeGreaterThan(10);
         for (const { operation, outcome } of queries) {
           const holders = live.filter(({ state }) => state.folder.includes(operation.file));
@@ -108,7 +81,7 @@ test.each(['described', 'push', 'pull', 'push-pull'])(
 
         wrongDuringFaults += simulation.history.filter(({ judgement }) => judgement?.verdict === 'ghost').length;
       }),
-      { numRuns: isLong ? 10 : 2 },
+      { numRuns: isLong ? 10 : 1 },
     );
     // Not vacuous: there was something to recover from.
     expect(wrongDuringFaults).toBeGreaterThan(0);

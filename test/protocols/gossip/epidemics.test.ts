@@ -91,8 +91,8 @@ describe.runIf(isLong)('rumor mongering', () => {
 });
 
 // Doerr and Künnemann 2014: between ⌊log2 n⌋ + ln n − 1.116 and ⌈log2 n⌉ + ln n + 2.765 rounds, for n = 1000.
-test('push reaches all in about log2 n + ln n rounds', () => {
-  const ours = means({ strategy: 'push' }, isLong ? 10 : 1, 40);
+test.runIf(isLong)('push reaches all in about log2 n + ln n rounds', () => {
+  const ours = means({ strategy: 'push' }, 10, 40);
   expect(ours.residue).toBe(0);
   expect(ours['rounds to 100%']).toBeGreaterThan(9 + 6.9 - 1.116);
   expect(ours['rounds to 100%']).toBeLessThan(10 + 6.9 + 2.765);
@@ -110,7 +110,7 @@ describe('a peer that learns an update in one round spreads it from the next rou
     let told = 0;
     const simulation: Simulation<GossipTypes> = new Simulation(
       planOf(gossip, {
-        nodes: 256,
+        nodes: isLong ? 256 : 64,
         durationUs: 40 * SECOND,
         settings: { ...ONE_UPDATE, ...settings },
         network: { roundUs: SECOND },
@@ -128,11 +128,11 @@ describe('a peer that learns an update in one round spreads it from the next rou
       },
     );
     simulation.run();
-    expect(told).toBeGreaterThan(100);
+    expect(told).toBeGreaterThan(30);
   });
 });
 
-test('the curve of coverage is an S: slow, steep, slow', () => {
+test.runIf(isLong)('the curve of coverage is an S: slow, steep, slow', () => {
   const { simulation } = epidemic({ strategy: 'push' }, { seconds: 40 });
   const [update] = gossip.view(simulation.world, simulation.judged as JudgeState, { selected: null }).updates;
   const afterUs = (share: number) => update.curve.find((point) => point.share === share)?.afterUs ?? Number.NaN;

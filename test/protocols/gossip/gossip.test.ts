@@ -2,10 +2,13 @@
 
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
-import { MINUTE, SECOND } from '../../../sim/index.ts';
+import { peer } from '../../../protocols/gossip/peer.ts';
+import { MINUTE, SECOND, startOf } from '../../../sim/index.ts';
 import { eachNth, isLong } from '../../support/long.ts';
-import { pure } from './context.ts';
-import { ALL_PROPERTIES, type PropertyName, run } from './runs.ts';
+import { formatExampleRun } from '../../support/protocols/example-run.ts';
+import { FIRST } from '../../support/protocols/first.ts';
+import { run } from '../../support/protocols/runs.ts';
+import { configOf, contextOf, type PropertyName, pure } from './context.ts';
 
 /** n3 dies, n1 comes back, users work. */
 const eventful = {
@@ -29,14 +32,14 @@ const eventful = {
   ],
 } as const;
 
-const ALWAYS: readonly PropertyName[] = ALL_PROPERTIES.filter(
+const ALWAYS: readonly PropertyName[] = (Object.keys(gossip.properties) as PropertyName[]).filter(
   (name) => !['all up to date', 'no false suspicion'].includes(name),
 );
 
 // Convergence asks for an expiry that a new version arrives within; with one minute and these periods it does not
 // always.
 describe('the real machine', () => {
-  const { watch } = run(eventful);
+  const { watch } = run(gossip, eventful);
 
   test.each(ALWAYS)('%s: always', (name) => {
     expect(watch(name).firstViolation?.violation.message).toBeUndefined();
@@ -50,7 +53,7 @@ describe('the real machine', () => {
 
   test('no false suspicion: always, without faults and with enough time', () => {
     const quiet = { ...eventful, actions: [], settings: { ...eventful.settings, suspicion: '3m' } };
-    expect(run(quiet).watch('no false suspicion').firstViolation).toBeNull();
+    expect(run(gossip, quiet).watch('no false suspicion').firstViolation).toBeNull();
   });
 });
 
@@ -68,16 +71,37 @@ describe('every step of whole runs is pure', () => {
   test.each(eachNth(3, strategies))('$strategy $rumor', (settings) => {
     for (const variant of ['described', 'hardened']) {
       const { simulation } = run(
+        system,
         {
           ...eventful,
           variant,
           durationUs: isLong ? 2 * MINUTE : 15 * SECOND,
           settings: { ...settings, t1: '10s', expiry: '40s', suspicion: '30s' },
         },
-        { system, watch: ['version monotonic', 'no fabrication'], freeze: true },
+        { watch: ['version monotonic', 'no fabrication'], freeze: true },
       );
       expect(simulation.events).toBeGreaterThan(50);
       for (const { firstViolation } of simulation.watches) expect(firstViolation).toBeNull();
     }
   });
+});
+
+test('the results, violations and metrics of a small run with faults', async () => {
+  const scenario = `variant: described, nodes: 4,
+    config: { t1: 2s, t2: 1s, t3: 1s, t4: 2s, expiry: 5s, maxAge: 3s, suspicion: 3s, slack: 500ms,
+      files: 1, catalogue: 4, pushSum: { every: 1s } },
+    faults: [{ at: 4s, crash: { nodes: n1, restart: after 2s } }, { at: 8s, leave: n2 }]`;
+  await expect(formatExampleRun(gossip, scenario)).toMatchFileSnapshot('testdata/example-run.txt');
+});
+
+const BOOT = { publishes: true, files: ['a'], neighbours: null, value: 0 };
+test('the first timers are drawn within their periods: a look from 0, the others from 1', () => {
+  const timers = (publishes: boolean, int: (count: number) => number) => {
+    const ctx = contextOf(configOf({ settings: { t3: '3s' } }), 0, 0, { ...FIRST, int });
+    const { effects } = startOf(peer, { ...BOOT, publishes }, null, ctx);
+    return effects.filter(({ kind }) => kind === 'setTimer').map(({ us }) => us);
+  };
+  expect(timers(true, () => 0)).toEqual([0, 1, 1, 1]);
+  expect(timers(true, (count) => count - 1)).toEqual([30 * SECOND - 1, 2 * SECOND, 3 * SECOND, 10 * SECOND]);
+  expect(timers(false, () => 0)).toEqual([1, 1, 1]);
 });

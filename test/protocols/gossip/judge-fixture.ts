@@ -9,9 +9,8 @@ import type { Metadata } from '../../../protocols/gossip/metadata.ts';
 import type { PeerState } from '../../../protocols/gossip/state.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes } from '../../../protocols/gossip/types.ts';
 import { type Address, type Judgement, type Observation, SECOND, type Violation } from '../../../sim/index.ts';
-import { recordOf, StillWorld } from '../../support/protocols/news/stub-world.ts';
-import { configOf, type Options } from './context.ts';
-import type { PropertyName } from './runs.ts';
+import { recordOf, StillWorld } from '../../support/protocols/stub-world.ts';
+import { configOf, type Options, type PropertyName } from './context.ts';
 
 /** Three peers with empty folders, in the variant `described`. */
 export class JudgeFixture {

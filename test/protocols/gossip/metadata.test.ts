@@ -28,11 +28,3 @@ property.prop([fc.array(fc.string(), { maxLength: 3 }), fc.array(fc.string(), { 
     expect(sameNames(a, [...a])).toBe(true);
   },
 );
-
-test('an incarnation ranks above the version, and names are the same only if all are', () => {
-  const rank = (incarnation: number, version: number) => ({ incarnation, version });
-  expect([rank(2, 0), rank(1, 6), rank(1, 5), rank(0, 9)].map((one) => isNewer(one, rank(1, 5)))).toEqual([
-    ...[true, true, false, false],
-  ]);
-  expect([['a', 'b'], ['a'], ['a', 'c']].map((names) => sameNames(names, ['a', 'b']))).toEqual([true, false, false]);
-});

@@ -4,33 +4,9 @@ import { drawOtherPeer, drawOtherPeers } from '../../../protocols/gossip/partner
 import type { Random } from '../../../sim/index.ts';
 import { NO_PROCESS } from '../../../sim/protocol.ts';
 import { Stream } from '../../../sim/random/stream.ts';
-import { FIRST } from '../../support/protocols/first.ts';
-import { configOf, contextOf } from './context.ts';
+import { configOf, contextOf, drawing } from './context.ts';
 
 describe('partners', () => {
-  const config = configOf({ nodes: 5 });
-
-  test('are drawn evenly from all others, never the peer itself or the excluded one', () => {
-    const random = new Stream(7);
-    for (const except of [NO_PROCESS, 0, 2, 4]) {
-      const ctx = contextOf(config, 2, 0, random);
-      const counts = [0, 0, 0, 0, 0];
-      const draws = 4000;
-      for (let i = 0; i < draws; i++) counts[drawOtherPeer(ctx, except)]++;
-      const eligible = [0, 1, 3, 4].filter((address) => address !== except);
-      for (const address of [0, 1, 2, 3, 4]) {
-        const share = counts[address] / draws;
-        if (eligible.includes(address)) expect(share).toBeCloseTo(1 / eligible.length, 1);
-        else expect(share).toBe(0);
-      }
-    }
-  });
-
-  test('a peer that is not in the file draws from all peers in it', () => {
-    const ctx = contextOf(config, 9, 0, new Stream(7));
-    for (let i = 0; i < 50; i++) expect(drawOtherPeer(ctx)).toBeLessThan(5);
-  });
-
   test('with two peers there is one partner, and none if it is excluded', () => {
     const ctx = contextOf(configOf({ nodes: 2 }), 1, 0, new Stream(7));
     expect(drawOtherPeer(ctx)).toBe(0);
@@ -52,12 +28,6 @@ describe('partners', () => {
     },
   );
 });
-
-/** Draws these numbers, and notes the ranges that were asked for. */
-function drawing(...numbers: number[]): Random & { readonly ranges: number[] } {
-  const ranges: number[] = [];
-  return { ...FIRST, ranges, int: (count) => numbers[ranges.push(count) - 1] ?? 0 };
-}
 
 describe('partners, with given draws', () => {
   const contextAt = (self: number, nodes: number, random: Random) => contextOf(configOf({ nodes }), self, 0, random);

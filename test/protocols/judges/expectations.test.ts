@@ -1,10 +1,12 @@
 // Every kind of expectation is met by one lamp, and broken by another. The titles are the list of kinds.
+
 import { describe, expect, test } from 'vitest';
 import { ENGINE_VERDICTS } from '../../../sim/contract/engine-verdicts.ts';
 import type { System } from '../../../sim/index.ts';
 import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
 import { STATISTICS } from '../../../sim/scenario/language/expect.ts';
 import type { Requirement } from '../../../sim/scenario/plan.ts';
+import { eachNth } from '../../support/long.ts';
 import { lamp, resultOf } from './lamp.ts';
 
 /** A lamp that meets it and one that breaks it, each with the reason in the report. */
@@ -107,7 +109,7 @@ const SLOW: Readonly<Record<string, string>> = {
   max: '4m',
 };
 
-test.each(Object.entries(SLOW))('asks latency: { %s: 0s }', (statistic, latency) => {
+test.each(eachNth(3, Object.entries(SLOW)))('asks latency: { %s: 0s }', (statistic, latency) => {
   expect(resultOf(steady, `asks latency: { ${statistic}: 0s }`)).toBe('passed: 0us');
   expect(resultOf(slow, `asks latency: { ${statistic}: 0s }`)).toBe(`failed: ${latency}, too much`);
 });

@@ -7,7 +7,7 @@ import { supernode } from '../../../protocols/supernode/supernode.ts';
 import type { SupernodeOutcome } from '../../../protocols/supernode/types.ts';
 import { MINUTE, passOn, SECOND, startOf } from '../../../sim/index.ts';
 import { at, crash, operation } from '../../support/protocols/runs.ts';
-import { DEMONSTRATION, idFor } from '../../support/protocols/supernode/harness.ts';
+import { DEMONSTRATION, idFor } from '../supernode/runs.ts';
 import { answering, believing, ignoring, neverSaving, withEffects, withState } from './mutants.ts';
 import type { Judges } from './table.ts';
 

@@ -8,7 +8,7 @@ import { superpeer } from '../../../protocols/superpeer/superpeer.ts';
 import type { PeerRole, SuperpeerOutcome } from '../../../protocols/superpeer/types.ts';
 import { type Machine, MINUTE, passOn, SECOND, startOf } from '../../../sim/index.ts';
 import { at, crash, operation } from '../../support/protocols/runs.ts';
-import { peers } from '../../support/protocols/superpeer/harness.ts';
+import { peers } from '../superpeer/runs.ts';
 import { answering, believing, ignoring, neverSaving, withEffects, withState } from './mutants.ts';
 import type { Judges } from './table.ts';
 

@@ -14,14 +14,17 @@ import type { DatabaseState } from '../../../protocols/news/state.ts';
 import type { NewsTypes } from '../../../protocols/news/types.ts';
 import { type OperationRecord, SECOND, Simulation } from '../../../sim/index.ts';
 import { runs } from '../../support/long.ts';
-import { FAULTS_END_S, faultsFor } from '../../support/protocols/faults.ts';
-import { planFrom } from '../../support/protocols/random-runs.ts';
+import { faultsFor } from '../../support/protocols/faults.ts';
+import { planFrom } from '../../support/protocols/scenarios.ts';
 
+const FAULTS_END_S = 30;
 /** A client retries a publication for 15 s, and its last attempt takes a few more. */
 const CONVERGED_S = FAULTS_END_S + 20;
 
 // The readers user1 and user2 stay, and so does one replica of each service.
 const faults = faultsFor({
+  fromS: 5,
+  endS: FAULTS_END_S,
   members: ['user3', 'user4', 'commission1-2', 'commission2-2'],
   servers: ['database', 'standby', 'arbiter', 'agent1', 'agent2', 'commission1', 'commission2', 'commission1-1'],
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { mayBeExecuted } from '../../../protocols/news/messages.ts';
 import { Driver } from '../../support/protocols/driver.ts';
 import { fixture } from './machines.ts';
 
@@ -17,3 +18,8 @@ test.each([...HARMLESS, 'assign', 'addArea', 'login'])(
     expect(output.some((line) => line.startsWith('request to n1'))).toBe(HARMLESS.includes(kind));
   },
 );
+
+test('only a time-out and a reset leave open whether a request was executed', () => {
+  const reasons = ['refused', 'unreachable', 'timeout', 'reset'] as const;
+  expect(reasons.filter(mayBeExecuted)).toEqual(['timeout', 'reset']);
+});

@@ -3,9 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { news } from '../../../protocols/news/index.ts';
 import { MILLISECOND, type PlanParts, SECOND } from '../../../sim/index.ts';
-import { at, crash, crashHost } from '../../support/protocols/runs.ts';
-import { allOperations, storyOf } from '../../support/protocols/story.ts';
-import { ask, runNews, story } from './runs.ts';
+import { formatExampleRun } from '../../support/protocols/example-run.ts';
+import { answersIn, ask, runNews } from './runs.ts';
 
 const QUICK = { latency: { kind: 'constant', us: MILLISECOND } } as const;
 
@@ -32,7 +31,7 @@ function conversation(
       .map(({ judgement }) => judgement?.verdict)
       .filter((verdict) => verdict !== 'correct' && verdict !== 'refused'),
   ).toEqual([]);
-  return story(run);
+  return answersIn(run);
 }
 
 describe.each(['described', 'hardened'])('%s', (variant) => {
@@ -165,25 +164,10 @@ describe.each(['described', 'hardened'])('%s', (variant) => {
   });
 });
 
-// A small run of news with all that users read of it. `-u` writes the new text.
-
-test.each(['described', 'hardened'])('the answers, pictures and metrics of a small run: %s', async (variant) => {
-  const parts = {
-    variant,
-    durationUs: 12 * SECOND,
-    network: { latency: { kind: 'uniform', lowUs: 10 * MILLISECOND, highUs: 90 * MILLISECOND } },
-    workload: [
-      ...allOperations(news, 0.3),
-      { operation: 'publish', arrivals: { kind: 'rate', perSecond: 2 } },
-      { operation: 'read', arrivals: { kind: 'rate', perSecond: 1 }, arguments: { unread: true } },
-    ],
-    settings: { users: 3, agents: 2, commissions: 2, replicas: 1, areas: 3, healthEvery: '2s', standby: true },
-    actions: [
-      at(4 * SECOND, crash('commission1', 2 * SECOND)),
-      at(6 * SECOND, crash('agent1', SECOND)),
-      at(8 * SECOND, crashHost('database', SECOND)),
-    ],
-  } as const;
-  const text = storyOf(news, { parts, pictures: { [5 * SECOND]: 'user1', [10 * SECOND]: 'agent1' } });
-  await expect(text).toMatchFileSnapshot(`testdata/run-${variant}.txt`);
+test('the results, violations and metrics of a small run with faults', async () => {
+  const scenario = `variant: described,
+    config: { users: 3, agents: 2, commissions: 2, replicas: 1, areas: 3, healthEvery: 2s, standby: true },
+    faults: [{ at: 4s, crash: { nodes: commission1, restart: after 2s } }, { at: 6s, crash: { nodes: agent1, restart: after 1s } },
+      { at: 8s, crashHost: { nodes: database, restart: after 1s } }]`;
+  await expect(formatExampleRun(news, scenario)).toMatchFileSnapshot('testdata/example-run.txt');
 });

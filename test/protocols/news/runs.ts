@@ -1,127 +1,30 @@
 import type { Operation, Outcome } from '../../../protocols/news/database/statements.ts';
 import { news } from '../../../protocols/news/index.ts';
-import type { JudgeState } from '../../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../../protocols/news/types.ts';
-import {
-  type Action,
-  type Expectation,
-  type FaultRate,
-  type OperationRecord,
-  type PlanParts,
-  type PropertyMonitor,
-  planOf,
-  type Role,
-  SECOND,
-  Simulation,
-  type System,
-  type TimedAction,
-  type WorkloadPlan,
-} from '../../../sim/index.ts';
+import { type Action, type OperationRecord, SECOND, type Simulation, type WorkloadPlan } from '../../../sim/index.ts';
+import { at, operation, type Parts, run } from '../../support/protocols/runs.ts';
 
-export type NewsSystem = typeof news;
-export const PROPERTY_NAMES = Object.keys(news.properties);
-
-/** A whole run with all properties watched. */
-export interface Run {
-  readonly simulation: Simulation<NewsTypes>;
-  readonly judged: JudgeState;
-  readonly summary: Readonly<Record<string, number>>;
-  watch(name: string): PropertyMonitor;
-  /** Names of the properties that were ever false, those that are false for a moment at the start left out. */
-  readonly broken: readonly string[];
+/** A whole run with all properties watched, by default for a minute. */
+export function runNews(parts: Parts, system = news) {
+  const result = run(system, { durationUs: 60 * SECOND, ...parts });
+  // No area is served for a moment at the start.
+  const names = Object.keys(news.properties).filter((name) => name !== 'every area is served');
+  return { ...result, broken: names.filter(result.wasViolated) };
 }
 
-export function runNews(
-  parts: PlanParts,
-  system: System<NewsTypes, JudgeState, never, never> | NewsSystem = news,
-  freeze = false,
-): Run {
-  const durationUs = parts.durationUs ?? 60 * SECOND;
-  const plan = planOf(system as NewsSystem, {
-    check: 'event',
-    ...parts,
-    durationUs,
-    expect: PROPERTY_NAMES.map(watched),
-  });
-  const simulation = new Simulation<NewsTypes>(plan, { freeze });
-  simulation.run();
-  const watch = (name: string): PropertyMonitor => {
-    const found = simulation.watches.find((one) => one.name === name);
-    if (found === undefined) throw new Error(`no property ${name} is watched`);
-    return found;
-  };
-  return {
-    simulation,
-    judged: simulation.judged as JudgeState,
-    summary: news.summary!(simulation.summary() as Parameters<NonNullable<NewsSystem['summary']>>[0]),
-    watch,
-    broken: PROPERTY_NAMES.filter((name) => name !== 'every area is served' && watch(name).firstViolation !== null),
-  };
+type NewsRun = ReturnType<typeof runNews>;
+
+export function firstViolation({ watch }: NewsRun, name: string): string | null {
+  return watch(name).firstViolation?.violation.message ?? null;
 }
 
-function watched(name: string): Expectation {
-  return {
-    text: name,
-    place: null,
-    subject: { kind: 'property', name },
-    requirement: { kind: 'always', fromUs: 0, untilUs: 0 },
-  };
+export function ask(seconds: number, client: string, name: string, args: Readonly<Record<string, unknown>> = {}) {
+  return at(seconds * SECOND, operation(name, client, args));
 }
 
-/** What was seen of a property first, for messages of tests. */
-export function firstViolation(run: Run, name: string): string | null {
-  return run.watch(name).firstViolation?.violation.message ?? null;
-}
-
-/** The news cluster with some roles replaced: a broken one, or one that is watched. */
-export function withRoles(roles: Readonly<Record<string, Role['machine']>>): NewsSystem {
-  const replaced = Object.fromEntries(
-    Object.entries(news.roles).map(([name, role]) => [name, name in roles ? { ...role, machine: roles[name] } : role]),
-  );
-  return { ...news, roles: replaced } as NewsSystem;
-}
-
-// ── Parts of plans ────────────────────────────────────────────────────────────────────────────────────────────────
-
-const named = (...names: readonly string[]) => names.map((name) => ({ kind: 'name', name }) as const);
-
-export function crash(names: readonly string[], restartAfterUs: number | null = null): Action {
-  return { kind: 'crash', who: named(...names), restartAfterUs, guard: false };
-}
-
-export function at(seconds: number, action: Action): Pick<TimedAction, 'action' | 'atUs'> {
-  return { atUs: seconds * SECOND, action };
-}
-
-export function ask(
-  seconds: number,
-  client: string,
-  name: string,
-  args: Readonly<Record<string, unknown>> = {},
-): Pick<TimedAction, 'action' | 'atUs'> {
-  return at(seconds, { kind: 'operation', name, node: named(client), arguments: args });
-}
-
-/** Faults drawn from rates until a time. */
-export function often(
-  action: Action,
-  perSecond: number,
-  untilUs: number,
-): Pick<FaultRate, 'action' | 'perSecond' | 'untilUs'> {
+/** Faults drawn from a rate until a time. */
+export function often(action: Action, perSecond: number, untilUs: number) {
   return { action, perSecond, untilUs };
-}
-
-export function isolate(name: string, forUs: number): Action {
-  return { kind: 'isolate', who: named(name), answers: false, forUs };
-}
-
-/** Nothing passes between the two. */
-export function cut(one: string, other: string, forUs: number): Action {
-  return { kind: 'partition', sides: [named(one), named(other)], oneWay: false, answers: false, forUs };
-}
-
-export function pause(name: string, forUs: number): Action {
-  return { kind: 'pause', who: named(name), forUs };
 }
 
 type Work = Pick<WorkloadPlan, 'operation' | 'arrivals' | 'arguments'>;
@@ -149,10 +52,8 @@ export function everything(times = 1): Work[] {
   ];
 }
 
-// ── Looking at runs ───────────────────────────────────────────────────────────────────────────────────────────────
-
 /** Operations as `client: operation → outcome`, in order of their beginnings. */
-export function story({ simulation }: Run): string[] {
+export function answersIn({ simulation }: NewsRun): string[] {
   return simulation.history.map((record) => line(simulation, record));
 }
 

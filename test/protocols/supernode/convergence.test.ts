@@ -13,13 +13,16 @@ import { supernode } from '../../../protocols/supernode/index.ts';
 import type { SupernodeTypes } from '../../../protocols/supernode/types.ts';
 import { SECOND, Simulation, type World } from '../../../sim/index.ts';
 import { runs } from '../../support/long.ts';
-import { FAULTS_END_S, faultsFor } from '../../support/protocols/faults.ts';
-import { planFrom } from '../../support/protocols/random-runs.ts';
+import { faultsFor } from '../../support/protocols/faults.ts';
+import { planFrom } from '../../support/protocols/scenarios.ts';
 
+const FAULTS_END_S = 30;
 /** A node notices after 15 s that it was forgotten, and a supernode after 11 s that a node is dead. */
 const CONVERGED_S = FAULTS_END_S + 30;
 
 const faults = faultsFor({
+  fromS: 5,
+  endS: FAULTS_END_S,
   members: ['node-1', 'node-2', 'node-3', 'node-4', 'node-5', 'node-6'],
   servers: ['supernode-1', 'supernode-2', 'supernode-3'],
 });

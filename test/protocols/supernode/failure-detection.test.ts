@@ -6,13 +6,14 @@ import { supernode } from '../../../protocols/supernode/index.ts';
 import { detectionBoundUs } from '../../../protocols/supernode/setup/config.ts';
 import type { SupernodeNote, SupernodeTypes } from '../../../protocols/supernode/types.ts';
 import { HOUR, MILLISECOND, MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../../sim/index.ts';
+import { isLong } from '../../support/long.ts';
 import { at, crash } from '../../support/protocols/runs.ts';
-import { configOf, run } from '../../support/protocols/supernode/harness.ts';
+import { configOf, run } from './runs.ts';
 
 const T = 5 * SECOND;
 const TIMEOUT = SECOND;
 const DELAY = 50 * MILLISECOND;
-const PHASES = 250;
+const PHASES = isLong ? 250 : 25;
 
 const udp: Partial<NetworkPlan> = {
   latency: { kind: 'constant', us: DELAY },
@@ -77,7 +78,7 @@ describe('a crash is detected U + (k − 1)·T + τ later, U uniform on (−d, T
   });
 });
 
-describe('a live node is removed after (q⁻ᵏ − 1)/(1 − q) checks in the mean, q = 1 − (1 − p)²', () => {
+describe.runIf(isLong)('a live node is removed after (q⁻ᵏ − 1)/(1 − q) checks in the mean, q = 1 − (1 − p)²', () => {
   /** For each node that registered: how many checks it took to lose it. */
   function checksUntilRemoval(loss: number, nodes: number, durationUs: number): number[] {
     const checks: number[] = [];

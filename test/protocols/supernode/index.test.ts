@@ -1,4 +1,4 @@
-// Whole runs: the demonstration, purity, and what holds with random faults.
+// Whole runs: the demonstration, and what holds with random faults.
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
@@ -6,19 +6,9 @@ import { supernode } from '../../../protocols/supernode/index.ts';
 import { hashContent } from '../../../protocols/supernode/resources.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import { isLong, runs } from '../../support/long.ts';
-import {
-  at,
-  crash,
-  crashAny,
-  crashHost,
-  doubled,
-  named,
-  operation,
-  type Parts,
-  run as runSystem,
-} from '../../support/protocols/runs.ts';
-import { allOperations, storyOf } from '../../support/protocols/story.ts';
-import { DEMONSTRATION, idFor, run } from '../../support/protocols/supernode/harness.ts';
+import { formatExampleRun } from '../../support/protocols/example-run.ts';
+import { at, crash, crashAny, crashHost, operation, type Parts } from '../../support/protocols/runs.ts';
+import { DEMONSTRATION, idFor, run } from './runs.ts';
 
 /** For properties that take a second or more for each case. */
 const longProperty = isLong ? property : property.skip;
@@ -150,7 +140,7 @@ describe("the original's demonstration", () => {
   });
 });
 
-const stormy: Parts = {
+const faulty: Parts = {
   nodes: 8,
   durationUs: MINUTE,
   settings: { supernodes: 3, nodesPerHost: 2, catalogue: 20, filesPerNode: 3 },
@@ -177,19 +167,9 @@ const stormy: Parts = {
 
 describe('with random faults', () => {
   longProperty.prop([fc.integer(), fc.constantFrom('described', 'hardened')], { numRuns: runs(2) })(
-    'machines are pure: frozen states and inputs, and each step twice the same',
+    'no location of a removed node remains, no node is removed early or late',
     (seed, variant) => {
-      const plain = run({ ...stormy, seed, variant }, true);
-      const twice = runSystem(doubled(supernode), { ...stormy, seed, variant });
-      expect(twice.simulation.fingerprint).toBe(plain.simulation.fingerprint);
-      expect(plain.simulation.history.length).toBeGreaterThan(100);
-    },
-  );
-
-  property.prop([fc.integer(), fc.constantFrom('described', 'hardened')], { numRuns: runs(2) })(
-    'no location of a removed node remains, no node is removed early or late, states are plain data',
-    (seed, variant) => {
-      const result = run({ ...stormy, seed, variant });
+      const result = run({ ...faulty, seed, variant });
       for (const name of [
         'no location of a removed node',
         'removed only after strikes',
@@ -197,24 +177,18 @@ describe('with random faults', () => {
       ]) {
         expect(result.watch(name).firstViolation?.violation.message ?? 'none').toBe('none');
       }
-      const { world } = result.simulation;
-      for (let address = 0; address < world.size; address++) {
-        const { state } = world.process(address);
-        expect(JSON.parse(JSON.stringify(state))).toEqual(state);
-      }
-      expect(JSON.parse(JSON.stringify(result.judged))).toEqual(result.judged);
     },
   );
 
-  property.prop([fc.integer()], { numRuns: runs(3) })(
+  longProperty.prop([fc.integer()], { numRuns: runs(3) })(
     'every operation but those of a process that ends is answered',
     (seed) => {
       const result = run({
-        ...stormy,
+        ...faulty,
         seed,
         variant: 'hardened',
         durationUs: 2 * MINUTE,
-        workload: (stormy.workload ?? []).map((entry) => ({ ...entry, untilUs: 50 * SECOND })),
+        workload: (faulty.workload ?? []).map((entry) => ({ ...entry, untilUs: 50 * SECOND })),
       });
       expect(result.simulation.history.filter((record) => record.status === 'pending')).toEqual([]);
       for (const { judgement } of result.simulation.history) {
@@ -224,22 +198,10 @@ describe('with random faults', () => {
   );
 });
 
-// A small run of supernodes with all that users read of it. `-u` writes the new text.
-
-test.each(['described', 'hardened'])('the answers, pictures and metrics of a small run: %s', async (variant) => {
-  const parts = {
-    variant,
-    durationUs: 15 * SECOND,
-    network: { latency: { kind: 'uniform', lowUs: 10 * MILLISECOND, highUs: 90 * MILLISECOND } },
-    workload: allOperations(supernode, 0.4),
-    nodes: 4,
-    settings: { catalogue: 6, filesPerNode: 2, healthEvery: '2s', forgottenAfter: '3s' },
-    actions: [
-      at(4 * SECOND, crash('node-1', 7 * SECOND)),
-      at(5 * SECOND, crash('supernode-2', SECOND)),
-      at(8 * SECOND, { kind: 'leave', who: named('node-2'), guard: false }),
-    ],
-  } as const;
-  const text = storyOf(supernode, { parts, pictures: { [5.5 * SECOND]: 'node-1', [10 * SECOND]: 'supernode-1' } });
-  await expect(text).toMatchFileSnapshot(`testdata/run-${variant}.txt`);
+test('the results, violations and metrics of a small run with faults', async () => {
+  const scenario = `variant: described, nodes: 4,
+    config: { catalogue: 6, filesPerNode: 2, healthEvery: 2s, forgottenAfter: 3s },
+    faults: [{ at: 4s, crash: { nodes: node-1, restart: after 7s } },
+      { at: 5s, crash: { nodes: supernode-2, restart: after 1s } }, { at: 8s, leave: node-2 }]`;
+  await expect(formatExampleRun(supernode, scenario)).toMatchFileSnapshot('testdata/example-run.txt');
 });

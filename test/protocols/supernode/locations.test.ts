@@ -1,5 +1,6 @@
+// Where a file is, and what its name and id are.
+
 import { describe, expect, test } from 'vitest';
-import { supernode } from '../../../protocols/supernode/index.ts';
 import {
   endpointAt,
   formatLocation,
@@ -8,9 +9,8 @@ import {
   resolve,
   resolveLocation,
 } from '../../../protocols/supernode/locations.ts';
-import { planOf } from '../../../sim/index.ts';
-import type { Parts } from '../../support/protocols/runs.ts';
-import { configOf, DEMONSTRATION } from '../../support/protocols/supernode/harness.ts';
+import { defaultResource, fileIn, fileNames, hashContent } from '../../../protocols/supernode/resources.ts';
+import { configOf } from './runs.ts';
 
 describe('addresses and locations', () => {
   const config = configOf('described');
@@ -34,28 +34,25 @@ describe('addresses and locations', () => {
   );
 });
 
-const planned = (parts: Parts) => planOf(supernode, parts).config;
+test('a node that joined later is resolved by a rule', () => {
+  const { directory } = configOf('described');
+  expect(resolve(directory, `${guestHost(17)}:8000`)).toBe(17);
+  for (const endpoint of ['guest-x:8000', 'toString', '']) expect(resolve(directory, endpoint)).toBeNull();
+});
 
-describe('locations', () => {
-  test('are resolved by a table, or by a rule for nodes that joined later', () => {
-    const { directory } = planned(DEMONSTRATION);
-    expect(parseLocation('http://host-3:8001/files/film.avi')).toEqual({
-      endpoint: 'host-3:8001',
-      fileName: 'film.avi',
-    });
-    expect(resolve(directory, 'host-3:8001')).toBe(4);
-    expect(resolve(directory, `${guestHost(17)}:8000`)).toBe(17);
-    expect(['host-9:8000', 'guest-x:8000', 'toString', ''].map((one) => resolve(directory, one))).toEqual([
-      null,
-      null,
-      null,
-      null,
-    ]);
-    expect(['', 'http://host/', 'ftp://host:1/files/a', 'http://h:1/files/a/b'].map(parseLocation)).toEqual([
-      null,
-      null,
-      null,
-      null,
-    ]);
-  });
+test.each(['', 'http://host/', 'ftp://host:1/files/a', 'http://h:1/files/a/b'])('%j is no location', (text) => {
+  expect(parseLocation(text)).toBeNull();
+});
+
+test('a wrong file name is refused, with the names that would be right', () => {
+  expect(() => fileNames(['a', ' b'])).toThrow('" b" is no file name; expected letters, digits, spaces and ._- only');
+  expect(() => fileIn(['a', 'b'].map(defaultResource), 'c')).toThrow(
+    expect.objectContaining({ message: 'there is no file "c" in the catalogue', known: ['a', 'b'] }),
+  );
+});
+
+const ID = hashContent('abc');
+
+test('a resource id is the SHA-256 of the content', () => {
+  expect(ID).toBe('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad');
 });

@@ -8,7 +8,7 @@ import { supernode } from '../../../protocols/supernode/supernode.ts';
 import type { SupernodeTypes } from '../../../protocols/supernode/types.ts';
 import { planOf } from '../../../sim/index.ts';
 import type { Fixture } from '../../support/protocols/driver.ts';
-import { configOf, idFor } from '../../support/protocols/supernode/harness.ts';
+import { configOf, idFor } from './runs.ts';
 
 const IDS = new Map(['own', 'a', 'b', 'c', 'd'].map((name) => [name, idFor(name)]));
 const NODE_SETTINGS = {

@@ -4,8 +4,8 @@ import { holdersOf } from '../../../protocols/common/holder-index.ts';
 import { addressesIn, get } from '../../../protocols/common/trie.ts';
 import type { SupernodeState } from '../../../protocols/supernode/state.ts';
 import { Driver } from '../../support/protocols/driver.ts';
-import { idFor } from '../../support/protocols/supernode/harness.ts';
 import { supernodeFixture } from './machines.ts';
+import { idFor } from './runs.ts';
 
 // A supernode's index, led by random inputs, against a plain map of who registered what last and how often it was missed.
 

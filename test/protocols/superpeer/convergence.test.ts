@@ -15,13 +15,16 @@ import type { JudgeState } from '../../../protocols/superpeer/judge/state.ts';
 import type { SuperpeerTypes } from '../../../protocols/superpeer/types.ts';
 import { SECOND, Simulation, type World } from '../../../sim/index.ts';
 import { runs } from '../../support/long.ts';
-import { FAULTS_END_S, faultsFor } from '../../support/protocols/faults.ts';
-import { planFrom } from '../../support/protocols/random-runs.ts';
+import { faultsFor } from '../../support/protocols/faults.ts';
+import { planFrom } from '../../support/protocols/scenarios.ts';
 
+const FAULTS_END_S = 30;
 /** A peer may have to wait until its old registration has expired before it registers elsewhere. */
 const CONVERGED_S = FAULTS_END_S + 25;
 
 const faults = faultsFor({
+  fromS: 5,
+  endS: FAULTS_END_S,
   members: ['peer-1', 'peer-2', 'peer-3', 'peer-4', 'peer-5', 'peer-6'],
   servers: ['superpeer-1', 'superpeer-2', 'superpeer-3', 'superpeer-4', 'balancer'],
 });

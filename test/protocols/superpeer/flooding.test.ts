@@ -3,12 +3,12 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
-import type { Edge, Shape } from '../../../protocols/superpeer/setup/config.ts';
+import type { Edge } from '../../../protocols/superpeer/setup/config.ts';
 import { buildEdges, neighboursIn } from '../../../protocols/superpeer/setup/membership.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, planOf, type Random, SECOND } from '../../../sim/index.ts';
 import { isLong, runs } from '../../support/long.ts';
 import { at, operation, run as runSystem } from '../../support/protocols/runs.ts';
-import { peers } from '../../support/protocols/superpeer/harness.ts';
+import { peers } from './runs.ts';
 
 /** For properties that take a second or more for each case. */
 const longProperty = isLong ? property : property.skip;
@@ -49,11 +49,12 @@ function flood(
   network: Partial<NetworkPlan>,
   seed = 1,
 ) {
+  const isSequential = settings.forward === 'sequential';
   const result = runSystem(superpeer, {
     variant: 'hardened',
     seed,
     nodes: 1,
-    durationUs: 5 * MINUTE,
+    durationUs: isSequential ? 2 * MINUTE : 30 * SECOND,
     network,
     settings: {
       superpeers: size,
@@ -137,18 +138,6 @@ describe('topologies', () => {
     };
     return { int, shuffle: <T>(items: readonly T[]) => items.toReversed() } as unknown as Random;
   };
-
-  test.each<[Shape, number, number]>([
-    ['mesh', 5, 10],
-    ['ring', 5, 5],
-    ['ring', 2, 1],
-    ['line', 5, 4],
-    ['star', 5, 4],
-    ['mesh', 1, 0],
-    ['star', 1, 0],
-  ])('a %s of %i has %i links', (shape, size, links) => {
-    expect(buildEdges(shape, size, 0, random(1))).toHaveLength(links);
-  });
 
   property.prop([fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 6 }), fc.nat()])(
     'a random one is connected, has no link twice, and the wanted mean degree if that is possible',

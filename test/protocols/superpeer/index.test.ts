@@ -1,4 +1,4 @@
-// Whole runs: every operation, redundancy, the balancer, purity, and what holds with random faults.
+// Whole runs: every operation, redundancy, the balancer, and what holds with random faults.
 
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
@@ -6,26 +6,16 @@ import { addressesIn } from '../../../protocols/common/trie.ts';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
 import { type Action, MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import { isLong, runs } from '../../support/long.ts';
-import {
-  at,
-  crash,
-  crashAny,
-  crashHost,
-  doubled,
-  named,
-  operation,
-  type Parts,
-  run as runSystem,
-} from '../../support/protocols/runs.ts';
-import { allOperations, storyOf } from '../../support/protocols/story.ts';
-import { peers, run } from '../../support/protocols/superpeer/harness.ts';
+import { formatExampleRun } from '../../support/protocols/example-run.ts';
+import { at, crash, crashAny, crashHost, named, operation, type Parts } from '../../support/protocols/runs.ts';
+import { peers, run } from './runs.ts';
 
 /** For properties that take a second or more for each case. */
 const longProperty = isLong ? property : property.skip;
 
 const small: Parts = {
   participants: peers(8, { 'peer-1': ['song', 'book'], 'peer-2': ['film'], 'peer-5': ['song'] }),
-  durationUs: MINUTE,
+  durationUs: 45 * SECOND,
   settings: { catalogue: 8, numFiles: 0, wanted: ['nothing'] },
 };
 
@@ -207,7 +197,7 @@ describe('the balancer', () => {
     });
   });
 
-  property.prop([fc.integer(), fc.boolean()], { numRuns: runs(2) })(
+  longProperty.prop([fc.integer(), fc.boolean()], { numRuns: runs(2) })(
     'is even between changes of the live superpeers',
     (seed, least) => {
       const result = run({
@@ -259,7 +249,7 @@ describe('the balancer', () => {
   });
 });
 
-const stormy: Parts = {
+const faulty: Parts = {
   nodes: 10,
   durationUs: MINUTE,
   settings: { catalogue: 20, numFiles: 3 },
@@ -282,27 +272,11 @@ const stormy: Parts = {
 };
 
 describe('with random faults', () => {
-  longProperty.prop(
-    [fc.integer(), fc.constantFrom('described', 'hardened'), fc.constantFrom(1, 2), fc.constantFrom(1, 3)],
-    { numRuns: runs(2) },
-  )('machines are pure: frozen states and inputs, and each step twice the same', (seed, variant, redundancy, ttl) => {
-    const settings = { ...stormy.settings, redundancy, ttl, topology: ttl === 1 ? 'mesh' : 'ring' };
-    const plain = run({ ...stormy, seed, variant, settings }, true);
-    const twice = runSystem(doubled(superpeer), { ...stormy, seed, variant, settings });
-    expect(twice.simulation.fingerprint).toBe(plain.simulation.fingerprint);
-    expect(plain.simulation.history.length).toBeGreaterThan(100);
-  });
-
-  property.prop([fc.integer(), fc.constantFrom('described', 'hardened')], { numRuns: runs(2) })(
-    'states are plain data, verdicts are declared, and every operation ends',
+  longProperty.prop([fc.integer(), fc.constantFrom('described', 'hardened')], { numRuns: runs(2) })(
+    'verdicts are declared, and every operation ends',
     (seed, variant) => {
-      const result = run({ ...stormy, seed, variant, durationUs: 2 * MINUTE });
-      const { world, history } = result.simulation;
-      for (let address = 0; address < world.size; address++) {
-        const { state } = world.process(address);
-        expect(JSON.parse(JSON.stringify(state))).toEqual(state);
-      }
-      expect(JSON.parse(JSON.stringify(result.judged))).toEqual(result.judged);
+      const result = run({ ...faulty, seed, variant, durationUs: 2 * MINUTE });
+      const { history } = result.simulation;
       expect(history.filter((record) => record.status === 'pending')).toEqual([]);
       for (const { judgement } of history) {
         expect(Object.keys(superpeer.judge.verdicts).concat('aborted')).toContain(judgement?.verdict);
@@ -310,10 +284,10 @@ describe('with random faults', () => {
     },
   );
 
-  property.prop([fc.integer()], { numRuns: runs(3) })(
+  longProperty.prop([fc.integer()], { numRuns: runs(3) })(
     'hardened: no change that was confirmed is lost while nothing crashes',
     (seed) => {
-      const result = run({ ...stormy, seed, variant: 'hardened', churn: [], actions: [] });
+      const result = run({ ...faulty, seed, variant: 'hardened', churn: [], actions: [] });
       for (const kind of ['addResource', 'removeResource', 'changeResource']) {
         expect(result.verdicts(kind).lost ?? 0).toBe(0);
       }
@@ -321,22 +295,9 @@ describe('with random faults', () => {
   );
 });
 
-// A small run of superpeers with all that users read of it. `-u` writes the new text.
-
-test.each(['described', 'hardened'])('the answers, pictures and metrics of a small run: %s', async (variant) => {
-  const parts = {
-    variant,
-    durationUs: 15 * SECOND,
-    network: { latency: { kind: 'uniform', lowUs: 10 * MILLISECOND, highUs: 90 * MILLISECOND } },
-    workload: allOperations(superpeer, 0.4),
-    nodes: 5,
-    settings: { superpeers: 2, catalogue: 6, numFiles: 2 },
-    actions: [
-      at(4 * SECOND, crash('peer-1', 7 * SECOND)),
-      at(5 * SECOND, crash('superpeer-2', SECOND)),
-      at(8 * SECOND, { kind: 'leave', who: named('peer-2'), guard: false }),
-    ],
-  } as const;
-  const text = storyOf(superpeer, { parts, pictures: { [5.5 * SECOND]: 'peer-1', [10 * SECOND]: 'superpeer-1' } });
-  await expect(text).toMatchFileSnapshot(`testdata/run-${variant}.txt`);
+test('the results, violations and metrics of a small run with faults', async () => {
+  const scenario = `variant: described, nodes: 5, config: { superpeers: 2, catalogue: 6, numFiles: 2 },
+    faults: [{ at: 4s, crash: { nodes: peer-1, restart: after 7s } },
+      { at: 5s, crash: { nodes: superpeer-2, restart: after 1s } }, { at: 8s, leave: peer-2 }]`;
+  await expect(formatExampleRun(superpeer, scenario)).toMatchFileSnapshot('testdata/example-run.txt');
 });

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
-import { missedChanges, troubleFor } from '../../support/protocols/random-runs.ts';
+import { missedChanges, troubleFor } from '../../support/protocols/scenarios.ts';
 import { badVerdicts, expectSoundRun, runScenario, violationsOf } from '../../support/protocols/sound-runs.ts';
 
 const WORKLOAD = `workload: [

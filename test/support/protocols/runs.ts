@@ -1,4 +1,4 @@
-// Whole runs for the tests of the supernode and superpeer systems: with frozen states, and all properties checked.
+// Whole runs of a system, with its properties checked after each event.
 
 import {
   type Action,
@@ -8,6 +8,7 @@ import {
   type Machine,
   type MachineEnvironment,
   type Observer,
+  type Plan,
   type PropertyMonitor,
   type ProtocolTypes,
   passOn,
@@ -50,14 +51,19 @@ export interface RunOptions {
   readonly watch?: readonly string[];
 }
 
-export function run<P extends ProtocolTypes, J>(
+export function run<P extends ProtocolTypes, J>(system: AnySystem<P, J>, parts: Parts, options: RunOptions = {}) {
+  return runPlan(system, planOf(system, { check: 'event', ...parts }), options);
+}
+
+export function runPlan<P extends ProtocolTypes, J>(
   system: AnySystem<P, J>,
-  parts: Parts,
+  plan: Plan<P>,
   { observer, freeze = false, watch: watched = Object.keys(system.properties) }: RunOptions = {},
 ): Run<P, J> {
-  const expect = watched.map(watching);
-  const plan = planOf(system, { check: 'event', ...parts, expect });
-  const simulation = new Simulation<P>(plan, { freeze, observer: observer ?? null });
+  const simulation = new Simulation<P>(
+    { ...plan, expect: watched.map(watching) },
+    { freeze, observer: observer ?? null },
+  );
   simulation.run();
   const watch = (name: string): PropertyMonitor => {
     const found = simulation.watches.find((one) => one.name === name);
@@ -100,8 +106,8 @@ export function at(atUs: number, action: Action): Pick<TimedAction, 'action' | '
   return { atUs, action };
 }
 
-export function crash(name: string, restartAfterUs: number | null = null): Action {
-  return { kind: 'crash', who: named(name), restartAfterUs, guard: false };
+export function crash(names: string | readonly string[], restartAfterUs: number | null = null): Action {
+  return { kind: 'crash', who: named(...[names].flat()), restartAfterUs, guard: false };
 }
 
 export function crashHost(name: string, restartAfterUs: number | null = null): Action {
@@ -114,6 +120,14 @@ export function crashAny(restartAfterUs: number | null): Action {
 
 export function partition(side: Selector, forUs: number, answers = false): Action {
   return { kind: 'partition', sides: [side, REST], oneWay: false, answers, forUs };
+}
+
+export function isolate(name: string, forUs: number): Action {
+  return { kind: 'isolate', who: named(name), answers: false, forUs };
+}
+
+export function pause(name: string, forUs: number): Action {
+  return { kind: 'pause', who: named(name), forUs };
 }
 
 export function operation(name: string, node: string, args: Readonly<Record<string, unknown>> = {}): Action {
@@ -185,13 +199,4 @@ export function contextOf<P extends ProtocolTypes>(
     },
   });
   return { self, nowUs, config, random };
-}
-
-/** Freezes a value and all in it. */
-export function frozen<T>(value: T): T {
-  if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) {
-    Object.freeze(value);
-    for (const inner of Object.values(value)) frozen(inner);
-  }
-  return value;
 }

@@ -2,9 +2,11 @@
 
 import { expect } from 'vitest';
 import { type ProtocolTypes, type RunSummary, Simulation } from '../../../sim/index.ts';
-import { digest } from '../digest.ts';
-import { arrowOf, focusOn, planFrom } from './random-runs.ts';
-import { type AnySystem, watching } from './runs.ts';
+import { observableState } from '../engine/observable-state.ts';
+import { type AnySystem, type RunOptions, watching } from './runs.ts';
+import { arrowOf, focusOn, planFrom } from './scenarios.ts';
+
+type Options = Pick<RunOptions, 'freeze' | 'observer'>;
 
 /** How often a run is looked at. */
 const MOMENTS = 12;
@@ -19,9 +21,13 @@ export function runScenario<P extends ProtocolTypes, J>(system: AnySystem<P, J>,
   return simulation;
 }
 
-function start<P extends ProtocolTypes, J>(system: AnySystem<P, J>, scenario: string): Simulation<P> {
+function start<P extends ProtocolTypes, J>(
+  system: AnySystem<P, J>,
+  scenario: string,
+  options: Options = {},
+): Simulation<P> {
   const all = Object.keys(system.properties).map(watching);
-  return new Simulation<P>({ ...planFrom(system, scenario), check: 'event', expect: all });
+  return new Simulation<P>({ ...planFrom(system, scenario), check: 'event', expect: all }, options);
 }
 
 /** The first violation of each of these properties, if it had one. */
@@ -45,8 +51,12 @@ export function badVerdicts<P extends ProtocolTypes>({ history, plan }: Simulati
  * Checks that a run has no contract violation, that the UIs can show each moment of it, and that it is
  * deterministic: the same when it is made again, and when it continues from a checkpoint.
  */
-export function expectSoundRun<P extends ProtocolTypes, J>(system: AnySystem<P, J>, scenario: string): Simulation<P> {
-  const simulation = start(system, scenario);
+export function expectSoundRun<P extends ProtocolTypes, J>(
+  system: AnySystem<P, J>,
+  scenario: string,
+  options: Options = {},
+): Simulation<P> {
+  const simulation = start(system, scenario, options);
   let checkpoint = simulation.snapshot();
   for (let moment = 1; moment < MOMENTS; moment++) {
     simulation.runUntil(Math.round((simulation.plan.durationUs * moment) / MOMENTS));
@@ -54,12 +64,14 @@ export function expectSoundRun<P extends ProtocolTypes, J>(system: AnySystem<P, 
     if (moment === MOMENTS / 2) checkpoint = simulation.snapshot();
   }
   simulation.run();
-  expectFinite(system.summary?.(simulation.summary() as RunSummary<P, J>));
-  const end = digest(simulation);
+  // A time that was never reached is infinite.
+  const summary = system.summary?.(simulation.summary() as RunSummary<P, J>) ?? {};
+  expect(Object.keys(summary).filter((name) => Number.isNaN(summary[name]))).toEqual([]);
+  const end = observableState(simulation);
   expect(runScenario(system, scenario).fingerprint, 'a second run').toBe(simulation.fingerprint);
   simulation.restore(checkpoint);
   simulation.run();
-  expect(digest(simulation), 'after a restore').toEqual(end);
+  expect(observableState(simulation), 'after a restore').toEqual(end);
   return simulation;
 }
 

@@ -4,6 +4,7 @@ import { fc, test as random } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { between } from '../../../../protocols/chord/identifiers.ts';
 import { chord } from '../../../../protocols/chord/index.ts';
+import { findPrincipals } from '../../../../protocols/chord/judge/ground-truth.ts';
 import type { JudgeState } from '../../../../protocols/chord/judge/state.ts';
 import { idealFingers } from '../../../../protocols/chord/setup/ideal.ts';
 import {
@@ -285,4 +286,22 @@ test('a property is checked again after a change of what it reads, and only then
       : ['successors', 'phase'];
     expect(reads(name), name).toEqual(name.includes('key') ? ['store'] : ofRing);
   }
+});
+
+test.each([
+  [
+    [0, 2],
+    [0, 2, 3],
+  ],
+  [
+    [2, 1],
+    [1, 2],
+  ],
+  [[1, 1], [1]],
+  [
+    [0, 1, 3],
+    [0, 1, 3],
+  ],
+])('the list %j skips all members but %j', (list, principals) => {
+  expect(findPrincipals([0, 1, 2, 3].map(p), [list.map(p)])).toEqual(principals.map(p));
 });

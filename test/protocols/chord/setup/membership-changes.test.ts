@@ -5,7 +5,7 @@ import { hashToIdentifier } from '../../../../protocols/chord/identifiers.ts';
 import { chord } from '../../../../protocols/chord/index.ts';
 import { type Random, SECOND } from '../../../../sim/index.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
-import { momentOf } from '../../../support/protocols/random-runs.ts';
+import { momentOf } from '../../../support/protocols/scenarios.ts';
 import { formatProcess, p } from '../peers.ts';
 import { INSTANTLY, Ring } from '../ring.ts';
 import { DOWN, type Moment, worldOf } from '../stub-world.ts';

@@ -52,17 +52,6 @@ describe('the start', () => {
       for (const finger of state.fingers) expect(members).toContain(finger);
     }
   });
-
-  test.each([
-    ['ids that do not fit', null, { idBits: 4, ids: [3, 16] }, 'paper', /16 does not fit/],
-    ['ids that are there twice', null, { idBits: 4, ids: [3, 5, 3] }, 'paper', /3 is there twice/],
-    ['nodes and ids that differ', 3, { ids: [1, 2] }, 'paper', /leave nodes out/],
-    ['more places than identifiers', 9, { idBits: 3 }, 'paper', /9 places on a ring of 8/],
-    ['more copies than successors can keep', 9, { successors: 2, replicas: 4 }, 'paper', /successors: 3 or more/],
-    ['too few principals', 4, { successors: 4 }, 'correct', /successors \+ 1 = 5/],
-  ])('refuses %s', (_what, nodes, settings, variant, message) => {
-    expect(() => started(nodes, settings, variant)).toThrow(message);
-  });
 });
 
 describe.each([

@@ -8,7 +8,7 @@ import { type Plan, SECOND, Simulation, type System } from '../../../../sim/inde
 import { buildTranscript } from '../../../../sim/report/transcript.ts';
 import { loadScenario } from '../../../../sim/scenario/load.ts';
 import { problemText } from '../../../../sim/scenario/problem.ts';
-import { momentOf } from '../../../support/protocols/random-runs.ts';
+import { momentOf } from '../../../support/protocols/scenarios.ts';
 
 const systems = new Map([['chord', chord as unknown as System]]);
 

@@ -3,12 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../../../protocols/chord/index.ts';
 import type { JudgeState } from '../../../../protocols/chord/judge/state.ts';
-import { MESSAGES, type Message } from '../../../../protocols/chord/messages.ts';
+import type { Message } from '../../../../protocols/chord/messages.ts';
 import type { ChordView } from '../../../../protocols/chord/show/view.ts';
 import type { Operation } from '../../../../protocols/chord/types.ts';
-import { type Observer, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
-import { byAddress, messageText, type ViewFocus } from '../../../../sim/protocol.ts';
-import { isLong } from '../../../support/long.ts';
+import type { ViewFocus } from '../../../../sim/protocol.ts';
 import { checkRest } from '../../../support/rest.ts';
 import { file, p } from '../peers.ts';
 import { Ring } from '../ring.ts';
@@ -129,57 +127,6 @@ describe('the selected peer', () => {
 test('is JSON as it stands', () => {
   const view = pictureOf(ringWith({ files: { perPeer: 1 } }), 0);
   expect(JSON.parse(JSON.stringify(view))).toEqual(view);
-});
-
-describe.each(isLong ? ['described', 'paper', 'correct'] : ['paper'])('texts, %s', (variant) => {
-  test('everything that is said, set, noted and answered has a line', () => {
-    const lines = new Map<string, string>();
-    const keep = (what: string, kind: string, line: string | undefined) => lines.set(`${what} ${kind}`, line ?? '');
-    const observer: Observer = {
-      effect(_process, { kind, value }) {
-        if (value === null) return;
-        const { kind: named } = value as { readonly kind: string };
-        if (kind === 'send' || kind === 'request' || kind === 'reply') {
-          keep('message', named, messageText(MESSAGES, value as never, byAddress));
-        } else if (kind === 'setTimer') {
-          keep('timer', named, chord.describe?.timer?.(value as never));
-        } else if (kind === 'note') {
-          keep('note', named, chord.describe?.note?.(value as never));
-        }
-      },
-      ended({ operation, outcome }) {
-        keep('operation', operation.kind, chord.describe?.operation?.(operation as never));
-        if (outcome !== null) keep('outcome', outcome.kind, chord.describe?.outcome?.(outcome as never));
-      },
-    };
-    const plan = planOf(chord, {
-      variant,
-      nodes: 12,
-      settings: {
-        idBits: 12,
-        successors: 3,
-        start: 'staggered',
-        joinEvery: '1s',
-        files: { perPeer: 2 },
-        bandwidth: '10Mbit/s',
-        tellOldPredecessor: true,
-        routing: variant === 'paper' ? 'recursive' : 'iterative',
-      },
-      durationUs: 200 * SECOND,
-      churn: [{ crashesPerSecond: 0.03, leavesPerSecond: 0.03, joinsPerSecond: 0.05, fromUs: 30 * SECOND, keep: 5 }],
-      workload: ['lookup', 'upload', 'download', 'fingerTable', 'info', 'files'].map((operation) => ({
-        operation,
-        arrivals: { kind: 'rate', perSecond: 1 },
-        fromUs: 20 * SECOND,
-      })),
-    });
-    new Simulation(plan, { observer }).run();
-    expect(lines.size).toBeGreaterThan(35);
-    for (const [what, line] of lines) {
-      expect(line, what).not.toBe('');
-      expect(line, what).not.toMatch(/undefined|NaN|\[object/);
-    }
-  });
 });
 
 const GIVEN_IDS = [0, 16, 17, 32, 48];

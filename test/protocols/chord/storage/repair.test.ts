@@ -2,11 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../../../sim/index.ts';
+import { eachNth } from '../../../support/long.ts';
 import { Ring } from '../ring.ts';
 
 const IDS = [5, 15, 25, 35, 45, 55];
 
-describe.each(['paper', 'correct'])('repair, %s', (variant) => {
+describe.each(eachNth(2, ['paper', 'correct']))('repair, %s', (variant) => {
   const running = (replicas = 3) =>
     new Ring({
       variant,

@@ -5,6 +5,7 @@ import { chord } from '../../../../protocols/chord/index.ts';
 import { Simulation, type System } from '../../../../sim/index.ts';
 import { reportOf } from '../../../../sim/report/report.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
+import { eachNth } from '../../../support/long.ts';
 
 const systems = new Map([[chord.name, chord as unknown as System]]);
 const PAUSES = `
@@ -13,7 +14,7 @@ faults:
   - { at: 1m2s, pause: { nodes: 32, for: 5s } }`;
 
 function runs(successors: number, faults: string) {
-  return ['1', '2', '3', '4'].map((seed) => {
+  return eachNth(2, ['1', '2', '3', '4']).map((seed) => {
     const text = `
 system: chord
 variant: correct

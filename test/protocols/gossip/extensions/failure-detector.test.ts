@@ -1,18 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { type Action, MINUTE, SECOND, type Selector } from '../../../../sim/index.ts';
-import { run } from '../runs.ts';
-
-const only = (name: string): Selector => [{ kind: 'name', name }];
-const crash = (name: string, restartAfterUs: number | null = null): Action => ({
-  kind: 'crash',
-  who: only(name),
-  restartAfterUs,
-  guard: false,
-});
-
-/** A script of actions, each at a second. */
-const script = (lines: readonly (readonly [number, Action])[]) =>
-  lines.map(([atS, action]) => ({ atUs: Math.round(atS * SECOND), action }));
+import { gossip } from '../../../../protocols/gossip/index.ts';
+import { type Action, MINUTE, SECOND } from '../../../../sim/index.ts';
+import { crash, named, run } from '../../../support/protocols/runs.ts';
+import { script } from '../context.ts';
 
 describe('failure detection', () => {
   // Each peer hears of the other every 10 s; n1's last heartbeat left at 50 s, the time-out is 25 s, the way takes
@@ -25,7 +15,7 @@ describe('failure detection', () => {
   } as const;
 
   test('a dead peer is suspected a time-out after its last heartbeat arrived', () => {
-    const { summary } = run({ ...parts, actions: script([[57, crash('n1')]]) });
+    const { summary } = run(gossip, { ...parts, actions: script([[57, crash('n1')]]) });
     expect(summary).toMatchObject({
       detections: 1,
       'mean detection time': 18.1 * SECOND,
@@ -36,8 +26,8 @@ describe('failure detection', () => {
   });
 
   test('a live peer behind a partition is suspected falsely, until a new version arrives', () => {
-    const isolate: Action = { kind: 'isolate', who: only('n1'), answers: false, forUs: 35 * SECOND };
-    const { summary } = run({ ...parts, actions: script([[57, isolate]]) });
+    const isolate: Action = { kind: 'isolate', who: named('n1'), answers: false, forUs: 35 * SECOND };
+    const { summary } = run(gossip, { ...parts, actions: script([[57, isolate]]) });
     // Both suspect each other at 75.1 s; the heartbeats of 100 s arrive at 100.1 s.
     expect(summary).toMatchObject({ detections: 0, 'false suspicions': 2, 'mean mistake time': 25 * SECOND });
     expect(summary['false suspicion rate']).toBeCloseTo(2 / 240, 6);

@@ -2,11 +2,13 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
+import { gossip } from '../../../../protocols/gossip/index.ts';
+import type { JudgeState } from '../../../../protocols/gossip/judge/state.ts';
 import { TOPOLOGIES } from '../../../../protocols/gossip/setup/topology.ts';
 import type { GossipTypes } from '../../../../protocols/gossip/types.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { runs } from '../../../support/long.ts';
-import { type Run, run } from '../runs.ts';
+import { type Run, run } from '../../../support/protocols/runs.ts';
 
 interface Options {
   readonly nodes?: number;
@@ -17,9 +19,16 @@ interface Options {
 }
 
 /** The values are 0, 1, 2, … Messages need 50 ms, so that some are on their way at the end. */
-function pushSum({ nodes = 16, seed = 1, seconds = 40.03, loss = 0, settings = {} }: Options): Run {
+function pushSum({
+  nodes = 16,
+  seed = 1,
+  seconds = 40.03,
+  loss = 0,
+  settings = {},
+}: Options): Run<GossipTypes, JudgeState> {
   const quiet = { strategy: 'rumor', publishers: 1, t1: '1d', expiry: 'never', suspicion: 'never' };
   return run(
+    gossip,
     {
       nodes,
       seed,
@@ -32,7 +41,10 @@ function pushSum({ nodes = 16, seed = 1, seconds = 40.03, loss = 0, settings = {
 }
 
 /** What all peers and messages have together. */
-function total({ simulation: { world } }: Run): { readonly sum: number; readonly weight: number } {
+function total({ simulation: { world } }: Run<GossipTypes, JudgeState>): {
+  readonly sum: number;
+  readonly weight: number;
+} {
   const ofPeers = Array.from({ length: world.size }, (_, address) => world.process(address).state.pushSum);
   const onTheWay = world.inFlight().map(({ message }) => message as GossipTypes['Message']);
   const parts = [...ofPeers, ...onTheWay.filter(({ kind }) => kind === 'share')] as { sum: number; weight: number }[];

@@ -2,21 +2,21 @@
 
 import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
-import { type Action, SECOND, type Selector } from '../../../../sim/index.ts';
+import { gossip } from '../../../../protocols/gossip/index.ts';
+import { type Action, SECOND } from '../../../../sim/index.ts';
 import { runs } from '../../../support/long.ts';
-import { run } from '../runs.ts';
+import { named, run } from '../../../support/protocols/runs.ts';
 
-const only = (name: string): Selector => [{ kind: 'name', name }];
 const publish = (quorum: number): Action => ({
   kind: 'operation',
   name: 'publish',
-  node: only('n0'),
+  node: named('n0'),
   arguments: { quorum },
 });
 const read = (node: string, quorum: number): Action => ({
   kind: 'operation',
   name: 'filesOf',
-  node: only(node),
+  node: named(node),
   arguments: { peer: 'n0', quorum },
 });
 
@@ -25,7 +25,7 @@ function verdictsOf(nodes: number, seed: number, actions: readonly Action[]): Re
   const silent = { t1: '1d', t2: '1d', t3: '1d', phase: 'together', expiry: 'never', suspicion: 'never' };
   const script = actions.map((action, second) => ({ atUs: (1 + second) * SECOND, action }));
   const durationUs = (9 + actions.length) * SECOND;
-  return run({ nodes, seed, durationUs, settings: silent, actions: script }, { watch: [] }).verdicts;
+  return run(gossip, { nodes, seed, durationUs, settings: silent, actions: script }, { watch: [] }).verdicts();
 }
 
 property.prop(
@@ -56,7 +56,7 @@ test('it may miss the write if they are not', () => {
 });
 
 test('a quorum with a dead peer does not answer', () => {
-  const crash: Action = { kind: 'crash', who: only('n2'), restartAfterUs: null, guard: false };
+  const crash: Action = { kind: 'crash', who: named('n2'), restartAfterUs: null, guard: false };
   expect(verdictsOf(3, 1, [publish(3), crash, read('n1', 3), publish(3)])).toEqual({ done: 1, unanswered: 2 });
 });
 
@@ -68,7 +68,11 @@ test('a peer with too few neighbours has no quorum', () => {
         [2, 3],
       ],
     };
-    return run({ nodes: 3, settings, actions: [{ atUs: SECOND, action: publish(quorum) }] }, { watch: [] }).verdicts;
+    return run(
+      gossip,
+      { nodes: 3, settings, actions: [{ atUs: SECOND, action: publish(quorum) }] },
+      { watch: [] },
+    ).verdicts();
   };
   expect([verdictWith(2), verdictWith(3)]).toEqual([{ done: 1 }, { unanswered: 1 }]);
 });

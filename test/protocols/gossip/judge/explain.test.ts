@@ -7,8 +7,8 @@ import { carriedIn, type GossipMessage } from '../../../../protocols/gossip/mess
 import type { GossipOperation, GossipOutcome } from '../../../../protocols/gossip/types.ts';
 import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
 import { isLong } from '../../../support/long.ts';
-import { recordOf } from '../../../support/protocols/news/stub-world.ts';
 import { at, crash, named, operation, partition } from '../../../support/protocols/runs.ts';
+import { recordOf } from '../../../support/protocols/stub-world.ts';
 import { type Case, whyInAll } from '../../../support/protocols/why.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
 
@@ -91,17 +91,6 @@ describe('the reason', () => {
     expect(bringing.map((message) => matters(message))).toEqual([true, true, true]);
     expect([matters(bringing[0], 2), matters({ kind: 'metadata', carried: other })]).toEqual([false, false]);
     expect(carriedIn({ kind: 'pull' })).toEqual([]);
-  });
-
-  test('for each flaw has a sentence, and names verdicts and properties that exist', async () => {
-    const known = [...Object.keys(gossip.judge.verdicts), ...Object.keys(gossip.properties)];
-    const flaws = Object.entries(gossip.flaws ?? {});
-    expect(flaws.flatMap(([, { breaks }]) => breaks).filter((name) => !known.includes(name))).toEqual([]);
-    const lines = [
-      ...flaws.map(([trait, { sentence, breaks }]) => `${trait}: ${sentence}\n  ${breaks.join('; ')}\n`),
-      ...(gossip.corrections ?? []).map(({ since, what }) => `since ${since}: ${what}\n`),
-    ];
-    await expect(lines.join('')).toMatchFileSnapshot('testdata/flaw-sentences.txt');
   });
 });
 

@@ -7,15 +7,14 @@ import { peer } from '../../../../protocols/gossip/peer.ts';
 import type { PeerState } from '../../../../protocols/gossip/state.ts';
 import type { GossipTypes } from '../../../../protocols/gossip/types.ts';
 import { type Machine, SECOND } from '../../../../sim/index.ts';
-import { withMachine } from '../../../support/protocols/runs.ts';
+import { run, withMachine } from '../../../support/protocols/runs.ts';
 import { withState } from '../../judges/mutants.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
-import { run } from '../runs.ts';
 
 function firstViolation(machine: Machine<GossipTypes>, property: 'version monotonic' | 'no fabrication') {
   const system = withMachine(gossip, 'peer', () => machine);
   const parts = { nodes: 2, durationUs: 9 * SECOND, settings: { t1: '2s', files: 0 } };
-  return run(parts, { system, watch: [property] }).watch(property).firstViolation?.violation.message;
+  return run(system, parts, { watch: [property] }).watch(property).firstViolation?.violation.message;
 }
 
 test('its own versions go back', () => {

@@ -4,17 +4,10 @@ import { ACCURACY_METRICS } from '../../../../protocols/gossip/judge/accuracy.ts
 import type { JudgeState } from '../../../../protocols/gossip/judge/state.ts';
 import { type GossipMessage, MESSAGES } from '../../../../protocols/gossip/messages.ts';
 import type { GossipTypes } from '../../../../protocols/gossip/types.ts';
-import {
-  type Action,
-  bytesOf,
-  MINUTE,
-  type RunSummary,
-  SECOND,
-  type Selector,
-  Simulation,
-} from '../../../../sim/index.ts';
+import { bytesOf, MINUTE, type RunSummary, SECOND, Simulation } from '../../../../sim/index.ts';
+import { crash, operation, run } from '../../../support/protocols/runs.ts';
+import { STILL, script, step } from '../context.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
-import { type Run, run } from '../runs.ts';
 
 const PUSH_SUM = { pushSum: { every: '2s' } };
 
@@ -108,44 +101,8 @@ describe('the numbers', () => {
   });
 });
 
-const only = (name: string): Selector => [{ kind: 'name', name }];
-const crash = (name: string, restartAfterUs: number | null = null): Action => ({
-  kind: 'crash',
-  who: only(name),
-  restartAfterUs,
-  guard: false,
-});
-const operation = (name: string, node: string, args: Readonly<Record<string, unknown>> = {}): Action => ({
-  kind: 'operation',
-  name,
-  node: only(node),
-  arguments: args,
-});
-
-/** A script of actions, each at a second. */
-const script = (lines: readonly (readonly [number, Action])[]) =>
-  lines.map(([atS, action]) => ({ atUs: Math.round(atS * SECOND), action }));
-
-/** Nothing happens but what the script says. */
-const still = {
-  settings: {
-    t1: '1d',
-    t2: '1d',
-    t3: '1d',
-    phase: 'together',
-    files: 0,
-    suspicion: '100s',
-    t4: '10s',
-    expiry: '3m',
-    maxAge: '2m',
-  },
-  network: { latency: { kind: 'constant', us: 10_000 } },
-} as const;
-
-const step = (node: string, args: Readonly<Record<string, unknown>>): Action => operation('step', node, args);
-
 describe('metrics', () => {
-  const usual = run({
+  const usual = run(gossip, {
     nodes: 8,
     durationUs: 5 * MINUTE,
     workload: [
@@ -157,12 +114,13 @@ describe('metrics', () => {
       [100, crash('n4')],
     ]),
   });
-  const gaugesOf = ({ simulation }: Run) => gossip.gauges?.(simulation.world, simulation.judged as JudgeState) ?? {};
+  const gaugesOf = ({ simulation }: ReturnType<typeof run<GossipTypes, JudgeState>>) =>
+    gossip.gauges?.(simulation.world, simulation.judged as JudgeState) ?? {};
   const gauges = gaugesOf(usual);
   const { summary, simulation } = usual;
 
   test('each metric has a definition, and each definition a metric', () => {
-    const other = run({
+    const other = run(gossip, {
       nodes: 4,
       durationUs: MINUTE,
       settings: { pushSum: { every: '1s', stop: 'arrivals' } },
@@ -214,11 +172,11 @@ describe('metrics', () => {
   });
 
   test('one update, calculated by hand: it arrives at 3 s and 5 s', () => {
-    const { summary: byHand } = run({
-      ...still,
+    const { summary: byHand } = run(gossip, {
+      ...STILL,
       nodes: 4,
       durationUs: 9 * SECOND,
-      settings: { ...still.settings, t2: '1d', t3: '1d' },
+      settings: { ...STILL.settings, t2: '1d', t3: '1d' },
       network: { latency: { kind: 'constant', us: 0 } },
       actions: script([
         [3, step('n0', { do: 'tellOwn', to: 'n1' })],

@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { toArray } from '../../../../protocols/gossip/judge/sequence.ts';
 import { formatDuration, SECOND } from '../../../../sim/index.ts';
+import type { PropertyName } from '../context.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
-import type { PropertyName } from '../runs.ts';
 
 /** The time limit of "convergence" for three peers. */
 const BOUND = new JudgeFixture().world.config.spreadBoundUs;

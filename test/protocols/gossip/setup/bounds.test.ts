@@ -5,6 +5,7 @@ import {
   lnAtMost,
   spreadByCyclesUs,
   spreadByForwardingUs,
+  spreadByHopsUs,
 } from '../../../../protocols/gossip/setup/bounds.ts';
 import { formatDuration } from '../../../../sim/index.ts';
 import { SECOND } from '../../../../sim/protocol.ts';
@@ -64,6 +65,12 @@ describe('bounds', () => {
   // t2 (log2 n + ln n + 2 (ln n + ln 10⁶)) = 2 · (4 + 2.7728 + 2 · (2.7728 + 13.8156)) s.
   test('of cycles, by hand', () => {
     expect(spreadByCyclesUs(base, 1) / SECOND).toBeCloseTo(79.9, 1);
+  });
+
+  // 2 × 5 + 8 × (2 ln 8 + ln 10⁶) successes, each of which takes three periods among three neighbours.
+  test('of hops, by hand', () => {
+    const setting = { peers: 8, t2Us: 10_000, t3Us: 1, fanout: 1, loss: 0 };
+    expect(spreadByHopsUs(setting, { hops: 5, neighbours: 3 }, 10_000, 1)).toBeCloseTo(3 * 1_537_984, -1);
   });
 
   test('grow with peers, periods and loss, and shrink with the fanout', () => {

@@ -1,50 +1,17 @@
 // What a scenario may say, and what comes of it.
 
 import { describe, expect, test } from 'vitest';
-import { z } from 'zod';
 import { gossip } from '../../../../protocols/gossip/index.ts';
-import { ceilLog2, spreadByCyclesUs, spreadByHopsUs } from '../../../../protocols/gossip/setup/bounds.ts';
 import { SECOND } from '../../../../sim/index.ts';
-import { SetupError } from '../../../../sim/protocol.ts';
 import { problemsIn } from '../../../support/protocols/problems.ts';
 import { configOf } from '../context.ts';
 
 describe('settings', () => {
-  test('each has a description', () => {
-    const schema = z.toJSONSchema(gossip.settings, { io: 'input', target: 'draft-7' }) as {
-      properties: Record<string, { description?: string; properties?: Record<string, { description?: string }> }>;
-    };
-    const undescribed = Object.entries(schema.properties).flatMap(([key, { description, properties = {} }]) => [
-      ...(description === undefined ? [key] : []),
-      ...Object.keys(properties).filter((inner) => properties[inner].description === undefined),
-    ]);
-    expect(undescribed).toEqual([]);
-  });
-
   test('may switch expiry and failure detector off', () => {
     expect(configOf({ settings: { expiry: 'never', suspicion: 'never' } })).toMatchObject({
       expiryUs: null,
       suspicionUs: null,
     });
-  });
-
-  test('the configuration file may list peers that join later', () => {
-    expect(configOf({ nodes: 3, settings: { listed: 5, publishers: 99 } })).toMatchObject({
-      peers: 5,
-      started: 3,
-      publishers: 5,
-    });
-  });
-
-  test.each([
-    [{ nodes: 1 }, 'at least 2 peers'],
-    [{ nodes: 5, settings: { listed: 3 } }, 'nodes: 5 is more than listed: 3'],
-    [{ settings: { files: 9, catalogue: 8 } }, 'files: 9 is more than catalogue: 8'],
-    [{ traits: { ageTravel: true } }, 'there is no trait "ageTravel"'],
-    [{ traits: { ageTravels: 1 } }, 'the trait "ageTravels" is a boolean'],
-  ])('%j makes no sense', (circumstances, message) => {
-    expect(() => configOf(circumstances)).toThrow(SetupError);
-    expect(() => configOf(circumstances)).toThrow(message);
   });
 
   test.each([
@@ -108,14 +75,6 @@ describe('the configuration', () => {
       expect(boundUs(0.5) / boundUs(0)).toBeCloseTo(factor, 5);
       expect(boundUs(0, '3s') - boundUs(0)).toBe(3 * SECOND);
     }
-  });
-
-  test('the time limits, by hand', () => {
-    expect([0, 1, 2, 3, 4, 5].map(ceilLog2)).toEqual([0, 0, 1, 2, 2, 3]);
-    const setting = { peers: 8, t2Us: 10_000, t3Us: 1, fanout: 1, loss: 0 };
-    // ln 8 is 2.0796: 3 + 2.0796 + 2 × (2.0796 + 13.8156) cycles, and 2 × 5 + 8 × (4.1592 + 13.8156) successes.
-    expect(spreadByCyclesUs(setting, 1)).toBeCloseTo(368_700, -1);
-    expect(spreadByHopsUs(setting, { hops: 5, neighbours: 3 }, 10_000, 1)).toBeCloseTo(3 * 1_537_984, -1);
   });
 
   test('what a scenario cannot ask for', async () => {

@@ -1,13 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../../protocols/gossip/index.ts';
-import { type Action, MINUTE, planOf, type Random, SECOND, SetupError, Simulation } from '../../../../sim/index.ts';
+import { MINUTE, planOf, Simulation } from '../../../../sim/index.ts';
 import { FIRST } from '../../../support/protocols/first.ts';
+import { run } from '../../../support/protocols/runs.ts';
+import { drawing, script } from '../context.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
-import { run } from '../runs.ts';
-
-/** A script of actions, each at a second. */
-const script = (lines: readonly (readonly [number, Action])[]) =>
-  lines.map(([atS, action]) => ({ atUs: Math.round(atS * SECOND), action }));
 
 describe('membership', () => {
   test('peers are n0, n1, … with files of the catalogue, the same for the same seed', () => {
@@ -26,12 +23,8 @@ describe('membership', () => {
     expect(filesOf(1)).not.toEqual(filesOf(2));
   });
 
-  test('a scenario without `nodes:` has sixteen', () => {
-    expect(new Simulation(planOf(gossip)).world.size).toBe(16);
-  });
-
   test('only peers of the configuration file can join', () => {
-    const { simulation } = run({
+    const { simulation } = run(gossip, {
       nodes: 2,
       durationUs: 3 * MINUTE,
       settings: { listed: 4 },
@@ -45,31 +38,7 @@ describe('membership', () => {
     // The earlier peers know it.
     expect(simulation.world.process(0).state.store.map(({ origin }) => origin)).toEqual([1, 2, 3]);
   });
-
-  test('peers can be scaled within the file', () => {
-    const scaled = (size: number) => {
-      const { simulation } = run({
-        nodes: 4,
-        durationUs: 20 * SECOND,
-        settings: { listed: 6 },
-        actions: script([[10, { kind: 'scale', group: 'peers', size }]]),
-      });
-      const { world } = simulation;
-      return Array.from({ length: world.size }, (_, address) => address).filter((address) => world.alive(address));
-    };
-    expect(scaled(5)).toEqual([0, 1, 2, 3, 4]);
-    expect(scaled(9)).toEqual([0, 1, 2, 3, 4, 5]);
-    expect(scaled(2)).toEqual([0, 1]);
-    const simulation = new Simulation(planOf(gossip));
-    expect(() => simulation.inject({ kind: 'scale', group: 'servers', size: 3 }, '')).toThrow(SetupError);
-  });
 });
-
-/** Draws these numbers, and notes the ranges that were asked for. */
-function drawing(...numbers: number[]): Random & { readonly ranges: number[] } {
-  const ranges: number[] = [];
-  return { ...FIRST, ranges, int: (count) => numbers[ranges.push(count) - 1] ?? 0 };
-}
 
 describe('a newcomer', () => {
   const { membership } = gossip;

@@ -2,10 +2,11 @@
 
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../../protocols/gossip/index.ts';
-import { type Action, MINUTE, planOf, SECOND, type Selector, Simulation } from '../../../../sim/index.ts';
+import { type Action, MINUTE, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
 import { FIRST } from '../../../support/protocols/first.ts';
+import { crash, operation, run } from '../../../support/protocols/runs.ts';
+import { STILL, script, step } from '../context.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
-import { run } from '../runs.ts';
 
 test.each([
   ['addFile', {}, { file: 'file-1' }],
@@ -28,42 +29,6 @@ test('an estimate needs push-sum', () => {
   expect(() => estimate(new JudgeFixture())).toThrow('push-sum is off; set config.pushSum.every, such as 1s');
 });
 
-const only = (name: string): Selector => [{ kind: 'name', name }];
-const crash = (name: string, restartAfterUs: number | null = null): Action => ({
-  kind: 'crash',
-  who: only(name),
-  restartAfterUs,
-  guard: false,
-});
-const operation = (name: string, node: string, args: Readonly<Record<string, unknown>> = {}): Action => ({
-  kind: 'operation',
-  name,
-  node: only(node),
-  arguments: args,
-});
-
-/** A script of actions, each at a second. */
-const script = (lines: readonly (readonly [number, Action])[]) =>
-  lines.map(([atS, action]) => ({ atUs: Math.round(atS * SECOND), action }));
-
-/** Nothing happens but what the script says. */
-const still = {
-  settings: {
-    t1: '1d',
-    t2: '1d',
-    t3: '1d',
-    phase: 'together',
-    files: 0,
-    suspicion: '100s',
-    t4: '10s',
-    expiry: '3m',
-    maxAge: '2m',
-  },
-  network: { latency: { kind: 'constant', us: 10_000 } },
-} as const;
-
-const step = (node: string, args: Readonly<Record<string, unknown>>): Action => operation('step', node, args);
-
 describe('operations and verdicts', () => {
   /** n0 shows file-a and file-b to n1 and n2; what follows is the test's. */
   const opening: readonly (readonly [number, Action])[] = [
@@ -75,8 +40,8 @@ describe('operations and verdicts', () => {
   ];
 
   const verdictsOf = (lines: readonly (readonly [number, Action])[], atS = 0) => {
-    const { simulation } = run({
-      ...still,
+    const { simulation } = run(gossip, {
+      ...STILL,
       nodes: 3,
       durationUs: 4 * MINUTE,
       actions: script([...opening, ...lines]),
@@ -172,8 +137,8 @@ describe('operations and verdicts', () => {
   });
 
   test('an answer’s measures say how old it was', () => {
-    const { simulation } = run({
-      ...still,
+    const { simulation } = run(gossip, {
+      ...STILL,
       nodes: 3,
       durationUs: MINUTE,
       actions: script([
@@ -192,7 +157,7 @@ describe('operations and verdicts', () => {
   });
 
   test('drawn arguments make sense: only missing files are added, only existing ones removed', () => {
-    const { verdicts, simulation } = run({
+    const { verdicts, simulation } = run(gossip, {
       nodes: 4,
       durationUs: 5 * MINUTE,
       settings: { catalogue: 8, publishers: 2 },
@@ -201,24 +166,24 @@ describe('operations and verdicts', () => {
         { operation: 'removeFile', arrivals: { kind: 'rate', perSecond: 0.3 } },
       ],
     });
-    expect(verdicts.done).toBeGreaterThan(50);
-    expect(verdicts.unchanged).toBeUndefined();
+    expect(verdicts().done).toBeGreaterThan(50);
+    expect(verdicts().unchanged).toBeUndefined();
     // Peers without a folder are not asked.
     expect(new Set(simulation.history.map(({ issuer }) => issuer))).toEqual(new Set([0, 1]));
   });
 
   test('there may be nothing to add or to remove', () => {
-    const empty = run({
-      ...still,
+    const empty = run(gossip, {
+      ...STILL,
       nodes: 2,
       workload: [{ operation: 'removeFile', arrivals: { kind: 'every', us: SECOND } }],
     });
     expect(empty.simulation.history).toEqual([]);
     expect(empty.simulation.skipped.removeFile).toBeGreaterThan(50);
-    const full = run({
-      ...still,
+    const full = run(gossip, {
+      ...STILL,
       nodes: 2,
-      settings: { ...still.settings, files: 2, catalogue: 2 },
+      settings: { ...STILL.settings, files: 2, catalogue: 2 },
       workload: [{ operation: 'addFile', arrivals: { kind: 'every', us: SECOND } }],
     });
     expect(full.simulation.skipped.addFile).toBeGreaterThan(50);
@@ -230,8 +195,8 @@ describe('operations and verdicts', () => {
   });
 
   test('folders survive a crash, stores do not', () => {
-    const { simulation } = run({
-      ...still,
+    const { simulation } = run(gossip, {
+      ...STILL,
       nodes: 3,
       durationUs: 30 * SECOND,
       actions: script([

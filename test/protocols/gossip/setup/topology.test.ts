@@ -8,10 +8,10 @@ import {
   measureTopology,
   TOPOLOGIES,
 } from '../../../../protocols/gossip/setup/topology.ts';
-import type { Random } from '../../../../sim/index.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
 import { isLong } from '../../../support/long.ts';
 import { FIRST } from '../../../support/protocols/first.ts';
+import { drawing } from '../context.ts';
 
 const shape = fc.constantFrom(...TOPOLOGIES.filter((topology) => topology !== 'full'));
 
@@ -55,12 +55,6 @@ test('nine peers form a square, and eight a cube', () => {
   expect(networkOf('3D grid', 8)[0]).toEqual([1, 2, 4]);
   expect(networkOf('imperfect grid', 9)[4]).toHaveLength(5);
 });
-
-/** Draws these numbers, and notes the ranges that were asked for. */
-function drawing(...numbers: number[]): Random & { readonly ranges: number[] } {
-  const ranges: number[] = [];
-  return { ...FIRST, ranges, int: (count) => numbers[ranges.push(count) - 1] ?? 0 };
-}
 
 describe('a network', () => {
   test.each([

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../../protocols/gossip/index.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes } from '../../../../protocols/gossip/types.ts';
 import { type Arrow, type InFlight, type OperationRecord, type SceneFocus, SECOND } from '../../../../sim/index.ts';
-import { focusOn, recordOf } from '../../../support/protocols/news/stub-world.ts';
+import { focusOn, recordOf } from '../../../support/protocols/stub-world.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
 
 type Focus = Partial<SceneFocus<GossipTypes>>;

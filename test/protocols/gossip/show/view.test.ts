@@ -3,19 +3,9 @@ import { gossip } from '../../../../protocols/gossip/index.ts';
 import type { JudgeState } from '../../../../protocols/gossip/judge/state.ts';
 import { MAX_MATRIX_SIDE } from '../../../../protocols/gossip/show/view.ts';
 import type { GossipTypes } from '../../../../protocols/gossip/types.ts';
-import { type Action, MINUTE, planOf, SECOND, type Selector, Simulation } from '../../../../sim/index.ts';
-
-const only = (name: string): Selector => [{ kind: 'name', name }];
-const crash = (name: string, restartAfterUs: number | null = null): Action => ({
-  kind: 'crash',
-  who: only(name),
-  restartAfterUs,
-  guard: false,
-});
-
-/** A script of actions, each at a second. */
-const script = (lines: readonly (readonly [number, Action])[]) =>
-  lines.map(([atS, action]) => ({ atUs: Math.round(atS * SECOND), action }));
+import { MINUTE, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
+import { crash } from '../../../support/protocols/runs.ts';
+import { script } from '../context.ts';
 
 describe('the view', () => {
   const plan = planOf(gossip, {
@@ -61,9 +51,9 @@ describe('the view', () => {
   });
 
   test('shows a window around the selected peer', () => {
-    const large = new Simulation<GossipTypes>(planOf(gossip, { nodes: 300, durationUs: MINUTE }));
+    const large = new Simulation<GossipTypes>(planOf(gossip, { nodes: 150, durationUs: MINUTE }));
     large.runUntil(40 * SECOND);
-    for (const selected of [null, 0, 150, 299]) {
+    for (const selected of [null, 0, 75, 149]) {
       const { matrix } = gossip.view(large.world, large.judged as JudgeState, { selected });
       expect(matrix.rows).toHaveLength(MAX_MATRIX_SIDE);
       expect(matrix.rows).toContain(selected ?? 0);
@@ -74,11 +64,11 @@ describe('the view', () => {
 
   test('shows all origins if only a few have published', () => {
     const few = new Simulation<GossipTypes>(
-      planOf(gossip, { nodes: 300, durationUs: MINUTE, settings: { strategy: 'push', publishers: 2 } }),
+      planOf(gossip, { nodes: 150, durationUs: MINUTE, settings: { strategy: 'push', publishers: 2 } }),
     );
     few.runUntil(40 * SECOND);
     const columns = new Set<string>();
-    for (const selected of [null, 100, 299]) {
+    for (const selected of [null, 100, 149]) {
       const { matrix } = gossip.view(few.world, few.judged as JudgeState, { selected });
       expect(matrix.columns).toHaveLength(2);
       expect(matrix.cells.every((row) => row.length === 2)).toBe(true);

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { DatabaseState } from '../../../../protocols/news/state.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { isLong, runs } from '../../../support/long.ts';
-import { crash, everything, isolate, often, pause, runNews } from '../runs.ts';
+import { crash, isolate, pause } from '../../../support/protocols/runs.ts';
+import { everything, often, runNews } from '../runs.ts';
 
 describe('a pair under faults', () => {
   const UNTIL = 60 * SECOND;
@@ -20,11 +21,11 @@ describe('a pair under faults', () => {
   const fault = (kind: (typeof kinds)[number]) => {
     switch (kind) {
       case 'crash primary':
-        return often(crash(['database'], 3 * SECOND), 0.06, UNTIL);
+        return often(crash('database', 3 * SECOND), 0.06, UNTIL);
       case 'crash standby':
-        return often(crash(['standby'], 4 * SECOND), 0.06, UNTIL);
+        return often(crash('standby', 4 * SECOND), 0.06, UNTIL);
       case 'crash arbiter':
-        return often(crash(['arbiter'], 2 * SECOND), 0.04, UNTIL);
+        return often(crash('arbiter', 2 * SECOND), 0.04, UNTIL);
       case 'isolate primary':
         return often(isolate('database', 5 * SECOND), 0.06, UNTIL);
       case 'isolate standby':
@@ -32,9 +33,9 @@ describe('a pair under faults', () => {
       case 'pause primary':
         return often(pause('database', 4 * SECOND), 0.06, UNTIL);
       case 'crash agent':
-        return often(crash(['agent1'], 3 * SECOND), 0.03, UNTIL);
+        return often(crash('agent1', 3 * SECOND), 0.03, UNTIL);
       case 'crash replica':
-        return often(crash(['commission1-1'], 3 * SECOND), 0.05, UNTIL);
+        return often(crash('commission1-1', 3 * SECOND), 0.05, UNTIL);
     }
   };
 
@@ -78,9 +79,9 @@ describe('a pair under faults', () => {
     const parts = {
       variant: 'hardened',
       seed: 4,
-      durationUs: 60 * SECOND,
-      workload: everything(),
-      actions: [{ atUs: 20 * SECOND, action: crash(['database']) }],
+      durationUs: 40 * SECOND,
+      workload: everything(0.5),
+      actions: [{ atUs: 20 * SECOND, action: crash('database') }],
     } as const;
     const pair = runNews({ ...parts, settings: { users: 6, standby: true } });
     expect(pair.broken).toEqual([]);

@@ -22,7 +22,7 @@ import {
   SECOND,
   type Violation,
 } from '../../../../sim/index.ts';
-import { recordOf, StillWorld } from '../../../support/protocols/news/stub-world.ts';
+import { recordOf, StillWorld } from '../../../support/protocols/stub-world.ts';
 import { configOf } from '../config.ts';
 
 /** An outcome without its retries and the process that answered. */

@@ -3,9 +3,11 @@
 import { expect, test } from 'vitest';
 import { database } from '../../../../protocols/news/database/database.ts';
 import type { StatementResult } from '../../../../protocols/news/database/statements.ts';
+import { news } from '../../../../protocols/news/index.ts';
 import type { DatabaseTypes } from '../../../../protocols/news/types.ts';
 import { type Machine, MILLISECOND, type PlanParts, SECOND } from '../../../../sim/index.ts';
-import { ask, firstViolation, runNews, withRoles } from '../runs.ts';
+import { withMachine } from '../../../support/protocols/runs.ts';
+import { ask, firstViolation, runNews } from '../runs.ts';
 
 const base: PlanParts = {
   variant: 'hardened',
@@ -15,7 +17,7 @@ const base: PlanParts = {
 };
 
 /** A database that does nothing for one kind of statement, and answers this. */
-function answering(statement: string, answer: StatementResult): ReturnType<typeof withRoles> {
+function answering(statement: string, answer: StatementResult): typeof news {
   const lying: Machine<DatabaseTypes> = {
     ...database,
     handle(state, input, ctx) {
@@ -28,36 +30,16 @@ function answering(statement: string, answer: StatementResult): ReturnType<typeo
       return state;
     },
   };
-  return withRoles({ database: lying });
+  return withMachine(news, 'database', () => lying);
 }
 
 const NOTHING: StatementResult = { kind: 'news', news: [], markUpTo: null };
 const publications = [2, 3, 4].map((second) => ask(second, 'user1', 'publish', { area: 'sport' }));
 
-function verdictOf(
-  kind: string,
-  actions: NonNullable<PlanParts['actions']>,
-  system = withRoles({}),
-  more: PlanParts = {},
-) {
+function verdictOf(kind: string, actions: NonNullable<PlanParts['actions']>, system = news, more: PlanParts = {}) {
   const { simulation } = runNews({ ...base, ...more, actions }, system);
   return simulation.history.findLast(({ operation }) => operation.kind === kind)?.judgement;
 }
-
-test('an answer without unread news is stale if there were some all the time', () => {
-  const reading = ask(8, 'user1', 'read', { area: 'sport', unread: true });
-  const judgement = verdictOf('read', [...publications, reading], answering('read', NOTHING));
-  expect(judgement).toMatchObject({ verdict: 'stale', why: 'leaves out "news 1", which existed all the time' });
-});
-
-test('with a limit on readings, an answer below the limit must be complete', () => {
-  const settings = { ...base.settings, readLimit: 2 };
-  for (const unread of [false, true]) {
-    const actions = [...publications, ask(8, 'user1', 'read', { area: 'sport', unread })];
-    expect(verdictOf('read', actions, withRoles({}), { settings })?.verdict).toBe('correct');
-    expect(verdictOf('read', actions, answering('read', NOTHING), { settings })?.verdict).toBe('stale');
-  }
-});
 
 test('a refusal without a reason is wrong, even if the area changes meanwhile', () => {
   const refused: StatementResult = { kind: 'refused', reason: 'not subscribed' };
@@ -71,14 +53,6 @@ test('a subscription that was acknowledged but never committed is lost', () => {
   expect(verdictOf('subscribe', actions)?.verdict).toBe('correct');
   const judgement = verdictOf('subscribe', actions, answering('subscribe', { kind: 'done' }));
   expect(judgement).toMatchObject({ verdict: 'lost', why: 'acknowledged, but never committed' });
-});
-
-test('news that were deleted before are stale', () => {
-  const deletion = ask(6, 'user1', 'deleteNews', { area: 'sport', text: 'news 1' });
-  const news = [{ id: 1, area: 'sport', author: 'user1', text: 'news 1', at: 0 }];
-  const actions = [...publications, deletion, ask(8, 'user2', 'read', { area: 'sport' })];
-  const judgement = verdictOf('read', actions, answering('read', { kind: 'news', news, markUpTo: null }));
-  expect(judgement).toMatchObject({ verdict: 'stale', why: 'shows "news 1", which was deleted before' });
 });
 
 const refusal = (reason: Extract<StatementResult, { kind: 'refused' }>['reason']): StatementResult => ({

@@ -5,7 +5,8 @@ import type { JudgeState } from '../../../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../../../protocols/news/types.ts';
 import { MILLISECOND, type RunSummary, SECOND } from '../../../../sim/index.ts';
 import { isLong } from '../../../support/long.ts';
-import { at, crash, runNews, work } from '../runs.ts';
+import { at, crash } from '../../../support/protocols/runs.ts';
+import { runNews, work } from '../runs.ts';
 import { ALL, failed, JudgeHarness, refused, shown } from './harness.ts';
 
 const waiting = (count: number) => Array(count).fill({});
@@ -117,7 +118,7 @@ describe('measures', () => {
       network: QUICK,
       settings: { users: 8, replicas: 2 },
       workload: [work('publish', 4), work('login', 1)],
-      actions: [at(30, crash(['commission1']))],
+      actions: [at(30 * SECOND, crash('commission1'))],
     });
     const { simulation, judged, summary } = run;
     const known = Object.keys(news.metrics);
@@ -168,16 +169,14 @@ describe('measures', () => {
       variant: 'hardened',
       settings: { users: 6, giveUpAfter: '2s' },
       workload: [work('publish', 4)],
-      actions: [at(20, crash(['database'], 20 * SECOND))],
+      actions: [at(20 * SECOND, crash('database', 20 * SECOND))],
     });
-    const { series } = run.simulation;
-    expect(series).toBeDefined();
     expect(run.summary.availability).toBeLessThan(0.85);
     expect(run.broken).toEqual([]);
   });
 });
 
-describe('the numbers', () => {
+describe('the numbers of the smallest runs', () => {
   type Run = Parameters<NonNullable<typeof news.summary>>[0];
   const numbersOf = ({ world, judged }: JudgeHarness) => {
     const run = { world, judged, measuredFromUs: 0, before: { judged: new JudgeHarness().judged } } as unknown as Run;

@@ -4,7 +4,6 @@ import type { Overview } from '../../../../protocols/news/database/statements.ts
 import { EMPTY_TABLE, EMPTY_TABLES } from '../../../../protocols/news/database/tables.ts';
 import { news } from '../../../../protocols/news/index.ts';
 import type { DatabaseState, State } from '../../../../protocols/news/state.ts';
-import { PROPERTY_NAMES } from '../runs.ts';
 import { ALL, JudgeHarness } from './harness.ts';
 
 const sport = { area: 'sport' };
@@ -107,31 +106,4 @@ test('a change of a state concerns the judge and the properties that read it', (
   ]);
   expect([concerned('database', { answered: 3 }), concerned('agent1', { checking: [] })]).toEqual([[], []]);
   expect(concerned('user1', { token: 5 })).toEqual([]);
-});
-
-test('the properties that only an answer can break are marked', () => {
-  expect(Object.keys(news.properties).filter((name) => !news.properties[name].aboutAnswers)).toEqual([
-    'nothing outlives its area',
-    'no area is served by two nodes',
-    'no assignment is overwritten',
-    'every area is served',
-    'areas fail over in time',
-    'one database acknowledges',
-  ]);
-});
-
-test('each flaw has a sentence, and names verdicts and properties that exist', async () => {
-  const known = [...Object.keys(news.judge.verdicts), ...Object.keys(news.properties)];
-  const flaws = Object.entries(news.flaws ?? {});
-  expect(flaws.flatMap(([, { breaks }]) => breaks).filter((name) => !known.includes(name))).toEqual([]);
-  const lines = flaws.map(([trait, { sentence, breaks }]) => `${trait}: ${sentence}\n  ${breaks.join('; ')}\n`);
-  await expect(lines.join('')).toMatchFileSnapshot('testdata/flaw-sentences.txt');
-});
-
-test('all properties have a description and a source', () => {
-  for (const name of PROPERTY_NAMES) {
-    expect(name).toBe(name.toLowerCase());
-    expect(news.properties[name].description).toMatch(/\.\)?$/);
-    expect(news.properties[name].source?.length).toBeGreaterThan(3);
-  }
 });

@@ -5,7 +5,7 @@ import type { Operation } from '../../../../protocols/news/database/statements.t
 import { memberKey, put, scan } from '../../../../protocols/news/database/tables.ts';
 import { news } from '../../../../protocols/news/index.ts';
 import type { NewsTypes } from '../../../../protocols/news/types.ts';
-import { recordOf } from '../../../support/protocols/news/stub-world.ts';
+import { recordOf } from '../../../support/protocols/stub-world.ts';
 import { ALL, DONE, failed, JudgeHarness, listed, PUBLISH, refused, shown, UNREAD } from './harness.ts';
 
 const NEVER_COMMITTED = 'lost: acknowledged, but never committed';

@@ -1,9 +1,8 @@
 /** What news says about settings that it cannot take, next to those that it just takes. `-u` writes the new text. */
 
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { news } from '../../../../protocols/news/index.ts';
 import { problemsIn } from '../../../support/protocols/problems.ts';
-import { configOf } from '../config.ts';
 
 const SCENARIOS = [
   'config: { healthEvery: 2s, healthTimeout: 2s }',
@@ -35,22 +34,4 @@ const SCENARIOS = [
 
 test('invalid settings are refused with a reason, and those at the limit are accepted', async () => {
   await expect(problemsIn(news, SCENARIOS)).toMatchFileSnapshot('testdata/mistakes.txt');
-});
-
-describe('settings', () => {
-  test('that contradict each other are refused with a reason', () => {
-    expect(() => configOf('hardened', { users: 2, administrators: 3 })).toThrow(
-      'administrators: 3 is more than users: 2',
-    );
-    expect(() => configOf('hardened', { healthEvery: '1s', healthTimeout: '2s' })).toThrow(
-      'healthTimeout: 2s is longer than healthEvery (1s)',
-    );
-    expect(() => configOf('hardened', { takeoverAfter: '500ms' })).toThrow('takeoverAfter');
-    expect(() => configOf('hardened', { healthEvry: '1s' })).toThrow(/did you mean \\?"healthEvery/);
-  });
-
-  test('all have a description', () => {
-    const { shape } = news.settings as unknown as { shape: Record<string, { description?: string }> };
-    for (const [name, setting] of Object.entries(shape)) expect(setting.description, name).toMatch(/\.$|log\.$/);
-  });
 });

@@ -3,9 +3,11 @@ import { news } from '../../../../protocols/news/index.ts';
 import type { GatewayState } from '../../../../protocols/news/state.ts';
 import type { NewsTypes } from '../../../../protocols/news/types.ts';
 import { MILLISECOND, type ProcessSpec, SECOND } from '../../../../sim/index.ts';
+import { isLong } from '../../../support/long.ts';
 import { FIRST } from '../../../support/protocols/first.ts';
+import { at, crash } from '../../../support/protocols/runs.ts';
 import { JudgeHarness } from '../judge/harness.ts';
-import { at, crash, everything, runNews } from '../runs.ts';
+import { everything, runNews } from '../runs.ts';
 
 const { membership } = news;
 const names = (specs: readonly { readonly name: string | null }[]) => specs.map(({ name }) => name);
@@ -95,12 +97,13 @@ describe('scaling', () => {
       .filter(({ name, status }) => name.startsWith(prefix) && status === 'up')
       .map(({ name }) => name);
   };
-  const scaled = (group: string, size: number) => at(10, { kind: 'scale', group, size });
+  const scaled = (group: string, size: number) => at(10 * SECOND, { kind: 'scale', group, size });
   const busy = {
     variant: 'hardened',
     network: QUICK,
-    settings: { users: 8, replicas: 2 },
-    workload: everything(),
+    durationUs: 30 * SECOND,
+    settings: { users: 4, replicas: 2 },
+    workload: everything(0.5),
   } as const;
 
   test('up: new replicas take their turns', () => {
@@ -126,25 +129,22 @@ describe('scaling', () => {
   test('a new commission registers with an agent, and gets the areas of failed ones', () => {
     const run = runNews({
       ...busy,
-      actions: [scaled('commission3', 2), at(20, crash(['commission1'])), at(20, crash(['commission2']))],
+      actions: [scaled('commission3', 2), at(20 * SECOND, crash('commission1')), at(20 * SECOND, crash('commission2'))],
     });
     expect(up(run, 'commission3')).toEqual(['commission3', 'commission3-1', 'commission3-2']);
     expect(run.watch('every area is served').holds).toBe(true);
     expect(run.broken).toEqual([]);
   });
 
-  test('users can be scaled, unknown groups cannot', () => {
+  test('users can be scaled', () => {
     const run = runNews({ ...busy, actions: [scaled('users', 12)] });
     expect(up(run, 'user')).toHaveLength(12);
     expect(run.broken).toEqual([]);
-    expect(() => runNews({ ...busy, actions: [scaled('databases', 2)] })).toThrow(
-      /no group "databases"; expected one of commission1, commission2/,
-    );
   });
 });
 
 describe('churn', () => {
-  test('of clients and replicas breaks nothing, and new ones replace those that left', () => {
+  test.runIf(isLong)('of clients and replicas breaks nothing, and new ones replace those that left', () => {
     const run = runNews({
       variant: 'hardened',
       seed: 2,

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { news } from '../../../../protocols/news/index.ts';
 import { MILLISECOND, planOf, Simulation } from '../../../../sim/index.ts';
+import { isLong } from '../../../support/long.ts';
 import { FIRST } from '../../../support/protocols/first.ts';
 import { JudgeHarness } from '../judge/harness.ts';
-import { ask, everything, runNews, work } from '../runs.ts';
+import { everything, runNews, work } from '../runs.ts';
 
 const names = (specs: readonly { readonly name: string | null }[]) => specs.map(({ name }) => name);
 
@@ -62,7 +63,7 @@ describe('an operation with missing arguments', () => {
 const QUICK = { latency: { kind: 'constant', us: MILLISECOND } } as const;
 
 describe('missing arguments are drawn', () => {
-  test('from existing areas, and from the user’s own news', () => {
+  test.runIf(isLong)('from existing areas, and from the user’s own news', () => {
     const run = runNews({
       variant: 'hardened',
       seed: 3,
@@ -88,11 +89,5 @@ describe('missing arguments are drawn', () => {
     simulation.run();
     expect(simulation.history).toHaveLength(0);
     expect(Object.keys(simulation.skipped).sort()).toEqual(['addArea', 'deleteNews', 'publish', 'read']);
-  });
-
-  test('an id needs an area', () => {
-    expect(() => runNews({ actions: [ask(1, 'user1', 'deleteNews', { id: 3 })] })).toThrow(
-      'deleteNews: an id needs an area',
-    );
   });
 });

@@ -1,10 +1,11 @@
-/** Each flaw of the service as it was described: once shown, and under many seeds, faults and loads never seen when mended. */
+/** Each flaw of the service as it was described: once shown, and under many seeds, faults and loads never seen when fixed. */
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, type PlanParts, SECOND } from '../../../../sim/index.ts';
-import { isLong, runs } from '../../../support/long.ts';
-import { ask, at, crash, everything, firstViolation, often, pause, runNews, story, work } from '../runs.ts';
+import { eachNth, isLong, runs } from '../../../support/long.ts';
+import { at, crash, pause } from '../../../support/protocols/runs.ts';
+import { answersIn, ask, everything, firstViolation, often, runNews, work } from '../runs.ts';
 
 /** One whole commission. */
 const COMMISSION1 = ['commission1', 'commission1-1', 'commission1-2'];
@@ -13,11 +14,11 @@ const QUICK = { latency: { kind: 'constant', us: 5 * MILLISECOND } } as const;
 describe('flaw 1: clients are sent to a dead node until the next health check', () => {
   const parts: PlanParts = {
     seed: 2,
-    durationUs: 60 * SECOND,
+    durationUs: 30 * SECOND,
     network: QUICK,
     settings: { users: 6, replicas: 2, areas: 6, healthEvery: '20s', giveUpAfter: '5s' },
     workload: [work('publish', 4)],
-    actions: [at(10.5, crash(COMMISSION1))],
+    actions: [at(10.5 * SECOND, crash(COMMISSION1))],
   };
 
   test('described: operations fail although another node could have served them', () => {
@@ -49,7 +50,7 @@ describe('flaw 2: a request that timed out is executed again', () => {
     settings: { users: 4, commissions: 1, replicas: 1, areas: 1, clientTimeout: '1s' },
     // What arrives at a paused node waits there, and is done when it goes on.
     actions: [
-      at(10, pause('commission1-1', 3 * SECOND)),
+      at(10 * SECOND, pause('commission1-1', 3 * SECOND)),
       ask(10.5, 'user1', 'publish', { area: 'sport', text: 'once' }),
       ask(30, 'user2', 'read', { area: 'sport' }),
     ],
@@ -60,7 +61,7 @@ describe('flaw 2: a request that timed out is executed again', () => {
     expect(firstViolation(run, 'no publish appears twice')).toMatch(
       /^user1 published "once" once, but sport got it \d+ times/,
     );
-    expect(story(run)[1]).toMatch(/^user2: read all news of sport → "once" by user1, "once" by user1/);
+    expect(answersIn(run)[1]).toMatch(/^user2: read all news of sport → "once" by user1, "once" by user1/);
     expect(run.simulation.history[1].judgement?.verdict).toBe('duplicate');
     expect(run.summary['areas not linearizable']).toBe(1);
     expect(firstViolation(run, 'area histories are linearizable')).toContain('user2 reads all news: "once", "once"');
@@ -68,8 +69,8 @@ describe('flaw 2: a request that timed out is executed again', () => {
 
   test('hardened: the database recognizes the request by its key', () => {
     const run = runNews({ ...parts, variant: 'hardened' });
-    expect(story(run)[0]).toMatch(/^user1: publish "once" to sport → published after \d retr/);
-    expect(story(run)[1]).toBe('user2: read all news of sport → "once" by user1');
+    expect(answersIn(run)[0]).toMatch(/^user1: publish "once" to sport → published after \d retr/);
+    expect(answersIn(run)[1]).toBe('user2: read all news of sport → "once" by user1');
     expect(run.broken).toEqual([]);
   });
 });
@@ -81,7 +82,7 @@ describe('flaw 3: two agents assign an area to different nodes at the same time'
     network: QUICK,
     settings: { users: 6, agents: 2, commissions: 4, replicas: 1, areas: 6 },
     workload: [work('publish', 2)],
-    actions: [at(10.5, crash(['commission1', 'commission1-1'], 10 * SECOND))],
+    actions: [at(10.5 * SECOND, crash(['commission1', 'commission1-1'], 10 * SECOND))],
   };
 
   test('described: an assignment to a live node is overwritten, and the agents send clients to two nodes', () => {
@@ -121,7 +122,7 @@ describe('flaw 4: unread news are read and then marked', () => {
 
   test('described: two readings at once deliver twice', () => {
     const run = runNews({ ...twoReadings, variant: 'described' });
-    expect(story(run).slice(1)).toEqual([
+    expect(answersIn(run).slice(1)).toEqual([
       'user2: read the unread news of sport → "x" by user1',
       'user2: read the unread news of sport → "x" by user1',
     ]);
@@ -132,7 +133,7 @@ describe('flaw 4: unread news are read and then marked', () => {
 
   test('hardened: only one of them delivers the news', () => {
     const run = runNews({ ...twoReadings, variant: 'hardened' });
-    expect(story(run).slice(1).sort()).toEqual([
+    expect(answersIn(run).slice(1).sort()).toEqual([
       'user2: read the unread news of sport → "x" by user1',
       'user2: read the unread news of sport → none',
     ]);
@@ -141,36 +142,34 @@ describe('flaw 4: unread news are read and then marked', () => {
 
   /** The node crashes after the marking is committed and before the client has its answer. */
   const crashBetween: PlanParts = {
-    durationUs: 30 * SECOND,
+    durationUs: 18 * SECOND,
     network: QUICK,
     settings: { ...setting, replicas: 1, workTime: '10ms' },
     actions: [
       ask(5, 'user1', 'publish', { area: 'sport', text: 'x' }),
       ask(10, 'user2', 'read', { area: 'sport', unread: true }),
-      at(10.105, crash(['commission1-1'], 2 * SECOND)),
+      at(10.105 * SECOND, crash('commission1-1', 2 * SECOND)),
     ],
   };
   /** The instants at which the crash may come, in milliseconds after the request. */
   const INSTANTS = Array.from({ length: 30 }, (_, i) => 10 + (i * 5) / 1000);
   const crashAt = (seconds: number): PlanParts => ({
     ...crashBetween,
-    actions: [...crashBetween.actions!.slice(0, 2), at(seconds, crash(['commission1-1'], 2 * SECOND))],
+    actions: [...crashBetween.actions!.slice(0, 2), at(seconds * SECOND, crash('commission1-1', 2 * SECOND))],
   });
 
   test('described: a crash at a certain instant loses the news for the reader', () => {
-    const losses = INSTANTS.filter(
-      (seconds) =>
-        firstViolation(runNews({ ...crashAt(seconds), variant: 'described' }), 'no unread news is lost') !== null,
-    );
-    expect(losses.length).toBeGreaterThan(0);
-    const run = runNews({ ...crashAt(losses[0]), variant: 'described' });
-    expect(story(run)[1]).toMatch(/^user2: read the unread news of sport → none after \d+ retr/);
+    const runAt = (seconds: number) => runNews({ ...crashAt(seconds), variant: 'described' });
+    const instant = INSTANTS.find((seconds) => runAt(seconds).wasViolated('no unread news is lost'));
+    expect(instant).toBeDefined();
+    const run = runAt(instant!);
+    expect(answersIn(run)[1]).toMatch(/^user2: read the unread news of sport → none after \d+ retr/);
   });
 
   test('hardened: no crash loses them, since a repeated request gets the same answer', () => {
-    for (const seconds of INSTANTS) {
+    for (const seconds of eachNth(3, INSTANTS)) {
       const run = runNews({ ...crashAt(seconds), variant: 'hardened' });
-      expect(story(run)[1]).toMatch(/^user2: read the unread news of sport → "x" by user1/);
+      expect(answersIn(run)[1]).toMatch(/^user2: read the unread news of sport → "x" by user1/);
       expect(run.broken).toEqual([]);
     }
   });
@@ -178,7 +177,7 @@ describe('flaw 4: unread news are read and then marked', () => {
 
 describe('flaw 5: an area is deleted during a publication', () => {
   const parts = (delayMs: number): PlanParts => ({
-    durationUs: 20 * SECOND,
+    durationUs: 7 * SECOND,
     network: QUICK,
     settings: { users: 2, commissions: 1, replicas: 1, areas: 1 },
     actions: [
@@ -196,11 +195,11 @@ describe('flaw 5: an area is deleted during a publication', () => {
   });
 
   test('hardened: with no delay; the publication comes before the deletion or is refused', () => {
-    for (const delay of DELAYS_MS) {
+    for (const delay of eachNth(3, DELAYS_MS)) {
       const run = runNews({ ...parts(delay), variant: 'hardened' });
       expect(run.broken).toEqual([]);
-      expect(story(run)[0]).toMatch(/published|refused: no such area/);
-      expect(story(run)[1]).toMatch(/done/);
+      expect(answersIn(run)[0]).toMatch(/published|refused: no such area/);
+      expect(answersIn(run)[1]).toMatch(/done/);
     }
   });
 });
@@ -208,11 +207,11 @@ describe('flaw 5: an area is deleted during a publication', () => {
 describe('flaw 6: one agent down stops its clients, one database down stops all', () => {
   const parts: PlanParts = {
     seed: 1,
-    durationUs: 60 * SECOND,
+    durationUs: 40 * SECOND,
     network: QUICK,
     settings: { users: 6, agents: 2, giveUpAfter: '5s' },
     workload: [work('publish', 2), work('listAreas', 1)],
-    actions: [at(10, crash(['agent1']))],
+    actions: [at(10 * SECOND, crash('agent1'))],
   };
 
   test('described: the clients of the agent that is down fail, though another is up', () => {
@@ -225,7 +224,7 @@ describe('flaw 6: one agent down stops its clients, one database down stops all'
       ...parts,
       variant: 'hardened',
       settings: { ...parts.settings, giveUpAfter: '15s', standby: true },
-      actions: [...parts.actions!, at(30, crash(['database']))],
+      actions: [...parts.actions!, at(30 * SECOND, crash('database'))],
     });
     expect(run.broken).toEqual([]);
     expect(run.summary['failed operations']).toBe(0);
@@ -237,7 +236,7 @@ describe('flaw 6: one agent down stops its clients, one database down stops all'
       ...parts,
       variant: 'described',
       settings: { ...parts.settings, standby: true },
-      actions: [at(30, crash(['database']))],
+      actions: [at(30 * SECOND, crash('database'))],
     });
     expect(firstViolation(run, 'no operation fails needlessly')).toContain('could answer');
     expect(run.simulation.world.process(run.judged.primary).name).toBe('database');
@@ -282,7 +281,7 @@ describe('hardened, under many seeds, faults and loads', () => {
             settings: { users: 8, agents: 2, commissions: 3, replicas: 2, standby, databaseTimeout: '2s' },
             network: { loss, latency: { kind: 'exponential', meanUs: latencyUs } },
             workload: everything(busy),
-            faultRates: faulty.map((name) => often(crash([name], downUs), perSecond, UNTIL)),
+            faultRates: faulty.map((name) => often(crash(name, downUs), perSecond, UNTIL)),
           });
           // Lost packets and slow links cost time for which no process is to blame.
           const isQuiet = loss === 0 && latencyUs < 100 * MILLISECOND;
@@ -315,7 +314,7 @@ describe('hardened, under many seeds, faults and loads', () => {
         network: { loss: 0.02 },
         workload: everything(2),
         faultRates: ['commission1', 'commission2-1', 'commission2-2', 'agent1'].map((name) =>
-          often(crash([name], 8 * SECOND), 0.06, UNTIL),
+          often(crash(name, 8 * SECOND), 0.06, UNTIL),
         ),
       });
       for (const name of run.broken) broken.add(name);

@@ -7,9 +7,10 @@ import { news } from '../../../../protocols/news/index.ts';
 import type { JudgeState } from '../../../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../../../protocols/news/types.ts';
 import { type Arrow, planOf, type SceneFocus, SECOND, Simulation } from '../../../../sim/index.ts';
-import { focusOn, recordOf } from '../../../support/protocols/news/stub-world.ts';
+import { at, crash } from '../../../support/protocols/runs.ts';
+import { focusOn, recordOf } from '../../../support/protocols/stub-world.ts';
 import { ALL, JudgeHarness, PUBLISH, shown, UNREAD } from '../judge/harness.ts';
-import { at, crash, everything } from '../runs.ts';
+import { everything } from '../runs.ts';
 
 const viewOf = ({ world, judged }: JudgeHarness) => news.view(world, judged, { selected: null });
 const sceneOf = ({ world, judged }: JudgeHarness, some: Partial<SceneFocus<NewsTypes>> = {}) =>
@@ -145,7 +146,7 @@ describe('the picture', () => {
         variant: 'described',
         settings: { users: 6, agents: 2, replicas: 2 },
         workload: everything(3),
-        actions: [at(10, crash(['commission2-2']))],
+        actions: [at(10 * SECOND, crash('commission2-2'))],
       }),
     );
     simulation.runUntil(20 * SECOND);

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../../protocols/supernode/index.ts';
-import { explain, explainInaccuracy, flaws } from '../../../../protocols/supernode/judge/explain.ts';
-import { PROPERTIES } from '../../../../protocols/supernode/judge/properties.ts';
+import { explain, explainInaccuracy } from '../../../../protocols/supernode/judge/explain.ts';
 import type { SupernodeOperation, SupernodeOutcome, SupernodeTypes } from '../../../../protocols/supernode/types.ts';
 import { type Action, MILLISECOND, SECOND } from '../../../../sim/index.ts';
-import { recordOf } from '../../../support/protocols/random-runs.ts';
+import { isLong } from '../../../support/long.ts';
 import { at, crash, crashHost, named, operation } from '../../../support/protocols/runs.ts';
-import { nodesWith } from '../../../support/protocols/supernode/harness.ts';
+import { recordOf } from '../../../support/protocols/scenarios.ts';
 import { type Case, whyInAll } from '../../../support/protocols/why.ts';
+import { nodesWith } from '../runs.ts';
 import { ANA, EVA, find, found, moment, ZOE } from './fixture.ts';
 
 describe('reasons', () => {
@@ -58,16 +58,6 @@ describe('reasons', () => {
       why(ANA, find('c'), found('ana', 'c'), 'stale'),
       why(ANA, { kind: 'list' }, found('eva', 'b'), 'wrong'),
     ]).toEqual([null, null, null, null]);
-  });
-
-  test('each flaw is a trait, and breaks verdicts and properties that exist', async () => {
-    const known = [...Object.keys(supernode.judge.verdicts), ...Object.keys(PROPERTIES)];
-    expect(Object.keys(supernode.variants.hardened.traits)).toEqual(expect.arrayContaining(Object.keys(flaws)));
-    expect(known).toEqual(expect.arrayContaining(Object.values(flaws).flatMap(({ breaks }) => breaks)));
-    const lines = Object.entries(flaws).map(
-      ([trait, { sentence, breaks }]) => `${trait}: ${sentence}\n  ${breaks.join(', ')}\n`,
-    );
-    await expect(lines.join('')).toMatchFileSnapshot('testdata/flaw-sentences.txt');
   });
 });
 
@@ -141,7 +131,7 @@ const CASES: Readonly<Record<string, Case>> = {
   },
 };
 
-test('each bad answer and violated property is explained', async () => {
+test.runIf(isLong)('each bad answer and violated property is explained', async () => {
   const common = {
     participants: nodesWith({ 'node-1': [], 'node-2': ['song'], 'node-3': ['text'] }),
     durationUs: 12 * SECOND,

@@ -2,8 +2,8 @@ import { supernode } from '../../../../protocols/supernode/index.ts';
 import type { SupernodeWorld } from '../../../../protocols/supernode/judge/ground-truth.ts';
 import type { SupernodeState } from '../../../../protocols/supernode/state.ts';
 import type { SupernodeOperation, SupernodeOutcome, SupernodeTypes } from '../../../../protocols/supernode/types.ts';
-import { momentOf, recordOf } from '../../../support/protocols/random-runs.ts';
-import { sought } from '../../../support/protocols/supernode/harness.ts';
+import { momentOf, recordOf } from '../../../support/protocols/scenarios.ts';
+import { sought } from '../runs.ts';
 
 /** The supernodes are 0 and 1. */
 export const [ZOE, EVA, ANA] = [2, 3, 4];

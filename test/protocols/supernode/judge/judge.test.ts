@@ -6,7 +6,7 @@ import type { JudgeState } from '../../../../protocols/supernode/judge/state.ts'
 import type { SupernodeNote } from '../../../../protocols/supernode/types.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { at, crash, named, operation, type Parts, partition } from '../../../support/protocols/runs.ts';
-import { nodesWith, run } from '../../../support/protocols/supernode/harness.ts';
+import { nodesWith, run } from '../runs.ts';
 import { ANA, moment, ZOE } from './fixture.ts';
 
 /** Nodes 1 and 3 belong to the first supernode, nodes 2 and 4 to the second. */

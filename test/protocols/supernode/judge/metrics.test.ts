@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../../protocols/supernode/index.ts';
-import type { JudgeState } from '../../../../protocols/supernode/judge/state.ts';
+import { EMPTY_JUDGE_STATE, type JudgeState } from '../../../../protocols/supernode/judge/state.ts';
 import type { SupernodeTypes } from '../../../../protocols/supernode/types.ts';
 import { type RunSummary, SECOND } from '../../../../sim/index.ts';
 import { moment, withCorruptState } from './fixture.ts';
@@ -25,5 +25,35 @@ describe('numbers', () => {
         'malformed datagrams'
       ],
     ).toBe(3);
+  });
+});
+
+test('the summary leaves out what happened before the measurement, apart from the longest detection', () => {
+  const run = moment(SECOND).simulation.summary() as RunSummary<SupernodeTypes, JudgeState>;
+  const judgedWith = (count: number, sumUs: number, others: number): JudgeState => ({
+    ...EMPTY_JUDGE_STATE,
+    detection: { count, sumUs, minUs: 10, maxUs: 90 },
+    falseRemovals: others,
+    wrong: { count: 2 * others, first: 'wrong' },
+    foundByGroup: 3 * others,
+  });
+  const ended: Readonly<Record<string, number>> = { find: 1, findMany: 2, search: 3, searchMany: 4, list: 50 };
+  expect(
+    supernode.summary!({
+      ...run,
+      judged: judgedWith(3, 150, 5),
+      before: { ...run.before, judged: judgedWith(1, 90, 1) },
+      sentByKind: { wire: 25, health: 100 },
+      countEnded: (kind) => ended[kind],
+    }),
+  ).toEqual({
+    'nodes removed': 2,
+    'detection time mean': 30,
+    'detection time max': 90,
+    'false removals': 4,
+    'wrong locations': 8,
+    'found through the group': 12,
+    'malformed datagrams': 0,
+    'datagrams per search': 2.5,
   });
 });

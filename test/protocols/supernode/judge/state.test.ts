@@ -1,23 +1,15 @@
-/** What the judge remembers of homes and dead nodes, and what the summary makes of it. */
+/** What the judge remembers of homes and dead nodes. */
 
 import { describe, expect, test } from 'vitest';
 import { EMPTY_INDEX } from '../../../../protocols/common/holder-index.ts';
 import { entriesOf, get } from '../../../../protocols/common/trie.ts';
 import { supernode } from '../../../../protocols/supernode/index.ts';
-import { EMPTY_JUDGE_STATE, type JudgeState } from '../../../../protocols/supernode/judge/state.ts';
 import type { State } from '../../../../protocols/supernode/state.ts';
 import type { SupernodeNote, SupernodeTypes } from '../../../../protocols/supernode/types.ts';
-import { MILLISECOND as MS, type RunSummary, SECOND } from '../../../../sim/index.ts';
-import { momentOf, recordOf } from '../../../support/protocols/random-runs.ts';
-import { idFor, sought } from '../../../support/protocols/supernode/harness.ts';
-
-/** The supernodes are 0 and 1. Zoe and Ana belong to 0. */
-const [ZOE, EVA, ANA] = [2, 3, 4];
-
-function moment(us: number, script = '', more = '') {
-  const participants = 'participants: { zoe: { files: [a] }, eva: { files: [b] }, ana: { files: [c] } }';
-  return momentOf(supernode, `duration: 1m, ${more} ${participants}, script: [${script}]`, us);
-}
+import { MILLISECOND as MS, SECOND } from '../../../../sim/index.ts';
+import { recordOf } from '../../../support/protocols/scenarios.ts';
+import { idFor, sought } from '../runs.ts';
+import { ANA, EVA, moment, ZOE } from './fixture.ts';
 
 const back = (at: string) => `{ at: ${at}, crash: { nodes: zoe, restart: after 1s } }`;
 
@@ -162,34 +154,4 @@ test('a confirmation is lost if no live supernode has the node', () => {
     { verdict: 'lost', why: 'no live supernode has registered zoe' },
     { verdict: 'lost', why: 'no live supernode knows that zoe has it' },
   ]);
-});
-
-test('the summary leaves out what happened before the measurement, apart from the longest detection', () => {
-  const run = moment(SECOND).simulation.summary() as RunSummary<SupernodeTypes, JudgeState>;
-  const judgedWith = (count: number, sumUs: number, others: number): JudgeState => ({
-    ...EMPTY_JUDGE_STATE,
-    detection: { count, sumUs, minUs: 10, maxUs: 90 },
-    falseRemovals: others,
-    wrong: { count: 2 * others, first: 'wrong' },
-    foundByGroup: 3 * others,
-  });
-  const ended: Readonly<Record<string, number>> = { find: 1, findMany: 2, search: 3, searchMany: 4, list: 50 };
-  expect(
-    supernode.summary!({
-      ...run,
-      judged: judgedWith(3, 150, 5),
-      before: { ...run.before, judged: judgedWith(1, 90, 1) },
-      sentByKind: { wire: 25, health: 100 },
-      countEnded: (kind) => ended[kind],
-    }),
-  ).toEqual({
-    'nodes removed': 2,
-    'detection time mean': 30,
-    'detection time max': 90,
-    'false removals': 4,
-    'wrong locations': 8,
-    'found through the group': 12,
-    'malformed datagrams': 0,
-    'datagrams per search': 2.5,
-  });
 });

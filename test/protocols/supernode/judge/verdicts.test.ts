@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { findLocation, isServing, servesNow } from '../../../../protocols/supernode/judge/ground-truth.ts';
 import { MILLISECOND as MS, SECOND } from '../../../../sim/index.ts';
-import { idFor, sought } from '../../../support/protocols/supernode/harness.ts';
+import { idFor, sought } from '../runs.ts';
 import { at, EVA, find, found, moment, ZOE } from './fixture.ts';
 
 const CORRECT = { verdict: 'correct' };

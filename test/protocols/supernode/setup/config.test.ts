@@ -1,52 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import type { ZodType } from 'zod';
 import { supernode } from '../../../../protocols/supernode/index.ts';
-import { resolve } from '../../../../protocols/supernode/locations.ts';
 import {
   detectionBoundUs,
   othersInGroup,
   searchAnswerTimeoutUs,
   supernodeSettings,
 } from '../../../../protocols/supernode/setup/config.ts';
-import { MILLISECOND, planOf, SECOND, SetupError } from '../../../../sim/index.ts';
+import { MILLISECOND, planOf, SECOND } from '../../../../sim/index.ts';
 import { problemsIn } from '../../../support/protocols/problems.ts';
 import type { Parts } from '../../../support/protocols/runs.ts';
-import { configOf, nodesWith, participant, run } from '../../../support/protocols/supernode/harness.ts';
+import { configOf, nodesWith, participant } from '../runs.ts';
 
 const configWith = (parts: Parts) => planOf(supernode, parts).config;
 const namesOf = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name);
 const endpointsOf = (all: readonly { readonly endpoint: string }[]) => all.map(({ endpoint }) => endpoint);
 
 describe('the configuration', () => {
-  test('without settings has two supernodes and three nodes, each on its own host', () => {
-    const { catalogue, generated, traits: _, ...rest } = configWith({});
-    expect([catalogue.length, catalogue[0].name, catalogue[99].name]).toEqual([100, 'file-1.txt', 'file-100.txt']);
-    expect(generated).toEqual(catalogue);
-    expect(rest).toMatchObject({
-      supernodes: [
-        { name: 'supernode-1', host: 'host-1', endpoint: 'host-1:5000' },
-        { name: 'supernode-2', host: 'host-2', endpoint: 'host-2:5000' },
-      ],
-      nodes: [
-        { name: 'node-1', host: 'host-3', endpoint: 'host-3:8000', supernodes: [0, 1], files: 5 },
-        { name: 'node-2', host: 'host-4', endpoint: 'host-4:8000', supernodes: [1, 0], files: 5 },
-        { name: 'node-3', host: 'host-5', endpoint: 'host-5:8000', supernodes: [0, 1], files: 5 },
-      ],
-      directory: { 'host-1:5000': 0, 'host-2:5000': 1, 'host-3:8000': 2, 'host-4:8000': 3, 'host-5:8000': 4 },
-      filesPerNode: 5,
-      healthEveryUs: 5 * SECOND,
-      healthTimeoutUs: SECOND,
-      strikes: 2,
-      missCountedAtNextEvaluation: false,
-      searchTimeoutUs: SECOND,
-      queryTries: 1,
-      requestTimeoutUs: 2 * SECOND,
-      forgottenAfterUs: 15 * SECOND,
-      retryEveryUs: 5 * SECOND,
-      locationTries: 5,
-    });
-  });
-
   test.each([
     [1, 2],
     [50, 2],
@@ -91,56 +61,6 @@ describe('the configuration', () => {
     const late = configOf('described', {}, { ...settings, missCounted: 'atNextEvaluation' });
     expect([described, late].map(detectionBoundUs)).toEqual([13 * SECOND, 16 * SECOND]);
     expect(othersInGroup(described)).toBe(1);
-  });
-});
-
-const planned = (parts: Parts) => planOf(supernode, parts).config;
-
-describe('topologies', () => {
-  test('two hundred nodes have eight supernodes, and several processes may share a host', () => {
-    const config = planned({ nodes: 200, settings: { nodesPerHost: 10, supernodesPerHost: 2 } });
-    expect(config.supernodes.slice(0, 3).map(({ endpoint }) => endpoint)).toEqual([
-      'host-1:5000',
-      'host-1:5001',
-      'host-2:5000',
-    ]);
-    expect(config.nodes).toHaveLength(200);
-    expect(new Set(config.nodes.map(({ host }) => host)).size).toBe(20);
-    expect(config.nodes[13]).toMatchObject({ endpoint: 'host-6:8003', supernodes: [5, 6, 7, 0, 1, 2, 3, 4] });
-    expect(resolve(config.directory, 'host-6:8003')).toBe(8 + 13);
-  });
-
-  test.each<[Parts, RegExp]>([
-    [{ settings: { healthTimeout: '5s' } }, /healthTimeout must be less/],
-    [{ settings: { forgottenAfter: '5s' } }, /forgottenAfter must be more/],
-    [{ nodes: 3, settings: { catalogue: 4, filesPerNode: 5 } }, /more than catalogue/],
-    [{ traits: { answersEchoID: true } }, /no trait "answersEchoID"/],
-    [{ traits: { answersEchoId: 1 } }, /is a boolean/],
-  ])('%j is refused', (parts, message) => {
-    expect(() => planned(parts)).toThrow(SetupError);
-    expect(() => planned(parts)).toThrow(message);
-  });
-
-  test.each([{ wanted: ['a;b'] }, { wanted: ['a/b'] }, { strikes: 0 }, { retry: 3 }])(
-    '%j is refused by the schema',
-    (settings) => {
-      expect(supernode.settings.safeParse(settings).success).toBe(false);
-    },
-  );
-
-  test('every setting has a description, every metric a definition', () => {
-    const { shape } = supernode.settings as unknown as { shape: Record<string, { readonly description?: string }> };
-    for (const [key, schema] of Object.entries(shape)) expect([key, schema.description ?? '']).not.toEqual([key, '']);
-    const result = run({ durationUs: SECOND });
-    const { world } = result.simulation;
-    const named = [...Object.keys(result.summary), ...Object.keys(supernode.gauges?.(world, result.judged) ?? {})];
-    for (const name of named) expect(Object.keys(supernode.metrics)).toContain(name);
-  });
-
-  test('the variants have the same traits', () => {
-    const names = Object.values(supernode.variants).map(({ traits }) => Object.keys(traits));
-    expect(names[0]).toEqual(names[1]);
-    expect(configOf('hardened').traits).toEqual(supernode.variants.hardened.traits);
   });
 });
 

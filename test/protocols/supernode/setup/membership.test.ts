@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../../protocols/supernode/index.ts';
 import type { NodeBoot } from '../../../../protocols/supernode/types.ts';
 import { type Action, MINUTE, type Random, SECOND } from '../../../../sim/index.ts';
-import { momentOf } from '../../../support/protocols/random-runs.ts';
 import { at, operation, type Parts } from '../../../support/protocols/runs.ts';
-import { nodesWith, run } from '../../../support/protocols/supernode/harness.ts';
+import { momentOf } from '../../../support/protocols/scenarios.ts';
+import { nodesWith, run } from '../runs.ts';
 
 const FIRST = { int: () => 0 } as unknown as Random;
 
@@ -80,23 +80,6 @@ describe('membership', () => {
     const result = run({ participants, durationUs: 10 * SECOND, variant: 'hardened', actions: [find] });
     expect(result.outcomes('find')).toMatchObject([{ location: 'http://Del%20Mundo:8000/files/mi%20mapa.png' }]);
     expect(result.verdicts()).toEqual({ correct: 1 });
-  });
-
-  test('scales up and down', () => {
-    const up = run(grow({ kind: 'scale', group: 'nodes', size: 7 })).simulation.world;
-    expect([up.size, up.named('node-8')?.status]).toEqual([9, 'up']);
-    const down = run(grow({ kind: 'scale', group: 'nodes', size: 1 })).simulation.world;
-    expect([1, 2, 3, 4].map((i) => down.named(`node-${i}`)?.status)).toEqual(['up', 'gone', 'gone', 'gone']);
-  });
-
-  test.each<[Action, RegExp]>([
-    [{ kind: 'scale', group: 'cats', size: 7 }, /no group "cats"/],
-    [{ kind: 'join', count: 1, arguments: { supernode: 'supernode-9' } }, /no supernode "supernode-9"/],
-    [{ kind: 'join', count: 1, arguments: { files: ['a/b'] } }, /"a\/b" is no file name/],
-    [{ kind: 'join', count: 1, arguments: { files: 101 } }, /files: 101, expected at most 100/],
-    [{ kind: 'join', count: 1, arguments: { name: 'node-1' } }, /there is a "node-1" already/],
-  ])('%j is refused', (action, message) => {
-    expect(() => run(grow(action))).toThrow(message);
   });
 
   test('churn picks nodes only', () => {

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { supernode } from '../../../../protocols/supernode/index.ts';
 import { hashContent } from '../../../../protocols/supernode/resources.ts';
 import { type Random, SECOND } from '../../../../sim/index.ts';
-import { momentOf } from '../../../support/protocols/random-runs.ts';
-import { idFor, sought } from '../../../support/protocols/supernode/harness.ts';
+import { momentOf } from '../../../support/protocols/scenarios.ts';
+import { idFor, sought } from '../runs.ts';
 
 /** The catalogue has a, b and c. Node 3 gets files that have other contents than their names give. */
 const FILES = `duration: 5s, config: { wanted: [c] }, participants: { ana: { files: [a, b] }, eva: {} }, script: [

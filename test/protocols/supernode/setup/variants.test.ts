@@ -14,8 +14,8 @@ import {
   type Parts,
   partition,
 } from '../../../support/protocols/runs.ts';
-import { nodesWith, participant, run } from '../../../support/protocols/supernode/harness.ts';
 import { lastWordOn } from '../../../support/protocols/why.ts';
+import { nodesWith, participant, run } from '../runs.ts';
 
 /** For properties that take a second or more for each case. */
 const longProperty = isLong ? property : property.skip;
@@ -33,7 +33,7 @@ const busy: Parts = {
 };
 
 const seed = fc.integer({ min: 0, max: 1_000_000 });
-interface Weather {
+interface Faults {
   readonly seed: number;
   readonly loss: number;
   readonly duplicate: number;
@@ -42,7 +42,7 @@ interface Weather {
   readonly moving: boolean;
 }
 
-const weather: fc.Arbitrary<Weather> = fc.record({
+const anyFaults: fc.Arbitrary<Faults> = fc.record({
   seed,
   loss: fc.constantFrom(0, 0.02, 0.2),
   duplicate: fc.constantFrom(0, 0.1),
@@ -52,7 +52,7 @@ const weather: fc.Arbitrary<Weather> = fc.record({
 });
 
 /** `busy` with these faults: processes crash and come back, a partition, nodes and files that come and go. */
-function stormy({ seed, loss, duplicate, crashes, parted, moving }: Weather): Parts {
+function withFaults({ seed, loss, duplicate, crashes, parted, moving }: Faults): Parts {
   return {
     ...busy,
     variant: 'hardened',
@@ -73,23 +73,16 @@ function stormy({ seed, loss, duplicate, crashes, parted, moving }: Weather): Pa
 
 describe('crossed answers: the answer "found" has no id', () => {
   test('described: answers cross, and clients are sent to the wrong file', () => {
-    const result = run(busy);
+    const result = run({ ...busy, durationUs: 15 * SECOND });
     expect(result.verdicts('find').wrong).toBeGreaterThan(0);
     expect(result.wasViolated('no wrong location')).toBe(true);
     expect(result.watch('no wrong location').lastViolation?.message).toMatch(/never had file-\d+\.txt/);
   });
 
-  test('with only this flaw mended, answers do not cross', () => {
-    const result = run({ ...busy, traits: { answersEchoId: true } });
+  test('with only this flaw fixed, answers do not cross', () => {
+    const result = run({ ...busy, durationUs: 15 * SECOND, traits: { answersEchoId: true } });
     expect(result.verdicts('find').wrong ?? 0).toBe(0);
     expect(result.wasViolated('no wrong location')).toBe(false);
-  });
-
-  longProperty.prop([weather], { numRuns: runs(3) })('hardened: never, with random faults', (drawn) => {
-    const result = run(stormy(drawn));
-    expect(result.wasViolated('no wrong location')).toBe(false);
-    expect(result.verdicts('find').wrong ?? 0).toBe(0);
-    expect(result.verdicts('find').correct).toBeGreaterThan(0);
   });
 });
 
@@ -120,7 +113,7 @@ describe('a lost query: nothing is sent again', () => {
     expect(result.holds('no false negative')).toBe(false);
   });
 
-  test('with only this flaw mended, the file is found', () => {
+  test('with only this flaw fixed, the file is found', () => {
     const result = run({ ...lostQuery, traits: { retriesQueries: true } });
     expect(result.verdicts('find')).toEqual({ correct: 1 });
     expect(result.outcomes('find')).toMatchObject([{ location: 'http://node-2:8000/files/wanted.txt' }]);
@@ -134,7 +127,14 @@ describe('a lost query: nothing is sent again', () => {
     'hardened: without loss and faults never, though nodes and files come and go',
     (drawn, duplicated) => {
       const result = run({
-        ...stormy({ seed: drawn, loss: 0, duplicate: duplicated ? 0.2 : 0, crashes: 0, parted: false, moving: true }),
+        ...withFaults({
+          seed: drawn,
+          loss: 0,
+          duplicate: duplicated ? 0.2 : 0,
+          crashes: 0,
+          parted: false,
+          moving: true,
+        }),
         churn: [{ joinsPerSecond: 0.1, leavesPerSecond: 0.1 }],
       });
       expect(result.wasViolated('no false negative')).toBe(false);
@@ -175,18 +175,6 @@ describe('a dead location: a crashed node stays in the index for two evaluations
     expect(quiet.summary['detection time mean']).toBe(20 * SECOND + SECOND - 10.5 * SECOND);
     expect(reported.summary['detection time mean']).toBeLessThan(quiet.summary['detection time mean']);
   });
-
-  longProperty.prop([weather], { numRuns: runs(3) })(
-    'hardened: an answer is stale only if the node died while the answer was on its way',
-    (drawn) => {
-      for (const { operation: asked, judgement } of run(stormy(drawn)).simulation.history) {
-        if (asked.kind !== 'find' || judgement?.verdict !== 'stale') continue;
-        const deadForUs = judgement.measures?.['dead for'];
-        // A file that was removed meanwhile has no such measure. A lost segment is sent again up to five times.
-        if (deadForUs !== undefined) expect(deadForUs).toBeLessThanOrEqual(2 * SECOND);
-      }
-    },
-  );
 });
 
 const restarted: Parts = {
@@ -204,7 +192,7 @@ describe('forgotten nodes: a supernode that restarts has forgotten its nodes', (
     expect(result.holds('indexes accurate')).toBe(false);
   });
 
-  test('with only this flaw mended, they register again', () => {
+  test('with only this flaw fixed, they register again', () => {
     const result = run({ ...restarted, traits: { reregisters: true } });
     expect(result.holds('every live node registered')).toBe(true);
     expect(result.holds('indexes accurate')).toBe(true);
@@ -246,7 +234,7 @@ describe('no fail-over: a node whose supernode is down', () => {
     ]);
   });
 
-  test('with only this flaw mended, it finds the files of other nodes', () => {
+  test('with only this flaw fixed, it finds the files of other nodes', () => {
     const result = run({ ...down, traits: { failsOver: true } });
     expect(result.verdicts('find')).toEqual({ correct: 2 });
   });
@@ -305,3 +293,18 @@ describe('one location for each file: it is lost when the last node that registe
     expect(run({ ...lastRegistrant, traits: {} }).verdicts()).toEqual({ correct: 2 });
   });
 });
+
+longProperty.prop([anyFaults], { numRuns: 4 })(
+  'hardened, with random faults, no location is wrong or long dead',
+  (drawn) => {
+    const result = run(withFaults(drawn));
+    expect(result.wasViolated('no wrong location')).toBe(false);
+    expect(result.verdicts('find').wrong ?? 0).toBe(0);
+    expect(result.verdicts('find').correct).toBeGreaterThan(0);
+    for (const { operation: asked, judgement } of result.simulation.history) {
+      if (asked.kind !== 'find' || judgement?.verdict !== 'stale') continue;
+      // The node may die while the answer is on its way, and a lost segment is sent again up to five times.
+      expect(judgement.measures?.['dead for'] ?? 0).toBeLessThanOrEqual(2 * SECOND);
+    }
+  },
+);

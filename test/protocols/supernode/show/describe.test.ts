@@ -11,9 +11,9 @@ import type {
 } from '../../../../protocols/supernode/types.ts';
 import { byAddress, messageText } from '../../../../sim/index.ts';
 import { Driver } from '../../../support/protocols/driver.ts';
-import { configOf, idFor } from '../../../support/protocols/supernode/harness.ts';
 import { letterOf, messageLines, type Samples, sections, textLines } from '../../../support/protocols/words.ts';
 import { nodeFixture, supernodeFixture } from '../machines.ts';
+import { configOf, idFor } from '../runs.ts';
 
 const song = { id: idFor('song'), name: 'song' };
 const film = { id: idFor('film'), name: 'film' };

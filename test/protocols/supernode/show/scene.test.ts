@@ -7,8 +7,8 @@ import { scene } from '../../../../protocols/supernode/show/scene.ts';
 import { view } from '../../../../protocols/supernode/show/view.ts';
 import type { SupernodeOperation, SupernodeOutcome, SupernodeTypes } from '../../../../protocols/supernode/types.ts';
 import { MILLISECOND as MS, type SceneFocus, SECOND } from '../../../../sim/index.ts';
-import { arrowOf, focusOn, momentOf, recordOf } from '../../../support/protocols/random-runs.ts';
-import { idFor, sought } from '../../../support/protocols/supernode/harness.ts';
+import { arrowOf, focusOn, momentOf, recordOf } from '../../../support/protocols/scenarios.ts';
+import { idFor, sought } from '../runs.ts';
 
 function moment(us: number, script = '', more = '') {
   const participants = 'participants: { zoe: { files: [d, a, c] }, eva: { files: [my map] }, ana: { files: [c, b] } }';

@@ -1,11 +1,10 @@
-// The picture as plain data, and the texts of the log.
+// The picture as plain data.
 
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../../protocols/supernode/index.ts';
-import { MESSAGES } from '../../../../protocols/supernode/messages.ts';
-import { byAddress, messageText, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
+import { planOf, SECOND, Simulation } from '../../../../sim/index.ts';
 import { at, crash, operation } from '../../../support/protocols/runs.ts';
-import { DEMONSTRATION, idFor, nodesWith } from '../../../support/protocols/supernode/harness.ts';
+import { DEMONSTRATION, idFor, nodesWith } from '../runs.ts';
 
 function pictureAt(us: number, selected: number | null = null) {
   const plan = planOf(supernode, {
@@ -65,27 +64,4 @@ describe('the picture', () => {
       [0, 1, 0.5, 20],
     ]);
   });
-});
-
-test('the log shows texts, not JSON', () => {
-  const { describe: texts } = supernode;
-  const id = idFor('film.avi');
-  const location = 'http://host-3:8001/files/film.avi';
-  expect([
-    messageText(MESSAGES, { kind: 'wire', text: `supernode-1;20;${id}` }, byAddress),
-    messageText(MESSAGES, { kind: 'search', ids: [id], except: [] }, byAddress),
-    messageText(MESSAGES, { kind: 'searched', answers: [{ id, locations: [], via: 'group' }] }, byAddress),
-    texts?.operation?.({ kind: 'find', id, name: 'film.avi' }),
-    texts?.outcome?.({ kind: 'found', location, via: 'index' }),
-    texts?.timer?.({ kind: 'searchDeadline', search: 3 }),
-    texts?.note?.({ kind: 'missed', node: 3, inARow: 2 }),
-  ]).toEqual([
-    `supernode-1;20;${id.slice(0, 8)}…`,
-    `GET /supernode/search ${id.slice(0, 8)}`,
-    `${id.slice(0, 8)} not found`,
-    `where is film.avi?`,
-    `found at ${location}`,
-    'deadline of search 3',
-    'process 3 missed 2 health checks in a row',
-  ]);
 });

@@ -3,10 +3,11 @@ import { superpeer } from '../../../../protocols/superpeer/index.ts';
 import { explain } from '../../../../protocols/superpeer/judge/explain.ts';
 import type { SuperpeerTypes } from '../../../../protocols/superpeer/types.ts';
 import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
-import { recordOf } from '../../../support/protocols/random-runs.ts';
+import { isLong } from '../../../support/long.ts';
 import { at, crash, named, operation, partition } from '../../../support/protocols/runs.ts';
-import { peers } from '../../../support/protocols/superpeer/harness.ts';
+import { recordOf } from '../../../support/protocols/scenarios.ts';
 import { type Case, whyInAll } from '../../../support/protocols/why.ts';
+import { peers } from '../runs.ts';
 import { ANA, EVA, moment, ZOE } from './fixture.ts';
 
 test('only an answer that names a dead peer has a reason', () => {
@@ -55,7 +56,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'a peer is just registering': { properties: ['indexes accurate'] },
 };
 
-test('each bad answer and violated property is explained', async () => {
+test.runIf(isLong)('each bad answer and violated property is explained', async () => {
   const common = {
     participants: peers(4, { 'peer-2': ['song'] }),
     durationUs: 10 * SECOND,

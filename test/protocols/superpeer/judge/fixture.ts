@@ -1,6 +1,6 @@
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
 import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../../../../protocols/superpeer/types.ts';
-import { momentOf, recordOf } from '../../../support/protocols/random-runs.ts';
+import { momentOf, recordOf } from '../../../support/protocols/scenarios.ts';
 
 /** The superpeers are 0 and 1, and the balancer is 2. */
 export const [ZOE, ANA, EVA] = [3, 4, 5];

@@ -2,12 +2,14 @@
 
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
+import { liveSuperpeers } from '../../../../protocols/superpeer/judge/ground-truth.ts';
 import type { PeerState } from '../../../../protocols/superpeer/state.ts';
 import { SECOND } from '../../../../sim/index.ts';
-import { StillWorld } from '../../../support/protocols/news/stub-world.ts';
 import { at, crash, named, operation, type Parts, partition } from '../../../support/protocols/runs.ts';
-import { configOf, peers, run } from '../../../support/protocols/superpeer/harness.ts';
+import { StillWorld } from '../../../support/protocols/stub-world.ts';
 import { stateAfter } from '../machines.ts';
+import { configOf, peers, run } from '../runs.ts';
+import { moment } from './fixture.ts';
 
 /** Peers 1 and 5 belong to the first superpeer. They check it only every ten seconds. */
 const base: Parts = {
@@ -93,4 +95,21 @@ describe('the judge', () => {
     expect(stop('peer-2').orphans).toEqual([]);
     expect(stop('balancer')).toBe(judged);
   });
+});
+
+test('each live superpeer counts once, also those that have joined one after the other', () => {
+  const script = '{ at: 1s, join: { role: superpeer, count: 3 } }, { at: 1s, join: 1 }, { at: 2s, crash: 8 }';
+  const liveAt = (us: number) => liveSuperpeers(moment(us, script).world).map(([address]) => address);
+  expect(liveAt(SECOND)).toEqual([0, 1, 6, 7, 8]);
+  expect(liveAt(2 * SECOND)).toEqual([0, 1, 6, 7]);
+});
+
+test('the live superpeers include those that join later, among other newcomers', () => {
+  const world = worldOf();
+  const live = () => liveSuperpeers(world).map(([address]) => address);
+  expect(live()).toEqual([0, 1]);
+  for (const like of [3, 0, 3, 3]) world.add({ ...world.process(like), name: `new-${world.size}` });
+  expect(live()).toEqual([0, 1, 28]);
+  world.add({ ...world.process(0), name: 'last' });
+  expect(live()).toEqual([0, 1, 28, 31]);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
-import { explainDark, flaws } from '../../../../protocols/superpeer/judge/explain.ts';
+import { explainDark } from '../../../../protocols/superpeer/judge/explain.ts';
 import { PROPERTIES } from '../../../../protocols/superpeer/judge/properties.ts';
 import type { PeerState, State, SuperpeerState } from '../../../../protocols/superpeer/state.ts';
 import { SECOND } from '../../../../sim/index.ts';
@@ -115,16 +115,6 @@ test('the judge and the properties look again when a peer changes its phase, its
     changes.map((one) => looks?.(before, { ...before, ...one }));
   expect(asked(superpeer.judge.watches)).toEqual([true, true, true, true, true, false, false]);
   expect(asked(PROPERTIES['indexes accurate'].touchedBy)).toEqual([true, true, true, true, true, true, false]);
-});
-
-test('each flaw is a trait, and breaks verdicts and properties that exist', async () => {
-  const known = ['aborted', ...Object.keys(superpeer.judge.verdicts), ...Object.keys(PROPERTIES)];
-  expect(Object.keys(superpeer.variants.hardened.traits)).toEqual(expect.arrayContaining(Object.keys(flaws)));
-  expect(known).toEqual(expect.arrayContaining(Object.values(flaws).flatMap(({ breaks }) => breaks)));
-  const lines = Object.entries(flaws).map(
-    ([trait, { sentence, breaks }]) => `${trait}: ${sentence}\n  ${breaks.join(', ')}\n`,
-  );
-  await expect(lines.join('')).toMatchFileSnapshot('testdata/flaw-sentences.txt');
 });
 
 test.each([

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
 import {
   deadlineUs,
-  evictionBoundUs,
   firstNewcomer,
   groupCount,
   groupOf,
@@ -14,44 +13,13 @@ import {
 } from '../../../../protocols/superpeer/setup/config.ts';
 import { buildEdges, neighboursIn } from '../../../../protocols/superpeer/setup/membership.ts';
 import type { SuperpeerBoot } from '../../../../protocols/superpeer/types.ts';
-import { MILLISECOND, MINUTE, planOf, SECOND, SetupError } from '../../../../sim/index.ts';
+import { MINUTE, SECOND } from '../../../../sim/index.ts';
 import { problemsIn } from '../../../support/protocols/problems.ts';
-import { planFrom } from '../../../support/protocols/random-runs.ts';
-import type { Parts } from '../../../support/protocols/runs.ts';
-import { configOf, run } from '../../../support/protocols/superpeer/harness.ts';
+import { planFrom } from '../../../support/protocols/scenarios.ts';
+import { configOf } from '../runs.ts';
 import { PLAIN, worldOf } from './fixture.ts';
 
 describe('the configuration', () => {
-  test('without settings', () => {
-    const { catalogue, drawable, traits: _, ...rest } = configOf('described');
-    expect([catalogue.length, catalogue[0], catalogue[99], drawable]).toEqual([100, 'file-1', 'file-100', catalogue]);
-    expect(rest).toMatchObject({
-      superpeers: 4,
-      balancer: 4,
-      leastLoaded: false,
-      redundancy: 1,
-      peers: 24,
-      numFiles: 5,
-      shape: 'mesh',
-      degree: 4,
-      ttl: 1,
-      uploadsOwnOnly: false,
-      parallel: false,
-      pingEveryUs: SECOND,
-      pingTimeoutUs: SECOND,
-      keepAliveEveryUs: 2 * SECOND,
-      peerPingEveryUs: 2 * SECOND,
-      strikes: 2,
-      searchTimeoutUs: SECOND,
-      searchDeadlineUs: 2 * SECOND,
-      requestTimeoutUs: SECOND,
-      retryEveryUs: 500 * MILLISECOND,
-      transferTimeUs: 200 * MILLISECOND,
-      transferTimeoutUs: 10 * SECOND,
-      fileBytes: 1_000_000,
-    });
-  });
-
   test('peers draw only from the catalogue, but clients search for all names', () => {
     const scenario =
       'duration: 1s, config: { catalogue: [a, b, a], wanted: [d, b] }, participants: { ana: { files: [c, a] } }';
@@ -172,39 +140,6 @@ describe('topologies', () => {
   });
 });
 
-describe('refused settings', () => {
-  test.each<[Parts, RegExp]>([
-    [
-      { settings: { superpeers: 3, redundancy: 2 } },
-      /redundancy: 2 does not divide the number of superpeers, which is 3/,
-    ],
-    [{ settings: { catalogue: 3, numFiles: 4 } }, /more than the catalogue has/],
-    [{ settings: { pingTimeout: '2s' } }, /pingTimeout must be less/],
-    [{ settings: { superpeers: 4, topology: [[1, 9]] } }, /no link between superpeers 1 and 9/],
-    [{ settings: { topology: [[2, 2]] } }, /no link between superpeers 2 and 2/],
-    [{ traits: { rehome: true } }, /no trait "rehome"/],
-  ])('%j', (parts, message) => {
-    expect(() => planOf(superpeer, parts)).toThrow(SetupError);
-    expect(() => planOf(superpeer, parts)).toThrow(message);
-  });
-
-  test.each([{ redundancy: 3 }, { forward: 'both' }, { ttl: 0 }, { topology: 'tree' }, { keepalive: '2s' }])(
-    '%j by the schema',
-    (settings) => {
-      expect(superpeer.settings.safeParse(settings).success).toBe(false);
-    },
-  );
-});
-
-test('every setting has a description, every metric a definition', () => {
-  const { shape } = superpeer.settings as unknown as { shape: Record<string, { readonly description?: string }> };
-  for (const [key, schema] of Object.entries(shape)) expect([key, schema.description ?? '']).not.toEqual([key, '']);
-  const result = run({ durationUs: SECOND });
-  const { world } = result.simulation;
-  const names = [...Object.keys(result.summary), ...Object.keys(superpeer.gauges?.(world, result.judged) ?? {})];
-  for (const name of names) expect(Object.keys(superpeer.metrics)).toContain(name);
-});
-
 describe('groups', () => {
   test('of one are the superpeers themselves', () => {
     const config = configOf('described', { superpeers: 3 });
@@ -219,31 +154,8 @@ describe('groups', () => {
   });
 });
 
-describe('time-outs', () => {
-  test('add up if superpeers are asked one after the other', () => {
-    const described = configOf('described', { superpeers: 4, searchTimeout: '1s' });
-    expect(lookupTimeoutUs(described, 1)).toBe(SECOND);
-    expect(lookupTimeoutUs(described, 2)).toBe(SECOND + 3 * SECOND);
-    expect(searchAnswerTimeoutUs(described)).toBe(3 * SECOND + SECOND);
-    const parallel = configOf('described', { superpeers: 4, searchTimeout: '1s', forward: 'parallel' });
-    expect(lookupTimeoutUs(parallel, 3)).toBe(3 * SECOND);
-    expect(lookupTimeoutUs(configOf('described', { superpeers: 50, ttl: 60 }), 60)).toBe(10 * MINUTE);
-  });
-
-  test('each hop has a shorter deadline', () => {
-    const config = configOf('hardened', { ttl: 4, searchDeadline: '2s' });
-    expect([4, 3, 2, 1].map((ttl) => deadlineUs(config, ttl))).toEqual([2_000_000, 1_500_000, 1_000_000, 500_000]);
-    expect(lookupTimeoutUs(config, 2)).toBe(SECOND);
-    expect(searchAnswerTimeoutUs(config)).toBe(3 * SECOND);
-  });
-
-  test('limits: how long an old registration may last, and how long a peer may be without one', () => {
-    const config = configOf('hardened', { strikes: 2, peerPingEvery: '2s', pingTimeout: '1s', requestTimeout: '1s' });
-    expect(evictionBoundUs(config)).toBe(6 * SECOND);
-    // Notice 5 s, wait 6 s out for each of three groups that may be dead, the balancer's 2 s, six tries of 1.5 s.
-    expect(rehomingBoundUs(config)).toBe(34 * SECOND);
-    expect(rehomingBoundUs(configOf('described', { requestTimeout: '1s' }))).toBe(16 * SECOND);
-  });
+test.each([{ redundancy: 3 }, { ttl: 0 }, { topology: 'tree' }])('the schema refuses %j', (settings) => {
+  expect(superpeer.settings.safeParse(settings).success).toBe(false);
 });
 
 // What superpeer says about settings that it cannot take, next to those that it just takes. `-u` writes the new text.

@@ -1,6 +1,6 @@
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
 import type { Random } from '../../../../sim/index.ts';
-import { momentOf } from '../../../support/protocols/random-runs.ts';
+import { momentOf } from '../../../support/protocols/scenarios.ts';
 
 /** Draws the first of numbers and the last of a list, and shuffles nothing. */
 export const PLAIN = {

@@ -3,7 +3,7 @@ import { superpeer } from '../../../../protocols/superpeer/index.ts';
 import type { PeerBoot } from '../../../../protocols/superpeer/types.ts';
 import { type Action, MINUTE, SECOND } from '../../../../sim/index.ts';
 import { at, operation, type Parts } from '../../../support/protocols/runs.ts';
-import { run } from '../../../support/protocols/superpeer/harness.ts';
+import { run } from '../runs.ts';
 import { PLAIN, worldOf } from './fixture.ts';
 
 test('peers begin their lists with the groups in turn, unless they are told one', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
 import { describe as texts } from '../../../../protocols/superpeer/show/describe.ts';
-import { momentOf } from '../../../support/protocols/random-runs.ts';
-import { configOf } from '../../../support/protocols/superpeer/harness.ts';
+import { momentOf } from '../../../support/protocols/scenarios.ts';
+import { configOf } from '../runs.ts';
 import { PLAIN } from './fixture.ts';
 
 describe('questions', () => {

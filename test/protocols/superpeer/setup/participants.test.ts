@@ -228,15 +228,3 @@ describe('refused, with its place', () => {
     expect(text).toContain(message);
   });
 });
-
-test.each([
-  ['topology: ring', 'role: superpeer', 'a superpeer can join only in a mesh, where each knows all others'],
-  ['redundancy: 2', 'role: superpeer', 'a superpeer cannot join without its partner (redundancy: 2)'],
-  ['superpeers: 4', 'role: superpeer, files: 2', 'a superpeer has no files and no via'],
-  ['superpeers: 4', 'name: leo, via: nort', 'there is no "nort"; expected one of: superpeer-1, superpeer-2'],
-])('config: { %s }: a newcomer with %s is refused before the run', (config, newcomer, message) => {
-  const loaded = load(`config: { ${config} }\nscript: { at: 5s, join: { ${newcomer} } }\n`);
-  const text = loaded.ok ? '' : formatProblems(loaded.problems, '');
-  expect(text).toMatch(/^friends.yaml:4:\d+: script.join/);
-  expect(text).toContain(message);
-});

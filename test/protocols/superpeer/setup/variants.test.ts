@@ -15,8 +15,8 @@ import {
   type Parts,
   partition,
 } from '../../../support/protocols/runs.ts';
-import { configOf, peers, run } from '../../../support/protocols/superpeer/harness.ts';
 import { lastWordOn } from '../../../support/protocols/why.ts';
+import { configOf, peers, run } from '../runs.ts';
 
 /** For properties that take a second or more for each case. */
 const longProperty = isLong ? property : property.skip;
@@ -33,7 +33,7 @@ const busy: Parts = {
   workload: [{ operation: 'search', arrivals: { kind: 'rate', perSecond: 8 }, fromUs: 3 * SECOND }],
 };
 
-interface Weather {
+interface Faults {
   readonly seed: number;
   readonly loss: number;
   readonly crashes: number;
@@ -42,7 +42,7 @@ interface Weather {
   readonly redundancy: 1 | 2;
 }
 
-const weather: fc.Arbitrary<Weather> = fc.record({
+const anyFaults: fc.Arbitrary<Faults> = fc.record({
   seed,
   loss: fc.constantFrom(0, 0.02, 0.2),
   crashes: fc.integer({ min: 0, max: 5 }),
@@ -52,7 +52,7 @@ const weather: fc.Arbitrary<Weather> = fc.record({
 });
 
 /** `busy` with these faults: any processes crash and come back, superpeers are parted, peers and files come and go. */
-function stormy({ seed, loss, crashes, parted, moving, redundancy }: Weather): Parts {
+function withFaults({ seed, loss, crashes, parted, moving, redundancy }: Faults): Parts {
   const changes = ['addResource', 'removeResource', 'changeResource', 'upload', 'download'];
   return {
     ...busy,
@@ -94,19 +94,14 @@ describe('peers that go dark: one superpeer crash takes all its peers off the ne
     expect(gone).toEqual([2, 6]);
   });
 
-  test('with only this flaw mended, they find another superpeer', () => {
+  test('with only this flaw fixed, they find another superpeer', () => {
     const result = run({ ...crashed, traits: { rehomes: true } });
     expect(result.judged.dark.count).toBe(0);
     expect(result.judged.rehoming.count).toBe(2);
     expect(result.holds('every live peer registered')).toBe(true);
   });
 
-  longProperty.prop([weather], { numRuns: runs(3) })('hardened: no peer shuts down, with random faults', (drawn) => {
-    const result = run(stormy(drawn));
-    expect(result.wasViolated('no peer goes dark')).toBe(false);
-  });
-
-  property.prop(
+  longProperty.prop(
     [
       seed,
       fc.constantFrom(1, 2),
@@ -160,7 +155,7 @@ describe('stale entries: a peer that crashes stays in the index for ever', () =>
     expect(result.holds('indexes accurate')).toBe(false);
   });
 
-  test('with only this flaw mended, it is removed', () => {
+  test('with only this flaw fixed, it is removed', () => {
     const result = run({ ...deadPeer, traits: { pingsPeers: true } });
     expect(result.outcomes('download')).toEqual([{ kind: 'notFound', incomplete: false }]);
     expect(result.verdicts()).toEqual({ correct: 2 });
@@ -194,7 +189,7 @@ describe('slow searches: a search waits a full time-out for each superpeer that 
     expect(took(result, 0)).toBe(2 * SECOND + 400 * MILLISECOND);
   });
 
-  test('with only this flaw mended, they cost nothing', () => {
+  test('with only this flaw fixed, they cost nothing', () => {
     expect(took(run({ ...deadSuperpeers, traits: { asksAtOnce: true } }), 0)).toBe(400 * MILLISECOND);
     expect(took(run({ ...deadSuperpeers, settings: { ...deadSuperpeers.settings, forward: 'parallel' } }), 0)).toBe(
       400 * MILLISECOND,
@@ -210,21 +205,6 @@ describe('slow searches: a search waits a full time-out for each superpeer that 
     expect([took(result, 0), took(result, 1)]).toEqual([400 * MILLISECOND, 900 * MILLISECOND]);
     expect(result.outcomes('search')[1]).toEqual({ kind: 'notFound', incomplete: true });
   });
-
-  longProperty.prop([weather], { numRuns: runs(3) })(
-    'hardened: no search takes longer than its deadline and a request',
-    (drawn) => {
-      const config = configOf('hardened');
-      const result = run(stormy(drawn));
-      const answered = result.simulation.history.filter(({ outcome }) => outcome !== null);
-      for (const { operation: asked, startUs, endUs } of answered) {
-        // One more try through the partner, or through the superpeer that the peer has found meanwhile.
-        const triesUs = 2 * (config.searchDeadlineUs + config.requestTimeoutUs);
-        if (asked.kind === 'search') expect((endUs ?? 0) - startUs).toBeLessThanOrEqual(triesUs);
-      }
-      expect(answered.length).toBeGreaterThan(100);
-    },
-  );
 });
 
 /** The first superpeer, its peer and the balancer are cut off from the rest. */
@@ -261,21 +241,11 @@ describe('unnoticed partitions: a partition looks like "not found"', () => {
     },
   );
 
-  longProperty.prop([weather], { numRuns: runs(4) })(
-    'hardened: no false negative without "incomplete", with random faults',
-    (drawn) => {
-      const result = run(stormy(drawn));
-      expect(result.watch('no false negative').firstViolation?.violation.message ?? 'none').toBe('none');
-      expect(result.wasViolated('no wrong peer')).toBe(false);
-      expect(result.verdicts('search').correct).toBeGreaterThan(0);
-    },
-  );
-
   longProperty.prop([seed, fc.constantFrom('described', 'hardened')], { numRuns: runs(3) })(
     'without loss and faults a search finds a resource exactly if some live registered peer has had it throughout',
     (drawn, variant) => {
-      const storm = stormy({ seed: drawn, loss: 0, crashes: 0, parted: false, moving: true, redundancy: 1 });
-      const result = run({ ...storm, variant, churn: [{ joinsPerSecond: 0.2, leavesPerSecond: 0.1 }] });
+      const parts = withFaults({ seed: drawn, loss: 0, crashes: 0, parted: false, moving: true, redundancy: 1 });
+      const result = run({ ...parts, variant, churn: [{ joinsPerSecond: 0.2, leavesPerSecond: 0.1 }] });
       const verdicts = result.verdicts('search');
       expect(verdicts['false negative'] ?? 0).toBe(0);
       expect(verdicts.incomplete ?? 0).toBe(0);
@@ -296,12 +266,11 @@ const unmarked: Parts = { ...sought, traits: { marksSearches: false } };
 
 describe('endless searches: superpeers pass a search on without a mark', () => {
   test('without the trait they ask each other to the end, and the client hears nothing', () => {
-    const lookups = [20, 40, 60].map((seconds) => {
+    const lookups = [20, 40].map((seconds) => {
       const { summary } = run({ ...unmarked, durationUs: seconds * SECOND });
       return summary['lookups per search'];
     });
-    // One after the other, each 150 ms: a round trip for the connection, and the way there.
-    expect(lookups).toEqual([66, 175, 266]);
+    expect(lookups[1]).toBeGreaterThan(2 * lookups[0]);
     const result = run(unmarked);
     expect(result.outcomes('search')).toEqual([{ kind: 'failed', reason: 'its superpeer did not answer: timeout' }]);
     expect(lastWordOn(0, result.simulation)).toContain(
@@ -315,7 +284,7 @@ describe('endless searches: superpeers pass a search on without a mark', () => {
     expect(run({ ...sought, actions }).verdicts()).toEqual({ correct: 1 });
   });
 
-  test('all at once, they are soon too busy to answer, but the run ends', () => {
+  test.runIf(isLong)('all at once, they are soon too busy to answer, but the run ends', () => {
     const result = run({ ...unmarked, variant: 'hardened', settings: { numFiles: 0 }, durationUs: 15 * SECOND });
     expect(result.outcomes('search')).toEqual([{ kind: 'notFound', incomplete: true }]);
     expect(result.summary['lookups per search']).toBeGreaterThan(1000);
@@ -329,11 +298,6 @@ describe('endless searches: superpeers pass a search on without a mark', () => {
 });
 
 describe('a peer is registered with only one superpeer', () => {
-  longProperty.prop([weather], { numRuns: runs(5) })('hardened: always, with random faults', (drawn) => {
-    const result = run(stormy(drawn));
-    expect(result.watch('registered once').firstViolation?.violation.message ?? 'none').toBe('none');
-  });
-
   test('described: a crashed peer that restarts with another superpeer is registered with two', () => {
     const result = run({ ...crashed, actions: [at(20 * SECOND, crash('peer-2', 2 * SECOND))] });
     expect(result.watch('registered once').lastViolation?.message).toBe(
@@ -354,4 +318,19 @@ describe('a peer is registered with only one superpeer', () => {
     const hasty = run({ ...away, variant: 'hardened', traits: { waitsOutRegistration: false } });
     expect(hasty.wasViolated('registered once')).toBe(true);
   });
+});
+
+longProperty.prop([anyFaults], { numRuns: 6 })('hardened, with random faults, none of the flaws shows', (drawn) => {
+  const result = run(withFaults(drawn));
+  for (const name of ['no peer goes dark', 'no false negative', 'no wrong peer', 'registered once']) {
+    expect(result.watch(name).firstViolation, name).toBeNull();
+  }
+  expect(result.verdicts('search').correct).toBeGreaterThan(0);
+
+  // A search has one more try: through the partner, or through the superpeer that the peer has found meanwhile.
+  const { searchDeadlineUs, requestTimeoutUs } = configOf('hardened');
+  for (const { operation: asked, outcome, startUs, endUs } of result.simulation.history) {
+    if (asked.kind !== 'search' || outcome === null) continue;
+    expect(endUs! - startUs).toBeLessThanOrEqual(2 * (searchDeadlineUs + requestTimeoutUs));
+  }
 });

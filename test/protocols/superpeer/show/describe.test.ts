@@ -9,9 +9,9 @@ import type {
   SuperpeerOutcome,
   SuperpeerTypes,
 } from '../../../../protocols/superpeer/types.ts';
-import { configOf } from '../../../support/protocols/superpeer/harness.ts';
 import { letterOf, messageLines, type Samples, sections, textLines } from '../../../support/protocols/words.ts';
 import { stateAfter } from '../machines.ts';
+import { configOf } from '../runs.ts';
 
 const query = { origin: 0, startedAtUs: 0, number: 1 };
 const entries = [

@@ -5,7 +5,7 @@ import { superpeer } from '../../../../protocols/superpeer/index.ts';
 import { scene } from '../../../../protocols/superpeer/show/scene.ts';
 import type { SuperpeerTypes } from '../../../../protocols/superpeer/types.ts';
 import { type SceneFocus, SECOND } from '../../../../sim/index.ts';
-import { arrowOf, focusOn, momentOf, recordOf } from '../../../support/protocols/random-runs.ts';
+import { arrowOf, focusOn, momentOf, recordOf } from '../../../support/protocols/scenarios.ts';
 
 type Focus = Partial<SceneFocus<SuperpeerTypes>>;
 

@@ -1,11 +1,10 @@
-// The picture as plain data, and the texts of the log.
+// The picture as plain data.
 
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
-import { MESSAGES } from '../../../../protocols/superpeer/messages.ts';
-import { byAddress, messageText, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
+import { planOf, SECOND, Simulation } from '../../../../sim/index.ts';
 import { at, crash, operation } from '../../../support/protocols/runs.ts';
-import { peers } from '../../../support/protocols/superpeer/harness.ts';
+import { peers } from '../runs.ts';
 
 function pictureAt(us: number, selected: number | null = null) {
   const simulation = new Simulation(
@@ -57,26 +56,4 @@ describe('the picture', () => {
     expect(peers.map((one) => one.orphaned)).toEqual([false, true, false, false]);
     expect(superpeers[1].status).toBe('down');
   });
-});
-
-test('the log shows texts, not JSON', () => {
-  const { describe: texts } = superpeer;
-  const query = { origin: 0, startedAtUs: 0, number: 1 };
-  expect([
-    messageText(MESSAGES, { kind: 'lookup', name: 'film', ttl: 2, query }, byAddress),
-    messageText(MESSAGES, { kind: 'miss', incomplete: true }, byAddress),
-    messageText(MESSAGES, { kind: 'notYours' }, byAddress),
-    texts?.operation?.({ kind: 'changeResource', from: 'a', to: 'b' }),
-    texts?.outcome?.({ kind: 'notFound', incomplete: true }),
-    texts?.timer?.({ kind: 'transferred', request: 1, name: 'film' }),
-    texts?.note?.({ kind: 'orphaned', superpeers: [1, 2] }, (address) => `superpeer-${address + 1}`),
-  ]).toEqual([
-    'lookup film, ttl 2',
-    'not found, but not all superpeers have answered',
-    'not your peer',
-    'change a to b',
-    'not found, but not all superpeers have answered',
-    'film has been sent',
-    'has lost superpeer-2, superpeer-3',
-  ]);
 });

@@ -1,4 +1,0 @@
-import { supernodeJudges } from './supernode.ts';
-import { testJudges } from './test-judges.ts';
-
-testJudges(supernodeJudges);

@@ -1,0 +1,31 @@
+// A small run as a text: its operations with their results and verdicts, the violated properties, and the metrics.
+
+import { Texts } from '../../../session/view/texts.ts';
+import { formatNumber, type ProtocolTypes } from '../../../sim/index.ts';
+import { type AnySystem, runPlan } from './runs.ts';
+import { allOperations, planFrom } from './scenarios.ts';
+import { sections } from './words.ts';
+
+/** Runs a scenario in short YAML for 12 seconds, with all operations. */
+export function formatExampleRun<P extends ProtocolTypes, J>(system: AnySystem<P, J>, scenario: string): string {
+  const common = `duration: 12s, network: { latency: { uniform: [10ms, 90ms] } }, ${allOperations(system, '0.3/s')}`;
+  const plan = planFrom(system, `${common}, ${scenario}`);
+  const { simulation, judged, summary } = runPlan(system, { ...plan, check: 'event' });
+  const texts = new Texts(system as never, simulation.world as never);
+  const operations = simulation.history.map(({ issuer, operation, outcome, judgement }) => {
+    const { verdict, why, measures = {} } = judgement ?? { verdict: 'no answer' };
+    const result = outcome === null ? 'nothing' : texts.outcome(outcome as never);
+    const numbers = formatMetrics(measures).map((text) => ` (${text})`);
+    const rating = [verdict, why].filter(Boolean).join(': ') + numbers.join('');
+    return `${texts.name(issuer)}: ${texts.operation(operation as never)} → ${result}: ${rating}`;
+  });
+  const violations = simulation.watches.flatMap(({ name, lastViolation }) =>
+    lastViolation === null ? [] : `${name}: ${lastViolation.message}`,
+  );
+  const gauges = formatMetrics(system.gauges?.(simulation.world, judged) ?? {});
+  return sections({ operations, violations, gauges, summary: formatMetrics(summary) });
+}
+
+function formatMetrics(metrics: Readonly<Record<string, number>>): string[] {
+  return Object.entries(metrics).map(([name, value]) => `${name} ${formatNumber(value, 3)}`);
+}
