@@ -11,7 +11,7 @@ import { parseClock } from './format.ts';
 import { site, version } from './hosting.ts';
 import { drawInLanguage } from './language/choice.ts';
 import { t } from './language/t.ts';
-import { decodeRun } from './link.ts';
+import { decodeRun, LinkTooLargeError } from './link.ts';
 import { applyUrlOverrides } from './play/url.ts';
 import { RemoteSession } from './remote.ts';
 import type { RunData } from './run-data.ts';
@@ -62,8 +62,11 @@ async function start(): Promise<void> {
     draw(() => <OpenFilePage engine={version ?? ''} onOpen={show} />);
     return;
   }
-  const run = await decodeRun(location.hash.slice(1)).catch(() => null);
-  if (run !== null) show(applyUrlOverrides(run));
+  const run = await decodeRun(location.hash.slice(1)).catch((error) =>
+    error instanceof LinkTooLargeError ? 'too large' : null,
+  );
+  if (run === 'too large') draw(() => <p className="waiting">{t('This URL has a run that is too large to open.')}</p>);
+  else if (run !== null) show(applyUrlOverrides(run));
   else
     draw(() => (
       <p className="waiting">{t('This address is not complete. Copy it again, from its start to its end.')}</p>

@@ -1,11 +1,12 @@
-import { dirname, resolve } from 'node:path';
+import { realpathSync } from 'node:fs';
+import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { decodeText } from '../../sim/files/text.ts';
 import { MAX_DATA_LENGTH } from '../../sim/scenario/bounds.ts';
-import { withData } from '../../sim/scenario/data.ts';
+import { outsideKey, withData } from '../../sim/scenario/data.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
 import { isRawMap } from '../../sim/scenario/raw.ts';
 import { readBytes } from '../files/read.ts';
-import { describeError, InputError } from '../shell/errors.ts';
+import { describeError, InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
 
@@ -20,12 +21,25 @@ export function withDataFiles(text: string, file: string, overrides: readonly st
   for (const name of listDataFiles(text, file, overrides)) {
     try {
       contents[name] = decodeText(readBytes(resolve(folder, name), MAX_DATA_LENGTH));
+      const outside = findPathOutside(folder, name);
+      if (outside !== null) contents[outsideKey(name)] = outside;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') continue;
       throw new InputError(`${file}: ${name} cannot be read: ${describeError(error)}`);
     }
   }
   return withData(text, contents);
+}
+
+/**
+ * A stranger's scenario could embed any of the user's files in a recording, also through a symbolic
+ * link, so the report names such a file. @returns its path from the folder; null if it is inside.
+ */
+function findPathOutside(folder: string, name: string): string | null {
+  const path = resolve(folder, name);
+  // A pipe has no real path.
+  const fromFolder = orNull(() => relative(realpathSync(folder), realpathSync(path))) ?? relative(folder, path);
+  return isAbsolute(fromFolder) || fromFolder.split(sep)[0] === '..' ? fromFolder.replaceAll(sep, '/') : null;
 }
 
 /** The names of a matrix, a graph and of traces; none if the text has data already. */

@@ -1,6 +1,7 @@
 /** The translation files of the web UI. Each JSON file in `web/language/` is a language. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { decodeText } from '../../sim/files/text.ts';
 import type { TranslationFile } from '../../web/language/translation-file.ts';
 import { describeError, InputError } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
@@ -22,7 +23,7 @@ function listLanguages(folder: string): readonly string[] {
 
 function readTranslationFile(file: string): TranslationFile {
   try {
-    return { ...EMPTY_TRANSLATIONS, ...JSON.parse(readFileSync(file, 'utf8')) };
+    return { ...EMPTY_TRANSLATIONS, ...JSON.parse(decodeText(readFileSync(file))) };
   } catch (error) {
     throw new InputError(`${file}: ${describeError(error)}`);
   }

@@ -1,23 +1,58 @@
 /** Dates and UNIX times in tables, as microseconds since 1970 (UTC). */
+import type { SessionOptions } from './options.ts';
 
-const ISO = /^(\d{4})[-/](\d\d?)[-/](\d\d?)/;
-/** As German and many other spreadsheets write it. */
-const DAY_FIRST = /^(\d\d?)\.(\d\d?)\.(\d{4})/;
-const TIME = /^(?:[T ]+(\d\d?):(\d\d)(?::(\d\d(?:[.,]\d+)?))?)?\s*(?:Z|UTC|GMT|([+-])(\d\d):?(\d\d))?$/;
+export type DateOrder = NonNullable<SessionOptions['dates']>;
+
+const ISO = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)(?!\d)/;
+/** As German and many other spreadsheets write it: always with the day first. */
+const WITH_POINTS = /^(\d\d?)\.(\d\d?)\.(\d{4}|\d\d)(?!\d)/;
+/** `01/02/2026` is in January in the United States, and in February in most other countries. */
+const LOCAL = /^(\d\d?)[-/](\d\d?)[-/](\d{4}|\d\d)(?!\d)/;
+const CLOCK = '(?:,?[T\\s]+(\\d\\d?):(\\d\\d)(?::(\\d\\d(?:[.,]\\d+)?))?\\s*([AP]M)?)?';
+/** PostgreSQL writes `+00`, and Go `+0100 CET`. */
+const ZONE = '(?:Z|UTC|GMT|(?:UTC|GMT)?([+-])(\\d\\d)(?::?(\\d\\d))?(?: [A-Z]{3,4})?)?';
+const TIME = new RegExp(`^${CLOCK}\\s*${ZONE}$`, 'i');
+
+/** Whether the text begins with a date whose meaning depends on the country. */
+export function isLocalDate(text: string): boolean {
+  return LOCAL.test(text);
+}
+
+/** The order that these dates show, such as `24/12/2026`; null if they leave it open. */
+export function findDateOrder(texts: readonly string[]): DateOrder | null {
+  const dates = texts.map((text) => LOCAL.exec(text)).filter((date) => date !== null);
+  // With two digits, the year could be first too.
+  if (dates.some((date) => date[3].length < 4)) return null;
+  if (dates.some((date) => Number(date[1]) > 12)) return 'day-first';
+  if (dates.some((date) => Number(date[2]) > 12)) return 'month-first';
+  return dates.every((date) => Number(date[1]) === Number(date[2])) ? 'day-first' : null;
+}
 
 /** `2026-12-24 10:00:00`, `2026-12-24T10:00+01:00`, `24.12.2026 10:00`; null for anything else. */
-export function parseDate(text: string): number | null {
-  const isDayFirst = DAY_FIRST.test(text);
-  const [date, ...parts] = (isDayFirst ? DAY_FIRST : ISO).exec(text) ?? [];
-  const time = date === undefined ? null : TIME.exec(text.slice(date.length));
+export function parseDate(text: string, order: DateOrder = 'day-first'): number | null {
+  const [date, ...parts] = ISO.exec(text) ?? WITH_POINTS.exec(text) ?? LOCAL.exec(text) ?? [];
+  const timeUs = date === undefined ? null : parseTimeOfDay(text.slice(date.length));
+  if (timeUs === null) return null;
+  const [first, second, third] = parts.map(Number);
+  const fullYear = third >= 100 ? third : third + (third < 70 ? 2000 : 1900);
+  const [year, month, day] = ISO.test(text)
+    ? [first, second, third]
+    : LOCAL.test(text) && order === 'month-first'
+      ? [fullYear, first, second]
+      : [fullYear, second, first];
+  const days = daysSinceEpoch(year, month, day);
+  if (month < 1 || month > 12 || day < 1 || days >= daysSinceEpoch(year, month + 1, 1)) return null;
+  return days * DAY_US + timeUs;
+}
+
+function parseTimeOfDay(text: string): number | null {
+  const time = TIME.exec(text);
   if (time === null) return null;
-  const [year, month, day] = (isDayFirst ? parts.reverse() : parts).map(Number);
-  if (month < 1 || month > 12 || day < 1 || daysSinceEpoch(year, month, day) >= daysSinceEpoch(year, month + 1, 1))
-    return null;
-  const [, hour = 0, minute = 0, second = '0', sign, zoneHours = 0, zoneMinutes = 0] = time;
+  const [, hours = 0, minutes = 0, seconds = '0', half, sign, zoneHours = 0, zoneMinutes = 0] = time;
+  if (Number(hours) > (half === undefined ? 24 : 12) || Number(minutes) > 59) return null;
+  const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (/p/i.test(half) ? 12 : 0);
   const zone = (sign === '-' ? -60 : 60) * (Number(zoneHours) * 60 + Number(zoneMinutes));
-  const seconds = Number(hour) * 3_600 + Number(minute) * 60 + Number(second.replace(',', '.')) - zone;
-  return daysSinceEpoch(year, month, day) * DAY_US + Math.round(seconds * 1_000_000);
+  return Math.round((hour * 3_600 + Number(minutes) * 60 + Number(seconds.replace(',', '.')) - zone) * 1_000_000);
 }
 
 const DAY_US = 86_400_000_000;
@@ -33,14 +68,18 @@ function daysSinceEpoch(year: number, month: number, day: number): number {
 /** No run lasts this many seconds, so larger numbers are UNIX times (after 1973). */
 const UNIX_SECONDS = 100_000_000;
 
-/** A number of seconds, or of milliseconds, since 1970; null for a smaller number. */
-export function parseUnixTime(number: number): number | null {
+export function isUnixTime(us: number): boolean {
+  return us >= UNIX_SECONDS * 1_000_000;
+}
+
+/** The only unit in which this number is a UNIX time from 1973 to 5138; null if it is too small. */
+export function unitOfUnixTime(number: number): 's' | 'ms' | 'us' | 'ns' | null {
   if (!(number >= UNIX_SECONDS)) return null;
-  return Math.round(number * (number >= 1_000 * UNIX_SECONDS ? 1_000 : 1_000_000));
+  return number < 1e11 ? 's' : number < 1e14 ? 'ms' : number < 1e17 ? 'us' : 'ns';
 }
 
 /** `2003-01-01 00:00`, for messages. */
-export function dateText(us: number): string {
+export function formatDate(us: number): string {
   const days = Math.floor(us / DAY_US);
   let year = 1970 + Math.floor(days / 366);
   while (daysSinceEpoch(year + 1, 1, 1) <= days) year++;

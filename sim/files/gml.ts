@@ -1,45 +1,82 @@
 /** GML: keys with values, and lists of them in brackets (Himsolt, 1997). */
-import type { Edges } from './edges.ts';
-import { parseNumberOrNull } from './table.ts';
+import { Attributes, createLocator, type Edges, MAX_NESTING } from './edges.ts';
+import { type Row, refuse } from './reading.ts';
 
-type Value = string | List;
-type List = readonly (readonly [key: string, value: Value])[];
+interface List {
+  readonly key: string;
+  readonly offset: number;
+  readonly values: [key: string, value: string][];
+  readonly lists: List[];
+}
 
+/** In quotes, the colour "#FF0000" is no comment, and "[" is no bracket. */
 const TOKEN = /#.*|"[^"]*"|[[\]]|[^\s[\]"]+/g;
 
 export function parseGml(text: string): Edges {
-  // Texts keep their quotes here: the colour "#FF0000" is no comment, and "[" is no bracket.
-  const tokens = Array.from(text.matchAll(TOKEN), ([token]) => token).filter((token) => token[0] !== '#');
-  const graph = parseList(tokens.values()).find(([key, value]) => key === 'graph' && typeof value !== 'string')?.[1];
-  const all = (wanted: string) =>
-    ((graph ?? []) as List).flatMap(([key, value]) => (key === wanted && typeof value !== 'string' ? [value] : []));
+  const locate = createLocator(text);
+  const graph =
+    parseLists(text, locate).find(({ key }) => key === 'graph') ??
+    refuse({ found: 'no graph', expected: '`graph [` outside all other brackets' });
+  const required = (list: List, key: string) =>
+    findValue(list, key) ??
+    refuse({ row: locate(list.offset), found: `no ${key} in this ${list.key}`, expected: 'one' });
+  const nodes = graph.lists.filter(({ key }) => key === 'node');
+  const attributes = new Attributes();
+  const isDirected = findValue(graph, 'directed') === '1';
+  const edges = graph.lists
+    .filter(({ key }) => key === 'edge')
+    .map((edge) => {
+      const cells = attributes.toCells(edge.values.filter(([key]) => key !== 'source' && key !== 'target'));
+      return {
+        from: required(edge, 'source'),
+        to: required(edge, 'target'),
+        isDirected,
+        row: locate(edge.offset, cells),
+      };
+    });
   return {
-    nodes: all('node').map((node) => firstText(node, 'id')),
-    edges: all('edge').map((edge) => {
-      const delay = parseNumberOrNull(
-        firstText(edge, 'delay', 'latency', 'weight', 'value', 'length', 'distance', 'dist'),
-      );
-      return { from: firstText(edge, 'source'), to: firstText(edge, 'target'), delay };
-    }),
+    format: 'GML',
+    nodes: nodes.map((node) => required(node, 'id')),
+    labels: nodes.map((node) => findValue(node, 'name') ?? findValue(node, 'label') ?? ''),
+    edges,
+    attributes: attributes.names,
+    facts: new Map(graph.values),
   };
 }
 
-function parseList(tokens: Iterator<string>): List {
-  const list: [string, Value][] = [];
-  for (;;) {
-    const key = tokens.next();
-    if (key.done === true || key.value === ']') return list;
-    const value = tokens.next();
-    if (value.done === true) return list;
-    list.push([key.value, value.value === '[' ? parseList(tokens) : value.value.replaceAll('"', '')]);
+function parseLists(text: string, locate: (offset: number) => Row): readonly List[] {
+  const open: List[] = [{ key: '', offset: 0, values: [], lists: [] }];
+  let key: string | null = null;
+  for (const { 0: token, index: offset } of text.matchAll(TOKEN)) {
+    if (token[0] === '#') continue;
+    const list = open[open.length - 1];
+    if (token === '[') {
+      if (open.length > MAX_NESTING)
+        refuse({ row: locate(offset), found: 'deeply nested lists', expected: `at most ${MAX_NESTING} levels` });
+      open.push({ key: key ?? '', offset, values: [], lists: [] });
+      list.lists.push(open[open.length - 1]);
+    } else if (token === ']') {
+      if (open.length > 1) open.pop();
+    } else if (key !== null) list.values.push([key, unquote(token)]);
+    key = key === null && token !== '[' && token !== ']' ? token.toLowerCase() : null;
   }
+  if (open.length > 1)
+    refuse({
+      row: locate(open[open.length - 1].offset),
+      found: 'a "[" that is not closed',
+      expected: 'a complete file',
+    });
+  return open[0].lists;
 }
 
-/** The first of these keys that the list has; '' if it has none. */
-function firstText(list: List, ...keys: readonly string[]): string {
-  for (const key of keys) {
-    const found = list.find(([name]) => name.toLowerCase() === key)?.[1];
-    if (typeof found === 'string') return found;
-  }
-  return '';
+/** NetworkX writes `é` as `&#233;`. */
+function unquote(token: string): string {
+  return token
+    .replaceAll('"', '')
+    .replace(/&#(\d{1,6});/g, (_, code) => String.fromCodePoint(Number(code)))
+    .normalize('NFC');
+}
+
+function findValue({ values }: List, wanted: string): string | undefined {
+  return values.find(([key]) => key === wanted)?.[1];
 }

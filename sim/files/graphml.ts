@@ -1,42 +1,81 @@
 /** GraphML: `<key>` names the attributes of nodes and edges, and `<data>` has their values. */
-import { parseXml, type XmlElement } from '@rgrove/parse-xml';
-import type { Edges } from './edges.ts';
-import { parseNumberOrNull } from './table.ts';
+import { parseXml, type XmlElement, XmlError } from '@rgrove/parse-xml';
+import { Attributes, createLocator, type Edges, MAX_NESTING } from './edges.ts';
+import { type Row, refuse } from './reading.ts';
 
-/** @returns null if the text is not XML. */
-export function parseGraphml(text: string): Edges | null {
-  const root = parseRoot(text);
-  if (root === null) return null;
-  const all = (wanted: string) => findElements(root, wanted);
-  const delays = all('key')
-    .filter(({ attributes }) => DELAY.test(attributes['attr.name'] ?? ''))
-    .map(({ attributes }) => attributes.id);
+export function parseGraphml(text: string): Edges {
+  const locate = createLocator(text);
+  const elements = listElements(parseRoot(text, locate), 1);
+  const all = (wanted: string) => elements.filter(({ name }) => name === wanted);
+  const keys = all('key');
+  const required = ({ name, attributes, start }: XmlElement, key: string) =>
+    attributes[key]?.normalize('NFC') ??
+    refuse({ row: locate(start), found: `no ${key} in this ${name}`, expected: 'one' });
+  const attributes = new Attributes();
+  const edges = all('edge').map((edge) => {
+    const { directed } = edge.attributes;
+    const byDefault = (edge.parent as XmlElement).attributes.edgedefault;
+    return {
+      from: required(edge, 'source'),
+      to: required(edge, 'target'),
+      isDirected: directed === undefined ? IS_DIRECTED.get(byDefault) : directed === 'true' || directed === '1',
+      row: locate(edge.start, attributes.toCells(listData(edge, keys))),
+    };
+  });
+  const labels = all('node').map((node) => {
+    const data = new Map(listData(node, keys));
+    return data.get('name') ?? data.get('label') ?? '';
+  });
   return {
-    nodes: all('node').map(({ attributes }) => attributes.id),
-    edges: all('edge').map((edge) => {
-      const data = findElements(edge, 'data').find(({ attributes }) => delays.includes(attributes.key));
-      const delay = parseNumberOrNull(data?.text.trim() ?? '');
-      const { source: from, target: to } = edge.attributes;
-      return { from, to, delay };
-    }),
+    format: 'GraphML',
+    nodes: all('node').map((node) => required(node, 'id')),
+    labels,
+    edges,
+    attributes: attributes.names,
+    facts: new Map(all('graph').flatMap((graph) => listData(graph, keys))),
   };
 }
 
-function parseRoot(text: string): XmlElement | null {
+const IS_DIRECTED = new Map([
+  ['directed', true],
+  ['undirected', false],
+]);
+
+const TOO_DEEP = { found: 'deeply nested elements', expected: `at most ${MAX_NESTING} levels` };
+
+function parseRoot(text: string, locate: (offset: number) => Row): XmlElement {
   try {
-    return parseXml(text, { ignoreUndefinedEntities: true }).root;
-  } catch {
-    return null;
+    return parseXml(text, { ignoreUndefinedEntities: true, includeOffsets: true }).root as XmlElement;
+  } catch (error) {
+    // The parser is recursive, so any other error is an overflow of the stack.
+    if (!(error instanceof XmlError)) return refuse(TOO_DEEP);
+    const found = `invalid XML (${error.message.replace(/ \(line .*/s, '')})`;
+    return refuse({ row: locate(error.pos), found, expected: 'GraphML' });
   }
 }
 
-const DELAY = /^(delay|latency|weight|value|length|distance|dist)$/i;
+function childrenOf(parent: XmlElement): readonly XmlElement[] {
+  return parent.children.filter((child): child is XmlElement => child.type === 'element');
+}
 
 /** In the order of the text, at any depth. */
-function findElements(parent: XmlElement, name: string): readonly XmlElement[] {
-  return parent.children.flatMap((child) => {
-    if (child.type !== 'element') return [];
-    const element = child as XmlElement;
-    return element.name === name ? [element] : findElements(element, name);
+function listElements(element: XmlElement, depth: number): readonly XmlElement[] {
+  if (depth > MAX_NESTING) refuse(TOO_DEEP);
+  return [element, ...childrenOf(element).flatMap((child) => listElements(child, depth + 1))];
+}
+
+/** The attributes of a node, an edge or a graph by their names: its own, or the defaults. */
+function listData(element: XmlElement, keys: readonly XmlElement[]): readonly (readonly [string, string])[] {
+  const own = childrenOf(element).filter(({ name }) => name === 'data');
+  const defaults = keys
+    .filter(({ attributes }) => [element.name, 'all', undefined].includes(attributes.for))
+    .flatMap((key) => childrenOf(key).flatMap((child) => (child.name === 'default' ? [{ key, child }] : [])));
+  const given = own.flatMap((child) => {
+    const key = keys.find(({ attributes }) => attributes.id === child.attributes.key);
+    return key === undefined ? [] : [{ key, child }];
   });
+  return [...defaults, ...given].map(({ key: { attributes }, child }) => [
+    attributes['attr.name'] ?? attributes.id,
+    child.text.trim(),
+  ]);
 }

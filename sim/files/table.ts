@@ -1,115 +1,172 @@
 /**
- * Parses a table as R, pandas, spreadsheets and archives write it. All input tables go through
- * here: separators, quotes, comments, empty rows, and decimal commas.
+ * Splits a text into rows of cells, as R, pandas, spreadsheets, databases and Markdown write them.
+ * Comments, empty rows, rules and a row of totals are left out. What the cells mean is up to the
+ * readers of matrices, links and sessions.
  */
-
-/** A line of the table. */
-export interface TableRow {
-  readonly file: string;
-  /** From 1. */
-  readonly line: number;
-  readonly text: string;
-  /** Without quotes, and without spaces around them. */
-  readonly cells: readonly string[];
-}
+// @ts-expect-error: the package has no types.
+import { dsvFormat } from 'd3-dsv';
+import { isSummary } from './names.ts';
+import type { GraphOptions } from './options.ts';
+import { type Notes, type Row, refuse } from './reading.ts';
+import { detectSeparator, SEPARATORS, type Separator } from './separator.ts';
+import { UNIT_PATTERN } from './units.ts';
 
 export interface Table {
-  readonly rows: readonly TableRow[];
-  /** The words of each comment above the first row: archives name their columns there. */
-  readonly comments: readonly (readonly string[])[];
-  /** What separates the cells; a space stands for any number of spaces and tabs. */
+  /** At least one. */
+  readonly rows: readonly Row[];
+  /** The comments above the first row: archives name their columns there. */
+  readonly comments: readonly Row[];
+  /** Whether a rule below the first row marks it as the header, as in Markdown. */
+  readonly hasRule: boolean;
   readonly separator: Separator;
+  /** The whole text. */
+  readonly lines: readonly string[];
 }
 
-type Separator = '\t' | ';' | '|' | ',' | ' ';
-
-/**
- * `#` begins a comment, and `%` or `//` at the start of a line too. Lines without any content are
- * left out.
- */
-export function parseTable(file: string, text: string): Table {
+export function parseTable(text: string, options: Pick<GraphOptions, 'separator'>, notes: Notes): Table {
   const lines = text.split('\n');
   const contents = lines.map(withoutComment);
-  const separator = detectSeparator(contents.filter((line) => line !== '').slice(0, SAMPLE));
-  const rows: TableRow[] = [];
-  for (const [index, content] of contents.entries()) {
-    if (content === '') continue;
-    const cells = splitCells(content, separator);
-    if (cells.some((cell) => cell !== '')) rows.push({ file, line: index + 1, text: lines[index], cells });
-  }
-  const comments = lines
-    .slice(0, (rows[0]?.line ?? 1) - 1)
-    .filter((line) => /^\s*[#%]/.test(line))
-    .map((line) => line.replace(/^[\s#%]+/, '').split(/[\s,;|]+/));
-  return { rows, comments, separator };
+  // Excel writes and reads this line.
+  const [, declared] = /^"?sep=([\t;|, ])/i.exec(lines[0]) ?? [];
+  if (declared !== undefined) contents[0] = '';
+  const hasRule = keepRuledTable(contents, lines);
+  const stated = options.separator === undefined ? (declared as Separator) : SEPARATORS[options.separator];
+  const separator = stated ?? (hasRule ? '|' : detectSeparator(contents));
+  const rows = withoutTotals(withoutMargin(splitRows(contents, lines, separator)), notes);
+  if (rows.length === 0) refuse({ found: 'no rows', expected: 'a table' });
+  const comments = lines.slice(0, rows[0].line - 1).flatMap((line, index) => {
+    if (!/^\s*[#%]/.test(line)) return [];
+    const content = line.replace(/^[\s#%]+/, '').replaceAll('"', '');
+    const cells = content.includes(separator)
+      ? splitCells(content, separator)
+      : splitCells(content.replace(/[,;|]/g, ' '), ' ');
+    return [{ line: index + 1, text: line, cells }];
+  });
+  return { rows, comments, hasRule, separator, lines };
 }
 
-/** Lines from which the separator is found. */
-const SAMPLE = 50;
-
-function withoutComment(line: string): string {
-  if (/^\s*(%|\/\/)/.test(line)) return '';
-  if (!line.includes('#')) return line.trim();
-  // A `#` in quotes belongs to the cell.
-  return (/^(?:"[^"]*"|[^"#])*/.exec(line)?.[0] ?? '').trim();
+/** The number of cells up to the last one that is not empty: spreadsheets pad short rows. */
+export function widthOf({ cells }: Row): number {
+  return cells.findLastIndex((cell) => cell !== '') + 1;
 }
 
-/** The one that most lines have: a title above the table has none. */
-function detectSeparator(lines: readonly string[]): Separator {
-  const mostHave = (pattern: RegExp) =>
-    2 * lines.filter((line) => pattern.test(withoutQuotes(line))).length > lines.length;
-  if (mostHave(/\t/)) return '\t';
-  if (mostHave(/;/)) return ';';
-  if (mostHave(/\|/)) return '|';
-  // `10,5 20,25` has decimal commas and is separated by spaces.
-  if (mostHave(/,/) && !mostHave(/^[\d.eE+-]*(,\d+)?(\s+[\d.eE+-]+(,\d+)?)+$/)) return ',';
-  return ' ';
-}
-
-function withoutQuotes(line: string): string {
-  return line.replace(/"[^"]*"/g, '""');
-}
-
-function splitCells(line: string, separator: Separator): readonly string[] {
-  if (!line.includes('"')) {
-    return separator === ' ' ? line.split(/\s+/) : line.split(separator).map((cell) => cell.trim());
-  }
-  const between = separator === ' ' ? '\\s' : `\\${separator}`;
-  const cells = line.matchAll(
-    new RegExp(`(?:^|${between})\\s*(?:"((?:[^"]|"")*)"[^${between}]*|([^${between}]*))`, 'g'),
-  );
-  return Array.from(cells, ([, quoted, plain]) => quoted?.replaceAll('""', '"') ?? plain.trim());
+export function countFilled({ cells }: Row): number {
+  return cells.reduce((count, cell) => (cell === '' ? count : count + 1), 0);
 }
 
 /** The column of a cell in its line, from 1. */
-export function columnOf({ text, cells }: TableRow, cell: number): number {
+export function columnOf({ text, cells }: Pick<Row, 'text' | 'cells'>, cell: number): number {
   let at = 0;
-  for (const before of cells.slice(0, cell)) at = text.indexOf(before, at) + before.length;
-  const found = text.indexOf(cells[cell] ?? '', at);
-  return Math.max(found, 0) + 1;
+  for (const before of cells.slice(0, cell)) at = Math.max(at, text.indexOf(before, at) + before.length);
+  return Math.max(text.indexOf(cells[cell] ?? '', at), 0) + 1;
 }
 
-/** Whether the cell is a marker for a missing value, such as `NA`. */
-export function isEmpty(cell: string): boolean {
-  return /^(|-|\?|na|n\/a|nan|null|none|nil|\.)$/i.test(cell);
+// --- Lines ---
+
+/** A spreadsheet puts a comment in quotes if it has a comma. `#N/A` is a missing value. */
+const COMMENT_LINE = /^\s*(?:#(?!N\/A)|%|\/\/|"# )/;
+/** Not the `#` in `peer#1`, `Server #1`, or in a cell with a colour. */
+const QUOTED_OR_COMMENT = /"[^"]*"|(?:(?<=[\s\d])#(?!\S)|(?<=[^,;|] )#(?!\d|N\/A)).*/g;
+
+function withoutComment(line: string): string {
+  const visible = line.replace(/[\r\u200b\ufeff]/g, '');
+  if (COMMENT_LINE.test(visible)) return '';
+  return visible.includes('#') ? visible.replace(QUOTED_OR_COMMENT, (part) => (part[0] === '#' ? '' : part)) : visible;
 }
 
-/** NaN if the cell is no number. */
-export function parseNumber(cell: string): number {
-  const number = cell === '' ? Number.NaN : Number(cell);
-  return Number.isNaN(number) && /^[+-]?\d+,\d+$/.test(cell) ? Number(cell.replace(',', '.')) : number;
+const isRule = (line: string) => /^[\s|+:=-]+$/.test(line) && /---|===|:-|-:|\|-+\|/.test(line);
+
+/**
+ * Of Markdown, and of what database shells print, keeps the table and clears the text around it.
+ * @returns whether there is such a table with a header.
+ */
+function keepRuledTable(contents: string[], lines: readonly string[]): boolean {
+  const rules = contents.flatMap((line, index) => (isRule(line) ? [index] : []));
+  const [first, ...others] = rules.filter((index) => contents[index - 1]?.includes('|'));
+  const second = others.find((index) => !/^\s*\+/.test(contents[index]));
+  if (second !== undefined)
+    refuse({ row: { line: second, text: lines[second - 1], cells: [] }, found: 'a second table', expected: 'one' });
+  for (const index of rules) contents[index] = '';
+  if (first === undefined) return false;
+  for (const [index, line] of contents.entries()) {
+    const inside = line.replace(/^\s*\|(.*)\|\s*$/, '$1');
+    const isRow = index >= first - 1 && line.includes('|');
+    contents[index] = isRow ? inside.replace(/\*\*|`/g, '').replace(/\[([^\]]*)\]\([^)]*\)/g, '$1') : '';
+  }
+  return /[^\s|]/.test(contents[first - 1]);
 }
 
-/** Null if the cell is no number. */
-export function parseNumberOrNull(cell: string): number | null {
-  const number = parseNumber(cell);
-  return Number.isNaN(number) ? null : number;
+function splitRows(contents: readonly string[], lines: readonly string[], separator: Separator): readonly Row[] {
+  const rows: Row[] = [];
+  const opening = new RegExp(`(?:^|[${separator}]) *"(?:[^"]|"")*("?)(?!")`, 'g');
+  const isOpen = (record: string) => record.includes('"') && [...record.matchAll(opening)].at(-1)?.[1] === '';
+  for (let index = 0; index < contents.length; index++) {
+    const place = { line: index + 1, text: lines[index] };
+    let record = contents[index];
+    // A cell in quotes may have line breaks.
+    while (isOpen(record)) {
+      if (++index === contents.length || index - place.line > MAX_LINES_IN_CELL)
+        refuse({ row: { ...place, cells: [] }, found: 'a quote that is not closed', expected: 'a second quote' });
+      record += ` ${lines[index]}`;
+    }
+    const cells = splitCells(record, separator);
+    if (cells.some((cell) => cell !== '')) rows.push({ ...place, cells });
+  }
+  return rows;
 }
 
-/** A column name in lower case, without punctuation and units: `Start Time (s)` is `starttime`. */
-export function normalizeColumnName(cell: string): string {
-  return cell
-    .toLowerCase()
-    .replace(/\(.*\)|\[.*\]/, '')
-    .replace(/[^a-z]/g, '');
+const MAX_LINES_IN_CELL = 100;
+
+// --- Cells ---
+
+const FORMATS: ReadonlyMap<Separator, { parseRows(text: string): string[][] }> = new Map(
+  Object.values(SEPARATORS).map((separator) => [separator, dsvFormat(separator)]),
+);
+
+function splitCells(record: string, separator: Separator): readonly string[] {
+  // NetworkX ends a line with the attributes in braces, without quotes.
+  const [, before = record, braces] = (record.includes('{') && /^([^"{]*)[\s,;|](\{.*\})\s*$/.exec(record)) || [];
+  const tight =
+    separator === ' '
+      ? before.trim().replace(/("[^"]*")|\s+/g, (_, quoted) => quoted ?? ' ')
+      : before.replace(/ *("[^"]*") */g, '$1');
+  const [cells = []] = FORMATS.get(separator)?.parseRows(tight.normalize('NFC')) ?? [];
+  const trimmed = separator === ' ' ? joinUnits(cells) : cells.map((cell) => cell.trim());
+  return braces === undefined ? trimmed : [...trimmed, braces];
+}
+
+const UNIT_IN_BRACKETS = /^[([]\S+[)\]]$/;
+const UNIT_ALONE = new RegExp(`^(?:${UNIT_PATTERN})$`);
+
+/** Between spaces, `delay (ms)` and `10 ms` are one cell. */
+function joinUnits(words: readonly string[]): readonly string[] {
+  const hasUnits = words.length > 2 && UNIT_ALONE.test(words[words.length - 1]);
+  const cells: string[] = [];
+  for (const word of words) {
+    const isUnit = UNIT_IN_BRACKETS.test(word) || (hasUnits && UNIT_ALONE.test(word) && /\d$/.test(cells.at(-1) ?? ''));
+    cells.push(isUnit && cells.length > 0 ? `${cells.pop()} ${word}` : word);
+  }
+  return cells;
+}
+
+// --- Rows that are no data ---
+
+/** A table in a spreadsheet need not begin in the first column, although its title does. */
+function withoutMargin(rows: readonly Row[]): readonly Row[] {
+  const startOf = ({ cells }: Row) => cells.findIndex((cell) => cell !== '');
+  const inTable = rows.filter((row) => countFilled(row) > 1);
+  const margin = inTable.reduce((least, row) => Math.min(least, startOf(row)), inTable[0]?.cells.length ?? 0);
+  if (margin === 0) return rows;
+  return rows.map((row) => (startOf(row) < margin ? row : { ...row, cells: row.cells.slice(margin) }));
+}
+
+function withoutTotals(rows: readonly Row[], notes: Notes): readonly Row[] {
+  const last = rows.at(-1);
+  const label = last?.cells.find((cell) => cell !== '') ?? '';
+  if (last === undefined || !isSummary(label)) return rows;
+  const others = rows.slice(0, -1);
+  const isNode = others.some(({ cells }) => cells[0] === label || cells[1] === label);
+  if (isNode) return rows;
+  notes.add(`without the row "${label}"`);
+  return withoutTotals(others, notes);
 }

@@ -10,6 +10,7 @@ import { decodeText, decodeTextLossy } from '../files/text.ts';
 import { forwardIssue, zChoices, zDetails, zHide } from '../lesson/schema.ts';
 import { zSubmission } from '../lesson/submission.ts';
 import { MAX_GROUP, MAX_JOINS } from '../scenario/bounds.ts';
+import { findDeepNesting } from '../scenario/nesting.ts';
 import type { Action, SourceLocation } from '../scenario/plan.ts';
 import { zDuration } from '../scenario/units.ts';
 import { pinVersion } from '../scenario/version.ts';
@@ -88,8 +89,10 @@ function normalizeText(bytes: Uint8Array): string {
   return text.endsWith('\n') ? text : `${text}\n`;
 }
 
+/** People write drafts, so the first key may follow comments and `---`, and have a comment too. */
 function parseFormatVersion(text: string): number | null {
-  const found = /^peerscope-recording: (\d{1,6})\n/.exec(text);
+  const [firstKey = ''] = /^(?![ \t]*(?:#|$)|---[ \t]*(?:#|$)|%YAML ).*/m.exec(text) ?? [];
+  const found = /^[ \t]*peerscope-recording:[ \t]+(\d{1,6})(?:[ \t]+#.*|[ \t]*)$/.exec(firstKey);
   return found === null ? null : Number(found[1]);
 }
 
@@ -104,7 +107,7 @@ const UNKNOWN = '0'.repeat(16);
 /** An action as JSON in a string, for the engine. People read the label next to it. */
 const action = z.string().transform((text, context): Action => {
   try {
-    const value = JSON.parse(text) as Action;
+    const value = JSON.parse(findDeepNesting(text) === null ? text : '') as Action;
     const isKnown = isFault(value) || ['join', 'scale', 'operation'].includes(value.kind);
     if (isKnown && !exceedsLimits(value)) return value;
   } catch {
@@ -219,6 +222,11 @@ function parseRecording(text: string, file: string, isDraft: boolean): Recording
     new RecordingError(file, 'malformed', `invalid recording: ${what}`, location);
   const wrongAt = (path: readonly PropertyKey[], what: string, key?: unknown) =>
     malformed(path.length === 0 ? what : `${path.map(String).join('.')}: ${what}`, locatePath(text, path, key));
+  const deep = findDeepNesting(text);
+  if (deep !== null) {
+    const lines = text.slice(0, deep + 1).split('\n');
+    throw malformed('it is nested too deeply', { line: lines.length, column: lines[lines.length - 1].length });
+  }
   let plain: unknown;
   try {
     plain = parse(withoutDigest(text), { version: '1.2', schema: 'core', merge: false, maxAliasCount: 0 });

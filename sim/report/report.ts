@@ -144,7 +144,8 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
 }
 
 function scenarioReport({ plan }: Simulation, about: RunMetadata): ScenarioReport {
-  const { system, variant, nodes, seed, files } = plan;
+  const { system, variant, nodes, seed } = plan;
+  const files = plan.files?.map((read) => ({ file: read.file, form: read.form }));
   const { title, file, text, overrides } = about;
   const sha256 = text === undefined ? null : sha256Hex(text);
   return { title, file, sha256, system: system.name, variant, nodes, seed, overrides, ...(files && { files }) };

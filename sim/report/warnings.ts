@@ -16,6 +16,7 @@ export function collectWarnings(simulation: Simulation): readonly string[] {
     ...notJoinedWarnings(simulation),
     ...shortTimeouts(simulation),
     ...unusedSessions(simulation.plan),
+    ...fileWarnings(simulation.plan),
     ...partialHistory(simulation),
     ...(simulation.finished ? missingFieldWarnings(simulation) : []),
   ];
@@ -56,6 +57,10 @@ function notJoinedWarnings({ plan, world, nowUs }: Simulation): readonly string[
 function abbreviateNames(names: readonly string[]): string {
   const more = names.length > NAMES_SHOWN ? ` and ${formatNumber(names.length - NAMES_SHOWN)} more` : '';
   return `${names.slice(0, NAMES_SHOWN).join(', ')}${more}`;
+}
+
+function fileWarnings({ files = [] }: Plan): readonly string[] {
+  return files.flatMap(({ file, warnings = [] }) => warnings.map((warning) => `${file}: ${warning}`));
 }
 
 /** Warns about parts of a session trace that this run cannot use. */

@@ -20,3 +20,10 @@ export const MAX_GROUP = 100_000;
 
 /** Samples in a run, or periodic checks of properties. */
 export const MAX_SAMPLES = 100_000;
+
+/** Whether a text has more than the allowed length, before or after `data:`. */
+export function isTooLong(text: string): boolean {
+  if (text.length <= MAX_TEXT_LENGTH) return false;
+  const data = text.search(/^ *data:/m);
+  return data < 0 || data > MAX_TEXT_LENGTH || text.length - data > MAX_DATA_LENGTH;
+}

@@ -3,38 +3,32 @@
  * embedded under `data:`, because recordings, HTML files, studies and workers have only the
  * scenario's text.
  */
-import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from './bounds.ts';
-import { describeValue, type Problems } from './problem.ts';
-import type { Path } from './tree.ts';
+import { isMap, isNode, parseDocument } from 'yaml';
 
-/**
- * Adds the contents of files to the end of a scenario. All lines before them keep their numbers.
- */
+/** Adds the contents of files to the end of a valid scenario. Its keys keep their line numbers. */
 export function withData(text: string, files: Readonly<Record<string, string>>): string {
-  const entries = Object.entries(files).map(([name, content]) => {
-    const lines = content.trimEnd().split(/\r?\n/);
-    // The indentation indicator 2 preserves leading spaces in the first line.
-    return `  ${JSON.stringify(name)}: |2\n${lines.map((line) => `    ${line}\n`).join('')}`;
-  });
-  return entries.length === 0 ? text : `${text.trimEnd()}\ndata:\n${entries.join('')}`;
-}
-
-/**
- * The content of a file that the scenario names at this path; null if it is missing, which is
- * reported.
- */
-export function readDataFile(data: unknown, file: string, path: Path, problems: Problems): string | null {
-  if (typeof data === 'object' && data !== null && Object.hasOwn(data, file)) {
-    return String((data as Readonly<Record<string, unknown>>)[file]);
+  // Tabs at the end are empty cells.
+  const entries = Object.entries(files).map(([name, content]) => [name, content.replace(/(?<![ \r\n])[ \r\n]+$/, '')]);
+  if (entries.length === 0) return text;
+  const root = parseDocument(text).contents;
+  const last = isMap(root) ? root.items.at(-1) : undefined;
+  if (isMap(root) && root.flow && last !== undefined) {
+    // The scenario is written as JSON. A comma or a comment may follow its last value.
+    const end = [last.value, last.key].find(isNode)?.range?.[1];
+    return `${text.slice(0, end)},\ndata: ${JSON.stringify(Object.fromEntries(entries))}${text.slice(end)}`;
   }
-  const hint = 'the path is relative to the scenario; a page in the browser reads no files';
-  problems.value(path, describeValue(file), 'a file that exists, or its content in `data`', hint);
-  return null;
+  const start = root?.range[0] ?? 0;
+  const [indent] = /^ */.exec(text.slice(text.lastIndexOf('\n', start) + 1)) ?? [''];
+  const blocks = entries.map(([name, content]) => {
+    const lines = content.split(/\r?\n/).map((line) => `${indent}    ${line}\n`);
+    // The indentation indicator 2 preserves leading spaces in the first line.
+    return `${indent}  ${JSON.stringify(name)}: |2\n${lines.join('')}`;
+  });
+  const [document] = text.split(/^\.\.\.(?=\s|$)/m);
+  return `${document.trimEnd()}\n${indent}data:\n${blocks.join('')}`;
 }
 
-/** Whether a text has more than the allowed length, before or after `data:`. */
-export function isTooLong(text: string): boolean {
-  if (text.length <= MAX_TEXT_LENGTH) return false;
-  const data = text.search(/^data:/m);
-  return data < 0 || data > MAX_TEXT_LENGTH || text.length - data > MAX_DATA_LENGTH;
+/** The key in `data` that has the real path of a file outside the scenario's folder. */
+export function outsideKey(file: string): string {
+  return `${file} (outside)`;
 }

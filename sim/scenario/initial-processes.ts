@@ -24,6 +24,15 @@ export function createInitialProcesses(plan: Plan): readonly ProcessSpec[] {
   return specs;
 }
 
+/** Null if the system cannot create them. The run then reports why. */
+export function tryInitialProcesses(plan: Plan): readonly ProcessSpec[] | null {
+  try {
+    return createInitialProcesses(plan);
+  } catch {
+    return null;
+  }
+}
+
 /**
  * Takes the cached processes, once and only for the same plan; otherwise null.
  * @param random is advanced past their draws.

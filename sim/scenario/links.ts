@@ -2,26 +2,28 @@
  * `topology: { file: abilene.gml }` in the settings of a system becomes a list of pairs, which
  * systems understand: they read no files.
  */
-import { parseGraph } from '../files/graph.ts';
-import { readDataFile } from './data.ts';
-import type { ReadFile } from './plan.ts';
-import type { Problems } from './problem.ts';
-import { type MapTree, rawValueAt, sourceOf, toRawValue, treeAt, treeFromRaw, withTree } from './tree.ts';
+import { z } from 'zod';
+import { graphOptions } from '../files/options.ts';
+import type { DataFiles } from './data-files.ts';
+import { type MapTree, rawValueAt, sourceOf, treeFromRaw, withTree } from './tree.ts';
 
 const PATH = ['config', 'topology'];
 
-/** @param files gets the file and what was found in it. */
-export function withLinks(root: MapTree, problems: Problems, files: ReadFile[]): MapTree {
-  const file = rawValueAt(root, [...PATH, 'file']);
-  if (typeof file !== 'string') return root;
-  const text = readDataFile(toRawValue(treeAt(root, ['data']) ?? root), file, [...PATH, 'file'], problems);
-  if (text === null) return root;
-  const graph = parseGraph(file, text);
-  if (graph === null) {
-    problems.value([...PATH, 'file'], `no graph in ${file}`, 'two nodes in each line, GML, GraphML or BRITE');
-    return root;
-  }
-  files.push({ file, form: graph.form });
-  const pairs = graph.links.map(({ ends: [a, b] }) => [a + 1, b + 1]);
+const SETTINGS = z.strictObject({ file: z.string(), ...graphOptions });
+
+/** The links of the scenario's graph; null if it has none. The schema reports wrong settings. */
+export function readLinks(root: MapTree, files: DataFiles): readonly (readonly number[])[] | null {
+  const { data } = (files.isOld ? SETTINGS.loose() : SETTINGS).safeParse(rawValueAt(root, PATH));
+  if (data === undefined) return null;
+  return files.read(PATH, data.file, (text, { parseTopology }) => parseTopology(text, data))?.links ?? null;
+}
+
+/** @param addresses of the process of each node; by default the nodes are in order. */
+export function withLinks(
+  root: MapTree,
+  links: readonly (readonly number[])[],
+  addresses?: readonly number[],
+): MapTree {
+  const pairs = links.map((ends) => ends.map((node) => (addresses?.[node] ?? node) + 1));
   return withTree(root, PATH, treeFromRaw(pairs, sourceOf(root, PATH))) as MapTree;
 }

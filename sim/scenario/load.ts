@@ -10,13 +10,15 @@ import type { z } from 'zod';
 import { memoize } from '../base/collections.ts';
 import { formatDuration } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
+import { DataFiles } from './data-files.ts';
+import { assignNodes, withFileNames } from './file-names.ts';
 import { parseHeader } from './header.ts';
 import { addIssues } from './issues.ts';
 import { type ScenarioSettings, scenarioSchema } from './language/scenario.ts';
-import { withLinks } from './links.ts';
+import { readLinks, withLinks } from './links.ts';
 import { checkNames } from './names/check.ts';
 import { withOverrides } from './overrides.ts';
-import type { Plan, ReadFile } from './plan.ts';
+import type { Plan } from './plan.ts';
 import { ScenarioDraft } from './planning/draft.ts';
 import { planFromSettings } from './planning/plan.ts';
 import { planPlay } from './planning/play.ts';
@@ -118,7 +120,14 @@ export function parseRawScenario(text: string, options: Pick<LoadOptions, 'file'
     : { ok: false as const, problems: problems.sorted() };
 }
 
-function loadTree(parsed: Tree, text: string, options: LoadOptions, problems: Problems) {
+/** @param addresses of the nodes of the scenario's graph, if they are known already. */
+function loadTree(
+  parsed: Tree,
+  text: string,
+  options: LoadOptions,
+  problems: Problems,
+  addresses?: readonly number[],
+): { readonly plan: Plan; readonly scenario: Scenario } | null {
   const root = withSeed(withOverrides(parsed, options.overrides ?? [], problems), options.seed);
   problems.root = root;
   if (!problems.none) return null;
@@ -127,8 +136,9 @@ function loadTree(parsed: Tree, text: string, options: LoadOptions, problems: Pr
     problems.value([], found, 'a scenario: a map with at least `system` and `duration`');
     return null;
   }
-  const files: ReadFile[] = [];
-  const written = withLinks(withoutEmpty(root), problems, files);
+  const files = new DataFiles(root, problems);
+  const links = readLinks(root, files);
+  const written = links === null ? withoutEmpty(root) : withLinks(withoutEmpty(root), links, addresses);
   if (!problems.none) return null;
   const system = findSystem(written, options.systems, problems);
   if (system === null) return null;
@@ -141,7 +151,12 @@ function loadTree(parsed: Tree, text: string, options: LoadOptions, problems: Pr
   const participants = Object.values(result.data.participants ?? {}).reduce((sum, { count = 1 }) => sum + count, 0);
   if (isTooLarge(result.data.nodes ?? participants, root, options, problems)) return null;
   const draft = new ScenarioDraft(tree, result.data, files, problems);
-  const plan = planFromSettings(system, result.data, draft);
+  const unnamed = planFromSettings(system, result.data, draft);
+  // Only a plan has the names of the processes. If these move the graph's nodes, it is made again.
+  const moved = problems.none ? assignNodes(unnamed, files) : null;
+  if (moved !== null && addresses === undefined) return loadTree(parsed, text, options, problems, moved);
+  const named = problems.none ? withFileNames(unnamed, files) : unnamed;
+  const plan = files.list.length === 0 ? named : { ...named, files: files.describe() };
   if (problems.none && options.stored !== true) checkNames(plan, result.data, draft);
   const play = result.data.play && planPlay(result.data.play, system, draft);
   const { head, shows } = parseHeader(text);

@@ -56,6 +56,8 @@ export interface ReadFile {
   readonly file: string;
   /** What was found in it: `6 participants with 10 sessions`. */
   readonly form: string;
+  /** What the user may not have meant. Missing without any. */
+  readonly warnings?: readonly string[];
 }
 
 export interface NetworkPlan {
@@ -116,6 +118,8 @@ export interface MatrixPlan {
   readonly size: number;
   /** One way, row by row. */
   readonly delaysUs: Uint32Array;
+  /** The row of each of the first hosts, if their names decide. Missing if they are in order. */
+  readonly rows?: readonly number[];
 }
 
 /** Probabilities that a burst begins or ends with the next packet of a link. */

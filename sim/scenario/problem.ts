@@ -2,7 +2,6 @@
 
 import { groupBy } from '../base/collections.ts';
 import { escapeLine } from '../base/escape.ts';
-import { columnOf, type TableRow } from '../files/table.ts';
 import { nearest } from './nearest.ts';
 import { keySourceOf, type Path, pathText, sourceOf, type Tree, type ValueSource } from './tree.ts';
 
@@ -58,11 +57,9 @@ export class Problems {
     this.value(path, `unknown ${what} "${found}"`, oneOf(what, known), didYouMean(found, known));
   }
 
-  /** Reports a wrong cell in a file that the scenario names. */
-  cell(row: TableRow, cell: number, expected: string): void {
-    const { file, line, text, cells } = row;
-    const found = describeValue(cells[cell]);
-    this.list.push({ file, line, column: columnOf(row, cell), path: '', found, expected, hint: null, excerpt: text });
+  /** Reports a problem in a file that the scenario names. */
+  add(problem: Problem): void {
+    this.list.push(problem);
   }
 
   at(source: ValueSource, path: Path, found: string | null, expected: string, hint: string | null = null): void {

@@ -11,6 +11,7 @@
  *     })
  */
 import { z } from 'zod';
+import { graphOptions } from '../files/options.ts';
 import type { Distribution } from '../random/distributions.ts';
 import { expectation, expecting, refuse } from './expectation.ts';
 import { range } from './language/shapes.ts';
@@ -300,8 +301,11 @@ const number = z.int().min(1);
 export const zLinks = z.union([
   z.array(z.tuple([number, number])),
   settings({
-    file: z.string().min(1).describe('A graph: two nodes in each line, GML, GraphML or BRITE.'),
-  }).transform((_, ctx): [number, number][] => refuse(ctx, 'a list of pairs')),
+    file: z.string().min(1).describe('A graph: two nodes in each line, GML, GraphML, BRITE or Inet.'),
+    ...graphOptions,
+  })
+    .meta({ id: 'graphFile' })
+    .transform((_, ctx): [number, number][] => refuse(ctx, 'a list of pairs')),
 ]);
 
 /** The largest number in a list of pairs. */

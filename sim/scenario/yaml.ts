@@ -5,7 +5,8 @@
  */
 import { isAlias, isMap, isScalar, isSeq, type Pair, parseDocument, type YAMLError, type YAMLMap } from 'yaml';
 import { firstIndex } from '../base/collections.ts';
-import { isTooLong } from './data.ts';
+import { isTooLong } from './bounds.ts';
+import { findDeepNesting } from './nesting.ts';
 import type { Problems } from './problem.ts';
 import { listTree, type MapEntry, mapTree, type Path, scalarTree, type Tree, type ValueSource } from './tree.ts';
 
@@ -41,6 +42,11 @@ export function treeFromOverride(text: string, path: string, problems: Problems)
 }
 
 function parseTree(text: string, problems: Problems, locate: Locate): Tree | null {
+  const deep = findDeepNesting(text);
+  if (deep !== null) {
+    problems.at(locate(deep), [], null, TOO_DEEP);
+    return null;
+  }
   const document = parseDocument(text, { prettyErrors: false, version: '1.2', schema: 'core', merge: false });
   const errors = [...document.errors, ...document.warnings];
   for (const error of errors) problems.at(locate(error.pos[0]), [], null, describeYamlError(error));

@@ -16,13 +16,3 @@ export const SAVED: Readonly<Record<string, (text: string) => Uint8Array>> = {
   'as UTF-16 without a mark': (text) => Buffer.from(text, 'utf16le'),
   'as UTF-16 with the high byte first': (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
 };
-
-/** The same table from other programs: its cells are separated by commas. */
-export const WRITTEN: Readonly<Record<string, (table: string) => string>> = {
-  'with semicolons and decimal commas': (table) => table.replaceAll(',', ';').replaceAll('.', ','),
-  'with tabs': (table) => table.replaceAll(',', '\t'),
-  'with spaces': (table) => table.replaceAll(',', '  '),
-  'with quotes': (table) => table.replace(/[^,\n]+/g, '"$&"'),
-  'with a title and empty rows': (table) => `Measured in 2026,,\n,,\n${table.replace('\n', '\n,,\n')},,\n`,
-  'with a comment': (table) => `# from the laboratory\n${table}`,
-};

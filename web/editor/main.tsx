@@ -5,7 +5,7 @@ import { followTheme } from '../components/theme.tsx';
 import { version } from '../hosting.ts';
 import { drawInLanguage } from '../language/choice.ts';
 import { t } from '../language/t.ts';
-import { decodeRun } from '../link.ts';
+import { decodeRun, LinkTooLargeError } from '../link.ts';
 import type { RunData } from '../run-data.ts';
 import { Assistant } from './assistant.ts';
 import { Editor } from './editor.tsx';
@@ -14,19 +14,26 @@ import { starterRun } from './starter.ts';
 async function start(root: HTMLElement): Promise<void> {
   followTheme();
   const fragment = location.hash.slice(1);
-  const run = fragment === '' ? starterRun : await decodeRun(fragment).catch(() => null);
+  let isTooLarge = false;
+  const refuse = (error: unknown) => {
+    isTooLarge = error instanceof LinkTooLargeError;
+    return null;
+  };
+  const run = fragment === '' ? starterRun : await decodeRun(fragment).catch(refuse);
   const page = createRoot(root);
   const props = run === null ? null : { initial: keepScenarioOnly(run), assistant: new Assistant('engine.js') };
   await drawInLanguage(() => {
     document.title = `${t('Write a scenario')} · Peerscope`;
-    page.render(props === null ? <IncompleteUrl /> : <Editor {...props} />);
+    page.render(props === null ? <UnreadableUrl isTooLarge={isTooLarge} /> : <Editor {...props} />);
   });
 }
 
-function IncompleteUrl() {
+function UnreadableUrl({ isTooLarge }: { readonly isTooLarge: boolean }) {
   return (
     <p className="failure">
-      {t('This address is incomplete, so its scenario cannot be read. Copy it again.')}{' '}
+      {isTooLarge
+        ? t('This URL has a run that is too large to open.')
+        : t('This address is incomplete, so its scenario cannot be read. Copy it again.')}{' '}
       <a href="edit.html">{t('Or begin with a small scenario.')}</a>
     </p>
   );

@@ -1,6 +1,7 @@
 /** The parts of a scenario without fixed times: churn, workload, supervision. */
 import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
+import { sessionOptions } from '../../files/options.ts';
 import { expecting } from '../expectation.ts';
 import { settings, zDistribution, zDuration, zPeriod, zProbability, zRate } from '../units.ts';
 import { zNodes } from './selectors.ts';
@@ -27,7 +28,7 @@ const sessions = settings({
 
 const trace = z
   .union(
-    [z.string(), settings({ file: z.string().describe('The file.'), crashes })],
+    [z.string(), settings({ file: z.string().describe('The file.'), crashes, ...sessionOptions })],
     expecting('the name of a file, or { file: sessions.csv, crashes: 50% }'),
   )
   .transform((given) => (typeof given === 'string' ? { file: given, crashes: 0 } : given));

@@ -1,5 +1,6 @@
 /** The parts of `network:` that belong to hosts or to pairs of hosts. */
 import { z } from 'zod';
+import { delayOptions } from '../../files/options.ts';
 import { expecting, refuse } from '../expectation.ts';
 import type { AccessPlan, BurstsPlan, NatPlan } from '../plan.ts';
 import { settings, zBandwidth, zDuration, zPeriod, zProbability } from '../units.ts';
@@ -14,15 +15,8 @@ export const plane = settings({
 }).describe('Hosts are points in a square. The delay between two hosts is their distance, plus `latency`.');
 
 export const matrix = settings({
-  file: z
-    .string()
-    .min(1)
-    .describe('A file with a row for each host, and a column for each host. The path is relative to the scenario.'),
-  unit: z
-    .enum(['us', 'ms', 's', 'km'])
-    .default('ms')
-    .describe('The unit of the numbers. For lengths in km, light needs 5 us for each.'),
-  'round-trip': z.boolean().default(false).describe('The file has round trips: half of each is the delay.'),
+  file: z.string().min(1).describe('A matrix, a list of pairs, or a graph. The path is relative to the scenario.'),
+  ...delayOptions,
 }).describe('Measured delays between hosts, from a file. `latency` is added.');
 
 export const bursts = settings({

@@ -4,8 +4,7 @@
  * Selectors are compared with the names of the processes (`names.ts`). Only the system knows the
  * names in the arguments of operations, so these are validated by a dry run (`dry-run.ts`).
  */
-import type { ProcessSpec } from '../../contract/system.ts';
-import { createInitialProcesses } from '../initial-processes.ts';
+import { tryInitialProcesses } from '../initial-processes.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
 import { timedEntries, toActions } from '../planning/actions.ts';
@@ -34,15 +33,6 @@ export function checkNames(plan: Plan, settings: ScenarioSettings, draft: Scenar
   const brought = new Set(accepted.filter((word) => names.addressOf(word) === undefined));
   for (const [i, error] of errors.entries()) {
     if (error !== null && !brought.has(error.word ?? '')) refuse(requests[i], error, draft);
-  }
-}
-
-/** Null if the system cannot create them. The run then reports why. */
-function tryInitialProcesses(plan: Plan): readonly ProcessSpec[] | null {
-  try {
-    return createInitialProcesses(plan);
-  } catch {
-    return null;
   }
 }
 

@@ -1,9 +1,7 @@
 import { formatDuration } from '../../base/time.ts';
-import { parseSessions } from '../../files/sessions.ts';
-import { parseTable } from '../../files/table.ts';
 import { meanUs } from '../../random/equilibrium.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
-import type { ChurnPlan, TracedProcess } from '../plan.ts';
+import type { ChurnPlan, TracePlan } from '../plan.ts';
 import type { Path } from '../tree.ts';
 import type { ScenarioDraft } from './draft.ts';
 
@@ -17,7 +15,7 @@ export function churnPlan(settings: ChurnSettings, path: Path, draft: ScenarioDr
     draft.contradiction(path, `at least one of: ${KINDS.join(', ')}`);
   }
   if (sessions?.equilibrium === true) checkEquilibrium(settings, path, draft);
-  const traced = trace && { ...trace, processes: tracedProcesses(trace.file, [...path, 'trace'], draft) };
+  const traced = trace && tracePlan(trace, [...path, 'trace'], draft);
   return {
     joinsPerSecond: settings.joins,
     leavesPerSecond: settings.leaves,
@@ -43,17 +41,12 @@ function checkEquilibrium({ sessions, from = 0 }: ChurnSettings, path: Path, dra
   }
 }
 
-/** The sessions of each participant in the file. */
-function tracedProcesses(file: string, path: Path, draft: ScenarioDraft): readonly TracedProcess[] {
-  const text = draft.content(path, file);
-  if (text === null) return [];
-  const { problems, durationUs } = draft;
-  const table = parseTable(file, text);
-  if (table.rows.length === 0) problems.value(path, null, `${file} has no rows`);
-  const { participants, form } = parseSessions(table, durationUs, problems.cell.bind(problems));
-  draft.files.push({ file, form });
-  const isLate = participants.every(({ changesUs }) => changesUs[0] >= durationUs);
-  if (isLate && problems.none && participants.length > 0)
+function tracePlan(settings: NonNullable<ChurnSettings['trace']>, path: Path, draft: ScenarioDraft): TracePlan {
+  const { file, crashes, ...options } = settings;
+  const { durationUs, files } = draft;
+  const sessions = files.read(path, file, (text, { parseSessions }) => parseSessions(text, durationUs, options));
+  const processes = sessions?.participants ?? [];
+  if (processes.length > 0 && processes.every(({ changesUs }) => changesUs[0] >= durationUs))
     draft.contradiction(path, `sessions before the end of the run, which is ${formatDuration(durationUs)}`);
-  return participants;
+  return { file, crashes, processes };
 }

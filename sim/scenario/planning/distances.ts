@@ -1,4 +1,4 @@
-import { parseDelays } from '../../files/delays.ts';
+import type { Delays } from '../../files/delays.ts';
 import type { NetworkSettings } from '../language/network.ts';
 import type { MatrixPlan, NetworkPlan, PlanePlan } from '../plan.ts';
 import { parseSelectorTerm } from '../units.ts';
@@ -25,35 +25,20 @@ function planePlan({ side, at }: NonNullable<NetworkSettings['plane']>, draft: S
   return { kind: 'plane', sideUs: side, at: places };
 }
 
-/** Light needs 5 us for a kilometre of fibre. */
-const UNITS_US = { us: 1, ms: 1_000, s: 1_000_000, km: 5 };
-
-const MAX_DELAY_US = 3_600_000_000;
-
 /**
  * Studies and hunts make many plans with the same matrix, and a large one takes a second to read.
  */
-let last: { readonly text: string; readonly unitUs: number; readonly plan: MatrixPlan; readonly form: string } | null =
-  null;
+let last: { readonly text: string; readonly settings: string; readonly delays: Delays } | null = null;
 
 function matrixPlan(
-  { file, unit, 'round-trip': isRoundTrip }: NonNullable<NetworkSettings['matrix']>,
-  draft: ScenarioDraft,
+  { file, ...options }: NonNullable<NetworkSettings['matrix']>,
+  { files }: ScenarioDraft,
 ): MatrixPlan | null {
-  const path = ['network', 'matrix', 'file'];
-  const text = draft.content(path, file);
-  if (text === null) return null;
-  const unitUs = UNITS_US[unit] / (isRoundTrip ? 2 : 1);
-  if (last?.text !== text || last.unitUs !== unitUs) {
-    const delays = parseDelays(file, text, MAX_DELAY_US / unitUs);
-    if ('found' in delays) {
-      draft.problems.value(path, `${delays.found} of ${file}`, delays.expected);
-      return null;
-    }
-    const { size, values, form } = delays;
-    const delaysUs = Uint32Array.from(values, (value) => Math.round(value * unitUs));
-    last = { text, unitUs, plan: { kind: 'matrix', size, delaysUs }, form };
-  }
-  draft.files.push({ file, form: last.form });
-  return last.plan;
+  const settings = JSON.stringify([options, files.isOld]);
+  const delays = files.read(['network', 'matrix'], file, (text, { parseDelays }) => {
+    if (last?.text !== text || last.settings !== settings)
+      last = { text, settings, delays: parseDelays(text, options) };
+    return last.delays;
+  });
+  return delays && { kind: 'matrix', size: delays.size, delaysUs: delays.delaysUs };
 }

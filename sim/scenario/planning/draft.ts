@@ -1,7 +1,7 @@
 import { formatDuration } from '../../base/time.ts';
-import { readDataFile } from '../data.ts';
+import type { DataFiles } from '../data-files.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
-import type { ReadFile, SourceLocation } from '../plan.ts';
+import type { SourceLocation } from '../plan.ts';
 import { describeValue, type Problems } from '../problem.ts';
 import { type Path, rawValueAt, sourceOf, type Tree, treeAt } from '../tree.ts';
 import { isEarlier } from '../version.ts';
@@ -11,11 +11,10 @@ export class ScenarioDraft {
   readonly root: Tree;
   readonly problems: Problems;
   readonly durationUs: number;
-  /** What was found in the files that the scenario names. */
-  readonly files: ReadFile[];
+  readonly files: DataFiles;
   private readonly settings: ScenarioSettings;
 
-  constructor(root: Tree, settings: ScenarioSettings, files: ReadFile[], problems: Problems) {
+  constructor(root: Tree, settings: ScenarioSettings, files: DataFiles, problems: Problems) {
     this.root = root;
     this.settings = settings;
     this.durationUs = settings.duration;
@@ -26,11 +25,6 @@ export class ScenarioDraft {
   /** Whether the run should be as it was before this version of Peerscope. */
   isBefore(version: string): boolean {
     return this.settings.version !== undefined && isEarlier(this.settings.version, version);
-  }
-
-  /** The content of the file that the scenario names at this path; null if it is missing. */
-  content(path: Path, file: string): string | null {
-    return readDataFile(this.settings.data, file, path, this.problems);
   }
 
   /** The location of an entry in the file; null if it comes from an override. */

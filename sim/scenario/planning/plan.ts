@@ -57,7 +57,6 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   const uncorrected = corrections.filter((name) => draft.isBefore(ENGINE_CORRECTIONS[name]));
   return {
     ...plan,
-    ...(draft.files.length === 0 ? {} : { files: draft.files }),
     ...(uncorrected.length === 0 ? {} : { uncorrected }),
   };
 }

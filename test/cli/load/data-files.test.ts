@@ -1,59 +1,50 @@
-import { realpathSync, writeFileSync } from 'node:fs';
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { listDataFiles, withDataFiles } from '../../../cli/load/data-files.ts';
-import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 
-const folder = realpathSync(temporaryFolder());
-const envIn = (path: string) => ({ INIT_CWD: path, PEERSCOPE_COMMAND: 'ps' });
-const env = envIn(folder);
+const folder = temporaryFolder();
+const env = { INIT_CWD: folder };
+const onMatrix = (file: string) => ({ system: 'greeters', nodes: 2, duration: '1s', network: { matrix: { file } } });
+
 writeFiles(folder, {
-  'package.json': '{}',
+  'delays.txt': '0 1\n1 0\n',
+  'in/m.csv': '0,1\n1,0\n',
+  'in/t.csv': 'a,0,1\n',
+  'in/inside.yaml': JSON.stringify(onMatrix('../in/m.csv')),
+  'in/above.yaml': JSON.stringify(onMatrix('../delays.txt'), null, 2),
+  'in/linked.yaml': JSON.stringify(onMatrix('link.txt')),
+});
+symlinkSync(join(folder, 'delays.txt'), join(folder, 'in/link.txt'));
+
+test.each([
+  ['network: { matrix: { file: a.csv } }', ['a.csv']],
+  ['network: { matrix: { unit: ms } }', []],
+  ['config: { topology: ring }', []],
+  ['config: { topology: { file: g.txt } }', ['g.txt']],
+  ['churn: [null, { joins: 1/s }, { trace: t.csv }]', ['t.csv']],
+  ['network: { matrix: a.csv }\ndata: {}', []],
+  ['network: { matrix: [', []],
+])('the data files of %j are %j', (text, names) => {
+  expect(listDataFiles(text, 'a.yaml', [])).toEqual(names);
 });
 
-describe('the data files of a scenario', () => {
-  test.each([
-    ['network: { matrix: a.csv }', ['a.csv']],
-    ['network: { matrix: { file: a.csv } }', ['a.csv']],
-    ['network: { matrix: { unit: ms } }', []],
-    ['network: { matrix: 7 }', []],
-    ['network: null', []],
-    ['config: null', []],
-    ['config: { topology: ring }', []],
-    ['config: { topology: { file: g.txt } }', ['g.txt']],
-    ['churn: { trace: t.csv }', ['t.csv']],
-    ['churn: [null, { joins: 1/s }, { trace: t.csv }]', ['t.csv']],
-    ['network: { matrix: a.csv }\ndata: {}', []],
-    ['- matrix', []],
-    ['network: { matrix: [', []],
-    ['', []],
-  ])('%j are %j', (text, names) => {
-    expect(listDataFiles(text, 'a.yaml', [])).toEqual(names);
-  });
-
-  test('are left to the loader if they are missing', () => {
-    const text = 'network: { matrix: none.csv }\n';
-    expect(withDataFiles(text, 'a.yaml', [], env)).toBe(text);
-  });
+test('a scenario gets the files that it or an override names; the loader reports a missing one', () => {
+  const dataIn = (text: string, ...overrides: string[]) =>
+    parse(withDataFiles(text, join(folder, 'in/a.yaml'), overrides, env)).data;
+  expect(dataIn('churn: [{ trace: t.csv }, { trace: { file: none.csv } }]')).toEqual({ 't.csv': 'a,0,1\n' });
+  expect(dataIn('nodes: 3\n', 'network.matrix.file=m.csv')).toEqual({ 'm.csv': '0,1\n1,0\n' });
 });
 
-describe('named files', () => {
-  const folder = temporaryFolder();
-  const at = (name: string) => join(folder, name);
-
-  test('a scenario gets the contents of the files that it names', () => {
-    const scenario = `network: { matrix: m.csv }
-config: { topology: { file: g.txt } }
-churn: [{ trace: t.csv }, { trace: { file: none.csv } }]
-`;
-    for (const name of ['m.csv', 'g.txt', 't.csv', 'other.csv']) writeFileSync(at(name), `in ${name}\n`);
-    const dataIn = (text: string, ...overrides: readonly string[]) =>
-      (parse(withDataFiles(text, at('a.yaml'), overrides, {})) as { data?: unknown }).data;
-    expect(dataIn(scenario)).toEqual({ 'm.csv': 'in m.csv\n', 'g.txt': 'in g.txt\n', 't.csv': 'in t.csv\n' });
-    expect(dataIn('nodes: 3\n', 'network.matrix=other.csv')).toEqual({ 'other.csv': 'in other.csv\n' });
-    expect(dataIn(`${scenario}data: { m.csv: mine }\n`)).toEqual({ 'm.csv': 'mine' });
-    expect(dataIn('nodes: 3\n')).toBeUndefined();
-  });
+test.each([
+  ['inside', /in order$/],
+  ['above', /read from \.\.\/delays\.txt, outside/],
+  ['linked', /read from \.\.\/delays\.txt, outside/],
+])('the report of a scenario in JSON says where its file is: %s', async (name, form) => {
+  const { code, out } = await sim([`in/${name}.yaml`, '--json'], { env });
+  expect(code).toBe(0);
+  expect(JSON.parse(out).scenario.files[0].form).toMatch(form);
 });

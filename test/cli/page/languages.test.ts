@@ -9,10 +9,10 @@ import { SCENARIO } from '../../support/cli/small-course.ts';
 const folder = temporaryFolder();
 
 describe('languages', () => {
-  test('are the JSON files with a code as their name, in order', () => {
+  test('are the JSON files with a code as their name, in order, with or without a byte order mark', () => {
     writeFiles(folder, {
       'words/pt-BR.json': '{}',
-      'words/de.json': '{ "page": { "a": "b" } }',
+      'words/de.json': '\ufeff{ "page": { "a": "b" } }',
       'words/notes.json': '',
     });
     expect([...readTranslationFiles(join(folder, 'words'))]).toEqual([

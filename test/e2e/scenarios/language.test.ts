@@ -4,6 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
+import { delayOptions, sessionOptions } from '../../../sim/files/options.ts';
 import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
 import { WORKLOAD_KEYS } from '../../../sim/scenario/language/activity.ts';
 import { eachNth } from '../../support/long.ts';
@@ -122,6 +123,10 @@ const ELSEWHERE: Readonly<Record<string, string>> = {
   strict: 'the run is the same, with more checks: test/cli/contract-violations.test.ts',
   hunt: 'for another command: test/sim/hunt',
   config: 'settings.test.ts',
+  ...Object.fromEntries([
+    ...Object.keys(delayOptions).map((key) => [`network.matrix.${key}`, 'test/sim/files/delays.test.ts']),
+    ...Object.keys(sessionOptions).map((key) => [`churn.trace.${key}`, 'test/sim/files/sessions.test.ts']),
+  ]),
   'network.transfers': 'for files: test/sim/engine/network/path/transfers.test.ts',
   traits: 'the tests of each system',
   participants: 'the tests of each system',

@@ -106,6 +106,10 @@ test('each mistake has a message', () => {
     `);
 });
 
+test.each(['---\n$&', '# My lesson\n\n$&', '$& ', '$&  # format'])('the first line of a draft may be %j', (edit) => {
+  expect(complaint(TEXT.replace(/.*/, edit), true)).toBe('it is right');
+});
+
 test('a draft needs little more than its moments', () => {
   const draft = `peerscope-recording: 1\nfile: ring.yaml\nmoments:\n  - { bookmark: Here, at: 2s }\n  - { bookmark: There, event: 5 }\n`;
   const read = readRecording(new TextEncoder().encode(draft), 'a.recording', { draft: true });

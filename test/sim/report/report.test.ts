@@ -289,7 +289,7 @@ describe('the expectations of a run', () => {
 
 it('the report names the files of the scenario, if it has any', () => {
   expect(clerksReport('churn: { trace: a }\ndata: { a: "x,0,5" }').scenario.files).toEqual([
-    { file: 'a', form: '1 participant with 1 session' },
+    { file: 'a', form: expect.stringContaining('1 session') },
   ]);
   expect(clerksReport('').scenario).toStrictEqual({
     ...ABOUT,

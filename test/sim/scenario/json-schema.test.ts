@@ -73,7 +73,7 @@ describe('the JSON Schema', () => {
     expect(Object.keys(definitions)).toEqual(
       expect.arrayContaining(['echo', 'mute', 'duration', 'selector', 'network', 'crash', 'echo-fault', 'mute-fault']),
     );
-    expect(JSON.stringify(schema).length).toBeLessThan(75_000);
+    expect(JSON.stringify(schema).split(JSON.stringify(definitions.network))).toHaveLength(2);
   });
 
   test('is written with each value on one line if it fits', () => {

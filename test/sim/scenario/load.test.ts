@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defineMachine, defineSystem, type System, zLinks } from '../../../sim/protocol.ts';
+import { defineMachine, defineSystem, type System } from '../../../sim/protocol.ts';
 import { type LoadOptions, loadRawScenario, loadScenario, parseRawScenario } from '../../../sim/scenario/load.ts';
 import { systems } from '../../support/systems/echo-system.ts';
 import { loadLines, planOfLines, problemsOfLines, problemWithHint } from './load-lines.ts';
@@ -36,12 +36,12 @@ describe('the loader', () => {
   test('shares a matrix among plans, unless its text changes', () => {
     const matrix = (delay: number, seed: number) => {
       const loaded = load(`network: { matrix: { file: m } }\ndata: { m: "1,2 ${delay}" }`, { seed });
-      return loaded.ok && loaded.plan.network.distances;
+      return loaded.ok && loaded.plan.network.distances.delaysUs;
     };
     const [first, second, other] = [matrix(7, 1), matrix(7, 2), matrix(0.0016, 2)];
-    expect(first).toEqual({ kind: 'matrix', size: 2, delaysUs: Uint32Array.of(0, 7_000, 7_000, 0) });
+    expect(first).toEqual(Uint32Array.of(0, 7_000, 7_000, 0));
     expect(second).toBe(first);
-    expect(other).toEqual({ kind: 'matrix', size: 2, delaysUs: Uint32Array.of(0, 2, 2, 0) });
+    expect(other).toEqual(Uint32Array.of(0, 2, 2, 0));
   });
 });
 
@@ -68,26 +68,6 @@ describe('the settings of a system', () => {
   test('may have other spellings, also within a list', () => {
     const { config } = planOfLines('config: { pair: [ " -3", { size: "2" } ], on: Off }', 'configurable');
     expect(config).toMatchObject({ pair: [-3, { size: 2 }], on: false });
-  });
-
-  test('may name a graph, which becomes pairs', () => {
-    const lines = (graph: string) => `config: { topology: { file: g } }\ndata: { g: "${graph}" }`;
-    expect(planOfLines(lines('a b\\nb c'), 'configurable')).toMatchObject({
-      config: {
-        topology: [
-          [1, 2],
-          [2, 3],
-        ],
-      },
-      files: [{ file: 'g', form: '3 nodes with 2 links' }],
-    });
-    expect(problemsOfLines(lines('<graphml>'), 'configurable')).toBe(
-      'config.topology.file: found no graph in g, expected two nodes in each line, GML, GraphML or BRITE',
-    );
-    expect(problemsOfLines('config: { topology: { file: g } }\ndata: 5', 'configurable')).toMatch(
-      /found "g", expected a file that exists/,
-    );
-    expect(zLinks.safeParse({ file: 'g' }).error?.message).toContain('expected a list of pairs');
   });
 
   test('do not hide a defect of the system', () => {

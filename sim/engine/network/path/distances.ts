@@ -50,7 +50,7 @@ export class Matrix implements PathModel {
   }
 
   send(from: number, to: number): number {
-    const { size, delaysUs } = this.plan;
-    return delaysUs[(from % size) * size + (to % size)];
+    const { size, delaysUs, rows } = this.plan;
+    return delaysUs[((rows?.[from] ?? from) % size) * size + ((rows?.[to] ?? to) % size)];
   }
 }

@@ -60,13 +60,6 @@ test.each([
     'network: { regions: { names: [ a ], latency: [ [ 0, 0 ], [ 0 ] ] } }',
     'network.regions.latency: found 2 rows, expected 1, one for each region\nnetwork.regions.latency.0: found 2 latencies, expected 1, one for each region',
   ],
-  ['network: { matrix: { file: a, unit: s } }\ndata: { a: "1,2 3600" }', 'ok'],
-  ['network: { matrix: { file: a, unit: s, round-trip: true } }\ndata: { a: "1,2 7200" }', 'ok'],
-  [
-    'network: { matrix: { file: a, unit: s } }\ndata: { a: "1,2 3601" }',
-    'network.matrix.file: found a delay of 3601 of a, expected a delay from 0 to an hour',
-  ],
-  ['churn: { trace: a }\ndata: { a: "# none" }', 'churn.trace: a has no rows'],
   ['churn: { trace: a }\ndata: { a: "peer,up,down" }', 'ok'],
   ['churn: { trace: a }\ndata: { a: "x,599,700\\ny,600,700" }', 'ok'],
   [

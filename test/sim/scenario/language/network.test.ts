@@ -67,21 +67,6 @@ mistakesIn('the network', [
     '4:20 network.access: found a map with nodes, expected at least one of: up, down',
   ],
   [
-    'a matrix that is not there',
-    'network: { matrix: { file: king.txt } }',
-    '4:28 network.matrix.file: found "king.txt", expected a file that exists, or its content in `data` (the path is relative to the scenario; a page in the browser reads no files)',
-  ],
-  [
-    'a matrix with a gap',
-    'network: { matrix: { file: a } }\ndata: { a: "0 1 2\\n1 0\\n2 1 0" }',
-    '4:28 network.matrix.file: found 2 values in line 2 of a, expected 3, because the file has 3 rows',
-  ],
-  [
-    'a matrix with a word',
-    'network: { matrix: { file: a } }\ndata: { a: "\\n0 1\\nx 0" }',
-    '4:28 network.matrix.file: found "x" as value 1 in line 3 of a, expected a delay from 0 to an hour',
-  ],
-  [
     'a plane and a matrix',
     'network: { plane: {}, matrix: { file: a } }\ndata: { a: "0" }',
     '4:31 network.matrix: found a map with file, expected `plane` or `matrix`, not both',

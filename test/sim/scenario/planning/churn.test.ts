@@ -1,4 +1,4 @@
-/** Sessions from a file: who comes and goes when, and what is wrong with a file. */
+/** Sessions from a file: who comes and goes when. */
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { Simulation } from '../../../../sim/index.ts';
@@ -28,11 +28,6 @@ function comings(sessions: string, scenario = SCENARIO): readonly string[] {
   return seen;
 }
 
-function mistakes(sessions: string): string {
-  const loaded = load(sessions);
-  return loaded.ok ? 'none' : formatProblems(loaded.problems, SCENARIO);
-}
-
 describe('a trace of sessions', () => {
   test('is about the processes that it names, and the others stay', () => {
     const sessions = 'participant,up,down\nana,0,60\nana,2m,3m # she returns\nbruno,10,1h\n';
@@ -42,23 +37,5 @@ describe('a trace of sessions', () => {
   test('with names of its own is about the first processes', () => {
     const scenario = SCENARIO.replace(/participants.*/, 'nodes: 4');
     expect(comings('host-a 0 30\nhost-b 20 40', scenario)).toEqual(['20 n1 joins', '30 n0 leaves', '40 n1 leaves']);
-  });
-
-  test('shows the place of each mistake', () => {
-    expect(
-      mistakes('ana,0,60\nana,50,70\nbruno, 5x, 7'),
-    ).toBe(`sessions.csv:2:5: found "50", expected a time after the last session of ana
-    ana,50,70
-        ^
-sessions.csv:3:8: found "5x", expected a time: a duration such as 90s or 1h30m, a number of seconds, or a date such as 2026-12-24 10:00
-    bruno, 5x, 7
-           ^`);
-  });
-
-  test('that cannot be read is a mistake in the scenario', () => {
-    const loaded = loadScenario(SCENARIO, { file: 'a.yaml', systems });
-    expect(loaded.ok ? '' : formatProblems(loaded.problems)).toMatch(
-      /^a.yaml:5:17: churn.trace: found "sessions.csv", expected a file that exists/,
-    );
   });
 });

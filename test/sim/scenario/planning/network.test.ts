@@ -31,15 +31,4 @@ describe('the plan', () => {
     expect(trace('a')).toEqual({ file: 'a', crashes: 0, processes: [{ name: 'x', changesUs: [1e6, 600e6] }] });
     expect(trace('{ file: a, crashes: 50% }')?.crashes).toBe(0.5);
   });
-
-  test('names the file of its matrix, each time', () => {
-    const files = (file: string, delay: number) =>
-      planOfLines(`network: { matrix: { file: ${file} } }\ndata: { ${file}: "${'0 1\\n'.repeat(delay - 1)}1 0" }`)
-        .files;
-    expect([files('a', 2), files('b', 2)]).toEqual([
-      [{ file: 'a', form: '2 hosts' }],
-      [{ file: 'b', form: '2 hosts' }],
-    ]);
-    expect(planOfLines('')).not.toHaveProperty('files');
-  });
 });

@@ -1,0 +1,140 @@
+/** Tables with a link or a measured pair in each line: SNAP, Gephi, pandas, R, NetworkX, CAIDA. */
+import { counted } from '../base/format.ts';
+import { type Body, checkWidths, findColumn } from './columns.ts';
+import { FROM_NAMES, findPairOfNames, splitEdgeList, TO_NAMES } from './edge-header.ts';
+import { Attributes, DELAY_NAMES, type Edges } from './edges.ts';
+import { isNumber, isWord } from './numbers.ts';
+import type { DelayOptions } from './options.ts';
+import { type Notes, type Row, refuse } from './reading.ts';
+import { type Table, widthOf } from './table.ts';
+
+type Options = Pick<DelayOptions, 'header' | 'columns'>;
+
+export function parseEdgeList(table: Table, options: Options, notes: Notes): Edges {
+  const body = isKing(table) ? splitKing(table) : splitEdgeList(table, options);
+  const { header, rows } = body;
+  if (rows.length === 0) refuse({ row: header, found: 'no links', expected: 'two nodes in each line' });
+  if (header !== undefined) notes.add(`header in line ${header.line}`);
+  else if (rows[0].line > table.rows[0].line) notes.add(`from line ${rows[0].line}`);
+  checkWidths(body);
+  const ends = findEnds(body, options);
+  const names = (header?.cells ?? []).map((name, index) => (ends.includes(index) || isIndex(name) ? '' : name));
+  // Gephi has the direction of each edge in this column.
+  const type = names.findIndex((name) => /^type$/i.test(name));
+  const edges = rows.map((row) => {
+    const [from, to] = ends.map((cell) => readNode(row, cell));
+    return { from, to, isDirected: IS_DIRECTED.get(row.cells[type]?.toLowerCase()), row };
+  });
+  warnOfFooter(edges, notes);
+  const found = { format: 'an edge list', nodes: [], edges, attributes: names };
+  if (rows.every(endsWithBraces)) return { ...found, ...readBraces(edges), list: { table, header, third: -1 } };
+  if (header === undefined && options.columns === undefined) {
+    if (isCaida(table)) return { ...found, format: 'AS relationships' };
+    for (const row of rows) checkUnnamedColumns(row);
+  }
+  const others = (header?.cells ?? ['', '', '']).flatMap((name, index) =>
+    ends.includes(index) || (header !== undefined && isIndex(name)) ? [] : [index],
+  );
+  const isThird = others.length === 1 && (header !== undefined || rows.every((row) => widthOf(row) <= 3));
+  return { ...found, list: { table, header, third: isThird ? others[0] : -1 } };
+}
+
+const IS_DIRECTED = new Map([
+  ['directed', true],
+  ['undirected', false],
+]);
+
+const COLUMNS = '`columns: { from: …, to: … }`';
+
+/** The row numbers of R and pandas. */
+const isIndex = (name: string) => /^(|Unnamed: \d+)$/.test(name);
+
+function findEnds({ header }: Body, { columns }: Options): readonly number[] {
+  const names = header?.cells ?? [];
+  const from = findColumn({ names, header }, 'from', columns?.from, FROM_NAMES);
+  const to = findColumn({ names, header }, 'to', columns?.to, TO_NAMES);
+  if (from >= 0 && to >= 0) return [from, to];
+  if (header === undefined) return [from < 0 ? Number(to === 0) : from, to < 0 ? Number(from !== 1) : to];
+  const pair = findPairOfNames(names);
+  if (pair >= 0 && from < 0 && to < 0) return [pair, pair + 1];
+  const named = names.flatMap((name, index) => (isIndex(name) ? [] : [index]));
+  const free = named.filter(
+    (index) => index !== from && index !== to && !DELAY_NAMES.some((test) => test(names[index])),
+  );
+  const ends = [from, to].map((index) => (index >= 0 ? index : (free.shift() ?? -1)));
+  const mayBeRowNumber = named.length > 2 && /^(id|index|edge|link|no|nr|row|#)\.?$/i.test(names[ends[0]] ?? '');
+  if (ends.includes(-1) || mayBeRowNumber || (named.length > 3 && free.length > 0))
+    refuse({
+      row: header,
+      found: 'no columns `from` and `to`',
+      expected: 'names that show the two nodes',
+      setting: COLUMNS,
+    });
+  return ends;
+}
+
+function readNode(row: Row, cell: number): string {
+  const name = row.cells[cell] ?? '';
+  if (name === '')
+    refuse({ row, cell, found: 'a line without two nodes', expected: 'a link, or `#` before a comment' });
+  // NumPy and pandas write the node 1 as 1.0 or 1.000e+00 if its table has fractions.
+  return /^\d+\.(0+|\d+e\+\d+)$/.test(name) ? String(Number(name)) : name;
+}
+
+function checkUnnamedColumns(row: Row): void {
+  const found = `${counted(widthOf(row), 'column')} without names`;
+  if (widthOf(row) > 3) refuse({ row, cell: 3, found, expected: 'two nodes, and at most a delay', setting: COLUMNS });
+  if (isWord(row.cells[2])) refuse({ row, cell: 2, expected: 'a delay after two nodes', setting: COLUMNS });
+}
+
+function warnOfFooter(edges: Edges['edges'], notes: Notes): void {
+  const { from, row } = edges[edges.length - 1];
+  const others = edges.slice(0, -1);
+  if (isWord(from) && others.length > 1 && others.every((edge) => isNumber(edge.from) && isNumber(edge.to)))
+    notes.warn(`"${from}" in line ${row.line} is read as a node, although all other nodes are numbers.`);
+}
+
+/** `provider|customer|-1`: the third column is a relationship, not a delay. */
+function isCaida({ separator, rows }: Table): boolean {
+  return separator === '|' && rows.every(({ cells }) => /^(-1|0|1)$/.test(cells[2] ?? ''));
+}
+
+// --- The King data set: `1,2 53000`, below a line for each node ---
+
+const PAIR = /^\s*(\d+),(\d+)[ \t]+([^\s,]+)\s*(?:#.*)?$/;
+
+const withNumbers = (rows: readonly Row[]) => rows.filter(({ text }) => /^\s*\d/.test(text));
+
+export function isKing(table: Table): boolean {
+  const sample = withNumbers(table.rows).slice(0, 50);
+  return 2 * sample.filter(({ text }) => PAIR.test(text)).length > sample.length;
+}
+
+function splitKing(table: Table): Body {
+  const rows = withNumbers(table.rows).map((row) => {
+    const [, ...cells] =
+      PAIR.exec(row.text) ?? refuse({ row, found: 'another form', expected: 'a pair such as 1,2 53000' });
+    return { ...row, cells };
+  });
+  return { header: undefined, rows };
+}
+
+// --- NetworkX: `1 2 {'delay': 5}` ---
+
+export function endsWithBraces({ cells }: Row): boolean {
+  return cells.length === 3 && cells[2].startsWith('{');
+}
+
+const ENTRY = /['"]([^'"]+)['"]:\s*(?:np\.\w+\()?(?:['"]([^'"]*)['"]|([^,})]+))/g;
+
+function readBraces(all: Edges['edges']): Pick<Edges, 'edges' | 'attributes'> {
+  const attributes = new Attributes();
+  const edges = all.map((edge) => {
+    const entries = Array.from(
+      edge.row.cells[2].matchAll(ENTRY),
+      ([, name, text, other]) => [name, text ?? other.trim()] as const,
+    );
+    return { ...edge, row: { ...edge.row, cells: attributes.toCells(entries) } };
+  });
+  return { edges, attributes: attributes.names };
+}
