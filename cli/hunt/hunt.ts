@@ -92,7 +92,7 @@ export async function hunt(
   if (signal !== null) return exitAfter(signal);
   if (options.explain === true) await explainAll(results, options, shell);
   if (options.pages === true) await writePages(results, shell);
-  return results.counterexamples.length === 0 ? EXIT.ok : EXIT.expectationFailed;
+  return results.counterexamples.length === 0 && !results.tally.isUndecided ? EXIT.ok : EXIT.expectationFailed;
 }
 
 async function explainAll({ counterexamples }: HuntResults, { color }: HuntOptions, shell: Shell): Promise<void> {

@@ -38,11 +38,11 @@ export function print(
   shell: Shell,
 ): void {
   const { file, count, base } = info;
-  const { seeds, events, cutShort, couldFail } = tally;
+  const { seeds, events, cutShort, couldFail, gaveUp, periodic } = tally;
   const varied = summarizeVariation(base);
   if (options.json === true) {
     const findings = saved.map(({ firstSeed, times, failure, file }) => ({ firstSeed, times, ...failure, file }));
-    printJson(shell, { file, asked: count, seeds, events, cutShort, couldFail, varied, findings });
+    printJson(shell, { file, asked: count, seeds, events, cutShort, couldFail, gaveUp, periodic, varied, findings });
     return;
   }
   const { palette, width } = layoutFor(shell, options.color);
@@ -55,13 +55,24 @@ export function print(
     ...(cutShort === 0
       ? []
       : [palette.warning(`  ${counted(cutShort, 'run')} reached the limit on events (--events) and ended early`)]),
+    ...(periodic === 0
+      ? []
+      : [palette.warning(`  in ${counted(periodic, 'run')}, properties were checked only periodically (check:)`)]),
     ...(saved.length === 0
-      ? [palette.good('  No run failed.')]
+      ? [
+          tally.isUndecided
+            ? palette.warning(`  Undecided: ${undecidedText(gaveUp)}.`)
+            : palette.good('  No run failed.'),
+        ]
       : escapeDeep(saved).flatMap((counterexample) => counterexampleLines(counterexample, shrink, { palette, width }))),
     ...paragraph(variedText(varied), 2, width),
     ...(saved.length > 0 || seeds === 0 ? [] : weaknessLines(couldFail, varied, info, width).map(palette.warning)),
     ...(seeds === count ? [] : [palette.dim('  The same command with --resume continues from here.')]),
   ]);
+}
+
+function undecidedText(gaveUp: number): string {
+  return gaveUp === 0 ? 'no run has ended' : `no run failed, but a check gave up in ${counted(gaveUp, 'run')}`;
 }
 
 /** `The seeds differed in: random draws, latency (5ms to 50ms), workload (lookup).` */

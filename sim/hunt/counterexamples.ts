@@ -14,6 +14,9 @@ export interface SeedResult {
   readonly fingerprint: string;
   /** Whether a property could have failed. Old journals do not say. */
   readonly couldFail?: boolean;
+  /** See `RunOutcome`. */
+  readonly gaveUp?: true;
+  readonly periodic?: true;
 }
 
 export interface Counterexample {
@@ -30,19 +33,28 @@ export class HuntTally {
   cutShort = 0;
   /** Runs in which a property could have failed. */
   couldFail = 0;
+  gaveUp = 0;
+  periodic = 0;
   private readonly byKey = new Map<string, Counterexample>();
 
-  add({ seed, failures, events, cutShort, couldFail = true }: SeedResult): void {
+  add({ seed, failures, events, cutShort, couldFail = true, gaveUp, periodic }: SeedResult): void {
     this.seeds++;
     this.events += events;
     if (cutShort) this.cutShort++;
     if (couldFail) this.couldFail++;
+    if (gaveUp) this.gaveUp++;
+    if (periodic) this.periodic++;
     for (const failure of failures) {
       const known = this.byKey.get(failure.key);
       const first =
         known === undefined || seed < known.firstSeed ? { key: failure.key, failure, firstSeed: seed } : known;
       this.byKey.set(failure.key, { ...first, times: (known?.times ?? 0) + 1 });
     }
+  }
+
+  /** Whether the absence of failures proves nothing: no run has ended, or a check gave up. */
+  get isUndecided(): boolean {
+    return this.seeds === 0 || this.gaveUp > 0;
   }
 
   /** Sorted by first seed. */

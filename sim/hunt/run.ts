@@ -17,6 +17,10 @@ export interface RunOutcome {
   readonly cutShort: boolean;
   /** Whether a property could have failed. */
   readonly couldFail: boolean;
+  /** There if the check of a property gave up. */
+  readonly gaveUp?: true;
+  /** There if properties were checked periodically, and not after each event. */
+  readonly periodic?: true;
 }
 
 export interface ScenarioRunOptions {
@@ -105,5 +109,7 @@ function summarizeRun(simulation: Simulation, cutShort: boolean, inspect: Scenar
     fingerprint,
     cutShort,
     couldFail: couldFail(simulation),
+    ...(simulation.watches.some(({ gaveUp }) => gaveUp !== null) && { gaveUp: true }),
+    ...(simulation.checkPeriodUs !== null && { periodic: true }),
   };
 }

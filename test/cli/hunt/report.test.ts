@@ -62,7 +62,7 @@ test('a hunt without findings says what could help, unless it has made no run', 
   ];
   expect(texts.join('\n')).toMatchInlineSnapshot(`
     "<heading>a.yaml: 0 of 4 seeds, 0 events</>
-    <good>  No run failed.</>
+    <warning>  Undecided: no run has ended.</>
       The seeds differed in: random draws, config.breaksAtBeat (0, 99), strict
       (true).
     <dim>  The same command with --resume continues from here.</>

@@ -61,6 +61,8 @@ test('with --json the same facts are data', async () => {
   const { out } = await hunt(written(text), '--json');
   expect(JSON.parse(out)).toMatchObject({
     couldFail: 2,
+    gaveUp: 0,
+    periodic: 0,
     varied: {
       nodes: [4, 8],
       participants: false,

@@ -15,6 +15,12 @@ describe('a run', () => {
     expect(edits.map((set) => runWith(set).values['expectations met'])).toEqual([1, 0, undefined]);
   });
 
+  test('with an undecided expectation has not met them, and says why', () => {
+    const check = () => ({ message: 'too hard', processes: [], gaveUp: true as const });
+    const run = runWith([], { ...greeters, properties: { 'all are up': { description: '', check } } });
+    expect(run).toMatchObject({ undecided: true, values: { 'expectations met': 0 } });
+  });
+
   test('has no value for what did not happen', () => {
     const run = runWith([]);
     expect(Object.keys(run)).toEqual(['run', 'seed', 'set', 'events', 'fingerprint', 'values']);
