@@ -8,9 +8,8 @@ import { ACTION, ACTION_END, FAULT_RATE, isMessage } from '../event-kind.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
 import type { SnapshotOf } from '../part.ts';
 import { EnginePart } from '../part.ts';
-import type { ProcessRecord } from '../processes/process-record.ts';
+import type { ListedFault, ProcessRecord } from '../processes/process-record.ts';
 import { resolve, resolveSides } from '../processes/selection.ts';
-import type { ListedFault } from './active-faults.ts';
 import { scheduleArrival } from './sampling.ts';
 
 /** How often a fault fired, and what it changed. A fault that changed nothing tested nothing. */

@@ -4,14 +4,8 @@ import { FAULTS } from '../../faults/kinds.ts';
 import type { Selector } from '../../scenario/plan.ts';
 import { ACTION_END, RESTART } from '../event-kind.ts';
 import { EnginePart } from '../part.ts';
-import type { ProcessRecord } from '../processes/process-record.ts';
+import type { ListedFault, ProcessRecord } from '../processes/process-record.ts';
 import { drawAny, matches } from '../processes/selection.ts';
-
-/** An entry in the list of a process or host. */
-export interface ListedFault extends ActiveFault<{ readonly kind: string }> {
-  /** Infinity if only another action ends it. */
-  readonly untilUs: number;
-}
 
 /**
  * Faults that last on a process or a host. Each target has a list of its active faults, which is

@@ -5,9 +5,16 @@ import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { ProcessStatus, ProcessView } from '../../contract/world.ts';
 import type { DiskFault } from '../../faults/disk-model.ts';
 import type { Stream } from '../../random/stream.ts';
-import type { ListedFault } from '../environment/active-faults.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
 import type { SnapshotOf } from '../part.ts';
+
+/** An active fault of a process or host. See `environment/active-faults.ts`. */
+export interface ListedFault {
+  readonly args: { readonly kind: string };
+  readonly sinceUs: number;
+  /** Infinity if only another action ends it. */
+  readonly untilUs: number;
+}
 
 const NO_FAULTS: readonly ListedFault[] = [];
 
