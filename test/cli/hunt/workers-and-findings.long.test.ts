@@ -109,7 +109,8 @@ describe('hunt', () => {
   test('does not wait for the runs in progress when its time is over', async () => {
     const options = { workers: '1', minutes: '0.001' };
     const { code, report } = await hunted('scenarios/hunt/superpeer.yaml', options, { worker: endless });
-    expect([code, report.seeds]).toEqual([0, 0]);
+    // Without any run the hunt is undecided.
+    expect([code, report.seeds]).toEqual([1, 0]);
   });
 
   test('refuses a scenario whose hunt makes a wrong one', async () => {

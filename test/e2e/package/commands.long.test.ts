@@ -3,6 +3,7 @@
  * clone, and in an empty project with the packed file. Only the commands themselves install anything,
  * so these tests need the npm registry, and their order matters: what installs more comes later.
  */
+
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -10,7 +11,7 @@ import packageJson from '../../../package.json' with { type: 'json' };
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { root } from '../../support/repository.ts';
-import { cloneInto, type, whileRunning } from './user.ts';
+import { cloneInto, FINGERPRINT, type, whileRunning } from './user.ts';
 
 const folder = temporaryFolder();
 const read = (...path: readonly string[]) => readFileSync(join(...path), 'utf8');
@@ -158,7 +159,7 @@ describe.each([
 
   test.each(README_COMMANDS.filter((line) => line !== 'npm test'))('the README: %s', async (line) => {
     const typed = isClone ? line : line.replace(/^(\.\/peerscope|npm run sim|npm run) (scenarios\/)?/, `${command} `);
-    if (!line.endsWith(' web')) return expect(await type(home, typed)).toMatch(/expectations hold|Why /);
+    if (!line.endsWith(' web')) return expect(await type(home, typed)).toMatch(/[0-9a-f]{16}|Why /);
     await whileRunning(home, `${typed} ${isClone ? '-- ' : ''}--port 0`, SERVING, async ([url]) => {
       expect((await fetch(`${url}/famous/raft-figure-8.html`)).status).toBe(200);
     });
@@ -219,7 +220,7 @@ describe.each([
     rmSync(home, { recursive: true });
     rmSync(join(folder, `peerscope-${packageJson.version}.tgz`), { force: true });
     await type(handedOn, 'git init --quiet && npm install && npm run types');
-    expect(await type(handedOn, 'npm start')).toContain('expectations hold');
+    expect(await type(handedOn, 'npm start')).toMatch(FINGERPRINT);
     expect(await type(handedOn, 'npm test')).toMatch(/Tests +1 passed/);
     expect(await type(handedOn, 'git status --short')).not.toContain('node_modules');
     writeFileSync(join(handedOn, 'ping.ts'), read(handedOn, 'ping.ts').replace("'alive' }", "'silent' }"));
@@ -233,6 +234,6 @@ test('the package installs from a git URL, and brings zod', async () => {
   writeFiles(project, { 'package.json': '{}', 'main.mjs': "import 'peerscope/protocol';\nimport 'zod';" });
   await type(project, `npm install --save-dev --allow-git=root git+file://${source}`);
   await type(project, 'node main.mjs');
-  expect(await type(project, 'npx peerscope chord-ring')).toContain('expectations hold');
+  expect(await type(project, 'npx peerscope chord-ring')).toMatch(FINGERPRINT);
   expect(existsSync(join(project, 'node_modules/peerscope/sim'))).toBe(false);
 });

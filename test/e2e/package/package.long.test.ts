@@ -1,4 +1,5 @@
 /** The npm package, as its users have it: packed, unpacked in another folder, and used from there. */
+
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,6 +10,7 @@ import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { closedPort } from '../../support/closed-port.ts';
 import { root } from '../../support/repository.ts';
 import { addCommand, Reader } from './reader.ts';
+import { FINGERPRINT } from './user.ts';
 
 const folder = temporaryFolder();
 const project = join(folder, 'ring');
@@ -43,7 +45,7 @@ test('a new project runs, fails where it should, and is tested', () => {
   expect(peerscope('new', '.')).toMatchObject({ status: 2, err: '.: this folder has files already\n' });
 
   const { status, out } = peerscope('ping.yaml', '--quiet');
-  expect([status, out]).toEqual([0, expect.stringContaining('All 2 expectations hold.')]);
+  expect([status, out]).toEqual([0, expect.stringMatching(FINGERPRINT)]);
 
   const strict = ['--set', 'expect=[{ all in touch: always }]'];
   const hunted = peerscope('hunt', 'ping.yaml', ...strict, '--seeds', '10', '--workers', '1', '--quiet');
@@ -119,7 +121,7 @@ test('a system in plain JavaScript gives the same run', () => {
 test('a larger protocol needs nothing but the package', () => {
   expect(peerscope('new', '../kademlia', '--example', 'kademlia').status).toBe(0);
   const { status, out } = peerscope('../kademlia/partition.yaml', '--systems', '../kademlia/kademlia.ts', '--quiet');
-  expect([status, out]).toEqual([0, expect.stringContaining('The expectation holds.')]);
+  expect([status, out]).toEqual([0, expect.stringMatching(FINGERPRINT)]);
 });
 
 test('old programs compile, and print the same', () => {

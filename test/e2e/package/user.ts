@@ -71,3 +71,6 @@ export async function cloneInto(folder: string): Promise<void> {
   await type(folder, 'git add --all');
   await type(folder, 'git -c user.name=Test -c user.email=test@localhost commit --quiet --allow-empty -m Changes');
 }
+
+/** Every report has one. Its exit code says whether the expectations hold. */
+export const FINGERPRINT = /\b[0-9a-f]{16}\b/;
