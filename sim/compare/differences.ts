@@ -12,6 +12,7 @@ export function findDifferences(left: unknown, right: unknown, max = 100, path =
   if (Object.is(left, right)) return [];
   if (!isBranch(left) || !isBranch(right) || Array.isArray(left) !== Array.isArray(right))
     return [{ path, left, right }];
+  if (isCollection(left) && isCollection(right)) return findDifferences([...left], [...right], max, path);
   const found: Difference[] = [];
   for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
     if (found.length >= max) break;
@@ -19,6 +20,11 @@ export function findDifferences(left: unknown, right: unknown, max = 100, path =
     found.push(...findDifferences(left[key], right[key], max - found.length, below));
   }
   return found;
+}
+
+/** The contract forbids these in a state, but only a strict run checks that. They have no keys. */
+function isCollection(value: unknown): value is Iterable<unknown> {
+  return value instanceof Set || value instanceof Map;
 }
 
 function isBranch(value: unknown): value is Readonly<Record<string, unknown>> {

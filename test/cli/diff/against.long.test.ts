@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { diffAgainst } from '../../../cli/diff/against.ts';
 import { loadRevision } from '../../../cli/diff/revision.ts';
 import { SetupError, Simulation, type System } from '../../../sim/index.ts';
@@ -8,10 +8,12 @@ import { reportOf } from '../../../sim/report/report.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 import { inShell, type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { replace, writeFiles } from '../../support/cli/outside.ts';
+import { smallRepository } from '../../support/repository.ts';
 import { greeters, systems as usual } from '../../support/systems/greeters.ts';
 import { customGreeters } from '../custom-greeters.ts';
 import { shown } from '../sessions.ts';
 import { copiedFolder } from '../transcript.ts';
+import { commitAll } from './support.ts';
 
 type Systems = ReadonlyMap<string, System>;
 
@@ -22,10 +24,7 @@ describe('diff --against', () => {
   function repositoryWith(files: Readonly<Record<string, string>>): string {
     const folder = temporaryFolder();
     writeFiles(folder, files);
-    for (const command of ['init --quiet', 'add .', 'commit --quiet --message=Earlier'])
-      execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...command.split(' ')], {
-        cwd: folder,
-      });
+    commitAll(folder);
     return folder;
   }
   /** Its modules take their parts from the test, which saves bundling the whole simulator. */
@@ -130,4 +129,19 @@ export const formatProblems = (...args) => globalThis.earlier.formatProblems(...
     vi.stubEnv('PATH', broken);
     await expect(loadRevision('HEAD', repository)).rejects.toThrow('--against needs git, which is not installed');
   });
+});
+
+test('with the real simulator in the commit, it names the first state that a changed line makes different', async () => {
+  const { path, remove } = smallRepository(['sim', 'package.json'], {});
+  onTestFinished(remove);
+  const source = readFileSync(new URL('../../support/systems/greeters.ts', import.meta.url), 'utf8');
+  const changed = source.replace('../../../sim', '../sim').replace('state.heard + 1', 'state.heard + 2');
+  writeFiles(path, { 'protocols/registry.ts': changed });
+  commitAll(path);
+  const against = (revision: string) =>
+    inShell((shell) => diffAgainst('few.yaml', revision, { color: false }, shell, path), { env });
+  const { code, out } = await against('HEAD');
+  expect(out).toMatch(/differs: greeter-0, at 1s\n +heard: 2 +\| heard: 1\n\nWhat led to it\n.*beat/);
+  expect(code).toBe(1);
+  await expect(against('yesterday')).rejects.toThrow('--against: found "yesterday", expected a commit');
 });

@@ -1,3 +1,4 @@
+import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { columnLayout, leafLines, sideBySide } from '../../../cli/diff/columns.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
@@ -34,3 +35,10 @@ test('twelve differences are shown, each with 200 characters', () => {
   expect(long.trim()).toBe(`${'x'.repeat(200)}${' '.repeat(297)} | ${'y'.repeat(199)}`);
   expect(leafLines([{ path: '', left: 'x'.repeat(201), right: 1 }], 1000)[0]).toContain(`${'x'.repeat(200)}…`);
 });
+
+property.prop({ left: fc.string(), right: fc.string(), width: fc.integer({ min: 20, max: 120 }) })(
+  'columns stay within their width',
+  ({ left, right, width }) => {
+    for (const line of sideBySide(left, right, width)) expect(line.length).toBeLessThanOrEqual(width);
+  },
+);

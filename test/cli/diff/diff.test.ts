@@ -1,29 +1,23 @@
-import { describe, expect, test } from 'vitest';
-import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { writeFiles } from '../../support/cli/outside.ts';
-import { greeter, greeters } from '../../support/systems/greeters.ts';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { Simulation } from '../../../sim/index.ts';
+import { Recorder } from '../../../sim/recording/recorder.ts';
+import { recordingText } from '../../../sim/recording/write.ts';
+import { sim } from '../../support/cli/fake-shell.ts';
+import { loadText } from '../../support/load-text.ts';
 import { customGreeters } from '../custom-greeters.ts';
 import { answerTo } from '../sessions.ts';
-import { compareTranscript } from '../transcript.ts';
+import { compareTranscript, copiedFolder } from '../transcript.ts';
+import { greetersWith } from './support.ts';
 
-const env = { INIT_CWD: temporaryFolder() };
 const FEW = 'system: greeters\nnodes: 2\nduration: 3s\nnetwork: { latency: 10ms }\n';
-writeFiles(env.INIT_CWD, { 'few.yaml': FEW, 'long.yaml': 'system: greeters\nnodes: 1\nduration: 10h\n' });
+const env = copiedFolder({
+  'few.yaml': FEW,
+  'asks.yaml': `${FEW}script: [{ at: 500ms, greet: { node: greeter-0, target: 1 } }]\nfaults: [{ at: 2s, crash: greeter-1 }]\n`,
+  'long.yaml': 'system: greeters\nnodes: 1\nduration: 10h\n',
+});
 const signal = { name: 'SIGTERM', afterTurns: 1 } as const;
-
-/** Greeters whose first state has more in it, and that count their inputs. */
-function greetersWith(more: (patienceUs: number, self: number) => object = () => ({}), others: object = {}) {
-  const seen = { inputs: 0 };
-  const machine: typeof greeter = {
-    start: (boot, durable, ctx) => ({ ...greeter.start(boot, durable, ctx), ...more(ctx.config.patienceUs, ctx.self) }),
-    handle(state, input, ctx) {
-      seen.inputs++;
-      return greeter.handle(state, input, ctx);
-    },
-  };
-  const roles = { greeter: { ...greeters.roles.greeter, machine } };
-  return { seen, systems: customGreeters(() => undefined, { roles, ...others }) };
-}
 
 describe('diff', () => {
   test('ends at a signal, and says how far both runs are the same', async () => {
@@ -37,7 +31,7 @@ describe('diff', () => {
   });
 
   test.each([0, 1])('finds that greeter-%i has another state from its start', async (address) => {
-    const { systems } = greetersWith((patienceUs, self) => (self === address ? { patienceUs } : {}));
+    const systems = greetersWith((patienceUs, self) => (self === address ? { patienceUs } : {}));
     const { code, out } = await sim(['diff', 'few.yaml', '--set', 'config.patience=1ms', '--json'], { env, systems });
     const differences = [{ path: 'patienceUs', left: 500_000, right: 1_000 }];
     expect([code, JSON.parse(out).state]).toEqual([1, { event: 2, us: 0, process: `greeter-${address}`, differences }]);
@@ -51,12 +45,64 @@ describe('diff', () => {
     expect(JSON.parse(out).state).toMatchObject({ event: 3 + address, process: `greeter-${address}` });
   });
 
-  test('of runs with different durations compares up to the shorter one', async () => {
-    const shorter = await answerTo('diff few.yaml --until 2s', { env });
-    expect([shorter, await answerTo('diff few.yaml --set duration=2s', { env })]).toEqual([
-      expect.stringMatching(/^No different event: 10 events to 2s/),
-      shorter,
-    ]);
+  test.each(['--until 2s', '--set duration=2s'])('with %s says that the rest was not compared', async (options) => {
+    expect(await answerTo(`diff few.yaml ${options}`, { env })).toMatch(
+      /^No different event: 10 events to 2s.*\nWhat happens after 2s was not compared/,
+    );
+  });
+
+  const patience = (ctx: { config: { patienceUs: number } }) => ctx.config.patienceUs / 1000;
+  const OTHER = 'diff few.yaml --set config.patience=1ms';
+
+  test('finds a state that differs although all events are the same', async () => {
+    const systems = customGreeters((state, ctx) => (ctx.self === 1 ? { ...state, patience: patience(ctx) } : state));
+    expect(await answerTo(OTHER, { env, systems })).toMatch(
+      /^The first state that differs: greeter-1, after event 4, at 1s\n +patience: 500 +\| patience: 1\nNo different event.*\n\[exit 1\]$/,
+    );
+  });
+
+  test('shows all effects of the first event that differs, and the states of six processes', async () => {
+    const systems = customGreeters((state, ctx) => {
+      ctx.send(1, { kind: 'hello' });
+      ctx.note({ kind: 'farewell' });
+      ctx.save({ starts: 1 });
+      ctx.leaveGroup('all');
+      ctx.cancelTimer('beat');
+      ctx.exit();
+      return state;
+    });
+    expect(await answerTo('diff few.yaml --set config.beat=2s', { env, systems })).toMatchInlineSnapshot(`
+      "  few.yaml                                        | few.yaml --set config.beat=2s
+
+      The events are the same up to event 2.
+        event 3, at 1s (1000000 us): timer of           | event 3, at 2s (2000000 us): timer of
+        greeter-0: beat                                 | greeter-0: beat
+
+      Effects
+        greeter-0: tells the group all beat               greeter-0: tells the group all beat
+        greeter-0: sets the timer beat to 1s            | greeter-0: sets the timer beat to 2s
+        greeter-0: sends greeter-1 hello                  greeter-0: sends greeter-1 hello
+        greeter-0: notes farewell                         greeter-0: notes farewell
+        greeter-0: saves its state                        greeter-0: saves its state
+        greeter-0: leaveGroup all                         greeter-0: leaveGroup all
+        greeter-0: cancelTimer beat                       greeter-0: cancelTimer beat
+        greeter-0: exit                                   greeter-0: exit
+      [exit 1]"
+    `);
+    expect((await answerTo('diff few.yaml --set nodes=9', { env })).match(/\(no such process\)/g)).toHaveLength(6);
+  });
+
+  test.each([
+    [{ kind: 'hello', patience: 1 }, true],
+    [{ kind: 'welcome', patience: 1 }, false],
+  ])('shows how a message differs from %j: %s', async (other, isShown) => {
+    const systems = customGreeters((_, ctx) => {
+      const isOther = patience(ctx) === 1;
+      ctx.setTimer((isOther ? other : { kind: 'hello', patience: 500 }) as never, isOther ? 1 : 2);
+      return undefined;
+    });
+    const text = await answerTo(`${OTHER} --set nodes=2`, { env, systems });
+    expect(/\n {2}patience: 500 +\| patience: 1\n/.test(text), text).toBe(isShown);
   });
 
   test('has its headings in colour on a terminal, whose width it takes', async () => {
@@ -89,4 +135,34 @@ describe('diff', () => {
   });
 });
 
-test('diff', () => compareTranscript(`${import.meta.dirname}/testdata/diff.txt`));
+test('diff', () => compareTranscript(`${import.meta.dirname}/testdata/diff.txt`, { env }));
+
+describe('diff of a recording and its scenario', () => {
+  beforeAll(() => {
+    const origin = { engine: '9.0.0', scenario: { file: 'few.yaml', text: FEW }, seed: null, overrides: [] };
+    const recorder = new Recorder(new Simulation(loadText(FEW).plan), origin);
+    const save = (name: string) =>
+      writeFileSync(join(env.INIT_CWD, name), recordingText(recorder.recording('stopped')));
+    recorder.play(1_500_000);
+    save('short.recording');
+    recorder.inject({ kind: 'crash', who: [{ kind: 'all' }], restartAfterUs: null, guard: false }, 'crash all');
+    recorder.play(3_000_000);
+    save('injected.recording');
+  });
+
+  test('shows what a user injected', async () => {
+    expect(await answerTo('diff injected.recording few.yaml', { env })).toMatch(
+      /greeter-1, down +\| greeter-1, up\n.*\[exit 1\]$/s,
+    );
+  });
+
+  test('says that a shorter recording has nothing more', async () => {
+    expect(await answerTo('diff short.recording few.yaml', { env })).toMatch(/nothing more, at 1.5s +\| event \d+/);
+  });
+
+  test('does not edit the recording', async () => {
+    expect(await answerTo('diff few.yaml short.recording --seed 4', { env })).toBe(
+      '! short.recording: a recording cannot be edited; --seed 4 works only with scenarios\n[exit 2]',
+    );
+  });
+});

@@ -1,9 +1,9 @@
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadRevision } from '../../../cli/diff/revision.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { commitAll } from './support.ts';
 
 test('a commit must be there, and build', async () => {
   const folder = temporaryFolder();
@@ -12,10 +12,7 @@ test('a commit must be there, and build', async () => {
   );
   mkdirSync(join(folder, 'sim'));
   writeFileSync(join(folder, 'sim/index.ts'), 'export const Simulation = ;\n');
-  for (const command of ['init --quiet', 'add .', 'commit --quiet --message=Broken'])
-    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...command.split(' ')], {
-      cwd: folder,
-    });
+  commitAll(folder);
   const problem = await loadRevision('HEAD', folder).catch((error: Error) => error.message);
   expect(problem).toMatchInlineSnapshot(`
     "--against HEAD: this version does not build

@@ -9,22 +9,8 @@ import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { Simulation } from '../../../sim/index.ts';
 import type { Report } from '../../../sim/report/report.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
-import { greeter, greeters } from '../../support/systems/greeters.ts';
-import { customGreeters } from '../custom-greeters.ts';
-
-/** Greeters whose first state has more in it, and that count their inputs. */
-function greetersWith(more: (patienceUs: number, self: number) => object = () => ({}), others: object = {}) {
-  const seen = { inputs: 0 };
-  const machine: typeof greeter = {
-    start: (boot, durable, ctx) => ({ ...greeter.start(boot, durable, ctx), ...more(ctx.config.patienceUs, ctx.self) }),
-    handle(state, input, ctx) {
-      seen.inputs++;
-      return greeter.handle(state, input, ctx);
-    },
-  };
-  const roles = { greeter: { ...greeters.roles.greeter, machine } };
-  return { seen, systems: customGreeters(() => undefined, { roles, ...others }) };
-}
+import { greeters } from '../../support/systems/greeters.ts';
+import { greetersWith } from './support.ts';
 
 describe('two versions of the code', () => {
   const readable = {
@@ -32,7 +18,7 @@ describe('two versions of the code', () => {
   };
   function compared(earlier: object, now: object) {
     const [left, right] = [earlier, now].map((more): MakeRun => {
-      const { systems } = greetersWith(() => more, readable);
+      const systems = greetersWith(() => more, readable);
       const plan = planFromRaw({ system: 'greeters', nodes: 2, duration: '2s' }, systems);
       return (observer) => new Simulation(plan, observer && { observer });
     });
@@ -86,12 +72,17 @@ test('two versions of the code', async () => {
   };
   const outcomes = [{ path: 'result', left: 'passed', right: 'failed' }];
   const { out } = await inShell(async (shell) => {
-    for (const difference of [same, { ...same, notCompared: ['b', 'c.d'], state, outcomes }])
+    for (const difference of [
+      { ...same, untilUs: 3e6 },
+      { ...same, notCompared: ['b', 'c.d'], state, outcomes },
+    ])
       shell.out.write(`${versionDifferenceLines(difference, false, shell).join('\n')}\n\n`);
     return 0;
   });
   expect(out).toMatchInlineSnapshot(`
     "  HEAD~1                                          | now
+
+    What happens after 3s was not compared.
 
     All states are the same, in 1 event.
 

@@ -54,3 +54,10 @@ describe('differences', () => {
     ]);
   });
 });
+
+test('a Set and a Map are compared by their content', () => {
+  expect(findDifferences({ seen: new Set([1]) }, { seen: new Set([2]) })).toEqual([
+    { path: 'seen.0', left: 1, right: 2 },
+  ]);
+  expect(findDifferences(new Map([['a', 1]]), new Map([['a', 1]]))).toEqual([]);
+});

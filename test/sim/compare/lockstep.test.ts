@@ -1,47 +1,24 @@
 import { describe, expect, test } from 'vitest';
 import { Lockstep, playableFromPlan } from '../../../sim/compare/lockstep.ts';
-import { digestRun, firstDifference } from '../../../sim/compare/run-digest.ts';
+import { digestRun } from '../../../sim/compare/run-digest.ts';
 import { defineSystem, type Plan, planOf, SECOND } from '../../../sim/index.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { loadText } from '../../support/load-text.ts';
-import { CHORD, GOSSIP, planFrom } from '../../support/sim/recordings.ts';
-
-describe('lockstep', () => {
-  test('of the same plan goes to the end of both', () => {
-    const lockstep = new Lockstep(playableFromPlan(planFrom(CHORD)), playableFromPlan(planFrom(CHORD)));
-    lockstep.play();
-    expect(lockstep.diverged).toBe(false);
-    expect(lockstep.left.simulation.finished).toBe(true);
-    expect(lockstep.agreed).toBe(lockstep.left.simulation.events);
-  });
-
-  test('stops exactly at the first event that another setting changes', () => {
-    // From the crash of n2 on the two are different scenarios.
-    const other = GOSSIP.replace('at: 30s, crash: { nodes: n2', 'at: 30s, crash: { nodes: n3');
-    const lockstep = new Lockstep(playableFromPlan(planFrom(GOSSIP)), playableFromPlan(planFrom(other)));
-    lockstep.play();
-    expect(lockstep.diverged).toBe(true);
-    expect(lockstep.left.simulation.nowUs).toBeGreaterThanOrEqual(30_000_000);
-    expect(lockstep.left.simulation.nowUs).toBeLessThan(31_000_000);
-    expect(lockstep.left.last).not.toEqual(lockstep.right.last);
-  });
-
-  test('leaves tracks that agree with those of a run alone', () => {
-    const lockstep = new Lockstep(playableFromPlan(planFrom(CHORD)), playableFromPlan(planFrom(CHORD)));
-    lockstep.play();
-    const { events, nowUs: us, fingerprint } = lockstep.left.simulation;
-    const alone = digestRun(planFrom(CHORD));
-    expect(alone).toEqual({ events, us, fingerprint, trail: lockstep.checksums });
-    expect(firstDifference(alone, alone)).toBeNull();
-    const other = digestRun(planFrom(CHORD, [], '4'));
-    expect(firstDifference(alone, other)?.agreed).toBeLessThan(20);
-  });
-});
 
 const planWith = (rest: string): Plan =>
   loadText(`system: greeters\nduration: 10s\nnodes: 3\nnetwork: { latency: 20ms }\n${rest}\n`).plan;
 
 const GREETING = 'script: [ { at: 2s, greet: { node: greeter-0, target: 1 } } ]';
+
+test('a plan in lockstep with itself goes to the end, and has the checksums of a run alone', () => {
+  // An event that starts a process counts twice.
+  const plan = planWith('faults: { at: 2s, join: 1 }');
+  const both = new Lockstep(playableFromPlan(plan), playableFromPlan(plan));
+  both.play();
+  const { events, nowUs: us, fingerprint } = both.left.simulation;
+  expect(both).toMatchObject({ diverged: false, agreed: events });
+  expect(digestRun(plan)).toEqual({ events, us, fingerprint, trail: both.checksums });
+});
 
 test('lockstep stops at the first event that differs, or at the time that it gets', () => {
   const until = (untilUs: number | undefined, other: Plan) => {
@@ -114,7 +91,7 @@ describe('runs in lockstep', () => {
     expect([both.agreed, both.diverged, both.finished]).toEqual([0, true, true]);
   });
 
-  test('check all rules only if they are asked to, and a track always does', () => {
+  test('check all rules only if they are asked to, and a digest always does', () => {
     const both = new Lockstep(playableFromPlan(changesItsState), playableFromPlan(changesItsState, true));
     both.play();
     expect([both.left, both.right].map(({ simulation }) => simulation.breakdown !== null)).toEqual([false, true]);

@@ -8,28 +8,28 @@ const planWith = (rest: string): Plan =>
 
 const GREETING = 'script: [ { at: 2s, greet: { node: greeter-0, target: 1 } } ]';
 
-test('tracks of two runs differ between two checks', () => {
-  const track = (checks: readonly string[], every = 1, changes: Partial<RunDigest> = {}): RunDigest => ({
+test('digests of two runs differ between two checks', () => {
+  const digest = (checks: readonly string[], every = 1, changes: Partial<RunDigest> = {}): RunDigest => ({
     events: checks.length * every,
     us: 0,
     fingerprint: checks.join(''),
     trail: { every, checks },
     ...changes,
   });
-  expect(firstDifference(track(['a', 'b', 'c']), track(['a', 'b', 'c']))).toBeNull();
-  expect(firstDifference(track(['a', 'b', 'c']), track(['a', 'x', 'c']))).toEqual({ agreed: 1, differs: 2 });
-  expect(firstDifference(track(['a', 'b', 'c']), track(['a', 'b']))).toEqual({ agreed: 2, differs: 3 });
-  expect(firstDifference(track(['a', 'b']), track(['a', 'b', 'c']))).toEqual({ agreed: 2, differs: 3 });
+  expect(firstDifference(digest(['a', 'b', 'c']), digest(['a', 'b', 'c']))).toBeNull();
+  expect(firstDifference(digest(['a', 'b', 'c']), digest(['a', 'x', 'c']))).toEqual({ agreed: 1, differs: 2 });
+  expect(firstDifference(digest(['a', 'b', 'c']), digest(['a', 'b']))).toEqual({ agreed: 2, differs: 3 });
+  expect(firstDifference(digest(['a', 'b']), digest(['a', 'b', 'c']))).toEqual({ agreed: 2, differs: 3 });
   // Every second check of the finer one counts.
-  expect(firstDifference(track(['a', 'b', 'c', 'd']), track(['b', 'd'], 2, { fingerprint: 'abcd' }))).toBeNull();
-  expect(firstDifference(track(['a', 'b', 'c', 'd']), track(['b', 'x'], 2))).toEqual({ agreed: 2, differs: 4 });
-  expect(firstDifference(track(['a', 'b']), track(['a', 'b'], 1, { fingerprint: 'x' }))).toEqual({
+  expect(firstDifference(digest(['a', 'b', 'c', 'd']), digest(['b', 'd'], 2, { fingerprint: 'abcd' }))).toBeNull();
+  expect(firstDifference(digest(['a', 'b', 'c', 'd']), digest(['b', 'x'], 2))).toEqual({ agreed: 2, differs: 4 });
+  expect(firstDifference(digest(['a', 'b']), digest(['a', 'b'], 1, { fingerprint: 'x' }))).toEqual({
     agreed: 2,
     differs: 2,
   });
 });
 
-test('a track ends at a time or after some events, and its events can be listed', () => {
+test('a digest ends at a time or after some events, and its events can be listed', () => {
   const plan = planWith(GREETING);
   const alone = new Simulation(plan);
   alone.run();
@@ -57,15 +57,15 @@ function ticking(stateAt: (second: number, before: never) => unknown, nodes = 1)
   return planOf(system, { nodes, durationUs: 5 * SECOND }) as unknown as Plan;
 }
 
-test('tracks may differ at their first check, or only in their number of events', () => {
-  const track = (check: string, events: number): RunDigest => ({
+test('digests may differ at their first check, or only in their number of events', () => {
+  const digest = (check: string, events: number): RunDigest => ({
     events,
     us: 0,
     fingerprint: '',
     trail: { every: 4, checks: [check] },
   });
-  expect(firstDifference(track('a', 4), track('b', 4))).toEqual({ agreed: 0, differs: 4 });
-  expect(firstDifference(track('a', 5), track('a', 6))).toEqual({ agreed: 4, differs: 6 });
+  expect(firstDifference(digest('a', 4), digest('b', 4))).toEqual({ agreed: 0, differs: 4 });
+  expect(firstDifference(digest('a', 5), digest('a', 6))).toEqual({ agreed: 4, differs: 6 });
 });
 
 test('the events between two numbers end with the run, and have no start behind the last number', () => {
