@@ -42,20 +42,21 @@ export async function hunt(
   { worker = HUNT_WORKER }: HuntOverrides = {},
 ): Promise<ExitCode> {
   const count = parseInteger('--seeds', options.seeds, 1);
-  const from = parseInteger('--from', options.from, 0);
+  const givenFrom = options.from === undefined ? null : parseInteger('--from', options.from, 0);
   const atMost = parseInteger('--events', options.events, 1);
   const untilMs =
     options.minutes === undefined ? Number.POSITIVE_INFINITY : shell.nowMs() + parseMinutes(options.minutes) * 60_000;
   const workers = threadCount(options.workers);
   const set = options.set ?? [];
-  const { base, system, text } = await loadHunt(file, set, shell);
+  const { base, plan, text } = await loadHunt(file, set, shell);
+  const from = givenFrom ?? (base.asWritten === null ? 1 : 0);
   const code = await codeHash(ownModule(shell));
   const header = { command: 'hunt', code, scenario: text, overrides: set, events: atMost };
   const opened = (options.resume === true ? resumeJournal : createJournal)(options.out, header, shell.env);
   assertRunsUnchanged(opened, base, await shell.systems(), atMost);
   const results = new HuntResults({
     base,
-    system,
+    system: plan.system,
     file,
     out: options.out,
     env: shell.env,
@@ -85,14 +86,16 @@ export async function hunt(
       // Prints the counterexamples even after an error.
       results.end();
       line?.leave(progress());
-      print({ file, count, base, system }, results, options, shell);
+      print({ file, count, base, plan }, results, options, shell);
     }
   });
   if (results.problem !== null) throw results.problem;
   if (signal !== null) return exitAfter(signal);
   if (options.explain === true) await explainAll(results, options, shell);
   if (options.pages === true) await writePages(results, shell);
-  return results.counterexamples.length === 0 && !results.tally.isUndecided ? EXIT.ok : EXIT.expectationFailed;
+  const { seeds, counterexamples, undecided } = results.tally;
+  if (seeds === 0) throw new InputError(`--minutes ${options.minutes}: this is not enough for one run of ${file}`);
+  return counterexamples.length + undecided.length === 0 ? EXIT.ok : EXIT.expectationFailed;
 }
 
 async function explainAll({ counterexamples }: HuntResults, { color }: HuntOptions, shell: Shell): Promise<void> {
@@ -168,5 +171,5 @@ async function loadHunt(file: string, set: readonly string[], shell: Shell) {
       throw new InputError(`${file}: hunt generates an invalid scenario from it:\n${error.message}`);
     throw error;
   }
-  return { base, system: plan.system, text };
+  return { base, plan, text };
 }

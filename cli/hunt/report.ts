@@ -2,9 +2,15 @@
 
 import { escapeDeep, escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
+import type { HuntTally, UndecidedRuns } from '../../sim/hunt/counterexamples.ts';
 import type { HuntBase } from '../../sim/hunt/swarm.ts';
-import { suggestFaults, summarizeVariation, type VariationSummary } from '../../sim/hunt/variation-summary.ts';
-import { formatDuration, type System } from '../../sim/index.ts';
+import {
+  describeUnused,
+  suggestFaults,
+  summarizeVariation,
+  type VariationSummary,
+} from '../../sim/hunt/variation-summary.ts';
+import { formatDuration, type Plan } from '../../sim/index.ts';
 import type { HuntOptions } from '../commands/failures.ts';
 import { barLine } from '../shell/progress.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
@@ -17,7 +23,7 @@ export interface HuntInfo {
   /** The number of seeds that were asked for. */
   readonly count: number;
   readonly base: HuntBase;
-  readonly system: System;
+  readonly plan: Plan;
 }
 
 /** `[############            ] 500 of 1,000 seeds, 33/s, 2 findings (17 times)`. */
@@ -33,16 +39,18 @@ export function progressText({ seeds, tally }: HuntResults, count: number, perMs
 
 export function print(
   info: HuntInfo,
-  { tally, counterexamples: saved }: HuntResults,
+  { tally, asWritten, counterexamples: saved }: HuntResults,
   options: HuntOptions,
   shell: Shell,
 ): void {
-  const { file, count, base } = info;
-  const { seeds, events, cutShort, couldFail, gaveUp, periodic } = tally;
+  const { file, count, base, plan } = info;
+  const { seeds, events, cutShort, couldFail, periodic, undecided } = tally;
   const varied = summarizeVariation(base);
+  const unused = describeUnused(base, plan);
   if (options.json === true) {
     const findings = saved.map(({ firstSeed, times, failure, file }) => ({ firstSeed, times, ...failure, file }));
-    printJson(shell, { file, asked: count, seeds, events, cutShort, couldFail, gaveUp, periodic, varied, findings });
+    const runs = { asked: count, seeds, asWritten, events, cutShort, couldFail, periodic };
+    printJson(shell, { file, ...runs, varied, unused, undecided, findings });
     return;
   }
   const { palette, width } = layoutFor(shell, options.color);
@@ -50,38 +58,44 @@ export function print(
   const systems = option === undefined ? '' : ` --systems ${option}`;
   const shrink = (path: string) => `${commandName(shell.env)} shrink ${path}${systems}`;
   const done = seeds === count ? counted(seeds, 'seed') : `${formatNumber(seeds)} of ${counted(count, 'seed')}`;
+  const warn = (text: string) => paragraph(escapeLine(text), 2, width).map(palette.warning);
+  const isPassed = couldFail > 0 && cutShort + undecided.length === 0;
+  const limit = `--events ${options.events}`;
   printLines(shell, [
     palette.heading(`${escapeLine(file)}: ${done}, ${counted(events, 'event')}`),
-    ...(cutShort === 0
-      ? []
-      : [palette.warning(`  ${counted(cutShort, 'run')} reached the limit on events (--events) and ended early`)]),
+    ...escapeDeep(saved).flatMap((counterexample) => counterexampleLines(counterexample, shrink, { palette, width })),
+    ...(saved.length > 0 ? [] : [(isPassed ? palette.good : palette.warning)(`  ${noFailureText(tally)}`)]),
+    ...undecided.flatMap((runs) => warn(undecidedText(runs))),
+    ...(cutShort === 0 ? [] : warn(`${counted(cutShort, 'run')} stopped at ${limit}; the rest was not checked.`)),
     ...(periodic === 0
       ? []
-      : [palette.warning(`  in ${counted(periodic, 'run')}, properties were checked only periodically (check:)`)]),
-    ...(saved.length === 0
-      ? [
-          tally.isUndecided
-            ? palette.warning(`  Undecided: ${undecidedText(gaveUp)}.`)
-            : palette.good('  No run failed.'),
-        ]
-      : escapeDeep(saved).flatMap((counterexample) => counterexampleLines(counterexample, shrink, { palette, width }))),
+      : warn(`In ${counted(periodic, 'run')}, properties were checked only periodically (check:).`)),
     ...paragraph(variedText(varied), 2, width),
+    ...(asWritten === 0 ? [] : [`  ${counted(asWritten, 'seed')} ran the scenario as written.`]),
+    ...unused.flatMap(warn),
     ...(saved.length > 0 || seeds === 0 ? [] : weaknessLines(couldFail, varied, info, width).map(palette.warning)),
     ...(seeds === count ? [] : [palette.dim('  The same command with --resume continues from here.')]),
   ]);
 }
 
-function undecidedText(gaveUp: number): string {
-  return gaveUp === 0 ? 'no run has ended' : `no run failed, but a check gave up in ${counted(gaveUp, 'run')}`;
+function noFailureText({ seeds, couldFail, cutShort, undecided }: HuntTally): string {
+  if (seeds === 0) return 'No run ended, so nothing was checked.';
+  if (undecided.length > 0) return 'No violation was found, but some runs are undecided.';
+  if (cutShort > 0) return 'No violation within the limit on events.';
+  return couldFail === 0 ? 'No run failed, but no property was tested.' : 'No run failed.';
+}
+
+function undecidedText({ property, message, firstSeed, times }: UndecidedRuns): string {
+  return `${property}: undecided in ${counted(times, 'run')}, first with seed ${firstSeed}: ${message}`;
 }
 
 /** `The seeds differed in: random draws, latency (5ms to 50ms), workload (lookup).` */
 function variedText(varied: VariationSummary): string {
-  const { nodes, participants, latency, loss, duplicate, workload, settings, churn, faults } = varied;
+  const { nodes, participants, latency, keepsLatency, loss, duplicate, workload, settings, churn, faults } = varied;
   const parts = [
     ...(nodes === null ? [] : [`nodes (${nodes.join(' to ')})`]),
     ...(participants ? ['participants'] : []),
-    ...(latency === null ? [] : [`latency (${latency.join(' to ')})`]),
+    ...(latency === null ? [] : [`latency (${latency.join(' to ')}${keepsLatency ? ', or as written' : ''})`]),
     ...(loss === 0 ? [] : [`loss (up to ${percent(loss)})`]),
     ...(duplicate === 0 ? [] : [`duplicates (up to ${percent(duplicate)})`]),
     ...(workload.length === 0 ? [] : [`workload (${workload.join(', ')})`]),
@@ -104,13 +118,13 @@ function percent(probability: number): string {
 function weaknessLines(
   couldFail: number,
   { churn, faults }: VariationSummary,
-  { base, system }: HuntInfo,
+  { base, plan: { system } }: HuntInfo,
   width: number,
 ): readonly string[] {
   const [property] = Object.keys(system.properties);
   const help =
     property === undefined ? `${system.name} has no properties.` : `Expect one, such as \`${property}: always\`.`;
-  const untested = `Only a broken rule could make a run fail: no expected property could become false. ${help}`;
+  const untested = `Only a contract violation could make a run fail: no expected property could become false. ${help}`;
   const hasHunt = Object.keys(base.settings).length > 0;
   const where = hasHunt ? 'under `hunt:`' : 'in the scenario';
   const lines = suggestFaults(base, system).map((line) => `  ${line}`);

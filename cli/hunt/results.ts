@@ -14,7 +14,7 @@ import {
   type SeedResult,
 } from '../../sim/hunt/counterexamples.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
-import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { type HuntBase, runsAsWritten, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
 import { writeNew } from '../files/write.ts';
 import { describeError, InputError } from '../shell/errors.ts';
@@ -43,6 +43,8 @@ export interface HuntResultsOptions extends OpenJournal {
 
 export class HuntResults {
   readonly tally = new HuntTally();
+  /** How many of the counted seeds ran the scenario as written. */
+  asWritten = 0;
   /** Why the folder cannot be written any more. Later counterexamples are only reported. */
   problem: InputError | null = null;
   private readonly options: HuntResultsOptions;
@@ -105,6 +107,7 @@ export class HuntResults {
   private keep(result: SeedResult, suffix: string): void {
     this.tally.add(result);
     const { base, system, file, out, env, onFound } = this.options;
+    if (runsAsWritten(base, result.seed)) this.asWritten++;
     for (const failure of result.failures) {
       if (this.files.has(failure.key)) continue;
       const scenario = scenarioForSeed(base, String(result.seed), new Map([[system.name, system]]));

@@ -2,12 +2,11 @@
 import { rmSync } from 'node:fs';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
+import { scenarioAsWritten } from '../../sim/hunt/as-written.ts';
 import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
 import { planFromRaw, runPlan, ScenarioError } from '../../sim/hunt/run.ts';
-import { shrinkRanges } from '../../sim/hunt/swarm.ts';
-import { type HasTime, unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
+import { type HasTime, unlessOutOfTime, withLimit } from '../../sim/hunt/time-limit.ts';
 import { formatDuration, type System } from '../../sim/index.ts';
-import { hunt } from '../../sim/scenario/language/hunt.ts';
 import { entriesOf, type RawMap, withKey } from '../../sim/scenario/raw.ts';
 import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
@@ -98,25 +97,27 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   });
   const best = await shrinker.run();
   stopListening();
+  const limit = `--seconds ${options.seconds}`;
+  const stoppedBy = signal ?? (hasTimeToSearch() ? null : limit);
   status?.leave(escapeLine(reached));
   const isChecked = unlessOutOfTime(() => checkReproducible(best, { systems, hasTime })) ?? false;
   const trace = traces.get(best) ?? causalTraceWithin(planFromRaw(best.scenario, systems), best.failure, hasTime);
-  const why = explainFailure(planFromRaw(best.scenario, systems), best.failure, hasTime);
+  const why = explainFailure(planFromRaw(best.scenario, systems), best.failure, withLimit(hasTime, limit));
   const origin = `Found: by shrinking ${file} (it failed after ${formatNumber(failing.failure.event)} events, this one after ${formatNumber(best.failure.event)}).`;
   const text = `${counterexampleYaml(best.scenario, best.failure, origin)}${toYamlComment(formatCausalTrace(trace))}`;
   const target = named ?? unusedTarget(file, shell);
   attempt(target, () => writeTo(target, text));
   const { key, property, message } = best.failure;
   const events = { before: failing.failure.event, after: best.failure.event };
-  const found = { file, out: target.path, key, property, message, events, runs: shrinker.runs, checked: isChecked };
+  const search = { runs: shrinker.runs, stoppedBy, checked: isChecked };
+  const found = { file, out: target.path, key, property, message, events, ...search };
   if (options.json === true) printJson(shell, { ...found, scenario: best.scenario, story: trace, why });
   else printLines(shell, resultLines({ ...found, story: trace, why }, layoutFor(shell, options.color)));
   return signal === null ? EXIT.ok : exitAfter(signal);
 }
 
 function prepareScenario(source: Source): RawMap {
-  const written = toRawScenario(source);
-  const scenario = withKey(written, 'hunt', shrinkRanges(hunt.parse(written.hunt ?? {})));
+  const scenario = scenarioAsWritten(toRawScenario(source), source.plan);
   return source.seed === undefined ? scenario : withKey(scenario, 'seed', source.seed);
 }
 
@@ -132,7 +133,8 @@ function findFailure(
   limits: RunLimits,
   property: string | null,
 ): FailingScenario | null {
-  const wanted = property === null ? scenario : withKey(scenario, 'expect', selectExpectations(scenario, property));
+  const wanted =
+    property === null ? scenario : withKey(scenario, 'expect', selectExpectations(scenario, property, source));
   try {
     return firstFailure(wanted, limits);
   } catch (error) {
@@ -142,10 +144,10 @@ function findFailure(
   }
 }
 
-function selectExpectations(scenario: RawMap, property: string): readonly RawMap[] {
-  const entries = entriesOf(scenario, 'expect').filter((entry) => Object.hasOwn(entry, property));
-  if (entries.length === 0) throw new InputError(`--property ${property}: the scenario has no expectation for it`);
-  return entries;
+function selectExpectations(scenario: RawMap, property: string, { plan }: Source): readonly RawMap[] {
+  if (!plan.expect.some(({ subject }) => subject.name === property))
+    throw new InputError(`--property ${property}: the scenario has no expectation for it`);
+  return entriesOf(scenario, 'expect').filter((entry) => Object.hasOwn(entry, property));
 }
 
 /** Runs the scenario twice more: both runs must fail in the same way, with the same events. @throws OutOfTime */
@@ -195,6 +197,8 @@ interface ShrinkResult {
   readonly message: string;
   readonly events: { readonly before: number; readonly after: number };
   readonly runs: number;
+  /** The option or signal that ended the search; null if no step helped any more. */
+  readonly stoppedBy: string | null;
   /** Whether it failed in two more runs. */
   readonly checked: boolean;
   readonly story: CausalTrace;
@@ -202,12 +206,13 @@ interface ShrinkResult {
 }
 
 function resultLines(result: ShrinkResult, { palette, width }: Layout): readonly string[] {
-  const { out, property, message, events, runs, checked, story: trace, why } = result;
+  const { out, property, message, events, runs, stoppedBy, checked, story: trace, why } = result;
   const size = `It fails after ${counted(events.after, 'event')}; the original after ${formatNumber(events.before)}. Found in ${counted(runs, 'run')}.`;
   return [
     palette.heading(property),
     ...paragraph(escapeLine(message.split('\n')[0]), 2, width).map(palette.bad),
     ...paragraph(size, 2, width),
+    ...(stoppedBy === null ? [] : paragraph(`${stoppedBy} ended the search, so a smaller one may exist.`, 2, width)),
     ...(checked ? [] : paragraph('There was no time to check that it fails in every run.', 2, width)),
     '',
     palette.heading('What leads to it'),

@@ -11,13 +11,21 @@ export function explainNoFailure(
   hasTime: HasTime,
 ): string {
   const hint = `hint: ${program} hunt ${file} looks for a seed that fails`;
-  if (property !== undefined) return `does not violate "${property}", so there is nothing to shrink\n  ${hint}`;
   const simulation = new Simulation(plan);
   runWithin(simulation, plan.durationUs, Infinity, hasTime);
-  const failed = evaluateExpectations(simulation, collectStatistics(simulation)).filter(
-    ({ result }) => result === 'failed',
+  const results = evaluateExpectations(simulation, collectStatistics(simulation)).filter(
+    ({ subject }) => subject === (property ?? subject),
   );
-  if (failed.length === 0) return `does not fail, so there is nothing to shrink\n  ${hint}`;
-  const texts = failed.map(({ text }) => `  ${text}`).join('\n');
-  return `fails only in what a small run cannot show, because it depends on the whole run:\n${texts}\n  hint: expect a property that breaks with it`;
+  const failed = results.filter(({ result }) => result === 'failed');
+  if (failed.length > 0 && property === undefined) {
+    const texts = failed.map(({ text }) => `  ${text}`).join('\n');
+    return `fails only in what a small run cannot show, because it depends on the whole run:\n${texts}\n  hint: expect a property that breaks with it`;
+  }
+  const undecided = results.filter(({ result }) => result === 'undecided');
+  if (undecided.length > 0) {
+    const texts = undecided.map(({ text, finding }) => `  "${text}": ${finding}`).join('\n');
+    return `is undecided, so there is no failure to shrink:\n${texts}\n  ${hint}`;
+  }
+  const passes = property === undefined ? 'does not fail' : `does not violate "${property}"`;
+  return `${passes}, so there is nothing to shrink\n  ${hint}`;
 }

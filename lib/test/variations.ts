@@ -60,7 +60,8 @@ export function loadVariations<P extends ProtocolTypes, Settings>(
 ): HuntBase {
   const scenario = buildScenario(system.name, options as Variations<ProtocolTypes, unknown>);
   const loaded = loadRawScenario(scenario, { file: 'fuzz', systems: systemsWith(system) });
-  if (loaded.ok) return createHuntBase(scenario, loaded.plan);
+  // Nobody wrote this scenario: all its faults are at time 0.
+  if (loaded.ok) return { ...createHuntBase(scenario, loaded.plan), asWritten: null };
   throw errorHere(formatProblems(loaded.problems.map(relocateProblem)));
 }
 

@@ -2,7 +2,7 @@
 import type { System } from '../contract/system.ts';
 import { CONTRACT_RULES } from '../engine/contract-violation.ts';
 import { entriesOf, type RawMap, scenarioYaml, withKey } from '../scenario/raw.ts';
-import type { Failure } from './failure.ts';
+import type { Failure, Undecided } from './failure.ts';
 
 /** The result of one seed. */
 export interface SeedResult {
@@ -15,8 +15,14 @@ export interface SeedResult {
   /** Whether a property could have failed. Old journals do not say. */
   readonly couldFail?: boolean;
   /** See `RunOutcome`. */
-  readonly gaveUp?: true;
+  readonly undecided?: readonly Undecided[];
   readonly periodic?: true;
+}
+
+/** The runs that left a property undecided, with the message of the first. */
+export interface UndecidedRuns extends Undecided {
+  readonly firstSeed: number;
+  readonly times: number;
 }
 
 export interface Counterexample {
@@ -33,16 +39,15 @@ export class HuntTally {
   cutShort = 0;
   /** Runs in which a property could have failed. */
   couldFail = 0;
-  gaveUp = 0;
   periodic = 0;
   private readonly byKey = new Map<string, Counterexample>();
+  private readonly byProperty = new Map<string, UndecidedRuns>();
 
-  add({ seed, failures, events, cutShort, couldFail = true, gaveUp, periodic }: SeedResult): void {
+  add({ seed, failures, events, cutShort, couldFail = true, undecided = [], periodic }: SeedResult): void {
     this.seeds++;
     this.events += events;
     if (cutShort) this.cutShort++;
     if (couldFail) this.couldFail++;
-    if (gaveUp) this.gaveUp++;
     if (periodic) this.periodic++;
     for (const failure of failures) {
       const known = this.byKey.get(failure.key);
@@ -50,11 +55,16 @@ export class HuntTally {
         known === undefined || seed < known.firstSeed ? { key: failure.key, failure, firstSeed: seed } : known;
       this.byKey.set(failure.key, { ...first, times: (known?.times ?? 0) + 1 });
     }
+    for (const each of undecided) {
+      const known = this.byProperty.get(each.property);
+      const first = known === undefined || seed < known.firstSeed ? { ...each, firstSeed: seed } : known;
+      this.byProperty.set(each.property, { ...first, times: (known?.times ?? 0) + 1 });
+    }
   }
 
-  /** Whether the absence of failures proves nothing: no run has ended, or a check gave up. */
-  get isUndecided(): boolean {
-    return this.seeds === 0 || this.gaveUp > 0;
+  /** Sorted by property. */
+  get undecided(): readonly UndecidedRuns[] {
+    return [...this.byProperty.values()].sort((a, b) => (a.property < b.property ? -1 : 1));
   }
 
   /** Sorted by first seed. */

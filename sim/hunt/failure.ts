@@ -10,9 +10,9 @@
 import { leavesOf } from '../base/collections.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
 import { type ContractViolation, errorText, formatContractViolation } from '../engine/contract-violation.ts';
-import { violationAt } from '../engine/measure/monitors.ts';
+import { type PropertyMonitor, violationAt } from '../engine/measure/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { type Deadline, decide, expectsViolation, isDecidedAtTheEnd } from '../report/requirement.ts';
+import { type Deadline, deadlineWindow, decide, expectsViolation, isDecidedAtTheEnd } from '../report/requirement.ts';
 import type { Expectation } from '../scenario/plan.ts';
 
 export interface Failure {
@@ -55,6 +55,29 @@ export function couldFail(simulation: Simulation): boolean {
   return simulation.plan.expect.some((expectation) => testableRequirement(expectation, simulation) !== null);
 }
 
+/** A property whose check gave up, so that the run neither passed nor failed. */
+export interface Undecided {
+  readonly property: string;
+  /** Why it gave up; this names the bound. */
+  readonly message: string;
+}
+
+/** The expected properties whose checks gave up before they had seen a failure. */
+export function findUndecided(simulation: Simulation): readonly Undecided[] {
+  const isOpen = (name: string, monitor: PropertyMonitor) =>
+    simulation.plan.expect.some(
+      ({ subject, requirement }) =>
+        subject.name === name &&
+        requirement.kind !== 'bounds' &&
+        requirement.kind !== 'sometimes' &&
+        decide(requirement, monitor, simulation).status === 'open',
+    );
+  return simulation.watches.flatMap((monitor) => {
+    const { name, gaveUp } = monitor;
+    return gaveUp !== null && isOpen(name, monitor) ? [{ property: name, message: gaveUp.message }] : [];
+  });
+}
+
 /** Null if the expectation cannot fail in this run. */
 function testableRequirement({ subject, requirement }: Expectation, simulation: Simulation) {
   const monitor = simulation.watches.find(({ name }) => name === subject.name);
@@ -66,6 +89,8 @@ function testableRequirement({ subject, requirement }: Expectation, simulation: 
     monitor.holds === null
   )
     return null;
+  // Without a fault, a deadline after the last one never begins.
+  if ('withinUs' in requirement && deadlineWindow(requirement, simulation) === null) return null;
   // If it may become true as late as the end, a property that was never true does not apply to this
   // run.
   const mustHaveHeld =

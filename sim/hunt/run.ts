@@ -5,7 +5,7 @@ import { loadRawScenario } from '../scenario/load.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { type Problem, problemText } from '../scenario/problem.ts';
 import type { RawMap } from '../scenario/raw.ts';
-import { couldFail, engineBugFailure, type Failure, findFailures } from './failure.ts';
+import { couldFail, engineBugFailure, type Failure, findFailures, findUndecided, type Undecided } from './failure.ts';
 import { type HasTime, OutOfTime, runWithin } from './time-limit.ts';
 
 export interface RunOutcome {
@@ -17,8 +17,8 @@ export interface RunOutcome {
   readonly cutShort: boolean;
   /** Whether a property could have failed. */
   readonly couldFail: boolean;
-  /** There if the check of a property gave up. */
-  readonly gaveUp?: true;
+  /** Missing if no check gave up. */
+  readonly undecided?: readonly Undecided[];
   /** There if properties were checked periodically, and not after each event. */
   readonly periodic?: true;
 }
@@ -102,6 +102,7 @@ export function runPlan(
 function summarizeRun(simulation: Simulation, cutShort: boolean, inspect: ScenarioRunOptions['inspect']): RunOutcome {
   inspect?.(simulation);
   const { events, nowUs, fingerprint } = simulation;
+  const undecided = findUndecided(simulation);
   return {
     failures: findFailures(simulation),
     events,
@@ -109,7 +110,7 @@ function summarizeRun(simulation: Simulation, cutShort: boolean, inspect: Scenar
     fingerprint,
     cutShort,
     couldFail: couldFail(simulation),
-    ...(simulation.watches.some(({ gaveUp }) => gaveUp !== null) && { gaveUp: true }),
+    ...(undecided.length > 0 && { undecided }),
     ...(simulation.checkPeriodUs !== null && { periodic: true }),
   };
 }

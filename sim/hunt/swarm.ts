@@ -12,6 +12,9 @@
  * durations, strengths and latencies are random, but never worse than in the scenario, which sets
  * the limits that a system must tolerate. Faults end early enough for deadlines that count from the
  * last one.
+ *
+ * A variation loses what the user chose on purpose: the times and order of faults, the tail of the
+ * delays. So some seeds run the scenario as written, and some keep its distribution of latency.
  */
 
 import { mapValues } from '../base/collections.ts';
@@ -28,6 +31,7 @@ import {
   asRawMap,
   durationText,
   entriesOf,
+  isDistribution,
   isRawMap,
   type RawMap,
   readDuration,
@@ -37,6 +41,8 @@ import {
   withKeys,
   withPath,
 } from '../scenario/raw.ts';
+import { isEarlier } from '../scenario/version.ts';
+import { hasOnlyHuntFaults, scenarioAsWritten, shrinkRanges } from './as-written.ts';
 import { withFewerParticipants } from './participants.ts';
 import { pruneDanglingEntries } from './prune.ts';
 
@@ -50,7 +56,15 @@ export interface HuntBase {
   readonly untilUs: number;
   /** Whether the workload ends then too. */
   readonly quietClients: boolean;
+  /** The scenario of seed 0, with its own seed; null if every seed is a variation. */
+  readonly asWritten: RawMap | null;
+  /** Whether later seeds run it too. Without the faults of `hunt:` they would test too little. */
+  readonly repeatsAsWritten: boolean;
 }
+
+/** Seeds that are multiples of these run the scenario as written, or keep its latency. */
+const AS_WRITTEN_PERIOD = 8;
+const KEPT_LATENCY_PERIOD = 4;
 
 /** @param plan the plan of the same scenario. */
 export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
@@ -64,8 +78,15 @@ export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
   const untilUs = settings.until ?? Math.max(0, durationUs - quietUs);
   const expects = plan.expect.some(({ subject }) => subject.kind === 'property');
   const complete = expects ? rest : withExpectations(rest, plan.system);
+  const asWritten = hasOldDraws(scenario) ? null : scenarioAsWritten(scenario, plan);
+  const repeatsAsWritten = asWritten !== null && !hasOnlyHuntFaults(scenario, plan);
   // A late client operation must not make a final property false.
-  return { scenario: complete, settings, durationUs, untilUs, quietClients: !expects };
+  return { scenario: complete, settings, durationUs, untilUs, quietClients: !expects, asWritten, repeatsAsWritten };
+}
+
+/** Before 0.5.0, each seed was a variation, and drew a latency also on a plane or a matrix. */
+function hasOldDraws({ version }: RawMap): boolean {
+  return version !== undefined && isEarlier(String(version), '0.5.0');
 }
 
 /** Adds default expectations: each property that was true must be true at the end. */
@@ -81,20 +102,13 @@ function withExpectations(scenario: RawMap, system: System): RawMap {
  * within them.
  */
 export function scenarioForSeed(base: HuntBase, seed: string, systems: ReadonlyMap<string, System>): RawMap {
+  if (base.asWritten !== null && runsAsWritten(base, Number(seed)))
+    return seed === '0' ? base.asWritten : withKey(base.asWritten, 'seed', seed);
   return withKey(drawValidScenario(base, seed, systems), 'hunt', shrinkRanges(base.settings));
 }
 
-/**
- * The ranges of `hunt:` that also hold for smaller scenarios. A single value may become smaller, as
- * in a scenario.
- */
-export function shrinkRanges({ nodes, latency }: HuntSettings): RawMap | undefined {
-  const isRange = (range: readonly [number, number] | undefined) => range !== undefined && range[0] < range[1];
-  const ranges = {
-    ...(isRange(nodes) ? { nodes } : {}),
-    ...(isRange(latency) ? { latency: latency?.map(durationText) } : {}),
-  };
-  return Object.keys(ranges).length === 0 ? undefined : ranges;
+export function runsAsWritten({ asWritten, repeatsAsWritten }: HuntBase, seed: number): boolean {
+  return asWritten !== null && (seed === 0 || (repeatsAsWritten && seed % AS_WRITTEN_PERIOD === 0));
 }
 
 function drawValidScenario(base: HuntBase, seed: string, systems: ReadonlyMap<string, System>): RawMap {
@@ -127,20 +141,35 @@ function drawVariation(base: HuntBase, seed: string): RawMap {
   }
   for (const [path, values] of Object.entries(settings.vary ?? {}))
     drawn = withPath(drawn, path.split('.'), random.pick(values));
-  drawn = withKey(drawn, 'network', drawNetwork(asRawMap(drawn.network), settings, random));
+  const kept = Number(seed) % KEPT_LATENCY_PERIOD === 0 ? keptLatency(drawn) : undefined;
+  drawn = withKey(drawn, 'network', drawNetwork(drawn, settings, random));
+  // After the draws, so that the rest of the variation is the same with and without it.
+  if (kept !== undefined) drawn = withPath(drawn, ['network', 'latency'], kept);
   drawn = withKey(drawn, 'workload', drawWorkload(entriesOf(drawn, 'workload'), base, random));
   return drawDisturbances(drawn, base, random);
 }
 
 // --- Network ---
 
-export const DEFAULT_LATENCY = '50ms';
+/** The `latency` of a network as written, or its default. A plane or a matrix needs none. */
+export function latencyOf({ latency, plane, matrix }: RawMap): unknown {
+  return latency ?? ((plane ?? matrix) === undefined ? DEFAULT_LATENCY : '0s');
+}
+
+const DEFAULT_LATENCY = '50ms';
+
+/** The scenario's distribution of latency, if it has one that some variations keep. */
+export function keptLatency(scenario: RawMap): unknown {
+  const { latency } = asRawMap(scenario.network);
+  return isDistribution(latency) && !hasOldDraws(scenario) ? latency : undefined;
+}
 
 function drawNetwork(scenario: RawMap, settings: HuntSettings, random: Random): RawMap {
+  const network = asRawMap(scenario.network);
   const range = latencyRange(scenario, settings);
-  let drawn = range === null ? scenario : withKey(scenario, 'latency', drawLatency(range, random));
+  let drawn = range === null ? network : withKey(network, 'latency', drawLatency(range, random));
   for (const key of ['loss', 'duplicate'] as const) {
-    const max = maxProbability(key, scenario, settings);
+    const max = maxProbability(key, network, settings);
     if (max > 0) drawn = withKey(drawn, key, random.chance(0.4) ? 0 : roundProbability(random.uniform(0, max)));
     else drawn = withKey(drawn, key, undefined);
   }
@@ -148,10 +177,11 @@ function drawNetwork(scenario: RawMap, settings: HuntSettings, random: Random): 
 }
 
 /** The smallest and the largest mean latency; null if all seeds have the same latencies. */
-export function latencyRange(network: RawMap, settings: HuntSettings): readonly [number, number] | null {
+export function latencyRange(scenario: RawMap, settings: HuntSettings): readonly [number, number] | null {
+  const network = asRawMap(scenario.network);
   // Regions and rounds set all latencies.
   if (network.regions !== undefined || network.rounds !== undefined) return null;
-  const meanUs = readMeanUs(network.latency ?? DEFAULT_LATENCY);
+  const meanUs = readMeanUs(hasOldDraws(scenario) ? (network.latency ?? DEFAULT_LATENCY) : latencyOf(network));
   const range = settings.latency ?? [meanUs / 10, meanUs];
   return range[1] > 0 ? range : null;
 }
@@ -221,13 +251,19 @@ function drawDisturbances(scenario: RawMap, base: HuntBase, random: Random): Raw
   return withKeys(scenario, { faults, churn });
 }
 
-function drawFaults(template: RawMap, { untilUs }: HuntBase, random: Random): readonly RawMap[] {
+/** A fault with a rate is left out if it cannot end in time. One with a time then begins at once. */
+export function canHappen(template: RawMap, { untilUs }: HuntBase): boolean {
+  return template.rate === undefined || faultDurationUs(template[faultNameOf(template)]) < untilUs;
+}
+
+function drawFaults(template: RawMap, base: HuntBase, random: Random): readonly RawMap[] {
+  const { untilUs } = base;
   const name = faultNameOf(template);
   const value = template[name];
   if (template.rate !== undefined) {
     const scaled = scaleRates(template, ['rate'], random.pick([0.3, 0.6, 1]));
-    const latestUs = untilUs - faultDurationUs(value);
-    return latestUs > 0 ? [{ ...withKey(scaled, UP_TO, undefined), until: clampTime(template.until, latestUs) }] : [];
+    const until = clampTime(template.until, Math.max(0, untilUs - faultDurationUs(value)));
+    return canHappen(template, base) ? [{ ...withKey(scaled, UP_TO, undefined), until }] : [];
   }
   const upTo = typeof template[UP_TO] === 'number' ? template[UP_TO] : 2;
   const faults = Array.from({ length: 1 + random.int(upTo) }, () => {

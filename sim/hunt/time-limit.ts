@@ -3,13 +3,22 @@
  * the limit is: the command counts seconds, and a test counts events, so that it always ends the
  * same.
  */
+import { counted } from '../base/format.ts';
 import type { Simulation } from '../engine/simulation.ts';
 
 /**
  * Whether time is left. Called before each run without an argument, and during a run with the
  * number of events since the last call.
  */
-export type HasTime = (events?: number) => boolean;
+export interface HasTime {
+  (events?: number): boolean;
+  /** For a result that it cut short: `--seconds 10`. */
+  readonly limit?: string;
+}
+
+export function withLimit(hasTime: HasTime, limit: string): HasTime {
+  return Object.assign((events?: number) => hasTime(events), { limit });
+}
 
 /** Thrown where the work stops. */
 export class OutOfTime extends Error {
@@ -53,8 +62,9 @@ export function unlessOutOfTime<T>(work: () => T): T | null {
  */
 export function eventBudget(max: number): HasTime {
   let left = max;
-  return (events = CHECK_INTERVAL) => {
+  const spend = (events = CHECK_INTERVAL) => {
     left -= events;
     return left > 0;
   };
+  return withLimit(spend, counted(max, 'event'));
 }

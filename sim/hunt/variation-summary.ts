@@ -4,9 +4,18 @@ import { indices } from '../base/collections.ts';
 import { SECOND } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
 import { Stream } from '../random/stream.ts';
+import type { Plan } from '../scenario/plan.ts';
 import { asRawMap, durationText, entriesOf, isRawMap, type RawMap } from '../scenario/raw.ts';
 import { withFewerParticipants } from './participants.ts';
-import { faultNameOf, faultTemplates, type HuntBase, latencyRange, maxProbability } from './swarm.ts';
+import {
+  canHappen,
+  faultNameOf,
+  faultTemplates,
+  type HuntBase,
+  keptLatency,
+  latencyRange,
+  maxProbability,
+} from './swarm.ts';
 
 /** Quantities are written as in a scenario. */
 export interface VariationSummary {
@@ -16,6 +25,8 @@ export interface VariationSummary {
   readonly participants: boolean;
   /** The smallest and the largest mean, one way. */
   readonly latency: readonly [string, string] | null;
+  /** Whether some variations keep the scenario's distribution of latency. */
+  readonly keepsLatency: boolean;
   /** The highest probabilities. */
   readonly loss: number;
   readonly duplicate: number;
@@ -31,18 +42,49 @@ export interface VariationSummary {
 export function summarizeVariation(base: HuntBase): VariationSummary {
   const { scenario, settings } = base;
   const network = asRawMap(scenario.network);
-  const range = latencyRange(network, settings);
+  const range = latencyRange(scenario, settings);
   return {
     nodes: settings.nodes ?? null,
     participants: mayLackParticipants(scenario),
     latency: range && [durationText(range[0]), durationText(range[1])],
+    keepsLatency: keptLatency(scenario) !== undefined,
     loss: maxProbability('loss', network, settings),
     duplicate: maxProbability('duplicate', network, settings),
     workload: variedOperations(entriesOf(scenario, 'workload')),
     settings: settings.vary ?? {},
     churn: entriesOf(scenario, 'churn').length > 0,
-    faults: [...new Set(faultTemplates(base).map(faultNameOf))],
+    faults: faultNames(faultTemplates(base).filter((template) => canHappen(template, base))),
   };
+}
+
+function faultNames(entries: readonly RawMap[]): readonly string[] {
+  return [...new Set(entries.map(faultNameOf))];
+}
+
+/** What the scenario says and its variations do not use, in sentences. */
+export function describeUnused(base: HuntBase, { expect }: Plan): readonly string[] {
+  const { scenario, settings, untilUs } = base;
+  const unchecked = expect.filter(({ requirement: { kind } }) => kind === 'bounds' || kind === 'sometimes');
+  const replaced = settings.faults === undefined ? [] : entriesOf(scenario, 'faults');
+  const tooLong = faultTemplates(base).filter((template) => !canHappen(template, base));
+  const { regions, rounds } = asRawMap(scenario.network);
+  const note = (names: readonly string[], text: (list: string) => string) =>
+    names.length === 0 ? [] : [text(names.join(', '))];
+  return [
+    ...note(
+      unchecked.map(({ text }) => `"${text}"`),
+      (list) => `Not checked, because a hunt ignores metrics and \`sometimes\`: ${list}.`,
+    ),
+    ...note(faultNames(replaced), (list) => `In the variations, \`hunt.faults\` replaces \`faults\` (${list}).`),
+    ...note(
+      faultNames(tooLong),
+      (list) => `No variation has ${list} at a rate: it cannot end by ${durationText(untilUs)} (\`hunt.until\`).`,
+    ),
+    ...note(
+      settings.latency === undefined ? [] : [...(regions ? ['regions'] : []), ...(rounds ? ['rounds'] : [])],
+      (key) => `\`hunt.latency\` has no effect, because \`${key}\` sets all latencies.`,
+    ),
+  ];
 }
 
 /** Which participants are needed depends on the whole scenario, so a few draws are sampled. */

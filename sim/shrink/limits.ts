@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { memoize } from '../base/collections.ts';
 import type { System } from '../contract/system.ts';
-import { DEFAULT_LATENCY } from '../hunt/swarm.ts';
+import { latencyOf } from '../hunt/swarm.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
 import { hunt } from '../scenario/language/hunt.ts';
 import type { Plan } from '../scenario/plan.ts';
@@ -80,8 +80,8 @@ function isWithin([min, max]: Range, value: number | null): boolean {
 
 /** Null if regions or rounds set all latencies. */
 function meanLatencyOf({ network }: RawMap): number | null {
-  const { regions, rounds, latency = DEFAULT_LATENCY } = asRawMap(network);
-  return regions === undefined && rounds === undefined ? readMeanUs(latency) : null;
+  const { regions, rounds } = asRawMap(network);
+  return regions === undefined && rounds === undefined ? readMeanUs(latencyOf(asRawMap(network))) : null;
 }
 
 /** The settings of a system that are whole numbers, with minimum and default. */

@@ -3,9 +3,9 @@
  *
  * This file is the loop; read it first. It tries the steps of `steps.ts` in order, and keeps each
  * scenario that still fails and is easier to read, until no step helps or the time is over. Some
- * steps need more code: `materialize.ts` replaces rates with the events of a run, `members.ts`
- * removes members with their faults, `participants.ts` those that the scenario names, and
- * `small-runs.ts` looks for the failure in a small run.
+ * steps need more code: `materialize.ts` and `fault-rates.ts` replace rates with the events of a
+ * run, `members.ts` removes members with their faults, `participants.ts` those that the scenario
+ * names, and `small-runs.ts` looks for the failure in a small run.
  * `limits.ts` refuses scenarios that would fail for another reason. Each candidate runs with its
  * own seed and a few others, because every change leads to other random draws.
  *

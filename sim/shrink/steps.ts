@@ -8,7 +8,7 @@ import { MILLISECOND, MINUTE, SECOND } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import { planFromRaw } from '../hunt/run.ts';
-import { DEFAULT_LATENCY } from '../hunt/swarm.ts';
+import { latencyOf } from '../hunt/swarm.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
 import { parseRate } from '../scenario/quantities.ts';
 import {
@@ -27,6 +27,7 @@ import {
   withPath,
 } from '../scenario/raw.ts';
 import type { Candidate, FailingScenario } from './candidate.ts';
+import { explicitFaults } from './fault-rates.ts';
 import { integerSettings } from './limits.ts';
 import { materializeOperations, namesAtStart } from './materialize.ts';
 import { explicitChurn, fewerFaults, fewerMembers } from './members.ts';
@@ -81,6 +82,7 @@ export function stepsFor(
     without('churn'),
     without('workload'),
     step('churn written out', many, (_, failing) => explicitChurn(failing, systems, hasTime)),
+    step('faults written out', few, (_, failing) => explicitFaults(failing, systems, hasTime)),
     step('operations written out', few, (_, failing) => explicitOperations(failing, systems, hasTime)),
     step('fewer faults', many, fewerFaults),
     without('script'),
@@ -230,7 +232,7 @@ function* simplerNetwork(scenario: RawMap): Generator<RawMap> {
   const { network } = scenario;
   if (!isRawMap(network)) return;
   // A slower network may break assumptions of the protocol and cause another failure.
-  const meanUs = readMeanUs(network.latency ?? DEFAULT_LATENCY);
+  const meanUs = readMeanUs(latencyOf(network));
   for (const key of Object.keys(network)) {
     const isFaster = key !== 'latency' || meanUs >= 50 * MILLISECOND;
     if (isFaster) yield withKey(scenario, 'network', undefinedIfEmpty(withKey(network, key, undefined)));

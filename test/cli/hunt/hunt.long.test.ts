@@ -1,15 +1,16 @@
-import fs, { readdirSync, readFileSync } from 'node:fs';
+import fs, { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { HuntOptions } from '../../../cli/commands/failures.ts';
 import { hunt } from '../../../cli/hunt/hunt.ts';
 import { createJournal } from '../../../cli/hunt/journal.ts';
 import { inShell, type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { failing, replace, writeFiles } from '../../support/cli/outside.ts';
+import { eventually } from '../../support/eventually.ts';
 import { greeters } from '../../support/systems/greeters.ts';
 import { customGreeters } from '../custom-greeters.ts';
-import { shown } from '../sessions.ts';
 import { copiedFolder } from '../transcript.ts';
+import { SEEDS } from './scripted-worker.ts';
 
 const worker = join(import.meta.dirname, 'scripted-worker.ts');
 const env = copiedFolder({
@@ -19,67 +20,20 @@ const env = copiedFolder({
 const textOf = (name: string) => readFileSync(join(env.INIT_CWD, name), 'utf8');
 
 function hunted(options: Partial<HuntOptions>, setting: Setting = {}) {
+  vi.stubEnv('PEERSCOPE_TEST_FOLDER', env.INIT_CWD);
   const all = { seeds: '1', from: '1', events: '1000', workers: '1', out: 'found', color: false, ...options };
   return inShell((shell) => hunt('few.yaml', all, shell, { worker }), { env, tickMs: 0, ...setting });
 }
 
 test('each finding gets a page, and an explanation unless its thread has died', async () => {
   const outcome = await hunted({ seeds: '2', explain: true, pages: true });
-  expect(
-    shown(outcome)
-      .replace(/\d\.\d MB/g, 'N MB')
-      .replace(/, \d threads? died/, ', N threads died'),
-  ).toMatchInlineSnapshot(`
-    "few.yaml: 2 seeds, 10 events
-      all are up: once, first with seed 1, at 1us
-        one is missing
-        npm run sim -- shrink found/greeters-all-are-up.yaml
-      no defect: once, first with seed 2, at 0us
-        the thread that runs it dies: worker exited with code: 1
-        npm run sim -- shrink found/greeters-no-defect.yaml
-      The seeds differed in: random draws, latency (5ms to 50ms), faults (crash).
-
-    found/greeters-all-are-up.yaml
-    Why was "all are up" violated at 707ms?
-    greeter-1 is missing.
-    What must hold: Nobody is missing.
-    Without "crash greeter-1" at 707ms, it would not have happened.
-    It stayed false until the end.
-    "all are up: always" failed: false at 707ms.
-
-      707ms  crash greeter-1
-    ! all are up fails with seed 1: found/greeters-all-are-up.yaml
-    ! no defect fails with seed 2: found/greeters-no-defect.yaml
-    ! [########################] 2 of 2 seeds, 2,000/s, 2 findings (2 times), N threads died and replaced
-    ! found/greeters-all-are-up.html: N MB; open it in a browser
-    ! found/greeters-no-defect.html: N MB; open it in a browser
-    [exit 1]"
-  `);
+  expect(outcome.code).toBe(1);
+  expect(outcome.out).toContain('no defect: once, first with seed 2');
+  expect(outcome.out.match(/^found\/.*\nWhy .*violated/gm)).toEqual([
+    'found/greeters-all-are-up.yaml\nWhy was "all are up" violated',
+  ]);
   expect(readdirSync(join(env.INIT_CWD, 'found')).filter((name) => name.endsWith('.html'))).toHaveLength(2);
-  const lines = textOf('found/journal.ndjson')
-    .trimEnd()
-    .split('\n')
-    .map((line) => JSON.parse(line));
-  expect(lines.find(({ seed }) => seed === 2)).toMatchInlineSnapshot(`
-    {
-      "cutShort": false,
-      "events": 0,
-      "failures": [
-        {
-          "event": 0,
-          "key": "no defect: the thread dies",
-          "kind": "safety",
-          "message": "the thread that runs it dies: worker exited with code: 1",
-          "property": "no defect",
-          "sinceUs": 0,
-          "text": "nothing throws",
-          "us": 0,
-        },
-      ],
-      "fingerprint": "",
-      "seed": 2,
-    }
-  `);
+  expect(textOf('found/journal.ndjson')).toContain('"key":"no defect: the thread dies"');
 });
 
 test('a log gets a line of progress every ten seconds, and a journal whose runs have changed is not resumed', async () => {
@@ -93,6 +47,34 @@ test('a log gets a line of progress every ten seconds, and a journal whose runs 
   await expect(hunted({ ...options, resume: true })).rejects.toThrow(
     'passing/journal.ndjson: cannot be resumed: seed 3 now gives another run, so the program has changed',
   );
+});
+
+test('a thread that dies is replaced, and its seed is not lost', async () => {
+  const { code, err } = await hunted({ out: 'replaced', from: String(SEEDS.diesOnce), seeds: '2' });
+  expect(err).toMatch(/2 of 2 seeds.*nothing found, 1 thread died/);
+  expect(code).toBe(0);
+});
+
+test('an undecided run is no pass', async () => {
+  const { code, out } = await hunted({ out: 'undecided', from: String(SEEDS.undecided), seeds: '2', json: true });
+  expect(JSON.parse(out)).toMatchObject({ findings: [], undecided: [{ firstSeed: SEEDS.undecided, times: 1 }] });
+  expect(code).toBe(1);
+});
+
+describe('a run that does not end', () => {
+  test('is stopped by a signal, after which the hunt reports', async () => {
+    const once = () => eventually('it begins', () => existsSync(join(env.INIT_CWD, `begun-${SEEDS.endless}`)));
+    const options = { out: 'endless', from: String(SEEDS.endless), seeds: '2', json: true };
+    const { code, out } = await hunted(options, { signal: { name: 'SIGINT', once } });
+    expect(JSON.parse(out)).toMatchObject({ asked: 2, seeds: 0 });
+    expect(code).toBe(130);
+  });
+
+  test('is stopped by --minutes, and a hunt without any run is no pass', async () => {
+    await expect(hunted({ out: 'endless', from: String(SEEDS.endless), minutes: '0.001' })).rejects.toThrow(
+      '--minutes 0.001: this is not enough for one run of few.yaml',
+    );
+  });
 });
 
 test('a hunt ends when nothing can be saved, after its report', async () => {

@@ -43,10 +43,10 @@ function makeSeeds(file: string, out: string, seeds: readonly number[], events =
 }
 
 it('hunt', async () => {
-  makeSeeds('crashes.yaml', 'found', [1, 2, 3, 4]);
-  makeSeeds('crashes.yaml', 'short', [1, 2], 20);
-  makeSeeds('quiet.yaml', 'quiet', [1]);
-  makeSeeds('hopeful.yaml', 'hopeful', [1]);
-  makeSeeds('expecting.yaml', 'expecting', [1, 2]);
+  makeSeeds('crashes.yaml', 'found', [0, 1, 2, 3]);
+  makeSeeds('crashes.yaml', 'short', [0, 1], 20);
+  makeSeeds('quiet.yaml', 'quiet', [0, 1]);
+  makeSeeds('hopeful.yaml', 'hopeful', [0]);
+  makeSeeds('expecting.yaml', 'expecting', [0, 1]);
   await compareTranscript(`${import.meta.dirname}/testdata/hunt.txt`, { env });
 });

@@ -15,7 +15,7 @@ export const idle = defineSystem({
 
 test('a hunt in which a check gave up is undecided, and names periodic checks', async () => {
   const { code, out } = await sim('hunt a.yaml --systems idle.mjs --seeds 2 --workers 1'.split(' '), { env });
-  expect(out).toContain('Undecided: no run failed, but a check gave up in 2 runs.');
-  expect(out).toContain('in 2 runs, properties were checked only periodically');
+  expect(out).toContain('fine: undecided in 2 runs, first with seed 0: too hard');
+  expect(out).toContain('In 2 runs, properties were checked only periodically');
   expect(code).toBe(1);
 });

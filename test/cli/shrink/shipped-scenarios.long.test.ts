@@ -1,4 +1,4 @@
-/** The command `shrink`: how small a scenario becomes, and the story that it tells. */
+/** The command `shrink`: how small a scenario becomes, and its causal trace. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -8,7 +8,6 @@ import { scenarioForSeed } from '../../../sim/hunt/swarm.ts';
 import { entriesOf, type RawMap } from '../../../sim/scenario/raw.ts';
 import { command, hunted, plainOf, scenario, systems } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { isLong } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 
@@ -22,8 +21,8 @@ interface Shrunk {
 describe('shrink', () => {
   test.each([
     ['scenarios/superpeer-crash.yaml', 'no peer goes dark', 8],
-    ...(isLong ? [['scenarios/gossip-zombie.yaml', 'no zombie', 12] as const] : []),
-  ] as const)('%s: to a few events, and a story of them', async (file, property, most) => {
+    ['scenarios/gossip-zombie.yaml', 'no zombie', 12],
+  ] as const)('%s: to a few events, and their causal trace', async (file, property, most) => {
     const out = join(folder, `${property}.yaml`);
     const { code, out: text } = await command(
       ['shrink', file, '--property', property, '--seconds', '15', '--quiet', '--json', '--out', out],
@@ -70,16 +69,5 @@ describe('shrink', () => {
     expect(runScenario(plainOf(readFileSync(out, 'utf8')), { systems }).failures.map((each) => each.key)).toEqual([
       key,
     ]);
-  });
-
-  test('reports a scenario that does not fail', async () => {
-    const { code, err } = await command(['shrink', 'scenarios/superpeer-crash-hardened.yaml']);
-    expect([code, err]).toEqual([1, expect.stringMatching(/does not fail, so there is nothing to shrink/)]);
-  });
-
-  test('says that a bound on a metric failed, as the run does', async () => {
-    const expectation = ['--set', 'expect={finds correct: 100%}'];
-    const { code, err } = await command(['shrink', 'scenarios/supernode-lost-query.yaml', ...expectation]);
-    expect([code, err]).toEqual([1, expect.stringMatching(/fails only in .*\n {2}finds correct: exactly 100%/)]);
   });
 });

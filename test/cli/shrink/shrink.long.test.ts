@@ -14,7 +14,6 @@ const env = { INIT_CWD: temporaryFolder() };
 const QUIET = 'system: greeters\nduration: 3s\n';
 const CRASH = `${QUIET}faults: [{ at: 1s, crash: greeter-1 }]\nexpect: [{ all are up: always }]\n`;
 writeFiles(env.INIT_CWD, {
-  'quiet.yaml': QUIET,
   'crash.yaml': CRASH,
   'names/short.yml': CRASH,
   'names/bare': CRASH,
@@ -45,7 +44,7 @@ describe('shrink', () => {
     expect([code, turn.mock.calls.length]).toEqual([2, 0]);
   });
 
-  test('shows the first line of a message, and keeps long lines of its story behind their time', async () => {
+  test('shows the first line of a message, and keeps long lines of its causal trace behind their time', async () => {
     const systems = withMessage(`${'word '.repeat(14)}end\nthe second line`);
     const setting = { ...AT_ONCE, systems, isTerminal: true, columns: 60 };
     expect(await answerTo('shrink crash.yaml --quiet --out wordy.yaml', setting)).toMatchInlineSnapshot(`
@@ -94,12 +93,6 @@ describe('shrink', () => {
       "7 events: all are up: greeter is missing
       "
     `);
-  });
-
-  test('proposes a hunt if nothing fails', async () => {
-    expect(await answerTo('shrink quiet.yaml', { env })).toBe(`! quiet.yaml does not fail, so there is nothing to shrink
-!   hint: npm run sim -- hunt quiet.yaml looks for a seed that fails
-[exit 1]`);
   });
 });
 

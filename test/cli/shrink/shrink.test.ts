@@ -1,6 +1,24 @@
-import { it } from 'vitest';
+import { expect, test } from 'vitest';
+import { customGreeters } from '../custom-greeters.ts';
+import { answerTo } from '../sessions.ts';
 import { compareTranscript, copiedFolder } from '../transcript.ts';
 
-const env = copiedFolder();
+const FEW = 'system: greeters\nnodes: 1\nduration: 3s\n';
+const env = copiedFolder({
+  'few.yaml': `${FEW}expect: [{ all are up: always }]\n`,
+  'hunted.yaml': `${FEW}hunt: { faults: [{ crash: any }] }\nexpect: [{ all are up: stable within 1s of the last fault }]\n`,
+});
 
-it('shrink', () => compareTranscript(`${import.meta.dirname}/testdata/shrink.txt`, { env }));
+test('shrink', () => compareTranscript(`${import.meta.dirname}/testdata/shrink.txt`, { env }));
+
+test('a check that gave up is neither a pass nor a failure to shrink', async () => {
+  const check = () => ({ message: 'over 9 steps', processes: [], gaveUp: true });
+  const systems = customGreeters(() => undefined, { properties: { 'all are up': { description: 'All.', check } } });
+  expect(await answerTo('shrink few.yaml', { env, systems })).toMatch(/ is undecided.*over 9 steps.*\[exit 1\]$/s);
+});
+
+test('a search that the clock ends names its limit', async () => {
+  expect(await answerTo('shrink fails.yaml --seconds 1 --quiet --out early.yaml', { env, tickMs: 50 })).toContain(
+    '--seconds 1 ended the search',
+  );
+});

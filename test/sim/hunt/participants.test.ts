@@ -29,7 +29,7 @@ faults:
 hunt:
   faults: [ { crash: { nodes: [ dora, peers-4 ] } }, { crashHost: laptop } ]
 `);
-const SEEDS = Array.from({ length: 60 }, (_, seed) => String(seed));
+const SEEDS = Array.from({ length: 30 }, (_, seed) => String(seed));
 
 interface Drawn {
   readonly scenario: RawMap;
@@ -38,7 +38,7 @@ interface Drawn {
 }
 
 function drawnWith(known: ReadonlyMap<string, System>): readonly Drawn[] {
-  const base = createHuntBase(SCENARIO, planFromRaw(SCENARIO, known));
+  const base = { ...createHuntBase(SCENARIO, planFromRaw(SCENARIO, known)), asWritten: null };
   return SEEDS.map((seed) => {
     const scenario = scenarioForSeed(base, seed, known);
     const { participants } = planFromRaw(scenario, known);

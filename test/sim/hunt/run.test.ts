@@ -2,69 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { runPlan, runScenario, ScenarioError, type ScenarioRunOptions } from '../../../sim/hunt/run.ts';
 import { OutOfTime } from '../../../sim/hunt/time-limit.ts';
-import { type Plan, SetupError, Simulation } from '../../../sim/index.ts';
-import { plainOf, systems } from '../../support/cli/commands.ts';
+import { type Plan, SetupError, Simulation, type World } from '../../../sim/index.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { loadText, SYSTEMS } from '../../support/load-text.ts';
-
-describe('a run of gossip', () => {
-  const text = `
-system: gossip
-variant: described
-seed: 3
-nodes: 3
-duration: 4m
-config: { t1: 20s, t3: 4s, expiry: 1m }
-faults: [ { at: 2s, crash: n2 } ]
-`;
-
-  test('finds the expectations that fail', () => {
-    const { failures } = runScenario(
-      plainOf(`${text}expect: [ { no zombie: always }, { version monotonic: always } ]`),
-      {
-        systems,
-      },
-    );
-    expect(failures.map(({ key, kind }) => [key, kind])).toEqual([
-      ['no zombie: peer holds version # of peer, which was made more than # ago', 'safety'],
-    ]);
-  });
-
-  test('also counts an expected flaw as a failure', () => {
-    const shows = runScenario(plainOf(`${text}expect: [ { no zombie: violated } ]`), { systems });
-    expect(shows.failures.map(({ property }) => property)).toEqual(['no zombie']);
-    const holds = runScenario(plainOf(`${text}expect: [ { version monotonic: violated } ]`), { systems });
-    expect(holds.failures).toEqual([]);
-    const forGood = runScenario(plainOf(`${text}expect: [ { no zombie: violated for good } ]`), { systems });
-    expect(forGood.failures.map(({ property, kind }) => [property, kind])).toEqual([['no zombie', 'liveness']]);
-  });
-
-  test('ignores metrics and `sometimes`', () => {
-    const { failures } = runScenario(plainOf(`${text}expect: [ { dead entries: 0 }, { no zombie: sometimes } ]`), {
-      systems,
-    });
-    expect(failures).toEqual([]);
-  });
-
-  test('ends at the violation, unless it is told to go on', () => {
-    const plain = plainOf(`${text}expect: [ { no zombie: always } ]`);
-    const [short, long] = [runScenario(plain, { systems }), runScenario(plain, { systems, toTheEnd: true })];
-    expect(short.us).toBeLessThan(long.us);
-    expect(long.us).toBe(240_000_000);
-    expect(short.failures[0].key).toBe(long.failures[0].key);
-  });
-
-  test('that has more events than allowed knows nothing of the end', () => {
-    const trial = runScenario(plainOf(`${text}expect: [ { no zombie: stable by 4m } ]`), { systems, atMost: 50 });
-    expect([trial.cutShort, trial.failures]).toEqual([true, []]);
-  });
-
-  test('says what is wrong with a scenario', () => {
-    expect(() => runScenario(plainOf('system: gossip\nduration: 1m\nnodes: 1'), { systems })).toThrow(
-      /at least 2 peers/,
-    );
-  });
-});
 
 const planWith = (keys: string): Plan => loadText(`{ system: greeters, duration: 40s, nodes: 2, ${keys} }`).plan;
 const trialOf = (keys: string, options: Omit<ScenarioRunOptions, 'systems'> = {}) => runPlan(planWith(keys), options);
@@ -121,6 +61,22 @@ describe('a run of the greeters', () => {
     ]);
   });
 
+  test('ends at a violation, unless it is told to go on', () => {
+    const keys = `${GONE}, expect: [ all are up: always ]`;
+    expect(trialOf(keys).us).toBeLessThan(10_000_000);
+    expect(trialOf(keys, { toTheEnd: true }).us).toBe(40_000_000);
+  });
+
+  test('that is cut short has no liveness failure', () => {
+    const outcome = trialOf(`${GONE}, expect: [ all are up: stable by 40s ]`, { atMost: 50 });
+    expect(outcome).toMatchObject({ cutShort: true, failures: [] });
+  });
+
+  test('could not fail if its deadline counts from a fault that never happens', () => {
+    const keys = 'faults: { at: 1s, restart: greeter-1 }, expect: [ all are up: stable within 2s of the last fault ]';
+    expect(trialOf(keys).couldFail).toBe(false);
+  });
+
   test('runs to the very end, also if that is no multiple of its looks', () => {
     const plan = { ...planWith('seed: 1'), durationUs: 1_000_003 };
     const whole = new Simulation(plan);
@@ -164,5 +120,29 @@ describe('a run of the greeters', () => {
 
   test('stops if there is no time', () => {
     expect(() => trialOf('config: { beat: 10ms }', { hasTime: () => false })).toThrow(OutOfTime);
+  });
+});
+
+describe('a check that gives up', () => {
+  /** It gives up from 6s on, and otherwise sees a crash. */
+  function outcomeOf(keys: string) {
+    const plan = planWith(`${keys}, expect: [ all are up: always ]`);
+    const check = (world: World) =>
+      world.nowUs >= 6e6 ? { message: 'over 9 steps', processes: [], gaveUp: true } : world.alive(1);
+    const properties = { 'all are up': { description: 'For a test.', check } };
+    return runPlan({ ...plan, system: { ...plan.system, properties } }, { toTheEnd: true });
+  }
+
+  test('leaves the run undecided, and is no failure', () => {
+    expect(outcomeOf('seed: 1')).toMatchObject({
+      failures: [],
+      undecided: [{ property: 'all are up', message: 'over 9 steps' }],
+    });
+  });
+
+  test('does not take back a violation that it has seen', () => {
+    const { failures, undecided } = outcomeOf(GONE);
+    expect(failures).toMatchObject([{ property: 'all are up', us: 4_500_000 }]);
+    expect(undecided).toBeUndefined();
   });
 });

@@ -1,209 +1,106 @@
-/** A swarm's scenarios: right, within what the scenario allows, and one for each seed. */
-import { readdirSync } from 'node:fs';
+/** The variations of a scenario: valid, within its limits, and one for each seed. */
 import { describe, expect, test } from 'vitest';
-import { planFromRaw, runScenario } from '../../../sim/hunt/run.ts';
-import { createHuntBase, latencyRange, scenarioForSeed } from '../../../sim/hunt/swarm.ts';
+import { parse } from 'yaml';
+import { countEach, indices } from '../../../sim/base/collections.ts';
+import { planFromRaw } from '../../../sim/hunt/run.ts';
+import { createHuntBase, scenarioForSeed } from '../../../sim/hunt/swarm.ts';
+import { suggestFaults, summarizeVariation } from '../../../sim/hunt/variation-summary.ts';
 import { SECOND } from '../../../sim/index.ts';
-import { loadScenario } from '../../../sim/scenario/load.ts';
-import {
-  durationText,
-  entriesOf,
-  isRawMap,
-  type RawMap,
-  readDuration,
-  scenarioYaml,
-} from '../../../sim/scenario/raw.ts';
-import { hunted, plainOf, planOf, scenario, systems } from '../../support/cli/commands.ts';
-import { SYSTEMS } from '../../support/load-text.ts';
-import { eachNth } from '../../support/long.ts';
+import { disturbanceEnds } from '../../../sim/scenario/planning/actions.ts';
+import { asRawMap, entriesOf, type RawMap, readDuration } from '../../../sim/scenario/raw.ts';
+import { inLine } from '../../support/lines-of.ts';
+import { greeters, systems } from '../../support/systems/greeters.ts';
+import { systems as index } from '../../support/systems/index-system.ts';
+import { testTranscripts } from '../../support/transcripts.ts';
+import { scenarioWith, variationsOf } from './toy-hunts.ts';
 
-const files = readdirSync(new URL('../../../scenarios/hunt', import.meta.url)).map((name) => `hunt/${name}`);
-const SEEDS = Array.from({ length: 25 }, (_, i) => String(i));
+describe('the variations', () => {
+  const scenario = scenarioWith(`nodes: 6, duration: 10m, network: { latency: { exponential: 40ms }, loss: 10% },
+    churn: { joins: 0.1/s, crashes: 0.1/s, until: 6m }, workload: [ greet: { rate: 1/s }, greet: { rate: 0.1/s } ],
+    faults: [
+      { at: 1m, crash: { nodes: any 3, restart: after 30s } },
+      { at: 2m, degrade: { loss: 50%, for: 1m } },
+      { rate: 1/min, until: 5m, pause: { nodes: any, for: 10s } } ],
+    expect: [ all are up: stable within 4m of the last fault ],
+    hunt: { nodes: [ 3, 9 ], vary: { config.beat: [ 1s, 2s, 7s ] } }`);
+  const drawn = variationsOf(scenario, 25);
+  const valuesOf = (read: (each: RawMap) => unknown) => new Set(drawn.map(read));
 
-const TEXT = `
-system: gossip
-nodes: 6
-duration: 10m
-seed: 5
-config: { t2: 2s }
-network: { latency: { exponential: 40ms }, loss: 10% }
-churn: { joins: 0.1/s, crashes: 0.1/s, until: 5m }
-workload:
-  - whoHas: { rate: 1/s }
-  - addFile: { rate: 0.1/s }
-faults:
-  - { at: 1m, crash: { nodes: any 3, restart: after 30s } }
-  - { at: 2m, degrade: { loss: 50%, for: 1m } }
-  - { rate: 1/min, until: 5m, pause: { nodes: any, for: 10s } }
-expect:
-  - no zombie: always
-  - all up to date: stable within 4m of the last fault
-hunt:
-  nodes: [3, 9]
-  rates: [0.5, 2]
-  vary: { config.t2: [1s, 2s, 7s], config.files: [1, 2] }
-`;
-
-describe.each(eachNth(5, files))('%s', (file) => {
-  test('makes scenarios that are right, each of them also as a text', () => {
-    const base = hunted(scenario(file));
-    for (const seed of SEEDS) {
-      const drawn = scenarioForSeed(base, seed, systems);
-      const plan = planOf(drawn);
-      expect(plan.seed).toBe(seed);
-      const text = scenarioYaml(drawn, ['Shows: a test']);
-      const loaded = loadScenario(text, { file, systems });
-      if (!loaded.ok) throw new Error(`${text}\n${JSON.stringify(loaded.problems)}`);
-      const { place: _, ...first } = { ...loaded.plan, place: null };
-      expect(JSON.stringify(unplaced(first))).toBe(JSON.stringify(unplaced(plan)));
-    }
+  test('are the same for the same seed, and differ between seeds', () => {
+    expect(variationsOf(scenario, 25)).toEqual(drawn);
+    expect(valuesOf((each) => JSON.stringify({ ...each, seed: 0 })).size).toBe(drawn.length);
   });
 
-  test('ends all faults before the quiet phase', () => {
-    const base = hunted(scenario(file));
-    expect(base.untilUs).toBeLessThan(base.durationUs);
-    for (const seed of SEEDS) {
-      const { actions, churn, faultRates } = planOf(scenarioForSeed(base, seed, systems));
-      for (const { atUs, action } of actions) {
-        const lastsUs =
-          ('forUs' in action ? action.forUs : 'restartAfterUs' in action ? action.restartAfterUs : 0) ?? 0;
-        expect(atUs + lastsUs).toBeLessThanOrEqual(base.untilUs + 1);
-      }
-      for (const { untilUs } of [...churn, ...faultRates]) expect(untilUs).toBeLessThanOrEqual(base.untilUs);
-    }
-  });
-});
-
-/** Where something stood in a file does not matter here. */
-function unplaced(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(unplaced);
-  if (typeof value !== 'object' || value === null || typeof value === 'function') return value;
-  const entries = Object.entries(value).filter(([key]) => key !== 'place' && key !== 'system');
-  return Object.fromEntries(entries.map(([key, entry]) => [key, unplaced(entry)]));
-}
-
-describe('a swarm', () => {
-  const base = hunted(TEXT);
-  const drawn = SEEDS.map((seed) => scenarioForSeed(base, seed, systems));
-
-  test('is the same for the same seed, and another for another', () => {
-    expect(SEEDS.map((seed) => scenarioForSeed(base, seed, systems))).toEqual(drawn);
-    expect(new Set(drawn.map((plain) => JSON.stringify({ ...plain, seed: 0 }))).size).toBe(SEEDS.length);
+  test('keep the expectations, the duration, and the ranges for the shrinker', () => {
+    for (const each of drawn)
+      expect(each).toMatchObject({ expect: scenario.expect, duration: '10m', hunt: { nodes: [3, 9] } });
   });
 
-  test('keeps the fixed parts', () => {
-    for (const plain of drawn) {
-      expect(plain.expect).toEqual(plainOf(TEXT).expect);
-      expect(plain.duration).toBe('10m');
-      expect(plain.hunt).toEqual({ nodes: [3, 9] });
-    }
-  });
-
-  test('stays within the limits of the scenario, and uses all of the range', () => {
-    const values = (read: (plain: RawMap) => unknown) =>
-      new Set(drawn.map((plain) => JSON.stringify(read(plain) ?? null)));
-    expect([...values((plain) => plain.nodes)].map(Number).every((nodes) => nodes >= 3 && nodes <= 9)).toBe(true);
-    expect(values((plain) => plain.nodes).size).toBeGreaterThan(3);
-    expect(values((plain) => (plain.config as RawMap).t2)).toEqual(new Set(['"1s"', '"2s"', '"7s"']));
-    expect(values((plain) => (plain.config as RawMap).files)).toEqual(new Set(['1', '2']));
-    for (const plain of drawn) expect(Number((plain.network as RawMap).loss)).toBeLessThanOrEqual(0.1);
-    // Of faults, churn and workload each is left out now and then, and there now and then.
-    for (const key of ['crash', 'degrade', 'pause']) {
-      const has = drawn.filter((plain) => entriesOf(plain, 'faults').some((fault) => key in fault)).length;
-      expect(has, key).toBeGreaterThan(2);
-      expect(has, key).toBeLessThan(SEEDS.length);
-    }
-    for (const plain of drawn) {
-      expect(entriesOf(plain, 'faults').length + entriesOf(plain, 'churn').length).toBeGreaterThan(0);
-      expect(entriesOf(plain, 'workload').length).toBeGreaterThan(0);
-      for (const { degrade } of entriesOf(plain, 'faults')) {
-        if (!isRawMap(degrade)) continue;
-        expect(Number(degrade.loss)).toBeLessThanOrEqual(0.5);
-        expect(readDuration(degrade.for)).toBeLessThanOrEqual(60_000_000);
+  test('stay within the limits of the scenario', () => {
+    for (const each of drawn) {
+      expect(each.nodes).toBeOneOf([3, 4, 5, 6, 7, 8, 9]);
+      expect(asRawMap(each.network).loss).toBeLessThanOrEqual(0.1);
+      for (const degrade of entriesOf(each, 'faults').flatMap((fault) => (fault.degrade as RawMap) ?? [])) {
+        expect(degrade.loss).toBeLessThanOrEqual(0.5);
+        expect(readDuration(degrade.for)).toBeLessThanOrEqual(60 * SECOND);
       }
     }
   });
 
-  test('of a scenario that expects nothing wants everything to hold in the end, and its clients quiet then', () => {
-    const open = hunted(
-      'system: gossip\nduration: 10m\nworkload: [ { whoHas: { rate: 1/s } } ]\nfaults: [ { at: 1m, crash: n1 } ]',
-    );
-    const names = entriesOf(open.scenario, 'expect').flatMap((entry) => Object.keys(entry));
-    expect(names).toEqual(Object.keys(systems.get('gossip')?.properties ?? {}));
-    for (const seed of SEEDS) {
-      const [load] = entriesOf(scenarioForSeed(open, seed, systems), 'workload');
-      expect((load.whoHas as RawMap).until).toBe('6m');
+  test('use all values of a setting', () => {
+    expect(valuesOf(({ config }) => asRawMap(config).beat)).toEqual(new Set(['1s', '2s', '7s']));
+  });
+
+  test.each(['crash', 'degrade', 'pause'])('leave out %s only sometimes', (name) => {
+    expect(valuesOf((each) => entriesOf(each, 'faults').some((fault) => name in fault)).size).toBe(2);
+  });
+
+  test('have a workload, and a fault or churn that ends in time for the deadline', () => {
+    for (const each of drawn) {
+      const plan = planFromRaw(each, systems);
+      const ends = [...disturbanceEnds(plan), ...plan.churn.map(({ untilUs }) => untilUs)];
+      expect(ends).not.toEqual([]);
+      expect(Math.max(...ends)).toBeLessThanOrEqual(360 * SECOND);
+      expect(plan.workload).not.toEqual([]);
     }
   });
 });
 
-describe('a hunt through hardened gossip finds the flaw that is not mended', () => {
-  test.each([
-    ['ageTravels', 'no zombie'],
-    ['incarnations', 'restarts heard'],
-    ['deathCertificates', 'no flicker'],
-    ['answersBoundAge', 'no stale names'],
-  ])('%s off: %s', (trait, property) => {
-    const base = hunted(`${scenario('hunt/gossip-hardened.yaml')}\ntraits: { ${trait}: false }\n`);
-    const isFound = SEEDS.some((seed) =>
-      runScenario(scenarioForSeed(base, seed, systems), { systems, toTheEnd: true }).failures.some(
-        (failure) => failure.property === property,
-      ),
-    );
-    expect(isFound).toBe(true);
-  });
+test('without expectations, each property must be true at the end, and the clients are quiet before', () => {
+  for (const each of variationsOf(scenarioWith('workload: { greet: { rate: 1/s } }'), 5)) {
+    expect(entriesOf(each, 'expect').flatMap(Object.keys)).toEqual(Object.keys(greeters.properties));
+    expect(each.workload).toMatchObject([{ greet: { until: '6s' } }]);
+  }
 });
 
 test.each([
-  [0, '0s'],
-  [1, '1us'],
-  [1_500_000, '1.5s'],
-  [61_000_001, '61.000001s'],
-  [3_600_000_000, '1h0m0s'],
-])('%i us is written %s, and read again', (us, text) => {
-  expect(durationText(us)).toBe(text);
-  expect(readDuration(text)).toBe(us);
+  ['crash: any', '6s'],
+  ['crash: { nodes: any, restart: after 2s }', '4s'],
+  ['isolate: { nodes: any, for: 1s }', '5s'],
+])('a fault with a rate such as %s begins until %s', (fault, until) => {
+  expect(variationsOf(scenarioWith(`faults: { rate: 1/s, ${fault} }`), 1)).toMatchObject([{ faults: [{ until }] }]);
 });
 
-test('regions decide all latencies, whatever `hunt:` says', () => {
-  const settings = { latency: [1, 2] as [number, number] };
-  expect([latencyRange({ regions: {} }, settings), latencyRange({}, settings)]).toEqual([null, [1, 2]]);
-});
-
-const scenarioOf = (keys: string) => plainOf(`{ system: greeters, duration: 10s, nodes: 2, ${keys} }`);
-
-describe('faults', () => {
-  function drawn(keys: string, seed = '1'): readonly RawMap[] {
-    const scenario = scenarioOf(keys);
-    return entriesOf(
-      scenarioForSeed(createHuntBase(scenario, planFromRaw(scenario, SYSTEMS)), seed, SYSTEMS),
-      'faults',
-    );
-  }
-
-  test.each([
-    ['crash: any', '6s'],
-    ['crash: { nodes: any }', '6s'],
-    ['crash: { nodes: any, restart: after 2s }', '4s'],
-    ['isolate: { nodes: any, for: 1s }', '5s'],
-  ])('by rate such as %s begin until %s', (fault, until) => {
-    expect(drawn(`faults: { rate: 1/s, ${fault} }`).map((entry) => entry.until)).toEqual([until]);
-  });
-
-  test('that last longer than there is time begin at once', () => {
-    const keys = 'hunt: { until: 1ms, faults: [ { up to: 3, isolate: { nodes: any, for: 1s } } ] }';
-    expect(new Set(['1', '2', '3', '4'].flatMap((seed) => drawn(keys, seed).map(({ at }) => at)))).toEqual(
-      new Set(['0s']),
-    );
-  });
-
-  test('end at once if a deadline is longer than the run', () => {
-    const scenario = scenarioOf(
-      'faults: { at: 1s, crash: any }, expect: { all are up: stable within 5s of the last fault }',
-    );
-    const plan = planFromRaw(scenario, SYSTEMS);
-    expect(
-      [4, 5, 6].map((seconds) => createHuntBase(scenario, { ...plan, durationUs: seconds * SECOND }).untilUs),
-    ).toEqual([0, 0, SECOND]);
-  });
+/*
+ * What the seeds make of one part of a scenario. A question is the path of that part, the number of
+ * seeds, and what differs from the scenario above it. The answer has each value with its count.
+ *
+ *     > network.latency 20: { hunt: { latency: [ 1ms, 9ms ] } }
+ *     > base: {}         when faults end, and what is expected
+ *     > varied: {}       what the report says
+ */
+testTranscripts('test/sim/hunt/testdata/swarm', (text) => (question) => {
+  const toys = new Map([...systems, ...index]);
+  const [[asked, keys]] = Object.entries(parse(question) as Record<string, RawMap>);
+  const scenario = { ...parse(text), ...keys };
+  const plan = planFromRaw(scenario, toys);
+  const base = { ...createHuntBase(scenario, plan), asWritten: null };
+  const { durationUs, untilUs, quietClients } = base;
+  if (asked === 'base') return [inLine({ durationUs, untilUs, quietClients }), inLine(base.scenario)];
+  if (asked === 'varied') return [inLine(summarizeVariation(base))];
+  if (asked === 'proposed') return suggestFaults(base, plan.system);
+  const [path, seeds] = asked.split(' ');
+  const partOf = (drawn: RawMap) => path.split('.').reduce((part, key) => part?.[key] as RawMap, drawn);
+  const parts = indices(Number(seeds)).map((seed) => inLine(partOf(scenarioForSeed(base, String(seed), toys))));
+  return [...countEach(parts)].map(([part, count]) => `${count} × ${part}`);
 });

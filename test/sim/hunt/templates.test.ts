@@ -3,26 +3,22 @@ import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { createHuntBase } from '../../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../../sim/hunt/templates.ts';
 import { formatProblems } from '../../../sim/scenario/problem.ts';
-import { hunted, plainOf, systems } from '../../support/cli/commands.ts';
+import { plainOf } from '../../support/cli/commands.ts';
 import { SYSTEMS } from '../../support/load-text.ts';
+import { baseOf } from './toy-hunts.ts';
 
 test('a fault of `hunt:` may name a process that only the largest run has', () => {
-  const text = `system: chord
+  const text = `system: greeters
 duration: 2m
 nodes: 8
 hunt:
   nodes: [ 4, 12 ]
   faults:
-    - { crash: n11 }
-    - { up to: 3, crash: n12 }
+    - { crash: greeter-11 }
+    - { up to: 3, crash: greeter-12 }
 `;
-  const mistakes = validateFaultTemplates(hunted(text), text, { file: 'a.yaml', systems });
-  expect(formatProblems(mistakes, text)).toBe(
-    `a.yaml:8:26: hunt.faults.1.crash: found "n12", expected the name of a process, host or role of this run, such as n0
-        - { up to: 3, crash: n12 }
-                             ^
-  hint: did you mean "n11"?`,
-  );
+  const mistakes = validateFaultTemplates(baseOf(plainOf(text)), text, { file: 'a.yaml', systems: SYSTEMS });
+  expect(formatProblems(mistakes, text)).toMatch(/^a\.yaml:8:26: hunt\.faults\.1\.crash: found "greeter-12", /);
 });
 
 test.each([

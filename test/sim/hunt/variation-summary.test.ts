@@ -1,25 +1,27 @@
-import { readdirSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
-import { parse } from 'yaml';
-import { isFault } from '../../../sim/faults/kinds.ts';
-import { scenarioForSeed } from '../../../sim/hunt/swarm.ts';
-import { validateFaultTemplates } from '../../../sim/hunt/templates.ts';
-import { suggestFaults, summarizeVariation } from '../../../sim/hunt/variation-summary.ts';
-import { hunted, planOf, scenario, systems } from '../../support/cli/commands.ts';
+import { expect, test } from 'vitest';
+import { planFromRaw } from '../../../sim/hunt/run.ts';
+import { describeUnused, summarizeVariation } from '../../../sim/hunt/variation-summary.ts';
+import { systems } from '../../support/systems/greeters.ts';
+import { baseOf, scenarioWith } from './toy-hunts.ts';
 
-const folderOfScenarios = new URL('../../../scenarios', import.meta.url);
-const files = readdirSync(folderOfScenarios, { recursive: true, encoding: 'utf8' }).filter(
-  (name) => name.endsWith('.yaml') && !/^(studies|hunt|check|papers)/.test(name),
-);
+const TOO_LONG = 'faults: [ { rate: 1/s, pause: { nodes: any, for: 6s } }, { rate: 1/s, crash: any } ]';
 
-describe('the proposed faults fit', () => {
-  test.each(files)('%s', (file) => {
-    const base = hunted(scenario(file));
-    const { faults } = parse(suggestFaults(base, planOf(base.scenario).system).join('\n'));
-    const braver = { ...base, settings: { ...base.settings, faults } };
-    expect(validateFaultTemplates(braver, scenario(file), { file, systems })).toEqual([]);
-    expect(summarizeVariation(braver).faults).toEqual(['crash', 'isolate']);
-    const plans = ['1', '2', '3'].map((seed) => planOf(scenarioForSeed(braver, seed, systems)));
-    expect(plans.flatMap(({ actions }) => actions.filter(({ action }) => isFault(action)))).not.toEqual([]);
-  });
+test.each([
+  ['expect: [ all are up: always ], faults: { at: 1s, crash: any }, hunt: { latency: [ 1ms, 2ms ] }', []],
+  [
+    'expect: [ all are up: always, all are up: sometimes, farewells: { at least: 1 } ]',
+    [/^Not checked.*: "all are up: sometimes", "farewells: at least 1"/],
+  ],
+  ['faults: { at: 1s, crash: any }, hunt: { faults: [ pause: any ] }', [/replaces `faults` \(crash\)/]],
+  [TOO_LONG, [/^No variation has pause at a rate.* 6s/]],
+  ['network: { rounds: 1s }, hunt: { latency: [ 1ms, 2ms ] }', [/`hunt.latency` has no effect.*`rounds`/]],
+])('a hunt names what its variations do not use of { %s }', (keys, patterns) => {
+  const scenario = scenarioWith(keys);
+  expect(describeUnused(baseOf(scenario), planFromRaw(scenario, systems))).toEqual(
+    patterns.map((pattern) => expect.stringMatching(pattern)),
+  );
+});
+
+test('a fault that no variation has is not listed as varied', () => {
+  expect(summarizeVariation(baseOf(scenarioWith(TOO_LONG))).faults).toEqual(['crash']);
 });

@@ -12,7 +12,7 @@ import { SYSTEMS } from '../../support/load-text.ts';
 interface Asked {
   /** The time ends after this number of runs. */
   readonly runs?: number;
-  /** The length of each story that it asks for; the last one repeats. */
+  /** The length of each causal trace that it asks for; the last one repeats. */
   readonly lengths?: readonly (number | 'late')[];
   readonly enough?: number;
 }
@@ -23,9 +23,9 @@ async function searched(keys: string, { runs = 5_000, lengths, enough = 0 }: Ask
   const failing = firstFailure(plainOf(`{ system: greeters, ${keys} }`), { systems: SYSTEMS, hasTime: () => true });
   if (failing === null) throw new Error('it does not fail');
   const lines = [`from ${failingText(failing)}`];
-  let stories = 0;
+  let traces = 0;
   const measure = () => {
-    const length = lengths?.[stories++] ?? lengths?.at(-1) ?? 0;
+    const length = lengths?.[traces++] ?? lengths?.at(-1) ?? 0;
     lines.push(`the causal trace has length ${length}`);
     if (length === 'late') throw new OutOfTime();
     return length;
@@ -47,10 +47,10 @@ const LATE = 'expect: [ all are up: stable within 1s of the last fault ]';
 
 const CASES: readonly (readonly [string, string, Asked])[] = [
   ['without an aim, there is one attempt', CRASH, {}],
-  ['a story that is just short enough ends the search', CRASH, { lengths: [5], enough: 5 }],
+  ['a causal trace that is just short enough ends the search', CRASH, { lengths: [5], enough: 5 }],
   ['a longer one leads to another attempt', CRASH, { lengths: [6, 5], enough: 5 }],
   ['the first of the shortest stays, and gets more seeds', CRASH, { lengths: [9, 7, 7, 8], enough: 5 }],
-  ['a story that takes too long counts as the longest', CRASH, { lengths: ['late', 9, 5], enough: 5 }],
+  ['a causal trace that takes too long counts as the longest', CRASH, { lengths: ['late', 9, 5], enough: 5 }],
   ['without time, nothing is tried', CRASH, { runs: 0, lengths: [9] }],
   ['the time may end between two seeds', CRASH, { runs: 4, lengths: [9] }],
   [
@@ -118,14 +118,14 @@ test.each([
   ['rates and 1,499 events', { workload: [{ greet: { rate: '1/s' } }] }, 1_499, 1],
   ['rates and 1,500 events', { workload: [{ greet: { rate: '1/s' } }] }, 1_500, 0],
   ['no rates and many events', {}, 9_000, 1],
-])('with %s, a story is asked for only if it can be read', async (_, keys, event, stories) => {
+])('with %s, a causal trace is asked for only if it can be read', async (_, keys, event, traces) => {
   const options = { systems: SYSTEMS, hasTime: () => true };
   const first = firstFailure(plainOf(`{ system: greeters, ${CRASH} }`), options) as FailingScenario;
   const failing = { ...first, scenario: { ...first.scenario, ...keys }, failure: { ...first.failure, event } };
   let [questions, asked] = [0, 0];
   const aim = { measure: () => ++asked, enough: 5 };
   await new Shrinker(failing, { systems: SYSTEMS, hasTime: () => questions++ === 0, aim }).run();
-  expect(asked).toBe(stories);
+  expect(asked).toBe(traces);
 });
 
 test('a scenario that does not fail has no first failure', () => {

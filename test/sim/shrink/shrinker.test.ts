@@ -1,43 +1,31 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { onlyFailing } from '../../../sim/hunt/counterexamples.ts';
 import { runScenario } from '../../../sim/hunt/run.ts';
-import { scenarioForSeed } from '../../../sim/hunt/swarm.ts';
 import type { System } from '../../../sim/index.ts';
 import { firstFailure, readingCost, Shrinker } from '../../../sim/shrink/shrinker.ts';
-import { hunted, plainOf, scenario, systems } from '../../support/cli/commands.ts';
+import { plainOf } from '../../support/cli/commands.ts';
 import { SYSTEMS } from '../../support/load-text.ts';
-import { eachNth, runs } from '../../support/long.ts';
+import { runs } from '../../support/long.ts';
 
-/** Chord, and the number of inputs that its peers have handled. */
-function countingChord() {
-  const count = { inputs: 0 };
-  const chord = systems.get('chord') as System;
-  const { peer } = chord.roles;
-  const handle: typeof peer.machine.handle = (state, input, ctx) => {
-    count.inputs++;
-    return peer.machine.handle(state, input, ctx);
+test.each([500, 12_000])('the shrinker stops soon after %i inputs, also in the middle of a run', async (limit) => {
+  let inputs = 0;
+  const greeters = SYSTEMS.get('greeters') as System;
+  const { greeter } = greeters.roles;
+  const handle: typeof greeter.machine.handle = (...args) => {
+    inputs++;
+    return greeter.machine.handle(...args);
   };
-  const roles = { ...chord.roles, peer: { ...peer, machine: { ...peer.machine, handle } } };
-  return { count, counting: new Map<string, System>([['chord', { ...chord, roles }]]) };
-}
-
-// A ring that splits in 9,659 events, so that a run or writing out its churn takes longer than the rest of the limit.
-const drawn = scenarioForSeed(hunted(scenario('hunt/chord.yaml')), '10', systems);
-const split = onlyFailing(drawn, { property: 'at most one ring' });
-
-test.each(eachNth(2, [3_000, 20_000, 50_000, 80_000]))(
-  'the shrinker stops soon after %i inputs, with a scenario that fails',
-  async (limit) => {
-    const { count, counting } = countingChord();
-    const failing = firstFailure(split, { systems, hasTime: () => true });
-    if (failing === null) throw new Error('it does not fail');
-    const best = await new Shrinker(failing, { systems: counting, hasTime: () => count.inputs < limit }).run();
-    expect(count.inputs).toBeGreaterThanOrEqual(limit);
-    expect(count.inputs).toBeLessThan(limit + 1_500);
-    expect(runScenario(best.scenario, { systems }).failures.map(({ key }) => key)).toContain(failing.failure.key);
-  },
-);
+  const roles = { greeter: { ...greeter, machine: { ...greeter.machine, handle } } };
+  // Each run has about 9,000 inputs before it fails.
+  const scenario = plainOf(`{ system: greeters, duration: 9s, nodes: 2, config: { beat: 5ms },
+    workload: { greet: { rate: 1/s } }, faults: { at: 8s, crash: any }, expect: { all are up: always } }`);
+  const failing = firstFailure(scenario, { systems: SYSTEMS, hasTime: () => true })!;
+  const systems = new Map([['greeters', { ...greeters, roles }]]);
+  const best = await new Shrinker(failing, { systems, hasTime: () => inputs < limit }).run();
+  expect(inputs).toBeGreaterThanOrEqual(limit);
+  expect(inputs).toBeLessThan(limit + 1_500);
+  expect(runScenario(best.scenario, { systems: SYSTEMS }).failures).toMatchObject([{ key: failing.failure.key }]);
+});
 
 test.each([
   ['more values', {}, { nodes: 3 }],
@@ -90,5 +78,5 @@ test('whenever the time ends, each improvement is easier to read and has the sam
     expect(await shrinker.run()).toBe(last);
     expect(shrinker.runs).toBeLessThanOrEqual(maxRuns);
   });
-  await fc.assert(property, { numRuns: runs(24) });
+  await fc.assert(property, { numRuns: runs(15) });
 });

@@ -1,64 +1,51 @@
 /**
- * What the shrinker tries. A question is the name of a step; the answer has its candidates, each with
- * what it changes in the scenario.
+ * What each step of the shrinker tries. A question is the name of a step, and what differs from the
+ * scenario above it. The answer has the candidates, each with the keys that it changes.
  *
- *     > safety 12s     the failure, from now on: when it was seen, and since when it lasts
- *     > patience 2     from now on
- *     > cost           how much there is to read
- *     > limits         the smaller numbers that would fail for another reason
+ *     > shorter: { duration: 9s, failure: { us: 3s } }
+ *
+ * `failure`, `patience` and `original` are not keys of the scenario, but what the step knows besides it.
  */
+import { parse } from 'yaml';
 import { findDifferences } from '../../../sim/compare/differences.ts';
 import type { Failure } from '../../../sim/hunt/failure.ts';
-import { planFromRaw } from '../../../sim/hunt/run.ts';
-import { parseDuration } from '../../../sim/protocol.ts';
-import type { RawMap } from '../../../sim/scenario/raw.ts';
-import type { FailingScenario } from '../../../sim/shrink/candidate.ts';
-import { integerSettings, Limits } from '../../../sim/shrink/limits.ts';
-import { readingCost } from '../../../sim/shrink/shrinker.ts';
+import { type RawMap, readDuration } from '../../../sim/scenario/raw.ts';
 import { stepsFor } from '../../../sim/shrink/steps.ts';
-import { plainOf } from '../../support/cli/commands.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { SYSTEMS } from '../../support/load-text.ts';
 import { testTranscripts } from '../../support/transcripts.ts';
 
-/** More candidates of a step are only counted. */
-const MOST = 60;
+/** More candidates are only counted. */
+const MOST = 32;
 
-testTranscripts('test/sim/shrink/testdata/steps', (text) => {
-  const scenario = plainOf(text);
-  const plan = planFromRaw(scenario, SYSTEMS);
-  const limits = new Limits(scenario, plan);
-  let patience = 1;
-  let failing = failingAt(scenario, 'safety', 12_000_000);
-  return (question) => {
-    const [word, value = ''] = question.split(' ');
-    if (word === 'patience') {
-      patience = Number(value);
-      return [];
-    }
-    if (word === 'safety' || word === 'liveness') {
-      failing = failingAt(scenario, word, parseDuration(value) ?? 0);
-      return [];
-    }
-    if (word === 'cost') return [String(readingCost(scenario, 10))];
-    if (word === 'limits') return [inLine(Object.fromEntries(integerSettings(plan.system)))];
-    const setting = { systems: SYSTEMS, original: scenario, patience, hasTime: () => true };
-    const steps = stepsFor(failing, setting);
-    const step = steps.find(({ name }) => name === question);
-    if (step === undefined) return steps.map(({ name }) => name);
-    const candidates = [...step.candidates(failing)];
-    const lines = candidates.slice(0, MOST).map(({ scenario: smaller, seeds }) => {
-      const changes = findDifferences(scenario, smaller).map(
-        ({ path, left, right }) => `${path}: ${inLine(left)} → ${inLine(right)}`,
-      );
-      const allowed = limits.allows(smaller) ? '' : ' (not allowed)';
-      return `seeds ${seeds.from} to ${seeds.from + seeds.count - 1}${allowed}: ${changes.join('; ')}`;
-    });
-    return [...lines, `${candidates.length} candidates`];
-  };
+testTranscripts('test/sim/shrink/testdata/steps', (text) => (question) => {
+  const [[name, asked]] = Object.entries(parse(question) as Record<string, RawMap>);
+  const { failure: written, patience = 1, original, most = MOST, ...keys } = asked;
+  const scenario = { ...parse(text), ...keys };
+  const failing = { scenario, failure: failureOf((written ?? {}) as RawMap), events: 1, cost: 1 };
+  const setting = { systems: SYSTEMS, original: original ?? scenario, patience: Number(patience), hasTime: () => true };
+  const step = stepsFor(failing, setting).find((each) => each.name === name);
+  if (step === undefined) throw new Error(`there is no step "${name}"`);
+  const candidates = [...step.candidates(failing)];
+  const lines = candidates.slice(0, Number(most)).map((candidate) => changesText(scenario, candidate.scenario));
+  const seeds = candidates.at(-1)?.seeds;
+  return seeds === undefined
+    ? ['none']
+    : [...lines, `${candidates.length} in all, the last with ${seeds.count} seeds from ${seeds.from}`];
 });
 
-function failingAt(scenario: RawMap, kind: Failure['kind'], us: number): FailingScenario {
-  const failure = { key: '', property: '', message: '', text: '', us, event: 3_000, sinceUs: us - 2_000_000, kind };
-  return { scenario, failure, events: 3_000, cost: 1e9 };
+function failureOf({ kind = 'safety', us = '10s', since = us, event = 3_000 }: RawMap): Failure {
+  return { kind, us: readDuration(us), sinceUs: readDuration(since), event } as Failure;
+}
+
+/** Names that are numbers stay apart from texts. */
+const valueText = (value: unknown) =>
+  inLine(
+    JSON.parse(JSON.stringify(value), (_, each) => (/^\d+$/.test(each) && each === `${each}` ? `'${each}'` : each)),
+  );
+
+function changesText(before: RawMap, after: RawMap): string {
+  const keys = new Set(findDifferences(before, after, Infinity).map(({ path }) => path.split('.')[0]));
+  const changes = [...keys].map((key) => (after[key] === undefined ? `no ${key}` : `${key}: ${valueText(after[key])}`));
+  return changes.join('; ') || 'the same';
 }

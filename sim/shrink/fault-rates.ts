@@ -1,0 +1,62 @@
+/** Replaces faults that have a `rate:` with the single faults that a run drew. */
+
+import type { Address } from '../contract/protocol-types.ts';
+import type { System } from '../contract/system.ts';
+import type { World } from '../contract/world.ts';
+import { type RecordedAction, RecordedDraws } from '../engine/recorded-draws.ts';
+import { Simulation } from '../engine/simulation.ts';
+import { planFromRaw } from '../hunt/run.ts';
+import { type HasTime, runWithin } from '../hunt/time-limit.ts';
+import type { AddressSet } from '../scenario/address-set.ts';
+import { toScriptEntry } from '../scenario/label.ts';
+import type { Action, Plan, Selector } from '../scenario/plan.ts';
+import { durationText, entriesOf, hasRate, type RawMap, withKey } from '../scenario/raw.ts';
+import { type StepReader, StepRecorder } from '../steps/recorder.ts';
+import type { FailingScenario } from './candidate.ts';
+
+/** First only the last faults before the failure, which are most likely to matter, and then all. */
+export function* explicitFaults(
+  { scenario, failure }: FailingScenario,
+  systems: ReadonlyMap<string, System>,
+  hasTime: HasTime,
+): Generator<RawMap> {
+  const entries = entriesOf(scenario, 'faults');
+  if (!entries.some(hasRate)) return;
+  const timed = entries.filter((entry) => !hasRate(entry));
+  const drawn = recordRateFaults(planFromRaw(scenario, systems), failure.us, hasTime);
+  for (let count = 1; count < drawn.length; count *= 2)
+    yield withKey(scenario, 'faults', [...timed, ...drawn.slice(-count)]);
+  yield withKey(scenario, 'faults', [...timed, ...drawn]);
+}
+
+/** An entry for each fault that a rate injected up to that time, and that had an effect. */
+function recordRateFaults(plan: Plan, untilUs: number, hasTime: HasTime): readonly RawMap[] {
+  const entries: RawMap[] = [];
+  const draws = new RecordedDraws();
+  const fired = plan.faultRates.map(() => 0);
+  const read: StepReader['read'] = (fact, step, { world, faults }) => {
+    if (step?.event.kind !== 'fault-rate' || fact.what !== 'fault') return;
+    // Only the tallies tell which rate it was: two rates may have the same label.
+    const index = fired.findIndex((count, each) => faults[plan.actions.length + each].struck > count);
+    if (index < 0) return;
+    fired[index]++;
+    if (draws.currentAction === undefined || (fact.changed === 0 && !fact.lasts)) return;
+    const action = withDrawnTargets(plan.faultRates[index].action, draws.currentAction, world);
+    entries.push({ at: durationText(step.event.timeUs), ...toScriptEntry(action) });
+  };
+  runWithin(new Simulation(plan, { observer: new StepRecorder({ read }), tape: draws }), untilUs, Infinity, hasTime);
+  return entries;
+}
+
+/** Names the processes that `any` chose: after another fault is removed, it would choose others. */
+function withDrawnTargets(action: Action, { choices }: RecordedAction, world: World): Action {
+  const sides = ((choices.get('sides 1') ?? []) as readonly AddressSet[]).map(({ addresses }) => [...addresses]);
+  const who = (choices.get('who 1') ?? sides[0]) as readonly Address[] | undefined;
+  const named = (selector: Selector, drawn: readonly Address[] = []): Selector =>
+    drawn.length > 0 && selector.some(({ kind }) => kind === 'any')
+      ? drawn.map((address) => ({ kind: 'name', name: world.process(address).name }))
+      : selector;
+  if ('who' in action) return { ...action, who: named(action.who, who) };
+  if ('sides' in action) return { ...action, sides: action.sides.map((side, index) => named(side, sides[index])) };
+  return 'from' in action ? { ...action, from: named(action.from, sides[0]), to: named(action.to, sides[1]) } : action;
+}

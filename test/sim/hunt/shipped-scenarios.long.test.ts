@@ -1,0 +1,51 @@
+/** Hunts of the scenarios that ship. */
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { indices } from '../../../sim/base/collections.ts';
+import { isFault } from '../../../sim/faults/kinds.ts';
+import { runScenario } from '../../../sim/hunt/run.ts';
+import { scenarioForSeed } from '../../../sim/hunt/swarm.ts';
+import { validateFaultTemplates } from '../../../sim/hunt/templates.ts';
+import { suggestFaults } from '../../../sim/hunt/variation-summary.ts';
+import { scenarioYaml } from '../../../sim/scenario/raw.ts';
+import { hunted, plainOf, planOf, scenario, systems } from '../../support/cli/commands.ts';
+
+const all = readdirSync(new URL('../../../scenarios', import.meta.url), { recursive: true, encoding: 'utf8' }).filter(
+  (name) => name.endsWith('.yaml'),
+);
+const SEEDS = indices(25).map(String);
+
+test.each(all.filter((name) => name.startsWith('hunt')))('each seed of %s is valid, also as a text', (file) => {
+  const base = hunted(scenario(file));
+  for (const seed of SEEDS) {
+    const drawn = scenarioForSeed(base, seed, systems);
+    const read = plainOf(scenarioYaml(drawn));
+    expect(planOf(read).seed).toBe(planOf(drawn).seed);
+    expect({ ...read, seed }).toEqual({ ...drawn, seed });
+  }
+});
+
+test.each(all.filter((name) => !/^(studies|hunt|check|papers)/.test(name)))('the suggested faults fit %s', (file) => {
+  const base = hunted(scenario(file));
+  const { faults } = parse(suggestFaults(base, planOf(base.scenario).system).join('\n'));
+  const withFaults = { ...base, settings: { ...base.settings, faults } };
+  expect(validateFaultTemplates(withFaults, scenario(file), { file, systems })).toEqual([]);
+  const plans = ['1', '2', '3'].map((seed) => planOf(scenarioForSeed(withFaults, seed, systems)));
+  expect(plans.flatMap(({ actions }) => actions.filter(({ action }) => isFault(action)))).not.toEqual([]);
+});
+
+test.each([
+  ['ageTravels', 'no zombie'],
+  ['incarnations', 'restarts heard'],
+  ['deathCertificates', 'no flicker'],
+  ['answersBoundAge', 'no stale names'],
+])('in hardened gossip without %s, a hunt finds that "%s" fails', (trait, property) => {
+  const base = hunted(`${scenario('hunt/gossip-hardened.yaml')}\ntraits: { ${trait}: false }\n`);
+  const isFound = SEEDS.some((seed) =>
+    runScenario(scenarioForSeed(base, seed, systems), { systems, toTheEnd: true }).failures.some(
+      (failure) => failure.property === property,
+    ),
+  );
+  expect(isFound).toBe(true);
+});
