@@ -9,7 +9,9 @@ export const whyCommand = (add: AddCommand) =>
     name: 'why',
     summary: 'explain a wrong answer or a broken property',
     description:
-      'Runs a scenario up to an answer or a violation, and tells why it came to that. It makes the run again with one thing otherwise, to find what the failure cannot do without.',
+      'Runs a scenario up to an answer or a violation, and tells why it came to that. It replays the run with one change at a time, to find the necessary causes.',
+    notes:
+      'Exit codes: 0 explained, 1 the run cannot be replayed, so no cause can be found, 2 invalid input or nothing to explain.',
     examples: [
       'why scenarios/chord-churn.yaml          # the first wrong answer or failure',
       'why scenarios/chord-churn.yaml 515      # answer #515 of the report',
@@ -31,7 +33,8 @@ export const huntCommand = (add: AddCommand) =>
     summary: 'run a scenario with many seeds, vary it for each, and save the runs that fail',
     description:
       'Runs a scenario with many seeds on all cores. Each run has its own faults, latencies, loss, load and settings, within the limits of the scenario and its `hunt:` (docs/hunting.md).',
-    notes: 'Exit codes: 0 no run failed, 1 some failed, 2 the scenario is invalid, 130 interrupted.',
+    notes:
+      'Exit codes: 0 no run failed, 1 some failed or are undecided, 2 the scenario is invalid or no run ended, 130 interrupted.',
     examples: [
       'hunt scenarios/hunt/gossip.yaml',
       'hunt scenarios/hunt/chord-correct.yaml --seeds 2000 --minutes 10',
@@ -41,7 +44,7 @@ export const huntCommand = (add: AddCommand) =>
   })
     .argument('<scenario>', 'a scenario file (YAML)')
     .option('--seeds <n>', 'how many seeds', '1000')
-    .option('--from <n>', 'the first seed', '1')
+    .option('--from <n>', 'the first seed; default: 0, which runs the scenario as written')
     .option('--minutes <n>', 'stop after this many minutes')
     .option(...WORKERS)
     .option(...SET)

@@ -6,6 +6,8 @@ import { Player } from '../../session/playback/player.ts';
 import { questionAt } from '../../session/view/explainer.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
+import { hasOnlyHuntFaults } from '../../sim/hunt/as-written.ts';
+import { withLimit } from '../../sim/hunt/time-limit.ts';
 import { CONTRACT_RULES, formatDuration, MINUTE, type Plan } from '../../sim/index.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { expectsViolation } from '../../sim/report/requirement.ts';
@@ -17,7 +19,8 @@ import type { Explanation, WhyQuestion } from '../../sim/why/question.ts';
 import { sentence } from '../../sim/why/sentences.ts';
 import type { WhyOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
-import { loadSource } from '../load/load.ts';
+import { loadSource, type Source } from '../load/load.ts';
+import { toRawScenario } from '../load/raw-scenario.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printJson, type Shell } from '../shell/shell.ts';
@@ -31,7 +34,7 @@ export async function why(
 ): Promise<ExitCode> {
   const budgetMs = 1000 * parseInteger('--seconds', seconds, 0);
   const source = await loadSource(file, edits, shell);
-  const { plan, question, more } = await resolveQuestion(source.plan, what, shell);
+  const { plan, question, more } = await resolveQuestion(source, what, shell);
   const { palette, width } = layoutFor(shell, color);
   const print = (lines: readonly string[]) => json ?? shell.out.write(lines.map((line) => `${line}\n`).join(''));
   // The time counts from the first explanation. Sentences are printed as they come.
@@ -48,16 +51,17 @@ export async function why(
     );
     found = better;
   };
+  const hasTime = withLimit(() => shell.nowMs() < endMs, `--seconds ${seconds}`);
   if (typeof question === 'string') show({ ...found, question });
   else
-    for (const work = explain(plan, question, () => shell.nowMs() < endMs); !found.isFinal; ) {
+    for (const work = explain(plan, question, hasTime); !found.isFinal; ) {
       const { value } = work.next();
       if (value !== undefined) show(value);
     }
   show({ ...found, sentences: [...found.sentences, ...more.map((text) => sentence(text))] });
   print(stepLines(found, width));
   if (json === true) printJson(shell, toJson(found));
-  return EXIT.ok;
+  return found.isInvalid === true ? EXIT.expectationFailed : EXIT.ok;
 }
 
 interface ResolvedQuestion {
@@ -68,12 +72,15 @@ interface ResolvedQuestion {
   readonly more: readonly string[];
 }
 
-async function resolveQuestion(given: Plan, what: string | undefined, { turn }: Shell): Promise<ResolvedQuestion> {
+async function resolveQuestion(source: Source, what: string | undefined, shell: Shell): Promise<ResolvedQuestion> {
+  const { plan: given } = source;
+  const { turn } = shell;
   const number = what !== undefined && /^#?\d+$/.test(what) ? Number(what.replace('#', '')) : null;
   if (number !== null) return { plan: given, question: findOperation(given, number), more: [] };
   const isProperty = what !== undefined && !Object.hasOwn(CONTRACT_RULES, what);
   if (isProperty) checkProperty(what, given);
-  const plan = isProperty ? withPropertyCheck(what, given) : given;
+  // Some rules of the contract are checked only in a strict run.
+  const plan = isProperty ? withPropertyCheck(what, given) : { ...given, strict: given.strict || what !== undefined };
   const player = new Player(plan);
   player.log.mute(true);
   const marker =
@@ -82,8 +89,18 @@ async function resolveQuestion(given: Plan, what: string | undefined, { turn }: 
     0,
     given.expect.length,
   );
-  if (marker === null && what !== undefined) throw new InputError(`"${what}" does not break in this run`);
-  if (marker === null) return whyFailed(results, plan);
+  if (marker === null) {
+    const concerned = results.filter(({ subject }) => subject === (what ?? subject));
+    const unmet = concerned.find(({ result }) => result === 'failed' && what === undefined);
+    const open = unmet ?? concerned.find(({ result }) => result === 'undecided');
+    if (open !== undefined) return describeUnmet(open, source);
+    const gaveUp = player.simulation.watches.find(({ name }) => name === what)?.gaveUp;
+    if (gaveUp != null)
+      return { question: `Why is "${what}" undecided?`, plan, more: [`Its check gave up: ${gaveUp.message}`] };
+    if (what !== undefined) throw new InputError(`"${what}" does not break in this run`);
+    if (plan.strict) throw new InputError('nothing goes wrong in this run');
+    return resolveQuestion({ ...source, plan: { ...plan, strict: true } }, what, shell);
+  }
   const question = questionAt(marker) as WhyQuestion;
   if (!('meaning' in marker) || plan.system.properties[marker.label] === undefined) return { plan, question, more: [] };
   const after = player.log.markers.chapters.find(
@@ -128,7 +145,7 @@ function describeAftermath(
       : `It was true again ${formatDuration(after.timeUs - timeUs)} later, at ${formatDuration(after.timeUs)}.`;
   const concerned = results.filter(({ subject, requirement }) => subject === label && requirement !== 'bounds');
   const verdicts = concerned.map(({ text, requirement, result, brief }) => {
-    if (result !== 'passed') return `"${text}" failed: ${brief}.`;
+    if (result !== 'passed') return `"${text}" ${result === 'failed' ? 'failed' : 'is undecided'}: ${brief}.`;
     return `The scenario ${expectsViolation(requirement) ? 'expects' : 'allows'} this: "${text}" holds.`;
   });
   return [...(kind === 'violated' ? [again] : []), ...(verdicts.length === 0 ? [EXPECTS_NOTHING] : verdicts)];
@@ -136,15 +153,18 @@ function describeAftermath(
 
 const EXPECTS_NOTHING = 'The scenario expects nothing of this property.';
 
-/** A missed bound, or a `sometimes` that never came true, has no single event to explain. */
-function whyFailed(results: readonly ExpectationResult[], plan: Plan): ResolvedQuestion {
-  const { system } = plan;
-  const failed = results.find(({ result }) => result !== 'passed');
-  if (failed === undefined) throw new InputError('nothing goes wrong in this run');
-  const { subject, text, finding } = failed;
-  const { description } = system.properties[subject] ?? system.metrics[subject] ?? { description: null };
+/**
+ * A missed bound, a `sometimes` that never came true, or an undecided expectation has no single
+ * event to explain.
+ */
+function describeUnmet({ subject, text, finding, result }: ExpectationResult, source: Source): ResolvedQuestion {
+  const { plan, program, file } = source;
+  const { description } = plan.system.properties[subject] ?? plan.system.metrics[subject] ?? { description: null };
   const more = [`${capitalize(finding)}.`, ...(description === null ? [] : [description])];
-  return { question: `Why did "${text}" fail?`, plan, more };
+  if (result === 'failed') return { question: `Why did "${text}" fail?`, plan, more };
+  if (hasOnlyHuntFaults(toRawScenario(source), plan))
+    more.push(`All faults are under "hunt", which a plain run ignores. "${program} hunt ${file}" injects them.`);
+  return { question: `Why is "${text}" undecided?`, plan, more };
 }
 
 /** Plays until the operation with this number has ended, or the run. */
@@ -165,7 +185,7 @@ const STEP = 2000;
 /** Counterfactual runs wait this long for a response that never came. */
 const RESPONSE_TIMEOUT_US = 2 * MINUTE;
 
-function toJson({ question, sentences, steps }: Explanation) {
+function toJson({ question, sentences, steps, isInvalid, stoppedBy }: Explanation) {
   const causes = sentences.flatMap(({ text, without }) =>
     without === undefined
       ? []
@@ -183,6 +203,8 @@ function toJson({ question, sentences, steps }: Explanation) {
     steps: steps.map(({ step: { event }, text }) => ({ event: event.number, us: event.timeUs, text })),
     causes,
     cure: sentences.flatMap(({ set = [] }) => set),
+    invalid: isInvalid === true,
+    stoppedBy: stoppedBy ?? null,
   };
 }
 

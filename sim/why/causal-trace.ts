@@ -64,10 +64,11 @@ export function buildCausalTrace(plan: Plan, failure: Failure, hasTime: HasTime)
   const explained = steps.flatMap(scenarioSteps);
   const fromUs = explained[0]?.step.event.timeUs ?? 0;
   const needed: ExplainedStep[] = [];
-  if (!isDefect)
-    unlessOutOfTime(() =>
-      [runner.recordRest(), findNecessaryMessages(runner, concerned, fromUs, MAX_TRIED, needed)].map(runToCompletion),
-    );
+  const search = () =>
+    [runner.recordRest(), findNecessaryMessages(runner, concerned, fromUs, MAX_TRIED, needed)].map(runToCompletion);
+  const isCutShort = !isDefect && unlessOutOfTime(search) === null;
+  const { us, event } = runner.question;
+  const cutShort = { us, event, text: 'there was no time to find all messages that mattered', times: 1 };
   // If the passing of time caused the failure, the last step may be unrelated.
   const isAboutThem = (link: ExplainedStep) =>
     concerned.length === 0 || processesOf(link.fact).some((each) => concerned.includes(each));
@@ -85,9 +86,9 @@ export function buildCausalTrace(plan: Plan, failure: Failure, hasTime: HasTime)
   );
   return {
     fromUs,
-    lines: toTraceLines(all, runner),
+    lines: [...toTraceLines(all, runner), ...(isCutShort ? [cutShort] : [])],
     ending: `${failure.property}: ${failure.message}`,
-    endUs: runner.question.us,
+    endUs: us,
   };
 }
 

@@ -3,9 +3,11 @@
  * intervention.
  */
 
+import { indices } from '../base/collections.ts';
 import { SECOND } from '../base/time.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
+import { CONTRACT_RULES, type ContractRule } from '../engine/contract-violation.ts';
 import { type Intervention, type RecordedAction, RecordedDraws } from '../engine/recorded-draws.ts';
 import { Simulation } from '../engine/simulation.ts';
 import { normalizeMessage } from '../hunt/failure.ts';
@@ -21,8 +23,15 @@ import type { ExplainedStep, Pausable, Sentence, WhyQuestion } from './question.
  */
 export type RerunOutcome = 'fails' | 'later' | 'holds' | 'other';
 
+/** A run at one moment, to compare it with its replay. */
+export interface RunState {
+  readonly fingerprint: string;
+  readonly processes: readonly { readonly name: string; readonly state: unknown }[];
+  readonly violatedRule: ContractRule | null;
+}
+
 /** About this many events before a failure are recorded. What is older is taken as given. */
-const MAX_RECORDED_EVENTS = 100_000;
+export const MAX_RECORDED_EVENTS = 100_000;
 /** Events between two pauses, and at least between two checkpoints. */
 const SLICE = 250;
 
@@ -43,12 +52,16 @@ export class CounterfactualRunner {
   deadlineUs: number | null = null;
   /** The number of the last event before the moment of the question. */
   failedEvent = 0;
+  /** The run at the moment of the question, after `record`. */
+  recorded!: RunState;
   /** For texts. It keeps the names that a re-run may not have. */
   context: TextContext;
   private readonly hasTime: HasTime;
   private readonly recorder = new StepRecorder(this);
   private readonly checkpoints: Checkpoint[] = [];
   private isRecording = true;
+  /** Whether the operation of the question has ended as it did in the original run. */
+  private hasSameResult = false;
   private outcome: RerunOutcome | null = null;
   /** The message of the failure, and since when the property had been true before it. */
   private message = '';
@@ -82,11 +95,33 @@ export class CounterfactualRunner {
       run.setTape(this.draws);
       this.recorder.interrupt(false);
     }
-    yield* this.recordUntil(question.us, () => run.events >= question.event && run.nextEventUs <= question.us);
+    yield* this.recordUntil(question.us, () => this.isAtQuestion(run));
     this.failedEvent = run.events;
+    this.recorded = captureState(run);
     const [monitor] = run.watches;
     this.message = run.breakdown?.message ?? monitor?.lastViolation?.message ?? '';
     this.heldSinceUs = monitor?.trueIntervals.at(-1)?.fromUs ?? 0;
+  }
+
+  private isAtQuestion({ events, nextEventUs }: Simulation): boolean {
+    return events >= this.question.event && nextEventUs <= this.question.us;
+  }
+
+  /**
+   * Whether the recorded run shows what the question asks about, as the original run did. For a
+   * property, ask after `recordRest`: a periodic check may see it a moment later.
+   */
+  hasRecurred(): boolean {
+    const { question, run, plan } = this;
+    if (question.kind === 'message') return run.world.inFlight().some(({ sequence }) => sequence === question.sequence);
+    if (question.kind === 'answer')
+      return question.record.endUs === null
+        ? run.world.pending().some((record) => isSameOperation(record, question.record))
+        : this.hasSameResult;
+    if (Object.hasOwn(CONTRACT_RULES, question.name)) return run.breakdown?.rule === question.name;
+    const monitor = run.watches.find(({ name }) => name === question.name);
+    // `never` fails when the property is true.
+    return monitor?.firstViolation !== null || plan.expect.some(({ requirement }) => requirement.kind === 'never');
   }
 
   /**
@@ -157,6 +192,22 @@ export class CounterfactualRunner {
     });
   }
 
+  /** A replay with no change, from the first checkpoint to the moment of the question. */
+  *replayUnchanged(): Pausable<RunState> {
+    const run = this.restoreBefore((this.checkpoints[0]?.events ?? 0) + 1, this.plan, null);
+    // The first checkpoint comes later if the run fails in its first instant.
+    const replay = run.events > this.failedEvent ? this.start(this.plan, null) : run;
+    for (let count = 1; !this.isAtQuestion(replay) && replay.runUntil(this.question.us, 1) === 1; count++)
+      if (count % SLICE === 0) yield* this.pause();
+    return captureState(replay);
+  }
+
+  /** Plays another run within the same budget, up to that time or that number of events. */
+  *playUntil(run: Simulation, untilUs: number, events: number): Pausable<void> {
+    while (run.events < events && run.runUntil(untilUs, Math.min(SLICE, events - run.events)) === SLICE)
+      yield* this.pause();
+  }
+
   private restoreBefore(event: number, plan: Plan, draws: RecordedDraws | null): Simulation {
     const checkpoint = this.checkpoints.findLast(({ events }) => events < event);
     if (checkpoint === undefined || plan !== this.plan) return this.start(plan, draws);
@@ -180,6 +231,7 @@ export class CounterfactualRunner {
         yield* this.pause();
       }
       if (this.outcome !== null) return this.outcome;
+      if (question.kind !== 'answer' && run.watches[0]?.gaveUp != null) return 'other';
       if (question.kind !== 'answer') return this.deadlineUs === null || run.watches[0].holds ? 'holds' : 'fails';
       const waits = run.world.pending().some((record) => isSameOperation(record, question.record));
       return waits && question.record.endUs === null ? 'fails' : 'other';
@@ -197,6 +249,8 @@ export class CounterfactualRunner {
 
   read(fact: Fact, step: RunStep | null, run: Simulation): void {
     if (!this.isRecording) this.outcome ??= this.classify(fact, run);
+    else if (fact.what === 'ended' && this.question.kind === 'answer')
+      this.hasSameResult ||= isSameResult(fact.record, this.question.record);
     if (step === null) return;
     if (step.facts.length === 1) this.steps.push(step);
     const isAct =
@@ -227,6 +281,19 @@ export class CounterfactualRunner {
 function isSameOperation(one: OperationRecord, other: OperationRecord): boolean {
   if (one.startUs !== other.startUs || one.issuer !== other.issuer) return false;
   return JSON.stringify(one.operation) === JSON.stringify(other.operation);
+}
+
+function isSameResult(one: OperationRecord, other: OperationRecord): boolean {
+  if (one.endUs !== other.endUs || !isSameOperation(one, other)) return false;
+  return JSON.stringify(one.outcome) === JSON.stringify(other.outcome);
+}
+
+function captureState({ fingerprint, world, breakdown }: Simulation): RunState {
+  const processes = indices(world.size).map((address) => {
+    const { name, state } = world.process(address);
+    return { name, state };
+  });
+  return { fingerprint, processes, violatedRule: breakdown?.rule ?? null };
 }
 
 function withoutTimes(message: string): string {

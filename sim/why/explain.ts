@@ -2,14 +2,15 @@
  * Root-cause analysis for any protocol; read this file first. `counterfactual-runner.ts` replays
  * the run with one change. With it, `causes.ts` finds the necessary causes of the failure,
  * `fixes.ts` the traits that prevent it, and `messages.ts` the steps in between. A re-run has
- * confirmed each sentence that they add.
+ * confirmed each sentence that they add. `validate.ts` first checks that re-runs can be trusted.
  */
 
+import { counted } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';
 import { type HasTime, OutOfTime } from '../hunt/time-limit.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { byTime, CauseSearch } from './causes.ts';
-import { CounterfactualRunner } from './counterfactual-runner.ts';
+import { CounterfactualRunner, MAX_RECORDED_EVENTS } from './counterfactual-runner.ts';
 import { findFix } from './fixes.ts';
 import { causalChain, findNecessaryMessages, relevantMessages } from './messages.ts';
 import {
@@ -29,6 +30,7 @@ import {
   sentence,
   stepText,
 } from './sentences.ts';
+import { validateRun } from './validate.ts';
 
 /** The middle of a longer causal chain is omitted. */
 const MAX_CHAIN_LENGTH = 12;
@@ -45,16 +47,18 @@ export function* explain(
   hasTime: HasTime,
 ): Generator<Explanation | undefined, Explanation> {
   const runner = new CounterfactualRunner(plan, asked, hasTime);
-  const draft: ExplanationDraft = { question: 'Why?', sentences: [], steps: [] };
+  const draft: ExplanationDraft = { question: 'Why?', sentences: [], steps: [], ending: {} };
   let count = 0;
   try {
-    for (const _ of write(draft, runner)) {
+    for (const _ of write(draft, runner, plan)) {
       yield draft.sentences.length === count ? undefined : toExplanation(draft, runner, false);
       count = draft.sentences.length;
     }
   } catch (error) {
     if (!(error instanceof OutOfTime)) throw error;
-    draft.sentences.push(sentence('There was no time to try everything'));
+    const { limit = 'its budget' } = hasTime;
+    draft.ending = { stoppedBy: limit };
+    draft.sentences.push(sentence(`There was no time to try everything: the search stopped at ${limit}`));
   }
   return toExplanation(draft, runner, true);
 }
@@ -63,10 +67,11 @@ interface ExplanationDraft {
   question: string;
   readonly sentences: Sentence[];
   readonly steps: ExplainedStep[];
+  ending: Pick<Explanation, 'isInvalid' | 'stoppedBy'>;
 }
 
 function toExplanation(
-  { question, sentences, steps }: ExplanationDraft,
+  { question, sentences, steps, ending }: ExplanationDraft,
   { context }: CounterfactualRunner,
   isFinal: boolean,
 ): Explanation {
@@ -80,12 +85,23 @@ function toExplanation(
     sentences: [...sentences],
     steps: once.map((explained) => ({ ...explained, text: stepText(explained, context) })),
     isFinal,
+    ...ending,
   };
 }
 
-function* write(draft: ExplanationDraft, runner: CounterfactualRunner): Pausable<void> {
+function* write(draft: ExplanationDraft, runner: CounterfactualRunner, plan: Plan): Pausable<void> {
   const { sentences, steps } = draft;
+  function* isValid(hasRecurred: boolean): Pausable<boolean> {
+    const problems = yield* validateRun(runner, hasRecurred);
+    if (problems.length === 0) return true;
+    sentences.push(...problems);
+    draft.ending = { isInvalid: true };
+    return false;
+  }
   yield* runner.record();
+  const isProperty = runner.question.kind === 'property';
+  // Without the operation or message of the question, not even the first sentences can be written.
+  if (!isProperty && !runner.hasRecurred() && !(yield* isValid(false))) return;
   const first = openingSentences(runner.question, runner.run);
   const chain = causalChain(lastStep(runner), runner.steps);
   draft.question = first.question;
@@ -98,6 +114,7 @@ function* write(draft: ExplanationDraft, runner: CounterfactualRunner): Pausable
   if (!isFailure(runner)) return;
   yield;
   yield* runner.recordRest();
+  if (!(yield* isValid(!isProperty || runner.hasRecurred()))) return;
   if (runner.deadlineUs !== null)
     sentences.push(sentence(`It was still false at ${formatRoughTime(runner.deadlineUs)}`));
   const concerned = sentences.flatMap(({ processes }) => processes);
@@ -111,8 +128,12 @@ function* write(draft: ExplanationDraft, runner: CounterfactualRunner): Pausable
   const { length } = search.causes;
   if (length === 0) sentences.push(noCauseSentence(yield* search.failsByItself()));
   if (length > 1) sentences.push(sentence(`It needs ${length === 2 ? 'both' : 'all of these'}`));
-  const fix = yield* findFix(runner);
-  if (fix.length > 0) sentences.push(fixSentence(fix, runner));
+  const fix = yield* findFix(runner, plan);
+  if (fix !== null) sentences.push(fixSentence(fix, runner));
+  if (runner.fromUs > 0) {
+    const searched = `Only the last ${counted(MAX_RECORDED_EVENTS, 'event')} or so were searched`;
+    sentences.push(sentence(`${searched}, from ${formatRoughTime(runner.fromUs)} on, and no trait was tried`));
+  }
   // The causal chain of an operation already has all its messages.
   if (runner.question.kind === 'answer') return;
   const needed: ExplainedStep[] = [];

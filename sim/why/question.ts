@@ -33,6 +33,10 @@ export interface Explanation {
   readonly steps: readonly (ExplainedStep & { readonly text: string })[];
   /** False while a better one may follow. */
   readonly isFinal: boolean;
+  /** The system violates the contract, or a replay with no change differs. No cause is named. */
+  readonly isInvalid?: true;
+  /** The limit that ended the search for causes, if one did. */
+  readonly stoppedBy?: string;
 }
 
 export interface Sentence {

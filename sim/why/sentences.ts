@@ -7,7 +7,7 @@ import type { Simulation } from '../engine/simulation.ts';
 import { factText, nameOf, type TextContext, textContextOf, valueText } from '../steps/text.ts';
 import { type CandidateCause, type Cause, DELAY_SEEDS, undoInjection } from './causes.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
-import type { Trait } from './fixes.ts';
+import type { Fix } from './fixes.ts';
 import { type ExplainedStep, processesOf, type Sentence, type WhyQuestion } from './question.ts';
 
 /** A fault that affects more processes is shown without their names. */
@@ -156,8 +156,10 @@ export function causeSentence(cause: Cause, runner: CounterfactualRunner): Sente
   };
 }
 
-export function fixSentence(traits: readonly Trait[], runner: CounterfactualRunner): Sentence {
+export function fixSentence({ traits, violates }: Fix, runner: CounterfactualRunner): Sentence {
   const set = traits.map(([name, value]) => `traits.${name}=${value}`);
+  if (violates !== null)
+    return sentence(`Setting ${set.join(' and ')} avoids it, but is no fix: it violates "${violates}"`);
   const words = traits.flatMap(([name]) => runner.plan.system.flaws?.[name]?.sentence ?? []);
   return { ...sentence([...words, `With ${set.join(' and ')}, ${counterfactualText(runner)}`].join(' ')), set };
 }

@@ -19,7 +19,8 @@ export const flaws: Flaws = {
   },
   deathCertificates: {
     sentence: 'A peer deletes an expired folder, but another one has not yet, and sends it again.',
-    breaks: ['no flicker'],
+    // A dead peer whose metadata comes back is trusted again.
+    breaks: ['no flicker', 'dead suspected'],
   },
   answersBoundAge: {
     sentence: 'A peer answers from what it has, however old that is.',

@@ -53,6 +53,7 @@ describe('shrink', () => {
       <bad>  word word word end</>
         It fails after 7 events; the original after 7. Found in 1
         run.
+        SIGINT ended the search, so a smaller one may exist.
 
       <heading>What leads to it</>
         1s  nothing relevant happened before

@@ -1,10 +1,11 @@
 /** What "why?" says about unusual failures. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { defineMachine, defineSystem, type System, settings } from '../../../sim/index.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { LOCK, systems } from '../../support/sim/why.ts';
+import { root } from '../../support/repository.ts';
+import { systems } from '../../support/sim/why.ts';
 
 /** Tells its question to the next peer, waits for its echo without a time-out, and throws after a restart. */
 const echo = defineSystem({
@@ -53,7 +54,7 @@ test.each([
     `${CRASHES}\nexpect: { all are up: stable within 3s of the last fault }`,
     'all are up',
   ],
-  ['a broken rule', 'faults: { at: 1s, crash: { nodes: any, restart: after 1s } }', 'no exception'],
+  ['a contract violation', 'faults: { at: 1s, crash: { nodes: any, restart: after 1s } }', 'no exception'],
   ['faults by rate', 'faults: { rate: 1/s, crash: any }\nexpect: { one is up: always }', 'one is up'],
   ['churn', 'churn: { crashes: 1/s, joins: 1/s }\nexpect: { one is up: always }', 'one is up'],
   [
@@ -70,14 +71,39 @@ test.each([
   );
 });
 
-const CAUSE = 'Without "pause peer-1 for 3s" at 37.5s, it would not have happened.';
+test('the JSON has the entries that take a cause away', async () => {
+  const file = join(folder, 'cause.yaml');
+  const run = (...args: string[]) => sim(args, { systems: new Map([['echo', echo]]) });
+  const text =
+    'system: echo\nduration: 3s\nnodes: 3\nexpect: { all are up: always }\nfaults:\n  - { at: 1s, crash: 2 }\n';
+  writeFileSync(file, text);
+  const [{ faults }] = JSON.parse((await run('why', file, '--json')).out).causes;
+  expect((await run(file)).code).toBe(1);
+  writeFileSync(file, `${text}  - ${JSON.stringify(faults[0])}\n`);
+  expect((await run(file)).code).toBe(0);
+});
 
-test('the report ends with the command, and its JSON has the entries that take the cause away', async () => {
-  const run = (...args: string[]) => sim(args, { systems, env: { INIT_CWD: process.cwd() } });
-  expect((await run(LOCK)).out).toMatch(/\nWhy\? .* why docs\S+lock.yaml --seed 1 'one holder'\n$/);
-  const [{ text, faults }] = JSON.parse((await run('why', LOCK, '--json')).out).causes;
-  const file = join(folder, 'without.yaml');
-  writeFileSync(file, readFileSync(LOCK, 'utf8').replace('expect:', `  - ${JSON.stringify(faults[0])}\nexpect:`));
-  const { out, code } = await run(file);
-  expect([text, code, out.includes('Why?')]).toEqual([CAUSE, 0, false]);
+describe('the register of the manual, split in halves', () => {
+  const SPLIT = `system: register
+variant: majority
+nodes: 4
+duration: 30s
+faults: { at: 1s, partition: [ '0-1', rest ] }
+script: { at: 2s, write: { node: 0, value: 7 } }
+`;
+
+  test.each(['expect: { linearizable: always }', ''])('gets no smaller quorum as a fix: %s', async (expected) => {
+    const file = join(folder, 'split.yaml');
+    writeFileSync(file, SPLIT + expected);
+    const { cure, sentences } = JSON.parse((await sim(['why', file, '0', '--json'], { systems })).out);
+    expect(cure).toEqual([]);
+    expect(sentences).toContain(
+      'Setting traits.halfIsEnough=true avoids it, but is no fix: it violates "linearizable".',
+    );
+  });
+});
+
+test('the JSON has the setting that fixes a bug', async () => {
+  const args = ['why', `${root}/test/sim/why/testdata/scenarios/register.yaml`, '--seed', '19', '--json'];
+  expect(JSON.parse((await sim(args, { systems, tickMs: 0 })).out).cure).toEqual(['traits.halfIsEnough=false']);
 });

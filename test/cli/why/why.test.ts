@@ -1,4 +1,135 @@
-import { it } from 'vitest';
-import { compareTranscript } from '../transcript.ts';
+import { describe, expect, test } from 'vitest';
+import { runProgram } from '../../../cli/program.ts';
+import { inShell, sim } from '../../support/cli/fake-shell.ts';
+import { greeters } from '../../support/systems/greeters.ts';
+import { customGreeters } from '../custom-greeters.ts';
+import { answerTo } from '../sessions.ts';
+import { compareTranscript, copiedFolder } from '../transcript.ts';
 
-it('why', () => compareTranscript(`${import.meta.dirname}/testdata/why.txt`));
+const QUIET = 'system: greeters\nduration: 3s\n';
+const CRASH = `${QUIET}faults: [{ at: 1s, crash: greeter-1 }]\nexpect: [{ all are up: always }]\n`;
+const FEW = `${QUIET}nodes: 2\nnetwork: { latency: 10ms }\nexpect: [{ all are up: always }]\n`;
+const env = copiedFolder({
+  'few.yaml': FEW,
+  'asks.yaml': `${FEW}script: [{ at: 500ms, greet: { node: greeter-0, target: 1 } }]\n`,
+  'hunted.yaml': `${QUIET}hunt: { faults: [{ crash: any }] }\nexpect: [{ all are up: stable within 1s of the last fault }]\n`,
+  'quiet.yaml': QUIET,
+  'crash.yaml': CRASH,
+  'broken.yaml': `${QUIET}config: { breaksAtBeat: 1 }\n`,
+});
+const withMessage = (message: string) => {
+  const usual = greeters.properties['all are up'];
+  const check = (world: { alive(address: number): boolean }) => (world.alive(1) ? null : { message, processes: [] });
+  return customGreeters(() => undefined, { properties: { 'all are up': { ...usual, check } } });
+};
+
+test.each(['why', 'expectations'])('%s', (name) =>
+  compareTranscript(`${import.meta.dirname}/testdata/${name}.txt`, { env }),
+);
+
+describe('why', () => {
+  test('takes the name of a rule, and says if it was obeyed', async () => {
+    expect(await answerTo("why broken.yaml 'valid effects' --seconds 0", { env })).toMatchInlineSnapshot(`
+      "Why was "valid effects" violated at 1s?
+      greeter-0 sent a request with a time-out of -1 us.
+      There was no time to try everything: the search stopped at --seconds 0.
+
+        1s  timer of greeter-0: beat
+      [exit 0]"
+    `);
+    expect(await answerTo("why quiet.yaml 'valid effects'", { env })).toBe(
+      '! "valid effects" does not break in this run\n[exit 2]',
+    );
+  });
+
+  test('keeps the lines of a message', async () => {
+    const text = await answerTo('why crash.yaml --seconds 0', { env, systems: withMessage('one\ntwo') });
+    expect(text).toMatchInlineSnapshot(`
+      "Why was "all are up" violated at 1s?
+      one
+      two.
+      What must hold: Nobody is missing.
+      There was no time to try everything: the search stopped at --seconds 0.
+      It stayed false until the end.
+      "all are up: always" failed: false at 1s.
+
+        1s  crash greeter-1
+      [exit 0]"
+    `);
+  });
+
+  test('explains what failed, although an expected flaw comes earlier', async () => {
+    const expectations = "--set 'expect=[{ all are up: violated }, { greeter-0 has heard a beat: never }]'";
+    const faults = "--set 'faults=[{ at: 500ms, crash: greeter-1 }]'";
+    expect(await answerTo(`why quiet.yaml ${expectations} ${faults} --seconds 0`, { env })).toMatchInlineSnapshot(`
+      "Why was "greeter-0 has heard a beat" true at 1s?
+      Beats get through.
+      "greeter-0 has heard a beat: never" failed: true at 1s.
+
+        1s  timer of greeter-0: beat
+        1s  greeter-0 tells greeter-0: beat
+      [exit 0]"
+    `);
+  });
+
+  test('says when this property was true again, not another one', async () => {
+    const faults = "--set 'faults=[{ at: 500ms, crash: { nodes: greeter-1, restart: after 2s } }]'";
+    const expectations = "--set 'expect=[{ greeter-0 has heard a beat: sometimes }, { all are up: always }]'";
+    expect(await answerTo(`why quiet.yaml ${faults} ${expectations} --seconds 0`, { env })).toContain(
+      '\nIt was true again 2s later, at 2.5s.\n"all are up: always" failed: false at 500ms.\n',
+    );
+  });
+
+  test('looks for causes for its seconds from the first sentence on', async () => {
+    const causesAfter = async (ms: number) => {
+      let readings = 0;
+      const nowMs = () => 7_000 + (readings++ === 0 ? 0 : ms);
+      const args = ['why', 'crash.yaml', '--seconds', '2', '--json'];
+      const { out } = await inShell((shell) => runProgram(args, { ...shell, nowMs }), { env });
+      return JSON.parse(out).causes;
+    };
+    expect(await causesAfter(2_000)).toEqual([]);
+    expect(await causesAfter(1_999)).toMatchInlineSnapshot(`
+      [
+        {
+          "faults": [
+            {
+              "after-event": 6,
+              "skip": 3,
+            },
+          ],
+          "text": "Without "crash greeter-1" at 1s, it would not have happened.",
+        },
+      ]
+    `);
+  });
+});
+
+describe('a system that keeps a Set in its state', () => {
+  const systems = customGreeters((state) => ({ ...state, seen: new Set() }));
+
+  test('gets no cause, and exit code 1', async () => {
+    const { code, out } = await sim(['why', 'crash.yaml', '--json', '--set', 'config.beat=300ms'], { env, systems });
+    expect(JSON.parse(out)).toMatchObject({ invalid: true, causes: [] });
+    expect(out).toContain('state.seen is a Set');
+    expect(code).toBe(1);
+  });
+
+  test.each(['why quiet.yaml', "why quiet.yaml 'plain data'"])(
+    'is found by `%s` if nothing else fails',
+    async (line) => {
+      expect(await answerTo(line, { env, systems })).toMatch(/^Why was "plain data" violated at 1s\?/);
+    },
+  );
+});
+
+test.each(['why few.yaml', "why few.yaml 'all are up'", "why quiet.yaml 'all are up'"])(
+  'if a check gives up, `%s` says that it is undecided',
+  async (line) => {
+    const check = () => ({ message: 'over 9 steps', processes: [], gaveUp: true });
+    const systems = customGreeters(() => undefined, { properties: { 'all are up': { description: 'All.', check } } });
+    expect(await answerTo(line, { env, systems })).toMatch(
+      /^Why is "all are up.*" undecided\?\n.*gave up.*over 9 steps/,
+    );
+  },
+);

@@ -1,5 +1,5 @@
 /**
- * The story of a failure, as `shrink` prints it. `> story` tells all of it, and `> story 9` as much as
+ * The causal trace of a failure, as `shrink` prints it. `> trace` tells all of it, and `> trace 9` as much as
  * nine runs can find out.
  */
 
@@ -9,7 +9,7 @@ import { SECOND } from '../../../sim/index.ts';
 import { buildCausalTrace, causalTraceWithin, formatCausalTrace } from '../../../sim/why/causal-trace.ts';
 import { loadText } from '../../support/load-text.ts';
 import { testTranscripts } from '../../support/transcripts.ts';
-import { planWith } from './timed-relays.ts';
+import { planWith } from './relays.ts';
 
 testTranscripts('test/sim/why/testdata/causal-traces', (text) => {
   const { plan } = loadText(text);
@@ -22,7 +22,7 @@ testTranscripts('test/sim/why/testdata/causal-traces', (text) => {
   };
 });
 
-test('the lines of a story have the time and the event of their first step', () => {
+test('the lines of a causal trace have the time and the event of their first step', () => {
   const plan = planWith(
     'config: { beat: 1s, limit: 3 }, script: { at: 1500ms, call: { node: 2 } }, expect: { few calls: always }',
   );
@@ -38,7 +38,7 @@ test('the lines of a story have the time and the event of their first step', () 
   });
 });
 
-test('a story counts equal lines, and its times end in one column', () => {
+test('a causal trace counts equal lines, and its times end in one column', () => {
   const line = (us: number, times: number) => ({ us, event: 0, text: 'a beat', times });
   const lines = [line(1, 1), line(1_234_000, 2)];
   expect(formatCausalTrace({ fromUs: 0, lines, ending: 'the end\nand more', endUs: 2 * SECOND })).toEqual([

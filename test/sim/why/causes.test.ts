@@ -1,6 +1,167 @@
-import { expect, test } from 'vitest';
-import { minimizeSubset } from '../../../sim/why/causes.ts';
-import { runToCompletion } from '../../../sim/why/question.ts';
+import { describe, expect, test } from 'vitest';
+import { type Plan, Simulation } from '../../../sim/index.ts';
+import { factText } from '../../../sim/steps/text.ts';
+import { CauseSearch, minimizeSubset, undoInjection } from '../../../sim/why/causes.ts';
+import type { CounterfactualRunner } from '../../../sim/why/counterfactual-runner.ts';
+import { runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
+import { failureIn, planWith, runnerFor } from './relays.ts';
+
+const FEW_DOWN = 'expect: { few are down: always }';
+
+test('a lost packet belongs to the step that sent it, and a lost connection has words of its own', () => {
+  const runner = runnerFor(
+    planWith(`network: { loss: 99% }, config: { patience: 100ms }, faults: { at: 3s, crash: 3 }, ${FEW_DOWN},
+    script: [ { at: 1s, call: { node: 1 } }, { at: 2s, ask: { node: 2 } } ]`),
+  );
+  const losses = new CauseSearch(runner, []).candidates.filter(({ kind }) => kind === 'loss');
+  const lines = losses.map(
+    ({ step, fact, undo }) => `${step.event.timeUs}: ${factText(fact, runner.context)} ${JSON.stringify(undo)}`,
+  );
+  expect(lines).toMatchInlineSnapshot(`
+    [
+      "1000000: relay-1 tells relay-0: call {"hops":0}, lost on the way {"kind":"deliver","loss":1}",
+      "2000000: relay-2 tells relay-0: a packet of a connection, lost on the way {"kind":"deliver","loss":2}",
+    ]
+  `);
+});
+
+const call = (at: string, node = 1, hops = 1) => `{ at: ${at}, call: { node: ${node}, hops: ${hops} } }`;
+const crash = (at: string, node: number) => `{ at: ${at}, crash: ${node} }`;
+const skew = (at: string) => `{ at: ${at}, skew: { nodes: 3, by: 1s } }`;
+
+function causesIn(runner: CounterfactualRunner, concerned: readonly number[] = []): readonly (readonly number[])[] {
+  const search = new CauseSearch(runner, concerned);
+  runToCompletion(search.search(function* () {}));
+  return search.causes.map((cause) => cause.map(({ recorded: mark }) => mark.us / 1000));
+}
+
+function answerIn(plan: Plan): WhyQuestion {
+  const run = new Simulation(plan);
+  while ((run.history.find(({ operation }) => operation.kind === 'ask')?.endUs ?? null) === null && run.step());
+  const [record] = run.history.filter(({ operation }) => operation.kind === 'ask');
+  return { kind: 'answer', record, event: run.events, us: run.nowUs };
+}
+const FEW_CALLS = 'expect: { few calls: always }';
+
+const CALLS = `script: [ ${['999ms', '1s', '6999ms', '7s', '8999ms', '9s'].map((at) => call(at))} ]`;
+
+// Causes are named by their time in milliseconds.
+test.each<[title: string, keys: string, causes: number[][], concerned?: number[]]>([
+  ['one fault', `faults: ${crash('2s', 1)}, ${FEW_DOWN}`, [[2_000]]],
+  [
+    'recent causes, but no older ones once it has two',
+    `${CALLS}, config: { limit: 7, beat: 9950ms }, expect: { explained: always from 10s }`,
+    [[9_000], [7_000], [8_999]],
+  ],
+  [
+    'an old fault behind many recent requests',
+    `${CALLS}, config: { beat: 9950ms }, faults: ${crash('100ms', 3)}, expect: { few are down: always from 10s }`,
+    [[100]],
+  ],
+  [
+    'one fault among harmless ones',
+    `faults: [ ${['1s', '2s', '3s'].map(skew)}, ${crash('9s', 1)} ], script: ${call('4s')}, ${FEW_DOWN}`,
+    [[9_000]],
+  ],
+  [
+    'no cause among requests that can replace each other',
+    `script: [ ${call('1s', 2, 3)}, ${call('1010ms', 1)}, ${call('1020ms', 3, 3)} ], ${FEW_CALLS}`,
+    [],
+    [0, 1],
+  ],
+  [
+    'requests of other processes, if those of the concerned ones are not enough',
+    `script: [ ${call('1s', 2)}, ${call('1010ms', 1, 3)} ], config: { limit: 2 }, ${FEW_CALLS}`,
+    [[1_000], [1_010]],
+    [1],
+  ],
+  [
+    'no cause in a fault that hides another failure',
+    `faults: [ ${crash('2s', 1)}, ${crash('2500ms', 2)} ], expect: { each in its way: always }`,
+    [],
+  ],
+  [
+    'two faults that stand in for each other, without a later one',
+    `faults: [ ${crash('2s', 1)}, ${skew('2100ms')}, ${crash('3s', 2)}, ${crash('9s', 3)} ],
+    expect: { second or third: stable by 3s }`,
+    [[2_000, 3_000]],
+  ],
+  [
+    'no fault after the failure',
+    `faults: [ ${crash('2s', 1)}, ${skew('2001ms')} ], script: ${call('2s')}, ${FEW_DOWN}`,
+    [[2_000]],
+  ],
+])('a search finds %s', (_, keys, causes, concerned) => {
+  expect(causesIn(runnerFor(planWith(keys)), concerned)).toEqual(causes);
+});
+
+test('the cause of an answer may be earlier than its request', () => {
+  const plan = planWith(`config: { patience: 2s }, faults: { at: 5500ms, isolate: 1 },
+    script: [ ${call('3999ms', 2)}, ${call('4s', 2)}, { at: 6s, ask: { node: 1 } } ]`);
+  const runner = runnerFor(plan, answerIn(plan));
+  expect(causesIn(runner)).toEqual([[5_500]]);
+});
+
+describe('luck', () => {
+  test('is no cause: without the fault, it fails with other delays', () => {
+    const runner = runnerFor(
+      planWith(`faults: ${crash('900ms', 3)}, script: ${call('1s')}, expect: { on time and all up: always }`),
+    );
+    expect(causesIn(runner)).toEqual([[1_000]]);
+  });
+});
+
+describe('a failure by itself', () => {
+  const byItself = (runner: CounterfactualRunner) => runToCompletion(new CauseSearch(runner, []).failsByItself());
+
+  test('happens without any fault, and with three sets of other delays', () => {
+    const runner = runnerFor(
+      planWith(`config: { beat: 1s }, faults: [ { at: 100ms, restart: 2 }, ${skew('200ms')} ], ${FEW_CALLS}`),
+    );
+    expect(byItself(runner)).toBe(3);
+  });
+
+  test('may need exactly its own delays', () => {
+    expect(byItself(runnerFor(planWith('config: { beat: 1s }, expect: { never on time: always }')))).toBe(0);
+  });
+
+  test('is not one that needs a fault', () => {
+    const runner = runnerFor(planWith(`faults: ${crash('1s', 0)}, ${FEW_DOWN}`));
+    expect(byItself(runner)).toBeNull();
+  });
+
+  test('is not tried if the start of the run was not recorded', () => {
+    const plan = planWith(`faults: ${crash('1s', 0)}, expect: { careful or quick: always }`);
+    const runner = runnerFor(plan, { ...failureIn(plan), event: 100_000, us: 150_000 });
+    expect(runner.fromUs).toBeGreaterThan(0);
+    expect(byItself(runner)).toBeNull();
+  });
+});
+
+test('the harmless length of a fault is found to two digits, and a request has none', () => {
+  const runner = runnerFor(
+    planWith(`faults: { at: 1s, isolate: { nodes: 1, for: 7777ms } }, script: ${call('3333ms')},
+    expect: { enough calls: eventually by 10s }`),
+  );
+  const search = new CauseSearch(runner, []);
+  const [fault, question] = search.candidates;
+  expect(runToCompletion(search.harmlessUs(fault))).toBe(2_300_000);
+  expect(runToCompletion(search.harmlessUs(question))).toBe(0);
+});
+
+test('a cause can be left out by hand only if each of its parts can', () => {
+  const runner = runnerFor(
+    planWith(
+      `faults: [ { after-event: 4, skew: { nodes: 3, by: 1s } }, ${skew('1s')}, ${crash('2s', 1)} ], ${FEW_DOWN}`,
+    ),
+  );
+  const [byHand, first, second] = new CauseSearch(runner, []).candidates;
+  expect([undoInjection([byHand]), undoInjection([byHand, first])]).toEqual([undefined, undefined]);
+  expect(undoInjection([first, second])).toEqual({
+    afterEvent: first.step.event.number - 1,
+    actions: [first, second].map(({ step }) => ({ kind: 'skip', sequence: step.event.sequence })),
+  });
+});
 
 test('three items among a thousand cost few tries', () => {
   let tries = 0;
@@ -12,14 +173,4 @@ test('three items among a thousand cost few tries', () => {
   });
   expect(runToCompletion(found)).toEqual([0, 500, 999]);
   expect(tries).toBeLessThan(70);
-});
-
-test('the fewest items are searched from the end, and are never none', () => {
-  const tried: string[] = [];
-  const found = minimizeSubset([...'abcde'], function* (kept) {
-    tried.push(kept.join(''));
-    yield;
-    return kept.includes('b');
-  });
-  expect([runToCompletion(found), tried]).toEqual([['b'], ['ab', 'a', 'b']]);
 });

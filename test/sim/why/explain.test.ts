@@ -1,33 +1,86 @@
 import { expect, test } from 'vitest';
-import { SECOND, Simulation } from '../../../sim/index.ts';
+import { engineBugFailure } from '../../../sim/hunt/failure.ts';
+import { runPlan } from '../../../sim/hunt/run.ts';
+import { eventBudget } from '../../../sim/hunt/time-limit.ts';
+import { type Plan, SECOND, Simulation } from '../../../sim/index.ts';
+import {
+  buildCausalTrace,
+  causalTraceWithin,
+  explainFailure,
+  formatCausalTrace,
+} from '../../../sim/why/causal-trace.ts';
 import { explain } from '../../../sim/why/explain.ts';
-import { explained, LOCK, planIn, questionIn } from '../../support/sim/why.ts';
+import { failureQuestion, runToCompletion } from '../../../sim/why/question.ts';
+import { planWith, withHandler } from './relays.ts';
 
-const CAUSE = 'Without "pause peer-1 for 3s" at 37.5s, it would not have happened.';
+const always = () => true;
+const failureIn = (plan: Plan) => runPlan(plan, {}).failures[0];
+const CRASH = 'nodes: 3, faults: { at: 1s, crash: 0 }, expect: { careful or quick: always }';
 
-test('each explanation begins with the one before, and the first needs no re-run', async () => {
-  const plan = planIn(LOCK);
-  let asked = 0;
-  const work = explain(plan, await questionIn(plan), () => ++asked > 0);
-  expect([work.next().value?.sentences[0], asked]).toEqual([
-    { text: 'peer-1 and peer-2 both hold the lock.', processes: [1, 2] },
-    0,
-  ]);
-  const later = [...work].flatMap((each) => each?.sentences.at(-1)?.text ?? []);
-  expect(later).toEqual([CAUSE, '2.5s of it would have done no harm.']);
+test('the first explanation needs no re-run', () => {
+  const plan = planWith(CRASH);
+  const work = explain(plan, failureQuestion(failureIn(plan)), () => false);
+  expect(work.next().value?.sentences[0].text).toBe('neither.');
 });
 
-test('a fault of that length does no harm', () => {
-  const run = new Simulation(planIn(LOCK, ['faults.1.pause.for=2.5s']));
-  run.runUntil(50 * SECOND);
-  expect(run.watches[0].firstViolation).toBeNull();
+test('a search that runs out of time names its limit, and no cause', () => {
+  const plan = planWith(CRASH);
+  const { sentences, stoppedBy } = runToCompletion(explain(plan, failureQuestion(failureIn(plan)), eventBudget(9)));
+  expect(stoppedBy).toBe('9 events');
+  expect(sentences.slice(2)).toEqual([
+    { text: 'There was no time to try everything: the search stopped at 9 events.', processes: [] },
+  ]);
 });
 
-test('without time it says so, and claims nothing', async () => {
-  const plan = planIn(LOCK);
-  const { sentences, isFinal } = explained(plan, await questionIn(plan), 1);
-  expect([sentences.slice(2), isFinal]).toEqual([
-    [{ text: 'There was no time to try everything.', processes: [] }],
-    true,
+test('an explanation is final only at its end, and is given only if it has more sentences', () => {
+  const plan = planWith(CRASH);
+  const given = [...explain(plan, failureQuestion(failureIn(plan)), always)].filter((each) => each !== undefined);
+  expect(given.map(({ sentences, isFinal }) => [sentences.length, isFinal])).toEqual([
+    [2, false],
+    [3, false],
   ]);
+});
+
+test('without time for the run itself, there is only the question', () => {
+  const plan = planWith('config: { beat: 10ms }, faults: { at: 5s, crash: 0 }, expect: { few are down: always }');
+  const failure = failureIn(plan);
+  expect(runToCompletion(explain(plan, failureQuestion(failure), () => false))).toMatchObject({
+    question: 'Why?',
+    sentences: [{ text: expect.stringContaining('no time') }],
+    steps: [],
+    isFinal: true,
+  });
+  expect(causalTraceWithin(plan, failure, () => false)).toEqual({
+    fromUs: 0,
+    lines: [{ us: 5 * SECOND, event: failure.event, text: 'there was no time to find out what led to it', times: 1 }],
+    ending: 'few are down: too many are down',
+    endUs: 5 * SECOND,
+  });
+});
+
+test('a bug of the engine has no sentences, and its causal trace ends before its event', () => {
+  const plan = planWith('nodes: 3, script: [ { at: 1s, call: { node: 1 } }, { at: 1s, call: { node: 2 } } ]');
+  const run = new Simulation(plan);
+  run.runUntil(SECOND);
+  const defect = engineBugFailure(new Error('it broke\nbadly'), run);
+  expect(explainFailure(plan, defect, always)).toEqual([]);
+  expect(formatCausalTrace(buildCausalTrace(plan, defect, always))).toEqual([
+    '1s  nothing relevant happened before',
+    '1s  a client asks relay-1: call',
+    '1s  no defect: it broke',
+  ]);
+});
+
+test('a contract violation is about its process, and `shrink` shows only the first line of a sentence', () => {
+  const plan = withHandler(planWith('nodes: 3, script: { at: 1s, call: { node: 2, hops: 2 } }'), ({ self }) => {
+    if (self === 0) throw new Error('one\ntwo');
+  });
+  const failure = failureIn(plan);
+  expect(runToCompletion(explain(plan, failureQuestion(failure), always)).sentences[0].processes).toEqual([0]);
+  expect(explainFailure(plan, failure, always)).toMatchInlineSnapshot(`
+    [
+      "relay-0 threw on datagram: one",
+      "Without "a client asks relay-2: call" at 1s, it would not have happened.",
+    ]
+  `);
 });

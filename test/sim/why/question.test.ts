@@ -1,13 +1,8 @@
 import { expect, test } from 'vitest';
-import { planFromRaw } from '../../../sim/hunt/run.ts';
-import { type Plan, Simulation } from '../../../sim/index.ts';
+import { Simulation } from '../../../sim/index.ts';
 import type { Fact } from '../../../sim/steps/recorder.ts';
 import { planWithInjections, processesOf } from '../../../sim/why/question.ts';
-import { plainOf } from '../../support/cli/commands.ts';
-import { systems } from './relays.ts';
-
-const planWith = (keys: string): Plan =>
-  planFromRaw(plainOf(`{ system: relays, duration: 9s, nodes: 3, ${keys} }`), systems);
+import { planWith } from './relays.ts';
 
 const CRASH = 'faults: { at: 1s, crash: 0 }, expect: { careful or quick: always }';
 

@@ -4,9 +4,11 @@
  */
 import { z } from 'zod';
 import { indices } from '../../../sim/base/collections.ts';
+import { planFromRaw, runPlan } from '../../../sim/hunt/run.ts';
 import {
   defineMachine,
   defineSystem,
+  type Plan,
   type ProtocolTypes,
   SetupError,
   type System,
@@ -14,10 +16,14 @@ import {
   type World,
   zDuration,
 } from '../../../sim/index.ts';
+import { CounterfactualRunner } from '../../../sim/why/counterfactual-runner.ts';
+import { failureQuestion, runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
+import { plainOf } from '../../support/cli/commands.ts';
 
 interface RelayTypes extends ProtocolTypes {
   Config: { limit: number; beat: number; patience: number; nodes: number; careful: boolean; quick: boolean };
-  State: { readonly heard: number };
+  /** `atUs`: when the last call arrived. */
+  State: { readonly heard: number; readonly atUs?: number };
   /** A call goes from each process to the next one, and its last hop to the first process. */
   Message: { readonly kind: 'call' | 'beat' | 'question' | 'answer'; readonly hops?: number; readonly id?: number };
   Operation: { readonly kind: 'call' | 'ask'; readonly hops: number };
@@ -40,7 +46,7 @@ const relay = defineMachine<RelayTypes>({
     return state;
   },
   onDatagram(state, { message: { hops = 0 } }, ctx) {
-    if (hops === 0) return { heard: state.heard + 1 };
+    if (hops === 0) return { heard: state.heard + 1, atUs: ctx.nowUs };
     ctx.send(hops > 1 ? (ctx.self + 1) % ctx.config.nodes : 0, { kind: 'call', hops: hops - 1 });
     return state;
   },
@@ -62,6 +68,11 @@ const relay = defineMachine<RelayTypes>({
 const downIn = (world: World<RelayTypes>) => indices(world.size).filter((address) => !world.alive(address));
 const heardBy = (world: World<RelayTypes>, address = 0) => world.process(address).state.heard;
 const about = (message: string, ...processes: number[]) => ({ message, processes });
+const heardAtUs = (world: World<RelayTypes>) => world.process(0).state.atUs;
+const property = (check: (world: World<RelayTypes>) => string | null) => ({ description: 'For a test.', check });
+/** A call at 1s arrives then, unless the delays are others. */
+const ON_TIME_US = 1_050_000;
+const isLate = (world: World<RelayTypes>) => (heardAtUs(world) ?? ON_TIME_US) !== ON_TIME_US;
 const hops = settings({ hops: z.int().default(1).describe('The length of its way.') });
 
 export const relays = defineSystem<RelayTypes>({
@@ -132,10 +143,15 @@ export const relays = defineSystem<RelayTypes>({
       description: 'Both traits are needed.',
       check: (world) => ((world.config.careful && world.config.quick) || world.alive(0) ? null : 'not both'),
     },
-    'not careful': {
-      description: 'Only the flaw prevents this.',
-      check: (world) => (!world.config.careful || world.alive(0) ? null : 'too careful'),
-    },
+    'on time and all up': property((world) =>
+      isLate(world) || (heardBy(world) > 0 && downIn(world).length > 0) ? 'bad' : null,
+    ),
+    'on time and careful': property((world) =>
+      isLate(world) || (heardBy(world) > 0 && !world.config.careful) ? 'bad' : null,
+    ),
+    'never on time': property((world) => (heardAtUs(world) === ON_TIME_US ? 'on time' : null)),
+    'each in its way': property((world) => (world.alive(1) ? (world.alive(2) ? null : 'cold') : 'hot')),
+    'second or third': property((world) => (world.alive(1) && world.alive(2) ? null : 'one is down')),
     explained: {
       description: 'It has words of its own.',
       check: (world) => (heardBy(world) < world.config.limit ? null : about('heard too much!', 0)),
@@ -154,10 +170,24 @@ const flawOf = (sentence: string) => ({
 });
 const { plain, better } = relays.variants;
 
+/** Here the trait `careful` violates a property. */
+const costly = {
+  ...relays,
+  name: 'costly',
+  properties: {
+    ...relays.properties,
+    'not careful': {
+      description: 'Only the flaw prevents this.',
+      check: (world: World<RelayTypes>) => (!world.config.careful || world.alive(0) ? null : 'too careful'),
+    },
+  },
+};
+
 /** The same with flaws, and with variants that differ in other ways. */
 export const systems = new Map<string, System>(
   [
     relays,
+    costly,
     { ...relays, name: 'flawed', flaws: { quick: flawOf('It is slow.'), careful: flawOf('It is careless.') } },
     { ...relays, name: 'partly', flaws: { quick: { sentence: 'It is slow.', breaks: ['failed'] } } },
     {
@@ -166,12 +196,12 @@ export const systems = new Map<string, System>(
       variants: { odd: { description: 'Refused.', traits: { odd: true } }, plain, better },
     },
     ...['cured', 'hardened', 'correct'].map((name) => ({
-      ...relays,
+      ...costly,
       name,
       variants: { plain, [name]: better },
       flaws: { careful: flawOf('It is careless.') },
     })),
-    { ...relays, name: 'unlisted', variants: { plain, cured: better } },
+    { ...costly, name: 'unlisted', variants: { plain, cured: better } },
     {
       ...relays,
       name: 'talking',
@@ -179,3 +209,34 @@ export const systems = new Map<string, System>(
     },
   ].map((system) => [system.name, system]),
 );
+
+/** @param keys in YAML's flow style; they may replace the defaults. */
+export const planWith = (keys: string): Plan =>
+  planFromRaw({ system: 'relays', duration: '20s', nodes: 4, ...plainOf(`{ ${keys} }`) }, systems);
+
+export const failureIn = (plan: Plan): WhyQuestion => failureQuestion(runPlan(plan, {}).failures[0]);
+
+/** A runner that has recorded all that it needs. */
+export function runnerFor(
+  plan: Plan,
+  question = failureIn(plan),
+  hasTime: () => boolean = () => true,
+): CounterfactualRunner {
+  const runner = new CounterfactualRunner(plan, question, hasTime);
+  runToCompletion(runner.record());
+  runToCompletion(runner.recordRest());
+  return runner;
+}
+
+/** The same plan, in which the state machine does this first. */
+export function withHandler(
+  plan: Plan,
+  first: (ctx: Parameters<Plan['system']['roles'][string]['machine']['handle']>[2]) => void,
+): Plan {
+  const { relay } = plan.system.roles;
+  const handle: typeof relay.machine.handle = (state, input, ctx) => {
+    first(ctx);
+    return relay.machine.handle(state, input, ctx);
+  };
+  return { ...plan, system: { ...plan.system, roles: { relay: { ...relay, machine: { ...relay.machine, handle } } } } };
+}

@@ -1,8 +1,7 @@
-/** The words for one step, one cause and one cure. */
+/** The words for one step, one cause and one fix. */
 import { describe, expect, test } from 'vitest';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { CauseSearch } from '../../../sim/why/causes.ts';
-import { relevantMessages } from '../../../sim/why/messages.ts';
 import {
   causeSentence,
   formatRoughTime,
@@ -11,7 +10,7 @@ import {
   sentence,
 } from '../../../sim/why/sentences.ts';
 import { inLine } from '../../support/lines-of.ts';
-import { planWith, runnerFor } from './timed-relays.ts';
+import { planWith, runnerFor } from './relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 
@@ -39,19 +38,6 @@ test('each kind of cause has its sentence, its processes and its labels', async 
   const causes = [...things.map((thing) => [thing]), faults.slice(0, 2), faults];
   const lines = causes.map((cause) => `${inLine(causeSentence(cause, runner))}\n`);
   await expect(lines.join('')).toMatchFileSnapshot('testdata/sentences.txt');
-});
-
-test('a message that matters is asked about with its sender and receiver, also if it was lost', () => {
-  const { steps } = runnerFor(
-    planWith(`script: [ { at: 1s, call: { node: 1 } }, { at: 1s, call: { node: 2 } }, { at: 2s, call: { node: 1 } } ],
-    faults: [ { at: 1500ms, isolate: 1 }, { at: 3s, crash: 3 } ], ${FEW_DOWN}`),
-  );
-  const found = (sender: number, receiver: number) => {
-    const matters = (_: unknown, from: number, to: number) => from === sender && to === receiver;
-    return relevantMessages({ sentences: [], processes: [], matters }, steps, 9).map(({ fact }) => fact.what);
-  };
-  expect([found(1, 0), found(2, 0), found(0, 1)]).toEqual([['input', 'drop'], ['input'], []]);
-  expect(relevantMessages({ sentences: [], processes: [] }, steps, 9)).toEqual([]);
 });
 
 describe('the opening', () => {

@@ -1,16 +1,11 @@
 /** What the runner records, and how it judges a re-run. */
 import { describe, expect, test } from 'vitest';
-import { planFromRaw, runPlan } from '../../../sim/hunt/run.ts';
 import { OutOfTime } from '../../../sim/hunt/time-limit.ts';
 import { type Plan, SECOND, Simulation } from '../../../sim/index.ts';
 import { nameOf } from '../../../sim/steps/text.ts';
 import { CounterfactualRunner } from '../../../sim/why/counterfactual-runner.ts';
-import { explain } from '../../../sim/why/explain.ts';
-import { findFix } from '../../../sim/why/fixes.ts';
-import { failureQuestion, runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
-import { plainOf } from '../../support/cli/commands.ts';
-import { systems } from './relays.ts';
-import { failureIn, planWith, runnerFor } from './timed-relays.ts';
+import { runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
+import { failureIn, planWith, runnerFor, withHandler } from './relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
 const always = () => true;
@@ -174,56 +169,26 @@ test.each([
   expect(runnerFor(plan, question).deadlineUs).toBe(deadlineUs);
 });
 
-const smallPlanWith = (keys: string): Plan =>
-  planFromRaw(plainOf(`{ system: relays, duration: 9s, nodes: 3, ${keys} }`), systems);
-const firstFailureIn = (plan: Plan) => runPlan(plan, {}).failures[0];
-
-const CRASH = 'faults: { at: 1s, crash: 0 }, expect: { careful or quick: always }';
-
-function recordedRunner(plan: Plan): CounterfactualRunner {
-  const runner = new CounterfactualRunner(plan, failureQuestion(firstFailureIn(plan)), always);
-  runToCompletion(runner.record());
-  runToCompletion(runner.recordRest());
-  return runner;
-}
-
-/** The same plan, in which the machine does this first. */
-function withHandler(
-  plan: Plan,
-  first: (ctx: Parameters<Plan['system']['roles'][string]['machine']['handle']>[2]) => void,
-): Plan {
-  const { relay } = plan.system.roles;
-  const handle: typeof relay.machine.handle = (state, input, ctx) => {
-    first(ctx);
-    return relay.machine.handle(state, input, ctx);
-  };
-  return { ...plan, system: { ...plan.system, roles: { relay: { ...relay, machine: { ...relay.machine, handle } } } } };
-}
+const CRASH = 'duration: 9s, faults: { at: 1s, crash: 0 }, expect: { careful or quick: always }';
 
 describe('a runner', () => {
-  test.each([
-    [99_999, Infinity, 0],
-    [100_000, Infinity, 79],
-    [399_999, Infinity, 6 * SECOND],
-    [399_999, 2 * SECOND, 2 * SECOND - 1],
-    [399_999, 0, 0],
-  ])('at event %i, for a question asked at %d, records from %i', (event, startUs, fromUs) => {
-    const question = { kind: 'answer', record: { startUs }, event, us: 8 * SECOND } as WhyQuestion;
-    expect(new CounterfactualRunner(smallPlanWith(CRASH), question, always).fromUs).toBe(fromUs);
+  test('records a long run from before the request of the question', () => {
+    const question = { kind: 'answer', record: { startUs: SECOND }, event: 1e7, us: 8 * SECOND } as WhyQuestion;
+    expect(new CounterfactualRunner(planWith(CRASH), question, always).fromUs).toBeLessThan(SECOND);
   });
 
   test('gives up a re-run that goes on and on', () => {
-    const plan = smallPlanWith(`config: { beat: 1s }, ${CRASH}`);
-    const runner = recordedRunner(plan);
+    const plan = planWith(`config: { beat: 1s }, ${CRASH}`);
+    const runner = runnerFor(plan);
     const outcomeWith = (beat: number) =>
       runToCompletion(
         runner.rerun({}, 0, { ...runner.plan, config: { ...(plan.config as object), careful: true, beat } }),
       );
-    expect([outcomeWith(600), outcomeWith(500)]).toEqual(['holds', 'other']);
+    expect([outcomeWith(10_000), outcomeWith(100)]).toEqual(['holds', 'other']);
   });
 
   test('learns nothing from a re-run that cannot be made, or that breaks in another way', () => {
-    const runner = recordedRunner(smallPlanWith(`config: { beat: 500ms }, ${CRASH}`));
+    const runner = runnerFor(planWith(`config: { beat: 500ms }, ${CRASH}`));
     const throwing = withHandler(runner.plan, () => {
       throw new Error('no way');
     });
@@ -232,21 +197,10 @@ describe('a runner', () => {
     expect(runToCompletion(runner.rerun({}, Infinity, throwing))).toBe('other');
   });
 
-  test('tries no traits if the plan does not say what it was made of', () => {
-    const { made: _, ...plan } = smallPlanWith(CRASH);
-    expect(runToCompletion(findFix(recordedRunner(plan)))).toEqual([]);
-  });
-
-  test('does not hide an error of `configure`', () => {
-    const plan = smallPlanWith(CRASH);
-    const configure = () => {
-      throw new TypeError('a bug');
-    };
-    const work = explain(
-      { ...plan, system: { ...plan.system, configure } },
-      failureQuestion(firstFailureIn(plan)),
-      always,
-    );
-    expect(() => runToCompletion(work)).toThrow('a bug');
+  test('learns nothing from a re-run in which the check gives up', () => {
+    const runner = runnerFor(planWith(CRASH));
+    const check = () => ({ message: 'over 9 steps', processes: [], gaveUp: true });
+    const system = { ...runner.plan.system, properties: { 'careful or quick': { description: '', check } } };
+    expect(runToCompletion(runner.rerun({}, 0, { ...runner.plan, system }))).toBe('other');
   });
 });
