@@ -5,8 +5,9 @@ import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches
 import { everServed, findPresentSince, findServingSince } from '../../common/timeline.ts';
 import { forEach, get } from '../../common/trie.ts';
 import { nameOf, namesOf } from '../../common/world.ts';
-import { idsOf } from '../resources.ts';
-import type { SearchResult } from '../state.ts';
+import { formatLocation } from '../locations.ts';
+import { idsOf, type Resource } from '../resources.ts';
+import type { SearchResult, State } from '../state.ts';
 import type { SupernodeTypes } from '../types.ts';
 import {
   findLocation,
@@ -65,6 +66,7 @@ export function verdictOn(
       return correctIf(isOwn, 'wrong', `this is not the list of resources of ${name}`);
     }
     case 'added':
+      if (wasRemovedAgain(judgeState, state, outcome)) return { ...CORRECT, formerly: 'lost' };
       return correctIf(isServing(issuer, outcome.id, world), 'lost', `no live supernode knows that ${name} has it`);
     case 'removed': {
       // Another file of the node may have the same content.
@@ -81,6 +83,12 @@ export function verdictOn(
     case undefined:
       return { verdict: 'failed', why: 'there is no outcome' };
   }
+}
+
+/** Whether the node had the file, and another operation has removed it. Then nothing is lost. */
+function wasRemovedAgain({ timeline }: JudgeState, state: State, { id, name }: Pick<Resource, 'id' | 'name'>): boolean {
+  if (state.role !== 'node' || state.resources.some((one) => one.id === id)) return false;
+  return everServed(timeline, formatLocation(state.endpoint, name), id);
 }
 
 /**

@@ -60,6 +60,7 @@ export function verdictOn(
     case 'downloaded':
       return correctIf(everServed(judgeState.timeline, outcome.from, name), 'wrong', 'the peer never had it');
     case 'uploaded': {
+      if (wasRemovedAgain(judgeState, outcome.peer, name, world)) return { ...CORRECT, formerly: 'lost' };
       const why = `no live superpeer knows that ${nameOf(outcome.peer, world)} has it`;
       return correctIf(isServing(outcome.peer, name, world), 'lost', why);
     }
@@ -109,6 +110,13 @@ export function verdictOnSearch(
     return { verdict: 'wrong', why: `${nameOf(peer, world)} never had ${name}` };
   }
   return correctIf(servesNow(peer, name, world), 'stale', `${nameOf(peer, world)} no longer serves ${name}`);
+}
+
+/** Whether the peer had the resource, and another operation has removed it. Then nothing is lost. */
+function wasRemovedAgain({ timeline }: JudgeState, peer: Address, name: string, world: SuperpeerWorld): boolean {
+  if (!everServed(timeline, peer, name)) return false;
+  const { state } = world.process(peer);
+  return state.role === 'peer' && !state.resources.includes(name);
 }
 
 /**

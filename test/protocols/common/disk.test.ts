@@ -136,3 +136,41 @@ script: [ { at: 85s, addFile: { node: n1, file: new } }, { at: 100s, whoHas: { n
   expect(verdicts(run(scenario)).at(-1)).toMatch(/fresh|stale/);
   expect(verdicts(run(scenario, '0.4.0')).at(-1)).toBe('missing');
 });
+
+test('a node whose start was not saved does not outrank its later registrations', () => {
+  const scenario = `
+system: supernode
+variant: hardened
+duration: 12s
+faults:
+  - { at: 1s, disk: { nodes: node-1, writes: refused, for: 6s } }
+  - { at: 2s, crash: { nodes: node-1, restart: after 500ms } }
+  - { at: 8s, crash: { nodes: node-1, restart: after 500ms } }
+workload: { register: { every: 1s, by: node-1, from: 3s, until: 7s } }
+script: { at: 10s, addResource: { node: node-1, resource: new } }`;
+  expect(verdicts(run(scenario)).at(-1)).toBe('correct');
+  expect(verdicts(run(scenario, '0.4.0')).at(-1)).toBe('lost');
+});
+
+test.each(
+  Object.entries({
+    'a full disk has not saved its new superpeer': `
+  - { at: 2s, disk: { nodes: ana, writes: refused } }
+  - { at: 3s, crash: { nodes: north, restart: after 5s } }
+  - { at: 12s, crash: { nodes: ana, restart: after 500ms } }`,
+    'it crashes between the two writes of its start': `
+  - { at: 2s, disk: { nodes: ana, latency: 200ms } }
+  - { at: 4100ms, crash: { nodes: ana, restart: after 100ms } }
+  - { at: 4500ms, crash: { nodes: ana, restart: after 100ms } }`,
+  }),
+)('a peer is registered with one superpeer, although %s', (_, faults) => {
+  const scenario = `
+system: superpeer
+variant: hardened
+duration: 15s
+participants: { north: { role: superpeer }, south: { role: superpeer }, balancer: { role: balancer }, ana: {} }
+faults: ${faults}
+expect: { registered once: always }`;
+  expect(violations(run(scenario))).toEqual([]);
+  expect(violations(run(scenario, '0.4.0'))).toEqual(['ana is registered with north and with south']);
+});

@@ -1,0 +1,112 @@
+// Every fault meets every system. `rows.ts` has the faults and the features of the network,
+// `columns.ts` what each system promises, and `cell.ts` how one case is run and judged. `npm test`
+// runs each row alone; the long tests add more settings, and overlapping pairs.
+
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { systems } from '../../../protocols/registry.ts';
+import { FAULTS } from '../../../sim/faults/kinds.ts';
+import type { Simulation } from '../../../sim/index.ts';
+import { network } from '../../../sim/scenario/language/network.ts';
+import { isLong } from '../../support/long.ts';
+import { FAULTS_END_S, findDamage, simulate, writeScenario } from './cell.ts';
+import { ANYTHING, COLUMNS, type Column, type Limit, MAIN_COLUMNS } from './columns.ts';
+import { FAULT_ROWS, type Hit, NETWORK_ROWS, ROWS } from './rows.ts';
+
+const SEED = 1;
+/** For each column. */
+const PAIRS = 80;
+
+describe('the matrix', () => {
+  const keysOf = (rows: object) => new Set(Object.keys(rows).map((name) => name.split(' ')[0]));
+
+  test('has a row for each kind of fault', () => {
+    expect(keysOf(FAULT_ROWS), 'the rows in rows.ts').toEqual(new Set([...Object.keys(FAULTS), 'join', 'scale']));
+  });
+
+  test('has a row for each feature of the network', () => {
+    expect(keysOf(NETWORK_ROWS), 'the rows in rows.ts').toEqual(new Set(Object.keys(network.shape)));
+  });
+
+  test('has a column for each system', () => {
+    expect(Object.keys(MAIN_COLUMNS).sort()).toEqual([...systems.keys()].sort());
+  });
+});
+
+function findLimits({ limits }: Column, [first, second]: readonly Hit[]): readonly Limit[] {
+  const rows =
+    second === undefined
+      ? [[first.row]]
+      : [
+          [first.row, second.row],
+          [second.row, first.row],
+        ];
+  return limits.filter((limit) => rows.some((order) => limit.rows.every((row, i) => row.test(order[i] ?? ''))));
+}
+
+/** The damage that none of these limits explains. */
+function withoutExpected(damage: Readonly<Record<string, string>>, limits: readonly Limit[]) {
+  const expected = limits.flatMap(({ reports }) => reports);
+  return Object.entries(damage).filter(([report]) => !expected.includes(report) && !expected.includes(ANYTHING));
+}
+
+const listFaults = ({ faults }: Simulation) => faults.filter(({ isFault }) => isFault);
+
+describe.each(Object.entries(isLong ? COLUMNS : MAIN_COLUMNS))('%s', (name, column) => {
+  const { members, servers, limits, unaffected = {} } = column;
+  const rows = Object.keys(ROWS).filter((row) => !(row in unaffected));
+  let quiet: string | undefined;
+
+  test.each(rows)('%s', (row) => {
+    const hit = { row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24 };
+    const simulation = simulate(name, SEED, [hit]);
+
+    quiet ??= simulate(name, SEED, []).fingerprint;
+    expect(simulation.fingerprint, 'the run must differ from one without this row').not.toBe(quiet);
+    for (const { label, changed } of listFaults(simulation)) expect(changed, label).toBeGreaterThan(0);
+    expect(ROWS[row].fired?.(simulation, hit) ?? true, 'the row has fired').toBe(true);
+
+    const damage = findDamage(name, [hit], simulation);
+    const expected = findLimits(column, [hit]);
+    expect(withoutExpected(damage, expected), writeScenario(name, SEED, [hit])).toEqual([]);
+    for (const { reports } of expected) expect(Object.keys(damage)).toContain(reports[0]);
+  });
+
+  test.each(limits.filter(({ example }) => example !== undefined))('reports: $name', ({ example, reports }) => {
+    expect(Object.keys(findDamage(name, example, simulate(name, SEED, example)))).toContain(reports[0]);
+  });
+
+  test.runIf(isLong)('overlapping pairs', () => {
+    const hitOf = (rows: readonly string[]) =>
+      fc.record({
+        row: fc.constantFrom(...rows),
+        member: fc.constantFrom(...members),
+        servers: fc.subarray([...servers], { maxLength: 2 }),
+        fromS: fc.integer({ min: 5, max: 18 }),
+        untilS: fc.integer({ min: 7, max: FAULTS_END_S - 2 }),
+      });
+    const pairs = fc
+      .tuple(hitOf(rows), hitOf(rows.filter((row) => ROWS[row].faults !== undefined)))
+      .filter(([a, b]) => Math.max(a.fromS, b.fromS) < Math.min(a.untilS, b.untilS));
+    fc.assert(
+      fc.property(fc.nat(1000), fc.noBias(pairs), (seed, hits) => {
+        const simulation = simulate(name, seed, hits);
+        const damage = hits.some(({ row }) => ROWS[row].lies) ? {} : findDamage(name, hits, simulation);
+        expect(withoutExpected(damage, findLimits(column, hits)), writeScenario(name, seed, hits)).toEqual([]);
+        // A case counts only if both have fired. For example, a process that is down cannot pause.
+        fc.pre(listFaults(simulation).every(({ changed }) => changed > 0));
+      }),
+      { numRuns: PAIRS },
+    );
+  });
+});
+
+test.each(Object.entries(MAIN_COLUMNS))('the page of %s lists what it does not survive', (system, { limits }) => {
+  const page = readFileSync(`docs/systems/${system}.md`, 'utf8');
+  const section = page.split('\n## ').find((text) => text.startsWith('Under faults')) ?? '';
+  const cells = [...section.matchAll(/^\| \*\*(.+?)\.?\*\*.*\| `(.+)` \|$/gm)];
+  expect(cells.map(([, name, report]) => ({ name, report }))).toEqual(
+    limits.map(({ name, reports }) => ({ name, report: reports[0] })),
+  );
+});
