@@ -19,10 +19,10 @@ interface StoredRun {
 /** Adds a `version` override to a run of an earlier version, so that it replays unchanged. */
 export function pinVersion<T extends StoredRun>(run: T): T {
   const { engine, scenario, overrides } = run;
-  const pin = `version=${engine}`;
-  // A submission is a copy of its lesson, which has the override already.
-  if (!isEarlier(engine, LAST_CORRECTED) || overrides.includes(pin)) return run;
-  return asksForEarlier(scenario.text, engine) ? run : { ...run, overrides: [pin, ...overrides] };
+  // A submission or a rewritten recording has the override of its original.
+  const isPinned = overrides.some((override) => override.startsWith('version='));
+  if (!isEarlier(engine, LAST_CORRECTED) || isPinned || asksForEarlier(scenario.text, engine)) return run;
+  return { ...run, overrides: [`version=${engine}`, ...overrides] };
 }
 
 /** Whether the scenario's own `version` is even earlier. An override would replace it. */
