@@ -46,7 +46,7 @@ export class GradingProcess {
 
   readonly grade: GradeFile = (found) =>
     new Promise((resolve, reject) => {
-      const child = this.child ?? this.start();
+      const child = this.child?.connected ? this.child : this.start();
       const finish = (row: FileRow) => {
         clearTimeout(timer);
         for (const event of ['message', 'close', 'error']) child.removeAllListeners(event);

@@ -122,7 +122,9 @@ async function gradeLesson(
   const original = findAssignedLesson(recording, assignments);
   const assigned = original ?? recording;
   const lesson = createLesson(assigned, titleOf(assigned));
-  const runOf = ({ scenario, seed, overrides }: Recording) => JSON.stringify([scenario.text, seed, overrides]);
+  // The reader adds the version of an older recording to its overrides.
+  const runOf = ({ scenario, seed, overrides, engine }: Recording) =>
+    JSON.stringify([scenario.text, seed, overrides.filter((edit) => edit !== `version=${engine}`)]);
   const differences = [
     ...compareLessons(lesson, createLesson(recording, '')),
     ...(runOf(assigned) === runOf(recording) ? [] : ['scenario']),

@@ -83,6 +83,21 @@ test('--marks can write the grades into the folder, again and again', async () =
   expect(readFileSync(join(folder, 'again/grades.csv'), 'utf8')).toMatch(/^\ufefffile,.*\r\na\.recording,Ana,.*\r\n$/);
 });
 
+test('a submission reads no data file, graded or replayed', async () => {
+  const text = SCENARIO.replace('10ms }', '10ms, matrix: { file: delays.csv } }');
+  writeFiles(folder, {
+    'data/delays.csv': '0,5\n5,0\n',
+    'data/a.yaml': text,
+    'data/a.recording': submissionText(withScenario(plain, text), 'Ana'),
+  });
+  const inData = (...args: readonly string[]) => sim(args, { env: { INIT_CWD: join(folder, 'data') } });
+  expect((await inData('a.yaml', '--quiet')).err).toBe('');
+  expect((await inData('replay', '.')).out).toMatch(
+    /^a\.recording \(Ana\): its scenario cannot be read: .*delays\.csv/,
+  );
+  expect((await inData('replay', 'a.recording')).err).toContain('delays.csv');
+});
+
 test('a symbolic link that leaves the folder is not followed', async () => {
   writeFiles(folder, { 'linked/b.recording': recordingText(plain) });
   symlinkSync(join(folder, 'one/a.recording'), join(folder, 'linked/a.recording'));

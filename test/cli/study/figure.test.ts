@@ -132,3 +132,7 @@ describe('a plot as a file', () => {
     expect(svg.match(/>∞</g)).toHaveLength(2);
   });
 });
+
+test('a plot shows control characters as text, because XML cannot have them', () => {
+  expect(plotFile(panelOf([[1, 2, 3]], { name: 'a\u001bb' }))).toContain('a\\u001bb');
+});

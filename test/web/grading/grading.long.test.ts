@@ -32,6 +32,7 @@ import {
 import { LOCAL, newTab, site, soon } from '../../support/ui/browser.ts';
 
 const STUDENTS = 300;
+const ENDLESS = 'system: chord\nduration: 3000d\nnodes: 8\n';
 const root = temporaryFolder();
 const folder = join(root, 'class');
 const lesson = recordingNamed('01-a-key-finds-its-peer');
@@ -54,8 +55,9 @@ function submissionOf(student: number): string {
   return workText(lesson, name, { answers: { ...answers } as never, tries });
 }
 
-function endlessExercise(more: string): string {
-  const scenario = `system: chord\nduration: 3000d\nnodes: 8\nexpect: { ideal ring: always }\n${more}`;
+/** Only the budget ends it, which takes many seconds. */
+function endlessExercise(): string {
+  const scenario = `${ENDLESS}expect: { ideal ring: always }`;
   const exercise = { task: 'Wait.', seeds: [1], change: [{ key: 'nodes', values: [8, 9] }], scenario };
   const tries = [{ values: { nodes: 9 }, runs: [{ seed: 1, passed: true, finding: '', messages: 0 }] }];
   return workText({ ...ring, lesson: { exercise } } as Recording, 'Mia', { tries });
@@ -64,11 +66,11 @@ function endlessExercise(more: string): string {
 function classFiles(): Contents {
   const forms = Object.values(FORMS);
   const single = Array.from({ length: STUDENTS - 2 }, (_, id) => forms[id % forms.length](`s${id}`, submissionOf(id)));
-  const endless = withScenario(ring, 'system: chord\nduration: 3000d\nnodes: 8\n');
+  const endless = { ...withScenario(ring, ENDLESS), ended: { ...ring.ended, event: 2e9, us: 2e14 } };
   return Object.assign({}, ...single, {
     'two links.txt': [STUDENTS - 2, STUDENTS - 1].map((id) => linkTo(submissionOf(id))).join('\n'),
-    'endless run.recording': submissionText({ ...endless, ended: { ...ring.ended, event: 2e9, us: 2e14 } }, 'Max'),
-    'endless exercise.recording': endlessExercise('churn: { joins: 1000000/s }'),
+    'endless run.recording': recordingText(endless),
+    'endless submission.recording': submissionText(endless, 'Max'),
     'own system.recording': submissionText(withScenario(ring, 'system: mine\nduration: 1s\n'), 'Mo'),
     'package.json': '{ "peerscope": { "systems": "m.mjs" } }',
     'm.mjs': "import fs from 'node:fs'; fs.writeFileSync(new URL('../LOADED', import.meta.url), '');",
@@ -117,8 +119,8 @@ describe.skipIf(executablePath === undefined)('a class of 300', () => {
   test('has a line for each file in the terminal, and runs no code', () => {
     expect(new Set(terminal.out.match(/^ {2}Student \d+(?= \()/gm)).size).toBe(STUDENTS);
     expect(terminal.out.trimEnd().split('\n\n').at(-1)?.split('\n')).toEqual([
-      expect.stringMatching(/^endless exercise\.recording \(Mia\): its run is too large/),
-      expect.stringMatching(/^endless run\.recording \(Max\): its run is too long/),
+      expect.stringMatching(/^endless run\.recording: its run is too long/),
+      expect.stringMatching(/^endless submission\.recording \(Max\): its run is too long/),
       expect.stringMatching(/^m\.mjs: not a submission/),
       expect.stringMatching(/^own system\.recording \(Mo\): .*--systems/),
       expect.stringMatching(/^package\.json: not a submission/),
@@ -155,7 +157,7 @@ describe.skipIf(executablePath === undefined)('a class of 300', () => {
   });
 
   test('is graded without the file during which the tab crashed', async () => {
-    writeFiles(root, { 'crash/a': endlessExercise(''), 'crash/b': submissionOf(2) });
+    writeFiles(root, { 'crash/a': endlessExercise(), 'crash/b': submissionOf(2) });
     await open();
     await page.locator('#folder').setInputFiles(join(root, 'crash'));
     const crashing = page;

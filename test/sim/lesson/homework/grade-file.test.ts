@@ -37,7 +37,7 @@ describe('the changes of a run', () => {
     ["seed: '1'", SCENARIO, []],
     ["seed: '7'", `${SCENARIO}seed: 7\n`, []],
     ["seed: '1'", `${SCENARIO}seed: 7\n`, ['seed 1']],
-    ["seed: '5'\noverrides: [nodes=3, version=0.5.0]", SCENARIO, ['seed 5', 'nodes=3']],
+    ["seed: '5'\noverrides: [nodes=3]", SCENARIO, ['seed 5', 'nodes=3']],
   ])('are those that make it differ from the scenario (%j, %#)', async (more, text, changes) => {
     const run = changes.length === 0 ? 'unchanged' : 'changed';
     expect(await grade(record(text, more), scenarioOf(text))).toMatchObject({ run, changes });
@@ -75,6 +75,10 @@ describe('a lesson', () => {
       answers: [{ grade: 'wrong' }],
       check: 'other task',
     });
+  });
+
+  test('is the same task if an earlier version recorded it', async () => {
+    expect(await grade(workText({ ...lesson, engine: '0.4.0' }, 'Ana', {}))).toMatchObject({ check: 'ok' });
   });
 
   test("has the student's branch, which must replay too", async () => {
@@ -147,7 +151,6 @@ describe('a file that exceeds its budget gets a row, and the next one is graded'
 test.each([
   [submissionText(withScenario(plain, 'system: greeters\nduration: soon\n'), 'Ana'), /line 2, duration: found "soon"/],
   [submissionText(withScenario(plain, 'system: mine\nduration: 1s\n'), 'Ana'), /"mine".*--systems/],
-  [submissionText(withScenario(plain, `${SCENARIO}churn: { trace: /etc/hostname }`), 'Ana'), /\/etc\/hostname/],
   [submissionText(plain, 'Ana').replace('name: Ana', 'nam: Ana'), /^line \d+: invalid recording: sheet/],
   [submissionText(plain, 'Ana').slice(0, 200), /^the recording is incomplete/],
   [recordingText(plain).replace('1500ms', '2s'), /^the recording was changed/],
