@@ -1,53 +1,48 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { recordingText } from '../../../sim/recording/write.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
+import { plainDraft, recordDraft } from '../../support/sim/homework.ts';
 import { greeter, greeters } from '../../support/systems/greeters.ts';
 import { customGreeters } from '../custom-greeters.ts';
 import { answerTo } from '../sessions.ts';
+import { compareTranscript } from '../transcript.ts';
 
 const env = { INIT_CWD: temporaryFolder() };
 const FEW = 'system: greeters\nnodes: 2\nduration: 3s\nnetwork: { latency: 10ms }\n';
-writeFiles(env.INIT_CWD, { 'few.yaml': FEW, 'long.yaml': 'system: greeters\nnodes: 1\nduration: 10h\n' });
+writeFiles(env.INIT_CWD, {
+  'few.yaml': FEW,
+  'few.recording': recordingText(recordDraft(plainDraft(FEW, 'overrides: [network.latency=20ms]'))),
+  'long.yaml': 'system: greeters\nnodes: 1\nduration: 10h\n',
+});
 const signal = { name: 'SIGTERM', afterTurns: 1 } as const;
 
-/** Greeters whose first state has more in it, and that count their inputs. */
-function greetersWith(more: (patienceUs: number, self: number) => object = () => ({}), others: object = {}) {
+/** Greeters that count their inputs. */
+function countingGreeters() {
   const seen = { inputs: 0 };
-  const machine: typeof greeter = {
-    start: (boot, durable, ctx) => ({ ...greeter.start(boot, durable, ctx), ...more(ctx.config.patienceUs, ctx.self) }),
-    handle(state, input, ctx) {
-      seen.inputs++;
-      return greeter.handle(state, input, ctx);
-    },
+  const handle: typeof greeter.handle = (state, input, ctx) => {
+    seen.inputs++;
+    return greeter.handle(state, input, ctx);
   };
-  const roles = { greeter: { ...greeters.roles.greeter, machine } };
-  return { seen, systems: customGreeters(() => undefined, { roles, ...others }) };
+  const roles = { greeter: { ...greeters.roles.greeter, machine: { ...greeter, handle } } };
+  return { seen, systems: customGreeters(() => undefined, { roles }) };
 }
 
 describe('export', () => {
+  test('says what it wrote, or what is wrong', () =>
+    compareTranscript(`${import.meta.dirname}/testdata/export.txt`, { env }));
+
   test('ends at a signal, and writes nothing', async () => {
     expect(await answerTo('export long.yaml --from 9h --shiviz never.log', { env, signal })).toBe('[exit 143]');
     expect(existsSync(join(env.INIT_CWD, 'never.log'))).toBe(false);
   });
 
   test('refuses an unknown process before it runs', async () => {
-    const { seen, systems } = greetersWith();
+    const { seen, systems } = countingGreeters();
     const { code } = await sim(['export', 'few.yaml', '--who', 'absent', '--shiviz', 'never.log'], { env, systems });
-    expect([code, seen.inputs]).toEqual([2, 0]);
-  });
-
-  test('writes no two formats into one file', async () => {
-    expect(await answerTo('export few.yaml --perfetto both --mermaid both', { env })).toBe(
-      '! --mermaid: both is the perfetto file of this run\n[exit 2]',
-    );
-  });
-
-  test('names the option whose file cannot be written', async () => {
-    expect(await answerTo('export few.yaml --shiviz none/a.log', { env })).toBe(
-      '! --shiviz: none/a.log cannot be written: there is no such directory\n[exit 2]',
-    );
+    expect({ code, ...seen }).toEqual({ code: 2, inputs: 0 });
   });
 
   test.skipIf(!existsSync('/dev/full'))('fails if a file is incomplete', async () => {

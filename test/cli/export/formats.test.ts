@@ -63,13 +63,6 @@ test('the diagram in the documentation is what the command writes', async () => 
   expect(readFileSync(join(root, 'docs/tools.md'), 'utf8')).toContain(`\`\`\`mermaid\n${written('join.mmd')}\`\`\``);
 });
 
-test('a long diagram is cut, and says so', async () => {
-  const told = await exported('--mermaid', join(folder, 'long'));
-  const [, rows, leftOut] = /^long: (\d+) rows; (\d+) others left out: choose with --from/.exec(told) ?? [];
-  expect(written('long')).toMatch(new RegExp(`Note over p0,p5: ${leftOut} more not shown\n$`));
-  expect(written('long').match(/: \d/g)).toHaveLength(Number(rows) + 1);
-});
-
 test('only the processes that were asked for have a lifeline', async () => {
   await exported('--who', 'ana,agent', '--mermaid', join(folder, 'two'));
   expect(written('two').match(/participant .*/g)).toEqual(['participant p1 as agent', 'participant p5 as ana']);

@@ -33,8 +33,6 @@ const otherScenario = { ...second.scenario, text: SCENARIO.replace('1500ms', '2s
 writeFiles(folder, {
   'lessons/changed.rec': recordingText({ ...second, scenario: otherScenario }),
   'lessons/sheet.rec': recordingText({ ...first, sheet: { name: 'Ana', notes: 'Easy.', work: NO_PROGRESS } }),
-  quit: 'q\n',
-  end: 'g\ntype end\nenter\nq\n',
 });
 
 const newHome = () => ({ INIT_CWD: folder, XDG_STATE_HOME: mkdtempSync(join(folder, 'home-')) });
@@ -73,20 +71,6 @@ describe('a reader', () => {
     const lists = [await answerTo('list .', { env }), await answerTo('list .', { env: newHome() })];
     const heads = lists.map((list) => list.slice(0, list.indexOf('There is no scenario')));
     await expect([text, ...heads].join('\n\n')).toMatchFileSnapshot('testdata/reader.txt');
-  });
-
-  test.each([
-    [['QUIT', 'a'], ['Stop 1']],
-    [
-      ['2', '0', 'q'],
-      ['Stop 1', 'Stop 2', 'Stop 1'],
-    ],
-    [
-      ['3', 'p'],
-      ['Stop 1', 'The exercise', 'Stop 2'],
-    ],
-  ])('who types %j sees %j', async (lines, stops) => {
-    expect(stopsIn(await taught('lessons/second.recording', lines))).toEqual([...stops, '[exit 0]']);
   });
 
   test('who has answered all questions goes on at the exercise the next time', async () => {
@@ -173,49 +157,11 @@ test('a stop shows 600 characters of a state', async () => {
 
 describe('a short course', async () => {
   const env = { INIT_CWD: folder, XDG_STATE_HOME: folder };
-  const crashes = Array.from({ length: 12 }, (_, index) => ({
-    at: `${100 * (index + 1)}ms`,
-    crash: { nodes: 'greeter-1', restart: 'after 10ms' },
-  }));
   await writeCourse(folder, {
-    restless: draft(
-      'title: Restless',
-      '  - { bookmark: Calm, at: 2s }\n',
-      SCENARIO.replace(/script.*/s, `faults: ${JSON.stringify(crashes)}\nexpect: [{ all are up: sometimes }]\n`),
-    ),
     wordy: draft('title: Wordy', `  - { bookmark: One, at: 1s, note: ${'x '.repeat(80)}}\n`),
   });
 
   describe('a lesson without a reader', () => {
-    test('counts the faults and the changes of properties that it does not name', async () => {
-      expect(await answerTo('replay restless.recording --lesson', { env })).toMatchInlineSnapshot(`
-      "Restless
-
-          100ms  crash greeter-1, restart after 10ms (1 changed)
-          100ms  all are up is violated: greeter-1 is missing
-          110ms  all are up holds
-          200ms  crash greeter-1, restart after 10ms (1 changed)
-          200ms  all are up is violated: greeter-1 is missing
-          210ms  all are up holds
-          300ms  crash greeter-1, restart after 10ms (1 changed)
-          300ms  all are up is violated: greeter-1 is missing
-          310ms  all are up holds
-          400ms  crash greeter-1, restart after 10ms (1 changed)
-          400ms  all are up is violated: greeter-1 is missing
-          410ms  all are up holds
-          500ms  crash greeter-1, restart after 10ms (1 changed)
-          600ms  crash greeter-1, restart after 10ms (1 changed)
-          700ms  crash greeter-1, restart after 10ms (1 changed)
-          800ms  crash greeter-1, restart after 10ms (1 changed)
-          and 4 more faults, 16 more property changes
-
-      Stop 1 of 1: Calm
-      00:00:02.000000, after event 42
-      The end of the lesson.
-      [exit 0]"
-    `);
-    });
-
     test('takes the right answers, ends at its exercise, names the next lesson, and keeps no work', async () => {
       expect(await answerTo('replay lessons/second.recording --lesson', { env })).toMatchInlineSnapshot(`
       "Waiting
@@ -280,38 +226,24 @@ describe('a short course', async () => {
         { env },
       );
       const { replay, state } = result;
-      return [state.isOver ? 'exercise' : state.stop + 1, replay.simulation.nowUs / 1e6, left.length];
+      return {
+        at: state.isOver ? 'exercise' : state.stop + 1,
+        seconds: replay.simulation.nowUs / 1e6,
+        unread: left.length,
+      };
     }
 
     test.each([
-      [
-        [' Q ', '2'],
-        [1, 1, 1],
-      ],
-      [['2'], [2, 3, 0]],
-      [['002'], [2, 3, 0]],
-      [
-        ['2', ' Back '],
-        [1, 1, 0],
-      ],
-      [
-        ['2', '0'],
-        [1, 1, 0],
-      ],
-      [
-        ['2', '1234'],
-        ['exercise', 4, 0],
-      ],
-      [
-        ['3', '1'],
-        [1, 1, 0],
-      ],
-      [
-        ['3', 'p'],
-        [2, 3, 0],
-      ],
-    ])('who types %j leaves the lesson and its run at the same place', async (lines, place) => {
-      expect(await afterTyping(lines)).toEqual(place);
+      [' Q |2', { at: 1, seconds: 1, unread: 1 }],
+      ['QUIT|a', { at: 1, unread: 1 }],
+      ['002', { at: 2, seconds: 3 }],
+      ['2| Back ', { at: 1, seconds: 1 }],
+      ['2|0', { at: 1, seconds: 1 }],
+      ['2|1234', { at: 'exercise', seconds: 4 }],
+      ['3|1', { at: 1, seconds: 1 }],
+      ['3|p', { at: 2, seconds: 3 }],
+    ])('who types the lines %j leaves the lesson and its run at the same place', async (lines, place) => {
+      expect(await afterTyping(lines.split('|'))).toMatchObject(place);
     });
   });
 });

@@ -10,10 +10,6 @@ import { answerTo } from '../sessions.ts';
 
 const folder = temporaryFolder();
 const envIn = (name: string) => ({ INIT_CWD: join(folder, name), PEERSCOPE_COMMAND: 'ps' });
-writeFiles(folder, {
-  'empty/notes.txt': '',
-});
-
 describe('the lessons of a folder', () => {
   const env = envIn('course');
   beforeAll(async () => {
@@ -94,25 +90,13 @@ describe('a list of lessons', () => {
       '',
     ]);
   });
-});
 
-test.each([
-  [[true, false], 'b'],
-  [[true, true], 'a'],
-])('with the lessons done: %j, a list proposes %s', (done, next) => {
-  const lessons = done.map((isDone, index) => ({
-    file: 'ab'[index],
-    name: 'ab'[index],
-    shows: '',
-    details: { number: index + 1 },
-    isDone,
-  }));
-  const layout = { palette: paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {}), width: 80 };
-  expect(lessonLines(lessons, layout, 'ps')).toEqual([
-    'Lessons',
-    `  ps replay --lesson ${next}`,
-    '  a ✓',
-    done[1] ? '  b ✓' : '  b',
-    '',
-  ]);
+  test.each([
+    [false, 'b'],
+    [true, 'a'],
+  ])('proposes the first lesson that is not done, or else the first of all (%s)', (isDone, next) => {
+    expect(linesOf(lesson('a', { number: 1 }, true), lesson('b', { number: 2 }, isDone)).slice(0, 2)).toEqual(
+      head(next),
+    );
+  });
 });

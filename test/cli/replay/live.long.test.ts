@@ -40,5 +40,7 @@ test('recordings and lessons in the dashboard', async () => {
   expect(await onScreen('replay plain.recording --paused', { env }, true)).toMatch(
     /the same run so far\n\[exit 143\]$/,
   );
-  await expect(answers.join('\n')).toMatchFileSnapshot('testdata/replayed-live.txt');
+  await expect(answers.join('\n').replace(/\b[0-9a-f]{16}\b/g, 'FINGERPRINT')).toMatchFileSnapshot(
+    'testdata/replayed-live.txt',
+  );
 });

@@ -1,79 +1,114 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { lstatSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { withDigest, withoutDigest } from '../../../sim/recording/digest.ts';
+import { readRecording } from '../../../sim/recording/read.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
-import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
-import { draft, writeCourse } from '../../support/cli/small-course.ts';
-import { answerTo } from '../sessions.ts';
-import { compareTranscript, copiedFolder } from '../transcript.ts';
+import { CRASH, SCENARIO } from '../../support/cli/small-course.ts';
+import { plainDraft, recordDraft, submissionText, withScenario } from '../../support/sim/homework.ts';
+import { greeters } from '../../support/systems/greeters.ts';
+import { customGreeters } from '../custom-greeters.ts';
+import { compareTranscript } from '../transcript.ts';
 
-const LESSON = `peerscope-recording: 1
-file: fails.yaml
-moments:
-  - { bookmark: Both are there, at: 3s, note: Look at the beats., look: greeter-0 }
-  - { bookmark: One is gone, at: 5s, ask: Which one is gone?, choices: { peers: [greeter-0, greeter-1], right: greeter-1 }, look: greeter-1 }
-`;
-const env = copiedFolder({
-  'homework/notes.txt': 'no recording',
-  'lesson.recording': LESSON,
-  'taught/lessons/missing.recording': LESSON,
-  'taught/lessons/notes.txt': 'no recording',
+const folder = temporaryFolder();
+const env = { INIT_CWD: folder };
+const run = (line: string, setting: Setting = {}) => sim(line.split(' '), { env, ...setting });
+const recordingAt = (name: string) => readRecording(readFileSync(join(folder, name)), name);
+
+const LATER = SCENARIO.replace('1500ms', '2s');
+const DRAFT = plainDraft(SCENARIO, '', `[{ bookmark: Before, at: 1s }, ${CRASH}]`);
+const [whole, drafted, later] = [plainDraft(SCENARIO), DRAFT, plainDraft(LATER)].map((text) => recordDraft(text));
+writeFiles(folder, {
+  'patience.yaml': SCENARIO,
+  'long.yaml': 'system: greeters\nnodes: 2\nduration: 10h\n',
+  'whole.recording': recordingText(whole),
+  'draft.recording': DRAFT,
+  'differs.recording': recordingText(withScenario(whole, LATER)),
+  'copy.recording': recordingText(withScenario(whole, LATER)),
+  'edited.recording': recordingText(whole).replace('1500ms', '2s'),
+  'old.recording': recordingText({ ...withScenario(whole, 'system: greeters\nduration: soon\n'), engine: '0.0.1' }),
 });
 
-/** What a class has handed in: the recording of `ann` is as it was, the others are not. */
-async function handIn(): Promise<void> {
-  const fileOf = (name: string) => join(env.INIT_CWD, 'homework', `${name}.recording`);
-  await sim(['greet.yaml', '--quiet', '--record', 'homework/ann.recording'], { env });
-  const text = readFileSync(fileOf('ann'), 'utf8');
-  writeFileSync(fileOf('bob'), withDigest(withoutDigest(text.replace('at: 5s, crash', 'at: 6s, crash'))));
-  writeFileSync(fileOf('cem'), text.replace('greeter-2', 'greeter-1'));
-  writeFileSync(fileOf('dora'), text.slice(0, 500));
-  writeFileSync(fileOf('eve'), LESSON);
-  await sim(['replay', 'homework/eve.recording', '--rewrite'], { env });
-  for (const name of ['ann', 'eve']) cpSync(fileOf(name), join(env.INIT_CWD, 'taught/lessons', `${name}.recording`));
-}
-
-test('replay', async () => {
-  await handIn();
-  await compareTranscript(`${import.meta.dirname}/testdata/replay.txt`, { env });
-});
-
-describe('a replay', async () => {
-  const folder = temporaryFolder();
-  const env = { INIT_CWD: folder, XDG_STATE_HOME: folder };
-  const read = await writeCourse(folder, {
-    wordy: draft('title: Wordy', `  - { bookmark: One, at: 1s, note: ${'x '.repeat(80)}}\n`),
+describe('replay', () => {
+  test('says whether the run is the same, or what is wrong', async () => {
+    await run('patience.yaml --quiet --seed 8 --set nodes=3 --until 2s --record early.recording');
+    const recordings = { WHOLE: whole, EARLY: recordingAt('early.recording'), DRAFTED: drafted, LATER: later };
+    const fingerprints = Object.entries(recordings).map(([name, { ended }]) => [name, ended.fingerprint]);
+    await compareTranscript(`${import.meta.dirname}/testdata/replay.txt`, { env }, Object.fromEntries(fingerprints));
   });
 
-  test('tells its time once, unless it is quiet', async () => {
-    const errOf = async (...options: string[]) => (await sim(['replay', 'wordy.recording', ...options], { env })).err;
-    expect([await errOf(), await errOf('--quiet')]).toEqual([
-      expect.stringMatching(/^4s of virtual time in .*\n$/),
-      '',
-    ]);
-  });
-
-  test('keeps its long lines under their beginnings', async () => {
-    const wordy = read('wordy');
-    const words = 'word '.repeat(17).trim();
-    const moments = wordy.moments.map((moment) => ({ ...moment, title: words }));
-    writeFiles(folder, {
-      'long.recording': recordingText({ ...wordy, moments, sheet: { name: 'Ana', notes: words } }),
+  test('has the first event that differs in its JSON', async () => {
+    const { code, out } = await run('replay differs.recording --json --quiet');
+    expect(code).toBe(3);
+    expect(JSON.parse(out)).toMatchObject({
+      same: false,
+      divergence: { at: 'trail', events: [{ timeUs: 2_000_000 }] },
     });
-    const lines = (await sim(['replay', 'long.recording', '--quiet'], { env })).out.split('\n');
-    expect(lines.filter((line) => line.includes('word')).join('\n')).toMatchInlineSnapshot(`
-      "  1s  [word word word word word word word word word word word word word word
-            word word word]
-      Handed in by Ana. word word word word word word word word word word word word
-      word word word word word"
-    `);
   });
 
-  test.each(['--notes a', '--challenge a'])('refuses %s without a sheet', async (option) => {
-    expect(await answerTo(`replay wordy.recording ${option}`, { env })).toBe(
-      `! ${option.split(' ')[0]} works only with --hand-in\n[exit 2]`,
-    );
+  test('wraps long titles and notes', async () => {
+    const words = 'word '.repeat(17).trim();
+    const wordy = recordDraft(plainDraft(SCENARIO, '', `[{ bookmark: ${words}, at: 1s }]`));
+    writeFiles(folder, { 'wordy.recording': submissionText(wordy, 'Ana', { notes: words }) });
+    const { out } = await run('replay wordy.recording --quiet');
+    expect(out).toMatch(/^ {2}1s {2}\[word.*\n {6}word/m);
+    expect(out).not.toMatch(/.{81}/);
+  });
+
+  test('counts the verdicts that earlier versions gave otherwise', async () => {
+    const verdict = (...args: Parameters<typeof greeters.judge.verdict>) => ({
+      ...greeters.judge.verdict(...args),
+      verdict: 'in vain',
+      formerly: 'false negative',
+    });
+    const systems = customGreeters(() => undefined, { judge: { ...greeters.judge, verdict } });
+    expect((await run('replay whole.recording --quiet', { systems })).out).toContain('1 false negative → in vain');
+  });
+});
+
+describe('--record', () => {
+  test('does not change the run', async () => {
+    const line = 'patience.yaml --seed 9 --set nodes=3 --json --quiet';
+    const { fingerprint } = JSON.parse((await run(line)).out).run;
+    await run(`${line} --record same.recording`);
+    expect(recordingAt('same.recording')).toMatchObject({
+      seed: '9',
+      overrides: ['nodes=3'],
+      ended: { how: 'complete', fingerprint },
+    });
+  });
+
+  test.each([
+    ['SIGINT', 130],
+    ['SIGTERM', 143],
+  ] as const)('leaves a recording that replays after %s', async (name, code) => {
+    const signal = { name, afterTurns: 1 };
+    expect((await run(`long.yaml --quiet --record ${name}.recording`, { signal })).code).toBe(code);
+    expect(recordingAt(`${name}.recording`).ended.how).toBe('interrupted');
+    expect((await run(`replay ${name}.recording --quiet`)).code).toBe(0);
+  });
+
+  test('writes the target of a link, and touches no other file', async () => {
+    writeFiles(folder, { 'linked/real.recording': 'old', 'linked/real.recording.part': 'mine' });
+    symlinkSync('real.recording', join(folder, 'linked/link.recording'));
+    await run('patience.yaml --quiet --force --record linked/link.recording');
+    expect(recordingAt('linked/real.recording').ended).toEqual(whole.ended);
+    expect(lstatSync(join(folder, 'linked/link.recording')).isSymbolicLink()).toBe(true);
+    expect(readFileSync(join(folder, 'linked/real.recording.part'), 'utf8')).toBe('mine');
+    expect(readdirSync(join(folder, 'linked'))).toHaveLength(3);
+  });
+
+  test.each([
+    ['none/a.recording', 'there is no such folder'],
+    ['patience.yaml', 'is the scenario itself'],
+    ['.', 'it is not a file'],
+    ['/dev/null', 'it is not a file'],
+  ])('refuses %s before the run', async (target, reason) => {
+    expect(await run(`patience.yaml --quiet --record ${target}`)).toEqual({
+      code: 2,
+      out: '',
+      err: expect.stringContaining(reason),
+    });
   });
 });

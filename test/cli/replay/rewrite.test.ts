@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { systems } from '../../../protocols/registry.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { draft, SCENARIO, writeCourse } from '../../support/cli/small-course.ts';
-import { answerTo } from '../sessions.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder, XDG_STATE_HOME: folder };
@@ -22,14 +22,42 @@ describe('a draft', () => {
     expect([code, err]).toEqual([2, expect.stringContaining(`: moments.0.${path}: bookmark "One": no process has`)]);
   });
 
-  test('with an exercise that cannot be run stays as it is', async () => {
-    const text = draft('exercise: { task: Try., change: [{ key: config.patiense, values: [1ms, 1s] }] }');
-    writeFiles(folder, { 'exercise.recording': text });
-    expect(await answerTo('replay exercise.recording --rewrite', { env })).toMatchInlineSnapshot(`
-      "! exercise.recording:4:43: lesson.exercise.change.0.key: found unknown key "patiense", expected one of: beat, patience, breaksAtBeat
-      [exit 2]"
-    `);
-    expect(readFileSync(join(folder, 'exercise.recording'), 'utf8')).toBe(text);
+  const exercise = (keys: string, scenario?: string) => draft(`exercise: { task: Try., ${keys} }`, undefined, scenario);
+  const NODES = 'change: [{ key: nodes, values: [2, 3] }]';
+
+  test.each([
+    [draft('title: A', '  - { bookmark: Two, at: 2s, look: greeter-7 }\n'), 'greeter-7 }', 'moments.0.look'],
+    [exercise('change: [{ key: config.patiense, values: [1ms, 1s] }]'), 'config.patiense', 'exercise.change.0.key'],
+    [exercise('change: [{ key: nodes, values: [2, many] }]'), 'many', 'exercise.change.0.values.1'],
+    [exercise(NODES, SCENARIO.replace(/expect.*/, '')), '{ task', 'a scenario with `expect`'],
+    [
+      draft(`exercise:\n    task: Try.\n    ${NODES}\n    scenario: |\n      system: greeters\n      duration: soon`),
+      'soon',
+      'exercise.scenario: duration',
+    ],
+  ])('with a mistake gets its line and column, and stays as it is (%#)', async (text, there, what) => {
+    writeFiles(folder, { 'wrong.recording': text });
+    const { code, err } = await sim(['replay', 'wrong.recording', '--rewrite'], { env });
+    const [line, column] = err.split(':').slice(1).map(Number);
+    expect(code).toBe(2);
+    expect(err).toContain(what);
+    expect(text.split('\n')[line - 1].slice(column - 1, column - 1 + there.length)).toBe(there);
+    expect(readFileSync(join(folder, 'wrong.recording'), 'utf8')).toBe(text);
+  });
+
+  test('from the manual becomes a lesson, which stays the same when it is written again', async () => {
+    const [, text] = /```yaml\n(peerscope-recording.*?)```/s.exec(readFileSync('docs/lessons.md', 'utf8')) ?? [];
+    writeFiles(folder, { 'manual.recording': text });
+    const rewrite = async () => {
+      expect(await sim(['replay', '--rewrite', 'manual.recording'], { env, systems })).toMatchObject({
+        code: 0,
+        err: '',
+      });
+      return read('manual');
+    };
+    const once = await rewrite();
+    expect(once.lesson?.exercise).toHaveProperty('hint');
+    expect(await rewrite()).toEqual(once);
   });
 
   test('of a changed run keeps the events of its bookmarks only as far as the run is the same', async () => {

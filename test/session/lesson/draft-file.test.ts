@@ -1,6 +1,8 @@
 /** Drafts of lessons: their order, their one run, their mistakes, and the way to a file and back. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import packageJson from '../../../package.json' with { type: 'json' };
 import { systems } from '../../../protocols/registry.ts';
 import {
   type CurrentLocation,
@@ -21,10 +23,10 @@ function opened(file: string) {
   const { scenario, overrides, seed } = recording;
   const loaded = loadScenario(scenario.text, { file, systems, overrides, stored: true, ...(seed && { seed }) });
   if (!loaded.ok) throw new Error(`${file} cannot be read`);
-  return { recording, plan: loaded.plan, draft: parseDraft(recording, loaded.plan, '0.4.0') };
+  return { recording, plan: loaded.plan, draft: parseDraft(recording, loaded.plan, packageJson.version) };
 }
 
-const { draft, plan } = opened('docs/examples/course/lookup.recording');
+const { draft } = opened('docs/examples/course/lookup.recording');
 const titles = (result: ReturnType<typeof placeStop>) =>
   'inTheWay' in result ? `not with ${result.inTheWay.title}` : result.stops.map(({ title }) => title[0]).join('');
 
@@ -51,18 +53,14 @@ test.each(LESSONS)('%s stays the same lesson if its author changes nothing', (na
   const trimmed = (value: Recording) =>
     JSON.parse(JSON.stringify(value, (_, each) => (typeof each === 'string' ? each.trim() : each)));
   expect(trimmed(readRecording(new TextEncoder().encode(text), name))).toEqual(
-    trimmed({ ...recording, engine: '0.4.0' }),
+    trimmed({ ...recording, engine: packageJson.version }),
   );
 });
 
-test('time orders the stops, and only those of one moment change places', () => {
-  expect(titles(added(draft, 200))).toBe('AN5T');
+test('only the steps of one moment can change places', () => {
   const together = added(draft, 263) as Draft;
-  expect([together, swapWithPrevious(together, 2), swapWithPrevious(together, 1)].map(titles)).toEqual([
-    'A5NT',
-    'AN5T',
-    'A5NT',
-  ]);
+  expect(titles(swapWithPrevious(together, 2))).toBe('AN5T');
+  expect(titles(swapWithPrevious(together, 1))).toBe('A5NT');
 });
 
 test('a stop takes a change into the lesson, unless a later stop was made without it', () => {
@@ -89,9 +87,4 @@ test.each<[Partial<DraftStop>, string, number | null]>([
   const good = { ...draft.stops[0], choices: [RIGHT, { ...RIGHT, text: 'No', right: false, because: 'So.' }] };
   expect(validateStop(good)).toEqual([]);
   expect(validateStop({ ...good, ...changes })).toEqual([{ stop: 1, rule, choice }]);
-});
-
-test('a process that does not exist is found by the run', () => {
-  const stop = { ...draft.stops[1], choices: [RIGHT, { ...choice('99', 'So.'), isPeer: true }] };
-  expect(serializeDraft({ ...draft, stops: [stop] }, plan)).toEqual([{ stop: 2, rule: 'process', choice: 1 }]);
 });

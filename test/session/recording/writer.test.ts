@@ -3,7 +3,7 @@ import { describe, expect, it, test } from 'vitest';
 import { RecordingWriter } from '../../../session/recording/writer.ts';
 import type { Cue } from '../../../sim/recording/recorder.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
-import { GOSSIP, originOf, planFrom } from '../../support/sim/recordings.ts';
+import { originOf } from '../../support/sim/recordings.ts';
 import { diskWith } from '../../support/ui/memory-disk.ts';
 import { BEATS, loaded } from '../open.ts';
 import { crashAt, stopAt } from '../recorded.ts';
@@ -17,13 +17,13 @@ function writerOf() {
     if (disk.isFull) throw new Error('the disk is full');
     written.push(`${ended.event} with ${moments.length}`);
   };
-  const options = { plan: planFrom(GOSSIP), origin: originOf(GOSSIP), path: 'a.recording', target: { write } };
+  const options = { plan: loaded(BEATS).plan, origin: originOf(BEATS), path: 'a.recording', target: { write } };
   return { writer: new RecordingWriter(options, 0), written, disk };
 }
 
 test('it waits two seconds, unless the user did something', () => {
   const { writer, written } = writerOf();
-  expect([written, writer.dueInMs(0)]).toEqual([['6 with 0'], null]);
+  expect([written, writer.dueInMs(0)]).toEqual([['3 with 0'], null]);
   writer.setTarget([], 100);
   writer.work(() => false);
   expect([writer.isBehind, writer.dueInMs(500), writer.dueInMs(3_000)]).toEqual([false, 1_500, 1]);
@@ -56,7 +56,7 @@ test('another remark in the same place is something new, and so is one less', ()
     writer.work(() => false);
     writer.writeIfDue(1);
   }
-  expect(written).toEqual(['6 with 0', '20 with 1', '20 with 1', '20 with 2', '20 with 1']);
+  expect(written).toEqual(['3 with 0', '20 with 1', '20 with 1', '20 with 2', '20 with 1']);
 });
 
 test('after a failure it says why, tries again, and says that all is well', () => {

@@ -1,33 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { perfettoLines } from '../../../sim/export/perfetto.ts';
-import { type Timeline, TimelineWriter } from '../../../sim/export/timeline.ts';
-import { type OperationRecord, Simulation } from '../../../sim/index.ts';
-import { StepRecorder } from '../../../sim/steps/recorder.ts';
-import { loadText } from '../../support/load-text.ts';
+import type { Timeline } from '../../../sim/export/timeline.ts';
+import type { Simulation } from '../../../sim/index.ts';
+import { EMPTY, operationAt, played, QUIET } from './timelines.ts';
 
-function played(keys: string, fromUs = 0) {
-  const timeline = new TimelineWriter(fromUs);
-  const { plan } = loadText(`{ system: greeters, duration: 3s, ${keys} }`);
-  const simulation = new Simulation(plan, { observer: new StepRecorder(timeline) });
-  simulation.runUntil(plan.durationUs);
-  return { timeline, simulation };
-}
-
-const QUIET = 'config: { beat: 1m }';
-const EMPTY: Timeline = { fromUs: 0, only: null, steps: [], losses: [], incidents: [], operations: [] };
 const { simulation: ten } = played(`nodes: 10, ${QUIET}`);
-
-/** One that has no end. */
-const operationAt = (startUs: number, issuer = 0, parts: Partial<OperationRecord> = {}) =>
-  ({
-    issuer,
-    startUs,
-    operation: { kind: 'greet', target: 1 },
-    endUs: null,
-    outcome: null,
-    judgement: null,
-    ...parts,
-  }) as OperationRecord;
 
 const eventsOf = (timeline: Timeline, simulation = ten) =>
   JSON.parse([...perfettoLines(timeline, simulation)].join('')).traceEvents as readonly Record<string, unknown>[];

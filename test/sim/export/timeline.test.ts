@@ -1,9 +1,13 @@
 /** Which step a timeline takes for the sender of a message, and which facts for incidents. */
+
 import { describe, expect, test } from 'vitest';
-import { filterTimeline, type Timeline, type TimelineStep, TimelineWriter } from '../../../sim/export/timeline.ts';
-import { type OperationRecord, SECOND, Simulation } from '../../../sim/index.ts';
-import { type Fact, type RunStep, StepRecorder } from '../../../sim/steps/recorder.ts';
+import { shivizLines } from '../../../sim/export/shiviz.ts';
+import { filterTimeline, type TimelineStep, TimelineWriter } from '../../../sim/export/timeline.ts';
+import { SECOND, Simulation } from '../../../sim/index.ts';
+import type { Fact, RunStep } from '../../../sim/steps/recorder.ts';
+import { textContextOf } from '../../../sim/steps/text.ts';
 import { loadText } from '../../support/load-text.ts';
+import { EMPTY, operationAt, played } from './timelines.ts';
 
 const run = new Simulation(loadText('{ system: greeters, duration: 1s, nodes: 3 }').plan);
 
@@ -78,27 +82,6 @@ test.each([
   expect(timelineOf([[1, -1, fact]]).incidents.map(({ label }) => label)).toEqual(labels);
 });
 
-function played(keys: string, fromUs = 0) {
-  const timeline = new TimelineWriter(fromUs);
-  const { plan } = loadText(`{ system: greeters, duration: 3s, ${keys} }`);
-  const simulation = new Simulation(plan, { observer: new StepRecorder(timeline) });
-  simulation.runUntil(plan.durationUs);
-  return { timeline, simulation };
-}
-const EMPTY: Timeline = { fromUs: 0, only: null, steps: [], losses: [], incidents: [], operations: [] };
-
-/** One that has no end. */
-const operationAt = (startUs: number, issuer = 0, parts: Partial<OperationRecord> = {}) =>
-  ({
-    issuer,
-    startUs,
-    operation: { kind: 'greet', target: 1 },
-    endUs: null,
-    outcome: null,
-    judgement: null,
-    ...parts,
-  }) as OperationRecord;
-
 describe('a timeline', () => {
   test('has a broken rule, even if it is earlier than its start', () => {
     const { timeline } = played('config: { breaksAtBeat: 1 }', 2 * SECOND);
@@ -124,4 +107,14 @@ describe('a timeline', () => {
     const part = filterTimeline({ ...EMPTY, losses, operations: [operationAt(1, 0), operationAt(2, 1)] }, new Set([1]));
     expect([part.losses, part.operations]).toEqual([[{ from: 1, to: 0 }], [operationAt(2, 1)]]);
   });
+});
+
+test('a message that was overtaken does not set a vector clock of ShiViz back', () => {
+  const timeline = timelineOf([
+    [1, -1, timer(0)],
+    [2, -1, timer(0)],
+    [3, 2, message(0, 1)],
+    [4, 1, message(0, 1)],
+  ]);
+  expect([...shivizLines(timeline, textContextOf(run))].at(-2)).toBe('greeter-1 {"greeter-0":2,"greeter-1":2}');
 });

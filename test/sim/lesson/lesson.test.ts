@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   actionForLetter,
+  currentExercise,
   hiddenAt,
   initialLessonState,
   type Lesson,
@@ -12,7 +13,7 @@ import {
   refusalReason,
   splitParagraphs,
 } from '../../../sim/lesson/lesson.ts';
-import { NO_PROGRESS, type StudentProgress } from '../../../sim/lesson/progress.ts';
+import { NO_PROGRESS, parseProgress, type StudentProgress } from '../../../sim/lesson/progress.ts';
 import { EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO, tryWith } from '../../support/sim/small-lessons.ts';
 
 const NEXT = { kind: 'next' } as const;
@@ -130,6 +131,13 @@ describe('a lesson', () => {
     expect(isDone(...guesses, tried(true, true), tried(false, false), NEXT, BACK)).toBe(true);
   });
 
+  test('gives the hint of its exercise after three tries that failed', () => {
+    const hintAfter = (count: number) =>
+      currentExercise(lesson, stateAfter(lesson, goTo(3), ...new Array(count).fill(tried(true, false))))?.hint;
+    expect(hintAfter(2)).toBeNull();
+    expect(hintAfter(3)).toBe('Look.');
+  });
+
   test('begins again without the work, and without opening the next one', () => {
     const linked = lessonWith([TWO], `{ ${LINK} }`);
     expect(stateAfter(linked, choose('y'), NEXT, NEXT, { kind: 'again' })).toEqual({
@@ -183,4 +191,11 @@ test('the picture hides parts until the answer, and longer what the next stop hi
   expect([hidden(), hidden(choose('n'))]).toEqual([ALL, 'way, unknown']);
   expect([1, 2, 3].map((stop) => hidden(goTo(stop)))).toEqual(['way', 'links', '']);
   expect([hidden(goTo(4), choose('y')), hidden(goTo(4), choose('y'), NEXT)]).toEqual(['unknown', '']);
+});
+
+test('work that a device has kept counts only if it is complete', () => {
+  const work = { answers: { 0: ['a'] }, tries: [tryWith(GIVEN, true)], isDone: true };
+  expect(parseProgress({ id: work, other: 5 }, 'id')).toEqual(work);
+  for (const kept of [null, { other: work }, { id: { ...work, tries: [tryWith(GIVEN)] } }])
+    expect(parseProgress(kept, 'id')).toBe(NO_PROGRESS);
 });

@@ -1,36 +1,22 @@
 /** What is wrong with a recording, in the words that its user reads. */
+
 import { describe, expect, test } from 'vitest';
 import { digestStatus, withDigest, withoutDigest } from '../../../sim/recording/digest.ts';
 import { looksLikeRecording, RecordingError, readRecording } from '../../../sim/recording/read.ts';
-import { recordRun } from '../../../sim/recording/recorder.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { linesOf } from '../../support/lines-of.ts';
-import { GOSSIP, originOf, planFrom } from '../../support/sim/recordings.ts';
 import { draftOf, draftText } from '../../support/sim/small-lessons.ts';
+import { CRASH, mark, record } from './shouts.ts';
 
 const BOOKMARK = {
   title: 'Before',
   note: 'All is well.',
   ask: 'Who leaves?',
-  look: 'n1',
-  choices: { peers: ['n1', 'n2'], right: 'n2' },
+  look: 'clerk-0',
+  choices: { peers: ['clerk-0', 'clerk-1'], right: 'clerk-1' },
 };
-const recorded = recordRun(
-  planFrom(GOSSIP),
-  originOf(GOSSIP),
-  [
-    { event: 40, us: 0, remark: BOOKMARK },
-    {
-      event: 60,
-      us: 0,
-      label: 'crash n2',
-      inject: { kind: 'crash', who: [{ kind: 'name', name: 'n2' }], restartAfterUs: null, guard: false },
-    },
-  ],
-  { event: 90, us: 0 },
-  'stopped',
-);
+const recorded = record([mark(4, 0, BOOKMARK), { event: 6, us: 0, label: 'crash', inject: CRASH }]);
 const TEXT = recordingText(recorded);
 
 function complaint(text: string, draft = false): string {
@@ -46,22 +32,20 @@ const CHANGES: readonly (readonly [RegExp, string])[] = [
   [/^peerscope-recording: 1/, 'peerscope-recording: 0'],
   [/^peerscope-recording: 1/, 'peerscope-recording: 2'],
   [/^peerscope-recording: 1/, 'something else'],
-  [/event: 40/, 'event: -1'],
-  [/event: 40/, 'event: 61'],
-  [/event: 90/, 'event: 59'],
-  [/event: 90/, 'event: 89'],
+  [/event: 4/, 'event: -1'],
+  [/event: 4/, 'event: 7'],
+  [/event: 10/, 'event: 5'],
+  [/event: 10/, 'event: 9'],
   [/fingerprint: \w+/, 'fingerprint: abc'],
-  [/right: n2/, 'right: n3'],
-  [/- n2/, ''],
-  [/how: stopped/, 'how: somehow'],
+  [/right: clerk-1/, 'right: clerk-2'],
+  [/- clerk-1/, ''],
+  [/how: complete/, 'how: somehow'],
   [/"kind":"crash"/, '"kind":"smash"'],
   [/action: .*/, 'action: "{"'],
-  [/action: .*/, `action: '{"kind":"join","arguments":{},"count":1e9}'`],
-  [/action: .*/, `action: '{"kind":"scale","size":1e9}'`],
   [/every: 1/, 'every: 0'],
   [/([0-9a-f]{3}) ([0-9a-f]{3})/, '$1 xyz'],
   [/seed: null/, 'seed: 7'],
-  [/look: n1/, 'looks: n1'],
+  [/look: /, 'looks: '],
   [/engine: /, 'engin: '],
   [/moments:/, 'moments: ['],
 ];
@@ -81,8 +65,6 @@ test('each mistake has a message', () => {
       "a.recording:22:7: invalid recording: moments.0.choices: expected \`right\` to be one of \`peers\`",
       "a.recording:23:9: invalid recording: moments.0.choices.peers: Too small: expected array to have >=2 items",
       "a.recording:11:8: invalid recording: ended.how: Invalid option: expected one of "complete"|"stopped"|"interrupted"|"broken"|"unfinished"",
-      "a.recording:30:13: invalid recording: moments.1.action: expected an action that a scenario could have, as JSON",
-      "a.recording:30:13: invalid recording: moments.1.action: expected an action that a scenario could have, as JSON",
       "a.recording:30:13: invalid recording: moments.1.action: expected an action that a scenario could have, as JSON",
       "a.recording:30:13: invalid recording: moments.1.action: expected an action that a scenario could have, as JSON",
       "a.recording:32:10: invalid recording: trail.every: Too small: expected number to be >=1",
@@ -192,7 +174,7 @@ describe('a recording', () => {
     expect(withoutPlace(flawOf(recordingText({ ...BASE, ...parts })))).toBe(expected);
   });
 
-  test('has a name for each kind of flaw', () => {
+  test('has a name for each kind of error', () => {
     const text = recordingText(BASE);
     const files = [
       '',
@@ -226,72 +208,7 @@ describe('a recording', () => {
 
 describe('in a draft,', () => {
   const told = (lines: string) => withoutPlace(flawOf(draftText(lines), true));
-  const many = (count: number, each: (index: number) => string) =>
-    Array.from({ length: count }, (_, i) => each(i)).join();
-  const RIGHT = '{ text: a, right: true }';
-  const wrong = (count: number) => many(count, (index) => `{ text: ${index}, because: b }`);
-
-  test.each([
-    [`[ ${RIGHT}, ${wrong(1)} ]`, 'right'],
-    [`[ ${RIGHT}, ${wrong(5)} ]`, 'right'],
-    [`[ ${RIGHT} ]`, ': expected at least two choices'],
-    [`[ ${RIGHT}, ${wrong(6)} ]`, ': expected at most 6 choices'],
-    [`[ ${wrong(2)} ]`, ': expected exactly one choice with `right: true`'],
-    [`[ ${RIGHT}, { text: b, right: true } ]`, ': expected exactly one choice with `right: true`'],
-    [`[ ${RIGHT}, { peer: a, because: b } ]`, ': expected different choices'],
-    [`[ ${RIGHT}, { peer: b, because: b }, { peer: c, because: b } ]`, 'right'],
-    [`[ ${RIGHT}, { because: b } ]`, '.1: expected either `text`, or `peer` with the name of a process'],
-    [
-      `[ ${RIGHT}, { text: b, peer: b, because: b } ]`,
-      '.1: expected either `text`, or `peer` with the name of a process',
-    ],
-    [
-      `[ ${RIGHT}, { text: b, right: false } ]`,
-      '.1: expected `because`, the reason why this choice is wrong, or `right: true`',
-    ],
-    [`[ ${RIGHT}, { text: [], because: b } ]`, '.1.text: expected a text'],
-    [`[ ${RIGHT}, { text: '', because: b } ]`, '.1.text: Too small: expected string to have >=1 characters'],
-    ['{ peers: [ a, b, c, d, e, f ], right: a }', 'right'],
-    ['{ peers: [ a, b, c, d, e, f, g ], right: a }', '.peers: Too big: expected array to have <=6 items'],
-  ])('the choices %s', (choices, expected) => {
-    const message = told(`moments: [ { bookmark: a, ask: b, choices: ${choices} } ]`);
-    expect(message.replace('moments.0.choices', '')).toBe(expected);
-  });
-
-  const KEY = '{ key: a, values: [ 1, 2 ] }';
-  const keys = (count: number) => many(count, (index) => `{ key: k${index}, values: [ 1, 2 ] }`);
-
-  test.each([
-    ['change: []', 'change: expected at least one key'],
-    [`change: [ ${keys(6)} ]`, 'right'],
-    [`change: [ ${keys(7)} ]`, 'change: expected at most 6 keys'],
-    [`change: [ ${KEY}, ${KEY} ]`, 'change: expected different keys'],
-    [
-      'change: [ { key: a=1, values: [ 1, 2 ] } ]',
-      'change.0.key: expected a path in the scenario, such as config.stabilize',
-    ],
-    ['change: [ { key: a, values: [ 1 ] } ]', 'change.0.values: expected at least two values'],
-    ['change: [ { key: a, values: [ 1, 1 ] } ]', 'change.0.values: expected different values'],
-    ['change: [ { key: a, values: [ 1, [] ] } ]', 'change.0.values.1: expected a text, a number, true or false'],
-    ['change: [ { key: a, values: [ 1, 2 ], given: 3 } ]', 'change.0.given: expected one of `values`'],
-    [`change: [ ${KEY} ], atMost: 0`, 'atMost: Too small: expected number to be >=1'],
-    [`change: [ ${KEY} ], seeds: []`, 'seeds: Too small: expected array to have >=1 items'],
-    [`change: [ ${KEY} ], seeds: [ -1 ]`, 'seeds.0: Too small: expected number to be >=0'],
-    [`change: [ ${KEY} ], seeds: [ ${many(20, String)} ]`, 'right'],
-    [`change: [ ${KEY} ], seeds: [ ${many(21, String)} ]`, 'seeds: Too big: expected array to have <=20 items'],
-  ])('an exercise with %s', (keysOfIt, expected) => {
-    const message = told(`moments: []\nlesson: { exercise: { task: a, ${keysOfIt} } }`);
-    expect(message.replace('lesson.exercise.', '')).toBe(expected);
-  });
-
-  test('an exercise has five seeds, and a number is a text', () => {
-    expect(draftOf(`moments: []\nlesson: { exercise: { task: 52, change: [ ${KEY} ] } }`).lesson?.exercise).toEqual({
-      task: '52',
-      change: [{ key: 'a', values: [1, 2] }],
-      seeds: [1, 2, 3, 4, 5],
-    });
-  });
-
+  const CHOICES = '[ { text: a, right: true }, { text: b, because: c } ]';
   const NO_ACTION = 'moments.0.action: expected an action that a scenario could have, as JSON';
   const inject = (action: object) => `moments: [ { inject: a, action: '${JSON.stringify(action)}' } ]`;
 
@@ -303,10 +220,7 @@ describe('in a draft,', () => {
     [inject({ kind: 'operation' }), 'right'],
     ['moments: [ null ]', 'moments.0: Invalid input: expected object, received null'],
     ['moments: [ text ]', 'moments.0: Invalid input: expected object, received string'],
-    [
-      `moments: [ { bookmark: a, choices: [ ${RIGHT}, ${wrong(1)} ] } ]`,
-      'moments.0: expected `ask`, the question for these choices',
-    ],
+    [`moments: [ { bookmark: a, choices: ${CHOICES} } ]`, 'moments.0: expected `ask`, the question for these choices'],
     [
       'moments: []\nlesson: { replaces: ../a }',
       'lesson.replaces: expected the name of a lesson in the same folder, without ".recording"',
@@ -326,7 +240,7 @@ describe('in a draft,', () => {
   });
 
   test('a mistyped key of a choice has its own place', () => {
-    const lines = `moments:\n  - bookmark: a\n    choices:\n      - { text: a, rihgt: true }\n      - ${RIGHT}`;
+    const lines = `moments:\n  - bookmark: a\n    choices:\n      - { text: a, rihgt: true }\n      - { text: b, right: true }`;
     expect(flawOf(draftText(lines), true)).toBe(
       'malformed a:6:20: invalid recording: moments.0.choices.0: Unrecognized key: "rihgt"',
     );

@@ -1,22 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { type Action, Simulation } from '../../../sim/index.ts';
-import { BY_TIME, type Cue, canAdvanceTo, Recorder, recordAgain, recordRun } from '../../../sim/recording/recorder.ts';
+import { indices } from '../../../sim/base/collections.ts';
+import { SECOND, Simulation } from '../../../sim/index.ts';
+import { ChecksumRecorder } from '../../../sim/recording/checksums.ts';
+import { BY_TIME, canAdvanceTo, Recorder, recordAgain, recordRun } from '../../../sim/recording/recorder.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
-import { originOf } from '../../support/sim/recordings.ts';
 import { clerksPlan, does, script } from '../../support/systems/clerks.ts';
+import { CRASH, mark, ORIGIN, PLAN, record, SHOUTS } from './shouts.ts';
 
-const SECOND = 1_000_000;
-const each = <T>(count: number, make: (number: number) => T) => Array.from({ length: count }, (_, i) => make(i + 1));
-
-/** Events 1 and 2 are the starts. Event 3 is at 1s, and event 10 at 8s. */
-const shouts = (count: number) => each(count, (second) => does(`${second}s`, 'shout'));
-const PLAN = clerksPlan(script(...shouts(8)));
-const ORIGIN = originOf('');
-const END = { event: BY_TIME, us: 10 * SECOND };
-const CRASH: Action = { kind: 'crash', who: [{ kind: 'name', name: '1' }], restartAfterUs: null, guard: false };
-
-const mark = (event: number, us = 0, remark = {}): Cue => ({ event, us, remark: { title: 'Here', ...remark } });
-const record = (cues: readonly Cue[] = [], plan = PLAN) => recordRun(plan, ORIGIN, cues, END, 'complete');
 const spots = ({ moments, ended }: Recording) =>
   [...moments, ended].map(({ event, us }) => `${event} at ${us / SECOND}`);
 
@@ -78,7 +68,7 @@ describe('a recorder', () => {
 
 describe('a run that is recorded again', () => {
   /** It has one more event, at 0.5s. */
-  const other = clerksPlan(script(does('500ms', 'shout'), ...shouts(8)));
+  const other = clerksPlan(script(does('500ms', 'shout'), ...SHOUTS));
   const cues = [mark(4), { event: 6, us: 0, inject: CRASH, label: 'crash' }];
   const stopped = recordRun(PLAN, ORIGIN, cues, { event: 8, us: 0 }, 'stopped');
 
@@ -95,4 +85,18 @@ describe('a run that is recorded again', () => {
     expect(again).toMatchObject({ engine: '10', lesson: { title: 'One' }, ended: { event: 11, how: 'complete' } });
     expect(recordAgain(stopped, PLAN, stopped.engine, 99)).toStrictEqual(stopped);
   });
+});
+
+test('when the list of checksums is full, every second one is kept', () => {
+  const recorder = new ChecksumRecorder(4);
+  const trails = indices(9).map((index) => {
+    const events = index + 1;
+    recorder.update({ events, fingerprint: `ffff00${events}` });
+    return `${recorder.checksums.every}: ${recorder.checksums.checks.join(' ')}`;
+  });
+  expect(trails).toEqual([
+    ...['1: 001', '1: 001 002', '1: 001 002 003'],
+    ...['2: 002 004', '2: 002 004', '2: 002 004 006', '2: 002 004 006'],
+    ...['4: 004 008', '4: 004 008'],
+  ]);
 });

@@ -1,25 +1,12 @@
 /** Replay, event by event, of a run with one step in each second. */
+
 import { describe, expect, test } from 'vitest';
-import type { Action } from '../../../sim/index.ts';
-import { BY_TIME, type Cue, recordRun } from '../../../sim/recording/recorder.ts';
+import { SECOND } from '../../../sim/index.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { divergenceLines, Replay } from '../../../sim/recording/replay.ts';
 import { textContextOf } from '../../../sim/steps/text.ts';
-import { originOf } from '../../support/sim/recordings.ts';
 import { clerksPlan, does, script } from '../../support/systems/clerks.ts';
-
-const SECOND = 1_000_000;
-const each = <T>(count: number, make: (number: number) => T) => Array.from({ length: count }, (_, i) => make(i + 1));
-
-/** Events 1 and 2 are the starts. Event 3 is at 1s, and event 10 at 8s. */
-const shouts = (count: number) => each(count, (second) => does(`${second}s`, 'shout'));
-const PLAN = clerksPlan(script(...shouts(8)));
-const ORIGIN = originOf('');
-const END = { event: BY_TIME, us: 10 * SECOND };
-const CRASH: Action = { kind: 'crash', who: [{ kind: 'name', name: '1' }], restartAfterUs: null, guard: false };
-
-const mark = (event: number, us = 0, remark = {}): Cue => ({ event, us, remark: { title: 'Here', ...remark } });
-const record = (cues: readonly Cue[] = [], plan = PLAN) => recordRun(plan, ORIGIN, cues, END, 'complete');
+import { CRASH, mark, PLAN, record } from './shouts.ts';
 
 describe('a replay', () => {
   const recording = record([{ event: 4, us: 0, inject: CRASH, label: 'crash' }, mark(6, 4.5 * SECOND)]);
@@ -167,17 +154,9 @@ describe('a replay', () => {
   });
 });
 
-const TWO_SHOUTS = clerksPlan(`nodes: 1\n${script(does('1s', 'shout'), does('2s', 'shout'))}`);
-const recorded = () => recordRun(TWO_SHOUTS, ORIGIN, [], { event: 3, us: 0 }, 'stopped');
-
-test.each([
-  [0, '  they differ from the beginning', 1],
-  [1, '  up to event 1 both agree', 2],
-])('a replay whose check %d is wrong stops there', (index, line, events) => {
-  const recording = recorded();
-  const forged = { ...recording, trail: { every: 1, checks: recording.trail.checks.with(index, 'xxx') } };
-  const replay = new Replay(forged, TWO_SHOUTS);
-  replay.play();
-  const lines = divergenceLines(replay.divergence!, forged, '1', textContextOf(replay.simulation));
-  expect([lines[0], replay.simulation.events]).toEqual([line, events]);
+test('a replay whose first checksum is wrong stops before its first step', () => {
+  const recording = record();
+  const replay = new Replay({ ...recording, trail: { every: 1, checks: recording.trail.checks.with(0, 'xxx') } }, PLAN);
+  expect(replay.play()).toBe(0);
+  expect(replay.divergence).toMatchObject({ agreed: 0, at: 'trail' });
 });

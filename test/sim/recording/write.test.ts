@@ -1,11 +1,10 @@
+import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readRecording } from '../../../sim/recording/read.ts';
-import { recordRun } from '../../../sim/recording/recorder.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
-import { originOf } from '../../support/sim/recordings.ts';
-import { clerksPlan, does, script } from '../../support/systems/clerks.ts';
+import { runs } from '../../support/long.ts';
 
 const fingerprint = 'a'.repeat(16);
 const PLAIN = { kind: 'bookmark', fingerprint, note: '', ask: null, choices: null, look: null, panel: null } as const;
@@ -79,13 +78,49 @@ describe('a recording with one of everything', () => {
   });
 });
 
-const ORIGIN = originOf('');
-const PLAN = clerksPlan(`nodes: 1\n${script(does('1s', 'shout'), does('2s', 'shout'))}`);
-const recorded = () => recordRun(PLAN, ORIGIN, [], { event: 3, us: 0 }, 'stopped');
-
 test('a text that needs quotes stays in one line', () => {
-  const text = ' \n \n';
   const long = 'word '.repeat(40).trim();
-  const written = recordingText({ ...recorded(), overrides: [text, long] });
-  expect(written).toContain(`  - "${long}"\n`);
+  expect(recordingText({ ...FULL, overrides: [' \n \n', long] })).toContain(`  - "${long}"\n`);
+});
+
+describe('any text', () => {
+  const scenarios = fc.oneof(
+    fc.string({ unit: 'binary', maxLength: 60 }).filter((text) => !/[\ud800-\udfff]/.test(text)),
+    fc
+      .array(fc.constantFrom('a', ' ', '\n', '\t', ': ', '# ', '- ', '|', "'", '"', '\r', '---\n', 'é', '\u2028'), {
+        maxLength: 30,
+      })
+      .map((parts) => parts.join('')),
+  );
+
+  property.prop(
+    { scenario: scenarios, note: scenarios, title: scenarios, seed: fc.option(scenarios) },
+    { numRuns: runs(200) },
+  )('is kept exactly', ({ scenario, note, title, seed }) => {
+    const recording: Recording = {
+      engine: '1.2.3',
+      scenario: { file: title, text: scenario },
+      seed,
+      overrides: [note],
+      moments: [
+        {
+          kind: 'bookmark',
+          event: 3,
+          us: 5,
+          fingerprint: '0'.repeat(16),
+          title,
+          note,
+          ask: note,
+          choices: { peers: [title, note], right: note },
+          look: title,
+          panel: note,
+        },
+      ],
+      ended: { event: 9, us: 9, how: 'stopped', fingerprint: 'f'.repeat(16) },
+      trail: { every: 2, checks: ['0e1', '123', '000'] },
+    };
+    const text = recordingText(recording);
+    expect(read(text)).toEqual(recording);
+    expect(read(text.replaceAll('\n', '\r\n'))).toEqual(recording);
+  });
 });

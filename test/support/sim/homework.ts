@@ -1,7 +1,9 @@
 /** Submissions with runs of a few dozen events, and the forms in which students send them. */
+
 import { deflateRawSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { renderHtmlFile, runData } from '../../../cli/page/html.ts';
+import packageJson from '../../../package.json' with { type: 'json' };
 import type { InputFile } from '../../../sim/lesson/homework/files.ts';
 import { NO_PROGRESS, type StudentProgress } from '../../../sim/lesson/progress.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
@@ -22,7 +24,7 @@ export function recordDraft(text: string, systems = greeters): Recording {
   const { scenario, overrides, seed } = draft;
   const loaded = loadScenario(scenario.text, { file: 'draft', systems, overrides, ...(seed === null ? {} : { seed }) });
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
-  return recordAgain(draft, loaded.plan, '0.5.0', 0);
+  return recordAgain(draft, loaded.plan, packageJson.version, 0);
 }
 
 /** @param more lines such as `seed: '5'`. */
