@@ -2,7 +2,7 @@
 import { nameKey } from './names.ts';
 import { isNumber } from './numbers.ts';
 import { listSome, type Row, refuse } from './reading.ts';
-import { countFilled, type Table, widthOf } from './table.ts';
+import { countFilled, MAX_TITLE_ROWS, type Table, widthOf } from './table.ts';
 
 /** A table without its titles. */
 export interface Body {
@@ -17,9 +17,6 @@ export type ColumnChoice = string | number | undefined;
 export type NameTests = readonly ((name: string) => boolean)[];
 
 export const HEADER_SETTING = '`header: true` or `header: false`';
-
-/** Titles may precede the header. */
-const MAX_TITLE_ROWS = 20;
 
 /** Searches the first rows, then the comments above them. @returns null if no line fits. */
 export function findHeader(table: Table, fits: (names: readonly string[]) => boolean): Body | null {
@@ -73,7 +70,7 @@ export function findColumn(
     const fitting = names.filter(test);
     if (fitting.length === 1) return names.indexOf(fitting[0]);
     if (fitting.length === 0) continue;
-    const found = `${listSome(fitting.map((name) => `"${name}"`))}`;
+    const found = listSome(fitting.map((name) => `"${name}"`));
     const setting = `\`columns: { ${role}: ${fitting[0]} }\``;
     refuse({ row: header, cell: names.indexOf(fitting[0]), found, expected: `one column for \`${role}\``, setting });
   }

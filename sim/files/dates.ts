@@ -72,6 +72,14 @@ export function isUnixTime(us: number): boolean {
   return us >= UNIX_SECONDS * 1_000_000;
 }
 
+/** Spreadsheets count days from the end of 1899. This is their number for 1 January 1970. */
+export const SPREADSHEET_EPOCH = 25_569;
+
+/** A date from 1982 to 2064 that has lost its format in a spreadsheet, such as `46024.416667`. */
+export function looksLikeSpreadsheetDate(text: string): boolean {
+  return /^[345]\d{4}[.,]\d{5,}$/.test(text);
+}
+
 /** The only unit in which this number is a UNIX time from 1973 to 5138; null if it is too small. */
 export function unitOfUnixTime(number: number): 's' | 'ms' | 'us' | 'ns' | null {
   if (!(number >= UNIX_SECONDS)) return null;

@@ -64,8 +64,11 @@ export class DelayMatrix {
     if (missing.length > 0) notes.add(`${counted(missing.length, 'pair')} without data: the median of the row`);
   }
 
-  /** For graphs: takes the delays as those of links, and replaces them with the shortest paths. */
-  addUpPaths(): void {
+  /**
+   * For graphs: takes the delays as those of links, and replaces them with the shortest paths.
+   * @param onBypass is called for each link that is slower than a path between its ends.
+   */
+  addUpPaths(onBypass: (from: number, to: number) => void): void {
     const neighbours = Array.from({ length: this.size }, (_, from) => {
       const near: (readonly [node: number, us: number])[] = [];
       for (const [to, us] of this.rowOf(from).entries()) if (to !== from && us >= 0) near.push([to, us]);
@@ -83,6 +86,8 @@ export class DelayMatrix {
           nearer.push(next);
         }
       }
+      // Less than half a microsecond is an error of rounding.
+      for (const [to, us] of neighbours[from]) if (delays[to] < us - 0.5) onBypass(from, to);
     }
   }
 }

@@ -66,7 +66,7 @@ function withMixedSeparators(table: Table): Table {
 }
 
 function readMatrix(table: Table, grid: Grid, options: DelayOptions, notes: Notes) {
-  const { header, rows, start, corner } = grid;
+  const { header, rows, start, corner, unitBehind } = grid;
   const { size, names, isHalf, hostsOf } = layOutMatrix(grid, table.separator, options.diagonal, notes);
   const matrix = new DelayMatrix(size);
   const numbers = new NumberParser(
@@ -75,7 +75,7 @@ function readMatrix(table: Table, grid: Grid, options: DelayOptions, notes: Note
     options.decimal,
   );
   // `Region(s)` is a plural.
-  const name = corner.replace(/(?<=(host|node|region|site|zone))\(s\)/i, '');
+  const name = corner.replace(/(?<=(host|node|region|site|zone))\(s\)/i, '') + unitBehind;
   const cells = new DelayCells(
     numbers,
     { name, header, cell: 0, above: table.lines.slice(0, rows[0].line - 1) },

@@ -15,7 +15,7 @@ import { wordsOf } from './names.ts';
 import { isNumber, isWord } from './numbers.ts';
 import type { DelayOptions } from './options.ts';
 import { type Row, refuse } from './reading.ts';
-import { type Table, widthOf } from './table.ts';
+import { MAX_TITLE_ROWS, type Table, widthOf } from './table.ts';
 
 /** `source`, then `FromNodeId` or `node_from`, but not the node `source-1`. */
 function endNames(word: string): NameTests {
@@ -96,7 +96,7 @@ function countRowsAbove(rows: readonly Row[]): number {
     const isText = isWord(row.cells[0]) && (!row.cells.some(isNumber) || widthOf(row) > Math.max(width, 3));
     const isUsedBelow = ({ cells }: Row, at: number) =>
       at > index && (words.includes(cells[0]) || words.includes(cells[1]));
-    return !isText || index > 20 || rows.length === 1 || rows.some(isUsedBelow);
+    return !isText || index > MAX_TITLE_ROWS || rows.length === 1 || rows.some(isUsedBelow);
   });
   return start < 0 ? rows.length : start;
 }

@@ -25,7 +25,7 @@ export function parseEdgeList(table: Table, options: Options, notes: Notes): Edg
     const [from, to] = ends.map((cell) => readNode(row, cell));
     return { from, to, isDirected: IS_DIRECTED.get(row.cells[type]?.toLowerCase()), row };
   });
-  warnOfFooter(edges, notes);
+  warnOfStrayLine(edges, notes);
   const found = { format: 'an edge list', nodes: [], edges, attributes: names };
   if (rows.every(endsWithBraces)) return { ...found, ...readBraces(edges), list: { table, header, third: -1 } };
   if (header === undefined && options.columns === undefined) {
@@ -78,7 +78,7 @@ function readNode(row: Row, cell: number): string {
   if (name === '')
     refuse({ row, cell, found: 'a line without two nodes', expected: 'a link, or `#` before a comment' });
   // NumPy and pandas write the node 1 as 1.0 or 1.000e+00 if its table has fractions.
-  return /^\d+\.(0+|\d+e\+\d+)$/.test(name) ? String(Number(name)) : name;
+  return /^\d+(\.0+|(\.\d+)?e\+\d+)$/i.test(name) ? String(Number(name)) : name;
 }
 
 function checkUnnamedColumns(row: Row): void {
@@ -87,11 +87,10 @@ function checkUnnamedColumns(row: Row): void {
   if (isWord(row.cells[2])) refuse({ row, cell: 2, expected: 'a delay after two nodes', setting: COLUMNS });
 }
 
-function warnOfFooter(edges: Edges['edges'], notes: Notes): void {
-  const { from, row } = edges[edges.length - 1];
-  const others = edges.slice(0, -1);
-  if (isWord(from) && others.length > 1 && others.every((edge) => isNumber(edge.from) && isNumber(edge.to)))
-    notes.warn(`"${from}" in line ${row.line} is read as a node, although all other nodes are numbers.`);
+function warnOfStrayLine(edges: Edges['edges'], notes: Notes): void {
+  const [stray, other] = edges.filter(({ from, to }) => !isNumber(from) || !isNumber(to));
+  if (stray !== undefined && other === undefined && edges.length > 2)
+    notes.warn(`Line ${stray.row.line} is read as a link, although the nodes of all other links are numbers.`);
 }
 
 /** `provider|customer|-1`: the third column is a relationship, not a delay. */
@@ -114,7 +113,7 @@ function splitKing(table: Table): Body {
   const rows = withNumbers(table.rows).map((row) => {
     const [, ...cells] =
       PAIR.exec(row.text) ?? refuse({ row, found: 'another form', expected: 'a pair such as 1,2 53000' });
-    return { ...row, cells };
+    return { line: row.line, text: row.text, cells };
   });
   return { header: undefined, rows };
 }

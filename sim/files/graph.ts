@@ -1,11 +1,12 @@
 /** Recognizes the format of a graph, and numbers its nodes. */
 import { counted } from '../base/format.ts';
 import { parseEdgeList } from './edge-list.ts';
-import type { Edge, Edges } from './edges.ts';
+import type { Edges } from './edges.ts';
 import { isInet, parseBrite, parseInet } from './generators.ts';
 import { parseGml } from './gml.ts';
 import { parseGraphml } from './graphml.ts';
 import { findGrid, isAdjacencyMatrix } from './grid.ts';
+import { warnOfSimilarNames } from './names.ts';
 import type { GraphOptions } from './options.ts';
 import { Notes, refuse } from './reading.ts';
 import { parseTable, type Table } from './table.ts';
@@ -14,7 +15,8 @@ export interface Graph {
   readonly nodes: readonly string[];
   /** The names of all nodes, in one list for each kind of name: identifiers, and maybe labels. */
   readonly names: readonly (readonly string[])[];
-  readonly edges: readonly (Edge & { readonly ends: readonly [from: number, to: number] })[];
+  /** The nodes of each edge, as numbers from 0. */
+  readonly ends: readonly (readonly [from: number, to: number])[];
 }
 
 /** Who is a neighbour of whom. Directions do not matter. */
@@ -36,10 +38,11 @@ export function parseTopology(text: string, options: GraphOptions = {}): Topolog
     refuse({ row: found.rows[0], found: 'an adjacency matrix', expected: 'two nodes in each line', setting });
   }
   const source = 'rows' in found ? parseEdgeList(found, options, notes) : found;
-  const { nodes, names, edges } = numberNodes(source);
+  const { nodes, names, ends } = numberNodes(source);
+  warnOfSimilarNames(nodes, notes);
   const links = new Map<number, readonly [number, number]>();
-  for (const { ends } of edges) {
-    const [a, b] = [Math.min(...ends), Math.max(...ends)];
+  for (const [from, to] of ends) {
+    const [a, b] = [Math.min(from, to), Math.max(from, to)];
     if (a !== b) links.set(a * nodes.length + b, [a, b]);
   }
   const form = notes.after(`${counted(nodes.length, 'node')} with ${counted(links.size, 'link')}; ${source.format}`);
@@ -82,6 +85,6 @@ export function numberNodes({ nodes: declared, labels, edges }: Edges): Graph {
   return {
     nodes,
     names: hasLabels ? [nodes, labels] : [nodes],
-    edges: edges.map((edge) => ({ ...edge, ends: [numberOf(edge.from), numberOf(edge.to)] })),
+    ends: edges.map(({ from, to }) => [numberOf(from), numberOf(to)]),
   };
 }

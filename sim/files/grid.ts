@@ -17,6 +17,8 @@ export interface Grid {
   readonly columnNames: readonly string[];
   /** The cell above the names of the rows, which may have the unit. */
   readonly corner: string;
+  /** The unit behind the name of a column, such as ` (ms)`; or ''. */
+  readonly unitBehind: string;
 }
 
 /** @param hasHeader as the scenario says. */
@@ -24,7 +26,7 @@ export function findGrid(table: Table, hasHeader: boolean | undefined): Grid {
   const { header, rows: all } = splitHeader(table, hasHeader);
   // The last column may have the mean of each row.
   const isSummed = header !== undefined && isSummary(header.cells[widthOf(header) - 1]);
-  const cut = (row: Row) => (isSummed ? { ...row, cells: row.cells.slice(0, widthOf(row) - 1) } : row);
+  const cut = (row: Row) => (isSummed ? { ...row, cells: row.cells.slice(0, Math.max(1, widthOf(row) - 1)) } : row);
   const rows = all.map(cut);
   const above = header === undefined ? [] : cut(header).cells.slice(0, widthOf(cut(header)));
   const start = hasRowNames(above, rows) ? 1 : 0;
@@ -33,7 +35,8 @@ export function findGrid(table: Table, hasHeader: boolean | undefined): Grid {
   const isLonger = above.length >= maxWidth(rows) && findNames([above[0] ?? ''], rowNames)[0] < 0;
   const hasCorner = start === 1 && (above[0] === '' || isLonger);
   const columnNames = above.slice(hasCorner ? 1 : 0).map((name) => name.replace(UNIT_BEHIND, ''));
-  return { header, rows, start, rowNames, columnNames, corner: hasCorner ? above[0] : '' };
+  const [unitBehind = ''] = UNIT_BEHIND.exec(above.at(-1) ?? '') ?? [];
+  return { header, rows, start, rowNames, columnNames, corner: hasCorner ? above[0] : '', unitBehind };
 }
 
 const UNIT_BEHIND = new RegExp(` [([](?:${UNIT_PATTERN})[)\\]]$`);
@@ -73,12 +76,12 @@ function isNumberedHeader([first, ...rows]: readonly Row[]): boolean {
   const [corner, ...names] = first.cells.slice(0, widthOf(first));
   const countsFrom = (start: number, cells: readonly string[]) =>
     cells.every((cell, at) => cell === String(start + at));
-  if (rows.length === 0) return false;
+  if (rows.length === 0 || !names.every((name) => /^\d+$/.test(name))) return false;
   // pandas without an index, or with spaces: `0,1,2` above three rows.
   if (rows.length === names.length + 1 && countsFrom(0, [corner, ...names]) && rows.length > 1)
     return rateDiagonal(rows, maxWidth(rows) > rows.length ? 1 : 0) === 'zero';
   if (isWord(corner)) return rows.every(({ cells }) => isNumber(cells[0])) && rows.length === names.length;
-  if (corner !== '' || names.includes('')) return false;
+  if (corner !== '') return false;
   // An empty corner may also begin an empty diagonal. A symmetric matrix then looks the same.
   if (rows.some(({ cells }, index) => (cells[index + 1] ?? '') !== ''))
     return rows.every(({ cells }) => cells[0] !== '');

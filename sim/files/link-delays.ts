@@ -9,12 +9,14 @@ import { DelayCells, MAX_DELAY_US } from './delay-cells.ts';
 import { DelayMatrix } from './delay-matrix.ts';
 import { DELAY_NAMES, type Edges, LENGTH_NAMES } from './edges.ts';
 import { type Graph, numberNodes } from './graph.ts';
+import { warnOfSimilarNames } from './names.ts';
 import { NumberParser } from './numbers.ts';
 import type { DelayOptions } from './options.ts';
 import { listSome, type Notes, type Row, refuse } from './reading.ts';
 
 interface Link {
-  readonly ends: readonly [from: number, to: number];
+  readonly from: number;
+  readonly to: number;
   readonly isDirected: boolean | undefined;
   readonly us: number;
   readonly row: Row;
@@ -30,42 +32,44 @@ export function readLinkDelays(source: Edges, options: DelayOptions, notes: Note
   const { nodes, names } = graph;
   const size = nodes.length;
   const matrix = new DelayMatrix(size);
+  warnOfSimilarNames(nodes, notes);
   const links = readLinks(source, graph, options, notes);
-  const pairs = new Set<number>();
-  for (const {
-    ends: [a, b],
-  } of graph.edges)
-    if (a !== b) pairs.add(Math.min(a, b) * size + Math.max(a, b));
-  const share = pairs.size / ((size * (size - 1)) / 2);
-  const isMeasured = options.form === undefined ? size > 3 && share === 1 : options.form === 'pairs';
-  /** Formats for graphs have links. A list may have either. */
+  const [pairs, allPairs] = [countPairs(graph), (size * (size - 1)) / 2];
+  // Formats for graphs have links. A list may have either, unless the scenario says which.
   const isOpen = options.form === undefined && source.list !== undefined;
-  if (isMeasured) {
+  if (options.form === undefined ? size > 3 && pairs === allPairs : options.form === 'pairs') {
     if (source.list === undefined) setFastest(matrix, links);
     else setMeasured(matrix, links, isOpen, notes);
     matrix.fillWithMedians((host) => nodes[host], notes);
     return { matrix, names, summary: `${counted(size, 'host')}; measured pairs from ${source.format}` };
   }
   setFastest(matrix, links);
-  const direct = links.map(({ ends: [from, to] }) => matrix.get(from, to));
-  matrix.addUpPaths();
-  const bypassed = links.find(
-    ({ ends: [from, to] }, index) => from !== to && matrix.get(from, to) < direct[index] - 0.5,
-  );
-  if (bypassed !== undefined && isOpen) {
-    const { row } = bypassed;
-    const found = `${pairs.size} of ${(size * (size - 1)) / 2} pairs, and a path that is faster than this one`;
-    if (size > 3 && share >= NEARLY_ALL) refuse({ row, found, expected: 'to know what they are', setting: FORMS });
+  let shouldTell = isOpen;
+  matrix.addUpPaths((a, b) => {
+    if (!shouldTell) return;
+    shouldTell = false;
+    const findLink = (one: number, other: number) => links.find(({ from, to }) => from === one && to === other);
+    const { row } = (findLink(a, b) ?? findLink(b, a)) as Link;
+    const found = `${pairs} of ${allPairs} pairs, and a path that is faster than this one`;
+    if (size > 3 && pairs >= NEARLY_ALL * allPairs)
+      refuse({ row, found, expected: 'to know what they are', setting: FORMS });
     notes.warn(`The delay in line ${row.line} is not used, because a path is faster. \`form: pairs\` keeps it.`);
-  }
-  completePaths(matrix, nodes, links, notes);
-  const summary = `${counted(size, 'host')} and ${counted(pairs.size, 'link')}; delays add up along the shortest path`;
+  });
+  completePaths(matrix, source, graph, links, notes);
+  const summary = `${counted(size, 'host')} and ${counted(pairs, 'link')}; delays add up along the shortest path`;
   return { matrix, names, summary: `${summary}; ${source.format}` };
 }
 
+/** The pairs of different nodes that have an edge in any direction. */
+function countPairs({ nodes, ends }: Graph): number {
+  const isPair = new Uint8Array(nodes.length * nodes.length);
+  for (const [a, b] of ends) if (a !== b) isPair[Math.min(a, b) * nodes.length + Math.max(a, b)] = 1;
+  return isPair.reduce((sum, one) => sum + one, 0);
+}
+
 /** The edges that have a delay. */
-function readLinks(source: Edges, { edges }: Graph, options: DelayOptions, notes: Notes): readonly Link[] {
-  const { attributes, facts, list } = source;
+function readLinks(source: Edges, { ends }: Graph, options: DelayOptions, notes: Notes): readonly Link[] {
+  const { attributes, edges, facts, list } = source;
   const cell = findDelayColumn(source, options);
   const attribute = attributes[cell] ?? '';
   // FNSS has the units among the attributes of the graph.
@@ -80,8 +84,9 @@ function readLinks(source: Edges, { edges }: Graph, options: DelayOptions, notes
   const numbers = new NumberParser(allCells, list?.table.separator ?? ' ', options.decimal);
   const cells = new DelayCells(numbers, column, options, notes);
   const links = edges
-    .map(({ ends, isDirected, row }) => ({
-      ends,
+    .map(({ isDirected, row }, index) => ({
+      from: ends[index][0],
+      to: ends[index][1],
       isDirected: options.directed ?? isDirected,
       us: cells.readUs(row, cell),
       row,
@@ -123,50 +128,47 @@ function setFastest(matrix: DelayMatrix, links: readonly Link[]): void {
   const lower = (from: number, to: number, us: number) => {
     if (!(matrix.get(from, to) <= us)) matrix.set(from, to, us);
   };
-  for (const {
-    ends: [from, to],
-    us,
-  } of links)
-    lower(from, to, us);
-  const backwards = links.filter(({ ends: [from, to], isDirected }) =>
-    isDirected === undefined ? !matrix.has(to, from) : !isDirected,
-  );
-  for (const {
-    ends: [from, to],
-    us,
-  } of backwards)
-    lower(to, from, us);
+  for (const { from, to, us } of links) lower(from, to, us);
+  const backwards = links.filter(({ from, to, isDirected }) => !(isDirected ?? matrix.has(to, from)));
+  for (const { from, to, us } of backwards) lower(to, from, us);
 }
 
 /** A pair that was measured several times gets the median. */
 function setMeasured(matrix: DelayMatrix, links: readonly Link[], isOpen: boolean, notes: Notes): void {
-  const keyOf = ({ ends: [a, b], isDirected }: Link) =>
-    isDirected === false && b < a ? b * matrix.size + a : a * matrix.size + b;
-  let repeated = 0;
-  for (const same of groupBy(links, keyOf).values()) {
-    const other = same.find(({ us }) => us !== same[0].us);
-    if (other !== undefined && isOpen) {
-      const found = `another delay than in line ${same[0].row.line} for the same pair`;
-      refuse({
-        row: other.row,
-        found,
-        expected: 'one',
-        setting: '`form: pairs` (the median) or `form: links` (the fastest)',
-      });
-    }
-    if (other !== undefined) repeated++;
-    matrix.set(...same[0].ends, same.map(({ us }) => us).sort((a, b) => a - b)[same.length >> 1]);
+  const indexOf = ({ from, to, isDirected }: Link) =>
+    isDirected === false && to < from ? to * matrix.size + from : from * matrix.size + to;
+  const repeated = new Set<number>();
+  for (const link of links) {
+    const earlier = matrix.valuesUs[indexOf(link)];
+    matrix.valuesUs[indexOf(link)] = link.us;
+    if (Number.isNaN(earlier) || earlier === link.us || link.from === link.to) continue;
+    const setting = '`form: pairs` (the median) or `form: links` (the fastest)';
+    if (isOpen) refuse({ row: link.row, found: 'a second delay for this pair', expected: 'one', setting });
+    repeated.add(indexOf(link));
   }
-  if (repeated > 0) notes.add(`${counted(repeated, 'pair')} with several delays: their median`);
+  const measurements = links.filter((link) => repeated.has(indexOf(link)));
+  for (const [index, same] of groupBy(measurements, indexOf))
+    matrix.valuesUs[index] = Float64Array.from(same, ({ us }) => us).sort()[same.length >> 1];
+  if (repeated.size > 0) notes.add(`${counted(repeated.size, 'pair')} with several delays: their median`);
 }
 
 /** Between directed links there may be a path in one direction only. */
-function completePaths(matrix: DelayMatrix, nodes: readonly string[], links: readonly Link[], notes: Notes): void {
+function completePaths(
+  matrix: DelayMatrix,
+  { edges }: Edges,
+  { nodes }: Graph,
+  links: readonly Link[],
+  notes: Notes,
+): void {
   const { mirrored, missing } = matrix.mirror();
   if (missing.length > 0) {
     const [from, to] = missing[0];
+    const found = `no path from ${nodes[from]} to ${nodes[to]}`;
+    const { row } = edges.find((edge, index) => edge.row !== links[index]?.row) ?? {};
+    if (row !== undefined)
+      refuse({ row, found: `${found}, and no delay for this link`, expected: 'a connected graph' });
     const setting = links.some(({ isDirected }) => isDirected) ? '`directed: false`' : '`form`';
-    refuse({ found: `no path from ${nodes[from]} to ${nodes[to]}`, expected: 'a connected graph', setting });
+    refuse({ found, expected: 'a connected graph', setting });
   }
   if (mirrored > 0) notes.warn(`${counted(mirrored, 'pair')} with a path in one direction only: both have its delay.`);
   if (matrix.valuesUs.some((us) => us > MAX_DELAY_US))

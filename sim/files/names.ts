@@ -1,5 +1,6 @@
 /** Compares the names in a file with each other, and with those of a run. */
-import { indices } from '../base/collections.ts';
+import { groupBy, indices } from '../base/collections.ts';
+import type { Notes } from './reading.ts';
 
 /**
  * The same for all spellings of one name. R, for example, writes the columns `us-east-1` and `7`
@@ -34,6 +35,13 @@ export function fillInOrder(found: readonly number[]): readonly number[] {
   const unused = indices(found.length).filter((index) => !taken.has(index));
   let next = 0;
   return found.map((index) => (index >= 0 ? index : unused[next++]));
+}
+
+/** `Ana` and `ana` in one file stay two names, but one of them may be a typo. */
+export function warnOfSimilarNames(names: readonly string[], notes: Notes): void {
+  const groups = groupBy(names, (name) => nameKey(name).replace(/-$/, ''));
+  const similar = [...groups.values()].find(({ length }) => length > 1);
+  if (similar !== undefined) notes.warn(`"${similar[0]}" and "${similar[1]}" are read as two names.`);
 }
 
 /** The label of a row or column that a spreadsheet has computed from the others. */

@@ -54,12 +54,12 @@ export class NumberParser {
 
   /** @returns null if the cell has no number. */
   parse(row: Row, cell: number): Quantity | null {
-    const [, sign, digits, unit] = QUANTITY.exec(row.cells[cell] ?? '') ?? [];
+    const text = row.cells[cell] ?? '';
+    if (/^\d+$/.test(text)) return { value: Number(text), unit: undefined };
+    const [, sign, digits, unit] = QUANTITY.exec(text) ?? [];
     if (digits === undefined) return null;
     const mark = AMBIGUOUS.test(digits) ? this.decide(digits.at(-4) as Mark, row, cell) : decimalMarkOf(digits);
-    const plain = /^\d+$/.test(digits)
-      ? digits
-      : digits.replace(/[.,\s'\u2019]/g, (each) => (each === mark ? '.' : ''));
+    const plain = digits.replace(/[.,\s'\u2019]/g, (each) => (each === mark ? '.' : ''));
     return {
       value: sign === '' || sign === '+' ? Number(plain) : -Number(plain),
       unit: unit ? parseUnit(unit) : undefined,

@@ -8,9 +8,12 @@ import {
   formatDate,
   isLocalDate,
   isUnixTime,
+  looksLikeSpreadsheetDate,
   parseDate,
+  SPREADSHEET_EPOCH,
   unitOfUnixTime,
 } from './dates.ts';
+import { warnOfSimilarNames } from './names.ts';
 import { isMissing, NumberParser } from './numbers.ts';
 import type { SessionOptions } from './options.ts';
 import { Notes, type Row, refuse } from './reading.ts';
@@ -23,6 +26,7 @@ export interface Sessions {
   readonly participants: readonly { readonly name: string; readonly changesUs: readonly number[] }[];
   /** For the report: `6 participants with 10 sessions`. */
   readonly form: string;
+  readonly warnings: readonly string[];
 }
 
 /** @param endUs when the sessions end that have no end in the table. @throws DataFileError */
@@ -61,12 +65,17 @@ export function parseSessions(text: string, endUs: number, options: SessionOptio
       return { name, changesUs };
     },
   );
+  warnOfSimilarNames(
+    participants.map(({ name }) => name),
+    notes,
+  );
   const open = sessions.filter(({ end }) => end === null).length;
   if (times.units.size > 0) notes.add(`numbers in ${[...times.units].join(' and ')}`);
   if (open > 0) notes.add(`${counted(open, 'session')} without an end`);
   const summary = `${counted(participants.length, 'participant')} with ${counted(sessions.length, 'session')}`;
   return {
     participants,
+    warnings: notes.warnings,
     form: notes.after(isDated ? `${summary}, counted from ${formatDate(zeroUs)} (UTC)` : summary),
   };
 }
@@ -99,6 +108,11 @@ class TimeCells {
     this.stated = new Map(cells.map((cell) => [cell, findUnit({ ...sources, name: header?.cells[cell] ?? '', cell })]));
     // `start (ms),end` has one unit. A duration need not have that of the start.
     this.common = hasDurations ? undefined : [...this.stated.values()].find((unit) => unit !== undefined);
+    const isInRange = (cell: string) => isMissing(cell) || /^[345]\d{4}\b/.test(cell);
+    if (this.stated.get(cells[0]) === undefined && all.some(looksLikeSpreadsheetDate) && all.every(isInRange)) {
+      const expected = 'to know whether these are seconds, or the days of a spreadsheet';
+      refuse({ row: sessions[0].row, cell: cells[0], expected, setting: '`unit: s` or `unit: d`' });
+    }
   }
 
   /** @param after the time at which the duration in this cell begins. */
@@ -116,7 +130,8 @@ class TimeCells {
     const { value } = quantity;
     const unit = quantity.unit ?? this.stated.get(cell) ?? this.common ?? unitOfUnixTime(value) ?? 's';
     if (quantity.unit === undefined) this.units.add(unit);
-    const us = Math.round(value * UNITS_US[unit]);
+    const epoch = unit === 'd' && value > SPREADSHEET_EPOCH ? SPREADSHEET_EPOCH : 0;
+    const us = Math.round((value - epoch) * UNITS_US[unit]);
     return { us, isDate: isUnixTime(us) };
   }
 

@@ -6,6 +6,7 @@
 // @ts-expect-error: the package has no types.
 import { dsvFormat } from 'd3-dsv';
 import { isSummary } from './names.ts';
+import { isNumber } from './numbers.ts';
 import type { GraphOptions } from './options.ts';
 import { type Notes, type Row, refuse } from './reading.ts';
 import { detectSeparator, SEPARATORS, type Separator } from './separator.ts';
@@ -23,6 +24,9 @@ export interface Table {
   readonly lines: readonly string[];
 }
 
+/** Titles may precede the header. */
+export const MAX_TITLE_ROWS = 20;
+
 export function parseTable(text: string, options: Pick<GraphOptions, 'separator'>, notes: Notes): Table {
   const lines = text.split('\n');
   const contents = lines.map(withoutComment);
@@ -32,7 +36,7 @@ export function parseTable(text: string, options: Pick<GraphOptions, 'separator'
   const hasRule = keepRuledTable(contents, lines);
   const stated = options.separator === undefined ? (declared as Separator) : SEPARATORS[options.separator];
   const separator = stated ?? (hasRule ? '|' : detectSeparator(contents));
-  const rows = withoutTotals(withoutMargin(splitRows(contents, lines, separator)), notes);
+  const rows = withoutTotals(withUnitsInHeader(withoutMargin(splitRows(contents, lines, separator))), notes);
   if (rows.length === 0) refuse({ found: 'no rows', expected: 'a table' });
   const comments = lines.slice(0, rows[0].line - 1).flatMap((line, index) => {
     if (!/^\s*[#%]/.test(line)) return [];
@@ -63,13 +67,16 @@ export function columnOf({ text, cells }: Pick<Row, 'text' | 'cells'>, cell: num
 
 // --- Lines ---
 
-/** A spreadsheet puts a comment in quotes if it has a comma. `#N/A` is a missing value. */
-const COMMENT_LINE = /^\s*(?:#(?!N\/A)|%|\/\/|"# )/;
+/** A spreadsheet puts a comment in quotes if it has a comma. `#N/A` and `#REF!` are its errors. */
+const COMMENT_LINE = /^\s*(?:#(?!N\/A|[A-Z/0]+[!?])|%|\/\/|"# |```)/;
 /** Not the `#` in `peer#1`, `Server #1`, or in a cell with a colour. */
 const QUOTED_OR_COMMENT = /"[^"]*"|(?:(?<=[\s\d])#(?!\S)|(?<=[^,;|] )#(?!\d|N\/A)).*/g;
 
+/** Digits and Latin letters as East Asian keyboards type them. */
+const FULL_WIDTH = /[\uff0d\uff0e\uff10-\uff19\uff21-\uff3a\uff41-\uff5a]/g;
+
 function withoutComment(line: string): string {
-  const visible = line.replace(/[\r\u200b\ufeff]/g, '');
+  const visible = line.replace(/[\r\u200b\ufeff]/g, '').replace(FULL_WIDTH, (letter) => letter.normalize('NFKC'));
   if (COMMENT_LINE.test(visible)) return '';
   return visible.includes('#') ? visible.replace(QUOTED_OR_COMMENT, (part) => (part[0] === '#' ? '' : part)) : visible;
 }
@@ -124,6 +131,9 @@ const FORMATS: ReadonlyMap<Separator, { parseRows(text: string): string[][] }> =
 );
 
 function splitCells(record: string, separator: Separator): readonly string[] {
+  // Measurements have millions of cells, and need nothing of what follows.
+  if (/^[\d\s.,;-]*$/.test(record))
+    return separator === ' ' ? record.trim().split(/\s+/) : record.split(separator).map((cell) => cell.trim());
   // NetworkX ends a line with the attributes in braces, without quotes.
   const [, before = record, braces] = (record.includes('{') && /^([^"{]*)[\s,;|](\{.*\})\s*$/.exec(record)) || [];
   const tight =
@@ -158,6 +168,25 @@ function withoutMargin(rows: readonly Row[]): readonly Row[] {
   const margin = inTable.reduce((least, row) => Math.min(least, startOf(row)), inTable[0]?.cells.length ?? 0);
   if (margin === 0) return rows;
   return rows.map((row) => (startOf(row) < margin ? row : { ...row, cells: row.cells.slice(margin) }));
+}
+
+/** A row of units below the header becomes a part of it: `delay` above `ms` is `delay (ms)`. */
+function withUnitsInHeader(rows: readonly Row[]): readonly Row[] {
+  const bare = (cell = '') => cell.replace(/^[([](.*)[)\]]$/, '$1');
+  const isUnits = ({ cells }: Row) =>
+    cells[0] === '' && cells.every((cell) => /^-?$/.test(cell) || UNIT_ALONE.test(bare(cell)));
+  const at = rows
+    .slice(0, MAX_TITLE_ROWS)
+    .findIndex(
+      (row, index) =>
+        index > 0 && isUnits(row) && countFilled(rows[index - 1]) > 1 && !rows[index - 1].cells.some(isNumber),
+    );
+  if (at < 0) return rows;
+  const units = rows[at].cells;
+  const cells = rows[at - 1].cells.map((name, cell) =>
+    UNIT_ALONE.test(bare(units[cell])) ? `${name} (${bare(units[cell])})` : name,
+  );
+  return rows.toSpliced(at - 1, 2, { ...rows[at - 1], cells });
 }
 
 function withoutTotals(rows: readonly Row[], notes: Notes): readonly Row[] {

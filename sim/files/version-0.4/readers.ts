@@ -30,7 +30,8 @@ export function parseTopology(text: string): Topology {
 export function parseSessions(text: string, endUs: number): Sessions {
   const table = parseTable('', text);
   if (table.rows.length === 0) refuse({ found: 'no rows', expected: 'a table' });
-  return parseOldSessions(table, endUs, (row, cell, expected) => refuse({ row, cell, expected }));
+  const sessions = parseOldSessions(table, endUs, (row, cell, expected) => refuse({ row, cell, expected }));
+  return { ...sessions, warnings: [] };
 }
 
 /** These readers are recursive. */

@@ -7,6 +7,7 @@ import { parseTopology } from '../../../sim/files/graph.ts';
 import { parseSessions } from '../../../sim/files/sessions.ts';
 import { decodeText } from '../../../sim/files/text.ts';
 import { SAVED } from '../../support/data-files.ts';
+import { outcomeOf } from './outcome.ts';
 
 type Cells = readonly (readonly (string | number)[])[];
 
@@ -169,3 +170,30 @@ test.prop([traces, layouts])('sessions', (trace, layout) => {
   for (const [form, cells] of Object.entries(forms))
     expect(parseSessions(write(cells, layout), 0).participants, form).toEqual(expected);
 });
+
+const PIECES = '0|1|2|3|1,5|-1|NA|a|b|from|to|delay|peer|up|down|ms|(us)|Total|"|#|{}|---|2026-01-01|graph [|]'.split(
+  '|',
+);
+const pieces = fc.array(fc.array(fc.constantFrom('', ...PIECES), { maxLength: 5 }), { maxLength: 5 });
+const settings = fc.record(
+  {
+    header: fc.boolean(),
+    form: fc.constantFrom('matrix', 'pairs'),
+    diagonal: fc.boolean(),
+    columns: fc.constant({ to: 3 }),
+  },
+  { requiredKeys: [] },
+);
+
+test.prop([pieces, fc.constantFrom(',', ' ', '\t', '|'), settings], { numRuns: 500 })(
+  'any other table is read or refused, and never crashes a reader',
+  (rows, separator, options) => {
+    const text = rows.map((row) => row.join(separator)).join('\n');
+    const readers = [
+      () => parseDelays(text, options),
+      () => parseTopology(text, options),
+      () => parseSessions(text, 1, options),
+    ];
+    for (const read of readers) expect(outcomeOf(() => read().form)).not.toMatch(/undefined|NaN/);
+  },
+);

@@ -67,6 +67,7 @@ test.each<[string, string, SessionOptions]>([
   ['two starts', 'peer,join,start,end\na,5,0,60', { columns: { up: 'start' } }],
   ['four columns without names', '7,a,0,60', { columns: { participant: 2, up: 3, down: 4 } }],
   ['dates of two countries', 'a,01/02/2026 23:59,02/02/2026 00:00', { dates: 'day-first' }],
+  ['the dates of a spreadsheet', 'a,46024.5,46024.50069444444', { unit: 'd' }],
   ['numbers that grow into UNIX times', 'a,0,60000000000', { unit: 'ns' }],
 ])('%s are refused, until a setting decides', (_, text, options) => {
   expect(read(text)).toMatch(new RegExp(`^refused in line 1: .*\`${Object.keys(options)[0]}`));
@@ -85,4 +86,8 @@ test.each([
   ['event_type,node,up,down\nup,a,1,2', 'line 2: up; expected the type'],
 ])('%j is refused with its cause', (text, cause) => {
   expect(read(text)).toContain(`refused in ${cause}`);
+});
+
+test('names that differ only in case stay two, with a warning', () => {
+  expect(parseSessions('ana,0,1\nANA,2,3', SECOND).warnings).toEqual([expect.stringContaining('"ana" and "ANA"')]);
 });
