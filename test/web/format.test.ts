@@ -1,15 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fileName, formatClock, parseClock } from '../../web/format.ts';
 
-it.each([
-  [0, 1, '0:00.0'],
-  [103_645_000, 3, '1:43.645'],
-  [3_723_000_000, 0, '1:02:03'],
-  [3_600_000_000, 0, '1:00:00'],
-])('writes and reads the time %i', (us, decimals, text) => {
-  expect([formatClock(us, decimals), parseClock(text), parseClock(`${text}x`)]).toEqual([text, us, null]);
-});
-
 describe('a time', () => {
   it.each([
     [0, 1, '0:00.0'],
@@ -27,6 +18,8 @@ describe('a time', () => {
   it.each([
     ['2:03:04.5', 7_384_500_000],
     ['1:43', 103e6],
+    ['1:43.645', 103_645_000],
+    ['1:43x', null],
     ['1:4', null],
     ['43', null],
   ])('is read from %s', (text, us) => expect(parseClock(text)).toBe(us));

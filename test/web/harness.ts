@@ -60,6 +60,14 @@ function script(): Promise<string> {
   return bundled(`${imports.join('\n')}\nconst web = { ${modules.join(', ')} };\n${HARNESS}`);
 }
 
+const SCRIPTS: Record<string, () => Promise<string>> = {
+  'harness.js': script,
+  'engine.js': () => bundled("import './worker/main.ts';"),
+};
+
+/** Each is built once for all test files. */
+const built = new Map<string, Promise<string>>();
+
 /** Sizes that do not depend on fonts. */
 const STYLE = `body { margin: 0 } .stage { position: fixed; inset: 0 auto auto 0; width: 600px; height: 500px }
   .stage > * { position: absolute; left: 0; top: 0 } .stage > :not(#picture, .offer, .zoom) { pointer-events: none }
@@ -81,19 +89,17 @@ export class Harness {
   ) {
     let browser: Browser;
     beforeAll(async () => {
-      const files: Record<string, () => Promise<string>> = {
-        'harness.js': script,
-        'engine.js': () => bundled("import './worker/main.ts';"),
-      };
-      const made = new Map<string, Promise<string>>();
       browser = await launch();
       this.tab = await newTab(browser, { permissions: ['clipboard-read', 'clipboard-write'] }, /^/);
       await this.page.context().route(/^https?:/, async (route) => {
         const name = new URL(route.request().url()).pathname.replace(/^.*\//, '');
         const html = `<!doctype html><html lang="en" ${attributes}><meta charset="utf-8"><style>${STYLE}</style><div id="root"></div><script src="/harness.js"></script>`;
-        if (files[name] === undefined) return route.fulfill({ contentType: 'text/html', body: html });
-        made.set(name, made.get(name) ?? files[name]());
-        return route.fulfill({ contentType: 'text/javascript; charset=utf-8', body: (await made.get(name)) as string });
+        if (SCRIPTS[name] === undefined) return route.fulfill({ contentType: 'text/html', body: html });
+        built.set(name, built.get(name) ?? SCRIPTS[name]());
+        return route.fulfill({
+          contentType: 'text/javascript; charset=utf-8',
+          body: (await built.get(name)) as string,
+        });
       });
       await this.page.goto(address);
       this.page.setDefaultTimeout(60_000);

@@ -1,11 +1,23 @@
 /** The page of a run, in a real browser: what a student does with it, and that it is the same run as in the terminal. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
-import { eventOf, fingerprintOf, newTab, open, pinned, soon, type Tab, written } from '../support/ui/browser.ts';
+import {
+  eventOf,
+  fingerprintOf,
+  newTab,
+  open,
+  pinned,
+  soon,
+  type Tab,
+  written,
+  writtenFromText,
+} from '../support/ui/browser.ts';
+import { JOINING } from './states.ts';
 
 /** Runs in the page: two workers take the scenarios in turn. */
 const endsInBrowser = `async (runs) => {
@@ -38,16 +50,10 @@ describe.skipIf(executablePath === undefined)('a run in the browser', () => {
   });
   afterAll(() => browser?.close());
 
-  const systems = [
-    'scenarios/chord-broken-invariant.yaml',
-    'scenarios/supernode-lost-query.yaml',
-    'scenarios/originals/superpeer.yaml',
-    'scenarios/news-unread-twice.yaml',
-    'scenarios/gossip-flicker.yaml',
-  ];
-  it.each(systems)('%s: explain, step back and on, play, crash a process, return', async (scenario) => {
+  it('explains, steps back and on, plays, crashes a process, and returns', async () => {
     const { page, problems } = desktop;
-    await open(desktop, await written(scenario, folder));
+    await open(desktop, await writtenFromText(JOINING, folder));
+
     // It opens at the first thing that went wrong, and explains it.
     expect(await eventOf(page)).toBeGreaterThan(0);
     await page.keyboard.press('y');
@@ -100,7 +106,7 @@ describe.skipIf(executablePath === undefined)('a run in the browser', () => {
 
   it('goes from peer to peer by keys, and tells a screen reader what it shows', async () => {
     const { page } = desktop;
-    await open(desktop, await written('scenarios/chord-adjacent-crash.yaml', folder));
+    await open(desktop, await writtenFromText(JOINING, folder));
     const focused = page.locator(':focus');
     for (let tabs = 0; tabs < 30 && (await page.locator('#picture:focus').count()) === 0; tabs++)
       await page.keyboard.press('Tab');

@@ -1,5 +1,5 @@
 /** A real browser for the tests of the page. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
@@ -30,6 +30,13 @@ export async function written(source: string, folder: string): Promise<string> {
   const { code, err } = await sim(['page', source, '--out', file, '--force'], { systems, env });
   if (code !== 0) throw new Error(err);
   return file;
+}
+
+/** The same for the text of a scenario. */
+export function writtenFromText(text: string, folder: string): Promise<string> {
+  const file = join(folder, 'scenario.yaml');
+  writeFileSync(file, text);
+  return written(file, folder);
 }
 
 /** A tab that opens one page after the other: a new one for each would take longer than many a test. */

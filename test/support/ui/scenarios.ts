@@ -20,7 +20,7 @@ export function shipped(name: string): LoadedScenario {
   return planFromText(readFileSync(file, 'utf8'), file);
 }
 
-const SMALL_RUN = 'duration: 20s\nnetwork: { latency: 40ms }\n';
+const SMALL_RUN = 'title: A small run\nduration: 20s\nnetwork: { latency: 40ms }\n';
 
 /**
  * For the one frame that each shipped system has on each UI: a small run without faults, which has

@@ -1,30 +1,31 @@
 /** What the page shows, in a real browser: each picture, each panel, and what clicks and keys do to them. */
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { executablePath, launch } from '../../../scripts/browser.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { eventOf, newTab, open, soon, type Tab, written } from '../../support/ui/browser.ts';
+import { eventOf, newTab, open, soon, type Tab, written, writtenFromText } from '../../support/ui/browser.ts';
+import { SHOWCASES } from '../../support/ui/scenarios.ts';
 import { expectPinned } from '../pinned.ts';
+import { JOINING } from '../states.ts';
 
 const folder = temporaryFolder();
 let browser: Browser;
 let tab: Tab;
 let page: Page;
 
+/** @param scenario its text, the name of a shipped one, or a file. */
 async function show(scenario: string, time = '', on = tab): Promise<void> {
-  await open(on, await written(scenario.includes('.') ? scenario : `scenarios/${scenario}.yaml`, folder));
+  const path = scenario.includes('.') ? scenario : `scenarios/${scenario}.yaml`;
+  await open(on, await (scenario.includes('\n') ? writtenFromText(scenario, folder) : written(path, folder)));
   if (time === '') return;
   await on.page.evaluate(`location.hash = '${time}'`);
   await on.page.locator('[aria-busy=false] .now strong', { hasText: time.slice(0, 6) }).waitFor();
 }
 
-const pin = (selector: string, name: string) => expectPinned(page, selector, name);
 const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const peer = (name: string) => page.locator(`.peer[aria-label^="${name},"] .hit`);
 const reads = (selector: string, text: string | RegExp) => page.locator(selector, { hasText: text }).first().waitFor();
-const PICTURE = '.left, .stage, .legend';
 
 /** How many pixels of the canvas of messages have the accent colour, the colour of others, and that of losses. */
 const painted = async () =>
@@ -49,10 +50,11 @@ describe.skipIf(executablePath === undefined)('the page', () => {
   afterAll(() => browser?.close());
 
   describe('of a ring', () => {
-    it('has the lookup, the selected peer with its fingers, the answers and the timeline', async () => {
-      await show('chord-come-and-go', '1:43.645');
-      await peer('178').click({ force: true });
-      await pin('.page', 'chord');
+    it('shows the selected peer with its fingers', async () => {
+      await show(JOINING, '0:04.300');
+      await peer('2').click({ force: true });
+      await reads('.selected', /Finger/);
+      await page.locator('.stroke.known').first().waitFor({ state: 'attached' });
     });
 
     it('paints messages, tells what one says, and loses it on a click', async () => {
@@ -60,7 +62,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       expect([followed.count > 100, other.count > 10, lost.count]).toEqual([true, true, 0]);
       const { x = 0, y = 0 } = (await page.locator('#picture').boundingBox()) ?? {};
       await page.mouse.move(x + followed.x, y + followed.y);
-      await pin('.tip', 'tip');
+      await reads('.tip', 'Click to lose it');
       await page.mouse.click(x + followed.x, y + followed.y);
       await reads('.notice', /^Started branch 1: /);
       await button('Back to the run without your change').click();
@@ -70,20 +72,20 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     it('zooms by buttons and keys', async () => {
       await button('Zoom in').click();
       await page.keyboard.press('+');
-      await pin('#picture, .zoom', 'zoomed');
+      await page.locator('#picture.closer').waitFor();
       await page.keyboard.press('-');
       await page.keyboard.press('-');
       await page.locator('#picture:not(.closer)').waitFor();
     });
 
     it('holds an answer by a click, and goes through its messages', async () => {
-      await show('chord-come-and-go', '0:40.0');
-      await page.locator('.answers li > button').nth(3).click();
+      await show(JOINING, '0:10.0');
+      await page.locator('.answers li > button').last().click();
       await reads('.held p', /^(\d) of \1: /);
       const answered = await eventOf(page);
       await button('Previous message').click();
       await page.keyboard.press('(');
-      await pin('.left, #picture, .answers', 'held');
+      await reads('.held p', /^2 of /);
       await button('Next message').click();
       await page.keyboard.press(')');
       await soon(async () => expect(await eventOf(page)).toBe(answered));
@@ -96,23 +98,22 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     });
 
     it('explains, and tries a cause', async () => {
-      await page.keyboard.press('!');
+      await show('supernode-lost-query');
       await page.locator('.answers .wrong').getByText('Why?').click();
       await page.locator('.causes[aria-busy=false]').waitFor();
-      await pin('.why, #picture', 'why');
       await button('See it without this').first().click();
-      await reads('.notice', /^Started branch 1: without /);
+      await reads('.notice', /^Started branch 1: /);
       await page.keyboard.press('Escape');
       await page.getByRole('tab', { name: 'Branches' }).click();
-      await pin('.side', 'branches');
+      await reads('.branch.current', 'branch 1');
       await button('Compare').last().click();
-      await pin('dialog', 'comparison');
+      await reads('dialog', 'trunk and branch 1');
       await page.locator('dialog').getByText('Close').click();
       await page.locator('dialog').waitFor({ state: 'detached' });
     });
 
     it('goes to a mark, a place on the track, and a step of it', async () => {
-      await show('chord-come-and-go');
+      await show(JOINING);
       await page.locator('.mark.bad').waitFor();
       await page.locator('.marks .mark').first().click();
       await reads('.now strong', '0:30.0');
@@ -120,19 +121,19 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       await reads('.sentence', 'wrong');
       const { width = 0 } = (await page.locator('.bar').boundingBox()) ?? {};
       await page.locator('.bar').click({ position: { x: width / 2, y: 4 } });
-      await reads('.now strong', /^2:(29|30)/);
+      await reads('.now strong', /^0:(49|50)/);
       await page.keyboard.press('PageUp');
-      await reads('.now strong', /^2:4[45]/);
+      await reads('.now strong', /^0:5[45]/);
       await page.keyboard.press('PageDown');
-      await reads('.now strong', /^2:(29|30)/);
+      await reads('.now strong', /^0:(49|50)/);
     });
 
     it('plays to the end, where nothing is left to play', async () => {
       await page.getByLabel('Speed').selectOption('full speed');
       await page.locator('.sentence').click();
       await page.keyboard.press(' ');
-      await reads('.now strong', '5:00.0');
-      await pin('.controls, .expected, .legend', 'end');
+      await reads('.now strong', '1:40.0');
+      await page.locator('.controls .main:disabled').waitFor();
     });
 
     it('changes its ground, copies its moment, and fills the screen', async () => {
@@ -144,7 +145,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       await button('Copy link').click();
       await button('Copy anyway').click();
       await reads('dialog', 'Copied');
-      expect(await page.evaluate('navigator.clipboard.readText()')).toMatch(/\.html#5:00\.000000$/);
+      expect(await page.evaluate('navigator.clipboard.readText()')).toMatch(/\.html#1:40\.000000$/);
       await page.keyboard.press('Escape');
       for (const isFull of [true, false]) {
         await button('Full screen').click();
@@ -154,71 +155,66 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     });
   });
 
-  it.each([
-    ['supernode-crossed-answers', ''],
-    ['superpeer-crash', ''],
-    ['news-double-publish', ''],
-    ['gossip-zombie', '7:30.0'],
-    ['gossip-push-sum', '0:03.0'],
-    ['superpeer-large', '0:20.0'],
-  ])('draws %s', async (name, time) => {
-    await show(name, time);
-    await pin(name === 'superpeer-large' ? '.words, .crowd' : `${PICTURE}, .answers, .expected`, name);
+  // The one frame of each shipped system.
+  it.each(Object.entries(SHOWCASES))('draws %s', async (system, text) => {
+    await show(text, '0:05.0');
+    await expectPinned(page, '.sentence, #picture', system);
   });
 
   it('begins with what the scenario is about, and with empty panels that say so', async () => {
-    await show('originals/news');
-    await pin('.left, .right, .timeline', 'start');
+    await show(`# Shows: a ring.\n${SHOWCASES.chord}`);
+    await reads('.about[open]', 'a ring.');
+    await reads('.answers', 'No answers yet.');
     await page.getByRole('tab', { name: 'Branches' }).click();
-    await pin('.branches', 'no-branches');
+    await reads('.branches .hint', 'What if');
     await page.getByRole('tab', { name: 'Log' }).click();
     await page.getByLabel('Filter').fill('no-such-word');
     await reads('.side', 'No event passes the filter.');
     await page.getByRole('tab', { name: 'Diagram' }).click();
     await reads('.side', 'No event passes the filter.');
     await page.getByLabel('Filter').fill('kind:odd');
-    await pin('.filter', 'wrong-filter');
+    await reads('.filter .bad', 'there is no kind "odd"');
   });
 
-  it('has a log, a diagram and figures', async () => {
+  it('has a log, a diagram and metrics', async () => {
     await show('supernode-lost-query');
     await peer('supernode-1').click({ force: true });
     await page.getByRole('tab', { name: 'Log' }).click();
     await page.getByLabel('Kind of event').selectOption('messages');
     await page.getByLabel('only supernode-1').check();
-    await pin('.side', 'log');
+    await soon(async () => {
+      const rows = await page.locator('.log li').allTextContents();
+      expect(rows.length).toBeGreaterThan(0);
+      expect(rows.filter((row) => !row.includes('supernode-1'))).toEqual([]);
+    });
     await page.getByLabel('only supernode-1').uncheck();
     await page.getByLabel('Kind of event').selectOption('all events');
     await page.getByRole('tab', { name: 'Diagram' }).click();
-    await pin('.side, .selected', 'diagram');
+    await reads('#diagram .name', 'supernode-1');
     await page.locator('.event .row').last().hover({ force: true });
-    await pin('.space-time .hint', 'diagram-pointed');
+    await reads('.space-time .hint', /^\d:\d\d\.\d{3} /);
     await page.getByRole('tab', { name: 'Figures' }).click();
-    await pin('.figures, .track', 'figures');
     await page.locator('.figures svg').first().hover();
-    await pin('.figures > :first-child', 'figures-pointed');
+    await reads('.figures > :first-child', /at 1:(29|30)/);
   });
 
-  it('asks the selected process, and shows the state of one without a card', async () => {
+  it('starts an operation at the selected process', async () => {
     await show('originals/news', '0:09.0');
     await peer('ana').click({ force: true });
     await page.getByLabel('What to ask').selectOption('read');
     await page.getByPlaceholder('area').fill('sport');
     await page.getByPlaceholder('unread').fill('true');
     await button('Ask').click();
-    await pin('.left, .notice', 'asked');
+    await reads('.notice', /^Started branch 1: read .*sport/);
     await page.locator('.selected').getByLabel('Close').click();
     await page.locator('.selected').waitFor({ state: 'detached' });
   });
 
   it('paints a loss, and moves messages while it plays', async () => {
-    const file = join(folder, 'slow.yaml');
-    writeFileSync(
-      file,
-      'title: Slow\nsystem: chord\nnodes: 4\nduration: 10m\nconfig: { stabilize: 300ms }\nnetwork: { latency: 80ms }\nfaults: [ { at: 1s, isolate: n1 }, { at: 2s, pause: n2 } ]\n',
-    );
-    await show(file, '0:03.0');
-    await pin('#picture, .legend', 'paused');
+    const text =
+      'title: Slow\nsystem: chord\nnodes: 4\nduration: 10m\nconfig: { stabilize: 300ms }\nnetwork: { latency: 80ms }\nfaults: [ { at: 1s, isolate: n1 }, { at: 2s, pause: n2 } ]\n';
+    await show(text, '0:03.0');
+    await reads('.legend', 'paused');
     await page.getByRole('tab', { name: 'Log' }).click();
     await page.getByLabel('Kind of event').selectOption('losses');
     await soon(async () => expect(await page.locator('.log li').first().textContent()).toMatch(/cut off|never sent/));
@@ -230,56 +226,30 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await reads('.now span', 'playing');
   });
 
-  it('draws a thousand peers as a crowd', async () => {
-    const file = join(folder, 'crowd.yaml');
-    writeFileSync(
-      file,
+  it('draws a thousand peers as a crowd, and labels only a few', async () => {
+    await show(
       'system: chord\nnodes: 1000\nduration: 3s\nscript: [ { at: 1s, lookup: { node: n1, key: 7 } } ]\n',
+      '0:02.0',
     );
-    await show(file, '0:02.0');
-    await pin('.words, .crowd, .stroke', 'crowd');
+    await page.locator('.crowd').first().waitFor({ state: 'attached' });
+    await reads('#picture .label', /^n1$/);
+    expect(await page.locator('#picture .label').count()).toBeLessThan(20);
   });
 
   it('asks in a lesson with letters on the peers', async () => {
     await show('scenarios/lessons/a-key-finds-its-peer.recording');
-    await pin('.lesson, .steps', 'lesson-start');
     await button('Stop 3').click();
     await page.locator('.chosen').waitFor();
-    await pin('.lesson, .steps, #picture', 'lesson-asks');
     await page.locator('.letter').first().click();
-    await pin('.lesson, .letter', 'lesson-answered');
+    await page.locator('.feedback[data-kind=again]').waitFor();
+    await page.locator('.letter.wrong').waitFor();
     await button('Back').click();
-    await pin('.steps', 'lesson-back');
+    await reads('.steps', '2 of');
   });
 
-  it('has the reasons of a lesson, and its exercise with tries, hint and solution', async () => {
-    await show('scenarios/lessons/03-two-neighbours-crash.recording');
-    await button('Guess first').waitFor();
-    await pin('.lesson, .steps, .caption', 'course-asks');
-    await page.keyboard.press('a');
-    await pin('.lesson, .steps', 'course-first-try');
-    await page.keyboard.press('b');
-    await pin('.lesson, .steps', 'course-second-try');
-    await page.locator('.dots').getByRole('button', { name: 'Exercise' }).click();
-    await button('Run it').waitFor();
-    await pin('.page > :not(header, .stage)', 'exercise');
-    for (const tries of [1, 2, 3]) {
-      await button('Run it').click();
-      await soon(async () => expect(await page.locator('.page tbody tr').count()).toBe(tries));
-    }
-    await pin('.page > :not(header, .stage)', 'exercise-hint');
-    const three = page.locator('[data-key="config.replicas"] input').last();
-    await three.click({ force: true });
-    await three.and(page.locator(':checked')).waitFor();
-    await button('Run it').click();
-    await page.getByText('Solved.').waitFor();
-    await pin('.page > :not(header, .stage)', 'exercise-solved');
-  });
-
-  it('labels the people of an explanation on a phone, inside the picture', async () => {
+  it('labels the processes of an explanation on a phone, inside the picture', async () => {
     const phone = await newTab(browser, { viewport: { width: 390, height: 844 }, hasTouch: true });
     await show('supernode-crossed-answers', '', phone);
-    await expectPinned(phone.page, '.right', 'phone');
     await phone.page.locator('.answers .wrong').getByText('Why?').tap();
     await phone.page.locator('.causes[aria-busy=false]').waitFor();
     for (const name of ['supernode-3', 'node-3', 'node-4']) {

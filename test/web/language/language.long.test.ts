@@ -1,4 +1,5 @@
 /** The languages in a real browser: which one a page has, and that the first lesson shows no English. */
+
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
@@ -9,7 +10,8 @@ import { executablePath, launch } from '../../../scripts/browser.ts';
 import { shippedRuns } from '../../../scripts/languages/texts.ts';
 import type { Choice } from '../../../sim/recording/recording.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { fingerprintOf, LOCAL, newTab, open, site, soon, written } from '../../support/ui/browser.ts';
+import { fingerprintOf, LOCAL, newTab, open, site, soon, written, writtenFromText } from '../../support/ui/browser.ts';
+import { JOINING } from '../states.ts';
 import { FIRST_LESSON } from './first-lesson.ts';
 
 /** Runs in the page: all that a reader sees or hears, outside some parts. */
@@ -92,7 +94,7 @@ describe.skipIf(executablePath === undefined)('the language', () => {
   it('changes in a page that stands alone, with the run and its verdicts as they are', async () => {
     const tab = await newTab(browser);
     const { page, problems } = tab;
-    await open(tab, await written('scenarios/chord-come-and-go.yaml', folder));
+    await open(tab, await writtenFromText(JOINING, folder));
     await page.locator('.peer:has(.dot.up) .hit').first().click({ force: true });
     await page.getByRole('button', { name: /^crash / }).click();
     await page.getByText('Back to the run without your change').waitFor();

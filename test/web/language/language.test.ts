@@ -1,4 +1,4 @@
-/** The catalogues are complete, and a text finds its translation. `npm run languages` lists the same findings. */
+/** The translation files are complete, and a text finds its translation. `npm run languages` lists the same findings. */
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { renderHtmlFile } from '../../../cli/page/html.ts';
@@ -24,7 +24,7 @@ const all = readTranslationFiles();
 const speak = (parts: Partial<TranslationFile>, code = 'es') => setLanguage(code, { ...EMPTY_TRANSLATIONS, ...parts });
 afterEach(() => setLanguage('en', null));
 
-describe('the catalogues', () => {
+describe('the translation files', () => {
   const keys = keysOf(englishTexts(shippedRuns()), all.values(), sourcesOfRuns());
   const lesson = readFileSync(`scenarios/lessons/${FIRST_LESSON}.recording`, 'utf8');
 
@@ -40,11 +40,11 @@ describe('the catalogues', () => {
     expect(leftInPictures(lesson, EMPTY_TRANSLATIONS)).toContain('8 members');
   });
 
-  it.each([...all])('%s lacks nothing, and its values agree (npm run languages)', (_, catalogue) => {
+  it.each([...all])('%s lacks nothing, and its values agree (npm run languages)', (_, translations) => {
     // A new scenario needs no translation of its title.
-    const findings = review(catalogue, keys);
+    const findings = review(translations, keys);
     expect(findings.filter(({ kind, section }) => kind === 'wrong' || section !== 'titles')).toEqual([]);
-    expect(leftInPictures(lesson, catalogue)).toEqual([]);
+    expect(leftInPictures(lesson, translations)).toEqual([]);
   });
 });
 
@@ -77,10 +77,10 @@ describe('a review', () => {
     Old: 'Viejo',
     '{n} step|{n} steps': { one: 'un paso' },
   };
-  const catalogue = { ...EMPTY_TRANSLATIONS, page };
+  const translations = { ...EMPTY_TRANSLATIONS, page };
 
   it('finds what is missing, unused or wrong', () => {
-    expect(review(catalogue, keys).map(({ kind, key, why }) => [kind, key, why])).toEqual([
+    expect(review(translations, keys).map(({ kind, key, why }) => [kind, key, why])).toEqual([
       ['missing', 'Close', undefined],
       ['unused', 'Old', undefined],
       ['wrong', 'Open {file}?', 'expected the values {file}, but found {archivo}'],
@@ -90,11 +90,11 @@ describe('a review', () => {
 
   it('adds empty texts, and deletes an entry only if asked', () => {
     const more = { ...keys, page: [...keys.page, 'New'] };
-    expect(addMissingKeys(catalogue, more, false).page).toEqual({ ...page, New: '' });
-    expect(addMissingKeys(catalogue, more, true).page).toEqual({ ...page, New: '', Old: undefined });
+    expect(addMissingKeys(translations, more, false).page).toEqual({ ...page, New: '' });
+    expect(addMissingKeys(translations, more, true).page).toEqual({ ...page, New: '', Old: undefined });
   });
 
-  it('wants the sentences of the other catalogues, as long as the code has their words', () => {
+  it('wants the sentences of the other translation files, as long as the code has their words', () => {
     const other = { ...EMPTY_TRANSLATIONS, run: { '{n} members': '', 'a former sentence': '' } };
     expect(keysOf(keys, [other], ["counted(members, 'member')"]).run).toEqual(['{n} members']);
   });
@@ -117,7 +117,7 @@ describe('a text', () => {
     expect([1, 2, 5].map(steps)).toEqual(['1 krok', '2 kroki', '5 kroków']);
   });
 
-  it('stays English if the catalogue lacks it', () => {
+  it('stays English if the translation file lacks it', () => {
     speak({ page: { Close: '' } });
     expect([t('Close'), t('constructor'), steps(1), tRun('8 members')]).toEqual([
       'Close',

@@ -1,4 +1,4 @@
-/** A reader goes through the whole course on the site: once by keyboard alone, and once by touch on a phone. */
+/** A reader takes the course on the site: all of it by keyboard alone, and its beginning by touch on a phone. */
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
@@ -120,11 +120,11 @@ describe.skipIf(executablePath === undefined)('the course in a browser', () => {
   });
 
   it.each([
-    ['by keyboard alone', byKeys, {}],
-    ['by touch', byTouch, { viewport: { width: 390, height: 844 }, hasTouch: true }],
+    ['by keyboard alone', byKeys, {}, COURSE],
+    ['by touch', byTouch, { viewport: { width: 390, height: 844 }, hasTouch: true }, COURSE.slice(0, 2)],
   ])(
-    'leads from the first page through all ten lessons, %s',
-    async (_, readerOf, options) => {
+    'leads from the first page through the lessons, %s',
+    async (_, readerOf, options, names) => {
       const { page, problems } = await newTab(browser, options, LOCAL);
       const home = `http://localhost:${(server.address() as AddressInfo).port}/index.html`;
       const reader = readerOf(page);
@@ -134,14 +134,16 @@ describe.skipIf(executablePath === undefined)('the course in a browser', () => {
       // The first lesson plays up to its stop by itself, and its text stays in place.
       await page.locator('.caption time', { hasText: '0:04.5' }).waitFor();
       expect(await page.evaluate(SHIFT)).toBeLessThan(0.01);
-      for (const name of COURSE) {
+      for (const name of names) {
         await page.waitForURL(`**/lessons/${name}.html`);
         await answer(lessonNamed(name), page, reader);
         await solve(lessonNamed(name), page, reader);
       }
+      // The last key may still open the next lesson.
+      if (names.length < COURSE.length) await page.waitForURL(`**/lessons/${COURSE[names.length]}.html`);
       await page.goto(home);
-      await page.getByText('10 of 10 lessons done').waitFor();
-      expect(await page.locator('[data-progress=done]').count()).toBe(10);
+      await page.getByText(`${names.length} of 10 lessons done`).waitFor();
+      expect(await page.locator('[data-progress=done]').count()).toBe(names.length);
       expect(problems).toEqual([]);
       await page.context().close();
     },

@@ -3,13 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../scripts/browser.ts';
 import { soon } from '../../support/ui/browser.ts';
 import { Harness } from '../harness.ts';
-import { lesson, stateOf } from '../states.ts';
+import { lessonStates } from '../states.ts';
 
 const act = '$act';
-const sitting = lesson('03-two-neighbours-crash');
-const page = stateOf(sitting);
-sitting.session.act({ kind: 'lesson', step: { kind: 'goTo', stop: 5 } });
-const ended = stateOf(sitting).lesson;
+const { first: page, atExercise } = lessonStates();
+const ended = atExercise.lesson;
 const LESSON = 'lesson/lesson Lesson';
 
 describe.skipIf(executablePath === undefined)('a part of the page', () => {
@@ -45,7 +43,8 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
   it('a lesson has its question, its reasons and its end', async () => {
     const question = page.lesson?.question;
     const choices = question?.choices.map((choice, index) => ({ ...choice, mark: ['wrong', 'right', null][index] }));
-    await harness.look('asks', LESSON, shown({ inspects: true }), '.lesson, .caption');
+    const withCard = { ...page, scene: { ...page.scene, card: [['Greetings', ['1']]] } };
+    await harness.look('asks', LESSON, { ...shown({ inspects: true }), page: withCard }, '.lesson, .caption');
     await harness.clickAll('.guesses button');
     for (const kind of ['again', 'right', 'shown']) {
       const feedback = { kind, because: 'A reason.', answer: 'This one' };

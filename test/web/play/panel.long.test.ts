@@ -7,7 +7,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
 
   it('play compares two runs, and judges a challenge', async () => {
     const control = (name: string) => ({ name, positions: ['low', 'high'].map((label) => ({ label })) });
-    const challenge = { title: 'Mend it', task: 'A task.', move: ['Speed'], start: ['a=1'], solution: ['b=2'] };
+    const challenge = { title: 'Fix it', task: 'A task.', move: ['Speed'], start: ['a=1'], solution: ['b=2'] };
     const play = {
       controls: [control('Speed'), control('Size')],
       show: ['time', 'rate', 'count'],

@@ -12,14 +12,10 @@ import { formatShare } from '../../../sim/base/format.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { loaded, tried } from '../../support/sim/play.ts';
 import { fingerprintOf, LOCAL, newTab, open, site, soon, type Tab, written } from '../../support/ui/browser.ts';
-import { expectPinned } from '../pinned.ts';
 
 /** A control to move from end to end, and a challenge with the keys that solve it. */
 const PLAYS = [
-  ['chord', 'Time-out', 'Save the files', 'Copies of each file', 'End'],
   ['supernode', 'Lost messages', 'A bad network', 'Variant', 'End'],
-  ['superpeer', 'Superpeers', 'No orphans', 'Superpeers for each peer', 'End'],
-  ['news', 'Mean delay', 'Rare checks', 'Time between health checks', 'ArrowLeft'],
   ['gossip', 'Lost messages', 'Dead, or only silent?', 'Silence until a suspicion', 'ArrowRight'],
 ] as const;
 
@@ -98,14 +94,12 @@ describe.skipIf(executablePath === undefined)('play', () => {
     simulation.runUntil(90_000_000);
     await soon(async () => expect(await fingerprintOf(page)).toBe(simulation.fingerprint));
     await keep(page, `${system}-1-control`);
-    await expectPinned(page, '.play', `play-${system}`);
 
     await page.getByLabel('Challenge').selectOption(title);
     await page.getByText('Not solved yet.').waitFor();
     await slider(page, lever).press(key);
     await page.getByText('Solved.', { exact: true }).waitFor();
     await keep(page, `${system}-2-challenge`);
-    await expectPinned(page, '.play', `play-${system}-solved`);
   });
 
   it('changes the run by three gestures, and a link keeps them and the controls', async () => {

@@ -1,4 +1,5 @@
 /** The site as it is served: no link leads nowhere, and an address opens the moment that was copied. */
+
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { posix } from 'node:path';
@@ -6,8 +7,10 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../../cli/site/serve.ts';
 import type { Files } from '../../../cli/site/site.ts';
+import { systems } from '../../../protocols/registry.ts';
 import { executablePath, launch } from '../../../scripts/browser.ts';
 import { decodeRun, encodeRun } from '../../../web/link.ts';
+import { COURSE } from '../../support/sim/course.ts';
 import { eventOf, fingerprintOf, LOCAL, newTab, site } from '../../support/ui/browser.ts';
 import { expectPinned } from '../pinned.ts';
 
@@ -61,7 +64,8 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
 
   it('leads from the first page to a run, and copies the moment with what the reader changed', async () => {
     await page.goto(address);
-    await expectPinned(page, '#root', 'site');
+    for (const name of COURSE.slice(0, 2)) await page.locator(`a[href="lessons/${name}.html"]`).first().waitFor();
+    expect(await page.locator('.cards.systems > li').count()).toBeGreaterThanOrEqual(systems.size);
     await page.getByRole('link', { name: 'Peers come and go' }).click();
     await arrived();
     await page.locator('.peer .hit').first().click({ force: true });

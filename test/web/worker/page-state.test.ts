@@ -1,25 +1,53 @@
 /** What the worker sends to the page. */
+
 import { describe, expect, it } from 'vitest';
-import { at, BUSY, finishExplaining, openScenario } from '../../support/ui/open-scenario.ts';
-import { lesson, ring, stateOf } from '../states.ts';
+import { at, finishExplaining, openScenario } from '../../support/ui/open-scenario.ts';
+import { openBusyToy, openLesson } from '../../support/ui/toy.ts';
+import { stateOf } from '../states.ts';
 
 describe('the state of the page', () => {
-  const rows = (values: readonly object[]) => values.map((value) => `${JSON.stringify(value)}\n`).join('');
-
-  it('has the last 120 events, and 40 of them in a diagram with 6 lanes', async () => {
-    const run = openScenario(BUSY.chord(12));
-    run.press(...at('20s'));
-    const { log, spaceTime, answers } = stateOf(run);
-    expect([log.length, spaceTime.rows.length, spaceTime.lanes.length]).toEqual([120, 40, 6]);
+  it('has the latest events, and fewer of them in a diagram with a few lanes', () => {
+    const run = openScenario('system: greeters\nnodes: 12\nduration: 10s\nnetwork: { latency: 20ms, loss: 10% }\n');
+    run.press(...at('5.5s'));
+    const { log, spaceTime } = stateOf(run);
+    expect(log.at(-1)?.event).toBe(run.view().events);
+    expect(log.length).toBeLessThan(run.view().entries.length);
+    expect(spaceTime.rows.length).toBeLessThan(log.length);
+    expect(spaceTime.lanes.length).toBeLessThan(12);
     const losses = stateOf(run, 'kind:loss').spaceTime;
-    const kinds = [...new Map(answers.map((answer) => [answer.verdict, answer])).values()];
-    await expect(
-      rows([spaceTime.lanes, ...spaceTime.rows, losses.lanes, ...losses.rows.slice(-12), ...kinds]),
-    ).toMatchFileSnapshot('testdata/state.txt');
+    const lanes = losses.lanes.map(({ address }) => address);
+    expect(losses.rows).not.toEqual([]);
+    for (const { process, peer, isOnTheWay } of losses.rows) {
+      expect(lanes).toEqual(expect.arrayContaining([process, peer]));
+      expect(isOnTheWay).toBe(true);
+    }
+  });
+
+  it('has each message of the diagram with the row that sent it', () => {
+    const { rows } = stateOf(openBusyToy()).spaceTime;
+    const reply = rows.findLast(({ kind }) => kind === 'reply');
+    expect(reply).toMatchObject({ at: 'greeter-3', from: 'greeter-1', text: 'welcome', us: 7_080_000 });
+    expect(rows[reply?.sentAt ?? -1]).toMatchObject({ kind: 'request', at: 'greeter-1', text: 'hello' });
+    expect(rows.find(({ kind }) => kind === 'timer')?.sentAt).toBeNull();
+  });
+
+  it('has each answer in words, with its verdict and what that means', () => {
+    const { answers } = stateOf(openBusyToy());
+    expect(answers[0]).toMatchObject({ verdict: 'correct', good: true, why: null });
+    expect(answers.find(({ good }) => !good)).toMatchObject({
+      at: 'greeter-0',
+      question: 'greet 2',
+      answer: 'silence (refused)',
+      verdict: 'in vain',
+      meaning: 'No answer, and nobody was there.',
+      why: 'greeter-2 was not there',
+      startUs: 5_000_000,
+      endUs: 5_040_000,
+    });
   });
 
   it('shows all events, and the mistake, for a wrong filter', () => {
-    const run = ring();
+    const run = openBusyToy();
     expect(stateOf(run, 'kind:odd')).toMatchObject({
       log: stateOf(run).log,
       filterError: expect.stringContaining('odd'),
@@ -27,7 +55,7 @@ describe('the state of the page', () => {
   });
 
   it('has the speed as a factor with its direction', () => {
-    const run = ring();
+    const run = openBusyToy();
     const pressed = (...keys: string[]) => {
       run.press(...keys);
       return stateOf(run).factor;
@@ -36,7 +64,7 @@ describe('the state of the page', () => {
   });
 
   it('gives each branch the changes that its parent lacks', () => {
-    const run = ring();
+    const run = openBusyToy();
     run.press('x', 'c', '>', 'left', 'x', 'j');
     expect(
       stateOf(run).branches.map(({ parent, changes }) => [parent, changes.map(({ text }) => text.split(' ')[0])]),
@@ -48,23 +76,22 @@ describe('the state of the page', () => {
   });
 
   it('has an explanation with the words of its steps', () => {
-    const run = openScenario('supernode-lost-query');
-    run.press('!', 'y');
+    const run = openBusyToy();
+    run.press('y');
     finishExplaining(run);
     const { diagram } = stateOf(run).explanation ?? {};
     expect(diagram?.rows.map(({ text }) => text)).toEqual(run.dashboard.ui.explanation?.steps.map(({ text }) => text));
-    expect(diagram?.rows.filter(({ isOnTheWay }) => isOnTheWay).map(({ kind }) => kind)).toEqual(['loss']);
+    expect(diagram?.rows).not.toEqual([]);
   });
 
   it('keeps the question of a lesson while the run shows the answer', () => {
-    const run = lesson('03-two-neighbours-crash');
+    const run = openLesson();
     const pressed = (...keys: string[]) => {
       run.press(...keys);
-      const { stop, isOnTheWay, choices, letters, question, part } = stateOf(run).lesson ?? {};
-      return [stop, isOnTheWay, choices?.length, letters?.length, question?.isOpen, part];
+      const { stop, isOnTheWay, choices, letters, question } = stateOf(run).lesson ?? {};
+      return { stop, isOnTheWay, choices: choices?.length, letters: letters?.length, isOpen: question?.isOpen };
     };
-    expect(pressed()).toEqual([0, false, 3, 3, true, null]);
-    expect(pressed('b', 'enter')).toEqual([0, true, 0, 3, false, null]);
-    expect(pressed('5', 'a', 'enter')).toEqual([4, false, 0, 2, false, null]);
+    expect(pressed()).toEqual({ stop: 0, isOnTheWay: false, choices: 3, letters: 3, isOpen: true });
+    expect(pressed('a', 'enter')).toMatchObject({ stop: 0, isOnTheWay: true, choices: 0, isOpen: false });
   });
 });

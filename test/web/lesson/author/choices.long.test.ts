@@ -1,11 +1,9 @@
 import { describe, it } from 'vitest';
 import { executablePath } from '../../../../scripts/browser.ts';
 import { Harness } from '../../harness.ts';
-import { lesson, stateOf } from '../../states.ts';
+import { lessonStates } from '../../states.ts';
 
-const sitting = lesson('03-two-neighbours-crash');
-const page = stateOf(sitting);
-sitting.session.act({ kind: 'lesson', step: { kind: 'goTo', stop: 5 } });
+const page = lessonStates().first;
 
 describe.skipIf(executablePath === undefined)('a part of the page', () => {
   const harness = new Harness('https://course.example/lessons/one.html?lang=en');

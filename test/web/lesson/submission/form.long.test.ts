@@ -1,26 +1,24 @@
 import { describe, it } from 'vitest';
 import { executablePath } from '../../../../scripts/browser.ts';
 import { Harness } from '../../harness.ts';
-import { lesson, stateOf } from '../../states.ts';
+import { lessonStates } from '../../states.ts';
 
-const sitting = lesson('03-two-neighbours-crash');
-const page = stateOf(sitting);
-sitting.session.act({ kind: 'lesson', step: { kind: 'goTo', stop: 5 } });
+const page = lessonStates().first;
 
 describe.skipIf(executablePath === undefined)('a part of the page', () => {
   const harness = new Harness('https://course.example/lessons/one.html?lang=en');
 
-  it('a sheet shows what was handed in, and a form says what goes into it', async () => {
+  it('a submission shows its work, and a form says what goes into it', async () => {
     const answers = ['first try', 'second try', 'wrong', 'none'].map((grade, stop) => ({
       stop,
       grade,
       ask: `Question ${stop}?`,
       chosen: ['a', 'b'].slice(0, stop),
     }));
-    const sheet = {
+    const submission = {
       name: 'Ana',
       notes: 'A note.',
-      challenge: 'Mend it',
+      challenge: 'Fix it',
       answers,
       tries: 1,
       changes: [
@@ -35,7 +33,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       submission: '=(details) => (calls.push(details), Promise.resolve("text"))',
     });
     const reading = (changes: object) => ({
-      submission: { ...sheet, ...changes },
+      submission: { ...submission, ...changes },
       session: session(null),
       onAgain: '$again',
       onClose: '$close',
@@ -50,11 +48,11 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     await harness.look(
       'one of each',
       'lesson/submission/viewer SubmissionViewer',
-      reading({ answers: answers.slice(0, 1), changes: sheet.changes.slice(1) }),
+      reading({ answers: answers.slice(0, 1), changes: submission.changes.slice(1) }),
       '.sheet',
     );
     const play = (state: object) => ({
-      getSnapshot: `=() => (${JSON.stringify({ challenge: { title: 'Mend it' }, error: null, ...state })})`,
+      getSnapshot: `=() => (${JSON.stringify({ challenge: { title: 'Fix it' }, error: null, ...state })})`,
     });
     const form = (own: object | null, more = {}) => ({
       page,
@@ -80,9 +78,9 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       { name: 'branch 1', isCurrent: true },
     ];
     await harness.look(
-      'of a sheet, with play',
+      'of a submission, with play',
       'lesson/submission/form SubmissionForm',
-      form(sheet, { page: { ...page, lesson: null, branches }, play: play({ isAhead: true }) }),
+      form(submission, { page: { ...page, lesson: null, branches }, play: play({ isAhead: true }) }),
     );
     await harness.page.getByLabel('Your name').fill('Cleo');
     await harness.look(
@@ -96,6 +94,6 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     await harness.page.getByText('Copy link').click();
     await harness.page.getByText('Copied').waitFor();
     harness.note('link', await harness.run("web.link.decodeRun((await navigator.clipboard.readText()).split('#')[1])"));
-    await harness.pin('sheet');
+    await harness.pin('submission');
   });
 });
