@@ -120,6 +120,15 @@ it('draws the question first, and the steps later', () => {
   expect(drawn.at(-1)?.steps).not.toEqual([]);
 });
 
+it('names the contract violation of a system that keeps a Set in its state, and offers no branch', () => {
+  const { greeter } = loaded(EXPECTING).plan.system.roles;
+  const start: typeof greeter.machine.start = (...args) => ({ ...greeter.machine.start(...args), seen: new Set() });
+  const { act } = openWith(EXPECTING, { roles: { greeter: { ...greeter, machine: { ...greeter.machine, start } } } });
+  const { explanation } = act({ kind: 'goTo', timeUs: 3.5e6 }, { kind: 'why' });
+  expect(explanation?.sentences.map(({ text }) => text).join(' ')).toMatch(/No cause can be found.*seen is a Set/);
+  expect(act({ kind: 'without' }).view.timelines).toHaveLength(1);
+});
+
 describe('a branch without a cause', () => {
   /** The property is violated only by both crashes together. */
   function explained() {

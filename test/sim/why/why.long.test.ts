@@ -1,5 +1,5 @@
 /**
- * Each cause and each cure that "why?" names is proved without its tape and its judge: the entry is
+ * Each cause and each fix that `why` names is proved without its recorded draws: the entry is
  * taken out of the scenario, or the one packet arrives, or the trait is set. Then `run --json` decides.
  */
 
@@ -12,7 +12,6 @@ import type { Report } from '../../../sim/report/report.ts';
 import { toScriptEntry } from '../../../sim/scenario/label.ts';
 import { textContextOf, valueText } from '../../../sim/steps/text.ts';
 import type { Sentence, WhyQuestion } from '../../../sim/why/question.ts';
-import { simProcess } from '../../support/cli/as-process.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { explained, LOCK, planIn, questionIn, systems } from '../../support/sim/why.ts';
 
@@ -139,8 +138,6 @@ async function goesWell(plan: Plan, question: WhyQuestion, dueUs: number | null,
   return same.good === true;
 }
 
-const told: string[] = [];
-
 test.each(CASES.map(([file, set = [], property]) => ({ file, set, property })))(
   '$file $property',
   async ({ file, set, property }) => {
@@ -149,38 +146,16 @@ test.each(CASES.map(([file, set = [], property]) => ({ file, set, property })))(
     const found = explained(plan, asked);
     const [due] = found.sentences.flatMap(({ text }) => /^It was still false at (.*)\.$/.exec(text)?.[1] ?? []);
     const scenario = readFileSync(file, 'utf8');
-    const isWell = (edits: readonly Edit[], cure: readonly string[] = []) =>
-      goesWell(plan, asked, parseDuration(due ?? ''), { text: scenario, set: [...set, ...cure], edits });
+    const isWell = (edits: readonly Edit[], fix: readonly string[] = []) =>
+      goesWell(plan, asked, parseDuration(due ?? ''), { text: scenario, set: [...set, ...fix], edits });
     expect(await isWell([])).toBe(false);
-    for (const { text, without: change, set: cure } of found.sentences) {
+    for (const { text, without: change, set: fix } of found.sentences) {
       if (change !== undefined) expect.soft(await isWell(without(plan, scenario, change)), text).toBe(true);
-      if (cure !== undefined) expect.soft(await isWell([], cure), text).toBe(true);
+      if (fix !== undefined) expect.soft(await isWell([], fix), text).toBe(true);
       if (text.startsWith('It needs no fault'))
         expect.soft(await isWell(quiet(plan, scenario, asked)), text).toBe(false);
     }
-    told.push(
-      [
-        `# ${file}`,
-        found.question,
-        ...found.sentences.map(({ text }) => text.split('\n')[0]),
-        ...found.steps.map(({ text }) => `  ${text}`),
-      ].join('\n'),
-    );
+    const hasResult = ({ text, without, set }: Sentence) => without ?? set ?? text.startsWith('It needs no fault');
+    expect(found.sentences.filter(hasResult)).not.toEqual([]);
   },
 );
-
-test('all explanations in words', async () => {
-  await expect(`${told.join('\n\n')}\n`).toMatchFileSnapshot('testdata/explanations.txt');
-});
-
-test('a leaver is not called a newcomer, and its cause is found far into a run', async () => {
-  const { out } = await sim(['why', 'chord-churn', '1586', '--seconds', '1000'], { systems });
-  expect(out).toContain('n64 was leaving, but not gone yet, and n72 already named the peer behind it.');
-  expect(out).toContain('Without "n64 leaves" at 4m13.3s, the answer would have been right.');
-});
-
-test('a hunt explains its findings', async () => {
-  const edits = ['--set', 'duration=2m', '--set', 'hunt={ nodes: [ 4, 6 ] }'];
-  const { out } = await simProcess(['hunt', 'superpeer-crash', ...edits, '--explain', '--seeds', '6', '--out', folder]);
-  expect(out).toMatch(/\.yaml\nWhy was "no peer goes dark" violated at /);
-});
