@@ -13,19 +13,11 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { systems } from '../../../protocols/registry.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { sim } from '../../support/cli/fake-shell.ts';
 import { compareTranscript, copiedFolder } from '../transcript.ts';
 
-const SCENARIO = `# Shows: a small ring.
-system: chord
-nodes: 16
-duration: 2m
-config: { idBits: 16 }
-workload: [ { lookup: { rate: 5/s } } ]
-expect: [ { ideal ring: always } ]
-`;
+const SCENARIO = 'system: greeters\nnodes: 2\nduration: 3s\nexpect: [{ all are up: always }]\n';
 
 let folder = '';
 const at = (name: string) => join(folder, name);
@@ -33,21 +25,21 @@ const textOf = (name: string) => readFileSync(at(name), 'utf8');
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'peerscope-outputs-'));
-  writeFileSync(at('ring.yaml'), SCENARIO);
+  writeFileSync(at('few.yaml'), SCENARIO);
   writeFileSync(at('old'), 'precious');
   writeFileSync(at('keys'), 'at 1s\nq\n');
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
 /** The command, called from the folder; without a terminal. */
-const run = (...args: string[]) => sim(args, { systems, env: { INIT_CWD: folder } });
+const run = (...args: string[]) => sim(args, { env: { INIT_CWD: folder } });
 
 describe('a file that already exists', () => {
   it.each([
-    ['--trace', ['ring.yaml', '--quiet', '--trace', 'old']],
-    ['--record', ['ring.yaml', '--quiet', '--record', 'old']],
-    ['--cast', ['ring.yaml', '--keys', 'keys', '--cast', 'old']],
-    ['--out', ['shrink', 'ring.yaml', '--set', 'faults=[{at: 10s, crash: n3}]', '--quiet', '--out', 'old']],
+    ['--trace', ['few.yaml', '--quiet', '--trace', 'old']],
+    ['--record', ['few.yaml', '--quiet', '--record', 'old']],
+    ['--cast', ['few.yaml', '--keys', 'keys', '--cast', 'old']],
+    ['--out', ['shrink', 'few.yaml', '--set', 'faults=[{at: 1s, crash: greeter-1}]', '--quiet', '--out', 'old']],
   ])('is not replaced by %s without --force, and nothing is run', async (option, args) => {
     const { code, out, err } = await run(...args);
     expect([code, out, err]).toEqual([2, '', `${option}: old already exists; --force replaces it\n`]);
@@ -55,17 +47,17 @@ describe('a file that already exists', () => {
   });
 
   it('is not replaced by shrink without --out', async () => {
-    writeFileSync(at('ring-small.yaml'), 'precious');
-    const fails = 'faults=[{at: 10s, crash: n3}]';
-    const { code, out } = await run('shrink', 'ring.yaml', '--set', fails, '--quiet', '--seconds', '1');
-    expect([code, out]).toEqual([0, expect.stringMatching(/\nThe small scenario is in ring-small-2\.yaml\n$/)]);
-    expect(textOf('ring-small.yaml')).toBe('precious');
+    writeFileSync(at('few-small.yaml'), 'precious');
+    const fails = 'faults=[{at: 1s, crash: greeter-1}]';
+    const { code, out } = await run('shrink', 'few.yaml', '--set', fails, '--quiet', '--seconds', '1');
+    expect([code, out]).toEqual([0, expect.stringMatching(/\nThe small scenario is in few-small-2\.yaml\n$/)]);
+    expect(textOf('few-small.yaml')).toBe('precious');
   });
 
   it('is replaced with --force', async () => {
-    const { code } = await run('ring.yaml', '--quiet', '--force', '--record', 'old');
+    const { code } = await run('few.yaml', '--quiet', '--force', '--record', 'old');
     expect([code, readRecording(readFileSync(at('old')), 'old').ended.how]).toEqual([0, 'complete']);
-    expect(readdirSync(folder).sort()).toEqual(['keys', 'old', 'ring.yaml']);
+    expect(readdirSync(folder).sort()).toEqual(['few.yaml', 'keys', 'old']);
   });
 });
 
@@ -80,35 +72,35 @@ describe('an output', () => {
       ['old', 'hard'],
     ];
     for (const [trace, record] of pairs) {
-      const { code, err } = await run('ring.yaml', '--quiet', '--force', '--trace', trace, '--record', record);
+      const { code, err } = await run('few.yaml', '--quiet', '--force', '--trace', trace, '--record', record);
       expect([code, err]).toEqual([2, `--record: ${record} is the trace of this run\n`]);
     }
     expect([existsSync(at('new')), textOf('old')]).toEqual([false, 'precious']);
   });
 
   it('never replaces an input file, even with --force', async () => {
-    symlinkSync(at('ring.yaml'), at('link'));
+    symlinkSync(at('few.yaml'), at('link'));
     for (const args of [
       ['--trace', 'link'],
-      ['--record', './ring.yaml'],
+      ['--record', './few.yaml'],
       ['--keys', 'keys', '--cast', 'keys'],
     ]) {
-      expect((await run('ring.yaml', '--force', ...args)).code).toBe(2);
+      expect((await run('few.yaml', '--force', ...args)).code).toBe(2);
     }
-    expect([textOf('ring.yaml'), textOf('keys')]).toEqual([SCENARIO, 'at 1s\nq\n']);
+    expect([textOf('few.yaml'), textOf('keys')]).toEqual([SCENARIO, 'at 1s\nq\n']);
   });
 
   it("of the dashboard goes to the user's folder", async () => {
     writeFileSync(at('keys'), 'at 1s\nspace\nn\nx\nc\nw\nctrl+u\ntype branch.yaml\nenter\nq\n');
-    expect((await run('ring.yaml', '--keys', 'keys', '--cast', 'a.cast')).code).toBe(0);
-    expect(textOf('branch.yaml')).toMatch(/after-event: \d+, crash: n/);
+    expect((await run('few.yaml', '--keys', 'keys', '--cast', 'a.cast')).code).toBe(0);
+    expect(textOf('branch.yaml')).toMatch(/after-event: \d+, crash: greeter/);
     expect(textOf('a.cast')).toMatch(/^\{"version":2,/);
   });
 });
 
 describe('a full disk', () => {
   it.skipIf(!existsSync('/dev/full'))('from the first byte still gives a report', async () => {
-    const { code, out } = await run('ring.yaml', '--quiet', '--trace', '/dev/full');
+    const { code, out } = await run('few.yaml', '--quiet', '--trace', '/dev/full');
     expect(code).toBe(2);
     expect(out).toMatch(/\n\n\/dev\/full is incomplete: no space left on the device\.\n/);
   });

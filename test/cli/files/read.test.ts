@@ -14,8 +14,10 @@ import {
 import { extractRecording, isRecording, readRecordingBytes } from '../../../cli/files/recording-file.ts';
 import { writeOutput } from '../../../cli/files/write.ts';
 import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../../sim/scenario/bounds.ts';
-import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { failing, messageOf, replace, writeFiles } from '../../support/cli/outside.ts';
+import { SAVED } from '../../support/data-files.ts';
+import { isLong } from '../../support/long.ts';
 
 const root = realpathSync(temporaryFolder());
 const MIB = 1_048_576;
@@ -39,7 +41,7 @@ describe('reading', () => {
     expect(messageOf(() => readBytes(withSize(MIB + 1), MIB))).toBe(tooLarge(MIB));
   });
 
-  test('has room for the largest scenario with its data, also in a recording', () => {
+  test.runIf(isLong)('has room for the largest scenario with its data, also in a recording', () => {
     const largest = MAX_TEXT_LENGTH + MAX_DATA_LENGTH;
     expect(readRecordingBytes(withSize(largest + 1), {}).length).toBe(largest + 1);
     expect(messageOf(() => readTextAt(at('old')))).toBe(tooLarge(largest));
@@ -84,8 +86,6 @@ describe('a file', () => {
   writeFiles(folder, {
     'package.json': '{}',
     'few.yaml': FEW,
-    'both.yaml': 'here: 1\n',
-    'course/both.yaml': 'beside: 1\n',
     'course/delays.csv': '0\n',
   });
 
@@ -93,6 +93,19 @@ describe('a file', () => {
     replace(fs, 'fstatSync', () => () => ({ size: 0 }));
     expect(readBytes(at('few.yaml'), FEW.length).toString()).toBe(FEW);
     expect(messageOf(() => readBytes(at('few.yaml'), FEW.length - 1))).toMatch(/^it is larger than /);
+  });
+
+  test('in UTF-16 is read as a scenario and as a recording', async () => {
+    const inUtf16 = SAVED['as UTF-16'];
+    writeFiles(folder, { 'saved.yaml': inUtf16(FEW) });
+    expect((await sim(['saved.yaml', '--quiet', '--record', 'a.recording'], { env })).code).toBe(0);
+    writeFiles(folder, { 'saved.recording': inUtf16(fs.readFileSync(at('a.recording'), 'utf8')) });
+    expect((await sim(['replay', 'saved.recording', '--quiet'], { env })).code).toBe(0);
+  });
+
+  test('in another encoding is refused with its line', () => {
+    writeFiles(folder, { 'ansi.yaml': Buffer.from(`${FEW}title: á`, 'latin1') });
+    expect(messageOf(() => readScenario('ansi.yaml', env, []))).toContain('ansi.yaml: it is not UTF-8: line 5');
   });
 
   test('is no folder, and a missing folder has no names', () => {

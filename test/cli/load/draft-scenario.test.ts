@@ -1,8 +1,7 @@
-import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readDraftScenario } from '../../../cli/load/draft-scenario.ts';
-import { systems } from '../../../protocols/registry.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { withShell, writeFiles } from '../../support/cli/outside.ts';
@@ -53,34 +52,9 @@ describe('the scenario of a draft', () => {
   });
 });
 
-describe('a draft that is rewritten', () => {
-  const folder = temporaryFolder();
-  const run = (...args: string[]) =>
-    sim(args, { systems, env: { INIT_CWD: folder, PEERSCOPE_COMMAND: './peerscope' } });
-  const read = (name: string) => readFileSync(join(folder, name), 'utf8');
-
-  const SCENARIO = readFileSync('docs/examples/course/lookup.yaml', 'utf8');
-  const DRAFT = 'peerscope-recording: 1\nfile: ring.yaml\nmoments:\n  - { bookmark: One, at: 5s }\n';
-
-  function write(files: Readonly<Record<string, string>>): void {
-    for (const [name, text] of Object.entries(files)) {
-      mkdirSync(dirname(join(folder, name)), { recursive: true });
-      writeFileSync(join(folder, name), text);
-    }
-  }
-
-  test('the scenario of a draft is beside the lesson, or else in the current folder', async () => {
-    const titled = (title: string) => SCENARIO.replace('Who keeps the file?', title);
-    write({
-      'ring.yaml': titled('Here'),
-      'e/ring.yaml': titled('Beside'),
-      'e/a.recording': DRAFT,
-      'f/a.recording': DRAFT,
-    });
-    expect((await run('replay', '--rewrite', 'e/a.recording')).err).toContain(
-      'its scenario is e/ring.yaml, not ring.yaml',
-    );
-    expect((await run('replay', '--rewrite', 'f/a.recording')).err).toBe('');
-    expect(['e', 'f'].map((name) => /title: (.*)/.exec(read(`${name}/a.recording`))?.[1])).toEqual(['Beside', 'Here']);
-  });
+test('a rewritten draft has the scenario beside it', async () => {
+  const draft = '# My lesson\n---\npeerscope-recording: 1\nfile: own.yaml\nmoments: [{ bookmark: One, at: 1s }]\n';
+  writeFiles(folder, { 'course/own.yaml': `${FEW}title: Beside\n`, 'course/own.recording': draft });
+  expect(await sim(['replay', '--rewrite', 'course/own.recording'], { env })).toMatchObject({ code: 0, err: '' });
+  expect(readFileSync(at('course/own.recording'), 'utf8')).toContain('title: Beside');
 });

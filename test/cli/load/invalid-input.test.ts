@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { isLong } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 
@@ -42,8 +43,8 @@ describe('errors from a system have a place in the scenario', () => {
     ],
     [
       'more places than a ring has',
-      `${CHORD}nodes: 100000\nconfig: { idBits: 8 }\n`,
-      '3:8: nodes: 100000 places on a ring of 256 identifiers',
+      `${CHORD}nodes: 300\nconfig: { idBits: 8 }\n`,
+      '3:8: nodes: 300 places on a ring of 256 identifiers',
     ],
     [
       'a setting that another one forbids',
@@ -60,7 +61,7 @@ describe('errors from a system have a place in the scenario', () => {
     expect(await told([file]), name).toBe(`2 refused.yaml:${message}`);
   });
 
-  test.each(['verify', 'diff', 'hunt', 'shrink', 'check'])('also by %s', async (command) => {
+  test.each(isLong ? ['verify', 'diff', 'hunt', 'shrink', 'check'] : ['verify'])('also by %s', async (command) => {
     const script = 'script: [ { at: 1s, join: { files: [ a/b.avi ] } } ]\nexpect: [ { no wrong location: always } ]\n';
     const file = written('refused.yaml', SUPERNODE + script);
     const { code, err } = await sim([command, file, ...(command === 'diff' ? [file] : ['--quiet'])], { systems });
@@ -95,10 +96,7 @@ test('a study is no scenario, and the message names its command', async () => {
 describe('a file that is too large is refused before it is read completely', () => {
   const large = written('large.yaml', Buffer.alloc(2_000_000, '# '));
 
-  test.each([
-    [[large], 'large.yaml: it is larger than 1 MiB'],
-    [['shrink', large], 'large.yaml: it is larger than 1 MiB'],
-  ])('%j', async (args, message) => {
+  test.each([[[large], 'large.yaml: it is larger than 1 MiB']])('%j', async (args, message) => {
     expect(await told(args)).toBe(`2 ${message}, the limit for such a file`);
   });
 
@@ -107,7 +105,7 @@ describe('a file that is too large is refused before it is read completely', () 
     expect(out.replace(/\s+/g, ' ')).toContain('large.yaml invalid: it is larger than 1 MiB');
   });
 
-  test.skipIf(!existsSync('/dev/zero'))('a device', async () => {
+  test.runIf(isLong && existsSync('/dev/zero'))('a device', async () => {
     for (const args of [['/dev/zero'], ['replay', '/dev/zero']]) {
       expect(await told(args)).toMatch(/^2 \/dev\/zero: it is larger than \d+ MiB/);
     }

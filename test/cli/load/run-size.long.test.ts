@@ -63,6 +63,8 @@ describe('memory', () => {
         return planFor();
       });
     };
+    expect(check(100)).toBeNull();
+    expect(sizes, 'a small run is not measured').toEqual([]);
     expect(check(2_048)).toBeNull();
     expect(check(4_096)).toEqual({
       expected: 'fewer: they need 256 MiB of memory or more, and a run may use 128 MiB',

@@ -23,6 +23,11 @@ describe('numbers for people', () => {
     [0.5, '0.5'],
     [1.5e-9, '1.5e-9'],
     [99.9999, '100'],
+    [999_999_999_999_999, '999,999,999,999,999'],
+    [1e15, '1000000000000000'],
+    [-0.0123456, '-0.01235'],
+    [123_450.4, '123,450'],
+    [Number.NEGATIVE_INFINITY, '-Infinity'],
   ])('%d is %s', (value, text) => {
     expect(formatNumber(value)).toBe(text);
   });
@@ -35,6 +40,10 @@ describe('numbers for people', () => {
     [0.999999, '99.9999%'],
     [0.0000012, '0.00012%'],
     [12.5, '1,250%'],
+    [1.0000001, '100%'],
+    [0.9999987654, '99.99988%'],
+    [1.2e-15, '0.0000000000001%'],
+    [1e-16, '1e-14%'],
   ])('the share %d is %s: what only comes near to all or nothing is not shown as that', (ratio, text) => {
     expect(formatShare(ratio)).toBe(text);
   });
@@ -47,6 +56,17 @@ describe('numbers for people', () => {
     [5.25, '1/s', '5.25/s'],
     [3.7, 'hops', '3.7 hops'],
     [3.7, '', '3.7'],
+    [999.4, 'us', '999.4us'],
+    [1_000.6, 'us', '1.001ms'],
+    [-999.4, 'us', '-999.4us'],
+    [1.23456, 'count', '1.235'],
+    [1.23456, '1/min', '1.235/min'],
+    [1, 'copies', '1 copy'],
+    [1, 'searches', '1 search'],
+    [1, 'hops', '1 hop'],
+    [1, 'ms', '1 ms'],
+    [1, 'loss', '1 loss'],
+    [2, 'copies', '2 copies'],
   ])('%d in %s is %s', (value, unit, text) => {
     expect(formatValue(value, unit)).toBe(text);
   });
@@ -64,63 +84,12 @@ describe('numbers for people', () => {
   });
 });
 
-test.each([
-  [999_999_999_999_999, '999,999,999,999,999'],
-  [1e15, '1000000000000000'],
-  [-1e15, '-1000000000000000'],
-  [0.123456, '0.1235'],
-  [0.0123456, '0.01235'],
-  [-0.0123456, '-0.01235'],
-  [1.23456, '1.235'],
-  [-1.23456, '-1.235'],
-  [1_234.56, '1,235'],
-  [123_450.4, '123,450'],
-  [1.5e-10, '1.5e-10'],
-  [Number.NEGATIVE_INFINITY, '-Infinity'],
-])('the number %d is %s', (value, text) => {
-  expect(formatNumber(value)).toBe(text);
-});
-
-test.each([
-  [0, '0%'],
-  [1, '100%'],
-  [0.1234567, '12.346%'],
-  [12.345, '1,234.5%'],
-  [1.0000001, '100%'],
-  [1.2345e-6, '0.00012%'],
-  [0.9999987654, '99.99988%'],
-  [1.2e-15, '0.0000000000001%'],
-  [1e-16, '1e-14%'],
-])('the share %d is %s', (ratio, text) => {
-  expect(formatShare(ratio)).toBe(text);
-});
-
-test.each([
-  [999.4, 'us', '999.4us'],
-  [1_000.6, 'us', '1.001ms'],
-  [-999.4, 'us', '-999.4us'],
-  [1.23456, 'count', '1.235'],
-  [1.23456, '1/min', '1.235/min'],
-  [1, 'copies', '1 copy'],
-  [1, 'searches', '1 search'],
-  [1, 'hops', '1 hop'],
-  [1, 'ms', '1 ms'],
-  [1, 'loss', '1 loss'],
-  [2, 'copies', '2 copies'],
-])('%d %s is %s', (value, unit, text) => {
-  expect(formatValue(value, unit)).toBe(text);
-});
-
 test('an exact time has no zeros at its end', () => {
   expect([0, 10_000_000, 1, 1_500_000].map(exactSeconds)).toEqual(['0s', '10s', '0.000001s', '1.5s']);
 });
 
-test('a headline is a sentence without its full stop, or the name of the file as it is', () => {
-  expect(headline({ title: 'a ring. It heals.', file: 'a.yaml' })).toBe('A ring. It heals');
-  expect(headline({ title: 'a.yaml', file: 'a.yaml' })).toBe('a.yaml');
-});
-
 test.each([
+  ['a ring. It heals.', 'A ring. It heals.', 'A ring. It heals'],
   ['a small ring.', 'A small ring.', 'A small ring'],
   ['runs/ring.yaml', 'runs/ring.yaml', 'runs/ring.yaml'],
 ])('the title %s of runs/ring.yaml is shown as %s', (title, sentence, short) => {

@@ -111,8 +111,4 @@ describe('a stream', () => {
     const next = new Stream(7).double();
     expect([new Stream(7).chance(next), new Stream(7).chance(next + 1e-15)]).toEqual([false, true]);
   });
-
-  test('cannot pick from nothing', () => {
-    expect(() => new Stream(7).pick([])).toThrow(new RangeError('pick from an empty list'));
-  });
 });

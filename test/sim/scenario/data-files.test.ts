@@ -132,3 +132,42 @@ test.each([
   expect(plan.churn[0].trace?.processes[0].name).toBe(name);
   expect(plan.files?.[0].form).toContain(how);
 });
+
+test('gossip spreads only along the links of a graph', () => {
+  const used = new Set<string>();
+  const effect = (from: number, { kind, target }) => kind === 'send' && used.add([from, target].sort().join('-'));
+  new Simulation(planOf(`nodes: 4\n${GRAPH}`, '1 2\n2 3\n3 4'), { observer: { effect } }).run();
+  expect([...used].sort()).toEqual(['0-1', '1-2', '2-3']);
+});
+
+test.each([
+  ['by name', 'c,0,10\nc,20,30\nb,5,1h', ['5 b joins', '10 c leaves', '20 c comes back', '30 c leaves']],
+  ['in order', 'x 0 30\ny 20 40', ['20 b joins', '30 a leaves', '40 b leaves']],
+])('processes come and go as in a trace, %s, and the others stay', (_, sessions, expected) => {
+  const seen: string[] = [];
+  const action = (label: string) => seen.push(`${simulation.nowUs / 1e6} ${label.replace('churn: ', '')}`);
+  const simulation = new Simulation(planOf(`${named('a', 'b', 'c')}${TRACE}`, sessions), { observer: { action } });
+  simulation.run();
+  expect(seen).toEqual(expected);
+});
+
+test('a search floods the superpeers of a graph, also those that are named in another order', () => {
+  const lines = `duration: 5s
+config: { topology: { file: f }, ttl: 64, forward: parallel, wanted: [nothing], pingEvery: 1h }
+participants: { p: { role: peer }, d: { role: superpeer }, c: { role: superpeer }, b: { role: superpeer }, a: { role: superpeer } }
+script: { at: 1s, search: { node: p, resource: nothing } }`;
+  const { plan } = loadScenario(withData(`system: superpeer\n${lines}`, { f: 'a b\nb c\nc a\nc d' }), {
+    file: 'a',
+    systems,
+  });
+  expect(plan.config.shape).toEqual([
+    [3, 2],
+    [2, 1],
+    [3, 1],
+    [1, 0],
+  ]);
+  const simulation = new Simulation(plan);
+  simulation.run();
+  // Each superpeer forwards it once, to all neighbours except the one that it came from.
+  expect(simulation.counters.sentByKind().lookup).toBe(2 * 4 - 3);
+});

@@ -66,3 +66,13 @@ describe('the head of a scenario', () => {
     ]);
   });
 });
+
+test.each(['---\n', '%YAML 1.2\n---\n', '# SPDX-License-Identifier: MIT\n# Copyright 2026\n\n'])(
+  'the title is found after %j',
+  (start) => {
+    expect(parseHeader(`${start}# Shows: a ring.\nsystem: echo\n`)).toEqual({
+      head: 'Shows: a ring.',
+      shows: 'a ring.',
+    });
+  },
+);

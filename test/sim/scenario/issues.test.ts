@@ -1,9 +1,7 @@
 /** What a user is told about a value that does not fit a schema, for each kind of schema that a system can have. */
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { defineMachine, defineSystem, type System } from '../../../sim/protocol.ts';
 import { addIssues } from '../../../sim/scenario/issues.ts';
-import { loadScenario } from '../../../sim/scenario/load.ts';
 import { Problems, problemText } from '../../../sim/scenario/problem.ts';
 import { treeFromRaw } from '../../../sim/scenario/tree.ts';
 import { settings, zDistribution, zSelector, zSelectors, zSignedDuration, zSize } from '../../../sim/scenario/units.ts';
@@ -42,6 +40,7 @@ test.each<[z.ZodType, unknown, string]>([
   [z.array(z.int()).min(1), [], 'found an empty list, expected a list with a length of at least 1'],
   [z.int().multipleOf(2), 1, 'found 1, expected a multiple of 2'],
   [z.string().regex(/a/), 'b', 'found "b", expected a text that matches /a/'],
+  [z.record(z.string().regex(/a/), z.int()), { b: 3 }, 'b: found 3, expected a text that matches /a/'],
   [z.email(), 'b', 'found "b", expected a text in the format email'],
   [z.int().refine(() => false, 'it must be prime'), 4, 'it must be prime'],
   [z.union([z.int(), z.number(), z.array(z.int())]), 'a', 'found "a", expected a number, or a list'],
@@ -82,113 +81,6 @@ test('schemas compile no code, which a web page may forbid', () => {
   expect(z.config().jitless).toBe(true);
 });
 
-describe('a mistake in the settings of a system', () => {
-  const colour = settings({ red: z.number().optional(), green: z.number().optional() });
-  const shape = z.discriminatedUnion('kind', [
-    settings({ kind: z.literal('circle'), radius: z.number() }),
-    settings({ kind: z.literal('square'), side: z.number() }),
-  ]);
-
-  const zoo = defineSystem({
-    name: 'zoo',
-    roles: { peer: defineMachine({ start: () => null }) },
-    settings: settings({
-      whole: z.int().optional(),
-      above: z.number().gt(2).optional(),
-      below: z.number().lt(2).optional(),
-      even: z.number().multipleOf(2).optional(),
-      long: z.string().min(3).optional(),
-      short: z.string().max(3).optional(),
-      many: z.array(z.number()).min(2).optional(),
-      few: z.array(z.number()).max(2).optional(),
-      mail: z.email().optional(),
-      digits: z.string().regex(/^\d+$/).optional(),
-      one: z.literal('on').optional(),
-      seven: z.literal(7).optional(),
-      word: z.enum(['left', 'right']).optional(),
-      yes: z.boolean().optional(),
-      none: z.null().optional(),
-      pair: z.tuple([z.number(), colour]).optional(),
-      list: z.array(colour).optional(),
-      named: z.record(z.string(), colour).optional(),
-      keys: z.record(z.string().regex(/^[a-z]+$/), z.number()).optional(),
-      either: z.union([z.number(), z.boolean()]).optional(),
-      mixed: z.union([z.array(z.number()), colour]).optional(),
-      wrapped: z.preprocess((value) => value, colour).optional(),
-      piped: colour.transform((value) => value).optional(),
-      shape: shape.optional(),
-      odd: z
-        .number()
-        .refine((value) => value % 2 === 1, 'an even number of peers cannot vote')
-        .optional(),
-      date: z.date().optional(),
-    }),
-  }) as unknown as System;
-
-  function told(config: string): readonly string[] {
-    const loaded = loadScenario(`system: zoo\nduration: 1m\nconfig: { ${config} }`, {
-      file: 'a.yaml',
-      systems: new Map([['zoo', zoo]]),
-    });
-    if (loaded.ok) return [];
-    return loaded.problems.map((each) => `${problemText(each)}${each.hint === null ? '' : ` (${each.hint})`}`);
-  }
-
-  test.each([
-    ['whole: 1.5', 'whole: found 1.5, expected a whole number'],
-    ['whole: 1e17', 'whole: found 100000000000000000, expected a whole number of at most 9007199254740991'],
-    ['above: 2', 'above: found 2, expected a number of more than 2'],
-    ['below: 2', 'below: found 2, expected a number of less than 2'],
-    ['even: 3', 'even: found 3, expected a multiple of 2'],
-    ['long: ab', 'long: found "ab", expected a text with a length of at least 3'],
-    ['short: abcd', 'short: found "abcd", expected a text with a length of at most 3'],
-    ['many: [ 1 ]', 'many: found a list, expected a list with a length of at least 2'],
-    ['few: [ 1, 2, 3 ]', 'few: found a list, expected a list with a length of at most 2'],
-    ['mail: ana', 'mail: found "ana", expected a text in the format email'],
-    ['digits: x', 'digits: found "x", expected a text that matches /^\\d+$/'],
-    ['digits: 12', 'digits: found 12, expected a text (write it in quotes: "12")'],
-    ['digits: [ 1 ]', 'digits: found a list, expected a text'],
-    ['one: of', 'one: found "of", expected on'],
-    ['seven: 8', 'seven: found 8, expected 7'],
-    ['word: lft', 'word: found "lft", expected one of: left, right (did you mean "left"?)'],
-    ['word: 7', 'word: found 7, expected one of: left, right'],
-    ['yes: 3', 'yes: found 3, expected true or false'],
-    ['none: 3', 'none: found 3, expected nothing'],
-    ['pair: 3', 'pair: found 3, expected a list'],
-    [
-      'pair: [ 1, { rad: 3 } ]',
-      'pair.1.rad: found unknown key "rad", expected one of: red, green (did you mean "red"?)',
-    ],
-    [
-      'list: [ {}, { rad: 3 } ]',
-      'list.1.rad: found unknown key "rad", expected one of: red, green (did you mean "red"?)',
-    ],
-    [
-      'named: { a: { rad: 3 } }',
-      'named.a.rad: found unknown key "rad", expected one of: red, green (did you mean "red"?)',
-    ],
-    ['named: 3', 'named: found 3, expected a map (key: value)'],
-    ['keys: { A: 3 }', 'keys.A: found 3, expected a text that matches /^[a-z]+$/'],
-    ['either: x', 'either: found "x", expected a number, or true or false'],
-    ['mixed: [ x ]', 'mixed.0: found "x", expected a number'],
-    ['mixed: { rad: 3 }', 'mixed.rad: found unknown key "rad", expected one of: red, green (did you mean "red"?)'],
-    ['wrapped: { rad: 3 }', 'wrapped.rad: found unknown key "rad", expected one of: red, green (did you mean "red"?)'],
-    ['piped: { rad: 3 }', 'piped.rad: found unknown key "rad", expected one of: red, green (did you mean "red"?)'],
-    [
-      'shape: { kind: circle, radius: 1, sid: 3 }',
-      'shape.sid: found unknown key "sid", expected one of: kind, radius (did you mean "kind"?)',
-    ],
-    [
-      'shape: { kind: square, side: 1, sid: 3 }',
-      'shape.sid: found unknown key "sid", expected one of: kind, side (did you mean "side"?)',
-    ],
-    ['odd: 4', 'odd: an even number of peers cannot vote'],
-    ['date: 4', 'date: found 4, expected date'],
-  ])('%s', (config, expected) => {
-    expect(told(config)).toEqual([`config.${expected}`]);
-  });
-});
-
 describe('a value that fits no option of a union', () => {
   const a = settings({ a: z.int() });
   const b = settings({ b: z.int() });
@@ -223,4 +115,24 @@ describe('a value that fits no option of a union', () => {
     addIssues(schema.safeParse(value).error?.issues ?? [], schema, treeFromRaw(value), problems);
     expect(problems.sorted().map(problemText)).toEqual(expected);
   });
+});
+
+const colour = settings({ red: z.number().optional() });
+
+test.each<[string, z.ZodType, unknown]>([
+  ['a tuple', z.tuple([z.number(), colour]), [1, { rad: 3 }]],
+  ['a list', z.array(colour), [{}, { rad: 3 }]],
+  ['a map', z.record(z.string(), colour), { a: { rad: 3 } }],
+  ['a union', z.union([z.array(z.number()), colour]), { rad: 3 }],
+  ['a transform', colour.transform((value) => value), { rad: 3 }],
+  [
+    'a discriminated union',
+    z.discriminatedUnion('kind', [
+      settings({ kind: z.literal('a'), rod: z.int() }),
+      colour.extend({ kind: z.literal('b') }),
+    ]),
+    { kind: 'b', rad: 3 },
+  ],
+])('an unknown key in %s gets the nearest one', (_, schema, value) => {
+  expect(told(schema, value)).toMatch(/unknown key "rad".*did you mean "red"/);
 });

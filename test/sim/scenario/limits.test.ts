@@ -1,5 +1,6 @@
 /** Each limit of a scenario: the last value that passes, and the first one that does not. */
 import { describe, expect, test } from 'vitest';
+import { isTooLong, MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../../sim/scenario/bounds.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
 import { problemText } from '../../../sim/scenario/problem.ts';
 import { systems } from '../../support/systems/echo-system.ts';
@@ -71,6 +72,15 @@ test.each([
 });
 
 describe('a text', () => {
+  test('has one limit before its data, and another one for them', () => {
+    const head = ' '.repeat(MAX_TEXT_LENGTH - 1);
+    expect(isTooLong(`${head} `)).toBe(false);
+    expect(isTooLong(`${head}  `)).toBe(true);
+    expect(isTooLong(`${head} \ndata: {}`)).toBe(true);
+    expect(isTooLong(`data:${'x'.repeat(MAX_DATA_LENGTH - 5)}`)).toBe(false);
+    expect(isTooLong(`data:${'x'.repeat(MAX_DATA_LENGTH)}`)).toBe(true);
+  });
+
   test('that is longer is refused with its length', () => {
     const text = `# ${'x'.repeat(1_048_575)}`;
     const loaded = loadScenario(text, { file: 'a.yaml', systems });
@@ -100,7 +110,16 @@ test.each([
   ['expect: { all are heard: always until 0 }', ['expect.all are heard']],
   ['expect: { all are heard: always until 10m1us }', ['expect.all are heard']],
   ['script: { at: 599999999us, heal: all }', []],
-  ['churn: { trace: a }\ndata: { a: "x,0,1" }', []],
+  ['churn: { from: 0, sessions: { length: 1m, downtime: 0, equilibrium: true } }', []],
+  [
+    'churn: { sessions: { length: 1m, downtime: { pareto: { minimum: 1s, shape: 1 } }, equilibrium: true } }',
+    ['churn.sessions.downtime'],
+  ],
+  ['workload: { ping: { rate: 1/s, from: 599s } }', []],
+  ['workload: { ping: { rate: 1/s, from: 10m } }', ['workload.ping.from']],
+  ['workload: { ping: { rate: 1/s, from: 1m, until: 1m } }', ['workload.ping.until']],
+  ['faults: { from: 1m, at: 2m, crash: 1 }', ['faults.from']],
+  ['network: { latency: { constant: 1us }, rounds: 1s }', ['network.latency']],
 ])('%j', (lines, paths) => {
   expect(wrongIn(lines)).toEqual(paths);
 });

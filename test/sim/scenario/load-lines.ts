@@ -47,3 +47,7 @@ export function planOfLines(...given: Parameters<typeof loadLines>) {
   if (!loaded.ok) throw new Error(problemsOfLines(...given));
   return loaded.plan;
 }
+
+/** The plan, without a check of the names of processes. */
+export const planned = (lines: string, options: Partial<LoadOptions> = {}) =>
+  planOfLines(lines, 'echo', { stored: true, ...options });

@@ -32,17 +32,6 @@ describe('the loader', () => {
     const loaded = load(lines, options);
     expect(loaded.ok ? [] : loaded.problems.map(({ path }) => path)).toEqual(paths);
   });
-
-  test('shares a matrix among plans, unless its text changes', () => {
-    const matrix = (delay: number, seed: number) => {
-      const loaded = load(`network: { matrix: { file: m } }\ndata: { m: "1,2 ${delay}" }`, { seed });
-      return loaded.ok && loaded.plan.network.distances.delaysUs;
-    };
-    const [first, second, other] = [matrix(7, 1), matrix(7, 2), matrix(0.0016, 2)];
-    expect(first).toEqual(Uint32Array.of(0, 7_000, 7_000, 0));
-    expect(second).toBe(first);
-    expect(other).toEqual(Uint32Array.of(0, 2, 2, 0));
-  });
 });
 
 describe('the settings of a system', () => {
@@ -119,6 +108,13 @@ describe('options', () => {
   test('a seed does not make a scenario of a list', () => {
     const loaded = loadRawScenario([1], { file: 'a', systems, seed: 1 });
     expect(loaded.ok || loaded.problems.map(({ file, found }) => [file, found])).toEqual([['the scenario', 'a list']]);
+  });
+
+  test('a plain value is a scenario, whose problems have no lines', () => {
+    const load = (nodes: unknown) =>
+      loadRawScenario({ system: 'echo', duration: '1m', title: undefined, nodes }, { file: 'a', systems });
+    expect(load(3).ok).toBe(true);
+    expect(load('x')).toMatchObject({ problems: [{ path: 'nodes', line: null }] });
   });
 
   test('a plain value with a contradiction has no plan', () => {

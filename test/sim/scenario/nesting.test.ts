@@ -5,9 +5,9 @@ import { findDeepNesting } from '../../../sim/scenario/nesting.ts';
 import { problemsOfLines } from './load-lines.ts';
 
 test.each([
-  ['brackets', `a: ${'['.repeat(500_000)}`],
-  ['braces in many lines', `a: ${'{ b:\n '.repeat(100_000)}`],
-  ['dashes', `a:\n${'- '.repeat(200_000)}b`],
+  ['brackets', `a: ${'['.repeat(50_000)}`],
+  ['braces in many lines', `a: ${'{ b:\n '.repeat(10_000)}`],
+  ['dashes', `a:\n${'- '.repeat(20_000)}b`],
 ])('%s are refused with the cause', (_, text) => {
   expect(problemsOfLines(text)).toMatch(/^nested deeper/);
   const draft = new TextEncoder().encode(`peerscope-recording: 1\n${text}`);

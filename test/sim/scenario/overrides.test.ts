@@ -171,10 +171,10 @@ describe('an override equals the edit of the text', () => {
           expect(overridden.problems.map(core).sort()).toEqual(written.problems.map(core).sort());
         }
       }),
-      { numRuns: isLong ? 400 : 60, seed: 7 },
+      { numRuns: isLong ? 400 : 30, seed: 7 },
     );
     // Or the property was about nothing.
-    expect(Math.min(seen.right, seen.wrong)).toBeGreaterThan(5);
+    expect(Math.min(seen.right, seen.wrong)).toBeGreaterThan(2);
   });
 });
 

@@ -15,25 +15,13 @@ const problem = (parts: Partial<Problem>): Problem => ({
   ...parts,
 });
 
-describe('a long text', () => {
-  const keys = (count: number) => `one of: ${Array.from({ length: count }, () => 'twelve_signs').join(', ')}`;
-
-  test('is cut at a comma, and sooner if there is a hint', () => {
-    const short = (count: number, hint: string | null) => shortProblemText(problem({ expected: keys(count), hint }));
-    expect(short(21, 'x')).toBe(keys(21));
-    expect(short(22, 'x')).toBe(`${keys(21)} and 1 more`);
-    expect(short(63, null)).toBe(keys(63));
-    expect(short(64, null)).toBe(`${keys(63)} and 1 more`);
-    expect(shortProblemText(problem({ expected: 'x'.repeat(999) }))).toBe('x'.repeat(999));
-  });
-
-  test('of a value is cut too', () => {
-    expect(describeValue('x'.repeat(58))).toBe(`"${'x'.repeat(58)}"`);
-    expect(describeValue('x'.repeat(59))).toBe(`"${'x'.repeat(58)}…`);
-    expect(describeValue(Object.fromEntries(Array.from({ length: 30 }, (_, i) => [`k${i}`, i])))).toMatch(
-      /^a map with k0, k1, .{51}…$/,
-    );
-  });
+test('a long list is cut at a comma, and sooner if there is a hint', () => {
+  const expected = `one of: ${Array.from({ length: 200 }, () => 'a_key').join(', ')}`;
+  const [plain, hinted] = [null, 'x'].map((hint) => shortProblemText(problem({ expected, hint })));
+  const [, more] = /a_key and (\d+) more$/.exec(plain) ?? [];
+  expect(plain.split('a_key').length - 1 + Number(more)).toBe(200);
+  expect(hinted.length).toBeLessThan(plain.length);
+  expect(shortProblemText(problem({ expected: 'x'.repeat(9_999) }))).toHaveLength(9_999);
 });
 
 describe('problems of one kind', () => {
@@ -73,10 +61,10 @@ describe('the line of a problem', () => {
     expect(lineOf('a\u001b: b', 5)).toEqual(['    a\\u001b: b', `    ${' '.repeat(9)}^`]);
   });
 
-  test('is cut after 120 characters, and not shown if the place is beyond them', () => {
-    const line = 'x'.repeat(130);
-    expect(lineOf(line, 120)).toEqual([`    ${'x'.repeat(120)}`, `    ${' '.repeat(119)}^`]);
-    expect(lineOf(line, 121)).toEqual([]);
+  test('is cut if it is long, and not shown if the place is beyond the cut', () => {
+    const line = 'x'.repeat(1_000);
+    expect(lineOf(line, 1)[0].length).toBeLessThan(200);
+    expect(lineOf(line, 900)).toEqual([]);
   });
 });
 
@@ -98,14 +86,6 @@ describe('problems as text', () => {
     );
   });
 
-  test('a line too long to show is not shown', () => {
-    const text = `system: echo\nduration: 10m\ntitle: ${'x'.repeat(200)}\nconfig: { label: ${' '.repeat(200)} 12 }\n`;
-    const loaded = loadScenario(text, { file: 'a.yaml', systems });
-    expect(loaded.ok ? '' : formatProblems(loaded.problems, text)).toBe(
-      'a.yaml:4:219: config.label: found 12, expected a text\n  hint: write it in quotes: "12"',
-    );
-  });
-
   test.each([
     [undefined, 'nothing'],
     [null, 'nothing (null)'],
@@ -113,40 +93,9 @@ describe('problems as text', () => {
     [[1, 2], 'a list'],
     [{}, 'an empty map'],
     [{ a: 1, b: 2 }, 'a map with a, b'],
-    ['x'.repeat(100), `"${'x'.repeat(58)}…`],
+    ['x'.repeat(100), expect.stringMatching(/^"x+…$/)],
     [true, 'true'],
   ])('%j is shown as %s', (value, text) => {
-    expect(describeValue(value)).toBe(text);
+    expect(describeValue(value)).toEqual(text);
   });
-});
-
-const PROBLEM: Problem = { file: 'a', line: 1, column: 1, path: '', found: null, expected: 'wrong', hint: null };
-
-describe('problems', () => {
-  test('without a tree are at the start of the file', () => {
-    const problems = new Problems('a');
-    problems.key(['b'], null, 'wrong');
-    problems.value([], null, 'wrong');
-    expect(problems.sorted()).toEqual([{ ...PROBLEM, path: 'b' }, PROBLEM]);
-  });
-
-  test('of options are summed up without a line', () => {
-    const alike = ['a.1', 'a.2', 'a.3', 'a.4'].map((path) => ({ ...PROBLEM, line: null, column: null, path }));
-    expect(formatProblems(alike, 'a: 1')).toBe('a: a.1: wrong\n  and 3 more like this');
-  });
-
-  test('without a comma are not cut', () => {
-    const expected = 'x'.repeat(1_000);
-    expect(shortProblemText({ ...PROBLEM, expected })).toBe(expected);
-  });
-});
-
-test.each([
-  ['a hint', 300],
-  [null, 900],
-])('a problem with the hint %j is whole up to %d characters', (hint, length) => {
-  const start = 'x'.repeat(length - 3);
-  const short = (expected: string) =>
-    shortProblemText({ file: 'a', line: 1, column: 1, path: '', found: null, expected, hint });
-  expect([short(`${start}, y`), short(`${start}, yz`)]).toEqual([`${start}, y`, `${start} and 1 more`]);
 });

@@ -1,14 +1,17 @@
 /** Each unit and each spelling that a scenario may use, and how durations are written for people. */
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatDuration, formatInstant } from '../../../sim/base/time.ts';
+import { formatDuration, MILLISECOND } from '../../../sim/base/time.ts';
 import {
   durationText,
   parseBandwidth,
   parseDuration,
+  parsePercentage,
   parseRate,
   parseSignedDuration,
   parseSize,
 } from '../../../sim/scenario/quantities.ts';
+import { runs } from '../../support/long.ts';
 
 type Case = readonly [text: string, value: number | null];
 
@@ -84,26 +87,6 @@ test('durations with a sign', () => {
 
 describe('a duration as text', () => {
   test.each([
-    [0, '0us'],
-    [0.25, '0.3us'],
-    [999, '999us'],
-    [1_000, '1ms'],
-    [1_500, '1.5ms'],
-    [999_999, '999.999ms'],
-    [1_000_000, '1s'],
-    [59_999_000, '59.999s'],
-    [60_000_000, '1m'],
-    [61_500_000, '1m1.5s'],
-    [3_599_000_000, '59m59s'],
-    [3_600_000_000, '1h0m0s'],
-    [3_605_000_000, '1h0m5s'],
-    [7_380_000_000, '2h3m0s'],
-    [-1_500, '-1.5ms'],
-  ])('of %d us is %s', (us, text) => {
-    expect(formatDuration(us)).toBe(text);
-  });
-
-  test.each([
     [0, '0s'],
     [0.4, '0s'],
     [250, '250us'],
@@ -116,17 +99,75 @@ describe('a duration as text', () => {
     expect(durationText(us)).toBe(text);
     expect(parseSignedDuration(text)).toBe(Math.round(us));
   });
-
-  test.each([
-    [0, '00:00:00.000000'],
-    [200_000_000, '00:03:20.000000'],
-    [3_723_000_045, '01:02:03.000045'],
-    [360_000_000_000, '100:00:00.000000'],
-  ])('on the clock of the run, %d us is %s', (us, text) => {
-    expect(formatInstant(us)).toBe(text);
-  });
 });
 
-test('a duration is short only if that is exact', () => {
-  expect([0.4, 1_500.4, 90_000_000, 1_000_001].map(durationText)).toEqual(['0s', '1.5ms', '1m30s', '1.000001s']);
+describe('round trips', () => {
+  const UNITS = [
+    ['us', 1],
+    ['ms', 1_000],
+    ['s', 1_000_000],
+    ['m', 60_000_000],
+    ['h', 3_600_000_000],
+  ] as const;
+
+  test('a whole number of any unit is that many microseconds', () => {
+    fc.assert(
+      fc.property(
+        fc.nat(1_000_000),
+        fc.constantFrom(...UNITS),
+        (count, [unit, us]) => parseDuration(`${count}${unit}`) === count * us,
+      ),
+    );
+  });
+
+  test('a decimal fraction is exact, or refused', () => {
+    fc.assert(
+      fc.property(fc.nat(999_999), fc.nat(6), fc.constantFrom(...UNITS), (digits, places, [unit, us]) => {
+        const text = `${String(digits).padStart(places + 1, '0')}`;
+        const decimal = places === 0 ? text : `${text.slice(0, -places)}.${text.slice(-places)}`;
+        const exact = BigInt(digits) * BigInt(us);
+        const scale = BigInt(`1${'0'.repeat(places)}`);
+        const expected = exact % scale === 0n ? Number(exact / scale) : null;
+        expect(parseDuration(`${decimal}${unit}`)).toBe(expected);
+      }),
+    );
+  });
+
+  test('what is shown to people can be written again', () => {
+    fc.assert(
+      fc.property(fc.nat(10_000_000), (ms) => parseDuration(formatDuration(ms * MILLISECOND)) === ms * MILLISECOND),
+    );
+  });
+
+  test('a sign only turns a duration round', () => {
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 1_000_000 }), (us) => {
+        expect(parseSignedDuration(`-${us}us`)).toBe(-us);
+        expect(parseSignedDuration(`${us}us`)).toBe(us);
+      }),
+    );
+  });
+
+  test('percentages, rates, sizes and bandwidths of whole numbers', () => {
+    fc.assert(
+      fc.property(fc.nat(1_000), (n) => {
+        expect(parsePercentage(`${n}%`)).toBe(n / 100);
+        expect(parseRate(`${n}/s`)).toBe(n);
+        expect(parseSize(`${n}KiB`)).toBe(n * 1024);
+        expect(parseBandwidth(`${n}kbit/s`)).toBe(n * 1000);
+      }),
+    );
+  });
+
+  test('no text makes a reader throw or give anything but a finite number', () => {
+    const texts = fc.oneof(fc.string(), fc.stringMatching(/^[-+]?[0-9.]{0,20}[a-zA-Zµ/% ]{0,6}$/));
+    const readers = [parseDuration, parseSignedDuration, parseRate, parsePercentage, parseSize, parseBandwidth];
+    fc.assert(
+      fc.property(texts, fc.constantFrom(...readers), (text, parse) => {
+        const value = parse(text);
+        expect(value === null || Number.isFinite(value)).toBe(true);
+      }),
+      { numRuns: runs(500) },
+    );
+  });
 });

@@ -1,16 +1,6 @@
-import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { z } from 'zod';
 import {
-  formatDuration,
-  MILLISECOND,
-  parseBandwidth,
-  parseDuration,
-  parsePercentage,
-  parseRate,
-  parseSignedDuration,
-  parseSize,
-  settings,
   zBandwidth,
   zDistribution,
   zDuration,
@@ -22,8 +12,7 @@ import {
   zSignedDuration,
   zSize,
 } from '../../../sim/protocol.ts';
-import { largestIn, parseSelectorTerm } from '../../../sim/scenario/units.ts';
-import { runs } from '../../support/long.ts';
+import { largestIn } from '../../../sim/scenario/units.ts';
 
 /** What a schema makes of a value: the output, or the message of its first complaint. */
 function read(schema: z.ZodType, value: unknown): unknown {
@@ -33,20 +22,11 @@ function read(schema: z.ZodType, value: unknown): unknown {
 
 describe('valid values and their results', () => {
   const cases: readonly (readonly [schema: z.ZodType, written: unknown, expected: unknown])[] = [
-    [zDuration, '250us', 250],
-    [zDuration, '250µs', 250],
-    [zDuration, '50ms', 50_000],
     [zDuration, '1.5s', 1_500_000],
-    [zDuration, '2m', 120_000_000],
-    [zDuration, '2min', 120_000_000],
-    [zDuration, '1h', 3_600_000_000],
-    [zDuration, '1d', 86_400_000_000],
     [zDuration, '1h30m', 5_400_000_000],
-    [zDuration, '3m20s', 200_000_000],
     // Other clear spellings; both letters are in use for micro.
     [zDuration, '90 s', 90_000_000],
     [zDuration, '1m 30s', 90_000_000],
-    [zDuration, '50 \u00b5s', 50],
     [zDuration, '50 \u03bcs', 50],
     [zRate, '2/sec', 2],
     [zRate, '2 / min', 2 / 60],
@@ -99,6 +79,7 @@ describe('valid values and their results', () => {
     [zSelector, 'all', [{ kind: 'all' }]],
     [zSelector, 'rest', [{ kind: 'rest' }]],
     [zSelector, 'any', [{ kind: 'any', count: 1 }]],
+    [zSelector, 'anyone', [{ kind: 'name', name: 'anyone' }]],
     [zSelector, 'any 3', [{ kind: 'any', count: 3 }]],
     [
       zSelector,
@@ -170,98 +151,6 @@ describe('what is refused', () => {
     expect(read(zDistribution, true)).toMatch(/^! expected a duration, or one of constant, uniform,/);
     expect(read(zSelector, {})).toMatch(/^! expected the name of a process, host or role/);
   });
-
-  test('an unknown setting is told with the nearest one', () => {
-    const schema = settings({ stabilize: zPeriod, fixFingers: zPeriod.optional() });
-    expect(read(schema, { stabilize: '5s', 'fix-finger': '1s' })).toBe(
-      '! unknown key "fix-finger", did you mean "fixFingers"?',
-    );
-    expect(read(schema, { stabilize: '5s', colour: 1 })).toBe(
-      '! unknown key "colour", expected one of: stabilize, fixFingers',
-    );
-  });
-});
-
-describe('round trips', () => {
-  const UNITS = [
-    ['us', 1],
-    ['ms', 1_000],
-    ['s', 1_000_000],
-    ['m', 60_000_000],
-    ['h', 3_600_000_000],
-  ] as const;
-
-  test('a whole number of any unit is that many microseconds', () => {
-    fc.assert(
-      fc.property(
-        fc.nat(1_000_000),
-        fc.constantFrom(...UNITS),
-        (count, [unit, us]) => parseDuration(`${count}${unit}`) === count * us,
-      ),
-    );
-  });
-
-  test('a decimal fraction is exact, or refused', () => {
-    fc.assert(
-      fc.property(fc.nat(999_999), fc.nat(6), fc.constantFrom(...UNITS), (digits, places, [unit, us]) => {
-        const text = `${String(digits).padStart(places + 1, '0')}`;
-        const decimal = places === 0 ? text : `${text.slice(0, -places)}.${text.slice(-places)}`;
-        const exact = BigInt(digits) * BigInt(us);
-        const scale = BigInt(`1${'0'.repeat(places)}`);
-        const expected = exact % scale === 0n ? Number(exact / scale) : null;
-        expect(parseDuration(`${decimal}${unit}`)).toBe(expected);
-      }),
-    );
-  });
-
-  test('what is shown to people can be written again', () => {
-    fc.assert(
-      fc.property(fc.nat(10_000_000), (ms) => parseDuration(formatDuration(ms * MILLISECOND)) === ms * MILLISECOND),
-    );
-  });
-
-  test('a sign only turns a duration round', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 1, max: 1_000_000 }), (us) => {
-        expect(parseSignedDuration(`-${us}us`)).toBe(-us);
-        expect(parseSignedDuration(`${us}us`)).toBe(us);
-      }),
-    );
-  });
-
-  test('percentages, rates, sizes and bandwidths of whole numbers', () => {
-    fc.assert(
-      fc.property(fc.nat(1_000), (n) => {
-        expect(parsePercentage(`${n}%`)).toBe(n / 100);
-        expect(parseRate(`${n}/s`)).toBe(n);
-        expect(parseSize(`${n}KiB`)).toBe(n * 1024);
-        expect(parseBandwidth(`${n}kbit/s`)).toBe(n * 1000);
-      }),
-    );
-  });
-
-  test('no text makes a reader throw or give anything but a finite number', () => {
-    const texts = fc.oneof(fc.string(), fc.stringMatching(/^[-+]?[0-9.]{0,20}[a-zA-Zµ/% ]{0,6}$/));
-    const readers = [parseDuration, parseSignedDuration, parseRate, parsePercentage, parseSize, parseBandwidth];
-    fc.assert(
-      fc.property(texts, fc.constantFrom(...readers), (text, parse) => {
-        const value = parse(text);
-        expect(value === null || Number.isFinite(value)).toBe(true);
-      }),
-      { numRuns: runs(500) },
-    );
-  });
-});
-
-test.each([
-  ['3-3', { kind: 'range', from: 3, to: 3 }],
-  ['4-3', null],
-  ['any', { kind: 'any', count: 1 }],
-  ['any  12', { kind: 'any', count: 12 }],
-  ['any 0', null],
-  ['anyone', { kind: 'name', name: 'anyone' }],
-])('the selector %j', (text, term) => {
-  expect(parseSelectorTerm(text)).toEqual(term);
 });
 
 test('the largest number of a graph may be at either end of a link', () => {

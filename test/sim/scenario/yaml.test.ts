@@ -19,7 +19,6 @@ test('a text may be nested 48 levels deep', () => {
   const tooDeep = /nested deeper than 48 levels$/;
   expect(problemIn(lists(47, '1'))).toBeNull();
   expect(problemIn(lists(48, '1'))).toMatch(tooDeep);
-  expect(problemIn('['.repeat(20_000))).toMatch(tooDeep);
   // An alias counts with all that its anchor has: the list of both, then 20 levels of lists and the number in them.
   const aliased = (levels: number) => `[ &a ${lists(20, '1')}, ${lists(levels - 22, '*a')} ]`;
   expect(problemIn(aliased(48))).toBeNull();

@@ -1,5 +1,8 @@
 import { mistakesIn } from '../expect-problems.ts';
 
+const SELECTOR =
+  "the name of a process, host or role, an address (7), a range ('0-9'), all, rest, any or any 3, or a list of these";
+
 mistakesIn('faults', [
   [
     'an unknown fault',
@@ -62,21 +65,6 @@ mistakesIn('faults', [
     '4:37 faults.0.crash.nodes: found a list, expected a selector without `rest`, which needs other sides (write all)',
   ],
   [
-    'a selector that is no name',
-    'faults: [ { at: 1m, crash: "any of three" } ]',
-    '4:28 faults.0.crash: found "any of three", expected the name of a process, host or role, …; or a map with `nodes`',
-  ],
-  [
-    'a range upside down',
-    'faults: [ { at: 1m, crash: 9-3 } ]',
-    '4:28 faults.0.crash: found "9-3", expected the name of a process, host or role, …; or a map with `nodes`',
-  ],
-  [
-    'any of none',
-    'faults: [ { at: 1m, crash: any 0 } ]',
-    '4:28 faults.0.crash: found "any 0", expected the name of a process, host or role, …; or a map with `nodes`',
-  ],
-  [
     'an empty list of nodes',
     'faults: [ { at: 1m, crash: [] } ]',
     '4:28 faults.0.crash: found an empty list, expected at least one process to select',
@@ -137,11 +125,6 @@ mistakesIn('faults', [
     '4:27 faults.0.skew: found a map with nodes, expected by (a duration) or drift (parts per million)',
   ],
   [
-    'a skew without a duration',
-    'faults: [ { at: 1m, skew: { nodes: 1, by: fast } } ]',
-    '4:43 faults.0.skew.by: found "fast", expected a duration with or without a sign, such as 50ms or -1.5s',
-  ],
-  [
     'no joins at all',
     'faults: [ { at: 1m, join: 0 } ]',
     '4:27 faults.0.join: found 0, expected a number of at least 1',
@@ -151,11 +134,6 @@ mistakesIn('faults', [
     'faults: [ { at: 1m, join: 999999999 }, { at: 1m, join: { count: 999999999 } } ]',
     '4:27 faults.0.join: found 999999999, expected a number of at most 1000',
     '4:65 faults.1.join.count: found 999999999, expected a number of at most 1000',
-  ],
-  [
-    'more faults in an instant than there are instants',
-    'faults: [ { rate: 9999999999/s, crash: any } ]',
-    '4:19 faults.0.rate: found "9999999999/s", expected a rate of at most 1000000/s',
   ],
   [
     'a join with an unknown argument',
@@ -183,6 +161,27 @@ mistakesIn('faults', [
     'faults: [ { after-event: 0, crash: 1 } ]',
     '4:26 faults.0.after-event: found 0, expected a number of at least 1',
   ],
+  [
+    'a fault of nodes',
+    'faults: { at: 1s, crash: 5.5 }',
+    `4:26 faults.crash: found 5.5, expected ${SELECTOR}; or a map with \`nodes\``,
+  ],
+  [
+    'a partition',
+    'faults: { at: 1s, partition: all }',
+    '4:30 faults.partition: found "all", expected the sides, such as [\'0-9\', rest], or a map with `between`',
+  ],
+  [
+    'a join',
+    'faults: { at: 1s, join: many }',
+    '4:25 faults.join: found "many", expected the number of processes that join, at most 1000, or a map of arguments',
+  ],
+  [
+    'a skew',
+    'faults: { at: 1s, skew: { nodes: 1, by: [] } }',
+    '4:41 faults.skew.by: found an empty list, expected a duration with or without a sign, such as 50ms or -1.5s',
+  ],
+  ['faults', 'faults: crash', '4:9 faults: found "crash", expected a fault, or a list of them'],
 ]);
 
 mistakesIn('the script', [
@@ -225,5 +224,11 @@ mistakesIn('the script', [
     'a rate in the script',
     'script: [ { rate: 1/s, ping: { node: 1, target: 2 } } ]',
     '4:13 script.0.rate: found unknown key "rate", expected one of: at, … (did you mean "at"?)',
+  ],
+  ['a script', 'script: crash', '4:9 script: found "crash", expected an action, or a list of them'],
+  [
+    'a script without a time',
+    'script: { crash: 1 }',
+    '4:9 script: found crash without a time, expected exactly one of: at, after-event',
   ],
 ]);

@@ -42,6 +42,27 @@ mistakesIn('churn and supervision', [
     'supervise: { nodes: all }',
     '4:12 supervise.after: found nothing, expected a duration in whole microseconds, …',
   ],
+  [
+    'a duration',
+    'churn: { from: 5 }',
+    '4:16 churn.from: found 5, expected a duration in whole microseconds, such as 50ms, 1.5s, 2m or 0',
+  ],
+  [
+    'an equilibrium',
+    'churn: { sessions: { length: 0, equilibrium: true } }',
+    '4:30 churn.sessions.length: found 0, expected a distribution with a finite mean greater than 0, because there is no equilibrium without it',
+  ],
+  [
+    'a trace',
+    'churn: { trace: 5 }',
+    '4:17 churn.trace: found 5, expected the name of a file, or { file: sessions.csv, crashes: 50% }',
+  ],
+  ['churn', 'churn: often', '4:8 churn: found "often", expected a map of rates, or a list of them'],
+  [
+    'supervision',
+    'supervise: all',
+    '4:12 supervise: found "all", expected a map with nodes and after, or a list of them',
+  ],
 ]);
 
 mistakesIn('the workload', [

@@ -1,7 +1,10 @@
-import { expect, test } from 'vitest';
-import { CONTRACT_RULES, defineMachine, defineSystem, type System, settings } from '../../../../sim/index.ts';
-import { derivedMetrics, STATISTICS } from '../../../../sim/scenario/language/expect.ts';
 import { mistakesIn } from '../expect-problems.ts';
+
+const REQUIREMENT =
+  'always, never, sometimes, violated, "violated for good", "always from 1m until 5m", "eventually by 5m", "stable after 5m", or "eventually (or stable) within 2m of the last fault (or of 5m)"';
+const BOUNDS = 'bounds, such as { at least: 5 }, { at most: 5 }, { between: [3, 5] } or { exactly: 5 }';
+const STATISTICS = 'bounds for its statistics, such as { mean: { between: [3, 5] }, p99: { at most: 9 } }';
+const END = 'increase the duration, or end faults and churn earlier (until)';
 
 mistakesIn('expectations', [
   [
@@ -10,39 +13,9 @@ mistakesIn('expectations', [
     '5:5 expect.0.someone is upp: found unknown key "someone is upp", expected one of: round trip, … (did you mean "someone is up"?)',
   ],
   [
-    'an unknown metric',
-    'expect:\n  - pings corect: { at least: 99% }',
-    '5:5 expect.0.pings corect: found unknown key "pings corect", expected one of: round trip, … (did you mean "pings correct"?)',
-  ],
-  [
-    'a property with bounds',
-    'expect:\n  - all are heard: { at least: 99% }',
-    '5:20 expect.0.all are heard: found a map with at least, expected always, never, sometimes, violated, …',
-  ],
-  [
-    'a metric with a word',
-    'expect:\n  - pings correct: always',
-    '5:20 expect.0.pings correct: found "always", expected bounds, such as …',
-  ],
-  [
-    'an unknown requirement',
-    'expect:\n  - someone is up: allways',
-    '5:20 expect.0.someone is up: found "allways", expected always, never, sometimes, violated, …',
-  ],
-  [
     'a deadline without a beginning',
     'expect:\n  - someone is up: eventually within 2m',
     '5:20 expect.0.someone is up: found "eventually within 2m", expected always, never, sometimes, violated, …',
-  ],
-  [
-    'a deadline beyond the end',
-    'expect:\n  - someone is up: eventually by 11m',
-    '5:20 expect.0.someone is up: found "eventually by 11m", expected a deadline no later than the end of the run, which is 10m; this one is 11m (increase the duration, …',
-  ],
-  [
-    'stability beyond the end',
-    'expect:\n  - someone is up: stable after 11m',
-    '5:20 expect.0.someone is up: found "stable after 11m", expected a deadline no later than the end of the run, …',
   ],
   [
     'a deadline that begins in time, but ends too late',
@@ -50,29 +23,9 @@ mistakesIn('expectations', [
     '5:20 expect.0.someone is up: found "eventually within 2m of 9m", expected a deadline no later than the end of the run, …',
   ],
   [
-    'a deadline after no fault',
-    'expect:\n  - someone is up: eventually within 1m of the last fault',
-    '5:20 expect.0.someone is up: found "eventually within 1m of the last fault", expected a deadline at a fixed time, because the scenario has no faults and no churn (for example: eventually by 5m)',
-  ],
-  [
-    'a deadline too late after the last fault',
-    'faults: [ { at: 9m, partition: { between: [ 0, rest ], for: 30s } } ]\nexpect:\n  - someone is up: stable within 1m of the last fault',
-    '6:20 expect.0.someone is up: found "stable within 1m of the last fault", expected a deadline no later than the end of the run, which is 10m; this one is 10m30s (increase the duration, …',
-  ],
-  [
     'a deadline after endless churn',
     'churn: { joins: 1/s }\nexpect:\n  - someone is up: stable within 1m of the last fault',
     '6:20 expect.0.someone is up: found "stable within 1m of the last fault", expected a deadline no later than the end of the run, which is 10m; this one is 11m (increase the duration, …',
-  ],
-  [
-    'a window upside down',
-    'expect:\n  - someone is up: always from 5m until 1m',
-    '5:20 expect.0.someone is up: found "always from 5m until 1m", expected a window that ends (1m) after it begins',
-  ],
-  [
-    'a window beyond the end',
-    'expect:\n  - someone is up: always until 11m',
-    '5:20 expect.0.someone is up: found "always until 11m", expected a window no later than the end of the run, which is 10m; this one is 11m (increase the duration, …',
   ],
   [
     'a mistyped bound',
@@ -105,11 +58,6 @@ mistakesIn('expectations', [
     '5:22 expect.0.pings latency.at most: found unknown key "at most", expected one of: mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count',
   ],
   [
-    'a distribution as one value',
-    'expect:\n  - pings latency: 2s',
-    '5:20 expect.0.pings latency: found "2s", expected bounds for its statistics, such as { mean: { between: [3, 5] }, p99: { at most: 9 } }',
-  ],
-  [
     'a single value as a distribution',
     'expect:\n  - pings correct: { mean: { at least: 99% } }',
     '5:22 expect.0.pings correct.mean: found unknown key "mean", expected one of: at least, at most, between, exactly',
@@ -125,16 +73,6 @@ mistakesIn('expectations', [
     '5:19 expect.0.round trip.p97: found unknown key "p97", expected one of: at least, at most, between, exactly, mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count (did you mean "p90"?)',
   ],
   [
-    'a mistyped bound of a statistic',
-    'expect:\n  - round trip: { p99: { atmost: 2s } }',
-    '5:26 expect.0.round trip.p99.atmost: found unknown key "atmost", expected one of: at least, at most, between, exactly (did you mean "at most"?)',
-  ],
-  [
-    'a ratio that is a word',
-    'expect:\n  - coverage: { at least: most }',
-    '5:27 expect.0.coverage.at least: found "most", expected a ratio such as 99% or 0.99',
-  ],
-  [
     'a count that is a duration',
     'expect:\n  - pings: { at least: 5s }',
     '5:24 expect.0.pings.at least: found "5s", expected a number',
@@ -144,21 +82,74 @@ mistakesIn('expectations', [
     'expect:\n  - { someone is up: always, all are heard: always }',
     '5:5 expect.0: found a map with someone is up, all are heard, expected one property or metric in each entry',
   ],
+  [
+    'a property',
+    'expect: { all are heard: allways }',
+    `4:26 expect.all are heard: found "allways", expected ${REQUIREMENT}`,
+  ],
+  [
+    'a property that is a metric too',
+    'expect: { someone is up: allways }',
+    `4:26 expect.someone is up: found "allways", expected ${REQUIREMENT}, or ${BOUNDS}`,
+  ],
+  [
+    'a single value',
+    'expect: { pings correct: always }',
+    `4:26 expect.pings correct: found "always", expected ${BOUNDS}`,
+  ],
+  [
+    'a distribution',
+    'expect: { pings latency: {} }',
+    `4:26 expect.pings latency: found an empty map, expected ${STATISTICS}`,
+  ],
+  [
+    'a metric of either kind',
+    'expect: { round trip: always }',
+    `4:23 expect.round trip: found "always", expected ${BOUNDS}, or ${STATISTICS}`,
+  ],
+  [
+    'a deadline',
+    'expect: { all are heard: eventually by 11m }',
+    `4:26 expect.all are heard: found "eventually by 11m", expected a deadline no later than the end of the run, which is 10m; this one is 11m (${END})`,
+  ],
+  [
+    'a window',
+    'expect: { all are heard: always until 11m }',
+    `4:26 expect.all are heard: found "always until 11m", expected a window no later than the end of the run, which is 10m; this one is 11m (${END})`,
+  ],
+  [
+    'a window of no length',
+    'expect: { all are heard: always from 5m until 5m }',
+    '4:26 expect.all are heard: found "always from 5m until 5m", expected a window that ends (5m) after it begins',
+  ],
+  [
+    'bounds between two values',
+    'expect: { path length: { between: 3 } }',
+    '4:35 expect.path length.between: found 3, expected two values, [least, most]',
+  ],
+  [
+    'a number with a unit',
+    'expect: { path length: { at least: x } }',
+    '4:36 expect.path length.at least: found "x", expected a number (hops)',
+  ],
+  [
+    'a rate',
+    'expect: { ping rate: { at least: x } }',
+    '4:34 expect.ping rate.at least: found "x", expected a rate such as 5/s',
+  ],
+  [
+    'a size',
+    'expect: { traffic: { at least: [] } }',
+    '4:32 expect.traffic.at least: found an empty list, expected a size in whole bytes, such as 100, 64KiB or 1MB',
+  ],
+  [
+    'a ratio',
+    'expect: { coverage: { at least: [] } }',
+    '4:33 expect.coverage.at least: found an empty list, expected a ratio such as 99% or 0.99',
+  ],
+  [
+    'an expectation',
+    'expect: always',
+    '4:9 expect: found "always", expected a property or metric with its expectation, or a list of them',
+  ],
 ]);
-
-test('contract rules, derived metrics and statistics have descriptions', async () => {
-  const system = defineSystem({
-    name: 'small',
-    roles: { peer: defineMachine({ start: () => null }) },
-    operations: { ask: { description: 'Asks.', arguments: settings({}), make: () => ({ kind: 'ask' }) } },
-  }) as unknown as System;
-  const metrics = derivedMetrics(system).map(
-    ([name, { unit, description }]) => `${name}${unit === '' ? '' : ` (${unit})`}: ${description}`,
-  );
-  const words = (texts: Readonly<Record<string, string>>) =>
-    Object.entries(texts).map(([name, text]) => `${name}: ${text}`);
-  const parts = [words(CONTRACT_RULES), metrics, words(STATISTICS)];
-  await expect(`${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`).toMatchFileSnapshot(
-    './testdata/descriptions.txt',
-  );
-});

@@ -121,4 +121,19 @@ mistakesIn('the network', [
     'network: { rounds: 1s, latency: 3ms }',
     '4:33 network.latency: found "3ms", expected no latency together with `rounds`: in lock-step rounds messages take no time',
   ],
+  [
+    'sides that are none',
+    'network: { links: [ { between: 3, loss: 1% } ] }',
+    "4:32 network.links.0.between: found 3, expected a list of sides, such as ['0-9', rest]",
+  ],
+  [
+    'access lines',
+    'network: { access: slow }',
+    '4:20 network.access: found "slow", expected a map with up and down, or a list of them',
+  ],
+  [
+    'a place in a plane',
+    'network: { plane: { at: { n1: 3ms } } }',
+    '4:31 network.plane.at.n1: found "3ms", expected two durations, [x, y]',
+  ],
 ]);
