@@ -50,9 +50,11 @@ function readAnyForm(text: string, options: DelayOptions, notes: Notes) {
 /** Whether the scenario or the file says that each line has a pair. */
 function isList(table: Table, options: DelayOptions): boolean {
   if (options.form !== undefined || options.columns !== undefined) return true;
-  // Between spaces, the corner `from \ to` of a matrix looks like the header of a list.
-  const header = options.header === false ? undefined : findNamedHeader(table, options)?.header;
-  return (header !== undefined && !header.cells.includes('\\')) || isKing(table) || table.rows.every(endsWithBraces);
+  const { header, rows = [] } = (options.header === false ? null : findNamedHeader(table, options)) ?? {};
+  // The hosts of a matrix may have names such as `source` and `target` too.
+  const hosts = new Set(rows.slice(0, 9).map(({ cells }) => cells[0]));
+  const isAboveList = header !== undefined && header.cells.filter((name) => isWord(name) && hosts.has(name)).length < 2;
+  return isAboveList || isKing(table) || table.rows.every(endsWithBraces);
 }
 
 /** A square that was typed by hand may have several separators, or several tabs in a row. */

@@ -88,7 +88,7 @@ function isNumbered([{ cells }, ...rows]: readonly Row[]): boolean {
   );
 }
 
-/** Titles and a header begin with a word that is no node of a later link. */
+/** Titles and a header begin with a word that is no node of a later link, or have one above a delay. */
 function countRowsAbove(rows: readonly Row[]): number {
   const width = widthOf(rows[rows.length - 1]);
   const start = rows.findIndex((row, index) => {
@@ -96,7 +96,8 @@ function countRowsAbove(rows: readonly Row[]): number {
     const isText = isWord(row.cells[0]) && (!row.cells.some(isNumber) || widthOf(row) > Math.max(width, 3));
     const isUsedBelow = ({ cells }: Row, at: number) =>
       at > index && (words.includes(cells[0]) || words.includes(cells[1]));
-    return !isText || index > MAX_TITLE_ROWS || rows.length === 1 || rows.some(isUsedBelow);
+    const isAboveNumber = isWord(row.cells[2]) && isNumber(rows[index + 1]?.cells[2]);
+    return !isText || index > MAX_TITLE_ROWS || rows.length === 1 || (!isAboveNumber && rows.some(isUsedBelow));
   });
   return start < 0 ? rows.length : start;
 }

@@ -31,12 +31,18 @@ export function findGrid(table: Table, hasHeader: boolean | undefined): Grid {
   const above = header === undefined ? [] : cut(header).cells.slice(0, widthOf(cut(header)));
   const start = hasRowNames(above, rows) ? 1 : 0;
   const rowNames = start === 0 ? [] : rows.map(({ cells }) => cells[0]);
-  // R, and tables with spaces, have no corner.
-  const isLonger = above.length >= maxWidth(rows) && findNames([above[0] ?? ''], rowNames)[0] < 0;
-  const hasCorner = start === 1 && (above[0] === '' || isLonger);
-  const columnNames = above.slice(hasCorner ? 1 : 0).map((name) => name.replace(UNIT_BEHIND, ''));
+  const cornerCells = start === 0 ? 0 : countCornerCells(above, rowNames, maxWidth(rows));
+  const columnNames = above.slice(cornerCells).map((name) => name.replace(UNIT_BEHIND, ''));
   const [unitBehind = ''] = UNIT_BEHIND.exec(above.at(-1) ?? '') ?? [];
-  return { header, rows, start, rowNames, columnNames, corner: hasCorner ? above[0] : '', unitBehind };
+  return { header, rows, start, rowNames, columnNames, corner: above.slice(0, cornerCells).join(' '), unitBehind };
+}
+
+/** R writes no corner. Between spaces, a corner such as `from \ to` has several cells. */
+function countCornerCells(above: readonly string[], rowNames: readonly string[], width: number): number {
+  const rowOfCell = findNames(above, rowNames);
+  const before = above.length - rowNames.length;
+  if (before > 1 && rowOfCell.every((row, cell) => row < 0 === cell < before) && above.length > width) return before;
+  return above[0] === '' || (above.length >= width && rowOfCell[0] < 0) ? 1 : 0;
 }
 
 const UNIT_BEHIND = new RegExp(` [([](?:${UNIT_PATTERN})[)\\]]$`);

@@ -49,8 +49,10 @@ const named = (pattern: string) => (name: string) =>
   );
 
 const time = (words: string): NameTests => [
-  named(`(${words})(time|at)?|event(${words})time`),
-  named(`(session)?(${words})(time|at|date|timestamp|ts|utc)?`),
+  named(`(?!(up|down)time)(${words})(time|at)?|event(${words})time`),
+  named(`(?!(up|down)time)(session)?(${words})(time|at|date|timestamp|ts|utc)?`),
+  // Beside a better name, `uptime` is a duration.
+  named(`(${words})time`),
 ];
 
 const NAMES = {

@@ -20,6 +20,7 @@ describe('a session of a minute', () => {
     ['in seconds', 'a,0,60'],
     ['in durations', 'a,0,1m'],
     ['with names in any order', 'left,peer,joined\n60,a,0'],
+    ['with an uptime beside its start', 'peer,uptime,session_start,session_end\na,60,0,60'],
     ['with a name and an id', 'id,name,up,down\n7,a,0,60'],
     ['with names in a comment', '# down up peer\n60 0 a'],
     ['below a sentence', '# when each peer went up and down\na 0 60'],
