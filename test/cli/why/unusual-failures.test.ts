@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { defineMachine, defineSystem, type System, settings } from '../../../sim/index.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { root } from '../../support/repository.ts';
 import { systems } from '../../support/sim/why.ts';
 
 /** Tells its question to the next peer, waits for its echo without a time-out, and throws after a restart. */
@@ -104,6 +103,17 @@ script: { at: 2s, write: { node: 0, value: 7 } }
 });
 
 test('the JSON has the setting that fixes a bug', async () => {
-  const args = ['why', `${root}/test/sim/why/testdata/scenarios/register.yaml`, '--seed', '19', '--json'];
-  expect(JSON.parse((await sim(args, { systems, tickMs: 0 })).out).cure).toEqual(['traits.halfIsEnough=false']);
+  const system = defineSystem({
+    name: 'spare',
+    roles: { peer: defineMachine({ start: () => null }) },
+    variants: {
+      alone: { description: 'Without a spare.', traits: { hasSpare: false } },
+      fixed: { description: 'With one.', traits: { hasSpare: true } },
+    },
+    properties: { served: { description: 'One serves.', check: (world) => world.alive(0) || world.config.hasSpare } },
+  }) as unknown as System;
+  const file = join(folder, 'spare.yaml');
+  writeFileSync(file, 'system: spare\nduration: 3s\nfaults: { at: 1s, crash: 0 }\nexpect: { served: always }\n');
+  const { out } = await sim(['why', file, '--json'], { systems: new Map([['spare', system]]) });
+  expect(JSON.parse(out).cure).toEqual(['traits.hasSpare=true']);
 });
