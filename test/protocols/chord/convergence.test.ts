@@ -83,27 +83,27 @@ function expectConverged({ simulation, judged }: Run<ChordTypes, JudgeState>): v
 /** Requests are retransmitted, so with this little loss no live peer times out. */
 const lightLoss = packetLoss(FAULTS, { maxPercent: 5, maxDelay: '50ms' });
 
-// Recursive routing is left out here because of a known bug: if a partition outlasts the first attempt
-// to reunite, that lookup is retried in the peer's own ring and succeeds, so the rings never merge.
-test('Chord, variant paper: after churn, loss and partitions the ring is ideal, and lookups are correct', () => {
-  const anyFaults = faultsFor(FAULTS);
-  let splitRings = 0;
-  fc.assert(
-    fc.property(fc.nat(), anySettings, anyFaults, (seed, settings, faults) => {
-      const result = simulate('paper', seed, { ...settings, routing: 'iterative' }, faults);
-      expectConverged(result);
-      if (result.wasViolated('at most one ring')) splitRings++;
-    }),
-    CASES,
-  );
-  // Not vacuous: some partitions split the ring.
-  expect(splitRings).toBeGreaterThan(0);
-});
+test.each(['iterative', 'recursive'])(
+  'Chord, variant paper, %s routing: after churn, loss and partitions the ring is ideal, and lookups are correct',
+  (routing) => {
+    const anyFaults = faultsFor(FAULTS);
+    let splitRings = 0;
+    fc.assert(
+      fc.property(fc.nat(), anySettings, anyFaults, (seed, settings, faults) => {
+        const result = simulate('paper', seed, { ...settings, routing }, faults);
+        expectConverged(result);
+        if (result.wasViolated('at most one ring')) splitRings++;
+      }),
+      CASES,
+    );
+    // Not vacuous: some partitions split the ring.
+    expect(splitRings).toBeGreaterThan(0);
+  },
+);
 
 // Zave's proof for `correct` assumes that no live peer is declared failed, and that no failure leaves a
 // peer without a live successor (the guard). `variants/false-suspicions.test.ts` shows what happens otherwise.
 test.each([
-  ['paper', 'recursive'],
   ['correct', 'iterative'],
   ['correct', 'recursive'],
 ])(
