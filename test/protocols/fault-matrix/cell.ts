@@ -32,7 +32,7 @@ export function writeScenario(name: string, seed: number, hits: readonly Hit[]):
     network: Object.assign({ latency: '20ms' }, ...parts.map(({ row, target }) => row.network?.(target))),
     // Gauges and frequent checks cost more than these small runs.
     sample: '1m',
-    check: isLong ? 'event' : '2s',
+    check: isLong || hits.length > 1 ? 'event' : '2s',
     data: Object.assign({}, ...parts.map(({ row }) => row.data)),
     faults: parts.flatMap(({ row, target }) => row.faults?.(target) ?? []),
     script: parts.flatMap(({ row, target }) => row.script?.(target) ?? []),

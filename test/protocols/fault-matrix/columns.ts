@@ -215,6 +215,15 @@ const superpeer: Column = {
     lyingDisk('files survive restarts'),
     { name: 'Peers behind a NAT', rows: [/^nat/], reports: ['failed', ANYTHING] },
     { name: 'A paused superpeer', rows: [/^(pause|resume)/], reports: ['registered once'] },
+    {
+      name: 'A wrong clock while a peer changes its superpeer',
+      rows: [/^skew/, SILENCES],
+      reports: ['registered once'],
+      example: [
+        { row: 'partition with errors', member: 'peer-1', servers: ['north'], fromS: 5, untilS: 20 },
+        { row: 'skew forwards', member: 'peer-1', servers: ['south'], fromS: 5, untilS: 20 },
+      ],
+    },
   ],
   unaffected: { duplicate: 'only a superpeer that leaves sends datagrams' },
 };
