@@ -13,6 +13,9 @@ export function findDifferences(left: unknown, right: unknown, max = 100, path =
   if (!isBranch(left) || !isBranch(right) || Array.isArray(left) !== Array.isArray(right))
     return [{ path, left, right }];
   if (isCollection(left) && isCollection(right)) return findDifferences([...left], [...right], max, path);
+  // A Date has no keys either.
+  if (typeof left.toJSON === 'function' && typeof right.toJSON === 'function')
+    return findDifferences(left.toJSON(), right.toJSON(), max, path);
   const found: Difference[] = [];
   for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
     if (found.length >= max) break;

@@ -288,7 +288,7 @@ function isSameResult(one: OperationRecord, other: OperationRecord): boolean {
   return JSON.stringify(one.outcome) === JSON.stringify(other.outcome);
 }
 
-function captureState({ fingerprint, world, breakdown }: Simulation): RunState {
+export function captureState({ fingerprint, world, breakdown }: Simulation): RunState {
   const processes = indices(world.size).map((address) => {
     const { name, state } = world.process(address);
     return { name, state };

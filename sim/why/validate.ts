@@ -8,7 +8,7 @@ import { formatDuration } from '../base/time.ts';
 import { findDifferences } from '../compare/differences.ts';
 import { type ContractRule, formatContractViolation } from '../engine/contract-violation.ts';
 import { Simulation } from '../engine/simulation.ts';
-import type { CounterfactualRunner, RunState } from './counterfactual-runner.ts';
+import { type CounterfactualRunner, captureState, type RunState } from './counterfactual-runner.ts';
 import type { Pausable, Sentence } from './question.ts';
 import { sentence } from './sentences.ts';
 
@@ -53,8 +53,29 @@ function* checkContract(runner: CounterfactualRunner): Pausable<readonly Sentenc
   const advice = ADVICE[breakdown?.rule ?? 'no exception'];
   if (breakdown === null || advice === undefined || breakdown.rule === runner.recorded.violatedRule) return [];
   const { rule, timeUs, process } = breakdown;
+  // Such values as `undefined`, or a Set that is always copied, do not harm a replay.
+  if (rule === 'plain data' && !(yield* changesStatesInPlace(runner))) return [];
   const what = `the system violates the rule "${rule}" at ${formatDuration(timeUs)}: ${formatContractViolation(breakdown)}`;
   return [sentence(`No cause can be found, because ${what}`, process === null ? [] : [process]), sentence(advice)];
+}
+
+/** Whether a state of one run changes after its event: it then differs from that of a second run. */
+function* changesStatesInPlace(runner: CounterfactualRunner): Pausable<boolean> {
+  const { plan, question } = runner;
+  const [first, second] = [new Simulation(plan, { gauges: false }), new Simulation(plan, { gauges: false })];
+  const lastEvent = Math.min(question.event, MAX_STRICT_EVENTS);
+  const samples = new Map<number, RunState>();
+  for (let event = 1; event < lastEvent; event = Math.ceil(1.2 * event)) {
+    yield* runner.playUntil(first, question.us, event);
+    samples.set(event, captureState(first));
+  }
+  // Counterfactual runs go on beyond the failure, from checkpoints before it.
+  yield* runner.playUntil(first, plan.durationUs, 2 * lastEvent);
+  for (const [event, sample] of samples) {
+    yield* runner.playUntil(second, question.us, event);
+    if (describeDifference(sample, captureState(second)) !== null) return true;
+  }
+  return false;
 }
 
 function describeDifference(recorded: RunState, replayed: RunState): string | null {

@@ -105,8 +105,8 @@ describe('why', () => {
   });
 });
 
-describe('a system that keeps a Set in its state', () => {
-  const systems = customGreeters((state) => ({ ...state, seen: new Set() }));
+describe('a system that changes a Set in its state', () => {
+  const systems = customGreeters((state) => ({ ...state, seen: (state.seen ?? new Set()).add(state.beats) }));
 
   test('gets no cause, and exit code 1', async () => {
     const { code, out } = await sim(['why', 'crash.yaml', '--json', '--set', 'config.beat=300ms'], { env, systems });

@@ -89,7 +89,9 @@ describe('why', () => {
     act({ kind: 'why' }, { kind: 'switchTo', timeline: 0 });
     const { timeline, events } = act({ kind: 'without' }).view;
     const labels = timeline.injections.map(({ label }) => label);
-    expect([timeline.parent, events, labels]).toEqual([1, 13, ['crash greeter-1', 'without "crash greeter-2" at 3s']]);
+    expect(timeline.parent).toBe(1);
+    expect(events).toBe(13);
+    expect(labels).toEqual(['crash greeter-1', 'without "crash greeter-2" at 3s']);
   });
 
   it.each([
@@ -120,10 +122,13 @@ it('draws the question first, and the steps later', () => {
   expect(drawn.at(-1)?.steps).not.toEqual([]);
 });
 
-it('names the contract violation of a system that keeps a Set in its state, and offers no branch', () => {
+it('names the contract violation of a system that changes a Set in its state, and offers no branch', () => {
   const { greeter } = loaded(EXPECTING).plan.system.roles;
-  const start: typeof greeter.machine.start = (...args) => ({ ...greeter.machine.start(...args), seen: new Set() });
-  const { act } = openWith(EXPECTING, { roles: { greeter: { ...greeter, machine: { ...greeter.machine, start } } } });
+  const handle: typeof greeter.machine.handle = (state, input, ctx) => ({
+    ...greeter.machine.handle(state, input, ctx),
+    seen: (state.seen ?? new Set()).add(ctx.nowUs),
+  });
+  const { act } = openWith(EXPECTING, { roles: { greeter: { ...greeter, machine: { ...greeter.machine, handle } } } });
   const { explanation } = act({ kind: 'goTo', timeUs: 3.5e6 }, { kind: 'why' });
   expect(explanation?.sentences.map(({ text }) => text).join(' ')).toMatch(/No cause can be found.*seen is a Set/);
   expect(act({ kind: 'without' }).view.timelines).toHaveLength(1);

@@ -64,9 +64,12 @@ const fromClock = (): Memory => {
   return { create: () => 0, add: () => ++nowMs };
 };
 
-test('a system that copies its state gets its two causes', () => {
-  const plan = planWith({ create: () => [], add: (seen: number[], id) => [...seen, id] });
-  expect(explained(plan)).toMatchObject({ isInvalid: false, causes: 2 });
+test.each<[string, Memory]>([
+  ['an array that it copies', { create: () => [], add: (seen: number[], id) => [...seen, id] }],
+  ['a Set that it copies', { create: () => new Set(), add: (seen: Set<number>, id) => new Set([...seen, id]) }],
+  ['undefined and Infinity', { create: () => undefined, add: () => Infinity }],
+])('a system that uses %s gets its two causes', (_, memory) => {
+  expect(explained(planWith(memory))).toMatchObject({ isInvalid: false, causes: 2 });
 });
 
 test.each<[string, Memory, RegExp]>([
@@ -80,7 +83,16 @@ test.each<[string, Memory, RegExp]>([
     { create: () => new Map(), add: (seen: Map<number, 1>, id) => (seen.has(id) ? null : seen.set(id, 1)) },
     /state\.seen is a Map/,
   ],
-  ['a Date', { create: () => new Date(0), add: (seen) => seen }, /state\.seen is a Date/],
+  [
+    'a Set that nothing reads',
+    { create: () => new Set(), add: (seen: Set<number>, id) => seen.add(id) },
+    /state\.seen is a Set/,
+  ],
+  [
+    'a Date',
+    { create: () => new Date(0), add: (seen: Date, id) => seen.setTime(id + 1) && seen },
+    /state\.seen is a Date/,
+  ],
   [
     'an array that it changes',
     { create: () => [], add: (seen: number[], id) => (seen.includes(id) ? null : seen.push(id) && seen) },
