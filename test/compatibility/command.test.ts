@@ -18,7 +18,9 @@ test('each command takes the same arguments and flags', async () => {
     const now = commandsIn(createProgram(shell, () => {}));
     const found = differences(JSON.parse(textOf('commands.json')), now);
     // A first argument that may be left out is an addition.
-    expect(found.filter((each) => !each.endsWith('.arguments: was "", is "optional"'))).toEqual([]);
+    const changed = found.filter((each) => !each.endsWith('.arguments: was "", is "optional"'));
+    // A corrected result: a hunt begins with seed 0, the scenario as written. With `version: 0.4.0` it begins with 1.
+    expect(changed).toEqual(['peerscope hunt.options.--from: was "value, or 1", is "value"']);
     return 0;
   });
 });

@@ -27,6 +27,11 @@ describe('a scenario', () => {
     expect({ exit: code, events, fingerprint }).toEqual(expected);
   });
 
+  test('whose result was corrected gives its old run with `version: 0.4.0`', async () => {
+    const { run } = JSON.parse(await succeed('scenarios/disk.yaml --set version=0.4.0 --json'));
+    expect(run.fingerprint).toBe(parse(read('recordings/disk.recording')).ended.fingerprint);
+  });
+
   const findings = readdirSync(join(folder, 'hunt/out')).filter((name) => name.endsWith('.yaml'));
   test.each(findings)('%s, which a hunt found, still fails the property in its name', async (name) => {
     const { out } = await sim([`hunt/out/${name}`, '--json'], { systems, env: { INIT_CWD: folder } });
