@@ -40,7 +40,8 @@ const inFolder = (act: (shell: Shell) => Promise<number>) =>
 describe('a machine that throws', () => {
   test('is a finding with process, input, message and source line, and exit code 1', async () => {
     const { out, err, code } = await run('throws');
-    expect([err, code]).toEqual(['', 1]);
+    expect(err).toBe('');
+    expect(code).toBe(1);
     expect(out).toContain("n1 threw on datagram: Cannot read properties of undefined (reading 'next')");
     expect(out).toContain('on: n0 tells n1: hello');
     expect(out).toMatch(/at wrongTurn \(test\/cli\/violating-system\.ts:\d+:\d+\)/);
@@ -50,7 +51,8 @@ describe('a machine that throws', () => {
 
   test('is in the --json report, with a command that repeats it', async () => {
     const { breakdown, result, run: told } = await reportOf('throws');
-    expect([result, told.ending]).toEqual(['failed', 'broken']);
+    expect(result).toBe('failed');
+    expect(told.ending).toBe('broken');
     expect(breakdown).toMatchObject({
       rule: 'no exception',
       process: 'n1',
@@ -68,7 +70,8 @@ describe('a machine that throws', () => {
     const { breakdown, world, events } = simulation;
     expect(breakdown).toMatchObject({ process: 1, event: events });
     expect(world.process(1).state).toEqual({ greetings: [0, 0] });
-    expect([simulation.step(), simulation.events]).toEqual([false, events]);
+    expect(simulation.step()).toBe(false);
+    expect(simulation.events).toEqual(events);
   });
 
   test('at its start is reported without a state', async () => {
@@ -81,7 +84,8 @@ describe('a machine that throws', () => {
     const { code } = await run('throws', '--record', 'broken.recording');
     expect(code).toBe(1);
     const replayed = await command('replay', 'broken.recording', '--json');
-    expect([replayed.code, JSON.parse(replayed.out).same]).toEqual([0, true]);
+    expect(replayed.code).toBe(0);
+    expect(JSON.parse(replayed.out).same).toBe(true);
     expect(readFileSync(join(folder, 'broken.recording'), 'utf8')).toContain('how: broken');
   });
 });
@@ -157,7 +161,8 @@ describe('a rule that only --strict checks is found', () => {
       'peer threw on datagram: Cannot add property #, object is not extensible at changes',
     );
     const again = await command(findings[0].file, '--json', '--quiet');
-    expect([again.code, JSON.parse(again.out).breakdown.rule]).toEqual([1, 'no mutation']);
+    expect(again.code).toBe(1);
+    expect(JSON.parse(again.out).breakdown.rule).toBe('no mutation');
   });
 
   test.runIf(isLong)('by verify', async () => {
@@ -178,7 +183,8 @@ test.runIf(isLong)('shrink reduces a scenario in which a machine throws, also wi
   expect(property).toBe('no exception');
   expect(events.after).toBeLessThanOrEqual(events.before);
   const small = await command('small.yaml', '--quiet');
-  expect([small.code, small.out.includes("(reading 'next')")]).toEqual([1, true]);
+  expect(small.code).toBe(1);
+  expect(small.out.includes("(reading 'next')")).toBe(true);
 });
 
 describe('the dashboard', () => {

@@ -43,12 +43,10 @@ describe('a signal', () => {
 
   test('names the scenario that it has interrupted, and those that did not run', async () => {
     const { out, code } = await sim(['long.yaml', 'few.yaml', '--json', '--quiet'], interruptedAfter(1));
-    expect([code, JSON.parse(out)]).toEqual([
-      130,
-      [
-        { file: 'long.yaml', problem: 'long.yaml: interrupted' },
-        { file: 'few.yaml', problem: 'few.yaml: not run' },
-      ],
+    expect(code).toBe(130);
+    expect(JSON.parse(out)).toEqual([
+      { file: 'long.yaml', problem: 'long.yaml: interrupted' },
+      { file: 'few.yaml', problem: 'few.yaml: not run' },
     ]);
   });
 });

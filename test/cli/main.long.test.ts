@@ -75,7 +75,8 @@ describe('as a process', () => {
 
   test('returns 2 for a wrong input, without a stack', async () => {
     const { code, out, err } = await run([...NODE, join(folder, 'nowhere.yaml')]);
-    expect([code, out]).toEqual([2, '']);
+    expect(code).toBe(2);
+    expect(out).toBe('');
     expect(err).toMatch(/nowhere\.yaml: there is no such file\n {2}hint: /);
     expect(err).not.toContain('    at ');
   });
@@ -83,18 +84,22 @@ describe('as a process', () => {
   test('prints no error when its reader stops early', async () => {
     const script = `${NODE.map((word) => `'${word}'`).join(' ')} schema | head -c 10`;
     const { code, out, err } = await run(['sh', '-c', script]);
-    expect([code, out.length, err]).toEqual([0, 10, '']);
+    expect(code).toBe(0);
+    expect(out.length).toBe(10);
+    expect(err).toBe('');
   });
 
   test.skipIf(!existsSync('/dev/full'))('says in one line that its output cannot be written', async () => {
     const script = `${NODE.map((word) => `'${word}'`).join(' ')} schema > /dev/full`;
     const { code, err } = await run(['sh', '-c', script]);
-    expect([code, err]).toEqual([2, 'the output cannot be written: no space left on the device\n']);
+    expect(code).toBe(2);
+    expect(err).toBe('the output cannot be written: no space left on the device\n');
   });
 
   test('reports options that npm takes for itself', async () => {
     const { code, out, err } = await run(['npm', 'run', '--silent', 'sim', scenario('npm.yaml', '1m'), '--seed', '3']);
-    expect([code, out]).toEqual([2, '']);
+    expect(code).toBe(2);
+    expect(out).toBe('');
     expect(err).toContain('npm took --seed as its own option');
     expect(err).toMatch(/npm run sim -- \S+npm\.yaml --seed 3/);
   });

@@ -81,7 +81,8 @@ describe('as a process', () => {
       await eventually('a trace', () => (statSync(trace, { throwIfNoEntry: false })?.size ?? 0) > 0);
       child.kill('SIGINT');
     });
-    expect([code, signal]).toEqual([130, null]);
+    expect(code).toBe(130);
+    expect(signal).toBeNull();
     expect(out).toMatch(/^interrupted at \S+ of 1000h0m/m);
     expect(out).toContain('ideal ring: always');
     expect(readFileSync(trace, 'utf8')).toMatch(/\n\{"type":"end",.*"complete":false,.*\}\n$/);

@@ -92,10 +92,10 @@ describe('what goes wrong in a run', () => {
     const { code, err } = await inShell(async (shell) => reportError(new InternalError('oh', { cause }), shell), {
       env,
     });
-    expect([code, err]).toEqual([
-      70,
+    expect(code).toBe(70);
+    expect(err).toBe(
       `This is a bug in Peerscope, not in the scenario:\n  oh\nPlease report it with the scenario and this message.\n${end}`,
-    ]);
+    );
   });
 });
 

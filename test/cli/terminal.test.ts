@@ -6,10 +6,10 @@ import { sim } from '../support/cli/fake-shell.ts';
 import { copiedFolder } from './transcript.ts';
 
 const env = copiedFolder();
-const run = (line: string, isTerminal: boolean) => sim(line.split(' '), { env, isTerminal, tickMs: 60 });
+const run = (line: string, isTerminal: boolean) => sim(line.split(' '), { env, isTerminal, columns: 100, tickMs: 60 });
 
 describe.each([
-  { line: 'greet.yaml', last: 'good', hasProgress: true },
+  { line: 'greet.yaml --set duration=2m', last: 'good', hasProgress: true },
   { line: 'greet.yaml fails.yaml', last: 'bad', hasProgress: false },
   { line: 'check fails.yaml --set workload=[]', last: 'bad', hasProgress: true },
   { line: 'shrink fails.yaml --seconds 600 --out small.yaml --force', last: 'bad', hasProgress: true },

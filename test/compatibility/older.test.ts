@@ -20,7 +20,8 @@ test.each([
 
 test('a finding still fails', async () => {
   const { code, out } = await runIn(older, 'gossip-no-flicker.yaml', '--quiet');
-  expect([code, out]).toEqual([1, expect.stringContaining('no flicker')]);
+  expect(code).toBe(1);
+  expect(out).toContain('no flicker');
 });
 
 const HINT = /^ {2}hint: instead of this and `nodes`, write (participants: .*)$/m;

@@ -38,13 +38,15 @@ describe.each([
   test('--json', async () => {
     const { code, out } = await run(crossed, '--quiet', '--json');
     const { result }: Report = JSON.parse(out);
-    expect([isWell(code), result]).toEqual([holds, holds ? 'passed' : 'failed']);
+    expect(isWell(code)).toEqual(holds);
+    expect(result).toEqual(holds ? 'passed' : 'failed');
   });
 
   test('--junit', async () => {
     const { code } = await run(crossed, '--quiet', '--junit', `${variant}.xml`);
     const results = readFileSync(join(folder, `${variant}.xml`), 'utf8');
-    expect([isWell(code), results.includes('failures="0"')]).toEqual([holds, holds]);
+    expect(isWell(code)).toEqual(holds);
+    expect(results.includes('failures="0"')).toEqual(holds);
   });
 
   test.runIf(isLong)('dashboard', async () => {

@@ -32,7 +32,8 @@ describe('operations are unserved', () => {
       searches: { correct: SOME, unserved: SOME },
       'alive queries': { unserved: SOME },
     });
-    expect([report.result, report.warnings]).toEqual(['failed', [expect.stringContaining('12 of 12 nodes')]]);
+    expect(report.result).toBe('failed');
+    expect(report.warnings).toEqual([expect.stringContaining('12 of 12 nodes')]);
   });
 
   test('if their peers have given up, as 14 of 18 did', async () => {

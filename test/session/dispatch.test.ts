@@ -165,7 +165,8 @@ describe('saving', () => {
       throw new Error('the disk is full');
     };
     const { session, state } = open(QUIET, { save });
-    expect([session.act(SAVE), state().notice]).toEqual([{ why: 'the disk is full' }, null]);
+    expect(session.act(SAVE)).toEqual({ why: 'the disk is full' });
+    expect(state().notice).toBeNull();
     expect(toRefusal('a plain text')).toEqual({ why: 'a plain text' });
   });
 });
@@ -224,7 +225,8 @@ script: [ { at: 1s, greet: { node: greeter-0, target: 1 } }, { at: 1s, greet: { 
       const { session, state, wait } = open(GREETINGS);
       session.act(action);
       session.player.forward(1.5e6);
-      expect([state().view.followed?.id, wait(100).view.followed?.id]).toEqual([0, 1]);
+      expect(state().view.followed?.id).toBe(0);
+      expect(wait(100).view.followed?.id).toBe(1);
     },
   );
 
@@ -264,7 +266,8 @@ describe('a visit of an author', () => {
     let frames = 0;
     session.subscribe(() => frames++);
     session.visit(TRUNK, { event: 8, injections: 0 }, 1_500_000);
-    expect([glance(state()), state().seekProgress]).toEqual(['trunk 8 at 1.5 | #0', null]);
+    expect(glance(state())).toBe('trunk 8 at 1.5 | #0');
+    expect(state().seekProgress).toBeNull();
     wait(100);
     expect(frames).toBe(1);
     session.act(marker(1));
@@ -281,7 +284,9 @@ describe('the end of a session', () => {
     goTo(2.5);
     act(CRASH, PLAY);
     const { simulation, ...rest } = session.finish('stopped');
-    expect([simulation.events, simulation.injections.length, clock.isIdle]).toEqual([17, 0, true]);
+    expect(simulation.events).toBe(17);
+    expect(simulation.injections.length).toBe(0);
+    expect(clock.isIdle).toBe(true);
     expect(rest).toEqual({ made: null, problem: null, replay: null, lesson: null });
   });
 

@@ -241,7 +241,8 @@ describe('q', () => {
     press(key);
     expect(screen()).toContain('q close');
     press('q');
-    expect([dashboard.ui.overlay, quits()]).toEqual([null, 0]);
+    expect(dashboard.ui.overlay).toBeNull();
+    expect(quits()).toBe(0);
     press('q');
     expect(quits()).toBe(1);
   });
@@ -290,5 +291,7 @@ it.each(['space', '?', 'x', 'g'])('ctrl+z after %s pauses and suspends, and what
   press(key);
   const { overlay } = dashboard.ui;
   press('ctrl+z');
-  expect([suspended, dashboard.ui.pace.playing, dashboard.ui.overlay]).toEqual([1, false, overlay]);
+  expect(suspended).toBe(1);
+  expect(dashboard.ui.pace.playing).toBe(false);
+  expect(dashboard.ui.overlay).toEqual(overlay);
 });

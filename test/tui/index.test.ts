@@ -112,7 +112,9 @@ describe('a session', () => {
       { flags, save, recordings: disk, cast: (line) => lines.push(line) },
       fakeTerminal({ columns: 100 }),
     );
-    expect([ending, saved.length, [...disk.files.keys()]]).toEqual(['quit', 2, ['relay-branch-1.recording']]);
+    expect(ending).toBe('quit');
+    expect(saved.length).toBe(2);
+    expect([...disk.files.keys()]).toEqual(['relay-branch-1.recording']);
     expect(JSON.parse(lines[0])).toMatchObject({ width: 100, height: 14 });
     expect(lines.join('')).toMatch(/the disk is full.*relay-branch-1\.yaml.*● rec/);
   });

@@ -78,7 +78,8 @@ describe.skipIf(!hasTmux)('on a terminal', () => {
         ['End', 'That was it.', 'n7'],
       ]);
       const fresh = replayedHeadless(path);
-      expect([fresh.status, fresh.stderr]).toEqual([0, '']);
+      expect(fresh.status).toBe(0);
+      expect(fresh.stderr).toBe('');
       expect(fresh.stdout).toContain(`fingerprint ${shown}`);
     });
     await onTerminal(`${SIM} replay ${path} --speed max`, SMALL, async (terminal) => {

@@ -50,7 +50,8 @@ describe('every shipped scenario', () => {
     session.player.forward(Infinity, 300);
     const [event, fingerprint] = [simulation.events, simulation.fingerprint];
     press('<', '>');
-    expect([simulation.events, simulation.fingerprint]).toEqual([event, fingerprint]);
+    expect(simulation.events).toEqual(event);
+    expect(simulation.fingerprint).toEqual(fingerprint);
     for (const key of ['2', '3', '4', '6', '7', '1']) {
       press(key);
       look(harness);
@@ -62,7 +63,8 @@ describe('every shipped scenario', () => {
     press('escape', 'x', 'c');
     look(harness);
     press('escape', 't');
-    expect([simulation.events, simulation.fingerprint]).toEqual([event, fingerprint]);
+    expect(simulation.events).toEqual(event);
+    expect(simulation.fingerprint).toEqual(fingerprint);
     const bare = new Simulation(plan);
     while (bare.events < event && bare.step());
     expect(bare.fingerprint).toBe(fingerprint);

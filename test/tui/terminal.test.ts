@@ -54,7 +54,10 @@ describe('on a terminal', () => {
       { kind: 'at', timeUs: session.player.simulation.nowUs },
       { kind: 'key', key: 'q' },
     ]);
-    expect([ending, modes.at(0), modes.at(-1), clock.isIdle]).toEqual(['quit', true, false, true]);
+    expect(ending).toBe('quit');
+    expect(modes.at(0)).toBe(true);
+    expect(modes.at(-1)).toBe(false);
+    expect(clock.isIdle).toBe(true);
   });
 
   it('the screen is drawn whole after ctrl+l, and in a window of another size', async () => {
@@ -82,7 +85,9 @@ describe('on a terminal', () => {
       { kind: 'key', key: 'q' },
     ]);
     stdout.emit('error', new Error('EIO'));
-    expect([(await over).ending, count(), clock.isIdle]).toEqual(['SIGHUP', before, true]);
+    expect((await over).ending).toBe('SIGHUP');
+    expect(count()).toEqual(before);
+    expect(clock.isIdle).toBe(true);
   });
 
   it('an error in a key ends the session, and the recording says that it is unfinished', async () => {

@@ -44,10 +44,8 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await choose('other.YML', RING.replace('small', 'second'));
     await click('Open it');
     await soon(async () => expect(await harness.page.title()).toBe('A second ring · Peerscope'));
-    expect([await harness.page.locator('dialog').count(), await harness.page.locator('#open').inputValue()]).toEqual([
-      0,
-      '',
-    ]);
+    expect(await harness.page.locator('dialog').count()).toBe(0);
+    expect(await harness.page.locator('#open').inputValue()).toBe('');
   });
 
   it('invites a file, but no text, until it leaves or is dropped', async () => {

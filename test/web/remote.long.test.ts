@@ -167,7 +167,8 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await harness.page.keyboard.press('b');
     await harness.page.getByText('This browser does not keep the draft.').waitFor();
     await button('Delete').dispatchEvent('click');
-    expect([await button('Try the lesson').isDisabled(), await button('Save …').isDisabled()]).toEqual([true, true]);
+    expect(await button('Try the lesson').isDisabled()).toBe(true);
+    expect(await button('Save …').isDisabled()).toBe(true);
   });
 
   it('keeps the values of controls in the address of its own scenario', async () => {

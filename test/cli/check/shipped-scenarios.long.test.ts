@@ -24,7 +24,9 @@ describe('check', () => {
 
   test('finds the published counter-example to the original Chord by itself', async () => {
     const { code, ending, violation } = await checked('scenarios/check/chord-paper.yaml');
-    expect([code, ending, violation?.property]).toEqual([1, 'violated', 'at least one ring']);
+    expect(code).toBe(1);
+    expect(ending).toBe('violated');
+    expect(violation?.property).toBe('at least one ring');
     expect(violation?.path.length).toBe(12);
     expect(violation?.path).toContain('10 joins');
     expect(violation?.path).toContain('10 crashes');
@@ -32,7 +34,9 @@ describe('check', () => {
 
   test('covers the corrected Chord within a bound', async () => {
     const { code, ending, violation, states } = await checked('scenarios/check/chord-correct.yaml', '--depth', '8');
-    expect([code, ending, violation]).toEqual([0, 'depth', null]);
+    expect(code).toBe(0);
+    expect(ending).toBe('depth');
+    expect(violation).toBeNull();
     expect(states).toBeGreaterThan(1_000);
   });
 
@@ -40,7 +44,8 @@ describe('check', () => {
     const file = 'scenarios/check/supernode-crossed.yaml';
     const after = ['--after', '2s', '--rounds', '0'];
     const { violation } = await checked(file, ...after);
-    expect([violation?.property, violation?.path.length]).toEqual(['no wrong location', 7]);
+    expect(violation?.property).toBe('no wrong location');
+    expect(violation?.path.length).toBe(7);
     const hardened = await checked(file, ...after, '--set', 'variant=hardened', '--depth', '7');
     expect(hardened.violation).toBeNull();
   });
@@ -48,7 +53,9 @@ describe('check', () => {
   test('covers two searches at one hardened supernode', async () => {
     const file = 'scenarios/check/supernode-hardened.yaml';
     const all = await checked(file, '--after', '2s', '--rounds', '0');
-    expect([all.code, all.ending, all.violation]).toEqual([0, 'covered', null]);
+    expect(all.code).toBe(0);
+    expect(all.ending).toBe('covered');
+    expect(all.violation).toBeNull();
     expect(all.states).toBeGreaterThan(10_000);
     const described = await checked(file, '--after', '2s', '--rounds', '0', '--set', 'variant=described');
     expect(described.violation?.property).toBe('no wrong location');
@@ -69,12 +76,14 @@ describe('check', () => {
     const signal = { name: 'SIGINT', afterTurns: 1 } as const;
     const { code, out } = await command(['check', many, '--quiet', '--json'], { signal, tickMs: 10 });
     const { moves, ending } = JSON.parse(out) as { moves: number; ending: string };
-    expect([code, ending]).toEqual([130, 'stopped']);
+    expect(code).toBe(130);
+    expect(ending).toBe('stopped');
     expect(moves).toBeLessThan(10);
   });
 
   test('says what cannot be explored', async () => {
     const { code, err } = await command(['check', 'scenarios/chord-churn.yaml']);
-    expect([code, err]).toEqual([2, expect.stringMatching(/rates cannot be explored/)]);
+    expect(code).toBe(2);
+    expect(err).toMatch(/rates cannot be explored/);
   });
 });

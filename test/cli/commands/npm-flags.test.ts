@@ -22,7 +22,9 @@ test.each([
 
 test('a command does not run if npm has taken an option', async () => {
   const { code, out, err } = await sim(['greet.yaml'], { env: { npm_config_json: 'true' } });
-  expect([code, out, err.split(',')[0]]).toEqual([2, '', 'npm took --json as its own option']);
+  expect(code).toBe(2);
+  expect(out).toBe('');
+  expect(err.split(',')[0]).toBe('npm took --json as its own option');
 });
 
 describe('options that npm takes for itself', () => {

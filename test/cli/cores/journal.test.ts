@@ -16,7 +16,8 @@ const contents = () => Object.fromEntries(readdirSync(folder).map((name) => [nam
 
 test('a journal without one whole line is empty, and says where it cannot be written', () => {
   const journal = new Journal<number>(at('old'), {});
-  expect([contents(), [...readJournal(at('old'), {})]]).toEqual([{ old: '' }, []]);
+  expect(contents()).toEqual({ old: '' });
+  expect([...readJournal(at('old'), {})]).toEqual([]);
   fs.rmSync(folder, { recursive: true });
   const message = `${at('old')}: it cannot be written: there is no such file`;
   expect([messageOf(() => journal.append(1)), messageOf(() => journal.write([1]))]).toEqual([message, message]);

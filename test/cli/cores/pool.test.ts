@@ -16,7 +16,8 @@ test('a signal closes a pool at once, and the command stops listening after its 
     send('SIGTERM');
     steps.push(`goes on: ${goesOn()}`);
   });
-  expect([signal, steps]).toEqual(['SIGTERM', ['closes', 'goes on: false', 'stops listening', 'closes']]);
+  expect(signal).toBe('SIGTERM');
+  expect(steps).toEqual(['closes', 'goes on: false', 'stops listening', 'closes']);
   expect(await withSignalHandler({ onSignal } as Shell, async () => {})).toBeNull();
 });
 

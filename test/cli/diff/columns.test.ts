@@ -25,11 +25,9 @@ test('two texts stand side by side, with a mark where they differ', () => {
 test('twelve differences are shown, each with 200 characters', () => {
   const many = Array.from({ length: 14 }, (_, index) => ({ path: `p${index}`, left: index, right: undefined }));
   const lines = leafLines(many, 41);
-  expect([lines.length, lines[0], lines.at(-1)]).toEqual([
-    13,
-    '  p0: 0              | p0: (nothing)',
-    '  and 2 other differences',
-  ]);
+  expect(lines.length).toBe(13);
+  expect(lines[0]).toBe('  p0: 0              | p0: (nothing)');
+  expect(lines.at(-1)).toBe('  and 2 other differences');
   expect(leafLines(many.slice(0, 12), 41)).toHaveLength(12);
   const [long] = leafLines([{ path: '', left: 'x'.repeat(200), right: 'y'.repeat(199) }], 1000);
   expect(long.trim()).toBe(`${'x'.repeat(200)}${' '.repeat(297)} | ${'y'.repeat(199)}`);

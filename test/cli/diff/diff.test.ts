@@ -34,7 +34,8 @@ describe('diff', () => {
     const systems = greetersWith((patienceUs, self) => (self === address ? { patienceUs } : {}));
     const { code, out } = await sim(['diff', 'few.yaml', '--set', 'config.patience=1ms', '--json'], { env, systems });
     const differences = [{ path: 'patienceUs', left: 500_000, right: 1_000 }];
-    expect([code, JSON.parse(out).state]).toEqual([1, { event: 2, us: 0, process: `greeter-${address}`, differences }]);
+    expect(code).toBe(1);
+    expect(JSON.parse(out).state).toEqual({ event: 2, us: 0, process: `greeter-${address}`, differences });
   });
 
   test.each([0, 1])('names the very event after which greeter-%i has another state', async (address) => {

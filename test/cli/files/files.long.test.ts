@@ -91,14 +91,17 @@ describe('a full disk', () => {
     const goodUpTo = (name: string) =>
       Number(new RegExp(`/${name} is incomplete: .*\\.\nIt is good up to event (\\d+), at `).exec(out)?.[1]);
     const lines = textOf('t').split('\n');
-    expect([lines.at(-1), JSON.parse(lines.at(-2) ?? '').n]).toEqual(['', goodUpTo('t')]);
+    expect(lines.at(-1)).toBe('');
+    expect(JSON.parse(lines.at(-2) ?? '').n).toEqual(goodUpTo('t'));
     expect(readRecording(readFileSync(at('r')), 'r').ended.event).toBe(goodUpTo('r'));
   });
 
   it('does not change the old file, and the JSON report says so', async () => {
     const { code, out } = await ended(`${within(100)} ${at('ring.yaml')} --json --quiet --force --trace ${at('old')}`);
     const { result, incomplete } = JSON.parse(out);
-    expect([code, result, textOf('old')]).toEqual([2, 'passed', 'precious']);
+    expect(code).toBe(2);
+    expect(result).toBe('passed');
+    expect(textOf('old')).toBe('precious');
     expect(incomplete).toEqual([
       {
         file: expect.stringMatching(/old\.\d+-0\.part$/),

@@ -42,7 +42,9 @@ describe('a file that already exists', () => {
     ['--out', ['shrink', 'few.yaml', '--set', 'faults=[{at: 1s, crash: greeter-1}]', '--quiet', '--out', 'old']],
   ])('is not replaced by %s without --force, and nothing is run', async (option, args) => {
     const { code, out, err } = await run(...args);
-    expect([code, out, err]).toEqual([2, '', `${option}: old already exists; --force replaces it\n`]);
+    expect(code).toBe(2);
+    expect(out).toBe('');
+    expect(err).toBe(`${option}: old already exists; --force replaces it\n`);
     expect(textOf('old')).toBe('precious');
   });
 
@@ -50,13 +52,15 @@ describe('a file that already exists', () => {
     writeFileSync(at('few-small.yaml'), 'precious');
     const fails = 'faults=[{at: 1s, crash: greeter-1}]';
     const { code, out } = await run('shrink', 'few.yaml', '--set', fails, '--quiet', '--seconds', '1');
-    expect([code, out]).toEqual([0, expect.stringMatching(/\nThe small scenario is in few-small-2\.yaml\n$/)]);
+    expect(code).toBe(0);
+    expect(out).toMatch(/\nThe small scenario is in few-small-2\.yaml\n$/);
     expect(textOf('few-small.yaml')).toBe('precious');
   });
 
   it('is replaced with --force', async () => {
     const { code } = await run('few.yaml', '--quiet', '--force', '--record', 'old');
-    expect([code, readRecording(readFileSync(at('old')), 'old').ended.how]).toEqual([0, 'complete']);
+    expect(code).toBe(0);
+    expect(readRecording(readFileSync(at('old')), 'old').ended.how).toBe('complete');
     expect(readdirSync(folder).sort()).toEqual(['few.yaml', 'keys', 'old']);
   });
 });
@@ -73,9 +77,11 @@ describe('an output', () => {
     ];
     for (const [trace, record] of pairs) {
       const { code, err } = await run('few.yaml', '--quiet', '--force', '--trace', trace, '--record', record);
-      expect([code, err]).toEqual([2, `--record: ${record} is the trace of this run\n`]);
+      expect(code).toBe(2);
+      expect(err).toBe(`--record: ${record} is the trace of this run\n`);
     }
-    expect([existsSync(at('new')), textOf('old')]).toEqual([false, 'precious']);
+    expect(existsSync(at('new'))).toBe(false);
+    expect(textOf('old')).toBe('precious');
   });
 
   it('never replaces an input file, even with --force', async () => {

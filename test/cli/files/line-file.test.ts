@@ -68,7 +68,8 @@ describe('a file of lines on a disk that fails', () => {
     replace(fs, 'writeSync', () => failing('EIO'));
     file.writeLine('more');
     file.close();
-    expect([readFileSync(at('old'), 'utf8'), statSync(draftOf('old')).size]).toEqual(['old', LARGE.length + 6]);
+    expect(readFileSync(at('old'), 'utf8')).toBe('old');
+    expect(statSync(draftOf('old')).size).toEqual(LARGE.length + 6);
     const reached = { seconds: LARGE.length };
     expect(file.incomplete(lastLine)).toEqual({ file: draftOf('old'), why, reached, toReplace: at('old') });
   });
@@ -92,7 +93,8 @@ describe('a file of lines on a disk that fails', () => {
     });
     file.close();
     expect(() => fs.fstatSync(descriptor)).toThrow('EBADF');
-    expect([contents().new, file.incomplete(lastLine)]).toEqual(['head\none\n', null]);
+    expect(contents().new).toBe('head\none\n');
+    expect(file.incomplete(lastLine)).toBeNull();
   });
 
   test('that cannot be put in place says where it is', () => {
@@ -128,9 +130,11 @@ describe('a file of lines', () => {
     const second = new LineFile('--trace', resolveTarget(at('new'), {}));
     second.writeLine('head');
     second.writeLine('two');
-    expect([textOf('new'), filesLike('new').length]).toEqual(['head\none\n', 2]);
+    expect(textOf('new')).toBe('head\none\n');
+    expect(filesLike('new').length).toBe(2);
     second.close();
-    expect([textOf('new'), filesLike('new').length]).toEqual(['head\ntwo\n', 1]);
+    expect(textOf('new')).toBe('head\ntwo\n');
+    expect(filesLike('new').length).toBe(1);
   });
 
   test('with only its head is none: an old one stays', () => {
@@ -138,7 +142,8 @@ describe('a file of lines', () => {
     expect(filesLike('empty')).toEqual([]);
     writeFileSync(at('kept'), 'old');
     written(at('kept'), ['head']);
-    expect([textOf('kept'), filesLike('kept')]).toEqual(['old', ['kept']]);
+    expect(textOf('kept')).toBe('old');
+    expect(filesLike('kept')).toEqual(['kept']);
   });
 
   test('is written on the way, so that a long run does not fill the memory', () => {

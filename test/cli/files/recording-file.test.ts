@@ -38,7 +38,8 @@ describe('a recording over an old file', () => {
     replace(fs, 'writeFileSync', () => failing('ENOSPC'));
     file.attempt(recorder.recording('stopped'));
     expect(file.incomplete).toEqual({ file: draftOf('old'), why, reached: { event: 6, us: 0 }, toReplace: 'mine' });
-    expect([contents().old, existsSync(draftOf('old'))]).toEqual(['old', true]);
+    expect(contents().old).toBe('old');
+    expect(existsSync(draftOf('old'))).toBe(true);
   });
 
   test('is no draft any more once it is complete', () => {
@@ -86,9 +87,11 @@ describe('a recording', () => {
     writeFileSync(at('replaced'), 'old');
     const { file } = fileAt('replaced');
     file.write(unfinished());
-    expect([textOf('replaced'), filesLike('replaced').length]).toEqual(['old', 2]);
+    expect(textOf('replaced')).toBe('old');
+    expect(filesLike('replaced').length).toBe(2);
     file.write(recorder.recording('stopped'));
-    expect([filesLike('replaced').length, file.incomplete]).toEqual([1, null]);
+    expect(filesLike('replaced').length).toBe(1);
+    expect(file.incomplete).toBeNull();
     expect(readRecording(readFileSync(at('replaced')), 'replaced').ended.how).toBe('stopped');
   });
 

@@ -45,7 +45,8 @@ describe('the lessons of a folder', () => {
       [exit 0]"
     `);
     const { lessons } = JSON.parse((await sim(['list', '.', '--json'], { env })).out);
-    expect([lessons.length, lessons[0]]).toEqual([4, { file: 'lessons/extra.recording', shows }]);
+    expect(lessons.length).toBe(4);
+    expect(lessons[0]).toEqual({ file: 'lessons/extra.recording', shows });
   });
 });
 

@@ -36,7 +36,8 @@ describe('the work on lessons', () => {
   test('is not written without a home, or without a change', async () => {
     const env = newHome();
     await keep(env, one, NO_PROGRESS);
-    expect([(await keep({})).err, existsSync(join(env.XDG_STATE_HOME, 'peerscope'))]).toEqual(['', false]);
+    expect((await keep({})).err).toBe('');
+    expect(existsSync(join(env.XDG_STATE_HOME, 'peerscope'))).toBe(false);
   });
 
   test.each(['"a text"', 'null', '{'])('replaces a file with %s', async (text) => {

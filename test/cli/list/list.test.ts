@@ -22,17 +22,15 @@ describe('list', () => {
   test('looks in the folder "scenarios" by default, and in the folders below it', async () => {
     const { code, out } = await sim(['list', '--json'], { env: envIn('project') });
     const good = { system: 'greeters', shows: 'a quiet minute.', broken: null };
-    expect([code, JSON.parse(out)]).toEqual([
-      0,
-      {
-        lessons: [],
-        scenarios: [
-          { file: 'scenarios/a/deep.yml', ...good },
-          { file: 'scenarios/b.yaml', ...good },
-          { file: 'scenarios/study.yaml', system: 'study', shows: 'how many?', broken: null },
-        ],
-      },
-    ]);
+    expect(code).toBe(0);
+    expect(JSON.parse(out)).toEqual({
+      lessons: [],
+      scenarios: [
+        { file: 'scenarios/a/deep.yml', ...good },
+        { file: 'scenarios/b.yaml', ...good },
+        { file: 'scenarios/study.yaml', system: 'study', shows: 'how many?', broken: null },
+      ],
+    });
   });
 
   test('names the first mistake of a scenario, and counts the others', async () => {

@@ -62,7 +62,8 @@ describe('without arguments', () => {
 
   test('quits at an empty line', async () => {
     const { code, out } = await sim(start, { ...setting, typed: '\n' });
-    expect([code, out.endsWith('Enter to quit: ')]).toEqual([0, true]);
+    expect(code).toBe(0);
+    expect(out.endsWith('Enter to quit: ')).toBe(true);
   });
 });
 
@@ -83,7 +84,8 @@ test('the longest form that fits is shown, with a row for the question', async (
   const whole = await opened(['q'], 0, 40);
   const rows = heightOf(whole);
   const [same, short, names] = [await opened([], rows, 60), await opened([], rows - 1, 70), await opened([], 3, 130)];
-  expect([whole.result, same.out]).toEqual([null, whole.out]);
+  expect(whole.result).toBeNull();
+  expect(same.out).toEqual(whole.out);
   const forms = [whole, short, names].map(({ out }) => withColourNames(out).replace(/ +$/gm, ''));
   await expect(forms.join('\n')).toMatchFileSnapshot('testdata/menu-forms.txt');
 });

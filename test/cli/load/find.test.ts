@@ -30,7 +30,8 @@ describe('a name', () => {
 
   test('of the gallery belongs to a scenario', () => {
     const files = [...famousScenarios().values()];
-    expect([files.length > 0, files.filter((file) => !file.endsWith('.yaml'))]).toEqual([true, []]);
+    expect(files.length > 0).toBe(true);
+    expect(files.filter((file) => !file.endsWith('.yaml'))).toEqual([]);
   });
 
   test('that is near a single scenario gets that as a hint', () => {
@@ -59,10 +60,8 @@ describe('a name in place of a file', () => {
 
   test('of several scenarios is refused, with the names that tell them apart', async () => {
     const { code, err } = await sim(['chord-correct', ...start], setting);
-    expect([code, err]).toEqual([
-      2,
-      'chord-correct: several scenarios have this name\n  check/chord-correct\n  hunt/chord-correct\n',
-    ]);
+    expect(code).toBe(2);
+    expect(err).toBe('chord-correct: several scenarios have this name\n  check/chord-correct\n  hunt/chord-correct\n');
   });
 
   test('of none gets the most similar ones', async () => {

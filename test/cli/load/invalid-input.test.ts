@@ -65,10 +65,8 @@ describe('errors from a system have a place in the scenario', () => {
     const script = 'script: [ { at: 1s, join: { files: [ a/b.avi ] } } ]\nexpect: [ { no wrong location: always } ]\n';
     const file = written('refused.yaml', SUPERNODE + script);
     const { code, err } = await sim([command, file, ...(command === 'diff' ? [file] : ['--quiet'])], { systems });
-    expect([code, err]).toEqual([
-      2,
-      expect.stringContaining('refused.yaml:3:38: script.0.join.files.0: "a/b.avi" is no file name'),
-    ]);
+    expect(code).toBe(2);
+    expect(err).toContain('refused.yaml:3:38: script.0.join.files.0: "a/b.avi" is no file name');
   });
 });
 
@@ -78,19 +76,15 @@ test('a recording cannot exceed the limits for scenarios', async () => {
   const moments = [{ inject: 'join 999999999', action, at: '1s' }];
   const text = `peerscope-recording: 1\nfile: a.yaml\nmoments: ${JSON.stringify(moments)}\nscenario: ${JSON.stringify(scenario)}\n`;
   const { code, err } = await sim(['replay', written('many.recording', text), '--rewrite'], { systems });
-  expect([code, err]).toEqual([
-    2,
-    expect.stringContaining('moments.0.action: expected an action that a scenario could have'),
-  ]);
+  expect(code).toBe(2);
+  expect(err).toContain('moments.0.action: expected an action that a scenario could have');
 });
 
 test('a study is no scenario, and the message names its command', async () => {
   const study = written('rings.yaml', 'study: Rings?\nscenario: ring.yaml\nvary: { nodes: [8, 16] }\n');
   const { code, err } = await sim(['why', study], { systems });
-  expect([code, err]).toEqual([
-    2,
-    expect.stringMatching(/is a study, not a scenario\n {2}hint: .* study .*rings\.yaml/),
-  ]);
+  expect(code).toBe(2);
+  expect(err).toMatch(/is a study, not a scenario\n {2}hint: .* study .*rings\.yaml/);
 });
 
 describe('a file that is too large is refused before it is read completely', () => {

@@ -43,7 +43,8 @@ describe('a run in a file', () => {
         expect(found).toMatchObject({ name: 'few.recording', seed: '8', limitUs: 2e6 });
         const recording = { ...loadRecording('few.recording', env), seed: null };
         const { plan, scenario } = await loadPlayableRecording('few.recording', shell, recording);
-        expect([plan.seed, scenario.file]).toEqual(['5', 'few.yaml']);
+        expect(plan.seed).toBe('5');
+        expect(scenario.file).toBe('few.yaml');
       },
       { env },
     );

@@ -23,7 +23,8 @@ describe('new', () => {
 test('an example for a course is refused, and nothing is written', async () => {
   const project = join(folder, 'both');
   const { code, err } = await sim(['new', project, '--for', 'course', '--example', 'ping']);
-  expect([code, err]).toEqual([2, '--example names a protocol, so it cannot be used with --for course\n']);
+  expect(code).toBe(2);
+  expect(err).toBe('--example names a protocol, so it cannot be used with --for course\n');
   expect(existsSync(project)).toBe(false);
 });
 
@@ -31,5 +32,6 @@ test("the course's lesson is the run of its scenario", async () => {
   const setting = { systems, env: { INIT_CWD: join(process.cwd(), 'docs/examples/course') } };
   const { run } = JSON.parse((await sim(['lookup.yaml', '--json'], setting)).out);
   const { code, out } = await sim(['replay', 'lookup.recording'], setting);
-  expect([code, out]).toEqual([0, expect.stringContaining(run.fingerprint)]);
+  expect(code).toBe(0);
+  expect(out).toContain(run.fingerprint);
 });

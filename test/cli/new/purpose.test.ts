@@ -23,7 +23,8 @@ A number or a name, or Enter for a protocol: \n`);
     [['0', '4', 'st'], 'study', 2],
   ])('takes the answers %j for %s, after %i mistakes', async (answers, example, mistakes) => {
     const { result, err } = await asked(...answers);
-    expect([result.example, err.split('\n').length - 1]).toEqual([example, mistakes]);
+    expect(result.example).toEqual(example);
+    expect(err.split('\n').length - 1).toEqual(mistakes);
   });
 });
 

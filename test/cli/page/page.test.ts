@@ -16,7 +16,8 @@ const textOf = (name: string) => readFileSync(join(env.INIT_CWD, name), 'utf8');
 /** The run in a page that the command has written. */
 async function runIn(...args: readonly string[]): Promise<unknown> {
   const { code, err } = await sim(['page', ...args, '--out', 'a.html', '--force'], { env });
-  expect([code, err]).toEqual([0, expect.stringMatching(/^a\.html: \d\.\d MB; open it in a browser\n$/)]);
+  expect(code).toBe(0);
+  expect(err).toMatch(/^a\.html: \d\.\d MB; open it in a browser\n$/);
   return JSON.parse(/ id="run">(.*?)<\/script>/.exec(textOf('a.html'))?.[1] ?? '');
 }
 

@@ -135,7 +135,8 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     const list = made.mock.results[0].value;
     const add = vi.spyOn(list, 'add');
     for (const text of ['abc', 'abc', 'other']) await texts.add(text);
-    expect([add.mock.calls.length, hashText('abc')]).toEqual([2, 'ba7816bf8f01cfea414140de5dae2223b00361a3']);
+    expect(add.mock.calls.length).toBe(2);
+    expect(hashText('abc')).toBe('ba7816bf8f01cfea414140de5dae2223b00361a3');
     expect([await texts.get(hashText('other')), await texts.get(hashText('abc'))]).toEqual(['other', 'abc']);
     await queue('peerscope-scenarios').drain();
     expect([await texts.get(hashText('abc')), await texts.get(hashText('other'))]).toEqual(['abc', null]);
@@ -190,7 +191,9 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
       await pool.close();
     }
     const sent = { scenario: hashText('a scenario'), task: TASK };
-    expect([results, echo.mock.calls.length, said]).toEqual([[sent, sent], 1, []]);
+    expect(results).toEqual([sent, sent]);
+    expect(echo.mock.calls.length).toBe(1);
+    expect(said).toEqual([]);
     expect((await runs.getJob(TASK.run))?.opts).toMatchObject({
       removeOnComplete: { age: expect.any(Number) },
       removeOnFail: true,
@@ -217,7 +220,8 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     expect(await runs.getWaitingCount()).toBe(1);
     expect(said.at(-1)).toBe(`${server.name}: away; trying again\n`);
     await Promise.all([pool.close(), running]);
-    expect([done.mock.calls, await runs.getWaitingCount()]).toEqual([[], 0]);
+    expect(done.mock.calls).toEqual([]);
+    expect(await runs.getWaitingCount()).toBe(0);
     expect(parts.filter(({ closing }) => closing === undefined)).toEqual([]);
   });
 
@@ -247,10 +251,10 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
         signal: { name: 'SIGTERM', once },
         tickMs: 5_000,
       });
-      expect([code, err.replaceAll(server.name, 'NAME')]).toEqual([
-        143,
+      expect(code).toBe(143);
+      expect(err.replaceAll(server.name, 'NAME')).toBe(
         `Waits for runs at NAME, with 1 thread. Ctrl-C ends it.\n${said}`,
-      ]);
+      );
       expect(parts.flatMap(({ mock }) => mock.results.filter(({ value }) => value.closing === undefined))).toEqual([]);
       const results = await Promise.all(
         [TASK, OTHER_TASK].map(async ({ run }) => (await runs.getJob(run))?.returnvalue),

@@ -36,7 +36,8 @@ describe.skipIf(!hasRedis)('with a queue on Redis', () => {
 
   test('the password must be right, and is never shown', async () => {
     const { code, err } = await sim(['study', 'few.yaml', '--queue', url.replace('secret', 'guess')], setting);
-    expect([code, err]).toEqual([2, `${name}: the user or the password is wrong\n`]);
+    expect(code).toBe(2);
+    expect(err).toBe(`${name}: the user or the password is wrong\n`);
   });
 
   test('a worker makes the runs, if it has the same code', async () => {

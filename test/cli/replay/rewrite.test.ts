@@ -19,7 +19,8 @@ describe('a draft', () => {
     const moments = `  - { bookmark: One, at: 1s, look: greeter-0, ask: Who?, choices: ${choices} }\n`;
     writeFiles(folder, { 'stranger.recording': draft('title: A', moments) });
     const { code, err } = await sim(['replay', 'stranger.recording', '--rewrite'], { env });
-    expect([code, err]).toEqual([2, expect.stringContaining(`: moments.0.${path}: bookmark "One": no process has`)]);
+    expect(code).toBe(2);
+    expect(err).toContain(`: moments.0.${path}: bookmark "One": no process has`);
   });
 
   const exercise = (keys: string, scenario?: string) => draft(`exercise: { task: Try., ${keys} }`, undefined, scenario);

@@ -57,7 +57,8 @@ describe('saving', () => {
       expect([exists(at('branch.yaml')), exists(at('new.recording'))]).toEqual([true, false]);
       expect(open(at('branch.yaml'), false)).toBeNull();
       open(at('new.recording'), false)?.write(recorder.recording('stopped'));
-      expect([existsSync(at('new.recording')), files.incomplete()]).toEqual([true, []]);
+      expect(existsSync(at('new.recording'))).toBe(true);
+      expect(files.incomplete()).toEqual([]);
       expect(() => files.save(at('new.recording'), '', true)).toThrow('is the recording of this run');
       const made = { path: 'new.recording', timeline: 'trunk', recording: recorder.recording('stopped') };
       expect(() => reportRecorded({ made, problem: new Error('oh') } as never, shell)).toThrow('oh');

@@ -51,7 +51,8 @@ test('with other outputs, a failure and a scenario that cannot run are still in 
 test('another output cannot have the same file', async () => {
   const file = join(temporaryFolder(), 'both');
   const { code, err } = await sim(['greet.yaml', '--junit', file, '--record', file]);
-  expect([code, err]).toEqual([2, `--record: ${file} is the test report of this run\n`]);
+  expect(code).toBe(2);
+  expect(err).toBe(`--record: ${file} is the test report of this run\n`);
 });
 
 test('an expectation without a line has no place in JUnit', () => {

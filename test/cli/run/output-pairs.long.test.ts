@@ -94,7 +94,8 @@ test.each(printing)('%s and any other output do not lose each other', { timeout:
   for (const other of printing.slice(printing.indexOf(one) + 1)) {
     const both = await outputsOf(one, other);
     if (both.code === 2) {
-      expect([one, other], 'only these two exclude each other').toEqual(['--log', '--json']);
+      expect(one, 'only these two exclude each other').toBe('--log');
+      expect(other, 'only these two exclude each other').toBe('--json');
       expect(both.err).toContain(one);
       expect(both.err).toContain(other);
       continue;
@@ -126,7 +127,8 @@ test('the answers in the JSON are those that are asked for', async () => {
   };
   const all = await transcriptOf('--answers', 'all');
   const only = await transcriptOf('--who', 'n1');
-  expect([all.leftOut, all.lines.length > 50]).toEqual([0, true]);
+  expect(all.leftOut).toBe(0);
+  expect(all.lines.length > 50).toBe(true);
   expect(only.lines).toEqual(all.lines.filter(({ at }: { at: string }) => at === 'n1'));
 });
 
@@ -143,5 +145,6 @@ test.each([
   '--who',
 ])('--cast is refused with %s, which turns the dashboard off', async (option) => {
   const { code, err } = await outputsOf('--cast', option);
-  expect([code, err]).toEqual([2, `--cast records the dashboard, so it cannot be used with ${option}\n`]);
+  expect(code).toBe(2);
+  expect(err).toBe(`--cast records the dashboard, so it cannot be used with ${option}\n`);
 });

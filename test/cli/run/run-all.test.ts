@@ -49,7 +49,8 @@ describe('several runs', () => {
     const args = ['few.yaml', '--details', '--junit', 'bug.xml'];
     const systems = () => Promise.reject(new Error('a bug'));
     const { code } = await inShell((shell) => runProgram(args, { ...shell, systems }), { env });
-    expect([code, fs.existsSync(at('bug.xml'))]).toEqual([70, false]);
+    expect(code).toBe(70);
+    expect(fs.existsSync(at('bug.xml'))).toBe(false);
   });
 });
 

@@ -22,7 +22,9 @@ describe('--json', () => {
   test('prints the report and nothing else', async () => {
     const { out, err, code } = await sim(['greet.yaml', '--json', '--quiet']);
     const report: Report = JSON.parse(out);
-    expect([code, err, report.result]).toEqual([0, '', 'passed']);
+    expect(code).toBe(0);
+    expect(err).toBe('');
+    expect(report.result).toBe('passed');
     expect(report.scenario).toMatchObject({
       file: 'greet.yaml',
       title: expect.stringContaining('greetings'),
@@ -158,7 +160,8 @@ describe('a signal', () => {
 
   test('at the last event changes nothing', async () => {
     const { code, out } = await sim(['greet.yaml', '--quiet'], { signal: { name: 'SIGINT', afterTurns: 1 } });
-    expect([code, out.includes('interrupted')]).toEqual([0, false]);
+    expect(code).toBe(0);
+    expect(out.includes('interrupted')).toBe(false);
   });
 });
 
@@ -176,7 +179,8 @@ describe('a bug in Peerscope', () => {
     const args = ['greet.yaml', '--quiet', '--set', 'network.bandwidth=1Mbit/s'];
     const asked = await sim(args, { ...setting, env: { PEERSCOPE_DEBUG: '1' } });
     const plain = await sim(args, setting);
-    expect([asked.code, plain.code]).toEqual([70, 70]);
+    expect(asked.code).toBe(70);
+    expect(plain.code).toBe(70);
     expect(plain.err).not.toContain('    at ');
     expect(asked.err).toContain('    at ');
     expect(asked.err).toContain('SimulationError');
@@ -239,7 +243,8 @@ describe('with a small scenario', () => {
         if (++turns === 2) throw new Error('a bug');
       };
       const { code, err } = await inShell((shell) => runProgram(['long.yaml'], { ...shell, turn }), ON_TERMINAL);
-      expect([code, err.split('\r').at(-1)]).toEqual([70, expect.stringContaining('\u001b[KThis is a bug')]);
+      expect(code).toBe(70);
+      expect(err.split('\r').at(-1)).toContain('\u001b[KThis is a bug');
       expect(err.split('\r').at(-1)?.indexOf('This is a bug')).toBe(3);
     });
   });
@@ -274,7 +279,8 @@ describe('with a small scenario', () => {
       expect(begun).toBeGreaterThan(250);
       expect(readFileSync(at('requests.csv'), 'utf8').trimEnd().split('\n')).toHaveLength(1 + begun);
       const { transcript } = JSON.parse((await sim([...BUSY, '--json', '--answers', 'all'], { env })).out);
-      expect([transcript.lines.length, transcript.leftOut]).toEqual([begun, 0]);
+      expect(transcript.lines.length).toEqual(begun);
+      expect(transcript.leftOut).toBe(0);
     });
   });
 });

@@ -21,7 +21,8 @@ test('a run that fits is measured, and starts', async () => {
 
 test('a study with a cell that cannot fit is refused', async () => {
   const { code, err } = await inSmallHeap('study', ring, '--vary', 'nodes=8,2000000', '--out', join(folder, 'study'));
-  expect([code, err]).toEqual([2, expect.stringContaining('found 2000000, expected fewer: they need')]);
+  expect(code).toBe(2);
+  expect(err).toContain('found 2000000, expected fewer: they need');
 });
 
 const hoarder = written(

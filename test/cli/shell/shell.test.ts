@@ -19,7 +19,10 @@ describe('the shell of a process', () => {
     setStreams({ stdin, stdout, stderr: stream() });
     const { terminal, out, err, systemsOption } = processShell();
     expect(Object.is(terminal?.stdout, stdout)).toBe(input && output);
-    expect([out.isTerminal, out.columns, err.isTerminal, err.columns]).toEqual([output, 132, false, 80]);
+    expect(out.isTerminal).toEqual(output);
+    expect(out.columns).toBe(132);
+    expect(err.isTerminal).toBe(false);
+    expect(err.columns).toBe(80);
     expect(systemsOption()).toBeUndefined();
   });
 
@@ -34,7 +37,8 @@ describe('the shell of a process', () => {
     const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
     processShell();
     streams[name].emit('error', { code });
-    expect([streams.stderr.read(), exit.mock.calls]).toEqual([said, exits]);
+    expect(streams.stderr.read()).toEqual(said);
+    expect(exit.mock.calls).toEqual(exits);
   });
 
   test('lets other work happen in a turn', async () => {
@@ -69,7 +73,8 @@ test('a process listens to the first signal, and then for a second to no other',
   listener('SIGINT');
   listener('SIGTERM');
   stop();
-  expect([received, listeners().includes(listener)]).toEqual([['SIGINT'], true]);
+  expect(received).toEqual(['SIGINT']);
+  expect(listeners().includes(listener)).toBe(true);
   process.off('SIGINT', listener);
   process.off('SIGTERM', listener);
   processShell().onSignal(() => {})();

@@ -23,7 +23,8 @@ test('a question has an empty answer at the end of the input, and lets go of it 
   expect(await ask('?', { stdin: Readable.from([]), stdout } as never)).toBe('');
   const stdin = new PassThrough();
   stdin.write(' yes \n');
-  expect([await ask('?', { stdin, stdout } as never), stdin.isPaused()]).toEqual(['yes', true]);
+  expect(await ask('?', { stdin, stdout } as never)).toBe('yes');
+  expect(stdin.isPaused()).toBe(true);
 });
 
 const sink = (isTerminal: boolean, columns = 80) => ({ write: () => {}, isTerminal, columns });

@@ -41,7 +41,8 @@ describe('shrink', () => {
     const turn = vi.fn(async () => {});
     const args = ['shrink', 'crash.yaml', '--out', 'nowhere/small.yaml'];
     const { code } = await inShell((shell) => runProgram(args, { ...shell, turn }), { env });
-    expect([code, turn.mock.calls.length]).toEqual([2, 0]);
+    expect(code).toBe(2);
+    expect(turn.mock.calls.length).toBe(0);
   });
 
   test('shows the first line of a message, and keeps long lines of its causal trace behind their time', async () => {
@@ -113,12 +114,10 @@ describe('a search that is cut short', () => {
   describe('a signal', () => {
     test('ends the search for a smaller scenario, which is still written', async () => {
       const { code, out } = await sim(['shrink', 'fails.yaml', '--out', 'early.yaml', '--json'], interruptedAfter(1));
-      expect([code, JSON.parse(out).runs < 3, JSON.parse(out).checked, existsSync(at('early.yaml'))]).toEqual([
-        130,
-        true,
-        true,
-        true,
-      ]);
+      expect(code).toBe(130);
+      expect(JSON.parse(out).runs < 3).toBe(true);
+      expect(JSON.parse(out).checked).toBe(true);
+      expect(existsSync(at('early.yaml'))).toBe(true);
     });
 
     test('leaves a second to check the smaller scenario', async () => {
@@ -185,9 +184,9 @@ describe('a search that is cut short', () => {
       'nodes=2',
     ];
     const { code, err } = await inShell((shell) => runProgram(args, checking(shell)), { env, systems });
-    expect([code, err.split('\n')[1]]).toEqual([
-      70,
+    expect(code).toBe(70);
+    expect(err.split('\n')[1]).toBe(
       '  the small scenario does not fail in every run: the command "verify" finds the event that differs',
-    ]);
+    );
   });
 });

@@ -44,7 +44,8 @@ test('nothing hidden and nothing outside is published', async () => {
   symlinkSync(join(folder, 'outside.yaml'), join(folder, 'b/out.yaml'));
   symlinkSync(folder, join(folder, 'b/up'));
   const { code, err, own } = await built('b');
-  expect([code, own]).toEqual([2, []]);
+  expect(code).toBe(2);
+  expect(own).toEqual([]);
   expect(err.match(/^\S+ \S+(?= expected a file in this folder)/gm)).toEqual([
     'b/data.yaml:8:20: ../outside.txt:',
     'b/README.md:1:5: ../outside.txt:',
@@ -62,7 +63,8 @@ test('a broken file is named with its line; without a README, the rest is listed
     'c/draft.recording': DRAFT,
   });
   const { code, err, own, home } = await built('c');
-  expect([code, own]).toEqual([2, ['lessons/good.html']]);
+  expect(code).toBe(2);
+  expect(own).toEqual(['lessons/good.html']);
   expect(err).toMatch(/^c\/bad.recording:4:22: .*^c\/bad.yaml:6:1: .*replay --rewrite c\/draft.recording/ms);
   expect(home).toContain('"lessons":[{"title":"Who keeps the file?","address":"lessons/good.html"}]');
 });
@@ -74,6 +76,7 @@ test("the systems of the folder's package.json are in the simulator", async () =
     'd/ping.yaml': readFileSync('docs/examples/ping.yaml', 'utf8').replace('system: ping', 'system: my-ping'),
   });
   const { code, err, own } = await built('d');
-  expect([code, own], err).toEqual([0, ['scenarios/ping.html']]);
+  expect(code, err).toBe(0);
+  expect(own, err).toEqual(['scenarios/ping.html']);
   expect(read('d-site/engine.js')).toContain('my-ping');
 });

@@ -40,16 +40,14 @@ test('a site has all runs, and the other files that links lead to', async () => 
     'a/node_modules/x.yaml': SCENARIO,
   });
   const { code, own, home } = await built('a');
-  expect([code, own]).toEqual([
-    0,
-    [
-      'files/b.png',
-      'files/ring.svg',
-      'lessons/week 1/ring.html',
-      'pages/week 1/README.html',
-      'scenarios/other.html',
-      'scenarios/week 1/ring.html',
-    ],
+  expect(code).toBe(0);
+  expect(own).toEqual([
+    'files/b.png',
+    'files/ring.svg',
+    'lessons/week 1/ring.html',
+    'pages/week 1/README.html',
+    'scenarios/other.html',
+    'scenarios/week 1/ring.html',
   ]);
   const addresses = (html: string) =>
     [...html.split('<main')[1].matchAll(/(?:href=|src=|"address":)"(.*?)"/g)].map(([, to]) => to);
@@ -74,5 +72,7 @@ test.each([
 ])('%s is no site', async (name, said) => {
   write({ 'empty/.keep': '' });
   const { code, err } = await run('web', name, '--build', 'never');
-  expect([code, err.split('\n')[0], readdirSync(folder).includes('never')]).toEqual([2, said, false]);
+  expect(code).toBe(2);
+  expect(err.split('\n')[0]).toEqual(said);
+  expect(readdirSync(folder).includes('never')).toBe(false);
 });

@@ -132,7 +132,8 @@ test('a port that is in use is told', async () => {
   const { port } = other.address() as AddressInfo;
   const { code, err } = await sim(['web', 'mine', '--port', `${port}`], { env });
   other.close();
-  expect([code, err]).toEqual([2, `port ${port} is in use; choose another with --port\n`]);
+  expect(code).toBe(2);
+  expect(err).toBe(`port ${port} is in use; choose another with --port\n`);
 });
 
 test('a scenario of Peerscope that cannot be read is left out, and a folder that cannot be written is told', async () => {

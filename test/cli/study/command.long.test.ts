@@ -94,7 +94,8 @@ describe('a study', () => {
       await eventually('two runs are in the journal', () => linesOf(journalIn(out)).length >= 2);
       child.kill('SIGINT');
     });
-    expect([code, err]).toEqual([130, expect.stringContaining('/report.html has the runs so far.\n')]);
+    expect(code).toBe(130);
+    expect(err).toContain('/report.html has the runs so far.\n');
     expect(readFileSync(join(out, 'report.html'), 'utf8')).toMatch(/Not all runs are there yet: \d+ are missing\./);
   });
 
@@ -117,7 +118,9 @@ describe('a study', () => {
       await Promise.all(begun);
       const { code, err } = await simProcess(['study', file, '--out', out, '--queue', url]);
       finished.emit('end');
-      expect([code, (await killed).code, (await other).code], err).toEqual([0, null, 130]);
+      expect(code, err).toBe(0);
+      expect((await killed).code, err).toBeNull();
+      expect((await other).code, err).toBe(130);
       expect(readFileSync(journalIn(out), 'utf8')).toBe(readFileSync(journalIn(one), 'utf8'));
     },
   );

@@ -131,7 +131,9 @@ describe('lines', () => {
 
   test('stand side by side, unless there are more than twelve, and their looks repeat', () => {
     const twelve = seriesFor(12);
-    expect([twelve[0].dx, twelve[11].dx, seriesFor(13)[0].dx]).toEqual([-38.5, 38.5, 0]);
+    expect(twelve[0].dx).toBe(-38.5);
+    expect(twelve[11].dx).toBe(38.5);
+    expect(seriesFor(13)[0].dx).toBe(0);
     expect(twelve.slice(2, 4).map(({ colour, symbol }) => `${colour} ${symbol}`)).toEqual(['red star', 'blue circle']);
   });
 

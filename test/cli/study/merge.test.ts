@@ -76,7 +76,9 @@ describe.runIf(isLong)('a merge with missing runs', () => {
       `repeat: 2\nvary: { nodes: { from: 1, to: ${cells}, step: 1 } }`,
       ([first]) => [first],
     );
-    expect([lines.length, lines[1], lines.at(-1)]).toEqual([count, '  nodes 1: seed 2', last]);
+    expect(lines.length).toEqual(count);
+    expect(lines[1]).toBe('  nodes 1: seed 2');
+    expect(lines.at(-1)).toEqual(last);
   });
 
   test('counts what the folder for the result has already', async () => {

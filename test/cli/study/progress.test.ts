@@ -80,5 +80,6 @@ test('a terminal has the first table, as far as it has room, four times a second
   ]);
   expect(lines).toEqual([]);
   finish();
-  expect([clear.mock.calls.length, lines.length]).toEqual([1, 1]);
+  expect(clear.mock.calls.length).toBe(1);
+  expect(lines.length).toBe(1);
 });

@@ -41,7 +41,8 @@ describe('making the missing runs', () => {
   test('ends after a signal', async () => {
     const rounds = [...'abcdefghijklmnopqrstuvwxyz'].map((run) => [run]);
     const [signal, ...log] = await made(rounds, { signal: { name: 'SIGTERM', once: async () => {} } });
-    expect([signal, log.includes('z')]).toEqual(['SIGTERM', false]);
+    expect(signal).toBe('SIGTERM');
+    expect(log.includes('z')).toBe(false);
   });
 
   test('names a run that does not count', () => {
@@ -65,5 +66,6 @@ test('a run that is still missing after it was made ends the study with an error
     return 0;
   });
   expect(error).toBeInstanceOf(RepeatedRunError);
-  expect([made, closed]).toEqual([['a'], ['pool']]);
+  expect(made).toEqual(['a']);
+  expect(closed).toEqual(['pool']);
 });

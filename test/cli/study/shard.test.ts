@@ -32,6 +32,7 @@ describe('shards', () => {
     const results = new Results(studyWith('vary: { nodes: [8, 8] }\nrepeat: 3'));
     results.add({ ...results.missing()[0], events: 1, fingerprint: '', values: {} });
     const { missing, needed } = wholeStudy(results);
-    expect([missing().length, needed()]).toEqual([2, 3]);
+    expect(missing().length).toBe(2);
+    expect(needed()).toBe(3);
   });
 });

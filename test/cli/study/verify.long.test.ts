@@ -21,10 +21,8 @@ const journalIn = (out: string) => join(env.INIT_CWD, out, 'journal.ndjson');
 
 test('threads make the runs, and `verify --sample` finds those that differ', async () => {
   const { code, err } = await sim(['study', 'few.yaml', '--out', 'threads', '--workers', '1'], setting);
-  expect([code, err]).toEqual([
-    0,
-    expect.stringMatching(/^\[#{24}\] 4 of 4 runs, [\d,.]+\/s\nthreads\/report\.html has/),
-  ]);
+  expect(code).toBe(0);
+  expect(err).toMatch(/^\[#{24}\] 4 of 4 runs, [\d,.]+\/s\nthreads\/report\.html has/);
   const lines = readFileSync(journalIn('threads'), 'utf8').trimEnd().split('\n');
   const [first, second, ...rest] = lines.map((line) => JSON.parse(line) as JournalLine);
   const forged = [{ ...first, values: { a: 1 } }, { ...second, code: 'old', fingerprint: 'another' }, ...rest];

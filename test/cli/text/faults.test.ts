@@ -44,5 +44,6 @@ ${warning}`);
     warning,
   ]);
   const stopped = { ...report, faults: [{ ...idle, isFault: true }], run: { ending: 'stopped' } };
-  expect([textOf(missedFaultLines, stopped), noEffectText(stopped as unknown as Report)]).toEqual(['', '']);
+  expect(textOf(missedFaultLines, stopped)).toBe('');
+  expect(noEffectText(stopped as unknown as Report)).toBe('');
 });

@@ -39,7 +39,9 @@ describe('the other process', () => {
     fresh.close();
     all[0].emit('exit', null);
     await turn();
-    expect([all[0].requests, all[0].isEnded, settled.mock.calls]).toEqual([[REQUEST], true, []]);
+    expect(all[0].requests).toEqual([REQUEST]);
+    expect(all[0].isEnded).toBe(true);
+    expect(settled.mock.calls).toEqual([]);
   });
 });
 

@@ -49,7 +49,8 @@ test.each([
     return 1;
   });
   const { code, out } = await run(system, 'nodes: 1', '--log', '--trace', 'run.ndjson', '--force');
-  expect([code, out]).toEqual([0, expect.stringContaining(`peer-0  ${text}\n`)]);
+  expect(code).toBe(0);
+  expect(out).toContain(`peer-0  ${text}\n`);
   expect(readFileSync(join(folder, 'run.ndjson'), 'utf8')).toMatch(/"note":\{[^}]*"kind":"/);
 });
 
@@ -67,7 +68,8 @@ test('a text and a violation both break a property, and the judge remembers what
 test('the report has the text of a property', async () => {
   const rest = 'nodes: 3\nfaults: { at: 0, isolate: peer-0 }\nexpect: { one leader now: always }';
   const { code, out } = await run(leaders, rest);
-  expect([code, out]).toEqual([1, expect.stringContaining('false at 4s: peer-0 and peer-1 lead')]);
+  expect(code).toBe(1);
+  expect(out).toContain('false at 4s: peer-0 and peer-1 lead');
 });
 
 test.each([
@@ -79,10 +81,8 @@ test.each([
     throw new Error('too late');
   });
   const { code, out, err } = await run(system, 'nodes: 1\nexpect: { any: always }', how);
-  expect([code, (out + err).replace(/\s+/g, ' ')]).toEqual([
-    exit,
-    expect.stringContaining('on timer: a handler cannot be async'),
-  ]);
+  expect(code).toEqual(exit);
+  expect((out + err).replace(/\s+/g, ' ')).toContain('on timer: a handler cannot be async');
 });
 
 test('check names a handler that throws, and does not call it a bug in Peerscope', async () => {
@@ -90,5 +90,6 @@ test('check names a handler that throws, and does not call it a bug in Peerscope
     throw new Error('no luck');
   });
   const { code, err } = await run(system, 'nodes: 1\nexpect: { any: always }', 'check');
-  expect([code, err]).toEqual([1, expect.stringMatching(/the rule "no exception": peer-0 threw: no luck/)]);
+  expect(code).toBe(1);
+  expect(err).toMatch(/the rule "no exception": peer-0 threw: no luck/);
 });

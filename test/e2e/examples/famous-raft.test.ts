@@ -81,5 +81,6 @@ test('a last server that crashes during a slow write has committed nothing', () 
     ],
     expect: [{ 'no committed entry lost': 'always' }],
   }).finish();
-  expect([run.failures, run.operations[1].outcome]).toEqual([[], { kind: 'value', value: 0 }]);
+  expect(run.failures).toEqual([]);
+  expect(run.operations[1].outcome).toEqual({ kind: 'value', value: 0 });
 });

@@ -13,7 +13,8 @@ const names = famousBugs().map(({ name }) => name);
 test('the README lists each entry', () => {
   const entries = readdirSync(FAMOUS).filter((name) => name !== 'raft' && !name.includes('.'));
   expect(names.toSorted()).toEqual(entries.sort());
-  expect([names.length, famousModules().length]).toEqual([13, 9]);
+  expect(names.length).toBe(13);
+  expect(famousModules().length).toBe(9);
 });
 
 test('the examples import only the package, and no file has more than 250 lines', () => {
@@ -54,5 +55,6 @@ test('Raft keeps its promises in 1,000 more storms', async () => {
     '--out',
     join(folder, 'storm'),
   ]);
-  expect([code, out]).toEqual([0, expect.stringMatching(/1,000 seeds.*\n +No run failed/)]);
+  expect(code).toBe(0);
+  expect(out).toMatch(/1,000 seeds.*\n +No run failed/);
 });

@@ -45,13 +45,16 @@ test('a new project runs, fails where it should, and is tested', () => {
   expect(peerscope('new', '.')).toMatchObject({ status: 2, err: '.: this folder has files already\n' });
 
   const { status, out } = peerscope('ping.yaml', '--quiet');
-  expect([status, out]).toEqual([0, expect.stringMatching(FINGERPRINT)]);
+  expect(status).toBe(0);
+  expect(out).toMatch(FINGERPRINT);
 
   const strict = ['--set', 'expect=[{ all in touch: always }]'];
   const hunted = peerscope('hunt', 'ping.yaml', ...strict, '--seeds', '10', '--workers', '1', '--quiet');
-  expect([hunted.status, hunted.out]).toEqual([1, expect.stringContaining('peerscope shrink out/hunt/')]);
+  expect(hunted.status).toBe(1);
+  expect(hunted.out).toContain('peerscope shrink out/hunt/');
   const shrunk = peerscope('shrink', 'out/hunt/ping-all-in-touch.yaml', '--seconds', '1', '--quiet');
-  expect([shrunk.status, shrunk.out]).toEqual([0, expect.stringContaining('What leads to it')]);
+  expect(shrunk.status).toBe(0);
+  expect(shrunk.out).toContain('What leads to it');
 
   const green = readFileSync(join(project, 'ping.test.ts'), 'utf8');
   const wrong = readFileSync(join(project, 'ping.ts'), 'utf8').replace("{ kind: 'alive' }", "{ kind: 'silent' }");
@@ -121,7 +124,8 @@ test('a system in plain JavaScript gives the same run', () => {
 test('a larger protocol needs nothing but the package', () => {
   expect(peerscope('new', '../kademlia', '--example', 'kademlia').status).toBe(0);
   const { status, out } = peerscope('../kademlia/partition.yaml', '--systems', '../kademlia/kademlia.ts', '--quiet');
-  expect([status, out]).toEqual([0, expect.stringMatching(FINGERPRINT)]);
+  expect(status).toBe(0);
+  expect(out).toMatch(FINGERPRINT);
 });
 
 test('old programs compile, and print the same', () => {

@@ -26,7 +26,9 @@ describe('the packages', () => {
 
   test('of a run are named in scripts/run, without a version of their own', () => {
     for (const [name, version] of Object.entries(JSON.parse(read('scripts/run/package.json')).dependencies)) {
-      expect([name, version, declared[name]]).toEqual([name, '*', expect.any(String)]);
+      expect(name).toEqual(name);
+      expect(version).toBe('*');
+      expect(declared[name]).toEqual(expect.any(String));
     }
   });
 

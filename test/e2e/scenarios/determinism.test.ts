@@ -25,7 +25,8 @@ describe('the same run each time', () => {
       const elsewhere = fresh.track({ file, text, overrides: [], seed: plan.seed, untilUs: null, atMost: STEPS });
       const lockstep = new Lockstep(playableFromPlan(plan), playableFromPlan(plan));
       lockstep.play(STEPS);
-      expect([lockstep.diverged, lockstep.agreed]).toEqual([false, lockstep.left.simulation.events]);
+      expect(lockstep.diverged).toBe(false);
+      expect(lockstep.agreed).toEqual(lockstep.left.simulation.events);
       const { events, nowUs: us, fingerprint } = lockstep.left.simulation;
       expect(firstDifference({ events, us, fingerprint, trail: lockstep.checksums }, await elsewhere)).toBeNull();
     }

@@ -112,7 +112,8 @@ describe('the lessons', () => {
       systems,
       env: { INIT_CWD: process.cwd() },
     });
-    expect([code, out.match(/✓ Right/g)?.length]).toEqual([0, 6]);
+    expect(code).toBe(0);
+    expect(out.match(/✓ Right/g)?.length).toBe(6);
     expect(out).toMatch(/The exercise.*Next: A peer joins\n.*--lesson scenarios.lessons.02-a-peer-joins.recording\n$/s);
   });
 

@@ -75,7 +75,8 @@ describe('every scenario holds what it promises', () => {
 
     const failing = report.expectations.filter(({ result }) => result !== 'passed');
     expect(failing.map(({ text, finding }) => `${text}: ${finding}`)).toEqual([]);
-    expect([code, report.expectations.length > 0]).toEqual([0, true]);
+    expect(code).toBe(0);
+    expect(report.expectations.length > 0).toBe(true);
     // A test whose fault never bit has shown nothing.
     const idle = report.faults.filter(({ isFault, changed }) => isFault && changed === 0);
     expect(idle.map(({ label, line, nothingBecause }) => `${file}:${line}: ${label}: ${nothingBecause}`)).toEqual([]);
@@ -90,7 +91,8 @@ describe('every scenario holds what it promises', () => {
 
     const again = await traced.get(file);
     if (again === undefined) return;
-    expect([again.err, again.code]).toEqual(['', 0]);
+    expect(again.err).toBe('');
+    expect(again.code).toBe(0);
     // What broke comes with a command to see it again, which names the flag.
     const scenario = { ...report.scenario, overrides: ['strict=true'] };
     const why = report.why?.replace(/--seed \S+/, '$& --set strict=true') ?? null;

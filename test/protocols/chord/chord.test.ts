@@ -51,13 +51,15 @@ describe.each(['iterative', 'recursive'])('the ring of ten nodes, %s', (routing)
   test('node 26 joins between 21 and 32 and takes key 24; no other key moves', () => {
     const ring = unitRing({ routing });
     ring.join(26, 8);
-    expect([ring.list(26), ring.predecessor(26)]).toEqual([[32], null]);
+    expect(ring.list(26)).toEqual([32]);
+    expect(ring.predecessor(26)).toBeNull();
     expect(ring.list(21)).toEqual([32]);
 
     ring.at(26, 'stabilize');
     expect(ring.predecessor(32)).toBe(26);
     ring.at(21, 'stabilize');
-    expect([ring.list(21), ring.predecessor(26)]).toEqual([[26], 21]);
+    expect(ring.list(21)).toEqual([26]);
+    expect(ring.predecessor(26)).toBe(21);
 
     expect(IDS.map((id) => ring.keys(id))).toEqual([[], [], [10], [], [24, 30], [38], [], [], [], [54]]);
     ring.at(32, 'repair');

@@ -29,7 +29,8 @@ describe('at least one ring', () => {
   test('is lost by the original: a dead candidate displaces the last live entry', () => {
     const ring = Ring.manual('paper', 6, [6, 12], { successors: 1, replicas: 1 });
     ring.join(10, 12);
-    expect([ring.list(10), ring.predecessor(10)]).toEqual([[12], null]);
+    expect(ring.list(10)).toEqual([12]);
+    expect(ring.predecessor(10)).toBeNull();
     ring.at(10, 'stabilize').at(10, 'notify');
     expect(ring.predecessor(12)).toBe(10);
     expect(ring.fail(10)).toBe(true);
@@ -45,7 +46,8 @@ describe('at least one ring', () => {
   test('is kept by the corrected: 10 does not answer, so 6 keeps 12', () => {
     const ring = corrected([6, 12], 1);
     ring.join(10, 12);
-    expect([ring.list(10), ring.predecessor(10)]).toEqual([[12], 6]);
+    expect(ring.list(10)).toEqual([12]);
+    expect(ring.predecessor(10)).toBe(6);
     ring.at(10, 'stabilize').at(10, 'notify');
     expect(ring.predecessor(12)).toBe(10);
     expect(ring.fail(10, true), 'the failure is within the assumptions').toBe(true);
@@ -53,7 +55,8 @@ describe('at least one ring', () => {
     expect(ring.list(6)).toEqual([12]);
     expect(ring.predecessor(12), 'rectified: 10 is dead').toBe(6);
     ring.at(12, 'flush');
-    expect([ring.list(12), ring.violation('ideal ring')]).toEqual([[6], null]);
+    expect(ring.list(12)).toEqual([6]);
+    expect(ring.violation('ideal ring')).toBeNull();
   });
 });
 

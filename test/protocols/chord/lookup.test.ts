@@ -22,12 +22,11 @@ describe('iterative', () => {
   test('or the peer that named it is told, and asked for its next entry', () => {
     const ring = ringWith({});
     ring.fail(51);
-    expect([ring.fingers(42), ring.list(42)]).toEqual([
-      [48, 48, 48, 51, 1, 14],
-      [48, 51],
-    ]);
+    expect(ring.fingers(42)).toEqual([48, 48, 48, 51, 1, 14]);
+    expect(ring.list(42)).toEqual([48, 51]);
     expect(ring.at(8, 'lookup', { key: 54 }).outcome).toBe('successor(54) = 56, through 42, 48, 1 time-out');
-    expect([ring.fingers(42), ring.list(42)]).toEqual([[48, 48, 48, null, 1, 14], [48]]);
+    expect(ring.fingers(42)).toEqual([48, 48, 48, null, 1, 14]);
+    expect(ring.list(42)).toEqual([48]);
   });
 
   test('or all tables are kept (deadEntries: keep), and the next lookup meets the dead again', () => {

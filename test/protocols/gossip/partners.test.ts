@@ -47,6 +47,7 @@ describe('partners, with given draws', () => {
 
   test('need no draw if only one is left', () => {
     const random = drawing();
-    expect([drawOtherPeer(contextAt(0, 3, random), 1), random.ranges]).toEqual([2, []]);
+    expect(drawOtherPeer(contextAt(0, 3, random), 1)).toBe(2);
+    expect(random.ranges).toEqual([]);
   });
 });

@@ -44,7 +44,8 @@ describe('a crash is detected U + (k − 1)·T + τ later, U uniform on (−d, T
     expect(detection.maxUs).toBeLessThanOrEqual(2 * T + TIMEOUT - DELAY);
     expect(detection.maxUs).toBeGreaterThan(2 * T + TIMEOUT - DELAY - T / PHASES);
     expect(Math.abs(detection.sumUs / PHASES - 8.45 * SECOND)).toBeLessThan(T / PHASES);
-    expect([earlyRemovals, falseRemovals]).toEqual([[], 0]);
+    expect(earlyRemovals).toEqual([]);
+    expect(falseRemovals).toBe(0);
     expect(detection.maxUs).toBeLessThanOrEqual(detectionBoundUs(configOf('described')));
   });
 

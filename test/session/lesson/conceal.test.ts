@@ -57,7 +57,8 @@ describe('a lesson hides', () => {
     expect(tones(hidden)).toBe('followed plain faded plain');
     for (const followed of [null, recordWith({ endUs: 5 })]) {
       const answered = hide(['way'], { followed });
-      expect([answered.sentence, tones(answered)]).toEqual(['', 'plain plain faded plain']);
+      expect(answered.sentence).toBe('');
+      expect(tones(answered)).toBe('plain plain faded plain');
     }
   });
 
@@ -77,7 +78,8 @@ describe('a lesson hides', () => {
       }),
     );
     const told = hide(['unknown'], {}, 0, { seenBy: () => ({ ...seenBy(), now: ['a'], detail: ['b'] }) });
-    expect([told.sentence, told.scene.detail]).toEqual(['a', ['b']]);
+    expect(told.sentence).toBe('a');
+    expect(told.scene.detail).toEqual(['b']);
     const withoutMessages = { ...open, flights: [], losses: [] };
     expect(hide(['unknown'], {}, 0)).toEqual(withoutMessages);
     expect(hide(['unknown'], {}, null, { seenBy })).toEqual(withoutMessages);

@@ -65,7 +65,8 @@ test('only the steps of one moment can change places', () => {
 
 test('a stop takes a change into the lesson, unless a later stop was made without it', () => {
   const changed = added(draft, 1250, crashAfter(1200)) as Draft;
-  expect([titles(changed), changed.changes.length]).toEqual(['A5TN', 1]);
+  expect(titles(changed)).toBe('A5TN');
+  expect(changed.changes.length).toBe(1);
   expect(titles(added(draft, 400, crashAfter(300)))).toBe('not with The ring has healed');
   // The run without the change is the same up to there.
   expect(added(changed, 200)).toMatchObject({ changes: changed.changes });

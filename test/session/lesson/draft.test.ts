@@ -119,21 +119,19 @@ describe('the file', () => {
     const draft = add(EMPTY, ' A ', FIRST, { note: ' Look. ', ask: ' ' });
     const file = fileOf({ ...draft, details: { title: ' ' } });
     expect(file.ended).toMatchObject({ event: 8, us: 1_500_000, how: 'stopped' });
-    expect([file.lesson, file.moments[0]]).toEqual([
-      undefined,
-      {
-        kind: 'bookmark',
-        event: 8,
-        us: 1_500_000,
-        fingerprint: file.ended.fingerprint,
-        title: 'A',
-        note: 'Look.',
-        ask: null,
-        choices: null,
-        look: null,
-        panel: null,
-      },
-    ]);
+    expect(file.lesson).toBeUndefined();
+    expect(file.moments[0]).toEqual({
+      kind: 'bookmark',
+      event: 8,
+      us: 1_500_000,
+      fingerprint: file.ended.fingerprint,
+      title: 'A',
+      note: 'Look.',
+      ask: null,
+      choices: null,
+      look: null,
+      panel: null,
+    });
     expect(parseDraft(file, plan, '1.0.0')).toEqual({
       ...add(EMPTY, 'A', FIRST, { note: 'Look.' }),
       ended: file.ended,

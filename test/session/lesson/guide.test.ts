@@ -49,11 +49,9 @@ describe('the way to a stop', () => {
   ])('is played only if the stop lies ahead: %s', (_, event, timeUs, plays) => {
     const { guide, driver, player } = guiding(1.5e6);
     guide.goTo(stopAt(event, timeUs), true);
-    expect([driver.pace.playing, player.isSeeking, player.bound]).toEqual([
-      plays,
-      !plays,
-      plays ? { timeline: 0, us: timeUs } : null,
-    ]);
+    expect(driver.pace.playing).toEqual(plays);
+    expect(player.isSeeking).toEqual(!plays);
+    expect(player.bound).toEqual(plays ? { timeline: 0, us: timeUs } : null);
   });
 
   it('has a frame soon, also while the run plays', () => {
@@ -74,7 +72,8 @@ describe('the way to a stop', () => {
       return told.join();
     };
     expect([1_499_999, 1_500_000, 1_600_000].map(after)).toEqual(['', 'at 8', 'at 8']);
-    expect([player.bound, player.simulation.nowUs]).toEqual([null, 1_600_000]);
+    expect(player.bound).toBeNull();
+    expect(player.simulation.nowUs).toBe(1_600_000);
   });
 
   it('becomes a jump if the run has come to the same moment of another line', () => {
@@ -88,7 +87,8 @@ describe('the way to a stop', () => {
     player.goToPosition(other, { event: 8, injections: 0 }, 1.5e6);
     player.finishSeek();
     guide.update();
-    expect([told, player.timeline]).toEqual([[], TRUNK]);
+    expect(told).toEqual([]);
+    expect(player.timeline).toEqual(TRUNK);
   });
 
   it('ends after a jump, even if the run does not have that moment', () => {
@@ -98,7 +98,8 @@ describe('the way to a stop', () => {
     expect(told).toEqual([]);
     player.finishSeek();
     guide.update();
-    expect([told, player.simulation.nowUs]).toEqual([['at 8'], 1_080_000]);
+    expect(told).toEqual(['at 8']);
+    expect(player.simulation.nowUs).toBe(1_080_000);
   });
 
   it('can be left once, and is left when the guide gives up', () => {
@@ -107,10 +108,8 @@ describe('the way to a stop', () => {
     expect([guide.cancelTrip(), guide.cancelTrip()]).toEqual([true, false]);
     guide.goTo(stopAt(8, 1.5e6), true);
     guide.detach();
-    expect([driver.pace, guide.cancelTrip()]).toEqual([
-      { playing: false, direction: 1, speed: { kind: 'time', factor: 1 } },
-      false,
-    ]);
+    expect(driver.pace).toEqual({ playing: false, direction: 1, speed: { kind: 'time', factor: 1 } });
+    expect(guide.cancelTrip()).toBe(false);
   });
 });
 
@@ -138,8 +137,10 @@ describe('the end of a recording', () => {
     clock.pass(1);
     player.forward(Infinity);
     guide.update();
-    expect([player.position.event, player.destination]).toEqual([3, 5]);
+    expect(player.position.event).toBe(3);
+    expect(player.destination).toBe(5);
     clock.pass(50);
-    expect([frames, player.position.event]).toEqual([[0, 33], 5]);
+    expect(frames).toEqual([0, 33]);
+    expect(player.position.event).toBe(5);
   });
 });

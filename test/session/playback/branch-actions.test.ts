@@ -65,5 +65,7 @@ test('a bug of the engine in an operation by hand is no refusal, and leaves the 
   };
   const action = { kind: 'operate', peer: 'greeter-0', operation: 'greet', arguments: {} } as const;
   expect(() => session.act(action)).toThrow('it broke');
-  expect([simulation.injections, simulation.world.pending(), state().view.fingerprint]).toEqual([[], [], fingerprint]);
+  expect(simulation.injections).toEqual([]);
+  expect(simulation.world.pending()).toEqual([]);
+  expect(state().view.fingerprint).toEqual(fingerprint);
 });

@@ -146,7 +146,8 @@ describe('a slice of work', () => {
     expect(player.log.entries.at(-1)?.event).toBe(player.position.event);
     driver.setPace(forward(MAX));
     driver.elapse(0, never);
-    expect([driver.pace.playing, player.log.entries.at(-1)?.timeUs]).toEqual([false, 200e6]);
+    expect(driver.pace.playing).toBe(false);
+    expect(player.log.entries.at(-1)?.timeUs).toBe(200e6);
   });
 
   it('at full speed leaves a checkpoint at a pause, so that a step back is cheap', () => {
@@ -197,7 +198,8 @@ describe('frames', () => {
       driver.redraw();
       clock.pass(ms);
     }
-    expect([frames, clock.isIdle]).toEqual([[0, 33, 110], true]);
+    expect(frames).toEqual([0, 33, 110]);
+    expect(clock.isIdle).toBe(true);
   });
 
   it('come every 66 ms while the run plays, and sooner for a key', () => {
@@ -247,7 +249,9 @@ describe('frames', () => {
     const { driver, clock, frames, simulation } = driving(GREETINGS);
     command(driver);
     clock.pass(100);
-    expect([frames, simulation.events, driver.isBusy]).toEqual([[0], event, false]);
+    expect(frames).toEqual([0]);
+    expect(simulation.events).toEqual(event);
+    expect(driver.isBusy).toBe(false);
   });
 });
 
@@ -287,7 +291,8 @@ describe('a search', () => {
     const { driver, simulation } = driving(GREETINGS);
     driver.seekMarker(1, 'faults', []);
     driver.elapse(0, never);
-    expect([simulation.events, driver.isBusy]).toEqual([14, false]);
+    expect(simulation.events).toBe(14);
+    expect(driver.isBusy).toBe(false);
   });
 });
 
@@ -300,7 +305,9 @@ describe('the driver stops', () => {
     driver.stop();
     driver.redraw();
     clock.pass(100);
-    expect([clock.isIdle, frames, told]).toEqual([true, [], []]);
+    expect(clock.isIdle).toBe(true);
+    expect(frames).toEqual([]);
+    expect(told).toEqual([]);
   });
 
   it('if a frame ends the session', () => {
@@ -332,7 +339,9 @@ describe('the driver stops', () => {
     driver.step(1);
     clock.pass(100);
     driver.redraw();
-    expect([clock.isIdle, frames, told]).toEqual([true, [], ['Error: it broke']]);
+    expect(clock.isIdle).toBe(true);
+    expect(frames).toEqual([]);
+    expect(told).toEqual(['Error: it broke']);
   });
 
   it('not for other work that throws', () => {
@@ -342,7 +351,8 @@ describe('the driver stops', () => {
     });
     driver.redraw();
     clock.pass(1);
-    expect([frames, told]).toEqual([[0], ['Error: it broke']]);
+    expect(frames).toEqual([0]);
+    expect(told).toEqual(['Error: it broke']);
   });
 });
 
@@ -368,7 +378,8 @@ describe('a driver that plays from its beginning', () => {
     const { player, driver } = driving(GREETINGS, back(MAX), 2.5e6);
     player.log.mute(true);
     driver.setPace({ ...driver.pace, playing: false });
-    expect([player.position.event, player.log.isMuted]).toEqual([13, false]);
+    expect(player.position.event).toBe(13);
+    expect(player.log.isMuted).toBe(false);
   });
 
   it('backwards does not stop at the first microsecond, nor at a later event of time 0', () => {

@@ -97,7 +97,8 @@ describe('a log', () => {
     ['churn', null, 'schedule', 'churn'],
   ])('has the event %s, which says "%s", as %s: %s', (kind, says, entryKind, text) => {
     const [entry] = logOf(event({ kind, says })).entries;
-    expect([entry.kind, texts.entry(entry)]).toEqual([entryKind, text]);
+    expect(entry.kind).toEqual(entryKind);
+    expect(texts.entry(entry)).toEqual(text);
   });
 
   it.each<[string, readonly Fact[], string]>([
@@ -163,7 +164,9 @@ describe('a log', () => {
   ])('keeps what is still the past when the run goes %s', (_, to, shared, length, covered) => {
     const { log } = playerOf(GREETINGS, 2.5e6);
     log.moveTo({ event: to, injections: 0 }, { event: shared, injections: 0 });
-    expect([log.entries.length, log.coversFrom(covered[0]), log.coversFrom(8)]).toEqual([length, true, length > 0]);
+    expect(log.entries.length).toEqual(length);
+    expect(log.coversFrom(covered[0])).toBe(true);
+    expect(log.coversFrom(8)).toEqual(length > 0);
   });
 
   it.each([
@@ -175,7 +178,9 @@ describe('a log', () => {
     player.log.mute(false);
     player.forward(2.5e6);
     player.log.moveTo({ event: to, injections: 0 }, player.position);
-    expect([player.log.entries, player.log.coversFrom(to), player.log.coversFrom(7)]).toEqual([[], true, !isSameStart]);
+    expect(player.log.entries).toEqual([]);
+    expect(player.log.coversFrom(to)).toBe(true);
+    expect(player.log.coversFrom(7)).toEqual(!isSameStart);
   });
 
   it('has a marker for a property that is false at first, but none for one that holds', () => {
@@ -191,7 +196,8 @@ describe('a log', () => {
     for (let count = 0; count < 20_000; count++) log.read(event);
     const here = { event: 5, injections: 0 };
     log.moveTo(here, here);
-    expect([log.entries.length, log.coversFrom(5)]).toEqual([0, true]);
+    expect(log.entries.length).toBe(0);
+    expect(log.coversFrom(5)).toBe(true);
   });
 
   it('loses even its only entry when the run goes back before it', () => {

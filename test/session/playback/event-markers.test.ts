@@ -127,7 +127,9 @@ describe('markers', () => {
   });
 
   it('of neighbouring events have an order', () => {
-    expect([earliest(at(2), at(1)), latest(at(2), at(1)), latest(at(1), null)]).toEqual([at(1), at(2), at(1)]);
+    expect(earliest(at(2), at(1))).toEqual(at(1));
+    expect(latest(at(2), at(1))).toEqual(at(2));
+    expect(latest(at(1), null)).toEqual(at(1));
   });
 
   it.each([

@@ -190,9 +190,11 @@ describe('a seek in a small run', () => {
     player.continueSeek(1);
     expect(player.log.isMuted).toBe(true);
     player.cancelSeek();
-    expect([player.log.isMuted, player.isSeeking]).toEqual([false, false]);
+    expect(player.log.isMuted).toBe(false);
+    expect(player.isSeeking).toBe(false);
     player.goToEvent(9_000);
-    expect([arrive(player), player.log.entries.at(-1)?.event]).toEqual(['trunk 24+0 at 10', 24]);
+    expect(arrive(player)).toBe('trunk 24+0 at 10');
+    expect(player.log.entries.at(-1)?.event).toBe(24);
   });
 
   it.each([

@@ -27,7 +27,9 @@ test('a run that is played in pieces is the run itself', () => {
   const { plan } = loadText(GREETINGS);
   const player = new Player(plan);
   player.bound = { timeline: 0, us: 2e6 };
-  expect([player.forward(Infinity, 2), player.forward(Infinity), player.simulation.nowUs]).toEqual([2, 4, 2e6]);
+  expect(player.forward(Infinity, 2)).toBe(2);
+  expect(player.forward(Infinity)).toBe(4);
+  expect(player.simulation.nowUs).toBe(2e6);
   player.bound = { timeline: 1, us: 2e6 };
   expect(player.forward(Infinity)).toBe(14);
   const alone = new Simulation(plan);
@@ -45,7 +47,9 @@ describe('the timeline of a recording', () => {
 
   it('has a moment before, between and after its changes', () => {
     const { player, timeline, injections } = recorded();
-    expect([arrive(player), player.frontierOf(timeline), timeline.id]).toEqual(['recording 3+0 at 0', 3, 1]);
+    expect(arrive(player)).toBe('recording 3+0 at 0');
+    expect(player.frontierOf(timeline)).toBe(3);
+    expect(timeline.id).toBe(1);
     const visit = (count: number) => {
       player.goToPosition(timeline, { event: 8, injections: count }, 1_200_000);
       return arrive(player);
@@ -117,7 +121,8 @@ describe('the timeline of a recording', () => {
     const player = playerOf(text);
     player.addRecording('recording', [crashAfter(event, 'greeter-0')]);
     player.forward(3e6);
-    expect([player.simulation.nowUs, player.simulation.fingerprint]).toEqual([3e6, first.simulation.fingerprint]);
+    expect(player.simulation.nowUs).toBe(3e6);
+    expect(player.simulation.fingerprint).toEqual(first.simulation.fingerprint);
     expect(player.log.markers.all()).toEqual(first.log.markers.all());
   });
 });
@@ -128,33 +133,32 @@ describe('what was seen of a timeline', () => {
     expect(player.furthestPosition(TRUNK)).toEqual({ event: 8, injections: 0, us: 1.5e6 });
     player.goToEvent(5);
     player.finishSeek();
-    expect([player.furthestPosition(TRUNK).us, player.hasRunToEnd(TRUNK)]).toEqual([0, false]);
+    expect(player.furthestPosition(TRUNK).us).toBe(0);
+    expect(player.hasRunToEnd(TRUNK)).toBe(false);
     player.forward(Infinity);
     player.goToEvent(5);
     player.finishSeek();
-    expect([player.furthestPosition(TRUNK), player.hasRunToEnd(TRUNK)]).toEqual([
-      { event: 24, injections: 0, us: 10e6 },
-      true,
-    ]);
+    expect(player.furthestPosition(TRUNK)).toEqual({ event: 24, injections: 0, us: 10e6 });
+    expect(player.hasRunToEnd(TRUNK)).toBe(true);
     player.goToFrontier(TRUNK);
     expect(arrive(player)).toBe('trunk 24+0 at 10');
     const unknown = { ...TRUNK, id: 9 };
-    expect([player.frontierOf(unknown), player.furthestPosition(unknown)]).toEqual([
-      0,
-      { event: 0, injections: 0, us: 0 },
-    ]);
+    expect(player.frontierOf(unknown)).toBe(0);
+    expect(player.furthestPosition(unknown)).toEqual({ event: 0, injections: 0, us: 0 });
   });
 
   it('is not the whole run if the session ends earlier, or the branch has become longer', () => {
     const short = new Player(loadText(GREETINGS).plan, 5e6);
     short.forward(Infinity);
-    expect([short.isAtEnd, short.hasRunToEnd(TRUNK)]).toEqual([true, false]);
+    expect(short.isAtEnd).toBe(true);
+    expect(short.hasRunToEnd(TRUNK)).toBe(false);
     const player = playerOf(GREETINGS, 7e6);
     inject(player, 'greeter-0');
     player.forward(Infinity);
     expect(player.hasRunToEnd(player.timeline)).toBe(true);
     inject(player, 'greeter-1');
-    expect([arrive(player), player.hasRunToEnd(player.timeline)]).toEqual(['branch 1 24+2 at 6.08', false]);
+    expect(arrive(player)).toBe('branch 1 24+2 at 6.08');
+    expect(player.hasRunToEnd(player.timeline)).toBe(false);
   });
 });
 

@@ -48,12 +48,10 @@ describe('a session that records', () => {
   it('offers a free name for the file, or the one that it writes', () => {
     const { recordings, player, disk } = recording(GREETINGS);
     const name = () => recordings.freeName('C:\\runs/ring.yml');
-    expect([name(), recordings.path, recordings.isRecording, recordings.timeline]).toEqual([
-      'ring.recording',
-      null,
-      null,
-      null,
-    ]);
+    expect(name()).toBe('ring.recording');
+    expect(recordings.path).toBeNull();
+    expect(recordings.isRecording).toBeNull();
+    expect(recordings.timeline).toBeNull();
     for (const taken of ['ring.recording', 'ring-2.recording']) disk.files.set(taken, '');
     expect(name()).toBe('ring-3.recording');
     player.inject(crashOf('greeter-0'), 'crash', {});
@@ -82,10 +80,8 @@ describe('a session that records', () => {
     expect(disk.read('a.recording').ended).toMatchObject({ event: 8, how: 'stopped' });
     expect(recordings.record('a.recording', false)).toEqual({ why: 'a.recording exists already', fileExists: true });
     disk.refuse('no room');
-    expect([recordings.record('c.recording', false), recordings.path]).toEqual([
-      { why: 'c.recording: no room' },
-      'b.recording',
-    ]);
+    expect(recordings.record('c.recording', false)).toEqual({ why: 'c.recording: no room' });
+    expect(recordings.path).toBe('b.recording');
   });
 
   it('goes on in the new file, even if the old one cannot be completed', () => {
@@ -97,7 +93,8 @@ describe('a session that records', () => {
     });
     const { recordings } = recording(GREETINGS, { ...RECORD, open });
     full.add('a.recording');
-    expect([recordings.record('b', false), recordings.path]).toEqual([{ why: 'no room for a.recording' }, 'b']);
+    expect(recordings.record('b', false)).toEqual({ why: 'no room for a.recording' });
+    expect(recordings.path).toBe('b');
   });
 
   it('writes every two seconds, and says once that it cannot', () => {
@@ -106,11 +103,13 @@ describe('a session that records', () => {
     clock.pass(1_990);
     expect(disk.read('a.recording').ended.event).toBe(3);
     clock.pass(20);
-    expect([disk.read('a.recording').ended.event, clock.isIdle]).toEqual([8, true]);
+    expect(disk.read('a.recording').ended.event).toBe(8);
+    expect(clock.isIdle).toBe(true);
     disk.refuse('no room');
     play(2.5);
     clock.pass(9_000);
-    expect([news, recordings.isRecording]).toEqual([[{ kind: 'not written', why: 'a.recording: no room' }], 'failing']);
+    expect(news).toEqual([{ kind: 'not written', why: 'a.recording: no room' }]);
+    expect(recordings.isRecording).toBe('failing');
   });
 
   it('writes a change at once, although a later write was planned', () => {
@@ -120,7 +119,8 @@ describe('a session that records', () => {
     player.inject(crashOf('greeter-0'), 'crash', {});
     recordings.update();
     clock.pass(2);
-    expect([disk.read('a.recording').moments.length, clock.isIdle]).toEqual([1, true]);
+    expect(disk.read('a.recording').moments.length).toBe(1);
+    expect(clock.isIdle).toBe(true);
   });
 
   it('is finished once, and then does nothing', () => {
@@ -129,7 +129,8 @@ describe('a session that records', () => {
     expect(recordings.finish('unfinished')?.ended).toMatchObject({ event: 24, how: 'unfinished' });
     recordings.update();
     recordings.checkToTheEnd();
-    expect([recordings.finish('stopped'), clock.isIdle]).toEqual([null, true]);
+    expect(recordings.finish('stopped')).toBeNull();
+    expect(clock.isIdle).toBe(true);
   });
 
   it('refuses a recording that is not the run that was shown', () => {
@@ -183,7 +184,9 @@ describe('a session that records', () => {
     recordings.update();
     clock.pass(10);
     recordings.update();
-    expect([failures.length, clock.isIdle, recordings.finish('stopped')]).toEqual([1, true, null]);
+    expect(failures.length).toBe(1);
+    expect(clock.isIdle).toBe(true);
+    expect(recordings.finish('stopped')).toBeNull();
   });
 });
 
@@ -207,7 +210,8 @@ describe('a replay', () => {
     recordings.finish('stopped');
     recordings.checkToTheEnd();
     clock.pass(100);
-    expect([recordings.replay?.simulation.events, news]).toEqual([123, []]);
+    expect(recordings.replay?.simulation.events).toBe(123);
+    expect(news).toEqual([]);
   });
 
   it('says once that it agrees', () => {

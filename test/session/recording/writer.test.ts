@@ -23,14 +23,18 @@ function writerOf() {
 
 test('it waits two seconds, unless the user did something', () => {
   const { writer, written } = writerOf();
-  expect([written, writer.dueInMs(0)]).toEqual([['3 with 0'], null]);
+  expect(written).toEqual(['3 with 0']);
+  expect(writer.dueInMs(0)).toBeNull();
   writer.setTarget([], 100);
   writer.work(() => false);
-  expect([writer.isBehind, writer.dueInMs(500), writer.dueInMs(3_000)]).toEqual([false, 1_500, 1]);
+  expect(writer.isBehind).toBe(false);
+  expect(writer.dueInMs(500)).toBe(1_500);
+  expect(writer.dueInMs(3_000)).toBe(1);
   writer.writeIfDue(1_999);
   expect(written).toHaveLength(1);
   writer.writeIfDue(2_000);
-  expect([written.at(-1), writer.dueInMs(2_000)]).toEqual(['100 with 0', null]);
+  expect(written.at(-1)).toBe('100 with 0');
+  expect(writer.dueInMs(2_000)).toBeNull();
 
   const remark = remarkAt(110, 'Here');
   writer.setTarget([remark], 120);
@@ -65,10 +69,13 @@ test('after a failure it says why, tries again, and says that all is well', () =
   writer.setTarget([], 50);
   writer.work(() => false);
   writer.writeIfDue(2_000);
-  expect([writer.problem, writer.dueInMs(2_100)]).toEqual(['the disk is full', 1_900]);
+  expect(writer.problem).toBe('the disk is full');
+  expect(writer.dueInMs(2_100)).toBe(1_900);
   disk.isFull = false;
   writer.writeIfDue(4_000);
-  expect([writer.problem, written.at(-1), writer.dueInMs(4_000)]).toEqual([null, '50 with 0', null]);
+  expect(writer.problem).toBeNull();
+  expect(written.at(-1)).toBe('50 with 0');
+  expect(writer.dueInMs(4_000)).toBeNull();
   expect(writer.finish([], { event: 60, us: 0 }, 'stopped').ended).toMatchObject({ event: 60, how: 'stopped' });
   expect(written.at(-1)).toBe('60 with 0');
 });
@@ -95,7 +102,8 @@ describe('the writer', () => {
     writer.work(afterLooks(2));
     writer.writeIfDue(2_099);
     writer.writeIfDue(2_100);
-    expect([written, writer.dueInMs(2_100)]).toEqual([['3 with 0', '131 with 0'], 2_000]);
+    expect(written).toEqual(['3 with 0', '131 with 0']);
+    expect(writer.dueInMs(2_100)).toBe(2_000);
     writer.work(never);
     writer.writeIfDue(2_101);
     writer.writeIfDue(9_000);
@@ -109,7 +117,8 @@ describe('the writer', () => {
     writer.setTarget([crashAt(5, 0, 'greeter-0')], 300);
     writer.work(afterLooks(1));
     writer.writeIfDue(9_000);
-    expect([written, writer.dueInMs(9_000)]).toEqual([['3 with 0'], null]);
+    expect(written).toEqual(['3 with 0']);
+    expect(writer.dueInMs(9_000)).toBeNull();
     writer.work(never);
     expect(writer.dueInMs(0)).toBe(1);
   });

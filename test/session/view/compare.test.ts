@@ -29,7 +29,8 @@ describe('a comparison', () => {
       player.timeline,
       new Texts(player.simulation.plan.system, player.simulation.world),
     );
-    expect([player.isSeeking, arrive(player)]).toEqual([false, before]);
+    expect(player.isSeeking).toBe(false);
+    expect(arrive(player)).toEqual(before);
     return difference;
   }
   const greet = (peer: string, target: number): Action => ({

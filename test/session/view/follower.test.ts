@@ -96,7 +96,8 @@ describe('the followed request', () => {
     follow.hold(answer(0), 8);
     id(true);
     clock.pass(2_000);
-    expect([id(true), follow.heldAt]).toEqual([0, 8]);
+    expect(id(true)).toBe(0);
+    expect(follow.heldAt).toBe(8);
   });
 
   it('is none where a property has just broken, unless the run plays', () => {
@@ -208,9 +209,13 @@ describe('a held request', () => {
   it('stays on the way to another moment, but not if the run plays before its question', () => {
     const { follow, goTo, answer, id } = following(GREETINGS, 7);
     follow.hold(answer(1), 24);
-    expect([id(false, true), follow.heldAt]).toEqual([1, 24]);
+    expect(id(false, true)).toBe(1);
+    expect(follow.heldAt).toBe(24);
     goTo(1.5);
-    expect([id(false), follow.heldAt, id(true), follow.heldAt]).toEqual([null, 24, 0, null]);
+    expect(id(false)).toBeNull();
+    expect(follow.heldAt).toBe(24);
+    expect(id(true)).toBe(0);
+    expect(follow.heldAt).toBeNull();
   });
 
   it('is traced again on another line', () => {
@@ -222,7 +227,8 @@ describe('a held request', () => {
     follow.hold(answer(0), 8);
     const texts = new Texts(player.simulation.plan.system, player.simulation.world);
     expect(follow.heldText(texts)).toBe('1 of 1: greeter-0 → greeter-1, lost: hello');
-    expect([player.simulation.nowUs, player.isSeeking]).toEqual([1_500_000, false]);
+    expect(player.simulation.nowUs).toBe(1_500_000);
+    expect(player.isSeeking).toBe(false);
   });
 });
 
@@ -254,7 +260,8 @@ describe('a request', () => {
   it('that is open is played ahead only to its answer', () => {
     const { player, follow, record } = following(1_030_000);
     follow.hold(record, 5);
-    expect([player.frontierOf(TRUNK), player.simulation.nowUs]).toEqual([8, 1_030_000]);
+    expect(player.frontierOf(TRUNK)).toBe(8);
+    expect(player.simulation.nowUs).toBe(1_030_000);
   });
 
   it('is not played ahead for its picture, even if the log has lost its beginning', () => {

@@ -115,7 +115,9 @@ describe('answers', () => {
     const { act, goTo } = openWith(GREETINGS, { scene });
     goTo(7);
     const { view } = act({ kind: 'hold', answer: 1 });
-    expect([view.answers.length, shown, view.scene.stepsBack]).toEqual([4, [1, 0], true]);
+    expect(view.answers.length).toBe(4);
+    expect(shown).toEqual([1, 0]);
+    expect(view.scene.stepsBack).toBe(true);
   });
 
   it('are good only if the judge says so', () => {
@@ -177,7 +179,8 @@ describe('the selected process', () => {
   });
 
   it('may not exist yet', () => {
-    expect([inspected(2, 0)?.peer.name, inspected(3, 0)]).toEqual(['greeter-2', null]);
+    expect(inspected(2, 0)?.peer.name).toBe('greeter-2');
+    expect(inspected(3, 0)).toBeNull();
     expect(selectedPeer({ selected: 3 }, viewAt(QUIET, 0))).toBeNull();
   });
 

@@ -81,14 +81,20 @@ describe('runs in lockstep', () => {
     const whole = breaksAt(9);
     const both = new Lockstep(playableFromPlan(whole), playableFromPlan({ ...whole, durationUs: 2 * SECOND }));
     both.play(2);
-    expect([both.agreed, both.finished]).toEqual([3, false]);
+    expect(both.agreed).toBe(3);
+    expect(both.finished).toBe(false);
     both.play();
-    expect([both.agreed, both.diverged, both.left.last.length, both.right.last]).toEqual([3, true, 1, []]);
+    expect(both.agreed).toBe(3);
+    expect(both.diverged).toBe(true);
+    expect(both.left.last.length).toBe(1);
+    expect(both.right.last).toEqual([]);
   });
 
   test('may differ before the first step', () => {
     const both = new Lockstep(playableFromPlan(ticking(() => 0)), playableFromPlan(ticking(() => 0, 2)));
-    expect([both.agreed, both.diverged, both.finished]).toEqual([0, true, true]);
+    expect(both.agreed).toBe(0);
+    expect(both.diverged).toBe(true);
+    expect(both.finished).toBe(true);
   });
 
   test('check all rules only if they are asked to, and a digest always does', () => {

@@ -147,6 +147,7 @@ describe('states', () => {
 
   test('are compared for as many moments as are asked for', () => {
     const comparison = comparisonOf(breaksAt(9), breaksAt(9));
-    expect([comparison.play(2), comparison.left.simulation.nowUs]).toEqual([true, 2 * SECOND]);
+    expect(comparison.play(2)).toBe(true);
+    expect(comparison.left.simulation.nowUs).toEqual(2 * SECOND);
   });
 });

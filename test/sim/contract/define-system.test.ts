@@ -39,7 +39,8 @@ describe('a system of a name and roles', () => {
       wrong: { good: false, description: 'The answer was not right.' },
     });
     expect(judge.verdict(null, null, {} as never, {} as never)).toEqual({ verdict: 'correct' });
-    expect([judge.init({} as never), judge.observe(null, {} as never, {} as never)]).toEqual([null, null]);
+    expect(judge.init({} as never)).toBeNull();
+    expect(judge.observe(null, {} as never, {} as never)).toBeNull();
     expect(system.view({} as never, null, { selected: null })).toBeNull();
   });
 

@@ -136,7 +136,9 @@ describe('sessions in every system', () => {
     expect(near(newcomers, expected), `${newcomers} newcomers, expected about ${expected}`).toBe(true);
     expect(rolesUp()).toEqual(population);
     const [{ joins, returns: cameBack, leaves, crashes, notJoined }] = simulation.churn;
-    expect([joins + cameBack, leaves + crashes, notJoined]).toEqual([newcomers, newcomers, 0]);
+    expect(joins + cameBack).toEqual(newcomers);
+    expect(leaves + crashes).toEqual(newcomers);
+    expect(notJoined).toBe(0);
     if (returns === true) expect(joins).toBe(0);
   });
 });

@@ -104,7 +104,8 @@ test('a newcomer with the same address begins with nothing', () => {
   expect(simulation.world.size).toBe(2);
   expect(simulation.world.named('extra-2')).toBeUndefined();
   simulation.inject(join, 'join');
-  expect([simulation.timersOf(2), simulation.requestsOf(2)]).toEqual([[], []]);
+  expect(simulation.timersOf(2)).toEqual([]);
+  expect(simulation.requestsOf(2)).toEqual([]);
   // It is in no group, and its end resets nothing that it never accepted.
   const { sent } = simulation.counters;
   simulation.inject(doing(0, 0, [tellGroup('room', 4)]).action, 'tells nobody');
@@ -203,7 +204,8 @@ describe('after a visit to another branch', () => {
     run.inject(joins(0, { name: 'near', host: 'p0' }).action, 'join');
     run.inject(joins(0, { name: 'next' }).action, 'join');
     run.restore(joined);
-    expect([arrivalUs(run, 2), run.world.named('near')]).toEqual([us, undefined]);
+    expect(arrivalUs(run, 2)).toEqual(us);
+    expect(run.world.named('near')).toBeUndefined();
   });
 
   test('the next host gets the next row of a matrix', () => {

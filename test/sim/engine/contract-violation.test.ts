@@ -139,7 +139,8 @@ describe('another part of a system', () => {
   test('that describes no processes breaks the run before any starts, and an observer is told', () => {
     const observer = { brokeDown: vi.fn(), event: vi.fn() };
     const run = new Simulation(planFor({ system: { membership: { populate: thrower('lost') } } }), { observer });
-    expect([observer.brokeDown.mock.calls, observer.event.mock.calls]).toEqual([[[run.breakdown]], []]);
+    expect(observer.brokeDown.mock.calls).toEqual([[run.breakdown]]);
+    expect(observer.event.mock.calls).toEqual([]);
     expect(run.judged).toBeNull();
   });
 });
@@ -154,7 +155,8 @@ describe('a process that cannot start', () => {
     const engine = new Engine(planFor({ system, actions: [joins(1, { host })] }), {});
     engine.begin();
     engine.advance(MS, Infinity);
-    expect([engine.members.hosts.get(host)?.processes, engine.processes.length]).toEqual([processes, 2]);
+    expect(engine.members.hosts.get(host)?.processes).toEqual(processes);
+    expect(engine.processes.length).toBe(2);
     expect(engine.members.named('extra-2')).toBeUndefined();
   });
 
@@ -206,7 +208,10 @@ test.each([
 test('the world refuses an address without a process', () => {
   const { world } = new Simulation(planFor({ seed: 5 }));
   expect(() => world.process(2)).toThrow(new RangeError('there is no process 2'));
-  expect([world.alive(2), world.alive(-1), world.named('p2'), world.seed]).toEqual([false, false, undefined, '5']);
+  expect(world.alive(2)).toBe(false);
+  expect(world.alive(-1)).toBe(false);
+  expect(world.named('p2')).toBeUndefined();
+  expect(world.seed).toBe('5');
 });
 
 describe('the frames of an exception', () => {

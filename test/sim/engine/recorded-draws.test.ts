@@ -151,7 +151,9 @@ describe('an action of a re-run', () => {
     engine.nowUs = 6;
     expect([tape.begin('3', -1, engine), tape.begin('crash', 0, engine)]).toEqual([false, true]);
     const heal = fault('heal', 'all');
-    expect([tape.currentAction, tape.choice('who', 7), tape.action(heal)]).toEqual([undefined, 7, heal]);
+    expect(tape.currentAction).toBeUndefined();
+    expect(tape.choice('who', 7)).toBe(7);
+    expect(tape.action(heal)).toEqual(heal);
     expect([tape.timeOf('3'), tape.timeOf('4')]).toEqual([5, Infinity]);
   });
 
@@ -253,7 +255,9 @@ test.each<[string, RunSpec, readonly unknown[]]>([
   runToEnd({ workload, system: asking('old', 0) }, { tape });
   tape.replayWith({});
   const run = runToEnd({ workload, ...spec }, { tape });
-  expect([questionsOf(run), run.skipped, run.unserved]).toEqual([questions, {}, {}]);
+  expect(questionsOf(run)).toEqual(questions);
+  expect(run.skipped).toEqual({});
+  expect(run.unserved).toEqual({});
 });
 
 test('a Poisson process waits as long as in the recorded run, except for its first arrival', () => {
@@ -329,5 +333,6 @@ test('an intervention can end all losses, remove a packet, and change delays fro
   const remote = latencies(run).filter((us) => us > 1_000);
   expect(new Set(remote.slice(0, 10))).toEqual(new Set([100_000]));
   expect(remote.filter((us) => us < 50_000 || us > 200_000)).toEqual([]);
-  expect([Math.min(...remote) < 90_000, Math.max(...remote) > 140_000]).toEqual([true, true]);
+  expect(Math.min(...remote) < 90_000).toBe(true);
+  expect(Math.max(...remote) > 140_000).toBe(true);
 });

@@ -20,9 +20,11 @@ describe('a run', () => {
     run.run();
     expect(checks).toBe(2);
     run.inject(fault('heal', 'all'), 'heal');
-    expect([checks, run.finished]).toEqual([2, false]);
+    expect(checks).toBe(2);
+    expect(run.finished).toBe(false);
     run.run();
-    expect([checks, run.finished]).toEqual([3, true]);
+    expect(checks).toBe(3);
+    expect(run.finished).toBe(true);
   });
 
   test('has an arrival of a Poisson process exactly at the end of its window', () => {

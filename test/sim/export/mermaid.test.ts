@@ -43,8 +43,11 @@ describe('a diagram', () => {
         .match(/(?<=participant p)\d/g)
         ?.join(''),
     ).toBe('01234589');
-    expect([rows, leftOut, lines.at(-1)]).toEqual([22, 4, '  Note over p0,p9: 4 more not shown']);
+    expect(rows).toBe(22);
+    expect(leftOut).toBe(4);
+    expect(lines.at(-1)).toBe('  Note over p0,p9: 4 more not shown');
     const many = diagramOf({ operations: indices(31).map((us) => operationAt(us)) });
-    expect([many.rows, many.leftOut]).toEqual([60, 2]);
+    expect(many.rows).toBe(60);
+    expect(many.leftOut).toBe(2);
   });
 });

@@ -85,10 +85,8 @@ test.each([
 describe('a timeline', () => {
   test('has a broken rule, even if it is earlier than its start', () => {
     const { timeline } = played('config: { breaksAtBeat: 1 }', 2 * SECOND);
-    expect([timeline.steps, timeline.incidents]).toEqual([
-      [],
-      [{ us: SECOND, label: expect.stringContaining('time-out of -1 us') }],
-    ]);
+    expect(timeline.steps).toEqual([]);
+    expect(timeline.incidents).toEqual([{ us: SECOND, label: expect.stringContaining('time-out of -1 us') }]);
   });
 
   test('does not know the sender of a message from before its start', () => {
@@ -105,7 +103,8 @@ describe('a timeline', () => {
   test('of some processes has their operations, and the losses of their messages', () => {
     const losses = [0, 1].map((from) => ({ from, to: 1 - from })) as never;
     const part = filterTimeline({ ...EMPTY, losses, operations: [operationAt(1, 0), operationAt(2, 1)] }, new Set([1]));
-    expect([part.losses, part.operations]).toEqual([[{ from: 1, to: 0 }], [operationAt(2, 1)]]);
+    expect(part.losses).toEqual([{ from: 1, to: 0 }]);
+    expect(part.operations).toEqual([operationAt(2, 1)]);
   });
 });
 

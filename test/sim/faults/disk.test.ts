@@ -65,7 +65,8 @@ describe('after a restart', () => {
     ['refused', 'full', { a: 1, b: 1 }],
   ])('a write that is %s', (writes, answer, held) => {
     const { operations, nodes } = run({ writes }, put('3s', 2), reboot('4s'));
-    expect([operations[1].outcome?.kind, nodes[0].state]).toEqual([answer, held]);
+    expect(operations[1].outcome?.kind).toEqual(answer);
+    expect(nodes[0].state).toEqual(held);
   });
 
   test('a disk that works again has the last write, whole', () => {

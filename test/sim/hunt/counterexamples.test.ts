@@ -60,7 +60,11 @@ describe('a finding', () => {
       ['c', 'result 0', 5, 1],
     ]);
     const { seeds, events, cutShort, couldFail, times } = tally;
-    expect([seeds, events, cutShort, couldFail, times]).toEqual([3, 30, 1, 2, 6]);
+    expect(seeds).toBe(3);
+    expect(events).toBe(30);
+    expect(cutShort).toBe(1);
+    expect(couldFail).toBe(2);
+    expect(times).toBe(6);
   });
 
   test('has only the expectations of its property', () => {

@@ -156,9 +156,11 @@ describe('a lesson', () => {
   });
 
   test('has its own title and scenario, or those of the recording', () => {
-    expect([lesson.title, lesson.exercise?.scenario]).toEqual(['Of the scenario', 'text']);
+    expect(lesson.title).toBe('Of the scenario');
+    expect(lesson.exercise?.scenario).toBe('text');
     const own = lessonWith([NOTE], `{ title: Own, ${EXERCISE.replace('task:', 'scenario: own, task:')} }`);
-    expect([own.title, own.exercise?.scenario]).toEqual(['Own', 'own']);
+    expect(own.title).toBe('Own');
+    expect(own.exercise?.scenario).toBe('own');
   });
 
   test('has another id if a question or the exercise changes, but not if a reason does', () => {

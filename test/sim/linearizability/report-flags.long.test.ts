@@ -22,7 +22,8 @@ describe('a linearizability check', () => {
     'finds wrong answers of a state that never changes: %j',
     async (flags) => {
       const [{ result, firstViolatedUs }] = await expectationsOf('liar.yaml', ...flags.split(' ').filter(Boolean));
-      expect([result, firstViolatedUs]).toEqual(['failed', 441_044]);
+      expect(result).toBe('failed');
+      expect(firstViolatedUs).toBe(441_044);
     },
   );
 
@@ -35,7 +36,8 @@ describe('a linearizability check', () => {
       'half-register.yaml',
       ...flags.split(' ').filter(Boolean),
     );
-    expect([result, firstViolatedUs]).toEqual(['failed', 5_229_689]);
+    expect(result).toBe('failed');
+    expect(firstViolatedUs).toBe(5_229_689);
   });
 });
 

@@ -41,12 +41,15 @@ describe('every choice', () => {
     });
     expect(waits).toEqual({ results: [0, 1], truncated: false });
     const many = ways((random) => random.int(1000));
-    expect([many.results.length, many.results.at(-1), many.truncated]).toEqual([24, 23, true]);
+    expect(many.results.length).toBe(24);
+    expect(many.results.at(-1)).toBe(23);
+    expect(many.truncated).toBe(true);
   });
 
   test('ends after 5,000 results', () => {
     const { results, truncated } = ways((random) => Array.from({ length: 13 }, () => random.int(2)).join(''));
-    expect([results.length, truncated]).toEqual([5_000, true]);
+    expect(results.length).toBe(5_000);
+    expect(truncated).toBe(true);
   });
 });
 

@@ -106,14 +106,18 @@ describe('a search', () => {
     const search = searchIn({ ...plan, system: { ...system, properties: { fine: { check } as never } } });
     search.run(Infinity);
     const { found, truncated } = search.result();
-    expect([found?.violation.message, found?.path.length, truncated]).toEqual(['five', 2, true]);
+    expect(found?.violation.message).toBe('five');
+    expect(found?.path.length).toBe(2);
+    expect(truncated).toBe(true);
     expect(found?.path[1].after).toEqual(found?.at);
     expect(found?.path[1].before).toBe(found?.path[0].after);
   });
 
   test('ends at once if the first state is wrong', () => {
     const { ending, found } = searchIn(planWith('expect: { fine: never }')).result();
-    expect([ending, found?.path, found?.violation]).toEqual(['violated', [], { message: 'it holds', processes: [] }]);
+    expect(ending).toBe('violated');
+    expect(found?.path).toEqual([]);
+    expect(found?.violation).toEqual({ message: 'it holds', processes: [] });
   });
 
   test('checks only what a single state can break', () => {

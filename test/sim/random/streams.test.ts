@@ -14,7 +14,9 @@ describe('forked streams', () => {
       disturbed[moved].double();
       for (const name of names) {
         const same = draws(still[name], 5).join() === draws(disturbed[name], 5).join();
-        expect([moved, name, same]).toEqual([moved, name, name !== moved]);
+        expect(moved).toEqual(moved);
+        expect(name).toEqual(name);
+        expect(same).toEqual(name !== moved);
       }
       expect(draws(disturbed.ofProcess(3), 5)).toEqual(draws(still.ofProcess(3), 5));
     }

@@ -20,16 +20,19 @@ test('plays in parts, up to an event and a time after it', () => {
   expect(recorder.setTarget([], { event: 40, us: 0 })).toBe(true);
   // The six starts at time 0 were events too.
   recorder.play(20);
-  expect([recorder.isAtTarget, recorder.recording('stopped').ended.event]).toEqual([false, 26]);
+  expect(recorder.isAtTarget).toBe(false);
+  expect(recorder.recording('stopped').ended.event).toBe(26);
   recorder.play(20);
   const { event, us } = recorder.recording('stopped').ended;
-  expect([recorder.isAtTarget, event]).toEqual([true, 40]);
+  expect(recorder.isAtTarget).toBe(true);
+  expect(event).toBe(40);
 
   // Time passes after the event, but not as far as the next one.
   expect(recorder.setTarget([], { event: 40, us: us + 2 })).toBe(true);
   expect(recorder.isAtTarget).toBe(false);
   recorder.play(1);
-  expect([recorder.isAtTarget, recorder.recording('stopped').ended.us]).toEqual([true, us + 2]);
+  expect(recorder.isAtTarget).toBe(true);
+  expect(recorder.recording('stopped').ended.us).toEqual(us + 2);
   expect(recorder.setTarget([], { event: 40, us: us + 1 })).toBe(false);
   expect(recorder.setTarget([], { event: 39, us: 0 })).toBe(false);
   expect(recorder.setTarget([], { event: 40, us: us + 2 })).toBe(true);
@@ -121,5 +124,6 @@ test('a recorder takes an earlier time for its event, as long as no time has pas
   const recorder = new BranchRecorder(TWO_SHOUTS, ORIGIN);
   recorder.setTarget([], { event: 2, us: 0 });
   recorder.play(1);
-  expect([recorder.isAtTarget, recorder.setTarget([], { event: 2, us: 0 })]).toEqual([true, true]);
+  expect(recorder.isAtTarget).toBe(true);
+  expect(recorder.setTarget([], { event: 2, us: 0 })).toBe(true);
 });

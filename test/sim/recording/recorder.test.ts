@@ -57,7 +57,8 @@ describe('a recorder', () => {
     const before = recorder.recording('unfinished');
     expect([recorder.play(9 * SECOND, 3), recorder.play(4 * SECOND)]).toEqual([3, 1]);
     expect(recorder.inject(CRASH, 'crash')).toMatchObject({ label: 'crash', changed: 1 });
-    expect([before.trail.checks.length, before.moments]).toEqual([2, []]);
+    expect(before.trail.checks.length).toBe(2);
+    expect(before.moments).toEqual([]);
     expect(recorder.recording('stopped').trail.checks).toHaveLength(6);
   });
 

@@ -22,7 +22,9 @@ describe('a histogram', () => {
     [[1, 1 + 1.5e-9], 1, 0, 1],
   ])('of %j begins at %d with the width %d, in %d bins', (values, from, width, bins) => {
     const histogram = of(...values);
-    expect([histogram.from, histogram.width, histogram.counts.length]).toEqual([from, width, bins]);
+    expect(histogram.from).toEqual(from);
+    expect(histogram.width).toEqual(width);
+    expect(histogram.counts.length).toEqual(bins);
   });
 
   test('tells values apart that differ by more than rounding errors', () => {

@@ -50,7 +50,10 @@ describe('operations', () => {
       ['aborted', false, 1, 0.1],
       ['unserved', false, 1, 0.1],
     ]);
-    expect([latency?.count, latency?.min, correctLatency?.count, correctLatency?.min]).toEqual([8, 5_000, 6, 10_000]);
+    expect(latency?.count).toBe(8);
+    expect(latency?.min).toBe(5_000);
+    expect(correctLatency?.count).toBe(6);
+    expect(correctLatency?.min).toBe(10_000);
   });
 
   test('that the judge calls unserved are added to those that no process took', () => {

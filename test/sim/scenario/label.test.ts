@@ -69,7 +69,8 @@ test.each<[Action, unknown, string]>([
   ],
   [{ kind: 'lose', sequence: 7 }, { lose: 7 }, 'lose message 7'],
 ])('%j', (action, entry, label) => {
-  expect([toScriptEntry(action), actionLabel(action)]).toEqual([entry, label]);
+  expect(toScriptEntry(action)).toEqual(entry);
+  expect(actionLabel(action)).toEqual(label);
 });
 
 test('a step is written with its name', () => {
@@ -84,7 +85,8 @@ test.each([
   [2, { via: 7 }, 'join 2 (via 7)', { count: 2, via: 7 }],
 ])('a join of %d with %j is %j', (count, args, label, entry) => {
   const action = { kind: 'join', count, arguments: args } as const;
-  expect([actionLabel(action), toScriptEntry(action)]).toEqual([label, { join: entry }]);
+  expect(actionLabel(action)).toEqual(label);
+  expect(toScriptEntry(action)).toEqual({ join: entry });
 });
 
 test('an operation that the system does not know is no step', () => {

@@ -82,7 +82,8 @@ describe('a scenario of an earlier version', () => {
     ['network: { transfers: queued }', 'queued', undefined],
   ])('has the former transfers and churn: %s', (lines, transfers, countsLeaving) => {
     const { network, churn } = planOfLines(`churn: { joins: 1/s }\n${lines}`);
-    expect([network.transfers, churn[0].countsLeaving]).toEqual([transfers, countsLeaving]);
+    expect(network.transfers).toEqual(transfers);
+    expect(churn[0].countsLeaving).toEqual(countsLeaving);
   });
 });
 

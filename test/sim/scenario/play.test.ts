@@ -266,7 +266,8 @@ test('a trial with changes by hand is the run of their branch', () => {
   );
   player.forward(Infinity, 100_000);
   const { fingerprint, live } = tried(TEXT, [], player.timeline.injections);
-  expect([fingerprint, live]).toEqual([player.simulation.fingerprint, 7]);
+  expect(fingerprint).toEqual(player.simulation.fingerprint);
+  expect(live).toBe(7);
 });
 
 test('says where a mistake is', () => {

@@ -46,7 +46,8 @@ describe('problems of one kind', () => {
       problems.at({ kind: 'file', line, column }, [], null, `${line}:${column}`);
     }
     expect(problems.sorted().map(({ expected }) => expected)).toEqual(['1:3', '1:9', '2:1', 'last']);
-    expect([new Problems('a').none, problems.none]).toEqual([true, false]);
+    expect(new Problems('a').none).toBe(true);
+    expect(problems.none).toBe(false);
   });
 });
 

@@ -8,7 +8,9 @@ describe('a tree', () => {
   const tree = treeFromRaw({ a: [1, { b: 2 }], c: undefined });
 
   test('knows its size and its height', () => {
-    expect([tree.size, tree.height, treeFromRaw([]).height]).toEqual([5, 4, 1]);
+    expect(tree.size).toBe(5);
+    expect(tree.height).toBe(4);
+    expect(treeFromRaw([]).height).toBe(1);
   });
 
   test('changes only at a path that it has', () => {

@@ -6,7 +6,11 @@ test('the panel of a distribution has its values as one more factor, and the pan
   const text = 'repeat: 1\nmeasure: [time-outs, path length = 1, path length = 2]\nplot: { y: path length = 2 }';
   const [shares, other] = buildPanels(resultsOf(text, () => ({ values: {} })));
   const [{ name, levels, unit, levelAt }] = shares.factors;
-  expect([shares.name, other.name, name, unit]).toEqual(['share of each path length', 'time-outs', 'path length', '']);
-  expect([levels.map(({ number }) => number), levelAt(0)]).toEqual([[1, 2], { label: '1', number: 1, edits: [] }]);
+  expect(shares.name).toBe('share of each path length');
+  expect(other.name).toBe('time-outs');
+  expect(name).toBe('path length');
+  expect(unit).toBe('');
+  expect(levels.map(({ number }) => number)).toEqual([1, 2]);
+  expect(levelAt(0)).toEqual({ label: '1', number: 1, edits: [] });
   expect(shares.rows.map((row) => row.levels.map(({ label }) => label))).toEqual([['1'], ['2']]);
 });

@@ -34,11 +34,13 @@ describe('results', () => {
     }));
     const results = new Results(studyWith(TEXT));
     for (const run of all.runs()) results.add(run);
-    expect([results.runs().length, results.cells()[0].runs.length]).toEqual([8, 2]);
+    expect(results.runs().length).toBe(8);
+    expect(results.cells()[0].runs.length).toBe(2);
     expect(results.differences(0)[0].estimates[0]?.runs).toBe(4);
     const gapped = new Results(all.study);
     for (const run of all.runs()) if (run.seed !== '3') gapped.add(run);
-    expect([gapped.cells()[0].runs.length, gapped.differences(0)[0].estimates[0]?.runs]).toEqual([4, 2]);
+    expect(gapped.cells()[0].runs.length).toBe(4);
+    expect(gapped.differences(0)[0].estimates[0]?.runs).toBe(2);
   });
 
   test('of cells with the same settings are the same runs', () => {

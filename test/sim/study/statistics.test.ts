@@ -53,17 +53,20 @@ describe('intervals are those of R 4.6', () => {
       return { mean: count / trials, low, high };
     });
     const [low, high] = differenceInterval(one, other, 0);
-    expect([low.toFixed(4), high.toFixed(4)]).toEqual(['0.0524', '0.3339']);
+    expect(low.toFixed(4)).toBe('0.0524');
+    expect(high.toFixed(4)).toBe('0.3339');
   });
 });
 
 describe('a share', () => {
   test('that was 0 in each run may still be greater, by as much as its trials allow', () => {
     const { mean, low, high } = computeEstimate(ofShares([0, 0, 0, 0], 2_500), SHARE) ?? {};
-    expect([mean, low]).toEqual([0, 0]);
+    expect(mean).toBe(0);
+    expect(low).toBe(0);
     expect(high).toBeCloseTo(3.84 / 10_000, 5);
     const full = computeEstimate(ofShares([1, 1, 1, 1], 2_500), SHARE);
-    expect([full?.high, 1 - (full?.low ?? 0)]).toEqual([1, expect.closeTo(3.84 / 10_000, 5)]);
+    expect(full?.high).toBe(1);
+    expect(1 - (full?.low ?? 0)).toEqual(expect.closeTo(3.84 / 10_000, 5));
   });
 
   test('has a wider interval if failures come in bursts, and never one beyond 0 or 1', () => {

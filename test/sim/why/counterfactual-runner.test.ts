@@ -21,9 +21,9 @@ describe('a record', () => {
     const plan = planWith(BUSY);
     const runner = new CounterfactualRunner(plan, { ...failureIn(plan), event: 399_999 }, always);
     runToCompletion(runner.record());
-    expect([runner.fromUs, runner.draws.packets[0].us, runner.steps.at(-1)?.event.timeUs]).toEqual([
-      3e6, 3_010_000, 4e6,
-    ]);
+    expect(runner.fromUs).toBe(3e6);
+    expect(runner.draws.packets[0].us).toBe(3_010_000);
+    expect(runner.steps.at(-1)?.event.timeUs).toBe(4e6);
     expect(runner.actions.size).toBe(1);
   });
 
@@ -31,7 +31,8 @@ describe('a record', () => {
     const plan = planWith(`faults: [ { at: 1s, crash: 1 }, { at: 1s, crash: 2 } ], ${FEW_DOWN}`);
     const runner = new CounterfactualRunner(plan, failureIn(plan), always);
     runToCompletion(runner.record());
-    expect([runner.failedEvent, runner.steps.map(({ event }) => event.number)]).toEqual([5, [1, 2, 3, 4, 5]]);
+    expect(runner.failedEvent).toBe(5);
+    expect(runner.steps.map(({ event }) => event.number)).toEqual([1, 2, 3, 4, 5]);
   });
 
   test('watches only the property in question', () => {
@@ -58,12 +59,12 @@ describe('a record', () => {
     const [join] = runner.actions.keys();
     expect(runToCompletion(runner.rerun({ without: new Set([join]) }, 5))).toBe('fails');
     const { world } = runner.context;
-    expect([runner.run.world.alive(4), world.size, runner.steps.length]).toEqual([false, 5, length]);
-    expect([nameOf(4, runner.context), world.named('relay-4')?.address, world.named('x')]).toEqual([
-      'relay-4',
-      4,
-      undefined,
-    ]);
+    expect(runner.run.world.alive(4)).toBe(false);
+    expect(world.size).toBe(5);
+    expect(runner.steps.length).toEqual(length);
+    expect(nameOf(4, runner.context)).toBe('relay-4');
+    expect(world.named('relay-4')?.address).toBe(4);
+    expect(world.named('x')).toBeUndefined();
   });
 });
 

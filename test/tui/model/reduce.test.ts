@@ -100,7 +100,8 @@ describe('looking', () => {
 
   it('shows a panel, and the picture again with the same key', () => {
     const { ui } = doing('show log');
-    expect([ui.main, ui.focus]).toEqual(['log', 'log']);
+    expect(ui.main).toBe('log');
+    expect(ui.focus).toBe('log');
     expect(doing('show log', { main: 'log' }).ui.main).toBe('picture');
   });
 
@@ -167,10 +168,8 @@ describe('what if', () => {
     const { commands, ui: after } = reduce(ui, { type: 'choose', key }, around(player, ui));
     const [command] = commands;
     if (command.kind !== 'whatIf') throw new Error(`${command.kind} is no what if`);
-    expect([actionLabel(command.action), toScriptEntry(command.action, relay.operations as never)]).toEqual([
-      label,
-      entry,
-    ]);
+    expect(actionLabel(command.action)).toEqual(label);
+    expect(toScriptEntry(command.action, relay.operations as never)).toEqual(entry);
     expect(after.overlay).toBeNull();
   });
 

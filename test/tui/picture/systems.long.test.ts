@@ -61,7 +61,8 @@ describe.each(Object.keys(BUSY))('%s', (system) => {
         session.player.forward(Infinity, steps);
         session.act({ kind: 'select', peer });
         const frame = picture(size);
-        expect([frame.columns, frame.rows]).toEqual([size.columns, size.rows]);
+        expect(frame.columns).toEqual(size.columns);
+        expect(frame.rows).toEqual(size.rows);
         for (let y = 0; y < size.rows; y++) expect(widthOf(frame.plainRow(y))).toBe(size.columns);
         if (size.columns >= 40 && size.rows >= 12) expect(frame.plain()).toContain(`▸${view().peers[peer].name}`);
       }),

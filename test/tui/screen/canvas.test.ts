@@ -38,6 +38,7 @@ describe('dots', () => {
     canvas.dot(4, 0, BAD);
     canvas.line(2, 4, 2, 4, BAD);
     canvas.drawOn(cells);
-    expect([cells.plain(), cells.styleAt(0, 0)]).toEqual(['⢁\n ⠁', ACCENT]);
+    expect(cells.plain()).toBe('⢁\n ⠁');
+    expect(cells.styleAt(0, 0)).toEqual(ACCENT);
   });
 });

@@ -88,14 +88,17 @@ describe('a surface', () => {
       [0, 2],
     ];
     expect(outside.map(([x, y]) => [cells.at(x, y), cells.styleAt(x, y)])).toEqual(Array(4).fill(['', PLAIN]));
-    expect([cells.at(0, 0), cells.at(3, 1), cells.styleAt(0, 0), cells.styleAt(3, 1)]).toEqual(['a', 'd', BAD, BAD]);
+    expect(cells.at(0, 0)).toBe('a');
+    expect(cells.at(3, 1)).toBe('d');
+    expect(cells.styleAt(0, 0)).toEqual(BAD);
+    expect(cells.styleAt(3, 1)).toEqual(BAD);
   });
 
   it('says where a text ends or begins', () => {
     const cells = surface();
-    expect([cells.text(1, 0, 'ab'), cells.textEndingAt(4, 1, 'xy'), cells.spans(0, 1, [['q', BAD]])]).toEqual([
-      3, 2, 1,
-    ]);
+    expect(cells.text(1, 0, 'ab')).toBe(3);
+    expect(cells.textEndingAt(4, 1, 'xy')).toBe(2);
+    expect(cells.spans(0, 1, [['q', BAD]])).toBe(1);
     expect(cells.plain()).toBe(' ab\nq xy');
   });
 
@@ -109,7 +112,8 @@ describe('a surface', () => {
       ['abc', BAD],
       ['', ACCENT],
     ]);
-    expect([cells.plain(), cells.styleAt(3, 0)]).toEqual([' ab…\n abc', BAD]);
+    expect(cells.plain()).toBe(' ab…\n abc');
+    expect(cells.styleAt(3, 0)).toEqual(BAD);
   });
 
   it('leaves no half of a wide character', () => {
@@ -120,7 +124,9 @@ describe('a surface', () => {
     cells.put(3, 1, '世');
     other.blit(cells, 0, 0);
     other.put(1, 0, 'x');
-    expect([cells.plain(), cells.styleAt(2, 0), other.plainRow(0)]).toEqual([' 文\nabc', ACCENT, ' x  ']);
+    expect(cells.plain()).toBe(' 文\nabc');
+    expect(cells.styleAt(2, 0)).toEqual(ACCENT);
+    expect(other.plainRow(0)).toBe(' x  ');
   });
 
   it('gives a mark without a width no cell', () => {

@@ -148,10 +148,8 @@ describe.skipIf(executablePath === undefined)('a page', () => {
     const { page } = opened;
     const name = `supernode-lost-query-${await eventOf(page)}`;
     const picture = await saved(page, 'Picture, as SVG');
-    expect([basename(picture), readFileSync(picture, 'utf8').includes('href="data:image/png')]).toEqual([
-      `${name}.svg`,
-      true,
-    ]);
+    expect(basename(picture)).toBe(`${name}.svg`);
+    expect(readFileSync(picture, 'utf8').includes('href="data:image/png')).toBe(true);
     for (const [entry, ending] of [
       ['Picture, as PNG', 'png'],
       ['Answers, as', 'csv'],

@@ -59,7 +59,9 @@ describe.skipIf(executablePath === undefined)('the page', () => {
 
     it('paints messages, tells what one says, and loses it on a click', async () => {
       const [followed, other, lost] = await painted();
-      expect([followed.count > 100, other.count > 10, lost.count]).toEqual([true, true, 0]);
+      expect(followed.count > 100).toBe(true);
+      expect(other.count > 10).toBe(true);
+      expect(lost.count).toBe(0);
       const { x = 0, y = 0 } = (await page.locator('#picture').boundingBox()) ?? {};
       await page.mouse.move(x + followed.x, y + followed.y);
       await reads('.tip', 'Click to lose it');

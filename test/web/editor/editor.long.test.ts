@@ -149,7 +149,8 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await page.getByLabel('Seed').fill('7');
     await soon(async () => expect((await decodeRun(page.url().split('#')[1])).seed).toBe('7'));
     await page.reload();
-    expect([await textOfLine(3), await page.getByLabel('Seed').inputValue()]).toEqual(['nodes: 5', '7']);
+    expect(await textOfLine(3)).toBe('nodes: 5');
+    expect(await page.getByLabel('Seed').inputValue()).toBe('7');
   });
 
   it('saves the text, and opens a file', async () => {
@@ -162,10 +163,8 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     ]);
     await chooser.setFiles('scenarios/chord-ring.yaml');
     await page.locator('header .title', { hasText: 'chord-ring.yaml' }).waitFor();
-    expect([await textOfLine(1), await page.getByLabel('Seed').inputValue()]).toEqual([
-      readFileSync('scenarios/chord-ring.yaml', 'utf8').split('\n')[0],
-      '',
-    ]);
+    expect(await textOfLine(1)).toEqual(readFileSync('scenarios/chord-ring.yaml', 'utf8').split('\n')[0]);
+    expect(await page.getByLabel('Seed').inputValue()).toBe('');
   });
 
   it('shows text or run on a phone, and what changed the scenario from outside', async () => {

@@ -88,7 +88,8 @@ describe.skipIf(executablePath === undefined)('the language', () => {
     expect(asked).toBe(0);
     await page.getByRole('button', { name: 'Español' }).click();
     await page.getByText('This language could not be loaded.').waitFor();
-    expect([asked, await languageOf(page)]).toEqual([1, 'en']);
+    expect(asked).toBe(1);
+    expect(await languageOf(page)).toBe('en');
   });
 
   it('changes in a page that stands alone, with the run and its verdicts as they are', async () => {
@@ -101,7 +102,8 @@ describe.skipIf(executablePath === undefined)('the language', () => {
     const fingerprint = await fingerprintOf(page);
     await choose(page, 'Português');
     await page.getByText('Voltar à execução sem a sua alteração').waitFor();
-    expect([await languageOf(page), await fingerprintOf(page)]).toEqual(['pt', fingerprint]);
+    expect(await languageOf(page)).toBe('pt');
+    expect(await fingerprintOf(page)).toEqual(fingerprint);
     expect(await page.locator('.answers .wrong em').first().textContent()).toMatch(/^errada: o par indicado/);
     await page.reload();
     await page.getByRole('tab', { name: 'Respostas' }).waitFor();

@@ -58,7 +58,8 @@ it('a page that stands alone has the texts of its own run, and not those of all 
     const { page, titles, lessons } = spanishOf(run);
     const own = run.recording === null ? textsOfPlay(run) : textsOfLesson(run.recording);
     expect(own.map((text) => lessons[text])).toEqual(own.map((text) => whole.lessons[text]));
-    expect([titles[title], page]).toEqual([whole.titles[title], whole.page]);
+    expect(titles[title]).toEqual(whole.titles[title]);
+    expect(page).toEqual(whole.page);
     expect(Object.keys(lessons).length).toBeLessThan(100);
   }
 });
@@ -119,12 +120,10 @@ describe('a text', () => {
 
   it('stays English if the translation file lacks it', () => {
     speak({ page: { Close: '' } });
-    expect([t('Close'), t('constructor'), steps(1), tRun('8 members')]).toEqual([
-      'Close',
-      'constructor',
-      '1 step',
-      '8 members',
-    ]);
+    expect(t('Close')).toBe('Close');
+    expect(t('constructor')).toBe('constructor');
+    expect(steps(1)).toBe('1 step');
+    expect(tRun('8 members')).toBe('8 members');
   });
 
   it('of a run is matched by its form, and keeps its names', () => {

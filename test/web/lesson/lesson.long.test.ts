@@ -148,10 +148,8 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     await harness.show(LESSON, shown({ next: { name: 'two', title: 'Two' } }));
     await harness.run("addEventListener('keydown', ({ key }) => calls.push(key))");
     for (const key of ['Space', 'x']) await harness.page.locator('.main').press(key);
-    expect([await harness.calls(), harness.page.url()]).toEqual([
-      ['x'],
-      'https://course.example/lessons/one.html?lang=en',
-    ]);
+    expect(await harness.calls()).toEqual(['x']);
+    expect(harness.page.url()).toBe('https://course.example/lessons/one.html?lang=en');
     await harness.show(LESSON, shown({ next: { name: 'two', title: 'Two' }, leaves: 1 }), true);
     await harness.page.waitForURL('https://course.example/lessons/two.html?lang=en');
   });

@@ -77,7 +77,8 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
     await page.goto('about:blank');
     await page.goto(link);
     await arrived();
-    expect([await eventOf(page), await fingerprintOf(page)]).toEqual([event, fingerprint]);
+    expect(await eventOf(page)).toEqual(event);
+    expect(await fingerprintOf(page)).toEqual(fingerprint);
     expect(await page.locator('.notice.warn').count()).toBe(0);
   });
 

@@ -149,7 +149,8 @@ describe('joins and returns', () => {
     expect(ring.list(30), '20 has not noticed that 35 is dead').toEqual([35]);
     expect(ring.violation('connected appendages')).toBe('30: no way to a ring');
     ring.at(20, 'update').at(30, 'update');
-    expect([ring.list(30), ring.state(30).phase]).toEqual([[], 'member']);
+    expect(ring.list(30)).toEqual([]);
+    expect(ring.state(30).phase).toBe('member');
     ring.simulation.runUntil(ring.simulation.nowUs + 5 * SECOND);
     expect(ring.list(30)).toEqual([50]);
     expect(ring.violation('connected appendages')).toBe(null);

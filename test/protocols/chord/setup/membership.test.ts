@@ -165,13 +165,12 @@ test.each([
   'a peer that is %s: on the ring %s, outside %s, has clients %s',
   (phase, isMember, isOutside, hasClients) => {
     const process = worldOf([1], { peers: { 1: { phase } } }).world.process(1);
-    expect([membership.hasJoined?.(process), membership.isOutside?.(process)]).toEqual([isMember, isOutside]);
+    expect(membership.hasJoined?.(process)).toEqual(isMember);
+    expect(membership.isOutside?.(process)).toEqual(isOutside);
     const { lookup, stabilize } = operations;
-    expect([lookup.issuable?.(process), stabilize.issuable?.(process), lookup.users?.(process)]).toEqual([
-      isMember,
-      isMember,
-      hasClients,
-    ]);
+    expect(lookup.issuable?.(process)).toEqual(isMember);
+    expect(stabilize.issuable?.(process)).toEqual(isMember);
+    expect(lookup.users?.(process)).toEqual(hasClients);
   },
 );
 

@@ -62,11 +62,9 @@ describe('the start', () => {
     expect(peerNamed(simulation, 'ben').state.me.id).toBe(hashToIdentifier('10.0.0.2:5000', 8));
     expect(peerNamed(simulation, 'dan').host).toBe('laptop');
     const shared = (name: string) => peerNamed(simulation, name).state.directory.shared.map((file) => file.name);
-    expect([shared('ana').toSorted(), shared('ben').toSorted(), shared('cleo')]).toEqual([
-      ['a.txt', 'notes.txt'],
-      ['ben/0', 'ben/1'],
-      [],
-    ]);
+    expect(shared('ana').toSorted()).toEqual(['a.txt', 'notes.txt']);
+    expect(shared('ben').toSorted()).toEqual(['ben/0', 'ben/1']);
+    expect(shared('cleo')).toEqual([]);
   });
 
   test('peers with a bootstrap peer join through it, one after the other', () => {
@@ -225,7 +223,8 @@ ${script}`;
 
   test('a running peer joins when the script says so, and not before', () => {
     const simulation = run(scenario('').replace('- { at: 20s', '# - { at: 20s'));
-    expect([ringFrom(simulation, 'ana'), phaseOf(simulation, 'cleo')]).toEqual(['ana ben', 'waiting']);
+    expect(ringFrom(simulation, 'ana')).toBe('ana ben');
+    expect(phaseOf(simulation, 'cleo')).toBe('waiting');
   });
 
   test('a peer that left, or crashed, joins again as itself through the peer that the script names', () => {
@@ -233,8 +232,11 @@ ${script}`;
     for (const end of ['leave', 'crash']) {
       const simulation = run(scenario(`  - { at: 30s, ${end}: cleo }\n${back}`));
       const { boot, state, incarnation } = peerNamed(simulation, 'cleo');
-      expect([simulation.world.size, ringFrom(simulation, 'ana')]).toEqual([3, 'ana ben cleo']);
-      expect([incarnation, state.me.id, boot.bootstraps.map(({ id }) => id)]).toEqual([3, 30, [10]]);
+      expect(simulation.world.size).toBe(3);
+      expect(ringFrom(simulation, 'ana')).toBe('ana ben cleo');
+      expect(incarnation).toBe(3);
+      expect(state.me.id).toBe(30);
+      expect(boot.bootstraps.map(({ id }) => id)).toEqual([10]);
       expect(state.directory.shared.map(({ name }) => name)).toEqual(['song.mp3']);
     }
   });

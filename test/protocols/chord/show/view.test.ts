@@ -28,7 +28,9 @@ describe('the ring', () => {
     expect(view).toMatchObject({ idBits: 6, ringSize: 64, members: 10, rings: 1, selected: null });
     expect(view.peers.map(({ id }) => id)).toEqual(IDS);
     for (const { successor, predecessor, onRing } of view.peers) {
-      expect([successor?.state, predecessor?.state, onRing]).toEqual(['right', 'right', true]);
+      expect(successor?.state).toBe('right');
+      expect(predecessor?.state).toBe('right');
+      expect(onRing).toBe(true);
     }
   });
 
@@ -74,7 +76,9 @@ describe.each(['iterative', 'recursive'])('lookups in flight, %s', (routing) => 
     const begun = simulation.events;
     while (ring.simulation.world.pending().length > 0) {
       for (const { operation, key, path, isMaintenance } of pictureOf(ring).lookups) {
-        expect([operation, key, isMaintenance]).toEqual([simulation.world.pending()[0].id, 54, false]);
+        expect(operation).toEqual(simulation.world.pending()[0].id);
+        expect(key).toBe(54);
+        expect(isMaintenance).toBe(false);
         if (paths.at(-1)?.length !== path.length) paths.push(path);
       }
       simulation.step();

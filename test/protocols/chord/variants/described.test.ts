@@ -20,7 +20,10 @@ function settle(ring: Ring, seconds = 30): Ring {
 describe('one change at a time', () => {
   test('a join fixes neighbours, fingers and keys at once, and an update tells all others', () => {
     const ring = settle(running().join(40, 0), 1);
-    expect([ring.list(32), ring.predecessor(48), ring.list(40), ring.predecessor(40)]).toEqual([[40], 40, [48], 32]);
+    expect(ring.list(32)).toEqual([40]);
+    expect(ring.predecessor(48)).toBe(40);
+    expect(ring.list(40)).toEqual([48]);
+    expect(ring.predecessor(40)).toBe(32);
     expect(ring.violation('ideal ring')).toBe(null);
     expect(ring.violation('keys in place')).toBe(null);
   });
@@ -37,7 +40,8 @@ describe('one change at a time', () => {
     ring.fail(48);
     expect(ring.list(32)).toEqual([48]);
     settle(ring);
-    expect([ring.list(32), ring.predecessor(64)]).toEqual([[64], 32]);
+    expect(ring.list(32)).toEqual([64]);
+    expect(ring.predecessor(64)).toBe(32);
     expect(ring.violation('ideal ring')).toBe(null);
     expect(ring.violation('no stored key lost')).toMatch(/^no live member has/);
   });
@@ -77,7 +81,10 @@ test('a peer that joins behind a neighbour that has just crashed is never found'
   ring.fail(32);
   settle(ring.join(40, 0), 600);
   // Only the dead 32 was told of the newcomer; 16 goes on from 32 to its nearest live finger, 48.
-  expect([ring.predecessor(40), ring.list(40), ring.list(16), ring.predecessor(48)]).toEqual([32, [48], [48], 16]);
+  expect(ring.predecessor(40)).toBe(32);
+  expect(ring.list(40)).toEqual([48]);
+  expect(ring.list(16)).toEqual([48]);
+  expect(ring.predecessor(48)).toBe(16);
   expect(ring.violation('ideal ring')).not.toBe(null);
 
   const healed = running('paper');

@@ -174,15 +174,11 @@ describe('the spread of a version', () => {
   test('has the holders of each version, without the origin', () => {
     const fixture = new JudgeFixture({}, { nodes: 5 }).publish(0).tell(0, 1, 2).publish(0).publish(0).tell(0, 3);
     const older = () => [-1, 0, 1, 2, 3].map((index) => countOlderHolders(fixture.truthOf(0), index));
-    expect([holdersByIndex(fixture.truthOf(0)), older()]).toEqual([
-      [2, 0, 1],
-      [0, 0, 2, 2, 3],
-    ]);
+    expect(holdersByIndex(fixture.truthOf(0))).toEqual([2, 0, 1]);
+    expect(older()).toEqual([0, 0, 2, 2, 3]);
     fixture.stop(0).stop(1);
-    expect([holdersByIndex(fixture.truthOf(0)), older()]).toEqual([
-      [1, 0, 1],
-      [0, 0, 1, 1, 2],
-    ]);
+    expect(holdersByIndex(fixture.truthOf(0))).toEqual([1, 0, 1]);
+    expect(older()).toEqual([0, 0, 1, 1, 2]);
     expect(countOlderHolders(EMPTY_HISTORY, 1)).toBe(0);
     expect(countOlderHolders(new JudgeFixture().publish(0).tell(0, 1).truthOf(0), 1)).toBe(1);
   });
@@ -200,6 +196,7 @@ describe('the spread of a version', () => {
     const { world } = new JudgeFixture().publish(0).tell(0, 1);
     const fixture = new JudgeFixture();
     fixture.judged = gossip.judge.init(world);
-    expect([fixture.truthOf(0).ownIndex, holdersByIndex(fixture.truthOf(0))]).toEqual([0, [1]]);
+    expect(fixture.truthOf(0).ownIndex).toBe(0);
+    expect(holdersByIndex(fixture.truthOf(0))).toEqual([1]);
   });
 });

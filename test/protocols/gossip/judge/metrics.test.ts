@@ -85,11 +85,13 @@ describe('the numbers', () => {
       Object.fromEntries(Object.entries(values).filter(([name]) => name in ACCURACY_METRICS));
     const accuracy = ({ world, judged }: JudgeFixture) => ofPushSum(gossip.gauges?.(world, judged));
     const pushSumRounds = (run: Run) => ofPushSum(gossip.summary?.(run));
-    expect([accuracy(new JudgeFixture()), pushSumRounds(runOf(new JudgeFixture()))]).toEqual([{}, {}]);
+    expect(accuracy(new JudgeFixture())).toEqual({});
+    expect(pushSumRounds(runOf(new JudgeFixture()))).toEqual({});
     const fixture = new JudgeFixture(PUSH_SUM, { nodes: 5 });
     const rounds = (sinceUs: number | null) =>
       pushSumRounds(runOf(fixture, { holdsSinceUs: { 'means accurate': sinceUs } }));
-    expect([pushSumRounds(runOf(fixture)), rounds(null)]).toEqual([{}, { 'rounds until accurate': Infinity }]);
+    expect(pushSumRounds(runOf(fixture))).toEqual({});
+    expect(rounds(null)).toEqual({ 'rounds until accurate': Infinity });
     for (const [peer, unchanged] of [3, 3, 2].entries()) {
       fixture.patch(peer, { pushSum: { ...fixture.stateOf(peer).pushSum!, unchanged, rounds: 10 + peer } });
     }

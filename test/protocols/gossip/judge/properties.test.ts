@@ -88,7 +88,8 @@ describe('old metadata', () => {
       'n2 holds version 0 of n0, which it uses in answers, and which was made more than 12s ago',
     ]);
     const hardened = holding(SHORT, { variant: 'hardened' }).at(30);
-    expect([hardened.check('no stale names'), hardened.check('no zombie')?.processes]).toEqual([null, [2, 0]]);
+    expect(hardened.check('no stale names')).toBeNull();
+    expect(hardened.check('no zombie')?.processes).toEqual([2, 0]);
   });
 
   test('of a dead peer is gone when it has spread and expired', () => {
@@ -214,7 +215,9 @@ describe('what must never happen', () => {
       message: 'n1 learned version 1 of n0 again after it had expired',
       processes: [1, 0],
     });
-    expect([flickers(0) !== null, flickers(2), flickers(1, true)]).toEqual([true, null, null]);
+    expect(flickers(0) !== null).toBe(true);
+    expect(flickers(2)).toBeNull();
+    expect(flickers(1, true)).toBeNull();
   });
 
   test('the newest of the deleted versions counts', () => {

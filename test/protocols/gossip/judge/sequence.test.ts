@@ -56,10 +56,8 @@ test('a sequence of many elements keeps them all, and its earlier versions', () 
   const all: Sequence<number>[] = [EMPTY_SEQUENCE];
   for (let i = 0; i < 1025; i++) all.push(append(all[i], i));
   expect(toArray(all[1025])).toEqual([...Array(1025).keys()]);
-  expect([last(all[0]), last(all[33]), at(replace(all[1025], 40, -1), 40), at(all[1025], 40)]).toEqual([
-    undefined,
-    32,
-    -1,
-    40,
-  ]);
+  expect(last(all[0])).toBeUndefined();
+  expect(last(all[33])).toBe(32);
+  expect(at(replace(all[1025], 40, -1), 40)).toBe(-1);
+  expect(at(all[1025], 40)).toBe(40);
 });

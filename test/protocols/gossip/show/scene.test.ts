@@ -162,11 +162,9 @@ describe('the matrix', () => {
     };
     expect([null, 40, 89, 95].map(ends)).toEqual(['0-63 0-63', '8-71 8-71', '36-99 26-89', '36-99 26-89']);
     const { marks, axis, facts } = sceneOf(fixture, { named: new Set([95, 80, 3]) });
-    expect([marks.slice(63).map(({ process }) => process), axis?.at(-1)?.label, facts?.[2]]).toEqual([
-      [63, 80, 95],
-      'n80',
-      ['66 of 100 peers'],
-    ]);
+    expect(marks.slice(63).map(({ process }) => process)).toEqual([63, 80, 95]);
+    expect(axis?.at(-1)?.label).toBe('n80');
+    expect(facts?.[2]).toEqual(['66 of 100 peers']);
     const followed = recordOf<GossipTypes>(0, { kind: 'filesOf', origin: 85, quorum: 1 }, null);
     expect(followedIn(fixture, { followed, isHeld: true })).toBe('n85');
   });

@@ -90,7 +90,8 @@ describe('the log', () => {
     [5, -1, 0],
   ])('keeps two of %i entries, if %i are committed, by cutting %i', (count, confirmed, cut) => {
     const log = append(newLog(seed), entries(count), confirmed, config);
-    expect([log.snapshotAt.number, log.snapshot.news.size]).toEqual([cut, cut]);
+    expect(log.snapshotAt.number).toEqual(cut);
+    expect(log.snapshot.news.size).toEqual(cut);
     expect(log.entries).toEqual(entries(count - cut, cut + 1));
   });
 

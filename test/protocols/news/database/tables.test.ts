@@ -156,7 +156,8 @@ describe('tables', () => {
       execute(tables, { ...INSERT, key: { client: 9, incarnation: 1, number, below } }, 0, config);
     const { tables } = send(send(send(send(seed, 1, 1).tables, 2, 1).tables, 4, 2).tables, 3, 1);
     const [row] = tables.requests.chunks[0].rows;
-    expect([row.below, row.done.map(({ number }) => number)]).toEqual([2, [2, 4, 3]]);
+    expect(row.below).toBe(2);
+    expect(row.done.map(({ number }) => number)).toEqual([2, 4, 3]);
     expect([1, 2].map((number) => send(tables, number, 1).answer)).toEqual([
       { kind: 'obsolete' },
       { kind: 'published', id: 2 },

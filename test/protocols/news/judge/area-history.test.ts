@@ -180,7 +180,8 @@ describe('the history of an area', () => {
     harness.publish().perform('user2', ALL);
     harness.commitFor('user1', PUBLISH, id);
     harness.end(id, { kind: 'published', id: 3 });
-    expect([harness.anomalies, checked(harness)]).toEqual([{ 'publish twice': 1 }, 'linearizable']);
+    expect(harness.anomalies).toEqual({ 'publish twice': 1 });
+    expect(checked(harness)).toBe('linearizable');
   });
 
   test.each([

@@ -138,7 +138,8 @@ describe('the log', () => {
     harness.observe(harness.world.patch('database', { durable: { ...durable, log }, committedUpTo: 5 }));
     expect(harness.anomalies).toEqual({});
     harness.observe(harness.world.patch('database', { committedUpTo: 1 }));
-    expect([harness.anomalies, harness.judged.upTo]).toEqual([{ undone: 1 }, { number: 1, epoch: 0 }]);
+    expect(harness.anomalies).toEqual({ undone: 1 });
+    expect(harness.judged.upTo).toEqual({ number: 1, epoch: 0 });
   });
 });
 

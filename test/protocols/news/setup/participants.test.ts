@@ -229,17 +229,19 @@ describe('at the start', () => {
 
   test('there are twenty users with two subscriptions each, and the first is an administrator', () => {
     const { users, agents, commissions, databases } = configOf('described');
-    expect([users.length, names(agents), names(commissions), names(databases)]).toEqual([
-      20,
-      ['agent1'],
-      ['commission1', 'commission2'],
-      ['database'],
-    ]);
-    expect([users[0], users[1].admin, users[3].subscriptions]).toEqual([
-      { name: 'user1', host: null, admin: true, registered: true, subscriptions: ['sport', 'politics'] },
-      false,
-      ['science', 'sport'],
-    ]);
+    expect(users.length).toBe(20);
+    expect(names(agents)).toEqual(['agent1']);
+    expect(names(commissions)).toEqual(['commission1', 'commission2']);
+    expect(names(databases)).toEqual(['database']);
+    expect(users[0]).toEqual({
+      name: 'user1',
+      host: null,
+      admin: true,
+      registered: true,
+      subscriptions: ['sport', 'politics'],
+    });
+    expect(users[1].admin).toBe(false);
+    expect(users[3].subscriptions).toEqual(['science', 'sport']);
   });
 
   test('`users` counts before `nodes`, and users have no more subscriptions than there are areas', () => {

@@ -55,12 +55,11 @@ describe('the picture', () => {
     const harness = new JudgeHarness({ standby: true, commissions: 1 });
     const notes = () => ['database', 'standby'].map((name) => markOf(harness, name)?.note);
     const linked = () => sceneOf(harness).links?.map(({ to }) => harness.world.process(to).name);
-    expect([notes(), linked()]).toEqual([
-      ['primary', 'asks who leads'],
-      ['commission1', 'database'],
-    ]);
+    expect(notes()).toEqual(['primary', 'asks who leads']);
+    expect(linked()).toEqual(['commission1', 'database']);
     harness.stop('database').world.patch('standby', { duty: 'standby' });
-    expect([notes(), linked()]).toEqual([['', 'standby'], ['commission1']]);
+    expect(notes()).toEqual(['', 'standby']);
+    expect(linked()).toEqual(['commission1']);
     expect(markOf(harness, 'arbiter')).toEqual({ process: 2, at: 4, ...SERVER });
   });
 

@@ -88,7 +88,8 @@ describe('what the judge makes of notes', () => {
       [address, { kind: 'missed', node, inARow }],
       [0, { kind: 'removed', node: ZOE, name: 'zoe' }],
     ]);
-    expect([judged.earlyRemovals, judged.falseRemovals]).toEqual([early, 1]);
+    expect(judged.earlyRemovals).toEqual(early);
+    expect(judged.falseRemovals).toBe(1);
   });
 
   test('it keeps only the latest datagrams', () => {

@@ -58,7 +58,8 @@ describe('dead nodes in an index', () => {
 
   test('are forgotten with their supernode, and that is no detection', () => {
     const { ghosts, detection } = moment(3 * SECOND, `${OTHERS}, { at: 2s, crash: supernode-1 }`).judged;
-    expect([ghosts, detection.count]).toEqual([[eva], 0]);
+    expect(ghosts).toEqual([eva]);
+    expect(detection.count).toBe(0);
   });
 
   test('count from the arrival of a first registration that outlives its node', () => {
@@ -71,7 +72,8 @@ describe('dead nodes in an index', () => {
     const udp = 'network: { requests: { transport: udp } },';
     const script = '{ at: 1s, register: { node: zoe } }, { at: 1010ms, crash: zoe }';
     const { ghosts, detection } = moment(2 * SECOND, script, udp).judged;
-    expect([ghosts, detection.count]).toEqual([[{ node: ZOE, supernode: 0, sinceUs: 1_010 * MS }], 0]);
+    expect(ghosts).toEqual([{ node: ZOE, supernode: 0, sinceUs: 1_010 * MS }]);
+    expect(detection.count).toBe(0);
   });
 
   test('are removed one by one, each with the time since its death', () => {
@@ -79,7 +81,8 @@ describe('dead nodes in an index', () => {
       11 * SECOND,
       '{ at: 1s, crash: zoe }, { at: 6s, crash: ana }',
     ).judged;
-    expect([ghosts, falseRemovals]).toEqual([[{ ...ana, sinceUs: 6 * SECOND }], 0]);
+    expect(ghosts).toEqual([{ ...ana, sinceUs: 6 * SECOND }]);
+    expect(falseRemovals).toBe(0);
     expect(detection).toEqual({ count: 1, sumUs: 9_100 * MS, minUs: 9_100 * MS, maxUs: 9_100 * MS });
   });
 });
@@ -97,7 +100,8 @@ test.each<['own' | 'index' | 'group', boolean[], number]>([
   const note: SupernodeNote = { kind: 'answered', operation: 1, findings, via };
   const after = supernode.judge.observe(judged, { kind: 'noted', address: ZOE, note }, world);
   const violation = supernode.properties['found through the group'].check(world, after);
-  expect([after.foundByGroup, violation === null]).toEqual([count, count === 1]);
+  expect(after.foundByGroup).toEqual(count);
+  expect(violation === null).toEqual(count === 1);
 });
 
 test('each change of a state wakes only those that read it', () => {

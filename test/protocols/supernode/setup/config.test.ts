@@ -37,21 +37,21 @@ describe('the configuration', () => {
   test('has no generated files if no node draws, unless the scenario asks for them', () => {
     const participants = nodesWith({ ana: ['b', 'file-2.txt', 'b'], eva: ['a'] });
     const bare = configWith({ participants, settings: { wanted: ['a', 'c'] } });
-    expect([namesOf(bare.catalogue), bare.generated, bare.filesPerNode]).toEqual([
-      ['b', 'file-2.txt', 'a', 'c'],
-      [],
-      0,
-    ]);
+    expect(namesOf(bare.catalogue)).toEqual(['b', 'file-2.txt', 'a', 'c']);
+    expect(bare.generated).toEqual([]);
+    expect(bare.filesPerNode).toBe(0);
     expect(bare.nodes.map(({ files }) => files)).toEqual([['b', 'file-2.txt'], ['a']]);
     const small = configWith({ participants, settings: { catalogue: 2 } });
-    expect([namesOf(small.catalogue), small.filesPerNode]).toEqual([['file-1.txt', 'file-2.txt', 'b', 'a'], 2]);
+    expect(namesOf(small.catalogue)).toEqual(['file-1.txt', 'file-2.txt', 'b', 'a']);
+    expect(small.filesPerNode).toBe(2);
   });
 
   test('has them if one of the nodes draws', () => {
     const { generated, nodes } = configWith({
       participants: [participant('ana', 'node'), participant('eva', 'node', { files: 100 })],
     });
-    expect([generated.length, nodes.map(({ files }) => files)]).toEqual([100, [[], 100]]);
+    expect(generated.length).toBe(100);
+    expect(nodes.map(({ files }) => files)).toEqual([[], 100]);
   });
 
   test('gives the limits of a search and of the failure detector', () => {

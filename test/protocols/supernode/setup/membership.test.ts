@@ -41,10 +41,8 @@ describe('a node that joins later', () => {
     [1, [], [5, 6]],
   ])('to scale three live nodes to %i, %j join and %j leave', (size, joining, leaving) => {
     const { join, leave } = membership.scale!(worldAt(2 * SECOND), 'nodes', size, FIRST);
-    expect([join.map(({ name, boot }) => `${name} at ${(boot as NodeBoot).endpoint}`), leave]).toEqual([
-      joining,
-      leaving,
-    ]);
+    expect(join.map(({ name, boot }) => `${name} at ${(boot as NodeBoot).endpoint}`)).toEqual(joining);
+    expect(leave).toEqual(leaving);
   });
 
   test('is outside until it is registered', () => {

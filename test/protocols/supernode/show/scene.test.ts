@@ -143,7 +143,8 @@ describe('a search that waits', () => {
   test('has no time left if its supernode is paused, and ends if it crashes', () => {
     const searchesAfter = (fault: string) =>
       moment(5 * SECOND, `${SILENT}, ${many}, { at: 2.5s, ${fault}: supernode-1 }`).view.searches;
-    expect([searchesAfter('pause').map(({ left }) => left), searchesAfter('crash')]).toEqual([[0], []]);
+    expect(searchesAfter('pause').map(({ left }) => left)).toEqual([0]);
+    expect(searchesAfter('crash')).toEqual([]);
   });
 });
 

@@ -22,7 +22,9 @@ describe('orphans', () => {
     const at = (us: number) => moment(us, script, '', 'traits: { pingsPeers: true, rehomes: true },');
     const [paused, back] = [at(20 * SECOND), at(25 * SECOND)];
     expect(paused.judged.orphans).toEqual([{ peer: ZOE, sinceUs: 5 * SECOND, because: 'struck out' }]);
-    expect([paused.check('re-homed in time'), back.judged.orphans, back.judged.rehoming.count]).toEqual([null, [], 0]);
+    expect(paused.check('re-homed in time')).toBeNull();
+    expect(back.judged.orphans).toEqual([]);
+    expect(back.judged.rehoming.count).toBe(0);
   });
 
   test('count once if both partners end together', () => {

@@ -24,12 +24,17 @@ describe('the configuration', () => {
     const scenario =
       'duration: 1s, config: { catalogue: [a, b, a], wanted: [d, b] }, participants: { ana: { files: [c, a] } }';
     const { catalogue, drawable, numFiles } = planFrom(superpeer, scenario).config;
-    expect([catalogue, drawable, numFiles]).toEqual([['a', 'b', 'c', 'd'], ['a', 'b'], 2]);
+    expect(catalogue).toEqual(['a', 'b', 'c', 'd']);
+    expect(drawable).toEqual(['a', 'b']);
+    expect(numFiles).toBe(2);
   });
 
   test('a list of links counts from 1, and may ask for more superpeers', () => {
     const [few, more] = [3, 6].map((last) => configOf('described', { topology: [[last, 2]] }));
-    expect([few.superpeers, few.shape, more.superpeers, more.shape]).toEqual([4, [[2, 1]], 6, [[5, 1]]]);
+    expect(few.superpeers).toBe(4);
+    expect(few.shape).toEqual([[2, 1]]);
+    expect(more.superpeers).toBe(6);
+    expect(more.shape).toEqual([[5, 1]]);
   });
 
   test('a mesh may have a thousand superpeers, and other shapes more', () => {
@@ -47,11 +52,9 @@ describe('the configuration', () => {
     [false, 28],
   ])('with balancer: %s, the first newcomer is %i', (balancer, first) => {
     const config = configOf('described', { balancer });
-    expect([firstNewcomer(config), joinedLater(config, first - 1), joinedLater(config, first)]).toEqual([
-      first,
-      false,
-      true,
-    ]);
+    expect(firstNewcomer(config)).toEqual(first);
+    expect(joinedLater(config, first - 1)).toBe(false);
+    expect(joinedLater(config, first)).toBe(true);
   });
 });
 
@@ -144,13 +147,15 @@ describe('groups', () => {
   test('of one are the superpeers themselves', () => {
     const config = configOf('described', { superpeers: 3 });
     expect([0, 1, 2].map((one) => groupOf(config, one))).toEqual([0, 1, 2]);
-    expect([groupCount(config), membersOf(config, 2)]).toEqual([3, [2]]);
+    expect(groupCount(config)).toBe(3);
+    expect(membersOf(config, 2)).toEqual([2]);
   });
 
   test('of two are neighbours in the list', () => {
     const config = configOf('described', { superpeers: 6, redundancy: 2 });
     expect([0, 1, 2, 3, 4, 5].map((one) => groupOf(config, one))).toEqual([0, 0, 1, 1, 2, 2]);
-    expect([groupCount(config), membersOf(config, 1)]).toEqual([3, [2, 3]]);
+    expect(groupCount(config)).toBe(3);
+    expect(membersOf(config, 1)).toEqual([2, 3]);
   });
 });
 

@@ -55,10 +55,8 @@ describe('processes that join later', () => {
     [1, [], [5]],
   ])('to scale two live peers to %i, %j join and %j leave', (size, joining, leaving) => {
     const { join, leave } = membership.scale!(worldAt(SECOND), 'peers', size, PLAIN);
-    expect([join.map(({ name, boot }) => `${name} of group ${(boot as PeerBoot).group}`), leave]).toEqual([
-      joining,
-      leaving,
-    ]);
+    expect(join.map(({ name, boot }) => `${name} of group ${(boot as PeerBoot).group}`)).toEqual(joining);
+    expect(leave).toEqual(leaving);
   });
 
   test('a peer is outside until it is registered', () => {
@@ -86,7 +84,8 @@ describe('membership', () => {
 
   test('scales up and down', () => {
     const up = run(grow({ kind: 'scale', group: 'peers', size: 6 })).simulation.world;
-    expect([up.size, up.named('peer-10')?.status]).toEqual([11, 'up']);
+    expect(up.size).toBe(11);
+    expect(up.named('peer-10')?.status).toBe('up');
     const down = run(grow({ kind: 'scale', group: 'peers', size: 1 }));
     expect(down.holds('indexes accurate')).toBe(true);
     expect([1, 2, 3, 4].map((i) => down.simulation.world.named(`peer-${i}`)?.status)).toEqual([

@@ -123,7 +123,8 @@ script:
     'bob: list resources → the index of north: foto.jpg ana | notas.txt ana | tarea.txt ana',
   ]);
   const { world } = played(two + script);
-  expect([world.named('ana')?.incarnation, world.named('eva')?.status]).toEqual([2, 'gone']);
+  expect(world.named('ana')?.incarnation).toBe(2);
+  expect(world.named('eva')?.status).toBe('gone');
 });
 
 test('a peer that joins later can say the same, and never gets a name that exists', () => {
@@ -198,10 +199,8 @@ script:
 workload:
   - upload: { rate: 1/s, from: 10s, by: eva }`;
   const [refused, stored, ...drawn] = answers(two + script);
-  expect([refused, stored]).toEqual([
-    'ana: upload notas.txt → it does not have notas.txt',
-    'ana: upload foto.jpg → stored on eva',
-  ]);
+  expect(refused).toBe('ana: upload notas.txt → it does not have notas.txt');
+  expect(stored).toBe('ana: upload foto.jpg → stored on eva');
   // The file that ana uploaded is now eva's too.
   expect(new Set(drawn.map((line) => line.split(' → ')[0]))).toEqual(
     new Set(['eva: upload libro.pdf', 'eva: upload foto.jpg']),

@@ -57,7 +57,8 @@ test('after a crash its peers are orphans with outdated links, and then they hav
   const [early, late] = [1, 5].map((seconds) => sceneAt(seconds * SECOND, friends('{ at: 1s, crash: superpeer-1 }')));
   const outdated = { kind: 'wrong', word: 'outdated' };
   const ofEva = { from: 1, to: 5, kind: 'normal' };
-  expect([signsIn(early), early.marks[1].note]).toEqual([['apart: orphan', 'apart: orphan', ''], '']);
+  expect(signsIn(early)).toEqual(['apart: orphan', 'apart: orphan', '']);
+  expect(early.marks[1].note).toBe('');
   expect(early.links).toEqual([
     { from: 0, to: 3, ...outdated },
     { from: 0, to: 4, ...outdated },
@@ -65,7 +66,8 @@ test('after a crash its peers are orphans with outdated links, and then they hav
     ofEva,
   ]);
   expect(early.facts).toEqual([['3 peers'], [['2 orphans', 'wrong']], []]);
-  expect([signsIn(late), late.links]).toEqual([['stopped', 'stopped', ''], [ofEva]]);
+  expect(signsIn(late)).toEqual(['stopped', 'stopped', '']);
+  expect(late.links).toEqual([ofEva]);
   expect(late.facts).toEqual([['1 peer'], [], [['2 shut down', 'wrong']]]);
 });
 
@@ -83,7 +85,8 @@ test('a peer that the viewer does not see any more stays while an index has it',
 
 test('peers without a superpeer are spread over the fans, without links', () => {
   const { marks, links, card } = sceneAt(0, 'nodes: 3, config: { superpeers: 2, numFiles: 0 }', { selected: 3 });
-  expect([marks.map(({ process }) => process), links?.length]).toEqual([[2, 0, 4, 1, 3, 5], 2]);
+  expect(marks.map(({ process }) => process)).toEqual([2, 0, 4, 1, 3, 5]);
+  expect(links?.length).toBe(2);
   expect(card).toEqual([['Its superpeer', ['none']]]);
 });
 

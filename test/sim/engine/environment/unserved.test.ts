@@ -115,7 +115,8 @@ describe('a process that cannot answer', () => {
     ['among all', {}, asked(none, all), { do: 20 }, {}],
   ])('%s', (_, load, system, unserved, skipped) => {
     const simulation = run(load, { actions: [] }, system);
-    expect([simulation.unserved, simulation.skipped]).toEqual([unserved, skipped]);
+    expect(simulation.unserved).toEqual(unserved);
+    expect(simulation.skipped).toEqual(skipped);
   });
 
   test('is only busy if nothing says who its clients are', () => {

@@ -55,10 +55,8 @@ test.each([0, 1, 1_023, 1_024, 1_025])('a branch after %d numbers does not chang
   const restore = (saved: ReturnType<typeof push>) => {
     columns.restore(saved[0]);
     log.restore(saved[1]);
-    expect([countValues(columns.all), [...concatValues(columns.all)].join()]).toEqual([
-      log.items.length,
-      log.items.join(),
-    ]);
+    expect(countValues(columns.all)).toEqual(log.items.length);
+    expect([...concatValues(columns.all)].join()).toEqual(log.items.join());
     return log.items.join();
   };
   const fork = push(...indices(count));
@@ -107,7 +105,9 @@ test('a series has NaN where a gauge was missing, and forgets the gauges of anot
   expect(Object.fromEntries(series.values)).toEqual({ a: [1, Number.NaN, Number.NaN], b: [Number.NaN, Number.NaN, 2] });
   series.restore(fork);
   series.add(14, { a: 3 });
-  expect([series.periodUs, series.timesUs, [...series.values]]).toEqual([10, [1, 14], [['a', [1, 3]]]]);
+  expect(series.periodUs).toBe(10);
+  expect(series.timesUs).toEqual([1, 14]);
+  expect([...series.values]).toEqual([['a', [1, 3]]]);
   expect(series.snapshot().columns.map(([name]) => name)).toEqual(['a']);
 });
 

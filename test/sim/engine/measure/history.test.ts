@@ -171,7 +171,8 @@ describe('the history', () => {
     const good = [99_999, 100_000, 100_001, 100_050, 100_100].map((id) => kept(id, 'done'));
     expect(good).toEqual([true, true, false, false, true]);
     expect([kept(100_101, 'bad'), kept(100_102, 'aborted'), kept(100_103, 'done', true)]).toEqual([true, false, true]);
-    expect([history.forgotten, history.countEnded('do')]).toEqual([3, 7]);
+    expect(history.forgotten).toBe(3);
+    expect(history.countEnded('do')).toBe(7);
     const saved = history.snapshot();
     expect(kept(100_104, 'done')).toBe(false);
     history.restore(saved);
@@ -187,7 +188,8 @@ describe('the history', () => {
       history.measure(record, 'own', record.startUs);
     }
     const numbers = [history.warmUp, history.latencies, history.measures].map(({ all }) => [...concatValues(all)]);
-    expect([numbers, history.firstBadUs]).toEqual([[[5], [14], [0, 5]], { do: 19 }]);
+    expect(numbers).toEqual([[5], [14], [0, 5]]);
+    expect(history.firstBadUs).toEqual({ do: 19 });
     const counts = [['do', 'wrong'], ['do', 'correct'], ['nap']].map(([name, verdict]) =>
       history.countEnded(name, verdict),
     );

@@ -164,7 +164,8 @@ describe('a property', () => {
     // Two starts, an action, then the bell.
     expect(firstViolation?.event).toBe(4);
     expect(lastViolation?.message).toBe('peer-1 hears a bell');
-    expect([holds, sinceUs]).toEqual([false, 2_000_005]);
+    expect(holds).toBe(false);
+    expect(sinceUs).toBe(2_000_005);
     expect(simulation.summary().holdsSinceUs['no bell rings']).toBeNull();
   });
 

@@ -123,7 +123,8 @@ describe('a request and its reply', () => {
   ])('pass %s with %d bytes', (_, bytes, network, timesUs) => {
     const actions = [does(0, 0, ask(1, echo(bytes)))];
     const { run, timesOf } = watched({ network: { ...network, requests: UDP }, actions });
-    expect([timesOf('request', 'reply'), run.counters.bytes]).toEqual([timesUs, 2 * bytes]);
+    expect(timesOf('request', 'reply')).toEqual(timesUs);
+    expect(run.counters.bytes).toEqual(2 * bytes);
   });
 
   test('a reply to no request is dropped, and has no receiver', () => {

@@ -72,7 +72,8 @@ describe('an editor', () => {
   test('is told which arguments of a workload stand under `with`', () => {
     const keys = workloadOf('size', 'count', 'from');
     expect(keys.with.description).toBe("The operation's own count, from.");
-    expect([Object.keys(keys.with.properties), 'size' in keys]).toEqual([['count', 'from'], true]);
+    expect(Object.keys(keys.with.properties)).toEqual(['count', 'from']);
+    expect('size' in keys).toBe(true);
   });
 
   test('is offered no `with` if no argument needs it', () => {

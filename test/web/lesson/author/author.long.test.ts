@@ -102,7 +102,8 @@ describe.skipIf(executablePath === undefined)('an author', () => {
       await other.close();
     }
     const { code, out } = await sim(['replay', '--lesson', file], { systems });
-    expect([code, out]).toEqual([0, expect.stringMatching(/Before the crash.*The ring has healed/s)]);
+    expect(code).toBe(0);
+    expect(out).toMatch(/Before the crash.*The ring has healed/s);
   });
 
   it('on a phone sees mistakes at their fields, keeps a change over a reload, and tries the lesson', async () => {

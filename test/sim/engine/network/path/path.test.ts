@@ -165,7 +165,8 @@ describe('a packet waits for the access line of its receiver', () => {
     const byHand = new Simulation(planFor({ network }));
     byHand.inject(send.action, 'send');
     const planned = new Simulation(planFor({ network, actions: [{ ...send, afterEvent: 2 }] }));
-    expect([byHand.nextEventUs, planned.nextEventUs]).toEqual([51 * MS, 51 * MS]);
+    expect(byHand.nextEventUs).toEqual(51 * MS);
+    expect(planned.nextEventUs).toEqual(51 * MS);
   });
 });
 
