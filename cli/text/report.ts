@@ -149,7 +149,9 @@ function resultLabel(result: ExpectationOutcome, { palette }: ReportLayout): str
   return palette[COLOURS[result]](LABELS[result]);
 }
 
-/** The result in one line, at the end. */
+export const BUG_ABSENT = 'The bug that this scenario shows did not occur.';
+
+/** The result, at the end. */
 function resultLines(report: Report, { palette, width }: ReportLayout): readonly string[] {
   const { result, expectations, run, violations, breakdown } = report;
   if (breakdown !== null) {
@@ -159,7 +161,14 @@ function resultLines(report: Report, { palette, width }: ReportLayout): readonly
   if (expectations.length === 0) return [countLine(report)];
   const early = run.ending === 'complete' ? '' : ` The run ended early, at ${formatDuration(run.reachedUs)}.`;
   const broken = violations.some(({ isFailure }) => isFailure) ? ' See "What broke" to reproduce it.' : '';
-  return wrapText(countLine(report) + noEffectText(report) + early + broken, width).map(palette[COLOURS[result]]);
+  const counts = wrapText(countLine(report) + noEffectText(report) + early + broken, width);
+  // A violation of another property is a real failure, and stays red.
+  if (report.bugAbsent && broken === '')
+    return [
+      ...wrapText(BUG_ABSENT, width).map(palette.good),
+      ...wrapText(`The scenario expects it: ${countLine(report)}`, width),
+    ];
+  return [...(report.bugAbsent ? wrapText(BUG_ABSENT, width) : []), ...counts.map(palette[COLOURS[result]])];
 }
 
 /** `7 of 9 expectations hold, 1 failed, 1 is open.` */

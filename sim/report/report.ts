@@ -18,7 +18,7 @@ import { collectStatistics, type ValueReport } from './metrics.ts';
 import type { MeasureReport, OperationsReport } from './operations.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from './results.ts';
 import { buildTranscript, SOME_ANSWERS, type TranscriptChoice, type TranscriptReport } from './transcript.ts';
-import { type ViolationReport, violationsReport, whyCommand } from './violations.ts';
+import { isBugAbsent, type ViolationReport, violationsReport, whyCommand } from './violations.ts';
 import { collectWarnings } from './warnings.ts';
 
 export interface Report {
@@ -40,6 +40,8 @@ export interface Report {
   /** The end of the warm-up. Operations, measures, rates and gauges count from here on. */
   readonly measuredFromUs: number;
   readonly violations: readonly ViolationReport[];
+  /** Set if the scenario expects violations and none occurred, as after a fix. */
+  readonly bugAbsent?: true;
   /** The command that explains what went wrong; null if nothing did. */
   readonly why: string | null;
   readonly operations: readonly OperationsReport[];
@@ -130,6 +132,7 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
     warnings: collectWarnings(simulation),
     measuredFromUs: plan.measureFromUs,
     violations,
+    ...(violation === null && isBugAbsent(simulation, expectations) ? { bugAbsent: true } : {}),
     why: whyCommand(simulation, violations, origin),
     operations: operations.filter(
       (entry) => entry.begun > 0 || entry.warmUp !== undefined || isAskedFor(entry, simulation),

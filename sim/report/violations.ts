@@ -32,6 +32,13 @@ export interface RunArguments {
   readonly program?: string | undefined;
 }
 
+/** Whether all expected violations failed to occur. A property that was never true is no fix. */
+export function isBugAbsent({ watches }: Simulation, results: readonly ExpectationResult[]): boolean {
+  const expected = results.filter(({ requirement }) => expectsViolation(requirement));
+  const hasHeld = (property: string) => watches.some(({ name, everHeld }) => name === property && everHeld);
+  return expected.length > 0 && expected.every(({ subject, result }) => result === 'failed' && hasHeld(subject));
+}
+
 /**
  * The earliest relevant violation of each property that failed an expectation or broke as expected.
  * The monitors keep the message and the states only for the first violations and the last one. For

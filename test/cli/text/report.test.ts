@@ -78,6 +78,14 @@ describe('expectations', () => {
     `);
   });
 
+  test('fail after a fix, which looks like one unless another property is violated', () => {
+    const lastOf = (violations: readonly object[]) => sectionsOf({ bugAbsent: true, violations, why: null }).at(-1);
+    expect(lastOf([])).toBe(
+      '<good>The bug that this scenario shows did not occur.</>\nThe scenario expects it: 2 of 3 expectations hold, 1 failed.\n',
+    );
+    expect(lastOf([{ ...REPORT.violations[0], isFailure: true }])).toMatch(/^The bug .*\n<bad>.*"What broke"/);
+  });
+
   test('lead to "What broke" only if a violation is a failure', () => {
     const lastOf = (isFailure: boolean) =>
       sectionsOf({ violations: [{ ...REPORT.violations[0], isFailure }], why: null }).at(-1);

@@ -25,13 +25,13 @@ const scenarios = readdirSync('scenarios', { recursive: true, encoding: 'utf8' }
     return { file, text, header, showsBug };
   });
 
-/** The results of the expectations with the first `--set` that the header names. */
+/** The report with the first `--set` that the header names. */
 function runWithFix({ file, text, header }: (typeof scenarios)[number]) {
   const edit = /`--set ([^`]+)`/.exec(header)?.[1];
   if (edit === undefined) throw new Error(`the header of ${file} does not say which \`--set …\` fixes its bug`);
   const simulation = new Simulation(loadText(text, { systems, overrides: [edit] }).plan);
   simulation.run();
-  return reportOf(simulation, { title: '', file, overrides: [edit] }).expectations;
+  return reportOf(simulation, { title: '', file, overrides: [edit] });
 }
 
 describe('with its fix, the bug does not occur', () => {
@@ -42,10 +42,8 @@ describe('with its fix, the bug does not occur', () => {
   });
 
   test.each(eachNth(10, withBug))('$file', (scenario) => {
-    const occurred = runWithFix(scenario).filter(
-      ({ requirement, result }) => expectsViolation(requirement) && result !== 'failed',
-    );
-    expect(occurred.map(({ text, finding }) => `${text}: ${finding}`)).toEqual([]);
+    const { bugAbsent, expectations } = runWithFix(scenario);
+    expect(bugAbsent, expectations.map(({ text, finding }) => `${text}: ${finding}`).join('\n')).toBe(true);
   });
 });
 
@@ -53,7 +51,7 @@ const claimsFailure = /`--set [^`]+`.*these expectations (then )?fail/;
 const others = scenarios.filter(({ showsBug, header }) => !showsBug && claimsFailure.test(header));
 
 test.each(eachNth(10, others))('$file fails as its header says', (scenario) => {
-  expect(runWithFix(scenario).map(({ result }) => result)).toContain('failed');
+  expect(runWithFix(scenario).expectations.map(({ result }) => result)).toContain('failed');
 });
 
 describe('no bug gives more correct responses than its fix', () => {

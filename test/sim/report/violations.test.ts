@@ -6,6 +6,21 @@ import { ABOUT, ask, clerksReport, clerksRun, does, script } from '../../support
 
 const CRASH: Action = { kind: 'crash', who: [{ kind: 'name', name: '1' }], restartAfterUs: null, guard: false };
 
+test.each([
+  ['never occurs', 'open: violated', [], true],
+  ['is repaired, but should last', 'open: violated for good', [does('1s', 'close'), does('2s', 'open')], true],
+  ['occurs', 'open: violated', [does('1s', 'close')], undefined],
+  [
+    'occurs in one of two forms',
+    'open: violated, open: violated for good',
+    [does('1s', 'close'), does('2s', 'open')],
+    undefined,
+  ],
+  ['is not expected', 'open: always', [], undefined],
+])('a violation that %s', (_, expectations, steps, bugAbsent) => {
+  expect(clerksReport(`expect: [ ${expectations} ]\n${script(...steps)}`).bugAbsent).toBe(bugAbsent);
+});
+
 describe('a violation', () => {
   /** The door is closed from 1s to 2s, from 3s to 5s, from 6s to 7s, and then as given. */
   const doors = (...more: readonly string[]) =>
