@@ -4,7 +4,7 @@
 import { createInterface } from 'node:readline';
 import { escapeDeep, escapeText } from '../../sim/base/escape.ts';
 import { formatTitle } from '../../sim/base/format.ts';
-import type { Plan } from '../../sim/index.ts';
+import { formatDuration, type Plan } from '../../sim/index.ts';
 import { formatSettingValue } from '../../sim/lesson/exercise.ts';
 import { describeGoal, runAttemptToEnd } from '../../sim/lesson/exercise-runs.ts';
 import {
@@ -72,7 +72,7 @@ export async function playLesson(
   for (let before: LessonState | null = null; state.leaves === 0; ) {
     if (before !== null && stepIndexOf(state) < stepIndexOf(before)) run = new LessonRun(recording, plan);
     if (before !== null && stepIndexOf(state) === stepIndexOf(before))
-      print(changeLines(lesson, before, state), output);
+      print(input === null ? answerLines(lesson, state) : changeLines(lesson, before, state), output);
     else if (!showStep(loaded, state, run, output)) break;
     const isAtEnd =
       state.isOver && (input === null || (lesson.exercise === null && nextActionFor(lesson, state) === null));
@@ -119,9 +119,9 @@ function showStep({ lesson, plan }: LoadedLesson, state: LessonState, run: Lesso
   } else if (state.isOver) {
     output.write(output.palette.heading('The end of the lesson.\n'));
   } else {
-    const { title, place, paragraphs, question } = escapeDeep(lessonPanel(lesson, state));
+    const { title, paragraphs, question } = escapeDeep(lessonPanel(lesson, state));
     output.write(`\n${output.palette.heading(`Stop ${state.stop + 1} of ${stops.length}: ${title}`)}\n`);
-    output.write(`${output.palette.dim(place)}\n`);
+    output.write(`${output.palette.dim(`Simulated time: ${formatDuration(stops[state.stop].us)}`)}\n`);
     print(
       paragraphs.flatMap((text) => [GAP, { text, tone: 'plain' }]),
       output,
@@ -142,6 +142,15 @@ function changeLines(lesson: Lesson, before: LessonState, state: LessonState): r
   if (exercise !== null) return state.work === before.work ? settingLines(exercise.settings) : resultLines(exercise);
   if (question === null) return [];
   return question.feedback === null ? questionLines(question) : feedbackLines(question);
+}
+
+/** In print nobody has chosen, so the correct choice is named. */
+function answerLines(lesson: Lesson, state: LessonState): readonly LessonLine[] {
+  const { choices = [], feedback } = lessonPanel(lesson, state).question ?? {};
+  const right = choices.find(({ mark }) => mark === 'right');
+  if (right === undefined) return [];
+  const reason: readonly LessonLine[] = feedback?.because ? [{ text: feedback.because, tone: 'plain' }] : [];
+  return [GAP, { prefix: 'Answer: ', text: `${right.letter} (${right.text})`, tone: 'good' }, ...reason];
 }
 
 function print(lines: readonly LessonLine[], { write, palette, width }: LessonOutput): void {

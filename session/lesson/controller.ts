@@ -89,11 +89,6 @@ export class LessonController {
     this.guide?.update();
   }
 
-  /** All fingerprints of the recording were checked, and agree. */
-  setAgreed(checks: number): void {
-    this.change({ agreed: checks });
-  }
-
   /** The run no longer follows the recording. */
   detach(): void {
     this.guide?.detach();

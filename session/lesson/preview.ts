@@ -3,6 +3,7 @@
  * challenge.
  */
 import { formatContractViolation, type Plan, Simulation } from '../../sim/index.ts';
+import { goalSentence, resultValue } from '../../sim/lesson/goal-text.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from '../../sim/report/results.ts';
 import { availableMeasures } from '../../sim/scenario/measures.ts';
@@ -21,7 +22,7 @@ export interface PreviewResult {
   readonly messages: number;
   /** The measures that were asked for. A value is null if the run has none. */
   readonly shown: readonly { readonly name: string; readonly value: number | null; readonly unit: string }[];
-  /** The plan's expectations. For a challenge, these are its goal. */
+  /** The plan's expectations, as sentences. For a challenge, these are its goal. */
   readonly expectations: readonly Pick<ExpectationResult, 'text' | 'result' | 'finding'>[];
   readonly hasPassed: boolean;
 }
@@ -66,7 +67,11 @@ function summarize(simulation: Simulation, show: readonly string[]): PreviewResu
     live: Array.from({ length: world.size }, (_, address) => world.alive(address)).filter(Boolean).length,
     messages: counters.sent,
     shown: show.map((name) => ({ name, value: measureValue(values, name), unit: measures.get(name)?.unit ?? '' })),
-    expectations: results.map(({ text, result, finding }) => ({ text, result, finding })),
+    expectations: results.map((each, index) => ({
+      text: goalSentence(plan.expect[index], plan.system),
+      result: each.result,
+      finding: resultValue(plan.expect[index], each, plan.system),
+    })),
     hasPassed: overallOutcome(results) === 'passed',
   };
 }

@@ -23,8 +23,6 @@ export interface LessonProgress {
   readonly from: number | null;
   /** What the last stop opened: a new object at each arrival. Null before the first. */
   readonly opened: OpenedPanel | null;
-  /** The number of fingerprints, once all were checked and agree; null before. */
-  readonly agreed: number | null;
   /** The expectations that the exercise must meet, in words. */
   readonly goal: readonly string[];
   /** While an attempt at the exercise runs: the number of seeds that are done. */
@@ -51,7 +49,7 @@ export interface LessonTransition {
 /** Starts with a trip to the first stop, or to the one where the student left off. */
 export function initialProgress(lesson: Lesson, work?: StudentProgress, goal: readonly string[] = []): LessonProgress {
   const state = initialLessonState(lesson, work);
-  return { lesson, state, from: state.stop, opened: null, agreed: null, goal, trying: null };
+  return { lesson, state, from: state.stop, opened: null, goal, trying: null };
 }
 
 /**

@@ -48,8 +48,8 @@ export function onRecordingEvent(context: SessionContext, lesson: LessonControll
       feedback.notify(`Not recorded: ${event.why}`, 'bad');
       break;
     case 'agreed':
+      // A student is told only if the run diverges.
       if (lesson.progress === null) reportAgreement(feedback, event.checks);
-      else lesson.setAgreed(event.checks);
       break;
     case 'diverged':
       lesson.detach();

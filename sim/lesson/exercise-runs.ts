@@ -11,6 +11,7 @@ import { shortProblemText } from '../scenario/problem.ts';
 import type { Budget } from './budget.ts';
 import type { Exercise } from './course.ts';
 import { initialValues, toOverrides } from './exercise.ts';
+import { goalSentence, resultClause } from './goal-text.ts';
 import type { Attempt, SeedRun, SettingValues } from './progress.ts';
 
 /** An exercise with its scenario. */
@@ -83,20 +84,17 @@ function evaluateRun(simulation: Simulation, seed: number): SeedRun {
   const messages = messagesReport(simulation).sent;
   if (breakdown !== null) return { seed, passed: false, finding: formatContractViolation(breakdown), messages };
   const results = evaluateExpectations(simulation, collectStatistics(simulation));
-  const missed = results.find(({ result }) => result !== 'passed');
-  const reported = missed ?? results.at(0);
-  return {
-    seed,
-    passed: missed === undefined,
-    finding: reported ? `${reported.subject}: ${reported.finding}` : '',
-    messages,
-  };
+  const missed = results.findIndex(({ result }) => result !== 'passed');
+  const reported = Math.max(0, missed);
+  const { expect, system } = simulation.plan;
+  const finding = results.length === 0 ? '' : resultClause(expect[reported], results[reported], system);
+  return { seed, passed: missed < 0, finding, messages };
 }
 
-/** The expectations of the exercise's scenario, in words. */
+/** The expectations of the exercise's scenario, one sentence for each. */
 export function describeGoal(exercise: FullExercise, system: System): readonly string[] {
   const loaded = load(exercise, initialValues(exercise), system, exercise.seeds[0]);
-  return loaded.ok ? loaded.plan.expect.map(({ text }) => text) : [];
+  return loaded.ok ? loaded.plan.expect.map((each) => goalSentence(each, system)) : [];
 }
 
 /**

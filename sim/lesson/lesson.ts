@@ -8,7 +8,6 @@
  */
 import { counted } from '../base/format.ts';
 import { sha256Hex } from '../base/hash.ts';
-import { formatInstant } from '../base/time.ts';
 import { type Bookmark, bookmarksOf, type HiddenPart, type Recording } from '../recording/recording.ts';
 import type { LessonDetails, SettingValue } from './course.ts';
 import { type ExercisePanel, exercisePanel, hasPassed, initialValues } from './exercise.ts';
@@ -71,8 +70,6 @@ export type NextAction =
 /** The text for one step. */
 export interface LessonPanel {
   readonly title: string;
-  /** `00:02:00.000000, after event 300`. */
-  readonly place: string;
   readonly paragraphs: readonly string[];
   readonly question: QuestionView | null;
 }
@@ -189,9 +186,8 @@ function questionAt({ stops }: Lesson, { answers }: StudentProgress, stop: numbe
 }
 
 export function lessonPanel(lesson: Lesson, { stop, work }: Pick<LessonState, 'stop' | 'work'>): LessonPanel {
-  const { title, event, us, note } = lesson.stops[stop];
-  const place = `${formatInstant(us)}, after event ${event}`;
-  return { title, place, paragraphs: splitParagraphs(note), question: questionAt(lesson, work, stop) };
+  const { title, note } = lesson.stops[stop];
+  return { title, paragraphs: splitParagraphs(note), question: questionAt(lesson, work, stop) };
 }
 
 /** Null unless the student is at the exercise. */

@@ -31,7 +31,7 @@ export function feedbackLines({ feedback }: QuestionView): readonly LessonLine[]
 export function taskLines({ task, seeds }: ExercisePanel, goal: readonly string[]): readonly LessonLine[] {
   return [
     { text: task, tone: 'plain' },
-    { prefix: 'Goal: ', text: `${goal.join('; ')} (with ${counted(seeds.length, 'seed')})`, tone: 'warning' },
+    { prefix: `Goal (${counted(seeds.length, 'seed')}): `, text: goal.join(' '), tone: 'warning' },
   ];
 }
 

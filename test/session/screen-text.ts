@@ -19,7 +19,7 @@ export function screenLines(state: SessionState): readonly string[] {
     ...(lesson === null
       ? []
       : [
-          `lesson: ${inLine({ stop: lesson.state.stop, isOver: lesson.state.isOver, from: lesson.from, opened: lesson.opened, agreed: lesson.agreed })}`,
+          `lesson: ${inLine({ stop: lesson.state.stop, isOver: lesson.state.isOver, from: lesson.from, opened: lesson.opened })}`,
         ]),
     ...(notice === null ? [] : [`notice (${notice.tone}): ${notice.text}${next}`]),
     ...(alert === null ? [] : linesOf('finding', alert)),

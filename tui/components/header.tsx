@@ -68,12 +68,16 @@ function badgeSpans({ timeline }: ViewModel, { recording, differs }: Activity): 
 
 function TimeBar({ ui, view, activity, columns }: HeaderProps) {
   const { about, nowUs, events } = view;
+  // Microseconds and event numbers would only distract a student.
+  const isLesson = ui.lesson !== null;
+  const time = clockText(nowUs, about.durationUs);
   const left: readonly Span[] = [
     [' ', PLAIN],
     ...paceSpans(ui, activity),
-    [`  ${clockText(nowUs, about.durationUs)}  `, STRONG],
+    [`  ${isLesson ? time.replace(/(?<=\.\d{3})\d+/, '') : time}  `, STRONG],
   ];
-  const right: readonly Span[] = [[`  ${formatDuration(about.durationUs)}  #${formatNumber(events)} `, MUTED]];
+  const count = isLesson ? '' : `  #${formatNumber(events)}`;
+  const right: readonly Span[] = [[`  ${formatDuration(about.durationUs)}${count} `, MUTED]];
   const room = columns - spansWidth(left) - spansWidth(right);
   return <TextRow spans={[...left, ...track(view, Math.max(0, room)), ...right]} />;
 }

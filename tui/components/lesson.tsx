@@ -116,14 +116,12 @@ function exercisePage(exercise: ExercisePanel, progress: LessonProgress): Page {
 }
 
 function endPage(progress: LessonProgress): Page {
-  const { agreed } = progress;
   const note: readonly LessonLine[] = [
     { text: 'The end of the lesson.', tone: 'heading' },
     GAP,
     { text: 'You can go on with this run: step back, play it further, or ask "what if?".', tone: 'plain' },
   ];
-  const checked: LessonLine = { text: `All ${agreed} fingerprints of the recording agree.`, tone: 'good' };
-  return { note: agreed === null ? note : [...note, GAP, checked], question: nextLines(progress) };
+  return { note, question: nextLines(progress) };
 }
 
 function nextLines({ lesson: { details } }: LessonProgress): readonly LessonLine[] {

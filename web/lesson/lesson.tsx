@@ -30,7 +30,7 @@ export function Lesson({ page, lesson, act, isOwn }: LessonProps & { readonly is
       {/* Each stop begins at its top. */}
       <section className="lesson" key={isOver ? 'end' : stop}>
         {!isOver && <Stop page={page} lesson={lesson} act={act} />}
-        {isOver && (exercise === null ? <End {...lesson} /> : <Exercise exercise={exercise} act={act} />)}
+        {isOver && (exercise === null ? <End /> : <Exercise exercise={exercise} act={act} />)}
         {isOver && <NextLessonLink next={next} />}
       </section>
       {exercise === null ? <Caption page={page} /> : <Results exercise={exercise} />}
@@ -52,13 +52,8 @@ function Stop({ page, lesson: { heading, paragraphs, question, inspects }, act }
   );
 }
 
-function End({ agreed }: LessonView) {
-  return (
-    <>
-      <h1>{t('The end. You can go on with this run.')}</h1>
-      {agreed !== null && <p className="hint">{t('All {n} fingerprints of the recording agree.', { n: agreed })}</p>}
-    </>
-  );
+function End() {
+  return <h1>{t('The end. You can go on with this run.')}</h1>;
 }
 
 /** What the picture shows, and when. */

@@ -14,7 +14,7 @@ export function Results({ exercise }: { readonly exercise: ExerciseView }) {
     <section className="results" aria-busy={trying !== null} aria-label={t('Results')}>
       <p className="goal">
         <small>{t('The goal, in each of these runs')}</small>
-        {goal.map(tRun).join('; ')}
+        {goal.map(tRun).join(' ')}
       </p>
       <ol className="seeds">
         {seeds.map((seed, index) => (

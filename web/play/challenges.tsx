@@ -62,7 +62,7 @@ function Verdict({ run, onSolution }: { readonly run: FinishedRun; readonly onSo
           <li key={text} className={result === 'passed' ? 'good' : 'wrong'}>
             <b>{result === 'passed' ? '✓' : '✕'}</b>
             <span>
-              {tRun(text)} <i>– {tRun(finding)}</i>
+              {tRun(text)} <i>{t('Result: {value}', { value: tRun(finding) })}</i>
             </span>
           </li>
         ))}

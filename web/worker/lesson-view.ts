@@ -4,7 +4,7 @@ import { actionForLetter, currentExercise, lessonPanel, nextActionFor } from '..
 import { LETTERS } from '../../sim/recording/recording.ts';
 
 export function toLessonView(progress: LessonProgress) {
-  const { lesson, state, from, goal, trying, agreed } = progress;
+  const { lesson, state, from, goal, trying } = progress;
   const { id, stops, details, exercise } = lesson;
   const answered = stopBeingAnswered(progress);
   // The question stays visible while the run plays to its answer.
@@ -35,7 +35,6 @@ export function toLessonView(progress: LessonProgress) {
     next: details.next ?? null,
     leaves: state.leaves,
     work: state.work,
-    agreed,
   };
 }
 

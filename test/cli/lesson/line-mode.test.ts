@@ -135,7 +135,7 @@ test('a lesson tells some events between its stops, and counts the others', asyn
     <dim>    and 6 more failed operations, 4 more notes</>
 
     <heading>Stop 1 of 1: Down</>
-    <dim>00:00:02.100000, after event 212</>
+    <dim>Simulated time: 2.1s</>
 
     <dim>  greeter-1 (down): {starts: 1, beats: 1, heard: 12}</>
 
@@ -164,42 +164,43 @@ describe('a short course', async () => {
   describe('a lesson without a reader', () => {
     test('takes the right answers, ends at its exercise, names the next lesson, and keeps no work', async () => {
       expect(await answerTo('replay lessons/second.recording --lesson', { env })).toMatchInlineSnapshot(`
-      "Waiting
+        "Waiting
 
-      Stop 1 of 2: A greeting
-      00:00:01.000000, after event 4
+        Stop 1 of 2: A greeting
+        Simulated time: 1s
 
-        Soon one greets.
+          Soon one greets.
 
-        It waits for a millisecond.
+          It waits for a millisecond.
 
-        Is that enough?
-        A  Too long
-        B  Enough
-        C  Too short
-        ✓ Right.
+          Is that enough?
+          A  Too long
+          B  Enough
+          C  Too short
 
-          1.5s  greet (target 1) at greeter-0 (1 changed)
-          1.501s  greeter-0: greet 1, false negative: greeter-1 is there
+          Answer: C (Too short)
 
-      Stop 2 of 2: No answer
-      00:00:03.000000, after event 19
+            1.5s  greet (target 1) at greeter-0 (1 changed)
+            1.501s  greeter-0: greet 1, false negative: greeter-1 is there
 
-        greeter-1: {starts: 1, beats: 3, heard: 4}
+        Stop 2 of 2: No answer
+        Simulated time: 3s
 
-        Why?
+          greeter-1: {starts: 1, beats: 3, heard: 4}
 
-      The exercise
+          Why?
 
-        Get an answer.
-        Goal: greetings correct: exactly 100% (with 1 seed)
+        The exercise
 
-        A  config.patience  [1ms] 5ms 1s
-        B  nodes            [2] 3
-      Next: The lesson extra
-        npm run sim -- replay --lesson lessons/extra.recording
-      [exit 0]"
-    `);
+          Get an answer.
+          Goal (1 seed): The share of correct greetings must be 100%.
+
+          A  config.patience  [1ms] 5ms 1s
+          B  nodes            [2] 3
+        Next: The lesson extra
+          npm run sim -- replay --lesson lessons/extra.recording
+        [exit 0]"
+      `);
       expect(existsSync(join(folder, 'peerscope'))).toBe(false);
     });
 

@@ -113,7 +113,7 @@ describe('the lessons', () => {
       env: { INIT_CWD: process.cwd() },
     });
     expect(code).toBe(0);
-    expect(out.match(/✓ Right/g)?.length).toBe(6);
+    expect(out.match(/^ {2}Answer: [A-Z] /gm)?.length).toBe(6);
     expect(out).toMatch(/The exercise.*Next: A peer joins\n.*--lesson scenarios.lessons.02-a-peer-joins.recording\n$/s);
   });
 

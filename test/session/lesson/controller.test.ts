@@ -30,7 +30,7 @@ describe('a lesson opens', () => {
   it('at its first stop, with the process that it looks at', () => {
     const { state } = learning(STOPS);
     expect(where(state())).toBe('trunk 8 at 1.5 | #0 | stop 0 from null');
-    expect(state()).toMatchObject({ selected: 1, lesson: { opened: { panel: null }, goal: [], agreed: null } });
+    expect(state()).toMatchObject({ selected: 1, lesson: { opened: { panel: null }, goal: [] } });
   });
 
   it('with four seconds of play, if it says so and the reader has not begun', () => {
@@ -171,11 +171,11 @@ describe('at a stop', () => {
   });
 
   it('the rest of the recording is checked when the lesson is over', () => {
-    const { session, act } = learning(STOPS);
-    expect(act(toStop(2), NEXT).lesson?.agreed).toBeNull();
-    const agreed = STOPS.trail.checks.length + 3 + 1;
-    expect(act(NEXT).lesson?.agreed).toBe(agreed);
-    expect(session.finish('stopped')).toMatchObject({ lesson: { agreed }, replay: { finished: true } });
+    const [atLastStep, over] = [learning(STOPS), learning(STOPS)];
+    atLastStep.act(toStop(2), NEXT);
+    expect(atLastStep.session.finish('stopped').replay?.finished).toBe(false);
+    expect(over.act(toStop(2), NEXT, NEXT).notice).toBeNull();
+    expect(over.session.finish('stopped').replay?.finished).toBe(true);
   });
 });
 
@@ -188,7 +188,7 @@ describe('an exercise', () => {
 
   it('is run for each seed at once, although the last stop has an explanation', () => {
     const { session, clock, state, wait, act } = atExercise();
-    expect(state().lesson?.goal).toEqual(['greetings correct: exactly 75%']);
+    expect(state().lesson?.goal).toEqual(['The share of correct greetings must be 75%.']);
     const shown = new Set<number | null | undefined>();
     session.subscribe(() => shown.add(state().lesson?.trying));
     session.act(NEXT);

@@ -31,7 +31,7 @@ describe('a trial', () => {
           {
             "finding": "false at 3s: greeter-2 is missing",
             "result": "failed",
-            "text": "all are up: always",
+            "text": "The invariant "all are up" must hold.",
           },
         ],
         "hasPassed": false,

@@ -20,16 +20,30 @@ describe('the runs of an exercise', () => {
   const CALL = '{ at: 1s, call: { node: 1, message: hello, timeout: 1s } }';
 
   test.each([
-    ['pass with the first finding', GOAL + script(ask('1s'), CALL), {}, true, 'asks: 1', 2],
+    [
+      'pass with the first finding',
+      GOAL + script(ask('1s'), CALL),
+      {},
+      true,
+      'the number of asks is 1; the goal is 1.',
+      2,
+    ],
     [
       'fail with the first that is missed',
       GOAL + script(ask('1s'), does('2s', 'close')),
       {},
       false,
-      'open: false at 2s: closed at 2s',
+      '"open" is false at 2s: closed at 2s.',
       0,
     ],
-    ['fail if undecided', 'expect: { asks correct: 100% }', {}, false, 'asks correct: no asks have ended', 0],
+    [
+      'fail if undecided',
+      'expect: { asks correct: 100% }',
+      {},
+      false,
+      'the share of correct asks is unknown: no asks have ended.',
+      0,
+    ],
     ['pass without a goal', '', {}, true, '', 0],
     ['fail with a wrong value', GOAL, { nodes: 0 }, false, 'found 0, expected a number of at least 1', 0],
     ['fail if the system refuses to start', GOAL, { 'config.refuses': true }, false, 'the clerks stay at home', 0],
@@ -47,7 +61,10 @@ describe('the runs of an exercise', () => {
   });
 
   test('have a goal in words, unless the scenario is wrong', () => {
-    expect(describeGoal(exercise(GOAL), clerks)).toEqual(['asks: exactly 1', 'open: always']);
+    expect(describeGoal(exercise(GOAL), clerks)).toEqual([
+      'The number of asks must be 1.',
+      'The invariant "open" must hold.',
+    ]);
     expect(describeGoal(exercise(`${GOAL}check: 0`), clerks)).toEqual([]);
   });
 

@@ -173,11 +173,10 @@ describe('a lesson', () => {
     expect(new Set([same, ...others]).size).toBe(6);
   });
 
-  test('shows a stop with its place and its paragraphs', () => {
+  test('shows a step with its paragraphs', () => {
     const noted = lessonWith(['{ bookmark: Here, event: 3, us: 1500000, note: "a\\nb\\n \\nc" }']);
     expect(lessonPanel(noted, initialLessonState(noted))).toEqual({
       title: 'Here',
-      place: '00:00:01.500000, after event 3',
       paragraphs: ['a b', 'c'],
       question: null,
     });

@@ -71,7 +71,7 @@ describe('an exercise as lines', () => {
   test('has its task, its goal and its settings', () => {
     expect([...taskLines(panel(), ['a', 'b']), ...settingLines(panel().settings), ...resultLines(panel())]).toEqual([
       { text: 'Repair it.', tone: 'plain' },
-      { prefix: 'Goal: ', text: 'a; b (with 2 seeds)', tone: 'warning' },
+      { prefix: 'Goal (2 seeds): ', text: 'a b', tone: 'warning' },
       { prefix: 'A  size    ', text: '1 [2] 3', tone: 'plain' },
       { prefix: 'B  switch  ', text: '[off] on', tone: 'plain' },
     ]);

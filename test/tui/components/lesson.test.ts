@@ -51,11 +51,8 @@ test('from the first guess to the next lesson', async () => {
   expect(quits()).toBe(1);
 });
 
-test('the end of a lesson without an exercise says whether the recording was checked', () => {
+test('a lesson without an exercise says that it has ended', () => {
   const { panel, progress } = attend({});
-  const ended = (agreed: number | null) =>
-    panel(9, { lesson: { ...progress(), agreed, state: { ...progress().state, isOver: true } } });
-  expect(ended(null)).toContain('The end of the lesson.');
-  expect(ended(null)).not.toContain('fingerprints');
-  expect(ended(4)).toContain('All 4 fingerprints');
+  const lesson = { ...progress(), state: { ...progress().state, isOver: true } };
+  expect(panel(9, { lesson })).toContain('The end of the lesson.');
 });

@@ -142,16 +142,16 @@ describe('a text', () => {
   it('of a goal or a finding is matched part by part', () => {
     setLanguage('es', all.get('es') ?? null);
     const texts = [
-      'path length max: exactly 0',
-      'dark peers: 3 peers, too much',
-      '46.69%, too little',
-      'no false suspicion: false at 11.769s: n0 suspects n4, which is alive',
+      'The maximum path length must be 0.',
+      'the number of dark peers is 6; the goal is at most 3.',
+      'The share of correct lookups must be at least 95%.',
+      '"no false suspicion" is false at 11.769s: n0 suspects n4, which is alive.',
     ];
     expect(texts.map(tRun)).toEqual([
-      'longitud del camino (máx.): exactamente 0',
-      'pares apagados: 3 pares, por encima de la meta',
-      '46.69%, por debajo de la meta',
-      'ninguna sospecha falsa: falso en 11.769s: n0 sospecha de n4, que está vivo',
+      'El valor de «longitud del camino (máx.)» debe ser 0.',
+      'el número de pares apagados es 6; la meta es como máximo 3.',
+      'La proporción de búsquedas correctas debe ser al menos 95%.',
+      '«ninguna sospecha falsa» deja de cumplirse en 11.769s: n0 sospecha de n4, que está vivo.',
     ]);
   });
 

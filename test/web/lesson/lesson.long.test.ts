@@ -61,12 +61,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       shown({ question: { ...question, choices: [] }, paragraphs: [] }),
       '.lesson',
     );
-    await harness.look(
-      'the end',
-      LESSON,
-      shown({ isOver: true, agreed: 4, next: { name: 'a b', title: 'Another' } }),
-      '.lesson',
-    );
+    await harness.look('the end', LESSON, shown({ isOver: true, next: { name: 'a b', title: 'Another' } }), '.lesson');
     await harness.look('the last end', LESSON, shown({ isOver: true, next: null }), '.lesson');
     await harness.pin('lesson');
   });
