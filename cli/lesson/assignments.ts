@@ -2,8 +2,14 @@
  * Loads the assignments: the teacher's lessons and scenarios, against which submissions are graded.
  */
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { type AssignedScenario, type Assignments, createAssignments } from '../../sim/lesson/assignments.ts';
+import { join, sep } from 'node:path';
+import {
+  type AssignedScenario,
+  type Assignments,
+  createAssignments,
+  taskKey,
+  withEarlierForms,
+} from '../../sim/lesson/assignments.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { isFolder, readScenario } from '../files/read.ts';
 import { loadRecording } from '../files/recording-file.ts';
@@ -11,10 +17,14 @@ import { withDataFiles } from '../load/data-files.ts';
 import { FAMOUS } from '../load/famous.ts';
 import { shippedScenarioPath } from '../load/find.ts';
 import { InputError, orNull } from '../shell/errors.ts';
+import { PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
 import { resolveUserPath } from '../shell/user.ts';
 
 const SCENARIO = /\.ya?ml$/;
+
+/** Has a folder for each earlier release, with the tasks that have changed since. */
+const ARCHIVE = join(PROJECT, 'archive');
 
 /**
  * @param against a file or a folder. Default: the shipped lessons and scenarios, and the famous bugs.
@@ -23,21 +33,42 @@ const SCENARIO = /\.ya?ml$/;
 export function loadAssignments(against: string | undefined, env: Shell['env']): Assignments {
   if (against === undefined) {
     const shipped = [shippedScenarioPath('.', env), FAMOUS].flatMap((folder) => readFolder(folder, env));
-    return createAssignments(shipped, false);
+    return withArchive(createAssignments(shipped, false));
   }
   const own = createAssignments(
     isFolder(against, env) ? readFolder(against, env) : [readAssignment(against, env)],
     true,
   );
-  if (own.lessons.length + own.scenarios.length > 0) return own;
+  if (own.lessons.length + own.scenarios.length > 0) return withArchive(own);
   throw new InputError(`--against: ${against}: expected your own lesson or scenario, or a folder with some`);
 }
 
+let archive: readonly AssignedScenario[] | undefined;
+
+/** Adds the earlier forms of those assignments that ship with Peerscope. */
+export function withArchive(assignments: Assignments): Assignments {
+  archive ??= listTasks(ARCHIVE, {}).map(readArchived);
+  return withEarlierForms(assignments, archive);
+}
+
+/** @param name such as `0.4.0/play/chord.yaml`. */
+function readArchived(name: string): AssignedScenario {
+  const [release, ...path] = name.split(sep);
+  const task = readAssignment(join(ARCHIVE, name), {});
+  const successor = taskKey(readAssignment(join(PROJECT, 'scenarios', ...path), {}));
+  // A recording has its version already.
+  const overrides = SCENARIO.test(name) ? [`version=${release}`] : task.overrides;
+  return { ...task, overrides, archived: { release, successor } };
+}
+
 function readFolder(folder: string, env: Shell['env']): readonly (AssignedScenario | Recording)[] {
+  return listTasks(folder, env).flatMap((name) => orNull(() => readAssignment(join(folder, name), env)) ?? []);
+}
+
+function listTasks(folder: string, env: Shell['env']): readonly string[] {
   return (orNull(() => readdirSync(resolveUserPath(folder, env), { recursive: true, encoding: 'utf8' })) ?? [])
     .filter((name) => /\.(recording|rec|ya?ml)$/.test(name))
-    .sort()
-    .flatMap((name) => orNull(() => readAssignment(join(folder, name), env)) ?? []);
+    .sort();
 }
 
 function readAssignment(file: string, env: Shell['env']): AssignedScenario | Recording {

@@ -27,7 +27,7 @@ export function gradeLines(rows: readonly FileRow[], layout: Layout): readonly s
   );
   const blocks = [
     ...tasks.flatMap((task) => [
-      [layout.palette.heading(escapeLine(task.task)), ...tableLines(task, layout)],
+      [layout.palette.heading(headingText(task)), ...tableLines(task, layout)],
       summaryLines(task, layout),
       task.rows.flatMap((row) => detailLines(row, layout)),
     ]),
@@ -36,6 +36,9 @@ export function gradeLines(rows: readonly FileRow[], layout: Layout): readonly s
   ];
   return blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])).slice(1);
 }
+
+const headingText = ({ task, release }: TaskGrades) =>
+  escapeLine(release === undefined ? task : `${task} (as in version ${release})`);
 
 function tableLines({ rows, columns }: TaskGrades, { palette, width }: Layout): readonly string[] {
   const cell = (row: SubmissionRow, column: ColumnName) => {
@@ -101,8 +104,9 @@ const truncate = (text: string, max: number) =>
 export function gradesJson(rows: readonly FileRow[]): unknown {
   return {
     files: rows.map(fileJson),
-    tasks: gradesByTask(rows).map(({ task, rows, questions, reached }) => ({
+    tasks: gradesByTask(rows).map(({ task, release, rows, questions, reached }) => ({
       task,
+      release,
       submissions: rows.length,
       questions,
       reached,
@@ -113,9 +117,9 @@ export function gradesJson(rows: readonly FileRow[]): unknown {
 function fileJson(row: FileRow): unknown {
   const { file, status } = row;
   if (status !== 'graded') return { file, status, student: row.student ?? null, remarks: [row.text] };
-  const { submission, task, answers, goal, run, changes, check, bookmarks, remarks } = row;
+  const { submission, task, release, answers, goal, run, changes, check, bookmarks, remarks } = row;
   return {
-    ...{ file, status, student: submission.name, task },
+    ...{ file, status, student: submission.name, task, release },
     answers: answers.map(({ grade, chosen }) => ({ grade, chosen })),
     goal: goal && { result: goal.result, tries: goal.attempts, values: goal.values },
     ...{ run, changes, sheet: check, notes: submission.notes, bookmarks, remarks },

@@ -7,6 +7,7 @@ import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { gradeAnswers } from '../../sim/lesson/grade-answers.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
+import { scenarioContent } from '../../sim/lesson/scenario-content.ts';
 import {
   hasTasks,
   MAX_NAME_LENGTH,
@@ -58,7 +59,7 @@ export async function submit(recorded: LoadedRecording, options: ReplayOptions, 
 function loadBranch(file: string, lesson: Recording, { env }: Shell): Recording {
   const changed = loadRecording(file, env);
   const runOf = ({ scenario, seed, overrides }: Recording) =>
-    JSON.stringify([scenario.text, seed, [...new Set(overrides)]]);
+    JSON.stringify([scenarioContent(scenario.text), seed, [...new Set(overrides)]]);
   if (runOf(changed) !== runOf(lesson))
     throw new InputError(`--branch: ${file} is another run; expected a file that --record wrote in this lesson`);
   if (injectionsOf(changed).length === 0)

@@ -6,6 +6,7 @@ import { type AssignedScenario, createAssignments } from '../../sim/lesson/assig
 import { readRecording } from '../../sim/recording/read.ts';
 import type { OwnContents } from '../../web/site/contents.ts';
 import { isInside } from '../files/read.ts';
+import { withArchive } from '../lesson/assignments.ts';
 import { FAMOUS } from '../load/famous.ts';
 import { addOwnSystems, findProjectModule, ownModule } from '../load/own-systems.ts';
 import { escapeHtml, jsonScriptTag } from '../page/html.ts';
@@ -56,7 +57,7 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
       ...[...runs].map(([name, { title, run }]) => [runPath(name), runPage(runPath(name), title, run)] as const),
       ...[...files].map(([name, bytes]) => [filePath(name), bytes] as const),
       ...[...pages].map(([name, page]) => text(pagePath(name), page, true)),
-      ['grade.html', gradingPage(createAssignments([...runs].map(toAssignment), true))],
+      ['grade.html', gradingPage(withArchive(createAssignments([...runs].map(toAssignment), true)))],
       text('index.html', { ...home, html: home.html + lists }, true),
     ]),
   };

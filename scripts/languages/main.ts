@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { EMPTY_TRANSLATIONS, LANGUAGE_FOLDER, readTranslationFiles } from '../../cli/page/languages.ts';
 import { counted } from '../../sim/base/format.ts';
 import { leftInPictures } from './pictures.ts';
-import { addMissingKeys, keysOf, review, type TranslationProblem } from './review.ts';
+import { addMissingKeys, isWarning, keysOf, review, SHIPPED_LANGUAGES, type TranslationProblem } from './review.ts';
 import { englishTexts, listedLessons, shippedRuns, sourcesOfRuns } from './texts.ts';
 
 const USAGE = `usage: npm run languages -- [CODE ...] [--add] [--prune]
@@ -29,10 +29,12 @@ function main(): boolean {
     if (!all.has(code) && !writes) throw new Error(`there is no catalogue for ${code}; --add begins one`);
   }
   const runs = shippedRuns();
-  const keys = keysOf(englishTexts(runs), all.values(), sourcesOfRuns());
+  const [texts, sources] = [englishTexts(runs), sourcesOfRuns()];
+  const shipped = SHIPPED_LANGUAGES.flatMap((code) => all.get(code) ?? []);
   const counts = (positionals.length > 0 ? positionals : [...all.keys()]).map((code) => {
     const file = relative('.', join(LANGUAGE_FOLDER, `${code}.json`));
     const found = all.get(code) ?? EMPTY_TRANSLATIONS;
+    const keys = keysOf(texts, [...shipped, found], sources);
     const catalogue = writes ? addMissingKeys(found, keys, values.prune === true) : found;
     if (writes) writeFileSync(file, `${JSON.stringify(catalogue, null, 2)}\n`);
     const findings = review(catalogue, keys);
@@ -43,13 +45,14 @@ function main(): boolean {
       `${findings.filter((each) => each.kind === kind).length} ${kind}`;
     const pictures = `${counted(left.size, 'English text')} in the pictures of lessons`;
     console.log(`${file}: ${count('missing')}, ${count('unused')}, ${count('wrong')}; ${pictures}`);
-    return findings.length;
+    return findings.filter((each) => !isWarning(each)).length;
   });
   return counts.every((count) => count === 0);
 }
 
-function formatProblem({ kind, section, key, why }: TranslationProblem): string {
-  return `${kind} in ${section}: ${JSON.stringify(key)}${why === undefined ? '' : `: ${why}`}`;
+function formatProblem(problem: TranslationProblem): string {
+  const { kind, section, key, why } = problem;
+  return `${isWarning(problem) ? 'warning: ' : ''}${kind} in ${section}: ${JSON.stringify(key)}${why === undefined ? '' : `: ${why}`}`;
 }
 
 try {

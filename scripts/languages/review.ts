@@ -17,11 +17,17 @@ export interface TranslationProblem {
   readonly why?: string;
 }
 
+/** Rewording an English text outdates its key in every translation file, also in a user's own. */
+export const isWarning = ({ kind }: TranslationProblem): boolean => kind === 'unused';
+
+/** The languages that Peerscope ships. Any other file is a user's, and sets no demands on these. */
+export const SHIPPED_LANGUAGES = ['es', 'pt'];
+
 export type Keys = Readonly<Record<SectionName, readonly string[]>>;
 
 /**
  * The sentences of a run are put together in many places, so they cannot be listed. A catalogue should
- * have those that any other has, as long as one source file still has all their words.
+ * have those that a shipped one has, as long as one source file still has all their words.
  */
 export function keysOf(texts: Texts, catalogues: Iterable<TranslationFile>, sources: readonly string[]): Keys {
   const isSaid = (form: string) => {
@@ -41,7 +47,7 @@ export function review(catalogue: TranslationFile, keys: Keys): readonly Transla
       ...missing.map((key) => ({ kind: 'missing', section, key }) as const),
       ...unused.map((key) => ({ kind: 'unused', section, key }) as const),
       ...[...entries].flatMap(([key, entry]) => {
-        const why = findProblem(key, entry);
+        const why = unused.includes(key) ? null : findProblem(key, entry);
         return why === null ? [] : ({ kind: 'wrong', section, key, why } as const);
       }),
     ];

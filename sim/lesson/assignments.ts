@@ -1,8 +1,10 @@
 /** The teacher's lessons and scenarios, and which of them a submission belongs to. */
 import { parse } from 'yaml';
 import { memoize } from '../base/collections.ts';
+import { sha256Hex } from '../base/hash.ts';
 import type { Recording, RecordingOrigin } from '../recording/recording.ts';
 import { createLesson } from './lesson.ts';
+import { scenarioContent } from './scenario-content.ts';
 import { hasTasks } from './submission.ts';
 
 export interface Assignments {
@@ -11,18 +13,32 @@ export interface Assignments {
    * Peerscope.
    */
   readonly areNamed: boolean;
-  readonly lessons: readonly Recording[];
+  readonly lessons: readonly AssignedLesson[];
   readonly scenarios: readonly AssignedScenario[];
 }
 
 /** With `moments` if it is a recording, such as a lesson without questions. */
-export type AssignedScenario = Omit<RecordingOrigin, 'engine'> & Partial<Pick<Recording, 'moments' | 'lesson'>>;
+export type AssignedScenario = Omit<RecordingOrigin, 'engine'> &
+  Partial<Pick<Recording, 'moments' | 'lesson'>> &
+  Archived;
+export type AssignedLesson = Recording & Archived;
+
+interface Archived {
+  /** Only for an earlier form of a shipped task, from the folder `archive`. */
+  readonly archived?: {
+    /** The last release that had this form. */
+    readonly release: string;
+    /** The `taskKey` of today's form. */
+    readonly successor: string;
+  };
+}
+
+const isLesson = (each: AssignedScenario | Recording): each is Recording => 'engine' in each && hasTasks(each);
 
 /** @param files the teacher's scenarios and recordings. */
 export function createAssignments(files: readonly (AssignedScenario | Recording)[], areNamed: boolean): Assignments {
   // Submissions may be in the teacher's folder, and must not count as assignments.
   const own = files.filter((each) => !('sheet' in each));
-  const isLesson = (each: AssignedScenario | Recording): each is Recording => 'engine' in each && hasTasks(each);
   // For the same reason, a plain recording in the teacher's folder counts only if it is alone.
   const isPlain = ({ moments, lesson }: AssignedScenario) => moments !== undefined && lesson === undefined;
   const others = own.filter((each) => !isLesson(each) && !(areNamed && own.length > 1 && isPlain(each)));
@@ -44,18 +60,49 @@ function parseTitle(text: string): unknown {
   }
 }
 
-/** The submitted lesson itself, or else the assigned lesson that it was derived from. */
-export function findAssignedLesson(submission: Recording, { lessons }: Assignments): Recording | undefined {
-  const stopsOf = (each: Recording) => JSON.stringify(lessonOf(each).stops.map(({ title }) => title));
-  return findMatch(submission, lessons, [(each) => lessonOf(each).id, stopsOf, titleOf]);
+/** Equal for two files that pose the same task, whatever their notes and comments are. */
+export function taskKey(task: AssignedScenario | Recording): string {
+  return sha256Hex(isLesson(task) ? `${lessonOf(task).id}\n${describeRun(task)}` : contentOf(task));
 }
 
-/** Each submission of a class is compared with each lesson. */
+/** Equal for two recordings that start the same run. */
+export function describeRun(recording: Recording): string {
+  const { seed, overrides, engine } = recording;
+  // The reader adds the version of an older recording to its overrides.
+  return JSON.stringify([contentOf(recording), seed, overrides.filter((edit) => edit !== `version=${engine}`)]);
+}
+
+/**
+ * Adds the earlier forms of the shipped tasks that are among the assignments.
+ * @param candidates only those with `archived` count.
+ */
+export function withEarlierForms(own: Assignments, candidates: readonly AssignedScenario[]): Assignments {
+  const keys = new Set([...own.lessons, ...own.scenarios].map(taskKey));
+  const earlier = candidates.filter(({ archived }) => archived !== undefined && keys.has(archived.successor));
+  const { lessons, scenarios } = createAssignments(earlier, false);
+  // The first match wins, so a task that has not changed is graded by today's file.
+  return { ...own, lessons: [...own.lessons, ...lessons], scenarios: [...own.scenarios, ...scenarios] };
+}
+
+/** The submitted lesson itself, or else the assigned lesson that it was derived from. */
+export function findAssignedLesson(submission: Recording, { lessons }: Assignments): AssignedLesson | undefined {
+  const stopsOf = (each: Recording) => JSON.stringify(lessonOf(each).stops.map(({ title }) => title));
+  const idOf = (each: Recording) => lessonOf(each).id;
+  return findMatch<AssignedLesson>(submission, lessons, [
+    (each) => idOf(each) + describeRun(each),
+    idOf,
+    stopsOf,
+    titleOf,
+  ]);
+}
+
+/** Each submission of a class is compared with each assignment. */
 const lessonOf = memoize((recording: Recording) => createLesson(recording, ''));
+export const contentOf = memoize(({ scenario }: AssignedScenario) => scenarioContent(scenario.text));
 
 export function findAssignedScenario(submission: Recording, { scenarios }: Assignments): AssignedScenario | undefined {
-  const startOf = ({ scenario, moments }: AssignedScenario) => `${moments?.[0]?.fingerprint}\n${scenario.text}`;
-  return findMatch<AssignedScenario>(submission, scenarios, [startOf, ({ scenario }) => scenario.text, titleOf]);
+  const startOf = (each: AssignedScenario) => `${each.moments?.[0]?.fingerprint}\n${contentOf(each)}`;
+  return findMatch<AssignedScenario>(submission, scenarios, [startOf, contentOf, titleOf]);
 }
 
 function findMatch<T>(one: T, all: readonly T[], traits: readonly ((each: T) => string)[]): T | undefined {

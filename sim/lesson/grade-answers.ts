@@ -6,6 +6,7 @@ import { exercisePanel } from './exercise.ts';
 import type { Lesson } from './lesson.ts';
 import type { SettingValues, StudentProgress } from './progress.ts';
 import { choiceText, listChoices, presentQuestion } from './question.ts';
+import { scenarioContent } from './scenario-content.ts';
 
 export type AnswerGrade = 'first try' | 'second try' | 'wrong' | 'none';
 
@@ -59,7 +60,8 @@ const GRADED_PARTS: Readonly<Record<string, (lesson: Lesson) => unknown>> = {
   questions: ({ stops }) => stops.map(({ ask, choices }) => [ask, listChoices(choices).map(choiceText).sort()]),
   'right answers': ({ stops }) =>
     stops.map(({ choices }) => listChoices(choices).flatMap((c) => (c.right ? choiceText(c) : []))),
-  exercise: ({ exercise: e }) => e && [e.scenario, e.seeds, e.atMost, e.change.map(({ label, ...rest }) => rest)],
+  exercise: ({ exercise: e }) =>
+    e && [scenarioContent(e.scenario), e.seeds, e.atMost, e.change.map(({ label, ...rest }) => rest)],
 };
 
 /** The parts that affect grades and differ between two lessons. */

@@ -8,6 +8,8 @@ import type { Action } from '../scenario/plan.ts';
 import {
   type AssignedScenario,
   type Assignments,
+  contentOf,
+  describeRun,
   findAssignedLesson,
   findAssignedScenario,
   titleOf,
@@ -30,6 +32,8 @@ export interface GradedSubmission {
   readonly submission: Submission;
   /** The title of the lesson, challenge or scenario. */
   readonly task: string;
+  /** Only if an earlier form of a shipped task was used: the release that had it. */
+  readonly release?: string | undefined;
   readonly answers: readonly GradedAnswer[];
   /** Null if the task has none. */
   readonly goal: GoalGrade | null;
@@ -48,7 +52,7 @@ export interface GradedSubmission {
   readonly remarks: readonly string[];
 }
 
-interface GradedTask extends Pick<GradedSubmission, 'task' | 'answers' | 'goal'> {
+interface GradedTask extends Pick<GradedSubmission, 'task' | 'release' | 'answers' | 'goal'> {
   /** How the submitted task differs from the teacher's; null if the teacher has no such task. */
   readonly differences: readonly string[] | null;
   /** The student's seed and overrides. */
@@ -122,17 +126,17 @@ async function gradeLesson(
   const original = findAssignedLesson(recording, assignments);
   const assigned = original ?? recording;
   const lesson = createLesson(assigned, titleOf(assigned));
-  // The reader adds the version of an older recording to its overrides.
-  const runOf = ({ scenario, seed, overrides, engine }: Recording) =>
-    JSON.stringify([scenario.text, seed, overrides.filter((edit) => edit !== `version=${engine}`)]);
-  const differences = [
-    ...compareLessons(lesson, createLesson(recording, '')),
-    ...(runOf(assigned) === runOf(recording) ? [] : ['scenario']),
-  ];
-  const { plan } = runOf(assigned) === runOf(recording) ? recorded : await loadRun(assigned, grader);
-  const { exercise, title, details } = lesson;
+  const isSameRun = describeRun(assigned) === describeRun(recording);
+  const differences = [...compareLessons(lesson, createLesson(recording, '')), ...(isSameRun ? [] : ['scenario'])];
+  const { plan } = isSameRun ? recorded : await loadRun(assigned, grader);
+  const { title, details } = lesson;
+  const release = original?.archived?.release;
+  // Later corrections of the simulator must not change an old grade.
+  const version = release === undefined ? '' : `version: ${release}\n`;
+  const exercise = lesson.exercise && { ...lesson.exercise, scenario: version + lesson.exercise.scenario };
   return {
     task: details.part === undefined ? title : `${title}, part ${details.part}`,
+    release,
     answers: gradeAnswers(lesson, work),
     goal: exercise && gradeExercise(exercise, work.tries, plan.system, grader),
     differences: original === undefined ? null : differences,
@@ -155,9 +159,10 @@ async function gradeRun(
   const given = seed === assigned.seed ? recorded : await loadRun({ ...recording, seed: assigned.seed }, grader);
   return {
     task: challenge === undefined ? titleOf(assigned) : `${titleOf(assigned)}: ${challenge}`,
+    release: original?.archived?.release,
     answers: [],
     goal: challenge === undefined ? null : await gradeChallenge(recorded, challenge, assigned, grader),
-    differences: original === undefined ? null : original.scenario.text === scenario.text ? [] : ['scenario'],
+    differences: original === undefined ? null : contentOf(original) === contentOf(recording) ? [] : ['scenario'],
     entries: recording.moments.filter((entry) => !assigned.moments?.some((each) => isSameEntry(each, entry))),
     edits: [
       ...(seed === null || given.plan.seed === recorded.plan.seed ? [] : [`seed ${seed}`]),

@@ -3,6 +3,8 @@
  */
 import { z } from 'zod';
 import type { SettingValue } from './course.ts';
+import { MOVES } from './moved-lessons.ts';
+import { moveProgress } from './moved-progress.ts';
 
 export interface StudentProgress {
   /** By the index of the step: the texts of the student's choices, in order. */
@@ -42,9 +44,13 @@ export const zProgress = z.object({
 });
 
 /**
- * The progress in one lesson.
+ * The progress in one lesson; without any, what still counts of that in its earlier form.
  * @param kept the stored progress in all lessons, by their ids. Invalid data counts as no progress.
  */
 export function parseProgress(kept: unknown, id: string): StudentProgress {
-  return z.object({ [id]: zProgress }).safeParse(kept).data?.[id] ?? NO_PROGRESS;
+  const storedUnder = (key: string) => z.object({ [key]: zProgress }).safeParse(kept).data?.[key];
+  const own = storedUnder(id);
+  const move = MOVES[id];
+  if (own !== undefined || move === undefined) return own ?? NO_PROGRESS;
+  return moveProgress(storedUnder(move.from) ?? NO_PROGRESS, move);
 }

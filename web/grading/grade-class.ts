@@ -73,8 +73,8 @@ async function gradeInTime(worker: WorkerClient, found: FoundRecording): Promise
 }
 
 /** @throws Error if one of the files is not a lesson or a scenario. */
-export async function readAssignments(chosen: readonly InputFile[]): Promise<Assignments> {
+export async function readAssignments(chosen: readonly InputFile[], site: Assignments): Promise<Assignments> {
   const files = await Promise.all(chosen.map(async ({ name, read }) => ({ file: name, bytes: await read() })));
   const worker = new WorkerClient(WORKER_URL);
-  return worker.call({ kind: 'readAssignments', files }).finally(() => worker.terminate());
+  return worker.call({ kind: 'readAssignments', files, site }).finally(() => worker.terminate());
 }

@@ -27,7 +27,10 @@ export function GradingPage({ siteAssignments }: { readonly siteAssignments: Ass
   const isDragging = useDrop(setFiles);
   const chooseOwn = async (chosen: Files) => {
     try {
-      setOwn({ names: chosen.map(({ name }) => name).join(', '), assignments: await readAssignments(chosen) });
+      setOwn({
+        names: chosen.map(({ name }) => name).join(', '),
+        assignments: await readAssignments(chosen, siteAssignments),
+      });
       setOwnError(null);
     } catch (error) {
       setOwnError((error as Error).message);

@@ -36,7 +36,7 @@ export function Results({ rows }: { readonly rows: readonly FileRow[] }) {
         </button>
       </div>
       {gradesByTask(rows).map((grades) => (
-        <Task key={grades.task} grades={grades} />
+        <Task key={`${grades.task} ${grades.release}`} grades={grades} />
       ))}
       {others.length > 0 && <OtherFiles rows={others} />}
     </>
@@ -73,11 +73,12 @@ function cellText(row: SubmissionRow, column: ColumnName): string {
 }
 
 function Task({ grades }: { readonly grades: TaskGrades }) {
-  const { task, rows, columns, questions, reached } = grades;
+  const { task, release, rows, columns, questions, reached } = grades;
   const names = headings();
+  const title = t(escapeLine(task));
   return (
     <section className="task-grades">
-      <h2>{t(escapeLine(task))}</h2>
+      <h2>{release === undefined ? title : t('{title} (as in version {release})', { title, release })}</h2>
       <p className="hint">
         {t('{n} submission.|{n} submissions.', { n: rows.length })}{' '}
         {reached !== null && t('{share} reached the goal.', { share: percent(reached, rows.length) })}{' '}

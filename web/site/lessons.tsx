@@ -1,4 +1,5 @@
 /** The lesson cards on the home page, with the student's progress on this device. */
+import { MOVES } from '../../sim/lesson/moved-lessons.ts';
 import { t, tRun } from '../language/t.ts';
 import { loadWork } from '../lesson/progress.ts';
 import type { LessonEntry } from './contents.ts';
@@ -13,10 +14,15 @@ export interface LessonStatus {
 
 export function loadLessonStatuses(lessons: readonly LessonEntry[]): readonly LessonStatus[] {
   const work = loadWork();
+  const progressIn = (id: string) => {
+    const move = MOVES[id];
+    if (work[id] !== undefined || move === undefined) return work[id];
+    return { ...work[move.from], isDone: move.isComplete && work[move.from]?.isDone === true };
+  };
   return lessons.map((lesson) => {
     const { parts } = lesson;
-    const open = parts.find(({ id }) => work[id]?.isDone !== true);
-    const hasBegun = parts.some(({ id }) => Object.keys(work[id]?.answers ?? {}).length > 0);
+    const open = parts.find(({ id }) => progressIn(id)?.isDone !== true);
+    const hasBegun = parts.some(({ id }) => Object.keys(progressIn(id)?.answers ?? {}).length > 0);
     const progress = open === undefined ? 'done' : hasBegun ? 'begun' : 'new';
     return { lesson, address: (open ?? parts[0]).address, progress };
   });

@@ -1,6 +1,11 @@
 /** Grades the recordings of a class, one request for each, so that the UI can stop a file that hangs. */
 import { decodeText, decodeTextLossy } from '../../sim/files/text.ts';
-import { type AssignedScenario, type Assignments, createAssignments } from '../../sim/lesson/assignments.ts';
+import {
+  type AssignedScenario,
+  type Assignments,
+  createAssignments,
+  withEarlierForms,
+} from '../../sim/lesson/assignments.ts';
 import type { FileRow, FoundRecording } from '../../sim/lesson/homework/files.ts';
 import { createFileGrader } from '../../sim/lesson/homework/grade-file.ts';
 import { extractEmbeddedRun } from '../../sim/recording/html-file.ts';
@@ -17,9 +22,15 @@ export function gradeFile({ found }: { readonly found: FoundRecording }, state: 
   return state.gradeFile(found);
 }
 
+interface ChosenAssignments {
+  readonly files: readonly FoundRecording[];
+  /** Those of the site, with the earlier forms of shipped tasks. */
+  readonly site: Assignments;
+}
+
 /** The teacher's own lessons and scenarios, as with `--against`. @throws RecordingError */
-export function readAssignments({ files }: { readonly files: readonly FoundRecording[] }): Assignments {
-  return createAssignments(files.map(readAssignment), true);
+export function readAssignments({ files, site }: ChosenAssignments): Assignments {
+  return withEarlierForms(createAssignments(files.map(readAssignment), true), [...site.lessons, ...site.scenarios]);
 }
 
 function readAssignment({ file, bytes }: FoundRecording): AssignedScenario {

@@ -7,6 +7,8 @@ import type { FileRow, SubmissionRow, UngradedRow } from './files.ts';
 
 export interface TaskGrades {
   readonly task: string;
+  /** An earlier form of a task has a table of its own, because its questions differ. */
+  readonly release: string | undefined;
   /** In the order of the students' names. */
   readonly rows: readonly SubmissionRow[];
   /** Those that have a value in some row. */
@@ -61,12 +63,15 @@ export const percent = (count: number, all: number) => `${Math.round((100 * coun
 /** In the order of their titles. */
 export function gradesByTask(all: readonly FileRow[]): readonly TaskGrades[] {
   const graded = all.filter((row) => row.status === 'graded');
-  return [...new Set(graded.map(({ task }) => task))].sort().map((task) => {
-    const rows = graded.filter((row) => row.task === task).sort(compareStudents);
+  const keyOf = ({ task, release = '' }: SubmissionRow) => `${task}\0${release}`;
+  return [...new Set(graded.map(keyOf))].sort().map((key) => {
+    const rows = graded.filter((row) => keyOf(row) === key).sort(compareStudents);
+    const [{ task, release }] = rows;
     const columns = (Object.keys(COLUMNS) as ColumnName[]).filter((name) => rows.some((row) => COLUMNS[name](row)));
     const reached = rows.filter(({ goal }) => goal?.result === 'reached').length;
     return {
       task,
+      release,
       rows,
       columns,
       questions: summarizeQuestions(rows),

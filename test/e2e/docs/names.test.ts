@@ -20,6 +20,7 @@ const FOLDERS = [
   'test',
   'docs',
   'scenarios',
+  'archive',
 ];
 const FILES = [
   ...readdirSync('.'),

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { renderHtmlFile } from '../../../cli/page/html.ts';
 import { EMPTY_TRANSLATIONS, readTranslationFiles } from '../../../cli/page/languages.ts';
 import { leftInPictures } from '../../../scripts/languages/pictures.ts';
-import { addMissingKeys, keysOf, review } from '../../../scripts/languages/review.ts';
+import { addMissingKeys, isWarning, keysOf, review, SHIPPED_LANGUAGES } from '../../../scripts/languages/review.ts';
 import {
   callsIn,
   englishTexts,
@@ -25,7 +25,12 @@ const speak = (parts: Partial<TranslationFile>, code = 'es') => setLanguage(code
 afterEach(() => setLanguage('en', null));
 
 describe('the translation files', () => {
-  const keys = keysOf(englishTexts(shippedRuns()), all.values(), sourcesOfRuns());
+  const shipped = [...all].filter(([code]) => SHIPPED_LANGUAGES.includes(code));
+  const keys = keysOf(
+    englishTexts(shippedRuns()),
+    shipped.map(([, file]) => file),
+    sourcesOfRuns(),
+  );
   const lesson = readFileSync(`scenarios/lessons/${FIRST_LESSON}.recording`, 'utf8');
 
   it('are compared with the page, the verdicts, the titles and the lessons', () => {
@@ -40,7 +45,7 @@ describe('the translation files', () => {
     expect(leftInPictures(lesson, EMPTY_TRANSLATIONS)).toContain('8 members');
   });
 
-  it.each([...all])('%s lacks nothing, and its values agree (npm run languages)', (_, translations) => {
+  it.each(shipped)('%s lacks nothing, and its values agree (npm run languages)', (_, translations) => {
     // A new scenario needs no translation of its title.
     const findings = review(translations, keys);
     expect(findings.filter(({ kind, section }) => kind === 'wrong' || section !== 'titles')).toEqual([]);
@@ -87,6 +92,12 @@ describe('a review', () => {
       ['wrong', 'Open {file}?', 'expected the values {file}, but found {archivo}'],
       ['wrong', '{n} step|{n} steps', 'expected a text, or plural forms such as { "one": "…", "other": "…" }'],
     ]);
+  });
+
+  it('only warns of an outdated key, whatever its text is', () => {
+    const outdated = { ...EMPTY_TRANSLATIONS, page: { 'Stop {n}': 'Arrêt' } };
+    expect(review(outdated, { ...keys, page: [] }).map(isWarning)).toEqual([true]);
+    expect(review(translations, keys).filter(isWarning)).toMatchObject([{ key: 'Old' }]);
   });
 
   it('adds empty texts, and deletes an entry only if asked', () => {

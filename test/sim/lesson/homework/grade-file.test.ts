@@ -55,6 +55,20 @@ describe('the changes of a run', () => {
   });
 });
 
+describe('a comment', () => {
+  const commented = (text: string) => `# Other words.\n${text.replace('\n', ' # here too\n\n')}`;
+
+  test('is no difference between scenarios', async () => {
+    const row = await graderFor([scenarioOf(commented(SCENARIO))])(submissionText(plain, 'Ana'));
+    expect(row).toMatchObject({ run: 'unchanged' });
+  });
+
+  test('is no difference between lessons, or between their exercises', async () => {
+    const row = await graderFor([withScenario(lesson, commented(lesson.scenario.text))])(workText(lesson, 'Ana', {}));
+    expect(row).toMatchObject({ check: 'ok', remarks: [] });
+  });
+});
+
 describe('a lesson', () => {
   const grade = graderFor([lesson]);
 

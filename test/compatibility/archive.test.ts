@@ -1,0 +1,109 @@
+/** Students' work on the shipped lessons and challenges of 0.4.0 survives their rewording. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { loadAssignments } from '../../cli/lesson/assignments.ts';
+import { systems } from '../../protocols/registry.ts';
+import { type Assignments, findAssignedLesson, findAssignedScenario } from '../../sim/lesson/assignments.ts';
+import { gradeAnswers } from '../../sim/lesson/grade-answers.ts';
+import { createFileGrader } from '../../sim/lesson/homework/grade-file.ts';
+import { createLesson, type Lesson } from '../../sim/lesson/lesson.ts';
+import { MOVES } from '../../sim/lesson/moved-lessons.ts';
+import { NO_PROGRESS, parseProgress } from '../../sim/lesson/progress.ts';
+import { choiceText, listChoices } from '../../sim/lesson/question.ts';
+import { scenarioContent } from '../../sim/lesson/scenario-content.ts';
+import { hasTasks } from '../../sim/lesson/submission.ts';
+import { readRecording } from '../../sim/recording/read.ts';
+import type { Recording } from '../../sim/recording/recording.ts';
+import { readAssignments } from '../../web/worker/grading.ts';
+import { plainDraft, recordDraft, submissionText, toBytes, workText } from '../support/sim/homework.ts';
+
+const ARCHIVE = 'archive/0.4.0';
+const read = (...path: readonly string[]) => readRecording(readFileSync(join(...path)), 'lesson');
+const shipped = loadAssignments(undefined, {});
+
+const grade = (text: string, assignments: Assignments) =>
+  createFileGrader({ systemsFor: async () => systems, assignments: () => assignments })({
+    file: 'a',
+    bytes: toBytes(text),
+  });
+
+/** Each way to grade against a shipped file. The browser gets the site's assignments as JSON. */
+const waysToGrade = (file: string): readonly (readonly [string, () => Assignments])[] => [
+  ['by default', () => shipped],
+  ["with --against and today's file", () => loadAssignments(file, {})],
+  [
+    "in the browser with today's file",
+    () => readAssignments({ files: [{ file, bytes: readFileSync(file) }], site: JSON.parse(JSON.stringify(shipped)) }),
+  ],
+];
+
+/** The answers of a student who takes the choice with this index, as the file lists them, in each question. */
+const answersWith = ({ stops }: Lesson, index: number) =>
+  Object.fromEntries(
+    stops.flatMap(({ choices }, step) => {
+      const choice = listChoices(choices).at(index);
+      return choice === undefined ? [] : [[step, [choiceText(choice)]]];
+    }),
+  );
+
+describe.each(readdirSync(join(ARCHIVE, 'lessons')))('the lesson %s', (name) => {
+  const [old, today] = [ARCHIVE, 'scenarios'].map((folder) => read(folder, 'lessons', name));
+  const [before, now] = [old, today].map((recording) => createLesson(recording, ''));
+
+  test('is graded by its own questions and scenario', () => {
+    const found = (hasTasks(old) ? findAssignedLesson : findAssignedScenario)(old, shipped) as Recording;
+    expect(createLesson(found, '').id).toBe(before.id);
+    expect(scenarioContent(found.scenario.text)).toBe(scenarioContent(old.scenario.text));
+  });
+
+  test.skipIf(before.id === now.id || !hasTasks(old))('passes on saved answers, each with its grade', () => {
+    const move = MOVES[now.id];
+    expect(move, `add ${now.id} to sim/lesson/moved-lessons.ts`).toMatchObject({ from: before.id });
+    const steps = move?.questions.map(({ steps }) => steps) ?? [];
+    for (const index of [0, 1, 2, 3, 4, 5]) {
+      const saved = { ...NO_PROGRESS, answers: answersWith(before, index) };
+      const oldGrades = gradeAnswers(before, saved);
+      const grades = gradeAnswers(now, parseProgress({ [before.id]: saved }, now.id));
+      expect(steps.map(([, step]) => grades.find(({ stop }) => stop === step)?.grade)).toEqual(
+        steps.map(([step]) => oldGrades.find(({ stop }) => stop === step)?.grade),
+      );
+    }
+    const task = ({ exercise: e }: Lesson) =>
+      e && [
+        scenarioContent(e.scenario).replace(/\["title",".*?"\]/, ''),
+        e.seeds,
+        e.atMost,
+        e.change.map(({ label, ...rest }) => rest),
+      ];
+    expect(move?.keepsAttempts).toBe(JSON.stringify(task(before)) === JSON.stringify(task(now)));
+    const questions = now.stops.filter(({ choices }) => choices !== null).length;
+    expect(move?.isComplete).toBe(steps.length === questions && move?.keepsAttempts);
+  });
+});
+
+describe('a submission of 0.4.0', () => {
+  const LESSON = 'lessons/02-a-peer-joins.recording';
+  const old = read(ARCHIVE, LESSON);
+  const ana = workText(old, 'Ana', { answers: answersWith(createLesson(old, ''), 0) });
+
+  test.each(waysToGrade(join('scenarios', LESSON)))('of a lesson keeps its grades %s', async (_, assignments) => {
+    const answers = Array.from({ length: 5 }, () => ({ grade: 'first try' }));
+    expect(await grade(ana, assignments())).toMatchObject({ task: 'A peer joins', check: 'ok', answers });
+  });
+
+  const PLAY = 'play/superpeer.yaml';
+  const run = recordDraft(
+    plainDraft(readFileSync(join(ARCHIVE, PLAY), 'utf8'), 'overrides: [config.superpeers=8]'),
+    systems,
+  );
+  const cleo = submissionText(run, 'Cleo', { challenge: 'Three victims' });
+
+  test.each(waysToGrade(join('scenarios', PLAY)))('of a challenge keeps its grade %s', async (_, assignments) => {
+    expect(await grade(cleo, assignments())).toMatchObject({ check: 'ok', goal: { result: 'reached' } });
+  });
+
+  test("is not graded by the archive if the teacher's files have nothing to do with it", async () => {
+    expect(await grade(ana, loadAssignments(join('scenarios', PLAY), {}))).toMatchObject({ check: 'other task' });
+  });
+});
