@@ -17,16 +17,20 @@ export interface Option {
 export function listAllOptions(program: CommandUnknownOpts): readonly Option[] {
   const options = [program, ...program.commands].flatMap((command) => command.options);
   const byName = new Map<string, Option>();
-  for (const { long, required } of options) {
-    const name = long?.slice(2) ?? '';
-    byName.set(name, { name, takesValue: required || byName.get(name)?.takesValue === true });
+  for (const { long, short, required } of options) {
+    // `renamedOption` keeps the former name in `short`.
+    for (const name of [long, short].flatMap((flag) => (flag?.startsWith('--') ? flag.slice(2) : [])))
+      byName.set(name, { name, takesValue: required || byName.get(name)?.takesValue === true });
   }
-  for (const own of HANDLED_BY_NPM) byName.delete(own);
+  for (const own of [...HANDLED_BY_NPM, ...OWNED_BY_NPM]) byName.delete(own);
   return [...byName.values()];
 }
 
 /** npm prints its own version, and says in the environment that no colours are wanted: see `shell/terminal.ts`. */
 const HANDLED_BY_NPM = ['version', 'no-color'];
+
+/** Former names that are npm's own options too, so their values may not be meant for Peerscope. */
+const OWNED_BY_NPM = ['only', 'script'];
 
 /** npm completes a name that is the beginning of an option of its own. */
 const COMPLETED: Readonly<Record<string, string>> = { view: 'viewer' };

@@ -17,7 +17,7 @@ export const QUIET = ['--quiet', 'show no progress'] as const;
 export const NO_COLOR = ['--no-color', 'no colours'] as const;
 
 /**
- * An option whose former name still works, but is not in the help. The old names clash with npm's:
+ * An option whose former name still works, but is not in the help. Some old names clash with npm's:
  * without a `--` before them, npm silently drops `--only`, and takes `--script` for its shell.
  */
 export function renamedOption<Flags extends string>(former: string, flags: Flags, description: string): Option<Flags> {

@@ -75,7 +75,7 @@ export type ReplayOptions = OptionsOf<typeof replayCommand>;
 export const replayCommand = (add: AddCommand) =>
   add({
     name: 'replay',
-    summary: 'play a recording again and check that it is the same run; --lesson goes from stop to stop',
+    summary: 'play a recording again and check that it is the same run; --lesson goes through a lesson',
     description: 'Plays a recording again, and checks every fingerprint in it on the way.',
     notes: `On a terminal the recording opens in the dashboard. In a pipe, or with --no-tui, --json, --quiet or --rewrite, it plays without one.
 
@@ -84,26 +84,26 @@ Exit codes: 0 the same run as recorded, 2 the file is not a complete recording, 
       'scenarios/chord-churn.yaml --record churn.recording',
       'replay churn.recording',
       'replay homework                      # grades a folder or a zip file of submissions',
-      'replay lesson.recording --hand-in ana.recording --name Ana',
+      'replay lesson.recording --submit ana.recording --name Ana',
       'replay --lesson scenarios/lessons/01-a-key-finds-its-peer.recording',
     ],
   })
     .argument('<recording>', 'a file that --record or the dashboard wrote, or a folder or zip file of them')
-    .option('--lesson', 'go from bookmark to bookmark, with their notes and questions')
+    .option('--lesson', 'go through the steps of a lesson, with their notes and questions')
     .option('--rewrite', 'play the file and write it again, after you edited it or the program changed')
     .addOption(
-      new Option('--hand-in <file>', 'write an answer sheet with your work so far (docs/teaching.md)').conflicts([
-        'lesson',
-        'rewrite',
-        'record',
-      ]),
+      renamedOption(
+        '--hand-in',
+        '--submit <file>',
+        'write a submission with your work so far (docs/teaching.md)',
+      ).conflicts(['lesson', 'rewrite', 'record']),
     )
-    .option('--name <name>', 'hand in: your name')
-    .option('--notes <text>', 'hand in: notes for your teacher')
-    .option('--challenge <title>', 'hand in: the challenge of play that the run is for')
-    .option('--branch <file>', 'hand in: your "what if" in a lesson, as --record wrote it')
+    .option('--name <name>', 'submit: your name')
+    .option('--notes <text>', 'submit: notes for your teacher')
+    .option('--challenge <title>', 'submit: the challenge of play that the run is for')
+    .option('--branch <file>', 'submit: your "what if" in a lesson, as --record wrote it')
     .option('--against <path>', 'folder: your lesson or scenario, or a folder of them (default: the shipped ones)')
-    .option('--marks <file>', 'folder: write the grades as a table (CSV)')
+    .addOption(renamedOption('--marks', '--grades <file>', 'folder: write the grades as a table (CSV)'))
     .option(...AS_JSON)
     .option(...QUIET)
     .option(...NO_TUI)

@@ -20,7 +20,7 @@ export const pageCommand = (add: AddCommand) =>
     name: 'page',
     summary: 'write a run as one HTML file, for any browser',
     description:
-      'Writes one HTML file with the run and the simulator in it. It opens from a disk, offline, at the first thing that goes wrong; a lesson opens at its first stop.',
+      'Writes one HTML file with the run and the simulator in it. It opens from a disk, offline, at the first thing that goes wrong; a lesson opens at its first step.',
     examples: [
       'page scenarios/chord-churn.yaml --out churn.html',
       'page scenarios/lessons/01-a-key-finds-its-peer.recording --out lesson.html',

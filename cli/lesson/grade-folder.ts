@@ -22,11 +22,11 @@ import { type DiskFile, listHomework } from './homework-files.ts';
 export async function replayFolder(folder: string, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
   const { env } = shell;
   // The grades of an earlier run may be in the folder.
-  const earlier = options.marks?.endsWith('.csv') ? resolveTarget(options.marks, env).file : null;
+  const earlier = options.grades?.endsWith('.csv') ? resolveTarget(options.grades, env).file : null;
   const files = listHomework(folder, env).filter(({ path }) => path !== earlier);
   const inputs = Object.fromEntries(files.map(({ name, path }) => [`the homework ${name}`, path]));
   const outputs = new Outputs({ ...inputs, 'your lesson': options.against }, options, shell);
-  const csv = await outputs.reserve('--marks', options.marks, 'table');
+  const csv = await outputs.reserve('--grades', options.grades, 'table');
   // Load these first, so that the teacher's errors are not reported as errors of a student's file.
   const systemsOption = shell.systemsOption();
   if (systemsOption !== undefined) await shell.systems();
@@ -35,7 +35,7 @@ export async function replayFolder(folder: string, options: ReplayOptions, shell
   const rows = await gradeFiles(files, { untrusted, systemsOption, assignments }, options, shell);
   if (options.json === true) printJson(shell, gradesJson(rows));
   else if (rows.length > 0) printLines(shell, gradeLines(rows, layoutFor(shell, options.color)));
-  if (csv !== null) writeOutput('--marks', csv, gradesCsv(rows));
+  if (csv !== null) writeOutput('--grades', csv, gradesCsv(rows));
   if (rows.every(({ status }) => status === 'other'))
     throw new InputError(`${folder}: there is no recording or submission in it`);
   return rows.map(exitCodeFor).find((code) => code !== EXIT.ok) ?? EXIT.ok;

@@ -47,7 +47,7 @@ function tableLines({ rows, columns }: TaskGrades, { palette, width }: Layout): 
     return isSuspect(row, column) ? palette.bad(text) : text;
   };
   const cells = [
-    columns.map((name) => palette.dim(name)),
+    columns.map((name) => palette.dim(name === 'sheet' ? 'submission' : name)),
     ...rows.map((row) => columns.map((name) => cell(row, name))),
   ];
   return table(

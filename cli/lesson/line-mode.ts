@@ -95,7 +95,7 @@ function applyAction(
 ): LessonState {
   const refusal = refusalReason(lesson, state, action);
   if (refusal !== null) print([{ text: refusal, tone: 'warning' }], output);
-  else if (action.kind === 'next' && nextActionFor(lesson, state) === 'a try' && lesson.exercise !== null)
+  else if (action.kind === 'next' && nextActionFor(lesson, state) === 'an attempt' && lesson.exercise !== null)
     return lessonReducer(lesson, state, {
       kind: 'tried',
       result: runAttemptToEnd(lesson.exercise, state.values, plan.system),
@@ -120,7 +120,7 @@ function showStep({ lesson, plan }: LoadedLesson, state: LessonState, run: Lesso
     output.write(output.palette.heading('The end of the lesson.\n'));
   } else {
     const { title, paragraphs, question } = escapeDeep(lessonPanel(lesson, state));
-    output.write(`\n${output.palette.heading(`Stop ${state.stop + 1} of ${stops.length}: ${title}`)}\n`);
+    output.write(`\n${output.palette.heading(`Step ${state.stop + 1} of ${stops.length}: ${title}`)}\n`);
     output.write(`${output.palette.dim(`Simulated time: ${formatDuration(stops[state.stop].us)}`)}\n`);
     print(
       paragraphs.flatMap((text) => [GAP, { text, tone: 'plain' }]),
@@ -191,7 +191,7 @@ function prompt(lesson: Lesson, state: LessonState): string {
   const parts = [
     setting !== undefined && `[a ${formatSettingValue(setting.following)}] set a value`,
     letters.length > 0 && `[${letters.join(' ')}] choose`,
-    nextAction !== null && nextAction !== 'a guess' && `[enter] ${nextAction === 'a try' ? 'run it' : nextAction}`,
+    nextAction !== null && nextAction !== 'a guess' && `[enter] ${nextAction === 'an attempt' ? 'run it' : nextAction}`,
   ];
   return `${[...parts.filter(Boolean), '[p] previous', '[q] quit'].join('  ')} > `;
 }

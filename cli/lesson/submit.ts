@@ -1,5 +1,5 @@
 /**
- * `replay --hand-in`: writes a submission, which is a recording with the user's progress. It does
+ * `replay --submit`: writes a submission, which is a recording with the user's progress. It does
  * not run the recording.
  */
 
@@ -29,28 +29,28 @@ import { loadProgress } from './progress.ts';
 
 export async function submit(recorded: LoadedRecording, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
   const { file, recording, scenario } = recorded;
-  const { handIn: path = '', notes = '', challenge } = options;
+  const { submit: path = '', notes = '', challenge } = options;
   const name = options.name?.trim() ?? '';
   if (name === '' || name.length > MAX_NAME_LENGTH)
-    throw new InputError(`--hand-in: expected --name with your name, of at most ${MAX_NAME_LENGTH} characters`);
+    throw new InputError(`--submit: expected --name with your name, of at most ${MAX_NAME_LENGTH} characters`);
   if (notes.length > MAX_NOTES_LENGTH) throw new InputError(`--notes: expected at most ${MAX_NOTES_LENGTH} characters`);
-  if (!path.endsWith('.recording')) throw invalidOption('--hand-in', path, 'a name that ends in .recording');
+  if (!path.endsWith('.recording')) throw invalidOption('--submit', path, 'a name that ends in .recording');
   const titles = hasTasks(recording) ? [] : (scenario.play?.challenges.map(({ title }) => title) ?? []);
   if (challenge !== undefined && !titles.includes(challenge))
     throw invalidOption('--challenge', challenge, escapeLine(titles.join(', ')) || 'none: this run has no challenges');
   const changed = options.branch === undefined ? null : loadBranch(options.branch, recording, shell);
   const outputs = new Outputs({ 'the recording itself': file, 'your branch': options.branch }, options, shell);
-  const place = await outputs.reserve('--hand-in', path, 'sheet');
+  const place = await outputs.reserve('--submit', path, 'submission');
   const lesson = createLesson(recording, scenario.title);
   const progress = openingProgress(recording, loadProgress(lesson, shell.env));
   const submission = withSubmission(recording, changed, { name, notes, challenge }, progress);
-  if (place !== null) writeOutput('--hand-in', place, recordingText(submission));
+  if (place !== null) writeOutput('--submit', place, recordingText(submission));
   const answers = gradeAnswers(lesson, progress);
   const answered = answers.filter(({ grade }) => grade !== 'none').length;
   const parts = [
-    `the sheet of ${name}`,
+    `the submission of ${name}`,
     ...(answers.length === 0 ? [] : [`${answered} of ${counted(answers.length, 'question')} answered`]),
-    ...(lesson.exercise === null ? [] : [`${progress.tries.length} ${progress.tries.length === 1 ? 'try' : 'tries'}`]),
+    ...(lesson.exercise === null ? [] : [counted(progress.tries.length, 'attempt')]),
   ];
   shell.out.write(`${escapeLine(`${path}: ${parts.join(', ')}`)}\n`);
   return EXIT.ok;

@@ -23,7 +23,7 @@ const SECOND_SCENARIO: Readonly<Record<string, string>> = {
 };
 
 const HEAD = 'Peerscope simulates peer-to-peer systems. A scenario is one run:';
-const LESSONS = 'Lessons: a run with stops, notes and questions';
+const LESSONS = 'Lessons: a run with steps, notes and questions';
 
 export interface MenuChoice {
   /** The file, as the user would write it. */

@@ -61,7 +61,7 @@ export function replaySummaryLines(
     ...entries,
     ...(sheet === undefined
       ? []
-      : hangingIndent('', escapeText(`Handed in by ${sheet.name}. ${sheet.notes}`), 0, width)),
+      : hangingIndent('', escapeText(`Submitted by ${sheet.name}. ${sheet.notes}`), 0, width)),
     palette.good(same),
     ...(corrected.length === 0
       ? []

@@ -23,7 +23,7 @@ export async function replay(file: string, options: ReplayOptions, shell: Shell)
     return replayFolder(file, options, shell);
   }
   const recorded = await loadPlayableRecording(file, shell);
-  if (options.handIn !== undefined) {
+  if (options.submit !== undefined) {
     const { submit } = await import('../lesson/submit.ts');
     return submit(recorded, options, shell);
   }
@@ -45,12 +45,12 @@ const isHomework = (file: string, { env }: Shell) => /\.zip$/i.test(file) || isF
 function refuseStrayOptions(file: string, options: ReplayOptions, shell: Shell): void {
   const given = (...names: readonly (keyof ReplayOptions)[]) => names.find((name) => options[name] !== undefined);
   const submitOption = given('name', 'notes', 'challenge', 'branch');
-  const folderOption = given('marks', 'against');
-  if (submitOption && options.handIn === undefined) throw new InputError(`--${submitOption} works only with --hand-in`);
+  const folderOption = given('grades', 'against');
+  if (submitOption && options.submit === undefined) throw new InputError(`--${submitOption} works only with --submit`);
   if (folderOption && !isHomework(file, shell))
     throw new InputError(`--${folderOption}: ${file} is not a folder or a zip file`);
-  if (options.handIn !== undefined && isHomework(file, shell))
-    throw new InputError(`--hand-in: ${file} is a folder; expected a lesson or a recording`);
+  if (options.submit !== undefined && isHomework(file, shell))
+    throw new InputError(`--submit: ${file} is a folder; expected a lesson or a recording`);
 }
 
 const BATCH = 20_000;

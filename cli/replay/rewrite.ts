@@ -23,7 +23,7 @@ import type { Shell } from '../shell/shell.ts';
 
 export async function rewrite(file: string, shell: Shell): Promise<ExitCode> {
   const draft = loadRecording(file, shell.env, { draft: true });
-  if (draft.sheet !== undefined) throw new InputError(`${file}: an answer sheet is not rewritten; hand it in again`);
+  if (draft.sheet !== undefined) throw new InputError(`${file}: a submission is not rewritten; submit it again`);
   const text = draft.scenario.text || readDraftScenario(file, draft, shell);
   const given: Recording = { ...draft, scenario: { ...draft.scenario, text } };
   const { plan } = await loadPlayableRecording(file, shell, given);

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Shows: a ring to play with, in which peers come and go.
-# Look at: the right answers when you move a control, and at what they cost.
+# Shows: a Chord ring under churn: peers join and crash.
+# Look at: the share of correct results when you move a control, and the cost in messages.
 title: Play with Chord
 system: chord
 variant: paper
@@ -16,28 +16,28 @@ expect:
   - lookups correct: { at least: 95% }
 play:
   controls:
-    Time-out: { set: config.rpcTimeout, values: [100ms, 200ms, 300ms, 500ms, 1s] }
-    Time between checks: { set: config.stabilize, values: [1s, 2s, 5s, 10s, 20s, 60s] }
-    Copies of each file: { set: config.replicas, values: [1, 2, 3] }
-    Crashes and joins: { set: [churn.crashes, churn.joins], values: [0/min, 6/min, 20/min, 40/min, 60/min] }
+    RPC timeout: { set: config.rpcTimeout, values: [100ms, 200ms, 300ms, 500ms, 1s] }
+    Stabilization period: { set: config.stabilize, values: [1s, 2s, 5s, 10s, 20s, 60s] }
+    Replication factor: { set: config.replicas, values: [1, 2, 3] }
+    Churn rate: { set: [churn.crashes, churn.joins], values: [0/min, 6/min, 20/min, 40/min, 60/min] }
     Peers: { set: nodes, values: [8, 16, 24, 64, 128] }
   show: [downloads correct, live peers taken for dead, path length]
   challenges:
-    Save the files:
-      task: Twenty peers crash in a minute, and half of the downloads fail. Make 95% of them right.
-      start: { Crashes and joins: 20/min, Copies of each file: 1 }
-      move: [Time-out, Time between checks, Copies of each file]
+    Survive churn:
+      task: Twenty peers crash and twenty join each minute (churn), and half of the downloads fail. Make 95% of them correct.
+      start: { Churn rate: 20/min, Replication factor: 1 }
+      move: [RPC timeout, Stabilization period, Replication factor]
       goal: { downloads correct: { at least: 95% } }
-      solution: { Copies of each file: 3 }
+      solution: { Replication factor: 3 }
     Break a healthy ring:
-      task: No peer crashes. Make three of four lookups go wrong all the same.
-      start: { Crashes and joins: 0/min }
-      move: [Time-out, Time between checks, Copies of each file, Peers]
+      task: No peer crashes. Make three of four lookups fail anyway. What happens if live peers are suspected?
+      start: { Churn rate: 0/min }
+      move: [RPC timeout, Stabilization period, Replication factor, Peers]
       goal: { lookups correct: { at most: 25% } }
-      solution: { Time-out: 200ms }
+      solution: { RPC timeout: 200ms }
     Three hops:
-      task: How many peers does it take until a lookup needs three hops on average?
-      start: { Crashes and joins: 0/min, Peers: 8 }
+      task: With finger tables, a lookup takes O(log N) hops. How many peers does it take to reach a mean of three hops?
+      start: { Churn rate: 0/min, Peers: 8 }
       move: Peers
       goal: { path length: { mean: { at least: 3 } } }
       solution: { Peers: 128 }

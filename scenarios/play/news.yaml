@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Shows: a news service to play with, in which one node is down for a minute.
-# Look at: the right answers when you move a control, and at how often clients try again.
+# Shows: a replicated news service, in which one service node is down for a minute.
+# Look at: the share of correct results when you move a control, and the retries of clients.
 title: Play with the news cluster
 system: news
 variant: described
@@ -16,31 +16,31 @@ expect:
   - readings correct: { at least: 95% }
 play:
   controls:
-    Mean delay: { set: network.latency.exponential, values: [10ms, 30ms, 50ms, 100ms, 200ms, 300ms] }
-    Patience of a client: { set: config.clientTimeout, values: [300ms, 500ms, 1s, 2s, 3s] }
-    Time between health checks: { set: config.healthEvery, values: [1s, 5s, 10s, 20s, 50s] }
-    Nodes: { set: config.commissions, values: [1, 2] }
+    Mean latency: { set: network.latency.exponential, values: [10ms, 30ms, 50ms, 100ms, 200ms, 300ms] }
+    Client timeout: { set: config.clientTimeout, values: [300ms, 500ms, 1s, 2s, 3s] }
+    Health check interval: { set: config.healthEvery, values: [1s, 5s, 10s, 20s, 50s] }
+    Service nodes: { set: config.commissions, values: [1, 2] }
     After a failure, clients:
       values:
-        - { label: try again, set: { traits.goesBackToAgent: false } }
-        - { label: ask the agent, set: { traits.goesBackToAgent: true } }
+        - { label: retry the same node, set: { traits.goesBackToAgent: false } }
+        - { label: ask the agent for another, set: { traits.goesBackToAgent: true } }
   show: [failed operations, retried operations]
   challenges:
-    Rare checks:
-      task: Health checks cost messages. How rare may they be, if no operation is to fail?
-      start: { Time between health checks: 50s }
-      move: Time between health checks
+    Fewer health checks:
+      task: Health checks cost messages. What is the longest interval at which no operation fails?
+      start: { Health check interval: 50s }
+      move: Health check interval
       goal: { failed operations: 0 }
-      solution: { Time between health checks: 20s }
-    Another repair:
-      task: The agent checks only every 50 seconds. Let no operation fail all the same.
-      start: { Time between health checks: 50s }
-      move: [Patience of a client, Nodes, 'After a failure, clients']
+      solution: { Health check interval: 20s }
+    Failover:
+      task: The agent (the coordinator) checks the nodes only every 50 seconds. Make all operations succeed anyway.
+      start: { Health check interval: 50s }
+      move: [Client timeout, Service nodes, 'After a failure, clients']
       goal: { failed operations: 0 }
-      solution: { 'After a failure, clients': ask the agent }
-    Ruin by impatience:
-      task: The network is slow, but the service works. Make nine of ten readings go wrong.
-      start: { Mean delay: 100ms }
-      move: [Patience of a client, 'After a failure, clients']
+      solution: { 'After a failure, clients': ask the agent for another }
+    Premature timeouts:
+      task: The network is slow, but the service works. Make 90% of the reads fail.
+      start: { Mean latency: 100ms }
+      move: [Client timeout, 'After a failure, clients']
       goal: { readings correct: { at most: 10% } }
-      solution: { Patience of a client: 1s }
+      solution: { Client timeout: 1s }

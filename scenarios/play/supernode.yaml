@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Shows: supernodes to play with, one of whose nodes crashes now and then.
-# Look at: the right answers when you move a control, and at the datagrams that one search costs.
+# Shows: file search through supernodes. One ordinary node crashes and restarts now and then.
+# Look at: the share of correct results when you move a control, and the datagrams per search.
 title: Play with supernodes
 system: supernode
 variant: described
@@ -14,27 +14,27 @@ expect:
   - finds correct: { at least: 95% }
 play:
   controls:
-    Lost messages: { set: network.loss, values: [0%, 5%, 15%, 30%, 50%] }
-    Searches: { set: workload.find.rate, values: [0.2/s, 1/s, 5/s, 10/s, 20/s] }
-    Time to wait: { set: config.searchTimeout, values: [50ms, 75ms, 100ms, 200ms, 500ms, 1s] }
+    Message loss: { set: network.loss, values: [0%, 5%, 15%, 30%, 50%] }
+    Search rate: { set: workload.find.rate, values: [0.2/s, 1/s, 5/s, 10/s, 20/s] }
+    Search timeout: { set: config.searchTimeout, values: [50ms, 75ms, 100ms, 200ms, 500ms, 1s] }
     Supernodes: { set: config.supernodes, values: [1, 2, 3, 6, 9, 12] }
     Variant: { set: variant, values: [described, hardened] }
   show: [wrong locations, datagrams per search, finds latency]
   challenges:
-    Wait just long enough:
-      task: Some messages get lost. Make 90% of the answers right, and nine of ten quicker than 750ms.
-      start: { Lost messages: 15%, Time to wait: 50ms }
-      move: Time to wait
+    Tune the timeout:
+      task: Some messages are lost. Make 90% of the results correct, and keep the 90th percentile (p90) of the latency within 750ms.
+      start: { Message loss: 15%, Search timeout: 50ms }
+      move: Search timeout
       goal: [{ finds correct: { at least: 90% } }, { finds latency: { p90: { at most: 750ms } } }]
-      solution: { Time to wait: 200ms }
-    A bad network:
-      task: 15% of the messages get lost. Make 97% of the answers right, with three supernodes.
-      start: { Lost messages: 15% }
-      move: [Searches, Time to wait, Variant]
+      solution: { Search timeout: 200ms }
+    A lossy network:
+      task: 15% of the messages are lost. Make 97% of the results correct, with three supernodes.
+      start: { Message loss: 15% }
+      move: [Search rate, Search timeout, Variant]
       goal: { finds correct: { at least: 97% } }
       solution: { Variant: hardened }
-    A hundred datagrams:
-      task: How many supernodes does it take until a search costs a hundred datagrams?
+    The cost of multicast:
+      task: A search is multicast to all supernodes. With how many of them does it cost 100 datagrams?
       move: Supernodes
       goal: { datagrams per search: { at least: 100 } }
       solution: { Supernodes: 12 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Shows: superpeers to play with, one of which crashes after a minute.
-# Look at: the live processes. Nearly all answers are right even when many peers have shut down.
+# Shows: a superpeer overlay. One superpeer crashes after a minute.
+# Look at: the live processes. Nearly all results are correct even when many peers have shut down ("dark peers").
 title: Play with superpeers
 system: superpeer
 variant: described
@@ -17,32 +17,32 @@ expect:
 play:
   controls:
     Superpeers: { set: config.superpeers, values: [2, 4, 6, 8] }
-    A search goes:
+    Topology and TTL:
       values:
-        - { label: 1 step on a ring, set: { config.topology: ring, config.ttl: 1 } }
-        - { label: 2 steps on a ring, set: { config.topology: ring, config.ttl: 2 } }
-        - { label: 3 steps on a ring, set: { config.topology: ring, config.ttl: 3 } }
-        - { label: 4 steps on a ring, set: { config.topology: ring, config.ttl: 4 } }
-        - { label: straight to all, set: { config.topology: mesh, config.ttl: 1 } }
+        - { label: ring with TTL 1, set: { config.topology: ring, config.ttl: 1 } }
+        - { label: ring with TTL 2, set: { config.topology: ring, config.ttl: 2 } }
+        - { label: ring with TTL 3, set: { config.topology: ring, config.ttl: 3 } }
+        - { label: ring with TTL 4, set: { config.topology: ring, config.ttl: 4 } }
+        - { label: full mesh, set: { config.topology: mesh, config.ttl: 1 } }
     Without a superpeer, peers:
       values:
         - { label: shut down, set: { traits.rehomes: false } }
         - { label: find another, set: { traits.rehomes: true } }
-    Superpeers for each peer: { set: config.redundancy, values: [1, 2] }
+    Superpeers per peer: { set: config.redundancy, values: [1, 2] }
   show: [dark peers, re-homings, messages per search]
   challenges:
-    Far enough:
-      task: Eight superpeers stand in a ring. How far must a search go, so that it misses no file?
-      start: { Superpeers: 8, A search goes: 1 step on a ring, 'Without a superpeer, peers': find another }
-      move: A search goes
+    Choose the TTL:
+      task: Eight superpeers form a ring. A search is forwarded for a limited number of hops, its time to live (TTL). Which TTL finds every file?
+      start: { Superpeers: 8, Topology and TTL: ring with TTL 1, 'Without a superpeer, peers': find another }
+      move: Topology and TTL
       goal: { searches correct: { at least: 99% } }
-      solution: { A search goes: 4 steps on a ring }
-    Three victims:
-      task: One crash stops six peers. It may stop only three.
-      move: [Superpeers, A search goes]
+      solution: { Topology and TTL: ring with TTL 4 }
+    A smaller failure domain:
+      task: When one superpeer crashes, its six peers shut down ("dark peers"). Reduce that to three.
+      move: [Superpeers, Topology and TTL]
       goal: { dark peers: { at most: 3 } }
       solution: { Superpeers: 8 }
-    No orphans:
-      task: No peer may shut down, and none may have to look for another superpeer.
+    No single point of failure:
+      task: No peer may shut down, and none may have to find another superpeer (re-homing).
       goal: [{ dark peers: 0 }, { re-homings: 0 }]
-      solution: { Superpeers for each peer: 2 }
+      solution: { Superpeers per peer: 2 }

@@ -87,7 +87,7 @@ export function advanceLesson(at: LessonProgress, action: LessonAction): LessonT
   const notice = refusalReason(lesson, before, action);
   if (notice !== null) return { progress: at, notice };
   if (kind === 'next' && explainsNext(at)) return { progress: { ...at, opened: { panel: null } }, explains: true };
-  if (kind === 'next' && nextActionFor(lesson, before) === 'a try')
+  if (kind === 'next' && nextActionFor(lesson, before) === 'an attempt')
     return { progress: { ...at, trying: 0 }, startsAttempt: true };
   const state = lessonReducer(lesson, before, action);
   const progress = { ...at, state, trying: kind === 'tried' ? null : at.trying };

@@ -41,7 +41,7 @@ export function gradeExercise(
   const attempts: Attempt[] = [];
   for (const claim of claimed) {
     if (!areValuesAllowed(exercise, claim.values)) {
-      falseClaims.add('a try has values that the exercise does not allow');
+      falseClaims.add('an attempt has values that the exercise does not allow');
       continue;
     }
     const key = JSON.stringify([exercise, claim.values]);
@@ -49,7 +49,7 @@ export function gradeExercise(
     cache.attempts.set(key, found);
     attempts.push(found);
     if (hasPassed(found)) break;
-    if (hasPassed(claim)) falseClaims.add('it says that a try reached the goal, but that try fails');
+    if (hasPassed(claim)) falseClaims.add('it says that an attempt reached the goal, but that attempt fails');
   }
   const last = attempts.at(-1);
   return {
@@ -93,7 +93,7 @@ export async function gradeChallenge(
     allowed.plan.seed === submission.plan.seed &&
     others.every((edit) => assigned.overrides.includes(edit));
   if (!isFair) return { ...missed, values, remark: 'it changes more than the challenge allows' };
-  if (injectionsOf(recording).length > 0) return { ...missed, values, remark: 'changes by hand do not count' };
+  if (injectionsOf(recording).length > 0) return { ...missed, values, remark: 'manual changes do not count' };
   const isReached = meetsExpectations(allowed.plan, grader);
   return { ...missed, values, result: isReached ? 'reached' : 'missed' };
 }

@@ -1,6 +1,6 @@
 /**
- * A lesson is a recording whose bookmarks have notes. Each bookmark is a step (`stops` in the code
- * and in the UI): the student reads its note, looks at the run, and answers a question. Then the
+ * A lesson is a recording whose bookmarks have notes. Each bookmark is a step (`stops` in the code):
+ * the student reads its note, looks at the run, and answers a question. Then the
  * run continues. After the last step come an exercise and the next lesson, if there are any.
  *
  * This file has the reducer for the state of a lesson, and derives what to show. The web UI, the
@@ -54,15 +54,15 @@ export type LessonAction =
   | { readonly kind: 'again' };
 
 /**
- * What `next` does now. For `a guess` it waits for an answer; for `a try` the caller must run an
+ * What `next` does now. For `a guess` it waits for an answer; for `an attempt` the caller must run an
  * attempt.
  */
 export type NextAction =
   | 'a guess'
-  | 'next stop'
+  | 'next step'
   | 'the exercise'
   | 'the end'
-  | 'a try'
+  | 'an attempt'
   | 'next part'
   | 'next lesson'
   | null;
@@ -102,9 +102,9 @@ export function initialLessonState(lesson: Lesson, progress = NO_PROGRESS): Less
 export function nextActionFor(lesson: Lesson, state: LessonState): NextAction {
   const { stops, exercise, details } = lesson;
   const next = details.next === undefined ? null : details.part && exercise === null ? 'next part' : 'next lesson';
-  if (state.isOver) return currentExercise(lesson, state)?.passes === false ? 'a try' : next;
+  if (state.isOver) return currentExercise(lesson, state)?.passes === false ? 'an attempt' : next;
   if (questionAt(lesson, state.work, state.stop)?.waits) return 'a guess';
-  if (state.stop + 1 < stops.length) return 'next stop';
+  if (state.stop + 1 < stops.length) return 'next step';
   if (exercise !== null) return 'the exercise';
   return next === 'next part' ? next : 'the end';
 }
@@ -112,17 +112,17 @@ export function nextActionFor(lesson: Lesson, state: LessonState): NextAction {
 /** Why the action is not possible now; null if it is. */
 export function refusalReason(lesson: Lesson, state: LessonState, action: LessonAction): string | null {
   const { stops, exercise } = lesson;
-  if (action.kind === 'back') return state.stop === 0 && !state.isOver ? 'This is the first stop.' : null;
+  if (action.kind === 'back') return state.stop === 0 && !state.isOver ? 'This is the first step.' : null;
   if (action.kind === 'goTo') {
     const isThere = action.stop >= 0 && action.stop < stops.length + Number(exercise !== null);
-    return isThere ? null : `The lesson has ${counted(stops.length, 'stop')}.`;
+    return isThere ? null : `The lesson has ${counted(stops.length, 'step')}.`;
   }
   if (action.kind !== 'next') return null;
   const nextAction = nextActionFor(lesson, state);
   const max = currentExercise(lesson, state)?.exceeds ?? null;
   if (nextAction === 'a guess') return 'Guess first. Then the run goes on.';
-  if (nextAction === 'a try' && max !== null) return `Change at most ${counted(max, 'setting')}.`;
-  return nextAction === null ? 'The lesson is over. Go back to a stop, or quit.' : null;
+  if (nextAction === 'an attempt' && max !== null) return `Change at most ${counted(max, 'setting')}.`;
+  return nextAction === null ? 'The lesson is over. Go back to a step, or quit.' : null;
 }
 
 /** @returns the same state if the action changes nothing. */

@@ -51,7 +51,7 @@ export function resultLines({ tries, hint, solved }: ExercisePanel): readonly Le
   if (last === undefined) return [];
   const missed = last.runs.find(({ passed }) => !passed);
   const lines: readonly (LessonLine | null)[] = [
-    { text: `Try ${tries.length}: ${attemptText(last)}`, tone: missed === undefined ? 'good' : 'bad' },
+    { text: `Attempt ${tries.length}: ${attemptText(last)}`, tone: missed === undefined ? 'good' : 'bad' },
     missed === undefined ? null : { text: `With seed ${missed.seed}, ${missed.finding}`, tone: 'dim' },
     hint === null ? null : { text: `Hint: ${hint}`, tone: 'warning' },
     solved === null ? null : { text: `✓ Solved. ${solved}`, tone: 'good' },
@@ -61,6 +61,6 @@ export function resultLines({ tries, hint, solved }: ExercisePanel): readonly Le
 
 function attemptText({ passed, runs }: AttemptView): string {
   const [{ seed, messages }] = runs;
-  const price = `${formatNumber(messages)} message${messages === 1 ? '' : 's'} with seed ${seed}`;
-  return `the goal holds in ${passed} of ${counted(runs.length, 'run')}; ${price}.`;
+  const cost = `${formatNumber(messages)} message${messages === 1 ? '' : 's'} with seed ${seed}`;
+  return `the goal is reached in ${passed} of ${counted(runs.length, 'run')}; ${cost}.`;
 }

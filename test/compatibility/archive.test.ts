@@ -7,6 +7,7 @@ import { systems } from '../../protocols/registry.ts';
 import { type Assignments, findAssignedLesson, findAssignedScenario } from '../../sim/lesson/assignments.ts';
 import { gradeAnswers } from '../../sim/lesson/grade-answers.ts';
 import { createFileGrader } from '../../sim/lesson/homework/grade-file.ts';
+import { gradesByTask } from '../../sim/lesson/homework/tables.ts';
 import { createLesson, type Lesson } from '../../sim/lesson/lesson.ts';
 import { MOVES } from '../../sim/lesson/moved-lessons.ts';
 import { NO_PROGRESS, parseProgress } from '../../sim/lesson/progress.ts';
@@ -16,7 +17,7 @@ import { hasTasks } from '../../sim/lesson/submission.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { readAssignments } from '../../web/worker/grading.ts';
-import { plainDraft, recordDraft, submissionText, toBytes, workText } from '../support/sim/homework.ts';
+import { plainDraft, recordDraft, submissionText, toBytes, withScenario, workText } from '../support/sim/homework.ts';
 
 const ARCHIVE = 'archive/0.4.0';
 const read = (...path: readonly string[]) => readRecording(readFileSync(join(...path)), 'lesson');
@@ -100,7 +101,20 @@ describe('a submission of 0.4.0', () => {
   const cleo = submissionText(run, 'Cleo', { challenge: 'Three victims' });
 
   test.each(waysToGrade(join('scenarios', PLAY)))('of a challenge keeps its grade %s', async (_, assignments) => {
-    expect(await grade(cleo, assignments())).toMatchObject({ check: 'ok', goal: { result: 'reached' } });
+    expect(await grade(cleo, assignments())).toMatchObject({
+      release: '0.4.0',
+      check: 'ok',
+      goal: { result: 'reached' },
+    });
+  });
+
+  test("has a table of its own, beside that of today's form", async () => {
+    const today = readFileSync(join('scenarios', PLAY), 'utf8');
+    const runs = [run, withScenario(run, today)].map((each) => grade(submissionText(each, 'Dan'), shipped));
+    expect(gradesByTask(await Promise.all(runs))).toMatchObject([
+      { task: 'Play with superpeers', release: undefined, rows: [{ run: 'changed' }] },
+      { task: 'Play with superpeers', release: '0.4.0', rows: [{ run: 'changed' }] },
+    ]);
   });
 
   test("is not graded by the archive if the teacher's files have nothing to do with it", async () => {

@@ -22,7 +22,7 @@ describe.skipIf(!hasTmux)('a lesson on a terminal of 80 × 24', () => {
     };
     try {
       for (const [index, stop] of stops.entries()) {
-        await terminal.until(new RegExp(`▸Lesson stop ${index + 1} of`));
+        await terminal.until(new RegExp(`▸Lesson step ${index + 1} of`));
         const [right, wrong] = listChoices(stop.choices);
         const letterOf = (text: string) =>
           presentQuestion(stop, [])?.choices.find((each) => each.text === text)?.letter ?? '';
@@ -32,7 +32,7 @@ describe.skipIf(!hasTmux)('a lesson on a terminal of 80 × 24', () => {
         terminal.press('enter');
       }
       await terminal.until(/▸Lesson the exercise/);
-      await press('enter', 'Try 1');
+      await press('enter', 'Attempt 1');
       // The values of the setting come in turn.
       const { values, given = values[0] } = exercise?.change[0] ?? { values: [] };
       const [solution] = Object.values(REPAIRS[2].right[0]);

@@ -28,7 +28,7 @@ describe('a lesson', () => {
     await expectFrame(attend().dashboard, 'lesson');
   });
 
-  it('plays to the next stop on enter, jumps there on another one, and opens the panel of that stop', () => {
+  it('plays to the next step on enter, jumps there on another one, and opens the panel of that stop', () => {
     const { dashboard, session, stopAfter } = attend();
     stopAfter('a', 'enter');
     expect(dashboard.ui.pace.playing).toBe(true);
@@ -37,7 +37,7 @@ describe('a lesson', () => {
     expect(dashboard.ui).toMatchObject({ main: 'log', focus: 'lesson' });
   });
 
-  it('goes to a stop by its number, by the prompt, and back', () => {
+  it('goes to a step by its number, by the prompt, and back', () => {
     const { stopAfter } = attend();
     expect(stopAfter('3')).toBe(3);
     expect(stopAfter('backspace')).toBe(2);
@@ -47,9 +47,9 @@ describe('a lesson', () => {
   it('says that there is no such stop', () => {
     const { dashboard, press } = attend();
     press('9');
-    expect(dashboard.ui.notice?.text).toBe('The lesson has 3 stops.');
-    press(...goTo('stop 4'));
-    expect(dashboard.ui.overlay).toMatchObject({ prompt: { error: 'the lesson has 3 stops' } });
+    expect(dashboard.ui.notice?.text).toBe('The lesson has 3 steps.');
+    press(...goTo('step 4'));
+    expect(dashboard.ui.overlay).toMatchObject({ prompt: { error: 'the lesson has 3 steps' } });
   });
 
   it('begins each stop at the top of its note', () => {

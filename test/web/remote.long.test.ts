@@ -90,7 +90,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
       );
     };
     const add = async (title: string) => {
-      await click('Add a stop here');
+      await click('Add a step here');
       await harness.page.locator('.author[aria-busy=false] form').waitFor();
       await harness.page.getByLabel('Title', { exact: true }).fill(title);
     };
@@ -99,9 +99,9 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await harness.page.keyboard.press('b');
     await look('a new stop');
     await click('Done');
-    await harness.page.getByText('Give the stop a title.').waitFor();
+    await harness.page.getByText('Give the step a title.').waitFor();
     await look('without a title', '.mistake');
-    await click('All stops');
+    await click('All steps');
     await look('the list');
     await click(/No title yet/);
     await harness.page.getByLabel('Title', { exact: true }).fill('First');
@@ -116,7 +116,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
       await hides.dispatchEvent('click');
       harness.note(`hides: ${await hides.isChecked()}`, await kept('.stops[0].hide'));
     }
-    await click('All stops');
+    await click('All steps');
     await harness.run("session.act({ kind: 'select', peer: null })");
     await add('Second');
     await look('no selection', '.head, form > .hint');
@@ -143,7 +143,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await until('page.nowUs === 0 && page.seekProgress === null');
     await harness.run("session.act({ kind: 'whatIf', action: { kind: 'join', arguments: {}, count: 1 } })");
     await until('page.branches.length === 2');
-    await click('Add a stop here');
+    await click('Add a step here');
     await harness.page.locator('.author .mistake').waitFor();
     await look('in another run', '.author .mistake, header .back');
     await harness.page.locator('.author .head').getByText('Close').dispatchEvent('click');

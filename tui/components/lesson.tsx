@@ -63,7 +63,7 @@ export function Lesson(props: PanelProps) {
 function progressText(progress: LessonProgress): string {
   const { state, lesson } = progress;
   if (state.isOver) return lesson.exercise === null ? 'the end' : 'the exercise';
-  return `${stopBeingAnswered(progress) === null ? '' : 'to '}stop ${state.stop + 1} of ${lesson.stops.length}`;
+  return `${stopBeingAnswered(progress) === null ? '' : 'to '}step ${state.stop + 1} of ${lesson.stops.length}`;
 }
 
 const STYLES: Readonly<Record<LessonLine['tone'], Style>> = {
@@ -97,10 +97,10 @@ function buildPage(progress: LessonProgress, view: ViewModel): Page {
   const { title, paragraphs, question } = lessonPanel(lesson, { ...state, stop: answered ?? state.stop });
   const asked = question === null ? [] : [...questionLines(question), ...feedbackLines(question)];
   if (answered !== null)
-    return { note: [{ text: `The run goes to stop ${state.stop + 1} …`, tone: 'dim' }], question: asked };
+    return { note: [{ text: `The run goes to step ${state.stop + 1} …`, tone: 'dim' }], question: asked };
   const { event, us } = lesson.stops[state.stop];
   const isHere = from !== null || (view.events === event && view.nowUs === us);
-  const elsewhere: LessonLine = { text: `The run is elsewhere. ${state.stop + 1} goes back.`, tone: 'warning' };
+  const elsewhere: LessonLine = { text: `The run is elsewhere. Press ${state.stop + 1} to return.`, tone: 'warning' };
   const note = paragraphs.flatMap((text): LessonLine[] => [GAP, { text, tone: 'plain' }]).slice(1);
   return { note: [{ text: title, tone: 'heading' }, ...(isHere ? [] : [elsewhere]), ...note], question: asked };
 }
@@ -140,11 +140,11 @@ function availableKeys(progress: LessonProgress): readonly (readonly [string, st
     letters.length > 0 && ([letters.join(' '), state.isOver ? 'next value' : 'choose'] as const),
     nextAction !== null &&
       nextAction !== 'a guess' &&
-      ([keyLabel('lesson on'), nextAction === 'a try' ? 'run it' : nextAction] as const),
+      ([keyLabel('lesson on'), nextAction === 'an attempt' ? 'run it' : nextAction] as const),
     back,
     state.isOver
       ? ([keyLabel('lesson again'), 'start again'] as const)
-      : ([`1-${Math.min(9, lesson.stops.length)}`, 'stop'] as const),
+      : ([`1-${Math.min(9, lesson.stops.length)}`, 'step'] as const),
   ];
   return keys.filter((key) => key !== false);
 }

@@ -124,9 +124,9 @@ export const LESSON_BINDINGS = {
   title: 'In a lesson',
   bindings: [
     bind('a-f', 'lesson letter', 'choose', 'Choose the answer with this letter. In an exercise: its next value.'),
-    bind('enter', 'lesson on', 'on', 'To the next stop or lesson, or run the exercise. On the way: jump there.'),
-    bind('backspace', 'lesson back', 'back', 'To the previous stop.'),
-    bind('1-9', 'lesson stop', 'stop', 'To the stop with this number. Above nine: g, then stop 12.'),
+    bind('enter', 'lesson on', 'on', 'To the next step or lesson, or run the exercise. On the way: jump there.'),
+    bind('backspace', 'lesson back', 'back', 'To the previous step.'),
+    bind('1-9', 'lesson stop', 'step', 'To the step with this number. Above nine: g, then step 12.'),
     bind('0', 'lesson again', 'again', 'Start the lesson again, without your answers.'),
   ],
 };

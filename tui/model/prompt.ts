@@ -205,12 +205,13 @@ function parseAddress(text: string, { peers }: ViewModel): number | null {
 
 /** @param stops of the lesson, 0 where there is none. */
 function seekCommand(text: string, view: ViewModel, stops: number): Command | string {
-  const stop = /^stop (\d{1,4})$/.exec(text);
+  // Key scripts of earlier versions say `stop`.
+  const stop = /^st[eo]p (\d{1,4})$/.exec(text);
   if (stop !== null && stops > 0) {
     const number = Number(stop[1]);
     return number >= 1 && number <= stops
       ? { kind: 'lesson', step: { kind: 'goTo', stop: number - 1 } }
-      : `the lesson has ${counted(stops, 'stop')}`;
+      : `the lesson has ${counted(stops, 'step')}`;
   }
   if (text === 'start') return { kind: 'goToEvent', event: view.firstEvent };
   if (text === 'end') return { kind: 'goTo', timeUs: view.about.durationUs };

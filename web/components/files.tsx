@@ -36,7 +36,7 @@ export function FileMenu({ session, page }: MenuProps) {
     <Menu name={t('File')}>
       {entry(t('Open …'), () => document.querySelector<HTMLInputElement>('#open')?.click())}
       <AuthorMenuItem page={page} />
-      {entry(t('Hand in'), openSubmissionDialog)}
+      {entry(t('Submit'), openSubmissionDialog)}
       <hr />
       {entry(t('Picture, as SVG'), () => saveSvg('#picture', `${name}.svg`))}
       {entry(t('Picture, as PNG'), () => savePng(`${name}.png`))}

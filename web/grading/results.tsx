@@ -56,7 +56,7 @@ function cellText(row: SubmissionRow, column: ColumnName): string {
   const text = COLUMNS[column](row);
   if (column === 'student') return text;
   if (column === 'goal' && row.goal?.result === 'reached' && row.goal.attempts)
-    return t('reached, try {n}', { n: row.goal.attempts });
+    return t('reached, attempt {n}', { n: row.goal.attempts });
   const words: Readonly<Record<string, string>> = {
     reached: t('reached'),
     missed: t('missed'),

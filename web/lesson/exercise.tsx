@@ -14,7 +14,7 @@ export function Exercise({ exercise, act }: { readonly exercise: ExerciseView; r
         <Setting key={setting.key} setting={setting} act={act} />
       ))}
       <p role="status" className="feedback" data-kind="again">
-        {exceeds !== null && <b>{t('Too many changes. The most is {n}.', { n: exceeds })}</b>}
+        {exceeds !== null && <b>{t('Too many changes. The limit is {n}.', { n: exceeds })}</b>}
       </p>
     </>
   );

@@ -27,7 +27,7 @@ export function Results({ exercise }: { readonly exercise: ExerciseView }) {
       <div role="status" className="outcome">
         {trying !== null && <p>{t('Running …')}</p>}
         {trying === null && last === undefined && (
-          <p>{t('Each seed gives other random numbers, so luck does not help.')}</p>
+          <p>{t('Each seed gives a different random run, so luck does not help.')}</p>
         )}
         {missed !== undefined && (
           <p className="feedback" data-kind="again">
@@ -59,9 +59,9 @@ function Attempts({ tries, scenario }: Pick<ExerciseView, 'tries' | 'scenario'>)
     <table className="tries">
       <thead>
         <tr>
-          <th>{t('Try')}</th>
+          <th>{t('Attempt')}</th>
           <th>{t('Change')}</th>
-          <th>{t('Goal holds')}</th>
+          <th>{t('Goal reached')}</th>
           <th>{t('Messages, seed {n}', { n: tries[0].runs[0].seed })}</th>
           <td />
         </tr>

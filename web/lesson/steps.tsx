@@ -18,7 +18,7 @@ export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly a
   }, [isAnswered]);
   const isPossible = canContinue(lesson);
   return (
-    <nav className="steps" aria-label={t('Stops of the lesson')}>
+    <nav className="steps" aria-label={t('Steps of the lesson')}>
       <button type="button" disabled={stop === 0 && !isOver} onClick={go({ kind: 'back' })}>
         {t('Back')}
       </button>
@@ -28,7 +28,7 @@ export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly a
             // biome-ignore lint/suspicious/noArrayIndexKey: stops have no other identity
             key={index}
             type="button"
-            aria-label={index === stops ? t('Exercise') : t('Stop {n}', { n: index + 1 })}
+            aria-label={index === stops ? t('Exercise') : t('Step {n}', { n: index + 1 })}
             aria-current={index === here}
             onClick={go({ kind: 'goTo', stop: index })}
           />
@@ -59,7 +59,7 @@ function positionText({ part, stop, stops }: LessonView): string {
 
 function canContinue({ nextAction, isOnTheWay, isOver, exercise, next }: LessonView): boolean {
   if (isOnTheWay) return true;
-  if (nextAction === 'a try') return exercise?.trying === null && exercise.exceeds === null;
+  if (nextAction === 'an attempt') return exercise?.trying === null && exercise.exceeds === null;
   if (isOver) return nextLessonUrl(next) !== null;
   return nextAction !== 'a guess';
 }
@@ -70,11 +70,11 @@ function nextActionText({ nextAction, isOnTheWay, explains, question }: LessonVi
   switch (nextAction) {
     case 'a guess':
       return t('Guess first');
-    case 'next stop':
+    case 'next step':
       return question === null ? t('Next') : t('Show me');
     case 'the exercise':
       return t('Exercise');
-    case 'a try':
+    case 'an attempt':
       return t('Run it');
     case 'next part':
       return t('Next part');

@@ -51,7 +51,7 @@ function Verdict({ run, onSolution }: { readonly run: FinishedRun; readonly onSo
         </p>
       ) : (
         <p>
-          <b>{run.changes > 0 ? t('Changes by hand do not count.') : t('Not solved yet.')}</b>{' '}
+          <b>{run.changes > 0 ? t('Manual changes do not count.') : t('Not solved yet.')}</b>{' '}
           <button type="button" className="link" onClick={onSolution}>
             {t('Show a solution')}
           </button>

@@ -28,9 +28,9 @@ export function Comparison({ state }: { readonly state: PlayState }) {
           </tr>
         </thead>
         <tbody>
-          {row(t('Right answers'), ({ right }) => formatMetric(right, 'ratio'), 'share')}
-          {row(t('Unserved questions'), ({ unserved }) => formatNumber(unserved))}
-          {row(t('Live at the end'), ({ live }) => formatNumber(live))}
+          {row(t('Correct results'), ({ right }) => formatMetric(right, 'ratio'), 'share')}
+          {row(t('Unserved requests'), ({ unserved }) => formatNumber(unserved))}
+          {row(t('Live processes at the end'), ({ live }) => formatNumber(live))}
           {row(t('Messages'), ({ messages }) => formatNumber(messages))}
           {play.show.map((name, index) =>
             row(capitalize(tRun(name)), ({ shown }) => formatMetric(shown[index].value, shown[index].unit)),
@@ -39,12 +39,12 @@ export function Comparison({ state }: { readonly state: PlayState }) {
       </table>
       <progress aria-label={t('The next run')} value={progress ?? 0} />
       <p role="status">
-        <span className="unseen">{now && `${t('Right answers')}: ${formatMetric(now.right, 'ratio')}. `}</span>
+        <span className="unseen">{now && `${t('Correct results')}: ${formatMetric(now.right, 'ratio')}. `}</span>
         {now?.guess != null && <b>{t('You guessed {guess}%.', { guess: now.guess })} </b>}
         {error === null ? (
           describeChanges(state)
         ) : (
-          <span className="bad">{t('These values give no run. The reason stands below the controls.')}</span>
+          <span className="bad">{t('These values are invalid. See the error below.')}</span>
         )}
       </p>
     </div>
@@ -62,11 +62,11 @@ function formatMetric(value: number | null, unit: string): string {
 /** `Time-out: 1s → 200ms`. */
 function describeChanges({ play, before, now }: PlayState): string {
   if (now === null) return '';
-  if (now.changes > 0) return t('With your changes by hand. A control starts again without them.');
+  if (now.changes > 0) return t('With your manual changes. Moving a control discards them.');
   if (before === null) return t('Move a control to compare two runs.');
   const moves = play.controls.flatMap((control, index) => {
     const [from, to] = [before, now].map(({ positions }) => labelAt(control, positions[index]));
     return from === to ? [] : `${t(control.name)}: ${from} → ${to}`;
   });
-  return moves.length === 0 ? t('Without your changes by hand.') : moves.join('; ');
+  return moves.length === 0 ? t('Without your manual changes.') : moves.join('; ');
 }

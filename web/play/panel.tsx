@@ -38,7 +38,7 @@ export function PlayPanel({ store }: { readonly store: PlayStore }) {
             </p>
           )}
           <label className="guess">
-            {t('Guess first: how many of 100 answers will be right?')}
+            {t('Guess first: what percentage of the results will be correct?')}
             <input
               type="number"
               min={0}
@@ -60,7 +60,7 @@ export function PlayPanel({ store }: { readonly store: PlayStore }) {
           </div>
           <Challenges store={store} state={state} />
           {challenge === null && (
-            <p className="try">{t('In the picture, drag a process off to crash it, or click a line to cut it.')}</p>
+            <p className="try">{t('In the picture, drag a process away to crash it, or click a link to cut it.')}</p>
           )}
         </>
       )}

@@ -53,7 +53,7 @@ const countGrade = ({ answers }: SubmissionRow, wanted: AnswerGrade) =>
   answers.filter(({ grade }) => grade === wanted).length;
 const countCorrect = (row: SubmissionRow) => countGrade(row, 'first try') + countGrade(row, 'second try');
 const goalText = ({ result, attempts }: GoalGrade) =>
-  result === 'reached' && attempts ? `${result}, try ${attempts}` : result;
+  result === 'reached' && attempts ? `${result}, attempt ${attempts}` : result;
 
 export const ungradedRows = (rows: readonly FileRow[]): readonly UngradedRow[] =>
   rows.filter((row) => row.status !== 'graded');

@@ -77,9 +77,9 @@ test('--json has each file, and the summary', async () => {
   });
 });
 
-test('--marks can write the grades into the folder, again and again', async () => {
+test('--grades can write the grades into the folder, again and again', async () => {
   writeFiles(folder, { 'again/a.recording': workText(first, 'Ana', {}) });
-  for (const _ of [1, 2]) await replay('again', '--against', 'lessons', '--marks', 'again/grades.csv', '--force');
+  for (const _ of [1, 2]) await replay('again', '--against', 'lessons', '--grades', 'again/grades.csv', '--force');
   expect(readFileSync(join(folder, 'again/grades.csv'), 'utf8')).toMatch(/^\ufefffile,.*\r\na\.recording,Ana,.*\r\n$/);
 });
 
@@ -114,7 +114,7 @@ test('grades that need a look are in colour', async () => {
 test("a lesson of a famous bug is graded, and its notes are not the student's", async () => {
   const lesson = join(FAMOUS, 'paid-twice/paid-twice.recording');
   writeFiles(folder, { 'famous/notes.txt': '' });
-  await replay(lesson, '--hand-in', 'famous/pia.recording', '--name', 'Pia');
+  await replay(lesson, '--submit', 'famous/pia.recording', '--name', 'Pia');
   const { files } = JSON.parse((await replay('famous', '--json')).out);
   expect(files[1]).toMatchObject({ student: 'Pia', run: 'unchanged', sheet: 'ok', bookmarks: [] });
 });

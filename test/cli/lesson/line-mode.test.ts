@@ -60,7 +60,7 @@ async function taught(file: string, lines: readonly string[], env = newHome(), .
   return shown(await inShell(run, { env, isTerminal: true }));
 }
 
-const stopsIn = (text: string) => text.match(/(?<=<heading>)(Stop \d|The e\w+)|Next: .*|\[exit.*/g);
+const stopsIn = (text: string) => text.match(/(?<=<heading>)(Step \d|The e\w+)|Next: .*|\[exit.*/g);
 
 describe('a reader', () => {
   test('answers, goes back and forth, solves the exercise, and comes to the next lessons', async () => {
@@ -81,13 +81,13 @@ describe('a reader', () => {
 
   test('is told the next lesson, unless it opens', async () => {
     expect(stopsIn(await taught('lessons/second.recording', ['3', 'q']))).toEqual([
-      'Stop 1',
+      'Step 1',
       'The exercise',
       'Next: The lesson extra',
       '[exit 0]',
     ]);
     expect(stopsIn(await taught('lessons/first.recording', ['c', ''], newHome(), '--at', '1s'))).toEqual([
-      'Stop 1',
+      'Step 1',
       'Next: The lesson second',
       '[exit 0]',
     ]);
@@ -95,13 +95,13 @@ describe('a reader', () => {
 
   test('of a sheet gets no next lesson, and no work is kept', async () => {
     const env = newHome();
-    expect(stopsIn(await taught('lessons/sheet.rec', ['c', ''], env))).toEqual(['Stop 1', '[exit 0]']);
+    expect(stopsIn(await taught('lessons/sheet.rec', ['c', ''], env))).toEqual(['Step 1', '[exit 0]']);
     expect(existsSync(join(env.XDG_STATE_HOME, 'peerscope'))).toBe(false);
   });
 
   test('comes no further than the run is the same', async () => {
-    expect(stopsIn(await taught('lessons/changed.rec', ['c', '', '']))).toEqual(['Stop 1', '[exit 3]']);
-    expect(stopsIn(await taught('lessons/changed.rec', ['3']))).toEqual(['Stop 1', 'The exercise', '[exit 3]']);
+    expect(stopsIn(await taught('lessons/changed.rec', ['c', '', '']))).toEqual(['Step 1', '[exit 3]']);
+    expect(stopsIn(await taught('lessons/changed.rec', ['3']))).toEqual(['Step 1', 'The exercise', '[exit 3]']);
   });
 
   test('needs a terminal at both ends, and gets it back', async () => {
@@ -134,7 +134,7 @@ test('a lesson tells some events between its stops, and counts the others', asyn
     <dim>    2s  crash greeter-1, restart after 200ms (1 changed)</>
     <dim>    and 6 more failed operations, 4 more notes</>
 
-    <heading>Stop 1 of 1: Down</>
+    <heading>Step 1 of 1: Down</>
     <dim>Simulated time: 2.1s</>
 
     <dim>  greeter-1 (down): {starts: 1, beats: 1, heard: 12}</>
@@ -166,7 +166,7 @@ describe('a short course', async () => {
       expect(await answerTo('replay lessons/second.recording --lesson', { env })).toMatchInlineSnapshot(`
         "Waiting
 
-        Stop 1 of 2: A greeting
+        Step 1 of 2: A greeting
         Simulated time: 1s
 
           Soon one greets.
@@ -183,7 +183,7 @@ describe('a short course', async () => {
             1.5s  greet (target 1) at greeter-0 (1 changed)
             1.501s  greeter-0: greet 1, false negative: greeter-1 is there
 
-        Stop 2 of 2: No answer
+        Step 2 of 2: No answer
         Simulated time: 3s
 
           greeter-1: {starts: 1, beats: 3, heard: 4}

@@ -35,10 +35,10 @@ test('a student submits work, a challenge and a branch', async () => {
 
 test.each([
   [80, 10_000, ''],
-  [81, 0, '--hand-in: expected --name with your name, of at most 80 characters\n'],
+  [81, 0, '--submit: expected --name with your name, of at most 80 characters\n'],
   [1, 10_001, '--notes: expected at most 10000 characters\n'],
 ])('a name of %i and notes of %i characters', async (name, notes, err) => {
   const texts = ['--name', 'n'.repeat(name), '--notes', 'n'.repeat(notes)];
-  const args = ['replay', 'play.recording', '--hand-in', 'long.recording', '--force', ...texts];
+  const args = ['replay', 'play.recording', '--submit', 'long.recording', '--force', ...texts];
   expect((await sim(args, { env })).err).toBe(err);
 });

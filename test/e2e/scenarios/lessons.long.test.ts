@@ -71,7 +71,7 @@ describe('the lessons', () => {
     const stops = bookmarksOf(recordingOf(file));
     expect(replay.divergence).toBeNull();
     expect(replay.finished).toBe(true);
-    expect([...text.matchAll(/^Stop (\d+) of \d+: (.*)$/gm)].map(([, , title]) => title)).toEqual(
+    expect([...text.matchAll(/^Step (\d+) of \d+: (.*)$/gm)].map(([, , title]) => title)).toEqual(
       stops.map(({ title }) => title),
     );
     expect(text.endsWith('The end of the lesson.\n')).toBe(true);
@@ -102,7 +102,9 @@ describe('the lessons', () => {
     expect(words).toContain(
       'Guess first. Then the run goes on. ✗ No. It takes its share when it joins. Try again. There is no "z" here. ✓ Right.',
     );
-    expect(words).toMatch(/Try 1: the goal holds in 1 of 5 runs.*Try 2: .* 3 of 5.*Try 3: .*Hint: .*Try 4: .*✓ Solved/);
+    expect(words).toMatch(
+      /Attempt 1: the goal is reached in 1 of 5 runs.*Attempt 2: .* 3 of 5.*Attempt 3: .*Hint: .*Attempt 4: .*✓ Solved/,
+    );
     expect(words.match(/Hint:/g)).toHaveLength(1);
     expect(prompts.at(-1)).toContain('[enter] next lesson');
   });
@@ -119,14 +121,14 @@ describe('the lessons', () => {
 
   test('can go back, and quit', async () => {
     const { text, replay } = await played(RING, ['', 'p', 'p', 'q']);
-    const headings = [...text.matchAll(/^Stop (\d+)/gm)].map(([, stop]) => Number(stop));
+    const headings = [...text.matchAll(/^Step (\d+)/gm)].map(([, stop]) => Number(stop));
     expect(headings).toEqual([1, 2, 1]);
     expect(replay.finished).toBe(false);
   });
 
-  test('can go to a stop by number', async () => {
+  test('can go to a step by number', async () => {
     const { text } = await played(RING, ['4', '2', null]);
-    expect([...text.matchAll(/^Stop (\d+)/gm)].map(([, stop]) => Number(stop))).toEqual([1, 4, 2]);
+    expect([...text.matchAll(/^Step (\d+)/gm)].map(([, stop]) => Number(stop))).toEqual([1, 4, 2]);
   });
 });
 
@@ -153,7 +155,7 @@ describe.skipIf(!hasScript)('on a pseudo-terminal', () => {
     const stops = bookmarksOf(recordingOf(RING));
     expect(code).toBe(0);
     stops.forEach(({ title }, index) => {
-      expect(screen).toContain(`Stop ${index + 1} of ${stops.length}: ${title}`);
+      expect(screen).toContain(`Step ${index + 1} of ${stops.length}: ${title}`);
     });
     expect(screen).toContain('The end of the lesson.');
     expect(pressed).toBe(stops.length);

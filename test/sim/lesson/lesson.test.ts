@@ -47,15 +47,15 @@ describe('`next`', () => {
       `part: 1, ${LINK}`,
       ['1, left 0: next part', 'after 1 done, left 1: next part', 'after 1 done, left 2: next part'],
     ],
-    [`${LINK}, ${EXERCISE}`, ['1, left 0: the exercise', 'after 1, left 0: a try', 'after 1, left 0: a try']],
+    [`${LINK}, ${EXERCISE}`, ['1, left 0: the exercise', 'after 1, left 0: an attempt', 'after 1, left 0: an attempt']],
   ])('leads through lesson %#', (details, expected) => {
-    expect(way(details)).toEqual(['0, left 0: next stop', ...expected]);
+    expect(way(details)).toEqual(['0, left 0: next step', ...expected]);
   });
 
   test('leads from the solved exercise of a part to the next lesson, until a value changes', () => {
     const lesson = lessonWith([NOTE], `{ part: 2, ${LINK}, ${EXERCISE} }`);
     expect(nextActionFor(lesson, stateAfter(lesson, NEXT, tried(true, true)))).toBe('next lesson');
-    expect(nextActionFor(lesson, stateAfter(lesson, NEXT, tried(true, true), set('on', true)))).toBe('a try');
+    expect(nextActionFor(lesson, stateAfter(lesson, NEXT, tried(true, true), set('on', true)))).toBe('an attempt');
   });
 
   test('changes nothing at an exercise that needs a try', () => {
@@ -70,14 +70,14 @@ describe('an action is refused', () => {
   const full = lessonWith([PEERS, LIST], `{ ${EXERCISE} }`);
 
   test.each<[Lesson, readonly LessonAction[], LessonAction, string | null]>([
-    [plain, [], BACK, 'This is the first stop.'],
+    [plain, [], BACK, 'This is the first step.'],
     [plain, [NEXT], BACK, null],
-    [plain, [NEXT], NEXT, 'The lesson is over. Go back to a stop, or quit.'],
-    [plain, [], goTo(-1), 'The lesson has 1 stop.'],
+    [plain, [NEXT], NEXT, 'The lesson is over. Go back to a step, or quit.'],
+    [plain, [], goTo(-1), 'The lesson has 1 step.'],
     [plain, [], goTo(0), null],
-    [plain, [], goTo(1), 'The lesson has 1 stop.'],
+    [plain, [], goTo(1), 'The lesson has 1 step.'],
     [full, [], goTo(2), null],
-    [full, [], goTo(3), 'The lesson has 2 stops.'],
+    [full, [], goTo(3), 'The lesson has 2 steps.'],
     [full, [], NEXT, null],
     [full, [NEXT], BACK, null],
     [full, [NEXT], NEXT, 'Guess first. Then the run goes on.'],
@@ -184,7 +184,7 @@ describe('a lesson', () => {
   });
 });
 
-test('the picture hides parts until the answer, and longer what the next stop hides too', () => {
+test('the picture hides parts until the answer, and longer what the next step hides too', () => {
   const hiding = (stop: string, parts: string) => stop.replace('{', `{ hide: [ ${parts} ],`);
   const ALL = 'owner, way, unknown';
   const lesson = lessonWith([hiding(TWO, ALL), hiding(THINK, 'way'), hiding(NOTE, 'links'), NOTE, hiding(TWO, ALL)]);

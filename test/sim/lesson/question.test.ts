@@ -42,7 +42,7 @@ describe('a question', () => {
     const wrong = moved(asked, choose('26'), choose('34'));
     expect(question(wrong)?.feedback).toMatchObject({ kind: 'shown', answer: '42' });
     expect(marks(wrong)).toEqual(['26 wrong', '34 wrong', '42 right']);
-    expect(nextActionFor(lesson, wrong)).toBe('next stop');
+    expect(nextActionFor(lesson, wrong)).toBe('next step');
   });
 
   test('stands below a note, whose empty lines divide paragraphs', () => {

@@ -80,7 +80,7 @@ describe('an exercise as lines', () => {
   test('has the first seed that failed, and the hint after three failures', () => {
     expect(resultLines(panel(failed, tried(true, true), failed))).toHaveLength(2);
     expect(resultLines(panel(failed, failed, failed))).toEqual([
-      { text: 'Try 3: the goal holds in 1 of 2 runs; 1,000 messages with seed 7.', tone: 'bad' },
+      { text: 'Attempt 3: the goal is reached in 1 of 2 runs; 1,000 messages with seed 7.', tone: 'bad' },
       { text: 'With seed 8, run 1', tone: 'dim' },
       { text: 'Hint: Look.', tone: 'warning' },
     ]);
@@ -90,7 +90,7 @@ describe('an exercise as lines', () => {
     const result = { values: { size: 3, on: false }, runs: [{ seed: 7, passed: true, finding: '', messages: 1 }] };
     const solved = panel(failed, failed, failed, { kind: 'tried', result });
     expect(resultLines(solved)).toEqual([
-      { text: 'Try 4: the goal holds in 1 of 1 run; 1 message with seed 7.', tone: 'good' },
+      { text: 'Attempt 4: the goal is reached in 1 of 1 run; 1 message with seed 7.', tone: 'good' },
       { text: '✓ Solved. Well done.', tone: 'good' },
     ]);
     expect(solved.tries.map(({ changes }) => changes)).toEqual([[], [], [], ['size=3']]);

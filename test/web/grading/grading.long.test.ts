@@ -88,7 +88,7 @@ describe.skipIf(executablePath === undefined)('a class of 300', () => {
 
   beforeAll(async () => {
     writeFiles(folder, files);
-    const { out } = await simProcess(['replay', '.', '--marks', '../grades.csv'], undefined, '', folder);
+    const { out } = await simProcess(['replay', '.', '--grades', '../grades.csv'], undefined, '', folder);
     terminal = { out, csv: readFileSync(join(root, 'grades.csv'), 'utf8') };
     server = await serve(await site(), 0);
     browser = await launch();

@@ -39,7 +39,7 @@ describe('the translation files', () => {
     expect(keys.verdicts).toEqual(expect.arrayContaining(['ghost', 'aborted', 'The folder was changed.']));
     expect(keys.titles).toContain('Peers come and go');
     const ofLessons = ['No server', 'Peer that searches', 'A zombie', 'The same day with Chord'];
-    const ofPlay = ['a ring to play with, in which peers come and go.', 'Time-out', 'straight to all', 'Three hops'];
+    const ofPlay = ['a Chord ring under churn: peers join and crash.', 'RPC timeout', 'full mesh', 'Three hops'];
     expect(keys.lessons).toEqual(expect.arrayContaining([...ofLessons, ...ofPlay]));
     expect(keys.lessons).not.toContain('6/min');
     expect(leftInPictures(lesson, EMPTY_TRANSLATIONS)).toContain('8 members');

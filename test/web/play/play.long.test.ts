@@ -15,8 +15,8 @@ import { fingerprintOf, LOCAL, newTab, open, site, soon, type Tab, written } fro
 
 /** A control to move from end to end, and a challenge with the keys that solve it. */
 const PLAYS = [
-  ['supernode', 'Lost messages', 'A bad network', 'Variant', 'End'],
-  ['gossip', 'Lost messages', 'Dead, or only silent?', 'Silence until a suspicion', 'ArrowRight'],
+  ['supernode', 'Message loss', 'A lossy network', 'Variant', 'End'],
+  ['gossip', 'Message loss', 'Tune the failure detector', 'Failure detector timeout', 'ArrowRight'],
 ] as const;
 
 const slider = (page: Page, name: string) => page.getByRole('slider', { name, exact: true });
@@ -144,7 +144,7 @@ describe.skipIf(executablePath === undefined)('play', () => {
     await page.getByRole('button', { name: /^Add a peer at 76[789]$/ }).click();
     await notice(page, /join \(id 76[789]\)/);
     await settled(page);
-    await page.getByText('With your changes by hand.').waitFor();
+    await page.getByText('With your manual changes.').waitFor();
     const figures = await page.locator('.play td:last-child').allTextContents();
 
     await page.getByText('Share', { exact: true }).click();

@@ -37,7 +37,7 @@ describe.skipIf(executablePath === undefined)('the gallery', () => {
     const stops = bookmarksOf(readRecording(Buffer.from(lesson.recording ?? ''), name));
     const why = stops.findIndex(({ panel }) => panel === 'why');
     // From the stop before, the run plays up to the bug.
-    await page.getByRole('button', { name: `Stop ${why}`, exact: true }).click();
+    await page.getByRole('button', { name: `Step ${why}`, exact: true }).click();
     await page.locator('[aria-busy=false] h1', { hasText: stops[why - 1].title }).waitFor();
     await onward.click();
     await onward.filter({ hasText: 'Why?' }).click();

@@ -79,7 +79,7 @@ export function ChoiceFields({ page, choices, errors, onChange }: ChoicesProps) 
           {choices.length === 0 ? t('Add choices') : t('Add a choice')}
         </button>
       )}
-      {choices.length > 0 && <p className="hint">{t('Readers get the choices in a mixed order.')}</p>}
+      {choices.length > 0 && <p className="hint">{t('Students see the choices shuffled.')}</p>}
     </div>
   );
 }

@@ -34,7 +34,7 @@ export function Field({ label, value, onChange, placeholder, isLong = false, fai
 export function FieldError({ rule, id }: { readonly rule: DraftRule | undefined; readonly id?: string }) {
   if (rule === undefined) return null;
   const words: Record<DraftRule, string> = {
-    title: t('Give the stop a title.'),
+    title: t('Give the step a title.'),
     question: t('Choices need a question.'),
     text: t('Write this choice, or remove it.'),
     reason: t('Say why this choice is wrong.'),

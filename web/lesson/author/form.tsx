@@ -42,9 +42,9 @@ export function StopForm({ page, draft, stop, children }: FormProps) {
       }}
     >
       <div className="head">
-        <h2>{t('Stop {n} at {time}', { n: draft.stops.indexOf(stop) + 1, time: formatClock(timeUs) })}</h2>
+        <h2>{t('Step {n} at {time}', { n: draft.stops.indexOf(stop) + 1, time: formatClock(timeUs) })}</h2>
         <button type="button" className="link" onClick={author.showList}>
-          {t('All stops')}
+          {t('All steps')}
         </button>
       </div>
       <p className="hint">

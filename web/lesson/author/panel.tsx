@@ -76,11 +76,9 @@ function StopList({ page, draft }: Props) {
       </ol>
       <ActionNotice />
       <button type="button" onClick={author.add}>
-        {t('Add a stop here')}
+        {t('Add a step here')}
       </button>
-      <p className="hint">
-        {t('A lesson plays forward, so time orders its stops. To change the order, move a stop to another moment.')}
-      </p>
+      <p className="hint">{t('Steps are ordered by time. To change the order, move a step to another moment.')}</p>
       <div className="buttons">
         <button type="button" disabled={isEmpty} onClick={() => author.tryOut(draft)}>
           {t('Try the lesson')}
@@ -106,7 +104,7 @@ function StopRow({ draft, stop, index }: { readonly draft: Draft; readonly stop:
       {canSwapWithPrevious(draft, index) && (
         <button
           type="button"
-          aria-label={t('Put “{title}” before the other stop of this moment', { title: stopTitle(stop) })}
+          aria-label={t('Put “{title}” before the other step of this moment', { title: stopTitle(stop) })}
           onClick={() => author.edit(swapWithPrevious(draft, index))}
         >
           ↑
@@ -122,7 +120,7 @@ function ActionNotice() {
   if (notice.kind === 'deleted') {
     return (
       <p role="status">
-        {t('The stop is deleted.')}{' '}
+        {t('The step is deleted.')}{' '}
         <button type="button" className="link" onClick={() => author.edit(notice.before)}>
           {t('Undo')}
         </button>
@@ -134,7 +132,7 @@ function ActionNotice() {
       {notice.kind === 'failed'
         ? notice.text
         : t(
-            'A lesson has one run, and “{title}” is in a run with other changes. Open that stop to return to its run, or delete it.',
+            'A lesson has one run, and “{title}” is in a run with other changes. Open that step to return to its run, or delete it.',
             { title: stopTitle(notice.stop) },
           )}
     </p>

@@ -40,7 +40,7 @@ export function SaveDialog({ run, title, onClose }: SaveDialogProps) {
         </button>
         <p>{t('One file for your students. It opens in any browser, also offline.')}</p>
         <CopyLinkButton shared={shared}>{t('Copy link')}</CopyLinkButton>
-        <p>{t('The whole lesson is in the address.')}</p>
+        <p>{t('The whole lesson is in the URL.')}</p>
         <button type="button" onClick={saveFile}>
           {t('Save as a file')}
         </button>

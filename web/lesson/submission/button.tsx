@@ -22,7 +22,7 @@ export function SubmitButton({ page, session, play }: Omit<SubmissionFormProps, 
   return (
     <>
       <button type="button" id="hand-in" className="wide" onClick={() => show(submission === null ? 'form' : 'sheet')}>
-        {submission === null ? t('Hand in') : t('Sheet of {name}', { name: submission.name })}
+        {submission === null ? t('Submit') : t('Submission of {name}', { name: submission.name })}
       </button>
       {createPortal(
         <>

@@ -52,7 +52,7 @@ export function SubmissionForm({ page, session, play, onClose }: SubmissionFormP
   };
   return (
     <Dialog
-      title={t('Hand in')}
+      title={t('Submit')}
       onClose={onClose}
       choices={
         <>
@@ -102,7 +102,7 @@ function Contents({ page: { lesson, branches }, hasControls, challenge }: Conten
   return (
     <ul className="hint">
       {lesson !== null && <li>{t('Questions answered: {n}', { n: Object.keys(lesson.work.answers).length })}</li>}
-      {lesson?.hasExercise && <li>{t('Tries at the exercise: {n}', { n: lesson.work.tries.length })}</li>}
+      {lesson?.hasExercise && <li>{t('Attempts at the exercise: {n}', { n: lesson.work.tries.length })}</li>}
       {challenge !== undefined && <li>{t('Challenge: {title}', { title: challenge })}</li>}
       {hasControls && <li>{t('The values of the controls')}</li>}
       <li>{isChanged ? t('The run on the screen, with your changes') : t('The run on the screen')}</li>
@@ -123,4 +123,4 @@ function useStoredText(key: string, submitted: string | undefined) {
   return [text, change] as const;
 }
 
-const toFileName = (text: string) => (text.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['sheet']).join('-');
+const toFileName = (text: string) => (text.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['submission']).join('-');

@@ -18,7 +18,7 @@ export function SubmissionViewer({ submission, session, onAgain, onClose }: Subm
   const openBranch = () => session.open({ ...session.getSnapshot().run, recording: branch, event: null });
   return (
     <Dialog
-      title={t('Sheet of {name}', { name })}
+      title={t('Submission of {name}', { name })}
       onClose={onClose}
       choices={
         <>
@@ -31,7 +31,7 @@ export function SubmissionViewer({ submission, session, onAgain, onClose }: Subm
             </button>
           )}
           <button type="button" onClick={onAgain}>
-            {t('Hand in again')}
+            {t('Submit again')}
           </button>
         </>
       }
@@ -51,7 +51,7 @@ export function SubmissionViewer({ submission, session, onAgain, onClose }: Subm
             ))}
           </ol>
         )}
-        {tries > 0 && <p>{t('Tries at the exercise: {n}', { n: tries })}</p>}
+        {tries > 0 && <p>{t('Attempts at the exercise: {n}', { n: tries })}</p>}
         {challenge !== null && <p>{t('Challenge: {title}', { title: challenge })}</p>}
         {changes.length > 0 && (
           <p>

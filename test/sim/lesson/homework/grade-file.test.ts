@@ -77,7 +77,7 @@ describe('a lesson', () => {
     expect(await grade(workText(lesson, 'Ana', { tries }))).toMatchObject({
       goal: { result: 'reached', attempts: 3, values: ['config.patience=1s'] },
       check: 'edited',
-      remarks: ['it says that a try reached the goal, but that try fails'],
+      remarks: ['it says that an attempt reached the goal, but that attempt fails'],
     });
   });
 
@@ -117,7 +117,7 @@ describe('a challenge', () => {
     ['overrides: [config.patience=1s, nodes=3]', '[]', 'missed', [UNFAIR]],
     ['overrides: [config.patience=1s, network.latency=1ms]', '[]', 'missed', [UNFAIR]],
     [`${solved}\nseed: '5'`, '[]', 'missed', [UNFAIR]],
-    [solved, `[${CRASH}]`, 'missed', ['changes by hand do not count']],
+    [solved, `[${CRASH}]`, 'missed', ['manual changes do not count']],
   ])('counts only with the controls that it frees (%j, %#)', async (more, moments, result, remarks) => {
     expect(await grade(record(PLAY, more, moments))).toMatchObject({ goal: { result }, remarks });
   });

@@ -69,7 +69,7 @@ describe.skipIf(executablePath === undefined)('an author', () => {
     await clickTimeline(0.12);
     await click(page.locator('#picture .peer').first());
     await page.locator('#picture .peer.chosen').waitFor();
-    await click(button(page, 'Add a stop here'));
+    await click(button(page, 'Add a step here'));
     await form(page);
     const first = await fingerprintOf(page);
     await type(page, 'Before the crash', 1, '52 will crash soon.', 1, 'Who keeps key 51 then?');
@@ -78,7 +78,7 @@ describe.skipIf(executablePath === undefined)('an author', () => {
     await click(button(page, 'Done'));
     await list(page);
     await clickTimeline(0.9);
-    await click(button(page, 'Add a stop here'));
+    await click(button(page, 'Add a step here'));
     await form(page);
     await type(page, 'The ring has healed', 1, 'Now 60 keeps it.');
     await click(button(page, 'Done'));
@@ -120,10 +120,10 @@ describe.skipIf(executablePath === undefined)('an author', () => {
     await goTo(page, '0:30.0');
     const changed = await fingerprintOf(page);
     await page.getByText('File', { exact: true }).click();
-    await button(page, 'Add a stop here').click();
+    await button(page, 'Add a step here').click();
     await form(page);
     await type(page, 3, '\n', 'Yes', 4, 'No', '\n');
-    await page.getByText('Give the stop a title.').waitFor();
+    await page.getByText('Give the step a title.').waitFor();
     expect(await page.locator('.field:has([aria-invalid=true])').allInnerTexts()).toEqual([
       expect.stringMatching(/^Title\s+Give the stop a title/),
       expect.stringMatching(/^Question\s+Choices need a question/),
@@ -141,7 +141,7 @@ describe.skipIf(executablePath === undefined)('an author', () => {
     await button(page, 'Try the lesson').click();
     await page.getByRole('heading', { name: 'Two are gone' }).waitFor();
     await soon(async () => expect(await fingerprintOf(page)).toBe(changed));
-    await button(page, 'Back to the stops').click();
+    await button(page, 'Back to the steps').click();
     await list(page);
 
     await button(page, 'Save …').click();
@@ -173,7 +173,7 @@ describe.skipIf(executablePath === undefined)('an author', () => {
       await form(page);
       await goTo(page, '0:55.0');
       await button(page, /^Move to/).click();
-      await page.getByRole('heading', { name: 'Stop 2 at 0:55.0' }).waitFor();
+      await page.getByRole('heading', { name: 'Step 2 at 0:55.0' }).waitFor();
       await form(page);
       await button(page, 'Done').click();
       await page.getByLabel('Title of the lesson').fill('Week 3');

@@ -27,7 +27,7 @@ async function keep(page: Page, name: string): Promise<void> {
 /** @param answers the choices at each stop. @param values those of the tries at the exercise. */
 async function takeLesson(page: Page, answers: readonly (readonly string[])[], values: readonly string[]) {
   for (const [stop, choices] of answers.entries()) {
-    await click(page, `Stop ${stop + 1}`);
+    await click(page, `Step ${stop + 1}`);
     await page.locator('[aria-busy=false] .steps small', { hasText: `${stop + 1} of 5` }).waitFor();
     for (const text of choices) await page.locator('.guesses button', { hasText: text }).click();
   }
@@ -43,7 +43,7 @@ async function takeLesson(page: Page, answers: readonly (readonly string[])[], v
 
 async function fillIn(page: Page, name: string, notes = ''): Promise<void> {
   if (!(await page.locator('#hand-in').isVisible())) await page.getByText('File', { exact: true }).click();
-  await click(page, 'Hand in');
+  await click(page, 'Submit');
   expect(await page.getByRole('button', { name: 'Save as one page' }).isDisabled()).toBe(true);
   await page.getByLabel('Your name').fill(name);
   await page.getByLabel('Notes for your teacher').fill(notes);
@@ -122,7 +122,7 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
     // Ana looks at Ben's sheet, and answers a question in it.
     const before = await kept(ana);
     await ana.goto(link);
-    await ana.getByRole('heading', { name: 'Sheet of Ben' }).waitFor();
+    await ana.getByRole('heading', { name: 'Submission of Ben' }).waitFor();
     const shown = await ana.locator('dialog [data-mark]').allTextContents();
     expect(shown).toEqual(['second try', 'wrong answer', 'wrong answer', 'not answered', 'not answered']);
     await keep(ana, 'sheet');
@@ -135,7 +135,7 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
     // Ben opens Ana's page in his own lesson, and then by itself.
     const ofBen = await kept(ben);
     await ben.locator('#open').setInputFiles(ofAna);
-    await ben.getByRole('heading', { name: 'Sheet of Ana' }).waitFor();
+    await ben.getByRole('heading', { name: 'Submission of Ana' }).waitFor();
     await click(ben, 'Look at the work');
     expect(await kept(ben)).toBe(ofBen);
     await open(tabs[1], ofAna);
@@ -145,13 +145,13 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
 
   it('a challenge of play, with the values of its controls', async () => {
     const { page } = await reader('scenarios/play/chord.html');
-    await page.getByLabel('Challenge').selectOption('Save the files');
+    await page.getByLabel('Challenge').selectOption('Survive churn');
     await page.getByText('Not solved yet.').waitFor();
-    await page.getByRole('slider', { name: 'Copies of each file' }).fill('2');
+    await page.getByRole('slider', { name: 'Replication factor' }).fill('2');
     await page.getByText('Solved.', { exact: true }).waitFor();
     await fillIn(page, 'Dan');
     const file = await save(page, 'Save as one page', 'play');
-    expect((await marks('play')).out).toMatch(/Save the files\n.*\n {2}Dan +reached +changed +ok\n/);
+    expect((await marks('play')).out).toMatch(/Survive churn\n.*\n {2}Dan +reached +changed +ok\n/);
     await open(tabs[0], file);
     await click(page, 'Look at the work');
     await page.getByText('Solved.', { exact: true }).waitFor();
