@@ -23,6 +23,10 @@ describe.skipIf(!hasTmux)('a lesson on a terminal of 80 × 24', () => {
     try {
       for (const [index, stop] of stops.entries()) {
         await terminal.until(new RegExp(`▸Lesson step ${index + 1} of`));
+        if (stop.ask === null) {
+          terminal.press('enter');
+          continue;
+        }
         const [right, wrong] = listChoices(stop.choices);
         const letterOf = (text: string) =>
           presentQuestion(stop, [])?.choices.find((each) => each.text === text)?.letter ?? '';

@@ -19,17 +19,21 @@ function attend(name: string) {
 
 it.each(NAMES)('%s has room for every note, question and reason', (name) => {
   const { press, clock, screen, stops, dashboard } = attend(name);
-  for (const [index, { title }] of stops.entries()) {
-    press(String(index + 1));
-    clock.pass(100);
-    for (const letter of 'abc') {
-      press(letter);
-      const panel = screen().replace(/^.{0,39}/gm, '');
-      expect(panel).toContain(title);
-      expect(panel).toContain('⌫ back');
-      expect(panel).not.toContain('more ↓');
+  // The second order reaches the reasons that the first one misses.
+  for (const letters of ['abc', 'cba']) {
+    press('0');
+    for (const [index, { title }] of stops.entries()) {
+      press(String(index + 1));
+      clock.pass(100);
+      for (const letter of letters) {
+        press(letter);
+        const panel = screen().replace(/^.{0,39}/gm, '');
+        expect(panel).toContain(title);
+        expect(panel).toContain('⌫ back');
+        expect(panel).not.toContain('more ↓');
+      }
+      expect(dashboard.ui.overlay).toBeNull();
     }
-    expect(dashboard.ui.overlay).toBeNull();
   }
 });
 
@@ -49,7 +53,7 @@ describe('the picture of a stop', () => {
     };
     expect(shown('2')).toEqual({ key: 'key 35', owner: false, arrows: 0, links: 0 });
     expect(shown('3')).toEqual({ key: 'key 51', owner: false, arrows: 0, links: 3 });
-    expect(shown('c')).toEqual({ key: 'key 51', owner: true, arrows: 0, links: 3 });
+    expect(shown('a')).toEqual({ key: 'key 51', owner: true, arrows: 0, links: 3 });
     expect(shown('6')).toEqual({ key: 'key 51', owner: true, arrows: 2, links: 0 });
   });
 

@@ -23,7 +23,7 @@ describe('without arguments', () => {
     expect(code).toBe(0);
     for (const { title } of systems.values()) expect(out).toContain(`\n${title}\n`);
     expect(out).toMatch(/^ +\d+ {2}chord-churn +Lookups stay correct/m);
-    expect(out).toMatch(/^ +\d+ {2}gossip-zombie +How peers keep/m);
+    expect(out).toMatch(/^ +\d+ {2}gossip-zombie +How gossip keeps/m);
     expect(Math.max(...out.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(80);
   });
 

@@ -31,7 +31,7 @@ it('the table of marks is the one of the test in the browser', () => {
 
 it('the repairs of the homework solve their exercises, at the given price', () => {
   const rows = rowsOf(/^\| (\d), [^|]+ \| [^|]+ \| `(.+)=(.+)` \| ([\d,]+) \| ([\d,]+) \|$/gm);
-  expect(rows).toHaveLength(7);
+  expect(rows).toHaveLength(6);
   const found = rows.map(([number, key, value]) => {
     const { exercise } = lessonAt(number);
     const system = systems.get(/^system: (\w+)/m.exec(exercise?.scenario ?? '')?.[1] ?? '');

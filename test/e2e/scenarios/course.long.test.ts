@@ -40,7 +40,7 @@ function lesson(start: string) {
 
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value) / values.length;
 
-test('1 and 10: twice as many peers need half a question more, so a million need about ten', () => {
+test('1 and 10: twice as many peers need half a hop more, so a million need about ten', () => {
   const ring =
     'system: chord\nduration: 30s\nconfig: { successors: 1, maintenance: off }\nworkload: { lookup: { rate: 50/s } }';
   const [few, many] = [32, 512].map((nodes) => run(ring, [`nodes=${nodes}`]).mean('path length'));
@@ -58,7 +58,7 @@ test('2: a peer joins', () => {
   const { story, exercise, says } = lesson('02');
   const isRightAt = (at: string) => story(`script.1.at=${at}`).percent === 100;
   expect(['13.9s', '15.5s', '16.2s'].map(isRightAt)).toEqual([false, false, true]);
-  says(`${exercise(['config.stabilize=1s']).messages} with a check each second, and ${exercise().messages} with`);
+  says(`${exercise(['config.stabilize=1s']).messages} with an interval of 1s, and ${exercise().messages} with 5s`);
 });
 
 test('3: two neighbours crash', () => {
@@ -76,10 +76,10 @@ test('4: ask all at once', () => {
   says(`text: "${datagrams(12)}"\n        right: true`);
   const right = (rate: string) =>
     Math.round(mean([1, 2, 3].map((seed) => exercise([`workload.find.rate=${rate}`], seed).percent)));
-  says(`With one search a second, ${right('1/s')}%`);
+  says(`${right('1/s')}% of results are correct at one search a second`);
   says(`text: ${right('20/s')}%\n        right: true`);
   expect(exercise(['traits.answersEchoId=true']).sent).toBe(exercise().sent);
-  says(`not one message more: ${exercise().messages},`);
+  says(`no extra message: ${exercise().messages},`);
 });
 
 test('5: one crash, four victims', () => {
@@ -91,7 +91,7 @@ test('5: one crash, four victims', () => {
 
 test('6: not noticed yet', () => {
   const { exercise, says } = lesson('06');
-  says(`take ${exercise(['config.healthEvery=5s']).messages} messages, not ${exercise().messages}.`);
+  says(`take ${exercise(['config.healthEvery=5s']).messages} messages, not ${exercise().messages},`);
   says(`again takes ${exercise(['traits.goesBackToAgent=true']).messages}.`);
 });
 
@@ -103,6 +103,9 @@ test('7: no answer is not a "no"', () => {
   };
   const patient = 'config.clientTimeout=5s';
   expect([copies(), copies(patient), copies(patient, 'faults.0.degrade.latency=2s')]).toEqual([3, 1, 2]);
+  // The exercise: each longer timeout has fewer wrong results, but `course.test.ts` shows that none solves it.
+  const correct = ['3s', '5s', '10s', '15s'].map((time) => exercise([`config.clientTimeout=${time}`]).percent);
+  expect(correct).toEqual(correct.toSorted((a, b) => a - b));
   expect(exercise(['traits.idempotencyKeys=true']).sent).toBe(exercise().sent);
 });
 
@@ -112,8 +115,8 @@ test('8: a rumor spreads', () => {
     ({ value }) => value('residue') === 0,
   );
   says(`text: "${complete.length}"\n        right: true`);
-  says(`takes ${exercise(['config.rumor.k=3']).messages} in place of ${exercise().messages}.`);
-  says(`and send ${exercise(['config.strategy=push-pull']).messages}.`);
+  says(`takes ${exercise(['config.rumor.k=3']).messages} messages, not ${exercise().messages}.`);
+  says(`never stops, and takes ${exercise(['config.strategy=push-pull']).messages}.`);
 });
 
 test('9: dead, or only silent?', () => {
@@ -122,7 +125,8 @@ test('9: dead, or only silent?', () => {
   expect(story('config.suspicion=75s').value('false suspicions')).toBe(0);
   const noticed = (time: string) =>
     Math.round(exercise([`config.suspicion=${time}`]).value('mean detection time') / 1e6);
-  says(`after ${noticed('75s')} seconds, not after ${noticed('30s')}.`);
+  says(`takes ${noticed('75s')} seconds, not ${noticed('30s')},`);
+  expect(exercise(['config.suspicion=75s', 'faults.1.isolate.for=90s']).value('false suspicions')).toBeGreaterThan(0);
 });
 
 test('10: five designs', () => {
@@ -131,14 +135,16 @@ test('10: five designs', () => {
   const [gossip, news, chord, superpeers, supernodes] = runs;
   expect([news, superpeers, supernodes].map(({ percent }) => percent)).toEqual([100, 100, 100]);
   expect(superpeers.sent).toBe(Math.max(...runs.map(({ sent }) => sent)));
-  parts[0].says(`so ${Math.round(gossip.percent)}% are right`);
-  parts[1].says(`takes ${news.seconds} seconds`);
-  parts[2].says(`${Math.round(chord.percent)}% of answers are right, and one takes ${chord.seconds} seconds`);
+  parts[0].says(`so ${Math.round(gossip.percent)}% are correct`);
+  parts[1].says(`typically ${news.seconds} seconds`);
+  parts[2].says(
+    `${Math.round(chord.percent)}% of results are correct, with a median latency of ${chord.seconds} seconds`,
+  );
   parts[3].says(
-    `takes ${superpeers.seconds} seconds. This day takes the most messages: ${Math.round(superpeers.sent / 300)} a`,
+    `latency of ${superpeers.seconds} seconds. It sends the most messages: ${Math.round(superpeers.sent / 300)} a`,
   );
   const { exercise, says } = parts[4];
-  says(`takes ${supernodes.seconds} seconds`);
+  says(`latency of ${supernodes.seconds} seconds`);
   says(`and ${Math.round(100 - exercise().percent)}% of the searches fail`);
   says(`alone gives ${Math.round(exercise(['traits.failsOver=true']).percent)}%`);
   says(`it is ${exercise(['traits.failsOver=true', 'traits.answersEchoId=true']).percent.toFixed(1)}%`);

@@ -19,9 +19,16 @@ test('each lesson leads to the next, and each of the ten has one exercise', () =
   expect(new Set(lessons.map(({ id }) => id)).size).toBe(lessons.length);
 });
 
-test('each stop is short and has three choices, and no letter is right too often', () => {
-  const stops = lessons.flatMap((lesson) => lesson.stops);
-  for (const { title, note, ask } of stops) expect(`${note} ${ask}`.split(/\s+/).length, title).toBeLessThanOrEqual(40);
+test('each of the ten ends with its terms, where they are used, and what to read', () => {
+  for (const { title, stops } of lessons.filter(({ exercise }) => exercise !== null)) {
+    expect(stops.at(-1)?.title, title).toBe('Summary');
+    expect(stops.at(-1)?.note, title).toMatch(/^.+\n\nUsed in: .+\n\nRead: .+\d{4}/);
+  }
+});
+
+test('each other step is short and has three choices, and no letter is right too often', () => {
+  const stops = lessons.flatMap((lesson) => lesson.stops).filter(({ title }) => title !== 'Summary');
+  for (const { title, note, ask } of stops) expect(`${note} ${ask}`.split(/\s+/).length, title).toBeLessThanOrEqual(50);
   const choices = stops.map((stop) => presentQuestion(stop, ['one', 'two'])?.choices ?? []);
   expect(new Set(choices.map(({ length }) => length))).toEqual(new Set([3]));
   for (const letter of 'ABC') {

@@ -58,9 +58,9 @@ describe('the lessons', () => {
     const stops = bookmarksOf(recording);
     expect(stops.length).toBeGreaterThanOrEqual(4);
     expect(stops.length).toBeLessThanOrEqual(7);
-    for (const { title, note, ask } of stops) {
+    for (const { title, note, ask } of stops.filter(({ title }) => title !== 'Summary')) {
       expect(title).not.toBe('');
-      expect(`${note} ${ask ?? ''}`.trim().split(/\s+/).length, title).toBeLessThanOrEqual(40);
+      expect(`${note} ${ask ?? ''}`.trim().split(/\s+/).length, title).toBeLessThanOrEqual(50);
     }
     expect(stops.filter(({ ask }) => ask !== null).length).toBeGreaterThanOrEqual(stops.length / 2);
     expect(recording.ended.how).toBe('complete');
@@ -95,12 +95,12 @@ describe('the lessons', () => {
   });
 
   test('take answers by their letters, give a reason and a second try, and end with the exercise', async () => {
-    const answers = ['', 'b', 'z', 'a', '', '6', '', 'a 2s', '', 'a', '', 'a 1s', '', ''];
+    const answers = ['', 'a', 'z', 'c', '', '7', '', 'a 2s', '', 'a', '', 'a 1s', '', ''];
     const { text, prompts } = await played('02-a-peer-joins.recording', answers);
     const words = text.replace(/\s+/g, ' ');
     expect(prompts[0]).toBe('[a b c] choose  [p] previous  [q] quit > ');
     expect(words).toContain(
-      'Guess first. Then the run goes on. ✗ No. It takes its share when it joins. Try again. There is no "z" here. ✓ Right.',
+      'Guess first. Then the run goes on. ✗ No. It takes over its keys when it joins. Try again. There is no "z" here. ✓ Right.',
     );
     expect(words).toMatch(
       /Attempt 1: the goal is reached in 1 of 5 runs.*Attempt 2: .* 3 of 5.*Attempt 3: .*Hint: .*Attempt 4: .*✓ Solved/,

@@ -29,15 +29,12 @@ export const REPAIRS: Readonly<Record<number, { right: readonly SettingValues[];
     right: [...each('config.healthEvery', '5s'), on('goesBackToAgent')],
     wrong: each('config.healthEvery', '10s', '20s'),
   },
-  7: {
-    right: [on('idempotencyKeys'), ...each('config.clientTimeout', '15s')],
-    wrong: each('config.clientTimeout', '5s', '10s'),
-  },
+  7: { right: [on('idempotencyKeys')], wrong: each('config.clientTimeout', '5s', '10s', '15s') },
   8: {
     right: [...each('config.rumor.k', 3), ...each('config.strategy', 'push-pull')],
     wrong: [...each('config.rumor.k', 2), ...each('config.t2', '1s')],
   },
-  9: { right: each('config.suspicion', '75s'), wrong: each('config.suspicion', '10s', '60s') },
+  9: { right: each('config.suspicion', '75s'), wrong: each('config.suspicion', '10s', '60s', '100s') },
   10: {
     right: [on('failsOver', 'answersEchoId')],
     wrong: [on('failsOver'), on('answersEchoId'), on('failsOver', 'retriesQueries'), on('failsOver', 'reregisters')],

@@ -116,11 +116,11 @@ describe.skipIf(executablePath === undefined)('the language', () => {
     await open(tab, await written(`scenarios/lessons/${FIRST_LESSON}.recording`, folder));
     const choices = page.locator('.guesses button');
     await choices.getByText('Peer 3').click();
-    await page.getByText('All peers are equal.').waitFor();
+    await page.getByText('If one peer had the only list').waitFor();
     const english = await choices.locator('span').allTextContents();
     const letters = await choices.locator('kbd').allTextContents();
     await choose(page, 'Español');
-    await page.getByText('Todos los pares son iguales.').waitFor();
+    await page.getByText('Si un par tuviera la única lista').waitFor();
     const spanish = english.map((text) => readTranslationFiles().get('es')?.lessons[text]);
     expect(await choices.locator('span').allTextContents()).toEqual(spanish);
     expect(await choices.locator('kbd').allTextContents()).toEqual(letters);
@@ -151,7 +151,7 @@ describe.skipIf(executablePath === undefined)('the language', () => {
         // The table for screen readers is there when the run stands still.
         await page.locator('[aria-busy=false] .stage table').waitFor({ state: 'attached' });
         await look();
-        for (const choice of choices as readonly Choice[]) {
+        for (const choice of (choices ?? []) as readonly Choice[]) {
           if ((choice.right === true) !== isRight) continue;
           await page
             .locator('.guesses')

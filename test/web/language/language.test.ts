@@ -38,7 +38,7 @@ describe('the translation files', () => {
     expect(keys.page).toContain('Copy link');
     expect(keys.verdicts).toEqual(expect.arrayContaining(['ghost', 'aborted', 'The folder was changed.']));
     expect(keys.titles).toContain('Peers come and go');
-    const ofLessons = ['No server', 'Peer that searches', 'A zombie', 'The same day with Chord'];
+    const ofLessons = ['No server', 'Peer that starts the lookup', 'A zombie', 'A similar workload with Chord'];
     const ofPlay = ['a Chord ring under churn: peers join and crash.', 'RPC timeout', 'full mesh', 'Three hops'];
     expect(keys.lessons).toEqual(expect.arrayContaining([...ofLessons, ...ofPlay]));
     expect(keys.lessons).not.toContain('6/min');

@@ -67,6 +67,12 @@ const byTouch = (page: Page): Reader => ({
 async function answer({ stops }: Lesson, page: Page, reader: Reader): Promise<void> {
   for (const [index, stop] of stops.entries()) {
     const heading = page.getByRole('heading', { name: stop.title, exact: true });
+    if (stop.ask === null) {
+      // The summary is at the same moment as the step before it, so there is nothing to skip.
+      await heading.waitFor();
+      await reader.goOn();
+      continue;
+    }
     if (index > 0) {
       await heading.or(page.getByRole('button', { name: 'Skip' })).waitFor();
       await reader.goOn();

@@ -13,7 +13,7 @@ import { LOCAL, newTab, open, site, soon, type Tab } from '../../../support/ui/b
 
 const folder = temporaryFolder();
 const LESSON = 'lessons/02-a-peer-joins.html';
-const RIGHT = ['bird.jpg', '50', 'It asks 50 from time to time', '40 keeps its place', 'To ask more often'];
+const RIGHT = ['bird.jpg', '50', 'It asks 50 periodically', '40 stays in the ring', 'More frequent stabilization'];
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
 const kept = (page: Page) => page.evaluate(`localStorage.getItem('peerscope.lessons')`);
@@ -28,7 +28,7 @@ async function keep(page: Page, name: string): Promise<void> {
 async function takeLesson(page: Page, answers: readonly (readonly string[])[], values: readonly string[]) {
   for (const [stop, choices] of answers.entries()) {
     await click(page, `Step ${stop + 1}`);
-    await page.locator('[aria-busy=false] .steps small', { hasText: `${stop + 1} of 5` }).waitFor();
+    await page.locator('[aria-busy=false] .steps small', { hasText: `${stop + 1} of 6` }).waitFor();
     for (const text of choices) await page.locator('.guesses button', { hasText: text }).click();
   }
   await page.locator('.dots button').last().click();
