@@ -10,26 +10,23 @@ export interface ProgressMove {
   readonly lesson: string;
   /** The id of its earlier form. */
   readonly from: string;
-  /** The questions that mean the same. */
-  readonly questions: readonly MovedQuestion[];
+  /** The indexes of the steps whose questions mean the same. */
+  readonly steps: readonly number[];
+  /** By step: the new text of each choice that was reworded, by its old text. */
+  readonly reworded: Readonly<Partial<Record<number, Readonly<Record<string, string>>>>>;
   /** Whether the exercise has the same runs, settings and goal, so that attempts still count. */
   readonly keepsAttempts: boolean;
   /** Whether there is nothing new to answer or to solve, so that a finished lesson stays finished. */
   readonly isComplete: boolean;
 }
 
-interface MovedQuestion {
-  /** The index of its step, before and now. */
-  readonly steps: readonly [number, number];
-  /** The new text of each choice that was reworded, by its old text. */
-  readonly choices: Readonly<Record<string, string>>;
-}
-
 export function moveProgress({ answers, tries, isDone }: StudentProgress, move: ProgressMove): StudentProgress {
-  const moved = move.questions.flatMap(({ steps: [before, now], choices }) => {
-    const reworded = new Map(Object.entries(choices));
-    return before in answers ? [[now, answers[before].map((text) => reworded.get(text) ?? text)] as const] : [];
-  });
+  const moved = move.steps
+    .filter((step) => step in answers)
+    .map((step) => {
+      const reworded = new Map(Object.entries(move.reworded[step] ?? {}));
+      return [step, answers[step].map((text) => reworded.get(text) ?? text)] as const;
+    });
   return {
     answers: Object.fromEntries(moved),
     tries: move.keepsAttempts ? tries : [],

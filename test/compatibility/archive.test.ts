@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadAssignments } from '../../cli/lesson/assignments.ts';
 import { systems } from '../../protocols/registry.ts';
-import { type Assignments, findAssignedLesson, findAssignedScenario } from '../../sim/lesson/assignments.ts';
-import { gradeAnswers } from '../../sim/lesson/grade-answers.ts';
+import { type Assignments, findAssignedLesson } from '../../sim/lesson/assignments.ts';
+import { type GradedAnswer, gradeAnswers } from '../../sim/lesson/grade-answers.ts';
 import { createFileGrader } from '../../sim/lesson/homework/grade-file.ts';
 import { gradesByTask } from '../../sim/lesson/homework/tables.ts';
 import { createLesson, type Lesson } from '../../sim/lesson/lesson.ts';
@@ -13,11 +13,11 @@ import { MOVES } from '../../sim/lesson/moved-lessons.ts';
 import { NO_PROGRESS, parseProgress } from '../../sim/lesson/progress.ts';
 import { choiceText, listChoices } from '../../sim/lesson/question.ts';
 import { scenarioContent } from '../../sim/lesson/scenario-content.ts';
-import { hasTasks } from '../../sim/lesson/submission.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { readAssignments } from '../../web/worker/grading.ts';
 import { plainDraft, recordDraft, submissionText, toBytes, withScenario, workText } from '../support/sim/homework.ts';
+import { tryWith } from '../support/sim/small-lessons.ts';
 
 const ARCHIVE = 'archive/0.4.0';
 const read = (...path: readonly string[]) => readRecording(readFileSync(join(...path)), 'lesson');
@@ -53,22 +53,22 @@ describe.each(readdirSync(join(ARCHIVE, 'lessons')))('the lesson %s', (name) => 
   const [before, now] = [old, today].map((recording) => createLesson(recording, ''));
 
   test('is graded by its own questions and scenario', () => {
-    const found = (hasTasks(old) ? findAssignedLesson : findAssignedScenario)(old, shipped) as Recording;
+    const found = findAssignedLesson(old, shipped) as Recording;
     expect(createLesson(found, '').id).toBe(before.id);
     expect(scenarioContent(found.scenario.text)).toBe(scenarioContent(old.scenario.text));
   });
 
-  test.skipIf(before.id === now.id || !hasTasks(old))('passes on saved answers, each with its grade', () => {
+  test('passes on saved answers, each with its grade', () => {
     const move = MOVES[now.id];
     expect(move, `add ${now.id} to sim/lesson/moved-lessons.ts`).toMatchObject({ from: before.id });
-    const steps = move?.questions.map(({ steps }) => steps) ?? [];
+    const steps = move?.steps ?? [];
+    const movedGrades = (all: readonly GradedAnswer[]) =>
+      steps.map((step) => all.find(({ stop }) => stop === step)?.grade);
     for (const index of [0, 1, 2, 3, 4, 5]) {
       const saved = { ...NO_PROGRESS, answers: answersWith(before, index) };
       const oldGrades = gradeAnswers(before, saved);
       const grades = gradeAnswers(now, parseProgress({ [before.id]: saved }, now.id));
-      expect(steps.map(([, step]) => grades.find(({ stop }) => stop === step)?.grade)).toEqual(
-        steps.map(([step]) => oldGrades.find(({ stop }) => stop === step)?.grade),
-      );
+      expect(movedGrades(grades)).toEqual(movedGrades(oldGrades));
     }
     const task = ({ exercise: e }: Lesson) =>
       e && [
@@ -80,6 +80,27 @@ describe.each(readdirSync(join(ARCHIVE, 'lessons')))('the lesson %s', (name) => 
     expect(move?.keepsAttempts).toBe(JSON.stringify(task(before)) === JSON.stringify(task(now)));
     const questions = now.stops.filter(({ choices }) => choices !== null).length;
     expect(move?.isComplete).toBe(steps.length === questions && move?.keepsAttempts);
+  });
+});
+
+describe('saved progress', () => {
+  const idsOf = (name: string) =>
+    [ARCHIVE, 'scenarios'].map((folder) => createLesson(read(folder, 'lessons', `${name}.recording`), '').id);
+  const finished = { answers: { 0: ['None'] }, tries: [tryWith({}, true)], isDone: true };
+
+  test('keeps its attempts and stays finished, if the exercise is the same', () => {
+    const [before, now] = idsOf('02-a-peer-joins');
+    expect(parseProgress({ [before]: finished }, now)).toEqual(finished);
+  });
+
+  test('keeps only its answers, if the exercise has changed', () => {
+    const [before, now] = idsOf('09-dead-or-only-silent');
+    expect(parseProgress({ [before]: finished }, now)).toEqual({ ...NO_PROGRESS, answers: finished.answers });
+  });
+
+  test('does not come back after "Start again"', () => {
+    const [before, now] = idsOf('02-a-peer-joins');
+    expect(parseProgress({ [before]: finished, [now]: NO_PROGRESS }, now)).toEqual(NO_PROGRESS);
   });
 });
 

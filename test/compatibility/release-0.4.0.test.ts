@@ -88,7 +88,7 @@ describe('submissions', () => {
     expect(parseCsv(read('against.csv'))).toMatchObject(expected);
   });
 
-  test('of a shipped lesson get the same grades against the lesson of today', async () => {
+  test('of a shipped lesson get the same grades without --against', async () => {
     await succeed('replay sheets --marks shipped.csv');
     const isOfLesson = ({ student }: Readonly<Record<string, string>>) => student !== 'Cleo';
     expect(parseCsv(read('shipped.csv')).filter(isOfLesson)).toMatchObject(expected.filter(isOfLesson));
