@@ -1,6 +1,25 @@
-/** The shipped lessons whose id has changed, by today's id. `archive/README.md` says when to add one. */
-import type { ProgressMove } from './moved-progress.ts';
+/**
+ * Progress is stored under a lesson's id, which changes with the wording of its questions. For the
+ * shipped lessons, this table says what still counts after such a change. Whether two questions
+ * mean the same is an author's decision, so nothing is matched automatically.
+ */
 
+export interface ProgressMove {
+  /** The name of the lesson's file, for people. */
+  readonly lesson: string;
+  /** The id of its earlier form. */
+  readonly from: string;
+  /** The indexes of the steps whose questions mean the same. */
+  readonly steps: readonly number[];
+  /** By step: the new text of each choice that was reworded, by its old text. */
+  readonly reworded: Readonly<Partial<Record<number, Readonly<Record<string, string>>>>>;
+  /** Whether the exercise has the same runs, settings and goal, so that attempts still count. */
+  readonly keepsAttempts: boolean;
+  /** Whether there is nothing new to answer or to solve, so that a finished lesson stays finished. */
+  readonly isComplete: boolean;
+}
+
+/** By the id of today's lesson. `archive/README.md` says when to add one. */
 export const MOVES: Readonly<Partial<Record<string, ProgressMove>>> = {
   '9ee17da32efc7bbc': {
     lesson: '01-a-key-finds-its-peer',

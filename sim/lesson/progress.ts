@@ -3,8 +3,7 @@
  */
 import { z } from 'zod';
 import type { SettingValue } from './course.ts';
-import { MOVES } from './moved-lessons.ts';
-import { moveProgress } from './moved-progress.ts';
+import { MOVES, type ProgressMove } from './moved-lessons.ts';
 
 export interface StudentProgress {
   /** By the index of the step: the texts of the student's choices, in order. */
@@ -53,4 +52,18 @@ export function parseProgress(kept: unknown, id: string): StudentProgress {
   const move = MOVES[id];
   if (own !== undefined || move === undefined) return own ?? NO_PROGRESS;
   return moveProgress(storedUnder(move.from) ?? NO_PROGRESS, move);
+}
+
+function moveProgress({ answers, tries, isDone }: StudentProgress, move: ProgressMove): StudentProgress {
+  const moved = move.steps
+    .filter((step) => step in answers)
+    .map((step) => {
+      const reworded = new Map(Object.entries(move.reworded[step] ?? {}));
+      return [step, answers[step].map((text) => reworded.get(text) ?? text)] as const;
+    });
+  return {
+    answers: Object.fromEntries(moved),
+    tries: move.keepsAttempts ? tries : [],
+    isDone: isDone && move.isComplete,
+  };
 }
