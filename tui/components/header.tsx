@@ -7,7 +7,7 @@ import type { EventMarker } from '../../session/playback/event-markers.ts';
 import { speedText } from '../../session/playback/speed.ts';
 import type { Activity } from '../../session/state.ts';
 import type { ExpectationStatus } from '../../session/view/expectations.ts';
-import { clockText, type ViewModel } from '../../session/view/view-model.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
 import { formatNumber, formatTitle } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { Ui } from '../model/ui.ts';
@@ -17,6 +17,7 @@ import type { Span } from '../screen/surface.ts';
 import { widthOf } from '../screen/width.ts';
 import { FALSE_FOR_NOW, RATING_SYMBOLS } from './symbols.ts';
 import { Lines, SplitRow, spansWidth, TextRow } from './text.tsx';
+import { timeText } from './time-text.ts';
 
 export interface HeaderProps {
   readonly ui: Ui;
@@ -68,15 +69,12 @@ function badgeSpans({ timeline }: ViewModel, { recording, differs }: Activity): 
 
 function TimeBar({ ui, view, activity, columns }: HeaderProps) {
   const { about, nowUs, events } = view;
-  // Microseconds and event numbers would only distract a student.
-  const isLesson = ui.lesson !== null;
-  const time = clockText(nowUs, about.durationUs);
   const left: readonly Span[] = [
     [' ', PLAIN],
     ...paceSpans(ui, activity),
-    [`  ${isLesson ? time.replace(/(?<=\.\d{3})\d+/, '') : time}  `, STRONG],
+    [`  ${timeText(nowUs, ui, view)}  `, STRONG],
   ];
-  const count = isLesson ? '' : `  #${formatNumber(events)}`;
+  const count = ui.lesson !== null ? '' : `  #${formatNumber(events)}`;
   const right: readonly Span[] = [[`  ${formatDuration(about.durationUs)}${count} `, MUTED]];
   const room = columns - spansWidth(left) - spansWidth(right);
   return <TextRow spans={[...left, ...track(view, Math.max(0, room)), ...right]} />;

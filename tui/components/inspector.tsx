@@ -1,5 +1,5 @@
 /** The selected node: what its last event changed, its state, its timers, and what it waits for. */
-import { clockText, type ProcessDetails, shortDuration, type ViewModel } from '../../session/view/view-model.ts';
+import { type ProcessDetails, shortDuration, type ViewModel } from '../../session/view/view-model.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf, type Ui } from '../model/ui.ts';
 import { ACCENT, BAD, FAINT, GOOD, MESSAGE, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
@@ -8,6 +8,7 @@ import { pad } from '../screen/width.ts';
 import { entrySymbol } from './log.tsx';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Lines, TextRow } from './text.tsx';
+import { timeText } from './time-text.ts';
 import { changesBetween, treeLines } from './tree.ts';
 
 interface InspectorRow {
@@ -71,7 +72,7 @@ export function pathAtCursor(ui: Ui, view: ViewModel): string | null {
 
 function inspectorRows(ui: Ui, view: ViewModel, inspected: ProcessDetails): readonly InspectorRow[] {
   return [
-    ...lastStepRows(view, inspected),
+    ...lastStepRows(ui, view, inspected),
     ...stateRows(ui, inspected),
     ...timerRows(inspected),
     ...waitRows(view, inspected),
@@ -83,6 +84,7 @@ const title = (words: string): InspectorRow => row([words, ACCENT]);
 const EMPTY = row();
 
 function lastStepRows(
+  ui: Ui,
   { texts, events, about }: ViewModel,
   { lastStep, state }: ProcessDetails,
 ): readonly InspectorRow[] {
@@ -97,7 +99,7 @@ function lastStepRows(
       [`  ${glyph} `, style],
       [texts.entry(entry), PLAIN],
       [from, MUTED],
-      [`  ${clockText(entry.timeUs, about.durationUs)}`, FAINT],
+      [`  ${timeText(entry.timeUs, ui, { about })}`, FAINT],
     ),
     ...(changes.length === 0 ? [row(['  changed nothing', MUTED])] : []),
     ...changes.map(({ path, before: was, after }) =>

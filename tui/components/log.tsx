@@ -1,7 +1,6 @@
 /** The log of events that pass the filter, the newest at the bottom. */
 import type { EntryKind, LogEntry } from '../../session/playback/event-log.ts';
 import { filterText, isFiltering, lastMatching } from '../../session/view/log-filter.ts';
-import { clockText } from '../../session/view/view-model.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
@@ -11,6 +10,7 @@ import { pad, widthOf } from '../screen/width.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { FALSE_FOR_NOW, RATING_SYMBOLS, type StyledSymbol } from './symbols.ts';
 import { Lines, TextRow } from './text.tsx';
+import { timeText } from './time-text.ts';
 
 const KIND_SYMBOLS: Readonly<Record<EntryKind, StyledSymbol>> = {
   message: ['•', MESSAGE],
@@ -65,18 +65,18 @@ interface Widths {
   readonly node: number;
 }
 
-function widthsFor(entries: readonly LogEntry[], { view, size }: PanelProps): Widths {
-  const { texts, about } = view;
+function widthsFor(entries: readonly LogEntry[], { ui, view, size }: PanelProps): Widths {
+  const { texts } = view;
   const last = entries.at(-1)?.event ?? 0;
   return {
-    event: size.columns >= 60 ? formatNumber(last).length + 1 : 0,
-    time: size.columns >= 44 ? clockText(0, about.durationUs).length : 0,
+    event: size.columns >= 60 && ui.lesson === null ? formatNumber(last).length + 1 : 0,
+    time: size.columns >= 44 ? timeText(0, ui, view).length : 0,
     node: Math.min(16, Math.max(2, ...entries.map((entry) => widthOf(texts.name(entry.process))))),
   };
 }
 
 function entrySpans(entry: LogEntry, widths: Widths, { ui, view }: PanelProps): readonly Span[] {
-  const { texts, about, events } = view;
+  const { texts, events } = view;
   const isNow = entry.event === events;
   const isFollowed = ui.selected !== null && (entry.process === ui.selected || entry.peer === ui.selected);
   const isQuiet = entry.kind === 'timer' || entry.kind === 'network' || entry.kind === 'schedule';
@@ -86,7 +86,7 @@ function entrySpans(entry: LogEntry, widths: Widths, { ui, view }: PanelProps): 
   return [
     [isNow ? '▸' : ' ', ACCENT],
     [widths.event === 0 ? '' : `${pad(`#${formatNumber(entry.event)}`, widths.event, 'right')} `, FAINT],
-    [widths.time === 0 ? '' : `${clockText(entry.timeUs, about.durationUs)} `, isNow ? PLAIN : MUTED],
+    [widths.time === 0 ? '' : `${timeText(entry.timeUs, ui, view)} `, isNow ? PLAIN : MUTED],
     [`${pad(texts.name(entry.process), widths.node)} `, isFollowed ? ACCENT : PLAIN],
     [`${glyph} `, style],
     [sender, MUTED],
