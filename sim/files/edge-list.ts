@@ -21,9 +21,11 @@ export function parseEdgeList(table: Table, options: Options, notes: Notes): Edg
   const names = (header?.cells ?? []).map((name, index) => (ends.includes(index) || isIndex(name) ? '' : name));
   // Gephi has the direction of each edge in this column.
   const type = names.findIndex((name) => /^type$/i.test(name));
+  // SNAP has that of all edges in a comment.
+  const [, ofAll = ''] = /^# (directed) graph/im.exec(table.lines.slice(0, rows[0].line).join('\n')) ?? [];
   const edges = rows.map((row) => {
     const [from, to] = ends.map((cell) => readNode(row, cell));
-    return { from, to, isDirected: IS_DIRECTED.get(row.cells[type]?.toLowerCase()), row };
+    return { from, to, isDirected: IS_DIRECTED.get((row.cells[type] ?? ofAll).toLowerCase()), row };
   });
   warnOfStrayLine(edges, notes);
   const found = { format: 'an edge list', nodes: [], edges, attributes: names };

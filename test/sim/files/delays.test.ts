@@ -102,6 +102,11 @@ describe('links', () => {
     ['with the delay first', 'latency,dst,src\n25,b,a\n40,c,b', LINE],
     ['of pandas', ',source,target,weight\n0,a,b,25\n1,b,c,40', LINE],
     ['of R', '"from" "to" "delay"\n"1" "a" "b" 25\n"2" "b" "c" 40', LINE],
+    [
+      'of SNAP, directed',
+      '# Directed graph: a.txt\n0 1 10\n1 2 20\n2 3 30\n3 0 40',
+      '0 10 30 60 / 90 0 20 50 / 70 80 0 30 / 40 50 70 0',
+    ],
     ['of Gephi', 'Source,Target,Type,Id,Label,Weight\na,b,Undirected,0,,25\nb,c,Undirected,1,,40', LINE],
     ['of NetworkX', "1 2 {'weight': 1, 'delay': 25}\n2 3 {'delay': np.float64(40.0), 'weight': 1}", LINE],
     ['of NumPy', '1.0e+00 2.0e+00 2.5e+01\n2.0e+00 3.0e+00 4.0e+01', LINE],
