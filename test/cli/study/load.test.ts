@@ -8,7 +8,7 @@ import { inShell, type Setting, temporaryFolder } from '../../support/cli/fake-s
 
 const env = { npm_lifecycle_event: 'sim', INIT_CWD: temporaryFolder() };
 
-function write(file: string, text: string): void {
+function write(file: string, text: string | Buffer): void {
   mkdirSync(dirname(join(env.INIT_CWD, file)), { recursive: true });
   writeFileSync(join(env.INIT_CWD, file), text);
 }
@@ -31,6 +31,11 @@ write('greet.yml', GREET);
 write('more/greet.yml', `${GREET}nodes: 2\n`);
 
 describe('a study', () => {
+  test('may be saved as UTF-16', async () => {
+    write('wide.yaml', Buffer.from('\ufeffstudy: ¿Por qué?\r\nscenario: greet.yml\r\n', 'utf16le'));
+    expect((await loaded({ file: 'wide.yaml' })).plain).toEqual({ study: '¿Por qué?', scenario: 'greet.yml' });
+  });
+
   test('may be a scenario that is repeated, or varied by options', async () => {
     expect((await loaded({ file: 'more/greet.yml' })).plain).toEqual({
       study: 'greet, repeated',
