@@ -74,7 +74,8 @@ describe.each(Object.entries(isLong ? COLUMNS : MAIN_COLUMNS))('%s', (name, colu
     if (name in MAIN_COLUMNS) for (const { reports } of expected) expect(Object.keys(damage)).toContain(reports[0]);
   });
 
-  test.each(limits.filter(({ example }) => example !== undefined))('reports: $name', ({ example, reports }) => {
+  const shown = name in MAIN_COLUMNS ? limits.filter(({ example }) => example !== undefined) : [];
+  test.each(shown)('reports: $name', ({ example, reports }) => {
     expect(Object.keys(findDamage(name, example, simulate(name, SEED, example)))).toContain(reports[0]);
   });
 

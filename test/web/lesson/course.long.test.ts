@@ -148,8 +148,10 @@ describe.skipIf(executablePath === undefined)('the course in a browser', () => {
       // The last key may still open the next lesson.
       if (names.length < COURSE.length) await page.waitForURL(`**/lessons/${COURSE[names.length]}.html`);
       await page.goto(home);
-      await page.getByText(`${names.length} of 10 lessons done`).waitFor();
-      expect(await page.locator('[data-progress=done]').count()).toBe(names.length);
+      // The last lesson has several parts.
+      const done = new Set(names.map((name) => name.slice(0, 2))).size;
+      await page.getByText(`${done} of 10 lessons done`).waitFor();
+      expect(await page.locator('[data-progress=done]').count()).toBe(done);
       expect(problems).toEqual([]);
       await page.context().close();
     },
