@@ -25,8 +25,9 @@ test.each([
 
 test.each([
   [13, 1, 0],
-  [18, 0, 1],
-])('at the end, %i open operations leave %i areas violated and %i undecided', (count, violated, undecided) => {
+  // No violation was found, but 0 would say that there is none.
+  [18, Number.NaN, 1],
+])('at the end, %i open operations leave %d areas violated and %i undecided', (count, violated, undecided) => {
   const { world, judged } = withOpen(count);
   const run = { world, judged, measuredFromUs: 0, before: { judged } } as unknown as RunSummary<NewsTypes, JudgeState>;
   expect(news.summary?.(run)).toMatchObject({ 'areas not linearizable': violated, 'areas undecided': undecided });
