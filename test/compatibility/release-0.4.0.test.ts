@@ -6,7 +6,6 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
 import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
-import { isLong } from '../support/long.ts';
 import { differences, typesIn } from './compare.ts';
 import { copyOfRelease, parseCsv } from './support.ts';
 
@@ -22,15 +21,11 @@ async function succeed(line: string, env: Readonly<Record<string, string>> = {})
 }
 
 describe('a scenario', () => {
-  const runs = Object.entries<{ events: number }>(JSON.parse(read('expected.json')));
-  test.each(runs.filter(([, { events }]) => isLong || events < 50_000))(
-    '%s gives the same run',
-    async (file, expected) => {
-      const { code, out } = await sim([file, '--json'], { systems, env: { INIT_CWD: folder } });
-      const { events, fingerprint } = JSON.parse(out).run;
-      expect({ exit: code, events, fingerprint }).toEqual(expected);
-    },
-  );
+  test.each(Object.entries(JSON.parse(read('expected.json'))))('%s gives the same run', async (file, expected) => {
+    const { code, out } = await sim([file, '--json'], { systems, env: { INIT_CWD: folder } });
+    const { events, fingerprint } = JSON.parse(out).run;
+    expect({ exit: code, events, fingerprint }).toEqual(expected);
+  });
 
   test('whose result was corrected gives its old run with `version: 0.4.0`', async () => {
     const { run } = JSON.parse(await succeed('scenarios/disk.yaml --set version=0.4.0 --json'));
@@ -51,7 +46,7 @@ describe('a recording', () => {
     expect(await succeed(`replay ${file}`)).toContain(parse(read(file)).ended.fingerprint);
   });
 
-  test.runIf(isLong)('from a key script has the same branch and bookmark', async () => {
+  test('from a key script has the same branch and bookmark', async () => {
     await succeed('scenarios/new-setting-chord.yaml --keys keys/branch.keys --cast a.cast --record a.recording');
     const { moments, ended } = parse(read('recordings/branch.recording'));
     expect(parse(read('a.recording'))).toMatchObject({ moments, ended });
