@@ -65,6 +65,16 @@ async function passes(test: string, copy: string): Promise<boolean> {
   return (await run).status === 'passed';
 }
 
-function runInOrder(copy: string, files: readonly string[]): Promise<Outcome> {
-  return runTests(copy, [...files, '--bail=1'], { PEERSCOPE_ORDER: files.join(' '), VITEST_MAX_WORKERS: '1' });
+/** The likeliest files run on their own, because Vitest starts and stops slowly with hundreds. */
+const FIRST_BATCH = 12;
+
+async function runInOrder(copy: string, files: readonly string[]): Promise<Outcome> {
+  const first = await runBatch(copy, files.slice(0, FIRST_BATCH));
+  return first.status === 'passed' && files.length > FIRST_BATCH ? runBatch(copy, files.slice(FIRST_BATCH)) : first;
+}
+
+/** This reporter prints each file. With a quiet one, passing tests would look like an endless run. */
+function runBatch(copy: string, files: readonly string[]): Promise<Outcome> {
+  const env = { PEERSCOPE_ORDER: files.join(' '), VITEST_MAX_WORKERS: '1' };
+  return runTests(copy, [...files, '--bail=1', '--reporter=default'], env);
 }
