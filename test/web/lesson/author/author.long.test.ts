@@ -125,7 +125,7 @@ describe.skipIf(executablePath === undefined)('an author', () => {
     await type(page, 3, '\n', 'Yes', 4, 'No', '\n');
     await page.getByText('Give the step a title.').waitFor();
     expect(await page.locator('.field:has([aria-invalid=true])').allInnerTexts()).toEqual([
-      expect.stringMatching(/^Title\s+Give the stop a title/),
+      expect.stringMatching(/^Title\s+Give the step a title/),
       expect.stringMatching(/^Question\s+Choices need a question/),
       expect.stringMatching(/^Why it is wrong\s+Say why/),
     ]);
