@@ -11,7 +11,7 @@ import { inShell, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { GOSSIP } from '../../support/sim/recordings.ts';
 import { ownGreeters } from '../own-greeters.ts';
 import { compareTranscript, copiedFolder } from '../transcript.ts';
-import { systems as planted } from './nondeterministic-gossip.ts';
+import { systems as nondeterministic } from './nondeterministic-gossip.ts';
 
 const NONDETERMINISTIC = fileURLToPath(new URL('./nondeterministic-gossip.ts', import.meta.url));
 const folder = temporaryFolder();
@@ -41,7 +41,7 @@ test('on a terminal, with progress', () =>
 
 describe('verify of gossip', () => {
   test('finds no difference if a run depends only on scenario and seed', async () => {
-    const { code, out } = await verified(scenarioOf('honest'), planted, { seeds: '3' }, NONDETERMINISTIC);
+    const { code, out } = await verified(scenarioOf('honest'), nondeterministic, { seeds: '3' }, NONDETERMINISTIC);
     expect(out).toMatch(
       /^scenario\.yaml {2}3 seeds, [\d,]+ events: same\n1 scenario, 3 seeds, three runs of each: no difference\.\n$/,
     );
@@ -49,7 +49,7 @@ describe('verify of gossip', () => {
   });
 
   test('names the first event that depends on a counter of a module', async () => {
-    const { code, out } = await verified(scenarioOf('counting'), planted, {}, NONDETERMINISTIC);
+    const { code, out } = await verified(scenarioOf('counting'), nondeterministic, {}, NONDETERMINISTIC);
     expect(code).toBe(3);
     expect(out).toMatch(/DIFFERENT with seed 7/);
     expect(out).toMatch(
@@ -58,7 +58,7 @@ describe('verify of gossip', () => {
     const [, agreed, one, other] =
       /up to event (\d+) both agree\n.*one run: +event (\d+), .*\n.*the other run: event (\d+), /.exec(out) ?? [];
     expect([Number(one), Number(other)]).toEqual([Number(agreed) + 1, Number(agreed) + 1]);
-    // The planted timer took a sequence number that the other run gave to this very event.
+    // The extra timer took a sequence number that the other run gave to this very event.
     const [left, right] = [...out.matchAll(/\(sequence (\d+), scheduled by \d+\)/g)].map(([, sequence]) =>
       Number(sequence),
     );
@@ -66,7 +66,7 @@ describe('verify of gossip', () => {
   });
 
   test('names the first event that differs in a new process', async () => {
-    const { code, out } = await verified(scenarioOf('personal'), planted, {}, NONDETERMINISTIC);
+    const { code, out } = await verified(scenarioOf('personal'), nondeterministic, {}, NONDETERMINISTIC);
     expect(code).toBe(3);
     const [, agreed, differs] = /up to event (\d+) both agree\n +event (\d+) is the first that differs/.exec(out) ?? [];
     expect(Number(differs)).toBe(Number(agreed) + 1);
