@@ -2,6 +2,7 @@
 
 export { counted, formatNumber } from './base/format.ts';
 export * from './base/time.ts';
+export { type Correction, correctionsOf, isCorrected, type Versioned } from './contract/corrections.ts';
 export * from './contract/define-system.ts';
 export type * from './contract/describe.ts';
 export type * from './contract/effect.ts';

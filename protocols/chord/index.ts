@@ -13,8 +13,7 @@
  * the texts and pictures.
  */
 
-import { defineSystem } from '../../sim/protocol.ts';
-import { DISK_CORRECTION } from '../common/disk.ts';
+import { correctionsOf, defineSystem } from '../../sim/protocol.ts';
 import { withReportOrder } from '../common/report-order.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
@@ -39,26 +38,7 @@ const system = defineSystem<ChordTypes, JudgeState, ChordSettings, ChordView>({
   margins: ['successors', 'replicas'],
   variants: VARIANTS,
   defaultVariant: 'paper',
-  corrections: [
-    { since: '0.4.0', what: 'After a partition, the rings become one again.', formerly: { reunite: 'off' } },
-    { since: '0.5.0', what: "Files use the bandwidth of the network's links.", formerly: { filesUseLinks: false } },
-    DISK_CORRECTION,
-    {
-      since: '0.5.0',
-      what: 'With recursive routing, too, the rings merge after a long partition.',
-      formerly: { retriesReunionLookups: true },
-    },
-    {
-      since: '0.5.0',
-      what: 'A peer that drops a successor which is twice in its list keeps its low fingers.',
-      formerly: { losesLowFingers: true },
-    },
-    {
-      since: '0.5.0',
-      what: 'Uploads and downloads refuse a key beyond the ring.',
-      formerly: { acceptsAnyFileKey: true },
-    },
-  ],
+  corrections: correctionsOf('chord'),
   configure,
   roles: { peer: { description: 'A node of the ring, both server and client.', machine: peer } },
   membership,

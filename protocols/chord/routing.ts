@@ -9,7 +9,7 @@
  * Recursive: each hop forwards the lookup, and the last one answers the initiator. Only the
  * initiator's time-out notices a dead hop. It then tries another first hop.
  */
-import { type Address, NO_PROCESS } from '../../sim/protocol.ts';
+import { type Address, isCorrected, NO_PROCESS } from '../../sim/protocol.ts';
 import { closestPrecedingNode, findSuccessor, knownOwner } from './chord.ts';
 import { between } from './identifiers.ts';
 import { askNext, fail, finish, makeResult, verifyAndFinish } from './lookup.ts';
@@ -104,7 +104,7 @@ export function onLookupTimeout(state: PeerState, number: number, ctx: ChordCont
   const rest = without(state, asked);
   const lookup = { ...asked.lookup, timeouts: asked.lookup.timeouts + 1 };
   // A retry starts from this peer's own tables, so it says nothing about another ring.
-  const mayRetry = lookup.goal.kind !== 'reunite' || ctx.config.retriesReunionLookups;
+  const mayRetry = lookup.goal.kind !== 'reunite' || !isCorrected(ctx.config, 'recursiveRingsReunite');
   const triesAgain = mayRetry && lookup.timeouts <= ctx.config.lookupRetries && isMember(state);
   return triesAgain ? findSuccessor(rest, lookup, ctx) : fail(rest, lookup, ctx);
 }

@@ -2,7 +2,7 @@
  * Changes to a peer's predecessor, successor list and fingers (ToN, section IV-E.3). The `head` of
  * the list is the successor. Each function returns the same state object if nothing changes.
  */
-import { type Address, NO_PROCESS } from '../../sim/protocol.ts';
+import { type Address, isCorrected, NO_PROCESS } from '../../sim/protocol.ts';
 import { arcLength, clockwise, highestBit } from './identifiers.ts';
 import type { ChordConfig } from './setup/config.ts';
 import { type AvoidList, isKnown, NONE, type Peer, type PeerState, sameList, samePeer } from './state.ts';
@@ -112,7 +112,7 @@ export function dropHead(state: PeerState, ctx: ChordContext): PeerState {
   const isBoth = config.traits.rejoinsWhenIsolated && samePeer(state.predecessor, head);
   const cleaned = replaceFinger(isBoth ? withPredecessor(state, null) : state, head.address, null);
   // The next entry may be the same peer. It counts as a new successor, and gets the low fingers.
-  const emptied = config.losesLowFingers ? cleaned : { ...cleaned, successors: NONE };
+  const emptied = isCorrected(config, 'keepsLowFingers') ? { ...cleaned, successors: NONE } : cleaned;
   return withSuccessors(emptied, orFallback(cleaned, rest, config), config);
 }
 

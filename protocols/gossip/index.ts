@@ -14,8 +14,7 @@
  * the texts and pictures.
  */
 
-import { defineSystem } from '../../sim/protocol.ts';
-import { DISK_CORRECTION } from '../common/disk.ts';
+import { correctionsOf, defineSystem } from '../../sim/protocol.ts';
 import { withReportOrder } from '../common/report-order.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
@@ -51,10 +50,7 @@ const system = defineSystem<GossipTypes, JudgeState, GossipSettings, GossipView>
   describe,
   explain,
   flaws,
-  corrections: [
-    { since: '0.3.0', what: 'Lists of members use no metadata older than `maxAge`, if the variant promises that.' },
-    DISK_CORRECTION,
-  ],
+  corrections: correctionsOf('gossip'),
   scene,
   seenBy,
   view,

@@ -23,8 +23,7 @@
  * `commission`.
  */
 
-import { defineSystem } from '../../sim/protocol.ts';
-import { DISK_CORRECTION } from '../common/disk.ts';
+import { correctionsOf, defineSystem } from '../../sim/protocol.ts';
 import { withReportOrder } from '../common/report-order.ts';
 import { agent } from './agent.ts';
 import { client } from './client.ts';
@@ -85,7 +84,7 @@ const system = defineSystem<NewsTypes, JudgeState, NewsSettings, NewsView>({
   messages: MESSAGES,
   describe,
   flaws,
-  corrections: [DISK_CORRECTION],
+  corrections: correctionsOf('news'),
   scene,
   view,
 });

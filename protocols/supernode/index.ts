@@ -13,8 +13,7 @@
  * the texts and pictures.
  */
 
-import { defineSystem } from '../../sim/protocol.ts';
-import { DISK_CORRECTION } from '../common/disk.ts';
+import { correctionsOf, defineSystem } from '../../sim/protocol.ts';
 import { explain, flaws } from './judge/explain.ts';
 import { judge } from './judge/judge.ts';
 import { METRICS } from './judge/metrics.ts';
@@ -56,7 +55,7 @@ export const supernode = defineSystem<SupernodeTypes, JudgeState, SupernodeSetti
   describe,
   explain,
   flaws,
-  corrections: [DISK_CORRECTION],
+  corrections: correctionsOf('supernode'),
   scene,
   view,
 });

@@ -14,8 +14,7 @@
  * the texts and pictures.
  */
 
-import { defineSystem } from '../../sim/protocol.ts';
-import { DISK_CORRECTION } from '../common/disk.ts';
+import { correctionsOf, defineSystem } from '../../sim/protocol.ts';
 import { withReportOrder } from '../common/report-order.ts';
 import { balancer } from './balancer.ts';
 import { explain, flaws } from './judge/explain.ts';
@@ -63,14 +62,7 @@ const system = defineSystem<SuperpeerTypes, JudgeState, SuperpeerSettings, Super
   describe,
   explain,
   flaws,
-  corrections: [
-    DISK_CORRECTION,
-    {
-      since: '0.5.0',
-      what: 'A peer that stores an upload does not renew its registration by that.',
-      formerly: { renewsOnUpload: true },
-    },
-  ],
+  corrections: correctionsOf('superpeer'),
   scene,
   view,
 });

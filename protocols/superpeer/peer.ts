@@ -12,6 +12,7 @@ import {
   byMessage,
   type DatagramHandlers,
   defineMachine,
+  isCorrected,
   type OperationId,
   type RequestHandlers,
 } from '../../sim/protocol.ts';
@@ -61,7 +62,7 @@ function start(boot: PeerBoot, durable: PeerDisk | null, ctx: SuperpeerContext):
   };
   const old = ctx.config.traits.waitsOutRegistration ? (durable?.home ?? []) : [];
   // A full disk does no harm here: only a change makes a new version, and that saves `starts` too.
-  ctx.save({ resources: state.resources, starts, home: ctx.config.trustsDisk ? [] : old });
+  ctx.save({ resources: state.resources, starts, home: isCorrected(ctx.config, 'savesBeforeConfirming') ? old : [] });
   // A random phase, so that the peers of a superpeer do not all ask at the same instant.
   ctx.setTimer({ kind: 'keepAlive' }, 1 + ctx.random.int(ctx.config.keepAliveEveryUs));
   const home = old.length === 0 && boot.knowsGroup ? membersOf(ctx.config, boot.group) : old;

@@ -1,5 +1,5 @@
 /** A superpeer and its peers: registrations, pings, uploads, and copies for the partner. */
-import type { Address, OfKind } from '../../sim/protocol.ts';
+import { type Address, isCorrected, type OfKind } from '../../sim/protocol.ts';
 import { holdersOf, itemsOf } from '../common/holder-index.ts';
 import { register, unregister } from '../common/registrations.ts';
 import { addressesIn, entriesOf, get, has, remove, set } from '../common/trie.ts';
@@ -103,7 +103,7 @@ export function onStored(
   const known = get(state.registrations, peer);
   if (known === undefined) return state;
   const next = registerPeer(state, peer, { ...answer, name: known.name }, ctx);
-  if (ctx.config.renewsOnUpload) return next;
+  if (!isCorrected(ctx.config, 'uploadDoesNotRenew')) return next;
   // The peer may be waiting for this registration to expire, so its missed pings still count.
   const registration = { ...get(next.registrations, peer)!, number: known.number };
   return { ...next, registrations: set(next.registrations, peer, registration), strikes: state.strikes };

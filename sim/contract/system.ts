@@ -1,5 +1,6 @@
 import type { ZodObject, ZodType } from 'zod';
 import type { Random } from '../random/random.ts';
+import type { Correction, Versioned } from './corrections.ts';
 import type { Describe, ViewFocus } from './describe.ts';
 import type { Effect } from './effect.ts';
 import type { Machine } from './machine.ts';
@@ -85,16 +86,6 @@ export type Selectors<P extends ProtocolTypes = ProtocolTypes> = Readonly<
   Record<string, { selects(process: ProcessView<P>): boolean }['selects']>
 >;
 
-/** A bug that the processes had in earlier versions of Peerscope. */
-export interface Correction {
-  /** The first version of Peerscope with the fix. */
-  readonly since: string;
-  /** One sentence that describes the fixed behaviour. */
-  readonly what: string;
-  /** Settings that reproduce the earlier runs, such as those of old recordings. */
-  readonly formerly?: Readonly<Record<string, unknown>>;
-}
-
 /** A variant's feature flags. Each trait's comment names the design flaw that it has or fixes. */
 export type Traits = Readonly<Record<string, boolean | number | string>>;
 
@@ -105,7 +96,7 @@ export interface Variant {
 }
 
 /** What `configure` knows of the scenario, besides settings and traits. */
-export interface ConfigureSetup {
+export interface ConfigureSetup extends Versioned {
   readonly variant: string;
   /** The scenario's `nodes:`, or null. */
   readonly nodes: number | null;

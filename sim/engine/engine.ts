@@ -3,7 +3,6 @@ import type { Output } from '../contract/hosting.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Observation } from '../contract/world.ts';
 import { Streams } from '../random/streams.ts';
-import type { EngineCorrection } from '../scenario/corrections.ts';
 import type { LiveCommand } from '../scenario/live-log.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { type ContractViolation, ContractViolationError, callSystem, systemFrames } from './contract-violation.ts';
@@ -144,11 +143,6 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
       this.contractViolation = this.toContractViolation(error);
     }
     this.measurements = new Measurements(this, options.gauges ?? true);
-  }
-
-  /** False if the scenario asks for a version before this correction. */
-  has(correction: EngineCorrection): boolean {
-    return this.plan.uncorrected?.includes(correction) !== true;
   }
 
   /** Starts the first processes and schedules the scenario's actions. */

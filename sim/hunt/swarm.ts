@@ -18,6 +18,7 @@
  * delays. So some seeds run the scenario as written, and some keep its distribution of latency.
  */
 
+import { isCorrected } from '../contract/corrections.ts';
 import type { System } from '../contract/system.ts';
 import type { Random } from '../random/random.ts';
 import { Stream } from '../random/stream.ts';
@@ -36,7 +37,7 @@ import {
   withKey,
   withPath,
 } from '../scenario/raw.ts';
-import { isEarlier } from '../scenario/version.ts';
+import { atVersion } from '../scenario/version.ts';
 import { type AimSettings, defaultLateUs, impliedAims, withAims } from './aims.ts';
 import { hasOnlyHuntFaults, scenarioAsWritten, shrinkRanges } from './as-written.ts';
 import { drawDisturbances, faultTemplates } from './disturbances.ts';
@@ -117,7 +118,7 @@ function aimSettings(scenario: RawMap, settings: HuntSettings, system: System, u
 
 /** Before 0.5.0, each seed was a variation, and drew a latency also on a plane or a matrix. */
 function hasOldDraws({ version }: RawMap): boolean {
-  return version !== undefined && isEarlier(String(version), '0.5.0');
+  return !isCorrected(atVersion(version), 'huntKeepsScenario');
 }
 
 /** Adds default expectations: each property that was true must be true at the end. */

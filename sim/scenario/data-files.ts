@@ -1,4 +1,6 @@
 /** Reads the files that a scenario names from its `data`, and keeps what the report says of each. */
+
+import { isCorrected } from '../contract/corrections.ts';
 import { parseDelays } from '../files/delays.ts';
 import { parseTopology } from '../files/graph.ts';
 import { DataFileError, type Refusal } from '../files/reading.ts';
@@ -9,7 +11,7 @@ import { outsideKey } from './data.ts';
 import type { ReadFile } from './plan.ts';
 import { describeValue, type Problems } from './problem.ts';
 import { type Path, pathText, rawValueAt, type Tree, treeAt } from './tree.ts';
-import { isEarlier } from './version.ts';
+import { atVersion } from './version.ts';
 
 const READERS = { parseDelays, parseTopology, parseSessions };
 
@@ -46,8 +48,7 @@ export class DataFiles {
   constructor(root: Tree, problems: Problems) {
     this.root = root;
     this.problems = problems;
-    const version = rawValueAt(root, ['version']);
-    this.isOld = (typeof version === 'string' || typeof version === 'number') && isEarlier(String(version), '0.5.0');
+    this.isOld = !isCorrected(atVersion(rawValueAt(root, ['version'])), 'dataFilesAreLiteral');
   }
 
   /** @param path of the setting that names the file. @returns null after reporting a problem. */

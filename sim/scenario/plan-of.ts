@@ -1,6 +1,7 @@
 /** Assembles every plan: those of programs, and those that the loader makes from a scenario. */
 
 import { MINUTE } from '../base/time.ts';
+import type { Versioned } from '../contract/corrections.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ConfigureSetup, Participant, System, Traits } from '../contract/system.ts';
 import { defaultSampleUs, QUIET_NETWORK } from './defaults.ts';
@@ -18,7 +19,7 @@ import type {
 } from './plan.ts';
 
 /** The fields of a plan that a test or benchmark can set. */
-export interface PlanParts {
+export interface PlanParts extends Versioned {
   readonly variant?: string;
   /** Single traits that replace the variant's. */
   readonly traits?: Traits;
@@ -75,6 +76,7 @@ export function setupOf({ defaultVariant }: Pick<System, 'defaultVariant'>, part
     nodes: parts.nodes ?? null,
     participants: parts.participants ?? [],
     limitsBandwidth: limitsBandwidth({ ...QUIET_NETWORK, ...parts.network }),
+    ...(parts.uncorrected && { uncorrected: parts.uncorrected }),
   };
 }
 
@@ -116,6 +118,7 @@ export function completePlan<P extends ProtocolTypes>(
     strict: parts.strict ?? false,
     sampleUs: parts.sampleUs ?? defaultSampleUs(durationUs, nodes ?? participants.length),
     measureFromUs: parts.measureFromUs ?? 0,
+    ...(parts.uncorrected && { uncorrected: parts.uncorrected }),
   };
 }
 

@@ -4,18 +4,18 @@
  */
 
 import type { Percentile } from '../base/percentiles.ts';
+import type { Versioned } from '../contract/corrections.ts';
 import type { RecordedOutputs } from '../contract/hosting.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Participant, System, Traits } from '../contract/system.ts';
 import type { FaultAction } from '../faults/kinds.ts';
 import type { Distribution } from '../random/distributions.ts';
-import type { EngineCorrection } from './corrections.ts';
 import type { LiveLog } from './live-log.ts';
 import type { Selector } from './selector.ts';
 
 export type { Selector, SelectorTerm } from './selector.ts';
 
-export interface Plan<P extends ProtocolTypes = ProtocolTypes> {
+export interface Plan<P extends ProtocolTypes = ProtocolTypes> extends Versioned {
   readonly system: System<P>;
   readonly variant: string;
   readonly config: P['Config'];
@@ -50,8 +50,6 @@ export interface Plan<P extends ProtocolTypes = ProtocolTypes> {
   readonly measureFromUs: number;
   /** The files that the scenario names. */
   readonly files?: readonly ReadFile[];
-  /** The corrections that came after the scenario's `version`. The run is made without them. */
-  readonly uncorrected?: readonly EngineCorrection[];
   /** In a replay: what hosted code did. The run then needs the code only to leave the recording. */
   readonly outputs?: RecordedOutputs & { readonly untilUs: number };
   /** The run follows this log of real processes, and simulates no network and no timers. */
@@ -219,11 +217,6 @@ export interface ChurnPlan {
   readonly untilUs: number;
   /** Leaves and crashes stop when only this many live processes are left for churn. */
   readonly keep: number;
-  /**
-   * Whether leaving processes still count, and can be asked to leave again: a bug of earlier
-   * versions.
-   */
-  readonly countsLeaving?: boolean;
   /** Whether leaves and crashes respect the system's failure guard. */
   readonly guard: boolean;
   readonly place: SourceLocation | null;

@@ -1,4 +1,5 @@
 import { parseDocument } from 'yaml';
+import { CORRECTIONS, type CorrectionName, type Versioned } from '../contract/corrections.ts';
 
 /** Whether a version of Peerscope, such as `0.2.0`, comes before another one. */
 export function isEarlier(version: string, other: string): boolean {
@@ -7,8 +8,13 @@ export function isEarlier(version: string, other: string): boolean {
   return index >= 0 && (parts[index] ?? 0) < others[index];
 }
 
-/** The last version that changed runs. */
-const LAST_CORRECTED = '0.5.0';
+/** @param version a scenario's `version` as written; undefined for today's. */
+export function atVersion(version: unknown): Versioned {
+  if (typeof version !== 'string' && typeof version !== 'number') return {};
+  const names = Object.keys(CORRECTIONS) as CorrectionName[];
+  const uncorrected = names.filter((name) => isEarlier(String(version), CORRECTIONS[name].since));
+  return uncorrected.length === 0 ? {} : { uncorrected };
+}
 
 interface StoredRun {
   readonly engine: string;
@@ -21,7 +27,7 @@ export function pinVersion<T extends StoredRun>(run: T): T {
   const { engine, scenario, overrides } = run;
   // A submission or a rewritten recording has the override of its original.
   const isPinned = overrides.some((override) => override.startsWith('version='));
-  if (!isEarlier(engine, LAST_CORRECTED) || isPinned || asksForEarlier(scenario.text, engine)) return run;
+  if (atVersion(engine).uncorrected === undefined || isPinned || asksForEarlier(scenario.text, engine)) return run;
   return { ...run, overrides: [`version=${engine}`, ...overrides] };
 }
 

@@ -14,7 +14,6 @@ import {
   zPeriod,
   zSize,
 } from '../../../sim/protocol.ts';
-import type { DiskSettings } from '../../common/disk.ts';
 import { readTraits } from '../../common/traits.ts';
 import { MAX_ID_BITS, MIN_ID_BITS, ringSize } from '../identifiers.ts';
 import { checkParticipants, checkPointers, namedPeers } from './participants.ts';
@@ -164,18 +163,11 @@ export type ChordSettings = z.output<typeof chordSettings>;
 /** What a machine sees. Durations are in microseconds; a period that is off is null. */
 export type ChordConfig = Readonly<ReturnType<typeof configure>>;
 
-/** Settings that only the `corrections` in `index.ts` give, for the runs of earlier versions. */
-interface FormerSettings extends DiskSettings {
-  readonly retriesReunionLookups?: boolean;
-  readonly losesLowFingers?: boolean;
-  readonly acceptsAnyFileKey?: boolean;
-}
-
 /** The number of hosts if the scenario gives none. */
 export const DEFAULT_NODES = 16;
 
 /** Joins settings and traits. @throws SetupError for combinations that make no sense. */
-export function configure(given: ChordSettings & FormerSettings, overridden: Traits, setup: ConfigureSetup) {
+export function configure(given: ChordSettings, overridden: Traits, setup: ConfigureSetup) {
   const traits = readTraits(VARIANTS.paper.traits, overridden);
   const size = ringSize(given.idBits);
   const { participants } = setup;
@@ -247,10 +239,7 @@ export function configure(given: ChordSettings & FormerSettings, overridden: Tra
      */
     sharesAtJoin: given.files.shared === 'at join',
     traits,
-    trustsDisk: given.trustsDisk === true,
-    retriesReunionLookups: given.retriesReunionLookups === true,
-    losesLowFingers: given.losesLowFingers === true,
-    acceptsAnyFileKey: given.acceptsAnyFileKey === true,
+    uncorrected: setup.uncorrected ?? [],
   };
 }
 

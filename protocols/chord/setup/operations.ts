@@ -1,6 +1,13 @@
 /** The operations that clients and scripts can issue at a peer. */
 import { z } from 'zod';
-import { type OperationDraw, type OperationSpec, SetupError, settings, zSize } from '../../../sim/protocol.ts';
+import {
+  isCorrected,
+  type OperationDraw,
+  type OperationSpec,
+  SetupError,
+  settings,
+  zSize,
+} from '../../../sim/protocol.ts';
 import { hashToIdentifier, truncateIdentifier } from '../identifiers.ts';
 import { type JudgeState, storedCount, storedFile } from '../judge/state.ts';
 import { isMember } from '../state.ts';
@@ -40,9 +47,9 @@ function makeUpload(args: Arguments, draw: Draw): Operation | null {
 }
 
 function resolveKey(operation: string, args: Arguments, name: string, draw: Draw): number {
-  const { idBits, ringSize, acceptsAnyFileKey } = draw.world.config;
+  const { idBits, ringSize } = draw.world.config;
   const key = givenKey(args, draw) ?? hashToIdentifier(name, idBits);
-  return acceptsAnyFileKey ? key : checkKey(operation, key, ringSize);
+  return isCorrected(draw.world.config, 'checksFileKeys') ? checkKey(operation, key, ringSize) : key;
 }
 
 function checkKey(operation: string, key: number, ringSize: number): number {

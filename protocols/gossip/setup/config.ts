@@ -10,7 +10,6 @@ import {
   zPeriod,
   zProbability,
 } from '../../../sim/protocol.ts';
-import type { DiskSettings } from '../../common/disk.ts';
 import { checkAddresses } from '../../common/endpoints.ts';
 import { filesNamedBy } from '../../common/participants.ts';
 import { readTraits } from '../../common/traits.ts';
@@ -134,9 +133,9 @@ export type GossipConfig = Readonly<ReturnType<typeof configure>>;
 
 /** @throws SetupError for settings that contradict each other. */
 export function configure(
-  chosen: GossipSettings & DiskSettings,
+  chosen: GossipSettings,
   traits: Traits,
-  { nodes, participants }: ConfigureSetup,
+  { nodes, participants, uncorrected = [] }: ConfigureSetup,
 ) {
   const unnamed = nodes ?? Math.min(DEFAULT_NODES, chosen.listed ?? DEFAULT_NODES);
   const started = participants.length || unnamed;
@@ -190,7 +189,7 @@ export function configure(
     spreadBoundUs: spreadBoundUs(chosen, peers, topology),
     slackUs: chosen.slack,
     traits: readTraits(VARIANTS.described.traits, traits),
-    trustsDisk: chosen.trustsDisk === true,
+    uncorrected,
   };
 }
 

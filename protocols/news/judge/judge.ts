@@ -1,7 +1,15 @@
 /**
  * The judge: it follows the log, the clients, and which processes are up. It rates each outcome.
  */
-import type { Address, Judge, Judgement, Observation, OperationId, OperationRecord } from '../../../sim/protocol.ts';
+import {
+  type Address,
+  isCorrected,
+  type Judge,
+  type Judgement,
+  type Observation,
+  type OperationId,
+  type OperationRecord,
+} from '../../../sim/protocol.ts';
 import { endOf } from '../database/log.ts';
 import type { NewsRow, Outcome } from '../database/statements.ts';
 import { get, keysOf, memberKey, put, remove, scan } from '../database/tables.ts';
@@ -38,7 +46,7 @@ function init(world: NewsWorld): JudgeState {
 function observe(judgeState: JudgeState, seen: Observation<NewsTypes>, world: NewsWorld): JudgeState {
   switch (seen.kind) {
     case 'changed':
-      if (isWritingCommit(seen.before, seen.after) && !world.config.trustsDisk)
+      if (isWritingCommit(seen.before, seen.after) && isCorrected(world.config, 'savesBeforeConfirming'))
         return { ...judgeState, writing: seen.address };
       return trackCommits(judgeState, world);
     case 'started':

@@ -4,6 +4,7 @@
  * `area-history.ts` checks whether all outcomes together are possible.
  */
 
+import { isCorrected } from '../../../sim/protocol.ts';
 import type { NewsRow, Outcome } from '../database/statements.ts';
 import {
   get,
@@ -140,7 +141,7 @@ function rateReading(
     checkShownTwice(reading) ??
     (unread ? (checkUnreadTwice(reading) ?? checkUnreadLost(reading)) : null) ??
     checkMissing(reading) ??
-    (config.trustsDisk ? null : checkLostNews(reading)) ??
+    (isCorrected(config, 'savesBeforeConfirming') ? checkLostNews(reading) : null) ??
     CORRECT
   );
 }

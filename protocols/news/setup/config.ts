@@ -7,7 +7,6 @@ import {
   type Traits,
   zPeriod,
 } from '../../../sim/protocol.ts';
-import type { DiskSettings } from '../../common/disk.ts';
 import { readTraits } from '../../common/traits.ts';
 import { DEPLOYMENT_SETTINGS, planDeployment } from './participants.ts';
 import { VARIANTS } from './variants.ts';
@@ -79,7 +78,7 @@ export type NewsSettings = z.output<typeof newsSettings>;
 export type NewsConfig = Readonly<ReturnType<typeof configure>>;
 
 /** @throws SetupError when settings contradict each other. */
-export function configure(set: NewsSettings & DiskSettings, given: Traits, setup: ConfigureSetup) {
+export function configure(set: NewsSettings, given: Traits, setup: ConfigureSetup) {
   const traits = readTraits(VARIANTS.described.traits, given);
   if (set.healthTimeout > set.healthEvery) {
     throw new SetupError(
@@ -113,6 +112,6 @@ export function configure(set: NewsSettings & DiskSettings, given: Traits, setup
     shipEveryUs: set.shipEvery,
     shipTimeoutUs: set.shipTimeout,
     takeoverAfterUs: set.takeoverAfter,
-    trustsDisk: set.trustsDisk === true,
+    uncorrected: setup.uncorrected ?? [],
   };
 }

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { type ConfigureSetup, SetupError, settings, type Traits, zPeriod } from '../../../sim/protocol.ts';
-import type { DiskSettings } from '../../common/disk.ts';
 import { readTraits } from '../../common/traits.ts';
 import type { NodePlacement } from '../locations.ts';
 import { defaultResource, FILE_NAME, FILE_NAME_EXPECTED, type Resource } from '../resources.ts';
@@ -80,7 +79,7 @@ export type SupernodeSettings = z.output<typeof supernodeSettings>;
 export type SupernodeConfig = Readonly<ReturnType<typeof configure>>;
 
 /** @throws SetupError for settings that contradict each other. */
-export function configure(chosen: SupernodeSettings & DiskSettings, overridden: Traits, setup: ConfigureSetup) {
+export function configure(chosen: SupernodeSettings, overridden: Traits, setup: ConfigureSetup) {
   const traits = readTraits(VARIANTS.described.traits, overridden);
   checkTimes(chosen);
   const { supernodes, nodes } = deploy(chosen, setup);
@@ -113,7 +112,7 @@ export function configure(chosen: SupernodeSettings & DiskSettings, overridden: 
     forgottenAfterUs: chosen.forgottenAfter,
     retryEveryUs: chosen.retryEvery,
     locationTries: chosen.locationTries,
-    trustsDisk: chosen.trustsDisk === true,
+    uncorrected: setup.uncorrected ?? [],
   };
 }
 

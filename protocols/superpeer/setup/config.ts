@@ -12,7 +12,6 @@ import {
   zPeriod,
   zSize,
 } from '../../../sim/protocol.ts';
-import type { DiskSettings } from '../../common/disk.ts';
 import { filesNamedBy, filterByRole } from '../../common/participants.ts';
 import { readTraits } from '../../common/traits.ts';
 import { checkParticipants } from './participants.ts';
@@ -119,11 +118,6 @@ export const superpeerSettings = settings({
 
 export type SuperpeerSettings = z.output<typeof superpeerSettings>;
 
-/** Settings that only the `corrections` in `index.ts` give, for the runs of earlier versions. */
-interface FormerSettings extends DiskSettings {
-  readonly renewsOnUpload?: boolean;
-}
-
 /** Two neighbours. */
 export type Edge = readonly [Address, Address];
 
@@ -139,9 +133,9 @@ export type SuperpeerConfig = Readonly<ReturnType<typeof configure>>;
 
 /** @throws SetupError for settings that contradict each other. */
 export function configure(
-  chosen: SuperpeerSettings & FormerSettings,
+  chosen: SuperpeerSettings,
   overridden: Traits,
-  { nodes, participants }: ConfigureSetup,
+  { nodes, participants, uncorrected = [] }: ConfigureSetup,
 ) {
   const { topology, forward } = chosen;
   const traits = readTraits(VARIANTS.described.traits, overridden);
@@ -187,8 +181,7 @@ export function configure(
     transferTimeUs: chosen.transferTime,
     transferTimeoutUs: chosen.transferTimeout,
     fileBytes: chosen.fileSize,
-    renewsOnUpload: chosen.renewsOnUpload === true,
-    trustsDisk: chosen.trustsDisk === true,
+    uncorrected,
   };
 }
 

@@ -1,3 +1,4 @@
+import { isCorrected } from '../../contract/corrections.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { ActiveFault, Lasting } from '../../faults/fault.ts';
 import { FAULTS } from '../../faults/kinds.ts';
@@ -18,7 +19,7 @@ export class ActiveFaults<P extends ProtocolTypes> extends EnginePart<P> {
    * If false, a fault of a disk or clock replaces the earlier one, a second pause or crash is
    * ignored, and a host restarts all its crashed processes.
    */
-  private readonly composes = this.engine.has('faultsCompose');
+  private readonly composes = isCorrected(this.engine.plan, 'faultsCompose');
   /** The processes of each service manager; `any` is already drawn. */
   private supervised: readonly Selector[] = [];
 

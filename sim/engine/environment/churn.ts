@@ -1,4 +1,5 @@
 import { SECOND } from '../../base/time.ts';
+import { isCorrected } from '../../contract/corrections.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import { residualUs } from '../../random/equilibrium.ts';
 import type { ChurnPlan } from '../../scenario/plan.ts';
@@ -103,7 +104,7 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
       return;
     }
     const { live, processes } = engine.members;
-    const drawn = pickAmong(live, engine.streams.churn, (each) => this.isMember(processes[each], index));
+    const drawn = pickAmong(live, engine.streams.churn, (each) => this.isMember(processes[each]));
     for (const address of engine.chosenProcesses(drawn === null ? [] : [drawn]))
       this.remove(index, processes[address], what === CRASH);
   }
@@ -192,7 +193,7 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
     const process = engine.processes[address];
     const churn = this.plan.churn[index];
     if (!process.live || process.incarnation !== incarnation || churn.sessions === null) return;
-    if (this.isLeaving(process, index)) return;
+    if (this.isLeaving(process)) return;
     const crashes = engine.streams.churn.chance(churn.sessions.crashes);
     const downUs = engine.streams.churn.sampleUs(churn.sessions.downtime);
     if (!this.remove(index, process, crashes)) {
@@ -206,7 +207,7 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
   private remove(index: number, process: ProcessRecord<P>, crashes: boolean): boolean {
     const { engine } = this;
     const churn = this.plan.churn[index];
-    if (engine.environment.isSkipping || this.countMembers(index) <= churn.keep) return false;
+    if (engine.environment.isSkipping || this.countMembers() <= churn.keep) return false;
     if (churn.guard && !engine.lifecycle.mayFail(process)) return false;
     const removed = crashes
       ? process.live && engine.activeFaults.start({ kind: 'crash' }, process, null)
@@ -225,19 +226,19 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
     this.engine.observer?.action?.(`churn: ${name} ${what === 'returns' ? 'comes back' : what}`, 1);
   }
 
-  private countMembers(index: number): number {
+  private countMembers(): number {
     const { engine } = this;
-    return engine.members.live.filter((address) => this.isMember(engine.processes[address], index)).length;
+    return engine.members.live.filter((address) => this.isMember(engine.processes[address])).length;
   }
 
-  private isMember(process: ProcessRecord<P>, index: number): boolean {
-    if (this.isLeaving(process, index)) return false;
+  private isMember(process: ProcessRecord<P>): boolean {
+    if (this.isLeaving(process)) return false;
     return this.churns(process) && (this.plan.system.membership.hasJoined?.(process) ?? true);
   }
 
   /** A process that is leaving gracefully no longer counts as a member. */
-  private isLeaving(process: ProcessRecord<P>, index: number): boolean {
-    return process.isLeaving && this.plan.churn[index].countsLeaving !== true;
+  private isLeaving(process: ProcessRecord<P>): boolean {
+    return process.isLeaving && isCorrected(this.plan, 'churnSkipsLeaving');
   }
 
   private churns(process: ProcessRecord<P>): boolean {

@@ -1,3 +1,4 @@
+import { isCorrected } from '../../contract/corrections.ts';
 import type { Effect } from '../../contract/effect.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { ProcessSpec } from '../../contract/system.ts';
@@ -226,7 +227,8 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
         this.engine.transport.drop('dead', input.from, process.address, input.message);
     }
     process.held = null;
-    if (process.write !== null && this.engine.has('crashCancelsWrite')) this.engine.queue.remove(process.write);
+    if (process.write !== null && isCorrected(this.engine.plan, 'crashCancelsWrite'))
+      this.engine.queue.remove(process.write);
     process.write = null;
   }
 

@@ -24,7 +24,6 @@ export function churnPlan(settings: ChurnSettings, path: Path, draft: ScenarioDr
     trace: traced ?? null,
     ...draft.window(path, settings.from, settings.until),
     keep: settings.keep,
-    ...(draft.isBefore('0.4.0') ? { countsLeaving: true } : {}),
     guard: settings.guard,
     place: draft.locate(path),
   };

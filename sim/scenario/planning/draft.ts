@@ -1,10 +1,11 @@
 import { formatDuration } from '../../base/time.ts';
+import type { Versioned } from '../../contract/corrections.ts';
 import type { DataFiles } from '../data-files.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { SourceLocation } from '../plan.ts';
 import { describeValue, type Problems } from '../problem.ts';
 import { type Path, rawValueAt, sourceOf, type Tree, treeAt } from '../tree.ts';
-import { isEarlier } from '../version.ts';
+import { atVersion } from '../version.ts';
 
 /** A scenario that fits the schema, while its parts are checked against each other. */
 export class ScenarioDraft {
@@ -12,19 +13,14 @@ export class ScenarioDraft {
   readonly problems: Problems;
   readonly durationUs: number;
   readonly files: DataFiles;
-  private readonly settings: ScenarioSettings;
+  readonly version: Versioned;
 
   constructor(root: Tree, settings: ScenarioSettings, files: DataFiles, problems: Problems) {
     this.root = root;
-    this.settings = settings;
+    this.version = atVersion(settings.version);
     this.durationUs = settings.duration;
     this.files = files;
     this.problems = problems;
-  }
-
-  /** Whether the run should be as it was before this version of Peerscope. */
-  isBefore(version: string): boolean {
-    return this.settings.version !== undefined && isEarlier(this.settings.version, version);
   }
 
   /** The location of an entry in the file; null if it comes from an override. */

@@ -1,4 +1,5 @@
 import { counted } from '../../base/format.ts';
+import { isCorrected } from '../../contract/corrections.ts';
 import { baseNetworkPlan } from '../defaults.ts';
 import type { NetworkSettings } from '../language/network.ts';
 import type { NetworkPlan, RegionsPlan } from '../plan.ts';
@@ -9,7 +10,7 @@ import type { ScenarioDraft } from './draft.ts';
 export function networkPlan(network: NetworkSettings, draft: ScenarioDraft): NetworkPlan {
   const { latency, regions, rounds } = network;
   const distances = distancesPlan(network, draft);
-  const former = draft.isBefore('0.4.0') ? 'queued' : 'shared';
+  const byDefault = isCorrected(draft.version, 'transfersShareBandwidth') ? 'shared' : 'queued';
   const path = ['network', 'latency'];
   const saysLatency = draft.has(path);
   if (rounds !== undefined && saysLatency && !(latency.kind === 'constant' && latency.us === 0))
@@ -20,7 +21,7 @@ export function networkPlan(network: NetworkSettings, draft: ScenarioDraft): Net
     ...baseNetworkPlan(network),
     latency: distances === null || saysLatency ? latency : { kind: 'constant', us: 0 },
     distances,
-    ...((network.transfers ?? former) === 'queued' ? { transfers: 'queued' } : {}),
+    ...((network.transfers ?? byDefault) === 'queued' ? { transfers: 'queued' } : {}),
     regions: regions === undefined ? null : regionsPlan(regions, draft),
   };
 }

@@ -2,12 +2,12 @@ import { formatDuration } from '../../base/time.ts';
 import type { Traits } from '../../contract/system.ts';
 import { SetupError, type System } from '../../contract/system.ts';
 import { MAX_SAMPLES } from '../bounds.ts';
-import { ENGINE_CORRECTIONS, type EngineCorrection } from '../corrections.ts';
 import { operationArguments, type WorkloadSettings } from '../language/activity.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Plan, WorkloadPlan } from '../plan.ts';
 import { type Configuration, completePlan, configureSystem, type PlanParts } from '../plan-of.ts';
 import type { Path } from '../tree.ts';
+import { isEarlier } from '../version.ts';
 import { disturbanceEnds, planActions, timedEntries } from './actions.ts';
 import { churnPlan } from './churn.ts';
 import type { ScenarioDraft } from './draft.ts';
@@ -28,6 +28,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   checkPeriod('sample', settings.sample, draft);
   checkPeriod('check', settings.check, draft);
   const setup = {
+    ...draft.version,
     variant: settings.variant,
     traits: settings.traits as Traits,
     nodes: settings.nodes ?? null,
@@ -38,7 +39,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   const expected = draft
     .entries('expect', settings.expect)
     .flatMap(({ entry, path }) => planExpectations(entry, path, lastFaultUs, system, draft));
-  const plan = completePlan(system, configuration, {
+  return completePlan(system, configuration, {
     ...setup,
     seed: settings.seed,
     durationUs: settings.duration,
@@ -55,12 +56,6 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     ...(settings.sample === undefined ? {} : { sampleUs: settings.sample }),
     measureFromUs: draft.instant(['measure', 'from'], settings.measure.from),
   });
-  const corrections = Object.keys(ENGINE_CORRECTIONS) as EngineCorrection[];
-  const uncorrected = corrections.filter((name) => draft.isBefore(ENGINE_CORRECTIONS[name]));
-  return {
-    ...plan,
-    ...(uncorrected.length === 0 ? {} : { uncorrected }),
-  };
 }
 
 function buildConfiguration(
@@ -69,7 +64,10 @@ function buildConfiguration(
   setup: PlanParts,
   draft: ScenarioDraft,
 ): Configuration {
-  const corrected = (system.corrections ?? []).filter(({ since }) => draft.isBefore(since));
+  const { version } = settings;
+  const corrected = (system.corrections ?? []).filter(
+    ({ since }) => version !== undefined && isEarlier(version, since),
+  );
   const former = Object.entries(Object.assign({}, ...corrected.map(({ formerly }) => formerly)));
   const unsaid = Object.fromEntries(former.filter(([key]) => !draft.has(['config', key])));
   try {

@@ -76,14 +76,14 @@ describe('a scenario of an earlier version', () => {
   });
 
   test.each([
-    ['version: 0.4.0', undefined, undefined],
+    ['version: 0.4.0', undefined, false],
     ['version: 0.3.0', 'queued', true],
     ['version: 0.3.0\nnetwork: { transfers: shared }', undefined, true],
-    ['network: { transfers: queued }', 'queued', undefined],
+    ['network: { transfers: queued }', 'queued', false],
   ])('has the former transfers and churn: %s', (lines, transfers, countsLeaving) => {
-    const { network, churn } = planOfLines(`churn: { joins: 1/s }\n${lines}`);
+    const { network, uncorrected = [] } = planOfLines(`churn: { joins: 1/s }\n${lines}`);
     expect(network.transfers).toEqual(transfers);
-    expect(churn[0].countsLeaving).toEqual(countsLeaving);
+    expect(uncorrected.includes('churnSkipsLeaving')).toEqual(countsLeaving);
   });
 });
 

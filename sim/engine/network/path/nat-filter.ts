@@ -1,3 +1,4 @@
+import { isCorrected } from '../../../contract/corrections.ts';
 import type { ProtocolTypes } from '../../../contract/protocol-types.ts';
 import { BLOCKED } from '../../event-kind.ts';
 import { ScheduledEvent } from '../../event-queue.ts';
@@ -22,7 +23,7 @@ export interface BlockedPacket {
  */
 export class NatFilter<P extends ProtocolTypes> extends EnginePart<P> {
   /** False without a NAT, and if it has decided when the packet was sent. */
-  readonly isOn = this.engine.plan.network.nat !== null && this.engine.has('natDecidesAtArrival');
+  readonly isOn = this.engine.plan.network.nat !== null && isCorrected(this.engine.plan, 'natDecidesAtArrival');
   /** Packets on their way between hosts, by the sequence number of their arrival. */
   private inFlight = new Map<number, SentPacket>();
 

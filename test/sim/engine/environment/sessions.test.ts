@@ -95,7 +95,8 @@ testTranscripts('./testdata/sessions.txt', {
   },
   'in earlier versions it had one': {
     system: lingers,
-    churn: [{ sessions: sessions(), keep: 1, untilUs: 100 * MS, countsLeaving: true }],
+    churn: [{ sessions: sessions(), keep: 1, untilUs: 100 * MS }],
+    uncorrected: ['churnSkipsLeaving'],
     actions: [at(5, 'leave', 'p0')],
   },
   'the end of a session that is skipped leaves the process up': {

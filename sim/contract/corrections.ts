@@ -1,0 +1,111 @@
+/**
+ * Every correction that changed a run or a verdict. A scenario with an earlier `version`, and so
+ * every old recording, runs without the later corrections. The engine, the systems and the judges
+ * all ask `isCorrected`; search for a name to find the old behaviour.
+ */
+
+/** A bug that earlier versions of Peerscope had. */
+export interface Correction {
+  /** The first version of Peerscope with the fix. */
+  readonly since: string;
+  /** One sentence that describes the fixed behaviour. */
+  readonly what: string;
+  /** The defaults of settings that the earlier versions had. */
+  readonly formerly?: Readonly<Record<string, unknown>>;
+}
+
+interface Row extends Correction {
+  /** The systems that had the bug. Default: the simulator had it. */
+  readonly systems?: readonly string[];
+}
+
+const TABLE = {
+  // The network
+  transfersShareBandwidth: {
+    since: '0.4.0',
+    what: "Transfers share a host's bandwidth, and small messages pass them.",
+  },
+  natDecidesAtArrival: { since: '0.5.0', what: 'A NAT decides about a packet when it arrives, not when it is sent.' },
+
+  // Faults and churn
+  churnSkipsLeaving: { since: '0.4.0', what: 'Churn does not count a node that is leaving.' },
+  faultsCompose: { since: '0.5.0', what: 'Overlapping faults compose, and each ends only its own effect.' },
+  crashCancelsWrite: { since: '0.5.0', what: 'A crash cancels the event that would end a slow write.' },
+
+  // Data files
+  dataFilesAreLiteral: { since: '0.5.0', what: 'Names, units and directions in data files count.' },
+
+  // Expectations and hunts
+  huntKeepsScenario: {
+    since: '0.5.0',
+    what: 'A hunt also runs the scenario as written, keeps its model of latency, and aims faults.',
+  },
+
+  // Several systems
+  savesBeforeConfirming: {
+    since: '0.5.0',
+    systems: ['chord', 'gossip', 'news', 'supernode', 'superpeer'],
+    what: 'A process acknowledges only what it has saved, and rejects a change if its disk is full.',
+  },
+
+  // Chord
+  ringsReunite: {
+    since: '0.4.0',
+    systems: ['chord'],
+    what: 'After a partition, the rings become one again.',
+    formerly: { reunite: 'off' },
+  },
+  filesUseLinks: {
+    since: '0.5.0',
+    systems: ['chord'],
+    what: "Files use the bandwidth of the network's links.",
+    formerly: { filesUseLinks: false },
+  },
+  recursiveRingsReunite: {
+    since: '0.5.0',
+    systems: ['chord'],
+    what: 'With recursive routing, too, the rings merge after a long partition.',
+  },
+  keepsLowFingers: {
+    since: '0.5.0',
+    systems: ['chord'],
+    what: 'A peer that drops a successor which is twice in its list keeps its low fingers.',
+  },
+  checksFileKeys: { since: '0.5.0', systems: ['chord'], what: 'Uploads and downloads refuse a key beyond the ring.' },
+
+  // Gossip
+  listsObeyMaxAge: {
+    since: '0.3.0',
+    systems: ['gossip'],
+    what: 'Lists of members use no metadata older than `maxAge`, if the variant promises that.',
+  },
+
+  // News
+
+  // Supernodes and superpeers
+  uploadDoesNotRenew: {
+    since: '0.5.0',
+    systems: ['superpeer'],
+    what: 'A peer that stores an upload does not renew its registration by that.',
+  },
+} satisfies Record<string, Row>;
+
+export type CorrectionName = keyof typeof TABLE;
+
+export const CORRECTIONS: Readonly<Record<CorrectionName, Row>> = TABLE;
+
+/** A plan, the setup of a system, or the configuration that a system makes from that setup. */
+export interface Versioned {
+  /** The corrections that came after the scenario's `version`. Default: none. */
+  readonly uncorrected?: readonly CorrectionName[];
+}
+
+/** False if the scenario asks for a version before this correction. */
+export function isCorrected({ uncorrected }: Versioned, name: CorrectionName): boolean {
+  return uncorrected === undefined || !uncorrected.includes(name);
+}
+
+/** The rows for a system's `corrections`. */
+export function correctionsOf(system: string): readonly Correction[] {
+  return Object.values(CORRECTIONS).filter(({ systems }) => systems?.includes(system));
+}
