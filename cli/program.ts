@@ -147,7 +147,7 @@ export function createProgram(outside: Shell, done: (code: ExitCode) => void): C
     done(await (await import('./maelstrom/test.ts')).maelstromTest(options, shell));
   });
   schemaCommand(add).action(async () => {
-    const { schemaText } = await import('../sim/scenario/json-schema.ts');
+    const { schemaText } = await import('../sim/scenario/language/json-schema.ts');
     shell.out.write(schemaText(await shell.systems()));
     done(EXIT.ok);
   });

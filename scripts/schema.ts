@@ -4,7 +4,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { systems } from '../protocols/registry.ts';
-import { schemaText } from '../sim/scenario/json-schema.ts';
+import { schemaText } from '../sim/scenario/language/json-schema.ts';
 
 const file = fileURLToPath(new URL('../scenarios/scenario.schema.json', import.meta.url));
 const schema = schemaText(systems);

@@ -21,4 +21,4 @@ export * from './linearizability/linearizable.ts';
 export type * from './linearizability/model.ts';
 export type { Distribution } from './random/distributions.ts';
 export type { Random } from './random/random.ts';
-export * from './scenario/units.ts';
+export * from './scenario/language/units.ts';

@@ -1,5 +1,5 @@
 /** Encodes a whole run as a URL fragment, and decodes it. It works in browsers and in Node. */
-import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../sim/scenario/bounds.ts';
+import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../sim/scenario/language/bounds.ts';
 import type { RunData } from './run-data.ts';
 
 /** A scenario with its data, and a long session. A short link can inflate to gigabytes. */

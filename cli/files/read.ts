@@ -2,8 +2,8 @@
 import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { decodeText } from '../../sim/files/text.ts';
-import { isTooLong, MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/bounds.ts';
-import { nearest } from '../../sim/scenario/nearest.ts';
+import { nearest } from '../../sim/scenario/errors/nearest.ts';
+import { isTooLong, MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/language/bounds.ts';
 import { similarNames } from '../load/find.ts';
 import { describeError, InputError, orNull, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';

@@ -5,7 +5,7 @@ import { escapeLine } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { arrangeCourse, type LessonDetails } from '../../sim/lesson/course.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
-import { parseHeader } from '../../sim/scenario/header.ts';
+import { parseHeader } from '../../sim/scenario/syntax/header.ts';
 import { listFolder } from '../files/read.ts';
 import { loadRecording } from '../files/recording-file.ts';
 import { orNull } from '../shell/errors.ts';

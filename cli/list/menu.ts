@@ -2,7 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
-import { nearest } from '../../sim/scenario/nearest.ts';
+import { nearest } from '../../sim/scenario/errors/nearest.ts';
 import { resolveScenario, similarNames } from '../load/find.ts';
 import { InputError, orNull } from '../shell/errors.ts';
 import { printLines, type Shell } from '../shell/shell.ts';

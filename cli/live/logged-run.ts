@@ -1,7 +1,7 @@
 /** The report of a run that followed the log of a live network. */
 import type { Simulation } from '../../sim/index.ts';
 import { type Report, type RunMetadata, reportOf } from '../../sim/report/report.ts';
-import { durationText } from '../../sim/scenario/quantities.ts';
+import { durationText } from '../../sim/scenario/language/quantities.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import type { LoadedRecording } from '../load/recording.ts';
 import { print } from '../run/headless.ts';

@@ -1,10 +1,10 @@
 import { realpathSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { decodeText } from '../../sim/files/text.ts';
-import { MAX_DATA_LENGTH } from '../../sim/scenario/bounds.ts';
-import { outsideKey, withData } from '../../sim/scenario/data.ts';
+import { outsideKey, withData } from '../../sim/scenario/data/data.ts';
+import { MAX_DATA_LENGTH } from '../../sim/scenario/language/bounds.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
-import { isRawMap } from '../../sim/scenario/raw.ts';
+import { isRawMap } from '../../sim/scenario/syntax/raw.ts';
 import { readBytes } from '../files/read.ts';
 import { describeError, InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';

@@ -1,7 +1,7 @@
 /** Finds Peerscope's own scenarios by name: `chord-churn` is `scenarios/chord-churn.yaml`. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { nearestFew } from '../../sim/scenario/nearest.ts';
+import { nearestFew } from '../../sim/scenario/errors/nearest.ts';
 import { InputError } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';

@@ -3,7 +3,7 @@
  */
 import { runPlan, ScenarioError } from '../../sim/hunt/run.ts';
 import { formatProblems, parseRawScenario } from '../../sim/scenario/load.ts';
-import type { RawMap } from '../../sim/scenario/raw.ts';
+import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
 import { InputError } from '../shell/errors.ts';
 import type { Source } from './load.ts';
 

@@ -7,7 +7,7 @@ import { memoize } from '../../sim/base/collections.ts';
 import type { System } from '../../sim/index.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
-import { isRawMap } from '../../sim/scenario/raw.ts';
+import { isRawMap } from '../../sim/scenario/syntax/raw.ts';
 import { isProgramSystem, NO_PROGRAM_MODULE } from '../maelstrom/bin.ts';
 import type { Shell } from '../shell/shell.ts';
 import { famousModules } from './famous.ts';

@@ -5,7 +5,7 @@ import { SERVES_REQUESTS } from '../../real/maelstrom/judge.ts';
 import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { counterexampleName } from '../../sim/hunt/counterexamples.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
-import { type RawMap, scenarioYaml } from '../../sim/scenario/raw.ts';
+import { type RawMap, scenarioYaml } from '../../sim/scenario/syntax/raw.ts';
 import { SHRINK_EVENTS } from '../commands/failures.ts';
 import type { MaelstromOptions } from '../commands/maelstrom.ts';
 import { writeNew } from '../files/write.ts';

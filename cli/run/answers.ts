@@ -1,7 +1,7 @@
 /** Which results a report shows: `--results` and `--who`. */
 import type { Plan, Simulation } from '../../sim/index.ts';
 import type { TranscriptChoice } from '../../sim/report/transcript.ts';
-import { nearestName } from '../../sim/scenario/nearest.ts';
+import { nearestName } from '../../sim/scenario/errors/nearest.ts';
 import type { RunOptions } from '../commands/running.ts';
 import { invalidOption } from '../shell/errors.ts';
 

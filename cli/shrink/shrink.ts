@@ -7,7 +7,7 @@ import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
 import { planFromRaw, runPlan, ScenarioError } from '../../sim/hunt/run.ts';
 import { allLimits, eventBudget, type HasTime, unlessOutOfTime, withLimit } from '../../sim/hunt/time-limit.ts';
 import { formatDuration, type System } from '../../sim/index.ts';
-import { entriesOf, type RawMap, withKey } from '../../sim/scenario/raw.ts';
+import { entriesOf, type RawMap, withKey } from '../../sim/scenario/syntax/raw.ts';
 import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
 import {

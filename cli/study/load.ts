@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
+import { Problems } from '../../sim/scenario/errors/problem.ts';
 import { formatProblems } from '../../sim/scenario/load.ts';
-import { Problems } from '../../sim/scenario/problem.ts';
 import {
   type MapEntry,
   mapTree,
@@ -12,8 +12,8 @@ import {
   toRawValue,
   treeFromRaw,
   type ValueSource,
-} from '../../sim/scenario/tree.ts';
-import { treeFromYaml } from '../../sim/scenario/yaml.ts';
+} from '../../sim/scenario/syntax/tree.ts';
+import { treeFromYaml } from '../../sim/scenario/syntax/yaml.ts';
 import { buildStudy, parseStudySettings, type Study } from '../../sim/study/study.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import { findStudyQuestion, readText } from '../files/read.ts';

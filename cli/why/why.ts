@@ -12,8 +12,8 @@ import { CONTRACT_RULES, formatDuration, MINUTE, type Plan } from '../../sim/ind
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { expectsViolation } from '../../sim/report/requirement.ts';
 import { type ExpectationResult, evaluateExpectations } from '../../sim/report/results.ts';
+import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import { toScriptEntry } from '../../sim/scenario/label.ts';
-import { didYouMean } from '../../sim/scenario/problem.ts';
 import { explain } from '../../sim/why/explain.ts';
 import { type Explanation, type Sentence, splitSentences, type WhyQuestion } from '../../sim/why/question.ts';
 import { sentence } from '../../sim/why/sentences.ts';

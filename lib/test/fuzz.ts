@@ -2,7 +2,7 @@ import { counted, formatNumber } from '../../sim/base/format.ts';
 import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { missingFieldWarnings } from '../../sim/report/missing-fields.ts';
-import { entriesOf, type RawMap, withKey } from '../../sim/scenario/raw.ts';
+import { entriesOf, type RawMap, withKey } from '../../sim/scenario/syntax/raw.ts';
 import { toStepTexts } from '../../sim/why/causal-trace.ts';
 import { formatSteps, traceTitle } from '../../sim/why/trace-text.ts';
 import { errorAtCallSite } from './caller.ts';

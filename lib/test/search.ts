@@ -5,7 +5,7 @@ import { planFromRaw, runScenario } from '../../sim/hunt/run.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { eventBudget, type HasTime, unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
 import type { System } from '../../sim/protocol.ts';
-import type { RawMap } from '../../sim/scenario/raw.ts';
+import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
 import type { FailingScenario } from '../../sim/shrink/candidate.ts';
 import { firstFailure, Shrinker } from '../../sim/shrink/shrinker.ts';
 import { type FailureReport, findTraceSteps, reportFailure } from '../../sim/why/causal-trace.ts';

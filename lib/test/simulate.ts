@@ -9,9 +9,9 @@ import { type MessagesReport, messagesReport } from '../../sim/report/messages.t
 import { collectStatistics, lookUpMetric } from '../../sim/report/metrics.ts';
 import { missingFieldWarnings } from '../../sim/report/missing-fields.ts';
 import { type Report, reportOf } from '../../sim/report/report.ts';
+import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import { metricKey } from '../../sim/scenario/language/expect.ts';
 import type { Statistic } from '../../sim/scenario/plan.ts';
-import { didYouMean } from '../../sim/scenario/problem.ts';
 import { explainFailure, firstLinesOf } from '../../sim/why/causal-trace.ts';
 import { planWithInjections } from '../../sim/why/question.ts';
 import { errorAtCallSite } from './caller.ts';

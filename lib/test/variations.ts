@@ -1,10 +1,10 @@
 /** Turns the options of `fuzz` into a scenario that varies with each seed, as in `hunt`. */
 import { createHuntBase, type HuntBase } from '../../sim/hunt/swarm.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
+import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import type { Aim } from '../../sim/scenario/language/hunt.ts';
 import { formatProblems, loadRawScenario, type Problem } from '../../sim/scenario/load.ts';
-import { didYouMean } from '../../sim/scenario/problem.ts';
-import type { RawMap } from '../../sim/scenario/raw.ts';
+import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
 import type { ErrorFactory } from './caller.ts';
 import { type Checks, propertyNames } from './checks.ts';
 import {

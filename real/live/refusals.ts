@@ -1,7 +1,7 @@
 /** What a scenario can ask for, and a live network cannot do. */
 import { listHostedCode } from '../../sim/contract/hosting.ts';
-import { QUIET_NETWORK } from '../../sim/scenario/defaults.ts';
 import type { Action, NetworkPlan, Plan, SourceLocation } from '../../sim/scenario/plan.ts';
+import { QUIET_NETWORK } from '../../sim/scenario/planning/defaults.ts';
 
 /** Each needs about 90 MB. */
 export const MAX_PROCESSES = 64;

@@ -1,6 +1,6 @@
 /** Random partitions, as entries of a scenario's `faults`. Partitions and calm periods alternate. */
 import { MILLISECOND, majorityOf, type Random } from '../../sim/protocol.ts';
-import { durationText, type RawMap } from '../../sim/scenario/raw.ts';
+import { durationText, type RawMap } from '../../sim/scenario/syntax/raw.ts';
 
 type Cut = readonly [readonly string[], readonly string[]];
 

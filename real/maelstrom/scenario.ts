@@ -2,7 +2,7 @@
 import { SECOND } from '../../sim/protocol.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { seedOf } from '../../sim/random/streams.ts';
-import { durationText, type RawMap, withKeys } from '../../sim/scenario/raw.ts';
+import { durationText, type RawMap, withKeys } from '../../sim/scenario/syntax/raw.ts';
 import { ALWAYS_AVAILABLE, createProgressRules } from './judge.ts';
 import { drawPartitions } from './nemesis.ts';
 import { nodeNames } from './protocol.ts';

@@ -9,8 +9,8 @@ import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import { NOT_JUDGED, NOT_JUDGED_MEANING } from '../../sim/contract/no-judge.ts';
 import { arrangeCourse } from '../../sim/lesson/course.ts';
 import { splitParagraphs } from '../../sim/lesson/lesson.ts';
-import { headerSections, parseHeader } from '../../sim/scenario/header.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
+import { headerSections, parseHeader } from '../../sim/scenario/syntax/header.ts';
 import { asKey, type SectionName } from '../../web/language/translation-file.ts';
 import type { RunData } from '../../web/run-data.ts';
 

@@ -11,9 +11,9 @@ import {
   type Simulation,
   type World,
 } from '../../sim/index.ts';
-import { headerSections } from '../../sim/scenario/header.ts';
 import type { Scenario } from '../../sim/scenario/load.ts';
 import type { Play } from '../../sim/scenario/play.ts';
+import { headerSections } from '../../sim/scenario/syntax/header.ts';
 import { clipText, plainText } from '../picture/legend.ts';
 import { buildScene, type SceneOptions, type ShownScene } from '../picture/scene.ts';
 import { isLostInTransit, type LogEntry } from '../playback/event-log.ts';

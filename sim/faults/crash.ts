@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { refuse } from '../scenario/expectation.ts';
-import { durationText } from '../scenario/quantities.ts';
+import { refuse } from '../scenario/errors/expectation.ts';
+import { durationText } from '../scenario/language/quantities.ts';
 import { selectorText } from '../scenario/selector.ts';
 import { defineFault } from './fault.ts';
 import { momentEntry, nextMomentText, zMoment } from './moment.ts';

@@ -1,9 +1,9 @@
 import type { Distribution } from '../random/distributions.ts';
-import { refuse } from '../scenario/expectation.ts';
+import { refuse } from '../scenario/errors/expectation.ts';
+import { durationText } from '../scenario/language/quantities.ts';
 import { ends, resolveEnds } from '../scenario/language/selectors.ts';
-import { durationText } from '../scenario/quantities.ts';
+import { settings, zDistribution, zProbability } from '../scenario/language/units.ts';
 import { ALL, selectorEntry, selectorText } from '../scenario/selector.ts';
-import { settings, zDistribution, zProbability } from '../scenario/units.ts';
 import { defineFault } from './fault.ts';
 import { duration, forText, nodes, withoutDefaults } from './parts.ts';
 

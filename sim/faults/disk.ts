@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { formatDuration } from '../base/time.ts';
-import { refuse } from '../scenario/expectation.ts';
-import { durationText } from '../scenario/quantities.ts';
+import { refuse } from '../scenario/errors/expectation.ts';
+import { durationText } from '../scenario/language/quantities.ts';
+import { settings, zPeriod } from '../scenario/language/units.ts';
 import { selectorText } from '../scenario/selector.ts';
-import { settings, zPeriod } from '../scenario/units.ts';
 import { combineDiskFaults } from './disk-model.ts';
 import { defineFault } from './fault.ts';
 import { forText, nodeFaultEntry, nodes, processDuration } from './parts.ts';

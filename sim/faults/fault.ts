@@ -7,7 +7,7 @@ import type { z } from 'zod';
 import type { Address } from '../contract/protocol-types.ts';
 import type { ProcessRecord } from '../engine/processes/process-record.ts';
 import type { Distribution } from '../random/distributions.ts';
-import type { AddressSet } from '../scenario/address-set.ts';
+import type { AddressSet } from '../scenario/names/address-set.ts';
 import type { Selector } from '../scenario/selector.ts';
 import type { DiskFault } from './disk-model.ts';
 import type { Moment } from './moment.ts';

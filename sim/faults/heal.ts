@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { expecting } from '../scenario/expectation.ts';
+import { expecting } from '../scenario/errors/expectation.ts';
 import { defineFault } from './fault.ts';
 
 export const heal = defineFault({

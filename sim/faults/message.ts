@@ -1,9 +1,9 @@
 /** Faults that wait for one message: the next that has the right kind, sender and receiver. */
 import { z } from 'zod';
 import { formatDuration } from '../base/time.ts';
-import { durationText } from '../scenario/quantities.ts';
+import { durationText } from '../scenario/language/quantities.ts';
+import { settings, zPeriod } from '../scenario/language/units.ts';
 import { ALL, type Selector, selectorEntry, selectorText } from '../scenario/selector.ts';
-import { settings, zPeriod } from '../scenario/units.ts';
 import { defineFault, type MessageAim } from './fault.ts';
 import { nodes, within, withoutDefaults } from './parts.ts';
 

@@ -1,6 +1,6 @@
 /** The moments at which a crash can be aimed: `when: saving`, `when: sent vote`. */
 import { z } from 'zod';
-import { expecting, refuse } from '../scenario/expectation.ts';
+import { expecting, refuse } from '../scenario/errors/expectation.ts';
 
 export interface Moment {
   /**

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { expecting } from '../scenario/expectation.ts';
-import { durationText } from '../scenario/quantities.ts';
+import { expecting } from '../scenario/errors/expectation.ts';
+import { durationText } from '../scenario/language/quantities.ts';
+import { settings, zSelectors } from '../scenario/language/units.ts';
 import { hasRest, type Selector, selectorEntry, selectorText } from '../scenario/selector.ts';
-import { settings, zSelectors } from '../scenario/units.ts';
 import { defineFault } from './fault.ts';
 import { answers, duration, forText, withoutDefaults } from './parts.ts';
 

@@ -1,11 +1,11 @@
 /** Parts of entries that several faults share, read and written. */
 import { z } from 'zod';
 import { formatDuration } from '../base/time.ts';
-import { expecting, refuse } from '../scenario/expectation.ts';
+import { expecting, refuse } from '../scenario/errors/expectation.ts';
+import { durationText } from '../scenario/language/quantities.ts';
 import { refuseRest, zNodes } from '../scenario/language/selectors.ts';
-import { durationText } from '../scenario/quantities.ts';
+import { parseDuration, SELECTOR_EXPECTED, settings, zPeriod, zSelector } from '../scenario/language/units.ts';
 import { type Selector, selectorEntry } from '../scenario/selector.ts';
-import { parseDuration, SELECTOR_EXPECTED, settings, zPeriod, zSelector } from '../scenario/units.ts';
 
 /** `for: 20s`; null without it. */
 export const duration = zPeriod

@@ -1,4 +1,4 @@
-import { durationText } from '../scenario/quantities.ts';
+import { durationText } from '../scenario/language/quantities.ts';
 import { selectorText } from '../scenario/selector.ts';
 import { defineFault } from './fault.ts';
 import { duration, forText, nodeFaultEntry, zNodeFault } from './parts.ts';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { formatDuration } from '../base/time.ts';
-import { refuse } from '../scenario/expectation.ts';
-import { durationText } from '../scenario/quantities.ts';
+import { refuse } from '../scenario/errors/expectation.ts';
+import { durationText } from '../scenario/language/quantities.ts';
+import { settings, zSignedDuration } from '../scenario/language/units.ts';
 import { selectorEntry, selectorText } from '../scenario/selector.ts';
-import { settings, zSignedDuration } from '../scenario/units.ts';
 import { type ActiveFault, defineFault } from './fault.ts';
 import { forText, nodes, processDuration, withoutDefaults } from './parts.ts';
 

@@ -1,7 +1,7 @@
 /** Measured sessions: which participant was up, and when. */
 import { groupBy } from '../base/collections.ts';
 import { counted } from '../base/format.ts';
-import { parseDuration } from '../scenario/quantities.ts';
+import { parseDuration } from '../scenario/language/quantities.ts';
 import {
   type DateOrder,
   findDateOrder,

@@ -16,8 +16,16 @@ import { indices } from '../base/collections.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../base/time.ts';
 import type { Random } from '../random/random.ts';
 import type { Aim } from '../scenario/language/hunt.ts';
-import { parseRate } from '../scenario/quantities.ts';
-import { asRawMap, durationText, entriesOf, isRawMap, type RawMap, readDuration, withKey } from '../scenario/raw.ts';
+import { parseRate } from '../scenario/language/quantities.ts';
+import {
+  asRawMap,
+  durationText,
+  entriesOf,
+  isRawMap,
+  type RawMap,
+  readDuration,
+  withKey,
+} from '../scenario/syntax/raw.ts';
 
 /** What a hunt may aim, and at what. */
 export interface AimSettings {

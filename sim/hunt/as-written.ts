@@ -3,7 +3,7 @@
 import { type HuntSettings, hunt } from '../scenario/language/hunt.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { disturbanceEnds } from '../scenario/planning/actions.ts';
-import { durationText, type RawMap, withEntries, withKey } from '../scenario/raw.ts';
+import { durationText, type RawMap, withEntries, withKey } from '../scenario/syntax/raw.ts';
 
 /**
  * The scenario without what only a hunt uses. If all faults are under `hunt:`, the deadlines after

@@ -1,7 +1,7 @@
 /** Counts the failures of a hunt by key. The order of the seeds does not change the result. */
 import type { System } from '../contract/system.ts';
 import { CONTRACT_RULES } from '../engine/contract-violation.ts';
-import { entriesOf, type RawMap, scenarioYaml, withKey } from '../scenario/raw.ts';
+import { entriesOf, type RawMap, scenarioYaml, withKey } from '../scenario/syntax/raw.ts';
 import { type Coverage, CoverageTally } from './coverage.ts';
 import type { Failure, Undecided } from './failure.ts';
 

@@ -12,7 +12,7 @@ import {
   readProbability,
   withKey,
   withKeys,
-} from '../scenario/raw.ts';
+} from '../scenario/syntax/raw.ts';
 import { MESSAGE_FAULTS } from './aims.ts';
 import { clampTime, roundProbability, roundToMilliseconds, scaleDuration, scaleRates } from './quantities.ts';
 

@@ -13,7 +13,7 @@ import type { Input } from '../contract/input.ts';
 import type { Context, Machine } from '../contract/machine.ts';
 import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { System, Traits } from '../contract/system.ts';
-import { asRawMap, type RawMap, withPath } from '../scenario/raw.ts';
+import { asRawMap, type RawMap, withPath } from '../scenario/syntax/raw.ts';
 import { type Category, type Coverage, describeInput, isMessageEffect, isOutput, listNames } from './coverage.ts';
 import { pruneDanglingEntries } from './prune.ts';
 

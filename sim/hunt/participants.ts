@@ -2,7 +2,7 @@
 
 import { leavesOf } from '../base/collections.ts';
 import type { Random } from '../random/random.ts';
-import { asRawMap, isRawMap, type RawMap } from '../scenario/raw.ts';
+import { asRawMap, isRawMap, type RawMap } from '../scenario/syntax/raw.ts';
 
 /**
  * Leaves out participants of the ordinary role, and makes their groups smaller. One stays, and

@@ -5,7 +5,7 @@
 import type { System } from '../contract/system.ts';
 import { loadRawScenario } from '../scenario/load.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { type RawMap, withEntries } from '../scenario/raw.ts';
+import { type RawMap, withEntries } from '../scenario/syntax/raw.ts';
 
 /** A valid scenario with its plan, which takes as long to load as a short run takes. */
 export interface PlannedScenario {

@@ -1,8 +1,8 @@
 /** Scales and rounds the times, rates and probabilities of a raw scenario. */
 import { mapValues } from '../base/collections.ts';
 import { MILLISECOND } from '../base/time.ts';
-import { parseRate } from '../scenario/quantities.ts';
-import { durationText, type RawMap, readDuration } from '../scenario/raw.ts';
+import { parseRate } from '../scenario/language/quantities.ts';
+import { durationText, type RawMap, readDuration } from '../scenario/syntax/raw.ts';
 
 export function clampTime(written: unknown, untilUs: number): string {
   return durationText(Math.min(readDuration(written) ?? Number.POSITIVE_INFINITY, untilUs));

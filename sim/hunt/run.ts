@@ -3,10 +3,10 @@ import { ProgramError } from '../contract/hosting.ts';
 import { SetupError, type System } from '../contract/system.ts';
 import type { Observer } from '../engine/observer.ts';
 import { Simulation } from '../engine/simulation.ts';
+import { type Problem, problemText } from '../scenario/errors/problem.ts';
 import { loadRawScenario } from '../scenario/load.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { type Problem, problemText } from '../scenario/problem.ts';
-import type { RawMap } from '../scenario/raw.ts';
+import type { RawMap } from '../scenario/syntax/raw.ts';
 import { couldFail, engineBugFailure, type Failure, findFailures, findUndecided, type Undecided } from './failure.ts';
 import { type HasTime, OutOfTime, runWithin } from './time-limit.ts';
 

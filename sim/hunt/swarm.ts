@@ -36,7 +36,7 @@ import {
   readProbability,
   withKey,
   withPath,
-} from '../scenario/raw.ts';
+} from '../scenario/syntax/raw.ts';
 import { atVersion } from '../scenario/version.ts';
 import { type AimSettings, defaultLateUs, impliedAims, withAims } from './aims.ts';
 import { hasOnlyHuntFaults, scenarioAsWritten, shrinkRanges } from './as-written.ts';

@@ -1,9 +1,10 @@
 /** Validates the fault templates of `hunt:` before any of them is drawn. */
+
+import { type Problem, Problems } from '../scenario/errors/problem.ts';
 import { type LoadOptions, loadRawScenario } from '../scenario/load.ts';
-import { withOverrides } from '../scenario/overrides.ts';
-import { type Problem, Problems } from '../scenario/problem.ts';
-import { type RawMap, withKey } from '../scenario/raw.ts';
-import { treeFromYaml } from '../scenario/yaml.ts';
+import { withOverrides } from '../scenario/syntax/overrides.ts';
+import { type RawMap, withKey } from '../scenario/syntax/raw.ts';
+import { treeFromYaml } from '../scenario/syntax/yaml.ts';
 import type { HuntBase } from './swarm.ts';
 
 /** @param text the scenario's text, for source locations. */

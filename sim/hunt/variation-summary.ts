@@ -6,7 +6,7 @@ import type { System } from '../contract/system.ts';
 import { Stream } from '../random/stream.ts';
 import type { Aim } from '../scenario/language/hunt.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { asRawMap, durationText, entriesOf, isRawMap, type RawMap } from '../scenario/raw.ts';
+import { asRawMap, durationText, entriesOf, isRawMap, type RawMap } from '../scenario/syntax/raw.ts';
 import { canHappen, faultNameOf, faultTemplates } from './disturbances.ts';
 import { withFewerParticipants } from './participants.ts';
 import { type HuntBase, keptLatency, latencyRange, maxProbability } from './swarm.ts';

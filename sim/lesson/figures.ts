@@ -3,7 +3,7 @@
  * a second run, and changed lines of code. This file has their form in a recording.
  */
 import { z } from 'zod';
-import { parseDuration } from '../scenario/units.ts';
+import { parseDuration } from '../scenario/language/units.ts';
 import { MAX_DIFF_LINES, parseDiff } from './code-diff.ts';
 
 export interface StepFigures {

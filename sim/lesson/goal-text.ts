@@ -3,7 +3,7 @@ import { formatNumber, formatShare, formatValue } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
 import type { Evaluation } from '../report/expectation.ts';
-import { availableMeasures } from '../scenario/measures.ts';
+import { availableMeasures } from '../scenario/language/measures.ts';
 import type { Expectation, Requirement, Statistic } from '../scenario/plan.ts';
 
 type Bounds = Extract<Requirement, { kind: 'bounds' }>;

@@ -1,9 +1,9 @@
 /** What the grading of one file works with. */
 import type { System } from '../contract/system.ts';
 import type { Recording } from '../recording/recording.ts';
+import { shortProblemText } from '../scenario/errors/problem.ts';
 import { loadScenario, type Scenario } from '../scenario/load.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { shortProblemText } from '../scenario/problem.ts';
 import type { Budget } from './budget.ts';
 import type { Attempt } from './progress.ts';
 

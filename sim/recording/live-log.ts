@@ -1,8 +1,8 @@
 /** The log of a live network in a recording, and the plan that follows it. */
 import { z } from 'zod';
-import { QUIET_NETWORK } from '../scenario/defaults.ts';
 import { CLIENT_ACTIONS, type LiveEntry, type LiveLog } from '../scenario/live-log.ts';
 import type { NetworkPlan, Plan } from '../scenario/plan.ts';
+import { QUIET_NETWORK } from '../scenario/planning/defaults.ts';
 import { zPacked } from './packed.ts';
 
 const NO_DELAY = { kind: 'constant', us: 0 } as const;

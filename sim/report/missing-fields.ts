@@ -9,7 +9,7 @@ import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Property } from '../contract/system.ts';
 import type { OperationRecord, ProcessView, World } from '../contract/world.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { didYouMean } from '../scenario/problem.ts';
+import { didYouMean } from '../scenario/errors/problem.ts';
 
 /** Limits on the cost. A few operations show which fields a check reads. */
 const MAX_PROCESSES = 128;

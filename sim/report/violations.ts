@@ -1,7 +1,7 @@
 import { shellQuote } from '../base/escape.ts';
 import { type PropertyMonitor, violationAt } from '../engine/measure/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { durationText } from '../scenario/quantities.ts';
+import { durationText } from '../scenario/language/quantities.ts';
 import { readableState, textContextOf } from '../steps/text.ts';
 import { expectsViolation, falseIntervals } from './requirement.ts';
 import type { ExpectationResult } from './results.ts';

@@ -10,24 +10,24 @@ import type { z } from 'zod';
 import { memoize } from '../base/collections.ts';
 import { formatDuration } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
-import { DataFiles } from './data-files.ts';
-import { assignNodes, withFileNames } from './file-names.ts';
-import { parseHeader } from './header.ts';
-import { addIssues } from './issues.ts';
+import { DataFiles } from './data/data-files.ts';
+import { assignNodes, withFileNames } from './data/file-names.ts';
+import { readLinks, withLinks } from './data/links.ts';
+import { addIssues } from './errors/issues.ts';
+import { describeValue, type Problem, Problems } from './errors/problem.ts';
+import { withSyntaxHints } from './errors/syntax-hints.ts';
+import { parseDuration } from './language/quantities.ts';
 import { type ScenarioSettings, scenarioSchema } from './language/scenario.ts';
-import { readLinks, withLinks } from './links.ts';
 import { checkNames } from './names/check.ts';
-import { withOverrides } from './overrides.ts';
 import type { Plan } from './plan.ts';
 import { ScenarioDraft } from './planning/draft.ts';
 import { planFromSettings } from './planning/plan.ts';
 import { planPlay } from './planning/play.ts';
+import { checkPlay } from './planning/play-check.ts';
 import type { Play } from './play.ts';
-import { checkPlay } from './play-check.ts';
-import { describeValue, type Problem, Problems } from './problem.ts';
-import { parseDuration } from './quantities.ts';
-import { parseLeniently } from './spelling.ts';
-import { withSyntaxHints } from './syntax-hints.ts';
+import { parseHeader } from './syntax/header.ts';
+import { withOverrides } from './syntax/overrides.ts';
+import { parseLeniently } from './syntax/spelling.ts';
 import {
   type MapTree,
   mapTree,
@@ -37,10 +37,10 @@ import {
   toRawValue,
   treeFromRaw,
   type ValueSource,
-} from './tree.ts';
-import { treeFromYaml } from './yaml.ts';
+} from './syntax/tree.ts';
+import { treeFromYaml } from './syntax/yaml.ts';
 
-export { formatProblems, type Problem } from './problem.ts';
+export { formatProblems, type Problem } from './errors/problem.ts';
 
 export interface LoadOptions {
   /** The file's name, for messages. */

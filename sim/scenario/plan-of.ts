@@ -4,7 +4,6 @@ import { MINUTE } from '../base/time.ts';
 import type { Versioned } from '../contract/corrections.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ConfigureSetup, Participant, System, Traits } from '../contract/system.ts';
-import { defaultSampleUs, QUIET_NETWORK } from './defaults.ts';
 import { actionLabel } from './label.ts';
 import type {
   Action,
@@ -17,6 +16,7 @@ import type {
   TimedAction,
   WorkloadPlan,
 } from './plan.ts';
+import { defaultSampleUs, QUIET_NETWORK } from './planning/defaults.ts';
 
 /** The fields of a plan that a test or benchmark can set. */
 export interface PlanParts extends Versioned {

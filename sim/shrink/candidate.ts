@@ -1,5 +1,5 @@
 import type { Failure } from '../hunt/failure.ts';
-import type { RawMap } from '../scenario/raw.ts';
+import type { RawMap } from '../scenario/syntax/raw.ts';
 
 /** A scenario that fails. */
 export interface FailingScenario {

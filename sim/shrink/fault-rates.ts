@@ -7,10 +7,10 @@ import { type RecordedAction, RecordedDraws } from '../engine/recorded-draws.ts'
 import { Simulation } from '../engine/simulation.ts';
 import { planFromRaw } from '../hunt/run.ts';
 import { type HasTime, runWithin } from '../hunt/time-limit.ts';
-import type { AddressSet } from '../scenario/address-set.ts';
 import { toScriptEntry } from '../scenario/label.ts';
+import type { AddressSet } from '../scenario/names/address-set.ts';
 import type { Action, Plan, Selector } from '../scenario/plan.ts';
-import { durationText, entriesOf, hasRate, type RawMap, withKey } from '../scenario/raw.ts';
+import { durationText, entriesOf, hasRate, type RawMap, withKey } from '../scenario/syntax/raw.ts';
 import { type StepReader, StepRecorder } from '../steps/recorder.ts';
 import type { FailingScenario } from './candidate.ts';
 

@@ -11,7 +11,7 @@ import type { HasTime } from '../hunt/time-limit.ts';
 import { hunt } from '../scenario/language/hunt.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { disturbanceEnds } from '../scenario/planning/actions.ts';
-import { asRawMap, entriesOf, type RawMap, readMeanUs } from '../scenario/raw.ts';
+import { asRawMap, entriesOf, type RawMap, readMeanUs } from '../scenario/syntax/raw.ts';
 import { recordChurn } from './materialize.ts';
 
 export class Limits {

@@ -24,7 +24,7 @@ import {
   type RawMap,
   readDuration,
   withKeys,
-} from '../scenario/raw.ts';
+} from '../scenario/syntax/raw.ts';
 import { type Fact, type RunStep, type StepReader, StepRecorder } from '../steps/recorder.ts';
 
 /**

@@ -4,7 +4,7 @@ import { leavesOf } from '../base/collections.ts';
 import type { System } from '../contract/system.ts';
 import { planFromRaw } from '../hunt/run.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
-import { entriesOf, isRawMap, type RawMap, withEntries, withKey } from '../scenario/raw.ts';
+import { entriesOf, isRawMap, type RawMap, withEntries, withKey } from '../scenario/syntax/raw.ts';
 import type { FailingScenario } from './candidate.ts';
 import { materializeChurn, materializeFrom, recordChurn, withoutUnknownMembers } from './materialize.ts';
 import { sublists } from './smaller.ts';

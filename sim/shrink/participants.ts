@@ -1,5 +1,5 @@
 /** Steps that leave out participants, or what a scenario says about them. */
-import { isRawMap, type RawMap, withKey } from '../scenario/raw.ts';
+import { isRawMap, type RawMap, withKey } from '../scenario/syntax/raw.ts';
 import { withoutMembers } from './members.ts';
 import { smallerThan, sublists } from './smaller.ts';
 

@@ -21,7 +21,15 @@ import { onlyFailing } from '../hunt/counterexamples.ts';
 import type { Failure } from '../hunt/failure.ts';
 import { planFromRaw, runScenario, ScenarioError } from '../hunt/run.ts';
 import { type HasTime, OutOfTime, unlessOutOfTime } from '../hunt/time-limit.ts';
-import { entriesOf, hasRate, isDistribution, isRawMap, type RawMap, withEntries, withKey } from '../scenario/raw.ts';
+import {
+  entriesOf,
+  hasRate,
+  isDistribution,
+  isRawMap,
+  type RawMap,
+  withEntries,
+  withKey,
+} from '../scenario/syntax/raw.ts';
 import type { Candidate, FailingScenario } from './candidate.ts';
 import { Limits } from './limits.ts';
 import { stepsFor } from './steps.ts';

@@ -15,7 +15,7 @@ import {
   readDuration,
   withEntries,
   withKey,
-} from '../scenario/raw.ts';
+} from '../scenario/syntax/raw.ts';
 import type { Candidate, FailingScenario } from './candidate.ts';
 import { roundTo } from './smaller.ts';
 

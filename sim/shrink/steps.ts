@@ -10,7 +10,7 @@ import { FAULTS } from '../faults/kinds.ts';
 import { planFromRaw } from '../hunt/run.ts';
 import { latencyOf } from '../hunt/swarm.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
-import { parseRate } from '../scenario/quantities.ts';
+import { parseRate } from '../scenario/language/quantities.ts';
 import {
   asRawMap,
   durationText,
@@ -25,7 +25,7 @@ import {
   withKey,
   withKeys,
   withPath,
-} from '../scenario/raw.ts';
+} from '../scenario/syntax/raw.ts';
 import type { Candidate, FailingScenario } from './candidate.ts';
 import { explicitFaults } from './fault-rates.ts';
 import { integerSettings } from './limits.ts';

@@ -12,10 +12,10 @@
  */
 
 import { escapeLine } from '../base/escape.ts';
-import { describeValue, type Problems } from '../scenario/problem.ts';
-import { parseDuration, parsePercentage, parseRate, parseSize } from '../scenario/quantities.ts';
-import { isRawMap, type RawMap } from '../scenario/raw.ts';
-import type { Path } from '../scenario/tree.ts';
+import { describeValue, type Problems } from '../scenario/errors/problem.ts';
+import { parseDuration, parsePercentage, parseRate, parseSize } from '../scenario/language/quantities.ts';
+import { isRawMap, type RawMap } from '../scenario/syntax/raw.ts';
+import type { Path } from '../scenario/syntax/tree.ts';
 import type { Design } from './language.ts';
 import { expandRange, isRange, parseRange, valueAt } from './range.ts';
 

@@ -1,7 +1,7 @@
 /** The schema of study files. `factors.ts` reads the content of `vary:`. */
 import { z } from 'zod';
-import { expecting } from '../scenario/expectation.ts';
-import { settings, zDuration, zProbability } from '../scenario/units.ts';
+import { expecting } from '../scenario/errors/expectation.ts';
+import { settings, zDuration, zProbability } from '../scenario/language/units.ts';
 
 const count = (min: number) => z.int().min(min).max(100_000);
 const names = z.union([z.string(), z.array(z.string()).min(1)], expecting('a measure, or a list of them'));

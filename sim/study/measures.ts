@@ -2,7 +2,7 @@
 import type { Simulation } from '../engine/simulation.ts';
 import { collectStatistics } from '../report/metrics.ts';
 import { evaluateExpectations, measureMetric, overallOutcome } from '../report/results.ts';
-import { EXPECTATIONS_MET, type Measure, measureQueries } from '../scenario/measures.ts';
+import { EXPECTATIONS_MET, type Measure, measureQueries } from '../scenario/language/measures.ts';
 import { computeShares, missingShare, parseShareName } from './shares.ts';
 import type { RunObservation } from './statistics.ts';
 

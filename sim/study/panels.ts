@@ -1,7 +1,7 @@
 /** What one table and one plot show: a measure, or a distribution with all its shares. */
 
 import { groupBy } from '../base/collections.ts';
-import type { Measure } from '../scenario/measures.ts';
+import type { Measure } from '../scenario/language/measures.ts';
 import type { Factor, Level } from './factors.ts';
 import { type Scale, scaleFor } from './format.ts';
 import type { PublishedValue } from './published.ts';

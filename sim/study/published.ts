@@ -13,12 +13,12 @@
  *       - [path length, 3.84, 0.15,   5.09, 0.15]
  */
 import { counted } from '../base/format.ts';
-import { parseExpectation } from '../scenario/expectation.ts';
+import { parseExpectation } from '../scenario/errors/expectation.ts';
+import { describeValue, type Problems } from '../scenario/errors/problem.ts';
 import { zValueIn } from '../scenario/language/expect.ts';
-import type { Measure } from '../scenario/measures.ts';
-import { describeValue, type Problems } from '../scenario/problem.ts';
-import { parsePercentage } from '../scenario/quantities.ts';
-import type { Path } from '../scenario/tree.ts';
+import type { Measure } from '../scenario/language/measures.ts';
+import { parsePercentage } from '../scenario/language/quantities.ts';
+import type { Path } from '../scenario/syntax/tree.ts';
 import type { Cell } from './cells.ts';
 import type { Factor } from './factors.ts';
 

@@ -1,8 +1,8 @@
 /** Ranges of quantities, whatever their unit: `{ from: 1s, to: 9s, step: 2s }`. */
 
-import { describeValue, type Problems } from '../scenario/problem.ts';
-import { isRawMap, type RawMap } from '../scenario/raw.ts';
-import type { Path } from '../scenario/tree.ts';
+import { describeValue, type Problems } from '../scenario/errors/problem.ts';
+import { isRawMap, type RawMap } from '../scenario/syntax/raw.ts';
+import type { Path } from '../scenario/syntax/tree.ts';
 
 export interface Range {
   readonly low: number;

@@ -1,7 +1,7 @@
 /** The finished runs of a study, their estimates, and the runs that are missing. */
 
 import { indices } from '../base/collections.ts';
-import type { Measure } from '../scenario/measures.ts';
+import type { Measure } from '../scenario/language/measures.ts';
 import { estimateDifference } from './difference.ts';
 import { toObservation } from './measures.ts';
 import { runsNeeded } from './repeat.ts';

@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import type { Kinded } from '../contract/protocol-types.ts';
 
-// As in `sim/scenario/units.ts`: web pages may forbid code that is compiled at run time.
+// As in `sim/scenario/language/units.ts`: web pages may forbid code that is compiled at run time.
 z.config({ jitless: true });
 
 export const TRACE_FORMAT = 2;

@@ -3,7 +3,7 @@
  * state as a whole; writing all of it each time would make traces very large. States share
  * unchanged parts, so the comparison stops at equal references.
  */
-import { isRawMap, type RawMap } from '../scenario/raw.ts';
+import { isRawMap, type RawMap } from '../scenario/syntax/raw.ts';
 
 export type PatchOperation =
   | { readonly op: 'add' | 'replace'; readonly path: string; readonly value: unknown }

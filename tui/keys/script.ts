@@ -8,7 +8,7 @@
  *     # a comment
  */
 import { parseDuration } from '../../sim/index.ts';
-import { nearest } from '../../sim/scenario/nearest.ts';
+import { nearest } from '../../sim/scenario/errors/nearest.ts';
 import { KEY_NAMES } from './bindings.ts';
 
 export type ScriptStep =

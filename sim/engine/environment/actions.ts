@@ -9,7 +9,7 @@ import type {
   Unnumbered,
 } from '../../faults/fault.ts';
 import { FAULTS } from '../../faults/kinds.ts';
-import type { AddressSet } from '../../scenario/address-set.ts';
+import type { AddressSet } from '../../scenario/names/address-set.ts';
 import type { Action, FaultRate, Selector, TimedAction } from '../../scenario/plan.ts';
 import { callSystem } from '../contract-violation.ts';
 import { ACTION, ACTION_END, FAULT_RATE, isMessage } from '../event-kind.ts';

@@ -5,7 +5,7 @@ import type { CrashAim, MessageAim } from '../../faults/fault.ts';
 import { messageFaultText } from '../../faults/message.ts';
 import { type Moment, momentText } from '../../faults/moment.ts';
 import { restartText } from '../../faults/parts.ts';
-import { contains } from '../../scenario/address-set.ts';
+import { contains } from '../../scenario/names/address-set.ts';
 import { ACTION_END } from '../event-kind.ts';
 import { EnginePart, type SnapshotOf } from '../part.ts';
 

@@ -5,7 +5,7 @@ import { meanUs } from '../../random/equilibrium.ts';
 import type { Random } from '../../random/random.ts';
 import type { Stream } from '../../random/stream.ts';
 import type { Streams } from '../../random/streams.ts';
-import { contains } from '../../scenario/address-set.ts';
+import { contains } from '../../scenario/names/address-set.ts';
 import type { LinkRule, NetworkPlan, Selector } from '../../scenario/plan.ts';
 import type { SnapshotOf } from '../part.ts';
 import type { Members } from '../processes/members.ts';

@@ -4,7 +4,7 @@ import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { ProcessSpec } from '../../contract/system.ts';
 import { afterWrite, type DiskFault } from '../../faults/disk-model.ts';
 import type { ProcessControl } from '../../faults/fault.ts';
-import { takeInitialProcesses } from '../../scenario/initial-processes.ts';
+import { takeInitialProcesses } from '../../scenario/names/initial-processes.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import { ContractViolationError, callSystem } from '../contract-violation.ts';
 import { HELD, SAVED, START } from '../event-kind.ts';

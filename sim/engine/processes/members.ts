@@ -2,7 +2,7 @@ import type { Machine } from '../../contract/machine.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { ProcessSpec, Selectors } from '../../contract/system.ts';
 import type { ProcessView } from '../../contract/world.ts';
-import { unusedName } from '../../scenario/unused-name.ts';
+import { unusedName } from '../../scenario/names/unused-name.ts';
 import { ContractViolationError, callSystem } from '../contract-violation.ts';
 import type { SnapshotOf } from '../part.ts';
 import { Host, ProcessRecord, ProcessTable } from './process-record.ts';

@@ -1,7 +1,7 @@
 import type { Address } from '../../contract/protocol-types.ts';
 import type { ProcessView } from '../../contract/world.ts';
 import type { Random } from '../../random/random.ts';
-import type { AddressSet } from '../../scenario/address-set.ts';
+import type { AddressSet } from '../../scenario/names/address-set.ts';
 import type { Selector, SelectorTerm } from '../../scenario/plan.ts';
 import type { Members } from './members.ts';
 

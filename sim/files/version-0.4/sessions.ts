@@ -10,7 +10,7 @@
 
 import { groupBy, indices } from '../../base/collections.ts';
 import { counted } from '../../base/format.ts';
-import { parseDuration } from '../../scenario/quantities.ts';
+import { parseDuration } from '../../scenario/language/quantities.ts';
 import { dateText, parseDate, parseUnixTime } from './dates.ts';
 import { isEmpty, normalizeColumnName, parseNumber, type Table, type TableRow } from './table.ts';
 

@@ -1,5 +1,5 @@
 /** The files of a class, and what grading says about each of them. All of it is serializable. */
-import { MAX_DATA_LENGTH } from '../../scenario/bounds.ts';
+import { MAX_DATA_LENGTH } from '../../scenario/language/bounds.ts';
 import type { GradedSubmission } from '../grade-submission.ts';
 
 /** Enough for a scenario of 1 MiB with its data, and a long session. */

@@ -2,11 +2,11 @@ import { z } from 'zod';
 import { mapValues } from '../../base/collections.ts';
 import type { System } from '../../contract/system.ts';
 import { FAULTS } from '../../faults/kinds.ts';
-import { MAX_GROUP, MAX_JOINS } from '../bounds.ts';
-import { expecting } from '../expectation.ts';
-import { settings, zDuration, zRate } from '../units.ts';
+import { expecting } from '../errors/expectation.ts';
+import { MAX_GROUP, MAX_JOINS } from './bounds.ts';
 import { zNodes } from './selectors.ts';
 import { expectingKind, withoutClashes } from './shapes.ts';
+import { settings, zDuration, zRate } from './units.ts';
 
 const scale = z
   .record(z.string(), z.int().min(0).max(MAX_GROUP))

@@ -2,10 +2,10 @@
 import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
 import { sessionOptions } from '../../files/options.ts';
-import { expecting } from '../expectation.ts';
-import { settings, zDistribution, zDuration, zPeriod, zProbability, zRate } from '../units.ts';
+import { expecting } from '../errors/expectation.ts';
 import { zNodes } from './selectors.ts';
 import { oneOrMore, withoutClashes } from './shapes.ts';
+import { settings, zDistribution, zDuration, zPeriod, zProbability, zRate } from './units.ts';
 
 const from = zDuration.optional().meta({ id: 'from', description: 'Start; default: the start of the run.' });
 const until = zDuration.optional().meta({ id: 'until', description: 'End; default: the end of the run.' });

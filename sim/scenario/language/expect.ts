@@ -2,12 +2,12 @@ import { z } from 'zod';
 import { ENGINE_VERDICTS } from '../../contract/engine-verdicts.ts';
 import type { MetricDefinition } from '../../contract/metrics.ts';
 import type { System } from '../../contract/system.ts';
-import { expectation, expecting } from '../expectation.ts';
+import { expectation, expecting } from '../errors/expectation.ts';
 import type { Statistic } from '../plan.ts';
-import { parsePercentage } from '../quantities.ts';
-import { settings, zDuration, zRate, zSize } from '../units.ts';
+import { parsePercentage } from './quantities.ts';
 import { REQUIREMENT_EXPECTED, type RequirementSettings, requirement } from './requirement.ts';
 import { range } from './shapes.ts';
+import { settings, zDuration, zRate, zSize } from './units.ts';
 
 export interface BoundsSettings {
   readonly min: number | null;

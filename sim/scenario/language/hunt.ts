@@ -1,9 +1,9 @@
 /** `hunt:`, the parts of a scenario that `hunt` may vary. Other commands ignore it. */
 import { z } from 'zod';
-import { MAX_JOINS, MAX_NODES } from '../bounds.ts';
-import { expecting } from '../expectation.ts';
-import { settings, zDuration, zPeriod, zProbability } from '../units.ts';
+import { expecting } from '../errors/expectation.ts';
+import { MAX_JOINS, MAX_NODES } from './bounds.ts';
 import { range } from './shapes.ts';
+import { settings, zDuration, zPeriod, zProbability } from './units.ts';
 
 /** The ways in which a hunt can aim faults. */
 export const AIMS = ['crash', 'duplicate', 'one-way', 'delay', 'disk'] as const;

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { refuse } from '../expectation.ts';
+import { refuse } from '../errors/expectation.ts';
 import type { LinkRule } from '../plan.ts';
-import { settings, zBandwidth, zDistribution, zPeriod, zProbability, zSelector } from '../units.ts';
 import { access, bursts, matrix, nat, plane } from './path.ts';
 import { ends, resolveEnds } from './selectors.ts';
 import { oneOrMore } from './shapes.ts';
+import { settings, zBandwidth, zDistribution, zPeriod, zProbability, zSelector } from './units.ts';
 
 const requests = settings({
   transport: z

@@ -1,10 +1,10 @@
 /** `participants:`: who takes part, by name. */
 import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
-import { MAX_NODES } from '../bounds.ts';
-import { expecting } from '../expectation.ts';
-import { isName, NAME_EXPECTED, settings } from '../units.ts';
+import { expecting } from '../errors/expectation.ts';
+import { MAX_NODES } from './bounds.ts';
 import { expectingKind, withoutClashes } from './shapes.ts';
+import { isName, NAME_EXPECTED, settings } from './units.ts';
 
 /** The keys that all roles have. */
 const shared = {

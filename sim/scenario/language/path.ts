@@ -1,10 +1,10 @@
 /** The parts of `network:` that belong to hosts or to pairs of hosts. */
 import { z } from 'zod';
 import { delayOptions } from '../../files/options.ts';
-import { expecting, refuse } from '../expectation.ts';
+import { expecting, refuse } from '../errors/expectation.ts';
 import type { AccessPlan, BurstsPlan, NatPlan } from '../plan.ts';
-import { settings, zBandwidth, zDuration, zPeriod, zProbability } from '../units.ts';
 import { zNodes } from './selectors.ts';
+import { settings, zBandwidth, zDuration, zPeriod, zProbability } from './units.ts';
 
 export const plane = settings({
   side: zPeriod.prefault('100ms').describe('The side of the square, as a delay.'),

@@ -1,10 +1,10 @@
 /** `play:`, the buttons, controls and challenges that the UIs offer. It has no effect on the run. */
 import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
-import { expecting } from '../expectation.ts';
-import { settings } from '../units.ts';
+import { expecting } from '../errors/expectation.ts';
 import type { expectEntry } from './expect.ts';
 import { oneOrMore } from './shapes.ts';
+import { settings } from './units.ts';
 
 const scalar = z.union([z.string(), z.number(), z.boolean()], expecting('a string, a number, true or false'));
 

@@ -1,8 +1,8 @@
 /** The texts for requirements of properties: `always`, `stable within 2m of the last fault`. */
 import { z } from 'zod';
-import { expecting, refuse } from '../expectation.ts';
+import { expecting, refuse } from '../errors/expectation.ts';
 import type { DeadlineStart } from '../plan.ts';
-import { DURATION_TEXT, parseDuration } from '../quantities.ts';
+import { DURATION_TEXT, parseDuration } from './quantities.ts';
 
 /** Like `Requirement` in the plan, but with null for the end of the run, which is unknown here. */
 export type RequirementSettings =

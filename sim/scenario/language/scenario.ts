@@ -1,16 +1,16 @@
 import { z } from 'zod';
 import type { System, Traits } from '../../contract/system.ts';
-import { MAX_NODES } from '../bounds.ts';
-import { expecting } from '../expectation.ts';
-import { settings, zDuration, zPeriod } from '../units.ts';
+import { expecting } from '../errors/expectation.ts';
 import { timetableEntries } from './actions.ts';
 import { churn, supervise, workloadEntry } from './activity.ts';
+import { MAX_NODES } from './bounds.ts';
 import { expectEntry } from './expect.ts';
 import { hunt } from './hunt.ts';
 import { network } from './network.ts';
 import { type ParticipantsSettings, participants } from './participants.ts';
 import { play } from './play.ts';
 import { oneOrMore } from './shapes.ts';
+import { settings, zDuration, zPeriod } from './units.ts';
 
 /**
  * The schema for scenarios of one system, with its settings, traits, operations, properties and

@@ -1,8 +1,8 @@
 /** Selectors in a scenario, with checks for `rest`. */
 import type { z } from 'zod';
-import { expecting, refuse } from '../expectation.ts';
+import { expecting, refuse } from '../errors/expectation.ts';
 import { ALL, hasRest, type Selector } from '../selector.ts';
-import { zSelector, zSelectors } from '../units.ts';
+import { zSelector, zSelectors } from './units.ts';
 
 /** Refuses `rest` if there are no other sides. */
 export function refuseRest(selector: Selector | undefined, ctx: z.RefinementCtx, path: readonly string[] = []): void {

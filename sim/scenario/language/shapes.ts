@@ -1,6 +1,6 @@
 /** Shapes that several parts of the language have. */
 import { z } from 'zod';
-import { expectation, expecting } from '../expectation.ts';
+import { expectation, expecting } from '../errors/expectation.ts';
 
 /** One value, or a list of them. */
 export function oneOrMore<T extends z.ZodType>(schema: T, what: string) {

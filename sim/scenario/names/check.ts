@@ -4,15 +4,16 @@
  * Selectors are compared with the names of the processes (`names.ts`). Only the system knows the
  * names in the arguments of operations, so these are validated by a dry run (`dry-run.ts`).
  */
-import { tryInitialProcesses } from '../initial-processes.ts';
+
 import type { ScenarioSettings } from '../language/scenario.ts';
+import { parseSelectorTerm } from '../language/units.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
 import { timedEntries, toActions } from '../planning/actions.ts';
 import type { ScenarioDraft } from '../planning/draft.ts';
 import { selectorText } from '../selector.ts';
-import { type Path, sourceOf } from '../tree.ts';
-import { parseSelectorTerm } from '../units.ts';
+import { type Path, sourceOf } from '../syntax/tree.ts';
 import { argumentTexts, DryRun, type ValidationError } from './dry-run.ts';
+import { tryInitialProcesses } from './initial-processes.ts';
 import { locateWord } from './locate.ts';
 import { ProcessNames } from './names.ts';
 

@@ -5,8 +5,8 @@
 import { type ProcessSpec, SetupError } from '../../contract/system.ts';
 import type { ProcessStatus, ProcessView, World } from '../../contract/world.ts';
 import { Streams } from '../../random/streams.ts';
+import { didYouMean } from '../errors/problem.ts';
 import type { Action, Plan } from '../plan.ts';
-import { didYouMean } from '../problem.ts';
 import type { ProcessNames } from './names.ts';
 
 export interface ValidationError {

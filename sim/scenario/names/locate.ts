@@ -1,4 +1,4 @@
-import { type Path, type Tree, treeAt, type ValueSource } from '../tree.ts';
+import { type Path, type Tree, treeAt, type ValueSource } from '../syntax/tree.ts';
 
 interface WordLocation {
   readonly path: Path;

@@ -3,9 +3,9 @@
  * may join later.
  */
 import type { ProcessSpec } from '../../contract/system.ts';
-import { nearest, nearestName, withoutNumbers } from '../nearest.ts';
+import { nearest, nearestName, withoutNumbers } from '../errors/nearest.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
-import { unusedName } from '../unused-name.ts';
+import { unusedName } from './unused-name.ts';
 
 export class ProcessNames {
   /** The names of processes, by address. */

@@ -3,7 +3,7 @@ import { isFault } from '../../faults/kinds.ts';
 import { WHEN_KEYS } from '../language/actions.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, FaultRate, Selector, TimedAction } from '../plan.ts';
-import type { Path } from '../tree.ts';
+import type { Path } from '../syntax/tree.ts';
 import type { ScenarioDraft } from './draft.ts';
 
 /** An entry of `faults` or `script` after parsing: a time, and one action by its name. */

@@ -2,7 +2,7 @@ import { formatDuration } from '../../base/time.ts';
 import { meanUs } from '../../random/equilibrium.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { ChurnPlan, TracePlan } from '../plan.ts';
-import type { Path } from '../tree.ts';
+import type { Path } from '../syntax/tree.ts';
 import type { ScenarioDraft } from './draft.ts';
 
 type ChurnSettings = Exclude<ScenarioSettings['churn'], readonly unknown[]>;

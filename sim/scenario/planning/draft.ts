@@ -1,10 +1,10 @@
 import { formatDuration } from '../../base/time.ts';
 import type { Versioned } from '../../contract/corrections.ts';
-import type { DataFiles } from '../data-files.ts';
+import type { DataFiles } from '../data/data-files.ts';
+import { describeValue, type Problems } from '../errors/problem.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { SourceLocation } from '../plan.ts';
-import { describeValue, type Problems } from '../problem.ts';
-import { type Path, rawValueAt, sourceOf, type Tree, treeAt } from '../tree.ts';
+import { type Path, rawValueAt, sourceOf, type Tree, treeAt } from '../syntax/tree.ts';
 import { atVersion } from '../version.ts';
 
 /** A scenario that fits the schema, while its parts are checked against each other. */

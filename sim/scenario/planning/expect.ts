@@ -3,7 +3,7 @@ import type { System } from '../../contract/system.ts';
 import { type ExpectSettings, type MetricSettings, metricKey } from '../language/expect.ts';
 import type { RequirementSettings } from '../language/requirement.ts';
 import type { DeadlineStart, Expectation, Requirement } from '../plan.ts';
-import type { Path } from '../tree.ts';
+import type { Path } from '../syntax/tree.ts';
 import type { ScenarioDraft } from './draft.ts';
 
 /** @param lastFaultUs when the last planned fault or churn ends; null if there is none. */

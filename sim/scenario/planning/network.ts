@@ -1,9 +1,9 @@
 import { counted } from '../../base/format.ts';
 import { isCorrected } from '../../contract/corrections.ts';
-import { baseNetworkPlan } from '../defaults.ts';
 import type { NetworkSettings } from '../language/network.ts';
 import type { NetworkPlan, RegionsPlan } from '../plan.ts';
 import { ALL, hasRest } from '../selector.ts';
+import { baseNetworkPlan } from './defaults.ts';
 import { distancesPlan } from './distances.ts';
 import type { ScenarioDraft } from './draft.ts';
 

@@ -1,7 +1,7 @@
 import type { Participant } from '../../contract/system.ts';
-import { MAX_NODES } from '../bounds.ts';
+import { MAX_NODES } from '../language/bounds.ts';
 import type { ParticipantsSettings } from '../language/participants.ts';
-import { isName, NAME_EXPECTED } from '../units.ts';
+import { isName, NAME_EXPECTED } from '../language/units.ts';
 import type { ScenarioDraft } from './draft.ts';
 
 /** Writes out the groups, and checks the names. */

@@ -1,12 +1,12 @@
 import { formatDuration } from '../../base/time.ts';
 import type { Traits } from '../../contract/system.ts';
 import { SetupError, type System } from '../../contract/system.ts';
-import { MAX_SAMPLES } from '../bounds.ts';
 import { operationArguments, type WorkloadSettings } from '../language/activity.ts';
+import { MAX_SAMPLES } from '../language/bounds.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Plan, WorkloadPlan } from '../plan.ts';
 import { type Configuration, completePlan, configureSystem, type PlanParts } from '../plan-of.ts';
-import type { Path } from '../tree.ts';
+import type { Path } from '../syntax/tree.ts';
 import { isEarlier } from '../version.ts';
 import { disturbanceEnds, planActions, timedEntries } from './actions.ts';
 import { churnPlan } from './churn.ts';

@@ -1,10 +1,10 @@
 /** Makes the buttons, controls and challenges of `play:`, and checks their names against each other. */
 import type { System } from '../../contract/system.ts';
+import { describeValue } from '../errors/problem.ts';
+import { availableMeasures } from '../language/measures.ts';
 import type { PlaySettings } from '../language/play.ts';
-import { availableMeasures } from '../measures.ts';
 import type { Challenge, Control, Play, PlayButton } from '../play.ts';
-import { describeValue } from '../problem.ts';
-import type { Path } from '../tree.ts';
+import type { Path } from '../syntax/tree.ts';
 import { type ActionSettings, checkAim, toActions } from './actions.ts';
 import type { ScenarioDraft } from './draft.ts';
 

@@ -13,7 +13,7 @@ import {
 } from '../../../cli/files/read.ts';
 import { extractRecording, isRecording, readRecordingBytes } from '../../../cli/files/recording-file.ts';
 import { writeOutput } from '../../../cli/files/write.ts';
-import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../../sim/scenario/bounds.ts';
+import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../../sim/scenario/language/bounds.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { failing, messageOf, replace, writeFiles } from '../../support/cli/outside.ts';
 import { SAVED } from '../../support/data-files.ts';

@@ -7,7 +7,7 @@ import { createJournal } from '../../../cli/hunt/journal.ts';
 import { runSeed } from '../../../sim/hunt/seed.ts';
 import { createHuntBase } from '../../../sim/hunt/swarm.ts';
 import { formatProblems, loadScenario, parseRawScenario } from '../../../sim/scenario/load.ts';
-import type { RawMap } from '../../../sim/scenario/raw.ts';
+import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { systems } from '../../support/systems/greeters.ts';
 import { compareTranscript, copiedFolder } from '../transcript.ts';
 

@@ -3,7 +3,7 @@ import { print, progressText } from '../../../cli/hunt/report.ts';
 import type { HuntResults } from '../../../cli/hunt/results.ts';
 import type { SeedResult } from '../../../sim/hunt/counterexamples.ts';
 import { createHuntBase } from '../../../sim/hunt/swarm.ts';
-import type { RawMap } from '../../../sim/scenario/raw.ts';
+import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { withColourNames } from '../../support/cli/colours.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { withShell } from '../../support/cli/outside.ts';

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { counterexampleYaml } from '../../../sim/hunt/counterexamples.ts';
 import { runScenario } from '../../../sim/hunt/run.ts';
 import { scenarioForSeed } from '../../../sim/hunt/swarm.ts';
-import { entriesOf, type RawMap } from '../../../sim/scenario/raw.ts';
+import { entriesOf, type RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { command, hunted, plainOf, scenario, systems } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 

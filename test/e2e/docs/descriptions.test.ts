@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { systems } from '../../../protocols/registry.ts';
-import { schemaText } from '../../../sim/scenario/json-schema.ts';
+import { schemaText } from '../../../sim/scenario/language/json-schema.ts';
 
 /** All values of `description` in it, by their paths. */
 function descriptionsIn(part: unknown, path: string): readonly (readonly [string, string])[] {

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
-import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
 import { WORKLOAD_KEYS } from '../../../sim/scenario/language/activity.ts';
+import { scenarioJsonSchema } from '../../../sim/scenario/language/json-schema.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 import { muteSystem } from '../../support/systems/echo-system.ts';
 

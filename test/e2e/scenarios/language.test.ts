@@ -5,8 +5,8 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { delayOptions, sessionOptions } from '../../../sim/files/options.ts';
-import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
 import { WORKLOAD_KEYS } from '../../../sim/scenario/language/activity.ts';
+import { scenarioJsonSchema } from '../../../sim/scenario/language/json-schema.ts';
 import { eachNth } from '../../support/long.ts';
 import { differ, problemsOf, simulated } from './sweep.ts';
 
@@ -183,7 +183,7 @@ test.each(eachNth(4, SCENARIOS))('%j: each word changes the run', (scenario) => 
   expect(idle.map(({ name }) => name)).toEqual([]);
 });
 
-/** Kinds of values: their own words are in test/sim/scenario/units.test.ts. */
+/** Kinds of values: their own words are in test/sim/scenario/language/units.test.ts. */
 const VALUES = ['distribution', 'duration', 'period', 'selector', 'sides'];
 
 /** The words of a part of the language, with those inside it: `network.bursts.loss`. */

@@ -8,7 +8,7 @@ import { createLesson } from '../../../sim/lesson/lesson.ts';
 import { listChoices } from '../../../sim/lesson/question.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../sim/recording/recording.ts';
-import { parseHeader } from '../../../sim/scenario/header.ts';
+import { parseHeader } from '../../../sim/scenario/syntax/header.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { loadText } from '../../support/load-text.ts';
 import { COURSE } from '../../support/sim/course.ts';

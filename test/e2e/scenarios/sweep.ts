@@ -2,8 +2,8 @@
 import { systems } from '../../../protocols/registry.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { type Report, reportOf } from '../../../sim/report/report.ts';
+import { problemText } from '../../../sim/scenario/errors/problem.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { problemText } from '../../../sim/scenario/problem.ts';
 
 export interface Run {
   readonly simulation: Simulation;

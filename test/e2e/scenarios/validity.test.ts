@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { systems } from '../../../protocols/registry.ts';
-import { parseHeader } from '../../../sim/scenario/header.ts';
-import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
+import { scenarioJsonSchema } from '../../../sim/scenario/language/json-schema.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
+import { parseHeader } from '../../../sim/scenario/syntax/header.ts';
 import { complaints } from '../../support/json-schema-validator.ts';
 
 const schema = scenarioJsonSchema(systems);

@@ -6,7 +6,7 @@ import { ping } from '../../../docs/examples/ping.ts';
 import { type RegisterTypes, register } from '../../../docs/examples/register.ts';
 import type { TestFunction } from '../../../lib/test/runner.ts';
 import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
-import { readMeanUs } from '../../../sim/scenario/raw.ts';
+import { readMeanUs } from '../../../sim/scenario/syntax/raw.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { isLong } from '../../support/long.ts';
 

@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { ENGINE_VERDICTS } from '../../../sim/contract/engine-verdicts.ts';
 import type { System } from '../../../sim/index.ts';
-import { scenarioJsonSchema } from '../../../sim/scenario/json-schema.ts';
 import { STATISTICS } from '../../../sim/scenario/language/expect.ts';
+import { scenarioJsonSchema } from '../../../sim/scenario/language/json-schema.ts';
 import type { Requirement } from '../../../sim/scenario/plan.ts';
 import { eachNth } from '../../support/long.ts';
 import { lamp, resultOf } from './lamp.ts';

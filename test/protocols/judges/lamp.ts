@@ -12,8 +12,8 @@ import {
 } from '../../../sim/index.ts';
 import { collectStatistics } from '../../../sim/report/metrics.ts';
 import { evaluateExpectations } from '../../../sim/report/results.ts';
+import { problemText } from '../../../sim/scenario/errors/problem.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { problemText } from '../../../sim/scenario/problem.ts';
 
 interface LampTypes extends ProtocolTypes {
   State: { readonly isOn: boolean; readonly waiting: readonly OperationId[] };

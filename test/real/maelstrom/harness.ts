@@ -7,7 +7,7 @@ import { maelstromSystems } from '../../../real/maelstrom/systems.ts';
 import { findFailures } from '../../../sim/hunt/failure.ts';
 import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { SECOND, Simulation } from '../../../sim/index.ts';
-import type { RawMap } from '../../../sim/scenario/raw.ts';
+import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
 
 export const programPath = (name: string) => fileURLToPath(new URL(`./testdata/${name}.cjs`, import.meta.url));
 

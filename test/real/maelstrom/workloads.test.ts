@@ -5,7 +5,7 @@ import { missingProgram } from '../../../real/hosted/program.ts';
 import { maelstromSystems } from '../../../real/maelstrom/systems.ts';
 import { findFailures } from '../../../sim/hunt/failure.ts';
 import { SECOND } from '../../../sim/index.ts';
-import type { RawMap } from '../../../sim/scenario/raw.ts';
+import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { createRun, loadProgram, type Options, ok, runTest, scriptedProgram } from './harness.ts';
 import { CORRECT_PROGRAMS } from './programs.ts';
 

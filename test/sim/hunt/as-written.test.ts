@@ -4,7 +4,7 @@ import { indices } from '../../../sim/base/collections.ts';
 import { planFromRaw, runScenario } from '../../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../../sim/hunt/swarm.ts';
 import { defineMachine, defineSystem, MILLISECOND, type System } from '../../../sim/index.ts';
-import { asRawMap, type RawMap } from '../../../sim/scenario/raw.ts';
+import { asRawMap, type RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { plainOf } from '../../support/cli/commands.ts';
 import { systems } from '../../support/systems/greeters.ts';
 import { scenariosOf, scenarioWith } from './toy-hunts.ts';

@@ -5,7 +5,7 @@ import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { createHuntBase, scenarioForSeed } from '../../../sim/hunt/swarm.ts';
 import { enumerateChoices } from '../../../sim/model-check/choices.ts';
 import { SetupError, type System } from '../../../sim/protocol.ts';
-import type { RawMap } from '../../../sim/scenario/raw.ts';
+import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { plainOf } from '../../support/cli/commands.ts';
 import { indexSystem, systems } from '../../support/systems/index-system.ts';
 

@@ -1,7 +1,7 @@
 /** Variations with fewer processes than the scenario names. */
 import { describe, expect, test } from 'vitest';
 import { pruneDanglingEntries } from '../../../sim/hunt/prune.ts';
-import { entriesOf } from '../../../sim/scenario/raw.ts';
+import { entriesOf } from '../../../sim/scenario/syntax/raw.ts';
 import { systems } from '../../support/systems/greeters.ts';
 import { scenarioWith, variationsOf } from './toy-hunts.ts';
 

@@ -8,7 +8,7 @@ import { runScenario } from '../../../sim/hunt/run.ts';
 import { scenarioForSeed } from '../../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../../sim/hunt/templates.ts';
 import { suggestFaults } from '../../../sim/hunt/variation-summary.ts';
-import { scenarioYaml } from '../../../sim/scenario/raw.ts';
+import { scenarioYaml } from '../../../sim/scenario/syntax/raw.ts';
 import { hunted, plainOf, planOf, scenario, systems } from '../../support/cli/commands.ts';
 
 const all = readdirSync(new URL('../../../scenarios', import.meta.url), { recursive: true, encoding: 'utf8' }).filter(

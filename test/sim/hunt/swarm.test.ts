@@ -7,7 +7,7 @@ import { createHuntBase, scenarioForSeed } from '../../../sim/hunt/swarm.ts';
 import { suggestFaults, summarizeVariation } from '../../../sim/hunt/variation-summary.ts';
 import { SECOND } from '../../../sim/index.ts';
 import { disturbanceEnds } from '../../../sim/scenario/planning/actions.ts';
-import { asRawMap, entriesOf, type RawMap, readDuration } from '../../../sim/scenario/raw.ts';
+import { asRawMap, entriesOf, type RawMap, readDuration } from '../../../sim/scenario/syntax/raw.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { greeters, systems } from '../../support/systems/greeters.ts';
 import { systems as index } from '../../support/systems/index-system.ts';

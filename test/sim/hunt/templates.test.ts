@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { createHuntBase } from '../../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../../sim/hunt/templates.ts';
-import { formatProblems } from '../../../sim/scenario/problem.ts';
+import { formatProblems } from '../../../sim/scenario/errors/problem.ts';
 import { plainOf } from '../../support/cli/commands.ts';
 import { SYSTEMS } from '../../support/load-text.ts';
 import { baseOf } from './toy-hunts.ts';

@@ -2,7 +2,7 @@
 import { indices } from '../../../sim/base/collections.ts';
 import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { createHuntBase, type HuntBase, scenarioForSeed } from '../../../sim/hunt/swarm.ts';
-import type { RawMap } from '../../../sim/scenario/raw.ts';
+import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { plainOf } from '../../support/cli/commands.ts';
 import { systems } from '../../support/systems/greeters.ts';
 

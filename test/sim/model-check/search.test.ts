@@ -13,7 +13,7 @@ import { checkedProperties, Search } from '../../../sim/model-check/search.ts';
 import { buildModel, type ModelOptions } from '../../../sim/model-check/start.ts';
 import type { ModelWorld } from '../../../sim/model-check/world.ts';
 import { SetupError } from '../../../sim/protocol.ts';
-import { MAX_JOINS } from '../../../sim/scenario/bounds.ts';
+import { MAX_JOINS } from '../../../sim/scenario/language/bounds.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { loadText, SYSTEMS } from '../../support/load-text.ts';
 import { testTranscripts } from '../../support/transcripts.ts';

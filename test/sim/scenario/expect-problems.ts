@@ -4,8 +4,8 @@
  * for any text.
  */
 import { describe, expect, test } from 'vitest';
+import { type Problem, problemText } from '../../../sim/scenario/errors/problem.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { type Problem, problemText } from '../../../sim/scenario/problem.ts';
 import { systems } from '../../support/systems/echo-system.ts';
 
 const PRELUDE = 'system: echo\nduration: 10m\nnodes: 8\n';

@@ -1,8 +1,8 @@
 /** Each limit of a scenario: the last value that passes, and the first one that does not. */
 import { describe, expect, test } from 'vitest';
-import { isTooLong, MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../../sim/scenario/bounds.ts';
+import { problemText } from '../../../sim/scenario/errors/problem.ts';
+import { isTooLong, MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../../sim/scenario/language/bounds.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { problemText } from '../../../sim/scenario/problem.ts';
 import { systems } from '../../support/systems/echo-system.ts';
 
 /** The first problem of a scenario with these lines; null if it loads. */

@@ -1,8 +1,8 @@
 /** Loads a few lines of a scenario, of the echo system or of one with many kinds of settings. */
 import { z } from 'zod';
 import { defineMachine, defineSystem, type System, settings, zLinks } from '../../../sim/protocol.ts';
+import { type Problem, problemText } from '../../../sim/scenario/errors/problem.ts';
 import { type LoadOptions, loadScenario } from '../../../sim/scenario/load.ts';
-import { type Problem, problemText } from '../../../sim/scenario/problem.ts';
 import { systems as echoes } from '../../support/systems/echo-system.ts';
 
 const configurable = defineSystem({

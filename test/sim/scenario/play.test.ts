@@ -1,9 +1,9 @@
 /** `play:` in a small system: what it becomes, and each mistake in it. */
 import { describe, expect, test } from 'vitest';
 import { Player } from '../../../session/playback/player.ts';
+import { problemText } from '../../../sim/scenario/errors/problem.ts';
 import { type LoadOptions, loadScenario } from '../../../sim/scenario/load.ts';
 import { type Control, moveControl, resetControls } from '../../../sim/scenario/play.ts';
-import { problemText } from '../../../sim/scenario/problem.ts';
 import { loaded, tried } from '../../support/sim/play.ts';
 import { systems } from '../../support/systems/echo-system.ts';
 

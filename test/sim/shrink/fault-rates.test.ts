@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Failure } from '../../../sim/hunt/failure.ts';
 import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { SECOND, Simulation } from '../../../sim/index.ts';
-import { entriesOf, type RawMap } from '../../../sim/scenario/raw.ts';
+import { entriesOf, type RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { explicitFaults } from '../../../sim/shrink/fault-rates.ts';
 import { firstFailure, Shrinker } from '../../../sim/shrink/shrinker.ts';
 import { plainOf } from '../../support/cli/commands.ts';

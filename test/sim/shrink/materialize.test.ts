@@ -12,7 +12,7 @@ import {
   type System,
   settings,
 } from '../../../sim/index.ts';
-import { entriesOf } from '../../../sim/scenario/raw.ts';
+import { entriesOf } from '../../../sim/scenario/syntax/raw.ts';
 import {
   materializeChurn,
   materializeFrom,

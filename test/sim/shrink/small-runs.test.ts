@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { SECOND } from '../../../sim/index.ts';
-import { entriesOf, type RawMap, readDuration } from '../../../sim/scenario/raw.ts';
+import { entriesOf, type RawMap, readDuration } from '../../../sim/scenario/syntax/raw.ts';
 import type { FailingScenario } from '../../../sim/shrink/candidate.ts';
 import { smallRuns } from '../../../sim/shrink/small-runs.ts';
 import { plainOf } from '../../support/cli/commands.ts';

@@ -9,7 +9,7 @@
 import { parse } from 'yaml';
 import { findDifferences } from '../../../sim/compare/differences.ts';
 import type { Failure } from '../../../sim/hunt/failure.ts';
-import { type RawMap, readDuration } from '../../../sim/scenario/raw.ts';
+import { type RawMap, readDuration } from '../../../sim/scenario/syntax/raw.ts';
 import { stepsFor } from '../../../sim/shrink/steps.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { SYSTEMS } from '../../support/load-text.ts';

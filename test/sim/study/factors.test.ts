@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Problems } from '../../../sim/scenario/problem.ts';
+import { Problems } from '../../../sim/scenario/errors/problem.ts';
 import { parseFactor } from '../../../sim/study/factors.ts';
 
 const factorFor = (written: unknown) => parseFactor('a', written, { kind: 'random', cells: 1 }, new Problems('a.yaml'));

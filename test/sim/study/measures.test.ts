@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { System } from '../../../sim/index.ts';
-import { availableMeasures, EXPECTATIONS_MET } from '../../../sim/scenario/measures.ts';
+import { availableMeasures, EXPECTATIONS_MET } from '../../../sim/scenario/language/measures.ts';
 import { measureValue, shareNamed, toObservation } from '../../../sim/study/measures.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { SYSTEMS } from '../../support/load-text.ts';

@@ -5,9 +5,9 @@
 
 import { describe, expect, test } from 'vitest';
 import type { System } from '../../../sim/index.ts';
+import { Problems } from '../../../sim/scenario/errors/problem.ts';
 import { formatProblems } from '../../../sim/scenario/load.ts';
-import { Problems } from '../../../sim/scenario/problem.ts';
-import { treeFromYaml } from '../../../sim/scenario/yaml.ts';
+import { treeFromYaml } from '../../../sim/scenario/syntax/yaml.ts';
 import { buildStudy, parseStudySettings } from '../../../sim/study/study.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { loadText, SYSTEMS } from '../../support/load-text.ts';

@@ -12,7 +12,7 @@
 import { parse } from 'yaml';
 import { planFromRaw, runPlan } from '../../../sim/hunt/run.ts';
 import { type Plan, parseDuration, Simulation } from '../../../sim/index.ts';
-import type { RawMap } from '../../../sim/scenario/raw.ts';
+import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { explain } from '../../../sim/why/explain.ts';
 import { failureQuestion, runToCompletion, type WhyQuestion } from '../../../sim/why/question.ts';
 import { inLine } from '../../support/lines-of.ts';

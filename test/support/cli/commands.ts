@@ -5,7 +5,7 @@ import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { createHuntBase, type HuntBase } from '../../../sim/hunt/swarm.ts';
 import type { Plan } from '../../../sim/index.ts';
 import { parseRawScenario } from '../../../sim/scenario/load.ts';
-import type { RawMap } from '../../../sim/scenario/raw.ts';
+import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { type Setting, sim } from './fake-shell.ts';
 
 export { systems };

@@ -1,8 +1,8 @@
 // What the loader says about scenarios of one system.
 
 import type { ProtocolTypes, System } from '../../../sim/index.ts';
+import { problemText } from '../../../sim/scenario/errors/problem.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { problemText } from '../../../sim/scenario/problem.ts';
 import type { AnySystem } from './runs.ts';
 
 /** @param scenarios in short YAML, without their first lines. */

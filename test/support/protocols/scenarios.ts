@@ -10,8 +10,8 @@ import {
   type System,
   type World,
 } from '../../../sim/index.ts';
+import { problemText } from '../../../sim/scenario/errors/problem.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { problemText } from '../../../sim/scenario/problem.ts';
 import { type AnySystem, watching } from './runs.ts';
 
 /** The plan of a scenario in short YAML, without its `system:`. */

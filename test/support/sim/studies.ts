@@ -1,8 +1,8 @@
 /** Reads studies from texts. */
 import { systems } from '../../../protocols/registry.ts';
+import { Problems } from '../../../sim/scenario/errors/problem.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
-import { Problems } from '../../../sim/scenario/problem.ts';
-import { treeFromYaml } from '../../../sim/scenario/yaml.ts';
+import { treeFromYaml } from '../../../sim/scenario/syntax/yaml.ts';
 import { buildStudy, parseStudySettings, type Study } from '../../../sim/study/study.ts';
 
 export const SCENARIO = 'system: chord\nduration: 10m\nnodes: 8\nworkload: { lookup: { rate: 1/s } }\n';

@@ -6,7 +6,7 @@
 import { Simulation } from '../../../sim/index.ts';
 import { type Check, type CheckChange, compareChecks, listChecks } from '../../../sim/lesson/verdict.ts';
 import { parseRawScenario } from '../../../sim/scenario/load.ts';
-import { isRawMap } from '../../../sim/scenario/raw.ts';
+import { isRawMap } from '../../../sim/scenario/syntax/raw.ts';
 import type { RunData } from '../../run-data.ts';
 import { loadRun } from '../load.ts';
 import type { Systems, WorkerState } from '../state.ts';

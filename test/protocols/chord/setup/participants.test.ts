@@ -6,8 +6,8 @@ import { chord } from '../../../../protocols/chord/index.ts';
 import type { ChordTypes } from '../../../../protocols/chord/types.ts';
 import { type Plan, SECOND, Simulation, type System } from '../../../../sim/index.ts';
 import { buildTranscript } from '../../../../sim/report/transcript.ts';
+import { problemText } from '../../../../sim/scenario/errors/problem.ts';
 import { loadScenario } from '../../../../sim/scenario/load.ts';
-import { problemText } from '../../../../sim/scenario/problem.ts';
 import { momentOf } from '../../../support/protocols/scenarios.ts';
 
 const systems = new Map([['chord', chord as unknown as System]]);

@@ -10,10 +10,10 @@ import {
   type System,
   settings,
 } from '../../../../sim/protocol.ts';
-import { scenarioJsonSchema } from '../../../../sim/scenario/json-schema.ts';
 import { timetableEntries } from '../../../../sim/scenario/language/actions.ts';
 import { workloadEntry } from '../../../../sim/scenario/language/activity.ts';
 import { zValueIn } from '../../../../sim/scenario/language/expect.ts';
+import { scenarioJsonSchema } from '../../../../sim/scenario/language/json-schema.ts';
 import { participants } from '../../../../sim/scenario/language/participants.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
 import { muteSystem } from '../../../support/systems/echo-system.ts';

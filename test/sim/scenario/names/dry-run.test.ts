@@ -9,8 +9,8 @@ import {
   type System,
   settings,
 } from '../../../../sim/protocol.ts';
+import { problemText } from '../../../../sim/scenario/errors/problem.ts';
 import { loadScenario } from '../../../../sim/scenario/load.ts';
-import { problemText } from '../../../../sim/scenario/problem.ts';
 
 interface CrewTypes extends ProtocolTypes {
   Operation: { readonly kind: 'greet' };

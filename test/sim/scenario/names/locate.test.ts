@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { defineMachine, defineSystem, SetupError, type System, settings } from '../../../../sim/protocol.ts';
+import { problemText } from '../../../../sim/scenario/errors/problem.ts';
 import { loadScenario } from '../../../../sim/scenario/load.ts';
-import { problemText } from '../../../../sim/scenario/problem.ts';
 
 const text = z.string().optional();
 

@@ -1,8 +1,8 @@
 /** Names that no process can have are refused before the run, wherever a scenario uses them. */
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
+import { problemText } from '../../../../sim/scenario/errors/problem.ts';
 import { formatProblems, type LoadOptions, loadScenario } from '../../../../sim/scenario/load.ts';
-import { problemText } from '../../../../sim/scenario/problem.ts';
 
 const RING = 'system: chord\nduration: 1m\nnodes: 8\n';
 

@@ -1,7 +1,7 @@
 /** What `network` becomes in the plan. */
 import { describe, expect, test } from 'vitest';
 import { MINUTE, SECOND } from '../../../../sim/protocol.ts';
-import { QUIET_NETWORK } from '../../../../sim/scenario/defaults.ts';
+import { QUIET_NETWORK } from '../../../../sim/scenario/planning/defaults.ts';
 import { planned } from '../load-lines.ts';
 import { ALL, any, name, REST, range } from './selectors.ts';
 

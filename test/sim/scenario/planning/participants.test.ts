@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../../sim/index.ts';
 import { defineMachine, defineSystem, type Participant, type System } from '../../../../sim/protocol.ts';
+import { type Problem, problemText } from '../../../../sim/scenario/errors/problem.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
-import { type Problem, problemText } from '../../../../sim/scenario/problem.ts';
 import { indexSystem, systems } from '../../../support/systems/index-system.ts';
 import { problemsOfLines } from '../load-lines.ts';
 

@@ -10,9 +10,9 @@ import {
   type System,
   settings,
 } from '../../../../sim/protocol.ts';
-import { QUIET_NETWORK } from '../../../../sim/scenario/defaults.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
 import { planOf } from '../../../../sim/scenario/plan-of.ts';
+import { QUIET_NETWORK } from '../../../../sim/scenario/planning/defaults.ts';
 import { echoSystem, systems } from '../../../support/systems/echo-system.ts';
 import { planned, problemsOfLines } from '../load-lines.ts';
 import { name } from './selectors.ts';

@@ -1,7 +1,7 @@
 /** What the editor offers at the cursor, which is a `|` here. */
 import { expect, it } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
-import { scenarioJsonSchema } from '../../../../sim/scenario/json-schema.ts';
+import { scenarioJsonSchema } from '../../../../sim/scenario/language/json-schema.ts';
 import { completionsAt, hoverAt } from '../../../../web/worker/editor/complete.ts';
 
 const schema = scenarioJsonSchema(systems);

@@ -1,0 +1,108 @@
+/** Reads the files that a scenario names from its `data`, and keeps what the report says of each. */
+
+import { isCorrected } from '../../contract/corrections.ts';
+import { parseDelays } from '../../files/delays.ts';
+import { parseTopology } from '../../files/graph.ts';
+import { DataFileError, type Refusal } from '../../files/reading.ts';
+import { parseSessions } from '../../files/sessions.ts';
+import { columnOf } from '../../files/table.ts';
+import * as oldReaders from '../../files/version-0.4/readers.ts';
+import { describeValue, type Problems } from '../errors/problem.ts';
+import type { ReadFile } from '../plan.ts';
+import { type Path, pathText, rawValueAt, type Tree, treeAt } from '../syntax/tree.ts';
+import { atVersion } from '../version.ts';
+import { outsideKey } from './data.ts';
+
+const READERS = { parseDelays, parseTopology, parseSessions };
+
+type Readers = typeof READERS;
+
+/** Version 0.4 has no other settings. */
+const OLD_SETTINGS = /^(matrix\.(file|unit|round-trip)|trace\.(file|crashes)|topology\..*)$/;
+
+/** A file that was read. Its names are compared with those of the run later (`file-names.ts`). */
+export interface DataFile {
+  readonly file: string;
+  /** The setting that names it. */
+  readonly use: 'matrix' | 'trace' | 'topology';
+  /** One list for each kind of name. */
+  readonly names: readonly (readonly string[])[];
+  /** The parts of its line in the report. */
+  readonly parts: string[];
+  readonly warnings: string[];
+}
+
+interface Parsed {
+  readonly form: string;
+  readonly names?: DataFile['names'];
+  readonly warnings?: readonly string[];
+}
+
+export class DataFiles {
+  readonly list: DataFile[] = [];
+  /** Whether the scenario asks for a version whose readers were different. */
+  readonly isOld: boolean;
+  private readonly root: Tree;
+  private readonly problems: Problems;
+
+  constructor(root: Tree, problems: Problems) {
+    this.root = root;
+    this.problems = problems;
+    this.isOld = !isCorrected(atVersion(rawValueAt(root, ['version'])), 'dataFilesAreLiteral');
+  }
+
+  /** @param path of the setting that names the file. @returns null after reporting a problem. */
+  read<T extends Parsed>(path: Path, file: string, parse: (text: string, readers: Readers) => T): T | null {
+    const use = path.at(-1) as DataFile['use'];
+    const settings = treeAt(this.root, path);
+    const filePath = settings?.kind === 'map' ? [...path, 'file'] : path;
+    const text = this.content(file);
+    if (text === undefined) {
+      const hint = 'the path is relative to the scenario; the web UI cannot read files';
+      this.problems.value(filePath, describeValue(file), 'a file that exists, or its content in `data`', hint);
+      return null;
+    }
+    for (const key of this.isOld && settings?.kind === 'map' ? settings.entries.keys() : []) {
+      if (!OLD_SETTINGS.test(`${use}.${key}`))
+        this.problems.key([...path, key], `\`${key}\``, 'no `version` before 0.5.0');
+    }
+    try {
+      const parsed = parse(text, this.isOld ? oldReaders : READERS);
+      const outside = this.content(outsideKey(file))?.trim();
+      const parts = [
+        parsed.form,
+        ...(outside === undefined ? [] : [`read from ${outside}, outside the scenario's folder`]),
+      ];
+      this.list.push({ file, use, names: parsed.names ?? [], parts, warnings: [...(parsed.warnings ?? [])] });
+      return parsed;
+    } catch (error) {
+      if (!(error instanceof DataFileError)) throw error;
+      this.report(error.refusal, file, path, filePath);
+      return null;
+    }
+  }
+
+  /** For the plan. */
+  describe(): readonly ReadFile[] {
+    return this.list.map(({ file, parts, warnings }) => ({
+      file,
+      form: parts.join('; '),
+      ...(warnings.length > 0 && { warnings }),
+    }));
+  }
+
+  private content(key: string): string | undefined {
+    const value = rawValueAt(this.root, ['data', key]);
+    return value === undefined ? undefined : String(value);
+  }
+
+  private report({ row, cell, found, expected, setting }: Refusal, file: string, path: Path, filePath: Path): void {
+    const hint = setting === undefined ? null : `in ${pathText(path)}, ${setting} decides`;
+    if (row === undefined) {
+      this.problems.value(filePath, `${found} in ${file}`, expected, hint);
+      return;
+    }
+    const place = { file, line: row.line, column: cell === undefined ? 1 : columnOf(row, cell), excerpt: row.text };
+    this.problems.add({ ...place, path: '', found: found ?? describeValue(row.cells[cell ?? 0]), expected, hint });
+  }
+}

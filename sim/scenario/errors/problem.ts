@@ -1,0 +1,166 @@
+/** The problems of a scenario: one entry for each error that the user must correct. */
+
+import { groupBy } from '../../base/collections.ts';
+import { escapeLine } from '../../base/escape.ts';
+import { keySourceOf, type Path, pathText, sourceOf, type Tree, type ValueSource } from '../syntax/tree.ts';
+import { nearest } from './nearest.ts';
+
+export interface Problem {
+  /** The name of the file, or the option with the error (`--set config.stabilise`, `--until`). */
+  readonly file: string;
+  /** 1-based; null for an override. */
+  readonly line: number | null;
+  readonly column: number | null;
+  /** `workload.0.lookup.rate`; '' for the file as a whole. */
+  readonly path: string;
+  /** The value there (`"5"`, `a list`, `nothing`); null if `expected` is the full message. */
+  readonly found: string | null;
+  /** The expected value, as a noun phrase; or the full message if `found` is null. */
+  readonly expected: string;
+  /** What the user probably meant, or how to correct it. */
+  readonly hint: string | null;
+  /** The line with the error, if it is in a file that the scenario names. */
+  readonly excerpt?: string;
+}
+
+/** Collects the problems of one scenario, and finds the location of each path. */
+export class Problems {
+  private readonly list: Problem[] = [];
+  private readonly file: string;
+  root: Tree | null = null;
+
+  constructor(file: string) {
+    this.file = file;
+  }
+
+  get none(): boolean {
+    return this.list.length === 0;
+  }
+
+  /** Reports a wrong value. */
+  value(path: Path, found: string | null, expected: string, hint: string | null = null): void {
+    this.at(this.root === null ? START : sourceOf(this.root, path), path, found, expected, hint);
+  }
+
+  /** Reports a wrong key. */
+  key(path: Path, found: string | null, expected: string, hint: string | null = null): void {
+    this.at(this.root === null ? START : keySourceOf(this.root, path), path, found, expected, hint);
+  }
+
+  /** Reports a key with an unknown name. Without a hint, the most similar known name is one. */
+  name(path: Path, what: string, found: string, known: readonly string[], hint: string | null = null): void {
+    this.key(path, `unknown ${what} "${found}"`, oneOf(what, known), hint ?? didYouMean(found, known));
+  }
+
+  /** Reports a value with an unknown name. */
+  unknown(path: Path, what: string, found: string, known: readonly string[]): void {
+    this.value(path, `unknown ${what} "${found}"`, oneOf(what, known), didYouMean(found, known));
+  }
+
+  /** Reports a problem in a file that the scenario names. */
+  add(problem: Problem): void {
+    this.list.push(problem);
+  }
+
+  at(source: ValueSource, path: Path, found: string | null, expected: string, hint: string | null = null): void {
+    const place =
+      source.kind === 'file'
+        ? { file: this.file, line: source.line, column: source.column }
+        : { file: source.option, line: null, column: null };
+    this.list.push({ ...place, path: pathText(path), found, expected, hint });
+  }
+
+  /** In the order of the file, then overrides, without duplicates. */
+  sorted(): readonly Problem[] {
+    const different = new Map(this.list.map((problem) => [JSON.stringify(problem), problem]));
+    const lineOf = ({ line }: Problem) => line ?? Number.MAX_SAFE_INTEGER;
+    return [...different.values()].sort((a, b) => lineOf(a) - lineOf(b) || (a.column ?? 0) - (b.column ?? 0));
+  }
+}
+
+const START: ValueSource = { kind: 'file', line: 1, column: 1 };
+
+function oneOf(what: string, known: readonly string[]): string {
+  return known.length === 0 ? `no ${what} (there are none)` : `one of: ${known.join(', ')}`;
+}
+
+export function didYouMean(found: string, known: readonly string[]): string | null {
+  const meant = nearest(found, known);
+  return meant === null ? null : `did you mean "${meant}"?`;
+}
+
+/** The problem without its location: `network.loss: found 5, expected a probability …`. */
+export function problemText(problem: Problem): string {
+  const where = problem.path === '' || problem.file.endsWith(` ${problem.path}`) ? '' : `${problem.path}: `;
+  const what = problem.found === null ? problem.expected : `found ${problem.found}, expected ${problem.expected}`;
+  return where + what;
+}
+
+const MAX_PROBLEM_LENGTH = 300;
+
+/**
+ * The same, truncated if it is long. With a hint it is truncated earlier, since the hint names the
+ * likely item of a long list.
+ */
+export function shortProblemText(problem: Problem): string {
+  const text = problemText(problem);
+  const longest = problem.hint === null ? 3 * MAX_PROBLEM_LENGTH : MAX_PROBLEM_LENGTH;
+  const cut = text.length <= longest ? -1 : text.lastIndexOf(',', longest);
+  if (cut < 0) return escapeLine(text);
+  return escapeLine(`${text.slice(0, cut)} and ${text.slice(cut + 1).split(', ').length} more`);
+}
+
+/**
+ * The problems as text, each with its location, the line in the file, and a hint.
+ * @param text the text of the scenario; if missing, no lines are shown.
+ */
+export function formatProblems(problems: readonly Problem[], text?: string): string {
+  const lines = text?.split(/\r?\n/) ?? [];
+  const kinds = groupBy(problems, ({ file, path, found, expected }) =>
+    [file, path.replace(/\d+/g, '*'), found, expected].join('\n'),
+  );
+  return Array.from(kinds.values(), (alike) => formatSimilar(alike, lines)).join('\n');
+}
+
+/** More similar problems than this are summarized. */
+const MAX_SIMILAR = 3;
+
+function formatSimilar(alike: readonly Problem[], lines: readonly string[]): string {
+  const shown = alike.length > MAX_SIMILAR ? alike.slice(0, 1) : alike;
+  const texts = shown.map((problem) => formatProblem(problem, lines));
+  const last = alike.at(-1)?.line;
+  const until = last === null ? '' : `, down to line ${last}`;
+  return [...texts, ...(shown === alike ? [] : [`  and ${alike.length - 1} more like this${until}`])].join('\n');
+}
+
+const EXCERPT = 120;
+
+function formatProblem(problem: Problem, lines: readonly string[]): string {
+  const place = problem.line === null ? problem.file : `${problem.file}:${problem.line}:${problem.column}`;
+  const parts = [`${escapeLine(place)}: ${shortProblemText(problem)}`];
+  const line = problem.excerpt ?? (problem.line === null ? undefined : lines[problem.line - 1]);
+  if (line !== undefined && problem.column !== null && problem.column <= EXCERPT) {
+    const excerpt = (end: number) => escapeLine(line.slice(0, end).replaceAll('\t', ' '));
+    parts.push(`    ${excerpt(EXCERPT)}`, `    ${' '.repeat(excerpt(problem.column - 1).length)}^`);
+  }
+  if (problem.hint !== null) parts.push(escapeLine(`  hint: ${problem.hint}`));
+  return parts.join('\n');
+}
+
+const MAX_VALUE_LENGTH = 60;
+
+/** A short text for a value, for "found". */
+export function describeValue(value: unknown): string {
+  if (value === undefined) return 'nothing';
+  if (value === null) return 'nothing (null)';
+  if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : 'a list';
+  if (typeof value === 'object') {
+    const keys = Object.keys(value);
+    return keys.length === 0 ? 'an empty map' : `a map with ${abridge(keys.join(', '))}`;
+  }
+  return abridge(JSON.stringify(value));
+}
+
+function abridge(text: string): string {
+  return text.length <= MAX_VALUE_LENGTH ? text : `${text.slice(0, MAX_VALUE_LENGTH - 1)}…`;
+}

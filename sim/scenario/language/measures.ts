@@ -1,0 +1,57 @@
+/** The measures that a study, or `play:` in a scenario, can name. They have the report's names. */
+import type { MetricDefinition } from '../../contract/metrics.ts';
+import type { System } from '../../contract/system.ts';
+import type { Statistic } from '../plan.ts';
+import { derivedMetrics, STATISTICS } from './expect.ts';
+
+export interface Measure extends MetricDefinition {
+  /** `lookups wrong`, or with a statistic of the values within one run: `lookups latency p99`. */
+  readonly name: string;
+  /** The name under which a run stores it, if `name` has the metric's label. */
+  readonly key?: string;
+  /** For a share: the measure that says of how many. */
+  readonly shareOf?: string;
+}
+
+/** Whether a run meets the scenario's expectations. The other measures do without them. */
+export const EXPECTATIONS_MET: Measure = {
+  name: 'expectations met',
+  unit: 'ratio',
+  description: 'Share of the runs in which all expectations of the scenario hold.',
+};
+
+/** All measures of a system, by name. A distribution without a statistic means its mean. */
+export function availableMeasures(system: System): ReadonlyMap<string, Measure> {
+  const measures = new Map([[EXPECTATIONS_MET.name, EXPECTATIONS_MET]]);
+  const add = ({ label, ...measure }: Measure, end: string) => {
+    const key = measure.name + end;
+    if (measures.has(key) && end === '') return;
+    if (label !== undefined) measures.set(label + end, { ...measure, name: label + end, key });
+    measures.set(key, { ...measure, name: key });
+  };
+  for (const { statistic, ...metric } of measureQueries(system)) {
+    add(metric, '');
+    if (statistic === null) continue;
+    const unit = statistic === 'count' ? '' : metric.unit;
+    add({ ...metric, unit, description: `${metric.description} ${STATISTICS[statistic]}` }, ` ${statistic}`);
+  }
+  return measures;
+}
+
+interface MeasureQuery extends Measure {
+  /** Null for a single number. */
+  readonly statistic: Statistic | null;
+}
+
+/** Each metric with each possible statistic. Whether it has a value depends on the run. */
+export function measureQueries(system: System): readonly MeasureQuery[] {
+  const statistics = Object.keys(STATISTICS) as Statistic[];
+  const all = [...derivedMetrics(system), ...Object.entries(system.metrics)] as const;
+  return all.flatMap(([name, metric]) => {
+    const isDistribution = 'distribution' in metric ? metric.distribution : null;
+    return [
+      ...(isDistribution === true ? [] : [{ ...metric, name, statistic: null }]),
+      ...(isDistribution === false ? [] : statistics.map((statistic) => ({ ...metric, name, statistic }))),
+    ];
+  });
+}

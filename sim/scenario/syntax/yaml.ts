@@ -1,0 +1,171 @@
+/**
+ * Parses YAML to a tree with source locations. Stricter than YAML: one document, simple keys, only
+ * core tags, and limits on size, depth and expanded aliases, so that no file can exhaust the
+ * memory.
+ */
+import { isAlias, isMap, isScalar, isSeq, type Pair, parseDocument, type YAMLError, type YAMLMap } from 'yaml';
+import { firstIndex } from '../../base/collections.ts';
+import type { Problems } from '../errors/problem.ts';
+import { isTooLong } from '../language/bounds.ts';
+import { findDeepNesting } from './nesting.ts';
+import { listTree, type MapEntry, mapTree, type Path, scalarTree, type Tree, type ValueSource } from './tree.ts';
+
+export const MAX_YAML_NODES = 100_000;
+export const MAX_DEPTH = 48;
+
+/** Returns the location of an offset in the text. */
+type Locate = (offset: number) => ValueSource;
+
+/** @returns the tree, or null when problems were added. */
+export function treeFromYaml(text: string, problems: Problems): Tree | null {
+  if (isTooLong(text)) {
+    problems.value([], null, `a scenario has at most 1 MiB of text, this one has ${text.length} characters`);
+    return null;
+  }
+  return parseTree(text, problems, locator(text));
+}
+
+/** The parser's own line counter misses line breaks in some unclosed quotes. */
+function locator(text: string): Locate {
+  const starts = [0];
+  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) starts.push(at + 1);
+  return (offset) => {
+    const line = firstIndex(starts.length, (index) => starts[index] > offset);
+    return { kind: 'file', line, column: offset - starts[line - 1] + 1 };
+  };
+}
+
+/** Parses the value of `--set path=value`. */
+export function treeFromOverride(text: string, path: string, problems: Problems): Tree | null {
+  const source: ValueSource = { kind: 'option', option: `--set ${path}` };
+  return parseTree(text, problems, () => source);
+}
+
+function parseTree(text: string, problems: Problems, locate: Locate): Tree | null {
+  const deep = findDeepNesting(text);
+  if (deep !== null) {
+    problems.at(locate(deep), [], null, TOO_DEEP);
+    return null;
+  }
+  const document = parseDocument(text, { prettyErrors: false, version: '1.2', schema: 'core', merge: false });
+  const errors = [...document.errors, ...document.warnings];
+  for (const error of errors) problems.at(locate(error.pos[0]), [], null, describeYamlError(error));
+  if (errors.length > 0) return null;
+  const start = locate(0);
+  if (document.contents === null) return scalarTree(start, null);
+  const converter = new Converter(locate, problems);
+  const tree = converter.tree(document.contents, [], start, 1);
+  return converter.failed ? null : tree;
+}
+
+function describeYamlError(error: YAMLError): string {
+  switch (error.code) {
+    case 'DUPLICATE_KEY':
+      return TWICE;
+    case 'MULTIPLE_DOCS':
+      return 'a scenario is one YAML document, and here a second one begins';
+    case 'RESOURCE_EXHAUSTION':
+      return TOO_DEEP;
+    default:
+      return `not YAML: ${error.message}`;
+  }
+}
+
+const TWICE = 'duplicate key in this map';
+const TOO_DEEP = `nested deeper than ${MAX_DEPTH} levels`;
+const CORE_TAGS = new Set(
+  ['str', 'int', 'float', 'bool', 'null', 'map', 'seq'].map((name) => `tag:yaml.org,2002:${name}`),
+);
+
+class Converter {
+  failed = false;
+  private nodes = 0;
+  /** The tree of each anchor; null while its own node is being converted. */
+  private readonly anchors = new Map<string, Tree | null>();
+  private readonly locate: Locate;
+  private readonly problems: Problems;
+
+  constructor(locate: Locate, problems: Problems) {
+    this.locate = locate;
+    this.problems = problems;
+  }
+
+  /** @param fallback the source for a node without text, such as the value of `key:`. */
+  tree(node: unknown, path: Path, fallback: ValueSource, depth: number): Tree {
+    const source = this.sourceOf(node, fallback);
+    if (this.failed) return scalarTree(source, null);
+    if (depth > MAX_DEPTH) return this.refuse(source, path, TOO_DEEP);
+    if (isAlias(node)) return this.resolveAlias(node.source, source, path, depth);
+    const anchor = (node as { anchor?: string } | null)?.anchor;
+    if (anchor !== undefined) this.anchors.set(anchor, null);
+    const tree = this.convert(node, source, path, depth);
+    if (anchor !== undefined) this.anchors.set(anchor, tree);
+    return tree;
+  }
+
+  private convert(node: unknown, source: ValueSource, path: Path, depth: number): Tree {
+    if (!this.count(1, source, path)) return scalarTree(source, null);
+    const tag = (node as { tag?: string } | null)?.tag;
+    if (tag !== undefined && !CORE_TAGS.has(tag))
+      return this.refuse(source, path, `a scenario cannot have the tag ${tag}`);
+    if (isMap(node)) return this.map(node, source, path, depth);
+    if (isSeq(node)) {
+      const items = node.items.map((item, index) => this.tree(item, [...path, index], source, depth + 1));
+      return listTree(source, items);
+    }
+    if (node === null) return scalarTree(source, null);
+    const value: unknown = isScalar(node) ? node.value : undefined;
+    if (value === null || typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') {
+      return scalarTree(source, value);
+    }
+    return this.refuse(source, path, 'a scenario can have only maps, lists, strings, numbers, true and false');
+  }
+
+  private map(node: YAMLMap, source: ValueSource, path: Path, depth: number): Tree {
+    const entries = new Map<string, MapEntry>();
+    for (const pair of node.items) {
+      const keySource = this.sourceOf(pair.key, source);
+      const key = this.key(pair, keySource, path);
+      if (key === null) continue;
+      // `8: a` and `"8": b` are different keys in YAML, but the same key in a scenario.
+      if (entries.has(key)) this.refuse(keySource, [...path, key], TWICE);
+      entries.set(key, { keySource, tree: this.tree(pair.value, [...path, key], keySource, depth + 1) });
+    }
+    return mapTree(source, entries);
+  }
+
+  private key(pair: Pair, source: ValueSource, path: Path): string | null {
+    const key = isScalar(pair.key) ? pair.key.value : pair.key;
+    if (typeof key === 'string' && key !== '__proto__') return key;
+    if (typeof key === 'number' || typeof key === 'boolean') return String(key);
+    this.refuse(source, path, 'a key must be a string or a number');
+    return null;
+  }
+
+  private resolveAlias(name: string, source: ValueSource, path: Path, depth: number): Tree {
+    const tree = this.anchors.get(name);
+    if (tree === undefined) return this.refuse(source, path, `there is no &${name} before this`);
+    if (tree === null) return this.refuse(source, path, `*${name} is inside its own anchor`);
+    if (depth + tree.height - 1 > MAX_DEPTH) return this.refuse(source, path, TOO_DEEP);
+    return this.count(tree.size, source, path) ? { ...tree, source } : scalarTree(source, null);
+  }
+
+  private count(nodes: number, source: ValueSource, path: Path): boolean {
+    this.nodes += nodes;
+    if (this.nodes <= MAX_YAML_NODES) return true;
+    this.refuse(source, path, `with its aliases expanded the scenario has more than ${MAX_YAML_NODES} values`);
+    return false;
+  }
+
+  /** Reports only the first problem, because it may cause the others. */
+  private refuse(source: ValueSource, path: Path, why: string): Tree {
+    if (!this.failed) this.problems.at(source, path, null, why);
+    this.failed = true;
+    return scalarTree(source, null);
+  }
+
+  private sourceOf(node: unknown, fallback: ValueSource): ValueSource {
+    const range = (node as { range?: readonly number[] | null } | null)?.range;
+    return range === undefined || range === null ? fallback : this.locate(range[0]);
+  }
+}

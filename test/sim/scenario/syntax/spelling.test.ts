@@ -1,0 +1,91 @@
+/** Clear values in other spellings, and mistakes that one cannot see. */
+import { expect, test } from 'vitest';
+import { z } from 'zod';
+import { settings } from '../../../../sim/protocol.ts';
+import { problemText } from '../../../../sim/scenario/errors/problem.ts';
+import { loadScenario } from '../../../../sim/scenario/load.ts';
+import { parseLeniently } from '../../../../sim/scenario/syntax/spelling.ts';
+import { toRawValue, treeFromRaw } from '../../../../sim/scenario/syntax/tree.ts';
+import { systems } from '../../../support/systems/echo-system.ts';
+
+function load(line: string) {
+  return loadScenario(`system: ECHO\nduration: 10m\n${line}`, { file: 'a.yaml', systems });
+}
+
+test.each([
+  ['true', true],
+  ['"true"', true],
+  ['yes', true],
+  ['On', true],
+  ['false', false],
+  ['"FALSE"', false],
+  ['no', false],
+  ['off', false],
+])('strict: %s is %s', (written, strict) => {
+  const loaded = load(`strict: ${written}`);
+  expect(loaded.ok && loaded.plan.strict).toBe(strict);
+  expect(loaded.ok).toBe(true);
+});
+
+test.each([
+  ['nodes: " 8 "', { nodes: 8 }],
+  ['network: { loss: "0.25" }', { network: { loss: 0.25 } }],
+  ['network: { requests: { transport: Udp } }', { network: { requests: { transport: 'udp' } } }],
+  ['variant: PLAIN', { variant: 'plain' }],
+])('%s', (line, plan) => {
+  const loaded = load(line);
+  expect(loaded.ok && loaded.plan).toMatchObject(plan);
+});
+
+test.each([
+  ['nodes:\u00a08', 'column 7 has an invisible character (U+00A0): delete it, or write a space'],
+  ['nodes:8', 'a space is missing after the colon: nodes: 8'],
+  ['nodes: \u201c8\u201d', 'write straight quotes: " or \''],
+  ['nodes: "a:b"', null],
+  ['no\u200bdes: 8', 'column 3 has an invisible character (U+200B): delete it, or write a space'],
+  ['nodes: x # a:b', null],
+  ['config: { label: localhost:5000 }', null],
+])('%j has a hint', (line, hint) => {
+  const loaded = load(line);
+  expect(loaded.ok ? [] : loaded.problems.map((problem) => problem.hint)).toEqual([hint]);
+});
+
+test.each([
+  ['nodes: "99999999999"', 'nodes: found 99999999999, expected a number of at most 10000000'],
+  ['nodes: eight', 'nodes: found "eight", expected a number'],
+  ['strict: maybe', 'strict: found "maybe", expected true or false'],
+  ['network: { requests: { transport: quic } }', 'network.requests.transport: found "quic", expected one of: tcp, udp'],
+  // One value is corrected, the other one is not.
+  ['nodes: "8"\nstrict: maybe', 'strict: found "maybe", expected true or false'],
+])('%j is no other spelling', (line, ...expected) => {
+  const loaded = load(line);
+  expect(loaded.ok ? [] : loaded.problems.map(problemText)).toEqual(expected);
+});
+
+test.each([
+  [{ size: 8 }, { size: 8 }],
+  [{ size: 'eight' }, { size: 'eight' }],
+  [{ size: [] }, { size: [] }],
+  [
+    { size: 8, list: '8' },
+    { size: 8, list: '8' },
+  ],
+  [
+    { size: 8, mode: 'third' },
+    { size: 8, mode: 'third' },
+  ],
+  [{ size: '8' }, { size: 8 }],
+  [
+    { size: 8, mode: ' ONE ' },
+    { size: 8, mode: 'one' },
+  ],
+])('%j is read as %j', (written, meant) => {
+  const shape = settings({ size: z.int(), list: z.array(z.int()).optional(), mode: z.enum(['one', 'two']).optional() });
+  const { tree } = parseLeniently(shape, treeFromRaw(written));
+  expect(toRawValue(tree)).toEqual(meant);
+});
+
+test('a line of a data file gets no hint from the line of the scenario with the same number', () => {
+  const loaded = load('title: “a”\nchurn: { trace: f }\ndata: { f: "\\n\\na,x,1" }');
+  expect(loaded.problems).toMatchObject([{ file: 'f', line: 3, hint: null }]);
+});
