@@ -1,7 +1,9 @@
-// Random cases are the same in each run of the tests, so that a failure is the change's own. `npm run test:random` draws new
-// ones; a failure there names its seed.
+// Random cases are the same in each run of the tests, so that a failure is the change's own.
+// `PEERSCOPE_SEED=random` and `npm run test:random` draw new cases; a failure names its seed.
 
 import fc from 'fast-check';
 import { isRandom } from './long.ts';
 
-if (!isRandom) fc.configureGlobal({ seed: 1 });
+const seed = process.env.PEERSCOPE_SEED ?? (isRandom ? 'random' : '1');
+if (!/^(random|-?\d+)$/.test(seed)) throw new Error('PEERSCOPE_SEED must be an integer or "random"');
+if (seed !== 'random') fc.configureGlobal({ seed: Number(seed) });

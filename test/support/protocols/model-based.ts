@@ -1,0 +1,106 @@
+// The harness of the model-based tests, `test/protocols/*/guarantees.test.ts`. fast-check draws a
+// case, the simulator runs its scenario, and the test compares what clients were told with a model.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { isCollection, isMap, isSeq, parseDocument } from 'yaml';
+import { type OperationRecord, type ProtocolTypes, Simulation } from '../../../sim/index.ts';
+import { CASE_FACTOR } from '../long.ts';
+import type { AnySystem } from './runs.ts';
+import { planFrom } from './scenarios.ts';
+
+/** An operation with its times and its outcome, which is null if the client got no response. */
+export interface Call<P extends ProtocolTypes> extends OperationRecord<P> {
+  /** The name of the process that the client asked. */
+  readonly node: string;
+}
+
+export interface Observed<P extends ProtocolTypes> {
+  /** All operations, in the order in which they began. */
+  readonly calls: readonly Call<P>[];
+  /** For the judge's properties and the network's counters. A model reads no state of a node. */
+  readonly simulation: Simulation<P>;
+  /** Counts one of the situations in `sometimes`. */
+  saw(situation: string): void;
+  /** Asserts that the judge's verdict is good if, and only if, the model accepts the call. */
+  expectJudgeAgrees(call: Call<P>, isCorrect?: boolean): void;
+}
+
+export interface Guarantee<P extends ProtocolTypes, J, Case> {
+  readonly system: AnySystem<P, J>;
+  /** Generates only cases that meet the assumptions of the guarantee. */
+  readonly cases: fc.Arbitrary<Case>;
+  readonly numRuns: number;
+  /** Situations that some case must reach, so that the test cannot pass vacuously. */
+  readonly sometimes?: readonly string[];
+  /** The scenario in short YAML, without `system:`. */
+  scenario(drawn: Case): string;
+  /** @throws if the run violates the guarantee. */
+  check(observed: Observed<P>, drawn: Case): void;
+}
+
+/** Defines a test. A failure is shrunk, and printed as a scenario file. */
+export function guarantee<P extends ProtocolTypes, J, Case>(name: string, parts: Guarantee<P, J, Case>): void {
+  const { system, cases, scenario, check, sometimes = [] } = parts;
+  const numRuns = Math.ceil(parts.numRuns * CASE_FACTOR);
+  test(`${name} (${numRuns} cases)`, { timeout: 300_000 * Math.max(1, CASE_FACTOR) }, () => {
+    const seen = new Set<string>();
+    const property = fc.property(cases, (drawn) => {
+      check(observe(system, withVersion(scenario(drawn)), seen), drawn);
+    });
+    const result = fc.check(property, { numRuns, endOnFailure: process.env.PEERSCOPE_SHRINK === '0' });
+    if (result.counterexample !== null) {
+      const file = formatScenario(`system: ${system.name}, ${withVersion(scenario(result.counterexample[0]))}`);
+      const origin = `Case ${result.numRuns} of PEERSCOPE_SEED=${result.seed} failed.`;
+      const hint = 'Save this as failure.yaml, and open it with ./peerscope failure.yaml';
+      throw new Error(`${origin} ${hint}\n\n${file}`, { cause: result.errorInstance });
+    }
+    if (result.failed) throw new Error(fc.defaultReportMessage(result));
+    const missing = sometimes.filter((situation) => !seen.has(situation));
+    expect(missing, 'situations that no case reached').toEqual([]);
+  });
+}
+
+function observe<P extends ProtocolTypes, J>(
+  system: AnySystem<P, J>,
+  scenario: string,
+  seen: Set<string>,
+): Observed<P> {
+  const simulation = new Simulation(planFrom(system, scenario));
+  simulation.run();
+  const { history, world } = simulation;
+  expect(simulation.ended.forgotten, 'operations that the history has dropped').toBe(0);
+  return {
+    simulation,
+    calls: history.map((record) => ({ ...record, node: world.process(record.issuer).name })),
+    saw: (situation) => void seen.add(situation),
+    expectJudgeAgrees(call, isCorrect = true) {
+      const { verdict = 'pending', why = '' } = call.judgement ?? {};
+      if ((system.judge.verdicts[verdict]?.good === true) === isCorrect) return;
+      expect.fail(`The judge disagrees with the model about ${describeCall(call)}: ${verdict}. ${why}`);
+    },
+  };
+}
+
+/** For the message of an assertion. */
+export function describeCall<P extends ProtocolTypes>({ node, operation, outcome, startUs }: Call<P>): string {
+  return `${JSON.stringify(operation)} on ${node} at ${startUs / 1e6}s, which returned ${JSON.stringify(outcome)}`;
+}
+
+/** `PEERSCOPE_AS_VERSION=0.5.0` shows which of the corrected bugs the tests find. */
+function withVersion(scenario: string): string {
+  const version = process.env.PEERSCOPE_AS_VERSION;
+  return version === undefined ? scenario : `version: ${version}, ${scenario}`;
+}
+
+/** Short YAML as a file, with one line for each key, participant, fault and operation. */
+function formatScenario(scenario: string): string {
+  const document = parseDocument(`{ ${scenario.replace(/\s*\n\s*/g, ' ')} }`);
+  if (document.errors.length > 0 || !isMap(document.contents)) return `{ ${scenario} }`;
+  document.contents.flow = false;
+  for (const { key, value } of document.contents.items) {
+    const isList = isSeq(value) || String(key) === 'participants';
+    if (isList && isCollection(value)) value.flow = value.items.length === 0;
+  }
+  return document.toString({ lineWidth: 0 });
+}
