@@ -6,9 +6,9 @@ import { createLesson, type Lesson, type LessonState } from '../../sim/lesson/le
 import { NO_PROGRESS, type StudentProgress } from '../../sim/lesson/progress.ts';
 import { openingProgress } from '../../sim/lesson/submission.ts';
 import type { ReplayOptions } from '../commands/running.ts';
+import { wantsDashboard } from '../dashboard/open.ts';
 import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import { reportDivergence } from '../replay/outcome.ts';
-import { wantsDashboard } from '../run/dashboard.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -61,8 +61,8 @@ type LessonUi = (
 ) => Promise<{ readonly code: ExitCode; readonly state: LessonState | undefined }>;
 
 const showInDashboard: LessonUi = async (recorded, lesson, progress, options, shell) => {
-  const { replayLive } = await import('../replay/live.ts');
-  return replayLive(recorded, { lesson, work: progress }, options, shell);
+  const { replayInDashboard } = await import('../replay/dashboard.ts');
+  return replayInDashboard(recorded, { lesson, work: progress }, options, shell);
 };
 
 const showInLineMode: LessonUi = async ({ file, ...loaded }, lesson, progress, { color }, shell) => {

@@ -86,7 +86,7 @@ export function findProjectModule(env: Shell['env'], folder = '.', untrusted: st
 export async function addOwnSystems(known: Systems, module: string | null): Promise<Systems> {
   if (module === null) return known;
   if (isProgramModule(module)) {
-    const { loadProgramSystems } = await import('../maelstrom/runtime.ts');
+    const { loadProgramSystems } = await import('./program.ts');
     return new Map([...known, ...(await loadProgramSystems(module)).map((each) => [each.name, each] as const)]);
   }
   const file = relative('.', module);

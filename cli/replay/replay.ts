@@ -2,9 +2,9 @@
 import packageJson from '../../package.json' with { type: 'json' };
 import { Replay } from '../../sim/recording/replay.ts';
 import type { ReplayOptions } from '../commands/running.ts';
+import { wantsDashboard } from '../dashboard/open.ts';
 import { isFolder } from '../files/read.ts';
 import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
-import { wantsDashboard } from '../run/dashboard.ts';
 import { withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { type ExitCode, exitAfter } from '../shell/exit-code.ts';
@@ -27,17 +27,17 @@ export async function replay(file: string, options: ReplayOptions, shell: Shell)
     const { submit } = await import('../lesson/submit.ts');
     return submit(recorded, options, shell);
   }
-  const isLive = wantsDashboard(options, shell);
-  if (!isLive && options.record !== undefined) {
+  const hasDashboard = wantsDashboard(options, shell);
+  if (!hasDashboard && options.record !== undefined) {
     throw new InputError('--record works only with the dashboard: without it, a replay adds nothing to the recording');
   }
   if (options.lesson === true) {
     const { runCourse } = await import('../lesson/course.ts');
     return runCourse(recorded, options, shell);
   }
-  if (!isLive) return verifyReplay(recorded, options, shell);
-  const { replayLive } = await import('./live.ts');
-  return (await replayLive(recorded, { lesson: null }, options, shell)).code;
+  if (!hasDashboard) return verifyReplay(recorded, options, shell);
+  const { replayInDashboard } = await import('./dashboard.ts');
+  return (await replayInDashboard(recorded, { lesson: null }, options, shell)).code;
 }
 
 const isHomework = (file: string, { env }: Shell) => /\.zip$/i.test(file) || isFolder(file, env);

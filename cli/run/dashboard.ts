@@ -1,83 +1,41 @@
-/** Opens the dashboard, for a scenario or a recording. */
-
-import type { RecordingFiles } from '../../session/recording/recording-session.ts';
-import { SetupError } from '../../sim/index.ts';
-import type { RecordingOrigin } from '../../sim/recording/recording.ts';
-import type { DashboardOptions } from '../../tui/index.ts';
+/** Shows a run in the dashboard. When the user quits, prints the report of the run so far. */
+import { type Timeline, timelineText } from '../../session/playback/timeline.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
 import type { RunOptions } from '../commands/running.ts';
-import type { IncompleteFile } from '../files/incomplete.ts';
-import { LineFile } from '../files/line-file.ts';
-import { Outputs } from '../files/outputs.ts';
-import { readText } from '../files/read.ts';
-import { InputError, toInputError } from '../shell/errors.ts';
-import type { Shell } from '../shell/shell.ts';
-import { interactiveTerminal, isColoured } from '../shell/terminal.ts';
+import { reportRecorded } from '../dashboard/files.ts';
+import { showDashboard } from '../dashboard/open.ts';
+import type { Source } from '../load/load.ts';
+import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
+import { printLines, type Shell } from '../shell/shell.ts';
+import { headless, print } from './headless.ts';
 
-/** Options that need a run without the dashboard. */
-const HEADLESS = [
-  'log',
-  'trace',
-  'page',
-  'histogram',
-  'requests',
-  'gauges',
-  'json',
-  'quiet',
-  'results',
-  'who',
-] as const;
-
-/** The given options that turn the dashboard off: `--trace`. */
-export function headlessOptions(options: RunOptions): readonly string[] {
-  const given = HEADLESS.filter((name) => options[name] !== undefined).map((name) => `--${name}`);
-  return options.tui ? given : [...given, '--no-tui'];
-}
-
-/** Whether to show the dashboard: on a terminal, or to record it. */
-export function wantsDashboard(options: RunOptions, shell: Shell): boolean {
-  return headlessOptions(options).length === 0 && (interactiveTerminal(shell) !== null || options.cast !== undefined);
-}
-
-interface DashboardRun extends Pick<DashboardOptions, 'plan' | 'scenario' | 'edits' | 'limitUs'> {
-  /** What a new recording says about its run. */
-  readonly origin: Omit<RecordingOrigin, 'engine'>;
-  readonly replay: RecordingFiles['replay'];
-}
-
-/** Returns when the user quits, also with the files that are incomplete. @throws StartupError */
-export async function showDashboard({ origin, replay, ...shown }: DashboardRun, options: RunOptions, shell: Shell) {
-  const { dashboard, DashboardError } = await import('../../tui/index.ts');
-  const { dashboardFiles } = await import('./dashboard-files.ts');
-  const { speed, paused, at, view, large, light, keys, record } = options;
-  const { env } = shell;
-  const { file } = origin.scenario;
-  const script = keys === undefined ? undefined : { file: keys, text: readText(keys, env) };
-  const { stdin, stdout } = shell.terminal ?? process;
-  const reads = { 'the recording that is played': replay?.file, 'the scenario itself': file, 'the script': keys };
-  const outputs = new Outputs(reads, options, shell);
-  await outputs.reserve('--record', record, 'recording');
-  const castTarget = await outputs.reserve('--cast', options.cast, 'cast');
-  const cast = castTarget && new LineFile('--cast', castTarget);
-  const { recordings, save, incomplete } = dashboardFiles(origin, record, replay, outputs, shell);
+export async function runInDashboard(source: Source, options: RunOptions, shell: Shell): Promise<ExitCode> {
+  const { StartupError } = await import('../../tui/index.ts');
+  const { plan, title, shows, head, file, text, play, overrides, seed, limitUs } = source;
+  const scenario = { title, shows, head, file, text, ...(play && { play }) };
+  const origin = { scenario: { file, text }, seed: plan.seed, overrides };
   try {
-    const result = await dashboard({
-      ...shown,
-      flags: { speed, paused, at, view, large, light, script },
-      recordings,
-      save,
-      cast: cast === null ? undefined : (line) => cast.writeLine(line),
-      terminal: { stdin, stdout, env },
-      colour: isColoured(shell.out, options.color, env),
-    }).finally(() => cast?.close());
-    return { ...result, incomplete: [...incomplete(), cast?.incomplete(reachedInCast)].filter((each) => each != null) };
+    const shown = { plan, limitUs, scenario, edits: { overrides, seed }, origin, replay: null };
+    const result = await showDashboard(shown, options, shell);
+    const { simulation, ending, incomplete } = result;
+    const { reportOf } = await import('../../sim/report/report.ts');
+    const cutShort = ending === 'quit' ? 'stopped' : 'interrupted';
+    const report = reportOf(simulation, { ...source, title: shows, cutShort });
+    await print(report, incomplete, options, shell);
+    if (result.timeline.id !== 0) printLines(shell, leftOutLines(result.timeline));
+    reportRecorded(result, shell);
+    if (incomplete.length > 0) return EXIT.wrongInput;
+    return ending === 'quit' ? exitFor(report.result, simulation.nowUs < limitUs) : exitAfter(ending);
   } catch (error) {
-    if (error instanceof DashboardError) throw new InputError(error.message);
-    if (error instanceof SetupError) throw toInputError(error, file);
+    if (error instanceof StartupError) return headless(source, options, shell);
     throw error;
   }
 }
 
-function reachedInCast(lastLine: string): IncompleteFile['reached'] {
-  const line = JSON.parse(lastLine) as object | readonly [seconds: number, ...unknown[]];
-  return Array.isArray(line) ? { seconds: line[0] } : null;
+function leftOutLines(timeline: Timeline): readonly string[] {
+  return [
+    '',
+    `This report is of the original run (trunk), without your changes in ${timelineText(timeline)}:`,
+    ...timeline.injections.map(({ label }) => `  ${escapeLine(label)}`),
+  ];
 }

@@ -1,13 +1,13 @@
 /** `run`: decides between the menu, the dashboard, a run without it, and several runs. */
 import type { RunOptions } from '../commands/running.ts';
 import { DEFAULT_PORT } from '../commands/tools.ts';
+import { headlessOptions, wantsDashboard } from '../dashboard/open.ts';
 import { loadSource } from '../load/load.ts';
 import { withOwnSystems } from '../load/own-systems.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { commandName } from '../shell/user.ts';
-import { headlessOptions, wantsDashboard } from './dashboard.ts';
 import { headless } from './headless.ts';
 
 export async function run(files: readonly string[], given: RunOptions, shell: Shell): Promise<ExitCode> {
@@ -22,7 +22,7 @@ export async function run(files: readonly string[], given: RunOptions, shell: Sh
 
 async function runOne(file: string, options: RunOptions, shell: Shell): Promise<ExitCode> {
   const source = await loadSource(file, options, shell);
-  if (wantsDashboard(options, shell)) return (await import('./live.ts')).live(source, options, shell);
+  if (wantsDashboard(options, shell)) return (await import('./dashboard.ts')).runInDashboard(source, options, shell);
   if (options.cast === undefined) return headless(source, options, shell);
   const others = headlessOptions(options).join(', ');
   throw new InputError(`--cast records the dashboard, so it cannot be used with ${others}`);

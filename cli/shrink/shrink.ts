@@ -29,8 +29,8 @@ import { describeWriteFailure, InputError, InternalError, tryOrExplain } from '.
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { type EndSignal, printJson, printLines, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
+import { section, sentenceLines, stepLines } from '../text/explanation.ts';
 import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
-import { section, sentenceLines, stepLines } from '../why/explanation-text.ts';
 import { explainNoFailure } from './why-not.ts';
 
 /**

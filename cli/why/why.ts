@@ -25,8 +25,8 @@ import { toRawScenario } from '../load/raw-scenario.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
+import { section, sentenceLines, stepLines } from '../text/explanation.ts';
 import { type Layout, layoutFor, wrapText } from '../text/layout.ts';
-import { section, sentenceLines, stepLines } from './explanation-text.ts';
 
 export async function why(
   file: string,

@@ -3,7 +3,7 @@
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { StepText } from '../../sim/why/question.ts';
 import { toTraceRows } from '../../sim/why/trace-text.ts';
-import { hangingIndent, type Layout, paragraph } from '../text/layout.ts';
+import { hangingIndent, type Layout, paragraph } from './layout.ts';
 
 /** A sentence that is wrapped continues with a deeper indent, so that each one stands out. */
 export function sentenceLines(texts: readonly string[], { width }: Layout): readonly string[] {

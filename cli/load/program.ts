@@ -3,8 +3,8 @@ import { statSync } from 'node:fs';
 import { missingProgram, type Program } from '../../real/hosted/program.ts';
 import { maelstromSystems } from '../../real/maelstrom/systems.ts';
 import type { System } from '../../sim/index.ts';
+import { BIN_HINT, parseProgramModule, type ResolvedBin } from '../maelstrom/bin.ts';
 import { InputError, tryOrExplain } from '../shell/errors.ts';
-import { BIN_HINT, parseProgramModule, type ResolvedBin } from './bin.ts';
 
 const LANGUAGES = `  These work, given as source code:
     JavaScript, TypeScript  a .js, .mjs, .cjs or .ts file

@@ -3,15 +3,15 @@
 import type { ReplayedFile } from '../../session/recording/recording-session.ts';
 import type { LessonState } from '../../sim/lesson/lesson.ts';
 import type { ReplayOptions, RunOptions } from '../commands/running.ts';
+import { reportRecorded } from '../dashboard/files.ts';
+import { showDashboard } from '../dashboard/open.ts';
 import { incompleteLines } from '../files/incomplete.ts';
 import type { LoadedRecording } from '../load/recording.ts';
-import { showDashboard } from '../run/dashboard.ts';
-import { reportRecorded } from '../run/dashboard-files.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { replaySummaryLines, reportDivergence, stoppedLine } from './outcome.ts';
 
-export async function replayLive(
+export async function replayInDashboard(
   recorded: LoadedRecording,
   loaded: Pick<ReplayedFile, 'lesson' | 'work'>,
   options: ReplayOptions,

@@ -1,8 +1,8 @@
 import fs, { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { dashboardFiles, reportRecorded } from '../../../cli/dashboard/files.ts';
 import { Outputs } from '../../../cli/files/outputs.ts';
-import { dashboardFiles, reportRecorded } from '../../../cli/run/dashboard-files.ts';
 import { InputError } from '../../../cli/shell/errors.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
