@@ -29,8 +29,8 @@ export class EffectList<P extends ProtocolTypes> implements Effects<P> {
     this.write('leaveGroup', 0, null, null, 0, group);
   }
 
-  request(to: Address, message: P['Message'], tag: P['Tag'], timeoutUs: number): void {
-    this.write('request', to, message, tag, timeoutUs, '');
+  request(to: Address, message: P['Message'], tag: P['Tag'], timeoutUs: number, timeoutKind?: 'total' | 'idle'): void {
+    this.write('request', to, message, tag, timeoutUs, timeoutKind === 'idle' ? timeoutKind : '');
   }
 
   reply(id: RequestId, message: P['Message']): void {
@@ -146,7 +146,7 @@ export function passOn<P extends ProtocolTypes>(effects: readonly Effect<P>[], c
         ctx.leaveGroup(name);
         break;
       case 'request':
-        ctx.request(target, value as P['Message'], tag as P['Tag'], us);
+        ctx.request(target, value as P['Message'], tag as P['Tag'], us, name === 'idle' ? name : 'total');
         break;
       case 'reply':
         ctx.reply(target, value as P['Message']);

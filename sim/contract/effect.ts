@@ -20,8 +20,10 @@ export interface Effects<P extends ProtocolTypes> {
    * needs no table of pending requests.
    * @param timeoutUs time until the failure `timeout`, in microseconds of the process's own clock;
    * more than 0.
+   * @param timeoutKind `idle` is for bulk data: the timeout does not run while a transfer of the
+   * request or its reply makes progress, and starts again when the bytes stop. Default: `total`.
    */
-  request(to: Address, message: P['Message'], tag: P['Tag'], timeoutUs: number): void;
+  request(to: Address, message: P['Message'], tag: P['Tag'], timeoutUs: number, timeoutKind?: 'total' | 'idle'): void;
   /** Answers a request. Second answers and answers to dead requesters are dropped and counted. */
   reply(id: RequestId, message: P['Message']): void;
   /**
@@ -63,6 +65,6 @@ export interface Effect<P extends ProtocolTypes = ProtocolTypes> {
   readonly tag: P['Tag'] | null;
   /** Delay or timeout; 0 where unused. */
   readonly us: number;
-  /** Group, timer kind or `crash`; '' where unused. */
+  /** Group, timer kind, `idle` or `crash`; '' where unused. */
   readonly name: string;
 }
