@@ -18,10 +18,9 @@ describe('the packages', () => {
 
   test('are installed by each script that needs them', () => {
     const { scripts } = JSON.parse(read('package.json'));
-    const installsItself = (name: string) =>
-      /^npm run |scripts\/(sim|package|prepare|ensure-installed)\.mjs/.test(scripts[name]);
-    const lacking = Object.keys(scripts).filter((name) => !installsItself(name) && !installsItself(`pre${name}`));
-    expect(lacking, 'add a script "preNAME": "node scripts/ensure-installed.mjs"').toEqual([]);
+    const installs = /^npm (run|test) |scripts\/(sim|package|prepare|dev|ensure-installed)\.mjs/;
+    const lacking = Object.keys(scripts).filter((name) => !installs.test(scripts[name]));
+    expect(lacking, 'start it with "node --import ./scripts/dev.mjs"').toEqual([]);
   });
 
   test('of a run are named in scripts/run, without a version of their own', () => {
