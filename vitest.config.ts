@@ -5,7 +5,8 @@ import { defineConfig } from 'vitest/config';
 const ALONE = ['test/sim/engine/cost.long.test.ts', 'test/sim/engine/scalability.long.test.ts'];
 
 /** `test/README.md` explains the modes. */
-const hasLongTests = (mode: string) => ['long', 'all', 'random'].includes(mode);
+const hasFullProducts = (mode: string) => ['all', 'random'].includes(mode);
+const hasLongTests = (mode: string) => ['long', 'ci'].includes(mode) || hasFullProducts(mode);
 
 function listTests(mode: string): readonly string[] {
   const files = readdirSync('test', { recursive: true, encoding: 'utf8' })
@@ -21,6 +22,7 @@ function listTests(mode: string): readonly string[] {
 /** For each project on its own: a project reads this file again, but always in the usual mode. */
 const envFor = (mode: string) => ({
   PEERSCOPE_LONG: hasLongTests(mode) ? '1' : '0',
+  PEERSCOPE_FULL: hasFullProducts(mode) ? '1' : '0',
   PEERSCOPE_RANDOM: mode === 'random' ? '1' : '0',
 });
 

@@ -1,17 +1,11 @@
-// Prints `N passed, N failed` from the JSON reports of test runs. Fails if a test failed or none ran.
-// A file that is in several reports counts once, with its last run, unless it failed in an earlier one.
+// Prints `N passed, N failed` from the JSON report of a test run. Fails if a test failed or none ran.
 // A file that could not be loaded, and a run that wrote no report, count as one failure each.
 
 import { readFileSync } from 'node:fs';
 
 /** @typedef {{ name: string, status: string, assertionResults: { status: string }[] }} TestFile */
 
-/** @type {Map<string, TestFile>} */
-const files = new Map();
-for (const file of process.argv.slice(2).flatMap(readReport))
-  if (files.get(file.name)?.status !== 'failed') files.set(file.name, file);
-
-const statuses = [...files.values()].flatMap(({ status, assertionResults }) => {
+const statuses = readReport(process.argv[2]).flatMap(({ status, assertionResults }) => {
   const own = assertionResults.map((test) => test.status);
   return status === 'failed' && !own.includes('failed') ? [...own, 'failed'] : own;
 });

@@ -42,7 +42,12 @@ start_postgres() {
     export PEERSCOPE_POSTGRES="postgres://peerscope@127.0.0.1:$port/postgres"
 }
 
-start_redis || echo 'Redis does not start: its tests are left out'
-start_postgres || echo 'PostgreSQL does not start: its tests are left out'
+fail() {
+  echo "$1 is installed, but does not start" >&2
+  exit 1
+}
+
+if command -v redis-server > /dev/null; then start_redis || fail Redis; else echo 'SKIPPED: the tests that need Redis'; fi
+if command -v initdb > /dev/null; then start_postgres || fail PostgreSQL; else echo 'SKIPPED: the tests that need PostgreSQL'; fi
 
 "$@"

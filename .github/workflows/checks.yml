@@ -1,4 +1,4 @@
-# All checks and tests on Linux, on each version of Node that users have, and a short job on other platforms.
+# `.ci/run` on Linux, on each version of Node that users have, and a short job on other platforms.
 name: Checks
 on:
   push:
@@ -9,7 +9,7 @@ permissions:
 jobs:
   checks:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 40
     strategy:
       fail-fast: false
       matrix:

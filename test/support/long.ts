@@ -1,19 +1,30 @@
-/** Whether this is `npm run test:long`, which also repeats experiments that take more than a few seconds. */
+// How much a run of the tests covers. `test/README.md` explains the modes.
+
+/** Whether tests that take more than a second or two run: in every mode but that of `npm test`. */
 export const isLong = process.env.PEERSCOPE_LONG === '1';
 
-/** Whether this is `npm run test:random`: the long tests with new random cases. */
+/** Whether cross products are complete, as in `npm run test:all`. `.ci/run` takes a sample. */
+export const isFull = process.env.PEERSCOPE_FULL === '1';
+
+/** Whether this is `npm run test:random`: all tests with new random cases. */
 export const isRandom = process.env.PEERSCOPE_RANDOM === '1';
 
-/** `PEERSCOPE_CASES=20` runs the model-based tests with twenty times their cases. */
-export const CASE_FACTOR = Number(process.env.PEERSCOPE_CASES ?? 1);
-if (!(CASE_FACTOR > 0)) throw new Error('PEERSCOPE_CASES must be a positive number');
-
-/** This number of random cases in the long tests, and a third of it in the others. */
+/** This number of random cases in `npm run test:all`, and otherwise a third of it. */
 export function runs(count: number): number {
-  return isLong ? count : Math.ceil(count / 3);
+  return isFull ? count : Math.ceil(count / 3);
 }
 
-/** Each n-th of them, or all in the long tests. */
+/** Each n-th case in `npm test`, and otherwise all cases. */
 export function eachNth<T>(n: number, all: readonly T[]): readonly T[] {
   return isLong ? all : all.filter((_, index) => index % n === 0);
+}
+
+/**
+ * The rows that one column of a cross product runs: all rows in `npm run test:all`. Otherwise the
+ * rows are dealt round-robin to the columns, so that each row and each column occurs.
+ */
+export function sample<Row, Column>(rows: readonly Row[], column: Column, columns: readonly Column[]): readonly Row[] {
+  const position = columns.indexOf(column);
+  if (position < 0) throw new Error(`${column} is not one of the columns`);
+  return isFull ? rows : rows.filter((_, index) => index % columns.length === position % rows.length);
 }

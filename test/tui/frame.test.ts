@@ -4,7 +4,7 @@ import type { Plan } from '../../sim/index.ts';
 import { renderFrame } from '../../tui/frame.tsx';
 import { BINDINGS } from '../../tui/keys/bindings.ts';
 import { widthOf } from '../../tui/screen/width.ts';
-import { isLong } from '../support/long.ts';
+import { isFull } from '../support/long.ts';
 import { keysOf, openDashboard } from '../support/ui/dashboard.ts';
 import { expectFrame, expectStyledFrame, plainRows } from '../support/ui/frames.ts';
 import { MIDDLE, SMALL } from '../support/ui/open-scenario.ts';
@@ -85,7 +85,7 @@ describe('no frame is wider than the screen', () => {
         expect(rows.length).toBeLessThanOrEqual(size.rows);
         for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(size.columns);
       }),
-      { numRuns: isLong ? 40 : 3 },
+      { numRuns: isFull ? 40 : 3 },
     );
   });
 });

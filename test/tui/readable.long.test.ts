@@ -1,5 +1,4 @@
 /** In any shipped scenario, at any moment and size, what the default screen shows can be read. */
-import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainText } from '../../session/picture/legend.ts';
@@ -10,13 +9,11 @@ import { arrangePicture } from '../../tui/picture/picture.ts';
 import { arrangePanels } from '../../tui/screen/layout.ts';
 import type { Size } from '../../tui/screen/surface.ts';
 import { widthOf } from '../../tui/screen/width.ts';
+import { SHIPPED, scenariosFor } from '../support/shipped.ts';
 import { plainRows } from '../support/ui/frames.ts';
 import { MIDDLE, openScenario, SMALL } from '../support/ui/open-scenario.ts';
 
-const SCENARIOS = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.yaml') && !/^(hunt|check|studies|papers)[\\/]/.test(file))
-  .map((file) => `scenarios/${file}`)
-  .sort();
+const SCENARIOS = scenariosFor('readability');
 
 const anySize = fc.oneof(
   fc.constantFrom(SMALL, MIDDLE),
@@ -82,10 +79,10 @@ test.each(SCENARIOS)('%s: no label over another, no response without its result,
       }
     }),
     // The run only goes forward, so a smaller case would be at another moment.
-    { numRuns: 6, endOnFailure: true, seed: (fc.readConfigureGlobal().seed ?? 0) + SCENARIOS.indexOf(file) },
+    { numRuns: 6, endOnFailure: true, seed: (fc.readConfigureGlobal().seed ?? 0) + SHIPPED.indexOf(file) },
   );
 });
 
 test('has seen many labels and results', () => {
-  expect(Math.min(checked.labels, checked.results)).toBeGreaterThan(300);
+  expect(Math.min(checked.labels, checked.results)).toBeGreaterThan(4.5 * SCENARIOS.length);
 });

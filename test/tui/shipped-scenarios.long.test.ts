@@ -1,8 +1,8 @@
 /** Every shipped scenario in the dashboard, without a terminal: what one does to one of them works with each, at every size. */
-import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
 import { widthOf } from '../../tui/screen/width.ts';
+import { scenariosFor } from '../support/shipped.ts';
 import { type DashboardHarness, keysOf, openDashboard } from '../support/ui/dashboard.ts';
 import { plainRows } from '../support/ui/frames.ts';
 import { shipped } from '../support/ui/scenarios.ts';
@@ -13,11 +13,7 @@ const SIZES = [
   { columns: 120, rows: 40 },
 ];
 
-const names = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
-  // Hunts and checks vary the same systems.
-  .filter((file) => file.endsWith('.yaml') && !/^(hunt|check|studies|papers)[\\/]/.test(file))
-  .map((file) => file.replace(/\.yaml$/, ''))
-  .sort();
+const names = scenariosFor('dashboard').map((file) => file.slice('scenarios/'.length, -'.yaml'.length));
 
 let looks = 0;
 
@@ -34,7 +30,7 @@ function look({ dashboard, session }: DashboardHarness): void {
 
 describe('every shipped scenario', () => {
   it('is there', () => {
-    expect(names.length).toBeGreaterThan(20);
+    expect(names.length).toBeGreaterThan(5);
   });
 
   it.each(names)('%s', (name) => {

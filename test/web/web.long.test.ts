@@ -6,6 +6,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { executablePath, launch } from '../../scripts/browser.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { scenariosFor } from '../support/shipped.ts';
 import {
   eventOf,
   fingerprintOf,
@@ -122,10 +123,10 @@ describe.skipIf(executablePath === undefined)('a run in the browser', () => {
     expect(await page.locator('.stage table tbody tr').count()).toBe(await page.locator('.peer').count());
   });
 
-  it('ends every scenario with the fingerprint that it has in Node', async () => {
+  it('ends shipped scenarios with the fingerprints that they have in Node', async () => {
     const { page } = desktop;
     await open(desktop, await written('scenarios/chord-ring.yaml', folder));
-    const files = Object.keys(pinned);
+    const files = scenariosFor('browser');
     const runs = files.map((file) => ({ file, text: readFileSync(file, 'utf8') }));
     const found = await page.evaluate(`(${endsInBrowser})(${JSON.stringify(runs)})`);
     expect(found).toEqual(Object.fromEntries(files.map((file) => [file, pinned[file].fingerprint])));

@@ -10,6 +10,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
+import { isFull, sample } from '../../support/long.ts';
 import { root } from '../../support/repository.ts';
 import { cloneInto, FINGERPRINT, type, whileRunning } from './user.ts';
 
@@ -56,7 +57,7 @@ interface User {
 const STUDY = '--vary network.loss=0%,1% --measure "expectations met" --repeat 2';
 const SERVING = /http:\/\/localhost:\d+/;
 
-/** By command. A row may use the files of the rows above it. */
+/** By command. A row may use the files of the rows before it in `CHAINS`. */
 const ROWS: Readonly<Record<string, (user: User) => Promise<void>>> = {
   async help({ run }) {
     expect(await run('help why')).toContain('why [options]');
@@ -127,6 +128,13 @@ const ROWS: Readonly<Record<string, (user: User) => Promise<void>>> = {
   },
 };
 
+/** Rows that need each other's files, and so are sampled together. */
+const CHAINS = [
+  ['run', 'replay'],
+  ['shrink', 'list', 'web'],
+];
+const GROUPS = [...CHAINS, ...Object.keys(ROWS).flatMap((name) => (CHAINS.flat().includes(name) ? [] : [[name]]))];
+
 /** These install more in a clone, or take no scenario, so they have tests of their own, after all rows. */
 const LAST = ['maelstrom', 'new', 'worker'];
 
@@ -147,6 +155,8 @@ describe.each([
 ])('in a fresh $place', ({ place, command, install }) => {
   const home = join(folder, place);
   const isClone = place === 'clone';
+  // In the sample, each command runs in both places, with different kinds of system.
+  const subjects = isClone ? SUBJECTS : [...SUBJECTS.slice(1), SUBJECTS[0]];
   const handedOn = join(folder, `handed-on-from-${place}`);
   const userOf = ({ scenario, system, flags }: (typeof SUBJECTS)[number]): User => {
     const out = join(home, 'out', system);
@@ -191,7 +201,7 @@ describe.each([
   });
 
   describe.each(SUBJECTS)('for $kind', (subject) => {
-    test.each(Object.keys(ROWS))('%s', (name) => ROWS[name](userOf(subject)));
+    test.each(sample(GROUPS, subject, subjects).flat())('%s', (name) => ROWS[name](userOf(subject)));
   });
 
   test('a system that needs Node can be hunted and studied, and the web UI says why it cannot run it', async () => {
@@ -218,17 +228,21 @@ describe.each([
     expect(read(handedOn, 'package.json')).not.toContain(folder);
   });
 
-  test.skipIf(redis === undefined).each(SUBJECTS)('worker, for $kind', async (subject) => {
-    if (!isClone) await type(home, 'npm install bullmq ioredis');
-    const { run, serve, scenario, out } = userOf(subject);
-    // Other tests use the first databases of this server.
-    const queue = new URL('/15', redis).href;
-    const famous = scenario.startsWith('famous/') ? `--systems ${scenario}` : '';
-    await serve(`worker ${queue} --workers 1 ${famous}`, /Waiting for runs/, () =>
-      run(`study ${scenario} ${STUDY} --out ${out}/queued --queue ${queue}`),
-    );
-    expect(read(out, 'queued/results.csv')).toBe(read(out, 'study/results.csv'));
-  });
+  test.skipIf(redis === undefined).each(sample(SUBJECTS, place, ['clone', 'package']))(
+    'worker, for $kind',
+    async (subject) => {
+      if (!isClone) await type(home, 'npm install bullmq ioredis');
+      const { run, serve, scenario, out } = userOf(subject);
+      // Other tests use the first databases of this server.
+      const queue = new URL('/15', redis).href;
+      const famous = scenario.startsWith('famous/') ? `--systems ${scenario}` : '';
+      await serve(`worker ${queue} --workers 1 ${famous}`, /Waiting for runs/, () =>
+        run(`study ${scenario} ${STUDY} --out ${out}/queued --queue ${queue}`),
+      );
+      await run(`study ${scenario} ${STUDY} --out ${out}/local`);
+      expect(read(out, 'queued/results.csv')).toBe(read(out, 'local/results.csv'));
+    },
+  );
 
   // One file stands for the suite, which is running already.
   test.runIf(isClone)('the README: npm test', async () => {
@@ -248,7 +262,7 @@ describe.each([
   });
 });
 
-test('the package installs from a git URL, and brings zod', async () => {
+test.runIf(isFull)('the package installs from a git URL, and brings zod', async () => {
   const [source, project] = [join(folder, 'git-source'), join(folder, 'git-project')];
   await cloneInto(source);
   writeFiles(project, { 'package.json': '{}', 'main.mjs': "import 'peerscope/protocol';\nimport 'zod';" });

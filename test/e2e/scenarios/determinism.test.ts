@@ -7,11 +7,11 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { FreshProcess } from '../../../cli/verify/fresh-process.ts';
 import { Lockstep, playableFromPlan } from '../../../sim/compare/lockstep.ts';
 import { firstDifference } from '../../../sim/compare/run-digest.ts';
-import { eachNth, isLong } from '../../support/long.ts';
+import { eachNth, isFull } from '../../support/long.ts';
 import { planFrom } from '../../support/sim/recordings.ts';
 
 const files = readdirSync('scenarios').filter((name) => name.endsWith('.yaml'));
-const SEEDS = isLong ? 6 : 1;
+const SEEDS = isFull ? 6 : 1;
 const STEPS = 250;
 
 const fresh = new FreshProcess(null);

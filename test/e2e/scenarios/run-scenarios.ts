@@ -1,9 +1,9 @@
-/** Runs scenarios with these flags, and sends each outcome to the parent process. */
+/** The child process of `runner.ts`: runs each command line that it receives, and sends the outcome. */
+import { on } from 'node:events';
 import { systems } from '../../../protocols/registry.ts';
 import { sim } from '../../support/cli/fake-shell.ts';
 
-const env = { INIT_CWD: new URL('../../..', import.meta.url).pathname };
-const [flags, ...files] = process.argv.slice(2);
-for (const file of files) {
-  process.send?.(await sim([file, '--json', '--quiet', ...flags.split(' ').filter(Boolean)], { systems, env }));
+const env = { INIT_CWD: process.cwd() };
+for await (const [args] of on(process, 'message', { close: ['disconnect'] })) {
+  process.send?.(await sim([...args, '--json', '--quiet'], { systems, env }));
 }

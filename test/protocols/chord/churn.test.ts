@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import type { ChordTypes } from '../../../protocols/chord/types.ts';
 import { MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../../sim/index.ts';
-import { eachNth, isLong } from '../../support/long.ts';
+import { eachNth, isFull, isLong } from '../../support/long.ts';
 import { watching } from '../../support/protocols/runs.ts';
 
 const CHURN_US = 2 * MINUTE;
@@ -65,7 +65,7 @@ test('the corrected protocol keeps its ring all the while', () => {
         kept.map((name) => [name, null]),
       );
     }),
-    { numRuns: isLong ? 5 : 1 },
+    { numRuns: isFull ? 5 : 1 },
   );
 });
 

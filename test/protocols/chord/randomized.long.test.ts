@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import { NO_PROCESS, type Observer } from '../../../sim/index.ts';
+import { runs } from '../../support/long.ts';
 import { churn, packetLoss, partition, peerNames, some, timingFault } from '../../support/protocols/faults.ts';
 import { allOperations } from '../../support/protocols/scenarios.ts';
 import { badVerdicts, expectSoundRun, runScenario, violationsOf } from '../../support/protocols/sound-runs.ts';
@@ -60,7 +61,7 @@ test.each(VARIANTS)('%s: any run keeps the contract, can be shown, and is reprod
         faults: [${faults}], churn: { crashes: 0.15/s, leaves: 0.25/s, joins: 0.4/s, keep: 2 }`;
       expectSoundRun(chord, scenario, CHECKS);
     }),
-    { numRuns: 15 },
+    { numRuns: runs(15) },
   );
 });
 
@@ -72,7 +73,7 @@ test.each(VARIANTS)('%s: the same holds if most peers crash at once, and restart
         churn: { crashes: 0.1/s, leaves: 0.1/s, joins: 0.1/s, keep: 2 }`;
       expectSoundRun(chord, scenario, CHECKS);
     }),
-    { numRuns: 5 },
+    { numRuns: runs(5) },
   );
 });
 
@@ -84,6 +85,6 @@ test.each(VARIANTS)('%s: without faults the ring stays ideal, and every result i
       expect(simulation.history.length).toBeGreaterThan(30);
       expect(badVerdicts(simulation)).toEqual([]);
     }),
-    { numRuns: 10 },
+    { numRuns: runs(10) },
   );
 });

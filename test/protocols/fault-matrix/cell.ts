@@ -4,7 +4,7 @@
 import { systems } from '../../../protocols/registry.ts';
 import { type Observer, SECOND, Simulation } from '../../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
-import { isLong } from '../../support/long.ts';
+import { isFull } from '../../support/long.ts';
 import { COLUMNS, type Column } from './columns.ts';
 import { type Hit, ROWS, type Target } from './rows.ts';
 
@@ -32,7 +32,7 @@ export function writeScenario(name: string, seed: number, hits: readonly Hit[]):
     network: Object.assign({ latency: '20ms' }, ...parts.map(({ row, target }) => row.network?.(target))),
     // Gauges and frequent checks cost more than these small runs.
     sample: '1m',
-    check: isLong || hits.length > 1 ? 'event' : '2s',
+    check: isFull || hits.length > 1 ? 'event' : '2s',
     data: Object.assign({}, ...parts.map(({ row }) => row.data)),
     faults: parts.flatMap(({ row, target }) => row.faults?.(target) ?? []),
     script: parts.flatMap(({ row, target }) => row.script?.(target) ?? []),

@@ -9,14 +9,15 @@ import { systems } from '../../../protocols/registry.ts';
 import { FAULTS } from '../../../sim/faults/kinds.ts';
 import type { Simulation } from '../../../sim/index.ts';
 import { network } from '../../../sim/scenario/language/network.ts';
-import { isLong } from '../../support/long.ts';
+import { isFull, isLong, sample } from '../../support/long.ts';
 import { FAULTS_END_S, findDamage, simulate, writeScenario } from './cell.ts';
 import { ANYTHING, COLUMNS, type Column, type Limit, MAIN_COLUMNS } from './columns.ts';
 import { FAULT_ROWS, type Hit, NETWORK_ROWS, ROWS } from './rows.ts';
 
 const SEED = 1;
 /** For each column. */
-const PAIRS = 80;
+const PAIRS = isFull ? 80 : 6;
+const OTHER_SETTINGS = Object.keys(COLUMNS).filter((name) => !(name in MAIN_COLUMNS));
 
 describe('the matrix', () => {
   const keysOf = (rows: object) => new Set(Object.keys(rows).map((name) => name.split(' ')[0]));
@@ -58,7 +59,7 @@ describe.each(Object.entries(isLong ? COLUMNS : MAIN_COLUMNS))('%s', (name, colu
   const rows = Object.keys(ROWS).filter((row) => !(row in unaffected));
   let quiet: string | undefined;
 
-  test.each(rows)('%s', (row) => {
+  test.each(name in MAIN_COLUMNS ? rows : sample(rows, name, OTHER_SETTINGS))('%s', (row) => {
     const hit = { row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24 };
     const simulation = simulate(name, SEED, [hit]);
 

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
+import { runs } from '../../support/long.ts';
 import { churn, packetLoss, partition, peerNames, some, timingFault } from '../../support/protocols/faults.ts';
 import { badVerdicts, expectSoundRun, runScenario, violationsOf } from '../../support/protocols/sound-runs.ts';
 
@@ -65,7 +66,7 @@ test.each(STRATEGIES)(
           expect(violationsOf(simulation, ['version monotonic', 'no fabrication'])).toEqual([]);
         },
       ),
-      { numRuns: strategy === 'rumor' ? 12 : 4 },
+      { numRuns: runs(strategy === 'rumor' ? 12 : 4) },
     );
   },
 );
@@ -83,7 +84,7 @@ test.each(STRATEGIES.filter((one) => one !== 'rumor'))(
         expect(simulation.history.length).toBeGreaterThan(10);
         expect(badVerdicts(simulation)).toEqual([]);
       }),
-      { numRuns: 4 },
+      { numRuns: runs(4) },
     );
   },
 );

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { news } from '../../../protocols/news/index.ts';
+import { runs } from '../../support/long.ts';
 import { badVerdicts, expectSoundRun, runScenario, violationsOf } from '../../support/protocols/sound-runs.ts';
 
 const USUAL = {
@@ -103,7 +104,7 @@ test.each(CASES)(
         const simulation = expectSoundRun(news, `${scenarioOf(seed, head, config)}, ${faults}`);
         expect(violationsOf(simulation, invariants)).toEqual([]);
       }),
-      { numRuns: 2 },
+      { numRuns: runs(2) },
     );
   },
 );
@@ -115,6 +116,6 @@ test('hardened, without faults, no verdict is bad', () => {
       expect(simulation.history.length).toBeGreaterThan(50);
       expect(badVerdicts(simulation)).toEqual([]);
     }),
-    { numRuns: 10 },
+    { numRuns: runs(10) },
   );
 });

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../protocols/supernode/index.ts';
+import { runs } from '../../support/long.ts';
 import { missedChanges, troubleFor } from '../../support/protocols/scenarios.ts';
 import { badVerdicts, expectSoundRun, runScenario, violationsOf } from '../../support/protocols/sound-runs.ts';
 
@@ -50,7 +51,7 @@ describe.each(Object.entries(SETUPS))('%s', (_title, setup) => {
         if (simulation.plan.config.traits.answersEchoId)
           expect(violationsOf(simulation, ['no wrong location'])).toEqual([]);
       }),
-      { numRuns: 6 },
+      { numRuns: runs(6) },
     );
   });
 
@@ -59,7 +60,7 @@ describe.each(Object.entries(SETUPS))('%s', (_title, setup) => {
       fc.property(scenarios(setup), (scenario) => {
         expect(missedChanges(supernode, scenario)).toEqual([]);
       }),
-      { numRuns: 2 },
+      { numRuns: runs(2) },
     );
   });
 });
@@ -82,6 +83,6 @@ test('hardened, without faults and changes of files, no verdict is bad', () => {
       expect(simulation.history.length).toBeGreaterThan(50);
       expect(badVerdicts(simulation)).toEqual([]);
     }),
-    { numRuns: 10 },
+    { numRuns: runs(10) },
   );
 });

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
+import { runs } from '../../support/long.ts';
 import { missedChanges, troubleFor } from '../../support/protocols/scenarios.ts';
 import { badVerdicts, expectSoundRun, runScenario, violationsOf } from '../../support/protocols/sound-runs.ts';
 
@@ -51,7 +52,7 @@ describe.each(Object.entries(SETUPS))('%s', (_title, setup) => {
         const simulation = expectSoundRun(superpeer, scenario);
         expect(violationsOf(simulation, INVARIANTS)).toEqual([]);
       }),
-      { numRuns: 6 },
+      { numRuns: runs(6) },
     );
   });
 
@@ -60,7 +61,7 @@ describe.each(Object.entries(SETUPS))('%s', (_title, setup) => {
       fc.property(scenarios(setup), (scenario) => {
         expect(missedChanges(superpeer, scenario)).toEqual([]);
       }),
-      { numRuns: 2 },
+      { numRuns: runs(2) },
     );
   });
 });
@@ -82,6 +83,6 @@ test('hardened, without faults and changes of files, no verdict is bad', () => {
       expect(simulation.history.length).toBeGreaterThan(50);
       expect(badVerdicts(simulation)).toEqual([]);
     }),
-    { numRuns: 10 },
+    { numRuns: runs(10) },
   );
 });

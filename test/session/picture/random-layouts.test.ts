@@ -13,7 +13,7 @@ import {
   type SceneLayout,
   type Viewport,
 } from '../../../session/picture/scene-layout.ts';
-import { isLong } from '../../support/long.ts';
+import { isFull } from '../../support/long.ts';
 import { times } from '../fixtures.ts';
 import { anyScene } from './random-scenes.ts';
 
@@ -51,7 +51,7 @@ describe.each([
       fc.property(anyScene, viewports, fc.constantFrom(1, 1, 1, 2), (scene, viewport, zoom) => {
         check(arrangeScene(scene, viewport, zoom), scene, zoom);
       }),
-      { numRuns: isLong ? 400 : 25 },
+      { numRuns: isFull ? 400 : 25 },
     );
   }
 

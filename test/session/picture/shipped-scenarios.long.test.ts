@@ -1,18 +1,16 @@
 /** In every shipped scenario, a picture tells what happened: its arrows are messages, and people have names. */
-import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { arrangeScene } from '../../../session/picture/arrange.ts';
 import { plainText } from '../../../session/picture/legend.ts';
 import type { ShownScene } from '../../../session/picture/scene.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { arrangePanels } from '../../../tui/screen/layout.ts';
+import { scenariosFor } from '../../support/shipped.ts';
 import { finishExplaining, MIDDLE, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 
-const SCENARIOS = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.yaml') && !/^studies[\\/]/.test(file))
-  .map((file) => `scenarios/${file}`)
-  .sort()
-  .concat('docs/examples/lock/lock.yaml', 'docs/examples/kademlia/partition.yaml', 'docs/examples/ping.yaml');
+const EXAMPLES = ['docs/examples/lock/lock.yaml', 'docs/examples/kademlia/partition.yaml', 'docs/examples/ping.yaml'];
+const WITH_ARROWS = [...scenariosFor('arrows'), ...EXAMPLES];
+const EXPLAINED = [...scenariosFor('explanation'), ...EXAMPLES];
 
 const MOST_EVENTS = 40_000;
 
@@ -46,7 +44,7 @@ const keyOf = (from: number, to: number, message: unknown) => `${from} ${to} ${J
 
 const counts = { arrows: 0, names: 0 };
 
-describe.each(SCENARIOS)('%s', (file) => {
+describe.each(WITH_ARROWS)('%s', (file) => {
   it('draws only messages as arrows', () => {
     const { plan, session, view } = openScenario(file);
     const invented = witness(plan);
@@ -63,7 +61,9 @@ describe.each(SCENARIOS)('%s', (file) => {
       counts.arrows += scene.arrows.length;
     }
   });
+});
 
+describe.each(EXPLAINED)('%s', (file) => {
   it('labels each process that the explanation of its first failure names', () => {
     const run = openScenario(file);
     const { session, view, dashboard } = run;
@@ -106,6 +106,6 @@ describe.each(SCENARIOS)('%s', (file) => {
 });
 
 it('has seen many arrows and names', () => {
-  expect(counts.arrows).toBeGreaterThan(5000);
-  expect(counts.names).toBeGreaterThan(80);
+  expect(counts.arrows).toBeGreaterThan(53 * WITH_ARROWS.length);
+  expect(counts.names).toBeGreaterThan(0.85 * EXPLAINED.length);
 });

@@ -10,10 +10,10 @@ import { createManifest, TraceWriter } from '../../../sim/trace/writer.ts';
 import { observableState } from '../../support/engine/observable-state.ts';
 import { anyParts, randomPlan } from '../../support/engine/random-plans.ts';
 import type { RandomTypes } from '../../support/engine/random-system.ts';
-import { isLong } from '../../support/long.ts';
+import { isFull } from '../../support/long.ts';
 import { readTrace } from '../../support/sim/trace-reader.ts';
 
-const numRuns = isLong ? 150 : 10;
+const numRuns = isFull ? 150 : 10;
 
 function forAnyPlan(check: (plan: Plan) => void, cases = numRuns): void {
   fc.assert(

@@ -1,5 +1,4 @@
 /** Hunts of the scenarios that ship. */
-import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { indices } from '../../../sim/base/collections.ts';
@@ -10,23 +9,26 @@ import { validateFaultTemplates } from '../../../sim/hunt/templates.ts';
 import { suggestFaults } from '../../../sim/hunt/variation-summary.ts';
 import { scenarioYaml } from '../../../sim/scenario/syntax/raw.ts';
 import { hunted, plainOf, planOf, scenario, systems } from '../../support/cli/commands.ts';
+import { runs } from '../../support/long.ts';
+import { SHIPPED, scenariosFor } from '../../support/shipped.ts';
 
-const all = readdirSync(new URL('../../../scenarios', import.meta.url), { recursive: true, encoding: 'utf8' }).filter(
-  (name) => name.endsWith('.yaml'),
-);
+const nameOf = (file: string) => file.slice('scenarios/'.length);
 const SEEDS = indices(25).map(String);
 
-test.each(all.filter((name) => name.startsWith('hunt')))('each seed of %s is valid, also as a text', (file) => {
-  const base = hunted(scenario(file));
-  for (const seed of SEEDS) {
-    const drawn = scenarioForSeed(base, seed, systems);
-    const read = plainOf(scenarioYaml(drawn));
-    expect(planOf(read).seed).toBe(planOf(drawn).seed);
-    expect({ ...read, seed }).toEqual({ ...drawn, seed });
-  }
-});
+test.each(SHIPPED.map(nameOf).filter((name) => name.startsWith('hunt')))(
+  'each seed of %s is valid, also as a text',
+  (file) => {
+    const base = hunted(scenario(file));
+    for (const seed of SEEDS.slice(0, runs(SEEDS.length))) {
+      const drawn = scenarioForSeed(base, seed, systems);
+      const read = plainOf(scenarioYaml(drawn));
+      expect(planOf(read).seed).toBe(planOf(drawn).seed);
+      expect({ ...read, seed }).toEqual({ ...drawn, seed });
+    }
+  },
+);
 
-test.each(all.filter((name) => !/^(studies|hunt|check|papers)/.test(name)))('the suggested faults fit %s', (file) => {
+test.each(scenariosFor('suggested faults').map(nameOf))('the suggested faults fit %s', (file) => {
   const base = hunted(scenario(file));
   const { faults } = parse(suggestFaults(base, planOf(base.scenario).system).join('\n'));
   const withFaults = { ...base, settings: { ...base.settings, faults } };

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatProblems, type LoadResult, loadScenario } from '../../../sim/scenario/load.ts';
-import { isLong } from '../../support/long.ts';
+import { isFull, isLong } from '../../support/long.ts';
 import { systems } from '../../support/systems/echo-system.ts';
 import { wholeScenario, yamlOf } from './whole-scenario.ts';
 
@@ -70,7 +70,7 @@ describe('files that try to use up the memory', () => {
 });
 
 /** All in the long tests. */
-const fewer = (runs: number) => (isLong ? runs : Math.ceil(runs / 20));
+const fewer = (runs: number) => (isFull ? runs : Math.ceil(runs / 20));
 
 describe('at random', () => {
   const good = `# Shows: all.\n${yamlOf(wholeScenario)}\n`;

@@ -3,7 +3,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isLong, runs } from '../../../support/long.ts';
+import { isFull, runs } from '../../../support/long.ts';
 import { Ring } from '../ring.ts';
 
 const KEPT = [
@@ -108,7 +108,7 @@ describe('the corrected protocol', () => {
         ring.each(members(ring), 'stabilize');
         expect(ring.violation('ideal pointers'), 'and it stays so').toBe(null);
       }),
-      { numRuns: isLong ? 120 : 10 },
+      { numRuns: isFull ? 120 : 10 },
     );
   });
 

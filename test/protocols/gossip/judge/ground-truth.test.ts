@@ -16,7 +16,7 @@ import type { JudgeState } from '../../../../protocols/gossip/judge/state.ts';
 import type { Metadata } from '../../../../protocols/gossip/metadata.ts';
 import type { GossipTypes } from '../../../../protocols/gossip/types.ts';
 import { type Address, MINUTE, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
-import { isLong } from '../../../support/long.ts';
+import { isFull } from '../../../support/long.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
 
 interface TwinUpdate {
@@ -94,7 +94,7 @@ test.prop(
     fc.array(crash, { maxLength: 4 }),
     fc.nat(1000),
   ],
-  { numRuns: isLong ? 10 : 2 },
+  { numRuns: isFull ? 10 : 2 },
 )('the judge knows what its twin counts', (variant, strategy, crashes, seed) => {
   const simulation = new Simulation(
     planOf(gossip, {

@@ -17,7 +17,7 @@ import {
   withProperty,
 } from '../../../support/engine/scripted-runs.ts';
 import { remark } from '../../../support/engine/scripted-system.ts';
-import { isLong } from '../../../support/long.ts';
+import { isFull } from '../../../support/long.ts';
 import { planFrom } from '../../../support/protocols/scenarios.ts';
 import { anyProperty, type Style, withStyle } from './generated-properties.ts';
 
@@ -80,7 +80,7 @@ describe('the engine reports the violations that a check after every event finds
         }
         compareAfterEachEvent(run, 200, readsTime);
       }),
-      { numRuns: isLong ? 100 : 15 },
+      { numRuns: isFull ? 100 : 15 },
     );
   });
 
@@ -104,7 +104,7 @@ describe('the engine reports the violations that a check after every event finds
           for (const properties of [system.properties, Object.fromEntries(unhinted)])
             compareAfterEachEvent(new Simulation(watchingAll(plan, { ...system, properties })), 700);
         }),
-        { numRuns: isLong ? 8 : 1 },
+        { numRuns: isFull ? 8 : 1 },
       );
     },
   );

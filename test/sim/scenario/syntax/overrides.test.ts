@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
-import { isLong } from '../../../support/long.ts';
+import { isFull } from '../../../support/long.ts';
 import { systems } from '../../../support/systems/echo-system.ts';
 import { wholeScenario, yamlOf } from '../whole-scenario.ts';
 
@@ -171,7 +171,7 @@ describe('an override equals the edit of the text', () => {
           expect(overridden.problems.map(core).sort()).toEqual(written.problems.map(core).sort());
         }
       }),
-      { numRuns: isLong ? 400 : 30, seed: 7 },
+      { numRuns: isFull ? 400 : 30, seed: 7 },
     );
     // Or the property was about nothing.
     expect(Math.min(seen.right, seen.wrong)).toBeGreaterThan(2);

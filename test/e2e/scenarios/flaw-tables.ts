@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { eachNth, isLong } from '../../support/long.ts';
-import { rightAnswers } from '../../support/protocols/right-answers.ts';
+import { measureCorrectShare, type Runner } from './runner.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
@@ -29,17 +29,16 @@ const curesIn = (text: string) =>
 
 const percent = (share: number) => `${Number((100 * share).toFixed(1))} %`;
 
-test('there are such rows', () => {
-  expect(rows.length).toBeGreaterThan(20);
-});
+export function testFlawTables(run: Runner): void {
+  test('there are such rows', () => {
+    expect(rows.length).toBeGreaterThan(20);
+  });
 
-const tried = rows.filter(({ file }) => isLong || file !== LONG);
+  const tried = rows.filter(({ file }) => isLong || file !== LONG);
 
-test.each(eachNth(7, tried))('$file: $shares with $cure', ({ file, given, cure, shares }) => {
-  const text = readFileSync(join(ROOT, file), 'utf8');
-  const flawed = givenIn(given);
-  const [flaw, mended] = [flawed, [...flawed, ...curesIn(cure)]].map((edits) =>
-    percent(rightAnswers(text, edits).share),
-  );
-  expect(`${flaw} → ${mended}`).toBe(shares);
-});
+  test.each(eachNth(7, tried))('$file: $shares with $cure', async ({ file, given, cure, shares }) => {
+    const bug = await measureCorrectShare(run, file, givenIn(given));
+    const fix = await measureCorrectShare(run, file, [...givenIn(given), ...curesIn(cure)]);
+    expect(`${percent(bug.share)} → ${percent(fix.share)}`).toBe(shares);
+  });
+}

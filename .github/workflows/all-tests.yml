@@ -1,0 +1,23 @@
+# The tests of `npm run test:all`, with the full cross products. A change runs only a sample.
+name: All tests
+on:
+  schedule:
+    - cron: '23 3 * * *'
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  all:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
+          cache: npm
+      - run: npm test
+      - run: sudo apt-get update && sudo apt-get install --yes tmux redis-server postgresql
+      - run: source .ci/tools.sh && scripts/with-servers.sh npm run test:all
