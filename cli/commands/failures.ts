@@ -42,7 +42,7 @@ export const huntCommand = (add: AddCommand) =>
     description:
       'Fuzzing with fault injection: runs a scenario with many seeds, on all cores. Each run has its own faults, latencies, loss, load and settings, within the limits of the scenario and its `hunt:` (docs/how-to/find-bugs.md).',
     notes:
-      'Exit codes: 0 no run failed, 1 some failed or are undecided, 2 the scenario is invalid or no run ended, 130 interrupted.',
+      'Exit codes: 0 passed, 1 a run failed or the hunt is undecided, 2 the scenario is invalid or no run ended, 130 interrupted.',
     examples: [
       'hunt scenarios/hunt/gossip.yaml',
       'hunt scenarios/hunt/chord-correct.yaml --seeds 2000 --minutes 10',

@@ -71,6 +71,7 @@ export class Pool<Task, Result> {
   /** Runs one task. Null if the pool was closed in the meantime. */
   async runOne(task: Task): Promise<Result | null> {
     for (let attempt = 1; ; attempt++) {
+      if (this.closing !== null) return null;
       try {
         return await this.piscina.run(task);
       } catch (error) {

@@ -1,9 +1,11 @@
 /** Runs a scenario with many seeds, and saves the first failure of each kind as a scenario. */
 
 import { escapeLine } from '../../sim/base/escape.ts';
+import { isCorrected } from '../../sim/contract/corrections.ts';
 import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
-import { ENGINE_BUG } from '../../sim/hunt/failure.ts';
+import { ENGINE_BUG, engineBugFailure } from '../../sim/hunt/failure.ts';
 import { listMutants } from '../../sim/hunt/mutants.ts';
+import { type CountedRun, judgeSearch, type SearchVerdict, search } from '../../sim/hunt/search.ts';
 import { runSeed } from '../../sim/hunt/seed.ts';
 import { createHuntBase, type HuntBase, planForSeed } from '../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
@@ -12,14 +14,14 @@ import { formatProblems } from '../../sim/scenario/load.ts';
 import { type HuntOptions, WHY_LIMITS } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
 import { codeHash } from '../cores/code-hash.ts';
-import { Pool, type PoolOptions, threadCount, withPool } from '../cores/pool.ts';
+import { Pool, type PoolOptions, threadCount } from '../cores/pool.ts';
 import { loadSource } from '../load/load.ts';
 import { ownModule } from '../load/own-systems.ts';
 import { findSetupError, toRawScenario } from '../load/raw-scenario.ts';
 import { InputError, invalidOption } from '../shell/errors.ts';
-import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
+import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { HUNT_WORKER } from '../shell/modules.ts';
-import type { EndSignal, Shell } from '../shell/shell.ts';
+import { type EndSignal, type Shell, withAbortSignal } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
 import { createJournal, type OpenJournal, resumeJournal } from './journal.ts';
 import { caughtText, MutantResults, type MutantRun, type MutantTask } from './mutants.ts';
@@ -64,60 +66,71 @@ export async function hunt(
     file,
     out: options.out,
     env: shell.env,
-    ...opened,
-    from,
-    count,
-    stopsAtFirst: options.first === true,
+    journal: opened.journal,
     onFound: ({ property }, seed, path) => line?.leave(`${property} fails with seed ${seed}: ${path}`),
   });
   const line = options.quiet === true ? null : new StatusLine(shell, LINE_MS);
-  const before = results.seeds;
-  const progress = () =>
-    progressText(results, count, (results.seeds - before) / Math.max(1, line?.elapsedMs ?? 0), pool.crashes);
+  const { tally } = results;
+  const earlier = new Map(opened.earlier.map((result) => [result.seed, result]));
+  let newRuns = 0;
+  const progress = () => progressText(results, count, newRuns / Math.max(1, line?.elapsedMs ?? 0), pool.crashes);
   const data: WorkerData = { base, ownSystems: ownModule(shell), atMost };
   const pool = new Pool<number, SeedResult>({ workers, worker, data, fatal: crashResult });
-  const done = (result: SeedResult) => {
-    results.add(result);
+  const runInThread = async (seed: number) => {
+    const result = results.problem === null ? await pool.runOne(seed) : null;
+    if (result === null) return null;
+    newRuns++;
+    results.appendToJournal(result);
+    return result;
+  };
+  const run = (seed: number) => earlier.get(seed) ?? runInThread(seed);
+  const stopsAfter = ({ failures }: SeedResult) => options.first === true && failures.length > 0;
+  const onProgress = (result: CountedRun) => {
+    results.save(result);
     line?.show(progress);
-    if (results.hasStopped) void pool.close();
+    if (stopsAfter(result)) void pool.close();
   };
   let mutants: MutantResults | undefined;
+  let verdict: SearchVerdict | undefined;
   let signal: EndSignal | null;
   try {
     const seedsUntilMs = startMs + limitMs * (options.mutants === true ? SHARE_WITHOUT_MUTANTS : 1);
-    signal = await runUntil(seedsUntilMs, pool, shell, async () => {
-      try {
-        results.count();
-        await pool.run(results.missing(), () => results.problem === null && !results.hasStopped, done);
-      } finally {
-        results.end();
-        line?.leave(progress());
-      }
-    });
-    const { seeds, counterexamples, coverage } = results.tally;
+    [verdict, signal] = await runUntil(seedsUntilMs, pool, shell, (signal) =>
+      search({ from, count, run, concurrency: 2 * workers, stopsAfter, tally, onProgress, signal }),
+    ).finally(() => line?.leave(progress()));
+    const { seeds, counterexamples, coverage } = tally;
     if (options.mutants === true && signal === null && seeds > 0 && counterexamples.length === 0) {
       mutants = new MutantResults(listMutants(base.scenario, plan.system, coverage.toCoverage()), results.countedSeeds);
       signal = await runMutants(mutants, { workers, worker, data }, startMs + limitMs, line, shell);
     }
   } finally {
     // Prints the counterexamples even after an error.
-    print({ file, count, base, plan, mutants: mutants?.all }, results, options, shell);
+    verdict ??= judgeSearch(tally, true);
+    print({ file, count, base, plan, verdict, mutants: mutants?.all }, results, options, shell);
   }
   if (results.problem !== null) throw results.problem;
   if (signal !== null) return exitAfter(signal);
   if (options.explain === true) await explainAll(results, options, shell);
   if (options.pages === true) await writePages(results, shell);
-  const { seeds, counterexamples, undecided } = results.tally;
-  if (seeds === 0) throw new InputError(`--minutes ${options.minutes}: this is not enough for one run of ${file}`);
-  return counterexamples.length + undecided.length === 0 ? EXIT.ok : EXIT.expectationFailed;
+  if (tally.seeds === 0)
+    throw new InputError(`--minutes ${options.minutes}: this is not enough for one run of ${file}`);
+  if (!isCorrected(plan, 'huntNeedsDecidedRuns') && tally.times + tally.undecided.length === 0) return EXIT.ok;
+  return exitFor(verdict.result);
 }
 
 /** Does the work, but closes the pool at that time, which also ends the runs in progress. */
-function runUntil(untilMs: number, pool: { close(): Promise<void> }, shell: Shell, work: () => Promise<void>) {
-  return withPool(pool, shell, () => {
-    const limit = setTimeout(() => void pool.close(), Math.min(untilMs - shell.nowMs(), MAX_TIMER_MS));
-    return work().finally(() => clearTimeout(limit));
-  });
+function runUntil<T>(
+  untilMs: number,
+  pool: { close(): Promise<void> },
+  shell: Shell,
+  work: (signal: AbortSignal) => Promise<T>,
+) {
+  const close = () => {
+    clearTimeout(limit);
+    return pool.close();
+  };
+  const limit = setTimeout(close, Math.min(untilMs - shell.nowMs(), MAX_TIMER_MS));
+  return withAbortSignal(shell, work, close).finally(close);
 }
 
 async function runMutants(
@@ -132,7 +145,8 @@ async function runMutants(
     mutants.add(run);
     line?.show(() => `${caughtText(mutants.all)} caught, at seed ${run.seed}`);
   };
-  return runUntil(untilMs, pool, shell, () => pool.run(mutants.tasks(), () => true, done)).finally(() => line?.leave());
+  const work = () => pool.run(mutants.tasks(), () => true, done);
+  return (await runUntil(untilMs, pool, shell, work).finally(() => line?.leave()))[1];
 }
 
 async function explainAll({ counterexamples }: HuntResults, { color }: HuntOptions, shell: Shell): Promise<void> {
@@ -170,16 +184,7 @@ function assertRunsUnchanged(
 
 /** A seed that crashes every thread counts as a failure. */
 function crashResult(seed: number, message: string): SeedResult {
-  const failure = {
-    property: ENGINE_BUG,
-    message,
-    text: 'nothing throws',
-    us: 0,
-    event: 0,
-    sinceUs: 0,
-    kind: 'safety',
-  } as const;
-  const failures = [{ ...failure, key: `${ENGINE_BUG}: the thread crashes` }];
+  const failures = [{ ...engineBugFailure(message, null), message, key: `${ENGINE_BUG}: the thread crashes` }];
   return { seed, failures, events: 0, cutShort: false, fingerprint: '' };
 }
 

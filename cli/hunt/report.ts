@@ -2,8 +2,9 @@
 
 import { escapeDeep, escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
-import type { HuntTally, UndecidedRuns } from '../../sim/hunt/counterexamples.ts';
+import type { HuntTally } from '../../sim/hunt/counterexamples.ts';
 import { withDeclaredKinds } from '../../sim/hunt/coverage.ts';
+import type { SearchVerdict } from '../../sim/hunt/search.ts';
 import type { HuntBase } from '../../sim/hunt/swarm.ts';
 import {
   describeUnused,
@@ -17,7 +18,7 @@ import type { HuntOptions } from '../commands/failures.ts';
 import { barLine } from '../shell/progress.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { commandName } from '../shell/user.ts';
-import { hangingIndent, type Layout, layoutFor, paragraph } from '../text/layout.ts';
+import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
 import { aimAdviceLines, gapLines, sometimesLines } from './coverage.ts';
 import { caughtText, type MutantResult, mutantLines } from './mutants.ts';
 import type { HuntResults, SavedCounterexample } from './results.ts';
@@ -28,13 +29,14 @@ export interface HuntInfo {
   readonly count: number;
   readonly base: HuntBase;
   readonly plan: Plan;
+  readonly verdict: SearchVerdict;
   /** With `--mutants`, if they ran. */
   readonly mutants?: readonly MutantResult[] | undefined;
 }
 
 /** `[############            ] 500 of 1,000 seeds, 33/s, 2 findings (17 times)`. */
-export function progressText({ seeds, tally }: HuntResults, count: number, perMs: number, crashes: number): string {
-  const { times, counterexamples } = tally;
+export function progressText({ tally }: HuntResults, count: number, perMs: number, crashes: number): string {
+  const { seeds, times, counterexamples } = tally;
   const found =
     counterexamples.length === 0
       ? 'no findings'
@@ -45,11 +47,13 @@ export function progressText({ seeds, tally }: HuntResults, count: number, perMs
 
 export function print(
   info: HuntInfo,
-  { tally, asWritten, hasStopped, counterexamples: saved }: HuntResults,
+  { tally, asWritten, counterexamples: saved }: HuntResults,
   options: HuntOptions,
   shell: Shell,
 ): void {
   const { file, count, base, plan, mutants } = info;
+  const { result, reasons } = info.verdict;
+  const hasStopped = options.first === true && result === 'failed';
   const { seeds, events, cutShort, couldFail, periodic, undecided } = tally;
   const varied = summarizeVariation(base);
   const unused = describeUnused(base, plan);
@@ -57,7 +61,7 @@ export function print(
   if (options.json === true) {
     const findings = saved.map(({ firstSeed, times, failure, file }) => ({ firstSeed, times, ...failure, file }));
     const runs = { asked: count, seeds, asWritten, events, cutShort, couldFail, periodic };
-    printJson(shell, { file, ...runs, varied, unused, undecided, findings, coverage, mutants });
+    printJson(shell, { file, result, reasons, ...runs, varied, unused, undecided, findings, coverage, mutants });
     return;
   }
   const layout = layoutFor(shell, options.color);
@@ -66,8 +70,8 @@ export function print(
   const shrink = (path: string) => `${commandName(shell.env)} shrink ${path}${systems}`;
   const done = seeds === count ? counted(seeds, 'seed') : `${formatNumber(seeds)} of ${counted(count, 'seed')}`;
   const warn = (text: string) => paragraph(escapeLine(text), 2, width).map(palette.warning);
-  const isPassed = couldFail > 0 && cutShort + undecided.length === 0;
-  const verdict = `${noFailureText(tally)}${mutants === undefined ? '' : ` The hunt caught ${caughtText(mutants)}.`}`;
+  const isPassed = couldFail > 0 && result === 'passed';
+  const verdict = `${noFailureText(tally, info.verdict)}${mutants === undefined ? '' : ` The hunt caught ${caughtText(mutants)}.`}`;
   // Runs with a finding end early, and journals of older versions have no coverage.
   const showsGaps = saved.length === 0 && Object.keys(tally.coverage.toCoverage()).length > 0;
   const limit = `--events ${options.events}`;
@@ -78,7 +82,7 @@ export function print(
     ...(saved.length > 0 && options.mutants === true
       ? warn('No mutants were run: they need a hunt without findings.')
       : []),
-    ...undecided.flatMap((runs) => warn(undecidedText(runs))),
+    ...reasons.flatMap(({ kind, text }) => (kind === 'gave up' || kind === 'never decided' ? warn(text) : [])),
     ...(cutShort === 0 ? [] : warn(`${counted(cutShort, 'run')} stopped at ${limit}; the rest was not checked.`)),
     ...(periodic === 0
       ? []
@@ -94,15 +98,10 @@ export function print(
   ]);
 }
 
-function noFailureText({ seeds, couldFail, cutShort, undecided }: HuntTally): string {
+function noFailureText({ seeds, couldFail }: HuntTally, { reasons }: SearchVerdict): string {
   if (seeds === 0) return 'No run ended, so nothing was checked.';
-  if (undecided.length > 0) return 'No violation was found, but some runs are undecided.';
-  if (cutShort > 0) return 'No violation within the limit on events.';
+  if (reasons.some(({ kind }) => kind !== 'aborted')) return 'No violation was found, but the hunt is undecided.';
   return `No violation in ${counted(seeds, 'run')}${couldFail === 0 ? ', but no property was tested' : ''}.`;
-}
-
-function undecidedText({ property, message, firstSeed, times }: UndecidedRuns): string {
-  return `${property}: undecided in ${counted(times, 'run')}, first with seed ${firstSeed}: ${message}`;
 }
 
 /** `The seeds differed in: random draws, latency (5ms to 50ms), workload (lookup).` */
@@ -169,6 +168,7 @@ function counterexampleLines(
   return [
     ...paragraph(`${property}: ${often}, first with seed ${firstSeed}, ${when}`, 2, width).map(palette.bad),
     ...paragraph(message.split('\n')[0], 4, width),
-    ...hangingIndent('', again, 4, width).map(palette.dim),
+    // A wrapped command could not be pasted.
+    palette.dim(`    ${again}`),
   ];
 }

@@ -1,19 +1,21 @@
 /** Saves a failing test as a scenario, shrinks it, and says how to open it. */
-import { existsSync, mkdirSync } from 'node:fs';
+
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { SERVES_REQUESTS } from '../../real/maelstrom/judge.ts';
 import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { counterexampleName } from '../../sim/hunt/counterexamples.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
+import { unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
 import { type RawMap, scenarioYaml } from '../../sim/scenario/syntax/raw.ts';
+import { firstFailure } from '../../sim/shrink/shrinker.ts';
 import { SHRINK_EVENTS } from '../commands/failures.ts';
 import type { MaelstromOptions } from '../commands/maelstrom.ts';
 import { writeNew } from '../files/write.ts';
-import { describeWriteFailure, InputError, tryOrExplain } from '../shell/errors.ts';
-import type { ExitCode } from '../shell/exit-code.ts';
+import { minimizeToFile, startTimeLimit } from '../findings/minimize.ts';
+import { describeWriteFailure, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import { commandName, resolveUserPath } from '../shell/user.ts';
-import { shrink } from '../shrink/shrink.ts';
 import type { Layout } from '../text/layout.ts';
 import type { SeedRun } from './run-seed.ts';
 
@@ -40,39 +42,17 @@ export function isWorthShrinking({ failure }: SeedRun): boolean {
   return !/^\S+ is stuck in /.test(failure.message);
 }
 
-interface Shrunk {
-  readonly file: string;
-  readonly code: ExitCode;
-  /** With `--json`: the result, which is not printed. */
-  readonly json: unknown;
-}
-
-/** Prints what `shrink` prints. @returns null if there is no small scenario. */
-export async function shrinkFailure(file: string, options: MaelstromOptions, shell: Shell): Promise<Shrunk | null> {
-  const { shrinkSeconds: seconds, json, color } = options;
-  const small = findUnusedName(file, shell);
-  const printed: string[] = [];
-  const out = json ? { ...shell.out, write: (text: string) => void printed.push(text) } : shell.out;
-  // Where its progress cannot be redrawn, its last line would only repeat the result.
-  const isQuiet = options.quiet ?? !shell.err.isTerminal;
-  try {
-    const flags = { secondsName: '--shrink-seconds', ...(json && { json }), ...(isQuiet && { quiet: isQuiet }) };
-    const code = await shrink(file, { seconds, events: SHRINK_EVENTS, out: small, color, ...flags }, { ...shell, out });
-    if (!existsSync(resolveUserPath(small, shell.env))) return null;
-    return { file: small, code, json: json ? JSON.parse(printed.join('')) : null };
-  } catch (error) {
-    // The test has failed anyway, also if there was no time to shrink it.
-    if (!(error instanceof InputError)) throw error;
-    shell.err.write(`It was not shrunk: ${escapeLine(error.message)}\n`);
-    return null;
-  }
-}
-
-function findUnusedName(file: string, { env }: Shell): string {
-  for (let n = 1; ; n++) {
-    const name = file.replace(/\.yaml$/, `-small${n === 1 ? '' : `-${n}`}.yaml`);
-    if (!existsSync(resolveUserPath(name, env))) return name;
-  }
+/** @returns null if there is no small scenario. The test has failed anyway. */
+export async function shrinkFailure(scenario: RawMap, file: string, options: MaelstromOptions, shell: Shell) {
+  const systems = await shell.systems();
+  const time = startTimeLimit('--shrink-seconds', Number(options.shrinkSeconds), shell);
+  const hasTime = time.within(1);
+  const failing = unlessOutOfTime(() => firstFailure(scenario, { systems, hasTime }));
+  // Where progress cannot be redrawn, its last line would only repeat the result.
+  const job = { file, out: null, time, events: Number(SHRINK_EVENTS), isQuiet: options.quiet ?? !shell.err.isTerminal };
+  if (failing !== null) return minimizeToFile(failing, job, shell);
+  shell.err.write(`It was not shrunk: it did not fail again within ${hasTime.limit}\n`);
+  return null;
 }
 
 export function commandLines(file: string, small: string | null, shell: Shell, { palette }: Layout): string[] {

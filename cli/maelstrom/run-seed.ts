@@ -1,6 +1,8 @@
 /** Runs the scenario of one seed, up to its first failure. */
+
 import { countEach, groupBy } from '../../sim/base/collections.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
+import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
 import { type Failure, findFailures } from '../../sim/hunt/failure.ts';
 import { formatDuration, type OperationRecord, type Plan, Simulation } from '../../sim/index.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
@@ -22,9 +24,8 @@ export interface CheckResult {
   readonly finding: string;
 }
 
-export interface SeedRun {
+export interface CheckedRun {
   readonly seed: string;
-  readonly result: CheckResult['result'];
   readonly events: number;
   readonly fingerprint: string;
   /** The first property that was violated. The run ends soon after it. */
@@ -36,6 +37,9 @@ export interface SeedRun {
   readonly checks: readonly CheckResult[];
 }
 
+/** The last run of a test, with the result of the search. */
+export type SeedRun = CheckedRun & Pick<CheckResult, 'result'>;
+
 export interface SeedOptions {
   readonly logsStderr: boolean;
   /** Called often. @returns false to give the run up. */
@@ -46,7 +50,11 @@ export interface SeedOptions {
 const BATCH = 100;
 
 /** @returns null if it was given up. */
-export async function runSeed(plan: Plan, { logsStderr, goesOn }: SeedOptions, shell: Shell): Promise<SeedRun | null> {
+export async function runSeed(
+  plan: Plan,
+  { logsStderr, goesOn }: SeedOptions,
+  shell: Shell,
+): Promise<CheckedRun | null> {
   const file = 'the test';
   const observer = logsStderr ? new StepRecorder(stderrPrinter(shell)) : null;
   const simulation = withRunErrors({ seed: plan.seed }, file, () => new Simulation(plan, { observer, gauges: false }));
@@ -67,17 +75,15 @@ function stderrPrinter({ err }: Shell): StepReader {
   };
 }
 
-function summarize(simulation: Simulation): SeedRun {
+function summarize(simulation: Simulation): CheckedRun {
   const { plan, events, fingerprint, world } = simulation;
   const [failure = null] = findFailures(simulation).toSorted((a, b) => a.event - b.event);
   const results = evaluateExpectations(simulation, collectStatistics(simulation));
   const checks = results.map(({ subject: name, result, finding }) => ({ name, result, finding }));
-  const worst = (['failed', 'undecided'] as const).find((each) => checks.some(({ result }) => result === each));
   const byType = groupBy(world.ended(), ({ operation }) => operation.kind);
   const types = Object.keys(plan.system.operations);
   return {
     seed: plan.seed,
-    result: failure === null ? (worst ?? 'passed') : 'failed',
     events,
     fingerprint,
     failure,
@@ -85,6 +91,16 @@ function summarize(simulation: Simulation): SeedRun {
     metrics: plan.system.summary?.(simulation.summary()) ?? {},
     checks,
   };
+}
+
+/** Unlike in a hunt, metrics count too, and each run must decide all checks. */
+export function toSeedResult({ seed, events, fingerprint, failure, checks }: CheckedRun): SeedResult {
+  const select = (wanted: CheckResult['result']) =>
+    checks.filter(({ result }) => result === wanted).map(({ name, finding }) => ({ property: name, message: finding }));
+  const whole = { us: 0, event: events, sinceUs: 0, kind: 'liveness' } as const;
+  const missed = select('failed').map((check) => ({ ...check, ...whole, key: check.property, text: check.property }));
+  const failures = failure === null ? missed : [failure];
+  return { seed: Number(seed), events, fingerprint, cutShort: false, failures, undecided: select('undecided') };
 }
 
 function countVerdicts(records: readonly OperationRecord[]): RequestCounts {

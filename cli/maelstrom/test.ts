@@ -1,19 +1,23 @@
 /** `maelstrom test`: runs a workload against a program, seed after seed, up to the first failure. */
+
 import { buildScenario, type TestOptions } from '../../real/maelstrom/scenario.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
+import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
 import { planFromRaw } from '../../sim/hunt/run.ts';
+import { search } from '../../sim/hunt/search.ts';
 import type { MaelstromOptions } from '../commands/maelstrom.ts';
 import { parseInteger } from '../commands/options.ts';
+import { minimumLines, minimumToJson } from '../findings/minimize.ts';
 import { InputError } from '../shell/errors.ts';
-import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import { type EndSignal, printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';
+import { type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
+import { type EndSignal, printJson, printLines, type Shell, withAbortSignal } from '../shell/shell.ts';
 import { bar, StatusLine } from '../shell/status-line.ts';
 import { layoutFor } from '../text/layout.ts';
 import { commandLines, isWorthShrinking, saveScenario, shrinkFailure } from './failure.ts';
 import { parseTestOptions } from './options.ts';
 import { describeTest, failureLines, resultLines, verdictLine } from './report.ts';
-import { runSeed, type SeedRun } from './run-seed.ts';
+import { type CheckedRun, runSeed, type SeedRun, toSeedResult } from './run-seed.ts';
 
 export async function maelstromTest(options: MaelstromOptions, shell: Shell): Promise<ExitCode> {
   const test = parseTestOptions(options);
@@ -31,8 +35,10 @@ export async function maelstromTest(options: MaelstromOptions, shell: Shell): Pr
 
   const scenario = buildScenario(test, run.seed);
   const file = run.result === 'passed' ? null : saveScenario(scenario, run, test.workload, options.out, shell);
-  const shrunk = file !== null && shrinks && isWorthShrinking(run) ? await shrinkFailure(file, options, shell) : null;
-  if (file !== null) print(commandLines(file, shrunk?.file ?? null, shell, layout));
+  const shrunk =
+    file !== null && shrinks && isWorthShrinking(run) ? await shrinkFailure(scenario, file, options, shell) : null;
+  if (shrunk !== null) print(minimumLines(shrunk, layout));
+  if (file !== null) print(commandLines(file, shrunk?.out ?? null, shell, layout));
   if (options.json)
     printJson(shell, {
       valid: file === null,
@@ -40,10 +46,9 @@ export async function maelstromTest(options: MaelstromOptions, shell: Shell): Pr
       seeds,
       ...run,
       file,
-      shrunk: shrunk?.json ?? null,
+      shrunk: shrunk && minimumToJson(shrunk),
     });
-  if (shrunk?.code === EXIT.interrupted || shrunk?.code === EXIT.terminated) return shrunk.code;
-  return file === null ? EXIT.ok : EXIT.expectationFailed;
+  return shrunk?.signal ? exitAfter(shrunk.signal) : exitFor(run.result);
 }
 
 /** @returns the last run, and how many there were. */
@@ -52,24 +57,27 @@ async function runSeeds(
   options: MaelstromOptions,
   shell: Shell,
 ): Promise<{ readonly run: SeedRun; readonly seeds: number } | EndSignal> {
-  const first = parseInteger('--seed', options.seed, 0);
+  const from = parseInteger('--seed', options.seed, 0);
   const count = parseInteger('--seeds', options.seeds, 1);
   const systems = await loadSystems(options, shell);
   const logsStderr = options.logStderr === true;
   const status = options.quiet || logsStderr ? null : new StatusLine(shell);
-  const runs: { run: SeedRun | null; seeds: number } = { run: null, seeds: 0 };
-  const signal = await withSignalHandler(shell, async (isWanted) => {
-    do {
-      const plan = planFromRaw(buildScenario(test, String(first + runs.seeds)), systems);
-      const goesOn = (nowUs: number) => {
-        status?.show(() => `${bar((runs.seeds + nowUs / plan.durationUs) / count)} seed ${plan.seed}`);
-        return isWanted();
-      };
-      runs.run = await runSeed(plan, { logsStderr, goesOn }, shell);
-    } while (runs.run !== null && ++runs.seeds < count && runs.run.result === 'passed');
-  }).finally(() => status?.leave());
-  if (signal === null) return { run: runs.run as SeedRun, seeds: runs.seeds };
-  shell.err.write(`Interrupted; ${counted(runs.seeds, 'seed')} had passed.\n`);
+  let last = null as CheckedRun | null;
+  const run = async (seed: number, signal: AbortSignal) => {
+    const plan = planFromRaw(buildScenario(test, String(seed)), systems);
+    const goesOn = (nowUs: number) => {
+      status?.show(() => `${bar((seed - from + nowUs / plan.durationUs) / count)} seed ${seed}`);
+      return !signal.aborted;
+    };
+    last = await runSeed(plan, { logsStderr, goesOn }, shell);
+    return last && toSeedResult(last);
+  };
+  const stopsAfter = ({ failures, undecided = [] }: SeedResult) => failures.length + undecided.length > 0;
+  const [{ result, tally }, signal] = await withAbortSignal(shell, (signal) =>
+    search({ from, count, run: (seed) => run(seed, signal), stopsAfter, signal }),
+  ).finally(() => status?.leave());
+  if (signal === null) return { run: { ...(last as CheckedRun), result }, seeds: tally.seeds };
+  shell.err.write(`Interrupted; ${counted(tally.seeds, 'seed')} had passed.\n`);
   return signal;
 }
 

@@ -72,15 +72,23 @@ export function printJson({ out }: Shell, value: unknown): void {
 export async function withSignalHandler(
   shell: Shell,
   work: (goesOn: () => boolean) => Promise<void>,
-  interrupt = () => {},
+  interrupt?: () => void,
 ): Promise<EndSignal | null> {
-  let signal: EndSignal | null = null;
+  return (await withAbortSignal(shell, (signal) => work(() => !signal.aborted), interrupt))[1];
+}
+
+/** The same for work that takes an `AbortSignal`, and has a result. */
+export async function withAbortSignal<T>(
+  shell: Shell,
+  work: (signal: AbortSignal) => Promise<T>,
+  interrupt = () => {},
+): Promise<readonly [T, EndSignal | null]> {
+  const controller = new AbortController();
   const stop = shell.onSignal((received) => {
-    signal = received;
+    controller.abort(received);
     interrupt();
   });
-  await work(() => signal === null).finally(stop);
-  return signal;
+  return [await work(controller.signal).finally(stop), controller.signal.reason ?? null];
 }
 
 export function processShell(): Shell {

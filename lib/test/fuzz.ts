@@ -1,8 +1,15 @@
 import { counted, formatNumber } from '../../sim/base/format.ts';
+import type { Simulation } from '../../sim/engine/simulation.ts';
 import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
-import type { ProtocolTypes } from '../../sim/protocol.ts';
+import { search } from '../../sim/hunt/search.ts';
+import { runVariation } from '../../sim/hunt/seed.ts';
+import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { eventBudget, unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
+import type { ProtocolTypes, System } from '../../sim/protocol.ts';
 import { missingFieldWarnings } from '../../sim/report/missing-fields.ts';
 import { entriesOf, type RawMap, withKey } from '../../sim/scenario/syntax/raw.ts';
+import { type Minimized, minimize } from '../../sim/shrink/minimize.ts';
+import { firstFailure } from '../../sim/shrink/shrinker.ts';
 import { toStepTexts } from '../../sim/why/causal-trace.ts';
 import { formatSteps, traceTitle } from '../../sim/why/trace-text.ts';
 import { errorAtCallSite } from './caller.ts';
@@ -10,8 +17,6 @@ import { withChecks } from './checks.ts';
 import { FailureFiles } from './failure-files.ts';
 import { findTestFile, runnerTest, type TestFunction } from './runner.ts';
 import { type AnySystem, systemsWith } from './scenario.ts';
-import { type FuzzFailure, findFailure } from './search.ts';
-import { UndecidedTally } from './undecided.ts';
 import { loadVariations, type Variations } from './variations.ts';
 import { warnOnce } from './warnings.ts';
 
@@ -49,43 +54,52 @@ export function fuzz<P extends ProtocolTypes, Settings>(
   test(name, { timeout: Infinity }, async (context) => {
     const own = withChecks(system, [variations.always ?? [], variations.eventually ?? []]);
     const base = loadVariations(own, variations, errorHere);
-    const seeds = seed === undefined ? seedsUpTo(runs ?? (seconds === undefined ? 100 : Infinity)) : [seed];
+    const systems = systemsWith(own);
+    const count = seed === undefined ? (runs ?? (seconds === undefined ? 100 : Infinity)) : 1;
     // A single seed gets no time limit: a run that is cut short would pass.
     const endMs = performance.now() + (seed === undefined ? (seconds ?? Infinity) : Infinity) * 1000;
-    const undecided = new UndecidedTally();
+    const hasTime = () => performance.now() < endMs;
     const warnings: string[] = [];
-    const found = await findFailure(
-      base,
-      seeds,
-      systemsWith(own),
-      () => performance.now() < endMs,
-      (each, run) => {
-        undecided.add(each, run);
-        if (each === seed || each <= RUNS_WITH_WARNINGS) warnings.push(...missingFieldWarnings(run));
-      },
-    );
+    const run = (each: number) => {
+      const inspect = (simulation: Simulation) => {
+        if (each === seed || each <= RUNS_WITH_WARNINGS) warnings.push(...missingFieldWarnings(simulation));
+      };
+      return hasTime() ? unlessOutOfTime(() => runVariation(base, each, { systems, hasTime, inspect })) : null;
+    };
+    const { result, reasons, tally } = await search({ from: seed ?? 1, count, run, turn });
     const files = new FailureFiles(findTestFile(context), name);
-    if (found !== null) {
+    if (result === 'failed') {
+      const found = await minimizeSeed(base, tally.counterexamples[0].firstSeed, systems);
       const toSeeIt = await files.write(scenarioText(found, name, system), system.name);
       throw errorHere(failureMessage(found, toSeeIt));
     }
     files.remove();
     warnOnce(warnings, system);
-    if (undecided.reasons.length > 0)
-      throw errorHere(`No violation was found, but the test is undecided: ${undecided.reasons.join('; ')}`);
+    if (result === 'undecided')
+      throw errorHere(
+        `No violation was found, but the test is undecided: ${reasons.map(({ text }) => text).join('; ')}`,
+      );
   });
 }
 
 /** A misspelt field shows in nearly every run, so later ones are not searched for it. */
 const RUNS_WITH_WARNINGS = 5;
 
-function* seedsUpTo(count: number): Generator<number> {
-  for (let seed = 1; seed <= count; seed++) yield seed;
+/** Lets the test runner do other work between two runs. */
+const turn = () => new Promise<void>((resolve) => setImmediate(resolve));
+
+type FuzzFailure = Minimized & { readonly seed: number };
+
+/** The budget counts events, so a seed gives the same result on any host. */
+async function minimizeSeed(base: HuntBase, seed: number, systems: ReadonlyMap<string, System>): Promise<FuzzFailure> {
+  const failing = firstFailure(scenarioForSeed(base, String(seed), systems), { systems, hasTime: () => true });
+  if (failing === null) throw new Error(`seed ${seed} fails only sometimes, so the system is not deterministic`);
+  return { seed, ...(await minimize(failing, { systems, budget: eventBudget(3_000_000), isQuick: true, turn })) };
 }
 
 /** The command does not know the properties that the test adds, so the scenario does not name them. */
 function scenarioText<P extends ProtocolTypes, Settings>(
-  { small: { scenario, failure }, seed }: FuzzFailure,
+  { scenario, failure, seed }: FuzzFailure,
   test: string,
   { properties }: AnySystem<P, Settings>,
 ): string {
@@ -95,8 +109,8 @@ function scenarioText<P extends ProtocolTypes, Settings>(
 }
 
 function failureMessage(found: FuzzFailure, toSeeIt: readonly string[]): string {
-  const { seed, original, small, summary, trace, conditions } = found;
-  const { property, message, event, text } = small.failure;
+  const { seed, events, failure, summary, trace, conditions } = found;
+  const { property, message, event, text } = failure;
   const steps = toStepTexts(trace);
   const section = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
   const indent = (line: string) => `  ${line}`;
@@ -108,7 +122,7 @@ function failureMessage(found: FuzzFailure, toSeeIt: readonly string[]): string 
     ...section('Conditions', conditions.map(indent)),
     '',
     `Expected: ${text}`,
-    `Shrunk from ${counted(original.failure.event, 'event')} to ${formatNumber(event)}.`,
+    `Shrunk from ${counted(events.before, 'event')} to ${formatNumber(event)}.`,
     `To repeat only this run, add "seed: ${seed}" to the options of fuzz.`,
     ...toSeeIt,
   ].join('\n');

@@ -36,6 +36,10 @@ const TABLE = {
   dataFilesAreLiteral: { since: '0.5.0', what: 'Names, units and directions in data files count.' },
 
   // Expectations and hunts
+  huntNeedsDecidedRuns: {
+    since: '0.6.0',
+    what: 'A hunt does not pass if a run was cut short, or if no run decided an expectation.',
+  },
   huntKeepsScenario: {
     since: '0.5.0',
     what: 'A hunt also runs the scenario as written, keeps its model of latency, and aims faults.',

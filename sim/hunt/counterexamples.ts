@@ -20,6 +20,8 @@ export interface SeedResult {
   readonly periodic?: true;
   /** Old journals have none. */
   readonly coverage?: Coverage;
+  /** For each expectation of a property: why the run did not decide it, or null. */
+  readonly open?: Readonly<Record<string, string | null>>;
 }
 
 /** The runs that left a property undecided, with the message of the first. */
@@ -46,8 +48,11 @@ export class HuntTally {
   readonly coverage = new CoverageTally();
   private readonly byKey = new Map<string, Counterexample>();
   private readonly byProperty = new Map<string, UndecidedRuns>();
+  private readonly open = new Map<string, string | null>();
 
-  add({ seed, failures, events, cutShort, couldFail = true, undecided = [], periodic, coverage }: SeedResult): void {
+  add(run: SeedResult): void {
+    const { seed, failures, events, cutShort, couldFail = true, undecided = [], periodic, coverage, open = {} } = run;
+    for (const [key, why] of Object.entries(open)) if (why === null || !this.open.has(key)) this.open.set(key, why);
     this.coverage.add(coverage ?? {});
     this.seeds++;
     this.events += events;
@@ -65,6 +70,11 @@ export class HuntTally {
       const first = known === undefined || seed < known.firstSeed ? { ...each, firstSeed: seed } : known;
       this.byProperty.set(each.property, { ...first, times: (known?.times ?? 0) + 1 });
     }
+  }
+
+  /** Some runs draw no fault, and so have no deadline. That is harmless if other runs have one. */
+  get neverDecided(): readonly string[] {
+    return [...this.open.values()].filter((why) => why !== null);
   }
 
   /** Sorted by property. */

@@ -1,9 +1,12 @@
 /** The run of one seed of a hunt, as a thread makes it. */
+
 import type { System } from '../contract/system.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import { evaluate } from '../report/expectation.ts';
 import type { SeedResult } from './counterexamples.ts';
 import { type Coverage, CoverageObserver } from './coverage.ts';
 import { type Mutant, mutateScenario, mutateSystem } from './mutants.ts';
-import { runPlan, runScenario } from './run.ts';
+import { runPlan, runScenario, type ScenarioRunOptions } from './run.ts';
 import { type HuntBase, planForSeed, scenarioForSeed } from './swarm.ts';
 
 type Systems = ReadonlyMap<string, System>;
@@ -12,16 +15,38 @@ type Systems = ReadonlyMap<string, System>;
 export function runSeed(base: HuntBase, seed: number, systems: Systems, atMost: number): SeedResult {
   const observer = new CoverageObserver();
   let coverage: Coverage = {};
-  const { us: _, ...result } = runPlan(planForSeed(base, String(seed), systems), {
+  const result = runVariation(base, seed, {
+    systems,
     atMost,
-    strict: true,
     gauges: false,
     observer,
     inspect: (simulation) => {
       coverage = observer.finish(simulation);
     },
   });
-  return { seed, ...result, coverage };
+  return { ...result, coverage };
+}
+
+/** The same without coverage. @throws OutOfTime */
+export function runVariation(base: HuntBase, seed: number, options: ScenarioRunOptions): SeedResult {
+  const open: Record<string, string | null> = {};
+  const inspect = (simulation: Simulation) => {
+    options.inspect?.(simulation);
+    for (const { subject, requirement, text, result, finding } of evaluateProperties(simulation))
+      open[`${subject}: ${requirement}`] = result === 'undecided' ? `"${text}": ${finding}` : null;
+  };
+  const plan = planForSeed(base, String(seed), options.systems);
+  const { us: _, ...result } = runPlan(plan, { ...options, strict: true, inspect });
+  return { seed, ...result, open };
+}
+
+/** A search ignores metrics, and only counts how often a `sometimes` is true. */
+function evaluateProperties({ plan, nowUs, finished, lastDisturbanceUs, watches }: Simulation) {
+  const watch = (name: string) => watches.find((monitor) => monitor.name === name);
+  const evidence = { nowUs, finished, lastDisturbanceUs, watch, metric: () => ({ value: null, unit: '', why: '' }) };
+  return plan.expect
+    .filter(({ requirement: { kind } }) => kind !== 'bounds' && kind !== 'sometimes')
+    .map((expectation) => evaluate(expectation, evidence));
 }
 
 /** The same seed with a mutant. @returns the property that it violates; null if it survives. */

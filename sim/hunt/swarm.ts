@@ -6,7 +6,7 @@
  * `aims.ts` aims them, `participants.ts` and `prune.ts` decide who takes part,
  * `run.ts` runs the scenario, `failure.ts` finds its failures and their kinds, `coverage.ts` what it
  * reached, and `counterexamples.ts` counts the failures and writes each one as a scenario.
- * `mutants.ts` measures what a hunt can find.
+ * `search.ts` is the loop over seeds, and `mutants.ts` measures what a hunt can find.
  *
  * The method is "swarm testing" (Groce et al., ISSTA 2012): each seed leaves out some of the
  * faults, workload and participants, because one feature may hide the bugs of another. Times,

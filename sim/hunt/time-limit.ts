@@ -16,6 +16,15 @@ export interface HasTime {
   readonly limit?: string | undefined;
 }
 
+/** How the caller of long work watches and stops it. */
+export interface Control<Progress> {
+  /** An `AbortSignal`. The work then ends soon, and returns what it has found so far. */
+  readonly signal?: { readonly aborted: boolean } | undefined;
+  readonly onProgress?: ((progress: Progress) => void) | undefined;
+  /** Yields to the event loop, so that a signal can arrive. */
+  readonly turn?: () => Promise<void>;
+}
+
 export function withLimit(hasTime: HasTime, limit: string): HasTime {
   return Object.assign((events?: number) => hasTime(events), { limit });
 }

@@ -2,18 +2,19 @@ import { describe, expect, test } from 'vitest';
 import { print, progressText } from '../../../cli/hunt/report.ts';
 import type { HuntResults } from '../../../cli/hunt/results.ts';
 import type { SeedResult } from '../../../sim/hunt/counterexamples.ts';
+import { judgeSearch } from '../../../sim/hunt/search.ts';
 import { createHuntBase } from '../../../sim/hunt/swarm.ts';
 import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { withColourNames } from '../../support/cli/colours.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { withShell } from '../../support/cli/outside.ts';
-import { plan, result, resultsIn, SCENARIO } from './scripted-results.ts';
+import { addRun, plan, result, resultsIn, SCENARIO } from './scripted-results.ts';
 
 const root = temporaryFolder();
 
 function resultsOf(...all: readonly SeedResult[]): HuntResults {
   const { results } = resultsIn(root);
-  for (const each of all) results.add(each);
+  for (const each of all) addRun(results, each);
   return results;
 }
 
@@ -22,7 +23,13 @@ async function printed(results: HuntResults, more: RawMap = { churn: { joins: '1
   const base = createHuntBase({ ...SCENARIO, network: { latency: '0s' }, ...more }, plan);
   const options = { color: true, events: '50' } as Parameters<typeof print>[2];
   const { out } = await withShell(
-    (shell) => print({ file: 'a.yaml', count: 4, base, plan: { ...plan, system } }, results, options, shell),
+    (shell) =>
+      print(
+        { file: 'a.yaml', count: 4, verdict: judgeSearch(results.tally), base, plan: { ...plan, system } },
+        results,
+        options,
+        shell,
+      ),
     { isTerminal: true, columns: 120, ownSystems: 'mine.ts' },
   );
   return withColourNames(out);
@@ -31,8 +38,8 @@ async function printed(results: HuntResults, more: RawMap = { churn: { joins: '1
 test('each finding has its count, its first seed, and the next command', async () => {
   const results = resultsOf(result(2, 'ring'), result(3, 'ring'));
   results.problem = new Error('the disk is full') as never;
-  results.add(result(4, 'heals'));
-  results.add(result(5));
+  addRun(results, result(4, 'heals'));
+  addRun(results, result(5));
   expect(progressText(results, 8, 0.002, 1)).toBe(
     '[############            ] 4 of 8 seeds, 2/s, 2 findings (3 times), 1 thread crashed and restarted',
   );

@@ -21,11 +21,18 @@ export function result(seed: number, ...properties: readonly string[]): SeedResu
   return { seed, failures, events: 10, cutShort: false, fingerprint: 'f', couldFail: true };
 }
 
-/** For the seeds 2 to 5, in a new folder below `root`. */
+/** Does what a hunt does with a run that has ended. */
+export function addRun(results: HuntResults, run: SeedResult, isAfterGap = false): void {
+  results.appendToJournal(run);
+  results.tally.add(run);
+  results.save({ ...run, isAfterGap });
+}
+
+/** In a new folder below `root`. */
 export function resultsIn(root: string, more: Partial<HuntResultsOptions> = {}) {
   const env = more.env ?? { PEERSCOPE_COMMAND: 'ps', INIT_CWD: mkdtempSync(join(root, 'hunt-')) };
   const onFound = vi.fn();
-  const hunt = { base: createHuntBase(SCENARIO, plan), system: plan.system, file: 'a.yaml', from: 2, count: 4 };
+  const hunt = { base: createHuntBase(SCENARIO, plan), system: plan.system, file: 'a.yaml' };
   const opened = more.journal === undefined ? createJournal('out', {}, env) : {};
   const results = new HuntResults({ ...hunt, out: 'out', env, onFound, ...opened, ...more } as HuntResultsOptions);
   return { results, onFound, env };

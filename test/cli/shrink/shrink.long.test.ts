@@ -177,8 +177,10 @@ describe('a search that is cut short', () => {
     );
     const checking = (shell: Shell): Shell => ({
       ...shell,
-      onSignal: () => () => {
+      // The search ends after its first run.
+      turn: () => {
         isChecking = true;
+        return shell.turn();
       },
     });
     const args = [
@@ -190,7 +192,7 @@ describe('a search that is cut short', () => {
       '--set',
       'nodes=2',
     ];
-    const { code, err } = await inShell((shell) => runProgram(args, checking(shell)), { env, systems });
+    const { code, err } = await inShell((shell) => runProgram(args, checking(shell)), interruptedAfter(1, { systems }));
     expect(code).toBe(70);
     expect(err.split('\n')[1]).toBe(
       '  the minimized scenario does not fail in every run: the command "verify" finds the first event that differs',

@@ -1,0 +1,123 @@
+/** Minimizes a failure for a command: with a time limit, a status line, and a file for the result. */
+
+import { rmSync } from 'node:fs';
+import { escapeLine } from '../../sim/base/escape.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
+import { eventBudget, withLimit } from '../../sim/hunt/time-limit.ts';
+import { formatDuration } from '../../sim/index.ts';
+import type { FailingScenario } from '../../sim/shrink/candidate.ts';
+import { type Minimized, type MinimizeLimits, minimize, minimizedYaml } from '../../sim/shrink/minimize.ts';
+import { toStepTexts } from '../../sim/why/causal-trace.ts';
+import { traceTitle } from '../../sim/why/trace-text.ts';
+import { type OutputTarget, resolveTarget } from '../files/outputs.ts';
+import { createTempFile, writeTo } from '../files/write.ts';
+import { describeWriteFailure, tryOrExplain } from '../shell/errors.ts';
+import { type EndSignal, type Shell, withAbortSignal } from '../shell/shell.ts';
+import { StatusLine } from '../shell/status-line.ts';
+import { section, sentenceLines, stepLines } from '../text/explanation.ts';
+import { type Layout, paragraph } from '../text/layout.ts';
+
+/** The time to verify and print the result after a signal. */
+const CLOSING_MS = 1_000;
+
+/** A limit in seconds, from now on. @param option its name on the command line. */
+export function startTimeLimit(option: string, seconds: number, { nowMs }: Shell) {
+  const startedMs = nowMs();
+  let endMs = startedMs + seconds * 1000;
+  return {
+    elapsedMs: () => nowMs() - startedMs,
+    within: (share: number) => withLimit(() => nowMs() < endMs - seconds * 1000 * (1 - share), `${option} ${seconds}`),
+    endSoon() {
+      endMs = Math.min(endMs, nowMs() + CLOSING_MS);
+    },
+  };
+}
+
+interface MinimizeJob {
+  /** The file of the failing scenario. */
+  readonly file: string;
+  /** Null for an unused name next to that file. */
+  readonly out: OutputTarget | null;
+  readonly time: ReturnType<typeof startTimeLimit>;
+  readonly events: number;
+  readonly isQuiet: boolean;
+}
+
+/** `out` is the file of the minimized scenario. */
+type SavedMinimum = Minimized & { readonly file: string; readonly out: string; readonly signal: EndSignal | null };
+
+export async function minimizeToFile(failing: FailingScenario, job: MinimizeJob, shell: Shell): Promise<SavedMinimum> {
+  const { file, out, time, events } = job;
+  checkWritable(out ?? unusedTarget(file, shell));
+  const status = job.isQuiet ? null : new StatusLine(shell);
+  let reached = `${counted(failing.failure.event, 'event')}: ${failing.failure.key}`;
+  const limits: MinimizeLimits = {
+    systems: await shell.systems(),
+    budget: withLimit(eventBudget(events), `--events ${events}`),
+    within: time.within,
+    onProgress: ({ failure, scenario, runs, step }) => {
+      const size = `${counted(failure.event, 'event')} to ${formatDuration(failure.us)}`;
+      const nodes = typeof scenario.nodes === 'number' ? `, ${counted(scenario.nodes, 'node')}` : '';
+      reached = `${(time.elapsedMs() / 1000).toFixed(1)} s, ${counted(runs, 'run')}, ${size}${nodes}; last step: ${step}`;
+    },
+    turn: () => {
+      status?.show(() => escapeLine(reached));
+      return shell.turn();
+    },
+  };
+  const work = (signal: AbortSignal) => minimize(failing, { ...limits, signal });
+  const [small, signal] = await withAbortSignal(shell, work, time.endSoon);
+  status?.leave(escapeLine(reached));
+  const target = out ?? unusedTarget(file, shell);
+  attempt(target, () => writeTo(target, minimizedYaml(small, file)));
+  return { ...small, stoppedBy: signal ?? small.stoppedBy, file, out: target.path, signal };
+}
+
+/** An unused file name next to the scenario. */
+function unusedTarget(file: string, { env }: Shell): OutputTarget {
+  const [, base = file, ending = '.yaml'] = /^(.*?)(\.ya?ml)?$/s.exec(file) ?? [];
+  for (let n = 1; ; n++) {
+    const target = resolveTarget(`${base}-small${n === 1 ? '' : `-${n}`}${ending}`, env);
+    if (target.holds === 'nothing') return target;
+  }
+}
+
+/** Before the search starts. @throws InputError if no file can be written there. */
+function checkWritable(target: OutputTarget): void {
+  attempt(target, () => {
+    const temporary = target.holds === 'other' ? target.file : createTempFile(target.file);
+    if (temporary !== target.file) rmSync(temporary);
+  });
+}
+
+/** @throws InputError if the file operation fails. */
+function attempt({ path }: OutputTarget, act: () => void): void {
+  tryOrExplain(`--out ${path}`, act, describeWriteFailure);
+}
+
+/** `story` and `why` are the earlier names. */
+export function minimumToJson(saved: SavedMinimum) {
+  const { file, out, failure, events, runs, stoppedBy, checked, scenario, summary, trace, conditions } = saved;
+  const { key, property, message } = failure;
+  const report = { summary, counterexample: trace, conditions, story: trace, why: [...summary, ...conditions] };
+  return { file, out, key, property, message, events, runs, stoppedBy, checked, scenario, ...report };
+}
+
+export function minimumLines(saved: SavedMinimum, layout: Layout): readonly string[] {
+  const { out, failure, events, runs, stoppedBy, checked, summary, trace, conditions } = saved;
+  const steps = toStepTexts(trace);
+  const search = [
+    `Shrunk from ${counted(events.before, 'event')} to ${formatNumber(events.after)}, in ${counted(runs, 'run')}.`,
+    ...(stoppedBy === null ? [] : [`${stoppedBy} ended the search, so a smaller scenario may exist.`]),
+    ...(checked ? [] : ['There was no time to verify that the failure is reproducible.']),
+  ];
+  return [
+    layout.palette.heading(`Violation of "${escapeLine(failure.property)}"`),
+    ...sentenceLines(summary, layout),
+    ...section(traceTitle({ steps }), stepLines(steps, layout), layout),
+    ...section('Conditions', sentenceLines(conditions, layout), layout),
+    '',
+    ...search.flatMap((text) => paragraph(text, 0, layout.width)),
+    `The minimized scenario is in ${escapeLine(out)}`,
+  ];
+}
