@@ -8,6 +8,7 @@ import { collectStatistics } from '../report/metrics.ts';
 import { evaluateExpectations } from '../report/results.ts';
 import { shortProblemText } from '../scenario/errors/problem.ts';
 import { type LoadResult, loadScenario, type SizeCheck } from '../scenario/load.ts';
+import { pinVersion } from '../scenario/version.ts';
 import type { Budget } from './budget.ts';
 import type { Exercise } from './course.ts';
 import { initialValues, toOverrides } from './exercise.ts';
@@ -15,7 +16,11 @@ import { goalSentence, resultClause } from './goal-text.ts';
 import type { Attempt, SeedRun, SettingValues } from './progress.ts';
 
 /** An exercise with its scenario. */
-export type FullExercise = Exercise & { readonly scenario: string };
+export type FullExercise = Exercise & {
+  readonly scenario: string;
+  /** For grading: the version whose runs count. Default: today's. */
+  readonly version?: string;
+};
 
 /** Events between two pauses. */
 const SLICE = 2_000;
@@ -57,14 +62,16 @@ export function runAttemptToEnd(
 }
 
 export function loadExerciseRun(
-  { scenario }: FullExercise,
+  { scenario, version }: FullExercise,
   values: SettingValues,
   system: System,
   seed: number,
   checkSize?: SizeCheck,
 ): LoadResult {
   const systems = new Map([[system.name, system]]);
-  return loadScenario(scenario, { file: 'the exercise', systems, overrides: toOverrides(values), seed, checkSize });
+  const run = { scenario: { text: scenario }, overrides: toOverrides(values) };
+  const { overrides } = version === undefined ? run : pinVersion({ ...run, engine: version });
+  return loadScenario(scenario, { file: 'the exercise', systems, overrides, seed, checkSize });
 }
 
 /** A simulation, or an error message if the values are inconsistent. */

@@ -10,6 +10,7 @@ import { collectStatistics } from '../report/metrics.ts';
 import { evaluateExpectations, overallOutcome } from '../report/results.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { moveControl, resetControls } from '../scenario/play.ts';
+import { pinVersion } from '../scenario/version.ts';
 import type { AssignedScenario } from './assignments.ts';
 import { exercisePanel, hasPassed } from './exercise.ts';
 import { type FullExercise, runAttemptToEnd } from './exercise-runs.ts';
@@ -31,12 +32,23 @@ export interface GoalGrade {
   readonly falseClaims: readonly string[];
 }
 
+/**
+ * An attempt does not say which version made it. The newest version that confirms its result counts.
+ * @param versions those that the student may have used, newest first.
+ */
 export function gradeExercise(
   exercise: FullExercise,
+  versions: readonly string[],
   claimed: readonly Attempt[],
   system: System,
   { cache, budget }: Pick<Grader, 'cache' | 'budget'>,
 ): GoalGrade {
+  const repeat = ({ values }: Attempt, version: string) => {
+    const key = JSON.stringify([exercise, version, values]);
+    const found = cache.attempts.get(key) ?? runAttemptToEnd({ ...exercise, version }, values, system, budget);
+    cache.attempts.set(key, found);
+    return found;
+  };
   const falseClaims = new Set<string>();
   const attempts: Attempt[] = [];
   for (const claim of claimed) {
@@ -44,9 +56,8 @@ export function gradeExercise(
       falseClaims.add('an attempt has values that the exercise does not allow');
       continue;
     }
-    const key = JSON.stringify([exercise, claim.values]);
-    const found = cache.attempts.get(key) ?? runAttemptToEnd(exercise, claim.values, system, budget);
-    cache.attempts.set(key, found);
+    const confirming = versions.find((version) => hasPassed(repeat(claim, version)) === hasPassed(claim));
+    const found = repeat(claim, confirming ?? versions[0]);
     attempts.push(found);
     if (hasPassed(found)) break;
     if (hasPassed(claim)) falseClaims.add('it says that an attempt reached the goal, but that attempt fails');
@@ -70,7 +81,9 @@ export async function gradeChallenge(
   assigned: AssignedScenario,
   grader: Grader,
 ): Promise<GoalGrade> {
-  const load = (overrides: readonly string[]) => loadRun({ ...submission.recording, ...assigned, overrides }, grader);
+  // Later corrections of the simulator must not change an old grade.
+  const load = (overrides: readonly string[]) =>
+    loadRun(pinVersion({ ...submission.recording, ...assigned, overrides }), grader);
   const positionsOf = ({ scenario }: LoadedRun) => scenario.play?.controls.map(({ at }) => at) ?? [];
   const { play } = (await load(assigned.overrides)).scenario;
   const challenge = play?.challenges.find((each) => each.title === title);

@@ -5,6 +5,7 @@ import { formatDuration } from '../base/time.ts';
 import { injectionsOf, type RecordedEntry, type Recording, type Submission } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
 import type { Action } from '../scenario/plan.ts';
+import { listVersionsFrom } from '../scenario/version.ts';
 import {
   type AssignedScenario,
   type Assignments,
@@ -129,16 +130,15 @@ async function gradeLesson(
   const isSameRun = describeRun(assigned) === describeRun(recording);
   const differences = [...compareLessons(lesson, createLesson(recording, '')), ...(isSameRun ? [] : ['scenario'])];
   const { plan } = isSameRun ? recorded : await loadRun(assigned, grader);
-  const { title, details } = lesson;
+  const { title, details, exercise } = lesson;
   const release = original?.archived?.release;
   // Later corrections of the simulator must not change an old grade.
-  const version = release === undefined ? '' : `version: ${release}\n`;
-  const exercise = lesson.exercise && { ...lesson.exercise, scenario: version + lesson.exercise.scenario };
+  const versions = release === undefined ? listVersionsFrom(assigned.engine) : [release];
   return {
     task: details.part === undefined ? title : `${title}, part ${details.part}`,
     release,
     answers: gradeAnswers(lesson, work),
-    goal: exercise && gradeExercise(exercise, work.tries, plan.system, grader),
+    goal: exercise && gradeExercise(exercise, versions, work.tries, plan.system, grader),
     differences: original === undefined ? null : differences,
     edits: [],
     entries: studentEntries(recording),

@@ -16,6 +16,12 @@ export function atVersion(version: unknown): Versioned {
   return uncorrected.length === 0 ? {} : { uncorrected };
 }
 
+/** This version and each later one that changed runs, newest first. */
+export function listVersionsFrom(first: string): readonly string[] {
+  const later = Object.values(CORRECTIONS).flatMap(({ since }) => (isEarlier(first, since) ? since : []));
+  return [first, ...new Set(later)].sort((a, b) => (isEarlier(a, b) ? 1 : -1));
+}
+
 interface StoredRun {
   readonly engine: string;
   readonly scenario: { readonly text: string };
