@@ -1,12 +1,13 @@
 /** Saves a run as one HTML file with the simulator in it, as the command `page` does. */
 import { pruneTranslations } from '../session/recording/prune-translations.ts';
+import { FORMATS } from '../sim/base/formats.ts';
 import { download } from './download.ts';
 import { site } from './hosting.ts';
 import type { RunData } from './run-data.ts';
 
 /** @throws if the site cannot be reached any more. */
 export async function saveHtmlFile(run: RunData, name: string): Promise<void> {
-  const data = JSON.stringify(run).replaceAll('<', '\\u003c');
+  const data = JSON.stringify({ format: FORMATS.run, ...run }).replaceAll('<', '\\u003c');
   const empty = site === undefined ? templateFromDocument() : await fetchTemplate(site);
   const html = pruneTranslations(empty, run).replace(
     '</noscript>',

@@ -1,4 +1,6 @@
 /** Encodes a whole run as a URL fragment, and decodes it. It works in browsers and in Node. */
+
+import { FORMATS } from '../sim/base/formats.ts';
 import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../sim/scenario/language/bounds.ts';
 import type { RunData } from './run-data.ts';
 
@@ -10,7 +12,10 @@ export class LinkTooLargeError extends Error {
 }
 
 export async function encodeRun(run: RunData): Promise<string> {
-  const bytes = await pipeBytes(new CompressionStream('deflate-raw'), new TextEncoder().encode(JSON.stringify(run)));
+  const bytes = await pipeBytes(
+    new CompressionStream('deflate-raw'),
+    new TextEncoder().encode(JSON.stringify({ format: FORMATS.run, ...run })),
+  );
   const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }

@@ -2,6 +2,8 @@ import type { PreparedExplanation } from '../session/view/explainer.ts';
 
 /** A run to open, as an HTML file or a URL stores it. */
 export interface RunData {
+  /** The number of this format. */
+  readonly format?: number;
   /** The version that wrote this data. */
   readonly engine: string;
   readonly scenario: { readonly file: string; readonly text: string };

@@ -1,5 +1,6 @@
 /** Recordings on the disk. Each write replaces the whole file at once, so it is always valid. */
 import { rmSync } from 'node:fs';
+import { explainUnreadable } from '../../sim/base/formats.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import { MAX_RECORDING_BYTES } from '../../sim/lesson/homework/files.ts';
 import { extractEmbeddedRun } from '../../sim/recording/html-file.ts';
@@ -117,6 +118,8 @@ export function extractRecording(bytes: Uint8Array, file: string): Uint8Array | 
     () => extractEmbeddedRun(decodeTextLossy(bytes)) as RunData | null,
   );
   if (run === null) return null;
+  const problem = explainUnreadable('run', run.format);
+  if (problem !== null) throw new InputError(`${file}: ${problem}`);
   if (run.recording === null) throw new InputError(`${file}: this HTML file contains no recording`);
   return new TextEncoder().encode(run.recording);
 }

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Lesson } from '../../sim/lesson/lesson.ts';
-import { parseProgress, type StudentProgress } from '../../sim/lesson/progress.ts';
+import { parseProgress, type StudentProgress, serializeProgress } from '../../sim/lesson/progress.ts';
 import { writeAtomically } from '../files/write.ts';
 import { describeError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -33,7 +33,7 @@ export function saveProgress(
   if (file === null || JSON.stringify(progress) === JSON.stringify(loadProgress(lesson, env))) return;
   try {
     mkdirSync(dirname(file), { recursive: true });
-    writeAtomically(file, `${JSON.stringify({ ...loadAllProgress(env), [lesson.id]: progress })}\n`);
+    writeAtomically(file, `${serializeProgress(loadAllProgress(env), lesson.id, progress)}\n`);
   } catch (error) {
     err.write(`${file}: your answers are not kept: ${describeError(error)}\n`);
   }

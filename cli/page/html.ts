@@ -7,6 +7,7 @@
 import { createHash } from 'node:crypto';
 import packageJson from '../../package.json' with { type: 'json' };
 import { pruneTranslations } from '../../session/recording/prune-translations.ts';
+import { FORMATS } from '../../sim/base/formats.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { Bundle } from './bundle.ts';
 import { languagesAttribute, readTranslationFiles } from './languages.ts';
@@ -46,7 +47,7 @@ export const ROOT = `<div id="root"></div>
 /** A run for a page. By default it is the scenario as it is, and opens at its start. */
 export function runData(scenario: RunData['scenario'], more: Partial<RunData>): RunData {
   const defaults = { seed: null, overrides: [], recording: null, event: null, fingerprint: null };
-  return { engine: packageJson.version, scenario, ...defaults, ...more };
+  return { format: FORMATS.run, engine: packageJson.version, scenario, ...defaults, ...more };
 }
 
 /** Data for the page's script. */

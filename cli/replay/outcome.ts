@@ -64,7 +64,7 @@ export function replaySummaryLines(
       ? []
       : hangingIndent('', escapeText(`Submitted by ${sheet.name}. ${sheet.notes}`), 0, width)),
     palette.good(same),
-    ...(recording.live === undefined ? [] : ['This is the log of a live network. Each step gave the logged state.']),
+    ...(recording.live === undefined ? [] : ['This is the log of a live network. The code behaves as it did then.']),
     ...(recording.outputs === undefined ? [] : hangingIndent('', describeOutputs(simulation.plan), 0, width)),
     ...(corrected.length === 0
       ? []

@@ -5,6 +5,7 @@
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { explainUnreadable, FORMATS } from '../../sim/base/formats.ts';
 import type { RunResult } from '../../sim/study/run.ts';
 import { Journal, readJournal } from '../cores/journal.ts';
 import { InputError, tryOrExplain } from '../shell/errors.ts';
@@ -13,8 +14,13 @@ import { resolveUserPath } from '../shell/user.ts';
 import type { Shard } from './shard.ts';
 
 export interface JournalLine extends RunResult {
+  readonly format?: number;
   /** A hash of the program's code. */
   readonly code: string;
+}
+
+export function toJournalLine(result: RunResult, code: string): JournalLine {
+  return { format: FORMATS['study journal'], code, ...result };
 }
 
 export const JOURNAL = 'journal.ndjson';
@@ -36,6 +42,8 @@ export function readJournals(folders: readonly string[], env: Shell['env']): rea
   for (const file of folders.flatMap((folder) => listJournals(folder, env))) {
     for (const [index, line] of ([...readJournal(file, env)] as JournalLine[]).entries()) {
       const location = `${file}:${index + 1}`;
+      const problem = explainUnreadable('study journal', line.format);
+      if (problem !== null) throw new InputError(`${location}: ${problem}`);
       const key = `${line.code} ${line.run}`;
       const known = lines.get(key);
       if (known !== undefined && known.line.fingerprint !== line.fingerprint)

@@ -15,7 +15,7 @@ import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { commandName } from '../shell/user.ts';
 import { layoutFor } from '../text/layout.ts';
 import { defaultFolder, type FinishedStudy, writeResults, writeStudy } from './folder.ts';
-import { type JournalLine, journalName, readJournals, studyJournal } from './journal.ts';
+import { type JournalLine, journalName, readJournals, studyJournal, toJournalLine } from './journal.ts';
 import { loadStudy } from './load.ts';
 import { studyProgress } from './progress.ts';
 import { createThreadPool, runMissing } from './runs.ts';
@@ -42,7 +42,7 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
     missing: share.missing,
     done: (result: RunResult) => {
       results.add(result);
-      journal.append({ code, ...result });
+      journal.append(toJournalLine(result, code));
       progress?.tick();
     },
   };
@@ -90,7 +90,7 @@ function isBroken(results: Results): boolean {
 
 /** The runs of this study by cell and seed, then all others as they were. */
 export function sortJournal(results: Results, before: readonly JournalLine[], code: string): readonly JournalLine[] {
-  const ours = results.runs().map((run) => ({ code, ...run }));
+  const ours = results.runs().map((run) => toJournalLine(run, code));
   const names = new Set(ours.map(({ run }) => run));
   return [...ours, ...before.filter((line) => line.code !== code || !names.has(line.run))];
 }

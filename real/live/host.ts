@@ -20,7 +20,7 @@ export interface HostStep {
   readonly input: AnyInput | null;
   readonly timerId: number | undefined;
   readonly clockUs: number;
-  readonly state: unknown;
+  readonly effects: readonly Effect[];
   /** The last `save` of the step. */
   readonly saves: { readonly value: unknown } | undefined;
 }
@@ -130,11 +130,11 @@ export class Host implements Receiver {
     } catch (error) {
       // A log may leave this step out, so its draws must not count.
       random.restore(drawn);
-      onError(error, { input, timerId, clockUs, state: this.state, saves: undefined });
+      onError(error, { input, timerId, clockUs, effects: [], saves: undefined });
       return false;
     }
     const { state, effects } = step;
-    commit({ input, timerId, clockUs, state, saves: effects.findLast(({ kind }) => kind === 'save') });
+    commit({ input, timerId, clockUs, effects, saves: effects.findLast(({ kind }) => kind === 'save') });
     this.state = state;
     for (const effect of effects) this.carryOut(effect);
     if (effects.some(({ kind }) => kind === 'exit')) {

@@ -7,7 +7,7 @@ import { openSync, rmSync, writeSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import type { Address } from '../../sim/contract/protocol-types.ts';
 import { errorText } from '../../sim/engine/contract-violation.ts';
-import { hashState } from '../../sim/engine/log-follower.ts';
+import { hashEffects } from '../../sim/engine/effect-hash.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { Streams } from '../../sim/random/streams.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
@@ -150,10 +150,12 @@ class Participant {
     this.hasWarned = true;
   }
 
-  private toLine({ input, timerId, clockUs, state }: HostStep): StepLine | null {
-    const hash = hashState(state);
-    if (input !== null) return { kind: 'input', input, ...(timerId ? { timerId } : {}), hash, ...this.stamp(clockUs) };
-    return this.started && { kind: 'start', ...this.started, hash, ...this.stamp(clockUs) };
+  private toLine(step: HostStep): StepLine | null {
+    const { input, timerId, clockUs } = step;
+    const effects = hashEffects(step.effects);
+    if (input !== null)
+      return { kind: 'input', input, ...(timerId ? { timerId } : {}), effects, ...this.stamp(clockUs) };
+    return this.started && { kind: 'start', ...this.started, effects, ...this.stamp(clockUs) };
   }
 
   private stamp(clockUs: number) {

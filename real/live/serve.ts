@@ -1,5 +1,6 @@
 /** Runs one process of a system inside a user's program. */
 import { randomInt } from 'node:crypto';
+import { explainUnreadable, FORMATS } from '../../sim/base/formats.ts';
 import { listHostedCode } from '../../sim/contract/hosting.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../../sim/contract/protocol-types.ts';
 import type { System } from '../../sim/contract/system.ts';
@@ -52,7 +53,7 @@ export async function serve<P extends ProtocolTypes>(
 ): Promise<LiveProcess<P>> {
   const { self, file, onError = console.error } = options;
   const { book, config, spec } = prepare(system as unknown as System, options);
-  const durable = file === undefined ? null : readSaved(file);
+  const durable = file === undefined ? null : readData(file);
   const endpoint = new Endpoint({
     self,
     network: system.name,
@@ -72,7 +73,7 @@ export async function serve<P extends ProtocolTypes>(
     endpoint,
     speed: 1,
     nowUs: () => Math.floor((performance.timeOrigin + performance.now()) * 1_000),
-    commit: ({ saves }) => saves !== undefined && file !== undefined && writeDurably(file, saves.value),
+    commit: ({ saves }) => saves !== undefined && file !== undefined && writeData(file, saves.value),
     onComplete: (id, outcome) => calls.get(id)?.(outcome),
     // The last datagrams and replies leave first.
     onExit: () => setTimeout(close),
@@ -132,6 +133,21 @@ function prepare(system: System, options: ServeOptions) {
   if (specs.length !== book.length)
     throw new RangeError(`addresses: found ${book.length}, but ${system.name} has ${specs.length} processes`);
   return { book, config, spec: specs[self] };
+}
+
+const FORMAT_KEY = 'peerscope-saved';
+
+function writeData(file: string, data: unknown): void {
+  writeDurably(file, { [FORMAT_KEY]: FORMATS['saved data'], data });
+}
+
+/** Null if nothing was saved. A file without a format number is the data itself. */
+function readData(file: string): unknown {
+  const saved = readSaved<{ readonly [FORMAT_KEY]?: unknown; readonly data?: unknown }>(file);
+  if (saved?.[FORMAT_KEY] === undefined) return saved;
+  const problem = explainUnreadable('saved data', saved[FORMAT_KEY]);
+  if (problem !== null) throw new Error(`${file}: ${problem}`);
+  return saved.data;
 }
 
 function parseAddress(address: number | string): SocketAddress {

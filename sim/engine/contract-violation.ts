@@ -18,7 +18,7 @@ export const CONTRACT_RULES = {
   'declared verdicts': "every verdict that the judge gives is among the system's verdicts",
   'declared gauges': "every gauge is among the system's metrics",
   'time advances': 'no endless sequence of events happens at one virtual time (a livelock)',
-  'same states': 'the logged inputs of a live network give the states that its processes had',
+  'same states': 'the logged inputs of a live network give the effects that its processes had',
   'bounded history': 'the inputs and outputs of hosted code fit in memory',
 } as const;
 

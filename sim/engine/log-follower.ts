@@ -10,9 +10,10 @@ import type { Input } from '../contract/input.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
 import { Stream } from '../random/stream.ts';
 import { actionLabel } from '../scenario/label.ts';
-import { type LiveCommand, type LiveEntry, type LiveLog, requesterOf } from '../scenario/live-log.ts';
+import { type LiveCommand, type LiveEntry, type LiveLog, type LoggedStep, requesterOf } from '../scenario/live-log.ts';
 import type { Action } from '../scenario/plan.ts';
 import { ContractViolationError } from './contract-violation.ts';
+import { hashEffects, toCanonicalJson } from './effect-hash.ts';
 import type { Engine } from './engine.ts';
 import {
   ACTION,
@@ -28,7 +29,6 @@ import {
   TIMER,
 } from './event-kind.ts';
 import { ScheduledEvent } from './event-queue.ts';
-import { hashText } from './fingerprint.ts';
 import { EnginePart } from './part.ts';
 import type { ProcessRecord } from './processes/process-record.ts';
 
@@ -40,10 +40,6 @@ const LOST_AFTER_US = 30_000_000;
 
 const MESSAGE_EVENTS = { datagram: DATAGRAM, request: REQUEST, reply: REPLY };
 const NETWORK_EVENTS = [DATAGRAM, TIMER, REQUEST, REPLY, TIMEOUT, FAILURE];
-
-export function hashState(state: unknown): number {
-  return hashText(JSON.stringify(state) ?? '');
-}
 
 export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
   /** What the clock of the current process showed. */
@@ -148,7 +144,7 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
     const { address } = process;
     const step = () => {
       this.engine.machines.step(address, input as Input<P>);
-      this.compareState(process, entry.hash);
+      this.compareEffects(process, entry);
     };
     if (input.kind === 'timer') {
       this.handle(entry, about(TIMER, address, -1, input.timer), this.takeTimer(address, input.timer, timerId), step);
@@ -162,13 +158,13 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
     } else this.handle(entry, about(HELD, address), null, step);
   }
 
-  private start({ durable, seed, hash }: EntryOf<'start'>, process: ProcessRecord<P>): void {
+  private start(entry: EntryOf<'start'>, process: ProcessRecord<P>): void {
     if (process.live) this.fail(`${process.name} is running already`);
-    process.durable = durable;
-    process.stream = new Stream(seed);
+    process.durable = entry.durable;
+    process.stream = new Stream(entry.seed);
     this.engine.lifecycle.startAgain(process, process.boot);
     this.engine.recordDisturbance();
-    this.compareState(process, hash);
+    this.compareEffects(process, entry);
   }
 
   private act(entry: EntryOf<'invoke' | 'action' | 'stop'>, process: ProcessRecord<P>): void {
@@ -194,9 +190,12 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
     });
   }
 
-  private compareState({ name, state }: ProcessRecord<P>, hash: number): void {
-    this.engine.fingerprint.mix(hash);
-    if (hashState(state) !== hash) this.fail(`the real process of ${name} had another state after this step`);
+  private compareEffects({ name }: ProcessRecord<P>, { effects, hash = 0 }: LoggedStep): void {
+    const { fingerprint, machines } = this.engine;
+    const { rows, count } = machines.context;
+    fingerprint.mix(effects ?? hash);
+    if (effects !== undefined && hashEffects(rows.slice(0, count)) !== effects)
+      this.fail(`the real process of ${name} had other effects in this step`);
   }
 
   private fail(why: string): never {
@@ -261,7 +260,7 @@ function about(kind: number, target: Address, peer = -1, payload: unknown = null
 }
 
 function isSame(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
+  return toCanonicalJson(one) === toCanonicalJson(other);
 }
 
 function toAction({ action: kind, via }: Pick<EntryOf<'action'>, 'action' | 'via'>, name: string): Action {

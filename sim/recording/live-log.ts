@@ -1,9 +1,10 @@
 /** The log of a live network in a recording, and the plan that follows it. */
 import { z } from 'zod';
+import { FORMATS } from '../base/formats.ts';
 import { CLIENT_ACTIONS, type LiveEntry, type LiveLog } from '../scenario/live-log.ts';
 import type { NetworkPlan, Plan } from '../scenario/plan.ts';
 import { QUIET_NETWORK } from '../scenario/planning/defaults.ts';
-import { zPacked } from './packed.ts';
+import { pack, zFormat, zPacked } from './packed.ts';
 
 const NO_DELAY = { kind: 'constant', us: 0 } as const;
 
@@ -44,7 +45,7 @@ const input = z.discriminatedUnion('kind', [
 ]);
 
 const atProcess = { us: count, process: count };
-const step = { ...atProcess, clockUs: count, hash: z.int() };
+const step = { ...atProcess, clockUs: count, effects: z.int().optional(), hash: z.int().optional() };
 
 const entry = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('input'), ...step, input, timerId: z.number().optional() }),
@@ -55,7 +56,7 @@ const entry = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('stop'), ...atProcess, how: z.enum(['down', 'gone', 'killed']) }),
 ]);
 
-/** Returns the entries themselves: a copy would change the order of keys, and so the hash of a state. */
+/** Returns the entries themselves: the schema would drop tags and saved data. */
 export const zLiveEntries = zPacked('a log', (value): readonly LiveEntry[] => {
   const times = z
     .array(entry)
@@ -64,3 +65,15 @@ export const zLiveEntries = zPacked('a log', (value): readonly LiveEntry[] => {
   if (times.some((us, index) => index > 0 && us <= times[index - 1])) throw new RangeError('out of order');
   return value as LiveEntry[];
 });
+
+export function serializeLiveLog(entries: readonly LiveEntry[]): object {
+  return { format: FORMATS['live log'], log: pack(entries) };
+}
+
+/** Format 1 is the packed text alone. */
+export const zLiveLog = z
+  .preprocess(
+    (found) => (typeof found === 'string' ? { log: found } : found),
+    z.object({ format: zFormat('live log'), log: zLiveEntries }),
+  )
+  .transform(({ log }) => log);

@@ -3,11 +3,12 @@
  * they are JSON, compressed and in base64.
  */
 import { z } from 'zod';
+import { FORMATS } from '../base/formats.ts';
 import { explainUnavailable, listHostedCode, type Output, type RecordedOutputs } from '../contract/hosting.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { withLiveLog } from './live-log.ts';
-import { pack, zPacked } from './packed.ts';
+import { pack, zFormat, zPacked } from './packed.ts';
 import type { Recording } from './recording.ts';
 
 /** The outputs of a run so far; undefined if it has no hosted code, or does not keep them. */
@@ -42,7 +43,7 @@ export function playableUntilUs(plan: Plan): number {
 
 export function outputsEntry({ identities, steps }: RecordedOutputs): object {
   const rows = Array.from(steps, ([id, { lines, log, wakeUs, exit }]) => [id, lines, log, wakeUs, exit]);
-  return { code: identities, steps: pack(rows) };
+  return { format: FORMATS['output of hosted code'], code: identities, steps: pack(rows) };
 }
 
 const texts = z.array(z.string());
@@ -56,5 +57,5 @@ const steps = zPacked(
 );
 
 export const zOutputs = z
-  .strictObject({ code: z.record(z.string(), z.string()), steps })
+  .strictObject({ format: zFormat('output of hosted code'), code: z.record(z.string(), z.string()), steps })
   .transform(({ code, steps }): RecordedOutputs => ({ identities: code, steps }));

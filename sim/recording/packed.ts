@@ -1,6 +1,7 @@
 /** Large data in a recording: JSON, compressed and in base64. */
 import { deflateSync, Inflate, strToU8 } from 'fflate';
 import { z } from 'zod';
+import { explainUnreadable, type FormatName } from '../base/formats.ts';
 
 /** Makes lines of 120 characters. */
 const BYTES_PER_LINE = 90;
@@ -25,6 +26,12 @@ export function zPacked<T>(what: string, parse: (value: unknown) => T) {
       return z.NEVER;
     }
   });
+}
+
+/** The format number of a part of a recording. */
+export function zFormat(name: FormatName) {
+  const explain = (found: unknown) => explainUnreadable(name, found) ?? undefined;
+  return z.custom((found) => explain(found) === undefined, { error: ({ input }) => explain(input) }).optional();
 }
 
 /** Characters of base64 that are inflated at a time; a multiple of 4. */

@@ -17,7 +17,7 @@ import { findDeepNesting } from '../scenario/syntax/nesting.ts';
 import { pinVersion } from '../scenario/version.ts';
 import { MAX_CHECKSUMS } from './checksums.ts';
 import { digestStatus, withoutDigest } from './digest.ts';
-import { zLiveEntries } from './live-log.ts';
+import { zLiveLog } from './live-log.ts';
 import { zOutputs } from './outputs.ts';
 import { BY_TIME } from './recorder.ts';
 import {
@@ -186,7 +186,7 @@ const content = z.strictObject({
   ...run,
   scenario: z.string(),
   outputs: zOutputs.optional(),
-  live: zLiveEntries.optional(),
+  live: zLiveLog.optional(),
 });
 
 const draftContent = content.extend({

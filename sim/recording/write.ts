@@ -2,8 +2,8 @@
 import { parse, stringify } from 'yaml';
 import { pickFigures } from '../lesson/figures.ts';
 import { withDigest } from './digest.ts';
+import { serializeLiveLog } from './live-log.ts';
 import { outputsEntry } from './outputs.ts';
-import { pack } from './packed.ts';
 import {
   RECORDING_FORMAT,
   RECORDING_HEADER,
@@ -30,7 +30,7 @@ export function recordingText(recording: Recording): string {
     ...runParts(recording),
     { scenario: scenario.text },
     ...(outputs === undefined ? [] : [{ outputs: outputsEntry(outputs) }]),
-    ...(live === undefined ? [] : [{ live: pack(live) }]),
+    ...(live === undefined ? [] : [{ live: serializeLiveLog(live) }]),
   ];
   return withDigest(`${RECORDING_HEADER}${RECORDING_FORMAT}\n${HEAD}${parts.map(toYaml).join('')}`);
 }

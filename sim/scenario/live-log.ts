@@ -37,8 +37,10 @@ export type LoggedStep = {
   readonly process: Address;
   /** Its `ctx.nowUs`. */
   readonly clockUs: number;
-  /** The hash of its state after the step. */
-  readonly hash: number;
+  /** The hash of the step's effects. */
+  readonly effects?: number;
+  /** In its place, format 1 has a hash of the state. Only the fingerprint still uses that hash. */
+  readonly hash?: number;
 } & (
   | { readonly kind: 'input'; readonly input: Input<ProtocolTypes>; readonly timerId?: number }
   /** Any start but those of time 0. `seed` begins a new random stream. */

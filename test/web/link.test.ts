@@ -5,7 +5,7 @@ import { decodeRun, encodeRun, LinkTooLargeError } from '../../web/link.ts';
 test('a run is decoded as it was encoded, also in several pieces', async () => {
   const run = { scenario: { file: 'ä.yaml', text: Array.from({ length: 20_000 }, (_, n) => n * n).join(' ') } };
   const link = await encodeRun(run);
-  expect(await decodeRun(link)).toEqual(run);
+  expect(await decodeRun(link)).toEqual({ format: 1, ...run });
   await expect(decodeRun(link.slice(0, -40))).rejects.toThrow();
 });
 

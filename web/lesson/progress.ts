@@ -2,7 +2,7 @@
  * Stores the student's progress in all lessons in local storage, by lesson id. It is never
  * uploaded.
  */
-import type { StudentProgress } from '../../sim/lesson/progress.ts';
+import { type StudentProgress, serializeProgress } from '../../sim/lesson/progress.ts';
 
 const KEY = 'peerscope.lessons';
 
@@ -17,7 +17,7 @@ export function loadWork(): Readonly<Record<string, Partial<StudentProgress> | u
 
 export function saveWork(id: string, work: StudentProgress): void {
   try {
-    localStorage.setItem(KEY, JSON.stringify({ ...loadWork(), [id]: work }));
+    localStorage.setItem(KEY, serializeProgress(loadWork(), id, work));
   } catch {
     // A browser may forbid storage, as in a cross-site iframe. The lesson still works.
   }

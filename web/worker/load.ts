@@ -1,5 +1,6 @@
 /** Turns the run data of an HTML file or a URL into a plan. */
 import type { ReplayedFile } from '../../session/recording/recording-session.ts';
+import { explainUnreadable } from '../../sim/base/formats.ts';
 import type { Plan } from '../../sim/index.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { withRecordedOutputs } from '../../sim/recording/outputs.ts';
@@ -20,6 +21,8 @@ export interface LoadedRun {
 
 /** @throws Error with all problems of the scenario or the recording. */
 export function loadRun(run: RunData, systems: Systems): LoadedRun {
+  const problem = explainUnreadable('run', run.format);
+  if (problem !== null) throw new Error(problem);
   const { engine, scenario: source, seed, overrides, recording: text } = run;
   const recording = text === null ? null : readRecording(new TextEncoder().encode(text), source.file);
   const origin = recording ?? pinVersion({ engine, scenario: source, seed, overrides });

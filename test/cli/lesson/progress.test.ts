@@ -29,7 +29,7 @@ describe('the work on lessons', () => {
     const env = Object.fromEntries(names.map((name) => [name, join(home, name)]));
     for (const lesson of [one, other]) await keep(env, lesson);
     expect(readFileSync(join(home, place, 'peerscope/lessons.json'), 'utf8')).toBe(
-      `${JSON.stringify({ [one.id]: work, [other.id]: work })}\n`,
+      `${JSON.stringify({ format: 1, [one.id]: work, [other.id]: work })}\n`,
     );
   });
 
@@ -46,7 +46,7 @@ describe('the work on lessons', () => {
     expect(loadProgress(one, env)).toEqual(NO_PROGRESS);
     await keep(env);
     const kept = readFileSync(join(env.XDG_STATE_HOME, 'peerscope/lessons.json'), 'utf8');
-    expect(JSON.parse(kept)).toEqual({ [one.id]: work });
+    expect(JSON.parse(kept)).toEqual({ format: 1, [one.id]: work });
   });
 
   test('that cannot be written is told', async () => {

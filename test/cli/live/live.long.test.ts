@@ -212,7 +212,7 @@ test("it plays the scenario's joins, crashes and restarts", async () => {
   expect(report.run).toMatchObject({ ending: 'complete', processes: { created: 2, up: 2 } });
   expect(report.faults.map(({ changed }) => changed)).toEqual([1, 1, 1]);
   expect((await peerscope(['replay', join(folder, 'script.recording')])).out).toMatch(
-    /Each step gave the logged state.*add.*b\.txt/s,
+    /log of a live network.*add.*b\.txt/s,
   );
   expect((await peerscope(['page', join(folder, 'script.recording'), '--out', join(folder, 'script.html')])).code).toBe(
     0,
@@ -222,14 +222,14 @@ test("it plays the scenario's joins, crashes and restarts", async () => {
 
 test.each([
   ['throws', "throw new Error('oops')", 'no exception'],
-  ['reads the process id', 'return { pid: process.pid }', 'same states'],
+  ['reads the process id', 'return ctx.save(process.pid), state', 'same states'],
 ])('a timer handler that %s ends the run with a contract violation', async (_, body, rule) => {
   writeFiles(folder, {
     'package.json': '{ "type": "module" }',
     'bad.js': `
       import { defineMachine, defineSystem } from 'peerscope/protocol';
       const start = (_boot, _saved, ctx) => (ctx.setTimer({ kind: 'tick' }, 1000), {});
-      export const bad = defineSystem({ name: 'bad', roles: { peer: defineMachine({ start, onTimer() { ${body}; } }) } });`,
+      export const bad = defineSystem({ name: 'bad', roles: { peer: defineMachine({ start, onTimer(state, _input, ctx) { ${body}; } }) } });`,
     'bad.yaml': '{ system: bad, nodes: 1, duration: 1h }',
   });
   const network = await startNetwork(folder, './peerscope live bad.yaml --systems bad.js --json');

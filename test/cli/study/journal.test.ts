@@ -62,7 +62,7 @@ describe('journals', () => {
 
   test('keep the lines of other studies and other code behind their own', () => {
     const results = resultsOf('repeat: 2', () => ({ values: {} }));
-    const [one, two] = results.runs().map((run) => ({ ...run, code: 'new' }));
+    const [one, two] = results.runs().map((run) => ({ format: 1, ...run, code: 'new' }));
     const others = [line('x', 'new'), { ...one, code: 'old' }];
     expect(sortJournal(results, [others[0], two, others[1]], 'new')).toEqual([one, two, ...others]);
   });

@@ -88,7 +88,7 @@ test('saved data is on disk before a message of its step arrives, and a restart 
   const { one, other, start } = await startPair(file);
   await one.call(act(['send', 1, { kind: 'look', file }], ['save', { term: 3 }]));
   await eventually('it has looked', () => other.state.seen.length > 0);
-  expect(other.state.seen).toEqual(['{"term":3}']);
+  expect(other.state.seen.map((text) => JSON.parse(text).data)).toEqual([{ term: 3 }]);
   one.close();
   await expect(one.call(act())).rejects.toThrow('the process has ended');
   expect((await start(0)).state.durable).toEqual({ term: 3 });

@@ -3,33 +3,36 @@ import { ping } from '../../../docs/examples/ping.ts';
 import { explainNoBranches } from '../../../session/playback/branch-actions.ts';
 import { Player } from '../../../session/playback/player.ts';
 import { prepareExplanation } from '../../../session/view/explainer.ts';
-import { hashState } from '../../../sim/engine/log-follower.ts';
+import { EffectList } from '../../../sim/contract/context.ts';
+import { hashEffects } from '../../../sim/engine/effect-hash.ts';
 import { Simulation } from '../../../sim/engine/simulation.ts';
 import { eventBudget } from '../../../sim/hunt/time-limit.ts';
 import { withLiveLog, zLiveEntries } from '../../../sim/recording/live-log.ts';
 import { pack } from '../../../sim/recording/packed.ts';
 import { makeRequestId } from '../../../sim/scenario/live-log.ts';
 import { planOf } from '../../../sim/scenario/plan-of.ts';
+import { changeValues, editSystem } from '../../support/systems/edit-system.ts';
 
 const crash = { kind: 'crash', who: [{ kind: 'range', from: 1, to: 1 }], restartAfterUs: null, guard: false };
 const PLAN = planOf(ping, { nodes: 2, durationUs: 1_000, actions: [{ atUs: 5, action: crash }] });
 const CHECK = { kind: 'check', peer: 1 };
 
-const step = (process: number, input: object, missed = 0) => ({
-  kind: 'input',
-  process,
-  input,
-  clockUs: 0,
-  hash: hashState({ missed }),
-});
+/** @param act asks for the effects that the real process had. */
+function step(process: number, input: object, act: (ctx) => void) {
+  const ctx = new EffectList();
+  act(ctx);
+  return { kind: 'input', process, input, clockUs: 0, effects: hashEffects(ctx.rows) };
+}
 
 /** Process 1 replies after the scenario has asked for its crash, and before it dies. */
 const ENTRIES = [
   { kind: 'invoke', process: 0, name: 'check', operation: CHECK },
-  step(0, { kind: 'operation', id: 0, operation: CHECK }),
+  step(0, { kind: 'operation', id: 0, operation: CHECK }, (ctx) => ctx.request(1, { kind: 'ping' }, 0, 500_000)),
   { kind: 'scenario' },
-  step(1, { kind: 'request', from: 0, id: makeRequestId(0, 1), message: { kind: 'ping' } }),
-  step(0, { kind: 'reply', from: 1, message: { kind: 'pong' }, tag: 0 }),
+  step(1, { kind: 'request', from: 0, id: makeRequestId(0, 1), message: { kind: 'ping' } }, (ctx) =>
+    ctx.reply(makeRequestId(0, 1), { kind: 'pong' }),
+  ),
+  step(0, { kind: 'reply', from: 1, message: { kind: 'pong' }, tag: 0 }, (ctx) => ctx.complete(0, { kind: 'alive' })),
   { kind: 'stop', process: 1, how: 'down' },
 ].map((entry, index) => ({ ...entry, us: 10 * (index + 1) }));
 
@@ -50,7 +53,7 @@ test('actions become commands, and only the log changes a process', () => {
 });
 
 test.each([
-  [{ hash: 1 }, 'had another state'],
+  [{ effects: 1 }, 'had other effects'],
   [{ process: 7 }, 'there is no process 7'],
   [{ kind: 'start', seed: 1, durable: null }, 'is running already'],
 ])('a log with %j ends the run at that entry', (change, why) => {
@@ -58,6 +61,18 @@ test.each([
   simulation.runUntil(Infinity);
   expect(simulation.breakdown).toMatchObject({ rule: 'same states', message: expect.stringContaining(why) });
   expect(simulation.history[0].status).toBe('pending');
+});
+
+test.each([
+  ['a new field of the state', true, { state: (state) => ({ added: 1, ...state }) }],
+  ['a new note', true, { effects: (all) => [...all, { kind: 'note', value: 'hello' }] }],
+  ['another reply', false, { effects: changeValues('reply', (value) => ({ ...value, load: 1 })) }],
+  ['another result', false, { effects: changeValues('complete', () => ({ kind: 'silent' })) }],
+  ['another timeout', false, { effects: (all) => all.map((each) => ({ ...each, us: 2 * each.us })) }],
+])('code with %s matches the log: %s', (_, matches, edit) => {
+  const simulation = new Simulation(withLiveLog({ ...PLAN, system: editSystem(ping, edit) }, logOf()));
+  simulation.runUntil(Infinity);
+  expect(simulation.breakdown?.rule).toBe(matches ? undefined : 'same states');
 });
 
 test('a session waits at the end of a growing log, goes back, and makes no branches', () => {
