@@ -29,11 +29,12 @@ test('each command takes the same arguments and flags', async () => {
   });
 });
 
-test('each command takes the options of version 0.4.0', async () => {
+test.each(['0.4.0', '0.5.0'])('each command takes the options of version %s', async (version) => {
   await inShell(async (shell) => {
     const now = commandsIn(createProgram(shell, () => {}));
     // Lines such as `run: --seed <seed>` and `hidden, old: run|replay --script <file>`.
-    const lines = textOf('../0.4.0/lists/options.txt')
+    const lines = textOf(`../${version}/lists/options.txt`)
+      .replaceAll('(all):', 'global:')
       .replace(/^hidden, old: (\S+)/gm, '$1:')
       .trimEnd()
       .split('\n');
@@ -42,7 +43,12 @@ test('each command takes the options of version 0.4.0', async () => {
       if (option === '--help') return false; // Commander adds it to each command.
       return commands.split('|').some((command) => {
         const takes = now[command === 'global' ? 'peerscope' : `peerscope ${command}`]?.options[option];
-        return takes === undefined || (takes === 'switch') !== (value === '');
+        const choices = /\{(.*)\}$/.exec(value)?.[1].split(',') ?? [];
+        return (
+          takes === undefined ||
+          choices.some((choice) => !takes.includes(choice)) ||
+          (takes === 'switch') !== (value === '')
+        );
       });
     });
     expect(missing).toEqual([]);

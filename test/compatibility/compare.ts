@@ -28,6 +28,9 @@ export function typesIn(value: unknown, path = ''): readonly string[] {
   return [...new Set(entries.flatMap(([key, each]) => typesIn(each, path === '' ? key : `${path}.${key}`)))];
 }
 
+/** The paths of the old value that the new one lacks, or has with another type. */
+export const missingKeys = (old: unknown, now: unknown) => differences(typesIn(old), typesIn(now));
+
 /** Their order means nothing. An empty list can be anything. */
 const isNames = (value: unknown): value is readonly string[] =>
   Array.isArray(value) && value.length > 0 && value.every((each) => typeof each === 'string');

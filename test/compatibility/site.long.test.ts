@@ -18,7 +18,10 @@ beforeAll(async () => {
 afterAll(() => server.close());
 
 test('the site has each page and picture', async () => {
-  const lists = [textOf('addresses.txt'), textOf('../0.4.0/lists/addresses.txt').replace(/^(?=.)/gm, '/')];
+  const lists = [
+    textOf('addresses.txt'),
+    ...['0.4.0', '0.5.0'].map((version) => textOf(`../${version}/lists/addresses.txt`).replace(/^(?=.)/gm, '/')),
+  ];
   const addresses = lists.flatMap((list) => list.trimEnd().split('\n'));
   const answers = await Promise.all(addresses.map(async (address) => (await fetch(root + address)).status));
   expect(addresses.filter((_, index) => answers[index] !== 200)).toEqual([]);

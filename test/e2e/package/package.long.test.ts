@@ -16,10 +16,10 @@ import { FINGERPRINT } from './user.ts';
 const folder = temporaryFolder();
 const project = join(folder, 'ring');
 const installed = join(folder, 'node_modules/peerscope');
+const { NODE_ENV, VITEST, npm_lifecycle_event, ...env } = process.env;
 
 /** Runs a command in a folder. Its environment is a user's, not that of the tests. */
 function run(command: string, ...args: readonly string[]) {
-  const { NODE_ENV, VITEST, npm_lifecycle_event, ...env } = process.env;
   const { status, stdout, stderr } = spawnSync(command, args, { cwd: project, encoding: 'utf8', env });
   return { status, out: stdout, err: stderr };
 }
@@ -171,9 +171,12 @@ test('old programs compile, and print the same', () => {
   }
 });
 
-test('a system of version 0.4.0 compiles, and each of its exports still has a type', () => {
-  const [release, old] = [join(root, 'test/compatibility/old/0.4.0'), join(folder, 'old-0.4.0')];
-  cpSync(join(release, 'own-system'), old, { recursive: true });
+test.each([
+  ['0.4.0', 'own-system'],
+  ['0.5.0', 'hosted'],
+])('a system of version %s compiles, and each of its exports still has a type', (version, system) => {
+  const [release, old] = [join(root, 'test/compatibility/old', version), join(folder, `old-${version}`)];
+  cpSync(join(release, system), old, { recursive: true });
   for (const name of ['package.json', 'tsconfig.json']) cpSync(join(project, name), join(old, name));
   const entries = Object.entries<Record<string, string[]>>(
     JSON.parse(readFileSync(join(release, 'lists/exports.json'), 'utf8')),
@@ -182,6 +185,28 @@ test('a system of version 0.4.0 compiles, and each of its exports still has a ty
     writeFileSync(join(old, `exports-${index}.ts`), `export type { ${[...values, ...types]} } from '${entry}';`);
   const compiled = run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', old);
   expect(compiled).toMatchObject({ status: 0, out: '' });
+});
+
+test.each([
+  ['course', { start: 0 }],
+  ['study', { start: 0 }],
+  ['protocol', { start: 0, test: 0, types: 0 }],
+  // Its store has a bug, which the test is meant to find.
+  ['library', { start: 0, test: 1, types: 0 }],
+])('the scripts of the %s project of version 0.5.0 end as they did', (name, expected) => {
+  const cwd = join(folder, `old-${name}`);
+  cpSync(join(root, 'test/compatibility/old/0.5.0/projects', name), cwd, { recursive: true });
+  const { scripts } = JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8'));
+  const programs = {
+    peerscope: command,
+    vitest: join(root, 'node_modules/vitest/vitest.mjs'),
+    tsc: join(root, 'node_modules/typescript/bin/tsc'),
+  };
+  const codes = Object.entries<string>(scripts).map(([script, line]) => {
+    const [program, ...args] = line.split(' ');
+    return [script, spawnSync(process.execPath, [programs[program], ...args], { cwd, env }).status];
+  });
+  expect(Object.fromEntries(codes)).toEqual(expected);
 });
 
 test('Raft runs as three processes, and a write succeeds again after its leader is killed', async () => {
