@@ -28,6 +28,8 @@ export interface ProcessView<P extends ProtocolTypes = ProtocolTypes> {
   readonly startedAtUs: number;
   /** When it last crashed or left; null if it never did. */
   readonly stoppedAtUs: number | null;
+  /** True while it waits for a slow disk. Its state then has a change that a crash would undo. */
+  readonly isSaving?: boolean;
 }
 
 /** A message in flight. */

@@ -189,6 +189,10 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
     this.table.incarnations[this.address] = incarnation;
   }
 
+  get isSaving(): boolean {
+    return this.write !== null;
+  }
+
   /** Its index in the list of live processes, −1 if it is not live. */
   get liveIndex(): number {
     return this.index;
@@ -300,6 +304,10 @@ export class ProcessCursor<P extends ProtocolTypes> implements ProcessView<P> {
 
   get stoppedAtUs(): number | null {
     return this.record.stoppedAtUs;
+  }
+
+  get isSaving(): boolean {
+    return this.record.isSaving;
   }
 
   private get record(): ProcessRecord<P> {
