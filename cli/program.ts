@@ -15,8 +15,8 @@ import { replayCommand, runCommand } from './commands/running.ts';
 import { mergeCommand, studyCommand, workerCommand } from './commands/studies.ts';
 import { exportCommand, listCommand, newCommand, pageCommand, schemaCommand, webCommand } from './commands/tools.ts';
 import { expandWildcards } from './files/wildcards.ts';
+import { parseCodeOptions } from './load/code.ts';
 import { withOwnSystems } from './load/own-systems.ts';
-import { readBin } from './maelstrom/bin.ts';
 import { InputError, InternalError } from './shell/errors.ts';
 import { EXIT, type ExitCode } from './shell/exit-code.ts';
 import type { Shell } from './shell/shell.ts';
@@ -82,12 +82,10 @@ export async function runProgram(args: readonly string[], shell: Shell): Promise
 /** All commands with their options. @param done gets the exit code. */
 export function createProgram(outside: Shell, done: (code: ExitCode) => void): Command {
   let named: readonly string[] = [];
-  const shell = withOwnSystems(
-    outside,
-    () => program.opts().systems,
-    () => named,
-    () => readBin(program.opts()),
-  );
+  const shell = withOwnSystems(outside, {
+    givenCode: () => parseCodeOptions(program.opts(), outside.env),
+    named: () => named,
+  });
   const program = new Command(commandName(shell.env))
     .description(
       'Peerscope is a deterministic simulator of peer-to-peer systems: the same scenario and seed always give the same run.',
@@ -118,7 +116,12 @@ export function createProgram(outside: Shell, done: (code: ExitCode) => void): C
     async (...args: [...Args, unknown]) =>
       done(await (await load())(...(args.slice(0, -1) as Args), shell));
   const add = commandFactory(program, shell.env);
-  const run = runCommand(add).action(lazily(async () => (await import('./run/run.ts')).run));
+  const run = runCommand(add).action(async (files, given) => {
+    // `--strict` is a setting of the scenario too.
+    const options = given.strict === true ? { ...given, set: [...(given.set ?? []), 'strict=true'] } : given;
+    if (files.length === 0) done(await (await import('./from-menu.ts')).runFromMenu(options, shell));
+    else done(await (await import('./run/run.ts')).run(files, options, shell));
+  });
   listCommand(add).action(lazily(async () => (await import('./list/list.ts')).list));
   replayCommand(add).action(lazily(async () => (await import('./replay/replay.ts')).replay));
   const live = liveCommand(add).action(lazily(async () => (await import('./live/live.ts')).live));

@@ -51,7 +51,6 @@ export function createCapturingShell(out: string[], err: string[]): Shell {
     err: sink(err),
     env: { PEERSCOPE_COMMAND: './peerscope' },
     systems: async () => systems,
-    systemsOption: () => undefined,
     nowMs: () => performance.now(),
     turn: async () => {},
     onSignal: () => () => {},

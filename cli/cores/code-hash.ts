@@ -7,9 +7,9 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listHostedCode } from '../../sim/contract/hosting.ts';
+import type { Code } from '../../sim/report/code.ts';
 import { writeAtomically } from '../files/write.ts';
 import { addOwnSystems } from '../load/own-systems.ts';
-import { isProgramModule } from '../maelstrom/bin.ts';
 import { orNull } from '../shell/errors.ts';
 import { BUNDLE, PROJECT } from '../shell/modules.ts';
 
@@ -17,22 +17,22 @@ const USED = ['sim/study/run', 'sim/hunt/swarm', 'sim/hunt/run', 'protocols/regi
 
 let made: Promise<string> | undefined;
 
-/** @param own the module of the user's own systems. It is the same for the whole process. */
-export function codeHash(own: string | null): Promise<string> {
+/** @param own is the same for the whole process. */
+export function codeHash(own: Code | null): Promise<string> {
   made ??= hash(own);
   return made;
 }
 
-async function hash(own: string | null): Promise<string> {
+async function hash(own: Code | null): Promise<string> {
   const known = await knownHash();
   if (own === null) return known;
   const { readOwnSources } = await import('./own-sources.ts');
-  const sources = isProgramModule(own) ? [] : readOwnSources(own);
+  const sources = own.kind === 'program' ? [] : readOwnSources(own.path);
   return shortHash([known, ...sources, ...(await listIdentities(own))].join('\0'));
 }
 
 /** Hosted code is not imported by the module that names it. Its errors are reported by its runs. */
-async function listIdentities(own: string): Promise<readonly (string | null)[]> {
+async function listIdentities(own: Code): Promise<readonly (string | null)[]> {
   const systems = await addOwnSystems(new Map(), own);
   return [...systems.values()].flatMap(listHostedCode).map(([, code]) => orNull(() => code.identity));
 }

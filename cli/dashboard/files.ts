@@ -1,4 +1,5 @@
 /** The files that the dashboard writes: recordings and saved branches. */
+
 import packageJson from '../../package.json' with { type: 'json' };
 import type { RecordingFiles } from '../../session/recording/recording-session.ts';
 import type { SaveFile } from '../../session/session.ts';
@@ -10,9 +11,9 @@ import { bookmarksOf, injectionsOf, type RecordingOrigin } from '../../sim/recor
 import { type Outputs, resolveTarget } from '../files/outputs.ts';
 import { RecordingFile } from '../files/recording-file.ts';
 import { writeTo } from '../files/write.ts';
+import { nextCommand } from '../load/code.ts';
 import { describeWriteFailure, InputError, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { commandName } from '../shell/user.ts';
 
 /** @param record the file of `--record`; the user has agreed to replace it if it exists. */
 export function dashboardFiles(
@@ -52,16 +53,16 @@ export function dashboardFiles(
  * Prints what was recorded.
  * @throws the recorder's error, except a file error: the report has those.
  */
-export function reportRecorded({ made, problem }: SessionResult, { out, env }: Pick<Shell, 'out' | 'env'>): void {
+export function reportRecorded({ made, problem }: SessionResult, shell: Shell): void {
   if (problem !== null && !(problem instanceof InputError)) throw problem;
   if (made === null) return;
   const { path, timeline, recording } = made;
   const injections = counted(injectionsOf(recording).length, 'injection');
   const bookmarks = counted(bookmarksOf(recording).length, 'bookmark');
   const { event, us, fingerprint } = recording.ended;
-  out.write(
+  shell.out.write(
     escapeText(
-      `\nRecorded the ${timeline} in ${path}: ${counted(event, 'event')} to ${formatDuration(us)}, ${injections}, ${bookmarks}, fingerprint ${fingerprint}\n  ${commandName(env)} replay ${path}\n`,
+      `\nRecorded the ${timeline} in ${path}: ${counted(event, 'event')} to ${formatDuration(us)}, ${injections}, ${bookmarks}, fingerprint ${fingerprint}\n  ${nextCommand(shell, 'replay', path)}\n`,
     ),
   );
 }

@@ -15,8 +15,8 @@ import { type HuntOptions, WHY_LIMITS } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { Pool, type PoolOptions, threadCount } from '../cores/pool.ts';
+import { Outputs } from '../files/outputs.ts';
 import { loadSource } from '../load/load.ts';
-import { ownModule } from '../load/own-systems.ts';
 import { findSetupError, toRawScenario } from '../load/raw-scenario.ts';
 import { InputError, invalidOption } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
@@ -54,10 +54,9 @@ export async function hunt(
   const limitMs = options.minutes === undefined ? Number.POSITIVE_INFINITY : parseMinutes(options.minutes) * 60_000;
   const workers = threadCount(options.workers);
   const set = options.set ?? [];
-  const { base, plan, text } = await loadHunt(file, set, shell);
+  const { base, plan, text, code } = await loadHunt(file, set, shell);
   const from = givenFrom ?? (base.asWritten === null ? 1 : 0);
-  const code = await codeHash(ownModule(shell));
-  const header = { command: 'hunt', code, scenario: text, overrides: set, events: atMost };
+  const header = { command: 'hunt', code: await codeHash(code), scenario: text, overrides: set, events: atMost };
   const opened = (options.resume === true ? resumeJournal : createJournal)(options.out, header, shell.env);
   assertRunsUnchanged(opened, base, await shell.systems(), atMost);
   const results = new HuntResults({
@@ -74,7 +73,7 @@ export async function hunt(
   const earlier = new Map(opened.earlier.map((result) => [result.seed, result]));
   let newRuns = 0;
   const progress = () => progressText(results, count, newRuns / Math.max(1, line?.elapsedMs ?? 0), pool.crashes);
-  const data: WorkerData = { base, ownSystems: ownModule(shell), atMost };
+  const data: WorkerData = { base, code, atMost };
   const pool = new Pool<number, SeedResult>({ workers, worker, data, fatal: crashResult });
   const runInThread = async (seed: number) => {
     const result = results.problem === null ? await pool.runOne(seed) : null;
@@ -106,7 +105,7 @@ export async function hunt(
   } finally {
     // Prints the counterexamples even after an error.
     verdict ??= judgeSearch(tally, true);
-    print({ file, count, base, plan, verdict, mutants: mutants?.all }, results, options, shell);
+    print({ file, count, base, plan, code, verdict, mutants: mutants?.all }, results, options, shell);
   }
   if (results.problem !== null) throw results.problem;
   if (signal !== null) return exitAfter(signal);
@@ -159,10 +158,13 @@ async function explainAll({ counterexamples }: HuntResults, { color }: HuntOptio
 }
 
 async function writePages({ counterexamples }: HuntResults, shell: Shell): Promise<void> {
-  const { page } = await import('../page/page.ts');
+  const { writePage } = await import('../page/render.ts');
   for (const { file } of counterexamples) {
+    if (file === null) continue;
     // A scenario's name is reused only for the same text, so its HTML file can be overwritten.
-    if (file !== null) await page(file, { out: file.replace(/\.yaml$/, '.html'), force: true }, shell);
+    const outputs = new Outputs({}, { force: true }, shell);
+    const target = await outputs.reserve('--pages', file.replace(/\.yaml$/, '.html'), 'page');
+    if (target !== null) await writePage(await loadSource(file, {}, shell), target, shell);
   }
 }
 
@@ -212,5 +214,5 @@ async function loadHunt(file: string, set: readonly string[], shell: Shell) {
       throw new InputError(`${file}: hunt generates an invalid scenario from it:\n${error.message}`);
     throw error;
   }
-  return { base, plan, text };
+  return { ...source, base };
 }

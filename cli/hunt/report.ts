@@ -13,11 +13,12 @@ import {
   type VariationSummary,
 } from '../../sim/hunt/variation-summary.ts';
 import { formatDuration, type Plan } from '../../sim/index.ts';
-import { systemsWords } from '../../sim/report/violations.ts';
+import { type Code, codeReport } from '../../sim/report/code.ts';
 import type { HuntOptions } from '../commands/failures.ts';
+import { nextCommand } from '../load/code.ts';
 import { barLine } from '../shell/progress.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
-import { commandName } from '../shell/user.ts';
+import { codeLines } from '../text/code.ts';
 import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
 import { aimAdviceLines, gapLines, sometimesLines } from './coverage.ts';
 import { caughtText, type MutantResult, mutantLines } from './mutants.ts';
@@ -29,6 +30,7 @@ export interface HuntInfo {
   readonly count: number;
   readonly base: HuntBase;
   readonly plan: Plan;
+  readonly code?: Code | null;
   readonly verdict: SearchVerdict;
   /** With `--mutants`, if they ran. */
   readonly mutants?: readonly MutantResult[] | undefined;
@@ -61,13 +63,24 @@ export function print(
   if (options.json === true) {
     const findings = saved.map(({ firstSeed, times, failure, file }) => ({ firstSeed, times, ...failure, file }));
     const runs = { asked: count, seeds, asWritten, events, cutShort, couldFail, periodic };
-    printJson(shell, { file, result, reasons, ...runs, varied, unused, undecided, findings, coverage, mutants });
+    printJson(shell, {
+      file,
+      ...codeReport(info.code),
+      result,
+      reasons,
+      ...runs,
+      varied,
+      unused,
+      undecided,
+      findings,
+      coverage,
+      mutants,
+    });
     return;
   }
   const layout = layoutFor(shell, options.color);
   const { palette, width } = layout;
-  const systems = ['', ...systemsWords(shell.systemsOption())].join(' ');
-  const shrink = (path: string) => `${commandName(shell.env)} shrink ${path}${systems}`;
+  const shrink = (path: string) => nextCommand(shell, 'shrink', path);
   const done = seeds === count ? counted(seeds, 'seed') : `${formatNumber(seeds)} of ${counted(count, 'seed')}`;
   const warn = (text: string) => paragraph(escapeLine(text), 2, width).map(palette.warning);
   const isPassed = couldFail > 0 && result === 'passed';
@@ -77,6 +90,7 @@ export function print(
   const limit = `--events ${options.events}`;
   printLines(shell, [
     palette.heading(`${escapeLine(file)}: ${done}, ${counted(events, 'event')}`),
+    ...codeLines(info.code).map((line) => palette.dim(`  ${line}`)),
     ...escapeDeep(saved).flatMap((counterexample) => counterexampleLines(counterexample, shrink, layout)),
     ...(saved.length > 0 ? [] : paragraph(verdict, 2, width).map(isPassed ? palette.good : palette.warning)),
     ...(saved.length > 0 && options.mutants === true

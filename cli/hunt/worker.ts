@@ -1,21 +1,23 @@
 /** One seed of a hunt, with or without a mutant, in a thread of its own. */
+
 import { workerData } from 'node:worker_threads';
 import { systems as known } from '../../protocols/registry.ts';
 import { keepProgramError } from '../../sim/contract/hosting.ts';
 import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
 import { runMutant, runSeed } from '../../sim/hunt/seed.ts';
 import type { HuntBase } from '../../sim/hunt/swarm.ts';
+import type { Code } from '../../sim/report/code.ts';
 import { addOwnSystems } from '../load/own-systems.ts';
 import type { MutantRun, MutantTask } from './mutants.ts';
 
 export interface WorkerData {
   readonly base: HuntBase;
-  readonly ownSystems: string | null;
+  readonly code: Code | null;
   readonly atMost: number;
 }
 
-const { base, ownSystems, atMost } = workerData as WorkerData;
-const systems = await addOwnSystems(known, ownSystems);
+const { base, code, atMost } = workerData as WorkerData;
+const systems = await addOwnSystems(known, code);
 
 export default function hunt(task: number | MutantTask): SeedResult | MutantRun {
   if (typeof task === 'number') return keepProgramError(() => runSeed(base, task, systems, atMost));

@@ -1,4 +1,5 @@
 /** Runs a lesson and the lessons that follow it, in the dashboard or in line mode. */
+
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { escapeLine } from '../../sim/base/escape.ts';
@@ -7,12 +8,13 @@ import { NO_PROGRESS, type StudentProgress } from '../../sim/lesson/progress.ts'
 import { openingProgress } from '../../sim/lesson/submission.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { wantsDashboard } from '../dashboard/open.ts';
+import { nextCommand } from '../load/code.ts';
 import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import { reportDivergence } from '../replay/outcome.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { commandName, resolveUserPath } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import { layoutFor, widthFor } from '../text/layout.ts';
 import { openLineReader, playLesson } from './line-mode.ts';
 import { loadProgress, saveProgress } from './progress.ts';
@@ -34,7 +36,7 @@ export async function runCourse(recorded: LoadedRecording, options: ReplayOption
   // `--record` and `--at` apply to one run, so the next lesson does not open automatically.
   if (hasReader && state.leaves > 0 && (options.record ?? options.at) === undefined)
     return runCourse(await loadPlayableRecording(file, shell), options, shell);
-  shell.out.write(`Next: ${escapeLine(next.title)}\n  ${commandName(shell.env)} replay --lesson ${escapeLine(file)}\n`);
+  shell.out.write(`Next: ${escapeLine(next.title)}\n  ${nextCommand(shell, 'replay', '--lesson', file)}\n`);
   return code;
 }
 
@@ -44,11 +46,11 @@ function findNextLesson(current: string, name: string, { env }: Shell): string {
   return paths.find((path) => existsSync(resolveUserPath(path, env))) ?? paths[0];
 }
 
-function requireLesson({ file, recording, scenario }: LoadedRecording, { env }: Shell): Lesson {
+function requireLesson({ file, recording, scenario }: LoadedRecording, shell: Shell): Lesson {
   const lesson = createLesson(recording, scenario.title);
   if (lesson.stops.length > 0) return lesson;
   throw new InputError(
-    `${file}: the recording has no bookmarks, so it is not a lesson\n  hint: ${commandName(env)} replay ${file}`,
+    `${file}: the recording has no bookmarks, so it is not a lesson\n  hint: ${nextCommand(shell, 'replay', file)}`,
   );
 }
 

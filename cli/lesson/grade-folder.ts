@@ -28,11 +28,11 @@ export async function replayFolder(folder: string, options: ReplayOptions, shell
   const outputs = new Outputs({ ...inputs, 'your lesson': options.against }, options, shell);
   const csv = await outputs.reserve('--grades', options.grades, 'table');
   // Load these first, so that the teacher's errors are not reported as errors of a student's file.
-  const systemsOption = shell.systemsOption();
-  if (systemsOption !== undefined) await shell.systems();
+  const code = shell.givenCode?.() ?? null;
+  if (code !== null) await shell.systems();
   const assignments = options.against === undefined ? null : loadAssignments(options.against, env);
   const untrusted = resolveUserPath(isFolder(folder, env) ? folder : dirname(folder), env);
-  const rows = await gradeFiles(files, { untrusted, systemsOption, assignments }, options, shell);
+  const rows = await gradeFiles(files, { untrusted, code, assignments }, options, shell);
   if (options.json === true) printJson(shell, gradesJson(rows));
   else if (rows.length > 0) printLines(shell, gradeLines(rows, layoutFor(shell, options.color)));
   if (csv !== null) writeOutput('--grades', csv, gradesCsv(rows));

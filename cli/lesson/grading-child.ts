@@ -9,5 +9,5 @@ let grade: GradeFile | null = null;
 process.on('message', async (message) => {
   if (grade !== null) return void process.send?.(await grade(message as FoundRecording));
   const setup = message as GradingSetup;
-  grade = createGrader(setup, { ...processShell(), systemsOption: () => setup.systemsOption });
+  grade = createGrader(setup, { ...processShell(), givenCode: () => setup.code });
 });

@@ -3,10 +3,12 @@
  * cannot see what a system allocates in a single step, such as a billion files at its start. Such
  * a file ends only this process, and the next file gets a new one.
  */
+
 import { type ChildProcess, fork } from 'node:child_process';
 import type { Assignments } from '../../sim/lesson/assignments.ts';
 import { type FileRow, failedRow, MAX_SECONDS, STOPPED } from '../../sim/lesson/homework/files.ts';
 import { createFileGrader, type GradeFile } from '../../sim/lesson/homework/grade-file.ts';
+import type { Code } from '../../sim/report/code.ts';
 import { systemsForRecording } from '../load/recording-systems.ts';
 import { GRADING_CHILD, MODULE_OPTIONS } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -17,7 +19,7 @@ const MAX_HEAP_MIB = 1_024;
 export interface GradingSetup {
   /** The folder of the submissions. No `package.json` in or below it counts. */
   readonly untrusted: string;
-  readonly systemsOption: string | undefined;
+  readonly code: Code | null;
   /** Null for those that ship with Peerscope. */
   readonly assignments: Assignments | null;
 }

@@ -14,7 +14,6 @@ import { showDashboard } from '../dashboard/open.ts';
 import { Outputs } from '../files/outputs.ts';
 import { RecordingFile } from '../files/recording-file.ts';
 import { loadSource, type Source } from '../load/load.ts';
-import { ownModule } from '../load/own-systems.ts';
 import { withRunErrors } from '../run/drive.ts';
 import { print } from '../run/headless.ts';
 import { InputError, invalidOption } from '../shell/errors.ts';
@@ -74,7 +73,7 @@ class LiveRun {
         speed: this.speed,
         keep: options.keep === true,
         keepsLog: options.record !== undefined || options.dashboard === true || options.results === 'all',
-        fork: () => forkParticipant({ file, text, overrides, seed: plan.seed, module: ownModule(shell) }),
+        fork: () => forkParticipant({ file, text, overrides, seed: plan.seed, code: this.source.code }),
         tell: this.tell,
       });
     this.network = withRunErrors({ seed: plan.seed }, file, create);

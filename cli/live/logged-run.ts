@@ -1,5 +1,7 @@
 /** The report of a run that followed the log of a live network. */
+
 import type { Simulation } from '../../sim/index.ts';
+import { formatCommand, setOptions } from '../../sim/report/code.ts';
 import { type Report, type RunMetadata, reportOf } from '../../sim/report/report.ts';
 import { durationText } from '../../sim/scenario/language/quantities.ts';
 import type { ReplayOptions } from '../commands/running.ts';
@@ -14,13 +16,12 @@ import { commandName } from '../shell/user.ts';
  */
 export function liveReport(simulation: Simulation, about: RunMetadata, recording: string | null): Report {
   const report = reportOf(simulation, about);
-  const { program = 'peerscope', file } = about;
   const withCommand = <T extends { readonly timeUs: number }>(found: T) => ({
     ...found,
     command:
       recording === null
-        ? `${program} live ${file} --record incident.recording`
-        : `${program} replay ${recording} --at ${durationText(found.timeUs)}`,
+        ? formatCommand(about, 'live', about.file, ...setOptions(about.overrides), '--record', 'incident.recording')
+        : formatCommand(about, 'replay', recording, '--at', durationText(found.timeUs)),
   });
   const { breakdown, violations } = report;
   return {
@@ -33,7 +34,7 @@ export function liveReport(simulation: Simulation, about: RunMetadata, recording
 
 /** For `replay`: no scenario could give the verdicts of this run again. */
 export async function printLoggedRun(
-  { file, recording, scenario }: LoadedRecording,
+  { file, recording, scenario, code }: LoadedRecording,
   simulation: Simulation,
   { color }: ReplayOptions,
   shell: Shell,
@@ -42,5 +43,5 @@ export async function printLoggedRun(
   simulation.runUntil(recording.ended.us);
   const about = { ...scenario, title: scenario.shows, overrides: recording.overrides, program: commandName(shell.env) };
   shell.out.write('\n');
-  await print(liveReport(simulation, about, file), [], { color, tui: false }, shell);
+  await print(liveReport(simulation, { ...about, code }, file), [], { color, tui: false }, shell);
 }

@@ -1,7 +1,9 @@
 /** The process of one participant of `live`. Its first message says which scenario it belongs to. */
+
 import { once } from 'node:events';
 import { systems as known } from '../../protocols/registry.ts';
 import { runParticipant } from '../../real/live/participant.ts';
+import type { Code } from '../../sim/report/code.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { addOwnSystems } from '../load/own-systems.ts';
 
@@ -10,11 +12,10 @@ export interface ParticipantScenario {
   readonly text: string;
   readonly overrides: readonly string[];
   readonly seed: string;
-  /** The module of the user's own systems. */
-  readonly module: string | null;
+  readonly code: Code | null;
 }
 
-const [{ text, module, ...options }] = (await once(process, 'message')) as [ParticipantScenario];
-const loaded = loadScenario(text, { ...options, systems: await addOwnSystems(known, module), stored: true });
+const [{ text, code, ...options }] = (await once(process, 'message')) as [ParticipantScenario];
+const loaded = loadScenario(text, { ...options, systems: await addOwnSystems(known, code), stored: true });
 if (!loaded.ok) throw new Error('the scenario is valid in one process and invalid in another');
 runParticipant(loaded.plan);

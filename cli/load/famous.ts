@@ -2,8 +2,10 @@
  * The gallery of famous bugs. Its systems are written as a user's own are, and are loaded in the same
  * way, but only if a file on the command line needs one.
  */
+
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, relative } from 'node:path';
+import type { Code } from '../../sim/report/code.ts';
 import { orNull } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
 
@@ -23,6 +25,18 @@ export function famousScenarios(): ReadonlyMap<string, string> {
 /** The path of the scenario with this name, with or without `famous/`. */
 export function findFamousScenario(name: string): string | undefined {
   return famousScenarios().get(`famous/${name.replace(/^famous\/|\.ya?ml$/g, '')}`);
+}
+
+export function galleryCode(path: string): Code {
+  return { kind: 'gallery', path, name: `famous/${relative(FAMOUS, path).replaceAll('\\', '/')}` };
+}
+
+/** For `--systems`: the name of a module (`famous/raft/raft.ts`) or of a scenario (`famous/paid-twice`). */
+export function findFamousCode(name: string): Code | null {
+  if (!name.startsWith('famous/')) return null;
+  const scenario = findFamousScenario(name);
+  const module = scenario === undefined ? join(FAMOUS, '..', name) : famousModuleFor([scenario]);
+  return module?.endsWith('.ts') && existsSync(module) ? galleryCode(module) : null;
 }
 
 /** The modules of all famous systems: each has the name of its system. */

@@ -1,12 +1,13 @@
 /** Makes a plan from the arguments of a command. */
 
 import { formatDuration, type Plan, parseDuration } from '../../sim/index.ts';
+import type { Code } from '../../sim/report/code.ts';
 import type { Problem, Scenario } from '../../sim/scenario/load.ts';
 import { findStudyQuestion, readScenario } from '../files/read.ts';
-import { BIN_HINT, isProgramSystem } from '../maelstrom/bin.ts';
 import { InputError, invalidOption } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import { commandName } from '../shell/user.ts';
+import { BIN_HINT, findCode, isProgramSystem, nextCommand } from './code.ts';
 import { resolveScenario } from './find.ts';
 import { fitsInMemory, isSmall } from './run-size.ts';
 
@@ -24,7 +25,7 @@ export interface Source extends Scenario {
   /** `--seed`, if it was given. */
   readonly seed: string | undefined;
   readonly overrides: readonly string[];
-  readonly systemsOption: string | undefined;
+  readonly code: Code | null;
   /** How the user starts Peerscope, for the commands of the report. */
   readonly program: string;
   /** Virtual time to stop at: the duration, or `--until`, which does not change the plan. */
@@ -59,7 +60,7 @@ export async function loadSource(name: string, { seed, set = [], until }: Edits,
   const file = resolveScenario(name, shell.env);
   const written = readScenario(file, shell.env, COMMANDS);
   if (findStudyQuestion(written) !== null)
-    throw new InputError(`${file} is a study, not a scenario\n  hint: ${commandName(shell.env)} study ${file}`);
+    throw new InputError(`${file} is a study, not a scenario\n  hint: ${nextCommand(shell, 'study', file)}`);
   const [{ loadScenario, formatProblems }, { withDataFiles }, systems] = await Promise.all([
     import('../../sim/scenario/load.ts'),
     import('./data-files.ts'),
@@ -68,14 +69,15 @@ export async function loadSource(name: string, { seed, set = [], until }: Edits,
   const text = withDataFiles(written, file, set, shell.env);
   const options = { file, systems, overrides: set, checkSize: fitsInMemory };
   const loaded = loadScenario(text, { ...options, ...(seed === undefined ? {} : { seed }) });
-  if (!loaded.ok && shell.bin?.() === undefined && loaded.problems.some(needsProgram))
+  if (!loaded.ok && shell.givenCode?.()?.kind !== 'program' && loaded.problems.some(needsProgram))
     throw new InputError(`${file}: ${BIN_HINT}`);
   if (!loaded.ok) throw new InputError(formatProblems(loaded.problems.map(withHint), text));
   const { plan, scenario } = loaded;
   if (!isSmall(plan)) shell.guardMemory?.();
   const limitUs = parseUntil(until, plan.durationUs);
+  const code = (await shell.builtInSystems?.())?.has(plan.system.name) ? null : findCode(shell);
   const program = commandName(shell.env);
-  return { ...scenario, plan, seed, overrides: set, systemsOption: shell.systemsOption(), program, limitUs };
+  return { ...scenario, plan, seed, overrides: set, code, program, limitUs };
 }
 
 const needsProgram = ({ path, found }: Problem) => path === 'system' && isProgramSystem(found?.split('"')[1]);

@@ -1,33 +1,31 @@
 /** Chooses the runtime for the program that `--bin` names. */
+
 import { statSync } from 'node:fs';
 import { missingProgram, type Program } from '../../real/hosted/program.ts';
 import { maelstromSystems } from '../../real/maelstrom/systems.ts';
 import type { System } from '../../sim/index.ts';
-import { BIN_HINT, parseProgramModule, type ResolvedBin } from '../maelstrom/bin.ts';
+import type { Code } from '../../sim/report/code.ts';
 import { InputError, tryOrExplain } from '../shell/errors.ts';
+import { BIN_HINT } from './code.ts';
 
 const LANGUAGES = `  These work, given as source code:
     JavaScript, TypeScript  a .js, .mjs, .cjs or .ts file
     Python                  a .py file
     Go                      a .go file, or the folder of a main package`;
 
-/** By module. A command asks for its systems several times, and loading may build the program. */
+/** A command asks for its systems several times, and loading may build the program. */
 const loaded = new Map<string, Promise<Program>>();
 
-export function loadProgramModule(module: string): Promise<Program> {
-  const program = loaded.get(module) ?? loadProgram(parseProgramModule(module));
-  loaded.set(module, program);
-  return program;
+export async function loadProgramSystems(code: Code): Promise<readonly System[]> {
+  const key = JSON.stringify(code);
+  const program = loaded.get(key) ?? loadProgram(code);
+  loaded.set(key, program);
+  return maelstromSystems(await program);
 }
 
-export async function loadProgramSystems(module: string): Promise<readonly System[]> {
-  return maelstromSystems(await loadProgramModule(module));
-}
-
-async function loadProgram(bin: ResolvedBin | null): Promise<Program> {
-  if (bin === null) return missingProgram('the program', BIN_HINT);
-  const { path, file, args } = bin;
-  const stats = tryOrExplain(`--bin ${path}`, () => statSync(file));
+async function loadProgram({ name, path: file, args = [] }: Code): Promise<Program> {
+  if (file === '') return missingProgram(name, BIN_HINT);
+  const stats = tryOrExplain(`--bin ${name}`, () => statSync(file));
   if (stats.isFile() && /\.[cm]?[jt]s$/.test(file)) {
     const { loadScript } = await import('../../real/hosted/javascript/index.ts');
     return loadScript(file, args);
@@ -38,5 +36,5 @@ async function loadProgram(bin: ResolvedBin | null): Promise<Program> {
   }
   const { isGoProgram, loadGoProgram } = await import('../../real/hosted/go/index.ts');
   if (isGoProgram(file)) return loadGoProgram(file, args);
-  throw new InputError(`--bin ${path}: this program cannot run in virtual time.\n${LANGUAGES}`);
+  throw new InputError(`--bin ${name}: this program cannot run in virtual time.\n${LANGUAGES}`);
 }

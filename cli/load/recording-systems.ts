@@ -2,21 +2,23 @@
  * The systems for a recording. It may come from a stranger, and so may the files beside it. So a
  * project's module is loaded only if the recording needs it, and never that of a submission.
  */
+
 import { basename } from 'node:path';
 import { memoize } from '../../sim/base/collections.ts';
 import type { System } from '../../sim/index.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
+import type { Code } from '../../sim/report/code.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
 import { isRawMap } from '../../sim/scenario/syntax/raw.ts';
-import { isProgramSystem, NO_PROGRAM_MODULE } from '../maelstrom/bin.ts';
 import type { Shell } from '../shell/shell.ts';
-import { famousModules } from './famous.ts';
-import { addOwnSystems, findProjectModule, ownModule } from './own-systems.ts';
+import { findProjectCode, isProgramSystem } from './code.ts';
+import { famousModules, galleryCode } from './famous.ts';
+import { addOwnSystems } from './own-systems.ts';
 
 export interface RecordingSystems {
   readonly systems: ReadonlyMap<string, System>;
-  /** The module that was loaded for them; null if none was needed. */
-  readonly module: string | null;
+  /** The code that was loaded for them; null if none was needed. */
+  readonly code: Code | null;
 }
 
 /**
@@ -30,16 +32,16 @@ export async function systemsForRecording(
   isOfGallery = false,
 ): Promise<RecordingSystems> {
   const builtIn = await (shell.builtInSystems ?? shell.systems)();
-  const load = async (module: string | null) => ({ systems: await addOwnSystems(builtIn, module), module });
+  const load = async (code: Code | null) => ({ systems: await addOwnSystems(builtIn, code), code });
   const name = systemNameOf(recording);
   const has = ({ systems }: RecordingSystems) => name === '' || systems.has(name) || systems.has(name.toLowerCase());
-  let found = await load(shell.systemsOption() === undefined ? null : ownModule(shell));
-  if (!has(found) && isProgramSystem(name)) return load(NO_PROGRAM_MODULE);
-  if (!has(found) && found.module === null && !isOfGallery)
-    found = await load(findProjectModule(shell.env, '.', untrusted));
+  let found = await load(shell.givenCode?.() ?? null);
+  if (!has(found) && isProgramSystem(name)) return load({ kind: 'program', path: '', name: 'the program' });
+  if (!has(found) && found.code === null && !isOfGallery)
+    found = await load(findProjectCode(shell.env, '.', untrusted));
   if (has(found)) return found;
   const famous = famousModules().find((module) => basename(module, '.ts') === name.toLowerCase());
-  return famous === undefined ? found : load(famous);
+  return famous === undefined ? found : load(galleryCode(famous));
 }
 
 /** Empty if the scenario names none; the loader then says what is wrong. */

@@ -3,6 +3,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import type { Plan } from '../../sim/index.ts';
 import { withRecordedOutputs } from '../../sim/recording/outputs.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
+import type { Code } from '../../sim/report/code.ts';
 import { formatProblems, loadScenario, type Scenario } from '../../sim/scenario/load.ts';
 import { isInside } from '../files/read.ts';
 import { loadRecording } from '../files/recording-file.ts';
@@ -21,8 +22,8 @@ export interface LoadedRecording {
   readonly recording: Recording;
   readonly plan: Plan;
   readonly scenario: Scenario;
-  /** The module that was loaded for its system; null if none was needed. */
-  readonly module: string | null;
+  /** The code that was loaded for its system; null if none was needed. */
+  readonly code: Code | null;
 }
 
 /**
@@ -37,7 +38,7 @@ export async function loadPlayableRecording(
   const name = `${file} (the scenario in it, ${scenario.file})`;
   const path = resolveUserPath(file, shell.env);
   const untrusted = recording.sheet === undefined ? null : dirname(path);
-  const { systems, module } = await systemsForRecording(recording, untrusted, shell, isInside(path, FAMOUS));
+  const { systems, code } = await systemsForRecording(recording, untrusted, shell, isInside(path, FAMOUS));
   const options = { file: name, systems, overrides, stored: true };
   const loaded = loadScenario(scenario.text, seed === null ? options : { ...options, seed });
   if (!loaded.ok) {
@@ -50,5 +51,5 @@ export async function loadPlayableRecording(
   }
   // Only the messages above name the recording too.
   const plan = withRecordedOutputs(loaded.plan, recording);
-  return { file, recording, plan, scenario: { ...loaded.scenario, file: scenario.file }, module };
+  return { file, recording, plan, scenario: { ...loaded.scenario, file: scenario.file }, code };
 }

@@ -3,7 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { SERVES_REQUESTS } from '../../real/maelstrom/judge.ts';
-import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
 import { counterexampleName } from '../../sim/hunt/counterexamples.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
 import { unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
@@ -13,9 +13,10 @@ import { SHRINK_EVENTS } from '../commands/failures.ts';
 import type { MaelstromOptions } from '../commands/maelstrom.ts';
 import { writeNew } from '../files/write.ts';
 import { minimizeToFile, startTimeLimit } from '../findings/minimize.ts';
+import { nextCommand } from '../load/code.ts';
 import { describeWriteFailure, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { commandName, resolveUserPath } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import type { Layout } from '../text/layout.ts';
 import type { SeedRun } from './run-seed.ts';
 
@@ -57,14 +58,13 @@ export async function shrinkFailure(scenario: RawMap, file: string, options: Mae
 
 export function commandLines(file: string, small: string | null, shell: Shell, { palette }: Layout): string[] {
   const opened = small ?? file;
-  const command = (...words: readonly string[]) =>
-    `  ${escapeLine([commandName(shell.env), ...words, shell.systemsOption()].join(' '))}`;
+  const command = (...words: readonly string[]) => `  ${nextCommand(shell, ...words)}`;
   return [
     `The whole test is in ${escapeLine(file)}`,
     '',
     palette.heading('Step through it in the dashboard, explain it, or save it as an HTML file'),
-    command(shellQuote(opened)),
-    command('why', shellQuote(opened)),
-    command('page', shellQuote(opened), '--out', shellQuote(opened.replace(/\.yaml$/, '.html'))),
+    command(opened),
+    command('why', opened),
+    command('page', opened, '--out', opened.replace(/\.yaml$/, '.html')),
   ];
 }

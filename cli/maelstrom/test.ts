@@ -22,14 +22,14 @@ import { type CheckedRun, runSeed, type SeedRun, toSeedResult } from './run-seed
 export async function maelstromTest(options: MaelstromOptions, shell: Shell): Promise<ExitCode> {
   const test = parseTestOptions(options);
   const shrinks = parseInteger('--shrink-seconds', options.shrinkSeconds, 0) > 0;
-  const bin = shell.bin?.();
-  if (bin === undefined) throw new InputError('--bin: name the program to test, such as --bin ./node.py');
+  const bin = shell.givenCode?.();
+  if (bin?.kind !== 'program') throw new InputError('--bin: name the program to test, such as --bin ./node.py');
   const runs = await runSeeds(test, options, shell);
   if (typeof runs === 'string') return exitAfter(runs);
   const { run, seeds } = runs;
   const layout = layoutFor(shell, options.color);
   const print = (lines: readonly string[]) => options.json ?? printLines(shell, lines);
-  print([layout.palette.heading(`${escapeLine(bin.path)}: ${describeTest(test)}`), '']);
+  print([layout.palette.heading(`${escapeLine(bin.name)}: ${describeTest(test)}`), '']);
   if (run.failure === null) print([...resultLines(run, layout), '', verdictLine(run, seeds, layout)]);
   else print([...failureLines(run.failure, run.seed, layout), '']);
 

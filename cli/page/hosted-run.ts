@@ -18,11 +18,13 @@ import type { Source } from '../load/load.ts';
 import type { Shell } from '../shell/shell.ts';
 import { runData } from './html.ts';
 
+export type Pace = Pick<Shell, 'nowMs' | 'turn'>;
+
 /** A longer run is recorded only up to here: each event adds to the size of the file. */
 const MAX_EVENTS = 200_000;
 const WHY_SECONDS = 20;
 
-export async function hostedRunData({ plan, file, text, seed, overrides }: Source, shell: Shell): Promise<RunData> {
+export async function hostedRunData({ plan, file, text, seed, overrides }: Source, pace: Pace): Promise<RunData> {
   const origin = { engine: packageJson.version, scenario: { file, text }, seed: seed ?? null, overrides };
   const recorder = new Recorder(new Simulation(plan, { outputs: new Map() }), origin);
   const { simulation } = recorder;
@@ -30,23 +32,23 @@ export async function hostedRunData({ plan, file, text, seed, overrides }: Sourc
   // To the end of that instant, which is as far as a session plays.
   recorder.play(simulation.nowUs);
   const recording = recordingText(recorder.recording(simulation.finished ? 'complete' : 'stopped'));
-  const { any, failed } = await findFirstFailure(new Player(plan, simulation.nowUs), shell.turn);
-  const explanations = explainAll(plan, [any, failed], shell);
+  const { any, failed } = await findFirstFailure(new Player(plan, simulation.nowUs), pace.turn);
+  const explanations = explainAll(plan, [any, failed], pace);
   return runData(origin.scenario, { ...origin, recording, event: any?.event ?? 0, explanations });
 }
 
 /** Empty if the recording's own code is not here, or if a user changed its run by hand. */
-export async function explainRecording(plan: Plan, recording: Recording, shell: Shell) {
+export async function explainRecording(plan: Plan, recording: Recording, pace: Pace) {
   if (explainRecordedOnly(plan) !== null || injectionsOf(recording).length > 0) return [];
-  const { any, failed } = await findFirstFailure(new Player(plan, recording.ended.us), shell.turn);
-  return explainAll(plan, [any, failed], shell);
+  const { any, failed } = await findFirstFailure(new Player(plan, recording.ended.us), pace.turn);
+  return explainAll(plan, [any, failed], pace);
 }
 
-function explainAll(plan: Plan, markers: readonly (EventMarker | null)[], shell: Shell) {
+function explainAll(plan: Plan, markers: readonly (EventMarker | null)[], pace: Pace) {
   return [...new Set(markers)].flatMap((marker) => {
     const question = marker && questionAt(marker);
-    const endMs = shell.nowMs() + 1000 * WHY_SECONDS;
-    const hasTime = withLimit(() => shell.nowMs() < endMs, `${WHY_SECONDS} seconds`);
+    const endMs = pace.nowMs() + 1000 * WHY_SECONDS;
+    const hasTime = withLimit(() => pace.nowMs() < endMs, `${WHY_SECONDS} seconds`);
     return question === null ? [] : [prepareExplanation(plan, question, hasTime)];
   });
 }

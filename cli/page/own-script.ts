@@ -5,7 +5,6 @@
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { relative } from 'node:path';
-import { isProgramModule } from '../maelstrom/bin.ts';
 import { InputError } from '../shell/errors.ts';
 import { resolveImport } from '../typescript/packages.ts';
 import { PEERSCOPE_MODULE, REQUIRE, transpile } from '../typescript/script.ts';
@@ -15,7 +14,6 @@ import { PEERSCOPE_MODULE, REQUIRE, transpile } from '../typescript/script.ts';
  * @throws InputError if they import what a browser cannot have.
  */
 export function bundleOwnSystems(entry: string): string {
-  if (isProgramModule(entry)) return '$peerscope.addMaelstrom();';
   const numbers = new Map<string, number>();
   const functions: string[] = [];
   const add = (file: string): number => {

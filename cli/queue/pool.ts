@@ -1,9 +1,10 @@
 /** Distributes the runs of a study to the workers of a queue. */
+
 import { setTimeout } from 'node:timers/promises';
 import type { QueueEvents } from 'bullmq';
 import type { RunResult, RunTask } from '../../sim/study/run.ts';
+import { findCode, nextCommand } from '../load/code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { commandName } from '../shell/user.ts';
 import type { RunPool } from '../study/runs.ts';
 import { hashText, ScenarioStore } from './scenario-store.ts';
 import { closeOrDisconnect, type QueueServer, type TextQueue, waitWithTimeout } from './server.ts';
@@ -40,12 +41,15 @@ export class QueuePool implements RunPool {
   private heartbeat: NodeJS.Timeout | undefined;
 
   /** @param text the scenario. */
-  static async open(text: string, code: string, server: QueueServer, { err, env }: Shell): Promise<QueuePool> {
+  static async open(text: string, code: string, server: QueueServer, shell: Shell): Promise<QueuePool> {
     const pool = new QueuePool(text, code, server);
     await server.withInputErrors(() => pool.begin());
+    // A worker has no file that could lead it to the gallery.
+    const own = findCode(shell);
+    const famous = own?.kind === 'gallery' && own.options === undefined ? ['--systems', own.name] : [];
     if ((await pool.queue.getWorkersCount()) === 0)
-      err.write(
-        `No worker is connected yet. Start one on any host with this version: ${commandName(env)} worker ${server.name}\n`,
+      shell.err.write(
+        `No worker is connected yet. Start one on any host with this version: ${nextCommand(shell, 'worker', server.name, ...famous)}\n`,
       );
     return pool;
   }

@@ -1,4 +1,5 @@
 /** `worker`: executes the runs of a queue's studies, until it is stopped. */
+
 import { setTimeout } from 'node:timers/promises';
 import type { Job } from 'bullmq';
 import { counted } from '../../sim/base/format.ts';
@@ -6,7 +7,7 @@ import { abortedResult } from '../../sim/study/run.ts';
 import type { WorkerOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
-import { ownModule } from '../load/own-systems.ts';
+import { findCode } from '../load/code.ts';
 import { InputError } from '../shell/errors.ts';
 import { type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { EndSignal, Shell } from '../shell/shell.ts';
@@ -24,7 +25,7 @@ const MISSING_SCENARIO_WAIT_MS = 2_000;
 
 export async function worker(url: string, options: WorkerOptions, shell: Shell): Promise<ExitCode> {
   const workers = threadCount(options.workers);
-  const [server, code] = await Promise.all([QueueServer.connect(url, shell), codeHash(ownModule(shell))]);
+  const [server, code] = await Promise.all([QueueServer.connect(url, shell), codeHash(findCode(shell))]);
   const other = await findOtherVersion(code, server);
   if (other !== null)
     throw new InputError(

@@ -14,7 +14,6 @@ import { LineFile } from '../files/line-file.ts';
 import { Outputs, type OutputTarget } from '../files/outputs.ts';
 import { writeOutput } from '../files/write.ts';
 import type { Source } from '../load/load.ts';
-import { ownModule } from '../load/own-systems.ts';
 import { InternalError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
@@ -69,7 +68,7 @@ export async function runAndReport(
   await print(report, incomplete, options, shell);
   // The HTML file repeats the run in the browser, so it is complete even after Ctrl-C.
   if (pageTarget !== null) {
-    const { writePage } = await import('../page/page.ts');
+    const { writePage } = await import('../page/render.ts');
     await writePage(source, pageTarget, shell);
   }
   if (incomplete.length > 0) return { report, code: EXIT.wrongInput };
@@ -96,7 +95,7 @@ async function play(
   const isQuiet = options.quiet === true || options.log !== undefined;
   const progress = isQuiet ? null : new Progress(shell, limitUs);
   try {
-    const retention = retentionOptions(options, ownModule(shell) !== null);
+    const retention = retentionOptions(options, source.code !== null);
     const outputs = recordTarget === null ? {} : { outputs: new Map() };
     shell.beforeRun?.(plan);
     const simulation = withRunErrors(

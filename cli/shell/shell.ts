@@ -1,5 +1,6 @@
 import { escapeText } from '../../sim/base/escape.ts';
 import type { Plan, System } from '../../sim/index.ts';
+import type { Code } from '../../sim/report/code.ts';
 import { describeError } from './errors.ts';
 import { EXIT } from './exit-code.ts';
 
@@ -14,13 +15,8 @@ export interface Shell {
   readonly builtInSystems?: Shell['systems'];
   /** Whether a child process has the same built-in systems, because they are those of the registry. */
   readonly canFork?: boolean;
-  /**
-   * The value of `--systems`, if it was given: a module with the user's own systems. With `--bin`,
-   * the options that name the program.
-   */
-  readonly systemsOption: () => string | undefined;
-  /** The program that `--bin` names, with its arguments. */
-  readonly bin?: () => Bin | undefined;
+  /** The code that `--systems` or `--bin` names. */
+  readonly givenCode?: () => Code | null;
   /** The arguments of the command, without its options. */
   readonly named?: () => readonly string[];
   /** Called before the only run of a command, if it has a process of its own. */
@@ -40,12 +36,6 @@ export interface Shell {
   readonly onSignal: (handler: (signal: EndSignal) => void) => () => void;
   /** For a program that uses the whole screen; null if input or output is not a terminal. */
   readonly terminal: { readonly stdin: NodeJS.ReadStream; readonly stdout: NodeJS.WriteStream } | null;
-}
-
-export interface Bin {
-  /** As the user wrote it. */
-  readonly path: string;
-  readonly args: readonly string[];
 }
 
 export type EndSignal = 'SIGINT' | 'SIGTERM';
@@ -98,7 +88,6 @@ export function processShell(): Shell {
     env: process.env,
     systems: async () => (await import('../../protocols/registry.ts')).systems,
     canFork: true,
-    systemsOption: () => undefined,
     nowMs: () => performance.now(),
     turn: () => new Promise((resolve) => setImmediate(resolve)),
     onSignal,

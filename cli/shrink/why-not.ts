@@ -1,16 +1,14 @@
 import { type HasTime, runWithin } from '../../sim/hunt/time-limit.ts';
 import { Simulation } from '../../sim/index.ts';
+import { formatCommand, setOptions } from '../../sim/report/code.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { evaluateExpectations } from '../../sim/report/results.ts';
 import type { Source } from '../load/load.ts';
 
 /** Why there is nothing to shrink, although an expectation may have failed. @throws OutOfTime */
-export function explainNoFailure(
-  { plan, file, program }: Source,
-  property: string | undefined,
-  hasTime: HasTime,
-): string {
-  const hint = `hint: ${program} hunt ${file} searches for a failing seed`;
+export function explainNoFailure(source: Source, property: string | undefined, hasTime: HasTime): string {
+  const { plan, file, overrides } = source;
+  const hint = `hint: to search for a failing seed: ${formatCommand(source, 'hunt', file, ...setOptions(overrides))}`;
   const simulation = new Simulation(plan);
   runWithin(simulation, plan.durationUs, Infinity, hasTime);
   const results = evaluateExpectations(simulation, collectStatistics(simulation)).filter(

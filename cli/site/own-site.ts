@@ -1,14 +1,14 @@
 /** The site of a user's folder: a page for each lesson and scenario, and its README as the start page. */
-import { basename, posix, relative } from 'node:path';
+
+import { basename, posix } from 'node:path';
 import { systems as builtIn } from '../../protocols/registry.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { type AssignedScenario, createAssignments } from '../../sim/lesson/assignments.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import type { OwnContents } from '../../web/site/contents.ts';
-import { isInside } from '../files/read.ts';
 import { withArchive } from '../lesson/assignments.ts';
-import { FAMOUS } from '../load/famous.ts';
-import { addOwnSystems, findProjectModule, ownModule } from '../load/own-systems.ts';
+import { findCode, findProjectCode } from '../load/code.ts';
+import { addOwnSystems } from '../load/own-systems.ts';
 import { escapeHtml, jsonScriptTag } from '../page/html.ts';
 import { InputError } from '../shell/errors.ts';
 import { PROJECT } from '../shell/modules.ts';
@@ -36,10 +36,10 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
     const what = 'it has no lesson (.recording), no scenario (.yaml) and no README.md';
     throw new InputError(`${named}: ${what}\n  hint: ${commandName(env)} new ${named} --for course`);
   }
-  const own = (shell.systemsOption() === undefined ? findProjectModule(env, named) : null) ?? ownModule(shell);
+  const own = shell.givenCode?.() ?? findProjectCode(env, named) ?? findCode(shell);
   // The folder may be a stranger's, and the module runs with the user's rights.
-  if (own !== null && !isInside(own, FAMOUS))
-    shell.err.write(`${escapeLine(`${named}: loading the systems in ${relative(resolveUserPath('.', env), own)}`)}\n`);
+  if (own !== null && own.kind !== 'gallery')
+    shell.err.write(`${escapeLine(`${named}: loading the systems in ${own.name}`)}\n`);
   const context: SiteContext = { folder, env, errors: [] };
   const runs = ownRuns(context, await addOwnSystems(builtIn, own));
   const { pages, files, reached } = followLinks(start, context, (name) => runs.has(name));

@@ -8,9 +8,10 @@ import { basename, join, posix } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { System } from '../../sim/index.ts';
 import type { Assignments } from '../../sim/lesson/assignments.ts';
+import type { Code } from '../../sim/report/code.ts';
 import type { Contents, Gallery } from '../../web/site/contents.ts';
 import { loadAssignments } from '../lesson/assignments.ts';
-import { famousModules } from '../load/famous.ts';
+import { famousModules, galleryCode } from '../load/famous.ts';
 import { bundle, loadAsset } from '../page/bundle.ts';
 import { jsonScriptTag, ROOT as REACT_ROOT, renderDocument, renderHtmlFile } from '../page/html.ts';
 import { languagesAttribute, readTranslationFiles } from '../page/languages.ts';
@@ -34,7 +35,7 @@ const POLICY = [
 export type Files = ReadonlyMap<string, string | Uint8Array>;
 
 /** What every site has: the simulator, the editor, and the page for links. @param modules those with more systems. */
-export async function commonFiles(...modules: readonly (string | null)[]): Promise<Files> {
+export async function commonFiles(...modules: readonly (Code | null)[]): Promise<Files> {
   const [{ page, engine, style }, siteStyle, editorCode, editorStyle, manualCode, gradingCode] = await Promise.all([
     bundle(...modules),
     loadAsset('./web/site/site.css'),
@@ -65,11 +66,14 @@ export async function commonFiles(...modules: readonly (string | null)[]): Promi
 /** @param leaveOut is told why a scenario has no page. */
 export async function siteFiles(
   systems: ReadonlyMap<string, System>,
-  own: string | null,
+  own: Code | null,
   leaveOut: (reason: string) => void,
 ): Promise<Files> {
   // A user's own system comes last, so that it can have the name of a famous one.
-  const [common, siteCode] = await Promise.all([commonFiles(...famousModules(), own), loadAsset('./web/site/main')]);
+  const [common, siteCode] = await Promise.all([
+    commonFiles(...famousModules().map(galleryCode), own),
+    loadAsset('./web/site/main'),
+  ]);
   const runs = listRuns(join(PROJECT, 'scenarios'), systems, leaveOut);
   const [raft, bugs] = [raftBasics(), famousBugs()];
   const gallery = { raft: raft.map(toGalleryEntry), bugs: bugs.map(toGalleryEntry) };

@@ -7,7 +7,7 @@ import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { parseInteger } from '../commands/options.ts';
 import type { WebOptions } from '../commands/tools.ts';
-import { ownModule } from '../load/own-systems.ts';
+import { findCode } from '../load/code.ts';
 import { describeError, InputError, tryOrExplain } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -36,7 +36,7 @@ async function buildSite(source: string | undefined, shell: Shell): Promise<OwnS
   if (source === undefined) {
     const leaveOut = (reason: string) =>
       shell.err.write(`${escapeText(reason)}\nThis scenario is left out of the site.\n`);
-    return { files: await siteFiles(await shell.systems(), ownModule(shell), leaveOut), errors: [] };
+    return { files: await siteFiles(await shell.systems(), findCode(shell), leaveOut), errors: [] };
   }
   const site = await ownSite(source, shell);
   for (const message of site.errors) shell.err.write(`${escapeText(message)}\n`);

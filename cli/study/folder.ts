@@ -1,4 +1,5 @@
 /** The folder of a study: all that someone else needs to read, check and repeat it. */
+
 import { basename, join } from 'node:path';
 import { stringify } from 'yaml';
 import packageJson from '../../package.json' with { type: 'json' };
@@ -11,7 +12,7 @@ import { rankedValue } from '../../sim/study/statistics.ts';
 import { encodeRun } from '../../web/link.ts';
 import { tryWrite } from '../cores/journal.ts';
 import { writeAtomically } from '../files/write.ts';
-import { ownModule } from '../load/own-systems.ts';
+import { findCode } from '../load/code.ts';
 import { bundle, loadAsset } from '../page/bundle.ts';
 import { escapeHtml, renderDocument, renderHtmlFile, runData } from '../page/html.ts';
 import { InputError } from '../shell/errors.ts';
@@ -58,7 +59,7 @@ export async function writeResults(folder: string, finished: FinishedStudy, shel
 /** The HTML file that the points of the plots link to. A system that needs Node still gets its results. */
 async function renderRunViewer(shell: Shell): Promise<string> {
   try {
-    return renderHtmlFile('A run', null, await bundle(ownModule(shell)));
+    return renderHtmlFile('A run', null, await bundle(findCode(shell)));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return renderDocument({ title: 'A run', policy: [], head: '', body: `<pre>${escapeHtml(error.message)}</pre>` });

@@ -1,15 +1,14 @@
 /** `study merge`: joins the journals of shards, and writes the results if no run is missing. */
+
 import { join } from 'node:path';
-import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { MergeOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
-import { ownModule } from '../load/own-systems.ts';
+import { findCode, nextCommand } from '../load/code.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
-import { commandName } from '../shell/user.ts';
 import { layoutFor } from '../text/layout.ts';
 import { STUDY, writeStudy } from './folder.ts';
 import { readJournals, studyJournal } from './journal.ts';
@@ -27,7 +26,7 @@ export async function mergeStudy(
 ): Promise<ExitCode> {
   const [loaded, code] = await Promise.all([
     loadStudy({ file: join(folders[0], STUDY) }, shell),
-    codeHash(ownModule(shell)),
+    codeHash(findCode(shell)),
   ]);
   const found = readJournals(folders, shell.env);
   if (found.length === 0) throw new InputError(`${folders.join(', ')}: there is no run in any journal`);
@@ -47,7 +46,7 @@ export async function mergeStudy(
     `${counted(missing, 'run')} ${missing === 1 ? 'is' : 'are'} missing:`,
     ...missingLines(results).map((line) => `  ${line}`),
     ...(others === 0 ? [] : [`Not counted: ${counted(others, 'run')} of other code. All hosts need the same version.`]),
-    `This runs what is missing: ${commandName(shell.env)} study ${escapeLine(join(out, STUDY))} --out ${escapeLine(out)}`,
+    `This runs what is missing: ${nextCommand(shell, 'study', join(out, STUDY), '--out', out)}`,
   ]);
   return EXIT.incomplete;
 }

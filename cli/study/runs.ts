@@ -1,7 +1,8 @@
 /** Executes the missing runs of a study, in threads or through a queue. */
+
 import { abortedResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
 import { Pool, withPool } from '../cores/pool.ts';
-import { ownModule } from '../load/own-systems.ts';
+import { findCode } from '../load/code.ts';
 import { STUDY_WORKER } from '../shell/modules.ts';
 import type { EndSignal, Shell } from '../shell/shell.ts';
 import type { StudyJob, WorkerData } from './thread.ts';
@@ -56,7 +57,7 @@ export async function runMissing({ missing, done, open }: Runs, shell: Shell): P
 /** Threads for the runs of any study. */
 export function studyThreads(workers: number, shell: Shell): Pool<StudyJob, RunResult> {
   shell.beforeStudy?.();
-  const data: WorkerData = { ownSystems: ownModule(shell) };
+  const data: WorkerData = { code: findCode(shell) };
   const fatal = ({ task }: StudyJob, message: string) => abortedResult(task, message);
   return new Pool({ workers, worker: STUDY_WORKER, data, fatal });
 }

@@ -7,12 +7,11 @@ import type { RunResult } from '../../sim/study/run.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
-import { ownModule } from '../load/own-systems.ts';
+import { findCode, nextCommand } from '../load/code.ts';
 import { QueuePool } from '../queue/pool.ts';
 import { QueueServer } from '../queue/server.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
-import { commandName } from '../shell/user.ts';
 import { layoutFor } from '../text/layout.ts';
 import { defaultFolder, type FinishedStudy, writeResults, writeStudy } from './folder.ts';
 import { type JournalLine, journalName, readJournals, studyJournal, toJournalLine } from './journal.ts';
@@ -26,7 +25,7 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   const workers = threadCount(options.workers);
   const shard = options.shard === undefined ? null : parseShard(options.shard);
   const server = options.queue === undefined ? null : await QueueServer.connect(options.queue, shell);
-  const [loaded, code] = await Promise.all([loadStudy({ file, ...options }, shell), codeHash(ownModule(shell))]);
+  const [loaded, code] = await Promise.all([loadStudy({ file, ...options }, shell), codeHash(findCode(shell))]);
   const { text } = loaded.source;
   const out = options.out ?? defaultFolder(file);
   const journal = studyJournal(out, shell.env, journalName(shard));
@@ -59,7 +58,7 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   }
   if (shard === null) return finishStudy(out, { ...loaded, results, code }, before, shell);
   shell.out.write(
-    `Shard ${shard.part}/${shard.parts} has ended. After the last one: ${commandName(shell.env)} study merge ${escapeLine(out)}\n`,
+    `Shard ${shard.part}/${shard.parts} has ended. After the last one: ${nextCommand(shell, 'study', 'merge', out)}\n`,
   );
   return isBroken(results) ? EXIT.expectationFailed : EXIT.ok;
 }

@@ -1,12 +1,14 @@
 /** The runs of studies, in a thread. */
+
 import { workerData } from 'node:worker_threads';
 import { systems } from '../../protocols/registry.ts';
 import { keepProgramError } from '../../sim/contract/hosting.ts';
+import type { Code } from '../../sim/report/code.ts';
 import { executeTask, PlanCache, type RunResult, type RunTask } from '../../sim/study/run.ts';
 import { addOwnSystems } from '../load/own-systems.ts';
 
 export interface WorkerData {
-  readonly ownSystems: string | null;
+  readonly code: Code | null;
 }
 
 export interface StudyJob {
@@ -15,8 +17,8 @@ export interface StudyJob {
   readonly task: RunTask;
 }
 
-const { ownSystems } = workerData as WorkerData;
-const all = await addOwnSystems(systems, ownSystems);
+const { code } = workerData as WorkerData;
+const all = await addOwnSystems(systems, code);
 /** Those of the last study. */
 let latest = { text: '', plans: new PlanCache('', all) };
 

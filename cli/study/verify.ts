@@ -3,6 +3,7 @@
  * the same numbers. A later version may measure more, or give another run, so differences in older
  * lines are only counted.
  */
+
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { counted } from '../../sim/base/format.ts';
@@ -10,11 +11,11 @@ import { createTask, hashOfScenario, type RunResult } from '../../sim/study/run.
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
 import { isFolder, readText } from '../files/read.ts';
-import { ownModule } from '../load/own-systems.ts';
+import { findCode, nextCommand } from '../load/code.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { commandName, resolveUserPath } from '../shell/user.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import { defaultFolder, SCENARIO } from './folder.ts';
 import { JOURNAL, type JournalLine, readJournals } from './journal.ts';
 import { createThreadPool, runMissing } from './runs.ts';
@@ -23,11 +24,9 @@ import { createThreadPool, runMissing } from './runs.ts';
 export async function verifyStudy(file: string, sample: number, shell: Shell): Promise<ExitCode> {
   const folder = findResultsFolder(file, shell.env);
   if (!existsSync(resolveUserPath(join(folder, JOURNAL), shell.env)))
-    throw new InputError(
-      `${folder}: there is no ${JOURNAL}\n  hint: ${commandName(shell.env)} study ${file} makes one`,
-    );
+    throw new InputError(`${folder}: there is no ${JOURNAL}\n  hint: ${nextCommand(shell, 'study', file)} makes one`);
   const text = readText(join(folder, SCENARIO), shell.env);
-  const code = await codeHash(ownModule(shell));
+  const code = await codeHash(findCode(shell));
   const journal = readJournals([folder], shell.env);
   const lines = dedupeRuns(filterByScenario(text, journal), code);
   if (lines.length === 0) {

@@ -7,6 +7,7 @@ import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
 import { churnLines } from './churn.ts';
+import { codeLines } from './code.ts';
 import { faultLines, missedFaultLines, noEffectText } from './faults.ts';
 import { hangingIndent, paragraph, type ReportLayout, wrapText } from './layout.ts';
 import { messageLines } from './messages.ts';
@@ -68,6 +69,7 @@ function headLines({ scenario, run }: Report, { palette, width }: ReportLayout):
   return [
     ...wrapText(formatTitle(scenario), width).map(palette.heading),
     ...paragraph(`${file}: ${facts.join(', ')}`, 0, width).map(palette.dim),
+    ...codeLines(scenario.code).map(palette.dim),
     ...files.flatMap((read) => paragraph(`${read.file}: ${read.form}`, 0, width)).map(palette.dim),
     ...earlyEnd(run).map(palette.warning),
   ];

@@ -19,7 +19,7 @@ export interface TrackRequest {
 export type TrackResponse = { readonly track: RunDigest } | { readonly error: string };
 
 onOutOfMemory(() => process.exit(EXIT.wrongInput));
-const systems = await addOwnSystems(known, process.argv[2] ?? null);
+const systems = await addOwnSystems(known, JSON.parse(process.argv[2]));
 
 process.on('message', (request: TrackRequest) => {
   // The parent process may have found a difference itself and ended.

@@ -1,5 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import type { RunDigest } from '../../sim/compare/run-digest.ts';
+import type { Code } from '../../sim/report/code.ts';
 import { InternalError } from '../shell/errors.ts';
 import { EXIT } from '../shell/exit-code.ts';
 import { outOfMemory } from '../shell/memory.ts';
@@ -12,9 +13,8 @@ export class FreshProcess {
   private readonly ready: Promise<void>;
   private onResponse: ((response: TrackResponse) => void) | null = null;
 
-  /** @param ownSystems the module of the user's own systems. */
-  constructor(ownSystems: string | null) {
-    this.child = fork(VERIFY_CHILD, ownSystems === null ? [] : [ownSystems], {
+  constructor(code: Code | null) {
+    this.child = fork(VERIFY_CHILD, [JSON.stringify(code)], {
       execArgv: [...MODULE_OPTIONS],
       serialization: 'advanced',
       // Ctrl-C must reach only the parent, which prints the result and then ends this process.

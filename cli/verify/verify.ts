@@ -9,8 +9,8 @@ import { type ContractViolation, formatContractViolation, formatDuration, type P
 import { datedEventText, textContextOf } from '../../sim/steps/text.ts';
 import type { VerifyOptions } from '../commands/comparing.ts';
 import { parseInteger } from '../commands/options.ts';
+import { findCode } from '../load/code.ts';
 import { loadSource, type Source } from '../load/load.ts';
-import { ownModule } from '../load/own-systems.ts';
 import { withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
@@ -97,7 +97,7 @@ interface VerifyContext {
 /** All seeds of a scenario, with one new process for them. Stops at the first failure. */
 async function verifySeeds(source: Source, seeds: number, context: VerifyContext): Promise<VerifyResult> {
   const { shell, status, goesOn } = context;
-  const fresh = new FreshProcess(ownModule(shell));
+  const fresh = new FreshProcess(findCode(shell));
   let events = 0;
   let runs = 0;
   const limits = new Set<string>();

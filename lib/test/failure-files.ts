@@ -2,8 +2,13 @@
  * The files of a failure, in `__failures__/` next to the test: the shrunk scenario and its HTML
  * file.
  */
+
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { parseCodeOptions } from '../../cli/load/code.ts';
+import { loadSource } from '../../cli/load/load.ts';
+import { withOwnSystems } from '../../cli/load/own-systems.ts';
+import { processShell } from '../../cli/shell/shell.ts';
 import { commandName } from '../../cli/shell/user.ts';
 import { findSystemModule } from './system-module.ts';
 
@@ -38,12 +43,14 @@ export class FailureFiles {
     const module = this.testFile === null ? null : findSystemModule(this.testFile, system);
     const command = (...args: readonly string[]) => [commandName(process.env), ...args.map(quote)].join(' ');
     // Without the option, the command knows its own systems, and those in `package.json`.
-    for (const option of module === null ? [[]] : [['--systems', module], []]) {
-      if (await succeeds('page', this.scenario, '--out', this.page, ...option))
-        return [
-          `To open it in a browser: ${OPENERS[process.platform] ?? 'xdg-open'} ${quote(this.page)}`,
-          `To see it in the terminal: ${command(this.scenario, ...option)}`,
-        ];
+    for (const systems of new Set([module ?? undefined, undefined])) {
+      const html = await renderScenario(this.scenario, systems).catch(() => null);
+      if (html === null) continue;
+      writeFileSync(this.page, html);
+      return [
+        `To open it in a browser: ${OPENERS[process.platform] ?? 'xdg-open'} ${quote(this.page)}`,
+        `To see it in the terminal: ${command(this.scenario, ...(systems ? ['--systems', systems] : []))}`,
+      ];
     }
     return [
       'To get an HTML file, add this to the module that exports the system:',
@@ -62,12 +69,9 @@ export class FailureFiles {
 
 const quote = (word: string) => (/^[\p{L}\p{N}_./\\:-]+$/u.test(word) ? word : `"${word}"`);
 
-/** Runs the command, and prints nothing. */
-async function succeeds(...args: readonly string[]): Promise<boolean> {
-  const [{ runProgram }, { processShell }] = await Promise.all([
-    import('../../cli/program.ts'),
-    import('../../cli/shell/shell.ts'),
-  ]);
-  const silent = { write: () => {}, isTerminal: false, columns: 80 };
-  return (await runProgram(args, { ...processShell(), out: silent, err: silent, terminal: null })) === 0;
+/** The gallery is not searched: a system of the same name there is not the one that was tested. */
+async function renderScenario(file: string, systems: string | undefined): Promise<string> {
+  const { renderPage } = await import('../../cli/page/render.ts');
+  const shell = withOwnSystems(processShell(), { givenCode: () => parseCodeOptions({ systems }, process.env) });
+  return renderPage(await loadSource(file, {}, shell), shell);
 }

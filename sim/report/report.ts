@@ -10,6 +10,7 @@ import type { ProcessStatus } from '../contract/world.ts';
 import type { ChurnTally } from '../engine/environment/churn.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { ReadFile } from '../scenario/plan.ts';
+import { type CodeReport, codeReport, type Invocation } from './code.ts';
 import { type ContractViolationReport, contractViolationReport } from './contract-violation.ts';
 import type { ExpectationOutcome } from './expectation.ts';
 import { type FaultReport, faultsReport } from './faults.ts';
@@ -60,6 +61,8 @@ export interface ScenarioReport {
   /** The hash of the scenario's text, before any edits; null for a run that has none. */
   readonly sha256: string | null;
   readonly system: string;
+  /** Where the system comes from. Missing for a built-in one. */
+  readonly code?: CodeReport;
   readonly variant: string;
   /** The scenario's `nodes:`, or null. */
   readonly nodes: number | null;
@@ -97,16 +100,12 @@ export interface SeriesReport {
 }
 
 /** Facts about a run that the simulation does not have. */
-export interface RunMetadata {
+export interface RunMetadata extends Invocation {
   readonly title: string;
   readonly file: string;
   /** The scenario's text. */
   readonly text?: string;
   readonly overrides: readonly string[];
-  /** The value of `--systems`, for the commands that repeat the run. */
-  readonly systemsOption?: string | undefined;
-  /** What starts Peerscope, for the same commands. */
-  readonly program?: string | undefined;
   /** Why the run ended early, if it did. */
   readonly cutShort?: 'stopped' | 'interrupted';
   /** Which operations the transcript has. */
@@ -151,7 +150,18 @@ function scenarioReport({ plan }: Simulation, about: RunMetadata): ScenarioRepor
   const files = plan.files?.map((read) => ({ file: read.file, form: read.form }));
   const { title, file, text, overrides } = about;
   const sha256 = text === undefined ? null : sha256Hex(text);
-  return { title, file, sha256, system: system.name, variant, nodes, seed, overrides, ...(files && { files }) };
+  return {
+    title,
+    file,
+    sha256,
+    system: system.name,
+    ...codeReport(about.code),
+    variant,
+    nodes,
+    seed,
+    overrides,
+    ...(files && { files }),
+  };
 }
 
 function runReport(simulation: Simulation, about: RunMetadata): RunReport {

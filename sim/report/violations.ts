@@ -3,6 +3,7 @@ import { type PropertyMonitor, violationAt } from '../engine/measure/monitors.ts
 import type { Simulation } from '../engine/simulation.ts';
 import { durationText } from '../scenario/language/quantities.ts';
 import { readableState, textContextOf } from '../steps/text.ts';
+import { formatCommand, type Invocation, setOptions } from './code.ts';
 import { expectsViolation, falseIntervals } from './requirement.ts';
 import type { ExpectationResult } from './results.ts';
 
@@ -23,14 +24,10 @@ export interface ViolationReport {
 }
 
 /** The arguments of a command that repeats the run. */
-export interface RunArguments {
+export interface RunArguments extends Invocation {
   readonly file: string;
   readonly seed: string;
   readonly overrides: readonly string[];
-  /** A module with the system, if the command needs it; for a program, the whole of `--bin …`. */
-  readonly systemsOption?: string | undefined;
-  /** What starts Peerscope: `npm run sim --`. Default: `peerscope`. */
-  readonly program?: string | undefined;
 }
 
 /** Whether all expected violations failed to occur. A property that was never true is no fix. */
@@ -99,15 +96,11 @@ function messageDuring(monitor: PropertyMonitor, timeUs: number): string | null 
 }
 
 /** The command that runs the scenario up to that time; null for the complete run. */
-export function commandTo(
-  timeUs: number | null,
-  { file, seed, overrides, systemsOption, program = 'peerscope' }: RunArguments,
-): string {
-  const sets = overrides.flatMap((override) => ['--set', shellQuote(override)]);
-  const systems = systemsWords(systemsOption);
+export function commandTo(timeUs: number | null, origin: RunArguments): string {
+  const { file, seed, overrides } = origin;
   // Any run shows the state at time 0.
   const stop = timeUs === null || timeUs === 0 ? [] : ['--until', durationText(timeUs)];
-  return [program, shellQuote(file), '--seed', shellQuote(seed), ...sets, ...systems, ...stop].join(' ');
+  return [formatCommand(origin, file, '--seed', seed, ...setOptions(overrides)), ...stop].join(' ');
 }
 
 /**
@@ -124,10 +117,4 @@ export function whyCommand(
   // The scenario does not have the manual injections.
   if (what === undefined || injections.length > 0) return null;
   return `${commandTo(null, { ...origin, program: `${origin.program ?? 'peerscope'} why` })} ${shellQuote(String(what))}`;
-}
-
-/** The words of a command for `RunArguments.systemsOption`. */
-export function systemsWords(option: string | undefined): readonly string[] {
-  if (option === undefined) return [];
-  return option.startsWith('--bin ') ? [option] : ['--systems', shellQuote(option)];
 }

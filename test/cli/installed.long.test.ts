@@ -11,7 +11,7 @@ import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
 import type { NewOptions } from '../../cli/commands/tools.ts';
 import { PROJECT } from '../../cli/shell/modules.ts';
-import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { moduleCode, temporaryFolder } from '../support/cli/fake-shell.ts';
 import { replace, withShell, writeFiles } from '../support/cli/outside.ts';
 
 type Parts = typeof import('../../cli/new/new-project.ts') &
@@ -191,7 +191,7 @@ describe('the package', () => {
     const { bundle, loadAsset, home } = await copy('package', { ...Object.fromEntries(packed), 'own.js': 'mine();' });
     expect(await bundle(null)).toEqual({ page: 'main', engine: 'worker-main', style: 'page.css' });
     expect(bundle()).toBe(bundle(null));
-    expect((await bundle(join(home, 'own.js'))).engine).toMatch(/^worker-own-systems\n.*mine\(\);/s);
+    expect((await bundle(moduleCode(join(home, 'own.js')))).engine).toMatch(/^worker-own-systems\n.*mine\(\);/s);
     expect(await loadAsset('./web/site/main')).toBe('site-main');
   });
 });
@@ -222,7 +222,7 @@ describe('the hash of the code', () => {
     const hashWith = async (known: string, own: string | null) => {
       const system = `export const system = { name: '${own}', roles: {}, configure() {} };`;
       const { codeHash, home } = await copy('package', { 'build/code/cli/hash': known, 'own.js': system });
-      const hash = await codeHash(own === null ? null : join(home, 'own.js'));
+      const hash = await codeHash(own === null ? null : moduleCode(join(home, 'own.js')));
       rmSync(home, { recursive: true });
       expect(await codeHash(null)).toBe(hash);
       return hash;

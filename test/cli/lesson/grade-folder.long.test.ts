@@ -30,7 +30,7 @@ test('a file that fills the memory in one step, or whose link is a bomb, does no
 });
 
 test('a file that takes too long is stopped', async () => {
-  const grading = new GradingProcess({ untrusted: folder, systemsOption: undefined, assignments: null }, 0);
+  const grading = new GradingProcess({ untrusted: folder, code: null, assignments: null }, 0);
   const row = await grading.grade({ file: 'a', bytes: toBytes(submissionText(ring, 'Ana')) });
   expect(row).toMatchObject({ status: 'failed', text: expect.stringContaining('seconds') });
 });

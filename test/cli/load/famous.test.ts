@@ -1,6 +1,7 @@
 import fs, { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { findCode } from '../../../cli/load/code.ts';
 import {
   FAMOUS,
   famousModuleFor,
@@ -9,7 +10,7 @@ import {
   findFamousScenario,
 } from '../../../cli/load/famous.ts';
 import { resolveScenario, similarNames } from '../../../cli/load/find.ts';
-import { addOwnSystems, ownModule } from '../../../cli/load/own-systems.ts';
+import { addOwnSystems } from '../../../cli/load/own-systems.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { messageOf, replace, writeFiles } from '../../support/cli/outside.ts';
 
@@ -51,7 +52,7 @@ describe('the famous bugs', () => {
 
   test('bring their systems to a folder, and all of them if several are named', async () => {
     expect(famousModuleFor([join(scenario, '..')])).toBe(module);
-    const all = await addOwnSystems(new Map(), famousModuleFor([FAMOUS]));
+    const all = await addOwnSystems(new Map(), findCode({ named: () => [FAMOUS], env }));
     expect([...all.keys()].sort()).toEqual(
       famousModules()
         .map((file) => basename(file, '.ts'))
@@ -63,8 +64,7 @@ describe('the famous bugs', () => {
     const project = join(folder, 'project');
     const manifest = '{ "peerscope": { "systems": "own.ts" } }';
     writeFiles(project, { 'package.json': manifest, 'mine.yaml': `system: ${system}` });
-    const moduleFor = (name: string) =>
-      ownModule({ systemsOption: () => undefined, named: () => [name], env: { ...env, INIT_CWD: project } });
+    const moduleFor = (name: string) => findCode({ named: () => [name], env: { ...env, INIT_CWD: project } })?.path;
     expect(messageOf(() => moduleFor('mine.yaml'))).toBe(
       `${project}/package.json: peerscope.systems: own.ts: there is no such file`,
     );

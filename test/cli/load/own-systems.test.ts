@@ -1,8 +1,8 @@
 import { realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { findCode, findProjectCode, parseCodeOptions } from '../../../cli/load/code.ts';
 import { FAMOUS, famousModuleFor } from '../../../cli/load/famous.ts';
-import { findProjectModule, ownModule } from '../../../cli/load/own-systems.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { messageOf, writeFiles } from '../../support/cli/outside.ts';
 
@@ -26,7 +26,11 @@ writeFiles(folder, {
 
 describe('the module with own systems', () => {
   const moduleIn = (name: string, named?: readonly string[], option?: string) =>
-    ownModule({ systemsOption: () => option, env: envIn(at(name)), ...(named && { named: () => named }) });
+    findCode({
+      givenCode: () => parseCodeOptions({ systems: option }, envIn(at(name))),
+      env: envIn(at(name)),
+      ...(named && { named: () => named }),
+    })?.path ?? null;
   const [own, raft] = [at('project/src/own.ts'), join(FAMOUS, 'raft/raft.ts')];
 
   test.each([
@@ -50,8 +54,8 @@ describe('the module with own systems', () => {
   });
 
   test('may be that of another folder, and needs a package.json that is JSON', () => {
-    expect([findProjectModule(env), findProjectModule(env, 'project/deep')]).toEqual([null, own]);
-    expect(messageOf(() => findProjectModule(env, 'damaged'))).toBe(
+    expect([findProjectCode(env), findProjectCode(env, 'project/deep')?.path]).toEqual([null, own]);
+    expect(messageOf(() => findProjectCode(env, 'damaged'))).toBe(
       `${at('damaged/package.json')}: found a damaged line, expected JSON`,
     );
   });

@@ -17,13 +17,12 @@ describe('the shell of a process', () => {
   ])('has a terminal if input (%s) and output (%s) are one', (input, output) => {
     const [stdin, stdout] = [stream({ isTTY: input }), stream({ isTTY: output, columns: 132 })];
     setStreams({ stdin, stdout, stderr: stream() });
-    const { terminal, out, err, systemsOption } = processShell();
+    const { terminal, out, err } = processShell();
     expect(Object.is(terminal?.stdout, stdout)).toBe(input && output);
     expect(out.isTerminal).toEqual(output);
     expect(out.columns).toBe(132);
     expect(err.isTerminal).toBe(false);
     expect(err.columns).toBe(80);
-    expect(systemsOption()).toBeUndefined();
   });
 
   test.each([

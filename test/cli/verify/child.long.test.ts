@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { MODULE_OPTIONS, VERIFY_CHILD } from '../../../cli/shell/modules.ts';
-import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { moduleCode, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 
 const folder = temporaryFolder();
@@ -15,7 +15,7 @@ writeFiles(folder, {
 });
 
 test('a fresh process answers what it cannot run, and ends with its parent', async () => {
-  const child = fork(VERIFY_CHILD, [join(folder, 'waits.mjs')], {
+  const child = fork(VERIFY_CHILD, [JSON.stringify(moduleCode(join(folder, 'waits.mjs')))], {
     execArgv: [...MODULE_OPTIONS],
     serialization: 'advanced',
   });

@@ -18,6 +18,10 @@ export function temporaryFolder(): string {
   return folder;
 }
 
+/** What `--systems` makes of this path. */
+export const moduleCode = (path: string) =>
+  ({ kind: 'module', path, name: path, options: `--systems ${path}` }) as const;
+
 export interface Outcome {
   readonly code: number;
   readonly out: string;
@@ -73,7 +77,7 @@ export async function inShell(command: (shell: Shell) => Promise<number>, settin
     err: sink(err),
     env: { npm_lifecycle_event: 'sim', INIT_CWD: FOLDER, ...setting.env },
     systems: async () => setting.systems ?? systems,
-    systemsOption: () => setting.ownSystems,
+    givenCode: () => (setting.ownSystems === undefined ? null : moduleCode(setting.ownSystems)),
     nowMs: () => {
       nowMs += setting.tickMs ?? 1;
       return nowMs;

@@ -155,7 +155,7 @@ describe.skipIf(executablePath === undefined)('an author', () => {
   });
 
   it("changes a lesson on a folder's site: moves a stop, deletes one, and saves a file", async () => {
-    const shell = { env: {}, systemsOption: () => undefined } as Shell;
+    const shell = { env: {} } as Shell;
     const server = await serve((await ownSite(COURSE, shell)).files, 0);
     try {
       const { page, problems } = await newTab(browser, {}, LOCAL);

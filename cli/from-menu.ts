@@ -1,0 +1,22 @@
+/** Without a scenario, the user chooses the command in a menu: a run, a lesson, or the web UI. */
+import type { RunOptions } from './commands/running.ts';
+import { DEFAULT_PORT } from './commands/tools.ts';
+import { withOwnSystems } from './load/own-systems.ts';
+import { run } from './run/run.ts';
+import { InputError } from './shell/errors.ts';
+import { EXIT, type ExitCode } from './shell/exit-code.ts';
+import type { Shell } from './shell/shell.ts';
+import { commandName } from './shell/user.ts';
+
+export async function runFromMenu(options: RunOptions, shell: Shell): Promise<ExitCode> {
+  const { json, quiet, junit, color } = options;
+  if ((json ?? quiet ?? junit) !== undefined)
+    throw new InputError(`Which scenario?\n  hint: ${commandName(shell.env)} list shows them`);
+  const choice = await (await import('./list/menu.ts')).menu(color, shell);
+  if (choice === null) return EXIT.ok;
+  if (choice.kind === 'web') return (await import('./site/web.ts')).web(undefined, { port: DEFAULT_PORT }, shell);
+  if (choice.kind === 'lesson')
+    return (await import('./replay/replay.ts')).replay(choice.file, { ...options, lesson: true }, shell);
+  // A famous bug needs its system, as if the command line had named it.
+  return run([choice.file], options, withOwnSystems(shell, { named: () => [choice.file] }));
+}

@@ -1,0 +1,61 @@
+/** A run and the simulator as one HTML file. */
+
+import { findFirstFailure } from '../../session/playback/first-failure.ts';
+import { Player } from '../../session/playback/player.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
+import { listHostedCode } from '../../sim/contract/hosting.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import { recordingText } from '../../sim/recording/write.ts';
+import type { RunData } from '../../web/run-data.ts';
+import type { OutputTarget } from '../files/outputs.ts';
+import { writeTo } from '../files/write.ts';
+import type { Source } from '../load/load.ts';
+import type { LoadedRecording } from '../load/recording.ts';
+import { describeWriteFailure, tryOrExplain } from '../shell/errors.ts';
+import type { Shell } from '../shell/shell.ts';
+import { bundle } from './bundle.ts';
+import { explainRecording, hostedRunData, type Pace } from './hosted-run.ts';
+import { renderHtmlFile, runData } from './html.ts';
+
+type Run = Source | LoadedRecording;
+
+/**
+ * The HTML of a scenario opens at the first failure, so this plays the run.
+ * @throws InputError if a browser cannot run its code. @throws the reason of an aborted signal.
+ */
+export async function renderPage(run: Run, { signal, onProgress, ...clock }: PageControl): Promise<string> {
+  const turn = async () => {
+    onProgress?.();
+    await clock.turn();
+    signal?.throwIfAborted();
+  };
+  const pace = { nowMs: clock.nowMs, turn };
+  const data = await ('recording' in run ? recordingRun(run, pace) : scenarioRun(run, pace));
+  return renderHtmlFile('recording' in run ? run.scenario.title : run.title, data, await bundle(run.code));
+}
+
+type PageControl = Pace & { readonly signal?: AbortSignal; readonly onProgress?: () => void };
+
+export async function writePage(run: Run, target: OutputTarget, shell: Shell): Promise<void> {
+  const html = await renderPage(run, shell);
+  tryOrExplain(`${target.path}: the HTML file cannot be written`, () => writeTo(target, html), describeWriteFailure);
+  shell.err.write(`${escapeLine(target.path)}: ${(html.length / 1e6).toFixed(1)} MB; open it in a browser\n`);
+}
+
+/** An HTML file would take too long to open at a later event. */
+const MAX_EVENTS = 1_000_000;
+
+async function scenarioRun(source: Source, pace: Pace): Promise<RunData> {
+  const { plan, file, text, seed, overrides } = source;
+  if (listHostedCode(plan.system).length > 0) return hostedRunData(source, pace);
+  const event = (await findFirstFailure(new Player(plan), pace.turn, MAX_EVENTS)).any?.event ?? null;
+  return runData({ file, text }, { seed: seed ?? null, overrides, event });
+}
+
+async function recordingRun({ recording, plan, scenario }: LoadedRecording, pace: Pace): Promise<RunData> {
+  const { engine, seed, overrides } = recording;
+  const event = createLesson(recording, scenario.title).stops.length > 0 ? null : 0;
+  const prepared = recording.outputs && { explanations: await explainRecording(plan, recording, pace) };
+  const text = recordingText(recording);
+  return runData(recording.scenario, { engine, seed, overrides, recording: text, event, ...prepared });
+}
