@@ -55,7 +55,7 @@ async function checkAndPrint(file: string, options: CheckOptions, shell: Shell):
   };
   const { model, search } = withInputErrors(file, () => {
     const made = buildModel(plan, bounds);
-    return { model: made.model, search: new Search(made.model, made.start, bounds) };
+    return { model: made.model, search: new Search(made.model, made.starts, bounds) };
   });
   const signal = await explore(search, file, options, shell);
   const result = search.result();

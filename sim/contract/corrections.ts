@@ -31,6 +31,10 @@ const TABLE = {
   churnSkipsLeaving: { since: '0.4.0', what: 'Churn does not count a node that is leaving.' },
   faultsCompose: { since: '0.5.0', what: 'Overlapping faults compose, and each ends only its own effect.' },
   crashCancelsWrite: { since: '0.5.0', what: 'A crash cancels the event that would end a slow write.' },
+  supervisesFirstStart: {
+    since: '0.6.0',
+    what: 'A supervisor also restarts a process that crashes in its first start.',
+  },
 
   // Data files
   dataFilesAreLiteral: { since: '0.5.0', what: 'Names, units and directions in data files count.' },

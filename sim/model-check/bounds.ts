@@ -4,7 +4,7 @@ import { formatDuration } from '../base/time.ts';
 import { truthInEachState } from '../report/requirement.ts';
 import type { Budget, Model } from './moves.ts';
 import type { SearchBounds, SearchResult } from './search.ts';
-import type { ModelOptions } from './start.ts';
+import { EXPLORED, type ModelOptions } from './start.ts';
 
 export interface ReachedBound {
   readonly bound: Budget | keyof SearchBounds | 'stopped' | 'draws' | 'clock';
@@ -37,7 +37,15 @@ function atMost(count: number, noun: string): string {
   return count === 0 ? `no ${noun}s` : `at most ${counted(count, noun)}`;
 }
 
-/** The expectations that no single state can violate: liveness, `sometimes`, and metrics. */
-export function listUnchecked({ plan }: Model): readonly string[] {
-  return plan.expect.filter(({ requirement }) => truthInEachState(requirement.kind) === null).map(({ text }) => text);
+/**
+ * The expectations that no single state can violate (liveness, `sometimes`, metrics), and the faults
+ * before `--after` that the model cannot continue.
+ */
+export function listUnchecked({ plan, nowUs }: Model): readonly string[] {
+  const expectations = plan.expect.filter(({ requirement }) => truthInEachState(requirement.kind) === null);
+  const faults = plan.actions.filter(({ action }) => !EXPLORED.includes(action.kind));
+  return [
+    ...expectations.map(({ text }) => text),
+    ...faults.map(({ label }) => `any effect of "${label}" after ${formatDuration(nowUs)}`),
+  ];
 }

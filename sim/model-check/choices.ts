@@ -2,27 +2,36 @@
  * Replaces random draws with nondeterministic choices. A state machine that draws a number runs
  * again for every value that it could draw. This works because state machines are pure.
  *
- * The model has no time, so a draw that only decides a duration has a single value. Distributions
- * are always durations. An integer draw counts as a duration if other values give the same result.
+ * The model has no time, so a draw that only decides a duration has a single value. `sampleUs`
+ * is always a duration. Another draw counts as a duration if other values give the same result.
  */
 import type { Random } from '../random/random.ts';
 
 /** Limits on the values of one draw, and on the outcomes of one step. */
 const MAX_VALUES = 24;
 const MAX_OUTCOMES = 5_000;
+/** The fractions that show whether a real number matters. */
+const EXTREMES = [0.000_001, 0.999_999];
 
 export class ScriptedRandom implements Random {
   /** The number of possible values of each draw so far. */
   readonly sizes: number[] = [];
+  /** Whether a real number was drawn. */
+  isContinuous = false;
   private readonly picked: readonly number[];
+  private readonly fraction: number;
 
-  /** @param picked the results of the first draws; later draws give 0. */
-  constructor(picked: readonly number[]) {
+  /**
+   * @param picked the results of the first draws; later draws give 0.
+   * @param fraction where real numbers lie in their range; 0.5 gives the mean.
+   */
+  constructor(picked: readonly number[], fraction = 0.5) {
+    this.fraction = fraction;
     this.picked = picked;
   }
 
   int(n: number): number {
-    const choice = this.picked[this.sizes.length] ?? 0;
+    const choice = Math.min(this.picked[this.sizes.length] ?? 0, Math.max(0, n - 1));
     this.sizes.push(n);
     return choice;
   }
@@ -46,19 +55,21 @@ export class ScriptedRandom implements Random {
   }
 
   double(): number {
-    return 0.5;
+    this.isContinuous = true;
+    return this.fraction;
   }
 
   uniform(low: number, high: number): number {
-    return (low + high) / 2;
+    return low + (high - low) * this.double();
   }
 
   exponential(mean: number): number {
-    return mean;
+    const fraction = this.double();
+    return (mean * fraction) / (1 - fraction);
   }
 
-  normal(mean: number): number {
-    return mean;
+  normal(mean: number, deviation = 0): number {
+    return mean + 10 * deviation * (this.double() - 0.5);
   }
 
   sampleUs(): number {
@@ -88,7 +99,8 @@ export function enumerateChoices<T>(act: (random: ScriptedRandom) => T, hashOf: 
     const random = new ScriptedRandom(picked);
     const result = act(random);
     results.push(result);
-    const { sizes } = random;
+    const { sizes, isContinuous } = random;
+    truncated ||= isContinuous && EXTREMES.some((at) => hashOf(act(new ScriptedRandom(picked, at))) !== hashOf(result));
     const withValue = (draw: number, value: number) => [...picked, ...new Array(draw - picked.length).fill(0), value];
     const isDuration = (draw: number) =>
       [1, MAX_VALUES - 1].every((value) => hashOf(act(new ScriptedRandom(withValue(draw, value)))) === hashOf(result));

@@ -13,12 +13,14 @@ import type { MachineEnvironment } from '../contract/machine.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
 import type { OperationSpec, ProcessSpec } from '../contract/system.ts';
 import type { Observation, OperationRecord } from '../contract/world.ts';
-import { callSystem } from '../engine/contract-violation.ts';
+import { ContractViolationError, callSystem } from '../engine/contract-violation.ts';
+import { deepFreeze, freezeAndCheck, isImmutable } from '../engine/processes/freeze.ts';
 import type { Random } from '../random/random.ts';
 import { unusedName } from '../scenario/names/unused-name.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { CheckError } from './check-error.ts';
-import type { ModelProcess, ModelRequest, ModelState, ModelTimer } from './state.ts';
+import { isOnItsWay, type ModelProcess, type ModelRequest, type ModelState, type ModelTimer } from './state.ts';
+import { isSupervised } from './targets.ts';
 import { ModelWorld } from './world.ts';
 
 export interface ModelContext {
@@ -67,22 +69,23 @@ export class StateBuilder {
     const { state: after, effects } = callSystem(process.name, () =>
       stepOf(machine, before, input, this.environmentOf(address)),
     );
-    if (after instanceof Promise) throw new CheckError(`${process.name} ${asyncHandlerMessage(after, input.kind)}`);
+    checkState(after, process.name, input.kind);
     if (after !== before) {
       this.put({ ...process, state: after });
       if (this.context.plan.system.judge.watches?.(before, after))
-        this.observe({ kind: 'changed', address, before, after });
+        this.observe({ kind: 'changed', address, before, after, from: 'from' in input ? input.from : undefined });
     }
     this.perform(address, effects);
   }
 
   start(address: Address): void {
-    const process = this.at.processes[address];
+    const { restarts: _, ...process } = this.at.processes[address];
     const machine = this.context.plan.system.roles[process.role].machine;
     const started = { ...process, status: 'up' as const, incarnation: process.incarnation + 1 };
     const step = callSystem(process.name, () =>
       startOf(machine, process.boot, process.durable, this.environmentOf(address)),
     );
+    checkState(step.state, process.name, 'start');
     this.put({ ...started, state: step.state });
     this.observe({ kind: 'started', address });
     this.perform(address, step.effects);
@@ -114,7 +117,7 @@ export class StateBuilder {
   // --- Effects ---
 
   private perform(address: Address, effects: readonly Effect[]): void {
-    let exits = false;
+    const exit = effects.findLast(({ kind }) => kind === 'exit');
     for (const effect of effects) {
       this.observeEffect(address, effect);
       switch (effect.kind) {
@@ -132,7 +135,9 @@ export class StateBuilder {
           this.group(effect.name, (members) => members.filter((member) => member !== address));
           break;
         case 'request':
-          this.request(address, effect.target, effect.value as Kinded, effect.tag);
+          // A process that exits does not complete the handshake.
+          if (exit === undefined || !this.overTcp)
+            this.request(address, effect.target, effect.value as Kinded, effect.tag);
           break;
         case 'reply':
           this.reply(address, effect.target, effect.value as Kinded);
@@ -147,17 +152,15 @@ export class StateBuilder {
           this.put({ ...this.at.processes[address], durable: effect.value });
           break;
         case 'complete':
-          this.complete(effect.target, effect.value as Kinded);
+          this.complete(address, effect.target, effect.value as Kinded);
           break;
         case 'note':
           this.observe({ kind: 'noted', address, note: effect.value as Kinded });
           break;
-        case 'exit':
-          exits = true;
-          break;
       }
     }
-    if (exits) this.end(address, 'gone');
+    if (exit?.name === 'crash') this.crash(address, false);
+    else if (exit !== undefined) this.end(address, 'gone');
   }
 
   put(process: ModelProcess): void {
@@ -165,8 +168,7 @@ export class StateBuilder {
   }
 
   private send(from: Address, to: Address, message: Kinded, group: string | null): void {
-    // A message to a dead or unknown process never arrives.
-    if (this.at.processes[to]?.status !== 'up') return;
+    if (this.at.processes[to] === undefined) return;
     this.at.messages = [...this.at.messages, { kind: 'datagram', from, to, group, message }];
   }
 
@@ -179,14 +181,20 @@ export class StateBuilder {
     const id: RequestId = from * REQUESTS_PER_PROCESS + asker.requestCount;
     this.put({ ...asker, requestCount: asker.requestCount + 1 });
     const target = this.at.processes[to];
-    const failure = target === undefined ? 'unreachable' : target.status === 'up' ? null : this.refusal;
+    // The processes of time 0 all start before a message arrives.
+    const isListening = target?.status === 'up' || target?.incarnation === 0;
+    const failure = target === undefined ? 'unreachable' : isListening ? null : this.refusal;
     this.at.requests = [...this.at.requests, { id, from, to, tag, heldBy: 0, failure }];
-    if (failure === null) this.at.messages = [...this.at.messages, { kind: 'request', from, to, id, message }];
+    if (target !== undefined) this.at.messages = [...this.at.messages, { kind: 'request', from, to, id, message }];
   }
 
   /** The error of a request to a dead process. */
   private get refusal(): 'refused' | 'timeout' {
-    return this.context.plan.network.requests.transport === 'tcp' ? 'refused' : 'timeout';
+    return this.overTcp ? 'refused' : 'timeout';
+  }
+
+  private get overTcp(): boolean {
+    return this.context.plan.network.requests.transport === 'tcp';
   }
 
   private reply(from: Address, id: RequestId, message: Kinded): void {
@@ -212,9 +220,13 @@ export class StateBuilder {
     if (timers.length < process.timers.length) this.put({ ...process, timers });
   }
 
-  private complete(id: number, outcome: Kinded): void {
+  private complete(address: Address, id: number, outcome: Kinded): void {
     const operation = this.at.operations.find(({ record }) => record.id === id && record.status === 'pending');
     if (operation === undefined) return;
+    if (operation.record.issuer !== address) {
+      const what = `${this.at.processes[address].name} completed an operation that was issued at another process`;
+      throw new ContractViolationError('valid effects', what);
+    }
     const { nowUs, plan } = this.context;
     const ended: OperationRecord = { ...operation.record, endUs: nowUs, status: 'completed', outcome };
     const judgement = plan.system.judge.verdict(this.at.judged, operation.atStart, ended, this.world);
@@ -250,21 +262,22 @@ export class StateBuilder {
     return address;
   }
 
-  /** Ends a process and removes its timers, requests and incoming messages. */
+  /** @param hasRestart whether the fault has a `restart`. */
+  crash(address: Address, hasRestart: boolean): void {
+    this.end(address, 'down');
+    if (hasRestart || isSupervised(address, this.world, this.context.plan))
+      this.put({ ...this.at.processes[address], restarts: true });
+  }
+
+  /** Ends a process and removes its timers and requests. Messages to it may reach its next incarnation. */
   end(address: Address, status: 'down' | 'gone'): void {
     const process = this.at.processes[address];
     if (process.status !== 'up') return;
-    const overTcp = this.context.plan.network.requests.transport === 'tcp';
     this.put({ ...process, status, timers: [] });
-    this.at.messages = this.at.messages.filter(({ to }) => to !== address);
     this.at.groups = mapValues(this.at.groups, (members) => members.filter((each) => each !== address));
     this.at.requests = this.at.requests
       .filter(({ from }) => from !== address)
-      .map((request) => {
-        if (request.to !== address || this.hasReply(request.id)) return request;
-        const reason = request.heldBy > 0 && overTcp ? 'reset' : this.refusal;
-        return { ...request, heldBy: 0, failure: reason };
-      });
+      .map((request) => (request.to === address ? this.interrupt(request) : request));
     this.at.operations = this.at.operations.map((each) =>
       each.record.issuer === address && each.record.status === 'pending'
         ? { record: { ...each.record, status: 'aborted', judgement: { verdict: 'aborted' } }, atStart: null }
@@ -273,8 +286,12 @@ export class StateBuilder {
     this.observe({ kind: 'stopped', address, status });
   }
 
-  private hasReply(id: RequestId): boolean {
-    return this.at.messages.some((message) => message.kind === 'reply' && message.id === id);
+  /** The request after its receiver has ended. A reply that has left still arrives. */
+  private interrupt(request: ModelRequest): ModelRequest {
+    if (request.heldBy > 0) return { ...request, heldBy: 0, failure: this.overTcp ? 'reset' : 'timeout' };
+    if (!isOnItsWay(request, this.at)) return request;
+    // At time 0, no connection has been accepted yet.
+    return { ...request, failure: this.refusal, ...(this.overTcp && this.begun && { mayReset: true }) };
   }
 
   /** @param id the index of the scenario's action: the same in any order of operations. */
@@ -300,6 +317,15 @@ export class StateBuilder {
     if (this.context.plan.system.judge.begins?.(operation) ?? true) this.observe({ kind: 'began', record });
     this.deliverInput(issuer, { kind: 'operation', id, operation });
   }
+}
+
+/** A hash cannot tell two Maps apart, and a handler that mutates a state would change other paths. */
+function checkState(state: unknown, name: string, on: string): void {
+  if (state === undefined)
+    throw new ContractViolationError('step returns a state', `${name} returned no state on ${on}`);
+  if (state instanceof Promise) throw new CheckError(`${name} ${asyncHandlerMessage(state, on)}`);
+  if (!isImmutable(deepFreeze(state)))
+    throw new CheckError(`${name}: state${freezeAndCheck(state)}, but check can compare only plain data`);
 }
 
 export function compareTimers(a: ModelTimer, b: ModelTimer): number {

@@ -2,7 +2,7 @@
 import type { Kinded } from '../contract/protocol-types.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import { messageLine, nameOf, type TextContext, valueText } from '../steps/text.ts';
-import type { Model, Move } from './moves.ts';
+import { failureReason, type Model, type Move } from './moves.ts';
 import type { PathStep } from './search.ts';
 import { ModelWorld } from './world.ts';
 
@@ -18,6 +18,7 @@ export function moveText(step: PathStep, model: Model): string {
       const { kind, from, to, message } = before.messages[move.message];
       const exchange = messageLine(kind, from, to, message, context);
       if (move.kind === 'lose') return `lost: ${exchange}`;
+      if (before.processes[to].status !== 'up') return `dropped: ${exchange} (${name(to)} is not running)`;
       return move.kind === 'duplicate' ? `${exchange} (first of two copies)` : exchange;
     }
     case 'fire': {
@@ -25,9 +26,10 @@ export function moveText(step: PathStep, model: Model): string {
       return `${name(move.address)}: ${valueText('timer', timer, context)}`;
     }
     case 'fail':
+    case 'reset':
     case 'timeout': {
-      const { from, to, failure } = before.requests[move.request];
-      return `${name(from)}: the request to ${name(to)} fails (${failure ?? 'timeout'})`;
+      const request = before.requests[move.request];
+      return `${name(request.from)}: the request to ${name(request.to)} fails (${failureReason(move.kind, request)})`;
     }
     case 'restart':
       return `${name(move.address)} restarts`;

@@ -2,10 +2,18 @@
 import type { Address } from '../contract/protocol-types.ts';
 import { SetupError } from '../contract/system.ts';
 import { FAULTS } from '../faults/kinds.ts';
-import type { Action, Selector, SourceLocation } from '../scenario/plan.ts';
+import type { Action, SourceLocation } from '../scenario/plan.ts';
 import { enumerateChoices, type ScriptedRandom } from './choices.ts';
 import { type ModelContext, StateBuilder } from './machine.ts';
-import { type ModelMessage, type ModelProcess, type ModelState, stateHash } from './state.ts';
+import {
+  isOnItsWay,
+  type ModelMessage,
+  type ModelProcess,
+  type ModelRequest,
+  type ModelState,
+  stateHash,
+} from './state.ts';
+import { canAffect, listTargets } from './targets.ts';
 import { ModelWorld } from './world.ts';
 
 /** An action of the scenario, which can happen once, at any time. */
@@ -23,8 +31,8 @@ export interface Bounds {
 export interface Model extends ModelContext {
   readonly actions: readonly ModelAction[];
   readonly bounds: Bounds;
-  /** Whether processes that crashed may start again. */
-  readonly restarts: boolean;
+  /** Whether a draw of `start` at time 0 had too many values to try them all. */
+  readonly isStartTruncated: boolean;
 }
 
 export type Move =
@@ -33,6 +41,8 @@ export type Move =
   | { readonly kind: 'fire'; readonly address: Address; readonly timer: number }
   /** A request fails because it cannot be answered any more. */
   | { readonly kind: 'fail'; readonly request: number }
+  /** A request fails because the receiver accepted its connection, and then ended. */
+  | { readonly kind: 'reset'; readonly request: number }
   /** A request times out although it could still be answered. */
   | { readonly kind: 'timeout'; readonly request: number }
   | { readonly kind: 'act'; readonly act: number; readonly on: readonly Address[] }
@@ -40,42 +50,66 @@ export type Move =
 
 export function enabledMoves(at: ModelState, model: Model): readonly Move[] {
   const { messages, requests, processes, left } = at;
-  const udp = model.plan.network.requests.transport === 'udp';
-  const moves: Move[] = messages.map((_, message) => ({ kind: 'deliver', message }));
-  requests.forEach(({ failure }, request) => {
-    if (failure !== null) moves.push({ kind: 'fail', request });
-    else if (left.timeouts > 0) moves.push({ kind: 'timeout', request });
+  const moves: Move[] = [];
+  messages.forEach((each, message) => {
+    // A pending request to a dead process fails instead.
+    if (processes[each.to].status === 'up' || !isAwaited(each, at)) moves.push({ kind: 'deliver', message });
   });
-  for (const { address, status, timers, fired } of processes) {
-    if (status === 'down' && model.restarts) moves.push({ kind: 'restart', address });
+  requests.forEach((each, request) => {
+    if (each.failure !== null) moves.push({ kind: 'fail', request });
+    if (each.mayReset) moves.push({ kind: 'reset', request });
+    if (left.timeouts > 0 && canTimeOutEarly(each, at)) moves.push({ kind: 'timeout', request });
+  });
+  for (const { address, restarts, timers, fired } of processes) {
+    if (restarts) moves.push({ kind: 'restart', address });
     timers.forEach(({ timer }, index) => {
       if ((fired[timer.kind] ?? 0) < model.bounds.rounds) moves.push({ kind: 'fire', address, timer: index });
     });
   }
+  const world = new ModelWorld(at, model.plan, model.nowUs);
   for (const act of left.actions)
-    for (const on of possibleTargets(model.actions[act].action, at, model)) moves.push({ kind: 'act', act, on });
-  messages.forEach(({ kind }, message) => {
-    // TCP sends lost messages again.
-    if (left.losses > 0 && (kind === 'datagram' || udp)) moves.push({ kind: 'lose', message });
-    if (left.duplicates > 0 && kind === 'datagram') moves.push({ kind: 'duplicate', message });
+    for (const on of listTargets(model.actions[act].action, world, model.plan.system))
+      moves.push({ kind: 'act', act, on });
+  messages.forEach((each, message) => {
+    if (left.losses > 0 && canBeLost(each, at, model)) moves.push({ kind: 'lose', message });
+    if (left.duplicates > 0 && canBeDuplicated(each, at, model)) moves.push({ kind: 'duplicate', message });
   });
   return moves;
+}
+
+function isAwaited(message: ModelMessage, { requests }: ModelState): boolean {
+  return message.kind !== 'datagram' && requests.some(({ id }) => id === message.id);
+}
+
+function canTimeOutEarly(request: ModelRequest, at: ModelState): boolean {
+  return request.failure === 'timeout' ? isOnItsWay(request, at) : request.failure !== 'unreachable';
+}
+
+/** TCP sends a lost message again. The network spares local messages and external processes. */
+function canBeLost({ kind, from, to, message }: ModelMessage, { processes }: ModelState, { plan }: Model): boolean {
+  if (processes[from].host === processes[to].host || processes[to].status !== 'up') return false;
+  if (kind !== 'datagram') return plan.network.requests.transport === 'udp';
+  const isExternal = (address: Address) => plan.system.roles[processes[address].role].isExternal;
+  return !isExternal(from) && !isExternal(to) && plan.system.isLocalMessage?.(message) !== true;
+}
+
+function canBeDuplicated(message: ModelMessage, at: ModelState, model: Model): boolean {
+  return message.kind === 'datagram' && canBeLost(message, at, model);
 }
 
 /** The options that limit how often something may happen on a path. */
 export type Budget = 'rounds' | 'losses' | 'duplicates' | 'timeouts';
 
 /** The budgets that rule out a move in this state. */
-export function exhaustedBudgets({ messages, requests, processes, left }: ModelState, model: Model): readonly Budget[] {
-  const udp = model.plan.network.requests.transport === 'udp';
-  const hasDatagram = messages.some(({ kind }) => kind === 'datagram');
+export function exhaustedBudgets(at: ModelState, model: Model): readonly Budget[] {
+  const { messages, requests, processes, left } = at;
   const isSpent = ({ timers, fired }: ModelProcess) =>
     timers.some(({ timer }) => (fired[timer.kind] ?? 0) >= model.bounds.rounds);
   const budgets: Budget[] = [];
   if (processes.some(isSpent)) budgets.push('rounds');
-  if (left.losses === 0 && (udp ? messages.length > 0 : hasDatagram)) budgets.push('losses');
-  if (left.duplicates === 0 && hasDatagram) budgets.push('duplicates');
-  if (left.timeouts === 0 && requests.some(({ failure }) => failure === null)) budgets.push('timeouts');
+  if (left.losses === 0 && messages.some((each) => canBeLost(each, at, model))) budgets.push('losses');
+  if (left.duplicates === 0 && messages.some((each) => canBeDuplicated(each, at, model))) budgets.push('duplicates');
+  if (left.timeouts === 0 && requests.some((each) => canTimeOutEarly(each, at))) budgets.push('timeouts');
   return budgets;
 }
 
@@ -84,8 +118,22 @@ export function successorStates(at: ModelState, move: Move, model: Model) {
   return enumerateChoices((random) => {
     const draft = new StateBuilder(at, model, random);
     carryOut(draft, move, model, random);
-    return draft.state;
+    return dropUndeliverable(draft.state, model);
   }, stateHash);
+}
+
+/** Removes the messages that no incarnation of a dead process can get, which saves states. */
+export function dropUndeliverable(at: ModelState, { plan, actions }: Model): ModelState {
+  const canArrive = (message: ModelMessage) => {
+    const { status, restarts } = at.processes[message.to];
+    if (status === 'up') return true;
+    if (message.kind === 'reply') return false;
+    const needsHandshake = message.kind === 'request' && plan.network.requests.transport === 'tcp';
+    if (needsHandshake && !isAwaited(message, at)) return false;
+    // A join, too, can bring a process back.
+    return restarts === true || at.left.actions.some((act) => ['restart', 'join'].includes(actions[act].action.kind));
+  };
+  return at.messages.every(canArrive) ? at : { ...at, messages: at.messages.filter(canArrive) };
 }
 
 function carryOut(draft: StateBuilder, move: Move, model: Model, random: ScriptedRandom): void {
@@ -120,14 +168,20 @@ function carryOut(draft: StateBuilder, move: Move, model: Model, random: Scripte
       return;
     }
     case 'fail':
+    case 'reset':
     case 'timeout': {
       const request = state.requests[move.request];
-      draft.change(({ requests, left }) => ({
+      draft.change(({ messages, requests, left }) => ({
+        // A request that timed out early may still be executed.
+        messages:
+          move.kind === 'timeout'
+            ? messages
+            : messages.filter((each) => each.kind !== 'request' || each.id !== request.id),
         requests: requests.filter((each) => each !== request),
         left: move.kind === 'timeout' ? { ...left, timeouts: left.timeouts - 1 } : left,
       }));
       const { from, to, tag } = request;
-      draft.deliverInput(from, { kind: 'failure', to, reason: request.failure ?? 'timeout', tag });
+      draft.deliverInput(from, { kind: 'failure', to, reason: failureReason(move.kind, request), tag });
       return;
     }
     case 'restart':
@@ -136,12 +190,16 @@ function carryOut(draft: StateBuilder, move: Move, model: Model, random: Scripte
     case 'act':
       draft.change(({ left }) => ({ left: { ...left, actions: left.actions.filter((each) => each !== move.act) } }));
       try {
-        applyAction(draft, model.actions[move.act], move, random);
+        applyAction(draft, model, move, random);
       } catch (error) {
         if (error instanceof SetupError) error.place = model.actions[move.act].place;
         throw error;
       }
   }
+}
+
+export function failureReason(kind: 'fail' | 'reset' | 'timeout', { failure }: ModelRequest) {
+  return kind === 'fail' ? (failure ?? 'timeout') : kind;
 }
 
 function deliver(draft: StateBuilder, message: ModelMessage, takesIt: boolean): void {
@@ -153,7 +211,9 @@ function deliver(draft: StateBuilder, message: ModelMessage, takesIt: boolean): 
       return;
     case 'request': {
       const request = draft.state.requests.find(({ id }) => id === message.id);
-      if (request !== undefined) draft.putRequest({ ...request, heldBy: draft.state.processes[to].incarnation });
+      const heldBy = draft.state.processes[to].incarnation;
+      if (request !== undefined)
+        draft.putRequest({ id: request.id, from, to, tag: request.tag, heldBy, failure: null });
       draft.deliverInput(to, { kind: 'request', from, id: message.id, message: message.message });
       return;
     }
@@ -176,84 +236,34 @@ function restart(draft: StateBuilder, address: Address, random: ScriptedRandom):
 
 function applyAction(
   draft: StateBuilder,
-  { action }: ModelAction,
+  model: Model,
   { act, on }: Move & { kind: 'act' },
   random: ScriptedRandom,
 ): void {
-  const { system } = draft.context.plan;
-  switch (action.kind) {
-    case 'join': {
-      const spec = system.membership.join(draft.world, action.arguments, random);
-      if (spec !== null) draft.start(draft.spawn(spec));
-      return;
-    }
-    case 'operation': {
+  const { system } = model.plan;
+  const { action } = model.actions[act];
+  if (action.kind === 'join') {
+    const spec = system.membership.join(draft.world, action.arguments, random);
+    if (spec !== null) draft.start(draft.spawn(spec));
+  }
+  for (const [position, address] of on.entries()) {
+    // A failure guard also counts the earlier targets of this action.
+    if (position > 0 && !canAffect(action, address, draft.world, system)) continue;
+    if (action.kind === 'operation') {
       const spec = system.operations[action.name];
-      const [issuer] = on;
-      const draw = {
-        world: draft.world,
-        judged: draft.state.judged,
-        issuer,
-        random,
-        index: (n: number) => random.int(n),
-      };
+      const index = (n: number) => random.int(n);
+      const draw = { world: draft.world, judged: draft.state.judged, issuer: address, random, index };
       const operation = spec.make(action.arguments, draw);
-      if (operation !== null) draft.issue(spec, operation, issuer, act);
-      return;
+      if (operation !== null) draft.issue(spec, operation, address, act + position * model.actions.length);
+      continue;
     }
-    default: {
-      const { explored } = FAULTS[action.kind];
-      for (const address of on) {
-        if (explored === 'crash') draft.end(address, 'down');
-        else if (explored === 'restart') restart(draft, address, random);
-        else draft.deliverInput(address, { kind: 'leave' });
-      }
-    }
+    const { explored } = FAULTS[action.kind];
+    if (explored === 'crash') draft.crash(address, hasRestart(action));
+    else if (explored === 'restart') restart(draft, address, random);
+    else draft.deliverInput(address, { kind: 'leave' });
   }
 }
 
-/** The processes that an action can affect now: one list for each possible choice. */
-function possibleTargets(action: Action, at: ModelState, model: Model): readonly (readonly Address[])[] {
-  const world = new ModelWorld(at, model.plan, model.nowUs);
-  const { selectors = {} } = model.plan.system;
-  const selects = (name: string, address: Address) =>
-    Object.hasOwn(selectors, name) && world.alive(address) && selectors[name](world.process(address));
-  switch (action.kind) {
-    case 'join':
-      return [[]];
-    case 'operation': {
-      const spec = model.plan.system.operations[action.name];
-      return resolveSelector(action.node, at, 'up', selects).filter(
-        ([issuer]) => issuer !== undefined && (spec.issuable?.(world.process(issuer)) ?? true),
-      );
-    }
-    default: {
-      const { explored } = FAULTS[action.kind];
-      if (explored === undefined || !('who' in action)) return [];
-      const mayFail = (address: Address) =>
-        !('guard' in action && action.guard) || (model.plan.system.membership.mayFail?.(world, address) ?? true);
-      return resolveSelector(action.who, at, explored === 'restart' ? 'down' : 'up', selects).filter((on) =>
-        on.every(mayFail),
-      );
-    }
-  }
-}
-
-/** `any` gives one list for each process. Other selectors give one list of all that match. */
-function resolveSelector(
-  selector: Selector,
-  { processes }: ModelState,
-  status: 'up' | 'down',
-  selects: (name: string, address: Address) => boolean,
-): readonly (readonly Address[])[] {
-  const candidates = processes.filter((process) => process.status === status);
-  if (selector.some((term) => term.kind === 'any')) return candidates.map(({ address }) => [address]);
-  const meant = candidates.filter(({ address, name, role, host }) =>
-    selector.some((term) => {
-      if (term.kind === 'range') return term.from <= address && address <= term.to;
-      if (term.kind !== 'name') return term.kind === 'all';
-      return [name, host, role, String(address)].includes(term.name) || selects(term.name, address);
-    }),
-  );
-  return meant.length === 0 ? [] : [meant.map(({ address }) => address)];
+export function hasRestart(action: Action): boolean {
+  return 'restartAfterUs' in action && action.restartAfterUs !== null;
 }

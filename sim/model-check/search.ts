@@ -4,7 +4,7 @@
  *
  * This file is the search; read it first. `state.ts` is the world without time, `moves.ts` lists
  * the possible moves in it, and `machine.ts` carries them out. `choices.ts` tries every value of a
- * random draw. `start.ts` makes the first state, and `move-text.ts` describes a path.
+ * random draw. `start.ts` makes the first states, and `move-text.ts` describes a path.
  */
 import { checkPropertyFully, type Violation } from '../contract/violation.ts';
 import { truthInEachState } from '../report/requirement.ts';
@@ -78,7 +78,7 @@ export class Search {
   moves = 0;
   depth = 0;
   private readonly model: Model;
-  private readonly start: ModelState;
+  private readonly starts: readonly ModelState[];
   private readonly bounds: SearchBounds;
   private readonly checked: readonly CheckedProperty[];
   private readonly seen = new Set<number>();
@@ -90,20 +90,22 @@ export class Search {
   private current: { readonly state: ModelState; readonly node: number; readonly left: Move[] } | null = null;
   /** The length of the paths to the states of the frontier. */
   private level = 0;
-  private truncated = false;
+  private truncated: boolean;
   private readonly exhausted = new Set<Budget>();
   private gaveUp: SearchResult['gaveUp'] = null;
   private readonly attempts: number[];
   private ending: SearchResult['ending'] | null = null;
   private found: ViolatingPath | null = null;
 
-  constructor(model: Model, start: ModelState, bounds: SearchBounds) {
+  constructor(model: Model, starts: readonly ModelState[], bounds: SearchBounds) {
     this.model = model;
-    this.start = start;
+    this.starts = starts;
+    this.truncated = model.isStartTruncated;
     this.bounds = bounds;
     this.checked = checkedProperties(model.plan);
     this.attempts = model.actions.map(() => 0);
-    this.enter(start, { parent: -1, move: null, outcome: 0 });
+    for (let outcome = 0; outcome < starts.length && this.ending === null; outcome++)
+      this.enter(starts[outcome], { parent: -1, move: null, outcome });
     this.frontier = this.next;
     this.next = [];
   }
@@ -187,8 +189,9 @@ export class Search {
   /** Repeats the moves to a state, because the search keeps only moves, not states. */
   private pathTo(node: number): readonly PathStep[] {
     const steps: ParentLink[] = [];
-    for (let at = node; this.origins[at].parent >= 0; at = this.origins[at].parent) steps.unshift(this.origins[at]);
-    let state = this.start;
+    let at = node;
+    for (; this.origins[at].parent >= 0; at = this.origins[at].parent) steps.unshift(this.origins[at]);
+    let state = this.starts[this.origins[at].outcome];
     return steps.map(({ move, outcome }) => {
       const before = state;
       state = successorStates(before, move as Move, this.model).results[outcome];

@@ -1,17 +1,20 @@
-/** Makes the first state of a search from a scenario: its state at time 0, or at a later time. */
+/** Makes the first states of a search from a scenario: its state at time 0, or at a later time. */
 
 import { formatDuration } from '../base/time.ts';
 import { checkProperty } from '../contract/violation.ts';
 import { Simulation } from '../engine/simulation.ts';
 import { FAULTS } from '../faults/kinds.ts';
+import type { Random } from '../random/random.ts';
 import { Streams } from '../random/streams.ts';
 import { actionLabel } from '../scenario/label.ts';
 import { MAX_JOINS } from '../scenario/language/bounds.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { CheckError } from './check-error.ts';
+import { enumerateChoices, type Outcomes } from './choices.ts';
 import { compareTimers, type ModelContext, StateBuilder } from './machine.ts';
-import type { Bounds, Model, ModelAction } from './moves.ts';
-import type { ModelProcess, ModelState, RemainingBudget } from './state.ts';
+import { type Bounds, dropUndeliverable, hasRestart, type Model, type ModelAction } from './moves.ts';
+import { type ModelProcess, type ModelState, type RemainingBudget, stateHash } from './state.ts';
+import { isSupervised } from './targets.ts';
 import { ModelWorld } from './world.ts';
 
 export interface ModelOptions extends Bounds {
@@ -22,18 +25,21 @@ export interface ModelOptions extends Bounds {
   readonly afterUs: number;
 }
 
-export function buildModel(plan: Plan, options: ModelOptions): { readonly model: Model; readonly start: ModelState } {
+export function buildModel(
+  plan: Plan,
+  options: ModelOptions,
+): { readonly model: Model; readonly starts: readonly ModelState[] } {
   const actions = collectActions(plan, options.afterUs);
   const setting: ModelContext = { plan, nowUs: options.afterUs };
-  const restarts =
-    plan.supervise.length > 0 ||
-    actions.some(({ action }) => 'restartAfterUs' in action && action.restartAfterUs !== null);
-  const model: Model = { ...setting, actions, bounds: { rounds: options.rounds }, restarts };
   const { losses, duplicates, timeouts } = options;
   const left: RemainingBudget = { losses, duplicates, timeouts, actions: actions.map((_, index) => index) };
-  const start = options.afterUs === 0 ? initialState(setting, left) : stateAfter(plan, options.afterUs, left);
-  requireInitiallyTrue(setting, start);
-  return { model, start };
+  const { results, truncated } =
+    options.afterUs === 0
+      ? listInitialStates(setting, left)
+      : { results: [stateAfter(plan, options.afterUs, left)], truncated: false };
+  const model: Model = { ...setting, actions, bounds: { rounds: options.rounds }, isStartTruncated: truncated };
+  for (const start of results) requireInitiallyTrue(setting, start);
+  return { model, starts: results.map((start) => dropUndeliverable(start, model)) };
 }
 
 /** A property that is expected to be violated must be true at first. */
@@ -50,7 +56,11 @@ function requireInitiallyTrue({ plan, nowUs }: ModelContext, start: ModelState):
   }
 }
 
-const EXPLORED = ['join', 'operation', ...Object.keys(FAULTS).filter((kind) => FAULTS[kind].explored !== undefined)];
+export const EXPLORED = [
+  'join',
+  'operation',
+  ...Object.keys(FAULTS).filter((kind) => FAULTS[kind].explored !== undefined),
+];
 
 function collectActions(plan: Plan, afterUs: number): readonly ModelAction[] {
   if (plan.churn.length > 0 || plan.faultRates.length > 0 || plan.workload.length > 0) {
@@ -79,6 +89,7 @@ function collectActions(plan: Plan, afterUs: number): readonly ModelAction[] {
 function multiplicity(action: ModelAction['action']): number {
   if (action.kind === 'join') return action.count;
   const who = 'who' in action ? action.who : [];
+  if (who.some(({ kind }) => kind !== 'any')) return 1;
   return who.reduce((sum, term) => sum + (term.kind === 'any' ? term.count : 0), 0) || 1;
 }
 
@@ -97,17 +108,35 @@ const EMPTY_STATE: Omit<ModelState, 'left'> = {
   judged: null,
 };
 
-function initialState(setting: ModelContext, left: RemainingBudget): ModelState {
+const MAX_INITIAL_STATES = 1_000;
+
+/** One for each draw of `start`. A process with too many draws gets those of a run with this seed. */
+function listInitialStates(setting: ModelContext, left: RemainingBudget): Outcomes<ModelState> {
   const { plan } = setting;
   const { nodes, participants, seed } = plan;
-  const { setup } = new Streams(seed);
+  const streams = new Streams(seed);
+  const { setup } = streams;
   const draft = new StateBuilder({ ...EMPTY_STATE, left }, setting, setup, false);
   const founding = { nodes, participants, seed, random: setup, absent: new Set<number>() };
   const specs = plan.system.membership.populate(plan.config, founding);
   for (const spec of specs) draft.spawn(spec);
-  for (const { address } of draft.state.processes) draft.start(address);
-  draft.begin();
-  return draft.state;
+  const change = (at: ModelState, random: Random, act: (next: StateBuilder) => void) => {
+    const next = new StateBuilder(at, setting, random, false);
+    act(next);
+    return next.state;
+  };
+  let states = [draft.state];
+  let truncated = false;
+  for (const { address } of draft.state.processes) {
+    const start = (at: ModelState, random: Random) => change(at, random, (next) => next.start(address));
+    const startWithAllDraws = (at: ModelState) => enumerateChoices((random) => start(at, random), stateHash);
+    // The draws of a process do not depend on the others.
+    const first = startWithAllDraws(states[0]);
+    const fits = !first.truncated && first.results.length * states.length <= MAX_INITIAL_STATES;
+    truncated ||= !fits;
+    states = states.flatMap((at) => (fits ? startWithAllDraws(at).results : start(at, streams.ofProcess(address))));
+  }
+  return { results: states.map((at) => change(at, setup, (next) => next.begin())), truncated };
 }
 
 function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelState {
@@ -115,13 +144,15 @@ function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelSt
   // Actions at exactly that time belong to the search.
   simulation.runUntil(afterUs - 1);
   const { members, transport, judgeState } = simulation.snapshot();
+  const hadRestart = plan.actions.some(({ action, atUs }) => atUs < afterUs && hasRestart(action));
   const processes = members.processes.map(({ record, state }, address): ModelProcess => {
     const { name, role, host } = simulation.world.process(address);
     const { status, incarnation, durable, boot } = state.fields;
     const timers = simulation.timersOf(address).map(({ timer, id }) => ({ timer, id }));
     timers.sort(compareTimers);
+    const restarts = status === 'down' && (hadRestart || isSupervised(address, simulation.world, plan));
     const known = { address, name, role, host, boot, status, incarnation, durable, timers };
-    return { ...known, state: record.state, fired: {}, requestCount: 0 };
+    return { ...known, state: record.state, fired: {}, requestCount: 0, ...(restarts && { restarts }) };
   });
   const pending =
     simulation.world.inFlight().length + transport.requests.slots.filter((place) => place !== null).length;

@@ -3,7 +3,7 @@
  * allowed. States are immutable; a new state shares the unchanged parts of the old one.
  *
  * The model has no time, so it cannot show effects of waiting, and timers fire in any order. It
- * also has no latency, bandwidth or partitions. Every process has its own host.
+ * also has no latency, bandwidth or partitions.
  */
 
 import { memoize } from '../base/collections.ts';
@@ -39,6 +39,8 @@ export interface ModelProcess {
   readonly fired: Readonly<Record<string, number>>;
   /** Number of its requests so far, for their ids, which must not depend on other processes. */
   readonly requestCount: number;
+  /** While it is down: whether its crash or a supervisor restarts it. */
+  readonly restarts?: true;
 }
 
 export interface ModelTimer {
@@ -69,8 +71,10 @@ export interface ModelRequest {
   readonly tag: unknown;
   /** The incarnation of the receiver that works on it; 0 if none does. */
   readonly heldBy: number;
-  /** Why it will fail, once that is certain; null before. */
+  /** Why it fails, unless it still reaches a later incarnation of the receiver; null if all is well. */
   readonly failure: 'refused' | 'timeout' | 'reset' | 'unreachable' | null;
+  /** The receiver ended while the request was in flight, perhaps after it accepted the connection. */
+  readonly mayReset?: true;
 }
 
 export interface ModelOperation {
@@ -88,6 +92,11 @@ export interface RemainingBudget {
   readonly timeouts: number;
   /** Indices of the scenario's actions that have not happened yet. */
   readonly actions: readonly number[];
+}
+
+/** Whether the request has not reached its receiver yet, and still can. */
+export function isOnItsWay({ id }: ModelRequest, { messages }: ModelState): boolean {
+  return messages.some((message) => message.kind === 'request' && message.id === id);
 }
 
 /** Two 32-bit lanes. */

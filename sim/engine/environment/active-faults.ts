@@ -26,6 +26,12 @@ export class ActiveFaults<P extends ProtocolTypes> extends EnginePart<P> {
   begin(): void {
     const { plan, members, streams } = this.engine;
     this.supervised = plan.supervise.map(({ who }) => drawAny(who, members, streams.faults));
+    if (this.supervised.length === 0 || !isCorrected(plan, 'supervisesFirstStart')) return;
+    // These processes crashed in their first `start`, before they had a supervisor.
+    for (const process of members.processes.filter(({ status }) => status === 'down')) {
+      this.clear('crash', process);
+      this.start({ kind: 'crash' }, process, null);
+    }
   }
 
   /** @returns false if it adds nothing: an earlier fault has its effect for at least as long. */

@@ -95,3 +95,11 @@ describe('a draw', () => {
     ]);
   });
 });
+
+test.each([
+  ['decides the result', (random) => Number(random.double() < 0.01), true],
+  ['decides the result through a distribution', (random) => Number(random.exponential(1) > 5), true],
+  ['is only a delay', (random) => 0 * random.uniform(1, 2), false],
+])('a real number that %s', (_, act, truncated) => {
+  expect(enumerateChoices(act, Number).truncated).toBe(truncated);
+});

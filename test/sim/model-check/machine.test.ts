@@ -19,7 +19,10 @@ function modelWith(keys = '', changes: Partial<System> = {}) {
 }
 
 function draftWith(changes: Partial<System> = {}): StateBuilder {
-  const { model, start } = modelWith('', changes);
+  const {
+    model,
+    starts: [start],
+  } = modelWith('', changes);
   return new StateBuilder(start, model, new ScriptedRandom([]));
 }
 
@@ -57,6 +60,14 @@ test('an error names the process or the judge', () => {
   `);
 });
 
+test.each([
+  ['has a Set', () => ({ seen: new Set([1]) }), 'state.seen is a Set'],
+  ['is missing', () => undefined, 'returned no state'],
+  ['is mutated', (state) => Object.assign(state, { last: '' }), 'read only'],
+])('a state that %s ends the search', (_, handle, message) => {
+  expect(() => tell(draftWith(withMachine({ handle })), 'nothing')).toThrow(message);
+});
+
 describe('a step', () => {
   test.each(['nothing', 'cancel b', 'cancel a 2'])('that does "%s" keeps the list of processes', (what) => {
     const draft = draftWith();
@@ -76,7 +87,10 @@ describe('a step', () => {
   });
 
   test('of the protocol has a negative number, so that it cannot end an operation', () => {
-    const { model, start } = modelWith(
+    const {
+      model,
+      starts: [start],
+    } = modelWith(
       'script: [ { at: 1s, step: { do: poke, node: 0, what: remember } }, { at: 1s, step: { do: poke, node: 0, what: remember } } ]',
     );
     const states = enabledMoves(start, model).map(
@@ -103,7 +117,10 @@ test('a process that comes back while it is up ends first', () => {
 });
 
 test('the judge sees nothing before it begins, and everything after', () => {
-  const { model, start } = modelWith();
+  const {
+    model,
+    starts: [start],
+  } = modelWith();
   const draft = new StateBuilder(start, model, new ScriptedRandom([]), false);
   tell(draft, 'note early');
   expect(draft.state.judged).toBe(start.judged);

@@ -14,7 +14,7 @@ import { CheckError } from '../../../sim/model-check/check-error.ts';
 import { ScriptedRandom } from '../../../sim/model-check/choices.ts';
 import { StateBuilder } from '../../../sim/model-check/machine.ts';
 import { moveText } from '../../../sim/model-check/move-text.ts';
-import { enabledMoves, type Model, successorStates } from '../../../sim/model-check/moves.ts';
+import { dropUndeliverable, enabledMoves, type Model, successorStates } from '../../../sim/model-check/moves.ts';
 import { buildModel } from '../../../sim/model-check/start.ts';
 import type { ModelState } from '../../../sim/model-check/state.ts';
 import { ModelWorld } from '../../../sim/model-check/world.ts';
@@ -66,8 +66,11 @@ testTranscripts('test/sim/model-check/testdata/walks', (text) => {
   };
   const answer = (word: string, rest: string): readonly string[] => {
     if (word === 'start') {
-      ({ model, start: state } = buildModel(plan, { ...USUAL, ...parse(`{ ${rest} }`) }));
-      return [inLine({ acts: model.actions.map(({ label }) => label).slice(0, 9), restarts: model.restarts })];
+      ({
+        model,
+        starts: [state],
+      } = buildModel(plan, { ...USUAL, ...parse(`{ ${rest} }`) }));
+      return [inLine({ acts: model.actions.map(({ label }) => label).slice(0, 9) })];
     }
     if (word === 'state') return Object.entries(state).flatMap(([key, part]) => linesOf(key, part));
     if (word === 'world') return worldLines(new ModelWorld(state, plan, model.nowUs));
@@ -83,7 +86,7 @@ testTranscripts('test/sim/model-check/testdata/walks', (text) => {
       id: -1,
       operation: { kind: 'do', what: rest } as never,
     });
-    return goTo(draft.state);
+    return goTo(dropUndeliverable(draft.state, model));
   };
   return (question) => {
     const [word, ...rest] = question.split(' ');

@@ -26,8 +26,8 @@ testTranscripts('test/sim/model-check/testdata/searches', (text) => {
   return (question) => {
     const { depth = 100, states = 3_000, ...options } = parse(`{ ${question} }`);
     try {
-      const { model, start } = buildModel(plan, { ...USUAL, ...options });
-      const search = new Search(model, start, { depth, states });
+      const { model, starts } = buildModel(plan, { ...USUAL, ...options });
+      const search = new Search(model, starts, { depth, states });
       search.run(Infinity);
       const { found, states: seen, depth: longest, ending, exhausted } = search.result();
       if (found === null) return [inLine({ states: seen, depth: longest, ending, exhausted })];
@@ -56,10 +56,10 @@ test.each([
   [9, 4, 'states', 4],
   [9, 5, 'covered', 4],
 ])('a search of two actions to depth %i and %i states ends with "%s" and %i states', (depth, states, ending, seen) => {
-  const { model, start } = modelWith(
+  const { model, starts } = modelWith(
     'script: [ { at: 1s, step: { do: poke, node: 0 } }, { at: 1s, step: { do: poke, node: 1 } } ]',
   );
-  const search = new Search(model, start, { depth, states });
+  const search = new Search(model, starts, { depth, states });
   search.run(Infinity);
   expect(search.result()).toMatchObject({ ending, states: seen });
 });
@@ -70,8 +70,8 @@ const planWith = (keys: string): Plan =>
 const modelFor = (plan: Plan) => buildModel(plan, { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 });
 
 function searchIn(plan: Plan, states = 100): Search {
-  const { model, start } = modelFor(plan);
-  return new Search(model, start, { depth: 9, states });
+  const { model, starts } = modelFor(plan);
+  return new Search(model, starts, { depth: 9, states });
 }
 
 describe('a search', () => {

@@ -11,7 +11,9 @@ const planWith = (keys: string): Plan =>
 const modelFor = (plan: Plan) => buildModel(plan, { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 });
 
 describe('two states', () => {
-  const { start } = modelFor(planWith('seed: 1'));
+  const {
+    starts: [start],
+  } = modelFor(planWith('seed: 1'));
   const message = (to: number) => ({ kind: 'datagram', from: 0, to, group: null, message: { kind: 'news' } }) as const;
   const request = (id: number) => ({ id, from: 0, to: 1, tag: null, heldBy: 0, failure: null });
   const hashWith = (changes: Partial<ModelState>) => stateHash({ ...start, ...changes });

@@ -12,7 +12,7 @@ const modelFor = (plan: Plan) => buildModel(plan, { rounds: 1, losses: 0, duplic
 
 test('a property gets the same view of a process each time, and none of one that never was', () => {
   const plan = planWith('seed: 1');
-  const world = new ModelWorld(modelFor(plan).start, plan, 0);
+  const world = new ModelWorld(modelFor(plan).starts[0], plan, 0);
   expect(world.process(1)).toBe(world.named('stub-1'));
   expect(() => world.process(2)).toThrow(new RangeError('there is no process 2'));
 });
