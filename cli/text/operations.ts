@@ -3,6 +3,7 @@ import { formatNumber, formatShare } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { listDistributions, type NamedDistribution } from '../../sim/report/histogram-table.ts';
 import { type OperationsReport, type VerdictReport, verdictName } from '../../sim/report/operations.ts';
+import { pendingText } from '../../sim/report/pending.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { definitionLines, hangingIndent, type ReportLayout, table } from './layout.ts';
 import { formatBrief, unitSuffix } from './quantities.ts';
@@ -22,6 +23,9 @@ export function operationLines({ operations, measuredFromUs }: Report, layout: R
   return [
     ...table([head, ...rows], ['left', 'right', ...columns.map(() => 'right' as const)], 2, layout.width),
     ...operations.flatMap((entry) => verdictLines(entry, layout)),
+    ...operations
+      .filter(({ pending }) => pending > 0)
+      .flatMap((entry) => hangingIndent(`${entry.plural}: `, pendingText(entry), 2, layout.width)),
     ...operations.flatMap((entry) => warmUpLines(entry, formatDuration(measuredFromUs), layout)),
   ];
 }

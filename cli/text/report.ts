@@ -29,7 +29,11 @@ export function reportText(original: Report, layout: ReportLayout): string {
     section('Violations', [...contractViolationLines(report, layout), ...violationLines(report, layout)], layout),
     section('Statistics', numberLines(report, layout), layout),
     ...(layout.details ? detailSections(report, layout) : []),
-    [...resultLines(report, layout), ...(report.why === null ? [] : [`Why? ${report.why}`])],
+    [
+      ...(report.noSuccess ? [layout.palette.warning(NO_SUCCESS)] : []),
+      ...resultLines(report, layout),
+      ...(report.why === null ? [] : [`Why? ${report.why}`]),
+    ],
   ];
   return `${sections
     .filter((lines) => lines.length > 0)
@@ -156,6 +160,8 @@ function wholeExpectation(expectation: ExpectationResult, file: string, layout: 
 function resultLabel(result: ExpectationOutcome, { palette }: ReportLayout): string {
   return palette[COLOURS[result]](LABELS[result]);
 }
+
+export const NO_SUCCESS = 'No operation succeeded.';
 
 export const BUG_ABSENT = 'The bug that this scenario shows did not occur.';
 

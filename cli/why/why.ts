@@ -6,6 +6,7 @@ import { Player } from '../../session/playback/player.ts';
 import { questionAt } from '../../session/view/explainer.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
+import { propertiesOf } from '../../sim/contract/progress.ts';
 import { hasOnlyHuntFaults } from '../../sim/hunt/as-written.ts';
 import { allLimits, eventBudget, type HasTime, withLimit } from '../../sim/hunt/time-limit.ts';
 import { CONTRACT_RULES, formatDuration, MINUTE, type Plan } from '../../sim/index.ts';
@@ -133,7 +134,8 @@ async function resolveQuestion(source: Source, what: string | undefined, shell: 
     return resolveQuestion({ ...source, plan: { ...plan, strict: true } }, what, shell);
   }
   const question = questionAt(marker) as WhyQuestion;
-  if (!('meaning' in marker) || plan.system.properties[marker.label] === undefined) return { plan, question, more: [] };
+  if (!('meaning' in marker) || propertiesOf(plan.system)[marker.label] === undefined)
+    return { plan, question, more: [] };
   const after = player.log.markers.chapters.find(
     (each) => each.kind === 'restored' && each.label === marker.label && each.timeUs >= marker.timeUs,
   );
@@ -147,7 +149,7 @@ async function findFirstProblem(player: Player, turn: Shell['turn']): Promise<Ev
 }
 
 function checkProperty(name: string, { system }: Plan): void {
-  const known = Object.keys(system.properties);
+  const known = Object.keys(propertiesOf(system));
   if (known.includes(name)) return;
   const hint = didYouMean(name, known);
   throw new InputError(
@@ -190,7 +192,7 @@ const EXPECTS_NOTHING = 'The scenario has no expectation for this property.';
  */
 function describeUnmet({ subject, text, finding, result }: ExpectationResult, source: Source): ResolvedQuestion {
   const { plan, program, file } = source;
-  const { description } = plan.system.properties[subject] ?? plan.system.metrics[subject] ?? { description: null };
+  const { description } = propertiesOf(plan.system)[subject] ?? plan.system.metrics[subject] ?? { description: null };
   const more = [`${capitalize(finding)}.`, ...(description === null ? [] : [description])];
   if (result === 'failed') return { question: `Why did "${text}" fail?`, plan, more };
   if (hasOnlyHuntFaults(toRawScenario(source), plan))

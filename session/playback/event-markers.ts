@@ -68,8 +68,8 @@ export class EventMarkers {
   }
 
   /** Call this when the run has advanced. Times that were observed before are ignored. */
-  observe({ nowUs, finished, lastDisturbanceUs }: RunSoFar): void {
-    if (!this.run.finished && nowUs >= this.run.nowUs) this.run = { nowUs, finished, lastDisturbanceUs };
+  observe({ nowUs, finished, lastDisturbanceUs, workloadEndUs }: RunSoFar): void {
+    if (!this.run.finished && nowUs >= this.run.nowUs) this.run = { nowUs, finished, lastDisturbanceUs, workloadEndUs };
   }
 
   /** The end of the operation with this number, if it is kept. */

@@ -3,6 +3,7 @@ import { type Expectation, formatDuration, type Simulation } from '../../sim/ind
 import type { RunStatistics } from '../../sim/report/metrics.ts';
 import { expectsViolation, type RequirementStatus } from '../../sim/report/requirement.ts';
 import { evaluateExpectations } from '../../sim/report/results.ts';
+import { deadlineStartText } from '../../sim/scenario/deadlines.ts';
 import type { Rating } from '../playback/event-log.ts';
 
 export interface ExpectationStatus {
@@ -52,7 +53,7 @@ function describeExpectation({ text, subject, requirement }: Expectation): strin
   const due =
     since.kind === 'instant'
       ? `by ${formatDuration(since.us + withinUs)}`
-      : `within ${formatDuration(withinUs)} of the last fault`;
+      : `within ${formatDuration(withinUs)} of ${deadlineStartText(since)}`;
   return `${subject.name}: true ${due}${kind === 'stable' ? ', and stays true' : ''}`;
 }
 

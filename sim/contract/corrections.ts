@@ -48,6 +48,15 @@ const TABLE = {
     since: '0.5.0',
     what: 'A hunt also runs the scenario as written, keeps its model of latency, and aims faults.',
   },
+  pendingOperationsCount: {
+    since: '0.6.0',
+    what: 'Pending operations count against latency bounds, and overdue ones against the share of correct results.',
+  },
+  bareMeasureIsMean: { since: '0.6.0', what: 'A bound on a measure without a statistic applies to its mean.' },
+  deadlinesFollowWorkload: {
+    since: '0.6.0',
+    what: 'Hunts and shrinking never move a deadline into a workload that it followed.',
+  },
 
   // Several systems
   savesBeforeConfirming: {

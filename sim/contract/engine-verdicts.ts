@@ -1,6 +1,8 @@
 import type { System } from './system.ts';
 
 export const UNSERVED = 'unserved';
+/** Only reports have this verdict: the operation may still end, and then gets the judge's. */
+export const OVERDUE = 'overdue';
 
 /** The verdicts that the engine assigns, in every system. */
 export const ENGINE_VERDICTS: System['judge']['verdicts'] = {
@@ -10,4 +12,5 @@ export const ENGINE_VERDICTS: System['judge']['verdicts'] = {
     description:
       'No process could run the operation: that of the client had not joined or had given up, or none was running.',
   },
+  [OVERDUE]: { good: false, description: 'The operation is still pending, and older than the `overdue` bound.' },
 };

@@ -262,6 +262,11 @@ export interface OperationSpec<P extends ProtocolTypes, J = unknown> {
   readonly arguments: ZodObject;
   /** True for one protocol step in a script (`step: { node: 8, do: stabilize }`). Not judged. */
   readonly step?: boolean;
+  /**
+   * A pending operation that is older is overdue; default: 10 seconds. `Infinity` exempts an
+   * operation that may wait for ever, such as a watch or a lock. A scenario can set `overdue:`.
+   */
+  readonly overdueUs?: number;
   /** Whether this live process can be asked now. Default: every process. */
   issuable?(process: ProcessView<P>): boolean;
   /**

@@ -15,6 +15,7 @@ const VALUES = [
   'losses',
   'suppressions',
   'lastDisturbanceUs',
+  'workloadEndUs',
   'finished',
   'contractViolation',
 ] as const;

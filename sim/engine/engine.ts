@@ -3,6 +3,7 @@ import type { Output } from '../contract/hosting.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Observation } from '../contract/world.ts';
 import { Streams } from '../random/streams.ts';
+import { plannedWorkloadEndUs } from '../scenario/deadlines.ts';
 import type { LiveCommand } from '../scenario/live-log.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { type ContractViolation, ContractViolationError, callSystem, systemFrames } from './contract-violation.ts';
@@ -108,6 +109,8 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   judgeState: unknown = null;
   hasBegun = false;
   lastDisturbanceUs: number | null = null;
+  /** The end of the bounded workload. Injected operations and workloads with a `count` move it. */
+  workloadEndUs: number;
   /** How many packets were lost at random. */
   losses = 0;
   /** The losses and scenario events that the faults `deliver` and `skip` suppress. */
@@ -118,6 +121,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
 
   constructor(plan: Plan<P>, options: SimulationOptions) {
     this.plan = plan;
+    this.workloadEndUs = plannedWorkloadEndUs(plan);
     this.members.selectors = plan.system.selectors ?? {};
     this.members.externalRoles = Object.keys(plan.system.roles).filter((role) => plan.system.roles[role].isExternal);
     this.observer = options.observer ?? null;
@@ -283,6 +287,12 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     this.lastDisturbanceUs = this.nowUs;
     // Properties may also depend on pauses and partitions.
     this.measurements.monitors.touchAll();
+    this.measurements.progress?.refresh();
+  }
+
+  /** Records an operation of the bounded workload: quiescence begins no earlier. */
+  recordBoundedOperation(): void {
+    this.workloadEndUs = Math.max(this.workloadEndUs, this.nowUs);
   }
 
   /** Ends the run if the system under test violated the contract. Rethrows all other errors. */

@@ -105,7 +105,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   get watches(): readonly PropertyMonitor[] {
-    return this.engine.measurements.monitors.all;
+    return this.engine.measurements.watches;
   }
 
   /** The time between two checks of the properties; null if they are checked after each event. */
@@ -128,6 +128,11 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
 
   get lastDisturbanceUs(): number | null {
     return this.engine.lastDisturbanceUs;
+  }
+
+  /** The end of the script and of the workloads with `until` or `count`, as far as it is known. */
+  get workloadEndUs(): number {
+    return this.engine.workloadEndUs;
   }
 
   /** Actions injected by hand, in order. A scenario that contains them gives the same run. */

@@ -12,7 +12,8 @@ import type { OperationRecord, World } from '../contract/world.ts';
 import { type ContractViolation, errorText, formatContractViolation } from '../engine/contract-violation.ts';
 import { type PropertyMonitor, violationAt } from '../engine/measure/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { type Deadline, deadlineWindow, decide, expectsViolation, isDecidedAtTheEnd } from '../report/requirement.ts';
+import { decide, expectsViolation, isDecidedAtTheEnd } from '../report/requirement.ts';
+import { type Deadline, deadlineWindow } from '../scenario/deadlines.ts';
 import type { Expectation } from '../scenario/plan.ts';
 
 export interface Failure {
@@ -89,6 +90,7 @@ function testableRequirement({ subject, requirement }: Expectation, simulation: 
     monitor.holds === null
   )
     return null;
+  if (monitor.untested !== undefined && decide(requirement, monitor, simulation).status === 'open') return null;
   // Without a fault, a deadline after the last one never begins.
   if ('withinUs' in requirement && deadlineWindow(requirement, simulation) === null) return null;
   // If it may become true as late as the end, a property that was never true does not apply to this
@@ -128,7 +130,7 @@ function checkExpectation(expectation: Expectation, simulation: Simulation): Fai
 
 /** Whether the property must be true before the end of the run. */
 function hasDeadline({ since, withinUs }: Deadline, { plan }: Simulation): boolean {
-  return since.kind === 'last fault' || since.us + withinUs < plan.durationUs;
+  return since.kind !== 'instant' || since.us + withinUs < plan.durationUs;
 }
 
 function contractFailure(violation: ContractViolation, simulation: Simulation): Failure {

@@ -12,19 +12,21 @@
  * faults, workload and participants, because one feature may hide the bugs of another. Times,
  * durations, strengths and latencies are random, but never worse than in the scenario, which sets
  * the limits that a system must tolerate. Faults end early enough for deadlines that count from the
- * last one.
+ * last one, and `fair-deadlines.ts` keeps these deadlines out of the workload.
  *
  * A variation loses what the user chose on purpose: the times and order of faults, the tail of the
  * delays. So some seeds run the scenario as written, and some keep its distribution of latency.
  */
 
 import { isCorrected } from '../contract/corrections.ts';
+import { DEFAULT_OVERDUE_US, isProgress } from '../contract/progress.ts';
 import type { System } from '../contract/system.ts';
 import type { Random } from '../random/random.ts';
 import { Stream } from '../random/stream.ts';
 import { seedOf } from '../random/streams.ts';
 import { AIMS, type Aim, type HuntSettings, hunt } from '../scenario/language/hunt.ts';
 import type { Plan } from '../scenario/plan.ts';
+import { disturbanceEnds } from '../scenario/planning/actions.ts';
 import {
   asRawMap,
   durationText,
@@ -41,6 +43,7 @@ import { atVersion } from '../scenario/version.ts';
 import { type AimSettings, defaultLateUs, impliedAims, withAims } from './aims.ts';
 import { hasOnlyHuntFaults, scenarioAsWritten, shrinkRanges } from './as-written.ts';
 import { drawDisturbances, faultTemplates } from './disturbances.ts';
+import { boundedEndUs, findSettlingTimes, type SettlingTime, withFairDeadlines } from './fair-deadlines.ts';
 import { withFewerParticipants } from './participants.ts';
 import { pruneDanglingEntries } from './prune.ts';
 import { clampTime, roundProbability, roundToMilliseconds, scaleRates } from './quantities.ts';
@@ -61,6 +64,7 @@ export interface HuntBase {
   /** Whether later seeds run it too. Without the faults of `hunt:` they would test too little. */
   readonly repeatsAsWritten: boolean;
   readonly aims: AimSettings;
+  readonly settlingTimes: readonly SettlingTime[];
 }
 
 /** Seeds that are multiples of these run the scenario as written, or keep its latency. */
@@ -72,11 +76,14 @@ export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
   const { hunt: written, seed: _, ...rest } = scenario;
   const settings = hunt.parse(written ?? {});
   const { durationUs } = plan;
-  const deadlines = plan.expect.flatMap(({ requirement }) =>
-    'withinUs' in requirement && requirement.since.kind === 'last fault' ? [requirement.withinUs] : [],
-  );
-  const quietUs = deadlines.length > 0 ? Math.max(...deadlines) : durationUs * 0.4;
-  const untilUs = settings.until ?? Math.max(0, durationUs - quietUs);
+  const untilUs = settings.until ?? Math.max(0, durationUs - quietTimeUs(plan));
+  // Faults under `hunt:` have no written times, and may last until `untilUs`.
+  const endsUs = [...disturbanceEnds(plan), ...plan.churn.map((each) => each.untilUs)];
+  const lastDisturbanceUs = Math.max(settings.faults === undefined ? 0 : untilUs, ...endsUs);
+  const origins = () => ({
+    lastDisturbanceUs,
+    workloadEndUs: Math.min(boundedEndUs(scenario), durationUs - quietTimeUs(plan)),
+  });
   const expects = plan.expect.some(
     ({ subject }) => subject.kind === 'property' && !plan.system.properties[subject.name]?.isRequired,
   );
@@ -94,7 +101,24 @@ export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
     asWritten,
     repeatsAsWritten,
     aims,
+    settlingTimes: findSettlingTimes(scenario, plan, origins),
   };
+}
+
+/** The time without faults that the deadlines need at the end of a run. */
+function quietTimeUs({ expect, system, durationUs }: Plan): number {
+  const deadlines = (ofProgress: boolean) =>
+    expect.flatMap(({ subject, requirement }) =>
+      'withinUs' in requirement &&
+      requirement.since.kind !== 'instant' &&
+      isProgress(system, subject.name) === ofProgress
+        ? [requirement.withinUs]
+        : [],
+    );
+  const others = deadlines(false);
+  // Progress is checked after its deadline, so it needs time for new operations.
+  const progress = deadlines(true).map((us) => us + Math.min(DEFAULT_OVERDUE_US, Math.floor((durationUs - us) / 2)));
+  return Math.max(...(others.length > 0 ? others : [durationUs * 0.4]), ...progress);
 }
 
 function aimSettings(scenario: RawMap, settings: HuntSettings, system: System, untilUs: number): AimSettings {
@@ -192,7 +216,7 @@ function drawVariation(base: HuntBase, seed: string): RawMap {
   // After the draws, so that the rest of the variation is the same with and without it.
   if (kept !== undefined) drawn = withPath(drawn, ['network', 'latency'], kept);
   drawn = withKey(drawn, 'workload', drawWorkload(entriesOf(drawn, 'workload'), base, random));
-  return drawDisturbances(drawn, base, random);
+  return withFairDeadlines(drawDisturbances(drawn, base, random), base.settlingTimes);
 }
 
 // --- Network ---

@@ -3,6 +3,7 @@ import { formatNumber, formatShare, formatValue } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
 import type { Evaluation } from '../report/expectation.ts';
+import { deadlineStartText } from '../scenario/deadlines.ts';
 import { availableMeasures } from '../scenario/language/measures.ts';
 import type { Expectation, Requirement, Statistic } from '../scenario/plan.ts';
 
@@ -59,8 +60,8 @@ function propertyGoal(name: string, requirement: Exclude<Requirement, Bounds>): 
     case 'stable': {
       const { kind, since, withinUs } = requirement;
       const deadline =
-        since.kind === 'last fault'
-          ? `within ${formatDuration(withinUs)} of the last fault`
+        since.kind !== 'instant'
+          ? `within ${formatDuration(withinUs)} of ${deadlineStartText(since)}`
           : `by ${formatDuration(since.us + withinUs)}`;
       return `The property ${name} must hold ${deadline}${kind === 'stable' ? ', and from then on' : ''}.`;
     }

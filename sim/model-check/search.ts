@@ -6,6 +6,8 @@
  * the possible moves in it, and `machine.ts` carries them out. `choices.ts` tries every value of a
  * random draw. `start.ts` makes the first states, and `move-text.ts` describes a path.
  */
+
+import { propertiesOf } from '../contract/progress.ts';
 import { checkPropertyFully, type Violation } from '../contract/violation.ts';
 import { truthInEachState } from '../report/requirement.ts';
 import type { Plan } from '../scenario/plan.ts';
@@ -178,7 +180,7 @@ export class Search {
     const { plan, nowUs } = this.model;
     const world = new ModelWorld(state, plan, nowUs);
     for (const { property, holds } of this.checked) {
-      const violation = checkPropertyFully(plan.system.properties[property], world, state.judged);
+      const violation = checkPropertyFully(propertiesOf(plan.system)[property], world, state.judged);
       if (violation?.gaveUp === true) this.gaveUp ??= { property, message: violation.message };
       else if (holds ? violation !== null : violation === null)
         return { property, violation: violation ?? { message: 'it holds', processes: [] } };

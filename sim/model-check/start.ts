@@ -1,6 +1,7 @@
 /** Makes the first states of a search from a scenario: its state at time 0, or at a later time. */
 
 import { formatDuration } from '../base/time.ts';
+import { propertiesOf } from '../contract/progress.ts';
 import { checkProperty } from '../contract/violation.ts';
 import { Simulation } from '../engine/simulation.ts';
 import { FAULTS } from '../faults/kinds.ts';
@@ -47,7 +48,7 @@ function requireInitiallyTrue({ plan, nowUs }: ModelContext, start: ModelState):
   const world = new ModelWorld(start, plan, nowUs);
   for (const { text, subject, requirement } of plan.expect) {
     if (requirement.kind !== 'violated') continue;
-    const violation = checkProperty(plan.system.properties[subject.name], world, start.judged);
+    const violation = checkProperty(propertiesOf(plan.system)[subject.name], world, start.judged);
     if (violation === null || violation.gaveUp === true) continue;
     throw new CheckError(
       `"${text}" needs a property that is true at first, but it is false at the start of the search: ${violation.message}\n` +

@@ -6,15 +6,9 @@
 
 import { formatDuration as at } from '../base/time.ts';
 import type { PropertyMonitor } from '../engine/measure/monitors.ts';
+import { type Deadline, deadlineStartText, deadlineWindow } from '../scenario/deadlines.ts';
 import { type Assessment, currentViolationSuffix, provisional } from './assessment.ts';
-import {
-  type Deadline,
-  type Decision,
-  deadlineWindow,
-  falseIntervals,
-  firstWithin,
-  type RunSoFar,
-} from './requirement.ts';
+import { type Decision, falseIntervals, firstWithin, type RunSoFar } from './requirement.ts';
 
 export function assessDeadline(
   requirement: Deadline,
@@ -91,7 +85,7 @@ function assessLate(
 }
 
 function assessInTime({ kind, since }: Deadline, sinceUs: number, deadlineUs: number, trueUs: number): Assessment {
-  const origin = since.kind === 'last fault' ? `the last fault (${at(sinceUs)})` : at(sinceUs);
+  const origin = since.kind === 'instant' ? at(sinceUs) : `${deadlineStartText(since)} (${at(sinceUs)})`;
   const took = at(trueUs - sinceUs);
   const [brief, when] =
     sinceUs === 0

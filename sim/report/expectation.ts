@@ -7,6 +7,7 @@
 import { formatNumber, formatValue } from '../base/format.ts';
 import { formatDuration as at } from '../base/time.ts';
 import type { PropertyMonitor } from '../engine/measure/monitors.ts';
+import type { Deadline } from '../scenario/deadlines.ts';
 import type { Expectation, Requirement, Statistic } from '../scenario/plan.ts';
 import {
   type Assessment,
@@ -17,7 +18,6 @@ import {
 } from './assessment.ts';
 import { assessDeadline } from './deadline.ts';
 import {
-  type Deadline,
   type Decision,
   decide,
   type PropertyRequirement,
@@ -41,7 +41,8 @@ export interface Evaluation extends ResultText {
 /** The results of a run that expectations are compared with. */
 export interface Evidence extends RunSoFar {
   watch(property: string): PropertyMonitor | undefined;
-  metric(name: string, statistic: Statistic | null): MetricValue;
+  /** @param max the upper bound, against which pending operations count. */
+  metric(name: string, statistic: Statistic | null, max: number | null): MetricValue;
 }
 
 /** A metric's value, or why there is none. */
@@ -52,6 +53,8 @@ export type MetricValue = ({ readonly value: number } | { readonly value: null; 
    * far.
    */
   readonly isUnended?: boolean;
+  /** Words after the value that say how it was measured. */
+  readonly remark?: string;
 };
 
 export function evaluate(expectation: Expectation, evidence: Evidence): Evaluation {
@@ -79,7 +82,7 @@ const NO_NUMBERS: AssessmentNumbers = {
 function assess({ subject, requirement }: Expectation, evidence: Evidence): Assessment {
   if (requirement.kind === 'bounds') {
     if (subject.kind !== 'metric') throw new Error(`bounds on the property "${subject.name}"`);
-    return assessBounds(requirement, evidence.metric(subject.name, subject.statistic), evidence);
+    return assessBounds(requirement, evidence.metric(subject.name, subject.statistic, requirement.max), evidence);
   }
   if (subject.kind !== 'property') throw new Error(`"${requirement.kind}" of the metric "${subject.name}"`);
   const monitor = evidence.watch(subject.name);
@@ -89,6 +92,10 @@ function assess({ subject, requirement }: Expectation, evidence: Evidence): Asse
   if (decision.status === 'open' && monitor.gaveUp !== null) {
     const { timeUs, message } = monitor.gaveUp;
     return { standing: 'open', brief: 'its check gave up', finding: `its check gave up at ${at(timeUs)}: ${message}` };
+  }
+  if (decision.status === 'open' && monitor.untested !== undefined && (monitor.holds || evidence.finished)) {
+    const brief = evidence.finished ? 'not checked' : 'not checked yet';
+    return { standing: 'open', brief, finding: `${brief}: ${monitor.untested}` };
   }
   return 'withinUs' in requirement
     ? assessDeadline(requirement, decision, monitor, evidence)
@@ -178,12 +185,12 @@ function assessBounds(
     const status = isMissed(measured, max, evidence) ? 'broken' : 'open';
     return { standing: status, brief: 'no value', finding: measured.why };
   }
-  const { value, unit } = measured;
+  const { value, unit, remark } = measured;
   const below = min === null ? Number.POSITIVE_INFINITY : value - min;
   const above = max === null ? Number.POSITIVE_INFINITY : max - value;
   const margin = Math.min(below, above);
   const numbers = { measured: value, unit, margin: Number.isFinite(margin) ? margin : null };
-  const shown = formatDistinct(value, below < above ? min : max, unit);
+  const shown = formatDistinct(value, below < above ? min : max, unit) + (remark === undefined ? '' : ` ${remark}`);
   // A value that equals a bound is already in the expectation's text.
   const brief = margin === 0 ? 'so far' : `${shown} so far`;
   if (!evidence.finished)

@@ -2,7 +2,15 @@
 
 import { ENGINE_VERDICTS } from '../contract/engine-verdicts.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { CORRECT_LATENCY, FIRST_BAD, JUDGED, TIME_TO_CORRECT } from '../scenario/language/expect.ts';
+import {
+  CORRECT_LATENCY,
+  FIRST_BAD,
+  isAboutPending,
+  JUDGED,
+  OLDEST_PENDING,
+  PENDING,
+  TIME_TO_CORRECT,
+} from '../scenario/language/expect.ts';
 import type { Statistic } from '../scenario/plan.ts';
 import { type DistributionReport, summarizeDistribution } from './distribution.ts';
 import type { MetricValue } from './expectation.ts';
@@ -97,7 +105,9 @@ export function collectStatistics(simulation: Simulation): RunStatistics {
 
 /** The value of a metric, such as `lookups correct`, `lookups latency` p99, or a gauge. */
 export function lookUpMetric(statistics: RunStatistics, name: string, statistic: Statistic | null): MetricValue {
-  for (const operations of statistics.operations) {
+  const isOwn =
+    isAboutPending(name) && [...statistics.measures, ...statistics.values].some((each) => each.name === name);
+  for (const operations of isOwn ? [] : statistics.operations) {
     const measured = operationMetric(operations, statistics, name, statistic);
     if (measured !== null) return measured;
   }
@@ -123,7 +133,7 @@ function operationMetric(
   name: string,
   statistic: Statistic | null,
 ): MetricValue | null {
-  const { plural, begun, completed, aborted, unserved, verdicts } = operations;
+  const { plural, begun, completed, aborted, unserved, overdue = 0, verdicts } = operations;
   if (name === plural) return { value: begun, unit: '' };
   if (!name.startsWith(`${plural} `)) return null;
   const rest = name.slice(plural.length + 1);
@@ -132,7 +142,10 @@ function operationMetric(
   if (rest === CORRECT_LATENCY && statistic !== null)
     return latencyMetric(operations.correctLatency, statistic, `no ${plural} had a good verdict`);
   const ended = completed + aborted;
-  if (rest === JUDGED && statistic === null) return { value: ended + unserved, unit: '' };
+  const judged = ended + unserved + overdue;
+  if (rest === JUDGED && statistic === null) return { value: judged, unit: '' };
+  if (rest === PENDING && !known.has(rest)) return { value: operations.pending, unit: '' };
+  if (rest === OLDEST_PENDING) return { value: operations.oldestPendingUs ?? 0, unit: 'us' };
   if (rest === FIRST_BAD) {
     if (ended === 0) return { value: null, unit: 'us', why: `no ${plural} have ended` };
     const { firstBadUs } = operations;
@@ -147,7 +160,7 @@ function operationMetric(
   // One name may begin with another ("finds", "finds of many"), so the rest must be a verdict.
   if (statistic !== null || !known.has(rest)) return null;
   const tally = verdicts.find(({ verdict }) => verdict === rest);
-  if (ended + unserved === 0) return { value: null, unit: 'ratio', why: `no ${plural} have ended` };
+  if (judged === 0) return { value: null, unit: 'ratio', why: `no ${plural} have ended` };
   return { value: tally?.share ?? 0, unit: 'ratio' };
 }
 

@@ -5,6 +5,7 @@
  */
 
 import { indices } from '../base/collections.ts';
+import { propertiesOf } from '../contract/progress.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Property } from '../contract/system.ts';
 import type { OperationRecord, ProcessView, World } from '../contract/world.ts';
@@ -19,7 +20,7 @@ const MAX_OPERATIONS = 50;
 export function missingFieldWarnings(simulation: Simulation, names = neverFalse(simulation)): readonly string[] {
   if (simulation.world.size > MAX_PROCESSES || simulation.breakdown !== null) return [];
   return names.flatMap((name) =>
-    findMissingFields(simulation.plan.system.properties[name], simulation).map(
+    findMissingFields(propertiesOf(simulation.plan.system)[name], simulation).map(
       (field) => `The property "${name}" may be unable to fail: it reads ${field}`,
     ),
   );

@@ -1,13 +1,15 @@
 /** The results of the clients' operations, by kind. */
 
 import { groupBy } from '../base/collections.ts';
-import { ENGINE_VERDICTS, UNSERVED } from '../contract/engine-verdicts.ts';
+import { isCorrected } from '../contract/corrections.ts';
+import { ENGINE_VERDICTS, OVERDUE, UNSERVED } from '../contract/engine-verdicts.ts';
 import { isUnjudged, NOT_JUDGED, NOT_JUDGED_MEANING } from '../contract/no-judge.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import { type Column, concatValues, countValues } from '../engine/measure/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
+import { overdueAfterUs } from '../scenario/deadlines.ts';
 import { type DistributionReport, summarizeDistribution } from './distribution.ts';
 
 /** Counts only operations that began in the measured time. */
@@ -21,6 +23,12 @@ export interface OperationsReport {
   /** Operations whose process ended first. */
   readonly aborted: number;
   readonly pending: number;
+  /** The age of the oldest pending operation. This field and the next two are missing without one. */
+  readonly oldestPendingUs?: number;
+  /** The pending operations that are older than `overdueAfterUs`. They are also in `verdicts`. */
+  readonly overdue?: number;
+  /** Null if the operation may wait for ever. */
+  readonly overdueAfterUs?: number | null;
   /** Arrivals of the workload that found no possible operation; not counted in `begun`. */
   readonly skipped: number;
   /** Requests that no process could accept; not counted in `begun`. */
@@ -47,7 +55,7 @@ export interface VerdictReport {
   readonly good: boolean;
   readonly description: string;
   readonly count: number;
-  /** The share of all requests that have ended, including aborted and unserved ones. */
+  /** The share of all requests that have ended (also aborted or unserved) or are overdue. */
   readonly share: number;
   /** There if the system has no judge, so that `correct` only means "answered". */
   readonly judged?: false;
@@ -81,12 +89,15 @@ export function operationsReport(simulation: Simulation): readonly OperationsRep
 }
 
 function reportOn(operation: string, simulation: Simulation, allPending: readonly OperationRecord[]): OperationsReport {
-  const { plan, skipped } = simulation;
+  const { plan, skipped, nowUs } = simulation;
   const isOfThese = (column: Column) => column.operation === operation;
   const ended = simulation.ended.latencies.all.filter(isOfThese);
   const endedOfWarmUp = simulation.ended.warmUp.all.filter(isOfThese);
   const pending = allPending.filter((record) => (record.operation as Kinded).kind === operation);
-  const measured = pending.filter(({ startUs }) => startUs >= plan.measureFromUs).length;
+  const agesUs = pending.filter(({ startUs }) => startUs >= plan.measureFromUs).map(({ startUs }) => nowUs - startUs);
+  const measured = agesUs.length;
+  const boundUs = isCorrected(plan, 'pendingOperationsCount') ? overdueAfterUs(plan, operation) : Infinity;
+  const overdue = agesUs.filter((ageUs) => ageUs > boundUs).length;
   const completed = ended.filter(({ name }) => name !== 'aborted');
   const correct = concatValues(completed.filter(({ name }) => verdictNamed(plan.system, name).good));
   const correctLatency = summarizeDistribution(correct);
@@ -103,9 +114,10 @@ function reportOn(operation: string, simulation: Simulation, allPending: readonl
     completed: countValues(completed),
     aborted: countValues(ended) - countValues(completed),
     pending: measured,
+    ...(measured > 0 && { oldestPendingUs: agesUs[0], overdue, overdueAfterUs: boundUs < Infinity ? boundUs : null }),
     skipped: skipped[operation] ?? 0,
     unserved,
-    verdicts: countVerdicts(ended, unserved, plan.system),
+    verdicts: countVerdicts(ended, unserved, overdue, plan.system),
     latency:
       correct.length === countValues(completed) ? correctLatency : summarizeDistribution(concatValues(completed)),
     correctLatency,
@@ -115,11 +127,17 @@ function reportOn(operation: string, simulation: Simulation, allPending: readonl
   };
 }
 
-function countVerdicts(ended: readonly Column[], unserved: number, system: System): readonly VerdictReport[] {
+function countVerdicts(
+  ended: readonly Column[],
+  unserved: number,
+  overdue: number,
+  system: System,
+): readonly VerdictReport[] {
   const counts = new Map(ended.map(({ name, length }) => [name, length]));
   // The judge gives this verdict too, if the process that was asked could not know the answer.
   if (unserved > 0) counts.set(UNSERVED, (counts.get(UNSERVED) ?? 0) + unserved);
-  const total = countValues(ended) + unserved;
+  if (overdue > 0) counts.set(OVERDUE, (counts.get(OVERDUE) ?? 0) + overdue);
+  const total = countValues(ended) + unserved + overdue;
   return Array.from(counts, ([verdict, count]) => {
     const report = { verdict, ...verdictNamed(system, verdict), count, share: count / total };
     return isUnjudged(system, verdict)

@@ -17,6 +17,7 @@ import { type FaultReport, faultsReport } from './faults.ts';
 import { type MessagesReport, messagesReport } from './messages.ts';
 import { collectStatistics, type ValueReport } from './metrics.ts';
 import type { MeasureReport, OperationsReport } from './operations.ts';
+import { hasNoSuccess, pendingWarnings } from './pending.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from './results.ts';
 import { buildTranscript, SOME_ANSWERS, type TranscriptChoice, type TranscriptReport } from './transcript.ts';
 import { isBugAbsent, type ViolationReport, violationsReport, whyCommand } from './violations.ts';
@@ -38,6 +39,8 @@ export interface Report {
    * too short.
    */
   readonly warnings: readonly string[];
+  /** Set if the run is complete, clients made requests, and none had a good verdict. */
+  readonly noSuccess?: true;
   /** The end of the warm-up. Operations, measures, rates and gauges count from here on. */
   readonly measuredFromUs: number;
   readonly violations: readonly ViolationReport[];
@@ -128,7 +131,8 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
     breakdown: violation,
     transcript: buildTranscript(simulation, about.transcript ?? SOME_ANSWERS),
     expectations,
-    warnings: collectWarnings(simulation),
+    warnings: [...collectWarnings(simulation), ...pendingWarnings(operations, simulation.finished)],
+    ...(simulation.finished && hasNoSuccess(operations) && { noSuccess: true }),
     measuredFromUs: plan.measureFromUs,
     violations,
     ...(violation === null && isBugAbsent(simulation, expectations) ? { bugAbsent: true } : {}),

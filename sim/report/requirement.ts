@@ -6,16 +6,16 @@
  * length 0: two events at the same time can change the property and change it back.
  */
 import type { Interval, PropertyMonitor } from '../engine/measure/monitors.ts';
+import { type Deadline, type DeadlineOrigins, deadlineWindow } from '../scenario/deadlines.ts';
 import type { Requirement } from '../scenario/plan.ts';
 
 export type PropertyRequirement = Exclude<Requirement, { kind: 'bounds' }>;
 
 /** How far the run has come. */
-export interface RunSoFar {
+export interface RunSoFar extends DeadlineOrigins {
   readonly nowUs: number;
   /** Whether it has reached its duration. */
   readonly finished: boolean;
-  readonly lastDisturbanceUs: number | null;
 }
 
 /** `met` and `broken` are final. Before, `holding` means: met if nothing changes until the end. */
@@ -29,6 +29,9 @@ export interface Decision {
 
 export function decide(requirement: PropertyRequirement, monitor: PropertyMonitor, run: RunSoFar): Decision {
   const decision = decideAsSeen(requirement, monitor, run);
+  const isPassing = decision.status === 'met' || decision.status === 'holding';
+  if (monitor.untested !== undefined && isPassing && !expectsViolation(requirement.kind))
+    return { status: 'open', atUs: null };
   return monitor.gaveUp === null || wasSeen(requirement.kind, decision) ? decision : { status: 'open', atUs: null };
 }
 
@@ -66,8 +69,6 @@ function decideAsSeen(requirement: PropertyRequirement, monitor: PropertyMonitor
   }
 }
 
-export type Deadline = Extract<Requirement, { withinUs: number }>;
-
 function decideDeadline(requirement: Deadline, monitor: PropertyMonitor, run: RunSoFar): Decision {
   const { kind, since } = requirement;
   const { nowUs, finished } = run;
@@ -86,15 +87,6 @@ function decideDeadline(requirement: Deadline, monitor: PropertyMonitor, run: Ru
   const atUs = trueUs === null ? null : Math.max(trueUs, sinceUs);
   if (atUs !== null && atUs <= deadlineUs) return { status: !finished ? 'holding' : isOver ? 'met' : 'open', atUs };
   return { status: isOver && isCertain ? 'broken' : 'open', atUs };
-}
-
-/** The start and end of a deadline; null if it counts from the last fault and there was none. */
-export function deadlineWindow(
-  { since, withinUs }: Deadline,
-  { lastDisturbanceUs }: Pick<RunSoFar, 'lastDisturbanceUs'>,
-) {
-  const sinceUs = since.kind === 'instant' ? since.us : lastDisturbanceUs;
-  return sinceUs === null ? null : { sinceUs, deadlineUs: sinceUs + withinUs };
 }
 
 /**

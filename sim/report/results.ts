@@ -1,9 +1,11 @@
 import { formatDuration } from '../base/time.ts';
+import { isCorrected } from '../contract/corrections.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Statistic } from '../scenario/plan.ts';
 import { describeLimit, isBetweenChecks } from './coverage.ts';
 import { type Evaluation, type ExpectationOutcome, evaluate, type MetricValue } from './expectation.ts';
 import { lookUpMetric, type RunStatistics } from './metrics.ts';
+import { latencyWithPending } from './pending.ts';
 import { whyItCouldNotFail } from './vacuity.ts';
 
 export interface ExpectationResult extends Evaluation {
@@ -21,23 +23,49 @@ const UNSEEN = {
 } as const;
 
 export function evaluateExpectations(simulation: Simulation, statistics: RunStatistics): readonly ExpectationResult[] {
-  const { plan, nowUs, finished, lastDisturbanceUs, watches } = simulation;
+  const { plan, nowUs, finished, lastDisturbanceUs, workloadEndUs, watches } = simulation;
   const evidence = {
     nowUs,
     finished,
     lastDisturbanceUs,
+    workloadEndUs,
     watch: (name: string) => watches.find((monitor) => monitor.name === name),
-    metric: (name: string, statistic: Statistic | null) => measureMetric(simulation, statistics, name, statistic),
+    metric: (name: string, statistic: Statistic | null, max: number | null) =>
+      measureForBound(simulation, statistics, name, statistic, max),
   };
   return plan.expect.map((expectation) => {
     const seen = evaluate(expectation, evidence);
     const evaluation =
       seen.result === 'passed' && isBetweenChecks(expectation, simulation) ? { ...seen, ...UNSEEN } : seen;
     const isDone = finished && evaluation.result !== 'failed';
-    const couldNotFail = isDone ? whyItCouldNotFail(expectation, simulation, statistics) : null;
+    const couldNotFail = isDone ? whyItCouldNotFail(expectation, evaluation, simulation, statistics) : null;
     const limitedBy = describeLimit(expectation, simulation);
     return { ...evaluation, couldNotFail, ...(limitedBy !== null && { limitedBy }) };
   });
+}
+
+/** The value that a bound is compared with. */
+function measureForBound(
+  simulation: Simulation,
+  statistics: RunStatistics,
+  name: string,
+  statistic: Statistic | null,
+  max: number | null,
+): MetricValue {
+  const { plan } = simulation;
+  if (statistic !== null && max !== null && isCorrected(plan, 'pendingOperationsCount')) {
+    for (const operations of statistics.operations) {
+      const latency = latencyWithPending(simulation, operations, { name, statistic, maxUs: max });
+      if (latency !== null) return latency;
+    }
+  }
+  const measured = measureMetric(simulation, statistics, name, statistic);
+  const isBare =
+    measured.value === null && statistic === null && statistics.measures.some((each) => each.name === name);
+  // As in a study, a distribution without a statistic means its mean.
+  return isBare && isCorrected(plan, 'bareMeasureIsMean')
+    ? { ...lookUpMetric(statistics, name, 'mean'), remark: 'on average' }
+    : measured;
 }
 
 /** Like `lookUpMetric`, but a convergence time has no value while its property is false or undecided. */

@@ -5,6 +5,7 @@ import type { PropertyMonitor } from '../engine/measure/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { derivedMetrics } from '../scenario/language/expect.ts';
 import type { Expectation, Requirement } from '../scenario/plan.ts';
+import type { Evaluation } from './expectation.ts';
 import { lookUpMetric, type RunStatistics } from './metrics.ts';
 import type { PropertyRequirement } from './requirement.ts';
 
@@ -14,18 +15,19 @@ import type { PropertyRequirement } from './requirement.ts';
  */
 export function whyItCouldNotFail(
   { subject, requirement }: Expectation,
+  evaluation: Evaluation,
   { plan, watches }: Simulation,
   statistics: RunStatistics,
 ): string | null {
   if (requirement.kind === 'bounds') {
     if (subject.kind !== 'metric') return null;
     const measured = lookUpMetric(statistics, subject.name, subject.statistic);
-    if (measured.value === null) return measured.why;
+    if (measured.value === null && evaluation.measured === null) return measured.why;
     if (!hasJudge(plan.system) && countsWrongAnswers(subject.name, statistics)) return 'the system has no judge';
     return isWithinAnyway(subject.name, requirement, plan.system) ? 'every possible value is within the bounds' : null;
   }
   const monitor = watches.find(({ name }) => name === subject.name);
-  if (monitor === undefined || !FORBIDS.has(requirement.kind)) return null;
+  if (monitor === undefined || monitor.untested !== undefined || !FORBIDS.has(requirement.kind)) return null;
   const hasAnswers = statistics.operations.some(({ completed, warmUp }) => completed > 0 || warmUp !== undefined);
   const isAboutAnswers = plan.system.properties[subject.name]?.aboutAnswers === true;
   return isAboutAnswers && !hasAnswers ? 'no operation completed' : whyUntouched(requirement, monitor);

@@ -1,4 +1,5 @@
 import { shellQuote } from '../base/escape.ts';
+import { propertiesOf } from '../contract/progress.ts';
 import { type PropertyMonitor, violationAt } from '../engine/measure/monitors.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { durationText } from '../scenario/language/quantities.ts';
@@ -59,7 +60,7 @@ export function violationsReport(
     });
   }
   return [...earliest].map(([property, { timeUs, isFailure }]) => {
-    const { description, source = null } = simulation.plan.system.properties[property];
+    const { description, source = null } = propertiesOf(simulation.plan.system)[property];
     const command = commandTo(timeUs, origin);
     return {
       property,

@@ -41,6 +41,7 @@ export interface PlanParts extends Versioned {
   readonly strict?: boolean;
   readonly sampleUs?: number;
   readonly measureFromUs?: number;
+  readonly overdue?: Plan['overdue'];
 }
 
 /**
@@ -118,6 +119,7 @@ export function completePlan<P extends ProtocolTypes>(
     strict: parts.strict ?? false,
     sampleUs: parts.sampleUs ?? defaultSampleUs(durationUs, nodes ?? participants.length),
     measureFromUs: parts.measureFromUs ?? 0,
+    ...(parts.overdue !== undefined && { overdue: parts.overdue }),
     ...(parts.uncorrected && { uncorrected: parts.uncorrected }),
   };
 }

@@ -48,6 +48,8 @@ export interface Plan<P extends ProtocolTypes = ProtocolTypes> extends Versioned
   readonly sampleUs: number;
   /** The end of the warm-up. Measurements begin here. */
   readonly measureFromUs: number;
+  /** From `overdue:`, in microseconds: for all operations, or by name. See `overdueAfterUs`. */
+  readonly overdue?: number | Readonly<Record<string, number | undefined>>;
   /** The files that the scenario names. */
   readonly files?: readonly ReadFile[];
   /** In a replay: what hosted code did. The run then needs the code only to leave the recording. */
@@ -274,7 +276,12 @@ export interface SupervisePlan {
 }
 
 /** The start of a deadline. */
-export type DeadlineStart = { readonly kind: 'last fault' } | { readonly kind: 'instant'; readonly us: number };
+export type DeadlineStart =
+  /** With `earliestUs`: that time, if the last fault is earlier or there is none. */
+  | { readonly kind: 'last fault'; readonly earliestUs?: number }
+  /** The end of both the faults and the bounded workload. */
+  | { readonly kind: 'quiescence' }
+  | { readonly kind: 'instant'; readonly us: number };
 
 /** An entry of `expect:`. */
 export interface Expectation {

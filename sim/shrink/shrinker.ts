@@ -19,8 +19,16 @@ import { listHostedCode } from '../contract/hosting.ts';
 import type { System } from '../contract/system.ts';
 import { onlyFailing } from '../hunt/counterexamples.ts';
 import type { Failure } from '../hunt/failure.ts';
-import { planFromRaw, runScenario, ScenarioError } from '../hunt/run.ts';
+import {
+  findSettlingTimes,
+  hasFairFixedDeadlines,
+  type SettlingTime,
+  withFairDeadlines,
+} from '../hunt/fair-deadlines.ts';
+import { planFromRaw, runPlan, runScenario, ScenarioError } from '../hunt/run.ts';
 import { type HasTime, OutOfTime, unlessOutOfTime } from '../hunt/time-limit.ts';
+import type { DeadlineOrigins } from '../scenario/deadlines.ts';
+import type { Plan } from '../scenario/plan.ts';
 import {
   entriesOf,
   hasRate,
@@ -55,6 +63,7 @@ export class Shrinker {
   private readonly known = new Set<string>();
   private readonly original: RawMap;
   private readonly limits: Limits;
+  private readonly settlingTimes: readonly SettlingTime[];
   private readonly hostsCode: boolean;
 
   constructor(failing: FailingScenario, options: ShrinkerOptions) {
@@ -62,6 +71,7 @@ export class Shrinker {
     this.original = failing.scenario;
     const plan = planFromRaw(failing.scenario, options.systems);
     this.limits = new Limits(failing.scenario, plan);
+    this.settlingTimes = findSettlingTimes(failing.scenario, plan, () => measureOrigins(plan, options.hasTime));
     this.hostsCode = listHostedCode(plan.system).length > 0;
     this.options = options;
   }
@@ -128,8 +138,8 @@ export class Shrinker {
   }
 
   private tryCandidate({ scenario: smaller, seeds: { from, count } }: Candidate): FailingScenario | null {
-    const scenario = withoutLastFault(smaller);
-    if (!this.limits.allows(scenario)) return null;
+    const scenario = withoutLastFault(withFairDeadlines(smaller, this.settlingTimes));
+    if (!this.limits.allows(scenario) || !hasFairFixedDeadlines(scenario, this.settlingTimes)) return null;
     const own = String(scenario.seed ?? 1);
     const seeds = [own, ...Array.from({ length: count }, (_, i) => String(from + i))];
     for (const seed of new Set(seeds)) {
@@ -152,11 +162,25 @@ export class Shrinker {
   }
 }
 
+/** Only a run shows when its last fault was: a rate ends early, and a fault may change nothing. */
+function measureOrigins(plan: Plan, hasTime: HasTime): DeadlineOrigins {
+  let origins: DeadlineOrigins = { lastDisturbanceUs: null };
+  const inspect = (run: DeadlineOrigins) => {
+    origins = run;
+  };
+  unlessOutOfTime(() => runPlan(plan, { hasTime, gauges: false, inspect }));
+  return origins;
+}
+
 /** Without faults and churn, a deadline after the last fault counts from the start of the run. */
 function withoutLastFault(scenario: RawMap): RawMap {
   if (entriesOf(scenario, 'faults').length + entriesOf(scenario, 'churn').length > 0) return scenario;
   const fromStart = (text: unknown) =>
-    typeof text === 'string' ? text.replace(/ within (\S+) of the last fault$/, ' after $1') : text;
+    typeof text === 'string'
+      ? text
+          .replace(/ within (\S+) of the last fault$/, ' after $1')
+          .replace(/the later of (\S+) and the last fault$/, '$1')
+      : text;
   return withEntries(scenario, ['expect'], (entry) => mapValues(entry, fromStart));
 }
 

@@ -12,6 +12,7 @@ import { type Intervention, type RecordedAction, RecordedDraws } from '../engine
 import { Simulation } from '../engine/simulation.ts';
 import { normalizeMessage } from '../hunt/failure.ts';
 import { type HasTime, OutOfTime } from '../hunt/time-limit.ts';
+import { deadlineStartUs } from '../scenario/deadlines.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { type Fact, isFiring, type RunStep, StepRecorder } from '../steps/recorder.ts';
 import { type TextContext, textContextOf } from '../steps/text.ts';
@@ -151,7 +152,7 @@ export class CounterfactualRunner {
       const falseUntilUs = run.watches[0].holds ? run.watches[0].sinceUs - 1 : run.nowUs;
       const dueUs =
         patient !== undefined && 'withinUs' in patient
-          ? patient.withinUs + ('us' in patient.since ? patient.since.us : (run.lastDisturbanceUs ?? 0))
+          ? patient.withinUs + (deadlineStartUs(patient.since, run) ?? 0)
           : falseUntilUs;
       if (dueUs > question.us && dueUs <= falseUntilUs) this.deadlineUs = dueUs;
     }

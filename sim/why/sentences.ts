@@ -1,6 +1,7 @@
 /** The sentences about the failure, the bug and its fix. `conditions.ts` has the others. */
 
 import { formatDuration } from '../base/time.ts';
+import { propertiesOf } from '../contract/progress.ts';
 import type { Reason } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import { formatContractViolation } from '../engine/contract-violation.ts';
@@ -87,7 +88,7 @@ function describeProperty({ name, state, us }: WhyQuestion & { kind: 'property' 
     const about = breakdown.process === null ? [] : [breakdown.process];
     return { question, texts: [`Contract violation: ${formatContractViolation(breakdown)}`], about };
   }
-  const property = plan.system.properties[name];
+  const property = propertiesOf(plan.system)[name];
   const definition = property?.description ? [`Property: ${property.description}`] : [];
   const monitor = run.watches.find((each) => each.name === name);
   if (monitor?.holds !== false || monitor.lastViolation === null) return { question, texts: definition, about: [] };

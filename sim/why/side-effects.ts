@@ -6,6 +6,7 @@
 import { z } from 'zod';
 import { mapValues } from '../base/collections.ts';
 import { SECOND } from '../base/time.ts';
+import { isProgress } from '../contract/progress.ts';
 import { SetupError } from '../contract/system.ts';
 import { Simulation } from '../engine/simulation.ts';
 import { findFailures } from '../hunt/failure.ts';
@@ -94,13 +95,20 @@ function underLoad(plan: Plan, seed: string): Plan {
   const unexpected = Object.keys(system.properties).filter((name) =>
     plan.expect.every(({ subject }) => subject.name !== name),
   );
+  const requirement = { kind: 'stable', withinUs: durationUs, since: { kind: 'instant', us: 0 } } as const;
+  // The scenario's own deadlines could fall into this workload.
+  const postponed = plan.expect.map((each) =>
+    'withinUs' in each.requirement && !isProgress(system, each.subject.name)
+      ? { ...each, requirement: { ...requirement, kind: each.requirement.kind } }
+      : each,
+  );
   const atTheEnd = unexpected.map(
     (name): Expectation => ({
       text: name,
       place: null,
       subject: { kind: 'property', name },
-      requirement: { kind: 'stable', withinUs: durationUs, since: { kind: 'instant', us: 0 } },
+      requirement,
     }),
   );
-  return { ...plan, seed, workload: [...plan.workload, ...workload], expect: [...plan.expect, ...atTheEnd] };
+  return { ...plan, seed, workload: [...plan.workload, ...workload], expect: [...postponed, ...atTheEnd] };
 }

@@ -103,6 +103,7 @@ export class Workloads<P extends ProtocolTypes> extends EnginePart<P> {
     }
     this.unserved.beforeTaken(workload, this.issuers[index]);
     this.issued[index]++;
+    if (workload.count !== null) engine.recordBoundedOperation();
     if (!engine.environment.isSkipping) engine.operations.issue(spec, operation, issuer);
   }
 

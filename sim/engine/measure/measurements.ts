@@ -1,10 +1,13 @@
 import type { RunSummary, RunTotals } from '../../contract/metrics.ts';
+import { isProgress, PROGRESS, PROGRESS_PROPERTY } from '../../contract/progress.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Property } from '../../contract/system.ts';
 import { callSystem, checkDeclared } from '../contract-violation.ts';
 import type { Engine } from '../engine.ts';
 import type { SnapshotOf } from '../part.ts';
 import { EnginePart } from '../part.ts';
 import { Monitors, type PropertyMonitor } from './monitors.ts';
+import { Progress } from './progress.ts';
 import { Series } from './series.ts';
 
 /**
@@ -13,6 +16,8 @@ import { Series } from './series.ts';
  */
 export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
   readonly monitors: Monitors<P>;
+  /** Null unless the scenario expects progress. */
+  readonly progress: Progress<P> | null;
   readonly series: Series;
   /** Whether to check properties after each event, or every `checkUs`. */
   readonly checkEachEvent: boolean;
@@ -37,12 +42,28 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
     this.samplesGauges = gauges || expect.some(({ subject }) => Object.hasOwn(system.metrics, subject.name));
     this.series = new Series(sampleUs);
     this.checkEachEvent = check === 'event' || (check === 'auto' && engine.processes.length <= 128);
-    const properties = [...watched].map((name) => [name, system.properties[name]] as const);
+    const expected = expect.find(({ subject }) => subject.kind === 'property' && isProgress(system, subject.name));
+    this.progress = expected === undefined ? null : new Progress(engine, expected.requirement);
+    const builtIn: Property<P> = {
+      ...PROGRESS_PROPERTY,
+      check: () => this.progress?.check() ?? null,
+      touchedBy: () => false,
+    };
+    const properties = [...watched].map(
+      (name) => [name, isProgress(system, name) ? builtIn : system.properties[name]] as const,
+    );
     this.monitors = new Monitors(properties, this.checkEachEvent);
     this.checkUs = typeof check === 'number' ? check : Math.max(1, Math.round(durationUs / 100));
     this.nextCheckUs = this.checkEachEvent || watched.size === 0 ? Infinity : this.checkUs;
     this.nextSampleUs = this.sampleTime(0);
     this.updateNext();
+  }
+
+  /** The results for the properties so far. */
+  get watches(): readonly PropertyMonitor[] {
+    const { all } = this.monitors;
+    const untested = this.progress?.whyUntested() ?? null;
+    return untested === null ? all : all.map((each) => (each.name === PROGRESS ? { ...each, untested } : each));
   }
 
   /** Called after the first processes have started. */
@@ -62,6 +83,10 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
       this.sample();
       this.nextSampleUs = this.sampleTime((Math.floor(this.nextSampleUs / plan.sampleUs) + 1) * plan.sampleUs);
     }
+    if (this.progress !== null && nowUs >= this.progress.nextUs) {
+      this.progress.refresh();
+      if (this.checkEachEvent) this.check();
+    }
     if (nowUs >= this.nextCheckUs) {
       this.check();
       this.nextCheckUs += this.checkUs;
@@ -75,6 +100,7 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** The last check of the run. */
   checkAtEnd(): void {
+    this.progress?.refresh();
     this.monitors.checkAtEnd(this.engine, this.report);
   }
 
@@ -83,9 +109,9 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
     this.engine.observer?.property?.(name, holds === true, message);
   };
 
-  private updateNext(): void {
+  updateNext(): void {
     const measureFromUs = this.before === null ? this.engine.plan.measureFromUs : Infinity;
-    this.nextUs = Math.min(this.nextSampleUs, this.nextCheckUs, measureFromUs);
+    this.nextUs = Math.min(this.nextSampleUs, this.nextCheckUs, measureFromUs, this.progress?.nextUs ?? Infinity);
   }
 
   /**
@@ -151,6 +177,7 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
     const { nextCheckUs, nextSampleUs, before } = this;
     return {
       monitors: this.monitors.snapshot(),
+      progress: this.progress?.snapshot(),
       series: this.series.snapshot(),
       nextCheckUs,
       nextSampleUs,
@@ -160,6 +187,7 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
 
   restore(state: SnapshotOf<Measurements<P>>): void {
     this.monitors.restore(state.monitors);
+    if (state.progress !== undefined) this.progress?.restore(state.progress);
     this.series.restore(state.series);
     this.nextCheckUs = state.nextCheckUs;
     this.nextSampleUs = state.nextSampleUs;

@@ -47,10 +47,13 @@ export interface PropertyMonitor {
    * When the check gave up, and why. Only what was seen before is certain. Null if it never did.
    */
   readonly gaveUp: { readonly timeUs: number; readonly message: string } | null;
+  /** Why it proves nothing that the property was true: the run lacks what would test it. */
+  readonly untested?: string;
 }
 
 /** One property in a run. */
 class Watch<P extends ProtocolTypes> {
+  readonly name: string;
   readonly property: Property<P>;
   readonly check: CachedCheck<P>;
   /** Whether something has happened since its last check that could affect it. */
@@ -62,6 +65,7 @@ class Watch<P extends ProtocolTypes> {
   private lastViolation: Violation | null = null;
 
   constructor(name: string, property: Property<P>) {
+    this.name = name;
     this.property = property;
     this.check = new CachedCheck(name, property);
     this.saved = createMonitor(name);
@@ -116,6 +120,15 @@ export class Monitors<P extends ProtocolTypes> {
   /** For the rare changes, which no read set has: of members, their status, and the network. */
   touchAll(): void {
     for (const watch of this.watches) {
+      watch.isDue = true;
+      watch.check.invalidate();
+    }
+  }
+
+  /** For a property whose check reads the engine, and not the world. */
+  touch(name: string): void {
+    for (const watch of this.watches) {
+      if (watch.name !== name) continue;
       watch.isDue = true;
       watch.check.invalidate();
     }

@@ -14,6 +14,7 @@ export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
   issue(spec: OperationSpec<P>, operation: P['Operation'], issuer: Address, scripted = false): void {
     const { engine } = this;
     if (engine.freeze) deepFreeze(operation);
+    if (scripted) engine.recordBoundedOperation();
     const id = spec.step === true ? -1 - engine.history.steps++ : this.begin(operation, issuer, scripted);
     engine.operation = id;
     engine.machines.arrive(issuer, { kind: 'operation', id, operation });
@@ -24,6 +25,7 @@ export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
     const { engine } = this;
     const record = engine.history.begin(operation, issuer, engine.nowUs, engine.current, engine.judgeState, scripted);
     engine.measurements.monitors.touchOperations();
+    engine.measurements.progress?.onBegin(record);
     if (engine.plan.system.judge.begins?.(operation) ?? true) engine.observe({ kind: 'began', record });
     engine.observer?.began?.(record as OperationRecord);
     return record.id;
@@ -49,7 +51,8 @@ export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   private ended(record: EndedRecord<P>): void {
-    const { fingerprint, counters, observer } = this.engine;
+    const { fingerprint, counters, observer, measurements } = this.engine;
+    measurements.progress?.onEnd(record);
     const { verdict, formerly, measures } = record.judgement;
     fingerprint.mix(counters.tally(formerly ?? verdict).hash);
     if (measures !== undefined) for (const name in measures) fingerprint.mixNumber(measures[name]);

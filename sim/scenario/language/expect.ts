@@ -1,6 +1,7 @@
 import { z } from 'zod';
-import { ENGINE_VERDICTS } from '../../contract/engine-verdicts.ts';
+import { ENGINE_VERDICTS, OVERDUE } from '../../contract/engine-verdicts.ts';
 import type { MetricDefinition } from '../../contract/metrics.ts';
+import { propertiesOf } from '../../contract/progress.ts';
 import type { System } from '../../contract/system.ts';
 import { expectation, expecting } from '../errors/expectation.ts';
 import type { Statistic } from '../plan.ts';
@@ -49,7 +50,7 @@ export function expectEntry(system: System) {
     const schema = metric.distribution ? distributionBounds(metric.unit) : scalarBounds(metric.unit);
     shape[name] = schema.optional().describe(metric.description);
   }
-  for (const [name, property] of Object.entries(system.properties)) {
+  for (const [name, property] of Object.entries(propertiesOf(system))) {
     const metric = system.metrics[name];
     shape[name] =
       metric === undefined
@@ -86,6 +87,8 @@ export const FIRST_BAD = 'first bad answer';
 export const CORRECT_LATENCY = 'correct latency';
 export const TIME_TO_CORRECT = 'time to correct answer';
 export const JUDGED = 'judged';
+export const PENDING = 'pending';
+export const OLDEST_PENDING = 'oldest pending';
 
 interface DerivedMetric extends MetricDefinition {
   readonly distribution: boolean;
@@ -118,8 +121,16 @@ export function derivedMetrics(system: System): readonly (readonly [string, Deri
         latency(CORRECT_LATENCY, 'with a good verdict'),
         metric(TIME_TO_CORRECT, 'us', toCorrect, { label: `${plural} time to correct result` }),
         metric(JUDGED, '', `The number of ${plural} with a verdict.`),
+        ...(PENDING in own ? [] : [metric(PENDING, '', `The number of ${plural} that have not ended.`)]),
+        metric(OLDEST_PENDING, 'us', `The age of the oldest of the ${plural} that have not ended; 0 if all have.`),
       ];
-    });
+    })
+    .filter(([name]) => !(isAboutPending(name) && Object.hasOwn(system.metrics, name)));
+}
+
+/** A system's own metric with such a name replaces the derived metric. */
+export function isAboutPending(name: string): boolean {
+  return name.endsWith(` ${PENDING}`) || name.endsWith(` ${OVERDUE}`);
 }
 
 const BOUNDS_EXPECTED = 'bounds, such as { at least: 5 }, { at most: 5 }, { between: [3, 5] } or { exactly: 5 }';

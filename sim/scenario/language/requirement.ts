@@ -15,15 +15,15 @@ const D = DURATION_TEXT;
 const WINDOW = new RegExp(`^always(?: (?:from|after) (?<from>${D}))?(?: until (?<until>${D}))?$`);
 const BY = new RegExp(`^(?<kind>eventually|stable) (?:by|after) (?<by>${D})$`);
 const WITHIN = new RegExp(
-  `^(?<kind>eventually|stable) within (?<within>${D}) of (?:(?<last>the last fault)|the start|(?<since>${D}))$`,
+  `^(?<kind>eventually|stable) within (?<within>${D}) of (?:(?<quiescence>quiescence)|(?:the later of (?<earliest>${D}) and )?(?<last>the last fault)|the start|(?<since>${D}))$`,
 );
 
 export const REQUIREMENT_EXPECTED =
   'always, never, sometimes, violated, "permanently violated", "always from 1m until 5m", "eventually by 5m", "stable after 5m", or ' +
-  '"eventually (or stable) within 2m of the last fault (or of 5m)"';
+  '"eventually (or stable) within 2m of quiescence (or of the last fault, or of 5m)"';
 
 /** Parses a requirement; null if the text is not one. */
-function parseRequirement(text: string): RequirementSettings | null {
+export function parseRequirement(text: string): RequirementSettings | null {
   const plain = text.trim().replace(/\s+/g, ' ');
   // The kind keeps its former spelling, which is also a value in JSON reports.
   if (plain === 'permanently violated') return { kind: 'violated for good' };
@@ -34,7 +34,7 @@ function parseRequirement(text: string): RequirementSettings | null {
   const found = BY.exec(plain)?.groups ?? WITHIN.exec(plain)?.groups;
   if (found === undefined) return null;
   const withinUs = parseDuration(found.by ?? found.within);
-  const since = found.last === undefined ? instant(found.since) : ({ kind: 'last fault' } as const);
+  const since = deadlineStart(found);
   return withinUs === null || since === null ? null : { kind: found.kind as 'eventually' | 'stable', withinUs, since };
 }
 
@@ -44,9 +44,12 @@ function always(from: string | undefined, until: string | undefined): Requiremen
   return fromUs === null || (until !== undefined && untilUs === null) ? null : { kind: 'always', fromUs, untilUs };
 }
 
-function instant(text = '0'): DeadlineStart | null {
-  const us = parseDuration(text);
-  return us === null ? null : { kind: 'instant', us };
+function deadlineStart({ quiescence, last, earliest, since }: Partial<Record<string, string>>): DeadlineStart | null {
+  if (quiescence !== undefined) return { kind: 'quiescence' };
+  const us = parseDuration(earliest ?? since ?? '0');
+  if (us === null) return null;
+  if (last === undefined) return { kind: 'instant', us };
+  return { kind: 'last fault', ...(earliest !== undefined && { earliestUs: us }) };
 }
 
 export const requirement = z
@@ -63,6 +66,7 @@ export const requirement = z
       'eventually by 5m',
       'eventually within 2m of the last fault',
       'stable after 5m',
+      'stable within 2m of quiescence',
       'stable within 2m of the last fault',
     ],
   });

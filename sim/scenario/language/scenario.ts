@@ -65,6 +65,7 @@ export function scenarioSchema(system: System) {
     expect: oneOrMore(expectation, 'a property or metric with its expectation')
       .prefault([])
       .describe('Assertions about properties and metrics. The run passes if all of them hold.'),
+    overdue: overdue(system).optional(),
     check: z
       .union([z.enum(['auto', 'event']), zPeriod], expecting('auto, event, or a duration such as 100ms'))
       .default('auto')
@@ -97,6 +98,23 @@ export type ScenarioSettings = z.output<ReturnType<typeof scenarioSchema>> & {
 function participantsKey(system: System): Record<string, z.ZodType> {
   const schema = participants(system);
   return schema === null ? {} : { participants: schema.optional() };
+}
+
+function overdue({ operations }: System) {
+  const never = z.literal('never').transform(() => Infinity);
+  const bound = z.union([zPeriod, never], expecting('a duration such as 30s, or never'));
+  const names = Object.keys(operations).filter((name) => operations[name].step !== true);
+  const byName = names.map(
+    (name) => [name, bound.optional().describe(`The bound for ${operations[name].plural}.`)] as const,
+  );
+  return z
+    .union(
+      [zPeriod, never, settings(Object.fromEntries(byName))],
+      expecting('a duration such as 30s, never, or a map from operations to these'),
+    )
+    .describe(
+      "The age above which a pending operation is overdue, or never: for all operations, or by name. Default: the operation's own bound, or 10s.",
+    );
 }
 
 function variantsText(system: System): string {

@@ -1,16 +1,18 @@
 import { formatDuration } from '../../base/time.ts';
+import { isProgress, PROGRESS } from '../../contract/progress.ts';
 import type { System } from '../../contract/system.ts';
+import { type DeadlineOrigins, deadlineStartUs } from '../deadlines.ts';
 import { type ExpectSettings, type MetricSettings, metricKey } from '../language/expect.ts';
 import type { RequirementSettings } from '../language/requirement.ts';
-import type { DeadlineStart, Expectation, Requirement } from '../plan.ts';
+import type { Expectation, Requirement } from '../plan.ts';
 import type { Path } from '../syntax/tree.ts';
 import type { ScenarioDraft } from './draft.ts';
 
-/** @param lastFaultUs when the last planned fault or churn ends; null if there is none. */
+/** @param planned when the faults, the churn and the bounded workload are planned to end. */
 export function planExpectations(
   entry: ExpectSettings,
   path: Path,
-  lastFaultUs: number | null,
+  planned: DeadlineOrigins,
   system: System,
   draft: ScenarioDraft,
 ): readonly Expectation[] {
@@ -20,7 +22,7 @@ export function planExpectations(
   const place = draft.locate(path);
   if ('kind' in settings) {
     const text = `${name}: ${String(draft.written(here)).trim()}`;
-    const requirement = propertyRequirement(settings, here, lastFaultUs, draft);
+    const requirement = propertyRequirement(settings, here, planned, draft);
     return [{ text, place, subject: { kind: 'property', name }, requirement }];
   }
   return settings.parts.map((part) => metricExpectation(name, part, here, system, draft));
@@ -70,7 +72,7 @@ function boundsText(written: unknown): string {
 function propertyRequirement(
   settings: RequirementSettings,
   path: Path,
-  lastFaultUs: number | null,
+  planned: DeadlineOrigins,
   draft: ScenarioDraft,
 ): Requirement {
   switch (settings.kind) {
@@ -84,9 +86,10 @@ function propertyRequirement(
     }
     case 'eventually':
     case 'stable': {
-      const sinceUs = deadlineStartUs(settings.since, path, lastFaultUs, draft);
-      if (sinceUs !== null && sinceUs + settings.withinUs > draft.durationUs)
-        refuseLateTime(sinceUs + settings.withinUs, 'a deadline', path, draft);
+      const sinceUs = deadlineStartUs(settings.since, planned);
+      if (sinceUs === null) refuseLastFault(path, draft);
+      else if (sinceUs + settings.withinUs > draft.durationUs)
+        refuseLateTime(sinceUs + settings.withinUs, 'a deadline', path, draft, settings.since.kind === 'quiescence');
       return settings;
     }
     default:
@@ -94,24 +97,36 @@ function propertyRequirement(
   }
 }
 
-function deadlineStartUs(
-  since: DeadlineStart,
-  path: Path,
-  lastFaultUs: number | null,
-  draft: ScenarioDraft,
-): number | null {
-  if (since.kind === 'instant') return since.us;
-  if (lastFaultUs === null) {
-    const expected = 'a deadline at a fixed time, because the scenario has no faults and no churn';
-    draft.contradiction(path, expected, 'for example: eventually by 5m');
-  }
-  return lastFaultUs;
+function refuseLastFault(path: Path, draft: ScenarioDraft): void {
+  const expected = 'a deadline at a fixed time, because the scenario has no faults and no churn';
+  draft.contradiction(path, expected, 'for example: eventually by 5m');
 }
 
-function refuseLateTime(us: number, what: string, path: Path, draft: ScenarioDraft): void {
+/** Progress is checked in one window. At a single moment, even a dead system has no overdue operation. */
+export function checkProgress(
+  entries: readonly { entry: ExpectSettings; path: Path }[],
+  system: System,
+  draft: ScenarioDraft,
+): void {
+  if (!isProgress(system, PROGRESS)) return;
+  const found = entries.flatMap(({ entry: { [PROGRESS]: settings }, path }) =>
+    settings !== undefined && 'kind' in settings ? [{ kind: settings.kind, path: [...path, PROGRESS] }] : [],
+  );
+  for (const [index, { kind, path }] of found.entries()) {
+    if (index > 0) draft.contradiction(path, 'only one expectation of progress');
+    else if (kind === 'eventually' || kind === 'sometimes' || kind === 'never')
+      draft.contradiction(
+        path,
+        'stable, always or violated, because progress needs a period of time',
+        'for example: stable within 30s of the last fault',
+      );
+  }
+}
+
+function refuseLateTime(us: number, what: string, path: Path, draft: ScenarioDraft, followsWorkload = false): void {
   draft.contradiction(
     path,
     `${what} no later than the end of the run, which is ${formatDuration(draft.durationUs)}; this one is ${formatDuration(us)}`,
-    'increase the duration, or end faults and churn earlier (until)',
+    `increase the duration, or end ${followsWorkload ? 'workload, ' : ''}faults and churn earlier (until)`,
   );
 }

@@ -1,6 +1,7 @@
 import { formatDuration } from '../../base/time.ts';
 import type { Traits } from '../../contract/system.ts';
 import { SetupError, type System } from '../../contract/system.ts';
+import { plannedWorkloadEndUs } from '../deadlines.ts';
 import { operationArguments, type WorkloadSettings } from '../language/activity.ts';
 import { MAX_SAMPLES } from '../language/bounds.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
@@ -11,7 +12,7 @@ import { isEarlier } from '../version.ts';
 import { disturbanceEnds, planActions, timedEntries } from './actions.ts';
 import { churnPlan } from './churn.ts';
 import type { ScenarioDraft } from './draft.ts';
-import { planExpectations, requiredExpectations } from './expect.ts';
+import { checkProgress, planExpectations, requiredExpectations } from './expect.ts';
 import { networkPlan } from './network.ts';
 import { expandParticipants } from './participants.ts';
 
@@ -36,21 +37,25 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     network: networkPlan(settings.network, draft),
   };
   const configuration = buildConfiguration(system, settings, setup, draft);
-  const expected = draft
-    .entries('expect', settings.expect)
-    .flatMap(({ entry, path }) => planExpectations(entry, path, lastFaultUs, system, draft));
+  const workload = draft
+    .entries('workload', settings.workload as readonly LoadByOperation[] | LoadByOperation)
+    .map(({ entry, path }) => workloadPlan(entry, path, draft));
+  const workloadEndUs = plannedWorkloadEndUs({ workload, actions, durationUs: settings.duration });
+  const planned = { lastDisturbanceUs: lastFaultUs, workloadEndUs };
+  const entries = draft.entries('expect', settings.expect);
+  checkProgress(entries, system, draft);
+  const expected = entries.flatMap(({ entry, path }) => planExpectations(entry, path, planned, system, draft));
   return completePlan(system, configuration, {
     ...setup,
     seed: settings.seed,
     durationUs: settings.duration,
     churn,
-    workload: draft
-      .entries('workload', settings.workload as readonly LoadByOperation[] | LoadByOperation)
-      .map(({ entry, path }) => workloadPlan(entry, path, draft)),
+    workload,
     actions,
     faultRates,
     supervise: [settings.supervise].flat().map(({ nodes, after }) => ({ who: nodes, afterUs: after })),
     expect: [...expected, ...requiredExpectations(system, expected, draft)],
+    overdue: settings.overdue,
     check: settings.check,
     strict: settings.strict,
     ...(settings.sample === undefined ? {} : { sampleUs: settings.sample }),

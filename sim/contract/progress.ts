@@ -1,0 +1,30 @@
+/**
+ * `progress`, the liveness property that every system has. A system that does nothing violates no
+ * invariant, so a test needs this property too. `sim/engine/measure/progress.ts` checks it.
+ */
+import { SECOND } from '../base/time.ts';
+import type { ProtocolTypes } from './protocol-types.ts';
+import type { Property, System } from './system.ts';
+
+export const PROGRESS = 'progress';
+
+/** A pending operation is overdue after this time, unless its system or scenario sets another. */
+export const DEFAULT_OVERDUE_US = 10 * SECOND;
+
+export const PROGRESS_PROPERTY: Property<ProtocolTypes> = {
+  description: 'No operation at a running process is overdue, and new operations succeed.',
+  // The engine replaces this check with one that knows the history of the run.
+  check: () => ({ message: 'a single state does not show progress', processes: [], gaveUp: true }),
+};
+
+type HasProperties = Pick<System, 'properties'>;
+
+/** False for a system's own property of that name, which replaces the built-in property. */
+export function isProgress({ properties }: HasProperties, name: string): boolean {
+  return name === PROGRESS && !Object.hasOwn(properties, name);
+}
+
+/** All properties that a scenario can name. */
+export function propertiesOf({ properties }: HasProperties): System['properties'] {
+  return { ...properties, [PROGRESS]: properties[PROGRESS] ?? PROGRESS_PROPERTY };
+}

@@ -1,0 +1,180 @@
+/**
+ * Checks the property `progress`. It is false while
+ * - an operation at a running process is overdue, or
+ * - one kind of operation keeps failing for longer than a single operation may wait, or
+ * - the run has ended, and all new operations have failed.
+ *
+ * Operations may fail during faults. So only *new* operations count as failures or successes: those
+ * that began in the **window**, the time in which the scenario expects progress. Each fault moves
+ * a window that counts from the last fault, and the counts then start again.
+ */
+import { counted } from '../../base/format.ts';
+import { formatDuration } from '../../base/time.ts';
+import { UNSERVED } from '../../contract/engine-verdicts.ts';
+import { PROGRESS } from '../../contract/progress.ts';
+import type { Address, Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Violation } from '../../contract/violation.ts';
+import type { OperationRecord } from '../../contract/world.ts';
+import { deadlineStartUs, overdueAfterUs } from '../../scenario/deadlines.ts';
+import type { Requirement } from '../../scenario/plan.ts';
+import type { Engine } from '../engine.ts';
+import { EnginePart } from '../part.ts';
+import type { EndedRecord } from './history.ts';
+
+/** Fewer failures can be bad luck on a lossy network: in a whole window, and in a row. */
+const MIN_FAILURES = 3;
+const MIN_STREAK = 10;
+
+/** Operations of one kind that failed with no success between them. */
+interface Streak {
+  readonly length: number;
+  readonly firstUs: number;
+  readonly lastUs: number;
+  /** The verdict and the process of the last failure. An unserved request has no process. */
+  readonly verdict: string;
+  readonly processes: readonly Address[];
+}
+
+/** The results of the operations that began in the window. */
+interface Window {
+  readonly fromUs: number;
+  readonly hasSuccess: boolean;
+  readonly failures: number;
+  readonly streaks: Readonly<Record<string, Streak | null>>;
+}
+
+const emptyWindow = (fromUs: number): Window => ({ fromUs, hasSuccess: false, failures: 0, streaks: {} });
+
+export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
+  /** No operation becomes overdue before this time. Infinity while one is overdue already. */
+  nextUs = Infinity;
+  /** The oldest overdue operation at a running process. */
+  private overdue: OperationRecord<P> | null = null;
+  private window: Window;
+  private readonly requirement: Requirement;
+
+  constructor(engine: Engine<P>, requirement: Requirement) {
+    super(engine);
+    this.requirement = requirement;
+    this.window = emptyWindow(this.windowStartUs());
+  }
+
+  check(): Violation | null {
+    const { plan, world, finished } = this.engine;
+    if (this.overdue !== null) {
+      const { issuer } = this.overdue;
+      const kind = kindOf(this.overdue);
+      const bound = formatDuration(overdueAfterUs(plan, kind));
+      const message = `${kind} at ${world.process(issuer).name} is overdue: no response within ${bound}`;
+      return { message, processes: [issuer] };
+    }
+    const { hasSuccess, failures, streaks } = this.window;
+    const haveAllFailed = finished && !hasSuccess && failures >= MIN_FAILURES;
+    for (const [kind, streak] of Object.entries(streaks)) {
+      if (streak === null) continue;
+      const { length, firstUs, lastUs, verdict, processes } = streak;
+      if (haveAllFailed || (length >= MIN_STREAK && lastUs - firstUs > overdueAfterUs(plan, kind)))
+        return { message: `no new ${kind} succeeds: the last verdict is "${verdict}"`, processes };
+    }
+    return null;
+  }
+
+  /** Why the run so far is no evidence of progress, even without a violation; null if it is. */
+  whyUntested(): string | null {
+    const { plan, history } = this.engine;
+    const { hasSuccess, failures, fromUs } = this.window;
+    if (!hasSuccess) {
+      const began = `that began after ${formatDuration(fromUs)}`;
+      if (failures === 0) return `no operation ${began} has ended`;
+      return `only ${counted(failures, 'operation')} ${began} ended, without success`;
+    }
+    for (const kind of new Set(history.pending().map(kindOf))) {
+      const boundUs = overdueAfterUs(plan, kind);
+      if (boundUs >= plan.durationUs && boundUs < Infinity)
+        return `${kind} is pending, and the run is too short for "overdue: ${formatDuration(boundUs)}"`;
+    }
+    return null;
+  }
+
+  onBegin(record: OperationRecord<P>): void {
+    this.moveWindow();
+    if (this.overdue === null) this.wakeAt(Math.min(this.nextUs, this.overdueFromUs(record)));
+  }
+
+  onEnd(record: EndedRecord<P>): void {
+    const { id, status, startUs, judgement, issuer } = record;
+    if (id === this.overdue?.id) this.refresh();
+    if (status === 'completed') this.count(kindOf(record), startUs, judgement.verdict, [issuer]);
+  }
+
+  /** No process could accept a request. */
+  onUnserved(kind: string): void {
+    this.count(kind, this.engine.nowUs, UNSERVED, []);
+  }
+
+  /** Looks for an overdue operation: at `nextUs`, after a fault, and at the end of the run. */
+  refresh(): void {
+    const { history, processes, nowUs } = this.engine;
+    // A paused process cannot respond, in any protocol.
+    const pending = history.pending().filter(({ issuer }) => processes[issuer].status === 'up');
+    const firstUs = pending.reduce((us, record) => Math.min(us, this.overdueFromUs(record)), Infinity);
+    this.overdue = pending.find((record) => this.overdueFromUs(record) <= nowUs) ?? null;
+    this.wakeAt(this.overdue === null ? firstUs : Infinity);
+    this.moveWindow();
+    this.touch();
+  }
+
+  private count(kind: string, startUs: number, verdict: string, processes: readonly Address[]): void {
+    const { requirement, window } = this;
+    const { plan, nowUs } = this.engine;
+    if (startUs < window.fromUs || (requirement.kind === 'always' && startUs > requirement.untilUs)) return;
+    const isSuccess = plan.system.judge.verdicts[verdict]?.good === true;
+    const { length = 0, firstUs = nowUs } = window.streaks[kind] ?? {};
+    const streak = isSuccess ? null : { length: length + 1, firstUs, lastUs: nowUs, verdict, processes };
+    this.window = {
+      fromUs: window.fromUs,
+      hasSuccess: window.hasSuccess || isSuccess,
+      failures: window.failures + Number(!isSuccess),
+      streaks: { ...window.streaks, [kind]: streak },
+    };
+    this.touch();
+  }
+
+  private moveWindow(): void {
+    const fromUs = this.windowStartUs();
+    if (fromUs === this.window.fromUs) return;
+    this.window = emptyWindow(fromUs);
+    this.touch();
+  }
+
+  private windowStartUs(): number {
+    const { requirement, engine } = this;
+    if ('withinUs' in requirement) return (deadlineStartUs(requirement.since, engine) ?? 0) + requirement.withinUs;
+    return requirement.kind === 'always' ? requirement.fromUs : 0;
+  }
+
+  private overdueFromUs(record: OperationRecord<P>): number {
+    return record.startUs + overdueAfterUs(this.engine.plan, kindOf(record)) + 1;
+  }
+
+  private wakeAt(us: number): void {
+    this.nextUs = us;
+    this.engine.measurements.updateNext();
+  }
+
+  private touch(): void {
+    this.engine.measurements.monitors.touch(PROGRESS);
+  }
+
+  snapshot() {
+    return { nextUs: this.nextUs, overdue: this.overdue, window: this.window };
+  }
+
+  restore(saved: ReturnType<Progress<P>['snapshot']>): void {
+    Object.assign(this, saved);
+  }
+}
+
+function kindOf({ operation }: { readonly operation: unknown }): string {
+  return (operation as Kinded).kind;
+}

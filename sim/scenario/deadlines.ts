@@ -1,0 +1,56 @@
+/** When the deadlines of a plan begin and end: those of properties, and those of operations. */
+import { formatDuration } from '../base/time.ts';
+import { DEFAULT_OVERDUE_US } from '../contract/progress.ts';
+import type { DeadlineStart, Plan, Requirement } from './plan.ts';
+
+export type Deadline = Extract<Requirement, { withinUs: number }>;
+
+/** The times of a run from which deadlines count. */
+export interface DeadlineOrigins {
+  readonly lastDisturbanceUs: number | null;
+  /** The end of the bounded workload, as far as it is known. Default: 0. */
+  readonly workloadEndUs?: number | undefined;
+}
+
+/** Null if the deadline counts from the last fault and there was none. */
+export function deadlineStartUs(since: DeadlineStart, origins: DeadlineOrigins): number | null {
+  if (since.kind === 'instant') return since.us;
+  const { lastDisturbanceUs, workloadEndUs = 0 } = origins;
+  const earliestUs = since.kind === 'quiescence' ? workloadEndUs : since.earliestUs;
+  return earliestUs === undefined ? lastDisturbanceUs : Math.max(earliestUs, lastDisturbanceUs ?? 0);
+}
+
+/** The start and end of a deadline; null if it has no start. */
+export function deadlineWindow({ since, withinUs }: Deadline, origins: DeadlineOrigins) {
+  const sinceUs = deadlineStartUs(since, origins);
+  return sinceUs === null ? null : { sinceUs, deadlineUs: sinceUs + withinUs };
+}
+
+/** The words after `within 1m of`. */
+export function deadlineStartText(since: DeadlineStart, format = formatDuration): string {
+  if (since.kind === 'instant') return format(since.us);
+  if (since.kind === 'quiescence') return 'quiescence';
+  const { earliestUs } = since;
+  return earliestUs === undefined ? 'the last fault' : `the later of ${format(earliestUs)} and the last fault`;
+}
+
+/**
+ * The last `until` of a workload that ends before the run does, or the last scripted operation.
+ * Only the run shows when a workload with a `count` ends.
+ */
+export function plannedWorkloadEndUs(
+  plan: Pick<Plan, 'workload' | 'durationUs'> & { readonly actions: readonly Omit<Plan['actions'][number], 'label'>[] },
+): number {
+  const bounded = plan.workload.filter(({ untilUs, count }) => count === null && untilUs < plan.durationUs);
+  const scripted = plan.actions.filter(({ action }) => action.kind === 'operation');
+  const endsUs = [...bounded.map(({ untilUs }) => untilUs), ...scripted.map(({ atUs }) => atUs)];
+  return endsUs.reduce((a, b) => Math.max(a, b), 0);
+}
+
+/** The age above which a pending operation of this kind is overdue; Infinity if it never is. */
+export function overdueAfterUs({ overdue, system }: Pick<Plan, 'overdue' | 'system'>, operation: string): number {
+  const ownUs = system.operations[operation]?.overdueUs ?? DEFAULT_OVERDUE_US;
+  // One bound for all operations does not end the exemption of a watch or a lock.
+  if (typeof overdue === 'number') return ownUs === Infinity ? ownUs : overdue;
+  return overdue?.[operation] ?? ownUs;
+}
