@@ -14,6 +14,8 @@ import {
 } from '../../sim/hunt/variation-summary.ts';
 import { formatDuration, type Plan } from '../../sim/index.ts';
 import { type Code, codeReport } from '../../sim/report/code.ts';
+import { expectsProgress } from '../../sim/scenario/deadlines.ts';
+import { durationText } from '../../sim/scenario/syntax/raw.ts';
 import type { HuntOptions } from '../commands/failures.ts';
 import { nextCommand } from '../load/code.ts';
 import { barLine } from '../shell/progress.ts';
@@ -62,7 +64,16 @@ export function print(
   const coverage = withDeclaredKinds(tally.coverage.toCoverage(), plan.system);
   if (options.json === true) {
     const findings = saved.map(({ firstSeed, times, failure, file }) => ({ firstSeed, times, ...failure, file }));
-    const runs = { asked: count, seeds, asWritten, events, cutShort, couldFail, periodic };
+    const runs = {
+      asked: count,
+      seeds,
+      asWritten,
+      events,
+      cutShort,
+      couldFail,
+      periodic,
+      checksProgress: expectsProgress(plan),
+    };
     printJson(shell, {
       file,
       ...codeReport(info.code),
@@ -149,9 +160,10 @@ function percent(probability: number): string {
 function weaknessLines(
   couldFail: number,
   { churn, faults }: VariationSummary,
-  { base, plan: { system } }: HuntInfo,
+  { base, plan }: HuntInfo,
   width: number,
 ): readonly string[] {
+  const { system } = plan;
   const [property] = Object.keys(system.properties);
   const help =
     property === undefined ? `${system.name} has no properties.` : `Expect one, such as \`${property}: always\`.`;
@@ -161,6 +173,7 @@ function weaknessLines(
   const lines = suggestFaults(base, system).map((line) => `  ${line}`);
   return [
     ...(couldFail > 0 ? [] : paragraph(untested, 2, width)),
+    ...progressAdvice(plan, churn || faults.length > 0).flatMap((text) => paragraph(text, 2, width)),
     ...(churn || faults.length > 0
       ? []
       : [
@@ -168,6 +181,15 @@ function weaknessLines(
           ...(hasHunt ? lines : ['hunt:', ...lines]).map((line) => `    ${line}`),
         ]),
   ];
+}
+
+function progressAdvice(plan: Plan, hasFaults: boolean): readonly string[] {
+  const hasClients = Object.values(plan.system.operations).some(({ step }) => step !== true);
+  if (!hasClients || expectsProgress(plan)) return [];
+  const requirement = hasFaults
+    ? `stable within ${durationText(Math.ceil(plan.durationUs / 5))} of the last fault`
+    : 'always';
+  return [`Nothing checks progress, so a system that never responds could pass. Expect \`progress: ${requirement}\`.`];
 }
 
 function counterexampleLines(

@@ -13,7 +13,7 @@ import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
 import { printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';
 import { layoutFor, type ReportLayout } from '../text/layout.ts';
-import { BUG_ABSENT, countLine, failureLines } from '../text/report.ts';
+import { BUG_ABSENT, countLine, failureLines, NO_SUCCESS } from '../text/report.ts';
 import { contractViolationLines } from '../text/violations.ts';
 import { drive, withRunErrors } from './drive.ts';
 import { reportToJson, runAndReport } from './headless.ts';
@@ -97,6 +97,7 @@ function outcomeLines(outcome: RunOutcome, reportLayout: ReportLayout): readonly
   const result = report.breakdown === null ? countLine(report) : 'The system violated the contract.';
   return [
     `${escapeLine(outcome.file)}: ${paint(result)}`,
+    ...(report.noSuccess ? [`  ${NO_SUCCESS}`] : []),
     ...(report.bugAbsent ? [`  ${BUG_ABSENT}`] : []),
     ...contractViolationLines(report, reportLayout),
     ...failureLines(report, reportLayout),

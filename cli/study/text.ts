@@ -36,7 +36,20 @@ export function methodText(results: Results): string {
   const missing = results.missing().length;
   const verb = missing === 1 ? 'is' : 'are';
   const soFar = missing === 0 ? '' : ` The study is incomplete: ${formatNumber(missing)} ${verb} missing.`;
-  return `${what}.${means}${warmUp}${soFar}${undecidedText(results)}`;
+  return `${what}.${means}${warmUp}${soFar}${undecidedText(results)}${stalledText(results)}`;
+}
+
+function stalledText(results: Results): string {
+  const all = results.cells().flatMap(({ runs }) => runs);
+  const agesUs = all.flatMap(({ oldestOverdueUs }) => oldestOverdueUs ?? []);
+  const oldest = formatDuration(agesUs.reduce((a, b) => Math.max(a, b), 0));
+  const failed = all.filter(({ noSuccess }) => noSuccess).length;
+  return [
+    agesUs.length === 0
+      ? ''
+      : ` ${counted(agesUs.length, 'run')} ended with overdue operations (the oldest: ${oldest}), which count in shares but not in latencies.`,
+    failed === 0 ? '' : ` In ${counted(failed, 'run')} no operation succeeded.`,
+  ].join('');
 }
 
 function undecidedText(results: Results): string {

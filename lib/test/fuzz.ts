@@ -1,4 +1,5 @@
 import { counted, formatNumber } from '../../sim/base/format.ts';
+import { propertiesOf } from '../../sim/contract/progress.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
 import { search } from '../../sim/hunt/search.ts';
@@ -18,7 +19,7 @@ import { FailureFiles } from './failure-files.ts';
 import { findTestFile, runnerTest, type TestFunction } from './runner.ts';
 import { type AnySystem, systemsWith } from './scenario.ts';
 import { loadVariations, type Variations } from './variations.ts';
-import { warnOnce } from './warnings.ts';
+import { progressWarnings, warnOnce } from './warnings.ts';
 
 export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings = unknown>
   extends Variations<P, Settings> {
@@ -62,7 +63,8 @@ export function fuzz<P extends ProtocolTypes, Settings>(
     const warnings: string[] = [];
     const run = (each: number) => {
       const inspect = (simulation: Simulation) => {
-        if (each === seed || each <= RUNS_WITH_WARNINGS) warnings.push(...missingFieldWarnings(simulation));
+        if (each === seed || each <= RUNS_WITH_WARNINGS)
+          warnings.push(...missingFieldWarnings(simulation), ...progressWarnings(simulation));
       };
       return hasTime() ? unlessOutOfTime(() => runVariation(base, each, { systems, hasTime, inspect })) : null;
     };
@@ -101,9 +103,9 @@ async function minimizeSeed(base: HuntBase, seed: number, systems: ReadonlyMap<s
 function scenarioText<P extends ProtocolTypes, Settings>(
   { scenario, failure, seed }: FuzzFailure,
   test: string,
-  { properties }: AnySystem<P, Settings>,
+  system: AnySystem<P, Settings>,
 ): string {
-  const isKnown = (entry: RawMap) => Object.keys(entry).every((name) => Object.hasOwn(properties, name));
+  const isKnown = (entry: RawMap) => Object.keys(entry).every((name) => Object.hasOwn(propertiesOf(system), name));
   const known = withKey(scenario, 'expect', entriesOf(scenario, 'expect').filter(isKnown));
   return counterexampleYaml(known, failure, `Found: by the test "${test}", with seed ${seed}.`);
 }

@@ -64,7 +64,9 @@ export interface Scenario<P extends ProtocolTypes = ProtocolTypes, Settings = un
   readonly faults?: readonly FaultEntry[];
   /** Operations and faults at fixed times. */
   readonly script?: readonly ScriptEntry<P>[];
-  /** When properties must be true: `{ 'one ring': 'stable within 20s of the last fault' }`. */
+  /** The age above which a pending operation is overdue: for all operations, or by name. */
+  readonly overdue?: Duration | 'never' | { readonly [Name in OperationName<P>]?: Duration | 'never' };
+  /** When properties must be true: `{ 'one ring': 'stable within 20s of quiescence' }`. */
   readonly expect?: readonly Readonly<Record<string, unknown>>[];
 }
 

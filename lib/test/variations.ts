@@ -1,10 +1,13 @@
 /** Turns the options of `fuzz` into a scenario that varies with each seed, as in `hunt`. */
+
+import { PROGRESS } from '../../sim/contract/progress.ts';
+import { boundedEndUs } from '../../sim/hunt/fair-deadlines.ts';
 import { createHuntBase, type HuntBase } from '../../sim/hunt/swarm.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import type { Aim } from '../../sim/scenario/language/hunt.ts';
 import { formatProblems, loadRawScenario, type Problem } from '../../sim/scenario/load.ts';
-import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
+import { durationText, type RawMap, readDuration } from '../../sim/scenario/syntax/raw.ts';
 import type { ErrorFactory } from './caller.ts';
 import { type Checks, propertyNames } from './checks.ts';
 import {
@@ -43,9 +46,12 @@ export interface Variations<P extends ProtocolTypes, Settings>
   readonly operations?: { readonly [Name in OperationName<P>]?: Load };
   /** Invariants (safety properties): they must always hold. */
   readonly always?: Checks<P>;
-  /** Liveness properties: they must become true after the last fault, and stay true. */
+  /**
+   * Liveness properties: they must become true after the faults and a bounded workload, and stay
+   * true. Every system has `'progress'`.
+   */
   readonly eventually?: Checks<P>;
-  /** How long after the last fault this may take. Default: 30s. */
+  /** How long this may take. Default: 30s. */
   readonly within?: Duration;
 }
 
@@ -84,33 +90,42 @@ function relocateProblem(problem: Problem): Problem {
 const OPTIONS = [
   ...['nodes', 'participants', 'duration', 'variant', 'traits', 'config', 'network', 'churn', 'supervise', 'script'],
   ...['latency', 'loss', 'duplicate', 'faults', 'aim', 'late', 'operations', 'always', 'eventually', 'within'],
-  ...['runs', 'seconds', 'seed', 'test'],
+  ...['runs', 'seconds', 'seed', 'test', 'overdue'],
 ];
 
 function buildScenario(system: string, options: Variations<ProtocolTypes, unknown>): RawMap {
   const { nodes, latency, loss, duplicate, aim, late, faults = [], operations = {}, ...others } = options;
-  const { always = [], eventually = [], within = '30s', ...rest } = others;
+  const { always = [], eventually = [], within = '30s', duration = '1m', ...rest } = others;
   const templates = faults.map((fault) =>
     typeof fault === 'string' ? (NAMED_FAULTS[fault] ?? { [fault]: 'any' }) : fault,
   );
   const hasFaults = templates.length > 0 || rest.churn !== undefined;
-  const deadline = hasFaults ? `stable within ${within} of the last fault` : `stable after ${within}`;
+  const workload = Object.entries(operations).map(([name, load]) => ({
+    [name]: typeof load === 'string' ? { rate: load } : load,
+  }));
+  const latestUs = (readDuration(duration) ?? 0) - (readDuration(within) ?? 0);
+  const quietUs = Math.min(boundedEndUs({ ...rest, duration, workload }), latestUs);
+  const deadline = (name: string) => {
+    // Each variation keeps this deadline out of the workload.
+    if (hasFaults) return `stable within ${within} of the last fault`;
+    return quietUs <= 0 || name === PROGRESS
+      ? `stable after ${within}`
+      : `stable within ${within} of ${durationText(quietUs)}`;
+  };
   const ranges = { nodes: toRange(nodes), latency: toRange(latency), loss, duplicate, aim, late, faults: templates };
   return {
     system,
-    duration: '1m',
+    duration,
     ...rest,
     ...(nodes === undefined ? {} : { nodes: toRange(nodes)?.[1] }),
-    workload: Object.entries(operations).map(([name, load]) => ({
-      [name]: typeof load === 'string' ? { rate: load } : load,
-    })),
+    workload,
     // `hunt` draws the times.
     faults: templates.map(({ 'up to': _, ...fault }: RawMap) =>
       fault.rate === undefined ? { at: 0, ...fault } : fault,
     ),
     expect: [
       ...propertyNames(always).map((name) => ({ [name]: 'always' })),
-      ...propertyNames(eventually).map((name) => ({ [name]: deadline })),
+      ...propertyNames(eventually).map((name) => ({ [name]: deadline(name) })),
     ],
     hunt: Object.fromEntries(Object.entries(ranges).filter(([, value]) => value !== undefined)),
   };

@@ -1,4 +1,8 @@
 import { memoize } from '../../sim/base/collections.ts';
+import type { Simulation } from '../../sim/engine/simulation.ts';
+import { operationsReport } from '../../sim/report/operations.ts';
+import { hasNoSuccess } from '../../sim/report/pending.ts';
+import { expectsProgress } from '../../sim/scenario/deadlines.ts';
 
 const shownFor = memoize((_system: object) => new Set<string>());
 
@@ -9,4 +13,13 @@ export function warnOnce(warnings: readonly string[], system: object): void {
     if (!shown.has(warning)) process.emitWarning(warning, 'PeerscopeWarning');
     shown.add(warning);
   }
+}
+
+/** Warns if a run has stalled, and the test does not check progress. */
+export function progressWarnings(simulation: Simulation): readonly string[] {
+  if (!simulation.finished || expectsProgress(simulation.plan)) return [];
+  const operations = operationsReport(simulation);
+  const advice = `and nothing checks progress: add 'progress' to "eventually"`;
+  if (hasNoSuccess(operations)) return [`No operation succeeded in a run, ${advice}`];
+  return operations.some(({ overdue }) => overdue) ? [`A run ended with overdue operations, ${advice}`] : [];
 }

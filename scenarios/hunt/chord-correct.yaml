@@ -21,3 +21,4 @@ expect:
   - connected appendages: always
   - inductive invariant: always
   - ideal ring: stable within 1m30s of the last fault
+  - progress: stable within 1m of the last fault

@@ -32,3 +32,4 @@ expect:
   - restarts heard: stable within 2m of the last fault
   - all up to date: stable by 14m
   - dead suspected: stable within 6m of the last fault
+  - progress: stable within 2m of the last fault

@@ -33,3 +33,4 @@ expect:
   - no unread news is lost: always
   - one database acknowledges: always
   - every area is served: stable within 1m of the last fault
+  - progress: stable within 30s of the last fault

@@ -27,3 +27,4 @@ expect:
   - no location of a removed node: always
   - every live node registered: stable within 1m of the last fault
   - indexes accurate: stable by 4m
+  - progress: stable within 40s of the last fault

@@ -20,6 +20,7 @@ faults:
   - { at: 40s, partition: { between: ['0-2', rest], for: 20s } }
   - { at: 50s, isolate: { nodes: any 2, for: 20s } }
   - { at: 60s, pause: { nodes: any, for: 10s } }
+overdue: { download: 30s }
 expect:
   - no peer goes dark: always
   - no wrong peer: always
@@ -27,3 +28,4 @@ expect:
   - every live peer registered: stable within 1m of the last fault
   - indexes accurate: stable within 1m of the last fault
   - superpeers know each other: eventually within 1m of the last fault
+  - progress: stable within 40s of the last fault

@@ -56,13 +56,13 @@ export function* runPreview(
 function summarize(simulation: Simulation, show: readonly string[]): PreviewResult {
   const { world, plan, fingerprint, counters } = simulation;
   const numbers = collectStatistics(simulation);
-  const { right, wrong, unserved } = countAnswers(numbers);
+  const { right, wrong, unserved, overdue } = countAnswers(numbers);
   const { values } = measureRun(simulation, true);
   const measures = availableMeasures(plan.system);
   const results = evaluateExpectations(simulation, numbers);
   return {
     fingerprint,
-    right: right + wrong === 0 ? null : right / (right + wrong),
+    right: right + wrong + overdue === 0 ? null : right / (right + wrong + overdue),
     unserved,
     live: Array.from({ length: world.size }, (_, address) => world.alive(address)).filter(Boolean).length,
     messages: counters.sent,

@@ -1,6 +1,7 @@
 /** The numbers of a run so far, computed by the functions that the report uses. */
 
-import { UNSERVED } from '../../sim/contract/engine-verdicts.ts';
+import { sumOf } from '../../sim/base/collections.ts';
+import { OVERDUE, UNSERVED } from '../../sim/contract/engine-verdicts.ts';
 import type { Simulation } from '../../sim/index.ts';
 import { collectStatistics, type RunStatistics } from '../../sim/report/metrics.ts';
 import type { Clock } from '../clock.ts';
@@ -21,19 +22,29 @@ export interface AnswerCounts {
   readonly wrong: number;
   /** No process could answer, or none could know. */
   readonly unserved: number;
+  /** Pending for longer than their bound. */
+  readonly overdue: number;
   /** The system has no judge. */
   readonly unjudged: number;
 }
 
 /** How many answers were right. Those whose process ended first do not count. */
 export function countAnswers({ operations }: Pick<Statistics, 'operations'>): AnswerCounts {
-  const counts = { right: 0, wrong: 0, unserved: 0, unjudged: 0 };
+  const counts = { right: 0, wrong: 0, unserved: 0, overdue: 0, unjudged: 0 };
   for (const { verdict, good, judged, count } of operations.flatMap((each) => each.verdicts)) {
-    if (verdict === UNSERVED) counts.unserved += count;
+    if (verdict === UNSERVED || verdict === OVERDUE) counts[verdict] += count;
     else if (judged === false) counts.unjudged += count;
     else if (verdict !== 'aborted') counts[good ? 'right' : 'wrong'] += count;
   }
   return counts;
+}
+
+/** The pending operations of all kinds, and the age of the oldest. */
+export function countPending({ operations }: Pick<Statistics, 'operations'>) {
+  return {
+    count: sumOf(operations, ({ pending }) => pending),
+    oldestUs: Math.max(0, ...operations.map(({ oldestPendingUs = 0 }) => oldestPendingUs)),
+  };
 }
 
 /** While the run plays: how often statistics are computed, and for what share of time. */
@@ -64,7 +75,9 @@ export class StatisticsCache {
    */
   read(isMoving: boolean): Statistics {
     const { simulation, timeline, position } = this.player;
-    const isHere = this.statistics.event === position.event && this.injections === position.injections;
+    // Pending operations age between events too.
+    const hasAged = this.statistics.measured.untilUs !== simulation.nowUs && countPending(this.statistics).count > 0;
+    const isHere = !hasAged && this.statistics.event === position.event && this.injections === position.injections;
     if (isHere && this.timeline === timeline) return this.statistics;
     const now = this.clock.now();
     // The counts must not lag behind the target of a seek, or behind the first wrong result.

@@ -41,9 +41,16 @@ export function runVariation(base: HuntBase, seed: number, options: ScenarioRunO
 }
 
 /** A search ignores metrics, and only counts how often a `sometimes` is true. */
-function evaluateProperties({ plan, nowUs, finished, lastDisturbanceUs, watches }: Simulation) {
+function evaluateProperties({ plan, nowUs, finished, lastDisturbanceUs, workloadEndUs, watches }: Simulation) {
   const watch = (name: string) => watches.find((monitor) => monitor.name === name);
-  const evidence = { nowUs, finished, lastDisturbanceUs, watch, metric: () => ({ value: null, unit: '', why: '' }) };
+  const evidence = {
+    nowUs,
+    finished,
+    lastDisturbanceUs,
+    workloadEndUs,
+    watch,
+    metric: () => ({ value: null, unit: '', why: '' }),
+  };
   return plan.expect
     .filter(({ requirement: { kind } }) => kind !== 'bounds' && kind !== 'sometimes')
     .map((expectation) => evaluate(expectation, evidence));

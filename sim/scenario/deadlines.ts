@@ -1,6 +1,6 @@
 /** When the deadlines of a plan begin and end: those of properties, and those of operations. */
 import { formatDuration } from '../base/time.ts';
-import { DEFAULT_OVERDUE_US } from '../contract/progress.ts';
+import { DEFAULT_OVERDUE_US, PROGRESS } from '../contract/progress.ts';
 import type { DeadlineStart, Plan, Requirement } from './plan.ts';
 
 export type Deadline = Extract<Requirement, { withinUs: number }>;
@@ -53,4 +53,8 @@ export function overdueAfterUs({ overdue, system }: Pick<Plan, 'overdue' | 'syst
   // One bound for all operations does not end the exemption of a watch or a lock.
   if (typeof overdue === 'number') return ownUs === Infinity ? ownUs : overdue;
   return overdue?.[operation] ?? ownUs;
+}
+
+export function expectsProgress({ expect }: Pick<Plan, 'expect'>): boolean {
+  return expect.some(({ subject }) => subject.kind === 'property' && subject.name === PROGRESS);
 }

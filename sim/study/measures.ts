@@ -1,6 +1,7 @@
 /** Takes the measures of a study from a run. */
 import type { Simulation } from '../engine/simulation.ts';
 import { collectStatistics } from '../report/metrics.ts';
+import { hasNoSuccess } from '../report/pending.ts';
 import { evaluateExpectations, measureMetric, overallOutcome } from '../report/results.ts';
 import { EXPECTATIONS_MET, type Measure, measureQueries } from '../scenario/language/measures.ts';
 import { computeShares, missingShare, parseShareName } from './shares.ts';
@@ -26,6 +27,10 @@ export interface RunMeasures {
   readonly unended?: readonly string[];
   /** There if no expectation failed, but one was undecided. The run has not met them. */
   readonly undecided?: true;
+  /** There if operations were overdue at the end: the age of the oldest. */
+  readonly oldestOverdueUs?: number;
+  /** There if clients made requests, and none had a good verdict. */
+  readonly noSuccess?: true;
 }
 
 /** @param isExpected whether the run has the scenario's own expectations. */
@@ -42,10 +47,15 @@ export function measureRun(simulation: Simulation, isExpected: boolean): RunMeas
     if (!isMissing) values[measure] = value;
     if (isUnended === true && statistic === null) unended.push(measure);
   }
+  const overdueUs = statistics.operations.flatMap(({ overdue, oldestPendingUs = 0 }) =>
+    overdue ? oldestPendingUs : [],
+  );
   return {
     values: { ...values, ...computeShares(simulation) },
     ...(unended.length === 0 ? {} : { unended }),
     ...(outcome === 'undecided' && { undecided: true }),
+    ...(overdueUs.length > 0 && { oldestOverdueUs: Math.max(...overdueUs) }),
+    ...(hasNoSuccess(statistics.operations) && { noSuccess: true }),
   };
 }
 

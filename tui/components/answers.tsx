@@ -47,16 +47,16 @@ export function Answers(props: PanelProps) {
 }
 
 function countSpans({ view, size }: PanelProps): Row {
-  const { right, wrong, unserved, unjudged } = countAnswers(view.statistics);
-  if (!hasJudge(view.texts.system) && wrong + unserved === 0)
+  const { right, wrong, unserved, overdue, unjudged } = countAnswers(view.statistics);
+  if (!hasJudge(view.texts.system) && wrong + unserved + overdue === 0)
     return [[`${formatNumber(unjudged)} ${NOT_JUDGED}`, MUTED]];
   const more = (count: number, word: string): Span => [count === 0 ? '' : `, ${formatNumber(count)} ${word}`, BAD];
   const good = hasJudge(view.texts.system)
     ? `${formatNumber(right)} correct`
     : `${formatNumber(unjudged)} ${NOT_JUDGED}`;
   const versions: Row[] = [
-    [[good, MUTED], more(wrong, 'wrong'), more(unserved, 'unserved')],
-    [[`${formatNumber(right)} ✓`, GOOD], more(wrong + unserved, '✗')],
+    [[good, MUTED], more(wrong, 'wrong'), more(unserved, 'unserved'), more(overdue, 'overdue')],
+    [[`${formatNumber(right)} ✓`, GOOD], more(wrong + unserved + overdue, '✗')],
   ];
   return firstFitting(versions, size.columns - 11);
 }

@@ -63,8 +63,9 @@ function whySpans(does: string): readonly Span[] {
 function verdictSpans({ expectations, statistics }: ViewModel): readonly Span[] {
   const count = (rating: Rating | null) => expectations.filter((each) => each.rating === rating).length;
   const of = (some: number) => `${some} of ${counted(expectations.length, 'check')}`;
-  const { wrong, unserved } = countAnswers(statistics);
-  const failures = wrong + unserved === 0 ? '' : counted(wrong + unserved, 'failed request');
+  const { wrong, unserved, overdue } = countAnswers(statistics);
+  const failed = wrong + unserved + overdue;
+  const failures = failed === 0 ? '' : counted(failed, 'failed request');
   const badge = (text: string, style: Style, link: string): Span[] => [
     [' ', PLAIN],
     [` ${text} `, inverted(bold(style))],

@@ -60,8 +60,15 @@ function labelSpans(name: string, value: string, width: number): Spans {
   ];
 }
 
-function verdictSpans({ verdicts, completed, aborted, pending }: OperationsReport): Spans {
-  const shares = completed + aborted === 0 ? [] : verdicts;
+function verdictSpans({
+  verdicts,
+  completed,
+  aborted,
+  pending,
+  overdue = 0,
+  oldestPendingUs = 0,
+}: OperationsReport): Spans {
+  const shares = completed + aborted + overdue === 0 ? [] : verdicts;
   return [
     ...shares.flatMap((each): Spans => {
       const { verdict, good, judged, share } = each;
@@ -72,7 +79,7 @@ function verdictSpans({ verdicts, completed, aborted, pending }: OperationsRepor
         [verdictName(each), MUTED],
       ];
     }),
-    [pending > 0 ? ` ${pending} pending` : '', INFO],
+    [pending > 0 ? ` ${pending} pending, oldest ${formatDuration(oldestPendingUs)}` : '', INFO],
   ];
 }
 

@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import type { ExpectationStatus } from '../../session/view/expectations.ts';
+import { formatDuration } from '../../sim/base/time.ts';
 import { ENGLISH, language, t, tRun, tVerdict } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { Outline } from '../worker/outline.ts';
@@ -58,14 +59,19 @@ export function SidePanel({ page, act, outline, onFilter }: TabsProps) {
 }
 
 function OperationList({ page, act }: SidePanelProps) {
-  const { answers, counts, scene } = page;
+  const { answers, counts, pending, scene } = page;
   const columns = scene.table?.columns;
+  // While a healthy run plays, the text would appear and disappear with each operation.
+  const showsPending = pending.count > 0 && (!page.playing || counts.overdue > 0);
   return (
     <section className="answers">
       <p className="hint">
         {page.hasJudge ? t('{n} correct', { n: counts.right }) : t('{n} not judged', { n: counts.unjudged })}
         {counts.wrong > 0 && `, ${t('{n} wrong', { n: counts.wrong })}`}
         {counts.unserved > 0 && `, ${t('{n} unserved', { n: counts.unserved })}`}
+        {counts.overdue > 0 && `, ${t('{n} overdue', { n: counts.overdue })}`}
+        {showsPending &&
+          `; ${t('{n} pending, oldest {time}', { n: pending.count, time: formatDuration(pending.oldestUs) })}`}
       </p>
       {answers.length === 0 && (
         <p className="hint">

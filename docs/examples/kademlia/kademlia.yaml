@@ -10,7 +10,8 @@ workload:
   - store: { rate: 0.2/s, from: 10s }
   - find: { rate: 2/s, from: 20s }
 expect:
-  - closest peers known: stable within 1m of the last fault
+  - closest peers known: stable within 1m of quiescence
   - no value lost: always
   - finds correct: { at least: 99% }
   - stores correct: { at least: 95% }
+  - progress: stable within 30s of the last fault

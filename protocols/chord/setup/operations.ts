@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import {
   isCorrected,
+  MINUTE,
   type OperationDraw,
   type OperationSpec,
   SetupError,
@@ -106,6 +107,7 @@ export const OPERATIONS: Readonly<Record<string, ChordOperation>> = {
   },
   upload: {
     plural: 'uploads',
+    overdueUs: 5 * MINUTE,
     description: 'Stores a file at successor(SHA-1(name)) and its replicas; the issuer shares it from now on.',
     arguments: settings({
       file: z.string().optional().describe('Name; otherwise a new one.'),
@@ -117,6 +119,7 @@ export const OPERATIONS: Readonly<Record<string, ChordOperation>> = {
   },
   download: {
     plural: 'downloads',
+    overdueUs: 5 * MINUTE,
     description: 'Looks up the owner of the file, and fetches the file from it.',
     arguments: settings({
       file: z

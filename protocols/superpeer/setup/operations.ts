@@ -1,6 +1,6 @@
 /** The operations that clients can issue at a peer. */
 import { z } from 'zod';
-import { type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
+import { MINUTE, type OperationDraw, SetupError, settings } from '../../../sim/protocol.ts';
 import { drawFree } from '../../common/draw.ts';
 import { operationsAtRole } from '../../common/operations.ts';
 import type { JudgeState } from '../judge/state.ts';
@@ -24,12 +24,14 @@ export const OPERATIONS = {
   }),
   download: atPeer({
     plural: 'downloads',
+    overdueUs: 5 * MINUTE,
     description: 'Search for a resource, and download it from the peer that was found.',
     arguments: nameArguments,
     make: (args, draw) => ({ kind: 'download', name: nameFrom(args, draw) }),
   }),
   upload: atPeer({
     plural: 'uploads',
+    overdueUs: 5 * MINUTE,
     description: 'Upload a file: the superpeer chooses a peer that stores it.',
     arguments: nameArguments,
     make(args, draw) {

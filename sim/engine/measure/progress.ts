@@ -24,6 +24,8 @@ import type { EndedRecord } from './history.ts';
 /** Fewer failures can be bad luck on a lossy network: in a whole window, and in a row. */
 const MIN_FAILURES = 3;
 const MIN_STREAK = 10;
+/** An operation that has waited for this share of the run did not just begin before the end. */
+const LONG_WAIT_SHARE = 0.25;
 
 /** Operations of one kind that failed with no success between them. */
 interface Streak {
@@ -81,14 +83,15 @@ export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** Why the run so far is no evidence of progress, even without a violation; null if it is. */
   whyUntested(): string | null {
-    const { plan, history } = this.engine;
+    const { plan, history, nowUs } = this.engine;
     const { hasSuccess, failures, fromUs } = this.window;
     if (!hasSuccess) {
       const began = `that began after ${formatDuration(fromUs)}`;
       if (failures === 0) return `no operation ${began} has ended`;
       return `only ${counted(failures, 'operation')} ${began} ended, without success`;
     }
-    for (const kind of new Set(history.pending().map(kindOf))) {
+    const waiting = history.pending().filter(({ startUs }) => nowUs - startUs > LONG_WAIT_SHARE * plan.durationUs);
+    for (const kind of new Set(waiting.map(kindOf))) {
       const boundUs = overdueAfterUs(plan, kind);
       if (boundUs >= plan.durationUs && boundUs < Infinity)
         return `${kind} is pending, and the run is too short for "overdue: ${formatDuration(boundUs)}"`;
