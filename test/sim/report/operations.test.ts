@@ -36,6 +36,9 @@ describe('operations', () => {
       completed: 8,
       aborted: 1,
       pending: 1,
+      oldestPendingUs: 8_000_000,
+      overdue: 0,
+      overdueAfterUs: 10_000_000,
       skipped: 0,
       unserved: 1,
       // The sixth of eleven questions.
