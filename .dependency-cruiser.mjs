@@ -80,6 +80,13 @@ const simLayerRules = SIM_LAYERS.map((layer, index) => ({
   to: { path: '^sim/', pathNot: inSim(SIM_LAYERS.slice(0, index + 1)) },
 }));
 
+/** The files in cli/ with the function of a command, and the files that choose a command. */
+const DISPATCHERS = '^cli/(main|program|from-menu)\\.ts$';
+const COMMANDS = [
+  '^cli/(check|diff|export|hunt|list|live|page|replay|run|shrink|study|verify|why)/\\1\\.ts$',
+  '^cli/(live/console|maelstrom/test|new/new-project|queue/worker|site/web|study/merge)\\.ts$',
+];
+
 /** @type {import('dependency-cruiser').IConfiguration} */
 export default {
   forbidden: [
@@ -208,6 +215,15 @@ export default {
       to: { path: '^protocols/', pathNot: '^protocols/registry\\.ts$' },
     },
     {
+      name: 'commands-call-no-commands',
+      comment:
+        'A command prints, and returns an exit code, so its caller would have to parse text. Call the function that returns ' +
+        'the data: search, minimize, explainRun, modelCheck, renderPage.',
+      severity: 'error',
+      from: { path: '^(cli|lib)/', pathNot: DISPATCHERS },
+      to: { path: [...COMMANDS, DISPATCHERS] },
+    },
+    {
       name: 'cli-loads-the-dashboard-late',
       comment:
         'Ink and React take as long to load as a short run takes in all, and a run without a terminal needs neither. Write ' +
@@ -254,7 +270,7 @@ export default {
       name: 'no-imports-of-cli',
       comment:
         'The commands are the outermost shell. What another folder needs from there belongs in sim/. Only a failed test of a ' +
-        'user calls a command, to write its page.',
+        'user loads its system as a command does, to render its HTML file.',
       severity: 'error',
       from: { pathNot: '^(lib|cli|test|bench|scripts)/' },
       to: { path: '^cli/' },

@@ -149,11 +149,11 @@ async function runMutants(
 }
 
 async function explainAll({ counterexamples }: HuntResults, { color }: HuntOptions, shell: Shell): Promise<void> {
-  const { why } = await import('../why/why.ts');
+  const { showExplanation } = await import('../findings/explain.ts');
   for (const { file, failure } of counterexamples) {
     if (file === null || failure.property === ENGINE_BUG) continue;
     shell.out.write(`\n${escapeLine(file)}\n`);
-    await why(file, failure.property, { ...WHY_LIMITS, color }, shell);
+    await showExplanation(file, failure.property, { ...WHY_LIMITS, color }, shell);
   }
 }
 

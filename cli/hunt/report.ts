@@ -19,7 +19,7 @@ import { durationText } from '../../sim/scenario/syntax/raw.ts';
 import type { HuntOptions } from '../commands/failures.ts';
 import { nextCommand } from '../load/code.ts';
 import { barLine } from '../shell/progress.ts';
-import { printJson, printLines, type Shell } from '../shell/shell.ts';
+import { printLines, printResult, type Shell } from '../shell/shell.ts';
 import { codeLines } from '../text/code.ts';
 import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
 import { aimAdviceLines, gapLines, sometimesLines } from './coverage.ts';
@@ -74,7 +74,7 @@ export function print(
       periodic,
       checksProgress: expectsProgress(plan),
     };
-    printJson(shell, {
+    printResult(shell, {
       file,
       ...codeReport(info.code),
       result,

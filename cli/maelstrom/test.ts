@@ -11,7 +11,7 @@ import { parseInteger } from '../commands/options.ts';
 import { minimumLines, minimumToJson } from '../findings/minimize.ts';
 import { InputError } from '../shell/errors.ts';
 import { type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
-import { type EndSignal, printJson, printLines, type Shell, withAbortSignal } from '../shell/shell.ts';
+import { type EndSignal, printLines, printResult, type Shell, withAbortSignal } from '../shell/shell.ts';
 import { bar, StatusLine } from '../shell/status-line.ts';
 import { layoutFor } from '../text/layout.ts';
 import { commandLines, isWorthShrinking, saveScenario, shrinkFailure } from './failure.ts';
@@ -40,7 +40,7 @@ export async function maelstromTest(options: MaelstromOptions, shell: Shell): Pr
   if (shrunk !== null) print(minimumLines(shrunk, layout));
   if (file !== null) print(commandLines(file, shrunk?.out ?? null, shell, layout));
   if (options.json)
-    printJson(shell, {
+    printResult(shell, {
       valid: file === null,
       workload: test.workload,
       seeds,

@@ -1,4 +1,5 @@
 import { escapeText } from '../../sim/base/escape.ts';
+import { FORMATS } from '../../sim/base/formats.ts';
 import type { Plan, System } from '../../sim/index.ts';
 import type { Code } from '../../sim/report/code.ts';
 import { describeError } from './errors.ts';
@@ -53,6 +54,11 @@ export function printLines({ out }: Pick<Shell, 'out'>, lines: readonly string[]
 
 export function printJson({ out }: Shell, value: unknown): void {
   out.write(`${JSON.stringify(value, null, 2)}\n`);
+}
+
+/** For `--json` of the commands that explore runs. */
+export function printResult(shell: Shell, result: object): void {
+  printJson(shell, { format: FORMATS.result, ...result });
 }
 
 /**

@@ -15,7 +15,7 @@ import { loadSource, type Source } from '../load/load.ts';
 import { findSetupError, toRawScenario } from '../load/raw-scenario.ts';
 import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import { printJson, printLines, type Shell } from '../shell/shell.ts';
+import { printLines, printResult, type Shell } from '../shell/shell.ts';
 import { layoutFor } from '../text/layout.ts';
 import { explainNoFailure } from './why-not.ts';
 
@@ -39,7 +39,7 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
   const outputs = new Outputs({ 'the scenario itself': file }, options, shell);
   const out = await outputs.reserve('--out', options.out, 'minimized scenario');
   const saved = await minimizeToFile(first, { file, out, time, events, isQuiet: options.quiet === true }, shell);
-  if (options.json === true) printJson(shell, minimumToJson(saved));
+  if (options.json === true) printResult(shell, minimumToJson(saved));
   else printLines(shell, minimumLines(saved, layoutFor(shell, options.color)));
   return saved.signal === null ? EXIT.ok : exitAfter(saved.signal);
 }

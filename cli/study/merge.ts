@@ -10,10 +10,10 @@ import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { layoutFor } from '../text/layout.ts';
+import { finishStudy, sortJournal } from './finish.ts';
 import { STUDY, writeStudy } from './folder.ts';
 import { readJournals, studyJournal } from './journal.ts';
 import { loadStudy } from './load.ts';
-import { finishStudy, sortJournal } from './study.ts';
 import { resultLines } from './text.ts';
 
 /** The maximum number of listed cells with missing runs. */

@@ -1,7 +1,6 @@
 /** `study`: runs a scenario with many settings and seeds, and writes a folder with the results. */
 
 import { escapeLine } from '../../sim/base/escape.ts';
-import { compareWithPublished } from '../../sim/study/comparison.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { RunResult } from '../../sim/study/run.ts';
 import type { StudyOptions } from '../commands/studies.ts';
@@ -13,8 +12,9 @@ import { QueueServer } from '../queue/server.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { layoutFor } from '../text/layout.ts';
-import { defaultFolder, type FinishedStudy, writeResults, writeStudy } from './folder.ts';
-import { type JournalLine, journalName, readJournals, studyJournal, toJournalLine } from './journal.ts';
+import { finishStudy, isBroken } from './finish.ts';
+import { defaultFolder, writeResults, writeStudy } from './folder.ts';
+import { journalName, readJournals, studyJournal, toJournalLine } from './journal.ts';
 import { loadStudy } from './load.ts';
 import { studyProgress } from './progress.ts';
 import { createThreadPool, runMissing } from './runs.ts';
@@ -61,37 +61,6 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
     `Shard ${shard.part}/${shard.parts} has ended. After the last one: ${nextCommand(shell, 'study', 'merge', out)}\n`,
   );
   return isBroken(results) ? EXIT.expectationFailed : EXIT.ok;
-}
-
-/** Writes the folder of a study that has all its runs. @param lines what the journal had before. */
-export async function finishStudy(
-  out: string,
-  finished: FinishedStudy,
-  lines: readonly JournalLine[],
-  shell: Shell,
-): Promise<ExitCode> {
-  const { results, code } = finished;
-  studyJournal(out, shell.env).write(sortJournal(results, lines, code));
-  await writeResults(out, finished, shell);
-  shell.err.write(`${escapeLine(out)}/report.html has the plots; open it in a browser\n`);
-  return exitCodeFor(results);
-}
-
-/** A study fails on a contract violation, or if a result is outside its published band. */
-export function exitCodeFor(results: Results): ExitCode {
-  const isOutside = compareWithPublished(results).some(({ isSame }) => isSame === false);
-  return isOutside || isBroken(results) ? EXIT.expectationFailed : EXIT.ok;
-}
-
-function isBroken(results: Results): boolean {
-  return results.cells().some(({ runs }) => runs.some(({ broke }) => broke !== undefined));
-}
-
-/** The runs of this study by cell and seed, then all others as they were. */
-export function sortJournal(results: Results, before: readonly JournalLine[], code: string): readonly JournalLine[] {
-  const ours = results.runs().map((run) => toJournalLine(run, code));
-  const names = new Set(ours.map(({ run }) => run));
-  return [...ours, ...before.filter((line) => line.code !== code || !names.has(line.run))];
 }
 
 /** The mean of each measure in each cell, with half the width of its 95 % interval. */

@@ -3,7 +3,6 @@ import type { FaultAction } from '../../sim/faults/kinds.ts';
 import type { ProtocolTypes, System, Traits } from '../../sim/protocol.ts';
 import { formatProblems, loadRawScenario, loadScenario } from '../../sim/scenario/load.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
-import type { ErrorFactory } from './caller.ts';
 
 /** `50ms`, `1m30s`, or 0. */
 export type Duration = string | 0;
@@ -68,6 +67,8 @@ export interface Scenario<P extends ProtocolTypes = ProtocolTypes, Settings = un
   readonly overdue?: Duration | 'never' | { readonly [Name in OperationName<P>]?: Duration | 'never' };
   /** When properties must be true: `{ 'one ring': 'stable within 20s of quiescence' }`. */
   readonly expect?: readonly Readonly<Record<string, unknown>>[];
+  /** What `search` may vary: `{ nodes: [2, 6], loss: '5%' }`. */
+  readonly hunt?: Readonly<Record<string, unknown>>;
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: only a system's own code knows the types of its judge and its view
@@ -87,7 +88,7 @@ export function systemsWith<P extends ProtocolTypes, Settings>(
 export function loadPlan<P extends ProtocolTypes, Settings>(
   system: AnySystem<P, Settings>,
   scenario: Scenario<P, Settings> | string,
-  errorHere: ErrorFactory,
+  errorHere: (message: string) => Error,
 ): Plan<P> {
   const options = { file: 'scenario', systems: systemsWith(system) };
   const isText = typeof scenario === 'string';

@@ -24,7 +24,7 @@ export type Load = string | Readonly<Record<string, unknown>>;
 
 /** What may differ between the runs of `fuzz`. All other keys are as in a scenario, the same for each run. */
 export interface Variations<P extends ProtocolTypes, Settings>
-  extends Omit<Scenario<P, Settings>, 'nodes' | 'seed' | 'workload' | 'faults' | 'expect'> {
+  extends Omit<Scenario<P, Settings>, 'nodes' | 'seed' | 'workload' | 'faults' | 'expect' | 'hunt'> {
   /** The number of processes at the start, or the smallest and the largest number. */
   readonly nodes?: number | readonly [least: number, most: number];
   /** The mean latency one way, or the smallest and the largest mean. Default: 5ms to 50ms. */

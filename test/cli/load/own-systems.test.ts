@@ -76,6 +76,13 @@ describe('--systems', () => {
   write('typo.mjs', 'export const quiet = {\n  name: ;\n};\n');
   write('throws.mjs', 'export const quiet = nothing.at.all;\n');
 
+  test('a system that only the gallery has says whose code runs', async () => {
+    write('mine.yaml', 'system: raft\nnodes: 3\nduration: 1s\n');
+    const { out, err } = await sim(['mine.yaml', '--json'], { env: { INIT_CWD: folder } });
+    expect(JSON.parse(out).scenario.code).toEqual({ kind: 'gallery', name: 'famous/raft/raft.ts' });
+    expect(err).toMatch(/gallery.*--systems/);
+  });
+
   test('a system that is unknown gets a hint', async () => {
     expect((await run()).err).toContain('hint: --systems names a module with your own');
   });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { comparisonLines } from '../../../cli/study/comparison.ts';
+import { exitCodeFor } from '../../../cli/study/finish.ts';
 import { reportHtml } from '../../../cli/study/report.ts';
-import { exitCodeFor } from '../../../cli/study/study.ts';
 import { estimateRows } from '../../../cli/study/tables.ts';
 import { resultLines } from '../../../cli/study/text.ts';
 import { systems } from '../../../protocols/registry.ts';

@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { sortJournal } from '../../../cli/study/finish.ts';
 import { JOURNAL, type JournalLine, readJournals, studyJournal } from '../../../cli/study/journal.ts';
-import { sortJournal } from '../../../cli/study/study.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { resultsOf } from '../../support/sim/study-results.ts';
 

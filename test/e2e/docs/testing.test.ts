@@ -5,7 +5,12 @@ import '../../../docs/examples/register.test.ts';
 
 test('the page on tests quotes code that is checked', () => {
   const plain = (code: string) => code.trim().replace(/^ +/gm, '');
-  const files = ['docs/examples/register.ts', 'docs/examples/register.test.ts', 'test/lib/test/simulate.test.ts'];
+  const files = [
+    'docs/examples/find-bug.ts',
+    'docs/examples/register.ts',
+    'docs/examples/register.test.ts',
+    'test/lib/test/simulate.test.ts',
+  ];
   const sources = files.map((file) => plain(readFileSync(file, 'utf8'))).join('\n');
   const page = readFileSync('docs/how-to/test-a-protocol.md', 'utf8');
   const quotes = [...page.matchAll(/```ts\n([\s\S]*?)```/g)].map(([, code]) => plain(code));

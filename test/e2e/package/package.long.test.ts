@@ -124,6 +124,14 @@ test.each([
   expect([written, ...links].filter((file) => !existsSync(join(reader.folder, file)))).toEqual([]);
 });
 
+test('a script finds, shrinks and explains a bug', () => {
+  const script = join(installed, 'build/docs/examples/find-bug.ts');
+  for (const name of ['find-bug.ts', 'register.ts']) cpSync(join(script, '..', name), join(folder, 'script', name));
+  writeFileSync(join(folder, 'script/package.json'), '{ "type": "module" }');
+  const { out } = run(process.execPath, '--import', tsx, '../script/find-bug.ts');
+  expect(out).toMatch(/^failed after .* events became .*halfIsEnough=false/s);
+});
+
 test('messages name the command that the user typed', () => {
   expect(peerscope('--help').out).toContain('Usage: peerscope [options]');
   const { out } = run('env', 'npm_lifecycle_event=npx', process.execPath, command, '--help');

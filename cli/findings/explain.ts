@@ -1,0 +1,62 @@
+/** Explains a run for a command, within the limits of its options. */
+import { explainRun, QuestionError, type RunExplanation, textsOf } from '../../session/explain.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
+import { hasOnlyHuntFaults } from '../../sim/hunt/as-written.ts';
+import { eventBudget, withLimit } from '../../sim/hunt/time-limit.ts';
+import { formatCommand, setOptions } from '../../sim/report/code.ts';
+import { type Explanation, splitSentences } from '../../sim/why/question.ts';
+import { traceTitle } from '../../sim/why/trace-text.ts';
+import type { WhyOptions } from '../commands/failures.ts';
+import { parseInteger } from '../commands/options.ts';
+import { loadSource } from '../load/load.ts';
+import { toRawScenario } from '../load/raw-scenario.ts';
+import { InputError } from '../shell/errors.ts';
+import { printLines, type Shell } from '../shell/shell.ts';
+import { section, sentenceLines, stepLines } from '../text/explanation.ts';
+import { type Layout, layoutFor, wrapText } from '../text/layout.ts';
+
+/** Prints the explanation, except with `--json`. */
+export async function showExplanation(file: string, what: string | undefined, options: WhyOptions, shell: Shell) {
+  const [seconds, events] = [
+    parseInteger('--seconds', options.seconds, 0),
+    parseInteger('--events', options.events, 0),
+  ];
+  const source = await loadSource(file, options, shell);
+  const layout = layoutFor(shell, options.color);
+  const print = (lines: readonly string[]) => options.json ?? printLines(shell, lines);
+  const startLimits = () => {
+    const endMs = shell.nowMs() + 1000 * seconds;
+    return [
+      withLimit(eventBudget(events), `--events ${events}`),
+      withLimit(() => shell.nowMs() < endMs, `--seconds ${seconds}`),
+    ];
+  };
+  // The analysis may take a while, so its subject is printed at once.
+  let hasHeading = false;
+  const onProgress = ({ question }: Explanation) => {
+    if (!hasHeading) print(wrapText(escapeLine(question), layout.width).map(layout.palette.heading));
+    hasHeading = true;
+  };
+  const found = await explainRun(source.plan, what, { startLimits, onProgress, turn: shell.turn }).catch((error) => {
+    throw error instanceof QuestionError ? new InputError(error.message) : error;
+  });
+  onProgress(found);
+  print(explanationLines(found, layout));
+  if (!found.isUndecided || !hasOnlyHuntFaults(toRawScenario(source), source.plan)) return found;
+  const command = formatCommand(source, 'hunt', source.file, ...setOptions(source.overrides));
+  print([...sentenceLines([HUNT_HINT], layout), `    ${escapeLine(command)}`]);
+  return { ...found, aftermath: [`${HUNT_HINT} ${command}`] };
+}
+
+const HUNT_HINT = 'All faults are under "hunt", which a plain run ignores. To inject them:';
+
+function explanationLines(found: RunExplanation, layout: Layout): readonly string[] {
+  const { sentences, steps, aftermath } = found;
+  const { summary, conditions } = splitSentences(sentences);
+  return [
+    ...sentenceLines(textsOf(summary), layout),
+    ...section(traceTitle(found), stepLines(steps, layout), layout),
+    ...section('Conditions', sentenceLines(textsOf(conditions), layout), layout),
+    ...section('Rest of the run', sentenceLines(aftermath, layout), layout),
+  ];
+}

@@ -1,0 +1,39 @@
+/** The end of a study, after its last run or after a merge of its shards. */
+import { escapeLine } from '../../sim/base/escape.ts';
+import { compareWithPublished } from '../../sim/study/comparison.ts';
+import type { Results } from '../../sim/study/results.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
+import type { Shell } from '../shell/shell.ts';
+import { type FinishedStudy, writeResults } from './folder.ts';
+import { type JournalLine, studyJournal, toJournalLine } from './journal.ts';
+
+/** Writes the folder of a study that has all its runs. @param lines what the journal had before. */
+export async function finishStudy(
+  out: string,
+  finished: FinishedStudy,
+  lines: readonly JournalLine[],
+  shell: Shell,
+): Promise<ExitCode> {
+  const { results, code } = finished;
+  studyJournal(out, shell.env).write(sortJournal(results, lines, code));
+  await writeResults(out, finished, shell);
+  shell.err.write(`${escapeLine(out)}/report.html has the plots; open it in a browser\n`);
+  return exitCodeFor(results);
+}
+
+/** A study fails on a contract violation, or if a result is outside its published band. */
+export function exitCodeFor(results: Results): ExitCode {
+  const isOutside = compareWithPublished(results).some(({ isSame }) => isSame === false);
+  return isOutside || isBroken(results) ? EXIT.expectationFailed : EXIT.ok;
+}
+
+export function isBroken(results: Results): boolean {
+  return results.cells().some(({ runs }) => runs.some(({ broke }) => broke !== undefined));
+}
+
+/** The runs of this study by cell and seed, then all others as they were. */
+export function sortJournal(results: Results, before: readonly JournalLine[], code: string): readonly JournalLine[] {
+  const ours = results.runs().map((run) => toJournalLine(run, code));
+  const names = new Set(ours.map(({ run }) => run));
+  return [...ours, ...before.filter((line) => line.code !== code || !names.has(line.run))];
+}

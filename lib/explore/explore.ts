@@ -1,0 +1,121 @@
+/** What `hunt`, `shrink`, `why` and `check` do, for a program: in its thread, and without files. */
+
+import { explainRun, explanationToJson } from '../../session/explain.ts';
+import { scenarioAsWritten } from '../../sim/hunt/as-written.ts';
+import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
+import { ScenarioError } from '../../sim/hunt/run.ts';
+import { search as searchSeeds } from '../../sim/hunt/search.ts';
+import { runVariation } from '../../sim/hunt/seed.ts';
+import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
+import { type Control, eventBudget } from '../../sim/hunt/time-limit.ts';
+import { type CheckBounds, type CheckProgress, modelCheck as checkPlan } from '../../sim/model-check/model-check.ts';
+import type { ProtocolTypes } from '../../sim/protocol.ts';
+import { parseRawScenario } from '../../sim/scenario/load.ts';
+import type { Plan } from '../../sim/scenario/plan.ts';
+import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
+import { minimizedYaml, minimize as minimizeFailure } from '../../sim/shrink/minimize.ts';
+import { firstFailure } from '../../sim/shrink/shrinker.ts';
+import { type AnySystem, loadPlan, type Scenario, systemsWith } from '../test/scenario.ts';
+
+/** After an `AbortSignal`, a function returns what it has found so far. */
+export type WorkOptions<Progress> = Pick<Control<Progress>, 'signal' | 'onProgress'>;
+
+/** Fuzzes a scenario with the seeds of `hunt`, up to the first failure. `runs` is 100 by default. */
+export async function search<P extends ProtocolTypes, Settings>(
+  system: AnySystem<P, Settings>,
+  scenario: Scenario<P, Settings> | string,
+  { runs = 100, signal, onProgress }: WorkOptions<{ runs: number }> & { readonly runs?: number } = {},
+) {
+  const { plan, raw, systems, turn } = prepare(system, scenario, { runs });
+  const base = createHuntBase(raw, plan);
+  const text = typeof scenario === 'string' ? scenario : JSON.stringify(raw);
+  const problems = validateFaultTemplates(base, text, { file: 'scenario', systems });
+  if (problems.length > 0) throw new ScenarioError(problems);
+  const from = base.asWritten === null ? 1 : 0;
+  const { result, reasons, tally } = await searchSeeds({
+    ...{ from, count: runs, signal, turn },
+    run: (seed) => runVariation(base, seed, { systems, gauges: false }),
+    onProgress: ({ seed }) => onProgress?.({ runs: seed - from + 1 }),
+  });
+  const found = tally.counterexamples.map(({ firstSeed: seed, failure }) => {
+    const failing = scenarioForSeed(base, String(seed), systems);
+    const scenario = counterexampleYaml(failing, failure, `Found: by a search, with seed ${seed}.`);
+    return { seed, property: failure.property, message: failure.message, scenario };
+  });
+  return { result, reasons, runs: tally.seeds, counterexample: found.at(0) ?? null };
+}
+
+/** Shrinks a scenario. `events` is the budget of all runs together. @throws Error if it does not fail. */
+export async function minimize<P extends ProtocolTypes, Settings>(
+  system: AnySystem<P, Settings>,
+  scenario: Scenario<P, Settings> | string,
+  options: WorkOptions<{ runs: number; events: number }> & { readonly events?: number } = {},
+) {
+  const { events: budget = 30_000_000, signal, onProgress } = options;
+  const { plan, raw, systems, turn } = prepare(system, scenario, { events: budget });
+  const failing = firstFailure(scenarioAsWritten(raw, plan), { systems, hasTime: () => true });
+  if (failing === null) throw new Error('the scenario violates no property, so there is nothing to minimize');
+  const small = await minimizeFailure(failing, {
+    ...{ systems, signal, turn, budget: eventBudget(budget) },
+    onProgress: ({ runs, failure }) => onProgress?.({ runs, events: failure.event }),
+  });
+  const { failure, events, stoppedBy } = small;
+  const { property, message } = failure;
+  return { scenario: minimizedYaml(small, 'a scenario'), property, message, events, stoppedBy };
+}
+
+/**
+ * Finds a root cause by counterfactual replay. `about` is a property or the number of an operation;
+ * by default, the first failure. @throws Error if the run has no such thing.
+ */
+export async function explain<P extends ProtocolTypes, Settings>(
+  system: AnySystem<P, Settings>,
+  scenario: Scenario<P, Settings> | string,
+  options: WorkOptions<{ question: string }> & { readonly about?: string | number; readonly events?: number } = {},
+) {
+  const { about, events = 3_000_000, signal, onProgress } = options;
+  const { plan, turn } = prepare(system, scenario, { events });
+  const found = await explainRun(plan, about?.toString(), {
+    ...{ signal, turn, startLimits: () => [eventBudget(events)] },
+    onProgress: ({ question }) => onProgress?.({ question }),
+  });
+  return explanationToJson(found);
+}
+
+/** Explores all interleavings within bounds, which have the names and defaults of the options of `check`. */
+export async function modelCheck<P extends ProtocolTypes, Settings>(
+  system: AnySystem<P, Settings>,
+  scenario: Scenario<P, Settings> | string,
+  options: WorkOptions<CheckProgress> & Partial<Omit<CheckBounds, 'afterUs'>> = {},
+) {
+  const { depth = 60, states = 2_000_000, rounds = 1, losses = 0, duplicates = 0, timeouts = 0, ...control } = options;
+  const bounds = { depth, states, rounds, losses, duplicates, timeouts, afterUs: 0 };
+  const { plan, turn } = prepare(system, scenario, bounds);
+  return (await checkPlan(plan, bounds, { ...control, turn, nowMs: () => performance.now() })).report;
+}
+
+/** How long the work may block the event loop, not counting the current run. */
+const SLICE_MS = 20;
+
+/** @throws Error if the scenario or one of the counts is invalid. */
+function prepare<P extends ProtocolTypes, Settings>(
+  system: AnySystem<P, Settings>,
+  scenario: Scenario<P, Settings> | string,
+  counts: Readonly<Record<string, number>>,
+) {
+  for (const [name, count] of Object.entries(counts))
+    if (count < 0 || Math.floor(count) !== count)
+      throw new RangeError(`${name}: found ${count}, expected a whole number`);
+  const plan = loadPlan(system, scenario, Error) as unknown as Plan;
+  const parsed = typeof scenario === 'string' ? parseRawScenario(scenario, { file: 'scenario' }) : null;
+  // The controls of `play:` would not fit a varied scenario.
+  const { play: _, ...raw } = (parsed?.ok ? parsed.scenario : { duration: '1m', ...(scenario as object) }) as RawMap;
+  let nextMs = 0;
+  const turn = async () => {
+    if (performance.now() < nextMs) return;
+    await new Promise((resolve) => setTimeout(resolve));
+    nextMs = performance.now() + SLICE_MS;
+  };
+  return { plan, raw: { system: system.name, ...raw }, systems: systemsWith(system), turn };
+}
