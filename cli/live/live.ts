@@ -24,7 +24,7 @@ import { interactiveTerminal } from '../shell/terminal.ts';
 import { liveReport } from './logged-run.ts';
 import type { ParticipantScenario } from './participant.ts';
 import { openShares, watchShare } from './shares.ts';
-import { addressLines, dropLines } from './status.ts';
+import { addressLines, dropLines, killWarnings } from './status.ts';
 
 const MAX_SPEED = 1_000;
 const MAX_PORT = 65_535 - MAX_PROCESSES;
@@ -101,7 +101,8 @@ class LiveRun {
     });
     this.printStatus([...dropLines(network), '']);
     const incomplete = recording?.incomplete ?? null;
-    await print(report, incomplete === null ? [] : [incomplete], { ...options, tui: false }, shell);
+    const warnings = [...report.warnings, ...killWarnings(network)];
+    await print({ ...report, warnings }, incomplete === null ? [] : [incomplete], { ...options, tui: false }, shell);
     if (incomplete !== null) return EXIT.wrongInput;
     // With --keep, Ctrl-C is the usual end.
     if (signal !== null && !options.keep) return exitAfter(signal);

@@ -37,3 +37,8 @@ export function dropLines({ processes }: LiveNetwork): readonly string[] {
       : [`${counted(oversized, 'datagram')} could not be sent: UDP carries at most 65,507 bytes.`]),
   ];
 }
+
+/** A user's `kill -9` cannot be told from that of an operating system without memory. */
+export function killWarnings({ killedFromOutside }: LiveNetwork): readonly string[] {
+  return Array.from(killedFromOutside, (name) => `${name} was killed from outside, and not by the scenario.`);
+}

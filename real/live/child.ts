@@ -2,13 +2,23 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Done, Drops, FromParticipant, Order, ToParticipant } from './channel.ts';
 
+/** How a process ended: killed by the coordinator, killed from outside, or by its own failure. */
+export interface Termination {
+  readonly kind: 'ordered' | 'killed' | 'failed';
+  /** For people: the signal or the exit code. */
+  readonly status: string;
+}
+
+/** The signals with which a user ends a process. Others, such as SIGABRT, mean that it failed. */
+const KILL_SIGNALS: readonly (NodeJS.Signals | null)[] = ['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'];
+
 export class Child {
   /** What it last said that it had dropped. */
   drops: Drops = { malformed: 0, oversized: 0 };
   /** Resolves when the process has ended. */
-  readonly ended: Promise<void>;
+  readonly ended: Promise<Termination>;
   /** Whether the coordinator has killed it. */
-  isKilled = false;
+  private isKilled = false;
   /** Gets all messages but the answers to orders. */
   onMessage: (message: Exclude<FromParticipant, Done>) => void = () => {};
   private readonly process: ChildProcess;
@@ -27,13 +37,15 @@ export class Child {
       this.waiting.shift()?.(message);
     });
     this.ended = new Promise((resolve) => {
-      const onEnd = (how: string) => {
-        this.end = { kind: 'done', error: `its process ended (${how})` };
+      const onEnd = (kind: Termination['kind'], status: string) => {
+        this.end = { kind: 'done', error: `its process ended (${status})` };
         for (const answer of this.waiting.splice(0)) answer(this.end);
-        resolve();
+        resolve({ kind: this.isKilled ? 'ordered' : kind, status });
       };
-      process.once('exit', (code, signal) => onEnd(signal ?? `exit code ${code}`));
-      process.on('error', ({ message }) => onEnd(message));
+      process.once('exit', (code, signal) =>
+        onEnd(KILL_SIGNALS.includes(signal) ? 'killed' : 'failed', signal ?? `exit code ${code}`),
+      );
+      process.on('error', ({ message }) => onEnd('failed', message));
     });
   }
 
@@ -54,9 +66,9 @@ export class Child {
     if (this.process.connected) this.process.send(message, () => {});
   }
 
-  kill(): Promise<void> {
+  async kill(): Promise<void> {
     this.isKilled = true;
     this.process.kill('SIGKILL');
-    return this.ended;
+    await this.ended;
   }
 }

@@ -33,7 +33,8 @@ export interface EndpointOptions {
 }
 
 export interface Receiver {
-  onDatagram(from: Address, message: Kinded, group: string | null): void;
+  /** @param isExternal whether the datagram came from a socket outside the network. */
+  onDatagram(from: Address, message: Kinded, group: string | null, isExternal: boolean): void;
   /** @returns the reply. @throws HttpError */
   onRequest(from: Address, message: Kinded, closed: AbortSignal): Promise<Kinded>;
 }
@@ -157,7 +158,10 @@ export class Endpoint {
     const receiver = await this.receiver;
     const envelope = this.unwrap(parseJson(text)) ?? this.decodeText(text, sender);
     if (envelope === null) this.dropped.malformed++;
-    else receiver.onDatagram(envelope.from, envelope.message, envelope.group ?? null);
+    else {
+      const { from, message, group = null } = envelope;
+      receiver.onDatagram(from, message, group, this.book[from]?.port !== sender.port);
+    }
   }
 
   private async respond(request: IncomingMessage, closed: AbortSignal): Promise<JsonResponse> {

@@ -37,8 +37,11 @@ export interface HostOptions {
   commit(step: HostStep): void;
   onComplete(id: OperationId, outcome: Kinded): void;
   onExit(): void;
-  /** A handler threw, so the step has done nothing. */
-  onError(error: unknown, step: HostStep): void;
+  /**
+   * A handler threw, so the step has done nothing.
+   * @param isExternal whether the input was a message from outside the network.
+   */
+  onError(error: unknown, step: HostStep, isExternal: boolean): void;
 }
 
 /** A longer delay would make `setTimeout` fire at once. */
@@ -89,16 +92,17 @@ export class Host implements Receiver {
   }
 
   /** @returns false if the state machine does not run, or if its handler threw. */
-  give(given: AnyInput, timerId?: number): boolean {
+  give(given: AnyInput, timerId?: number, isExternal = false): boolean {
     if (!this.isRunning) return false;
     // A log has the input as JSON, and must give the same state.
     const input = JSON.parse(JSON.stringify(given)) as AnyInput;
     const { machine, nowUs } = this.options;
-    return this.step(input, timerId, nowUs(), (around) => stepOf(machine, this.state, input, around));
+    return this.step(input, timerId, nowUs(), (around) => stepOf(machine, this.state, input, around), isExternal);
   }
 
-  onDatagram(from: Address, message: Kinded, group: string | null): void {
-    if (group === null || this.groups.has(group)) this.give({ kind: 'datagram', from, message, group });
+  onDatagram(from: Address, message: Kinded, group: string | null, isExternal: boolean): void {
+    if (group === null || this.groups.has(group))
+      this.give({ kind: 'datagram', from, message, group }, undefined, isExternal);
   }
 
   async onRequest(from: Address, message: Kinded, closed: AbortSignal): Promise<Kinded> {
@@ -120,6 +124,7 @@ export class Host implements Receiver {
     timerId: number | undefined,
     clockUs: number,
     run: (around: MachineEnvironment<ProtocolTypes>) => Step<ProtocolTypes>,
+    isExternal = false,
   ): boolean {
     const { self, config, commit, onError, onExit } = this.options;
     const random = this.random as Stream;
@@ -130,7 +135,7 @@ export class Host implements Receiver {
     } catch (error) {
       // A log may leave this step out, so its draws must not count.
       random.restore(drawn);
-      onError(error, { input, timerId, clockUs, effects: [], saves: undefined });
+      onError(error, { input, timerId, clockUs, effects: [], saves: undefined }, isExternal);
       return false;
     }
     const { state, effects } = step;

@@ -19,6 +19,7 @@ import type { RecordingOrigin } from '../../sim/recording/recording.ts';
 import { type LiveCommand, type LiveEntry, type LiveFact, MAX_LIVE_ADDRESSES } from '../../sim/scenario/live-log.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
 import { readClockUs } from './channel.ts';
+import type { Termination } from './child.ts';
 import { Clients, scenarioAddressOf } from './clients.ts';
 import { readSaved } from './disk.ts';
 import { isLoopback } from './http.ts';
@@ -57,6 +58,8 @@ export class LiveNetwork {
   readonly clients: Clients;
   /** Resolves when the run is over, and all processes have ended. Rejects if it had to stop early. */
   readonly ended: Promise<void>;
+  /** The names of the processes that a user or the operating system has killed. */
+  readonly killedFromOutside = new Set<string>();
   private readonly options: NetworkOptions;
   private readonly log = { entries: [] as LiveEntry[], discarded: 0, untilUs: 0, isOver: false };
   private readonly folder = mkdtempSync(join(tmpdir(), 'peerscope-live-'));
@@ -78,7 +81,7 @@ export class LiveNetwork {
       setup: { network: randomUUID(), folder: this.folder, speed, group },
       fork,
       portFor: (process) => this.choosePort(process),
-      onEnd: (address, wasOrdered) => this.guard(() => this.onEnd(address, wasOrdered)),
+      onEnd: (address, termination) => this.guard(() => this.onEnd(address, termination)),
       onMessage: async (address, child, message) => {
         if (message.kind === 'completed') this.catchUp();
         else if (message.kind === 'warning') options.tell(this.simulation.world.process(address), message.text);
@@ -273,16 +276,20 @@ export class LiveNetwork {
       this.options.tell(process, `listens on port ${this.processes.book[address]?.port}, pid ${child?.pid}`);
   }
 
-  private onEnd(address: Address, wasOrdered: boolean): void {
+  private onEnd(address: Address, { kind, status }: Termination): void {
     const process = this.simulation.world.process(address);
     if (this.zeroNs === null) throw new LiveError(`${process.name}: its process ended before the run began`);
     this.readSteps();
     // A step has happened if its data is on the disk, even if the process could not log it.
     const line = readSaved<SavedFile>(savedPath(this.folder, address))?.line;
     if (line != null && line.number > (this.lines[address] ?? 0)) this.appendLine(line);
+    if (kind === 'failed')
+      throw new LiveError(`${process.name}: its process ended by itself (${status}), so the run has no result`);
+    const wasOrdered = kind === 'ordered';
+    if (!wasOrdered) this.killedFromOutside.add(process.name);
     if (this.simulation.world.alive(address))
       this.append({ kind: 'stop', process: address, how: wasOrdered ? 'down' : 'killed' });
-    this.options.tell(process, wasOrdered ? 'was killed (SIGKILL)' : 'has died');
+    this.options.tell(process, wasOrdered ? 'was killed (SIGKILL)' : `has died (${status})`);
   }
 
   /** Only the port of a loopback `address:` is used. No other host is ever contacted. */

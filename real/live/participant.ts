@@ -5,6 +5,7 @@
 import { randomInt } from 'node:crypto';
 import { openSync, rmSync, writeSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
+import { dirname } from 'node:path';
 import type { Address } from '../../sim/contract/protocol-types.ts';
 import { errorText } from '../../sim/engine/contract-violation.ts';
 import { hashEffects } from '../../sim/engine/effect-hash.ts';
@@ -89,7 +90,7 @@ class Participant {
       commit: (step) => this.commit(step),
       onComplete: () => tell({ kind: 'completed' }),
       onExit: () => {},
-      onError: (error, step) => this.onError(error, step),
+      onError: (error, step, isExternal) => this.onError(error, step, isExternal),
     });
   }
 
@@ -128,19 +129,19 @@ class Participant {
       if (step.saves) writeDurably(this.savedFile, { durable: step.saves.value, line } satisfies SavedFile);
       if (line !== null) this.append(line);
     } catch (error) {
-      // Without its disk it can promise nothing, so it crashes.
-      writeSync(process.stderr.fd, `${this.savedFile}: it cannot be written: ${errorText(error)}\n`);
+      // The step's messages must not leave. The coordinator sees the exit, and ends the run.
+      writeSync(process.stderr.fd, `${dirname(this.savedFile)}: a step cannot be written: ${errorText(error)}\n`);
       process.exit(1);
     }
   }
 
   /**
-   * A message that makes a handler throw is dropped. Any other input is logged: then the handler
-   * throws in the coordinator too, which reports the contract violation.
+   * A message from outside that makes a handler throw is dropped. Any other input is logged: then
+   * the handler throws in the coordinator too, which reports the contract violation.
    */
-  private onError(error: unknown, step: HostStep): void {
+  private onError(error: unknown, step: HostStep, isExternal: boolean): void {
     const { input } = step;
-    if (input === null || !('message' in input)) {
+    if (!isExternal || input === null || !('message' in input)) {
       this.commit(step);
       return;
     }

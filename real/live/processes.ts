@@ -3,7 +3,7 @@ import type { ChildProcess } from 'node:child_process';
 import type { Address } from '../../sim/contract/protocol-types.ts';
 import type { ProcessView } from '../../sim/contract/world.ts';
 import type { Done, Drops, FromParticipant, NetworkSetup } from './channel.ts';
-import { Child } from './child.ts';
+import { Child, type Termination } from './child.ts';
 import { MAX_PROCESSES } from './refusals.ts';
 import { LOOPBACK, type SocketAddress } from './udp.ts';
 
@@ -19,7 +19,7 @@ export interface ProcessesOptions {
   /** The port for its first start; 0 for any. */
   portFor(process: ProcessView): number;
   onMessage(address: Address, child: Child, message: Exclude<FromParticipant, Done>): void;
-  onEnd(address: Address, wasOrdered: boolean): void;
+  onEnd(address: Address, termination: Termination): void;
 }
 
 export class Processes {
@@ -61,18 +61,18 @@ export class Processes {
     this.spare = null;
     this.children.set(address, child);
     child.onMessage = (message) => onMessage(address, child, message);
-    void child.ended.then(() => this.onEnd(address, child));
+    void child.ended.then((termination) => this.onEnd(address, child, termination));
     const { port, error } = await child.order({ kind: 'listen', setup, self: address, role, port: wanted });
     if (port === undefined) return `${name}: ${error}`;
     this.book[address] = { host: LOOPBACK, port };
     return null;
   }
 
-  private onEnd(address: Address, { drops, isKilled }: Child): void {
+  private onEnd(address: Address, { drops }: Child, termination: Termination): void {
     this.children.delete(address);
     this.droppedEarlier.malformed += drops.malformed;
     this.droppedEarlier.oversized += drops.oversized;
-    if (!this.isClosed) this.options.onEnd(address, isKilled);
+    if (!this.isClosed) this.options.onEnd(address, termination);
   }
 
   /** Asks all processes what they have dropped. One that is killed takes its newest counts with it. */

@@ -236,6 +236,54 @@ test.each([
   expect(await network.end()).toMatchObject({ code: 1, report: { breakdown: { rule } } });
 });
 
+/** One process, which sends itself a datagram and a request. */
+function startWithHandler(handler: string) {
+  writeFiles(folder, {
+    'package.json': '{ "type": "module" }',
+    'echo.js': `
+      import { closeSync, fstatSync } from 'node:fs';
+      import { defineMachine, defineSystem } from 'peerscope/protocol';
+      const peer = defineMachine({
+        start: (_boot, _saved, ctx) => (ctx.send(0, { kind: 'hello' }), ctx.request(0, { kind: 'ping' }, 1, 1e9), {}),
+        onDatagram: (state) => state,
+        onRequest: (state, { id }, ctx) => (ctx.reply(id, { kind: 'pong' }), state),
+        onReply: (state) => state,
+        onFailure: (state) => state,
+        ${handler}
+      });
+      export const echo = defineSystem({ name: 'echo', roles: { peer } });`,
+    'echo.yaml': '{ system: echo, nodes: 1, duration: 1h }',
+  });
+  return startNetwork(folder, './peerscope live echo.yaml --systems echo.js --no-multicast --json');
+}
+
+test.each(['onDatagram', 'onRequest', 'onReply'])(
+  "an exception in %s on a peer's message fails the run",
+  async (name) => {
+    const network = await startWithHandler(`${name}() { throw new Error('oops') }`);
+    expect(await network.end()).toMatchObject({ code: 1, report: { breakdown: { rule: 'no exception' } } });
+  },
+);
+
+test.each([
+  ['exits', 'process.exit(0)'],
+  [
+    'cannot write its log',
+    'for (let fd = 3; fd < 99; fd++) try { if (fstatSync(fd).isFile()) closeSync(fd) } catch {}',
+  ],
+])('a run has no result if a process %s', async (_, body) => {
+  const network = await startWithHandler(`onDatagram(state) { ${body}; return state }`);
+  expect(await network.end()).toEqual({ code: 2, report: null });
+  await eventually('the reason is printed', () => network.printed().includes('ended by itself'));
+});
+
+test('the report names a process that was killed from outside', async () => {
+  const network = await startWithHandler('');
+  const [name] = Object.keys(network.addresses);
+  await network.kill(name);
+  expect((await network.end('SIGINT')).report.warnings).toContainEqual(expect.stringContaining(`${name} was killed`));
+});
+
 test('no process outlives a command that is killed', async () => {
   const network = await startNetwork(folder, './peerscope live originals/gossip --keep');
   await network.end('SIGKILL');
