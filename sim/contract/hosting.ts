@@ -26,6 +26,8 @@ export interface Output {
   readonly wakeUs: number | null;
   /** How it ended, or null if it still runs. */
   readonly exit: Exit | null;
+  /** The unavailable APIs, such as `zlib.gzip`, that it called for the first time. Missing if none. */
+  readonly refused?: readonly string[];
 }
 
 export interface Exit {

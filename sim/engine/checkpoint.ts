@@ -14,6 +14,7 @@ const VALUES = [
   'judgeState',
   'losses',
   'suppressions',
+  'refusedApis',
   'lastDisturbanceUs',
   'workloadEndUs',
   'finished',

@@ -115,6 +115,8 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   losses = 0;
   /** The losses and scenario events that the faults `deliver` and `skip` suppress. */
   suppressions: readonly string[] = [];
+  /** The unavailable APIs that hosted code has called. Replaced, not changed. */
+  refusedApis: readonly string[] = [];
   finished = false;
   /** Why the run cannot continue, or null. */
   contractViolation: ContractViolation | null = null;

@@ -71,6 +71,11 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
     return this.engine.transport.shortTimeouts.all;
   }
 
+  /** The APIs that hosted code has called, and that a simulation does not have. */
+  get refusedApis(): readonly string[] {
+    return this.engine.refusedApis;
+  }
+
   /** What hosted code did so far; null without the option `outputs`. */
   get outputs(): ReadonlyMap<string, Output> | null {
     return this.engine.outputs;

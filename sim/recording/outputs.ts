@@ -42,18 +42,32 @@ export function playableUntilUs(plan: Plan): number {
 // --- The file ---
 
 export function outputsEntry({ identities, steps }: RecordedOutputs): object {
-  const rows = Array.from(steps, ([id, { lines, log, wakeUs, exit }]) => [id, lines, log, wakeUs, exit]);
+  const rows = Array.from(steps, ([id, { lines, log, wakeUs, exit, refused = [] }]) => [
+    id,
+    lines,
+    log,
+    wakeUs,
+    exit,
+    ...refused,
+  ]);
   return { format: FORMATS['output of hosted code'], code: identities, steps: pack(rows) };
 }
 
 const texts = z.array(z.string());
 const exit = z.strictObject({ kind: z.enum(['exit', 'crash', 'hang']), message: z.string() });
-const rows = z.array(z.tuple([z.string(), texts, texts, z.number().nullable(), exit.nullable()]));
+const rows = z.array(z.tuple([z.string(), texts, texts, z.number().nullable(), exit.nullable()], z.string()));
 
 const steps = zPacked(
   'outputs',
   (value): ReadonlyMap<string, Output> =>
-    new Map(rows.parse(value).map(([id, lines, log, wakeUs, exit]) => [id, { lines, log, wakeUs, exit }])),
+    new Map(
+      rows
+        .parse(value)
+        .map(([id, lines, log, wakeUs, exit, ...refused]) => [
+          id,
+          { lines, log, wakeUs, exit, ...(refused.length > 0 && { refused }) },
+        ]),
+    ),
 );
 
 export const zOutputs = z

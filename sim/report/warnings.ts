@@ -14,12 +14,18 @@ const MIN_TIMED_OUT_SHARE = 0.1;
 export function collectWarnings(simulation: Simulation): readonly string[] {
   return [
     ...notJoinedWarnings(simulation),
+    ...simulation.refusedApis.map(refusalWarning),
     ...shortTimeouts(simulation),
     ...unusedSessions(simulation.plan),
     ...fileWarnings(simulation.plan),
     ...partialHistory(simulation),
     ...(simulation.finished ? missingFieldWarnings(simulation) : []),
   ];
+}
+
+/** Hosted code may catch the error of an unavailable API, and then pass without doing its work. */
+export function refusalWarning(api: string): string {
+  return `${api} is not available in a simulation, so the code that needs it was not tested.`;
 }
 
 /** A long run keeps all operations only from the first time that something reads them. */

@@ -52,11 +52,11 @@ export function startRealm(
       // The guard inside cannot stop WebAssembly, which most programs start in their first step.
       const needsWatchdog = thread === undefined && !setup.hasOwnGuard && (isFirstStep || inside.runsWebAssembly());
       isFirstStep = false;
-      const { lines, log, wakeUs, exit } = watchPromises(inside, () =>
+      const { lines, log, wakeUs, exit, refused } = watchPromises(inside, () =>
         needsWatchdog ? stepWithWatchdog(inside, step) : inside.step(...step),
       );
       // Copies, because an object of the realm would keep the whole realm in memory.
-      return { lines: [...lines], log: [...log], wakeUs, exit: exit && { ...exit } };
+      return { lines: [...lines], log: [...log], wakeUs, exit: exit && { ...exit }, ...(refused && { refused: [...refused] }) };
     },
     stop() {},
   };

@@ -31,8 +31,10 @@ export class EngineHosting<P extends ProtocolTypes> extends EnginePart<P> implem
   }
 
   report(id: string, output: Output, hash: number): void {
-    this.engine.fingerprint.mix(hash);
-    this.engine.outputs?.set(id, output);
+    const { engine } = this;
+    engine.fingerprint.mix(hash);
+    engine.outputs?.set(id, output);
+    if (output.refused !== undefined) engine.refusedApis = [...new Set([...engine.refusedApis, ...output.refused])];
   }
 
   private get process(): ProcessRecord<P> {

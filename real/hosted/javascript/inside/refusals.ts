@@ -22,12 +22,22 @@ const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
 ];
 
 const reported = new Set<string>();
+const newlyRefused: string[] = [];
 
-/** The first refusal of each name is also logged, because the program may catch it and retry for ever. */
+/** The names that were first refused since the last call. */
+export const takeRefused = (): string[] => newlyRefused.splice(0);
+
+/** The program may catch the error and retry for ever, so the log and the report name the API. */
+export function noteRefusal(name: string, message: string): void {
+  if (reported.has(name)) return;
+  reported.add(name);
+  newlyRefused.push(name);
+  write(2, `${message}\n`);
+}
+
 export function refuse(name: string, alternative = ALTERNATIVES.find(([names]) => names.test(name))?.[1]): never {
   const message = `${name} is not available in a simulation${alternative === undefined ? '' : `: ${alternative}`}`;
-  if (!reported.has(name)) write(2, `${message}\n`);
-  reported.add(name);
+  noteRefusal(name, message);
   throw Object.assign(new Error(message), { code: 'ERR_NOT_SIMULATED' });
 }
 

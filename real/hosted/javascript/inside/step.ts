@@ -5,6 +5,7 @@ import { getExit } from './ending.ts';
 import { findWakeUs, resetTurns } from './event-loop.ts';
 import { resetGuard } from './guard.ts';
 import { takeOutput } from './output.ts';
+import { takeRefused } from './refusals.ts';
 
 /** Of a loop that prints, the first lines are enough. */
 const MAX_LOG_OF_A_HANG = 100;
@@ -20,5 +21,6 @@ export function finishStep(): Output {
   const exit = getExit();
   // How far an endless loop got may depend on the computer, so it has sent nothing.
   if (exit?.kind === 'hang') return { lines: [], log: log.slice(0, MAX_LOG_OF_A_HANG), wakeUs: null, exit };
-  return { lines, log, wakeUs: exit === null ? findWakeUs() : null, exit };
+  const refused = takeRefused();
+  return { lines, log, wakeUs: exit === null ? findWakeUs() : null, exit, ...(refused.length > 0 && { refused }) };
 }

@@ -6,6 +6,7 @@ import { defineSystem, settings, z } from '../../../../lib/protocol.ts';
 import { findFailures } from '../../../../sim/hunt/failure.ts';
 import { planFromRaw } from '../../../../sim/hunt/run.ts';
 import { Simulation } from '../../../../sim/index.ts';
+import { collectWarnings } from '../../../../sim/report/warnings.ts';
 
 const system = defineSystem({
   name: 'script',
@@ -39,6 +40,12 @@ test('a module knows its name, its peers and the configuration', () => {
   expect(resultOf('return [host.name, host.peers, host.nodes, host.config.nodes]')).toEqual([
     ...['n-0', ['n-1'], ['n-0', 'n-1'], 2],
   ]);
+});
+
+test('the report names an API whose refusal the module has caught, once for all nodes and restarts', () => {
+  const { simulation } = play("try { fetch('/') } catch {}", [['1s', restart]]);
+  expect(collectWarnings(simulation)).toEqual([expect.stringMatching(/^fetch is not available/)]);
+  expect(collectWarnings(play('', []).simulation)).toEqual([]);
 });
 
 describe('values', () => {
