@@ -1,18 +1,41 @@
 /** All that crosses the boundary between Peerscope and a realm. Both sides import these types. */
 import type { Launch, Output, Process } from '../program.ts';
 
-/** One file of the user's, or of an npm package, as the body of a CommonJS function. */
+/** An export of another module. The name is null for that module's namespace object. */
+export interface ImportEntry {
+  readonly specifier: string;
+  readonly name: string | null;
+}
+
+/** The `import` and `export` declarations of an ES module. */
+export interface ModuleSyntax {
+  /** The specifiers of the modules that run before this one, in order. */
+  readonly requests: readonly string[];
+  /** In the order in which `$link` returns their getters. */
+  readonly imports: readonly ImportEntry[];
+  /** A number is a local variable: the index of its getter in the argument of `$link`. */
+  readonly exports: readonly (readonly [name: string, source: number | ImportEntry])[];
+  /** The specifiers of `export * from`. */
+  readonly stars: readonly string[];
+  /** Whether it has `await` at its top level. */
+  readonly awaits: boolean;
+  /** Whether it exports only through `module.exports`, as TypeScript's `export =` does. */
+  readonly hasCommonJsExports: boolean;
+}
+
+/** A package may have other files for `import` than for `require`. */
+export type ImportKind = 'import' | 'require';
+
+/** One file of the user's, or of an npm package. */
 export interface BundledFile {
   /** Its path from the folder of the main file, or from `node_modules`. Stacks show it. */
   readonly name: string;
+  /** A function expression; for an ES module, a generator (`load/es-module.ts`). */
   readonly code: string;
-  readonly isEsModule: boolean;
-  /** Whether it has `await` at its top level, or imports a file that does. */
-  readonly isAsync: boolean;
-  /** For each specifier in it that names a file: the index of that file in the bundle. */
-  readonly imports: Readonly<Record<string, number>>;
-  /** The files that it imports unconditionally, in this order. */
-  readonly eagerImports: readonly number[];
+  /** Null for CommonJS and JSON. */
+  readonly syntax: ModuleSyntax | null;
+  /** For each specifier in it: the index of a file, or the name of a built-in or missing module. */
+  readonly targets: Readonly<Record<ImportKind, ReadonlyMap<string, number | string>>>;
   /** The `.wasm` files that it names, by their path from its folder. `fs` can read them. */
   readonly assets: Readonly<Record<string, Uint8Array>>;
 }
@@ -36,6 +59,7 @@ export interface Outside extends Setup, Launch {
   instantiate(index: number): (...variables: unknown[]) => (this: unknown) => unknown;
   /** Runs the promise jobs of this realm until there are none. */
   runMicrotasks(): void;
+  isBuiltin(name: string): boolean;
   /** A built-in module of the real Node, or undefined. */
   getBuiltin(name: string): object | undefined;
   /** Whether this step has taken too much real time or memory. The first call of a step starts to measure. */

@@ -39,6 +39,7 @@ export function startRealm(
     files,
     instantiate: (index) => compileOnce(files[index]).runInContext(context),
     runMicrotasks: () => EMPTY_SCRIPT.runInContext(context),
+    isBuiltin,
     getBuiltin: (name) => (isBuiltin(name) ? process.getBuiltinModule(name) : undefined),
     isOverBudget: () => budget.isExceeded(),
     block: thread === undefined ? null : block,
@@ -56,7 +57,13 @@ export function startRealm(
         needsWatchdog ? stepWithWatchdog(inside, step) : inside.step(...step),
       );
       // Copies, because an object of the realm would keep the whole realm in memory.
-      return { lines: [...lines], log: [...log], wakeUs, exit: exit && { ...exit }, ...(refused && { refused: [...refused] }) };
+      return {
+        lines: [...lines],
+        log: [...log],
+        wakeUs,
+        exit: exit && { ...exit },
+        ...(refused && { refused: [...refused] }),
+      };
     },
     stop() {},
   };
@@ -66,9 +73,9 @@ export function startRealm(
 function compileOnce(file: BundledFile): vm.Script {
   let script = scripts.get(file);
   if (script === undefined) {
-    const variables = 'exports, require, module, __filename, __dirname, $import, $importMeta';
+    const variables = 'exports, require, module, __filename, __dirname, $import, $importMeta, $link';
     // Two functions, so that the file may declare a `__dirname` of its own.
-    const source = `(function (${variables}) { return ${file.isAsync ? 'async ' : ''}function () {${file.code}\n}})`;
+    const source = `(function (${variables}) { return ${file.code}})`;
     script = new vm.Script(source, { filename: file.name });
     scripts.set(file, script);
   }

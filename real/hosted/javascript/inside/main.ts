@@ -6,7 +6,7 @@ import { end, endWithCode, reportUncaught } from './ending.ts';
 import { expectMicrotasks, hasWork, queueMicrotask, runCallback, runDueTimers, runImmediates } from './event-loop.ts';
 import { installGlobals } from './globals.ts';
 import { countJob, runsWebAssembly } from './guard.ts';
-import { importFile, requireFile } from './modules.ts';
+import { importMain, isMainAsync, requireMain } from './modules/index.ts';
 import { requireBuiltin } from './node/index.ts';
 import { process } from './node/process.ts';
 import { deliverInput, isReading, queueInput } from './node/stdio.ts';
@@ -32,16 +32,15 @@ function driveModule(): Driver {
     for (const line of early) connection.receive(line);
   };
   return {
-    start: () =>
-      outside.files[0].isAsync ? importFile(0).then(connectTo).catch(reportUncaught) : connectTo(requireFile(0)),
+    start: () => (isMainAsync() ? importMain().then(connectTo).catch(reportUncaught) : connectTo(requireMain())),
     receive: (line) => (connection === undefined ? early.push(line) : connection.receive(line)),
     finish: () => connection?.endStep(),
   };
 }
 
 function driveScript(): Driver {
-  const { isAsync, isEsModule } = outside.files[0];
-  const load = () => (isAsync ? importFile(0).catch(reportUncaught) : requireFile(0));
+  const isEsModule = outside.files[0].syntax !== null;
+  const load = () => (isMainAsync() ? importMain().catch(reportUncaught) : requireMain());
   return {
     // Node evaluates an ES module in a promise job, so that promises come before `nextTick` there.
     start: () => (isEsModule ? queueMicrotask(load) : load()),

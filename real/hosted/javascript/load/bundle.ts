@@ -5,11 +5,12 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { dirname, join, relative } from 'node:path';
+import { dirname, extname, join, relative } from 'node:path';
 import { ProgramError } from '../../program.ts';
 import type { BundledFile } from '../boundary.ts';
-import { type Compiled, compile } from './compile.ts';
-import { isInPackage, resolveFile } from './resolve.ts';
+import { compileWithCache } from './cache.ts';
+import { type Compiled, type ParseError, wrapStatement } from './compile.ts';
+import { isInModulePackage, isInPackage, resolveFile } from './resolve.ts';
 
 export interface Bundle {
   /** The main file is the first. */
@@ -35,16 +36,15 @@ export function bundleFiles(main: string): Bundle {
   // The list grows while the loop runs.
   for (const path of paths) {
     const text = readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
-    const compiled = compileOrExplain(text, path);
-    const { code, isEsModule, awaits: isAsync } = compiled;
+    const { code, syntax, dependencies } = compileOrExplain(text, path);
     const [name, assets] = [nameFile(path, paths[0]), readAssets(text, path)];
-    const file = { name, code, isEsModule, isAsync, assets, ...link(compiled, path, findIndex) };
-    files.push(file);
-    hash.update(JSON.stringify([name, text, file.imports]));
+    const { targets, indices } = resolveAll(dependencies, path, findIndex);
+    files.push({ name, code, syntax, targets, assets });
+    hash.update(JSON.stringify([name, text, indices]));
     for (const bytes of Object.values(assets)) hash.update(bytes);
   }
   const blocksOnStdin = files.some(mayBlockOnStdin);
-  return { files: spreadAsync(files), hash: hash.digest('hex'), blocksOnStdin };
+  return { files, hash: hash.digest('hex'), blocksOnStdin };
 }
 
 /** A thread is slow, and many packages name `readSync` for files. */
@@ -68,13 +68,13 @@ function readAssets(text: string, path: string): BundledFile['assets'] {
 
 /** A package may have files that it never loads, so a fault in one of them waits until then. */
 function compileOrExplain(text: string, path: string): Compiled {
-  const failLater = (message: string) => compile(`throw new Error(${JSON.stringify(message)})`, '');
+  const failLater = (message: string) => wrapStatement(`throw new Error(${JSON.stringify(message)})`);
   if (path.endsWith('.node'))
     return failLater('a native addon cannot run in a simulation: use a package in JavaScript');
   try {
-    return compile(text, path);
+    return compileWithCache({ text, extension: extname(path), isInModulePackage: isInModulePackage(path) });
   } catch (error) {
-    const { message, loc } = error as Error & { loc?: { line: number; column: number } };
+    const { message, loc } = error as ParseError;
     if (loc === undefined) throw error;
     const reason = `syntax error: ${message.replace(/ \(\d+:\d+\)$/, '')}`;
     if (isInPackage(path)) return failLater(reason);
@@ -82,27 +82,19 @@ function compileOrExplain(text: string, path: string): Compiled {
   }
 }
 
-function link({ requires, isEsModule }: Compiled, path: string, findIndex: (path: string) => number) {
-  const imports: Record<string, number> = {};
-  const eagerImports: number[] = [];
-  for (const { specifier, line, isEager, isDynamic } of requires) {
-    if (isBuiltin(specifier)) continue;
-    const found = resolveFile(specifier, path, isEsModule || isDynamic ? 'import' : 'require');
-    if (found !== null) {
-      imports[specifier] = findIndex(found);
-      if (isEager && isEsModule) eagerImports.push(imports[specifier]);
-    } else if (isEager && !isInPackage(path)) {
+/** @returns also the indices of the files by specifier, which are part of the hash. */
+function resolveAll(dependencies: Compiled['dependencies'], path: string, findIndex: (path: string) => number) {
+  const targets = { import: new Map<string, number | string>(), require: new Map<string, number | string>() };
+  const indices: Record<string, number> = {};
+  for (const { specifier, kind, line, isEager } of dependencies) {
+    const found = resolveFile(specifier, path, kind);
+    if (found === null && isEager && !isInPackage(path)) {
       const hint = /^[./#]/.test(specifier) ? '' : '\n  hint: install its package with npm';
-      throw new ProgramError(`${formatPath(path)}:${line()}: cannot find "${specifier}"${hint}`);
+      throw new ProgramError(`${formatPath(path)}:${line}: cannot find "${specifier}"${hint}`);
     }
+    const target = found === null || isBuiltin(found) ? (found ?? specifier) : findIndex(found);
+    targets[kind].set(specifier, target);
+    if (typeof target === 'number') indices[specifier] = target;
   }
-  return { imports, eagerImports };
-}
-
-/** A file that imports an asynchronous one must wait for it, and so is asynchronous too. */
-function spreadAsync(files: readonly BundledFile[]): readonly BundledFile[] {
-  const waits = (file: BundledFile) => !file.isAsync && file.eagerImports.some((index) => files[index].isAsync);
-  return files.some(waits)
-    ? spreadAsync(files.map((file) => (waits(file) ? { ...file, isAsync: true } : file)))
-    : files;
+  return { targets, indices };
 }

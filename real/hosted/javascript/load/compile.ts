@@ -1,48 +1,79 @@
 /**
- * Makes one file the body of a CommonJS function. sucrase removes types, `import` and `export`;
- * `instrument.ts` does the rest. Each line stays where it is, so stacks need no source map.
+ * Makes one file a function. sucrase removes types, `es-module.ts` removes `import` and `export`,
+ * and `instrument.ts` does the rest. Each line stays where it is, so stacks need no source map.
  */
-import { type Options, type Program, parse } from 'acorn';
+import { Parser, type Program } from 'acorn';
 import { transform } from 'sucrase';
-import { type Instrumented, instrument } from './instrument.ts';
+import type { BundledFile } from '../boundary.ts';
+import { Edits } from './edits.ts';
+import { compileEsModule } from './es-module.ts';
+import { type Dependency, instrument } from './instrument.ts';
+import { findFreeReferences } from './scope.ts';
 
-export interface Compiled extends Instrumented {
-  readonly isEsModule: boolean;
+/** All that compiling depends on. */
+export interface SourceFile {
+  readonly text: string;
+  /** Such as `.mjs`. */
+  readonly extension: string;
+  /** Whether the nearest package.json has `"type": "module"`. */
+  readonly isInModulePackage: boolean;
 }
 
-const SYNTAX: Options = { ecmaVersion: 'latest', allowReturnOutsideFunction: true };
-
-/** @throws SyntaxError with the place in `loc`. */
-export function compile(text: string, file: string): Compiled {
-  const source = text.replace(/^\uFEFF/, '').replace(/^#!/, '//');
-  if (file.endsWith('.json')) {
-    const code = `module.exports = JSON.parse(${JSON.stringify(source)})`;
-    return { code, requires: [], awaits: false, isEsModule: false };
-  }
-  const isTyped = /\.[cm]?tsx?$/.test(file);
-  // sucrase would make CommonJS strict, and old packages are not.
-  const commonJs = isTyped || file.endsWith('.mjs') ? null : parseCommonJs(source);
-  if (commonJs !== null) return { ...instrument(source, commonJs), isEsModule: false };
-  const { code } = transform(renameOwnRequire(source), {
-    transforms: isTyped ? ['typescript', 'imports'] : ['imports'],
-    disableESTransforms: true,
-    preserveDynamicImport: true,
-  });
-  const tree = parse(code, { ...SYNTAX, allowAwaitOutsideFunction: true, allowImportExportEverywhere: true });
-  const instrumented = instrument(code, tree);
-  return { ...instrumented, isEsModule: !isTyped || instrumented.awaits || /^\s*(import|export)\b/m.test(source) };
+export interface Compiled extends Pick<BundledFile, 'code' | 'syntax'> {
+  readonly dependencies: readonly Dependency[];
 }
 
-function parseCommonJs(source: string): Program | null {
+/** The column starts at 1. */
+export type ParseError = SyntaxError & { readonly pos: number; readonly loc: { line: number; column: number } };
+
+const COMMON_JS_NAMES = new Set(['require', 'module', 'exports']);
+
+/** Without its types, a valid file may export an enum twice, or a name that it no longer declares. */
+class TypeScriptOutputParser extends Parser {
+  checkExport(): void {}
+  checkLocalExport(): void {}
+}
+
+/** CommonJS without imports and loops. */
+export function wrapStatement(statement: string): Compiled {
+  return { code: `function () {${statement}}`, syntax: null, dependencies: [] };
+}
+
+/** @throws ParseError */
+export function compile({ text, extension, isInModulePackage }: SourceFile): Compiled {
+  const written = text.replace(/^\uFEFF/, '').replace(/^#!/, '//');
+  if (extension === '.json') return wrapStatement(`module.exports = JSON.parse(${JSON.stringify(written)})`);
+  const isTyped = /^\.[cm]?tsx?$/.test(extension);
+  const source = isTyped ? transform(written, { transforms: ['typescript'], disableESTransforms: true }).code : written;
+  // An import of types also makes a file an ES module.
+  const isModule = /^\.m[jt]s$/.test(extension) || (isTyped && /^\s*(import|export)\b/m.test(written));
+  const prefersModule = isInModulePackage && !/^\.c[jt]s$/.test(extension);
+  const parser = isTyped ? TypeScriptOutputParser : Parser;
+  const tree = isModule ? parseAs('module', source, parser) : detectAndParse(source, prefersModule);
+  if (tree instanceof Error) throw tree;
+  const edits = new Edits(source);
+  const { dependencies, awaits } = instrument(tree, edits);
+  if (tree.sourceType === 'module') return { ...compileEsModule(tree, edits, awaits), dependencies };
+  return { ...wrapStatement(`${isTyped ? "'use strict';" : ''}${edits.apply()}\n`), dependencies };
+}
+
+/** Unlike in Node, a file that uses `require` or `module` is CommonJS in every package. */
+function detectAndParse(source: string, prefersModule: boolean): Program | ParseError {
+  const script = parseAs('script', source);
+  if (!(script instanceof Error) && (!prefersModule || findFreeReferences(script, COMMON_JS_NAMES).length > 0))
+    return script;
+  const module = parseAs('module', source);
+  if (!(module instanceof Error)) return module;
+  // The parser that got further has found the real error.
+  return script instanceof Error && script.pos < module.pos ? module : script;
+}
+
+function parseAs(sourceType: 'script' | 'module', source: string, parser = Parser): Program | ParseError {
   try {
-    return parse(source, SYNTAX);
-  } catch {
-    return null;
+    return parser.parse(source, { ecmaVersion: 'latest', sourceType, allowReturnOutsideFunction: true });
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    (error as ParseError).loc.column++;
+    return error as ParseError;
   }
-}
-
-/** After `const require = createRequire(…)`, that name would hide the one that imports become. */
-function renameOwnRequire(source: string): string {
-  const declares = /\b(?:const|let|var)\s+require\s*=/.test(source);
-  return declares ? source.replace(/(?<![.$])\brequire(?=\s*[=(]|\.\w)/g, '$$require') : source;
 }

@@ -1,45 +1,63 @@
 /** Finds the file that an import means, by the rules of Node and of TypeScript. */
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { createRequire, isBuiltin } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { resolveExports, resolveImports } from 'resolve-pkg-maps';
+import { type PathConditions, type PathConditionsMap, resolveExports, resolveImports } from 'resolve-pkg-maps';
+import type { ImportKind } from '../boundary.ts';
 import { resolveTypeScriptImport } from './typescript-paths.ts';
 
 export const isInPackage = (file: string): boolean => /[\\/]node_modules[\\/]/.test(file);
 
-/**
- * @param how packages may have other files for `import` than for `require`.
- * @returns a real path, or null if there is no such file.
- */
-export function resolveFile(specifier: string, importer: string, how: 'import' | 'require'): string | null {
+export function isInModulePackage(file: string): boolean {
+  return findManifest('package.json', dirname(file))?.type === 'module';
+}
+
+/** @returns a real path, the name of a built-in module, or null if there is no such file. */
+export function resolveFile(specifier: string, importer: string, kind: ImportKind): string | null {
+  if (isBuiltin(specifier)) return specifier;
   try {
     const meant = isInPackage(importer) ? null : resolveTypeScriptImport(specifier, pathToFileURL(importer).href);
     if (meant !== null) return realpathSync(fileURLToPath(meant));
     // `require` does not find a package that has only ES modules, so it comes last.
-    const mapped = resolveByManifest(specifier, importer, ['node', how]);
-    return mapped === null ? createRequire(importer).resolve(specifier) : realpathSync(mapped);
+    return resolveByManifest(specifier, importer, kind) ?? createRequire(importer).resolve(specifier);
   } catch {
     return null;
   }
 }
 
 /** By `exports` and `imports` of a `package.json`; null if they do not apply. */
-function resolveByManifest(specifier: string, importer: string, conditions: readonly string[]): string | null {
+function resolveByManifest(specifier: string, importer: string, kind: ImportKind): string | null {
   const [, name, subpath = ''] = /^((?:@[^/]+\/)?\w[^/:]*)(?:\/(.*))?$/.exec(specifier) ?? [];
   const isPrivate = specifier.startsWith('#');
   if (name === undefined && !isPrivate) return null;
-  const manifest = findUpwards(isPrivate ? 'package.json' : `node_modules/${name}/package.json`, dirname(importer));
-  if (manifest === null) return null;
-  const { exports, imports } = JSON.parse(readFileSync(manifest, 'utf8'));
-  const map = isPrivate ? imports : exports;
-  if (map === undefined || map === null) return null;
-  const [target] = isPrivate ? resolveImports(map, specifier, conditions) : resolveExports(map, subpath, conditions);
-  return target.startsWith('./') ? join(dirname(manifest), target) : null;
+  const own = findManifest('package.json', dirname(importer));
+  const isOwn = isPrivate || (own?.name === name && own.exports != null);
+  const manifest = isOwn ? own : findManifest(`node_modules/${name}/package.json`, dirname(importer));
+  const map = isPrivate ? manifest?.imports : manifest?.exports;
+  if (manifest === null || map == null) return null;
+  const conditions = ['node', 'module-sync', kind];
+  const [target] = isPrivate
+    ? resolveImports(map as PathConditionsMap, specifier, conditions)
+    : resolveExports(map, subpath, conditions);
+  return target.startsWith('./') ? realpathSync(join(manifest.folder, target)) : resolveFile(target, importer, kind);
 }
 
-function findUpwards(path: string, folder: string): string | null {
+interface Manifest {
+  readonly folder: string;
+  readonly name?: string;
+  readonly type?: string;
+  readonly exports?: PathConditions;
+  readonly imports?: PathConditionsMap;
+}
+
+/** Looks in this folder, and then in those above it. An invalid package.json counts as empty. */
+function findManifest(path: string, folder: string): Manifest | null {
   const file = join(folder, path);
-  if (existsSync(file)) return file;
-  return dirname(folder) === folder ? null : findUpwards(path, dirname(folder));
+  if (!existsSync(file)) return dirname(folder) === folder ? null : findManifest(path, dirname(folder));
+  try {
+    return { ...JSON.parse(readFileSync(file, 'utf8')), folder: dirname(file) };
+  } catch {
+    return { folder: dirname(file) };
+  }
 }
