@@ -83,6 +83,7 @@ export function print(
       varied,
       unused,
       undecided,
+      ...(tally.warnings.length > 0 && { warnings: tally.warnings }),
       findings,
       coverage,
       mutants,
@@ -108,6 +109,7 @@ export function print(
       ? warn('No mutants were run: they need a hunt without findings.')
       : []),
     ...reasons.flatMap(({ kind, text }) => (kind === 'gave up' || kind === 'never decided' ? warn(text) : [])),
+    ...tally.warnings.flatMap(warn),
     ...(cutShort === 0 ? [] : warn(`${counted(cutShort, 'run')} stopped at ${limit}; the rest was not checked.`)),
     ...(periodic === 0
       ? []

@@ -35,6 +35,8 @@ export interface CheckedRun {
   /** Times are in microseconds. */
   readonly metrics: Readonly<Record<string, number>>;
   readonly checks: readonly CheckResult[];
+  /** The unavailable APIs that the program has called. Missing if none. */
+  readonly refusedApis?: readonly string[];
 }
 
 /** The last run of a test, with the result of the search. */
@@ -76,7 +78,7 @@ function stderrPrinter({ err }: Shell): StepReader {
 }
 
 function summarize(simulation: Simulation): CheckedRun {
-  const { plan, events, fingerprint, world } = simulation;
+  const { plan, events, fingerprint, world, refusedApis } = simulation;
   const [failure = null] = findFailures(simulation).toSorted((a, b) => a.event - b.event);
   const results = evaluateExpectations(simulation, collectStatistics(simulation));
   const checks = results.map(({ subject: name, result, finding }) => ({ name, result, finding }));
@@ -90,17 +92,26 @@ function summarize(simulation: Simulation): CheckedRun {
     requests: Object.fromEntries(types.map((type) => [type, countVerdicts(byType.get(type) ?? [])])),
     metrics: plan.system.summary?.(simulation.summary()) ?? {},
     checks,
+    ...(refusedApis.length > 0 && { refusedApis }),
   };
 }
 
 /** Unlike in a hunt, metrics count too, and each run must decide all checks. */
-export function toSeedResult({ seed, events, fingerprint, failure, checks }: CheckedRun): SeedResult {
+export function toSeedResult({ seed, events, fingerprint, failure, checks, refusedApis = [] }: CheckedRun): SeedResult {
   const select = (wanted: CheckResult['result']) =>
     checks.filter(({ result }) => result === wanted).map(({ name, finding }) => ({ property: name, message: finding }));
   const whole = { us: 0, event: events, sinceUs: 0, kind: 'liveness' } as const;
   const missed = select('failed').map((check) => ({ ...check, ...whole, key: check.property, text: check.property }));
   const failures = failure === null ? missed : [failure];
-  return { seed: Number(seed), events, fingerprint, cutShort: false, failures, undecided: select('undecided') };
+  return {
+    seed: Number(seed),
+    events,
+    fingerprint,
+    cutShort: false,
+    failures,
+    refusedApis,
+    undecided: select('undecided'),
+  };
 }
 
 function countVerdicts(records: readonly OperationRecord[]): RequestCounts {

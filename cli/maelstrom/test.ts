@@ -13,7 +13,7 @@ import { InputError } from '../shell/errors.ts';
 import { type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { type EndSignal, printLines, printResult, type Shell, withAbortSignal } from '../shell/shell.ts';
 import { bar, StatusLine } from '../shell/status-line.ts';
-import { layoutFor } from '../text/layout.ts';
+import { hangingIndent, layoutFor } from '../text/layout.ts';
 import { commandLines, isWorthShrinking, saveScenario, shrinkFailure } from './failure.ts';
 import { parseTestOptions } from './options.ts';
 import { describeTest, failureLines, resultLines, verdictLine } from './report.ts';
@@ -26,10 +26,12 @@ export async function maelstromTest(options: MaelstromOptions, shell: Shell): Pr
   if (bin?.kind !== 'program') throw new InputError('--bin: name the program to test, such as --bin ./node.py');
   const runs = await runSeeds(test, options, shell);
   if (typeof runs === 'string') return exitAfter(runs);
-  const { run, seeds } = runs;
+  const { run, seeds, warnings } = runs;
   const layout = layoutFor(shell, options.color);
   const print = (lines: readonly string[]) => options.json ?? printLines(shell, lines);
   print([layout.palette.heading(`${escapeLine(bin.name)}: ${describeTest(test)}`), '']);
+  for (const warning of warnings)
+    print([...hangingIndent('! ', escapeLine(warning), 0, layout.width).map(layout.palette.warning), '']);
   if (run.failure === null) print([...resultLines(run, layout), '', verdictLine(run, seeds, layout)]);
   else print([...failureLines(run.failure, run.seed, layout), '']);
 
@@ -45,6 +47,7 @@ export async function maelstromTest(options: MaelstromOptions, shell: Shell): Pr
       workload: test.workload,
       seeds,
       ...run,
+      ...(warnings.length > 0 && { warnings }),
       file,
       shrunk: shrunk && minimumToJson(shrunk),
     });
@@ -56,7 +59,7 @@ async function runSeeds(
   test: TestOptions,
   options: MaelstromOptions,
   shell: Shell,
-): Promise<{ readonly run: SeedRun; readonly seeds: number } | EndSignal> {
+): Promise<{ readonly run: SeedRun; readonly seeds: number; readonly warnings: readonly string[] } | EndSignal> {
   const from = parseInteger('--seed', options.seed, 0);
   const count = parseInteger('--seeds', options.seeds, 1);
   const systems = await loadSystems(options, shell);
@@ -76,7 +79,8 @@ async function runSeeds(
   const [{ result, tally }, signal] = await withAbortSignal(shell, (signal) =>
     search({ from, count, run: (seed) => run(seed, signal), stopsAfter, signal }),
   ).finally(() => status?.leave());
-  if (signal === null) return { run: { ...(last as CheckedRun), result }, seeds: tally.seeds };
+  if (signal === null)
+    return { run: { ...(last as CheckedRun), result }, seeds: tally.seeds, warnings: tally.warnings };
   shell.err.write(`Interrupted; ${counted(tally.seeds, 'seed')} had passed.\n`);
   return signal;
 }

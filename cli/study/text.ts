@@ -2,6 +2,7 @@
 
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
+import { refusalWarning } from '../../sim/report/warnings.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
 import type { CellResult, Results } from '../../sim/study/results.ts';
 import type { Palette } from '../shell/terminal.ts';
@@ -36,7 +37,7 @@ export function methodText(results: Results): string {
   const missing = results.missing().length;
   const verb = missing === 1 ? 'is' : 'are';
   const soFar = missing === 0 ? '' : ` The study is incomplete: ${formatNumber(missing)} ${verb} missing.`;
-  return `${what}.${means}${warmUp}${soFar}${undecidedText(results)}${stalledText(results)}`;
+  return `${what}.${means}${warmUp}${soFar}${undecidedText(results)}${stalledText(results)}${refusalsText(results)}`;
 }
 
 function stalledText(results: Results): string {
@@ -50,6 +51,11 @@ function stalledText(results: Results): string {
       : ` ${counted(agesUs.length, 'run')} ended with overdue operations (the oldest: ${oldest}), which count in shares but not in latencies.`,
     failed === 0 ? '' : ` In ${counted(failed, 'run')} no operation succeeded.`,
   ].join('');
+}
+
+function refusalsText(results: Results): string {
+  const apis = results.cells().flatMap(({ runs }) => runs.flatMap(({ refusedApis = [] }) => refusedApis));
+  return Array.from(new Set(apis), (api) => ` ${refusalWarning(api)}`).join('');
 }
 
 function undecidedText(results: Results): string {

@@ -76,7 +76,7 @@ export function fuzz<P extends ProtocolTypes, Settings>(
       throw errorHere(failureMessage(found, toSeeIt));
     }
     files.remove();
-    warnOnce(warnings, system);
+    warnOnce([...warnings, ...tally.warnings], system);
     if (result === 'undecided')
       throw errorHere(
         `No violation was found, but the test is undecided: ${reasons.map(({ text }) => text).join('; ')}`,

@@ -9,6 +9,7 @@ import { type MessagesReport, messagesReport } from '../../sim/report/messages.t
 import { collectStatistics, lookUpMetric } from '../../sim/report/metrics.ts';
 import { missingFieldWarnings } from '../../sim/report/missing-fields.ts';
 import { type Report, reportOf } from '../../sim/report/report.ts';
+import { refusalWarning } from '../../sim/report/warnings.ts';
 import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import { metricKey } from '../../sim/scenario/language/expect.ts';
 import type { Statistic } from '../../sim/scenario/plan.ts';
@@ -95,6 +96,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
     }
     const found = checkPropertyFully(properties[property], world, judged);
     if (found !== null) return found.gaveUp === true ? `undecided: ${found.message}` : found.message;
+    warnOnce(this.simulation.refusedApis.map(refusalWarning), plan.system);
     if (this.simulation.finished) warnOnce(missingFieldWarnings(this.simulation, [property]), plan.system);
     return null;
   }
@@ -102,6 +104,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
   /** The entries of `expect:` that have failed, with the reasons. At the end, also undecided ones. */
   get failures(): readonly string[] {
     const { finished, plan } = this.simulation;
+    warnOnce(this.simulation.refusedApis.map(refusalWarning), plan.system);
     if (finished) warnOnce(missingFieldWarnings(this.simulation), plan.system);
     return this.report.expectations.flatMap(({ text, result, finding }) => {
       if (result === 'failed') return `${text}: ${finding}`;

@@ -1,6 +1,8 @@
 /** Counts the failures of a hunt by key. The order of the seeds does not change the result. */
+
 import type { System } from '../contract/system.ts';
 import { CONTRACT_RULES } from '../engine/contract-violation.ts';
+import { refusalWarning } from '../report/warnings.ts';
 import { entriesOf, type RawMap, scenarioYaml, withKey } from '../scenario/syntax/raw.ts';
 import { type Coverage, CoverageTally } from './coverage.ts';
 import type { Failure, Undecided } from './failure.ts';
@@ -18,6 +20,7 @@ export interface SeedResult {
   /** See `RunOutcome`. */
   readonly undecided?: readonly Undecided[];
   readonly periodic?: true;
+  readonly refusedApis?: readonly string[];
   /** Old journals have none. */
   readonly coverage?: Coverage;
   /** For each expectation of a property: why the run did not decide it, or null. */
@@ -46,6 +49,7 @@ export class HuntTally {
   couldFail = 0;
   periodic = 0;
   readonly coverage = new CoverageTally();
+  private readonly refusedApis = new Set<string>();
   private readonly byKey = new Map<string, Counterexample>();
   private readonly byProperty = new Map<string, UndecidedRuns>();
   private readonly open = new Map<string, string | null>();
@@ -54,6 +58,7 @@ export class HuntTally {
     const { seed, failures, events, cutShort, couldFail = true, undecided = [], periodic, coverage, open = {} } = run;
     for (const [key, why] of Object.entries(open)) if (why === null || !this.open.has(key)) this.open.set(key, why);
     this.coverage.add(coverage ?? {});
+    for (const api of run.refusedApis ?? []) this.refusedApis.add(api);
     this.seeds++;
     this.events += events;
     if (cutShort) this.cutShort++;
@@ -75,6 +80,11 @@ export class HuntTally {
   /** Some runs draw no fault, and so have no deadline. That is harmless if other runs have one. */
   get neverDecided(): readonly string[] {
     return [...this.open.values()].filter((why) => why !== null);
+  }
+
+  /** What the runs have not tested, even if they passed. */
+  get warnings(): readonly string[] {
+    return [...this.refusedApis].sort().map(refusalWarning);
   }
 
   /** Sorted by property. */

@@ -31,6 +31,8 @@ export interface RunMeasures {
   readonly oldestOverdueUs?: number;
   /** There if clients made requests, and none had a good verdict. */
   readonly noSuccess?: true;
+  /** The unavailable APIs that hosted code has called. Left out if there are none. */
+  readonly refusedApis?: readonly string[];
 }
 
 /** @param isExpected whether the run has the scenario's own expectations. */
@@ -56,6 +58,7 @@ export function measureRun(simulation: Simulation, isExpected: boolean): RunMeas
     ...(outcome === 'undecided' && { undecided: true }),
     ...(overdueUs.length > 0 && { oldestOverdueUs: Math.max(...overdueUs) }),
     ...(hasNoSuccess(statistics.operations) && { noSuccess: true }),
+    ...(simulation.refusedApis.length > 0 && { refusedApis: simulation.refusedApis }),
   };
 }
 

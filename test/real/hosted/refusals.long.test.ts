@@ -1,0 +1,31 @@
+// Code that catches the refusal of an API tests less than it seems to. Each result must say so.
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../support/cli/outside.ts';
+
+const folder = temporaryFolder();
+writeFiles(folder, {
+  'echo.cjs': `require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+    try { require('zlib').gzip(line, () => {}) } catch {}
+    const { src, dest, body } = JSON.parse(line);
+    console.log(JSON.stringify({ src: dest, dest: src, body: { ...body, type: body.type + '_ok', in_reply_to: body.msg_id } }));
+  })`,
+  'echo.yaml': 'system: maelstrom-echo\nnodes: 1\nduration: 20s\n',
+});
+const peerscope = (line: string) => sim(line.split(' '), { env: { INIT_CWD: folder } });
+const bin = `--bin ${join(folder, 'echo.cjs')}`;
+
+test.each([
+  'hunt echo.yaml --seeds 1 --cores 1',
+  'study echo.yaml --runs 1 --cores 1',
+  'maelstrom test -w echo --node-count 1 --time-limit 1',
+])('%s names the API', async (line) => {
+  const { out, err } = await peerscope(`${line} ${bin}`);
+  expect(out, err).toContain('zlib.gzip');
+});
+
+test('a recording keeps the warning without the code', async () => {
+  await peerscope(`echo.yaml --record echo.recording ${bin}`);
+  expect((await peerscope('replay echo.recording')).out).toContain('! zlib.gzip');
+});
