@@ -26,8 +26,7 @@ export function codeHash(own: Code | null): Promise<string> {
 async function hash(own: Code | null): Promise<string> {
   const known = await knownHash();
   if (own === null) return known;
-  const { readOwnSources } = await import('./own-sources.ts');
-  const sources = own.kind === 'program' ? [] : readOwnSources(own.path);
+  const sources = own.kind === 'program' ? [] : await (await import('./own-sources.ts')).readOwnSources(own.path);
   return shortHash([known, ...sources, ...(await listIdentities(own))].join('\0'));
 }
 

@@ -74,12 +74,16 @@ async function describeLoadError(module: string, error: Error): Promise<string> 
 
 /** Node does not tell where it is. */
 async function findSyntaxError(module: string): Promise<string | null> {
-  const { bundleOwnSystems } = await import('../page/own-script.ts');
-  try {
-    bundleOwnSystems(module);
-  } catch (error) {
-    const [, file, text, place] = /^Error transforming (.+?): (.+) \((\d+:\d+)\)$/.exec((error as Error).message) ?? [];
-    if (file !== undefined) return `${text}\n  at ${relative('.', file)}:${place}`;
+  const { readImportedFiles } = await import('../typescript/bundler.ts');
+  const { transpile } = await import('../typescript/script.ts');
+  for (const [file, text] of await readImportedFiles(module)) {
+    try {
+      if (!file.endsWith('.json')) transpile(text, file);
+    } catch (error) {
+      const { message, loc } = error as Error & { loc?: { line: number; column: number } };
+      const position = loc && `${loc.line}:${loc.column}`;
+      if (position) return `${message.replace(` (${position})`, '')}\n  at ${relative('.', file)}:${position}`;
+    }
   }
   return null;
 }

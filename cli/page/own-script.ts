@@ -1,56 +1,41 @@
 /**
- * The user's own systems as a script for the page's engine (`web/worker/own-systems.ts`): each module is a
- * function, and imports of Peerscope get what the engine has.
+ * The user's own systems as a script for the page's engine (`web/worker/own-systems.ts`). Imports
+ * of Peerscope get what the engine has.
  */
-import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { relative } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
+import type { Message } from 'esbuild';
 import { InputError } from '../shell/errors.ts';
-import { resolveImport } from '../typescript/packages.ts';
-import { PEERSCOPE_MODULE, REQUIRE, transpile } from '../typescript/script.ts';
+import { bundleModule, isBuildFailure } from '../typescript/bundler.ts';
 
 /**
- * @param entry the path of the module that exports the systems.
+ * @param entry the absolute path of the module that exports the systems.
  * @throws InputError if they import what a browser cannot have.
  */
-export function bundleOwnSystems(entry: string): string {
-  const numbers = new Map<string, number>();
-  const functions: string[] = [];
-  const add = (file: string): number => {
-    const known = numbers.get(file);
-    if (known !== undefined) return known;
-    const number = numbers.size;
-    numbers.set(file, number);
-    const text = readFileSync(file, 'utf8');
-    const code = file.endsWith('.json') ? `module.exports = ${text}` : transpile(text, file, true);
-    // A script has no `import.meta`, and an HTML file must not tell the user's paths.
-    functions[number] = code.replace(/\bimport\.meta\b/g, '$meta').replace(REQUIRE, (_, __, specifier: string) => {
-      const own = PEERSCOPE_MODULE.exec(specifier);
-      if (own !== null) return `$peerscope.modules[${JSON.stringify(own[1] ?? own[2] ?? 'index')}]`;
-      return `$load(${add(resolveForBrowser(specifier, file))})`;
+export async function bundleOwnSystems(entry: string): Promise<string> {
+  try {
+    // Not minified: errors quote names, and `i<script.length` could not stand in an HTML file.
+    const code = await bundleModule(entry, {
+      platform: 'browser',
+      mainFields: ['browser', 'main', 'module'],
+      keepNames: true,
+      // A script has no `import.meta`, and an HTML file must not tell the user's paths.
+      define: { 'import.meta': JSON.stringify({ url: 'file:///', dirname: '/' }) },
     });
-    return number;
-  };
-  add(entry);
-  const list = functions.map((code) => `function(exports,module){${code}\n}`).join(',\n');
-  return `(()=>{
-const $made=[],$load=(i)=>{if(!$made[i]){$made[i]={exports:{}};$all[i]($made[i].exports,$made[i])}return $made[i].exports};
-const $meta={url:'file:///',dirname:'/'};
-const $all=[${list}];
-$peerscope.add($load(0));
-})();`;
+    return `$peerscope.load(async () => {'use strict';\n${code}});`;
+  } catch (error) {
+    if (!isBuildFailure(error)) throw error;
+    const lines = error.errors.slice(0, MAX_ERRORS).map((message) => formatBuildError(message, entry));
+    throw new InputError(`${lines.join('\n')}\n  hint: the dashboard and the commands without HTML output work for it`);
+  }
 }
 
-function resolveForBrowser(specifier: string, importer: string): string {
-  const refuse = (reason: string) =>
-    new InputError(
-      `${relative('.', importer)}: the web UI cannot run this system: it imports ${specifier}, ${reason}\n` +
-        '  hint: the dashboard and the commands without HTML output work for it',
-    );
-  if (isBuiltin(specifier)) throw refuse('which only Node has');
-  try {
-    return resolveImport(specifier, importer);
-  } catch {
-    throw refuse('which was not found');
-  }
+const MAX_ERRORS = 5;
+
+function formatBuildError({ text, location }: Message, entry: string): string {
+  const { file = entry, line = 1, column = 0, length = 0, lineText = '' } = location ?? {};
+  const quoted = lineText.slice(column + 1, column + length - 1);
+  const reason = isBuiltin(quoted) ? `it imports ${quoted}, which only Node has` : text;
+  const path = relative('.', resolve(dirname(entry), file));
+  return `${path}:${line}:${column + 1}: the web UI cannot run this system: ${reason}`;
 }

@@ -39,8 +39,8 @@ const ENTRIES = {
 };
 
 /**
- * Only a clone has esbuild and tsx. Those who use a queue install its drivers, and only Ink's debugger and
- * Piscina's priorities need the last two.
+ * esbuild is a native program, and only a clone has tsx. Those who use a queue install its drivers,
+ * and only Ink's debugger and Piscina's priorities need the last two.
  */
 const NOT_BUNDLED = /^(esbuild|tsx\/.*|bullmq|ioredis|pg|react-devtools-core|@napi-rs\/nice)$/;
 

@@ -10,10 +10,18 @@ import { createWorkerState } from './state.ts';
 
 const state = createWorkerState(systems, createWorkerClock());
 
+let loaded: Promise<void> | undefined;
+
+/** Runs a module of the user's, which may have a top-level `await`. Requests wait for its end. */
+export function load(run: () => Promise<void>): void {
+  loaded = loaded?.then(run) ?? run();
+}
+
 const reply = (message: ReplyMessage) => postMessage(message);
 
 addEventListener('message', async ({ data: { id, request } }: MessageEvent<CallMessage>) => {
   try {
+    await loaded;
     const result = await handle(request, state, (update) => reply({ id, update }));
     reply({ id, result });
   } catch (error) {

@@ -10,7 +10,7 @@ import { systems, systemsIn } from '../../protocols/registry.ts';
 import { moduleRole } from '../../real/hosted/module/role.ts';
 import { missingProgram } from '../../real/hosted/program.ts';
 import { maelstromSystems } from '../../real/maelstrom/systems.ts';
-import './main.ts';
+import { load } from './main.ts';
 
 /** `peerscope/hosted` for a browser, which can only play the recorded outputs of a module. */
 const hosted = {
@@ -30,4 +30,4 @@ const addMaelstrom = () =>
     ),
   );
 const modules = { index, protocol, systems: known, hosted, zod };
-Object.assign(globalThis, { $peerscope: { modules, add, addMaelstrom } });
+Object.assign(globalThis, { $peerscope: { modules, load, add, addMaelstrom } });

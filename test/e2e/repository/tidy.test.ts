@@ -12,8 +12,11 @@ describe('the packages', () => {
   const tools = JSON.parse(read('scripts/tools/package.json'));
   const declared: Record<string, string> = { ...dependencies, ...devDependencies, ...tools.dependencies };
 
-  test('come with the program, so that users install only zod, which their code may import', () => {
-    expect(Object.keys(dependencies), 'write it under devDependencies: the bundle has its code').toEqual(['zod']);
+  test('come with the program, so that users install only the native esbuild, and zod, which their code may import', () => {
+    expect(Object.keys(dependencies), 'write it under devDependencies: the bundle has its code').toEqual([
+      'esbuild',
+      'zod',
+    ]);
   });
 
   test('are installed by each script that needs them', () => {
