@@ -10,7 +10,7 @@ import { findStudyQuestion, isFolder, readTextAt } from '../files/read.ts';
 import { type ListedLesson, lessonLines, listLessons } from '../lesson/list.ts';
 import { withDataFiles } from '../load/data-files.ts';
 import { shippedScenarioPath } from '../load/find.ts';
-import { describeError, InputError } from '../shell/errors.ts';
+import { describeError, describeWriteFailure, InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printJson, type Shell } from '../shell/shell.ts';
 import { commandName, resolveUserPath } from '../shell/user.ts';
@@ -56,7 +56,7 @@ function findScenarios(dir: string, env: Shell['env']): readonly string[] {
       .sort();
   } catch (error) {
     const isFile = (error as NodeJS.ErrnoException).code === 'ENOTDIR';
-    const reason = isFile ? 'it is a file' : describeError(error).replace('no such file', 'no such directory');
+    const reason = isFile ? 'it is a file' : describeWriteFailure(error);
     throw new InputError(`${dir}: ${reason}`);
   }
 }

@@ -40,7 +40,7 @@ const NOT_SHRUNK: readonly string[] = ['answers init', SERVES_REQUESTS, 'no mess
  */
 export function isWorthShrinking({ failure }: SeedRun): boolean {
   if (failure === null || failure.us === 0 || NOT_SHRUNK.includes(failure.property)) return false;
-  return !/^\S+ is stuck in /.test(failure.message);
+  return failure.violationKind !== 'hang';
 }
 
 /** @returns null if there is no small scenario. The test has failed anyway. */

@@ -69,5 +69,6 @@ export function describeError(error: unknown): string {
 
 /** Why a file could not be written. If something is missing, it is the directory. */
 export function describeWriteFailure(error: unknown): string {
-  return describeError(error).replace('no such file', 'no such directory');
+  const { code } = error as NodeJS.ErrnoException;
+  return code === 'ENOENT' || code === 'ENOTDIR' ? 'there is no such directory' : describeError(error);
 }

@@ -56,9 +56,9 @@ export function createNodeRules(): Record<string, Rule> {
     touchedBy: (before, after) => before.problem !== after.problem || before.phase !== after.phase,
     check(world) {
       const node = nodesOf(world).find(({ state }) => state.problem?.rule === rule);
-      return node === undefined
-        ? null
-        : { message: `${node.name} ${node.state.problem?.message}`, processes: [node.address] };
+      if (node?.state.problem == null) return null;
+      const { message, kind } = node.state.problem;
+      return { message: `${node.name} ${message}`, processes: [node.address], ...(kind && { kind }) };
     },
   });
   return Object.fromEntries(Object.entries(NODE_RULES).map(([rule, description]) => [rule, toRule(rule, description)]));

@@ -22,7 +22,7 @@ import { SERVICE_NAMES } from './services/index.ts';
 import { RECOVERY_US, timeLimitUs } from './settings.ts';
 import { messageKind } from './texts.ts';
 import { buildTopology } from './topology.ts';
-import type { Call, NodeState, Operation, Types } from './types.ts';
+import type { Call, NodeState, Operation, Problem, Types } from './types.ts';
 import type { Workload } from './workloads/workload.ts';
 
 type Ctx = Context<Types>;
@@ -114,7 +114,7 @@ function step(
   if (state.phase === 'starting') state.startLog = [...state.startLog, ...output.log].slice(-MAX_LOG_LINES);
   for (const line of output.lines)
     if (state.problem === null && line.trim() !== '') state = route(state, line, cause, workload, ctx);
-  return output.exit === null ? state : fail(state, ...explainExit(output.exit, output.log));
+  return output.exit === null ? state : { ...state, problem: state.problem ?? explainExit(output.exit, output.log) };
 }
 
 function route(state: NodeState, line: string, cause: number, workload: Workload, ctx: Ctx): NodeState {
@@ -166,7 +166,7 @@ function countMessage(before: NodeState, cause: number, messages: number, line: 
 
 const MAX_LOG_LINES = 20;
 
-function explainExit({ kind, message }: Exit, log: readonly string[]): ['no crash', string] {
+function explainExit({ kind, message }: Exit, log: readonly string[]): Problem {
   const [first, ...stack] = message.split('\n');
   const stderr = log.slice(-MAX_LOG_LINES).filter((line) => !message.includes(line.trim()));
   const sentence = {
@@ -174,5 +174,5 @@ function explainExit({ kind, message }: Exit, log: readonly string[]): ['no cras
     crash: `crashed: ${first}`,
     hang: `is stuck in ${first}`,
   }[kind];
-  return ['no crash', [sentence, ...stderr, ...stack].join('\n')];
+  return { rule: 'no crash', kind, message: [sentence, ...stderr, ...stack].join('\n') };
 }

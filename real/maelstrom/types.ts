@@ -1,6 +1,8 @@
 /** The data that nodes, clients, services and checkers share. */
+
 import type { Address, ProtocolTypes } from '../../sim/protocol.ts';
 import type { Hosted } from '../hosted/machine.ts';
+import type { Exit } from '../hosted/program.ts';
 import type { Consequences } from './flood.ts';
 import type { JsonObject } from './json.ts';
 import type { Config } from './settings.ts';
@@ -61,6 +63,8 @@ export interface Problem {
   readonly rule: 'no crash' | 'valid messages' | 'answers init' | 'no message flood';
   /** Follows the node's name. Further lines quote the program. */
   readonly message: string;
+  /** For `no crash`: how the process ended. */
+  readonly kind?: Exit['kind'];
 }
 
 export interface NodeState {

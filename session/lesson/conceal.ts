@@ -42,7 +42,9 @@ function withoutRoute(scene: ShownScene, followed: OperationRecord | null): Show
     arrows: [],
     messages: [],
     now: issuer === null ? [] : scene.now,
+    nowParts: undefined,
     detail: [],
+    hasRoute: false,
     bars: [],
   };
 }

@@ -1,7 +1,7 @@
 /** Converts a recording to a draft, and back. It uses the validation and writer of recordings. */
 import type { Plan } from '../../sim/index.ts';
 import { choiceText, listChoices } from '../../sim/lesson/question.ts';
-import { zChoices } from '../../sim/lesson/schema.ts';
+import { type ChoiceRule, zChoices } from '../../sim/lesson/schema.ts';
 import { validateFigures } from '../../sim/lesson/validate-figures.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { type BookmarkText, recordRun, UnknownProcess } from '../../sim/recording/recorder.ts';
@@ -34,15 +34,7 @@ export interface DraftError {
  * A UI has its own message for each rule, because the schema's messages name keys of the file,
  * which the author never sees.
  */
-export type DraftRule = keyof typeof CHOICE_RULES | 'count' | 'title' | 'question' | 'process' | 'figure';
-
-/** A part of each message of `zChoices`. */
-const CHOICE_RULES = {
-  text: 'either `text`',
-  reason: '`because`',
-  'one right': '`right',
-  different: 'different',
-};
+export type DraftRule = ChoiceRule | 'count' | 'title' | 'question' | 'process' | 'figure';
 
 /** @param engine the version of this program, which will record it. */
 export function parseDraft(recording: Recording, plan: Plan, engine: string): Draft {
@@ -104,15 +96,10 @@ export function validateStop(stop: DraftStop): readonly DraftError[] {
   return [
     ...(title === '' ? [at('title')] : []),
     ...(lacksQuestion({ ask, choices }) ? [at('question')] : []),
-    ...issues.map(({ message, path }) => at(findRule(message), path[0])),
+    // An issue without a rule is about the number of choices.
+    ...issues.map((issue) => at((issue.code === 'custom' && issue.params?.rule) || 'count', issue.path[0])),
     ...findFigureErrors(stop.figures ?? NO_FIGURES).map((figure) => ({ ...at('figure'), figure })),
   ];
-}
-
-function findRule(message: string): DraftRule {
-  const found = Object.entries(CHOICE_RULES).find(([, words]) => message.includes(words));
-  // All other messages are about the number of choices.
-  return (found?.[0] ?? 'count') as DraftRule;
 }
 
 /** Plays the draft's run and records it. @returns the text of the file, or what is wrong. */

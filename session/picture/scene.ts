@@ -56,7 +56,11 @@ export interface ShownScene extends Scene {
   readonly cuts?: readonly ShownCut[];
   /** Empty before the first operation. */
   readonly now: RichText;
+  /** The parts of `now`, if it is the default sentence about an operation with a result. */
+  readonly nowParts?: ResultSentence | undefined;
   readonly detail: RichText;
+  /** Whether `detail` is the route of the arrows, and not the system's own text. */
+  readonly hasRoute?: boolean;
   /** A request is held or something is explained, so all else is faded. */
   readonly stepsBack: boolean;
 }
@@ -89,9 +93,10 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
   const shown = Array.from({ length: world.size }, (_, address) => world.process(address)).filter(isShown);
   const focus = { ...options, selected: named.has(selected ?? -1) ? selected : null, arrows: sent, named, shown };
   const scene = plan.system.scene?.(world, judged, focus) ?? buildDefaultScene(simulation, focus, options, texts);
+  const sentence = followed === null || scene.now !== undefined ? null : describeOperation(followed, isWrong, texts);
   const {
     arrows: allArrows = sent,
-    now = followed === null ? options.violation : describeOperation(followed, isWrong, texts),
+    now = sentence?.text ?? options.violation,
     detail = describeRoute(allArrows, texts),
   } = scene;
   const stepsBack = explained !== null || options.isHeld;
@@ -122,7 +127,9 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
     cuts: listCuts(simulation),
     stepsBack,
     now,
+    nowParts: sentence?.parts,
     detail,
+    hasRoute: scene.detail === undefined && detail.length > 0,
     card: scene.card?.filter(([, words]) => words.length > 0),
   };
 }
@@ -150,20 +157,33 @@ function addStatus(node: ShownNode): ShownNode {
   return [note, ...lines.map(plainText)].some((text) => text.includes(word)) ? node : { ...node, status: word };
 }
 
-function describeOperation(followed: OperationRecord, isWrong: boolean, texts: Texts): RichText {
+/** What stands before and after a result, for a UI that has room only for a shorter result. */
+interface ResultSentence {
+  readonly request: RichText;
+  readonly verdict: RichText;
+  readonly isClipped: boolean;
+}
+
+const MAX_RESULT_LENGTH = 48;
+
+function describeOperation(
+  followed: OperationRecord,
+  isWrong: boolean,
+  texts: Texts,
+): { text: RichText; parts?: ResultSentence } {
   const { issuer, operation, outcome, judgement } = followed;
   const asked: RichText = [[texts.name(issuer), 'followed'], `: ${texts.operation(operation)}`];
-  if (judgement === null) return asked;
-  if (outcome === null) return [...asked, ' → no response (the process stopped)'];
-  return [
-    ...asked,
-    ' → ',
-    ...clipText([texts.outcome(outcome)], 48),
-    ' ',
-    isUnjudged(texts.system, judgement.verdict)
-      ? [`(${NOT_JUDGED})`, 'quiet']
-      : [`(${judgement.verdict})`, isWrong ? 'wrong' : 'right'],
-  ];
+  if (judgement === null) return { text: asked };
+  if (outcome === null) return { text: [...asked, ' → no response (the process stopped)'] };
+  const request = [...asked, ' → '];
+  const result = texts.outcome(outcome);
+  const verdict: RichText = isUnjudged(texts.system, judgement.verdict)
+    ? [[`(${NOT_JUDGED})`, 'quiet']]
+    : [[`(${judgement.verdict})`, isWrong ? 'wrong' : 'right']];
+  return {
+    text: [...request, ...clipText([result], MAX_RESULT_LENGTH), ' ', ...verdict],
+    parts: { request, verdict, isClipped: result.length > MAX_RESULT_LENGTH },
+  };
 }
 
 /**

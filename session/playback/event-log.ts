@@ -223,8 +223,15 @@ export class EventLog implements StepReader {
     });
   }
 
-  private onFault({ label, changed, lasts }: FactOf<'fault'>): void {
-    this.markers.add({ ...this.now(), kind: 'fault', label, changed, ...(lasts && { lasts }) });
+  private onFault({ label, changed, lasts, detail }: FactOf<'fault'>): void {
+    this.markers.add({
+      ...this.now(),
+      kind: 'fault',
+      label,
+      changed,
+      ...(lasts && { lasts }),
+      ...(detail && { detail }),
+    });
     this.refineOrAdd({ kind: 'fault', detail: label, bad: true }, (last) => last.kind === 'schedule');
   }
 

@@ -1,12 +1,19 @@
 /** The events that a user may want to go to: faults, violations, bookmarks, operations. */
+
 import type { Expectation, OperationRecord } from '../../sim/index.ts';
 import { classifyGap, type GapMeaning, type RunSoFar } from '../../sim/report/requirement.ts';
+import type { ActionDetail } from '../../sim/scenario/label.ts';
 import { comparePositions, type Position } from './timeline.ts';
 
 type At<Kind> = Position & { readonly timeUs: number; readonly kind: Kind };
 
 export type EventMarker =
-  | (At<'fault'> & { readonly label: string; readonly changed: number; readonly lasts?: true })
+  | (At<'fault'> & {
+      readonly label: string;
+      readonly changed: number;
+      readonly lasts?: true;
+      readonly detail?: ActionDetail;
+    })
   | PropertyMarker
   | (At<'bookmark'> & { readonly label: string })
   | (At<'begun'> & { readonly process: number; readonly operation: unknown })

@@ -19,12 +19,12 @@ export interface ExpectationStatus {
 export function listExpectationStatuses(simulation: Simulation, numbers: RunStatistics): readonly ExpectationStatus[] {
   const { breakdown } = simulation;
   const expected = evaluateExpectations(simulation, numbers).map(
-    ({ text, subject, requirement, standing, brief, couldNotFail, limitedBy }, index) => {
+    ({ subject, requirement, standing, brief, couldNotFail, limitedBy }, index) => {
       const isShown = expectsViolation(requirement);
       const note = couldNotFail === null ? brief : `could not have failed: ${couldNotFail}`;
       return {
         // "no zombie: violated" would read like a failure.
-        text: isShown ? text.replace(/: .*$/, '') : describeExpectation(simulation.plan.expect[index]),
+        text: isShown ? subject : describeExpectation(simulation.plan.expect[index]),
         rating: isShown && RATINGS[standing] === 'right' ? 'shown' : RATINGS[standing],
         property: requirement === 'bounds' || requirement === 'sometimes' ? null : subject,
         note: [note, limitedBy ?? ''].filter((part) => part !== '').join('; '),

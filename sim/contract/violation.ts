@@ -12,6 +12,8 @@ export interface Violation {
   readonly message: string;
   /** The processes whose states to show. */
   readonly processes: readonly number[];
+  /** For code, if the property can fail in several ways: which one this is. */
+  readonly kind?: string;
   /** The check gave up, for example because it took too long: the property may hold or not. */
   readonly gaveUp?: true;
 }

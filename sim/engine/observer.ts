@@ -2,6 +2,7 @@ import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationRecord, ProcessView } from '../contract/world.ts';
+import type { ActionDetail } from '../scenario/label.ts';
 import type { ContractViolation } from './contract-violation.ts';
 import type { Engine } from './engine.ts';
 import { EVENTS, isMessage, TIMER } from './event-kind.ts';
@@ -35,7 +36,14 @@ export interface Observer {
    * @param isFault false for an operation or a step that a script asks for.
    * @param armedInEvent for an aimed fault that fires: the number of the event that armed it.
    */
-  action?(label: string, changed: number, lasts?: boolean, isFault?: boolean, armedInEvent?: number): void;
+  action?(
+    label: string,
+    changed: number,
+    lasts?: boolean,
+    isFault?: boolean,
+    armedInEvent?: number,
+    detail?: ActionDetail,
+  ): void;
   /** A process has crashed (`down`) or exited (`gone`). */
   stopped?(process: Address, status: 'down' | 'gone'): void;
   /** A watched property became true or false. */

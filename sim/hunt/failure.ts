@@ -29,6 +29,8 @@ export interface Failure {
   readonly sinceUs: number;
   /** Whether it was seen when it happened (safety), or only at the end (liveness). */
   readonly kind: 'safety' | 'liveness';
+  /** The `kind` of the violation, if the property gave it one. */
+  readonly violationKind?: string;
 }
 
 /** The property that fails when the engine throws: a bug in Peerscope, not in the system. */
@@ -125,6 +127,7 @@ function checkExpectation(expectation: Expectation, simulation: Simulation): Fai
     event: seen?.event ?? simulation.events,
     sinceUs: seen?.timeUs ?? sinceUs,
     kind: isLiveness ? 'liveness' : 'safety',
+    ...(violation?.kind !== undefined && { violationKind: violation.kind }),
   };
 }
 

@@ -8,9 +8,14 @@ import { zTime } from './figures.ts';
 const text = z.union([z.string().min(1), z.number().transform(String)], { error: 'expected a text' });
 const positive = z.int().min(1);
 
+/** What is wrong with the choices of a question. An issue of `zChoices` has it in `params.rule`. */
+export type ChoiceRule = 'text' | 'reason' | 'one right' | 'different';
+
+const violates = (rule: ChoiceRule, error: string) => ({ error, params: { rule } });
+
 const peerChoices = z
   .strictObject({ peers: z.array(z.string()).min(2).max(LETTERS.length), right: z.string() })
-  .refine(({ peers, right }) => peers.includes(right), { error: 'expected `right` to be one of `peers`' });
+  .refine(({ peers, right }) => peers.includes(right), violates('one right', 'expected `right` to be one of `peers`'));
 
 const choice = z
   .strictObject({
@@ -19,12 +24,14 @@ const choice = z
     right: z.boolean().optional(),
     because: text.optional(),
   })
-  .refine(({ text, peer }) => (text === undefined) !== (peer === undefined), {
-    error: 'expected either `text`, or `peer` with the name of a process',
-  })
-  .refine(({ right, because }) => right === true || because !== undefined, {
-    error: 'expected `because`, the reason why this choice is wrong, or `right: true`',
-  });
+  .refine(
+    ({ text, peer }) => (text === undefined) !== (peer === undefined),
+    violates('text', 'expected either `text`, or `peer` with the name of a process'),
+  )
+  .refine(
+    ({ right, because }) => right === true || because !== undefined,
+    violates('reason', 'expected `because`, the reason why this choice is wrong, or `right: true`'),
+  );
 
 const isUnique = (list: readonly unknown[]) => new Set(list).size === list.length;
 
@@ -32,10 +39,14 @@ const choiceList = z
   .array(choice)
   .min(2, { error: 'expected at least two choices' })
   .max(LETTERS.length, { error: `expected at most ${LETTERS.length} choices` })
-  .refine((all) => all.filter(({ right }) => right).length === 1, {
-    error: 'expected exactly one choice with `right: true`',
-  })
-  .refine((all) => isUnique(all.map(({ text, peer }) => text ?? peer)), { error: 'expected different choices' });
+  .refine(
+    (all) => all.filter(({ right }) => right).length === 1,
+    violates('one right', 'expected exactly one choice with `right: true`'),
+  )
+  .refine(
+    (all) => isUnique(all.map(({ text, peer }) => text ?? peer)),
+    violates('different', 'expected different choices'),
+  );
 
 /** Not a union, whose issues would not say what is wrong with the intended form. */
 export const zChoices = z.unknown().transform((given, context): Choices => {
@@ -52,7 +63,7 @@ export const zChoices = z.unknown().transform((given, context): Choices => {
 export function forwardIssue(issue: z.core.$ZodIssue) {
   const given = issue.code === 'custom' ? issue.params?.key : undefined;
   const key: unknown = issue.code === 'unrecognized_keys' ? issue.keys[0] : given;
-  return { message: issue.message, path: issue.path, params: { key } };
+  return { message: issue.message, path: issue.path, params: { ...(issue.code === 'custom' && issue.params), key } };
 }
 
 export const zHide = z.array(z.enum(HIDDEN_PARTS));

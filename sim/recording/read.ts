@@ -36,10 +36,15 @@ export type RecordingErrorKind = 'foreign' | 'future' | 'cut' | 'changed' | 'mal
 export class RecordingError extends Error {
   override readonly name = 'RecordingError';
   readonly kind: RecordingErrorKind;
+  /** The message without the file and the location. */
+  readonly reason: string;
+  readonly line: number | undefined;
 
   constructor(file: string, kind: RecordingErrorKind, what: string, location?: SourceLocation) {
     super(`${file}${location === undefined ? '' : `:${location.line}:${location.column}`}: ${what}`);
     this.kind = kind;
+    this.reason = what;
+    this.line = location?.line;
   }
 }
 

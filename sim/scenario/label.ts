@@ -4,6 +4,30 @@ import { FAULTS } from '../faults/kinds.ts';
 import type { Action } from './plan.ts';
 import { selectorEntry, selectorText } from './selector.ts';
 
+/** What the label of an action says, as data. Code reads this, and never the label. */
+export interface ActionDetail {
+  readonly kind: Action['kind'];
+  /** Whom it concerns, if it names just one process, host or role. */
+  readonly target?: string;
+  /** For a fault that has fired at a message: the kind of that message. */
+  readonly messageKind?: string;
+  /** For churn: the label without its prefix. */
+  readonly shortLabel?: string;
+}
+
+export function actionDetail(action: Action): ActionDetail {
+  const { kind } = action;
+  const [term, ...others] = 'who' in action ? action.who : [];
+  const selected = others.length === 0 && term?.kind === 'name' ? term.name : undefined;
+  const target = kind === 'join' ? (action.arguments.id ?? action.arguments.name) : selected;
+  return target === undefined ? { kind } : { kind, target: String(target) };
+}
+
+/** Whether the action adds a process or ends a fault. */
+export function isRecovery({ kind }: ActionDetail): boolean {
+  return kind === 'join' || kind === 'restart' || kind === 'restartHost' || kind === 'heal' || kind === 'resume';
+}
+
 /** `partition 0-9 from rest for 20s`. */
 export function actionLabel(action: Action): string {
   switch (action.kind) {

@@ -2,6 +2,7 @@
  * The one observer of the engine. It groups what happens into steps, which the trace, the exports,
  * the logs, `diff`, `shrink` and `why` read. `text.ts` formats them.
  */
+
 import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
@@ -9,6 +10,7 @@ import type { OperationRecord } from '../contract/world.ts';
 import type { ContractViolation } from '../engine/contract-violation.ts';
 import type { ObservedDrop, ObservedEvent, Observer } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
+import type { ActionDetail } from '../scenario/label.ts';
 
 /**
  * One event with all that it did. The event says what caused it, and to which operation it belongs.
@@ -45,6 +47,7 @@ type Action<What> = {
   readonly changed: number;
   readonly lasts: boolean;
   readonly armedInEvent?: number;
+  readonly detail?: ActionDetail;
 };
 
 export type FactOf<What extends Fact['what']> = Fact & { readonly what: What };
@@ -88,13 +91,21 @@ export class StepRecorder implements Observer {
   began = (record: OperationRecord) => this.add({ what: 'began', record });
   ended = (record: OperationRecord) => this.add({ what: 'ended', record });
   stopped = (process: Address, status: 'down' | 'gone') => this.add({ what: 'stopped', process, status });
-  action = (label: string, changed: number, lasts = false, isFault = true, armedInEvent?: number) =>
+  action = (
+    label: string,
+    changed: number,
+    lasts = false,
+    isFault = true,
+    armedInEvent?: number,
+    detail?: ActionDetail,
+  ) =>
     this.add({
       what: isFault ? 'fault' : 'script',
       label,
       changed,
       lasts,
       ...(armedInEvent !== undefined && { armedInEvent }),
+      ...(detail && { detail }),
     });
   property = (name: string, holds: boolean, message: string | null) =>
     this.add({ what: 'property', name, holds, message });

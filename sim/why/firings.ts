@@ -17,14 +17,12 @@ export function findFirings({ step: arming, fact }: ExplainedStep, steps: readon
     step.facts
       .filter(isFiring)
       .filter(({ armedInEvent }) => armedInEvent === arming.event.number)
-      .map(({ label }) => ({ step, label, arrival: findLateArrival(step, label, steps) })),
+      .map(({ label, detail }) => ({ step, label, arrival: findLateArrival(step, detail?.messageKind, steps) })),
   );
 }
 
-/** The label of a fault that is aimed at a message quotes its kind. A crash sends nothing late. */
-function findLateArrival(sending: RunStep, label: string, steps: readonly RunStep[]): RunStep | undefined {
-  if (sending.facts.some(({ what }) => what === 'stopped')) return undefined;
-  return steps.findLast(
-    ({ event }) => event.cause === sending.event.sequence && label.includes(`"${event.subject?.kind}"`),
-  );
+/** @param kind that of the late message; undefined for a crash. */
+function findLateArrival(sending: RunStep, kind: string | undefined, steps: readonly RunStep[]): RunStep | undefined {
+  if (kind === undefined) return undefined;
+  return steps.findLast(({ event }) => event.cause === sending.event.sequence && event.subject?.kind === kind);
 }

@@ -9,12 +9,14 @@ export const MAX_NAMED = 8;
 /** With the processes that the label of a fault does not name: `crash any 2 (n3, n7)`. */
 export function stepText({ step, fact }: ExplainedStep, context: TextContext): string {
   const text = factText(fact, context);
-  if (fact.what !== 'fault') return step.event.kind === 'restart' ? text.replace(/starts$/, 'restarts') : text;
+  if (step.event.kind === 'restart' && fact.what === 'event' && fact.event.kind === 'start')
+    return `${nameOf(fact.event.process, context)} restarts`;
+  if (fact.what !== 'fault') return text;
   const lacking = affectedProcesses(step)
     .map((address) => nameOf(address, context))
     .filter((name) => !text.split(/[ ,()]+/).includes(name));
   const isListed = lacking.length > 0 && lacking.length <= MAX_NAMED;
-  return text.replace(/^churn: /, '') + (isListed ? ` (${lacking.join(', ')})` : '');
+  return (fact.detail?.shortLabel ?? text) + (isListed ? ` (${lacking.join(', ')})` : '');
 }
 
 /**

@@ -48,5 +48,6 @@ export function highlightText(marker: EventMarker, { texts }: ViewModel): string
   if (marker.kind === 'ended')
     return `${marker.record.judgement?.verdict}: ${texts.operation(marker.record.operation)}`;
   if (marker.kind === 'violated') return `"${marker.label}" violated`;
-  return marker.kind === 'restored' ? `"${marker.label}" holds` : texts.marker(marker).replace(/^churn: /, '');
+  if (marker.kind === 'fault') return marker.detail?.shortLabel ?? marker.label;
+  return marker.kind === 'restored' ? `"${marker.label}" holds` : texts.marker(marker);
 }

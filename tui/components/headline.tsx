@@ -118,11 +118,10 @@ function nowSpans({ pace, lesson, figure }: Ui, view: ViewModel, columns: number
   const { scene, followed, texts } = view;
   if (scene.now.length > 0) {
     const whole = toSpans(scene.now);
-    if (followed?.outcome == null || !scene.now.includes(' → ')) return whole;
-    const request = whole.slice(0, scene.now.indexOf(' → ') + 1);
-    const brief: Span[] = [...request, [`${briefResult(followed, view)} `, PLAIN], ...whole.slice(-1)];
-    const isCut = whole.some(([text]) => text === '…');
-    return isCut || spansWidth(whole) > columns ? brief : whole;
+    if (followed?.outcome == null || scene.nowParts === undefined) return whole;
+    const { request, verdict, isClipped } = scene.nowParts;
+    if (!isClipped && spansWidth(whole) <= columns) return whole;
+    return [...toSpans(request), [`${briefResult(followed, view)} `, PLAIN], ...toSpans(verdict)];
   }
   if (lesson !== null) return [[view.sentence, PLAIN]];
   const last = view.entries.at(-1);

@@ -41,8 +41,8 @@ export function drawPicture(view: ViewModel, ui: Ui, size: Size): Surface {
 
 /** The partitions, and the route of the followed request. They share a row. */
 function detailSpans(view: ViewModel, ui: Ui, columns: number): readonly Span[] {
-  const { detail, arrows } = view.scene;
-  const isRoute = arrows.length > 0 && plainText(detail).includes(' → ');
+  const { detail, arrows, hasRoute } = view.scene;
+  const isRoute = arrows.length > 0 && hasRoute;
   const route: readonly Span[] = [[isRoute ? routeTitle(view, ui) : '', MUTED], ...toSpans(detail)];
   const captions = listCaptions(view.scene);
   if (captions.length === 0) return route;

@@ -119,7 +119,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
     });
   };
   const shown = apart(markers, Math.max(0.035, targetShare));
-  const named = apart(shown, 0.013 * Math.max(0, ...shown.map(({ text }) => extractProcessName(text).length)));
+  const named = apart(shown, 0.013 * Math.max(0, ...shown.map((marker) => shortTarget(marker).length)));
   // Each label needs an eighth of the track.
   const isFew = apart(wrong, 0.13).length === wrong.length;
   return (
@@ -135,7 +135,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
             style={{ left: share(marker.us) }}
             onClick={() => act({ kind: 'goToEvent', event: marker.event })}
           >
-            <small>{named.includes(marker) && extractProcessName(marker.text)}</small>
+            <small>{named.includes(marker) && shortTarget(marker)}</small>
             <MarkerIcon marker={marker} />
           </button>
         ))}
@@ -220,21 +220,18 @@ function Metric({ outline, durationUs }: { readonly outline: Outline | null; rea
   );
 }
 
-/** The process that a fault concerns: `crash 36`, `join (id 118, via 24)`, `churn: n1 crashes`. */
-function extractProcessName(text: string): string {
-  const [, id, subject, object] = /\(id (\d+)|^churn: (\S+) |^\w+ ([\w-]+)$/.exec(text) ?? [];
-  const name = id ?? subject ?? object ?? '';
-  return name.length <= 6 ? name : '';
+/** The process that a fault concerns, if its name fits above the icon. */
+function shortTarget({ target = '' }: MarkerView): string {
+  return target.length <= 6 ? target : '';
 }
 
-function MarkerIcon({ marker: { kind, text } }: { readonly marker: MarkerView }) {
-  const isGood = /join|start|restart|heal|resume/.test(text);
-  const name = kind === 'bookmark' ? 'bookmark' : isGood ? 'good' : 'fault';
+function MarkerIcon({ marker: { kind, isRecovery } }: { readonly marker: MarkerView }) {
+  const name = kind === 'bookmark' ? 'bookmark' : isRecovery ? 'good' : 'fault';
   return (
     <svg className={`sign ${name}`} viewBox="0 0 12 12" width="12" height="12" aria-hidden="true">
       {kind === 'bookmark' ? (
         <path d="M3,1h6v10l-3,-3l-3,3z" />
-      ) : isGood ? (
+      ) : isRecovery ? (
         <circle cx="6" cy="6" r="4" />
       ) : (
         <path d="M1,2h10l-5,8z" />

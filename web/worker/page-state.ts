@@ -17,6 +17,7 @@ import { headline } from '../../sim/base/format.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import { hasJudge, isUnjudged, NOT_JUDGED, NOT_JUDGED_MEANING } from '../../sim/contract/no-judge.ts';
 import type { OperationRecord } from '../../sim/index.ts';
+import { isRecovery } from '../../sim/scenario/label.ts';
 import { splitSentences } from '../../sim/why/question.ts';
 import { toFigureView } from './figure-view.ts';
 import { toLessonView } from './lesson-view.ts';
@@ -88,7 +89,15 @@ export function toPageState(state: SessionState, filter: string) {
 
 export function toMarkerView(marker: EventMarker, texts: Texts) {
   const { timeUs, event, kind } = marker;
-  return { us: timeUs, event, kind, text: texts.marker(marker), property: 'meaning' in marker ? marker.label : null };
+  const detail = kind === 'fault' ? marker.detail : undefined;
+  return {
+    us: timeUs,
+    event,
+    kind,
+    text: texts.marker(marker),
+    property: 'meaning' in marker ? marker.label : null,
+    ...(detail && { isRecovery: isRecovery(detail), target: detail.target }),
+  };
 }
 
 function toLogRow(entry: LogEntry, texts: Texts) {

@@ -9,6 +9,7 @@ import type {
   Unnumbered,
 } from '../../faults/fault.ts';
 import { FAULTS } from '../../faults/kinds.ts';
+import { actionDetail } from '../../scenario/label.ts';
 import type { AddressSet } from '../../scenario/names/address-set.ts';
 import type { Action, FaultRate, Selector, TimedAction } from '../../scenario/plan.ts';
 import { callSystem } from '../contract-violation.ts';
@@ -95,7 +96,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
       tally.why = null;
       if (tally.isFault) this.engine.recordDisturbance();
     }
-    this.engine.observer?.action?.(tally.label, changed, tally.lasts, tally.isFault);
+    this.engine.observer?.action?.(tally.label, changed, tally.lasts, tally.isFault, undefined, actionDetail(action));
   }
 
   /** Returns how many processes, hosts or messages it changed at once. */

@@ -5,6 +5,7 @@ import type { CrashAim, MessageAim } from '../../faults/fault.ts';
 import { messageFaultText } from '../../faults/message.ts';
 import { type Moment, momentText } from '../../faults/moment.ts';
 import { restartText } from '../../faults/parts.ts';
+import type { ActionDetail } from '../../scenario/label.ts';
 import { contains } from '../../scenario/names/address-set.ts';
 import { ACTION_END } from '../event-kind.ts';
 import { EnginePart, type SnapshotOf } from '../part.ts';
@@ -73,7 +74,8 @@ export class AimedFaults<P extends ProtocolTypes> extends EnginePart<P> {
       lost.some(({ kind }) => kind === 'save'),
     );
     activeFaults.start({ kind: 'crash' }, process, aim.restartAfterUs);
-    this.recordFiring(aim, `crash ${process.name} ${momentText(moment)}${restartText(aim.restartAfterUs)}`);
+    const label = `crash ${process.name} ${momentText(moment)}${restartText(aim.restartAfterUs)}`;
+    this.recordFiring(aim, label, { kind: 'crash', target: process.name });
     return true;
   }
 
@@ -115,15 +117,18 @@ export class AimedFaults<P extends ProtocolTypes> extends EnginePart<P> {
     // Deadlines after the last fault count from the end of the extra delay.
     engine.schedule(aim.byUs, ACTION_END, -1, -1, 0, null);
     const message = `"${kind}" from ${engine.processes[from].name} to ${engine.processes[to].name}`;
-    this.recordFiring(aim, messageFaultText(effect, message, aim.byUs));
+    this.recordFiring(aim, messageFaultText(effect, message, aim.byUs), {
+      kind: `${effect}Message`,
+      messageKind: kind,
+    });
     return aim.byUs;
   }
 
-  private recordFiring({ fault, event }: Waiting<unknown>, label: string): void {
+  private recordFiring({ fault, event }: Waiting<unknown>, label: string, detail: ActionDetail): void {
     const { engine } = this;
     engine.environment.actions.onAffected(fault);
     engine.recordDisturbance();
-    engine.observer?.action?.(label, 1, false, true, event);
+    engine.observer?.action?.(label, 1, false, true, event, detail);
   }
 
   snapshot() {

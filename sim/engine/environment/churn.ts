@@ -223,7 +223,11 @@ export class Churn<P extends ProtocolTypes> extends EnginePart<P> {
   ): void {
     this.tallies[index][what]++;
     this.engine.recordDisturbance();
-    this.engine.observer?.action?.(`churn: ${name} ${what === 'returns' ? 'comes back' : what}`, 1);
+    const { observer } = this.engine;
+    if (observer?.action === undefined) return;
+    const kind = ({ joins: 'join', returns: 'restart', leaves: 'leave', crashes: 'crash' } as const)[what];
+    const shortLabel = `${name} ${what === 'returns' ? 'comes back' : what}`;
+    observer.action(`churn: ${shortLabel}`, 1, false, true, undefined, { kind, target: name, shortLabel });
   }
 
   private countMembers(): number {

@@ -56,8 +56,8 @@ function readSubmitted(bytes: Uint8Array): SubmittedFile {
 }
 
 function describeFailure(error: unknown): string {
-  // Its message begins with the name of the file, which is empty here.
-  if (error instanceof RecordingError) return error.message.replace(/^:(\d+):\d+:/, 'line $1:').replace(/^: /, '');
+  if (error instanceof RecordingError)
+    return error.line === undefined ? error.reason : `line ${error.line}: ${error.reason}`;
   return (error instanceof Error ? error.message : errorText(error)).replace(/\s*\n\s*/g, ' ');
 }
 

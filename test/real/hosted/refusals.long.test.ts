@@ -1,6 +1,8 @@
 // Code that catches the refusal of an API tests less than it seems to. Each result must say so.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { readRecording } from '../../../sim/recording/read.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 
@@ -17,15 +19,16 @@ const peerscope = (line: string) => sim(line.split(' '), { env: { INIT_CWD: fold
 const bin = `--bin ${join(folder, 'echo.cjs')}`;
 
 test.each([
-  'hunt echo.yaml --seeds 1 --cores 1',
-  'study echo.yaml --runs 1 --cores 1',
+  'hunt echo.yaml --seeds 1 --workers 1',
+  'study echo.yaml --measure availability --repeat 1 --workers 1',
   'maelstrom test -w echo --node-count 1 --time-limit 1',
 ])('%s names the API', async (line) => {
   const { out, err } = await peerscope(`${line} ${bin}`);
   expect(out, err).toContain('zlib.gzip');
 });
 
-test('a recording keeps the warning without the code', async () => {
+test('a recording keeps the name of the API', async () => {
   await peerscope(`echo.yaml --record echo.recording ${bin}`);
-  expect((await peerscope('replay echo.recording')).out).toContain('! zlib.gzip');
+  const { outputs } = readRecording(readFileSync(join(folder, 'echo.recording')), 'echo.recording');
+  expect([...outputs.steps.values()].flatMap(({ refused = [] }) => refused)).toEqual(['zlib.gzip']);
 });
