@@ -142,6 +142,7 @@ describe('a system', () => {
     expect(scene({}, { scene: () => ({ ...own, card }) })).toEqual({
       ...own,
       card: [card[1]],
+      hasRoute: false,
       stepsBack: false,
       cuts: [],
       messages: [],
