@@ -43,7 +43,7 @@ export async function search<P extends ProtocolTypes, Settings>(
     const scenario = counterexampleYaml(failing, failure, `Found: by a search, with seed ${seed}.`);
     return { seed, property: failure.property, message: failure.message, scenario };
   });
-  return { result, reasons, runs: tally.seeds, counterexample: found.at(0) ?? null };
+  return { result, reasons, warnings: tally.warnings, runs: tally.seeds, counterexample: found.at(0) ?? null };
 }
 
 /** Shrinks a scenario. `events` is the budget of all runs together. @throws Error if it does not fail. */
