@@ -38,7 +38,7 @@ interface Streak {
 }
 
 /** The results of the operations that began in the window. */
-interface Window {
+export interface Window {
   readonly fromUs: number;
   readonly hasSuccess: boolean;
   readonly failures: number;
