@@ -33,8 +33,17 @@ export function messageLines({ messages }: Report, { width }: ReportLayout): rea
   return [
     ...hangingIndent('', counts.join(', '), 2, width),
     ...(reasons.length === 0 ? [] : hangingIndent('dropped: ', reasons.join(', '), 2, width)),
+    ...transferLines(messages, width),
     ...hangingIndent('by kind: ', kinds(messages.sentByKind).join(', '), 2, width),
   ];
+}
+
+/** Empty unless a transfer stalled or was aborted. */
+function transferLines({ transfers }: Report['messages'], width: number): readonly string[] {
+  if (transfers === undefined || transfers.stalls + transfers.aborted === 0) return [];
+  const { started, stalls, aborted } = transfers;
+  const text = `${formatNumber(started)} started, ${counted(stalls, 'stall')}, ${formatNumber(aborted)} aborted`;
+  return hangingIndent('transfers: ', text, 2, width);
 }
 
 /** The most frequent first. */

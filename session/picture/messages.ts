@@ -1,4 +1,5 @@
 /** Where the messages in flight are at a moment, and where their labels have room. */
+import { stallText } from '../../sim/steps/text.ts';
 import type { Flight } from '../view/view-model.ts';
 import { distanceToBox, overlaps, widen } from './collisions.ts';
 import type { ShownMessage, ShownScene } from './scene.ts';
@@ -25,6 +26,8 @@ export function placeFlights(
   layout: SceneLayout,
 ): readonly PlacedFlight[] {
   const bySequence = new Map(messages.map((message) => [message.sequence, message]));
+  for (const { sequence, from, to, transfer } of flights)
+    if (transfer?.isStalled) bySequence.set(sequence, { sequence, from, to, label: stallText(transfer) });
   const placed = flights.flatMap((flight) => placeFlight(flight, bySequence.get(flight.sequence), nowUs, layout) ?? []);
   const labelled = placed.filter(({ message }) => message !== undefined);
   if (labelled.length === 0 || labelled.length > MAX_LABELS) return placed;
@@ -54,7 +57,8 @@ function placeFlight(
   // A labelled message is large, and would hide a part of its node.
   const route = arrow ?? (message === undefined ? layout.route(from, to) : layout.routeBetweenEdges(from, to));
   if (route === null) return null;
-  const share = Math.min(1, Math.max(0, (nowUs - sentAtUs) / Math.max(1, arrivesAtUs - sentAtUs)));
+  const elapsed = Math.min(1, Math.max(0, (nowUs - sentAtUs) / Math.max(1, arrivesAtUs - sentAtUs)));
+  const share = flight.transfer === undefined ? elapsed : flight.progress;
   const [at, ahead] = [along(route, share), along(route, share + 0.01)];
   const length = distance(at, ahead) || 1;
   const direction = { x: (ahead.x - at.x) / length, y: (ahead.y - at.y) / length };

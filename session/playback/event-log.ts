@@ -5,6 +5,7 @@
  */
 
 import { isUnjudged, verdictText } from '../../sim/contract/no-judge.ts';
+import type { TransferProgress } from '../../sim/contract/world.ts';
 import {
   type Address,
   type ContractViolation,
@@ -17,7 +18,7 @@ import {
   type Simulation,
 } from '../../sim/index.ts';
 import { type Fact, type FactOf, type StepReader, StepRecorder } from '../../sim/steps/recorder.ts';
-import { dropCause } from '../../sim/steps/text.ts';
+import { dropCause, stallText } from '../../sim/steps/text.ts';
 import { EventMarkers } from './event-markers.ts';
 import { comparePositions, type Position } from './timeline.ts';
 
@@ -69,11 +70,13 @@ export interface LogEntry extends Position {
   readonly bornUs: number;
   /** The state of the process before this step; null if no process took a step. */
   readonly step: { readonly before: unknown } | null;
+  /** For a transfer that stalls, resumes or is aborted. */
+  readonly transfer?: TransferProgress;
 }
 
 /** Whether the network lost the message. Otherwise it arrived, but no process took it. */
-export function isLostInTransit({ detail }: LogEntry): boolean {
-  return detail === 'lost' || detail === 'cut' || detail === 'removed';
+export function isLostInTransit({ detail, transfer }: LogEntry): boolean {
+  return transfer !== undefined || detail === 'lost' || detail === 'cut' || detail === 'removed';
 }
 
 type EntryFields = Partial<LogEntry> & Pick<LogEntry, 'kind'>;
@@ -85,7 +88,17 @@ export function notTrueText({ timeUs }: { readonly timeUs: number }): string {
   return timeUs === 0 ? 'does not hold yet' : 'is temporarily false';
 }
 
-const NETWORK_EVENTS = new Set(['connect', 'accept', 'retransmit', 'blocked', 'timeout', 'held', 'failure']);
+const NETWORK_EVENTS = new Set([
+  'connect',
+  'accept',
+  'retransmit',
+  'probe',
+  'stray',
+  'blocked',
+  'timeout',
+  'held',
+  'failure',
+]);
 
 export class EventLog implements StepReader {
   /** The markers of the current timeline. */
@@ -172,6 +185,7 @@ export class EventLog implements StepReader {
     else if (fact.what === 'input') this.onInput(fact);
     else if (fact.what === 'effect') this.onEffect(fact);
     else if (fact.what === 'drop') this.add(lossFields(fact.drop));
+    else if (fact.what === 'transfer') this.add(stallFields(fact));
     else if (fact.what === 'began') this.onOperationBegin(fact.record);
     else if (fact.what === 'ended') this.onOperationEnd(fact.record);
     else if (fact.what === 'fault') this.onFault(fact);
@@ -303,20 +317,47 @@ export function createEntry(
   const entry = { ...EMPTY_FIELDS, event, injections: 0, timeUs, sequence, cause, bornUs, operation };
   if (fact.what === 'input') return { ...entry, ...inputFields(fact.input), process: fact.process };
   if (fact.what === 'drop') return { ...entry, ...lossFields(fact.drop), cause: sequence, bornUs: timeUs };
+  if (fact.what === 'transfer') return { ...entry, ...stallFields(fact) };
   return fact.what === 'fault'
     ? { ...entry, kind: 'fault', detail: fact.label, bad: true }
     : { ...entry, kind: 'start', process, detail: says ?? 'starts' };
 }
 
 function lossFields(drop: ObservedDrop): EntryFields {
-  const { from, to, message } = drop;
-  return { kind: 'loss', process: to, peer: from, subject: message, detail: dropCause(drop), bad: true };
+  const { from, to, message, transfer } = drop;
+  return {
+    kind: 'loss',
+    process: to,
+    peer: from,
+    subject: message,
+    detail: dropCause(drop),
+    bad: true,
+    ...(transfer && { transfer }),
+  };
+}
+
+function stallFields({ transfer }: FactOf<'transfer'>): EntryFields {
+  const { from, to, message, isStalled } = transfer;
+  return {
+    kind: 'network',
+    process: to,
+    peer: from,
+    subject: message,
+    detail: stallText(transfer),
+    bad: isStalled,
+    transfer,
+  };
 }
 
 /** Whether the entry only says that there was an event, and not yet what it was about. */
 function isPlaceholder(entry: LogEntry, at: ObservedEvent | null): boolean {
   return (
-    at !== null && entry.event === at.number && entry.step === null && entry.kind !== 'note' && entry.kind !== 'loss'
+    at !== null &&
+    entry.event === at.number &&
+    entry.step === null &&
+    entry.kind !== 'note' &&
+    entry.kind !== 'loss' &&
+    entry.transfer === undefined
   );
 }
 

@@ -2,7 +2,7 @@
 
 import { verdictText } from '../../sim/contract/no-judge.ts';
 import { type Address, formatDuration, type Kinded, type System, type World } from '../../sim/index.ts';
-import { DROP_TEXTS, readableState, valueText } from '../../sim/steps/text.ts';
+import { dropText, readableState, valueText } from '../../sim/steps/text.ts';
 import { type LogEntry, notTrueText } from '../playback/event-log.ts';
 import type { EventMarker } from '../playback/event-markers.ts';
 
@@ -93,7 +93,9 @@ export class Texts {
       case 'note':
         return this.format('note', subject) + detail;
       case 'loss':
-        return `${this.message(subject)}, ${DROP_TEXTS[detail] ?? detail}`;
+        return `${this.message(subject)}, ${dropText(detail, entry.transfer)}`;
+      case 'network':
+        return entry.transfer === undefined ? detail : `${this.message(subject)}, ${detail}`;
       case 'failure':
         return `${this.name(peer)} did not respond (${detail})`;
       default:

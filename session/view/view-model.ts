@@ -14,6 +14,7 @@ import {
 import type { Scenario } from '../../sim/scenario/load.ts';
 import type { Play } from '../../sim/scenario/play.ts';
 import { headerSections } from '../../sim/scenario/syntax/header.ts';
+import { stallText } from '../../sim/steps/text.ts';
 import { clipText, plainText } from '../picture/legend.ts';
 import { buildScene, type SceneOptions, type ShownScene } from '../picture/scene.ts';
 import { isLostInTransit, type LogEntry } from '../playback/event-log.ts';
@@ -111,6 +112,7 @@ export interface Flight {
   readonly arrivesAtUs: number;
   /** From 0 (sent) to 1 (arrives). */
   readonly progress: number;
+  readonly transfer?: InFlight['transfer'];
   readonly text: string;
 }
 
@@ -294,8 +296,9 @@ function collectFlights(world: World, texts: Texts, followed: ReadonlySet<number
   return flying
     .filter(({ sequence }, index) => index < MAX_FLIGHTS || followed.has(sequence))
     .map((sent) => {
-      const { sequence, transport, from, to, sentAtUs, arrivesAtUs, message } = sent;
+      const { sequence, transport, from, to, sentAtUs, arrivesAtUs, message, transfer } = sent;
       const durationUs = arrivesAtUs - sentAtUs;
+      const elapsed = durationUs === 0 ? 1 : (world.nowUs - sentAtUs) / durationUs;
       return {
         sequence,
         transport,
@@ -305,9 +308,10 @@ function collectFlights(world: World, texts: Texts, followed: ReadonlySet<number
         sentAtUs,
         isFollowed: followed.has(sequence),
         arrivesAtUs,
-        progress: durationUs === 0 ? 1 : (world.nowUs - sentAtUs) / durationUs,
+        progress: transfer === undefined ? elapsed : transfer.sentBytes / transfer.bytes,
+        ...(transfer && { transfer }),
         get text() {
-          return texts.message(message);
+          return texts.message(message) + (transfer?.isStalled ? `, ${stallText(transfer)}` : '');
         },
       };
     });

@@ -26,6 +26,10 @@ const TABLE = {
     what: "Transfers share a host's bandwidth, and small messages pass them.",
   },
   natDecidesAtArrival: { since: '0.5.0', what: 'A NAT decides about a packet when it arrives, not when it is sent.' },
+  connectionsObeyFaults: {
+    since: '0.6.0',
+    what: 'Transfers stall, slow down and end with their connection, and TCP retransmits to a host that reboots.',
+  },
 
   // Faults and churn
   churnSkipsLeaving: { since: '0.4.0', what: 'Churn does not count a node that is leaving.' },

@@ -40,10 +40,22 @@ export interface InFlight<P extends ProtocolTypes = ProtocolTypes> {
   readonly from: Address;
   readonly to: Address;
   readonly sentAtUs: number;
+  /** For a transfer: a forecast at its present rate, and Infinity while it is stalled. */
   readonly arrivesAtUs: number;
   /** Sequence number of the event that sent it. */
   readonly cause: number;
   readonly message: P['Message'];
+  /** Only for a large message whose last byte has not left its sender. */
+  readonly transfer?: TransferProgress | undefined;
+}
+
+/** How far the transfer of a large message has come. */
+export interface TransferProgress {
+  readonly bytes: number;
+  /** Without the bytes that were lost. */
+  readonly sentBytes: number;
+  /** Whether it waits for a cut to end, or for its next probe after that. */
+  readonly isStalled: boolean;
 }
 
 /** The whole simulated world, read-only, for judges, properties, gauges and views. */

@@ -28,6 +28,7 @@ const PARTS = [
   'streams',
   'members',
   'transport',
+  'connections',
   'transfers',
   'natFilter',
   'network',

@@ -1,3 +1,4 @@
+import { isCorrected } from '../contract/corrections.ts';
 import type { Effect } from '../contract/effect.ts';
 import type { Output } from '../contract/hosting.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
@@ -20,10 +21,12 @@ import { Counters } from './measure/counters.ts';
 import { History } from './measure/history.ts';
 import { Measurements } from './measure/measurements.ts';
 import { Operations } from './measure/operations.ts';
+import { Connections } from './network/connections.ts';
+import { LegacyConnections, LegacyTransfers } from './network/legacy.ts';
 import { Network } from './network/network.ts';
 import { queueArrivals } from './network/path/arrivals.ts';
 import { NatFilter } from './network/path/nat-filter.ts';
-import { Transfers } from './network/path/transfers.ts';
+import { Transfers } from './network/transfers.ts';
 import { Transport } from './network/transport.ts';
 import { type Observer, toObservedEvent } from './observer.ts';
 import { deepFreeze } from './processes/freeze.ts';
@@ -82,6 +85,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   readonly streams: Streams;
   readonly network: Network;
   readonly transfers: Transfers<P>;
+  readonly connections: Connections<P>;
   readonly natFilter: NatFilter<P>;
   readonly transport: Transport<P>;
   readonly machines: Machines<P>;
@@ -135,7 +139,9 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     this.natFilter = new NatFilter(this);
     const onAffected = (fault: number) => this.environment.actions.onAffected(fault);
     this.network = new Network(plan.network, this.streams, onAffected, !this.natFilter.isOn);
-    this.transfers = new Transfers(this);
+    const obeysFaults = isCorrected(plan, 'connectionsObeyFaults');
+    this.transfers = obeysFaults ? new Transfers(this) : new LegacyTransfers(this);
+    this.connections = obeysFaults ? new Connections(this) : new LegacyConnections(this);
     this.transport = new Transport(this);
     this.machines = new Machines(this);
     this.history = new History(plan.system.judge, plan.measureFromUs, options.keepFirst);
@@ -248,6 +254,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   finish(): void {
     if (this.finished) return;
     this.finished = true;
+    this.transfers.onRunEnd();
     this.measurements.checkAtEnd();
   }
 

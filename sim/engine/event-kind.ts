@@ -54,14 +54,14 @@ export const REPLY = kind(4, 'reply', 'pair', (event, { transport }) => transpor
 /** A request times out. */
 export const TIMEOUT = kind(5, 'timeout', 'pair', (event, { transport }) => transport.onTimeout(event));
 /** A connection request reaches the receiver's host (TCP only). */
-export const CONNECT = kind(6, 'connect', 'pair', (event, { transport }) => transport.onConnect(event));
+export const CONNECT = kind(6, 'connect', 'pair', (event, { connections }) => connections.onConnect(event));
 /** The acceptance of a connection reaches the requester (TCP only). */
-export const ACCEPT = kind(7, 'accept', 'pair', (event, { transport }) => transport.onAccept(event));
+export const ACCEPT = kind(7, 'accept', 'pair', (event, { connections }) => connections.onAccept(event));
 /** The requester learns that its request was refused, reset or unreachable. */
-export const FAILURE = kind(8, 'failure', 'pair', (event, { transport }) => transport.onFailure(event));
+export const FAILURE = kind(8, 'failure', 'pair', (event, { connections }) => connections.onFailure(event));
 /** A lost segment is sent again (TCP only). */
-export const RETRANSMIT = kind(9, 'retransmit', 'pair', (event, { transport }) =>
-  transport.segments.onRetransmit(event),
+export const RETRANSMIT = kind(9, 'retransmit', 'pair', (event, { connections }) =>
+  connections.segments.onRetransmit(event),
 );
 /** An input that waited during a pause reaches its process. */
 export const HELD = kind(10, 'held', 'process', (event, { lifecycle }) => lifecycle.releaseHeld(event));
@@ -82,11 +82,15 @@ export const FAULT_RATE = kind(17, 'fault-rate', 'scenario', onFaultRate);
 /** A process starts for the first time. Never queued, only counted and hashed. */
 export const START = kind(18, 'start', 'process', () => {}, 'starts');
 /** A large message has left its sender, so other transfers get more bandwidth. */
-export const TRANSMITTED = kind(19, 'transmitted', 'scenario', (_, { transport }) => transport.onTransmitted());
+export const TRANSMITTED = kind(19, 'transmitted', 'scenario', (_, { transfers }) => transfers.onTransmitted());
 /** A slow disk has finished a write. */
 export const SAVED = kind(20, 'saved', 'process', (event, { lifecycle }) => lifecycle.onSaved(event), 'has saved');
 /** A packet reaches the NAT of its receiver, which drops it. Takes the place of its arrival. */
-export const BLOCKED = kind(21, 'blocked', 'pair', (event, { transport }) => transport.segments.onBlocked(event));
+export const BLOCKED = kind(21, 'blocked', 'pair', (event, { connections }) => connections.segments.onBlocked(event));
+/** A stalled transfer tries its path again. */
+export const PROBE = kind(22, 'probe', 'pair', (event, { transfers }) => transfers.onProbe(event));
+/** A retransmitted segment reaches a host on which its connection no longer exists. */
+export const STRAY = kind(23, 'stray', 'pair', (event, { connections }) => connections.onStray(event));
 
 export function isMessage({ kind }: ScheduledEvent): boolean {
   return kind === DATAGRAM || kind === REQUEST || kind === REPLY;

@@ -215,10 +215,10 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** @returns its timeout, which knows the cause of the request. */
   private closeRequest(from: Address, to: Address, tag: unknown): ScheduledEvent | null {
-    const { transport } = this.engine;
-    const request = transport.requests.of(from).findLast((each) => each.to === to && isSame(each.tag, tag));
+    const { transport, connections } = this.engine;
+    const request = transport.requestsOf(from).findLast((each) => each.to === to && isSame(each.tag, tag));
     if (request === undefined) return null;
-    transport.close(request);
+    connections.close(request);
     return request.timeout;
   }
 

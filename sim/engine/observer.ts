@@ -1,7 +1,7 @@
 import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { OperationRecord, ProcessView } from '../contract/world.ts';
+import type { OperationRecord, ProcessView, TransferProgress } from '../contract/world.ts';
 import type { ActionDetail } from '../scenario/label.ts';
 import type { ContractViolation } from './contract-violation.ts';
 import type { Engine } from './engine.ts';
@@ -26,6 +26,8 @@ export interface Observer {
   effect?(process: Address, effect: Effect): void;
   /** A message was dropped. */
   dropped?(drop: ObservedDrop): void;
+  /** A transfer has stalled or resumed. */
+  transfer?(transfer: ObservedTransfer): void;
   /** A client's operation is about to reach its process. */
   began?(record: OperationRecord): void;
   /** An operation has ended, with its verdict. */
@@ -84,6 +86,14 @@ export interface ObservedDrop {
   readonly message: Kinded;
   /** With the reason `dead`: it was the sender that ended, before it had sent the whole message. */
   readonly isSenderDown?: boolean;
+  /** For an aborted transfer: how far it came. */
+  readonly transfer?: TransferProgress;
+}
+
+export interface ObservedTransfer extends TransferProgress {
+  readonly from: Address;
+  readonly to: Address;
+  readonly message: Kinded;
 }
 
 export function toObservedEvent<P extends ProtocolTypes>(

@@ -50,6 +50,7 @@ export class SimulatedWorld<P extends ProtocolTypes> extends EnginePart<P> imple
   inFlight(): readonly InFlight<P>[] {
     this.reads |= MESSAGES;
     const messages = this.engine.queue.inOrder().filter(isMessage);
+    const transfers = this.engine.transfers.progress();
     return messages.map(({ sequence, kind, peer, target, bornUs, timeUs, cause, payload }) => ({
       sequence,
       transport: kind === DATAGRAM ? 'datagram' : kind === REQUEST ? 'request' : 'reply',
@@ -59,6 +60,7 @@ export class SimulatedWorld<P extends ProtocolTypes> extends EnginePart<P> imple
       arrivesAtUs: timeUs,
       cause,
       message: payload as Kinded,
+      ...(transfers.has(sequence) && { transfer: transfers.get(sequence) }),
     }));
   }
 

@@ -176,7 +176,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
 
   /** The pending requests of a process, in the order in which they were sent. */
   requestsOf(address: Address): readonly { readonly to: Address; readonly message: Kinded; readonly tag: unknown }[] {
-    const latestFirst = this.engine.transport.requests.of(address);
+    const latestFirst = this.engine.transport.requestsOf(address);
     return latestFirst.reverse().map(({ to, message, tag }) => ({ to, message, tag }));
   }
 

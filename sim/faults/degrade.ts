@@ -2,7 +2,7 @@ import type { Distribution } from '../random/distributions.ts';
 import { refuse } from '../scenario/errors/expectation.ts';
 import { durationText } from '../scenario/language/quantities.ts';
 import { ends, resolveEnds } from '../scenario/language/selectors.ts';
-import { settings, zDistribution, zProbability } from '../scenario/language/units.ts';
+import { settings, zBandwidth, zDistribution, zProbability } from '../scenario/language/units.ts';
 import { ALL, selectorEntry, selectorText } from '../scenario/selector.ts';
 import { defineFault } from './fault.ts';
 import { duration, forText, nodes, withoutDefaults } from './parts.ts';
@@ -15,28 +15,32 @@ const links = settings({
     .describe('Extra delay, drawn for each packet separately (so packets can overtake each other).'),
   loss: zProbability.optional().describe('Additional probability of loss.'),
   duplicate: zProbability.optional().describe('Additional probability that a datagram arrives twice.'),
+  bandwidth: zBandwidth.optional().describe('Upper limit for the bandwidth of each of these links.'),
   for: duration,
 });
 
 export const degrade = defineFault({
   schema: links
-    .transform(({ nodes, between, from, to, latency, loss, duplicate, for: forUs }, ctx) => {
+    .transform(({ nodes, between, from, to, latency, loss, duplicate, bandwidth, for: forUs }, ctx) => {
       const saysEnds = (between ?? from ?? to) !== undefined;
       if (nodes !== undefined && saysEnds) refuse(ctx, 'only one of `nodes`, `between`, or `from` with `to`');
-      if ((latency ?? loss ?? duplicate) === undefined) refuse(ctx, 'at least one of latency, loss and duplicate');
+      if ((latency ?? loss ?? duplicate ?? bandwidth) === undefined)
+        refuse(ctx, 'at least one of latency, loss, duplicate and bandwidth');
       const where = saysEnds
         ? resolveEnds({ between, from, to }, ctx)
         : { from: nodes ?? ALL, to: ALL, bothWays: true };
-      return { ...where, extraLatency: latency ?? null, loss: loss ?? 0, duplicate: duplicate ?? 0, forUs };
+      const limit = bandwidth === undefined ? {} : { bandwidth };
+      return { ...where, ...limit, extraLatency: latency ?? null, loss: loss ?? 0, duplicate: duplicate ?? 0, forUs };
     })
     .meta({ id: 'degrade', description: 'Links become slower, or lose or duplicate packets. Default: all links.' }),
   label: ({ from, to, bothWays, forUs }) =>
     `degrade ${selectorText(from)} ${bothWays ? 'and' : 'to'} ${selectorText(to)}${forText(forUs)}`,
-  entry({ from, to, bothWays, extraLatency, loss, duplicate, forUs }) {
+  entry({ from, to, bothWays, extraLatency, loss, duplicate, bandwidth, forUs }) {
     const [one, other] = [selectorEntry(from), selectorEntry(to)];
     const latency = extraLatency && latencyEntry(extraLatency);
     return {
       ...(bothWays ? { between: [one, other] } : { from: one, to: other }),
+      ...(bandwidth !== undefined && { bandwidth: `${bandwidth}bit/s` }),
       ...withoutDefaults({ latency, loss, duplicate, for: forUs && durationText(forUs) }),
     };
   },

@@ -156,4 +156,6 @@ export interface Degradation extends NetworkFault {
   /** Probabilities in addition to the link's own. */
   readonly loss: number;
   readonly duplicate: number;
+  /** An upper limit for each link, in bits per second. */
+  readonly bandwidth?: number;
 }

@@ -144,7 +144,7 @@ function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelSt
   const simulation = new Simulation(plan);
   // Actions at exactly that time belong to the search.
   simulation.runUntil(afterUs - 1);
-  const { members, transport, judgeState } = simulation.snapshot();
+  const { members, transport, connections, judgeState } = simulation.snapshot();
   const hadRestart = plan.actions.some(({ action, atUs }) => atUs < afterUs && hasRestart(action));
   const processes = members.processes.map(({ record, state }, address): ModelProcess => {
     const { name, role, host } = simulation.world.process(address);
@@ -156,7 +156,7 @@ function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelSt
     return { ...known, state: record.state, fired: {}, requestCount: 0, ...(restarts && { restarts }) };
   });
   const pending =
-    simulation.world.inFlight().length + transport.requests.slots.filter((place) => place !== null).length;
+    simulation.world.inFlight().length + connections.table.slots.filter((place) => place !== null).length;
   if (pending > 0 || simulation.world.pending().length > 0) {
     throw new CheckError(
       `--after ${formatDuration(afterUs)}: a message, request or operation is in progress then; choose a time when none is`,

@@ -13,6 +13,8 @@ export interface MessagesReport {
   readonly retransmitted: number;
   /** Counted only on links with a bandwidth; else 0. */
   readonly bytes: number;
+  /** Large messages on links with a bandwidth. Missing if there were none. */
+  readonly transfers?: { readonly started: number; readonly stalls: number; readonly aborted: number };
   readonly droppedBy: Readonly<Record<DropReason, number>>;
   readonly sentByKind: Readonly<Record<string, number>>;
 }
@@ -20,5 +22,6 @@ export interface MessagesReport {
 export function messagesReport({ counters }: Simulation): MessagesReport {
   const { sent, duplicated, delivered, dropped, inFlight, retransmitted, bytes } = counters;
   const byKind = { droppedBy: { ...counters.droppedBy }, sentByKind: counters.sentByKind() };
-  return { sent, duplicated, delivered, dropped, inFlight, retransmitted, bytes, ...byKind };
+  const transfers = counters.transfers.started > 0 && { transfers: { ...counters.transfers } };
+  return { sent, duplicated, delivered, dropped, inFlight, retransmitted, bytes, ...transfers, ...byKind };
 }

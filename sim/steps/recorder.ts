@@ -8,7 +8,7 @@ import type { Input } from '../contract/input.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import type { ContractViolation } from '../engine/contract-violation.ts';
-import type { ObservedDrop, ObservedEvent, Observer } from '../engine/observer.ts';
+import type { ObservedDrop, ObservedEvent, ObservedTransfer, Observer } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { ActionDetail } from '../scenario/label.ts';
 
@@ -29,6 +29,7 @@ export type Fact =
   | { readonly what: 'input'; readonly process: Address; readonly input: Input<ProtocolTypes> }
   | { readonly what: 'effect'; readonly process: Address; readonly effect: Effect }
   | { readonly what: 'drop'; readonly drop: ObservedDrop }
+  | { readonly what: 'transfer'; readonly transfer: ObservedTransfer }
   | { readonly what: 'began'; readonly record: OperationRecord }
   | { readonly what: 'ended'; readonly record: OperationRecord }
   | { readonly what: 'stopped'; readonly process: Address; readonly status: 'down' | 'gone' }
@@ -88,6 +89,7 @@ export class StepRecorder implements Observer {
   input = (process: Address, input: Input<never>) => this.add({ what: 'input', process, input });
   effect = (process: Address, effect: Effect) => this.add({ what: 'effect', process, effect });
   dropped = (drop: ObservedDrop) => this.add({ what: 'drop', drop });
+  transfer = (transfer: ObservedTransfer) => this.add({ what: 'transfer', transfer });
   began = (record: OperationRecord) => this.add({ what: 'began', record });
   ended = (record: OperationRecord) => this.add({ what: 'ended', record });
   stopped = (process: Address, status: 'down' | 'gone') => this.add({ what: 'stopped', process, status });

@@ -9,7 +9,7 @@ import { messageText, type NameOf, plainText } from '../contract/messages.ts';
 import { verdictText } from '../contract/no-judge.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
-import type { OperationRecord, World } from '../contract/world.ts';
+import type { OperationRecord, TransferProgress, World } from '../contract/world.ts';
 import type { ObservedDrop, ObservedEvent } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { kindedNote } from './note.ts';
@@ -77,8 +77,12 @@ export function factText(fact: Fact, context: TextContext): string {
       return `${name(fact.process)}: ${kind === 'note' ? valueText(kind, value as Kinded, context) : kind}`;
     }
     case 'drop': {
-      const { from, to, message } = fact.drop;
-      return `${messageLine('datagram', from, to, message, context)}, ${DROP_TEXTS[dropCause(fact.drop)]}`;
+      const { from, to, message, transfer } = fact.drop;
+      return `${messageLine('datagram', from, to, message, context)}, ${dropText(dropCause(fact.drop), transfer)}`;
+    }
+    case 'transfer': {
+      const { from, to, message } = fact.transfer;
+      return `${messageLine('datagram', from, to, message, context)}, ${stallText(fact.transfer)}`;
     }
     case 'began':
     case 'ended': {
@@ -154,6 +158,10 @@ function eventText({ kind, process, peer, subject, says, bornUs }: ObservedEvent
       return `a connection from ${from} reaches ${at}`;
     case 'blocked':
       return `the NAT of ${at} blocks a packet from ${from}`;
+    case 'probe':
+      return `${at} retries its stalled transfer to ${from}`;
+    case 'stray':
+      return `a segment from ${from} reaches ${at}, which no longer has the connection`;
     case 'accept':
       return `${from} accepts the connection of ${at}`;
     default:
@@ -195,7 +203,23 @@ export function dropCause({ reason, isSenderDown }: ObservedDrop): string {
   return isSenderDown ? 'senderDown' : reason;
 }
 
-export const DROP_TEXTS: Readonly<Record<string, string>> = {
+/** `stalled at 40%` or `resumed at 40%`. */
+export function stallText(transfer: TransferProgress): string {
+  return `${transfer.isStalled ? 'stalled' : 'resumed'} at ${percentSent(transfer)}`;
+}
+
+/** Why a message was dropped. @param transfer how far it came, if it was an aborted transfer. */
+export function dropText(cause: string, transfer?: TransferProgress): string {
+  const why = DROP_TEXTS[cause] ?? cause;
+  if (transfer === undefined) return why;
+  return `aborted at ${percentSent(transfer)}: ${cause === 'abandoned' ? 'the connection is closed' : why}`;
+}
+
+function percentSent({ sentBytes, bytes }: TransferProgress): string {
+  return `${Math.floor((100 * sentBytes) / bytes)}%`;
+}
+
+const DROP_TEXTS: Readonly<Record<string, string>> = {
   lost: 'lost in transit',
   cut: 'dropped by a partition',
   nat: 'blocked by the NAT of the receiver',

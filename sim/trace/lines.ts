@@ -63,7 +63,13 @@ const effects = [
   consequence('multicast', { group: z.string(), message: kinded }),
   consequence('joinGroup', { group: z.string() }),
   consequence('leaveGroup', { group: z.string() }),
-  consequence('request', { to: anyAddress, message: kinded, tag: z.unknown().optional(), timeoutUs: z.number() }),
+  consequence('request', {
+    to: anyAddress,
+    message: kinded,
+    tag: z.unknown().optional(),
+    timeoutUs: z.number(),
+    idle: z.literal(true).optional(),
+  }),
   consequence('reply', { id: z.int(), message: kinded }),
   consequence('setTimer', { timer: kinded, id: z.int(), delayUs: z.number() }),
   consequence('cancelTimer', { timer: z.string(), id: z.int() }),
@@ -73,8 +79,23 @@ const effects = [
   consequence('note', { note: kinded }),
 ] as const;
 
+const progress = { bytes: z.number(), sentBytes: z.number() };
+
 const results = [
-  consequence('drop', { reason: z.string(), from: anyAddress, to: anyAddress, message: subject }),
+  consequence('drop', {
+    reason: z.string(),
+    from: anyAddress,
+    to: anyAddress,
+    message: subject,
+    transfer: z.strictObject(progress).optional(),
+  }),
+  consequence('transfer', {
+    state: z.enum(['stalled', 'resumed']),
+    from: address,
+    to: address,
+    message: kinded,
+    ...progress,
+  }),
   consequence('verdict', {
     id: z.int().min(0),
     status: z.enum(['completed', 'aborted']),

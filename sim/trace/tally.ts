@@ -1,7 +1,15 @@
 import { mapValues } from '../base/collections.ts';
 import type { EndLine, EventLine } from './lines.ts';
 
-const NO_EFFECT: ReadonlySet<string> = new Set(['input', 'drop', 'verdict', 'action', 'property', 'breakdown']);
+const NO_EFFECT: ReadonlySet<string> = new Set([
+  'input',
+  'drop',
+  'transfer',
+  'verdict',
+  'action',
+  'property',
+  'breakdown',
+]);
 
 /** The counts for a trace's end line, for the writer and the validator. */
 export class TraceTally {

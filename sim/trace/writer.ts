@@ -105,8 +105,13 @@ export class TraceWriter implements StepReader {
         return serializeEffect(fact.effect, saved);
       }
       case 'drop': {
-        const { reason, from, to, message } = fact.drop;
-        return { what: 'drop', reason, from, to, message: message === subject ? undefined : message };
+        const { reason, from, to, message, transfer: aborted } = fact.drop;
+        const transfer = aborted && { bytes: aborted.bytes, sentBytes: aborted.sentBytes };
+        return { what: 'drop', reason, from, to, message: message === subject ? undefined : message, transfer };
+      }
+      case 'transfer': {
+        const { isStalled, from, to, message, bytes, sentBytes } = fact.transfer;
+        return { what: 'transfer', state: isStalled ? 'stalled' : 'resumed', from, to, message, bytes, sentBytes };
       }
       case 'ended': {
         const { id, status, judgement, startUs } = fact.record;
@@ -182,7 +187,14 @@ function serializeEffect({ kind, target, value, tag, us, name }: Effect, saved: 
     case 'leaveGroup':
       return { what: kind, group: name };
     case 'request':
-      return { what: kind, to: target, message: value as Kinded, ...(isSmall(tag) ? { tag } : {}), timeoutUs: us };
+      return {
+        what: kind,
+        to: target,
+        message: value as Kinded,
+        ...(isSmall(tag) ? { tag } : {}),
+        timeoutUs: us,
+        ...(name === 'idle' && { idle: true }),
+      };
     case 'reply':
       return { what: kind, id: target, message: value as Kinded };
     case 'setTimer':

@@ -12,7 +12,7 @@ import { valueText } from '../steps/text.ts';
 import { byTime } from './causes.ts';
 import { CounterfactualRunner } from './counterfactual-runner.ts';
 import { explain } from './explain.ts';
-import { causalChain, findNecessaryMessages, inputKindOf, toExplainedStep } from './messages.ts';
+import { causalChain, findNecessaryMessages, inputKindOf, isAboutMessage, toExplainedStep } from './messages.ts';
 import {
   type ExplainedStep,
   type Explanation,
@@ -92,7 +92,7 @@ export function reportFailure(
   const merged = new Map(own.steps.map((each) => [keyOf(each), each]));
   for (const each of steps) {
     const known = merged.get(keyOf(each));
-    const isWorthALine = each.isFaulty || each.details.length > 0 || each.fact.what === 'drop';
+    const isWorthALine = each.isFaulty || each.details.length > 0 || isAboutMessage(each.fact);
     if (known !== undefined || isWorthALine) merged.set(keyOf(each), { ...known, ...each });
   }
   const trace = toCausalTrace({ ...own, steps: [...merged.values()].sort(byTime) }, failure);

@@ -11,7 +11,14 @@ import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { FaultyStep } from './faulty-step.ts';
 import { findFirings } from './firings.ts';
 import type { Fix } from './fixes.ts';
-import { findConsequences, findDroppedMessages, findInvocations, toExplainedStep } from './messages.ts';
+import {
+  findConsequences,
+  findDroppedMessages,
+  findInterruptedTransfers,
+  findInvocations,
+  isAboutMessage,
+  toExplainedStep,
+} from './messages.ts';
 import type { ExplainedStep, Explanation, Sentence } from './question.ts';
 import { bugSentences, faultyStepSentence, fixSentence } from './sentences.ts';
 import type { StepDetails } from './step-details.ts';
@@ -108,9 +115,12 @@ export class Findings {
       ...consequences.filter(({ event }) => this.runner.precedesFailure(event.number, event.timeUs)),
       ...found.flatMap(({ step }) => findFirstDelivery(step, steps) ?? []),
     ];
-    const once = new Map([...found, ...toExplainedSteps(related)].map(({ step, fact }) => [fact, { step, fact }]));
+    const all = [...found, ...toExplainedSteps(related)];
+    const once = new Map(
+      [...all, ...all.flatMap(findInterruptedTransfers)].map(({ step, fact }) => [fact, { step, fact }]),
+    );
     // Within one event, a request comes before its lost reply.
-    const place = ({ fact }: ExplainedStep) => Number(fact.what === 'drop');
+    const place = ({ fact }: ExplainedStep) => Number(isAboutMessage(fact));
     return {
       steps: [...once.values()].sort((one, other) => byTime(one, other) || place(one) - place(other)),
       lateArrivals,
@@ -123,7 +133,7 @@ export class Findings {
     const text = stepText(explained, context);
     const described = { ...explained, time: time(step.event.timeUs), text, details: [], isFaulty: false };
     // A step can have a second line, for a message that it sent in vain.
-    if (fact.what === 'drop') return described;
+    if (isAboutMessage(fact)) return described;
     const faulty = fact === this.faultyStep?.fact ? this.faultyStep : null;
     const lateness = isLate ? ` (late: sent at ${time(step.event.bornUs)})` : '';
     const details = faulty?.details ?? this.details?.describe(step);

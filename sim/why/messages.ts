@@ -86,6 +86,17 @@ export function findDroppedMessages({ step: first, fact }: ExplainedStep, steps:
     .slice(0, MAX_DROPS);
 }
 
+/** Whether the fact tells what the network did to a message, beside the main fact of its step. */
+export const isAboutMessage = ({ what }: Fact) => what === 'drop' || what === 'transfer';
+
+/** The transfers that stalled or were aborted in this step, such as that of a fault or a timeout. */
+export function findInterruptedTransfers({ step }: ExplainedStep): ExplainedStep[] {
+  return step.facts
+    .filter((fact) => fact.what === 'transfer' || (fact.what === 'drop' && fact.drop.transfer !== undefined))
+    .slice(0, MAX_DROPS)
+    .map((fact) => ({ step, fact }));
+}
+
 /** The invocations of the operations that return in these steps. */
 export function findInvocations(shown: readonly ExplainedStep[], steps: readonly RunStep[]): readonly RunStep[] {
   const ended = shown.flatMap(({ step }) =>

@@ -96,6 +96,7 @@ export function runToCompletion<Result>(work: Generator<unknown, Result>): Resul
 
 export function processesOf(fact: Fact): readonly Address[] {
   if (fact.what === 'drop') return [fact.drop.from, fact.drop.to];
+  if (fact.what === 'transfer') return [fact.transfer.from, fact.transfer.to];
   if (fact.what === 'event') return fact.event.kind === 'start' ? [fact.event.process] : [];
   if (fact.what !== 'input') return fact.what === 'stopped' ? [fact.process] : [];
   const { input, process } = fact;

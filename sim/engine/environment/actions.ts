@@ -1,4 +1,4 @@
-import type { Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { ProtocolTypes } from '../../contract/protocol-types.ts';
 import type {
   CrashAim,
   Cut,
@@ -173,21 +173,22 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     this.tally.lasts = true;
     this.tally.why ??= why;
     if (forUs !== null) this.engine.schedule(forUs, ACTION_END, -1, -1, 0, id);
+    this.engine.transfers.onNetworkChange();
     this.engine.recordDisturbance();
     return 0;
   }
 
   heal(): number {
-    return this.engine.network.heal();
+    const ended = this.engine.network.heal();
+    this.engine.transfers.onNetworkChange();
+    return ended;
   }
 
   lose(sequence: number): boolean {
-    const { queue, transfers, transport } = this.engine;
+    const { queue, transport } = this.engine;
     const event = queue.inOrder().find((each) => each.sequence === sequence);
     if (event === undefined || !isMessage(event)) return false;
-    transfers.forget(event);
-    queue.remove(event);
-    transport.drop('removed', event.peer, event.target, event.payload as Kinded);
+    transport.lose(event);
     return true;
   }
 
@@ -220,6 +221,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
       target < 0
         ? payload === null || network.end(payload as number)
         : activeFaults.end(payload as ListedFault, processes[target]);
+    if (target < 0) this.engine.transfers.onNetworkChange();
     if (hasChanged) this.engine.recordDisturbance();
   }
 

@@ -17,7 +17,7 @@ const NO_DROPS = {
   unknown: 0,
   /** Removed by the fault `lose`. */
   removed: 0,
-  /** Its connection ended before the message was sent. */
+  /** Its connection ended before the whole message was sent. */
   abandoned: 0,
 };
 
@@ -43,6 +43,8 @@ export class Counters {
   retransmitted = 0;
   /** Bytes sent on links or access links with a bandwidth, including lost and repeated messages. */
   bytes = 0;
+  /** One transfer can stall several times. An aborted transfer is also a dropped message. */
+  readonly transfers = { started: 0, stalls: 0, aborted: 0 };
   readonly droppedBy: Record<DropReason, number> = { ...NO_DROPS };
   private readonly tallies: KindTally[] = [];
 
@@ -91,6 +93,7 @@ export class Counters {
   snapshot() {
     return {
       totals: [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes],
+      transfers: { ...this.transfers },
       droppedBy: { ...this.droppedBy },
       sentByKind: this.sentByKind(),
     };
@@ -98,6 +101,7 @@ export class Counters {
 
   restore(state: SnapshotOf<Counters>): void {
     [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes] = state.totals;
+    Object.assign(this.transfers, state.transfers);
     Object.assign(this.droppedBy, state.droppedBy);
     for (const tally of this.tallies) tally.sent = state.sentByKind[tally.kind] ?? 0;
   }

@@ -111,8 +111,11 @@ export class Network {
     }
   }
 
-  /** The link between processes on different hosts. Valid until the next call. */
-  link(from: Address, to: Address): Link {
+  /**
+   * The link between processes on different hosts. Valid until the next call.
+   * @param isUsed whether the call counts as an effect of the faults that degrade the link.
+   */
+  link(from: Address, to: Address, isUsed = true): Link {
     const base = this.baseLink(from, to);
     if (this.rules.length === 0 && this.degradations.length === 0) return base;
     const link = this.scratch;
@@ -134,9 +137,18 @@ export class Network {
       if (!affects(degradation, from, to)) continue;
       link.loss = 1 - (1 - link.loss) * (1 - degradation.loss);
       link.duplicate = 1 - (1 - link.duplicate) * (1 - degradation.duplicate);
-      this.onAffected(degradation.fault);
+      if (degradation.bandwidth !== undefined)
+        link.bandwidth = Math.min(link.bandwidth ?? Infinity, degradation.bandwidth);
+      if (isUsed) this.onAffected(degradation.fault);
     }
     return link;
+  }
+
+  /** The share of packets that are lost in the long run, independently or in bursts. */
+  meanLoss(from: Address, to: Address): number {
+    const { bursts } = this.plan;
+    const { loss } = this.link(from, to, false);
+    return bursts === null ? loss : 1 - ((1 - loss) * bursts.end) / (bursts.begin + bursts.end);
   }
 
   /** Without link rules and faults. */

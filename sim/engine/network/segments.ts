@@ -1,11 +1,14 @@
+import { SECOND } from '../../base/time.ts';
 import type { FailureReason } from '../../contract/input.ts';
 import { bytesOf } from '../../contract/messages.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
-import { CONNECT, DATAGRAM, FAILURE, REPLY, REQUEST, RETRANSMIT } from '../event-kind.ts';
+import { ACCEPT, CONNECT, DATAGRAM, FAILURE, REPLY, REQUEST, RETRANSMIT, STRAY } from '../event-kind.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
 import type { DropReason } from '../measure/counters.ts';
-import { EnginePart } from '../part.ts';
+import { EnginePart, type SnapshotOf } from '../part.ts';
+import type { Connection } from './connection.ts';
 import type { BlockedPacket } from './path/nat-filter.ts';
+import { PACKET_BYTES } from './transfers.ts';
 
 /** What a segment carries: a message, the reason of a failure, or nothing. */
 type Content = Kinded | FailureReason | null;
@@ -17,91 +20,162 @@ export interface Segment {
   readonly attempt: number;
 }
 
-/** The packets of requests on their way. TCP sends a lost one again, after a timeout that doubles. */
+/** A client's segment that a dead host has not answered. */
+interface Unanswered {
+  readonly stage: number;
+  readonly attempt: number;
+  readonly sentUs: number;
+  /** The client's operation that led to the segment. */
+  readonly operation: number;
+}
+
+/** The longest time between two probes, as on Linux. */
+const MAX_PROBE_DELAY_US = 120 * SECOND;
+
+/** The packets of connections. TCP sends a lost one again, after a timeout that doubles. */
 export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
-  /** Sends one segment of a request's connection (over UDP: one packet). */
-  send(stage: number, id: RequestId, from: Address, to: Address, payload: Content, attempt: number): void {
+  /** By the id of the connection. */
+  private unanswered = new Map<number, Unanswered>();
+
+  /**
+   * Sends one segment of a connection (over UDP: one packet).
+   * @returns whether it is on its way: false if it is lost, and if it begins a transfer.
+   */
+  send(stage: number, id: RequestId, from: Address, to: Address, payload: Content, attempt: number): boolean {
     const { engine } = this;
-    const { network, transport, aimedFaults } = engine;
+    const { network, transport, transfers, aimedFaults } = engine;
     const isAimedAt = aimedFaults.hasMessageFaults;
     if (network.uniformDelayUs >= 0 && engine.draws === null && !isAimedAt && !transport.isLocal(from, to)) {
       engine.schedule(network.uniformDelayUs, stage, to, from, id, payload);
-      return;
+      return true;
     }
     const message = typeof payload === 'string' ? null : payload;
     if (engine.draws?.send(from, to, message, `${stage} ${attempt}`, engine) === false) {
       this.dropSegment('removed', stage, from, to, payload);
-      return;
+      return false;
     }
     if (transport.isLocal(from, to)) {
       engine.schedule(network.localDelayUs(), stage, to, from, id, payload);
-      return;
+      return true;
     }
     const cut = network.cutBetween(from, to);
     if (cut?.answers && (stage === CONNECT || stage === REQUEST)) {
       this.dropSegment('cut', stage, from, to, payload);
       engine.schedule(0, FAILURE, from, to, id, 'unreachable');
-      return;
+      return false;
     }
     const link = network.link(from, to);
     const { loss } = link;
     const bytes = message !== null && network.limitsBandwidth(link) ? bytesOf(engine.plan.system.messages, message) : 0;
     engine.counters.bytes += bytes;
-    const isTransfer = engine.transfers.takes(bytes);
-    const queuedBytes = isTransfer ? 0 : bytes;
-    const pathUs = cut === null ? network.path.send(from, to, queuedBytes, engine.nowUs) : 'cut';
+    const links = transfers.takes(bytes) ? network.bottlenecks(link, from, to) : null;
+    const queuedBytes = links === null ? bytes : 0;
+    // Cuts and losses stall or slow a reliable transfer, and never drop it as a whole.
+    const isFlow = links !== null && links.length > 0 && transfers.isReliable(stage);
+    const pathUs = cut === null || isFlow ? network.path.send(from, to, queuedBytes, engine.nowUs, isFlow) : 'cut';
     const isOnItsWay = typeof pathUs === 'number';
     const leftUs = isOnItsWay ? pathUs : 0;
     const delayUs = leftUs + network.delayUs(link, from, to, queuedBytes, engine.nowUs + leftUs);
-    if (isOnItsWay && !transport.isLost(loss)) {
-      const lateUs = isAimedAt && message !== null ? aimedFaults.fireAtMessage('delay', from, to, message) : 0;
-      const packet = engine.schedule(
-        (engine.draws?.delayUs(delayUs) ?? delayUs) + lateUs,
-        stage,
-        to,
-        from,
-        id,
-        payload,
-      );
-      engine.natFilter.sent(packet, attempt, isTransfer);
-      if (isTransfer) engine.transfers.begin(packet, bytes, network.bottlenecks(link, from, to));
-      return;
+    if (!isOnItsWay || (!isFlow && transport.isLost(loss))) {
+      this.retry(isOnItsWay ? 'lost' : pathUs, id, from, to, { stage, payload, attempt }, engine.nowUs);
+      return false;
     }
-    this.retry(isOnItsWay ? 'lost' : pathUs, id, from, to, { stage, payload, attempt }, engine.nowUs);
+    const lateUs = isAimedAt && message !== null ? aimedFaults.fireAtMessage('delay', from, to, message) : 0;
+    const packet = engine.schedule((engine.draws?.delayUs(delayUs) ?? delayUs) + lateUs, stage, to, from, id, payload);
+    engine.natFilter.sent(packet, attempt, links !== null);
+    if (queuedBytes > PACKET_BYTES) engine.connections.table.get(id)?.onProgress(engine, packet.timeUs - lateUs);
+    return links === null || transfers.begin(packet, bytes, links);
   }
 
   /** A segment did not get through. TCP sends it again, until it gives up. */
-  private retry(reason: DropReason, id: RequestId, from: Address, to: Address, lost: Segment, sentUs: number): void {
+  private retry(
+    reason: DropReason,
+    id: RequestId,
+    from: Address,
+    to: Address,
+    lost: Segment,
+    sentUs: number,
+  ): ScheduledEvent | null {
     const { engine } = this;
     const { stage, payload, attempt } = lost;
-    if (!engine.transport.overTcp || attempt >= engine.plan.network.requests.retries) {
+    if (!engine.transport.overTcp || (stage !== STRAY && attempt >= engine.plan.network.requests.retries)) {
       this.dropSegment(reason, stage, from, to, payload);
-      return;
+      return null;
     }
-    // Doubled each time (RFC 6298, 5.5). A shift would overflow for long timeouts.
-    let waitUs = engine.plan.network.requests.rtoUs;
-    for (let i = 0; i < attempt; i++) waitUs += waitUs;
     engine.counters.retransmitted++;
     const again: Segment = { stage, payload, attempt: attempt + 1 };
-    engine.schedule(Math.max(0, sentUs + waitUs - engine.nowUs), RETRANSMIT, from, to, id, again);
+    const waitUs = Math.max(0, sentUs + this.retryDelayUs(stage, attempt) - engine.nowUs);
+    return engine.schedule(waitUs, RETRANSMIT, from, to, id, again);
+  }
+
+  private retryDelayUs(stage: number, attempt: number): number {
+    return stage === STRAY ? this.probeDelayUs(attempt) : this.backoffUs(attempt);
+  }
+
+  /** Doubled each time (RFC 6298, 5.5). A shift would overflow for long timeouts. */
+  private backoffUs(attempt: number): number {
+    let waitUs = this.engine.plan.network.requests.rtoUs;
+    for (let i = 0; i < attempt; i++) waitUs += waitUs;
+    return waitUs;
+  }
+
+  /** Probes go on as long as their connection, so their backoff has an upper limit. */
+  probeDelayUs(failedProbes: number): number {
+    return Math.min(this.backoffUs(failedProbes), Math.max(MAX_PROBE_DELAY_US, this.backoffUs(0)));
+  }
+
+  /**
+   * Schedules the first retransmission that the client sends while the server's host is up. Earlier
+   * retransmissions would change nothing, so a host that stays down costs no events.
+   */
+  retryWhenHostIsUp(connection: Connection, stage: number, attempt: number, sentUs: number): void {
+    const segment = { stage, attempt, sentUs, operation: this.engine.operation };
+    this.unanswered.set(connection.id, segment);
+    this.retryUnanswered(connection, segment);
+  }
+
+  onHostRestart(): void {
+    const { table } = this.engine.connections;
+    for (const [id, segment] of this.unanswered) this.retryUnanswered(table.get(id) as Connection, segment);
+  }
+
+  private retryUnanswered({ id, from, to }: Connection, { stage, attempt, sentUs, operation }: Unanswered): void {
+    if (!this.engine.connections.isHostUp(to)) return;
+    this.unanswered.delete(id);
+    while (sentUs + this.retryDelayUs(stage, attempt) < this.engine.nowUs)
+      sentUs += this.retryDelayUs(stage, attempt++);
+    const retransmission = this.retry('dead', id, from, to, { stage, payload: null, attempt }, sentUs);
+    if (retransmission !== null) retransmission.operation = operation;
+  }
+
+  /** The connection is closed. */
+  forget(id: number): void {
+    if (this.unanswered.size > 0) this.unanswered.delete(id);
   }
 
   onBlocked({ target: to, peer: from, bornUs, payload: blocked }: ScheduledEvent): void {
     const { packet, attempt } = blocked as BlockedPacket;
     const { kind: stage, extra: id, payload } = packet;
+    this.engine.transfers.collectFinished();
+    this.engine.connections.onLost(packet);
     if (stage === DATAGRAM) this.engine.transport.drop('nat', from, to, payload as Kinded);
     else this.retry('nat', id, from, to, { stage, payload: payload as Content, attempt }, bornUs);
   }
 
-  onRetransmit({ extra: id, target, peer: to, payload: again }: ScheduledEvent): void {
+  onRetransmit({ extra: id, target: from, peer: to, payload: again, bornUs }: ScheduledEvent): void {
     const { stage, payload, attempt } = again as Segment;
-    const from = this.engine.processes[target];
-    // A process's sockets end with it, but its host sends refusals and resets.
-    const alive = stage === FAILURE ? from.hostRecord.up : from.live;
-    if (!alive) this.dropSegment('dead', stage, from.address, to, payload, true);
-    else if (this.engine.transport.requests.get(id) === null)
-      this.dropSegment('late', stage, from.address, to, payload);
-    else this.send(stage, id, from.address, to, payload, attempt);
+    const { connections, processes } = this.engine;
+    const connection = connections.table.get(id);
+    if (!connections.canRetransmit(connection, stage, processes[from])) {
+      this.dropSegment('dead', stage, from, to, payload, true);
+      const isHandshakeLost = payload === 'refused' || (stage === ACCEPT && connection?.server === 'vanished');
+      if (connection !== null && isHandshakeLost) connections.onUnanswered(connection, bornUs);
+    } else if (connection === null) this.dropSegment('late', stage, from, to, payload);
+    else {
+      if (from === connection.from) connection.attempt = attempt;
+      const hasLeft = this.send(stage, id, from, to, payload, attempt);
+      if (hasLeft && (stage === REQUEST || stage === REPLY)) connections.onSent(id, stage, payload);
+    }
   }
 
   private dropSegment(
@@ -114,5 +188,13 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
   ): void {
     if (stage === REQUEST || stage === REPLY)
       this.engine.transport.drop(reason, from, to, payload as Kinded, isSenderDown);
+  }
+
+  snapshot() {
+    return [...this.unanswered];
+  }
+
+  restore(unanswered: SnapshotOf<Segments<P>>): void {
+    this.unanswered = new Map(unanswered);
   }
 }

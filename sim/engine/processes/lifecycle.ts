@@ -65,6 +65,8 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
       return isSkipping ? engine.processes[spec.again] : this.startAgain(engine.processes[spec.again], spec.boot);
     const process = this.create(spec);
     engine.network.place(process, engine.members);
+    // The newcomer may change the access link of its host.
+    engine.transfers.onNetworkChange();
     try {
       // A suppressed join still takes its address, so that later processes keep theirs.
       if (isSkipping) this.postpone(process);
@@ -236,7 +238,11 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     const host = process.hostRecord;
     if (!host.up) return false;
     host.up = false;
-    for (const address of host.processes) this.end(this.engine.processes[address], 'down');
+    for (const address of host.processes) {
+      const each = this.engine.processes[address];
+      if (each.live) this.end(each, 'down');
+      else this.engine.connections.onHostCrash(each);
+    }
     return true;
   }
 
@@ -246,6 +252,7 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     host.up = true;
     const { activeFaults, processes } = this.engine;
     activeFaults.clear('crashHost', process);
+    this.engine.connections.segments.onHostRestart();
     for (const address of host.processes)
       if (!activeFaults.isCrashed(processes[address])) this.restart(processes[address], false);
     return true;

@@ -141,7 +141,7 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
         if (!(us > 0 && us < Infinity))
           throw this.violationError('valid effects', `sent a request with a timeout of ${us} us`);
         const timeoutUs = Math.max(1, members.realUs(address, Math.round(us)));
-        transport.request(address, target, this.messageOf(effect), tag, timeoutUs);
+        transport.request(address, target, this.messageOf(effect), tag, timeoutUs, name === 'idle');
         break;
       }
       case 'reply':

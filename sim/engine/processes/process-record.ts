@@ -94,7 +94,7 @@ export class ProcessTable<P extends ProtocolTypes> {
   /** How many times each process was started. */
   incarnations = new Int32Array(64);
   /** The first sent and accepted request of each process, as slots of the request table; or −1. */
-  firstRequest = new Int32Array(64);
+  firstOpened = new Int32Array(64);
   firstAccepted = new Int32Array(64);
   /** While a property is traced: notes what it reads of the states. */
   readSet: ReadSet | null = null;
@@ -107,7 +107,7 @@ export class ProcessTable<P extends ProtocolTypes> {
     this.machines[address] = machine;
     this.gates[address] = CLOSED;
     this.incarnations[address] = 0;
-    this.firstRequest[address] = -1;
+    this.firstOpened[address] = -1;
     this.firstAccepted[address] = -1;
   }
 
@@ -116,7 +116,7 @@ export class ProcessTable<P extends ProtocolTypes> {
     gates.set(this.gates);
     this.gates = gates;
     this.incarnations = doubleCapacity(this.incarnations);
-    this.firstRequest = doubleCapacity(this.firstRequest);
+    this.firstOpened = doubleCapacity(this.firstOpened);
     this.firstAccepted = doubleCapacity(this.firstAccepted);
   }
 }

@@ -133,7 +133,7 @@ const ELSEWHERE: Readonly<Record<string, string>> = {
     ...Object.keys(delayOptions).map((key) => [`network.matrix.${key}`, 'test/sim/files/delays.test.ts']),
     ...Object.keys(sessionOptions).map((key) => [`churn.trace.${key}`, 'test/sim/files/sessions.test.ts']),
   ]),
-  'network.transfers': 'for files: test/sim/engine/network/path/transfers.test.ts',
+  'network.transfers': 'for files: test/sim/engine/network/transfers.test.ts',
   traits: 'the tests of each system',
   participants: 'the tests of each system',
   script: 'operations.test.ts',

@@ -5,7 +5,7 @@ import type { PathModel } from './model.ts';
 
 /**
  * The access link between a host and the Internet, which all its connections share. Packets wait in
- * two unbounded queues, one for each direction. Large messages bypass them: see `transfers.ts`.
+ * two unbounded queues, one for each direction. Large messages bypass them: see `../transfers.ts`.
  */
 export class AccessLinks implements PathModel {
   private readonly plan: readonly AccessPlan[];

@@ -1,10 +1,11 @@
 import { bytesOf } from '../../../contract/messages.ts';
 import type { ProtocolTypes } from '../../../contract/protocol-types.ts';
 import type { Engine } from '../../engine.ts';
-import { ACCEPT, CONNECT, DATAGRAM, FAILURE, isMessage, REPLY, REQUEST } from '../../event-kind.ts';
+import { ACCEPT, CONNECT, DATAGRAM, FAILURE, isMessage, REPLY, REQUEST, STRAY } from '../../event-kind.ts';
+import { PACKET_BYTES } from '../transfers.ts';
 import { ReceivedPacket } from './received.ts';
 
-const PACKETS: ReadonlySet<number> = new Set([DATAGRAM, REQUEST, REPLY, CONNECT, ACCEPT, FAILURE]);
+const PACKETS: ReadonlySet<number> = new Set([DATAGRAM, REQUEST, REPLY, CONNECT, ACCEPT, FAILURE, STRAY]);
 
 /**
  * Queues packets at the access links of their receivers. A packet enters the queue when it is the
@@ -23,5 +24,7 @@ export function queueArrivals<P extends ProtocolTypes>(engine: Engine<P>): void 
     const receivedUs = isLocal ? timeUs : path.receivedUs(target, bytes, timeUs);
     queue.remove(event);
     queue.add(new ReceivedPacket(event, receivedUs));
+    if (bytes > PACKET_BYTES && receivedUs > timeUs && event.kind !== DATAGRAM)
+      engine.connections.table.get(event.extra)?.onProgress(engine, receivedUs);
   }
 }

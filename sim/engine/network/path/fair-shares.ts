@@ -10,12 +10,13 @@ export interface SharedLink {
  * Max-min fair sharing: the transfers on a saturated link get equal shares, and the bandwidth that
  * some cannot use, because of a slower link on their path, goes to the others.
  * @param paths the links that each transfer passes.
- * @returns the bits per second of each transfer.
+ * @returns the bits per second of each transfer; Infinity if its path has no limit.
  */
 export function fairShares(paths: readonly (readonly SharedLink[])[]): readonly number[] {
-  const shares = paths.map(() => 0);
+  const shares = paths.map(({ length }) => (length === 0 ? Infinity : 0));
+  const isOpen = (transfer: number) => shares[transfer] === 0;
   const left = new Map(paths.flat().map(({ name, bitsPerSecond }) => [name, bitsPerSecond]));
-  for (let open = [...paths.keys()]; open.length > 0; open = open.filter((transfer) => shares[transfer] === 0)) {
+  for (let open = [...paths.keys()].filter(isOpen); open.length > 0; open = open.filter(isOpen)) {
     const users = countEach(open.flatMap((transfer) => paths[transfer].map(({ name }) => name)));
     const shareOf = (name: string) => Math.max(1, Math.floor((left.get(name) ?? 0) / (users.get(name) ?? 1)));
     const min = Math.min(...[...users.keys()].map(shareOf));

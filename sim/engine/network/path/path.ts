@@ -66,10 +66,14 @@ export class Path {
     for (const model of this.models) model.place?.(host, isIn);
   }
 
-  /** The extra delay of a packet that is sent now, or why it is dropped. */
-  send(from: Address, to: Address, bytes: number, nowUs: number): number | DropReason {
+  /**
+   * The extra delay of a packet that is sent now, or why it is dropped.
+   * @param skipsBursts for a transfer whose rate accounts for the losses.
+   */
+  send(from: Address, to: Address, bytes: number, nowUs: number, skipsBursts = false): number | DropReason {
     let delayUs = 0;
     for (const model of this.models) {
+      if (skipsBursts && model instanceof Bursts) continue;
       const verdict = model.send(this.hosts.of(from), this.hosts.of(to), bytes, nowUs + delayUs);
       if (typeof verdict === 'string') return verdict;
       delayUs += verdict;

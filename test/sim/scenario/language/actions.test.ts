@@ -97,7 +97,7 @@ mistakesIn('faults', [
   [
     'a degradation that degrades nothing',
     'faults: [ { at: 1m, degrade: { nodes: 1 } } ]',
-    '4:30 faults.0.degrade: found a map with nodes, expected at least one of latency, loss and duplicate',
+    '4:30 faults.0.degrade: found a map with nodes, expected at least one of latency, loss, duplicate and bandwidth',
   ],
   [
     'a degradation of two things',

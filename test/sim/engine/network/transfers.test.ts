@@ -1,9 +1,9 @@
 /** Files share the links on their way, and small messages pass them. */
 import { describe, expect, test } from 'vitest';
-import { systems } from '../../../../../protocols/registry.ts';
-import { type NetworkPlan, planOf, Simulation, type TimedAction } from '../../../../../sim/index.ts';
-import { loadScenario } from '../../../../../sim/scenario/load.ts';
-import { at, constant, does, runToEnd, S, testTranscripts } from '../../../../support/engine/scripted-runs.ts';
+import { systems } from '../../../../protocols/registry.ts';
+import { type NetworkPlan, planOf, Simulation, type TimedAction } from '../../../../sim/index.ts';
+import { loadScenario } from '../../../../sim/scenario/load.ts';
+import { at, constant, does, runToEnd, S, testTranscripts } from '../../../support/engine/scripted-runs.ts';
 import {
   ask,
   doing,
@@ -12,8 +12,8 @@ import {
   type ScriptedTypes,
   scripted,
   tell,
-} from '../../../../support/engine/scripted-system.ts';
-import { who } from '../../../../support/engine/selectors.ts';
+} from '../../../support/engine/scripted-system.ts';
+import { who } from '../../../support/engine/selectors.ts';
 
 const Mbit = 1_000_000;
 
@@ -138,12 +138,24 @@ testTranscripts('./testdata/transfers.txt', {
     network: lines,
     actions: [does(0, 0, tell(2, 2_000), tell(2, 20_000)), does(0, 1, tell(2, 10_000)), at(7, 'crash', 'p0')],
   },
-  'a partition stops the files that end during it': {
+  'a partition destroys the large datagrams that are being sent': {
     network: { bandwidth: FAST },
     actions: [does(0, 0, tell(1, 2_000), tell(1, 20_000)), at(1, 'isolate', { nodes: 'p1', for: '10ms' })],
   },
   'without latency a file arrives when it has left': {
     network: { bandwidth: FAST, latency: constant(0) },
-    actions: [does(0, 0, tell(1, 2_000)), at(1, 'isolate', 'p1')],
+    actions: [does(0, 0, tell(1, 2_000)), at(2, 'isolate', 'p1')],
+  },
+  'a request stalls in a partition, and resumes with its second probe': {
+    network: { bandwidth: FAST },
+    actions: [does(0, 0, ask(1, echo(100_000), 2 * S)), at(140, 'isolate', { nodes: 'p1', for: '300ms' })],
+  },
+  'a timeout aborts a stalled reply': {
+    network: { bandwidth: FAST },
+    actions: [does(0, 0, ask(1, echo(100_000))), at(275, 'isolate', 'p1')],
+  },
+  'a host that has rebooted resets the connection of a transfer': {
+    network: { bandwidth: FAST },
+    actions: [does(0, 0, ask(1, echo(100_000))), at(140, 'crashHost', { nodes: 'p1', restart: 'after 300ms' })],
   },
 });

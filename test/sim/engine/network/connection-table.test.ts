@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { Engine } from '../../../../sim/engine/engine.ts';
-import type { PendingRequest } from '../../../../sim/engine/network/request-table.ts';
+import { PendingRequest } from '../../../../sim/engine/network/request.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
 import { planFor } from '../../../support/engine/scripted-runs.ts';
 
-test('the table of requests agrees with plain lists, also for many processes', () => {
-  const { transport, table } = new Engine(planFor({ nodes: 130 }), {});
-  const { requests } = transport;
+test('the table of connections agrees with plain lists, also for many processes', () => {
+  const { connections, table } = new Engine(planFor({ nodes: 130 }), {});
+  const requests = connections.table;
   const random = new Stream(3);
   const addresses = [0, 64, 129];
   table.incarnations.fill(1);
@@ -17,20 +17,23 @@ test('the table of requests agrees with plain lists, also for many processes', (
   for (let step = 0; step < 1_500; step++) {
     const [address, choice] = [random.pick(addresses), random.int(10)];
     const request =
-      open.length < 12 ? requests.open(address, random.pick(addresses), { kind: 'a' }, 0) : random.pick(open);
-    if (!open.includes(request)) open.unshift(request);
-    else if (choice === 0) {
-      compare(ids(requests.takeAccepted(address)), ids(accepted.filter(({ to }) => to === address)));
-      accepted = accepted.filter(({ to }) => to !== address);
-    } else if (request.acceptedBy === 0 && choice > 2) {
-      requests.accept(request, request.to);
-      accepted.unshift(request);
+      open.length < 12
+        ? new PendingRequest(requests.reserveId(), address, random.pick(addresses), { kind: 'a' }, 0)
+        : random.pick(open);
+    if (!open.includes(request)) {
+      requests.add(request);
+      open.unshift(request);
+    } else if (choice === 0) {
+      compare(ids(requests.acceptedBy(address)), ids(accepted.filter(({ to }) => to === address)));
+    } else if (choice > 4) {
+      requests.accept(request);
+      accepted = [request, ...accepted.filter((each) => each !== request)];
     } else {
-      requests.close(request);
+      requests.remove(request);
       [open, accepted] = [open, accepted].map((list) => list.filter((each) => each !== request));
       compare(String(requests.get(request.id)), 'null');
     }
-    compare(ids(requests.of(address)), ids(open.filter(({ from }) => from === address)));
+    compare(ids(requests.openedBy(address)), ids(open.filter(({ from }) => from === address)));
   }
   expect(wrong).toEqual([]);
   // Slots are used again.

@@ -1,0 +1,58 @@
+import type { FailureReason } from '../../contract/input.ts';
+import type { Address, Kinded, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
+import type { Engine } from '../engine.ts';
+import { REQUEST, TIMEOUT } from '../event-kind.ts';
+import { ScheduledEvent } from '../event-queue.ts';
+import { Connection } from './connection.ts';
+
+/**
+ * A request that waits for its reply: a connection with one message each way, and a timeout. Over
+ * UDP it only matches the reply to the request, and has no handshake, retransmissions or resets.
+ */
+export class PendingRequest extends Connection {
+  readonly message: Kinded;
+  readonly tag: unknown;
+  /** Null after the timeout. */
+  timeout: ScheduledEvent | null = null;
+  /** The length of an idle timeout; 0 for a total timeout. */
+  idleUs = 0;
+
+  constructor(id: RequestId, from: Address, to: Address, message: Kinded, tag: unknown) {
+    super(id, from, to);
+    this.message = message;
+    this.tag = tag;
+  }
+
+  onMessage<P extends ProtocolTypes>({ machines, connections }: Engine<P>, stage: number, message: Kinded): void {
+    const { id, from, to, tag } = this;
+    if (stage === REQUEST) {
+      machines.arrive(to, { kind: 'request', from, id, message });
+      return;
+    }
+    connections.close(this);
+    machines.arrive(from, { kind: 'reply', from: to, message, tag });
+  }
+
+  onFailure<P extends ProtocolTypes>({ machines }: Engine<P>, reason: FailureReason): void {
+    machines.arrive(this.from, { kind: 'failure', to: this.to, reason, tag: this.tag });
+  }
+
+  /** Moves an idle timeout. Its event keeps its sequence number, so no other event changes. */
+  onProgress<P extends ProtocolTypes>({ queue }: Engine<P>, untilUs: number): void {
+    const { id, from, to, timeout, idleUs } = this;
+    if (idleUs === 0 || timeout === null) return;
+    const { sequence, cause, bornUs, operation } = timeout;
+    queue.remove(timeout);
+    this.timeout = new ScheduledEvent(untilUs + idleUs, sequence, TIMEOUT, from, to, id, null, cause, bornUs);
+    this.timeout.operation = operation;
+    queue.add(this.timeout);
+  }
+
+  onClose<P extends ProtocolTypes>({ queue }: Engine<P>): void {
+    if (this.timeout !== null) queue.remove(this.timeout);
+  }
+
+  protected create(): PendingRequest {
+    return new PendingRequest(this.id, this.from, this.to, this.message, this.tag);
+  }
+}

@@ -1,0 +1,347 @@
+/**
+ * Large messages as flows. Transfers share the links on their path fairly, as TCP connections do.
+ * Whenever one begins or ends, or the network changes, all get new rates, and their arrivals move.
+ *
+ * Over TCP, a lost packet is sent again, so the goodput is share × (1 − loss). While no packet or
+ * no acknowledgement gets through, the transfer is *stalled*: it has no share, and probes the path
+ * with exponential backoff. Over UDP nothing is sent again, so a cut destroys the message.
+ */
+import type { Address, Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { TransferProgress } from '../../contract/world.ts';
+import { DATAGRAM, PROBE, REQUEST, TRANSMITTED } from '../event-kind.ts';
+import type { ScheduledEvent } from '../event-queue.ts';
+import type { DropReason } from '../measure/counters.ts';
+import { EnginePart, type SnapshotOf } from '../part.ts';
+import type { Connection } from './connection.ts';
+import { fairShares, type SharedLink } from './path/fair-shares.ts';
+import { ReceivedPacket } from './path/received.ts';
+
+/** A larger message needs several Ethernet frames, so other packets can pass between them. */
+export const PACKET_BYTES = 1500;
+
+/** A large message that is being sent. */
+export interface Transfer {
+  /** Its arrival, if all rates stay as they are; at Infinity while it is stalled. */
+  packet: ScheduledEvent;
+  readonly bytes: number;
+  /** From the end of the transmission to the arrival. */
+  readonly latencyUs: number;
+  /** The bandwidth limits on its path, and the share of its packets that must be sent again. */
+  links: readonly SharedLink[];
+  loss: number;
+  /** What was left to send at the last change, its goodput since then, and when it will be done. */
+  bits: number;
+  perSecond: number;
+  endUs: number;
+  /** What was sent in vain until the last change. */
+  lostBits: number;
+  /** Its part of the counter `bytes`. */
+  countedBytes: number;
+  /** The next probe of a stalled transfer, else null. Its `extra` counts the failed probes. */
+  probe: ScheduledEvent | null;
+}
+
+export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
+  /** False if all messages wait in one queue. */
+  private readonly isOn = this.engine.plan.network.transfers !== 'queued';
+  protected current: Transfer[] = [];
+  private lastChangeUs = 0;
+  /** The end of the first transmission that ends. */
+  private nextEnd: ScheduledEvent | null = null;
+
+  takes(bytes: number): boolean {
+    return this.isOn && bytes > PACKET_BYTES;
+  }
+
+  /** Whether a transfer that arrives as this kind of event survives losses and cuts. */
+  isReliable(kind: number): boolean {
+    return kind !== DATAGRAM && this.engine.transport.overTcp;
+  }
+
+  /**
+   * @param packet its arrival event, scheduled as if transmission took no time.
+   * @returns whether the message has left already, because nothing limits its path.
+   */
+  begin(packet: ScheduledEvent, bytes: number, links: readonly SharedLink[]): boolean {
+    if (links.length === 0) return true;
+    this.collectFinished();
+    const transfer = this.add(packet, bytes, links);
+    const connection = this.connectionOf(transfer);
+    if (connection !== null) connection.hasTransfers = true;
+    const hasReceiver =
+      connection !== null && packet.kind === REQUEST && this.isReliable(REQUEST)
+        ? this.engine.connections.hasServer(connection)
+        : this.engine.transport.isLive(packet.target);
+    if (!hasReceiver) this.abort(transfer, 'dead');
+    else if (this.isReliable(packet.kind)) this.adapt(transfer);
+    this.share();
+    return false;
+  }
+
+  protected add(packet: ScheduledEvent, bytes: number, links: readonly SharedLink[]): Transfer {
+    this.advance();
+    const transfer: Transfer = {
+      packet,
+      bytes,
+      latencyUs: packet.timeUs - packet.bornUs,
+      links,
+      loss: 0,
+      bits: 8 * bytes,
+      perSecond: 0,
+      endUs: Infinity,
+      lostBits: 0,
+      countedBytes: bytes,
+      probe: null,
+    };
+    this.current.push(transfer);
+    this.engine.counters.transfers.started++;
+    return transfer;
+  }
+
+  /** Some transmissions have ended. */
+  onTransmitted(): void {
+    this.nextEnd = null;
+    this.releaseFinished();
+    this.advance();
+    this.share();
+  }
+
+  /** A transfer whose last bit leaves at this instant is sent, whichever event comes first. */
+  collectFinished(): void {
+    if (this.nextEnd?.timeUs === this.engine.nowUs) this.releaseFinished();
+  }
+
+  protected releaseFinished(): void {
+    const finished = this.current.filter(({ endUs }) => endUs <= this.engine.nowUs);
+    this.advance();
+    for (const transfer of finished) {
+      const { kind, extra: id, payload } = transfer.packet;
+      if (kind !== DATAGRAM) this.engine.connections.onSent(id, kind, payload);
+    }
+  }
+
+  // --- Faults of the network ---
+
+  /** Call it after each change of cuts, losses or bandwidths. */
+  onNetworkChange(): void {
+    this.collectFinished();
+    const affected = this.current.filter((each) => each.probe === null && this.isOutdated(each));
+    if (affected.length === 0) return;
+    this.advance();
+    for (const transfer of affected) {
+      // Asking for the link counts as an effect of the faults that degrade it.
+      this.engine.network.link(transfer.packet.peer, transfer.packet.target);
+      this.adapt(transfer);
+    }
+    this.share();
+  }
+
+  private isOutdated(transfer: Transfer): boolean {
+    const { links, loss, obstacle } = this.examinePath(transfer);
+    const rates = (limits: readonly SharedLink[]) => limits.map(({ bitsPerSecond }) => bitsPerSecond).join();
+    return obstacle !== null || loss !== transfer.loss || rates(links) !== rates(transfer.links);
+  }
+
+  /** `obstacle` is a direction that the transfer needs, and in which no packet gets through. */
+  private examinePath({ packet: { kind, peer: from, target: to } }: Transfer) {
+    const { network, draws } = this.engine;
+    const isReliable = this.isReliable(kind);
+    const lossOf = (a: Address, b: Address) => (draws?.intervention?.isLossless ? 0 : network.meanLoss(a, b));
+    const blocked = (a: Address, b: Address) => (network.isCut(a, b) || lossOf(a, b) >= 1 ? ([a, b] as const) : null);
+    return {
+      links: network.bottlenecks(network.link(from, to, false), from, to),
+      loss: isReliable ? lossOf(from, to) : 0,
+      obstacle: blocked(from, to) ?? (isReliable ? blocked(to, from) : null),
+    };
+  }
+
+  /** Applies the present state of its path to a transfer that is new, moving, or probing. */
+  private adapt(transfer: Transfer): void {
+    const { network } = this.engine;
+    const { links, loss, obstacle } = this.examinePath(transfer);
+    if (obstacle === null) {
+      const wasStalled = transfer.probe !== null;
+      Object.assign(transfer, { links, loss, probe: null });
+      if (wasStalled) this.announce(transfer);
+      return;
+    }
+    const reason = network.cutBetween(...obstacle) === null ? 'lost' : 'cut';
+    if (reason === 'lost') network.link(...obstacle);
+    if (this.isReliable(transfer.packet.kind)) this.stall(transfer);
+    else this.abort(transfer, reason);
+  }
+
+  private stall(transfer: Transfer): void {
+    const { engine } = this;
+    const { peer: from, target: to, operation } = transfer.packet;
+    const failed = transfer.probe === null ? 0 : transfer.probe.extra + 1;
+    transfer.probe = engine.schedule(engine.connections.segments.probeDelayUs(failed), PROBE, from, to, failed, null);
+    transfer.probe.operation = operation;
+    if (failed > 0) return;
+    this.endProgress(transfer);
+    this.setRate(transfer, 0, Infinity);
+    engine.counters.transfers.stalls++;
+    this.announce(transfer);
+  }
+
+  onProbe(probe: ScheduledEvent): void {
+    this.engine.counters.retransmitted++;
+    this.collectFinished();
+    this.advance();
+    this.adapt(this.current.find((each) => each.probe === probe) as Transfer);
+    this.share();
+  }
+
+  private announce(transfer: Transfer): void {
+    const { peer: from, target: to, payload } = transfer.packet;
+    this.engine.observer?.transfer?.({ from, to, message: payload as Kinded, ...this.progressOf(transfer) });
+  }
+
+  // --- Aborting ---
+
+  abortConnection(id: number): void {
+    this.abortAll(({ kind, extra }) => kind !== DATAGRAM && extra === id, 'abandoned');
+  }
+
+  /** Aborts the transfers to a process that ends, and the transfers from it if it crashes. */
+  abortProcess(address: Address, hasCrashed: boolean): void {
+    this.abortAll(({ peer, target }) => target === address || (hasCrashed && peer === address), 'dead', address);
+  }
+
+  /** For the fault `lose`. @returns false if the packet is not being transferred. */
+  abortPacket(packet: ScheduledEvent): boolean {
+    return this.abortAll(({ sequence }) => sequence === packet.sequence, 'removed');
+  }
+
+  private abortAll(matches: (packet: ScheduledEvent) => boolean, reason: DropReason, dead: Address = -1): boolean {
+    this.collectFinished();
+    const aborted = this.current.filter(({ packet, endUs }) => endUs > this.engine.nowUs && matches(packet));
+    if (aborted.length === 0) return false;
+    this.advance();
+    for (const transfer of aborted) this.abort(transfer, reason, transfer.packet.peer === dead);
+    this.share();
+    return true;
+  }
+
+  protected abort(transfer: Transfer, reason: DropReason, isSenderDown = false): void {
+    const { queue, counters, transport } = this.engine;
+    const { packet, probe } = transfer;
+    this.current = this.current.filter((each) => each !== transfer);
+    queue.remove(packet);
+    if (probe !== null) queue.remove(probe);
+    this.endProgress(transfer);
+    this.countBytes(transfer);
+    counters.transfers.aborted++;
+    transport.drop(
+      reason,
+      packet.peer,
+      packet.target,
+      packet.payload as Kinded,
+      isSenderDown,
+      this.progressOf(transfer),
+    );
+    if (reason === 'dead' && !isSenderDown && packet.kind === REQUEST) this.keepProbing(transfer);
+  }
+
+  /** A client that no reset reaches does not know that its server is dead. */
+  private keepProbing(transfer: Transfer): void {
+    const { connections, nowUs } = this.engine;
+    const connection = this.connectionOf(transfer);
+    if (connection === null || !this.isReliable(REQUEST)) return;
+    const { probe } = transfer;
+    if (probe !== null) connections.onUnanswered(connection, probe.bornUs, probe.extra);
+    else if (connection.server === 'vanished' || !connections.isHostUp(connection.to))
+      connections.onUnanswered(connection, nowUs, 0);
+  }
+
+  // --- Rates ---
+
+  /** Accounts for what was sent since the last change, and removes the finished transfers. */
+  protected advance(): void {
+    const { nowUs } = this.engine;
+    for (const transfer of this.current) {
+      const sentBits = this.bitsSinceChange(transfer);
+      transfer.bits -= sentBits;
+      transfer.lostBits += (sentBits * transfer.loss) / (1 - transfer.loss);
+      if (transfer.endUs <= nowUs) this.countBytes(transfer);
+    }
+    this.current = this.current.filter(({ endUs }) => endUs > nowUs);
+    this.lastChangeUs = nowUs;
+  }
+
+  private bitsSinceChange({ bits, perSecond, endUs }: Transfer): number {
+    const { nowUs } = this.engine;
+    return endUs <= nowUs ? bits : (perSecond * (nowUs - this.lastChangeUs)) / 1e6;
+  }
+
+  /** Gives each moving transfer its share. `advance` must have been called at this instant. */
+  protected share(): void {
+    const { engine } = this;
+    const moving = this.current.filter(({ probe }) => probe === null);
+    fairShares(moving.map(({ links }) => links)).forEach((share, index) => {
+      const transfer = moving[index];
+      const perSecond = share * (1 - transfer.loss);
+      if (perSecond === transfer.perSecond) return;
+      this.setRate(transfer, perSecond, engine.nowUs + Math.ceil((transfer.bits * 1e6) / perSecond));
+      this.connectionOf(transfer)?.onProgress(engine, transfer.endUs);
+    });
+    const firstUs = Math.min(...moving.map(({ endUs }) => endUs));
+    if (this.nextEnd?.timeUs === firstUs) return;
+    if (this.nextEnd !== null) engine.queue.remove(this.nextEnd);
+    this.nextEnd = firstUs === Infinity ? null : engine.schedule(firstUs - engine.nowUs, TRANSMITTED, -1, -1, 0, null);
+  }
+
+  private setRate(transfer: Transfer, perSecond: number, endUs: number): void {
+    const { queue } = this.engine;
+    queue.remove(transfer.packet);
+    transfer.packet = new ReceivedPacket(transfer.packet, endUs + transfer.latencyUs);
+    transfer.perSecond = perSecond;
+    transfer.endUs = endUs;
+    queue.add(transfer.packet);
+  }
+
+  private endProgress(transfer: Transfer): void {
+    if (transfer.perSecond > 0) this.connectionOf(transfer)?.onProgress(this.engine, this.engine.nowUs);
+  }
+
+  protected connectionOf({ packet }: Transfer): Connection | null {
+    return packet.kind === DATAGRAM ? null : this.engine.connections.table.get(packet.extra);
+  }
+
+  // --- Measuring ---
+
+  /** Corrects the counter, which got the whole size of the message when the transfer began. */
+  protected countBytes(transfer: Transfer): void {
+    const sentBytes = Math.round(transfer.bytes + (transfer.lostBits - transfer.bits) / 8);
+    this.engine.counters.bytes += sentBytes - transfer.countedBytes;
+    transfer.countedBytes = sentBytes;
+  }
+
+  /** The run is over, so the bytes that have not left do not count. */
+  onRunEnd(): void {
+    this.advance();
+    for (const transfer of this.current) this.countBytes(transfer);
+  }
+
+  /** The transfers that are being sent, by the sequence number of their arrival. */
+  progress(): ReadonlyMap<number, TransferProgress> {
+    return new Map(this.current.map((each) => [each.packet.sequence, this.progressOf(each)]));
+  }
+
+  private progressOf(transfer: Transfer): TransferProgress {
+    const { bytes, bits, probe } = transfer;
+    const sentBytes = Math.round(bytes - (bits - this.bitsSinceChange(transfer)) / 8);
+    return { bytes, sentBytes, isStalled: probe !== null };
+  }
+
+  snapshot() {
+    const { current, lastChangeUs, nextEnd } = this;
+    return { current: current.map((each) => ({ ...each })), lastChangeUs, nextEnd };
+  }
+
+  restore({ current, lastChangeUs, nextEnd }: SnapshotOf<Transfers<P>>): void {
+    this.current = current.map((each) => ({ ...each }));
+    this.lastChangeUs = lastChangeUs;
+    this.nextEnd = nextEnd;
+  }
+}
