@@ -22,20 +22,23 @@ import type { Address } from '../../sim/protocol.ts';
 import { trySave } from '../common/disk.ts';
 import { find, put, retain, without } from './by-origin.ts';
 import { onAdopted, onExpired, onPublished, startStrategy } from './extensions/hooks.ts';
-import { type AgedMetadata, isNewer, isSame, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
+import { type AgedMetadata, isNewer, isSame, type Metadata, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
 import { drawPartners } from './partners.ts';
 import { carry, carryOwn, sendToEach } from './sending.ts';
-import { firstState, NOTHING, type PeerState, type StoreEntry } from './state.ts';
+import { firstState, NOTHING, type PeerDurable, type PeerState, type StoreEntry, toDurable } from './state.ts';
 import { EXPIRE, LOOK, startPeriodic, TELL_OTHER, TELL_OWN } from './timers.ts';
-import type { GossipContext, PeerBoot, PeerDurable, Periodic } from './types.ts';
+import type { GossipContext, PeerBoot, Periodic } from './types.ts';
 
 export function start(boot: PeerBoot, durable: PeerDurable | null, ctx: GossipContext): PeerState {
   const { config, self } = ctx;
   const folder = durable?.folder ?? sortedNames(boot.files);
   const incarnation = config.traits.incarnations ? (durable?.incarnation ?? 0) + 1 : 0;
+  const own = { origin: self, incarnation, version: UNPUBLISHED, files: NOTHING };
+  const first = firstState(own, folder, boot.neighbours, ctx.nowUs);
+  const state = durable?.copies === undefined ? first : { ...first, copies: durable.copies };
   // Saved before the first message: a peer that used an incarnation twice would be ignored again,
   // as without the trait.
-  const isSaved = !config.traits.incarnations || trySave({ folder, incarnation }, ctx);
+  const isSaved = !config.traits.incarnations || trySave(toDurable(state), ctx);
 
   if (boot.publishes) ctx.setTimer(LOOK, config.randomPhase ? ctx.random.int(config.t1Us) : 0);
   if (config.strategy === 'described') {
@@ -43,8 +46,6 @@ export function start(boot: PeerBoot, durable: PeerDurable | null, ctx: GossipCo
     startPeriodic(TELL_OTHER, config.t3Us, ctx);
   } else startStrategy(ctx);
   if (config.expiryUs !== null) startPeriodic(EXPIRE, config.t4Us, ctx);
-  const own = { origin: self, incarnation, version: UNPUBLISHED, files: NOTHING };
-  const state = firstState(own, folder, boot.neighbours, ctx.nowUs);
   return isSaved ? state : { ...state, isUnsaved: true };
 }
 
@@ -72,14 +73,17 @@ export function onPeriod(state: PeerState, activity: Periodic, ctx: GossipContex
  * nothing until its incarnation is on disk.
  */
 export function look(state: PeerState, ctx: GossipContext): PeerState {
-  const { origin, incarnation, version } = state.own;
   if (state.isUnsaved === true) {
-    return ctx.save({ folder: state.folder, incarnation }) ? look({ ...state, isUnsaved: false }, ctx) : state;
+    return ctx.save(toDurable(state)) ? look({ ...state, isUnsaved: false }, ctx) : state;
   }
-  const own = { origin, incarnation, version: version + 1, files: state.folder };
+  const own = nextVersion(state);
   ctx.note({ kind: 'updated', own });
   ctx.note({ kind: 'knows', store: state.store });
   return onPublished({ ...state, own, ownMadeAtUs: ctx.nowUs }, ctx);
+}
+
+export function nextVersion({ own: { origin, incarnation, version }, folder }: PeerState): Metadata {
+  return { origin, incarnation, version: version + 1, files: folder };
 }
 
 /** Activity 2: sends its own metadata to a random peer, once there is a version. */
@@ -128,7 +132,7 @@ export function expire(state: PeerState, ctx: GossipContext): PeerState {
 }
 
 /** Without the trait `ageTravels` any receipt refreshes an entry (the zombie). */
-function isExpired(entry: StoreEntry, { nowUs, config: { expiryUs, traits } }: GossipContext): boolean {
+export function isExpired(entry: StoreEntry, { nowUs, config: { expiryUs, traits } }: GossipContext): boolean {
   if (expiryUs === null) return false;
   return nowUs - (traits.ageTravels ? entry.bornAtUs : entry.heardAtUs) >= expiryUs;
 }
@@ -170,10 +174,12 @@ function receiveAgain(state: PeerState, entry: StoreEntry, ctx: GossipContext): 
   return { ...state, store: put(state.store, { ...entry, heardAtUs: ctx.nowUs }) };
 }
 
-function adopt(state: PeerState, { metadata, ageUs }: AgedMetadata, ctx: GossipContext): PeerState {
-  const { origin } = metadata;
-  const { nowUs } = ctx;
-  const entry = { origin, metadata, bornAtUs: nowUs - (ageUs ?? 0), adoptedAtUs: nowUs, heardAtUs: nowUs };
-  const adopted = { ...state, store: put(state.store, entry), certificates: without(state.certificates, origin) };
-  return onAdopted(state, adopted, metadata, ctx);
+function adopt(state: PeerState, carried: AgedMetadata, ctx: GossipContext): PeerState {
+  const entry = toEntry(carried, ctx.nowUs);
+  const adopted = { ...state, store: put(state.store, entry), certificates: without(state.certificates, entry.origin) };
+  return onAdopted(state, adopted, entry.metadata, ctx);
+}
+
+export function toEntry({ metadata, ageUs }: AgedMetadata, nowUs: number): StoreEntry {
+  return { origin: metadata.origin, metadata, bornAtUs: nowUs - (ageUs ?? 0), adoptedAtUs: nowUs, heardAtUs: nowUs };
 }

@@ -31,7 +31,10 @@ export type QuorumRequest =
 
 export type QuorumReply =
   /** Null: the peer has no metadata of that origin. */
-  { readonly kind: 'copy'; readonly carried: AgedMetadata | null } | { readonly kind: 'written' };
+  | { readonly kind: 'copy'; readonly carried: AgedMetadata | null }
+  | { readonly kind: 'written' }
+  /** The peer could not save the write, and does not count for the quorum. */
+  | { readonly kind: 'diskFull' };
 
 export interface Feedback extends Stamp {
   /** Whether the peer did not know the rumor when the cycle began. */
@@ -97,6 +100,7 @@ export const MESSAGES: MessageTable<GossipMessage> = {
     text: ({ carried }, nameOf) => `keep ${carriedText(carried, nameOf)}`,
   },
   written: { purpose: 'quorum writes', bytes: HEADER, text: () => 'done' },
+  diskFull: { purpose: 'quorum writes', bytes: HEADER, text: () => 'the disk is full' },
   share: {
     purpose: 'push-sum',
     bytes: HEADER + 2 * FRACTION,

@@ -5,11 +5,12 @@
  * - `anti-entropy.ts` and `rumor.ts` replace activities 2 and 3 by a cycle every t2;
  * - `failure-detector.ts` uses new versions as heartbeats;
  * - `push-sum.ts` estimates the mean of the peers' values;
- * - `quorum.ts` reads and writes metadata without waiting for gossip.
+ * - `quorum.ts` reads and writes metadata without waiting for gossip; `copies.ts` saves its writes.
  */
 import { type Address, byMessage, type DatagramHandlers, defineMachine, type OfKind } from '../../sim/protocol.ts';
 import { complete } from '../common/replies.ts';
 import { answerDigest, answerWant, exchange, receiveEntries } from './extensions/anti-entropy.ts';
+import { restoreCopies } from './extensions/copies.ts';
 import { suspectOverdue } from './extensions/failure-detector.ts';
 import { pushesRumors } from './extensions/hot-rumors.ts';
 import { estimateOf, onRound, receiveShare, share, startPushSum } from './extensions/push-sum.ts';
@@ -36,7 +37,7 @@ const DATAGRAMS: DatagramHandlers<GossipTypes, GossipDatagram> = {
 const onMessage = byMessage(DATAGRAMS);
 
 export const peer = defineMachine<GossipTypes>({
-  start: (boot, durable, ctx) => startPushSum(start(boot, durable, ctx), boot.value, ctx),
+  start: (boot, durable, ctx) => startPushSum(restoreCopies(start(boot, durable, ctx), ctx), boot.value, ctx),
 
   onDatagram(state, input, ctx) {
     const next = onMessage(state, input, ctx);

@@ -6,9 +6,9 @@ import type { Address, OperationId } from '../../sim/protocol.ts';
 import { saveAndConfirm } from '../common/disk.ts';
 import { complete } from '../common/replies.ts';
 import { find, put } from './by-origin.ts';
-import { type Metadata, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
+import { type Metadata, sortedNames, stampOf } from './metadata.ts';
 import type { GossipConfig } from './setup/config.ts';
-import type { PeerState, StoreEntry } from './state.ts';
+import { type DatedMetadata, findOwn, type PeerState, type StoreEntry, toDurable } from './state.ts';
 import type { GossipContext, GossipOutcome, Source } from './types.ts';
 
 /** Changes the folder, if it can save it. Other peers learn of it after the next version. */
@@ -23,7 +23,7 @@ export function changeFolder(
   const others = state.folder.filter((name) => name !== file);
   const folder = present ? sortedNames([...others, file]) : others;
   const confirm = () => ctx.complete(id, { kind: 'folder', changed: true });
-  const isSaved = saveAndConfirm({ folder, incarnation: state.own.incarnation }, confirm, ctx);
+  const isSaved = saveAndConfirm(toDurable({ ...state, folder }), confirm, ctx);
   return isSaved ? { ...state, folder } : complete(state, id, { kind: 'diskFull' }, ctx);
 }
 
@@ -35,13 +35,14 @@ export function whoHas({ own, ownMadeAtUs, store }: PeerState, file: string, ctx
 }
 
 export function filesOf(state: PeerState, origin: Address, ctx: GossipContext): GossipOutcome {
-  if (origin === ctx.self) {
-    const source = state.own.version === UNPUBLISHED ? null : toSource(state.own, state.ownMadeAtUs, ctx);
-    return { kind: 'files', source, files: state.own.files };
-  }
+  if (origin === ctx.self) return listFiles(findOwn(state), ctx);
   const entry = find(state.store, origin);
-  if (entry === undefined || !isUsable(entry, ctx.nowUs, ctx.config)) return { kind: 'files', source: null, files: [] };
-  return { kind: 'files', source: toSource(entry.metadata, entry.bornAtUs, ctx), files: entry.metadata.files };
+  return listFiles(entry !== undefined && isUsable(entry, ctx.nowUs, ctx.config) ? entry : undefined, ctx);
+}
+
+export function listFiles(known: DatedMetadata | undefined, ctx: GossipContext): GossipOutcome {
+  if (known === undefined) return { kind: 'files', source: null, files: [] };
+  return { kind: 'files', source: toSource(known.metadata, known.bornAtUs, ctx), files: known.metadata.files };
 }
 
 export function whoIsThere({ own, store, suspects }: PeerState, ctx: GossipContext): GossipOutcome {

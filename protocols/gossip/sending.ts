@@ -2,8 +2,8 @@
 import { type Address, bytesOf } from '../../sim/protocol.ts';
 import { find } from './by-origin.ts';
 import { type GossipMessage, MESSAGES } from './messages.ts';
-import { type AgedMetadata, UNPUBLISHED } from './metadata.ts';
-import type { PeerState, StoreEntry } from './state.ts';
+import type { AgedMetadata } from './metadata.ts';
+import { type DatedMetadata, findOwn, type PeerState } from './state.ts';
 import type { GossipContext } from './types.ts';
 
 export function sendTo(state: PeerState, to: Address, message: GossipMessage, ctx: GossipContext): PeerState {
@@ -28,7 +28,7 @@ export function sendToEach(
   return peers.reduce((next, peer) => sendTo(next, peer, message, ctx), state);
 }
 
-export function carry({ metadata, bornAtUs }: StoreEntry, ctx: GossipContext): AgedMetadata {
+export function carry({ metadata, bornAtUs }: DatedMetadata, ctx: GossipContext): AgedMetadata {
   return { metadata, ageUs: ageUs(bornAtUs, ctx) };
 }
 
@@ -38,8 +38,7 @@ export function carryOwn({ own, ownMadeAtUs }: PeerState, ctx: GossipContext): A
 
 /** What the peer holds of this origin, which may be itself; null for nothing. */
 export function carryOrigin(state: PeerState, origin: Address, ctx: GossipContext): AgedMetadata | null {
-  if (origin === ctx.self) return state.own.version === UNPUBLISHED ? null : carryOwn(state, ctx);
-  const entry = find(state.store, origin);
+  const entry = origin === ctx.self ? findOwn(state) : find(state.store, origin);
   return entry === undefined ? null : carry(entry, ctx);
 }
 

@@ -1,9 +1,10 @@
 import type { Address, OperationId } from '../../sim/protocol.ts';
-import type { Metadata, Stamp } from './metadata.ts';
+import { find } from './by-origin.ts';
+import { type Metadata, type Stamp, UNPUBLISHED } from './metadata.ts';
 
 /** What a peer stores of another one. Times are in microseconds, by the holder's clock. */
 export interface StoreEntry {
-  /** The origin of the metadata; never the holder itself. */
+  /** The origin of the metadata. In the store, it is never the holder itself. */
   readonly origin: Address;
   readonly metadata: Metadata;
   /** When the origin made it. Without the trait `ageTravels` as `adoptedAtUs`. */
@@ -13,6 +14,8 @@ export interface StoreEntry {
   /** When this version last arrived. It counts for expiry without `ageTravels` (the zombie). */
   readonly heardAtUs: number;
 }
+
+export type DatedMetadata = Pick<StoreEntry, 'metadata' | 'bornAtUs'>;
 
 /** The peer refuses this version of the origin, and older ones. */
 export interface DeathCertificate extends Stamp {
@@ -57,8 +60,13 @@ export interface Quorum {
   readonly operation: OperationId;
   /** The peer whose metadata is read or written. */
   readonly about: Address;
-  /** Answers that are still missing; at least 1. */
+  /** The version that is written; null for a read. */
+  readonly written: DatedMetadata | null;
+  /** Responses that are still missing; at least 1. */
   readonly missing: number;
+  readonly asked: readonly Address[];
+  /** Requests that have neither a response nor a failure yet; at least `missing`. */
+  readonly inFlight: number;
 }
 
 /**
@@ -87,11 +95,27 @@ export interface PeerState {
   /** Null if push-sum is off. */
   readonly pushSum: PushSum | null;
   readonly quorums: readonly Quorum[];
+  /** The last quorum write of each origin that it has saved, its own included. Missing if none. */
+  readonly copies?: readonly StoreEntry[];
 
   /** Bytes sent since its start, headers included. Only for the metrics. */
   readonly bytesSent: number;
   /** Messages with metadata received since its start. Only for the metrics. */
   readonly receipts: number;
+}
+
+/** What survives a crash: the disk. */
+export interface PeerDurable extends Pick<PeerState, 'folder' | 'copies'> {
+  readonly incarnation: number;
+}
+
+export function toDurable({ folder, own: { incarnation }, copies }: PeerState): PeerDurable {
+  return copies === undefined ? { folder, incarnation } : { folder, incarnation, copies };
+}
+
+/** The peer's newest version. After a restart that is its last quorum write, until it publishes. */
+export function findOwn({ own, ownMadeAtUs, copies = NOTHING }: PeerState): DatedMetadata | undefined {
+  return own.version === UNPUBLISHED ? find(copies, own.origin) : { metadata: own, bornAtUs: ownMadeAtUs };
 }
 
 export const NOTHING: readonly never[] = [];

@@ -3,7 +3,7 @@ import type { Address, Context, OperationId, ProtocolTypes, World } from '../../
 import type { GossipMessage } from './messages.ts';
 import type { Metadata, Stamp } from './metadata.ts';
 import type { GossipConfig } from './setup/config.ts';
-import type { PeerState, StoreEntry } from './state.ts';
+import type { PeerDurable, PeerState, StoreEntry } from './state.ts';
 
 export interface GossipTypes extends ProtocolTypes {
   Config: GossipConfig;
@@ -78,7 +78,7 @@ export type GossipOutcome =
    */
   | { readonly kind: 'members'; readonly members: readonly Metadata[] }
   | { readonly kind: 'estimate'; readonly mean: number }
-  /** A peer of the quorum did not answer. */
+  /** Too few peers responded, or could save the write. A write may have reached some. */
   | { readonly kind: 'noQuorum' }
   /** The peer could not save the change, and did not make it. */
   | { readonly kind: 'diskFull' }
@@ -115,10 +115,4 @@ export interface PeerBoot {
   readonly neighbours: readonly Address[] | null;
   /** Its number for push-sum. */
   readonly value: number;
-}
-
-/** What survives a crash: the disk. */
-export interface PeerDurable {
-  readonly folder: readonly string[];
-  readonly incarnation: number;
 }

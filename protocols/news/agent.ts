@@ -23,7 +23,7 @@ import {
   type StatementResult,
 } from './database/statements.ts';
 import { type CallResult, call, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
-import { type AgentRequest, type Message, NOT_EXECUTED } from './messages.ts';
+import { type AgentRequest, type Message, NOT_EXECUTED, unavailable } from './messages.ts';
 import type { AgentBoot, AgentState } from './state.ts';
 import type { ActiveRequest, AgentContext, AgentTypes, Purpose } from './types.ts';
 
@@ -85,7 +85,7 @@ function onCallResult(
   // A client or a service may wait for the answer. For all else the next round tries again.
   if (purpose.kind === 'serve') ctx.reply(purpose.serving.id, result);
   if (purpose.kind === 'register') ctx.reply(purpose.id, result);
-  if (purpose.kind === 'locate') ctx.reply(purpose.id, NOT_EXECUTED);
+  if (purpose.kind === 'locate') ctx.reply(purpose.id, { ...result, executed: 'no' });
   return state;
 }
 
@@ -140,7 +140,7 @@ function onLocated(state: AgentState, purpose: Locate, answer: StatementResult, 
     const other = commission.name === avoid ? candidates.find(({ name }) => name !== avoid) : undefined;
     return offer(state, purpose, other ?? commission, ctx);
   }
-  if (candidates.length === 0) return reply(state, id, NOT_EXECUTED, ctx);
+  if (candidates.length === 0) return reply(state, id, unavailable(false, 'noService', ctx.config), ctx);
   const to = chooseService(candidates, state.view, ctx);
   if (ctx.config.traits.comparesAndSets) {
     const expected = commission?.name ?? null;
@@ -176,7 +176,7 @@ function onConfirmation(
   if (alive) return reply(state, wanted.id, makeOffer(commission), ctx);
   const next = onHealth(state, commission.name, false, ctx);
   if (wanted.avoid === null) return locate(next, { ...wanted, avoid: commission.name }, ctx);
-  return reply(next, wanted.id, NOT_EXECUTED, ctx);
+  return reply(next, wanted.id, unavailable(false, 'noService', ctx.config), ctx);
 }
 
 /** The live service that a view assigns the area to, or null. */

@@ -15,7 +15,7 @@ import { type Address, defineMachine, type OperationId } from '../../sim/protoco
 import { trySave } from '../common/disk.ts';
 import { isAreaOperation, type Operation, type Outcome, type StatementResult } from './database/statements.ts';
 import { tryNextAgent } from './gateway.ts';
-import { mayBeExecuted } from './messages.ts';
+import { mayBeExecuted, type Unavailable, unavailable } from './messages.ts';
 import type { ClientBoot, ClientDurable, ClientState } from './state.ts';
 import type { Attempt, ClientContext, ClientTag, ClientTypes } from './types.ts';
 
@@ -43,8 +43,8 @@ function start({ opening, ...boot }: ClientBoot, durable: ClientDurable | null, 
 
 export const client = defineMachine<ClientTypes>({
   start,
-  onFailure: (state, { tag, reason }, ctx) =>
-    tryAgain(state, tag, tag.kind === 'perform' && mayBeExecuted(reason), ctx),
+  onFailure: (state, { to, tag, reason }, ctx) =>
+    tryAgain(state, tag, to, unavailable(tag.kind === 'perform' && mayBeExecuted(reason), undefined, ctx.config), ctx),
   onTimer: (state, { timer }, ctx) => ask(state, timer.attempt, ctx),
   onOperation: (state, input, ctx) => begin(state, input.id, input.operation, ctx),
 
@@ -61,7 +61,7 @@ export const client = defineMachine<ClientTypes>({
         }
         return onResult(state, attempt, message.answer, from, ctx);
       case 'unavailable':
-        return tryAgain(state, tag, message.executed === 'unknown', ctx);
+        return tryAgain(state, tag, from, message, ctx);
       default:
         return state;
     }
@@ -81,7 +81,8 @@ function begin(state: ClientState, id: OperationId, operation: Operation, ctx: C
 function ask(state: ClientState, attempt: Attempt, ctx: ClientContext): ClientState {
   if (state.isUnsaved === true && ctx.config.traits.idempotencyKeys) {
     // After a restart it would use the same keys again, and get the answers to other requests.
-    if (!ctx.save({ incarnation: state.incarnation })) return tryAgain(state, { kind: 'ask', attempt }, false, ctx);
+    if (!ctx.save({ incarnation: state.incarnation }))
+      return tryAgain(state, { kind: 'ask', attempt }, ctx.self, unavailable(false, 'clientDiskFull', ctx.config), ctx);
     return ask({ ...state, isUnsaved: false }, attempt, ctx);
   }
   const { operation, offer, avoid } = attempt;
@@ -99,24 +100,30 @@ function perform(state: ClientState, attempt: Attempt, to: Address, ctx: ClientC
   const { traits, clientTimeoutUs } = ctx.config;
   const key = traits.idempotencyKeys ? { client: ctx.self, incarnation, number, below: open[0] } : null;
   const request = { session: { user, token }, operation, key, id };
-  ctx.request(to, { kind: 'perform', request }, { kind: 'perform', attempt }, clientTimeoutUs);
+  ctx.request(to, { kind: 'perform', request }, { kind: 'perform', attempt }, clientTimeoutUs, 'idle');
 }
 
 /** A request has failed: tries again after a pause, or gives up. */
-function tryAgain(before: ClientState, tag: ClientTag, isUnsure: boolean, ctx: ClientContext): ClientState {
+function tryAgain(
+  before: ClientState,
+  tag: ClientTag,
+  failedAt: Address,
+  failure: Unavailable,
+  ctx: ClientContext,
+): ClientState {
   const { traits, retryAfterUs, giveUpAfterUs } = ctx.config;
   const { attempt } = tag;
   const { id, operation, offer, retries } = attempt;
   const wasAgent = tag.kind === 'ask' || offer === null;
-  const state = wasAgent ? tryNextAgent(before, ctx) : before;
-  const unsure = attempt.unsure || isUnsure;
+  const state = wasAgent ? tryNextAgent(before, failedAt, ctx) : before;
+  const unsure = attempt.unsure || failure.executed === 'unknown';
 
   if (ctx.nowUs + retryAfterUs > attempt.sinceUs + giveUpAfterUs) {
     const at = offer === null ? 'agent' : 'node';
     const ended = end(
       state,
       attempt,
-      { kind: 'failed', at, executed: unsure ? 'unknown' : 'no', retries, by: null },
+      { ...failure, kind: 'failed', at, executed: unsure ? 'unknown' : 'no', retries, by: null },
       ctx,
     );
     return id === OWN ? begin(ended, OWN, operation, ctx) : ended;

@@ -7,11 +7,11 @@
  * the other database, unless the first may have executed the transaction and a repetition would do
  * harm.
  */
-import type { Address, FailureReason } from '../../sim/protocol.ts';
+import { type Address, type FailureReason, isCorrected } from '../../sim/protocol.ts';
 import type { Statement, StatementResult, Transaction } from './database/statements.ts';
-import { type Message, mayBeExecuted } from './messages.ts';
+import { type Message, mayBeExecuted, type Unavailable, unavailable } from './messages.ts';
 import type { NewsTraits } from './setup/variants.ts';
-import type { ActiveRequest, AgentContext, Call, CallTag, NodeContext, Purpose } from './types.ts';
+import type { ActiveRequest, AgentContext, CallTag, NodeContext, Purpose } from './types.ts';
 
 type Caller = { readonly databases: readonly Address[]; readonly primary: Address };
 type CallerContext = AgentContext | NodeContext;
@@ -90,8 +90,6 @@ export interface CallResult {
   readonly result: StatementResult | Unavailable | null;
 }
 
-type Unavailable = Extract<Message, { readonly kind: 'unavailable' }>;
-
 export function call(
   { databases, primary }: Caller,
   transaction: Transaction,
@@ -103,7 +101,7 @@ export function call(
 }
 
 function send(to: Address, tag: CallTag, ctx: CallerContext): void {
-  ctx.request(to, { kind: 'transact', transaction: tag.call.transaction }, tag, ctx.config.databaseTimeoutUs);
+  ctx.request(to, { kind: 'transact', transaction: tag.call.transaction }, tag, ctx.config.databaseTimeoutUs, 'idle');
 }
 
 export function onCallReply(
@@ -118,8 +116,14 @@ export function onCallReply(
       return { primary: from, result: message.answer };
     case 'notPrimary':
       return callNext(from, message.primary ?? nextDatabase(caller, from), tag, false, ctx);
+    case 'diskFull': {
+      // The standby may have taken over already.
+      const left = isCorrected(ctx.config, 'fullDiskFailsOver') ? tag.call.left : 0;
+      const call = { ...tag.call, left, sawFullDisk: true } as const;
+      return callNext(from, nextDatabase(caller, from), { ...tag, call }, false, ctx);
+    }
     default:
-      return { primary: from, result: unavailable(tag.call) };
+      return { primary: from, result: unavailable(tag.call.unsure, 'overload', ctx.config) };
   }
 }
 
@@ -132,20 +136,17 @@ export function onCallFailure(
 ): CallResult {
   const isUnsure = mayBeExecuted(reason);
   if (isUnsure && !isRepeatable(tag.call.transaction)) {
-    return { primary: caller.primary, result: { kind: 'unavailable', executed: 'unknown' } };
+    return { primary: caller.primary, result: unavailable(true, 'noDatabase', ctx.config) };
   }
   return callNext(caller.primary, nextDatabase(caller, to), tag, isUnsure, ctx);
 }
 
 function callNext(primary: Address, next: Address, tag: CallTag, isUnsure: boolean, ctx: CallerContext): CallResult {
   const call = { ...tag.call, left: tag.call.left - 1, unsure: tag.call.unsure || isUnsure };
-  if (tag.call.left === 0) return { primary, result: unavailable(call) };
+  const cause = call.sawFullDisk ? 'databaseDiskFull' : 'noDatabase';
+  if (tag.call.left === 0) return { primary, result: unavailable(call.unsure, cause, ctx.config) };
   send(next, { ...tag, call }, ctx);
   return { primary: next, result: null };
-}
-
-function unavailable({ unsure }: Call): Unavailable {
-  return { kind: 'unavailable', executed: unsure ? 'unknown' : 'no' };
 }
 
 function nextDatabase({ databases }: Caller, address: Address): Address {

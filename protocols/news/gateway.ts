@@ -10,6 +10,7 @@ import {
   type Address,
   byMessage,
   defineMachine,
+  isCorrected,
   type MachineEnvironment,
   type RequestHandlers,
 } from '../../sim/protocol.ts';
@@ -40,18 +41,19 @@ export const gateway = defineMachine<GatewayTypes>({
   onRequest: byMessage(REQUESTS),
   onTimer: (state, _input, ctx) => (state.registered ? state : register(state, ctx)),
 
-  onReply(state, { message, tag }, ctx) {
+  onReply(state, { from, message, tag }, ctx) {
     if (tag.kind === 'register') {
-      return message.kind === 'registered' ? { ...state, registered: true } : tryNextAgent(state, ctx);
+      return message.kind === 'registered' ? { ...state, registered: true } : tryNextAgent(state, from, ctx);
     }
     const next = { ...state, forwarding: state.forwarding - 1 };
     // This replica did not execute the request, but an earlier one may have.
-    return message.kind === 'unavailable' && tag.unsure ? refuse(next, tag, ctx) : reply(next, tag.id, message, ctx);
+    const isUnsure = message.kind === 'unavailable' && tag.unsure;
+    return reply(next, tag.id, isUnsure ? { ...message, executed: 'unknown' } : message, ctx);
   },
 
   onFailure(state, input, ctx) {
     const { to, reason, tag } = input;
-    if (tag.kind === 'register') return tryNextAgent(state, ctx);
+    if (tag.kind === 'register') return tryNextAgent(state, to, ctx);
     const without = withoutReplica({ ...state, forwarding: state.forwarding - 1 }, to);
     const isUnsure = mayBeExecuted(reason);
     const isRepeatable = tag.message.kind === 'checkHealth' || tag.message.request.key !== null;
@@ -69,8 +71,14 @@ function register(state: GatewayState, ctx: GatewayContext): GatewayState {
 }
 
 /** A gateway or a client changes to another agent, because its own did not answer. */
-export function tryNextAgent<S extends GatewayState | ClientState>(state: S, ctx: MachineEnvironment<NewsTypes>): S {
+export function tryNextAgent<S extends GatewayState | ClientState>(
+  state: S,
+  failed: Address,
+  ctx: MachineEnvironment<NewsTypes>,
+): S {
   if (!ctx.config.traits.triesOtherAgents) return state;
+  // A concurrent request may have failed there first.
+  if (failed !== state.agents[state.agent] && isCorrected(ctx.config, 'agentsChangeOnce')) return state;
   const agent = (state.agent + 1) % state.agents.length;
   return agent === state.agent ? state : { ...state, agent };
 }
@@ -83,7 +91,7 @@ function firstTry(state: GatewayState, id: number, message: Forward['message']):
 function forward(state: GatewayState, tag: Forward, ctx: GatewayContext): GatewayState {
   const { replicas, turn, forwarding } = state;
   if (tag.left === 0 || replicas.length === 0) return refuse(state, tag, ctx);
-  ctx.request(replicas[turn], tag.message, { ...tag, left: tag.left - 1 }, ctx.config.gatewayTimeoutUs);
+  ctx.request(replicas[turn], tag.message, { ...tag, left: tag.left - 1 }, ctx.config.gatewayTimeoutUs, 'idle');
   return { ...state, turn: (turn + 1) % replicas.length, forwarding: forwarding + 1 };
 }
 

@@ -3,14 +3,17 @@ import {
   type Address,
   counted,
   type FailureReason,
+  isCorrected,
   type MessageKind,
   type MessageTable,
   type OfKind,
   type OperationId,
+  type Versioned,
 } from '../../sim/protocol.ts';
 import { byKind } from '../common/texts.ts';
 import type { LogEntry, Position } from './database/log.ts';
 import type {
+  Cause,
   NewsRow,
   Operation,
   Outcome,
@@ -79,6 +82,8 @@ export interface Ship {
   readonly confirmed: number;
   /** The tables before the entries, if the standby's log does not end at `after`; else null. */
   readonly snapshot: Tables | null;
+  /** The primary's disk is full: it asks the standby to take over. */
+  readonly handsOver?: true;
 }
 
 /** Which database is primary, and which ones must log a transaction before it is acknowledged. */
@@ -94,8 +99,7 @@ export interface Configuration {
 export type Reply =
   | { readonly kind: 'offer'; readonly commission: string; readonly node: Address }
   | { readonly kind: 'answer'; readonly answer: StatementResult }
-  /** Another process did not answer. */
-  | { readonly kind: 'unavailable'; readonly executed: 'no' | 'unknown' }
+  | Unavailable
   | { readonly kind: 'enrolled' }
   | { readonly kind: 'withdrawn' }
   | { readonly kind: 'registered' }
@@ -111,7 +115,19 @@ export type Reply =
 
 export type Message = AgentRequest | GatewayRequest | DatabaseRequest | ArbiterRequest | Reply;
 
-export const NOT_EXECUTED: Reply = { kind: 'unavailable', executed: 'no' };
+/** The server has no result. Without a cause, the process behind it did not respond. */
+export interface Unavailable {
+  readonly kind: 'unavailable';
+  readonly executed: 'no' | 'unknown';
+  readonly cause?: Cause;
+}
+
+export const NOT_EXECUTED: Unavailable = { kind: 'unavailable', executed: 'no' };
+
+export function unavailable(isUnsure: boolean, cause: Cause | undefined, config: Versioned): Unavailable {
+  const reply = { kind: 'unavailable', executed: isUnsure ? 'unknown' : 'no' } as const;
+  return cause !== undefined && isCorrected(config, 'failuresNameCause') ? { ...reply, cause } : reply;
+}
 
 /** Whether a failed request may still have been executed. */
 export function mayBeExecuted(reason: FailureReason): boolean {
@@ -147,7 +163,8 @@ export const MESSAGES: MessageTable<Message> = {
   unavailable: {
     purpose: 'operations',
     bytes: ENVELOPE,
-    text: ({ executed }) => `unavailable, ${executed === 'no' ? 'not executed' : 'may have been executed'}`,
+    text: ({ executed, cause }) =>
+      `${cause === undefined ? 'unavailable' : CAUSES[cause]}, ${executed === 'no' ? 'not executed' : 'may have been executed'}`,
   },
 
   enrol: { purpose: 'maintenance', bytes: ENVELOPE, text: () => 'I am here' },
@@ -175,10 +192,10 @@ export const MESSAGES: MessageTable<Message> = {
     purpose: 'replication',
     bytes: ({ entries, snapshot }) =>
       ENVELOPE + LOG_ENTRY * entries.length + (snapshot === null ? 0 : ROW * rowsIn(snapshot)),
-    text: ({ entries, after, snapshot, configuration: { epoch } }) => {
+    text: ({ entries, after, snapshot, handsOver, configuration: { epoch } }) => {
       const count = counted(entries.length, 'entry', 'entries');
       const log = snapshot === null ? `log ${count} after ${after.number}` : `snapshot at ${after.number} and ${count}`;
-      return `${log}, epoch ${epoch}`;
+      return `${log}, epoch ${epoch}${handsOver ? '; my disk is full, take over' : ''}`;
     },
   },
   shipped: {
@@ -226,6 +243,18 @@ function answerBytes(answer: StatementResult): number {
 }
 
 // --- Texts ---
+
+const CAUSES: Readonly<Record<Cause, string>> = {
+  databaseDiskFull: 'the disk of the database is full',
+  clientDiskFull: 'the disk of the client is full',
+  overload: 'a request queue is full',
+  noDatabase: 'no primary database responded',
+  noService: 'no service passed its health check',
+};
+
+export function failureText({ at, cause }: OfKind<Outcome, 'failed'>): string {
+  return cause === undefined ? `no ${at} responded` : CAUSES[cause];
+}
 
 export const operationText = byKind<Operation>({
   register: 'register',

@@ -9,7 +9,7 @@ import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '
 import { reply } from '../common/replies.ts';
 import { isAreaOperation } from './database/statements.ts';
 import { type CallResult, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
-import { type Message, NOT_EXECUTED, type NodeRequest, type UserRequest } from './messages.ts';
+import { type Message, NOT_EXECUTED, type NodeRequest, type UserRequest, unavailable } from './messages.ts';
 import type { NodeBoot, NodeState } from './state.ts';
 import type { ActiveRequest, NodeContext, NodeTypes } from './types.ts';
 
@@ -55,7 +55,8 @@ function enrol(state: NodeState, ctx: NodeContext): NodeState {
 
 function enqueue(state: NodeState, id: RequestId, request: UserRequest, ctx: NodeContext): NodeState {
   const isFull = state.queue.length >= ctx.config.queueLimit;
-  if (!isAreaOperation(request.operation) || isFull) return reply(state, id, NOT_EXECUTED, ctx);
+  if (!isAreaOperation(request.operation)) return reply(state, id, NOT_EXECUTED, ctx);
+  if (isFull) return reply(state, id, unavailable(false, 'overload', ctx.config), ctx);
   if (state.queue.length === 0) ctx.setTimer({ kind: 'work' }, ctx.config.workUs);
   return { ...state, queue: [...state.queue, { id, request }], requests: state.requests + 1 };
 }

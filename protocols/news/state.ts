@@ -144,6 +144,8 @@ export interface Replication {
   readonly misses: number;
   /** Whether a request to the arbiter is in flight. */
   readonly changing: boolean;
+  /** Whether its last write has failed. A primary then asks the standby to take over. */
+  readonly isDiskFull?: boolean;
   /** The epoch in which it became primary. It ignores replies to earlier messages. */
   readonly term: number;
 }

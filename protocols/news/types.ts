@@ -134,6 +134,8 @@ export interface Call {
   /** How many more databases the caller may try. */
   readonly left: number;
   readonly unsure: boolean;
+  /** Whether a database has refused the transaction because of its disk. */
+  readonly sawFullDisk?: true;
 }
 
 /** What a call is for. Nodes use only the first. */

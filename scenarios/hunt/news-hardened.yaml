@@ -1,12 +1,12 @@
 # Shows: a hunt (fuzzing with random faults) finds nothing in the hardened news service, with crashes, isolations,
-#   pauses, slow links and loss.
-# Look at: npm run sim -- hunt scenarios/hunt/news-hardened.yaml --seeds 2000
+#   pauses, slow links, loss and a full disk.
+# Look at: npm run sim -- hunt scenarios/hunt/news-hardened.yaml
 # Expect: nothing is found.
 system: news
 variant: hardened
 duration: 3m
 config: { users: 6, agents: 2, commissions: 2, replicas: 2, areas: 3, standby: true }
-network: { latency: { exponential: 20ms }, loss: 1% }
+network: { latency: { exponential: 20ms }, loss: 1%, links: [ { between: [ database, standby ], bandwidth: 256kbit/s } ] }
 workload:
   - publish: { rate: 1/s }
   - read: { rate: 1/s }
@@ -22,6 +22,7 @@ faults:
   - { at: 40s, degrade: { latency: { exponential: 1s }, loss: 5%, for: 30s } }
   - { at: 50s, isolate: { nodes: any 2, for: 20s } }
   - { at: 60s, pause: { nodes: any, for: 10s } }
+  - { at: 80s, disk: { nodes: standby, writes: refused, for: 10s } }
 expect:
   - no acknowledged publish is lost: always
   - no publish appears twice: always
@@ -31,6 +32,7 @@ expect:
   - area histories are linearizable: always
   - no unread news is delivered twice: always
   - no unread news is lost: always
+  - no assignment is overwritten: always
   - one database acknowledges: always
   - every area is served: stable within 1m of the last fault
   - progress: stable within 30s of the last fault

@@ -100,8 +100,38 @@ const TABLE = {
     systems: ['gossip'],
     what: 'Lists of members use no metadata older than `maxAge`, if the variant promises that.',
   },
+  quorumsTolerateFailures: {
+    since: '0.6.0',
+    systems: ['gossip'],
+    what: 'A quorum replaces members that fail, and its writes survive restarts.',
+  },
+  foldersCountWhenSaved: {
+    since: '0.6.0',
+    systems: ['gossip'],
+    what: 'The judge counts a change of a folder only when it is saved and acknowledged.',
+  },
 
   // News
+  fullDiskFailsOver: {
+    since: '0.6.0',
+    systems: ['news'],
+    what: 'The standby takes over from a primary with a full disk, also right after it has caught up.',
+  },
+  agentsChangeOnce: {
+    since: '0.6.0',
+    systems: ['news'],
+    what: 'Concurrent requests that fail at one agent do not take their client back to that agent.',
+  },
+  failuresNameCause: {
+    since: '0.6.0',
+    systems: ['news'],
+    what: 'A client that gives up reports why the servers could not execute its operation.',
+  },
+  anyTrueRefusalCounts: {
+    since: '0.6.0',
+    systems: ['news'],
+    what: 'The judge accepts the refusal "no such area" also for a user who is not logged in.',
+  },
 
   // Supernodes and superpeers
   uploadDoesNotRenew: {

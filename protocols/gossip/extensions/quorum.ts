@@ -1,57 +1,68 @@
 /**
- * Quorums (Attiya, Bar-Noy and Dolev 1995). The metadata of a peer is a register that only this
- * peer writes, and each peer can hold a copy. A write waits until a quorum of peers has the new
- * version. A read asks a quorum, and uses the newest version of all answers. If both quorums
- * together are more than all peers, they have a peer in common. So the read finds the last write,
- * without waiting for gossip.
+ * Quorums (Gifford 1979). The metadata of a peer is a register that only this peer writes, and each
+ * of the N peers can hold a copy. A write waits until W peers have the new version on disk
+ * (`copies.ts`). A read asks R peers, and uses the newest version of all responses. If R + W > N,
+ * the two quorums have a peer in common. So the read finds the last write, without waiting for
+ * gossip. A read writes nothing back, so two reads during a write may see the new version and then
+ * the old one: the register is regular, not atomic.
  *
- * The peer that begins is a member of its quorum. It draws the others at random, and asks them all
- * at the same time. If one does not answer, the operation fails.
+ * The coordinator is a member of its quorum. It first asks only as many random peers as it needs.
+ * If one of them fails, it asks all the others. So an operation ends within two timeouts, and fails
+ * only if too few peers are available.
  */
 import {
   type Address,
   byMessage,
   type Handlers,
+  isCorrected,
   type OperationId,
   type RequestHandlers,
 } from '../../../sim/protocol.ts';
 import { complete } from '../../common/replies.ts';
-import { look, receive } from '../gossip.ts';
+import { retain } from '../by-origin.ts';
+import { look, nextVersion, receive } from '../gossip.ts';
 import type { QuorumRequest } from '../messages.ts';
 import { drawPartners } from '../partners.ts';
-import { filesOf } from '../queries.ts';
-import { carryOrigin, carryOwn, countBytes, countReceipt } from '../sending.ts';
-import type { PeerState } from '../state.ts';
+import { filesOf, listFiles } from '../queries.ts';
+import { carry, carryOrigin, countBytes, countReceipt } from '../sending.ts';
+import type { PeerState, Quorum } from '../state.ts';
 import type { GossipContext, GossipOutcome, GossipTypes } from '../types.ts';
+import { saveCopy } from './copies.ts';
 
-/** A round trip takes much less. */
+/** A round trip takes much less. The transfer of a long list of files does not count. */
 const TIMEOUT_US = 5_000_000;
 
-export function read(state: PeerState, id: OperationId, origin: Address, quorum: number, ctx: GossipContext) {
-  return askQuorum(state, id, origin, quorum, { kind: 'read', origin }, ctx);
+export function read(state: PeerState, operation: OperationId, about: Address, size: number, ctx: GossipContext) {
+  return begin(state, { operation, about, written: null }, size, ctx);
 }
 
 /** Publishes the next version at once. */
-export function write(state: PeerState, id: OperationId, quorum: number, ctx: GossipContext): PeerState {
-  const next = look(state, ctx);
-  if (next.isUnsaved === true) return complete(next, id, { kind: 'diskFull' }, ctx);
-  return askQuorum(next, id, ctx.self, quorum, { kind: 'write', carried: carryOwn(next, ctx) }, ctx);
+export function write(state: PeerState, operation: OperationId, size: number, ctx: GossipContext): PeerState {
+  const saved = saveCopy(state, { metadata: nextVersion(state), ageUs: 0 }, ctx);
+  const next = saved === null ? null : look(saved, ctx);
+  if (next === null || next.isUnsaved === true) return complete(state, operation, { kind: 'diskFull' }, ctx);
+  const written = { metadata: next.own, bornAtUs: ctx.nowUs };
+  return begin(next, { operation, about: ctx.self, written }, size, ctx);
 }
 
-function askQuorum(
+function begin(
   state: PeerState,
-  operation: OperationId,
-  about: Address,
-  quorum: number,
-  request: QuorumRequest,
+  goal: Pick<Quorum, 'operation' | 'about' | 'written'>,
+  size: number,
   ctx: GossipContext,
 ): PeerState {
-  const others = drawPartners(state, ctx, { count: quorum - 1 });
-  if (others.length < quorum - 1) return complete(state, operation, { kind: 'noQuorum' }, ctx);
-  if (others.length === 0) return complete(state, operation, filesOf(state, about, ctx), ctx);
-  for (const to of others) ctx.request(to, request, operation, TIMEOUT_US);
-  const next = others.reduce((counted) => countBytes(counted, request), state);
-  return { ...next, quorums: [...next.quorums, { operation, about, missing: others.length }] };
+  const quorum = { ...goal, missing: size - 1, asked: [], inFlight: 0 };
+  return ask(state, quorum, drawPartners(state, ctx, { count: quorum.missing }), ctx);
+}
+
+function ask(state: PeerState, before: Quorum, peers: readonly Address[], ctx: GossipContext): PeerState {
+  const { operation, about, written, missing, asked, inFlight } = before;
+  if (inFlight + peers.length < missing) return end(state, operation, { kind: 'noQuorum' }, ctx);
+  const request: QuorumRequest =
+    written === null ? { kind: 'read', origin: about } : { kind: 'write', carried: carry(written, ctx) };
+  for (const to of peers) ctx.request(to, request, operation, TIMEOUT_US, 'idle');
+  const next = peers.reduce((counted) => countBytes(counted, request), state);
+  return endIfComplete(next, { ...before, asked: [...asked, ...peers], inFlight: inFlight + peers.length }, ctx);
 }
 
 /** What another member does. */
@@ -62,9 +73,10 @@ const REQUESTS: RequestHandlers<GossipTypes, QuorumRequest> = {
     return countBytes(state, answer);
   },
   write(state, { id, message: { carried } }, ctx) {
-    const answer = { kind: 'written' } as const;
+    const saved = saveCopy(state, carried, ctx);
+    const answer = { kind: saved === null ? 'diskFull' : 'written' } as const;
     ctx.reply(id, answer);
-    return countBytes(countReceipt(receive(state, carried, ctx)), answer);
+    return countBytes(countReceipt(receive(saved ?? state, carried, ctx)), answer);
   },
 };
 
@@ -72,22 +84,40 @@ const REQUESTS: RequestHandlers<GossipTypes, QuorumRequest> = {
 export const QUORUMS: Pick<Handlers<GossipTypes>, 'onRequest' | 'onReply' | 'onFailure'> = {
   onRequest: byMessage(REQUESTS),
 
-  /** The last answer completes the operation. */
   onReply(state, { tag, message }, ctx) {
+    if (message.kind === 'diskFull') return onMemberFailed(state, tag, ctx);
     const carried = message.kind === 'copy' ? message.carried : null;
     const next = carried === null ? state : countReceipt(receive(state, carried, ctx));
     const quorum = next.quorums.find(({ operation }) => operation === tag);
     if (quorum === undefined) return next;
-    const missing = quorum.missing - 1;
-    if (missing === 0) return end(next, tag, filesOf(next, quorum.about, ctx), ctx);
-    return { ...next, quorums: next.quorums.map((each) => (each === quorum ? { ...quorum, missing } : each)) };
+    return endIfComplete(next, { ...quorum, missing: quorum.missing - 1, inFlight: quorum.inFlight - 1 }, ctx);
   },
 
-  onFailure: (state, { tag }, ctx) =>
-    state.quorums.some(({ operation }) => operation === tag) ? end(state, tag, { kind: 'noQuorum' }, ctx) : state,
+  onFailure: (state, { tag }, ctx) => onMemberFailed(state, tag, ctx),
 };
 
+function onMemberFailed(state: PeerState, id: OperationId, ctx: GossipContext): PeerState {
+  const quorum = state.quorums.find(({ operation }) => operation === id);
+  if (quorum === undefined) return state;
+  const asked = new Set([ctx.self, ...quorum.asked]);
+  const all = state.neighbours ?? [...Array(ctx.config.peers).keys()];
+  const others = isCorrected(ctx.config, 'quorumsTolerateFailures') ? all.filter((peer) => !asked.has(peer)) : [];
+  return ask(state, { ...quorum, inFlight: quorum.inFlight - 1 }, others, ctx);
+}
+
+function endIfComplete(state: PeerState, quorum: Quorum, ctx: GossipContext): PeerState {
+  const { operation, about, written, missing } = quorum;
+  if (missing > 0) return { ...state, quorums: [...otherQuorums(state, operation), quorum] };
+  // The writer may have published a later version since, which the quorum does not have.
+  const returnsWritten = written !== null && isCorrected(ctx.config, 'quorumsTolerateFailures');
+  return end(state, operation, returnsWritten ? listFiles(written, ctx) : filesOf(state, about, ctx), ctx);
+}
+
 function end(state: PeerState, id: OperationId, outcome: GossipOutcome, ctx: GossipContext): PeerState {
-  ctx.complete(id, outcome);
-  return { ...state, quorums: state.quorums.filter(({ operation }) => operation !== id) };
+  const quorums = otherQuorums(state, id);
+  return complete(quorums === state.quorums ? state : { ...state, quorums }, id, outcome, ctx);
+}
+
+function otherQuorums({ quorums }: PeerState, id: OperationId): readonly Quorum[] {
+  return retain(quorums, ({ operation }) => operation !== id);
 }

@@ -6,7 +6,7 @@
  * update cost one number.
  */
 
-import { type Address, counted, type Judge } from '../../../sim/protocol.ts';
+import { type Address, counted, isCorrected, type Judge } from '../../../sim/protocol.ts';
 import { followRestarts } from '../../common/durability.ts';
 import { addDuration } from '../../common/durations.ts';
 import { forEach, get, remove, set } from '../../common/trie.ts';
@@ -43,7 +43,10 @@ export const judge: Judge<GossipTypes, JudgeState> = {
     },
   ),
   watches: (before, after) =>
-    before.store !== after.store || before.own !== after.own || before.suspects !== after.suspects,
+    before.store !== after.store ||
+    before.own !== after.own ||
+    before.suspects !== after.suspects ||
+    before.folder !== after.folder,
   verdict,
   verdicts: VERDICTS,
 };
@@ -102,6 +105,7 @@ function onChanged(
   sender: Address | undefined,
 ): JudgeState {
   let next = judgeState;
+  if (before.folder !== after.folder) next = trackFolder(next, address, before.folder, world);
   if (before.own !== after.own) {
     if (!isNewer(after.own, before.own)) next = recordRegression(next, before.own, after.own, address, world);
     next = trackOwnVersion(next, address, after, world);
@@ -109,6 +113,20 @@ function onChanged(
   if (before.store !== after.store) next = trackStore(next, address, before.store, after.store, world, sender);
   if (before.suspects !== after.suspects) next = trackSuspicions(next, before.suspects, after.suspects, world);
   return next;
+}
+
+/** A peer handles operations in order, so the change belongs to its oldest pending one. */
+function trackFolder(
+  judgeState: JudgeState,
+  address: Address,
+  before: readonly string[],
+  world: GossipWorld,
+): JudgeState {
+  const change = world
+    .pending()
+    .find(({ issuer, operation: { kind } }) => issuer === address && (kind === 'addFile' || kind === 'removeFile'));
+  if (change === undefined || !isCorrected(world.config, 'foldersCountWhenSaved')) return judgeState;
+  return { ...judgeState, lastChanges: set(judgeState.lastChanges, address, { operation: change.id, before }) };
 }
 
 function trackOwnVersion(judgeState: JudgeState, address: Address, { own }: PeerState, world: GossipWorld): JudgeState {

@@ -1,6 +1,6 @@
 /** The judge's state: an immutable value. */
 
-import type { Violation } from '../../../sim/protocol.ts';
+import type { OperationId, Violation } from '../../../sim/protocol.ts';
 import { NO_RESTARTS } from '../../common/durability.ts';
 import { NO_DURATIONS } from '../../common/durations.ts';
 import type { Trie } from '../../common/trie.ts';
@@ -22,6 +22,8 @@ export const EMPTY_JUDGE_STATE = {
   live: 0,
   /** By origin: its versions, and how far they have spread. */
   origins: null as Trie<OriginHistory>,
+  /** By peer: the last operation that changed its folder, and the folder before. */
+  lastChanges: null as Trie<{ readonly operation: OperationId; readonly before: readonly string[] }>,
   /** By dead peer: when it ended. */
   endedAtUs: null as Trie<number>,
   /**

@@ -38,7 +38,7 @@ export const VERDICTS: Judge<GossipTypes, JudgeState>['verdicts'] = {
   ghost: { good: false, description: 'The result contained a dead peer, or a file that the peer no longer has.' },
   accurate: { good: true, description: 'The estimate was less than 1 % from the mean of the live peers.' },
   inaccurate: { good: false, description: 'The estimate was further from the mean.' },
-  unanswered: { good: false, description: 'A peer of the quorum did not respond.' },
+  unanswered: { good: false, description: 'Too few peers were available for the quorum.' },
   done: { good: true, description: 'The folder was changed.' },
   unchanged: {
     good: true,
@@ -82,6 +82,16 @@ function verdictOnChange(
   return { verdict: changed ? 'done' : 'unchanged' };
 }
 
+/** The files of each live peer. A change that still waits for the disk does not count. */
+function readFolders({ lastChanges }: JudgeState, world: GossipWorld): (peer: Address) => readonly string[] {
+  const saving = new Map<Address, readonly string[]>();
+  for (const { id, issuer } of lastChanges === null ? [] : world.pending()) {
+    const change = get(lastChanges, issuer);
+    if (change?.operation === id) saving.set(issuer, change.before);
+  }
+  return (peer) => (world.alive(peer) ? (saving.get(peer) ?? world.process(peer).state.folder) : []);
+}
+
 function verdictOnHolders(
   judgeState: JudgeState,
   file: string,
@@ -89,7 +99,8 @@ function verdictOnHolders(
   issuer: Address,
   world: GossipWorld,
 ): Judgement {
-  const has = (address: Address) => world.alive(address) && world.process(address).state.folder.includes(file);
+  const folderOf = readFolders(judgeState, world);
+  const has = (address: Address) => folderOf(address).includes(file);
   const ghosts = holders.map(({ origin }) => origin).filter((origin) => !has(origin));
   const named = new Set(holders.map(({ origin }) => origin));
   const missing = allAddresses(world).filter((address) => !named.has(address) && has(address));
@@ -110,7 +121,7 @@ function verdictOnFiles(
   issuer: Address,
   world: GossipWorld,
 ): Judgement {
-  const folder = world.alive(origin) ? world.process(origin).state.folder : [];
+  const folder = readFolders(judgeState, world)(origin);
   const ghosts = answer.files.filter((file) => !folder.includes(file));
   const missing = folder.filter((file) => !answer.files.includes(file));
   const measures = measureStaleness(judgeState, answer.source === null ? [] : [answer.source], issuer, world);

@@ -48,7 +48,7 @@ export const describe: Describe<GossipTypes> = {
       source === null ? 'not known' : `${files.join(', ') || 'no files'} (${sourceText(source)})`,
     members: ({ members }, nameOf) => members.map(({ origin }) => nameOf(origin)).join(', '),
     estimate: ({ mean }) => formatNumber(mean, 6),
-    noQuorum: 'no quorum: a peer did not respond',
+    noQuorum: 'no quorum: too few peers are available',
     diskFull: 'refused: its disk is full',
     stepped: 'done',
   }),
@@ -95,7 +95,20 @@ function membersAnswer(members: readonly Metadata[], nameOf: NameOf): ResponseTe
 
 /** What the peer knows of the others: versions first, then file names, then times. */
 function state(state: PeerState, nameOf: NameOf = byAddress): unknown {
-  const { own, ownMadeAtUs, folder, neighbours, store, suspects, certificates, hot, pushSum, quorums, ...rest } = state;
+  const {
+    own,
+    ownMadeAtUs,
+    folder,
+    neighbours,
+    store,
+    suspects,
+    certificates,
+    hot,
+    pushSum,
+    quorums,
+    copies,
+    ...rest
+  } = state;
   const column = (of: (entry: StoreEntry) => unknown) =>
     Object.fromEntries(store.map((entry) => [nameOf(entry.origin), of(entry)]));
   return {
@@ -106,6 +119,7 @@ function state(state: PeerState, nameOf: NameOf = byAddress): unknown {
     ...(neighbours === null ? {} : { neighbours: neighbours.map(nameOf) }),
     ...(pushSum === null ? {} : { pushSum: { estimate: estimateOf(pushSum), ...pushSum } }),
     ...(quorums.length === 0 ? {} : { quorums }),
+    ...(copies === undefined ? {} : { copies: copies.map(({ metadata }) => stampText(metadata, nameOf)) }),
     published: own.files,
     files: column(({ metadata }) => metadata.files),
     madeAt: {

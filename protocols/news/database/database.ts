@@ -25,6 +25,7 @@ import {
   onShipped,
   onTakeover,
   startInPair,
+  withDiskFull,
   withReplication,
 } from './replication.ts';
 import type { Transaction } from './statements.ts';
@@ -99,6 +100,7 @@ function onTransact(
   const { duty, queue, durable } = state;
   const { primary } = durable.configuration;
   const other = primary === ctx.self ? null : primary;
+  if (duty === 'asking' && state.replication.isDiskFull) return reply(state, id, { kind: 'diskFull' }, ctx);
   if (duty !== 'primary') return reply(state, id, { kind: 'notPrimary', primary: other }, ctx);
   if (queue.length >= ctx.config.queueLimit) return reply(state, id, { kind: 'busy' }, ctx);
   if (queue.length === 0) ctx.setTimer({ kind: 'execute' }, ctx.config.transactionUs);
@@ -106,7 +108,8 @@ function onTransact(
 }
 
 /** Executes and logs the first transaction. With a standby the answer may have to wait. */
-function executeNext(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
+function executeNext(before: DatabaseState, ctx: DatabaseContext): DatabaseState {
+  let state = before;
   const [first, ...queue] = state.queue;
   if (first === undefined) return state;
   const { id, transaction } = first;
@@ -117,7 +120,9 @@ function executeNext(state: DatabaseState, ctx: DatabaseContext): DatabaseState 
     const position = { number: endOf(log).number + 1, epoch: configuration.epoch };
     const entry = { ...position, atUs: ctx.nowUs, transaction, answer };
     durable = { ...durable, log: append(log, [entry], state.committedUpTo, ctx.config) };
-    if (!trySave(durable, ctx)) return reply(withQueue(state, queue, ctx), id, { kind: 'diskFull' }, ctx);
+    const isSaved = trySave(durable, ctx);
+    state = withDiskFull(state, !isSaved, ctx);
+    if (!isSaved) return reply(withQueue(state, queue, ctx), id, { kind: 'diskFull' }, ctx);
     // The note waits for a slow disk. Until then the judge must not count the transaction.
     if (!state.replication.required) ctx.note({ kind: 'committed', entry: position.number });
   }

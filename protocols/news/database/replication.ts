@@ -23,11 +23,13 @@
  *    new epoch first.
  * 6. No process acts on a log entry or a configuration that it could not save. So a standby with a
  *    full disk is expelled.
+ * 7. A primary with a full disk asks the standby to take over, and serves reads until then. A
+ *    database claims the role of primary only after a successful write.
  *
  * So any one of the three processes may fail. If the arbiter fails, the pair continues as it is.
  */
 
-import type { Address, OfKind, RequestId } from '../../../sim/protocol.ts';
+import { type Address, isCorrected, type OfKind, type RequestId } from '../../../sim/protocol.ts';
 import { trySave } from '../../common/disk.ts';
 import { reply } from '../../common/replies.ts';
 import type { Configuration, Message, Ship } from '../messages.ts';
@@ -95,11 +97,14 @@ function shipIfIdle(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
     entries === null || followerAt === null
       ? { after: log.snapshotAt, entries: log.entries, snapshot: log.snapshot }
       : { after: followerAt, entries, snapshot: null };
+  const handsOver = state.replication.isDiskFull === true && ctx.config.traits.promotesStandby;
   ctx.request(
     follower,
-    { kind: 'ship', configuration, term, confirmed: committedUpTo, ...news },
+    { kind: 'ship', configuration, term, confirmed: committedUpTo, ...news, ...(handsOver && { handsOver }) },
     { kind: 'ship', count: executed.length, tables, upTo: endOf(log).number, term, required },
     ctx.config.shipTimeoutUs,
+    // A snapshot may take much longer than a heartbeat.
+    'idle',
   );
   return withReplication(state, { shipping: true });
 }
@@ -134,7 +139,7 @@ export function onShipFailure(state: DatabaseState, tag: ShipTag, ctx: DatabaseC
   const missed = withReplication(state, { shipping: false, misses });
   if (misses < MISSES) return missed;
   if (!required) return withReplication(missed, { follower: null, misses: 0 });
-  return changing ? missed : change(missed, [ctx.self], ctx);
+  return changing ? missed : claim(missed, [ctx.self], ctx);
 }
 
 /** A database that is not in sync asks for the log. */
@@ -162,7 +167,8 @@ export function onShip(state: DatabaseState, id: RequestId, message: Ship, ctx: 
   if (durable !== state.durable && !trySave(durable, ctx))
     return reply({ ...heard, durable: state.durable }, id, { kind: 'diskFull' }, ctx);
   const end = endOf(durable.log);
-  return reply(next, id, { kind: 'shipped', ok: logged !== null, epoch: durable.configuration.epoch, end }, ctx);
+  ctx.reply(id, { kind: 'shipped', ok: logged !== null, epoch: durable.configuration.epoch, end });
+  return message.handsOver && !isOld ? onTakeover(next, ctx) : next;
 }
 
 /** Follows the primary with this configuration. */
@@ -194,14 +200,16 @@ function withShipped(state: DatabaseState, message: Ship, ctx: DatabaseContext):
 }
 
 /**
- * The primary has timed out: asks the arbiter to become primary. Without the trait
+ * The primary has timed out, or hands over: asks the arbiter to become primary. Without the trait
  * `promotesStandby` the standby is only a copy.
  */
 export function onTakeover(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
   if (state.duty !== 'standby' || !ctx.config.traits.promotesStandby) return state;
   ctx.setTimer({ kind: 'takeover' }, ctx.config.takeoverAfterUs);
-  const isInSync = state.durable.configuration.inSync.includes(ctx.self);
-  return isInSync && !state.replication.changing ? change(state, [ctx.self], ctx) : state;
+  if (state.replication.changing) return state;
+  if (state.durable.configuration.inSync.includes(ctx.self)) return claim(state, [ctx.self], ctx);
+  // The primary may have failed after it admitted this standby, and before it said so.
+  return isCorrected(ctx.config, 'fullDiskFailsOver') ? askArbiter(state, ctx) : state;
 }
 
 // --- Configuration ---
@@ -229,7 +237,7 @@ export function onConfiguration(
   if (configuration.epoch < epoch || (configuration.epoch === epoch && !isAsking)) return state;
   if (configuration.primary !== ctx.self) return follow(state, configuration, ctx);
   if (granted || !isAsking) return lead(state, configuration, ctx);
-  return change({ ...state, durable: { ...state.durable, configuration } }, configuration.inSync, ctx);
+  return claim({ ...state, durable: { ...state.durable, configuration } }, configuration.inSync, ctx);
 }
 
 function follow(state: DatabaseState, configuration: Configuration, ctx: DatabaseContext): DatabaseState {
@@ -281,6 +289,18 @@ function askArbiter(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
   if (state.replication.changing) return state;
   ctx.request(state.arbiter!, { kind: 'readConfiguration' }, { kind: 'configuration' }, ctx.config.shipTimeoutUs);
   return withReplication(state, { changing: true });
+}
+
+/** Rule 7: a new epoch for a database that cannot save it would only lock the other one out. */
+function claim(state: DatabaseState, inSync: readonly Address[], ctx: DatabaseContext): DatabaseState {
+  const canWrite = !isCorrected(ctx.config, 'fullDiskFailsOver') || ctx.save(state.durable);
+  const next = withDiskFull(state, !canWrite, ctx);
+  return canWrite ? change(next, inSync, ctx) : next;
+}
+
+export function withDiskFull(state: DatabaseState, isDiskFull: boolean, ctx: DatabaseContext): DatabaseState {
+  const isSame = isDiskFull === (state.replication.isDiskFull ?? false);
+  return isSame || !isCorrected(ctx.config, 'fullDiskFailsOver') ? state : withReplication(state, { isDiskFull });
 }
 
 /** Asks the arbiter for a configuration in which this database is primary. */

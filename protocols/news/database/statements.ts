@@ -110,8 +110,16 @@ export type Outcome = { readonly retries: number; readonly by: Address | null } 
   | { readonly kind: 'published'; readonly id: number }
   | { readonly kind: 'refused'; readonly reason: Refusal }
   /** The client gave up. With `unknown` the cluster may have executed the operation. */
-  | { readonly kind: 'failed'; readonly at: 'agent' | 'node'; readonly executed: 'no' | 'unknown' }
+  | {
+      readonly kind: 'failed';
+      readonly at: 'agent' | 'node';
+      readonly executed: 'no' | 'unknown';
+      readonly cause?: Cause;
+    }
 );
+
+/** Why the last attempt failed. There is no cause if it got no response. */
+export type Cause = 'databaseDiskFull' | 'clientDiskFull' | 'overload' | 'noDatabase' | 'noService';
 
 // --- Statements ---
 

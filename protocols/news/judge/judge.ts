@@ -13,7 +13,7 @@ import {
 import { endOf } from '../database/log.ts';
 import type { NewsRow, Outcome } from '../database/statements.ts';
 import { get, keysOf, memberKey, put, remove, scan } from '../database/tables.ts';
-import { operationText } from '../messages.ts';
+import { failureText, operationText } from '../messages.ts';
 import type { ClientState, DatabaseState, State } from '../state.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';
 import { initialRecord, recordEnd } from './area-history.ts';
@@ -144,10 +144,7 @@ function recordAnomaly(
   if (outcome.kind === 'failed') {
     const couldSucceed = judgeState.canServeSinceUs !== null && judgeState.canServeSinceUs <= startedUs;
     if (!couldSucceed) return judgeState;
-    return record(
-      'needless failure',
-      `no ${outcome.at} responded, although an agent, a service and a database were up`,
-    );
+    return record('needless failure', `${failureText(outcome)}, although an agent, a service and a database were up`);
   }
   if (outcome.kind === 'published' && verdict === 'lost') return record('lost publish');
   if (operation.kind !== 'read' || outcome.kind !== 'news') return judgeState;

@@ -5,7 +5,7 @@
  */
 
 import { isCorrected } from '../../../sim/protocol.ts';
-import type { NewsRow, Outcome } from '../database/statements.ts';
+import { isAreaOperation, type NewsRow, type Outcome } from '../database/statements.ts';
 import {
   get,
   has,
@@ -52,7 +52,7 @@ export const VERDICTS = {
     good: false,
     description: 'The operation was refused for a wrong reason, or the result contained something that never existed.',
   },
-  failed: { good: false, description: 'The client gave up without a response.' },
+  failed: { good: false, description: 'The client gave up without a result.' },
 } as const;
 
 export interface Rating {
@@ -271,11 +271,17 @@ function hasChanged(judgeState: JudgeState, open: OpenOperation, keys: readonly 
 function rateRefusal(judgeState: JudgeState, open: OpenOperation, reason: string, config: NewsConfig): Rating {
   const isRight =
     hasChanged(judgeState, open, dependencies(open)) ||
+    (reason === 'no such area' && lacksArea(open) && isCorrected(config, 'anyTrueRefusalCounts')) ||
     wouldRefuse(open.tables, open, config) === reason ||
     wouldRefuse(judgeState.tables, open, config) === reason;
   if (isRight) return { ...CORRECT, verdict: 'refused' };
   const missesOwn = reason === 'not logged in' || reason === 'not subscribed';
   return makeRating('wrong', `refused with "${reason}", which was not true`, missesOwn);
+}
+
+/** An agent looks up the area before the database checks the session. */
+function lacksArea({ operation, tables }: OpenOperation): boolean {
+  return isAreaOperation(operation) && !has(tables.areas, operation.area);
 }
 
 /** Why these tables would refuse the operation, or null. */

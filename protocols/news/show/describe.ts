@@ -10,7 +10,7 @@ import {
 import { byKind, withoutFields } from '../../common/texts.ts';
 import type { Outcome } from '../database/statements.ts';
 import { scan } from '../database/tables.ts';
-import { answerText, newsText, operationText } from '../messages.ts';
+import { answerText, failureText, newsText, operationText } from '../messages.ts';
 import type { State } from '../state.ts';
 import type { NewsTypes, Note } from '../types.ts';
 
@@ -109,7 +109,7 @@ function outcome(outcome: Outcome): string {
   const retried = retriedText(outcome);
   if (outcome.kind === 'published') return `published${retried}`;
   if (outcome.kind !== 'failed') return `${answerText(outcome)}${retried}`;
-  return `gave up${retried}: no ${outcome.at} responded${outcome.executed === 'no' ? '' : ', but it may have been executed'}`;
+  return `gave up${retried}: ${failureText(outcome)}${outcome.executed === 'no' ? '' : ', but it may have been executed'}`;
 }
 
 function brief(given: Outcome): string {

@@ -99,6 +99,10 @@ function lateMessages(kind: string): Row {
 const partition = (more: object) => lasting('partition', ({ nodes }) => ({ between: [nodes, 'rest'], ...more }));
 const isWriteUnconfirmed = ({ history }: Simulation, { fromS }: Hit) =>
   /failed|aborted/.test(history.find(({ startUs }) => startUs === (fromS + 0.5) * SECOND)?.judgement?.verdict ?? '');
+/** In the news service the standby takes over, so a refused write succeeds as a retry, before the crash. */
+const isWriteRefused = (simulation: Simulation, hit: Hit) =>
+  isWriteUnconfirmed(simulation, hit) ||
+  simulation.history.some(({ outcome, endUs }) => outcome?.retries > 0 && endUs < (hit.fromS + 2.5) * SECOND);
 const hasLosses = ({ counters }: Simulation) => counters.droppedBy.lost + counters.retransmitted > 0;
 
 export const FAULT_ROWS: Readonly<Record<string, Row>> = {
@@ -129,7 +133,7 @@ export const FAULT_ROWS: Readonly<Record<string, Row>> = {
   'skew forwards': lasting('skew', ({ nodes }) => ({ nodes, by: '20s' })),
   'skew backwards': lasting('skew', ({ nodes }) => ({ nodes, by: '-20s' })),
   'skew by drift': lasting('skew', ({ nodes }) => ({ nodes, drift: -100_000 })),
-  'disk that is full': badDisk({ writes: 'refused' }, 2, isWriteUnconfirmed),
+  'disk that is full': badDisk({ writes: 'refused' }, 2, isWriteRefused),
   'disk that is slow': badDisk({ latency: '400ms' }, 0.3, isWriteUnconfirmed),
   'disk that loses writes': { ...badDisk({ writes: 'lost' }, 2), lies: true },
   'disk that tears writes': { ...badDisk({ writes: 'torn' }, 2), lies: true },

@@ -4,8 +4,8 @@
 import { type GossipMessage, MESSAGES } from '../../../protocols/gossip/messages.ts';
 import { peer } from '../../../protocols/gossip/peer.ts';
 import { describe as texts } from '../../../protocols/gossip/show/describe.ts';
-import type { PeerState } from '../../../protocols/gossip/state.ts';
-import type { GossipOutcome, GossipTypes, PeerDurable } from '../../../protocols/gossip/types.ts';
+import type { PeerDurable, PeerState } from '../../../protocols/gossip/state.ts';
+import type { GossipOutcome, GossipTypes } from '../../../protocols/gossip/types.ts';
 import { type Effect, formatDuration, messageText, type NameOf, SECOND } from '../../../sim/index.ts';
 import { Stream } from '../../../sim/random/stream.ts';
 import type { Fixture } from '../../support/protocols/driver.ts';

@@ -1,78 +1,65 @@
-// Quorum reads and writes, without any gossip that could help them.
+// Quorum reads and writes, without any gossip that could help them. `../guarantees.test.ts` has the
+// properties.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { gossip } from '../../../../protocols/gossip/index.ts';
-import { type Action, SECOND } from '../../../../sim/index.ts';
-import { runs } from '../../../support/long.ts';
-import { named, run } from '../../../support/protocols/runs.ts';
+import { runPlan } from '../../../support/protocols/runs.ts';
+import { planFrom } from '../../../support/protocols/scenarios.ts';
+import { NO_GOSSIP } from '../cases.ts';
 
-const publish = (quorum: number): Action => ({
-  kind: 'operation',
-  name: 'publish',
-  node: named('n0'),
-  arguments: { quorum },
-});
-const read = (node: string, quorum: number): Action => ({
-  kind: 'operation',
-  name: 'filesOf',
-  node: named(node),
-  arguments: { peer: 'n0', quorum },
-});
+const publish = (quorum: number, node = 'n0') => `publish: { node: ${node}, quorum: ${quorum} }`;
+const read = (node: string, quorum: number) => `filesOf: { node: ${node}, peer: n0, quorum: ${quorum} }`;
+const restart = (node: string) => `crash: { nodes: ${node}, restart: after 1s }`;
 
-/** One action each second. */
-function verdictsOf(nodes: number, seed: number, actions: readonly Action[]): Readonly<Record<string, number>> {
-  const silent = { t1: '1d', t2: '1d', t3: '1d', phase: 'together', expiry: 'never', suspicion: 'never' };
-  const script = actions.map((action, second) => ({ atUs: (1 + second) * SECOND, action }));
-  const durationUs = (9 + actions.length) * SECOND;
-  return run(gossip, { nodes, seed, durationUs, settings: silent, actions: script }, { watch: [] }).verdicts();
+/** One action every 20 s. */
+function run(head: string, actions: readonly string[], config = `t1: 1000d, ${NO_GOSSIP}`) {
+  const script = actions.map((action, i) => `{ at: ${20 * i + 1}s, ${action} }`);
+  const scenario = `${head}, duration: ${20 * actions.length}s, config: { ${config} }, script: [${script}]`;
+  return runPlan(gossip, planFrom(gossip, scenario), { watch: [] });
 }
 
-property.prop(
-  [
-    fc.integer({ min: 2, max: 9 }).chain((nodes) =>
-      fc.record({
-        nodes: fc.constant(nodes),
-        written: fc.integer({ min: 1, max: nodes }),
-        reader: fc.nat(nodes - 1),
-        more: fc.nat(3),
-      }),
-    ),
-    fc.nat(),
-  ],
-  { numRuns: runs(40) },
-)('a read finds the last write if both quorums are more than all peers', ({ nodes, written, reader, more }, seed) => {
-  const quorum = Math.min(nodes, nodes - written + 1 + more);
-  const actions = [publish(nodes), publish(written), read(`n${reader}`, quorum)];
-  expect(verdictsOf(nodes, seed, actions)).toEqual({ done: 2, fresh: 1 });
-});
-
-test('it may miss the write if they are not', () => {
-  const verdicts = Array.from({ length: 10 }, (_, seed) =>
-    verdictsOf(4, seed, [publish(4), publish(2), read('n1', 2)]),
-  );
+test('a read may miss the last write if the quorums do not overlap', () => {
+  const actions = [publish(4), publish(2), read('n1', 2)];
+  const verdicts = Array.from({ length: 30 }, (_, seed) => run(`nodes: 4, seed: ${seed}`, actions).verdicts());
   expect(verdicts).toContainEqual({ done: 2, stale: 1 });
   expect(verdicts).toContainEqual({ done: 2, fresh: 1 });
 });
 
-test('a quorum with a dead peer does not answer', () => {
-  const crash: Action = { kind: 'crash', who: named('n2'), restartAfterUs: null, guard: false };
-  expect(verdictsOf(3, 1, [publish(3), crash, read('n1', 3), publish(3)])).toEqual({ done: 1, unanswered: 2 });
+test('the majority side of a partition has a quorum, and the minority side has none', () => {
+  const majority = Array(8)
+    .fill([publish(2), read('n1', 2)])
+    .flat();
+  const actions = ['partition: [[n0, n1], [n2]]', ...majority, publish(2, 'n2')];
+  expect(run('nodes: 3', actions).verdicts()).toEqual({ done: 8, fresh: 8, unanswered: 1 });
+  expect(run('nodes: 3, version: 0.5.0', actions).verdicts().unanswered).toBeGreaterThan(1);
+});
+
+test('a write survives a rolling restart on every member, also on its writer', () => {
+  const peers = ['n0', 'n1', 'n2'];
+  const actions = [publish(3), ...peers.map(restart), ...peers.map((peer) => read(peer, 1))];
+  expect(run('nodes: 3', actions).verdicts('filesOf')).toEqual({ fresh: 3 });
+  expect(run('nodes: 3, version: 0.5.0', actions).verdicts('filesOf')).toEqual({ missing: 3 });
+});
+
+test.each(['described', 'hardened'])('%s: a restart does not bring an expired copy back', (variant) => {
+  const actions = [publish(2), 'crash: n0', restart('n1'), read('n1', 1)];
+  const { outcomes } = run(`nodes: 2, variant: ${variant}`, actions, 't1: 1000d, t2: 1000d, expiry: 30s');
+  expect(outcomes('filesOf')).toMatchObject([{ source: null }]);
+});
+
+test('a write returns the version that the quorum has, not a later one', () => {
+  const { outcomes } = run('nodes: 2, network: { latency: 1s }', [publish(2), read('n1', 1)], `t1: 1s, ${NO_GOSSIP}`);
+  expect(outcomes('publish')[0].source.version).toBe(outcomes('filesOf')[0].source.version);
+});
+
+test('a list of files may take longer than the timeout to transfer', () => {
+  // 9 kB take 9 s.
+  const config = `files: 1000, catalogue: 1000, t1: 1000d, ${NO_GOSSIP}`;
+  const { verdicts } = run('nodes: 2, network: { bandwidth: 8kbit/s }', [publish(2), read('n1', 2)], config);
+  expect(verdicts()).toEqual({ done: 1, fresh: 1 });
 });
 
 test('a peer with too few neighbours has no quorum', () => {
-  const verdictWith = (quorum: number) => {
-    const settings = {
-      topology: [
-        [1, 2],
-        [2, 3],
-      ],
-    };
-    return run(
-      gossip,
-      { nodes: 3, settings, actions: [{ atUs: SECOND, action: publish(quorum) }] },
-      { watch: [] },
-    ).verdicts();
-  };
-  expect([verdictWith(2), verdictWith(3)]).toEqual([{ done: 1 }, { unanswered: 1 }]);
+  const { outcomes } = run('nodes: 3', [publish(2), publish(3)], 'topology: line');
+  expect(outcomes('publish')).toMatchObject([{ kind: 'files' }, { kind: 'noQuorum' }]);
 });

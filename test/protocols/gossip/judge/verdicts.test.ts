@@ -5,6 +5,8 @@ import { gossip } from '../../../../protocols/gossip/index.ts';
 import { relativeError } from '../../../../protocols/gossip/judge/accuracy.ts';
 import type { GossipOperation, GossipOutcome } from '../../../../protocols/gossip/types.ts';
 import { SECOND } from '../../../../sim/index.ts';
+import { runPlan } from '../../../support/protocols/runs.ts';
+import { planFrom } from '../../../support/protocols/scenarios.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
 
 const WHO_HAS: GossipOperation = { kind: 'whoHas', file: 'a' };
@@ -133,4 +135,16 @@ describe('an answer', () => {
     expect(rate(1).why).toBe('the mean is 0.333333');
     expect([relativeError(-3, -4), relativeError(5, 4), relativeError(-2, 0)]).toEqual([0.25, 0.25, 2]);
   });
+});
+
+test.each([
+  ['addFile', 'new', 'missing'],
+  ['removeFile', 'old', 'ghost'],
+])('%s counts only when a slow disk has saved it', (change, file, verdictOnceSaved) => {
+  const scenario = `duration: 10s, participants: { writer: { files: [old] }, reader: {} }, config: { phase: together },
+    script: [{ at: 4s, disk: { nodes: writer, latency: 2s } }, { at: 5s, ${change}: { node: writer, file: ${file} } },
+      { at: 6s, whoHas: { node: reader, file: ${file} } }, { at: 8s, whoHas: { node: reader, file: ${file} } }]`;
+  const verdictsOf = (text: string) => runPlan(gossip, planFrom(gossip, text), { watch: [] }).verdicts('whoHas');
+  expect(verdictsOf(scenario)).toEqual({ fresh: 1, [verdictOnceSaved]: 1 });
+  expect(verdictsOf(`version: 0.5.0, ${scenario}`)).toEqual({ [verdictOnceSaved]: 2 });
 });

@@ -51,6 +51,7 @@ const messages: Samples<GossipMessage> = {
   copy: [{ carried: null }, { carried: one }],
   write: [{ carried: one }],
   written: [{}],
+  diskFull: [{}],
   share: [{ sum: 2.5, weight: 0.125 }],
 };
 

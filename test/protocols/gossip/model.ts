@@ -1,0 +1,78 @@
+// The model of gossip: a peer's folder has its initial files, and the changes that were
+// acknowledged. It knows nothing of versions, stores or messages.
+
+import type { GossipTypes } from '../../../protocols/gossip/types.ts';
+import type { Call } from '../../support/protocols/model-based.ts';
+
+export type GossipCall = Call<GossipTypes>;
+
+/** A peer is down in this interval. Peers are numbers: 0 is `n0`. */
+export interface Outage {
+  readonly peer: number;
+  readonly fromUs: number;
+  readonly untilUs: number;
+}
+
+export const FILES = ['a', 'b', 'c'];
+export const initialFile = (peer: number) => FILES[peer % FILES.length];
+
+export class Folders {
+  private readonly peers: number[];
+  private readonly outages: readonly Outage[];
+  private readonly changes: readonly GossipCall[];
+
+  constructor(size: number, outages: readonly Outage[], calls: readonly GossipCall[]) {
+    this.peers = [...Array(size).keys()];
+    this.outages = outages;
+    this.changes = calls.filter(({ outcome }) => outcome?.kind === 'folder');
+  }
+
+  isLive(peer: number, us: number): boolean {
+    return !this.outages.some((outage) => outage.peer === peer && outage.fromUs <= us && us < outage.untilUs);
+  }
+
+  /** A peer that is down offers no files. A peer handles its operations in the order of their ids. */
+  filesOf(peer: number, us: number, beforeId = Infinity): string[] {
+    if (!this.isLive(peer, us)) return [];
+    const files = new Set([initialFile(peer)]);
+    for (const { id, issuer, operation, endUs } of this.changes) {
+      if (issuer !== peer || endUs > us || (endUs === us && id >= beforeId)) continue;
+      if (operation.kind === 'addFile') files.add(operation.file);
+      else files.delete(operation.file);
+    }
+    return [...files].sort();
+  }
+
+  /** Each content that the folder had in an interval, while its peer was live. */
+  contentsBetween(peer: number, fromUs: number, untilUs: number): string[][] {
+    const moments = [
+      [fromUs],
+      ...this.outages.map((outage) => [outage.untilUs]),
+      ...this.changes.map(({ endUs, id }) => [endUs, id + 1]),
+    ];
+    return moments
+      .filter(([us]) => fromUs <= us && us <= untilUs && this.isLive(peer, us))
+      .map(([us, beforeId]) => this.filesOf(peer, us, beforeId));
+  }
+
+  /** The correct result of a query, in the form of `resultOf`. */
+  expectedResult({ id, operation, endUs }: GossipCall): readonly (string | number)[] {
+    if (operation.kind === 'filesOf') return this.filesOf(operation.origin, endUs, id);
+    if (operation.kind === 'whoIsThere') return this.peers.filter((peer) => this.isLive(peer, endUs));
+    return this.peers.filter((peer) => this.filesOf(peer, endUs, id).includes(operation.file));
+  }
+}
+
+/** The files or the peers that a query has returned. */
+export function resultOf({ outcome }: GossipCall): readonly (string | number)[] {
+  return outcome.files ?? (outcome.holders ?? outcome.members).map(({ origin }) => origin);
+}
+
+export function isAnsweredQuery({ operation, outcome }: GossipCall): boolean {
+  return outcome !== null && ['whoHas', 'filesOf', 'whoIsThere'].includes(operation.kind);
+}
+
+/** The version in a listing, as a number that grows; −1 for none. */
+export function rankOf({ outcome: { source } }: GossipCall): number {
+  return source === null ? -1 : source.incarnation * 1e6 + source.version;
+}
