@@ -5,7 +5,8 @@ has() { command -v "$1" > /dev/null; }
 
 # Prints names of Debian packages.
 list_missing() {
-  has chromium || has chromium-browser || has google-chrome || has google-chrome-stable || echo chromium
+  has chromium-headless-shell || has chromium || has chromium-browser ||
+    has google-chrome || has google-chrome-stable || echo chromium
   tmux -V &> /dev/null || echo tmux
   redis-server --version &> /dev/null || echo redis-server
   has initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null || echo postgresql
@@ -15,11 +16,15 @@ list_missing() {
   has script || echo bsdutils
 }
 
+install_packages() {
+  has apt-get && [ "$EUID" = 0 ] || return 0
+  { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@"; } > /dev/null || true
+}
+
+# Any Chromium will do, but this one starts fastest.
+has chromium-headless-shell || install_packages chromium-headless-shell
+[ -z "$(list_missing)" ] || install_packages $(list_missing)
 missing=($(list_missing))
-if [ ${#missing[@]} -gt 0 ] && has apt-get && [ "$EUID" = 0 ]; then
-  { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "${missing[@]}"; } > /dev/null || true
-  missing=($(list_missing))
-fi
 
 # Go must be 1.21 or newer, and Debian 12 has 1.19.
 has_go() { [[ "$(go env GOVERSION 2> /dev/null)" =~ go1\.([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 21 ]; }
