@@ -6,7 +6,7 @@ import { BINDINGS } from '../../tui/keys/bindings.ts';
 import { widthOf } from '../../tui/screen/width.ts';
 import { isFull } from '../support/long.ts';
 import { keysOf, openDashboard } from '../support/ui/dashboard.ts';
-import { expectFrame, expectStyledFrame, plainRows } from '../support/ui/frames.ts';
+import { expectFrame, expectFrameBody, expectStyledFrame, plainRows } from '../support/ui/frames.ts';
 import { MIDDLE, SMALL } from '../support/ui/open-scenario.ts';
 import { livelyPlan, quietPlan } from '../support/ui/plans.ts';
 import { openBusyToy, openToy } from '../support/ui/toy.ts';
@@ -28,7 +28,7 @@ describe('a frame', () => {
   ])('%s', async (name, keys) => {
     const { dashboard, press } = openBusyToy({ size: SMALL });
     press(...keys);
-    await expectFrame(dashboard, name);
+    await expectFrameBody(dashboard, name);
   });
 
   it.each([

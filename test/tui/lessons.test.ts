@@ -7,7 +7,7 @@ import { keyText, LESSON_BINDINGS } from '../../tui/keys/bindings.ts';
 import { interpretKey } from '../../tui/keys/press.ts';
 import { promptFor } from '../../tui/model/prompt.ts';
 import type { Ui } from '../../tui/model/ui.ts';
-import { expectFrame, screenText } from '../support/ui/frames.ts';
+import { expectFrameBody, screenText } from '../support/ui/frames.ts';
 import { at as goTo, SMALL } from '../support/ui/open-scenario.ts';
 import { uiOf } from '../support/ui/panel-props.ts';
 import { openLesson, openToy, toyLesson } from '../support/ui/toy.ts';
@@ -25,7 +25,7 @@ function attend() {
 
 describe('a lesson', () => {
   it('has its panel beside the picture', async () => {
-    await expectFrame(attend().dashboard, 'lesson');
+    await expectFrameBody(attend().dashboard, 'lesson');
   });
 
   it('shows no event numbers and no microseconds, also with the log and the inspector', () => {

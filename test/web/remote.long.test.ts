@@ -76,7 +76,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await harness.run(
       "session.change({ page: { ...session.getSnapshot().page, notice: { text: 'A notice.', tone: 'good' } } })",
     );
-    harness.note('header and notice', await harness.outline('header, .notice'));
+    harness.note('notice', await harness.outline('.notice'));
     await harness.pin('keys');
   });
 

@@ -29,11 +29,15 @@ const frameOf = (page: unknown) =>
     .replace(/(<main class="text">.*?<\/h1>(?:<a .*?<\/a>)?).*<\/main>/s, '$1…</main>')
     .replace(/(<nav class="(?:neighbours|parts)".*?>).*?<\/nav>/gs, '$1…</nav>');
 
+/** Lines that all pages share. `test/cli/page/html.test.ts` is about them. */
+const COMMON_HEAD = /^<(!doctype|meta|link rel="icon"|noscript|\/?head>|\/?body>|\/html>).*\n/gm;
+
 test("Peerscope's own site", async () => {
   const files = await siteFiles(new Map([...systems, ...greeters]), null, expect.unreachable);
   const paths = ['index', 'run', 'edit', 'scenarios/originals/chord', 'famous/index', 'docs/systems/chord', 'docs/why'];
-  const frames = paths.map((path) => `# ${path}.html\n${frameOf(files.get(`${path}.html`))}`);
+  const frames = paths.map((path) => `# ${path}.html\n${frameOf(files.get(`${path}.html`)).replace(COMMON_HEAD, '')}`);
   await expect(frames.join('\n')).toMatchFileSnapshot('testdata/site-frames.txt');
+  for (const path of paths) expect(files.get(`${path}.html`)).toContain("default-src 'none'; script-src 'self';");
   expect(files.get('one-page.txt')).toContain('<title>A run · Peerscope</title>');
   expect(files.get('docs/pictures/chord.png')).toEqual(readFileSync('docs/pictures/chord.png'));
   expect(dataIn(files.get('famous/paid-twice.html')).recording).toContain('system: ');

@@ -3,6 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect } from 'vitest';
 import type { Controls } from '../../../tui/controls.ts';
 import { renderFrame } from '../../../tui/frame.tsx';
+import { arrangePanels } from '../../../tui/screen/layout.ts';
 import { type Style, TONES, type Tone } from '../../../tui/screen/style.ts';
 import type { Surface } from '../../../tui/screen/surface.ts';
 import { getTheme } from '../../../tui/screen/theme.ts';
@@ -25,7 +26,16 @@ export async function expectFrame(shown: Controls | Surface, name: string): Prom
   await expect(`${mask(text)}\n`).toMatchFileSnapshot(`./testdata/${name}.txt`);
 }
 
-/** The same with styles: `⟨bad bold⟩✕⟨⟩`. The dashboard must have the dark colours. */
+/** The same without the first rows and the keys in the last row, which have their own tests. */
+export async function expectFrameBody(dashboard: Controls, name: string): Promise<void> {
+  const { ui } = dashboard;
+  const { headerRows } = arrangePanels(ui.size, ui, dashboard.session.getSnapshot().view);
+  // The last row of the header is a sentence about the run.
+  const rows = plainRows(dashboard).slice(headerRows - 1, -1);
+  await expect(`${mask(rows.join('\n'))}\n`).toMatchFileSnapshot(`./testdata/${name}.txt`);
+}
+
+/** The whole frame with styles: `⟨bad bold⟩✕⟨⟩`. The dashboard must have the dark colours. */
 export async function expectStyledFrame(shown: Controls | Surface, name: string): Promise<void> {
   const rows = 'styledRows' in shown ? shown.styledRows(getTheme('dark')) : renderFrame(shown);
   const text = rows.map(withWords).join('\n');

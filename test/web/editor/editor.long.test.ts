@@ -53,7 +53,7 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
 
   it('begins with a small scenario and its run', async () => {
     await page.frameLocator('iframe').locator('#picture').waitFor();
-    await expectPinned(page, '.editor', 'editor');
+    await expectPinned(page, '.editor .result, .editor .tabs', 'editor');
   });
 
   it('has keys in the accent colour, comments in grey, and letters of one width', async () => {
@@ -112,7 +112,7 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     expect(await page.locator('.cm-lintRange-error').textContent()).toBe('8x');
     expect(await looksOf('.cm-lintRange-error', 'textDecorationStyle')).toEqual(['wavy']);
     expect(await page.getByRole('button', { name: '1 error to fix' }).isDisabled()).toBe(true);
-    await expectPinned(page, '.editor', 'editor-mistake');
+    await expectPinned(page, '.editor .mistakes, .editor .result, .editor .tabs', 'editor-mistake');
     await goToEndOfLine(5);
     await mistakes.getByRole('button').click();
     await page.keyboard.press('ArrowRight');

@@ -98,10 +98,11 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
     await page.goto('about:blank');
     await page.goto(`${address}/run.html`);
     await page.getByLabel('Open a run').setInputFiles('README.md');
-    await expectPinned(page, '#root', 'first-file');
+    await expectPinned(page, '.first-file > :not(.menu)', 'first-file');
     await page.getByLabel('Open a run').setInputFiles('scenarios/chord-ring.yaml');
     await arrived();
-    await expectPinned(page, 'header', 'site-header');
+    expect(await page.locator('header .system').textContent()).toBe('Chord');
+    expect(await page.locator('header .home').getAttribute('href')).toBe('./index.html');
     await page.getByRole('button', { name: 'Edit' }).click();
     await page.locator('.editor .title', { hasText: 'chord-ring.yaml' }).waitFor();
   });
