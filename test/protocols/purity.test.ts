@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
-import { eachNth, isLong } from '../support/long.ts';
+import { eachNth, isFull } from '../support/long.ts';
 import { doubled } from '../support/protocols/runs.ts';
 import { allOperations } from '../support/protocols/scenarios.ts';
 import { expectSoundRun } from '../support/protocols/sound-runs.ts';
@@ -29,7 +29,7 @@ test.each(eachNth(2, CASES))(
   '%s, %s: a run with frozen values and each step made twice is sound',
   (name, variant, config) => {
     const system = systems.get(name)!;
-    const scenario = `variant: ${variant}, nodes: 4, duration: ${isLong ? 30 : 8}s, config: { ${config} },
+    const scenario = `variant: ${variant}, nodes: 4, duration: ${isFull ? 30 : 8}s, config: { ${config} },
     network: { latency: { uniform: [5ms, 90ms] }, loss: 3%, duplicate: 3% }, ${allOperations(system, '0.4/s')},
     faults: [{ rate: 0.2/s, crash: { nodes: any, restart: after 2s } }, { rate: 0.1/s, isolate: { nodes: any, for: 3s } }]`;
     const { history, judged } = expectSoundRun(doubled(system), scenario, { freeze: true });

@@ -7,6 +7,7 @@ import { operationsReport } from '../../sim/report/operations.ts';
 import { withData } from '../../sim/scenario/data/data.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { caseNamed } from '../support/data-files.ts';
+import { isFull } from '../support/long.ts';
 
 /** The variant that promises it, and what clients ask. `correct` Chord never has so few peers as here. */
 const PROMISED = {
@@ -50,7 +51,7 @@ function answersIn(simulation: Simulation, asks: string) {
 }
 
 for (const [system, { variant, asks }] of Object.entries(PROMISED)) {
-  test.prop(cases, { numRuns: 30 })(`${system}, ${variant}`, ({ nodes, seed, faults }) => {
+  test.prop(cases, { numRuns: isFull ? 30 : 4 })(`${system}, ${variant}`, ({ nodes, seed, faults }) => {
     const scenario = {
       ...{ system, variant, nodes, seed, duration: '14m' },
       network: { latency: '20ms' },

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { SessionAction } from '../../session/action.ts';
 import type { SessionState } from '../../session/state.ts';
+import { runs } from '../support/long.ts';
 import { diskWith } from '../support/ui/memory-disk.ts';
 import { BEATS, bookmark, crashOf, EXPECTING, GREETINGS, loaded, open } from './open.ts';
 import { crashAt, learning, recordingOf, replaying, stopAt } from './recorded.ts';
@@ -118,7 +119,7 @@ describe.each([
     };
     fc.assert(
       fc.property(anySteps(), (steps) => void walk(steps, showsTheRun)),
-      { numRuns },
+      { numRuns: runs(numRuns) },
     );
   });
 
@@ -129,14 +130,14 @@ describe.each([
         expect(problem).toBeNull();
         expect(simulation.injections).toEqual([]);
       }),
-      { numRuns },
+      { numRuns: runs(numRuns) },
     );
   });
 
   it('the same actions give the same screens', () => {
     fc.assert(
       fc.property(anySteps(), (steps) => void expect(walk(steps).screens).toEqual(walk(steps).screens)),
-      { numRuns: Math.ceil(numRuns / 3) },
+      { numRuns: runs(Math.ceil(numRuns / 3)) },
     );
   });
 });

@@ -6,6 +6,7 @@ import { createProgram } from '../../../cli/program.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { isFull } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 const scenario = join(folder, 'sweep.yaml');
@@ -91,7 +92,8 @@ test('each option of a run is an output here, or none', async () => {
 
 test.each(printing)('%s and any other output do not lose each other', { timeout: 60_000 }, async (one) => {
   const plain = await alone();
-  for (const other of printing.slice(printing.indexOf(one) + 1)) {
+  const later = printing.slice(printing.indexOf(one) + 1);
+  for (const other of isFull ? later : later.slice(0, 2)) {
     const both = await outputsOf(one, other);
     if (both.code === 2) {
       expect(one, 'only these two exclude each other').toBe('--log');

@@ -6,6 +6,7 @@ import { FAMOUS, famousModules } from '../../../cli/load/famous.ts';
 import { famousBugs, raftBasics } from '../../../cli/site/gallery.ts';
 import { command } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { isFull } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 const names = famousBugs().map(({ name }) => name);
@@ -45,17 +46,18 @@ test('what a hunt has saved finds its system, wherever it lies', async () => {
   expect((await command([join(folder, found)])).code).toBe(1);
 });
 
-test('Raft keeps its promises in 1,000 more storms', async () => {
+test('Raft keeps its promises in more storms', async () => {
+  const seeds = isFull ? 1000 : 30;
   const { code, out } = await command([
     'hunt',
     'famous/raft/storm',
     '--from',
     '10001',
     '--seeds',
-    '1000',
+    String(seeds),
     '--out',
     join(folder, 'storm'),
   ]);
   expect(code).toBe(0);
-  expect(out).toMatch(/1,000 seeds.*\n +No violation in/);
+  expect(out).toMatch(new RegExp(`${seeds.toLocaleString('en')} seeds.*\\n +No violation in`));
 });

@@ -12,7 +12,7 @@ import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { isFull, sample } from '../../support/long.ts';
 import { root } from '../../support/repository.ts';
-import { cloneInto, FINGERPRINT, type, whileRunning } from './user.ts';
+import { cloneInto, FINGERPRINT, packInto, type, whileRunning } from './user.ts';
 
 const folder = temporaryFolder();
 const read = (...path: readonly string[]) => readFileSync(join(...path), 'utf8');
@@ -142,9 +142,7 @@ const [, FIRST_BLOCK] = /^```sh\n([\s\S]*?)\n```/m.exec(read(root, 'README.md'))
 const README_COMMANDS = FIRST_BLOCK.split('\n').map((line) => line.replace(/ +#.*/, ''));
 
 async function installPackage(project: string): Promise<void> {
-  const source = join(folder, 'source');
-  await cloneInto(source);
-  await type(source, `npm pack --pack-destination "${folder}"`);
+  await packInto(folder);
   writeFiles(project, { 'package.json': '{ "type": "module" }' });
   await type(project, `npm install --save-dev ../peerscope-${packageJson.version}.tgz`);
 }
@@ -157,6 +155,8 @@ describe.each([
   const isClone = place === 'clone';
   // In the sample, each command runs in both places, with different kinds of system.
   const subjects = isClone ? SUBJECTS : [...SUBJECTS.slice(1), SUBJECTS[0]];
+  // Slow tests run in one place, except in `test:all`: a clone would pack or install for them again.
+  const [inClone, inPackage] = [isFull || isClone, isFull || !isClone];
   const handedOn = join(folder, `handed-on-from-${place}`);
   const userOf = ({ scenario, system, flags }: (typeof SUBJECTS)[number]): User => {
     const out = join(home, 'out', system);
@@ -173,7 +173,7 @@ describe.each([
     writeFiles(join(home, 'mine'), OWN_FILES);
   }, 600_000);
 
-  test.each(README_COMMANDS.filter((line) => line !== 'npm test'))('the README: %s', async (line) => {
+  test.runIf(inClone).each(README_COMMANDS.filter((line) => line !== 'npm test'))('the README: %s', async (line) => {
     // Without a terminal, the menu is only printed.
     if (line === 'npm start') return expect(await type(home, isClone ? line : command)).toContain('chord-churn');
     const typed = isClone ? line : line.replace(/^(\.\/peerscope|npm run sim|npm run) (scenarios\/)?/, `${command} `);
@@ -188,7 +188,7 @@ describe.each([
     expect(list.match(/(?<=^ {2})\w+/gm)?.sort()).toEqual([...Object.keys(ROWS), ...LAST].sort());
   });
 
-  test('maelstrom saves a failure of a program, which other commands take with --bin', async () => {
+  test.runIf(inPackage)('maelstrom saves a failure of a program, which other commands take with --bin', async () => {
     cpSync(join(root, 'test/real/maelstrom/testdata'), join(home, 'programs'), { recursive: true });
     const bin = '--bin programs/echo.cjs --bin-arg shouts';
     const file = 'out/maelstrom/echo-same-echo.yaml';
@@ -204,13 +204,16 @@ describe.each([
     test.each(sample(GROUPS, subject, subjects).flat())('%s', (name) => ROWS[name](userOf(subject)));
   });
 
-  test('a system that needs Node can be hunted and studied, and the web UI says why it cannot run it', async () => {
-    const user = userOf({ ...SUBJECTS[2], system: 'needs-node', flags: '--systems mine/needs-node.ts' });
-    await ROWS.hunt(user);
-    await ROWS.study(user);
-    expect(read(user.out, 'study/run.html')).toContain('it imports node:assert');
-    expect(await user.run(`page ${user.scenario} --out ${user.out}/run.html`, 2)).toContain('it imports node:assert');
-  });
+  test.runIf(inPackage)(
+    'a system that needs Node can be hunted and studied, and the web UI says why it cannot run it',
+    async () => {
+      const user = userOf({ ...SUBJECTS[2], system: 'needs-node', flags: '--systems mine/needs-node.ts' });
+      await ROWS.hunt(user);
+      await ROWS.study(user);
+      expect(read(user.out, 'study/run.html')).toContain('it imports node:assert');
+      expect(await user.run(`page ${user.scenario} --out ${user.out}/run.html`, 2)).toContain('it imports node:assert');
+    },
+  );
 
   test('one command takes several famous bugs', async () => {
     const printed = await type(home, `${command} verify famous/paid-twice famous/two-holders --seeds 1`);
@@ -222,13 +225,13 @@ describe.each([
     expect(printed).toContain(isClone ? 'identical' : 'needs a clone');
   });
 
-  test('new', async () => {
+  test.runIf(inPackage)('new', async () => {
     await type(home, `${command} new out/project --for protocol`);
     cpSync(join(home, 'out/project'), handedOn, { recursive: true });
     expect(read(handedOn, 'package.json')).not.toContain(folder);
   });
 
-  test.skipIf(redis === undefined).each(sample(SUBJECTS, place, ['clone', 'package']))(
+  test.runIf(inPackage && redis !== undefined).each(sample(SUBJECTS, place, ['clone', 'package']))(
     'worker, for $kind',
     async (subject) => {
       if (!isClone) await type(home, 'npm install bullmq ioredis');
@@ -245,12 +248,12 @@ describe.each([
   );
 
   // One file stands for the suite, which is running already.
-  test.runIf(isClone)('the README: npm test', async () => {
+  test.runIf(isClone && isFull)('the README: npm test', async () => {
     expect(README_COMMANDS).toContain('npm test');
     expect(await type(home, 'npm test -- test/e2e/repository/tidy')).toMatch(/Tests +\d+ passed/);
   });
 
-  test('the project from new works in another folder, after its origin was deleted', async () => {
+  test.runIf(inPackage)('the project from new works in another folder, after its origin was deleted', async () => {
     rmSync(home, { recursive: true });
     rmSync(join(folder, `peerscope-${packageJson.version}.tgz`), { force: true });
     await type(handedOn, 'git init --quiet && npm install && npm run types');

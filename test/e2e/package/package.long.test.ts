@@ -11,7 +11,7 @@ import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { closedPort } from '../../support/closed-port.ts';
 import { root } from '../../support/repository.ts';
 import { addCommand, Reader } from './reader.ts';
-import { FINGERPRINT } from './user.ts';
+import { FINGERPRINT, packInto } from './user.ts';
 
 const folder = temporaryFolder();
 const project = join(folder, 'ring');
@@ -29,10 +29,10 @@ const tsx = import.meta.resolve('tsx');
 const command = join(installed, 'build/peerscope.js');
 const peerscope = (...args: readonly string[]) => run(process.execPath, command, ...args);
 
-beforeAll(() => {
+beforeAll(async () => {
   mkdirSync(installed, { recursive: true });
   mkdirSync(project);
-  spawnSync(`npm pack --silent --pack-destination "${folder}"`, { cwd: root, shell: true });
+  await packInto(folder);
   const { name, version, dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   spawnSync('tar', ['-xf', `${name}-${version}.tgz`, '-C', installed, '--strip-components=1'], { cwd: folder });
   // npm would install the package's dependencies, and a project has Vitest and the types of Node.

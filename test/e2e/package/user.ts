@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { basename, delimiter, dirname, join } from 'node:path';
 import { expect } from 'vitest';
 import { eventually } from '../../support/eventually.ts';
 import { root } from '../../support/repository.ts';
@@ -70,6 +70,15 @@ export async function cloneInto(folder: string): Promise<void> {
   for (const file of files.filter((name) => existsSync(join(root, name)))) cpSync(join(root, file), join(folder, file));
   await type(folder, 'git add --all');
   await type(folder, 'git -c user.name=Test -c user.email=test@localhost commit --quiet --allow-empty -m Changes');
+}
+
+/** Writes the packed package into a folder: the file that `.ci/run` made, or one from a fresh clone. */
+export async function packInto(folder: string): Promise<void> {
+  const packed = process.env.PEERSCOPE_PACKAGE;
+  if (packed !== undefined) return cpSync(packed, join(folder, basename(packed)));
+  const source = join(folder, 'source');
+  await cloneInto(source);
+  await type(source, `npm pack --pack-destination "${folder}"`);
 }
 
 /** Every report has one. Its exit code says whether the expectations hold. */

@@ -1,8 +1,9 @@
 // The changes that docs/explanation/architecture.md shows as examples, made in a copy of the sources.
 
-import { readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lendPackages, run, type SmallRepository, smallRepository } from '../../support/repository.ts';
 
 /** New texts of files, by their paths. */
@@ -16,13 +17,16 @@ const SOURCES = [
   'tui',
   'cli',
   'lib',
+  'web',
+  'scripts',
+  'package-lock.json',
   'docs/examples/lock',
   'package.json',
   'tsconfig.json',
 ];
 const copies: SmallRepository[] = [];
 
-afterEach(() => {
+afterAll(() => {
   for (const copy of copies.splice(0)) copy.remove();
 });
 
@@ -81,6 +85,13 @@ describe('the worked changes', () => {
   const event = changesIn('A kind of event');
   const picture = changesIn('A picture for a new system');
   const all = { ...picture, ...event, ...fault, ...message, ...panel };
+  // One copy with all changes, so that the sources are bundled once.
+  let copy: SmallRepository;
+  beforeAll(() => {
+    copy = copyWith(all);
+  });
+  const peerscope = (...args: readonly string[]) =>
+    spawnSync(process.execPath, ['scripts/sim.mjs', ...args], { cwd: copy.path, encoding: 'utf8' });
 
   test('touch as many files as the page says', () => {
     expect(Object.keys(fault)).toEqual(['sim/faults/reboot.ts', 'sim/faults/index.ts']);
@@ -92,32 +103,31 @@ describe('the worked changes', () => {
   test('work: a scenario has the fault, peers send the message, and the dashboard draws the panel', () => {
     const scenario =
       'system: chord\nduration: 1m\nnodes: 4\nfaults: [ { at: 5s, reboot: any 2 } ]\nworkload: [ { upload: { rate: 1/s } } ]\n';
-    const copy = copyWith({ ...all, 'a.yaml': scenario });
-    const { stdout } = run('tsx', ['cli/main.ts', 'a.yaml', '--json'], copy);
+    writeFileSync(join(copy.path, 'a.yaml'), scenario);
+    const { stdout } = peerscope('a.yaml', '--json');
     const { faults, messages } = JSON.parse(stdout);
     expect(faults).toMatchObject([{ label: 'reboot any 2', struck: 1, changed: 2 }]);
     expect(JSON.stringify(messages)).toContain('countFiles');
-    run('tsx', ['cli/main.ts', 'a.yaml', '--view', 'traffic', '--at', '5s', '--cast', 'a.cast'], copy);
+    peerscope('a.yaml', '--view', 'traffic', '--at', '5s', '--cast', 'a.cast');
     expect(readFileSync(join(copy.path, 'a.cast'), 'utf8')).toContain('Traffic');
   });
 
   test('work: a new kind of event is in the trace, the log and the exports', () => {
     const scenario = 'system: chord\nduration: 2s\nnodes: 2\nscript: [ { at: 1s, upload: { node: n1, size: 1kB } } ]\n';
-    const copy = copyWith({ ...event, 'a.yaml': scenario });
+    writeFileSync(join(copy.path, 'a.yaml'), scenario);
     const textOf = (name: string) => readFileSync(join(copy.path, name), 'utf8');
-    run('tsx', ['cli/main.ts', 'a.yaml', '--trace', 'trace'], copy);
+    peerscope('a.yaml', '--trace', 'trace');
     expect(textOf('trace')).toContain('"kind":"rot"');
-    run('tsx', ['cli/main.ts', 'export', 'a.yaml', '--mermaid', 'm', '--shiviz', 's', '--perfetto', 'p'], copy);
-    run('tsx', ['cli/main.ts', 'a.yaml', '--view', 'log', '--at', '1.02s', '--cast', 'log'], copy);
+    peerscope('export', 'a.yaml', '--mermaid', 'm', '--shiviz', 's', '--perfetto', 'p');
+    peerscope('a.yaml', '--view', 'log', '--at', '1.02s', '--cast', 'log');
     for (const name of ['m', 's', 'p', 'log']) expect(textOf(name), name).toContain('loses its data');
   });
 
   test('work: the dashboard draws the new picture', () => {
     expect(Object.keys(picture)).toEqual(['docs/examples/lock/scene.ts', 'docs/examples/lock/lock.ts']);
-    const copy = copyWith(picture);
     const lock = ['docs/examples/lock/lock.yaml', '--systems', 'docs/examples/lock/lock.ts'];
-    run('tsx', ['cli/main.ts', ...lock, '--at', '35s', '--cast', 'a.cast'], copy);
-    expect(readFileSync(join(copy.path, 'a.cast'), 'utf8')).toMatch(/holds the lock.*queued request/s);
+    peerscope(...lock, '--at', '35s', '--cast', 'lock.cast');
+    expect(readFileSync(join(copy.path, 'lock.cast'), 'utf8')).toMatch(/holds the lock.*queued request/s);
   });
 
   test('compile, and where a part is missing the compiler names it', () => {

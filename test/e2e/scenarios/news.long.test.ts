@@ -7,6 +7,7 @@ import { MINUTE } from '../../../sim/base/time.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
+import { isFull } from '../../support/long.ts';
 
 function expectationsOf(name: string, seed: number | null, overrides: readonly string[] = []) {
   const file = `scenarios/${name}.yaml`;
@@ -25,9 +26,12 @@ const failed = (name: string, seed: number | null, overrides?: readonly string[]
 
 describe('shipped', () => {
   // Not a lucky seed.
-  test.each(['news-failover', 'news-double-publish', 'news-two-agents'])('%s with another seed', (name) => {
-    expect(failed(name, 1234)).toEqual([]);
-  });
+  test.runIf(isFull).each(['news-failover', 'news-double-publish', 'news-two-agents'])(
+    '%s with another seed',
+    (name) => {
+      expect(failed(name, 1234)).toEqual([]);
+    },
+  );
 
   test('hardened, no publication is doubled', () => {
     expect(failed('news-double-publish', null, ['variant=hardened']).map((line) => line.split(': ')[0])).toEqual([

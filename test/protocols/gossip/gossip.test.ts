@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { peer } from '../../../protocols/gossip/peer.ts';
 import { MINUTE, SECOND, startOf } from '../../../sim/index.ts';
-import { eachNth, isLong } from '../../support/long.ts';
+import { eachNth, isFull } from '../../support/long.ts';
 import { formatExampleRun } from '../../support/protocols/example-run.ts';
 import { FIRST } from '../../support/protocols/first.ts';
 import { run } from '../../support/protocols/runs.ts';
@@ -75,7 +75,7 @@ describe('every step of whole runs is pure', () => {
         {
           ...eventful,
           variant,
-          durationUs: isLong ? 2 * MINUTE : 15 * SECOND,
+          durationUs: isFull ? 2 * MINUTE : 15 * SECOND,
           settings: { ...settings, t1: '10s', expiry: '40s', suspicion: '30s' },
         },
         { watch: ['version monotonic', 'no fabrication'], freeze: true },

@@ -7,6 +7,7 @@ import { gossip } from '../../../protocols/gossip/index.ts';
 import { Simulation, type System } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
+import { runs } from '../../support/long.ts';
 
 const root = join(import.meta.dirname, '../../../scenarios');
 const systems = new Map([[gossip.name, gossip as unknown as System]]);
@@ -22,7 +23,7 @@ function expectationsOf(file: string, overrides: readonly string[] = []) {
 }
 
 test.each(['gossip', 'gossip-as-it-was'])('the scenario %s holds with any seed', (name) => {
-  for (let seed = 1; seed <= 12; seed++) {
+  for (let seed = 1; seed <= runs(12); seed++) {
     const failed = expectationsOf(`originals/${name}.yaml`, [`seed=${seed}`]).filter(
       ({ result }) => result !== 'passed',
     );

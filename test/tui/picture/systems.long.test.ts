@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { widthOf } from '../../../tui/screen/width.ts';
+import { runs } from '../../support/long.ts';
 import { at, openScenario } from '../../support/ui/open-scenario.ts';
 
 it.each([
@@ -70,7 +71,7 @@ describe.each(Object.keys(BUSY))('%s', (system) => {
         for (let y = 0; y < size.rows; y++) expect(widthOf(frame.plainRow(y))).toBe(size.columns);
         if (size.columns >= 40 && size.rows >= 12) expect(frame.plain()).toContain(`▸${view().peers[peer].name}`);
       }),
-      { numRuns: 40 },
+      { numRuns: runs(40) },
     );
   });
 });

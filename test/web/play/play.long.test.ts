@@ -10,6 +10,7 @@ import { serve } from '../../../cli/site/serve.ts';
 import { executablePath, launch } from '../../../scripts/browser.ts';
 import { formatShare } from '../../../sim/base/format.ts';
 import { Simulation } from '../../../sim/index.ts';
+import { isFull } from '../../support/long.ts';
 import { loaded, tried } from '../../support/sim/play.ts';
 import { fingerprintOf, LOCAL, newTab, open, site, soon, type Tab, written } from '../../support/ui/browser.ts';
 
@@ -71,36 +72,39 @@ describe.skipIf(executablePath === undefined)('play', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it.each(PLAYS)('%s: moves "%s" from end to end and solves "%s", by keys', async (system, name, title, lever, key) => {
-    const text = readFileSync(`scenarios/play/${system}.yaml`, 'utf8');
-    const { positions = [] } = loaded(text).play.controls.find((control) => control.name === name) ?? {};
-    const ends = [positions[0], positions[positions.length - 1]].map(({ edits }) => tried(text, edits).right ?? 0);
-    await page.goto(address);
-    await page.locator(`a[href$="play/${system}.html"]`).click();
-    await page.waitForURL(/play/);
-    await settled(page);
-    await page.goto(`${page.url()}#1:30`);
-    await page.locator('.now', { hasText: '1:30.0' }).waitFor();
-    await settled(page);
-    await slider(page, name).press('Home');
-    await settled(page);
-    await page.getByLabel('Guess first').fill('75');
-    await slider(page, name).press('End');
-    await page.getByText('You guessed 75%.').waitFor();
-    expect(await shares(page)).toEqual(ends.map((share) => formatShare(share, 1)));
-    await settled(page);
-    // The picture has the new run too, at the same time.
-    const simulation = new Simulation(loaded(text, positions[positions.length - 1].edits).plan);
-    simulation.runUntil(90_000_000);
-    await soon(async () => expect(await fingerprintOf(page)).toBe(simulation.fingerprint));
-    await keep(page, `${system}-1-control`);
+  it.each(isFull ? PLAYS : PLAYS.slice(0, 1))(
+    '%s: moves "%s" from end to end and solves "%s", by keys',
+    async (system, name, title, lever, key) => {
+      const text = readFileSync(`scenarios/play/${system}.yaml`, 'utf8');
+      const { positions = [] } = loaded(text).play.controls.find((control) => control.name === name) ?? {};
+      const ends = [positions[0], positions[positions.length - 1]].map(({ edits }) => tried(text, edits).right ?? 0);
+      await page.goto(address);
+      await page.locator(`a[href$="play/${system}.html"]`).click();
+      await page.waitForURL(/play/);
+      await settled(page);
+      await page.goto(`${page.url()}#1:30`);
+      await page.locator('.now', { hasText: '1:30.0' }).waitFor();
+      await settled(page);
+      await slider(page, name).press('Home');
+      await settled(page);
+      await page.getByLabel('Guess first').fill('75');
+      await slider(page, name).press('End');
+      await page.getByText('You guessed 75%.').waitFor();
+      expect(await shares(page)).toEqual(ends.map((share) => formatShare(share, 1)));
+      await settled(page);
+      // The picture has the new run too, at the same time.
+      const simulation = new Simulation(loaded(text, positions[positions.length - 1].edits).plan);
+      simulation.runUntil(90_000_000);
+      await soon(async () => expect(await fingerprintOf(page)).toBe(simulation.fingerprint));
+      await keep(page, `${system}-1-control`);
 
-    await page.getByLabel('Challenge').selectOption(title);
-    await page.getByText('Not solved yet.').waitFor();
-    await slider(page, lever).press(key);
-    await page.getByText('Solved.', { exact: true }).waitFor();
-    await keep(page, `${system}-2-challenge`);
-  });
+      await page.getByLabel('Challenge').selectOption(title);
+      await page.getByText('Not solved yet.').waitFor();
+      await slider(page, lever).press(key);
+      await page.getByText('Solved.', { exact: true }).waitFor();
+      await keep(page, `${system}-2-challenge`);
+    },
+  );
 
   it('changes the run by three gestures, and a link keeps them and the controls', async () => {
     await page.goto(`${address}/scenarios/play/chord.html?set=nodes=8#0:20`);

@@ -3,6 +3,7 @@ import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../scripts/browser.ts';
+import { sample } from '../../support/long.ts';
 import { PICTURE, serveSite } from './served.ts';
 
 /** All default rules, and two of WCAG 2.1 and 2.2 that are off by default. */
@@ -59,22 +60,32 @@ const PAGES: readonly (readonly [name: string, path: string, prepare: (page: Pag
   ['a page of the manual', 'docs/systems/chord.html', waitFor('.languages')],
 ];
 
+const PAGE_NAMES = PAGES.map(([name]) => name);
+
+const LOOKS: Readonly<Record<string, (page: Page) => Promise<readonly string[]>>> = {
+  light: (page) => findViolations(page, ALL_RULES),
+  async dark(page) {
+    for (const frame of page.frames()) await frame.evaluate("document.documentElement.dataset.ground = 'dark'");
+    return findViolations(page, ALL_RULES);
+  },
+  async phone(page) {
+    await page.setViewportSize({ width: 390, height: 844 });
+    // The layout follows the new size in the next frames.
+    await page.evaluate('new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))');
+    return findViolations(page, ALL_RULES);
+  },
+};
+
 describe.skipIf(executablePath === undefined)('axe-core', () => {
   const open = serveSite();
 
-  it.each(PAGES)('finds nothing in %s', async (_, path, prepare) => {
+  it.each(PAGES)('finds nothing in %s', async (name, path, prepare) => {
     const page = await open(path, { reducedMotion: 'reduce' });
     await prepare(page);
     // A transition would also let axe-core see the text of one theme on the background of the other.
     expect(await page.evaluate(WITH_TRANSITION)).toEqual([]);
-    const light = await findViolations(page, ALL_RULES);
-    for (const frame of page.frames()) await frame.evaluate("document.documentElement.dataset.ground = 'dark'");
-    const dark = await findViolations(page, { runOnly: ['color-contrast', 'link-in-text-block'] });
-    await page.setViewportSize({ width: 390, height: 844 });
-    // The layout follows the new size in the next frames.
-    await page.evaluate('new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))');
-    const phone = await findViolations(page, ALL_RULES);
-    expect({ light, dark, phone }).toEqual({ light: [], dark: [], phone: [] });
+    for (const [look, audit] of sample(Object.entries(LOOKS), name, PAGE_NAMES))
+      expect.soft(await audit(page), look).toEqual([]);
   });
 
   it('would find a button without a name', async () => {

@@ -9,6 +9,7 @@ import { executablePath, launch } from '../../../scripts/browser.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../sim/recording/recording.ts';
 import { command } from '../../support/cli/commands.ts';
+import { isFull } from '../../support/long.ts';
 import { LOCAL, newTab, site, soon } from '../../support/ui/browser.ts';
 
 let browser: Browser;
@@ -28,7 +29,8 @@ describe.skipIf(executablePath === undefined)('the gallery', () => {
     server?.close();
   });
 
-  it.each(famousBugs())('$name', async ({ name, title, lesson }) => {
+  // `test/e2e/examples/gallery.long.test.ts` does the same with each bug, without a browser.
+  it.each(isFull ? famousBugs() : famousBugs().slice(0, 1))('$name', async ({ name, title, lesson }) => {
     await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/index.html`);
     await page.getByRole('link', { name: /^All \d+ bugs/ }).click();
     await page.locator('.gallery').getByRole('heading', { name: title, exact: true }).click();
