@@ -47,12 +47,12 @@ export class Pool<Task, Result> {
     });
   }
 
-  /** Runs tasks until none is left or `wantsMore` returns false, and waits for the last ones. */
-  async run(tasks: Iterable<Task>, wantsMore: () => boolean, done: (result: Result) => void): Promise<void> {
+  /** Runs tasks until none is left or the pool is closed, and waits for the last ones. */
+  async run(tasks: Iterable<Task>, done: (result: Result) => void): Promise<void> {
     const iterator = tasks[Symbol.iterator]();
     // Two tasks for each thread, so that no thread waits.
     const lane = async () => {
-      for (let next = iterator.next(); !next.done && this.closing === null && wantsMore(); next = iterator.next()) {
+      for (let next = iterator.next(); !next.done && this.closing === null; next = iterator.next()) {
         const result = await this.runOne(next.value);
         if (result === null) return;
         done(result);

@@ -144,7 +144,7 @@ async function runMutants(
     mutants.add(run);
     line?.show(() => `${caughtText(mutants.all)} caught, at seed ${run.seed}`);
   };
-  const work = () => pool.run(mutants.tasks(), () => true, done);
+  const work = () => pool.run(mutants.tasks(), done);
   return (await runUntil(untilMs, pool, shell, work).finally(() => line?.leave()))[1];
 }
 

@@ -66,5 +66,5 @@ export function studyThreads(workers: number, shell: Shell): Pool<StudyJob, RunR
 export function createThreadPool(text: string, workers: number, shell: Shell): RunPool {
   const pool = studyThreads(workers, shell);
   const jobs = (tasks: readonly RunTask[]) => tasks.map((task) => ({ text, task }));
-  return { run: (tasks, done) => pool.run(jobs(tasks), () => true, done), close: () => pool.close() };
+  return { run: (tasks, done) => pool.run(jobs(tasks), done), close: () => pool.close() };
 }

@@ -11,11 +11,7 @@ const poolOf = (workers: number) =>
 test('a task that ends three threads has a result of its own, and the others are done', async () => {
   const pool = poolOf(1);
   const results: string[] = [];
-  await pool.run(
-    ['a', 'dies', 'b'],
-    () => true,
-    (result) => void results.push(result),
-  );
+  await pool.run(['a', 'dies', 'b'], (result) => void results.push(result));
   expect(results.sort()).toEqual([
     expect.stringMatching(/^dies: its worker thread crashed: .*exit/),
     'done: a',
@@ -26,21 +22,6 @@ test('a task that ends three threads has a result of its own, and the others are
   const ended = pool.runOne('endless');
   await pool.close();
   expect(await ended).toBeNull();
-});
-
-test('no further task begins when no more are wanted', async () => {
-  const pool = poolOf(1);
-  const results: string[] = [];
-  const tasks = Array.from({ length: 20 }, (_, index) => String(index));
-  await pool.run(
-    tasks,
-    () => results.length === 0,
-    (result) => void results.push(result),
-  );
-  await pool.close();
-  // The thread may already have its next tasks.
-  expect(results[0]).toBe('done: 0');
-  expect(results.length).toBeLessThan(5);
 });
 
 test('a result that is on its way when the pool closes is dropped', async () => {
