@@ -21,7 +21,7 @@ export interface Segment {
 }
 
 /** A client's segment that a dead host has not answered. */
-interface Unanswered {
+export interface Unanswered {
   readonly stage: number;
   readonly attempt: number;
   readonly sentUs: number;
