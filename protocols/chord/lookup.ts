@@ -5,7 +5,7 @@
  * A lookup can end at once, in the middle of another activity. So its goal waits in `ended` until
  * that activity is done.
  */
-import { type Address, NO_PROCESS } from '../../sim/protocol.ts';
+import { type Address, isCorrected, NO_PROCESS } from '../../sim/protocol.ts';
 import type { NextHop } from './messages.ts';
 import { ask, PING } from './sending.ts';
 import type { ChordConfig } from './setup/config.ts';
@@ -14,6 +14,7 @@ import {
   type DeferredGoal,
   type Goal,
   isOther,
+  isResponsible,
   type Lookup,
   type LookupResult,
   type LookupTrace,
@@ -106,8 +107,11 @@ export function finish(state: PeerState, found: LookupResult, ctx: ChordContext)
     return state;
   }
   if (goal.kind !== 'finger') return { ...state, ended: [...state.ended, found as LookupResult<DeferredGoal>] };
-  if (owner === null || samePeer(state.fingers[goal.index], owner)) return state;
-  return { ...state, fingers: state.fingers.with(goal.index, owner) };
+  // An eager newcomer looks up its fingers only once, and maybe before its predecessor knows it.
+  const checksOwnArc = ctx.config.traits.eagerMembership && isCorrected(ctx.config, 'newcomerIsOwnFinger');
+  const finger = checksOwnArc && isResponsible(state, found.key) ? state.me : owner;
+  if (finger === null || samePeer(state.fingers[goal.index], finger)) return state;
+  return { ...state, fingers: state.fingers.with(goal.index, finger) };
 }
 
 export function toRoute({ key, hops, timeouts, deadAnswers, trail }: LookupResult, { keepsPaths }: ChordConfig): Route {

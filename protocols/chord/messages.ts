@@ -120,6 +120,10 @@ export interface Store extends WithContents {
    * hand-overs): it takes them.
    */
   readonly forOwner: boolean;
+  /** A client's upload: it replaces any version that the receiver has. */
+  readonly replaces?: boolean;
+  /** The sender is leaving. */
+  readonly isHandOver?: boolean;
 }
 
 export type Request =
@@ -137,10 +141,10 @@ export type Request =
   | { readonly kind: 'setSuccessor' | 'setPredecessor'; readonly peer: Peer }
   | RingUpdate
   /** A newcomer to its successor: hand over the keys that are no longer yours. */
-  | { readonly kind: 'takeKeys'; readonly peer: Peer }
+  | { readonly kind: 'takeKeys'; readonly peer: Peer; readonly bytes?: number }
   | Store
   /** Give me that file. */
-  | { readonly kind: 'fetch'; readonly key: number; readonly name: string }
+  | { readonly kind: 'fetch'; readonly key: number; readonly name: string; readonly bytes?: number }
   /** Which of these do you lack? Between an owner and the peers that keep its copies. */
   | { readonly kind: 'compare'; readonly files: readonly SharedFile[] };
 
@@ -180,6 +184,10 @@ export type Reply =
   /** @property holders how many peers have it now, the answerer included. */
   | { readonly kind: 'stored'; readonly holders: number }
   | { readonly kind: 'noFile' }
+  /** "The transfer will take long: ask again with these `bytes`." */
+  | { readonly kind: 'size'; readonly bytes: number }
+  /** "I accept no more files: try my successors." */
+  | { readonly kind: 'isLeaving'; readonly successors: readonly Peer[] }
   /** "Not with me: the key lies before my predecessor." */
   | { readonly kind: 'elsewhere'; readonly peer: Peer }
   /**
@@ -323,6 +331,12 @@ export const MESSAGES: MessageTable<Message> = {
     text: ({ file }) => `file ${file.name}`,
   },
   noFile: plain('files'),
+  size: { purpose: 'files', bytes: HEADER + 8, text: ({ bytes }) => `size: ${counted(bytes, 'byte')}` },
+  isLeaving: {
+    purpose: 'files',
+    bytes: ({ successors }) => HEADER + PEER * successors.length,
+    text: () => 'is leaving',
+  },
   elsewhere: peerMessage('files'),
 };
 
@@ -359,22 +373,36 @@ export type Tag =
   /** Looking for a live finger in place of a dead successor. */
   | { readonly kind: 'seekSuccessor'; readonly gone: Peer; readonly tried: Peer; readonly next: readonly Peer[] }
   | { readonly kind: 'takeKeys'; readonly from: Peer }
-  /**
-   * @property redirects how many more neighbours may be named in place of the one that was asked.
-   */
-  | { readonly kind: 'store'; readonly found: StoreLookup; readonly at: Peer; readonly redirects: number }
-  /** The copies of a file whose owner is this peer itself. */
-  | { readonly kind: 'storeCopies'; readonly found: StoreLookup }
-  /** The next copy in the chain; then the request behind it is answered. */
-  | { readonly kind: 'chain'; readonly request: RequestId }
+  | StoreTag
   | ({ readonly kind: 'fetch'; readonly from: Peer } & FetchProgress)
   /** @property drop copies that this peer can drop once their owner has them. */
   | { readonly kind: 'compare'; readonly to: Peer; readonly drop: readonly SharedFile[] }
-  | { readonly kind: 'restore'; readonly drop: readonly SharedFile[] }
-  /** @property next the peers to ask if this one does not take the files. */
-  | { readonly kind: 'handOver'; readonly next: readonly Peer[] }
+  /** Is the bootstrap peer alive, although the lookup through it has failed? */
+  | { readonly kind: 'checkBootstrap'; readonly bootstrap: Peer; readonly attempt: number }
   /** A leaver exits once it has notified its neighbours, one after the other. */
   | { readonly kind: 'farewell'; readonly next: readonly LeaveNotice[] };
+
+/** The tags of `store` requests. @property transfer the number of a bulk transfer. */
+export type StoreTag = StorePurpose & { readonly transfer?: number };
+
+type StorePurpose =
+  /** @property redirects how many more neighbours may be named in place of the peer `at`. */
+  | { readonly kind: 'store'; readonly found: StoreLookup; readonly at: Peer; readonly redirects: number }
+  /** The copies of a file whose owner is the uploader itself. */
+  | { readonly kind: 'storeCopies'; readonly found: StoreLookup; readonly copying?: Copying }
+  /** The copies that a request waits for. */
+  | { readonly kind: 'chain'; readonly request: RequestId; readonly copying?: Copying }
+  | { readonly kind: 'restore'; readonly to: Peer; readonly drop: readonly SharedFile[] }
+  /** @property next the peers to ask if none of the `tried` peers takes the files. */
+  | { readonly kind: 'handOver'; readonly next: readonly Peer[]; readonly tried: readonly Address[] };
+
+/** The progress of an owner that sends each copy itself. */
+export interface Copying {
+  readonly files: readonly SharedFile[];
+  /** How many peers have the files so far. */
+  readonly holders: number;
+  readonly rest: readonly Peer[];
+}
 
 /**
  * After a time-out of these requests, the peer notes that it declared the receiver failed. A dead

@@ -6,15 +6,18 @@ import { fingerStart } from './identifiers.ts';
 import { newLookup } from './lookup.ts';
 import * as leave from './maintenance/leave.ts';
 import * as options from './maintenance/options.ts';
-import { onReuniteResult, rejoin, scheduleReunion, tryReunion } from './maintenance/recovery.ts';
+import { onBootstrapChecked, onReuniteResult, rejoin, scheduleReunion, tryReunion } from './maintenance/recovery.ts';
 import { onUpdateResponse, runRoutine, runStep, scheduleRepair, startRoutines } from './maintenance/routines.ts';
-import { DECIDES_DEATH, type Tag } from './messages.ts';
+import { DECIDES_DEATH, type StoreTag, type Tag } from './messages.ts';
 import * as routing from './routing.ts';
 import { PONG, reply, withAcknowledgement } from './sending.ts';
 import { firstMember } from './setup/ideal.ts';
 import { blankState, isMember, NONE, type PeerState } from './state.ts';
+import * as download from './storage/download.ts';
 import * as repair from './storage/repair.ts';
 import * as storage from './storage/storage.ts';
+import { endTransfer } from './storage/transfers.ts';
+import * as upload from './storage/upload.ts';
 import type {
   ChordContext,
   ChordTypes,
@@ -40,6 +43,8 @@ const requests: Requests = {
   ...routing.requests,
   ...variant.requests,
   ...storage.requests,
+  ...upload.requests,
+  ...download.requests,
   ...repair.requests,
   ping: (state, { id }, ctx) => reply(state, id, PONG, ctx),
   getFingers: (state, { id }, ctx) => reply(state, id, { kind: 'fingers', fingers: state.fingers }, ctx),
@@ -52,12 +57,17 @@ const responses: ResponseHandlers = {
   ...options.responses,
   ...leave.responses,
   ...storage.responses,
+  ...upload.responses,
+  ...download.responses,
   ...repair.responses,
+  checkBootstrap: onBootstrapChecked,
   update: onUpdateResponse,
 };
 
 const goalHandlers: GoalHandlers = {
-  ...storage.goalHandlers,
+  upload: upload.onOwnerFound,
+  publish: upload.onOwnerFound,
+  download: download.onOwnerFound,
   join: variant.onJoinLookupEnded,
   reunite: onReuniteResult,
   copies: repair.onOwnerFound,
@@ -108,9 +118,11 @@ const steps = defineMachine<ChordTypes>({
       case 'lookupTimeout':
         return routing.onLookupTimeout(state, timer.lookup, ctx);
       case 'transferred':
-        return storage.onTransferred(state, timer, ctx);
+        return upload.onTransferred(state, timer, ctx);
+      case 'slowCopy':
+        return upload.onSlowCopy(state, timer, ctx);
       case 'publish':
-        return storage.publish(state, timer.index, ctx);
+        return upload.publishAgain(state, timer, ctx);
       default:
         return runRoutine(state, timer, ctx);
     }
@@ -121,7 +133,7 @@ const steps = defineMachine<ChordTypes>({
       case 'lookup':
         return findSuccessor(state, newLookup({ kind: 'lookup', operation: id }, operation.key), ctx);
       case 'upload':
-        return storage.upload(state, id, operation.file, ctx);
+        return upload.upload(state, id, operation.file, ctx);
       case 'download':
         return findSuccessor(
           state,
@@ -142,8 +154,10 @@ const steps = defineMachine<ChordTypes>({
 });
 
 function onResponse(state: PeerState, tag: Tag, answer: Response, ctx: ChordContext): PeerState {
+  const { transfer } = tag as StoreTag;
+  const next = transfer === undefined ? state : endTransfer(state, transfer);
   // The compiler cannot see that the handler of a kind takes the tag of that kind.
-  return responses[tag.kind](state, tag as never, answer, ctx);
+  return responses[tag.kind](next, tag as never, answer, ctx);
 }
 
 function reportTable(state: PeerState, kind: 'fingerTable' | 'info' | 'files', size: number): Outcome {
@@ -172,7 +186,7 @@ function onJoined(state: PeerState, ctx: ChordContext): PeerState {
   const [successor] = state.successors;
   ctx.note({ kind: 'joined', successor });
   startRoutines(state, true, ctx);
-  const next = storage.publishAll(storage.takeKeys(state, ctx), ctx);
+  const next = upload.publishAll(storage.takeKeys(state, ctx), ctx);
   if (successor.address === state.me.address) return next;
   return ctx.config.traits.eagerMembership ? findAllFingers(next, ctx) : options.copyFingers(next, ctx);
 }

@@ -12,7 +12,7 @@ const ACKNOWLEDGED = { kind: 'acknowledged' } as const;
 
 /**
  * Sends a request. The tag comes back with the response, and has all that the peer needs to
- * continue.
+ * continue. On limited links, the timeout does not run while a large message makes progress.
  */
 export function ask(
   state: PeerState,
@@ -22,7 +22,8 @@ export function ask(
   ctx: ChordContext,
   waitUs?: number,
 ): PeerState {
-  ctx.request(to.address, message, tag, waitUs ?? ctx.config.rpcTimeoutUs);
+  const { rpcTimeoutUs, filesUseLinks } = ctx.config;
+  ctx.request(to.address, message, tag, waitUs ?? rpcTimeoutUs, filesUseLinks ? 'idle' : 'total');
   return state;
 }
 

@@ -10,6 +10,8 @@ import { between } from './identifiers.ts';
 export interface Peer {
   readonly id: number;
   readonly address: Address;
+  /** Only if other peers may be on the same host, and files have replicas. */
+  readonly host?: string;
 }
 
 /** A file by its name; the key is the name's identifier. One object for all copies of it. */
@@ -17,6 +19,8 @@ export interface SharedFile {
   readonly key: number;
   readonly name: string;
   readonly bytes: number;
+  /** Orders the uploads of a name; at least 1. A file that no client has uploaded has none. */
+  readonly version?: number;
 }
 
 /** A peer's own directory, which survives a crash. All lists are sorted by key and name. */
@@ -96,11 +100,30 @@ export interface PendingLookup {
 
 // The state
 
+/** What a peer knows about files that are moving. */
+export interface Transfers {
+  /**
+   * Its bulk transfers in progress, by ascending number. Repair does not send these files again to
+   * the peer `to`; null stands for all peers.
+   */
+  readonly outgoing: readonly {
+    readonly number: number;
+    readonly to: Address | null;
+    readonly files: readonly SharedFile[];
+  }[];
+  /** The uploads that it has acknowledged, although it is still making their replicas. */
+  readonly answered: readonly RequestId[];
+  /** It is a newcomer, and its keys are arriving in a bulk transfer. */
+  readonly isTakingKeys: boolean;
+  /** The last leaver whose files it has inherited. */
+  readonly handOver: { readonly from: Address; readonly atUs: number } | null;
+}
+
 /**
  * - `waiting`: started, its time to join has not come.
  * - `joining`: looking for its place; it answers no requests.
  * - `member`: it is on the ring.
- * - `leaving`: it hands its keys over, and still answers.
+ * - `leaving`: it hands its keys over, and still answers, but accepts no files.
  */
 export type Phase = 'waiting' | 'joining' | 'member' | 'leaving';
 
@@ -138,6 +161,7 @@ export interface PeerState {
   readonly store: readonly SharedFile[];
   /** Saved on disk. */
   readonly directory: Directory;
+  readonly transfers: Transfers;
 
   // Atomic steps (correct)
   /** It waits for the answer to a state query; state queries of others wait in `deferred`. */
@@ -149,6 +173,8 @@ export interface PeerState {
 export const NONE: readonly never[] = [];
 
 export const EMPTY_DIRECTORY: Directory = { shared: NONE, downloaded: NONE };
+
+const NO_TRANSFERS: Transfers = { outgoing: NONE, answered: NONE, isTakingKeys: false, handOver: null };
 
 /** A peer that has nothing yet. */
 export function blankState(
@@ -167,6 +193,7 @@ export function blankState(
     ended: NONE,
     store: NONE,
     directory,
+    transfers: NO_TRANSFERS,
     busy: false,
     deferred: NONE,
   };
@@ -187,6 +214,7 @@ export function withPending(state: PeerState, pending: PeerState['pending'], nex
     ended,
     store,
     directory,
+    transfers: state.transfers,
     busy,
     deferred,
   };

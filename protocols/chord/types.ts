@@ -91,8 +91,10 @@ export type Routine =
 
 export type Timer =
   | Routine
-  /** @property index which of the shared files to publish again. */
-  | { readonly kind: 'publish'; readonly index: number }
+  /** Publishes a shared file again: the file with this name, or else with this index. */
+  | { readonly kind: 'publish'; readonly index: number; readonly name?: string }
+  /** An uploader has waited long for the next replica of its file. */
+  | { readonly kind: 'slowCopy'; readonly request: RequestId; readonly holders: number }
   | { readonly kind: 'join'; readonly attempt: number }
   /** A successor that timed out may be back, with a ring of its own around it. */
   | { readonly kind: 'reunite'; readonly silent: Peer; readonly attempt: number }

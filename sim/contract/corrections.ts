@@ -93,6 +93,51 @@ const TABLE = {
     what: 'A peer that drops a successor which is twice in its list keeps its low fingers.',
   },
   checksFileKeys: { since: '0.5.0', systems: ['chord'], what: 'Uploads and downloads refuse a key beyond the ring.' },
+  leavesKeepFiles: {
+    since: '0.6.0',
+    systems: ['chord'],
+    what: 'A peer that leaves accepts no files, and hands its own to a peer that stays.',
+  },
+  lastPeerFormsRing: {
+    since: '0.6.0',
+    systems: ['chord'],
+    what: 'An isolated peer adopts no dead bootstrap peer, and at last forms a ring of its own.',
+  },
+  chordTransfersRunOnce: {
+    since: '0.6.0',
+    systems: ['chord'],
+    what: 'A transfer of files does not time out or start again while it makes progress.',
+  },
+  uploadsReplace: {
+    since: '0.6.0',
+    systems: ['chord'],
+    what: 'A second upload of a name replaces the file, and a download of the old file is stale.',
+  },
+  replicasSpanHosts: {
+    since: '0.6.0',
+    systems: ['chord'],
+    what: 'The replicas of a file are on different hosts.',
+  },
+  listResolutionWorks: {
+    since: '0.6.0',
+    systems: ['chord'],
+    what: 'With `resolve: list`, peers of the variant `correct` can join, and repair reaches all owners.',
+  },
+  shortListsKeepTheirEnd: {
+    since: '0.6.0',
+    systems: ['chord'],
+    what: 'With `refresh: one`, a ring that is smaller than the successor list stays ideal.',
+  },
+  newcomerIsOwnFinger: {
+    since: '0.6.0',
+    systems: ['chord'],
+    what: 'In `described`, a finger that starts in the arc of a newcomer points at the newcomer.',
+  },
+  publishRetriesByName: {
+    since: '0.6.0',
+    systems: ['chord'],
+    what: 'A peer that failed to publish a file retries that file, also after an upload.',
+  },
 
   // Gossip
   listsObeyMaxAge: {

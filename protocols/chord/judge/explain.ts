@@ -11,6 +11,10 @@ export const flaws: Flaws = {
     sentence: 'A node has one successor pointer, and no successor list.',
     breaks: ['at least one ring', 'at most one ring', 'connected appendages', 'ideal ring', 'ideal pointers'],
   },
+  stabilizes: {
+    sentence: 'Nodes do not stabilize: each change updates the tables once, and an update that is lost stays lost.',
+    breaks: ['ideal ring', 'ideal pointers'],
+  },
   replicates: {
     sentence: 'Files are not replicated: only their owner stores them.',
     breaks: ['lost', 'no stored key lost'],

@@ -1,6 +1,7 @@
 /** Whether the members have the files that were acknowledged as stored. */
 import type { Violation } from '../../../sim/protocol.ts';
 import { successorIndex } from '../identifiers.ts';
+import { idealHolders } from '../setup/ideal.ts';
 import { NONE, type Peer, type SharedFile } from '../state.ts';
 import { fileIn } from '../storage/files.ts';
 import type { ChordWorld } from '../types.ts';
@@ -42,16 +43,17 @@ function findLost(files: Files, members: readonly Peer[], stores: readonly Files
   return moved.filter(({ name }) => missing.has(name));
 }
 
+/** For a list of members, which changes far less often than their stores. */
+const holdersByOwner = new WeakMap<readonly Peer[], readonly (readonly Peer[])[]>();
+
 export function checkKeysInPlace(world: ChordWorld, judgeState: JudgeState): Violation | null {
   const { members } = judgeState.timeline;
-  const stores = listStores(world, members);
-  const copies = Math.min(world.config.replicas, members.length);
+  if (members.length === 0) return null;
+  const holders = holdersByOwner.get(members) ?? members.map((_, at) => idealHolders(members, at, world.config));
+  holdersByOwner.set(members, holders);
   for (const { key, name } of storedFiles(judgeState)) {
-    const first = successorIndex(members, key);
-    for (let copy = 0; copy < copies; copy++) {
-      const at = (first + copy) % members.length;
-      if (fileIn(stores[at], key, name) !== null) continue;
-      const peer = members[at];
+    for (const peer of holders[successorIndex(members, key)]) {
+      if (fileIn(world.process(peer.address).state.store, key, name) !== null) continue;
       return { message: `${nameOf(world, peer)} does not have ${name} (key ${key})`, processes: [peer.address] };
     }
   }

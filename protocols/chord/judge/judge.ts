@@ -1,9 +1,10 @@
 /** The judge of Chord. It knows which peers were members when, and which files were stored. */
 
-import type { Judge } from '../../../sim/protocol.ts';
+import type { Address, Judge } from '../../../sim/protocol.ts';
 import { followRestarts, NO_RESTARTS } from '../../common/durability.ts';
 import { isMember, NONE, type PeerState, type SharedFile } from '../state.ts';
 import type { ChordTypes, ChordWorld, Note } from '../types.ts';
+import { beginUpload, endUpload } from './contents.ts';
 import { isLiveMember, liveMembers } from './ground-truth.ts';
 import { type JudgeState, withFile } from './state.ts';
 import { withMember, withoutMember } from './timeline.ts';
@@ -20,6 +21,7 @@ export const judge: Judge<ChordTypes, JudgeState> = {
       addedCount: 0,
       byName: null,
       uploads: 0,
+      contents: null,
       falseDeaths: 0,
     };
   },
@@ -38,9 +40,13 @@ export const judge: Judge<ChordTypes, JudgeState> = {
         return timeline === judgeState.timeline ? judgeState : { ...judgeState, timeline };
       }
       case 'noted':
-        return withNote(judgeState, seen.note, world);
-      case 'began':
-        return { ...judgeState, uploads: judgeState.uploads + 1 };
+        return withNote(judgeState, seen.address, seen.note, world);
+      case 'began': {
+        const { issuer, operation, startUs } = seen.record;
+        if (operation.kind !== 'upload') return judgeState;
+        const contents = beginUpload(judgeState.contents, issuer, operation.file, startUs);
+        return { ...judgeState, uploads: judgeState.uploads + 1, contents };
+      }
     }
   }),
 
@@ -58,8 +64,11 @@ function listOwnFiles({ directory: { shared, downloaded } }: PeerState): readonl
   return [...shared, ...downloaded].map(({ name }) => name);
 }
 
-function withNote(judgeState: JudgeState, note: Note, world: ChordWorld): JudgeState {
-  if (note.kind === 'stored') return withFile(judgeState, note.file);
+function withNote(judgeState: JudgeState, address: Address, note: Note, world: ChordWorld): JudgeState {
+  if (note.kind === 'stored') {
+    const contents = endUpload(judgeState.contents, address, note.file, world.nowUs);
+    return withFile(contents === judgeState.contents ? judgeState : { ...judgeState, contents }, note.file);
+  }
   if (note.kind !== 'successorDead' && note.kind !== 'takenForDead') return judgeState;
   const dead = note.kind === 'successorDead' ? note.peer.address : note.at;
   return isLiveMember(world, dead) ? { ...judgeState, falseDeaths: judgeState.falseDeaths + 1 } : judgeState;

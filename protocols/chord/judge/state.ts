@@ -2,6 +2,7 @@ import type { DurabilityState } from '../../common/durability.ts';
 import { entriesOf, get, set, type Trie } from '../../common/trie.ts';
 import type { SharedFile } from '../state.ts';
 import { fileIn } from '../storage/files.ts';
+import type { UploadHistory } from './contents.ts';
 import type { MembershipTimeline } from './timeline.ts';
 
 export interface JudgeState extends DurabilityState {
@@ -15,6 +16,7 @@ export interface JudgeState extends DurabilityState {
   readonly byName: Trie<SharedFile>;
   /** Uploads that have begun: numbers the files of a workload. */
   readonly uploads: number;
+  readonly contents: UploadHistory;
   /**
    * How often a live member was declared failed. The proof of `correct` assumes that this stays 0.
    */

@@ -8,6 +8,7 @@
 import {
   type Address,
   counted,
+  isCorrected,
   type Judge,
   type Judgement,
   type OfKind,
@@ -17,6 +18,7 @@ import { successorIndex } from '../identifiers.ts';
 import { isKnown, isMember, type Peer, type SharedFile } from '../state.ts';
 import { fileIn, hasFile } from '../storage/files.ts';
 import type { ChordTypes, ChordWorld, Operation, Outcome, Route } from '../types.ts';
+import { wasReplaced } from './contents.ts';
 import { isLiveMember, nameOf } from './ground-truth.ts';
 import { isStored, type JudgeState } from './state.ts';
 import { wasSuccessor } from './timeline.ts';
@@ -26,7 +28,11 @@ export const VERDICTS: Judge<ChordTypes, JudgeState>['verdicts'] = {
     good: true,
     description: 'The result matches the membership and the stored files at some instant during the operation.',
   },
-  stale: { good: false, description: 'The returned peer had left the ring before the operation began.' },
+  stale: {
+    good: false,
+    description:
+      'The returned peer had left the ring, or the returned file had been replaced, before the operation began.',
+  },
   wrong: {
     good: false,
     description:
@@ -85,7 +91,7 @@ function verdictOn(outcome: Outcome, evidence: Evidence): Judgement {
     case 'found':
       return judgeOwner(outcome.owner, outcome.route.key, evidence);
     case 'stored':
-      return judgeOwner(outcome.at, outcome.route.key, evidence);
+      return isHeir(outcome, evidence) ? CORRECT : judgeOwner(outcome.at, outcome.route.key, evidence);
     case 'notFound':
     case 'notStored':
       return { verdict: 'failed', why: `no result for key ${outcome.route.key} after ${attemptsText(outcome.route)}` };
@@ -103,8 +109,27 @@ function verdictOn(outcome: Outcome, evidence: Evidence): Judgement {
     case 'diskFull':
       return { verdict: 'failed', why: `${outcome.name} was not saved: the disk is full` };
     case 'fetched':
-      return CORRECT;
+      return judgeContents(outcome.file, evidence);
   }
+}
+
+/** A leaver is still a member, but new files belong to the first member behind it that stays. */
+function isHeir({ at, route }: OfKind<Outcome, 'stored'>, { judgeState, world }: Evidence): boolean {
+  if (!isCorrected(world.config, 'leavesKeepFiles')) return false;
+  const { members } = judgeState.timeline;
+  const first = successorIndex(members, route.key);
+  for (let i = 0; i < members.length; i++) {
+    const { address } = members[(first + i) % members.length];
+    if (address === at.address) return true;
+    if (world.process(address).state.phase !== 'leaving') break;
+  }
+  return false;
+}
+
+function judgeContents(file: SharedFile, { judgeState, atStart, world }: Evidence): Judgement {
+  const isStale =
+    isCorrected(world.config, 'uploadsReplace') && wasReplaced(file, atStart.contents, judgeState.contents);
+  return isStale ? { verdict: 'stale', why: `a later upload had replaced this version of ${file.name}` } : CORRECT;
 }
 
 function attemptsText({ hops, timeouts }: Route): string {

@@ -3,11 +3,13 @@
  * neighbours.
  */
 
+import { type Address, isCorrected } from '../../../sim/protocol.ts';
 import { arcLength } from '../identifiers.ts';
 import type { LeaveMessage, LeaveNotice } from '../messages.ts';
 import { ask } from '../sending.ts';
 import { isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
-import { replicaRequest, sendStore } from '../storage/storage.ts';
+import { refusesFiles } from '../storage/storage.ts';
+import { replicaRequest, sendStore } from '../storage/transfers.ts';
 import { isHead, orFallback, replaceFinger, setSuccessors, withPredecessor } from '../tables.ts';
 import type { ChordContext, ResponseHandlers } from '../types.ts';
 import { eagerLeaveNotices } from '../variants/described.ts';
@@ -16,15 +18,26 @@ import { stabilize } from '../variants/dispatch.ts';
 // The leaver
 
 export function onLeave(state: PeerState, ctx: ChordContext): PeerState {
+  // A second request to leave must not cut the hand-over short.
+  if (refusesFiles(state, ctx)) return state;
   if (state.phase !== 'member') return sendLeaveNotices(state, NONE, ctx);
-  return handOver({ ...state, phase: 'leaving' }, state.successors, ctx);
+  return handOver({ ...state, phase: 'leaving' }, state.successors, NONE, ctx);
 }
 
-/** The files go to the first of these peers that answers. If none does, they are lost. */
-function handOver(state: PeerState, to: readonly Peer[], ctx: ChordContext): PeerState {
-  const [heir, ...next] = to.filter((peer) => isOther(state.me, peer));
-  if (state.store.length === 0 || heir === undefined) return announceLeave(state, ctx);
-  return sendStore(state, heir, replicaRequest(state.store, 1, heir), { kind: 'handOver', next }, ctx);
+/**
+ * The files go to the first of these peers that accepts them. If all are dead or leaving, any known
+ * peer will do, because repair brings files to their owners. Without any heir, the files are lost.
+ */
+function handOver(state: PeerState, heirs: readonly Peer[], tried: readonly Address[], ctx: ChordContext): PeerState {
+  const { me, successors, fingers, predecessor, bootstraps, store } = state;
+  const isHandOver = isCorrected(ctx.config, 'leavesKeepFiles');
+  const isUntried = (peer: Peer | null): peer is Peer =>
+    isOther(me, peer) && !(isHandOver && tried.includes(peer.address));
+  const lastResort = isHandOver ? [...successors, ...fingers, predecessor, ...bootstraps].find(isUntried) : undefined;
+  const [heir = lastResort, ...next] = heirs.filter(isUntried);
+  if (store.length === 0 || heir === undefined) return announceLeave(state, ctx);
+  const order = { ...replicaRequest(store, 1, heir), ...(isHandOver ? { isHandOver } : {}) };
+  return sendStore(state, heir, order, { kind: 'handOver', next, tried: [...tried, heir.address] }, ctx);
 }
 
 function announceLeave(state: PeerState, ctx: ChordContext): PeerState {
@@ -51,8 +64,10 @@ function sendLeaveNotices(state: PeerState, [first, ...next]: readonly LeaveNoti
 }
 
 export const responses = {
-  handOver: (state, { next }, answer, ctx) =>
-    answer.kind === 'stored' ? announceLeave(state, ctx) : handOver(state, next, ctx),
+  handOver(state, { next, tried }, answer, ctx) {
+    if (answer.kind === 'stored') return announceLeave(state, ctx);
+    return handOver(state, answer.kind === 'isLeaving' ? [...next, ...answer.successors] : next, tried, ctx);
+  },
   farewell: (state, { next }, _answer, ctx) => sendLeaveNotices(state, next, ctx),
 } satisfies Partial<ResponseHandlers>;
 

@@ -1,7 +1,8 @@
 /** What settings add to maintenance: `copyFingers`, `tellOldPredecessor` and `refresh: one`. */
 
+import { isCorrected } from '../../../sim/protocol.ts';
 import { findFinger, notifySuccessor } from '../chord.ts';
-import { between, distance, fingerStart } from '../identifiers.ts';
+import { between, betweenOrLast, distance, fingerStart } from '../identifiers.ts';
 import { ask, GET_NEIGHBOURS } from '../sending.ts';
 import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
 import { dropEntry, firstFreeFinger, followHead, setSuccessors } from '../tables.ts';
@@ -66,7 +67,8 @@ const onEntry: ResponseHandlers['entry'] = (state, { of }, answer, ctx) => {
   // The list ends where it would go past this peer.
   const isEnd = next.address === me.address;
   if (!isEnd && !between(of.id, next.id, me.id)) return state;
-  const behind = isEnd ? NONE : successors.slice(at + 1).filter((peer) => between(next.id, peer.id, me.id));
+  const follows = isCorrected(ctx.config, 'shortListsKeepTheirEnd') ? betweenOrLast : between;
+  const behind = isEnd ? NONE : successors.slice(at + 1).filter((peer) => follows(next.id, peer.id, me.id));
   return setSuccessors(state, [...successors.slice(0, at + 1), next, ...behind].slice(0, length), ctx);
 };
 

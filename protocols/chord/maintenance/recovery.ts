@@ -10,14 +10,15 @@
  * the rings.
  */
 
-import type { OfKind } from '../../../sim/protocol.ts';
+import { isCorrected, type OfKind } from '../../../sim/protocol.ts';
 import { joinLater } from '../chord.ts';
 import { between } from '../identifiers.ts';
 import { lookUpOwnId } from '../lookup.ts';
+import { ask, PING } from '../sending.ts';
 import { isMaintained } from '../setup/config.ts';
 import { isMember, isOther, type LookupResult, type Peer, type PeerState } from '../state.ts';
 import { isHead, setSuccessors } from '../tables.ts';
-import type { ChordContext, GoalHandlers, Timer } from '../types.ts';
+import type { ChordContext, GoalHandlers, ResponseHandlers, Timer } from '../types.ts';
 
 // Rejoin
 
@@ -28,7 +29,10 @@ export function isAlone({ me, predecessor, successors }: PeerState): boolean {
 
 export function rejoin(state: PeerState, ctx: ChordContext): PeerState {
   const { bootstraps, phase } = state;
-  if (!ctx.config.traits.rejoinsWhenIsolated || bootstraps.length === 0 || phase !== 'member') return state;
+  if (!ctx.config.traits.rejoinsWhenIsolated || phase !== 'member') return state;
+  // The peer that created the ring has no peer to ask.
+  if (bootstraps.length === 0)
+    return isCorrected(ctx.config, 'lastPeerFormsRing') ? setSuccessors(state, [state.me], ctx) : state;
   ctx.note({ kind: 'rejoining' });
   // It begins with any bootstrap peer, and with either of the two ways of `chooseSuccessors`.
   ctx.setTimer({ kind: 'join', attempt: ctx.random.int(2 * bootstraps.length) }, ctx.config.joinRetryUs);
@@ -38,13 +42,25 @@ export function rejoin(state: PeerState, ctx: ChordContext): PeerState {
 export const onRejoinResult: GoalHandlers['join'] = (state, found, ctx) => {
   const { attempt } = found.goal;
   const behind = chooseSuccessors(state, found, attempt);
-  if (behind.length > 0) return setSuccessors(state, behind, ctx);
+  if (behind.length === 0) return rejoinLater(state, attempt, ctx);
+  if (found.owner !== null || !isCorrected(ctx.config, 'lastPeerFormsRing')) return setSuccessors(state, behind, ctx);
+  // The lookup has failed, so the only choice is the bootstrap peer, which may be dead.
+  const [bootstrap] = behind;
+  return ask(state, bootstrap, PING, { kind: 'checkBootstrap', bootstrap, attempt }, ctx);
+};
+
+export const onBootstrapChecked: ResponseHandlers['checkBootstrap'] = (state, { bootstrap, attempt }, answer, ctx) => {
+  if (!isAlone(state)) return state;
+  return answer.kind === 'pong' ? setSuccessors(state, [bootstrap], ctx) : rejoinLater(state, attempt, ctx);
+};
+
+function rejoinLater(state: PeerState, attempt: number, ctx: ChordContext): PeerState {
   joinLater(state, attempt, ctx);
   // After it has asked all peers in both ways, it becomes a ring of its own. It keeps asking,
   // because a partition may end.
   const isLast = state.successors.length === 0 && attempt + 1 >= 4 * state.bootstraps.length;
   return isLast ? setSuccessors(state, [state.me], ctx) : state;
-};
+}
 
 /**
  * Others still have this peer in their tables, so its lookup may find the peer itself. Then the

@@ -125,7 +125,7 @@ export const chordSettings = settings({
     .describe("Whether the contents of files use the bandwidth of the network's links."),
   transferTimeout: zPeriod
     .prefault('30s')
-    .describe('Timeout of a file transfer, if there is a `bandwidth` here or in the network.'),
+    .describe('Timeout of a file transfer that makes no progress, if there is a `bandwidth` here or in the network.'),
   start: z
     .enum(['ideal', 'staggered', 'manual'])
     .default('ideal')

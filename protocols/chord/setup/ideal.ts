@@ -2,7 +2,8 @@
 
 import { fingerStart, successorIndex } from '../identifiers.ts';
 import { NONE, type Peer, type PeerState, type SharedFile } from '../state.ts';
-import { countBefore } from '../storage/files.ts';
+import { byKey, countBefore } from '../storage/files.ts';
+import { replicaHolders } from '../storage/placement.ts';
 import { withSuccessors } from '../tables.ts';
 import type { Boot } from '../types.ts';
 import type { ChordConfig } from './config.ts';
@@ -10,7 +11,7 @@ import type { ChordConfig } from './config.ts';
 /** A member of the first ring. Its pointers are ideal, unless the scenario gives them. */
 export function firstMember(blank: PeerState, boot: Boot, members: readonly Peer[], config: ChordConfig): PeerState {
   const { me, index, pointers } = boot;
-  const store = idealStore(members, boot, config.replicas);
+  const store = idealStore(members, boot, config);
   if (pointers !== undefined) {
     const { predecessor, successors } = pointers;
     return withSuccessors({ ...blank, phase: 'member', predecessor, store }, successors, config);
@@ -35,12 +36,26 @@ export function idealFingers(members: readonly Peer[], id: number, idBits: numbe
   return fingers.slice();
 }
 
-/** The keys of the member's own arc, and of the `replicas` − 1 arcs before it. */
-function idealStore(members: readonly Peer[], { me, index, placed }: Boot, replicas: number): readonly SharedFile[] {
+/** The member at this index, and the members that keep replicas of its keys. */
+export function idealHolders(members: readonly Peer[], index: number, config: ChordConfig): readonly Peer[] {
+  const owner = members[index];
+  return [owner, ...replicaHolders(owner, idealSuccessors(members, index, config.successors), config.replicas)];
+}
+
+/** The keys of the member's own arc, and of the arcs before it for which it keeps replicas. */
+function idealStore(members: readonly Peer[], { me, index, placed }: Boot, config: ChordConfig): readonly SharedFile[] {
   if (placed.length === 0) return NONE;
-  if (replicas >= members.length) return placed;
-  const after = members[(index + members.length - replicas) % members.length].id;
-  const from = countBefore(placed, after + 1, '');
-  const to = countBefore(placed, me.id + 1, '');
-  return after < me.id ? placed.slice(from, to) : [...placed.slice(0, to), ...placed.slice(from)];
+  if (config.replicas >= members.length) return placed;
+  const reach = config.replicas === 1 ? 1 : Math.min(config.successors + 1, members.length);
+  const owners = Array.from({ length: reach }, (_, back) => (index + members.length - back) % members.length);
+  return owners
+    .filter((owner) => idealHolders(members, owner, config).some(({ address }) => address === me.address))
+    .flatMap((owner) => filesInArc(placed, (members.at(owner - 1) as Peer).id, members[owner].id))
+    .sort(byKey);
+}
+
+function filesInArc(files: readonly SharedFile[], after: number, last: number): readonly SharedFile[] {
+  const from = countBefore(files, after + 1, '');
+  const to = countBefore(files, last + 1, '');
+  return after < last ? files.slice(from, to) : [...files.slice(0, to), ...files.slice(from)];
 }

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import {
   type Address,
+  isCorrected,
   type Membership,
   type Participant,
   type PopulateSetup,
@@ -116,9 +117,14 @@ function assignIdentities(config: ChordConfig, { nodes, participants, seed }: Po
       ids?.[address] ?? named[address]?.[1].id ?? freeIdentifier(textToHash(name, config, seed), config, taken);
     taken.add(id);
     const host = named.length === 0 ? defaults.host : hostOf(participants[Math.floor(address / virtualNodes)], config);
-    identities.push({ name: ids === null ? name : String(id), host, peer: { id, address } });
+    identities.push({ name: ids === null ? name : String(id), host, peer: makePeer(id, address, host, config) });
   }
   return identities;
+}
+
+function makePeer(id: number, address: Address, host: string | null, config: ChordConfig): Peer {
+  const hostMatters = host !== null && config.replicas > 1 && isCorrected(config, 'replicasSpanHosts');
+  return hostMatters ? { id, address, host } : { id, address };
 }
 
 /** With virtual nodes, a peer's own name stands for its host and all its virtual nodes. */
@@ -230,10 +236,11 @@ function makeNewcomer(world: ChordWorld, args: JoinArguments, random: Random): P
     throw new SetupError(`join: id ${id} does not fit, idBits allows 0 to ${config.ringSize - 1}`);
   if (given !== undefined && taken.has(given)) return null;
   const bootstraps = bootstrapsFor(world, via, random);
-  const me: Peer = { id, address: world.size };
+  const host = parseHost(address) ?? defaults.host;
+  const me = makePeer(id, world.size, host, config);
   const boot: Boot = { ...JOINER, me, bootstraps, directory: makeDirectory(config, name, files) };
   const isNumbered = wanted === undefined && (given !== undefined || config.ids !== null);
-  return { role: 'peer', name: isNumbered ? String(id) : name, host: parseHost(address) ?? defaults.host, boot };
+  return { role: 'peer', name: isNumbered ? String(id) : name, host, boot };
 }
 
 /** The default name of the next process, or the first one behind it that no participant has. */

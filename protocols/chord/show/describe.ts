@@ -19,9 +19,21 @@ import type { ChordConfig } from '../setup/config.ts';
 import { isKnown, type Peer, type PeerState, type SharedFile } from '../state.ts';
 import type { ChordTypes, Note, Operation, Outcome, Route, Timer } from '../types.ts';
 
-/** The ring comes first. `ended` is left out: it is empty between steps. */
+/** The ring comes first. The bookkeeping in `ended` and `transfers` is left out. */
 function state(state: PeerState, nameOf: NameOf = byAddress): unknown {
-  const { ended: _, me, successors, predecessor, phase, fingers, store, directory, bootstraps, ...rest } = state;
+  const {
+    ended: _,
+    transfers: __,
+    me,
+    successors,
+    predecessor,
+    phase,
+    fingers,
+    store,
+    directory,
+    bootstraps,
+    ...rest
+  } = state;
   const named = (peer: Peer) => (isKnown(peer) ? nameOf(peer.address) : 'padding');
   const maybe = (peer: Peer | null) => (peer === null ? null : named(peer));
   return {

@@ -24,15 +24,38 @@ export function fileIn(store: readonly SharedFile[], key: number, name: string):
   return file !== undefined && file.name === name ? file : null;
 }
 
-/** The store with these files too; the same object if it had them all. */
-export function withFiles(store: readonly SharedFile[], files: readonly SharedFile[]): readonly SharedFile[] {
-  const added = files.filter((file) => fileIn(store, file.key, file.name) === null);
-  return added.length === 0 ? store : [...store, ...added].sort(byKey);
+/** Whether `kept` is this file, or a later version of it. The size decides a tie. */
+function covers(kept: SharedFile, file: SharedFile): boolean {
+  if (kept.name !== file.name) return false;
+  if (file.version === undefined) return true;
+  const { key, bytes, version = 0 } = kept;
+  return key === file.key && (version === file.version ? bytes >= file.bytes : version > file.version);
 }
 
-/** The store without these files; the same object if it has none of them. */
+/** Whether the store has this file, or a later version of it. */
+export function holds(store: readonly SharedFile[], file: SharedFile): boolean {
+  const kept = fileIn(store, file.key, file.name);
+  return kept !== null && covers(kept, file);
+}
+
+/** The file with a version that is later than the version in the store. */
+export function asNewest(file: SharedFile, store: readonly SharedFile[]): SharedFile {
+  const stored = fileIn(store, file.key, file.name)?.version ?? 0;
+  return stored < (file.version ?? 0) ? file : { ...file, version: stored + 1 };
+}
+
+/** The store with these files in place of earlier versions; the same object if it had them all. */
+export function withFiles(store: readonly SharedFile[], files: readonly SharedFile[]): readonly SharedFile[] {
+  const added = files.filter((file) => !holds(store, file));
+  if (added.length === 0) return store;
+  // The sort is stable, so a new version comes right after the version that it replaces.
+  const all = [...store, ...added].sort(byKey);
+  return all.filter((file, i) => i + 1 === all.length || byKey(file, all[i + 1]) !== 0);
+}
+
+/** The store without these files, but with later versions; the same object if nothing changes. */
 export function withoutFiles(store: readonly SharedFile[], files: readonly SharedFile[]): readonly SharedFile[] {
-  const kept = store.filter((file) => !files.some(({ name }) => name === file.name));
+  const kept = store.filter((stored) => !files.some((file) => covers(file, stored)));
   return kept.length === store.length ? store : kept;
 }
 

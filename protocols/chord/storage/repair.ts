@@ -7,71 +7,81 @@
  * but only when the owner has the file. So no key is dropped without that confirmation.
  */
 
+import { isCorrected } from '../../../sim/protocol.ts';
 import { findSuccessor } from '../chord.ts';
-import { arcLength, betweenOrLast } from '../identifiers.ts';
+import { arcLength, between, betweenOrLast } from '../identifiers.ts';
 import { newLookup } from '../lookup.ts';
 import { ask, reply } from '../sending.ts';
-import {
-  isKnown,
-  isOther,
-  isResponsible,
-  NONE,
-  type Peer,
-  type PeerState,
-  type SharedFile,
-  samePeer,
-} from '../state.ts';
+import { isKnown, isResponsible, NONE, type Peer, type PeerState, type SharedFile, samePeer } from '../state.ts';
 import type { ChordContext, GoalHandlers, Requests, ResponseHandlers } from '../types.ts';
-import { fileIn } from './files.ts';
-import { dropFiles, replicaRequest, sendStore } from './storage.ts';
+import { holds } from './files.ts';
+import { replicaHolders } from './placement.ts';
+import { dropFiles, refusesFiles } from './storage.ts';
+import { isOnItsWay, replicaRequest, sendStore } from './transfers.ts';
 
 export function repair(state: PeerState, ctx: ChordContext): PeerState {
   const own = state.store.filter((file) => isResponsible(state, file.key) === true);
-  if (own.length > 0) {
-    for (const peer of copyHolders(state, ctx)) {
-      ask(state, peer, { kind: 'compare', files: own }, { kind: 'compare', to: peer, drop: NONE }, ctx);
-    }
-  }
-  const furthest = furthestForeign(state, ctx.config.ringSize);
-  return furthest === null ? state : findSuccessor(state, newLookup({ kind: 'copies' }, furthest.key), ctx);
+  for (const peer of copyHolders(state, ctx)) compareWith(state, peer, own, false, ctx);
+  return findFurthestOwner(state, foreignFiles(state), ctx);
+}
+
+/** Asks which files the peer lacks, except for the files that are on their way to it. */
+function compareWith(
+  state: PeerState,
+  to: Peer,
+  all: readonly SharedFile[],
+  isOwner: boolean,
+  ctx: ChordContext,
+): void {
+  const files = all.filter((file) => !isOnItsWay(state, file, to));
+  if (files.length === 0) return;
+  ask(state, to, { kind: 'compare', files }, { kind: 'compare', to, drop: isOwner ? files : NONE }, ctx);
 }
 
 /** The members that should keep copies of this peer's keys. */
 function copyHolders({ me, successors }: PeerState, { config }: ChordContext): readonly Peer[] {
-  return successors.filter((peer) => isOther(me, peer)).slice(0, config.replicas - 1);
+  return replicaHolders(me, successors, config.replicas);
 }
 
-function furthestForeign(state: PeerState, size: number): SharedFile | null {
-  const way = ({ key }: SharedFile) => arcLength(key, state.me.id, size);
-  let furthest: SharedFile | null = null;
-  for (const file of state.store) {
-    if (isResponsible(state, file.key) !== false) continue;
-    if (furthest === null || way(file) > way(furthest)) furthest = file;
-  }
-  return furthest;
+function foreignFiles(state: PeerState): readonly SharedFile[] {
+  return state.store.filter(({ key }) => isResponsible(state, key) === false);
+}
+
+function findFurthestOwner(state: PeerState, files: readonly SharedFile[], ctx: ChordContext): PeerState {
+  if (files.length === 0) return state;
+  const way = ({ key }: SharedFile) => arcLength(key, state.me.id, ctx.config.ringSize);
+  const { key } = files.reduce((furthest, file) => (way(file) > way(furthest) ? file : furthest));
+  return findSuccessor(state, newLookup({ kind: 'copies' }, key), ctx);
 }
 
 /**
  * The owner of the furthest copy is known. Compares with it, and with each owner up to this peer.
  */
-export const onOwnerFound: GoalHandlers['copies'] = (state, { owner, predecessor, candidates }, ctx) => {
+export const onOwnerFound: GoalHandlers['copies'] = (state, found, ctx) => {
+  const { owner, predecessor, candidates } = found;
   if (owner === null || predecessor === null) return state;
-  const copies = state.store.filter(({ key }) => isResponsible(state, key) === false);
-  let before = predecessor;
+  const { me } = state;
+  const copies = foreignFiles(state);
+  // With `resolve: list`, the peer that named the owner may be far before it. Its list may then end
+  // before this peer, and the remaining copies need another lookup.
+  const isPartial = ctx.config.resolvesInList && isCorrected(ctx.config, 'listResolutionWorks');
+  let before = isPartial ? found.key - 1 : predecessor.id;
   for (const peer of candidates.slice(candidates.findIndex((one) => samePeer(one, owner)))) {
-    if (peer.address === state.me.address) break;
-    const foreign = copies.filter(({ key }) => betweenOrLast(before.id, key, peer.id));
-    if (foreign.length > 0 && isKnown(peer)) {
-      ask(state, peer, { kind: 'compare', files: foreign }, { kind: 'compare', to: peer, drop: foreign }, ctx);
-    }
-    before = peer;
+    if (peer.address === me.address || (isPartial && between(before, me.id, peer.id))) return state;
+    const foreign = copies.filter(({ key }) => betweenOrLast(before, key, peer.id));
+    if (isKnown(peer)) compareWith(state, peer, foreign, true, ctx);
+    before = peer.id;
   }
-  return state;
+  const remaining = isPartial ? copies.filter(({ key }) => key !== found.key && between(before, key, me.id)) : NONE;
+  return findFurthestOwner(state, remaining, ctx);
 };
 
 export const requests = {
   compare(state, { id, from, message }, ctx) {
-    const files = message.files.filter((file) => fileIn(state.store, file.key, file.name) === null);
+    // While its store moves out or in, a peer wants no files and confirms none.
+    if (refusesFiles(state, ctx) || state.transfers.isTakingKeys)
+      return reply(state, id, { kind: 'missing', files: NONE, keep: true }, ctx);
+    const files = message.files.filter((file) => !holds(state.store, file));
     const keep = copyHolders(state, ctx).some((peer) => peer.address === from);
     return reply(state, id, { kind: 'missing', files, keep }, ctx);
   },
@@ -81,9 +91,11 @@ export const responses = {
   compare(state, { to, drop: foreign }, answer, ctx) {
     if (answer.kind !== 'missing') return state;
     const drop = answer.keep ? NONE : foreign;
-    const wanted = answer.files.filter((file) => fileIn(state.store, file.key, file.name) !== null);
-    if (wanted.length === 0) return dropFiles(state, drop, ctx);
-    return sendStore(state, to, replicaRequest(wanted, 1, to), { kind: 'restore', drop }, ctx);
+    const wanted = answer.files.filter((file) => holds(state.store, file));
+    // The rounds of repair may overlap.
+    if (wanted.some((file) => isOnItsWay(state, file, to))) return state;
+    if (wanted.length === 0) return dropFiles(state, drop, to, ctx);
+    return sendStore(state, to, replicaRequest(wanted, 1, to), { kind: 'restore', to, drop }, ctx);
   },
-  restore: (state, { drop }, answer, ctx) => (answer.kind === 'stored' ? dropFiles(state, drop, ctx) : state),
+  restore: (state, { to, drop }, answer, ctx) => (answer.kind === 'stored' ? dropFiles(state, drop, to, ctx) : state),
 } satisfies Partial<ResponseHandlers>;

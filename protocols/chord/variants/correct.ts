@@ -11,7 +11,7 @@
  * which is never delayed, decides whether the successor is dead.
  */
 
-import type { RequestId } from '../../../sim/protocol.ts';
+import { isCorrected, type RequestId } from '../../../sim/protocol.ts';
 import * as paper from '../chord.ts';
 import { between } from '../identifiers.ts';
 import { ask, emitNote, GET_NEIGHBOURS, PING } from '../sending.ts';
@@ -29,9 +29,11 @@ const onJoinResponse: ResponseHandlers['joinAt'] = (state, { predecessor, attemp
   if (state.phase !== 'joining') return state;
   const list = answer.kind === 'neighbours' ? answer.successors : NONE;
   const isInArc = list.length > 0 && between(predecessor.id, state.me.id, list[0].id);
-  return isInArc
-    ? paper.becomeMember(withPredecessor(state, predecessor), list, ctx)
-    : paper.joinLater(state, attempt, ctx);
+  if (isInArc) return paper.becomeMember(withPredecessor(state, predecessor), list, ctx);
+  // With `resolve: list`, the lookup may have ended several peers before the predecessor.
+  const goesOn = ctx.config.resolvesInList && isCorrected(ctx.config, 'listResolutionWorks');
+  const closer = list.findLast((peer) => isKnown(peer) && between(predecessor.id, peer.id, state.me.id));
+  return goesOn && closer !== undefined ? joinAfter(state, closer, attempt, ctx) : paper.joinLater(state, attempt, ctx);
 };
 
 // Stabilize

@@ -1,4 +1,4 @@
-// Bugs of Chord that version 0.5.0 fixed. Scenarios with an earlier `version` still have them.
+// Bugs of Chord that later versions fixed. Scenarios with an earlier `version` still have them.
 
 import { expect, test } from 'vitest';
 import { blankState } from '../../../protocols/chord/state.ts';
@@ -46,4 +46,71 @@ script: { at: 5s, ${operation}: { node: '10', file: a.txt, key: ${key} } }`;
   expect(() => run(scenario(256))).toThrow(`${operation}: key 256 does not fit, idBits allows 0 to 255`);
   expect(run(scenario(255)).history).toHaveLength(1);
   expect(run(OLD + scenario(256)).history).toHaveLength(1);
+});
+
+const SIX = 'config: { idBits: 8, ids: [ 10, 50, 90, 130, 170, 210 ], replicas: 1, successors: 4 }';
+const UPLOAD = "{ at: 5s, upload: { node: '10', file: a, key: 40 } }";
+const KEPT = 'no stored key lost';
+
+test.each([
+  [
+    'two neighbours leave together',
+    KEPT,
+    `${SIX}, script: [ ${UPLOAD}, { at: 5s, upload: { node: '10', file: b, key: 80 } }, { at: 20s, leave: [ '50', '90' ] } ]`,
+  ],
+  [
+    'an upload meets a leave',
+    KEPT,
+    `${SIX}, script: [ ${UPLOAD}, { at: 20s, leave: '50' }, { at: 20.1s, upload: { node: '10', file: b, key: 45 } } ]`,
+  ],
+  [
+    'a peer is told twice to leave',
+    KEPT,
+    `${SIX}, script: [ ${UPLOAD}, { at: 20s, leave: '50' }, { at: 20s, leave: '50' } ]`,
+  ],
+  ['half of the peers leave', KEPT, 'nodes: 32, config: { files: { perPeer: 4 } }, faults: { at: 20s, leave: any 16 }'],
+  ['all peers but one leave', KEPT, 'nodes: 16, config: { files: { perPeer: 4 } }, faults: { at: 20s, leave: any 15 }'],
+  [
+    'a host with eight virtual nodes crashes',
+    KEPT,
+    'nodes: 4, config: { virtualNodes: 8, files: { perPeer: 10 } }, faults: { at: 50s, crashHost: n3 }',
+  ],
+  [
+    'a host with two neighbours crashes',
+    KEPT,
+    `config: { idBits: 8, replicas: 2 }, script: [ { at: 5s, upload: { node: c, file: a, key: 40 } }, { at: 9s, crashHost: rack } ],
+     participants: { a: { id: 50, host: rack }, b: { id: 90, host: rack }, c: { id: 130 } }`,
+  ],
+  [
+    'the only other peer crashes just after a join',
+    'ideal pointers',
+    'participants: { first: {} }, script: [ { at: 5s, join: { name: second, via: first } }, { at: 5.3s, crash: first } ]',
+  ],
+  [
+    "a finger of a described newcomer starts in the newcomer's arc",
+    'ideal ring',
+    `variant: described, config: { idBits: 6, ids: [ 0, 1 ], routing: recursive }, script: { at: 5s, join: { id: 34 } }`,
+  ],
+])('%s: "%s" holds in the end, unlike in version 0.5.0', (_, property, scenario) => {
+  const holds = (version: string) =>
+    run(`{ ${version} system: chord, duration: 1m, ${scenario}, expect: { ${property}: stable by 1m } }`).watches[0]
+      .holds;
+  expect(holds('')).toBe(true);
+  expect(holds('version: 0.5.0,')).toBe(false);
+});
+
+test('a download returns the second upload of a name', () => {
+  const downloadedBytes = (version: string) =>
+    run(`{ ${version} system: chord, duration: 30s, ${SIX}, script: [ ${UPLOAD},
+      { at: 10s, upload: { node: '10', file: a, key: 40, size: 5MB } },
+      { at: 20s, download: { node: '210', file: a, key: 40 } } ] }`).history[2].outcome.file.bytes;
+  expect(downloadedBytes('')).toBe(5e6);
+  expect(downloadedBytes('version: 0.5.0,')).toBe(1e6);
+});
+
+test('repair on slow links sends less than the 120 MB that the ring holds', () => {
+  const { counters, watches } = run(`{ system: chord, duration: 15m, nodes: 6, config: { files: { perPeer: 20 } },
+    network: { access: { up: 1Mbit/s } }, faults: { at: 20s, crash: n1 }, expect: { keys in place: stable by 15m } }`);
+  expect(watches[0].holds).toBe(true);
+  expect(counters.bytes).toBeLessThan(120e6);
 });

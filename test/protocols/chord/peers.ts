@@ -34,12 +34,13 @@ export function withTables(state: PeerState, { before, list, fingers, via, store
   };
 }
 
-/** Writes peers as `n32`, padding as `pad33`, and the files above as `file20`. */
+/** Writes peers as `n32`, padding as `pad33`, and the files above as `file20` or `file20v2`. */
 export function abbreviate(text: string): string {
   return text
     .replaceAll(/\{id: (\d+), address: \1\}/g, 'n$1')
     .replaceAll(/\{id: (\d+), address: -1\}/g, 'pad$1')
-    .replaceAll(/\{key: (\d+), name: f\1, bytes: 1000\}/g, 'file$1');
+    .replaceAll(/\{key: (\d+), name: f\1, bytes: 1000\}/g, 'file$1')
+    .replaceAll(/\{key: (\d+), name: f\1, bytes: 1000, version: (\d+)\}/g, 'file$1v$2');
 }
 
 /** A process and its boot on one line, with identifiers for peers and names for files. */
@@ -47,7 +48,7 @@ export function formatProcess(spec: ProcessSpec<ChordTypes> | null): string {
   if (spec === null) return 'no process';
   const { name, host, again, boot } = spec;
   const fields = formatValue(boot)
-    .replaceAll(/\{id: (\d+), address: \d+\}/g, '$1')
+    .replaceAll(/\{id: (\d+), address: \d+(?:, host: \w+)?\}/g, '$1')
     .replaceAll(/\{key: \d+, name: ([^,]+), bytes: \d+\}/g, '$1');
   return `${name}${host === null ? '' : ` on ${host}`}${again === undefined ? '' : ', again'}: ${fields}`;
 }

@@ -1,5 +1,6 @@
 // One peer, input by input. It is peer 21 on a circle of 64, and addresses are the same as identifiers.
 // In the transcripts `n32` is a peer, `pad33` is padding, and `file20` is the file `f20` with key 20.
+// `file20v2` is its version 2.
 
 import { chord } from '../../../protocols/chord/index.ts';
 import { peer } from '../../../protocols/chord/peer.ts';
@@ -24,9 +25,10 @@ const fixture: Fixture<ChordTypes> = {
     text
       .replaceAll(/\bn(\d+)/g, '{id: $1, address: $1}')
       .replaceAll(/\bpad(\d+)/g, `{id: $1, address: ${NO_PROCESS}}`)
+      .replaceAll(/\bfile(\d+)v(\d+)/g, '{key: $1, name: f$1, bytes: 1000, version: $2}')
       .replaceAll(/\bfile(\d+)/g, '{key: $1, name: f$1, bytes: 1000}'),
   abbreviate: (line) => abbreviate(line).replaceAll(/, (dead: -1|(hops|timeouts|deadAnswers): 0)\b/g, ''),
-  watch: ({ me: _, pending, ...state }) => ({ ...state, pending: pending.map(({ number }) => number) }),
+  watch: ({ me: _, transfers: __, pending, ...state }) => ({ ...state, pending: pending.map(({ number }) => number) }),
 };
 
 testMachineTranscripts(import.meta.dirname, fixture);

@@ -15,3 +15,10 @@ test('a join is the cause of a wrong lookup, although slower messages would make
   const { out } = await sim(['why', 'joining.yaml', '--json'], { systems, env });
   expect(JSON.parse(out).causes).toMatchObject([{ text: 'At 30s: join (id 46, via 42).' }]);
 });
+
+test('overlapping leaves in the described variant need stabilization', async () => {
+  const scenario = `{ system: chord, variant: described, duration: 2m, config: { idBits: 8, ids: [10, 50, 90, 130, 170, 210] },
+    script: { at: 20s, leave: ['50', '90'] }, expect: { ideal ring: stable by 2m } }`;
+  const { out } = await sim(['why', 'leaves.yaml'], { systems, env: copiedFolder({ 'leaves.yaml': scenario }) });
+  expect(out).toContain('traits.stabilizes=true');
+});

@@ -73,6 +73,16 @@ describe('upload and download', () => {
     expect(ring.verdict).toBe('lost');
   });
 
+  test('a download from a replica that missed the last upload is stale', () => {
+    const ring = ringWith().at(5, 'upload', { ...fileArgs(20), size: 1 });
+    ring.fail(35);
+    ring.at(5, 'upload', { ...fileArgs(20), size: 2 });
+    expect(ring.at(5, 'download', fileArgs(20)).verdict).toBe('correct');
+    ring.fail(25);
+    expect(ring.at(5, 'download', fileArgs(20)).last.outcome.file.bytes).toBe(1);
+    expect(ring.verdict).toBe('stale');
+  });
+
   test('a transfer takes size over bandwidth', () => {
     const ring = ringWith({ bandwidth: '8Mbit/s', replicas: 1 });
     const took = () => (ring.last.endUs ?? 0) - ring.last.startUs;

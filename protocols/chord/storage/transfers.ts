@@ -1,0 +1,105 @@
+/**
+ * Messages that carry files: their timeouts, and which of them are in progress.
+ *
+ * Such a message is as large as its files, so it shares the network's links with others. With the
+ * setting `bandwidth`, the peer that was asked also waits size / bandwidth before it answers.
+ */
+
+import { isCorrected, type RequestId } from '../../../sim/protocol.ts';
+import type { Store, StoreTag, Transfer } from '../messages.ts';
+import { ask, reply } from '../sending.ts';
+import { type ChordConfig, transferUs } from '../setup/config.ts';
+import type { Peer, PeerState, SharedFile, Transfers } from '../state.ts';
+import type { ChordContext } from '../types.ts';
+import { holds, totalBytes } from './files.ts';
+
+export function withTransfers(state: PeerState, changes: Partial<Transfers>): PeerState {
+  return { ...state, transfers: { ...state.transfers, ...changes } };
+}
+
+/** Whether a transfer of this size may take longer than the timeout of a small message. */
+export function isBulk(bytes: number, config: ChordConfig): boolean {
+  const isSlow = config.filesUseLinks || transferUs(bytes, config.bandwidth) > config.rpcTimeoutUs;
+  return isSlow && isCorrected(config, 'chordTransfersRunOnce');
+}
+
+function contentBytesOf(message: Store | Transfer): number {
+  return totalBytes(message.kind === 'file' ? [message.file] : message.files);
+}
+
+export function withContents<M extends Store | Transfer>(message: M, { config }: ChordContext): M {
+  return config.filesUseLinks ? { ...message, contentBytes: contentBytesOf(message) } : message;
+}
+
+// Files in a request
+
+type StoreRequest = Omit<Store, 'kind'>;
+
+/** A request to keep files, even if the receiver is not their owner. */
+export function replicaRequest(files: readonly SharedFile[], copies: number, first: Peer): StoreRequest {
+  return { files, copies, first: first.address, forOwner: false };
+}
+
+/** The timeout for one copy of these files: a round trip and a transfer. */
+export function copyTimeoutUs(files: readonly SharedFile[], config: ChordConfig): number {
+  const roundTripUs = config.filesUseLinks ? config.transferTimeoutUs : config.rpcTimeoutUs;
+  return roundTripUs + transferUs(totalBytes(files), config.bandwidth);
+}
+
+/** Sends files. The peer remembers a bulk transfer until `endTransfer`. */
+export function sendStore(
+  state: PeerState,
+  to: Peer,
+  order: StoreRequest,
+  tag: StoreTag,
+  ctx: ChordContext,
+): PeerState {
+  const { files, copies } = order;
+  const message = withContents({ kind: 'store', ...order }, ctx);
+  const timeoutUs = copies * copyTimeoutUs(files, ctx.config);
+  if (!isBulk(totalBytes(files), ctx.config)) return ask(state, to, message, tag, ctx, timeoutUs);
+  const { outgoing } = state.transfers;
+  const number = (outgoing.at(-1)?.number ?? 0) + 1;
+  const transfer = { number, files, to: tag.kind === 'restore' ? to.address : null };
+  ask(state, to, message, { ...tag, transfer: number }, ctx, timeoutUs);
+  return withTransfers(state, { outgoing: [...outgoing, transfer] });
+}
+
+export function endTransfer(state: PeerState, ended: number): PeerState {
+  return withTransfers(state, { outgoing: state.transfers.outgoing.filter(({ number }) => number !== ended) });
+}
+
+export function isOnItsWay({ transfers }: PeerState, file: SharedFile, { address }: Peer): boolean {
+  return transfers.outgoing.some(({ to, files }) => (to === null || to === address) && holds(files, file));
+}
+
+// Files in a reply
+
+/** How long a peer waits for a reply with files. @param bytes their size, if it is known. */
+export function replyTimeoutUs(config: ChordConfig, bytes = 0): number {
+  if (config.bandwidth === null && !config.filesUseLinks) return config.rpcTimeoutUs;
+  return config.transferTimeoutUs + transferUs(bytes, config.bandwidth);
+}
+
+/**
+ * Replies after the time that the setting `bandwidth` demands. Before a long transfer the requester
+ * gets the size and asks again, so that it neither times out nor gets the same keys by repair.
+ */
+export function replyWithFiles(
+  state: PeerState,
+  id: RequestId,
+  message: Transfer,
+  ctx: ChordContext,
+  expectedBytes = 0,
+): PeerState {
+  const { config } = ctx;
+  const bytes = contentBytesOf(message);
+  const us = transferUs(bytes, config.bandwidth);
+  if (us === 0) return reply(state, id, withContents(message, ctx), ctx);
+  const isLate = us + config.rpcTimeoutUs > replyTimeoutUs(config, expectedBytes);
+  const meetsRepair = message.kind === 'keys' && config.repair !== null;
+  if (bytes > expectedBytes && isBulk(bytes, config) && (isLate || meetsRepair))
+    return reply(state, id, { kind: 'size', bytes }, ctx);
+  ctx.setTimer({ kind: 'transferred', request: id, message }, us, id);
+  return state;
+}

@@ -1,0 +1,230 @@
+/**
+ * Upload: the uploader sends a file to the owner of its key, which acknowledges it when the
+ * replicas are made.
+ *
+ * A second upload of a name replaces the first (last writer wins). Its version is the uploader's
+ * time, which the owner raises above the version that it has, in case the clocks disagree.
+ */
+
+import { isCorrected, type OfKind, type OperationId } from '../../../sim/protocol.ts';
+import { trySave } from '../../common/disk.ts';
+import { complete } from '../../common/replies.ts';
+import { findSuccessor } from '../chord.ts';
+import { hashToIdentifier } from '../identifiers.ts';
+import { newLookup, toRoute } from '../lookup.ts';
+import type { Copying, Reply, Store, StoreLookup, Tag } from '../messages.ts';
+import { reply } from '../sending.ts';
+import { transferUs } from '../setup/config.ts';
+import { isKnown, isOther, type Peer, type PeerState, type SharedFile, samePeer } from '../state.ts';
+import type { ChordContext, Requests, Response, ResponseHandlers, Timer } from '../types.ts';
+import { asNewest, hasFile, totalBytes, withFiles, withoutFiles } from './files.ts';
+import { replicaHolders, shareHost } from './placement.ts';
+import { keep, peerBefore, REDIRECTS, refusesFiles } from './storage.ts';
+import { copyTimeoutUs, isBulk, replicaRequest, sendStore, withContents, withTransfers } from './transfers.ts';
+
+// The uploader
+
+/**
+ * A client's file is the peer's own from now on: it comes back after a crash, and is published
+ * again.
+ */
+export function upload(state: PeerState, operation: OperationId, given: SharedFile, ctx: ChordContext): PeerState {
+  const { directory } = state;
+  const isVersioned = isCorrected(ctx.config, 'uploadsReplace');
+  const file = isVersioned ? asNewest({ ...given, version: Math.max(1, ctx.nowUs) }, directory.shared) : given;
+  if (!ctx.config.sharesAtJoin && !hasFile(directory, file.name)) {
+    ctx.complete(operation, { kind: 'notInDirectory', name: file.name });
+    return state;
+  }
+  const shared = withFiles(directory.shared, [file]);
+  const { unshared } = directory;
+  const rest = unshared === undefined ? {} : { unshared: withoutFiles(unshared, [file]) };
+  const next = shared === directory.shared ? state : { ...state, directory: { ...directory, shared, ...rest } };
+  if (next !== state && !trySave(next.directory, ctx))
+    return complete(state, operation, { kind: 'diskFull', name: file.name }, ctx);
+  return findSuccessor(next, newLookup({ kind: 'upload', operation, file }, file.key), ctx);
+}
+
+/** Puts all that this peer shares into the ring: after it joined. */
+export function publishAll(state: PeerState, ctx: ChordContext): PeerState {
+  return state.directory.shared.reduce((next, file) => publish(next, file, ctx), state);
+}
+
+export function publishAgain(
+  state: PeerState,
+  { index, name }: OfKind<Timer, 'publish'>,
+  ctx: ChordContext,
+): PeerState {
+  const { shared } = state.directory;
+  return publish(state, shared.find((file) => file.name === name) ?? shared[index], ctx);
+}
+
+function publish(state: PeerState, file: SharedFile, ctx: ChordContext): PeerState {
+  return findSuccessor(state, newLookup({ kind: 'publish', file }, file.key), ctx);
+}
+
+/** The owner of a file has been looked up: sends the file there. */
+export function onOwnerFound(state: PeerState, found: StoreLookup, ctx: ChordContext): PeerState {
+  if (found.owner === null) return failStore(state, found, ctx);
+  return storeAt(state, { kind: 'store', found, at: found.owner, redirects: REDIRECTS }, true, ctx);
+}
+
+type Attempt = OfKind<Tag, 'store'>;
+
+function storeAt(state: PeerState, attempt: Attempt, forOwner: boolean, ctx: ChordContext): PeerState {
+  const { found, at } = attempt;
+  const { kind, file } = found.goal;
+  const replaces = kind === 'upload' && file.version !== undefined ? { replaces: true } : {};
+  const order: Store = { kind: 'store', ...replicaRequest([file], ctx.config.replicas, at), forOwner, ...replaces };
+  if (at.address !== state.me.address) return sendStore(state, at, order, attempt, ctx);
+  const refusal = isCorrected(ctx.config, 'leavesKeepFiles') ? findRefusal(state, order, ctx) : null;
+  if (refusal !== null) return onStoreResponse(state, attempt, refusal, ctx);
+  return accept(state, order, { kind: 'storeCopies', found }, ctx);
+}
+
+function onStoreResponse(
+  state: PeerState,
+  { found, at, redirects }: Attempt,
+  answer: Response,
+  ctx: ChordContext,
+): PeerState {
+  if (answer.kind === 'stored') return completeStore(state, found, at, answer.holders, ctx);
+  const next = redirects === 0 ? undefined : chooseNextOwner(state.me, found, at, answer);
+  if (next === undefined) return failStore(state, found, ctx);
+  return storeAt(state, { kind: 'store', found, at: next, redirects: redirects - 1 }, answer.kind === 'elsewhere', ctx);
+}
+
+/** The peer behind a dead or leaving owner is the owner now, even if it does not know that yet. */
+function chooseNextOwner(me: Peer, { candidates }: StoreLookup, asked: Peer, answer: Response): Peer | undefined {
+  if (answer.kind === 'elsewhere') return answer.peer;
+  if (answer.kind === 'isLeaving') return answer.successors.find((peer) => isOther(asked, peer));
+  const position = candidates.findIndex((peer) => samePeer(peer, asked));
+  return position >= 0 && isOther(me, candidates[position + 1]) ? candidates[position + 1] : undefined;
+}
+
+function completeStore(state: PeerState, found: StoreLookup, at: Peer, holders: number, ctx: ChordContext): PeerState {
+  const { goal } = found;
+  const { file } = goal;
+  ctx.note({ kind: 'stored', file, at, holders });
+  if (goal.kind === 'upload') {
+    ctx.complete(goal.operation, { kind: 'stored', file, at, holders, route: toRoute(found, ctx.config) });
+  }
+  return state;
+}
+
+/** A client gets the failure. A file that the peer publishes by itself is tried again. */
+function failStore(state: PeerState, found: StoreLookup, ctx: ChordContext): PeerState {
+  const { goal } = found;
+  const { file } = goal;
+  if (goal.kind === 'upload') {
+    ctx.complete(goal.operation, { kind: 'notStored', file, route: toRoute(found, ctx.config) });
+    return state;
+  }
+  const index = state.directory.shared.findIndex((one) => one.name === file.name);
+  // An upload may shift the index before the timer fires, so the name identifies file and timer.
+  if (isCorrected(ctx.config, 'publishRetriesByName'))
+    ctx.setTimer({ kind: 'publish', index, name: file.name }, ctx.config.joinRetryUs, hashToIdentifier(file.name, 30));
+  else ctx.setTimer({ kind: 'publish', index }, ctx.config.joinRetryUs, index);
+  return state;
+}
+
+// The receiver
+
+const onStore: Requests['store'] = (before, { id, from, message }, ctx) => {
+  const refusal = findRefusal(before, message, ctx);
+  if (refusal !== null) return reply(before, id, refusal, ctx);
+  const us = transferUs(totalBytes(message.files), ctx.config.bandwidth);
+  const state = message.isHandOver ? withTransfers(before, { handOver: { from, atUs: ctx.nowUs + us } }) : before;
+  if (us === 0) return accept(state, message, { kind: 'chain', request: id }, ctx);
+  ctx.setTimer({ kind: 'transferred', request: id, message }, us, id);
+  return state;
+};
+
+/** Files have arrived, or an answer with files has been sent. */
+export function onTransferred(
+  state: PeerState,
+  { request, message }: OfKind<Timer, 'transferred'>,
+  ctx: ChordContext,
+): PeerState {
+  if (message.kind !== 'store') return reply(state, request, withContents(message, ctx), ctx);
+  // During the transfer the peer may have begun to leave, or a newcomer may have taken the key.
+  const refusal = isCorrected(ctx.config, 'leavesKeepFiles') ? findRefusal(state, message, ctx) : null;
+  return refusal === null
+    ? accept(state, message, { kind: 'chain', request }, ctx)
+    : reply(state, request, refusal, ctx);
+}
+
+function findRefusal(state: PeerState, { forOwner, files }: Store, ctx: ChordContext): Reply | null {
+  const peer = forOwner ? peerBefore(state, files[0].key) : null;
+  if (peer !== null) return { kind: 'elsewhere', peer };
+  return refusesFiles(state, ctx) ? { kind: 'isLeaving', successors: state.successors } : null;
+}
+
+// Replicas
+
+/** Who waits for the replicas: another peer's request, or this peer's own upload. */
+type Waiter = OfKind<Tag, 'chain' | 'storeCopies'>;
+
+/**
+ * Keeps the files, and passes them along the chain of successors. In two cases the peer sends each
+ * copy itself: if replicas may skip a successor, and if it must see the progress of bulk transfers.
+ */
+function accept(before: PeerState, order: Store, waiter: Waiter, ctx: ChordContext): PeerState {
+  const { me, successors, store } = before;
+  const { copies, first } = order;
+  const files = order.replaces ? order.files.map((file) => asNewest(file, store)) : order.files;
+  const state = keep(before, files);
+  if (copies <= 1) return acknowledge(state, waiter, 1, ctx);
+  if (first === me.address && (isBulk(totalBytes(files), ctx.config) || shareHost([me, ...successors])))
+    return sendNextCopy(state, waiter, { files, holders: 1, rest: replicaHolders(me, successors, copies) }, ctx);
+  const next = successors.find(isKnown);
+  if (!isOther(me, next) || next.address === first) return acknowledge(state, waiter, 1, ctx);
+  return sendStore(state, next, { files, copies: copies - 1, first, forOwner: false }, waiter, ctx);
+}
+
+function sendNextCopy(state: PeerState, waiter: Waiter, copying: Copying, ctx: ChordContext): PeerState {
+  const { files, holders } = copying;
+  const [next, ...rest] = copying.rest;
+  if (next === undefined) return acknowledge(state, waiter, holders, ctx);
+  if (waiter.kind === 'chain') {
+    const { request } = waiter;
+    ctx.setTimer({ kind: 'slowCopy', request, holders }, copyTimeoutUs(files, ctx.config), request);
+  }
+  return sendStore(state, next, replicaRequest(files, 1, next), { ...waiter, copying: { files, holders, rest } }, ctx);
+}
+
+function onCopied(state: PeerState, waiter: Waiter, answer: Response, ctx: ChordContext): PeerState {
+  const { copying } = waiter;
+  const added = answer.kind === 'stored' ? answer.holders : 0;
+  if (copying === undefined) return acknowledge(state, waiter, 1 + added, ctx);
+  if (waiter.kind === 'chain') ctx.cancelTimer('slowCopy', waiter.request);
+  return sendNextCopy(state, waiter, { ...copying, holders: copying.holders + added }, ctx);
+}
+
+/**
+ * The uploader cannot see the progress of a copy, and would time out and send its file again. So
+ * it gets the number of replicas so far, and the copying continues.
+ */
+export function onSlowCopy(
+  state: PeerState,
+  { request, holders }: OfKind<Timer, 'slowCopy'>,
+  ctx: ChordContext,
+): PeerState {
+  const { answered } = state.transfers;
+  if (answered.includes(request)) return state;
+  return reply(withTransfers(state, { answered: [...answered, request] }), request, { kind: 'stored', holders }, ctx);
+}
+
+function acknowledge(state: PeerState, waiter: Waiter, holders: number, ctx: ChordContext): PeerState {
+  if (waiter.kind === 'storeCopies') return completeStore(state, waiter.found, state.me, holders, ctx);
+  const { answered } = state.transfers;
+  if (!answered.includes(waiter.request)) return reply(state, waiter.request, { kind: 'stored', holders }, ctx);
+  return withTransfers(state, { answered: answered.filter((request) => request !== waiter.request) });
+}
+
+export const requests = { store: onStore };
+export const responses = {
+  store: onStoreResponse,
+  storeCopies: onCopied,
+  chain: onCopied,
+} satisfies Partial<ResponseHandlers>;

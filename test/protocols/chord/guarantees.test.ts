@@ -1,0 +1,229 @@
+// The guarantees at the top of docs/systems/chord.md, as model-based tests. `cases.ts` generates runs
+// within the assumptions of a guarantee, and `model.ts` says what clients must be told in them.
+
+import fc from 'fast-check';
+import { describe, expect } from 'vitest';
+import { chord } from '../../../protocols/chord/index.ts';
+import type { ChordTypes } from '../../../protocols/chord/types.ts';
+import { SECOND } from '../../../sim/index.ts';
+import { packetLoss, partition, some } from '../../support/protocols/faults.ts';
+import { describeCall, guarantee, type Observed } from '../../support/protocols/model-based.ts';
+import { anyOptions, anyRing, ID_BITS, LIMITS, type RingCase, ROUND, toYaml } from './cases.ts';
+import { callsOf, expectFilesInPlace, expectIdealRing } from './model.ts';
+
+function expectJudgeFinds({ simulation: { world, judged } }: Observed<ChordTypes>, ...properties: string[]): void {
+  for (const name of properties) expect(chord.properties[name].check(world, judged), name).toBe(null);
+}
+
+/** After each round the ring is ideal, every file is in place, and the judge says so too. */
+const SETTLES = {
+  system: chord,
+  scenario: ({ scenario }: RingCase) => scenario,
+  check(observed: Observed<ChordTypes>, { initialMembers, members, successors, replicas }: RingCase) {
+    const { calls, saw, expectJudgeAgrees } = observed;
+    const callsAt = (seconds: number) => calls.filter(({ startUs }) => startUs === seconds * SECOND);
+    for (const [round, ids] of members.entries()) {
+      const uploads = callsAt(round * ROUND.length);
+      const stored = { kind: 'stored', holders: Math.min(replicas, (members[round - 1] ?? initialMembers).length) };
+      for (const upload of uploads) expect(upload.outcome, describeCall(upload)).toMatchObject(stored);
+      const inspection = callsAt(round * ROUND.length + ROUND.inspectionAt);
+      expectIdealRing(inspection, ids, successors);
+      expectFilesInPlace(inspection, calls, ids, replicas);
+      for (const call of [...uploads, ...inspection]) expectJudgeAgrees(call);
+    }
+    expectJudgeFinds(observed, 'ideal ring', 'no stored key lost', 'keys in place', 'files survive restarts');
+    const owners = new Map(callsAt(0).map(({ outcome }) => [outcome.file.name, outcome.at.id]));
+    if (callsOf('download', calls).some(({ outcome }) => outcome.from.id !== owners.get(outcome.file.name)))
+      saw('a file has a new owner');
+    if (observed.simulation.counters.dropped > 0) saw('a message is lost');
+  },
+};
+
+const faultPhase = (members: string[]) => ({ members, fromS: ROUND.changesAt, endS: ROUND.changesAt + 15 });
+const networkFaults = (names: string[]) =>
+  some(fc.oneof(partition(faultPhase(names)), packetLoss(faultPhase(names))), 3);
+
+describe.each(['described', 'paper', 'correct'])('Chord, %s', (variant) => {
+  guarantee('joins and leaves lose nothing', {
+    ...SETTLES,
+    numRuns: variant === 'paper' ? 40 : 20,
+    sometimes: ['a file has a new owner'],
+    cases: anyRing({
+      variant,
+      steps: ['leave', 'join', 'upload'],
+      maxChanges: ({ successors }) => Math.max(1, successors - 1),
+    }),
+  });
+});
+
+describe.each(['paper', 'correct'])('Chord, %s', (variant) => {
+  guarantee('fewer crashes than replicas lose nothing', {
+    ...SETTLES,
+    numRuns: 25,
+    sometimes: ['a file has a new owner', 'a message is lost'],
+    cases: anyRing(
+      { variant, steps: ['crash', 'restart', 'leave', 'join'], maxChanges: ({ replicas }) => replicas - 1 },
+      // Requests are retransmitted, so with this little loss no live peer times out.
+      (names) => fc.array(packetLoss(faultPhase(names), { maxPercent: 3, maxDelay: '50ms' }), { maxLength: 1 }),
+    ).filter(({ replicas }) => replicas > 1),
+  });
+});
+
+describe('Chord, paper', () => {
+  guarantee('network faults lose nothing', {
+    ...SETTLES,
+    numRuns: 25,
+    sometimes: ['a message is lost'],
+    cases: anyRing({ variant: 'paper', steps: ['join', 'upload'], maxChanges: () => 2 }, networkFaults),
+  });
+
+  guarantee('the ring heals after churn and network faults', {
+    ...SETTLES,
+    numRuns: 25,
+    cases: anyRing(
+      { variant: 'paper', steps: ['crash', 'restart', 'leave', 'join'], maxChanges: () => 2 },
+      networkFaults,
+    ),
+    check(observed, { members, successors }) {
+      for (const [round, ids] of members.entries()) {
+        const atUs = (round * ROUND.length + ROUND.inspectionAt) * SECOND;
+        const inspection = observed.calls.filter(({ startUs }) => startUs === atUs);
+        expectIdealRing(inspection, ids, successors);
+        for (const call of callsOf('lookup', inspection)) observed.expectJudgeAgrees(call);
+      }
+      expectJudgeFinds(observed, 'ideal ring');
+    },
+  });
+
+  guarantee('the last peer forms a ring', {
+    system: chord,
+    numRuns: 20,
+    cases: fc.record({
+      ids: fc.subarray([10, 30, 50], { minLength: 1 }),
+      survivor: fc.nat(3),
+      crashMs: fc.noBias(fc.integer({ min: 200, max: 5000 })),
+      fault: fc.constantFrom('crash', 'crashHost', 'leave'),
+      options: anyOptions,
+    }),
+    // Peer 20 joins, which takes less than 200 ms. Soon afterwards all peers but one are gone.
+    scenario: ({ ids, survivor, crashMs, fault, options }) => `
+      duration: 301s, config: ${toYaml({ idBits: ID_BITS, ids, ...options })}, network: { latency: 10ms },
+      script: [
+        { at: 0s, join: { id: 20 } },
+        { at: ${crashMs}ms, ${fault}: [${[20, ...ids].filter((id) => id !== (ids[survivor] ?? 20)).map((id) => `'${id}'`)}] },
+        ${['info', 'fingerTable', 'lookup'].map((operation) => `{ at: 5m, ${operation}: { node: all } }`)} ]`,
+    check(observed, { ids, survivor }) {
+      expectIdealRing(observed.calls, [ids[survivor] ?? 20], 1);
+      expectJudgeFinds(observed, 'ideal ring');
+    },
+  });
+
+  guarantee('a replica serves at once', {
+    system: chord,
+    numRuns: 20,
+    sometimes: ['the owner has crashed'],
+    cases: fc.noBias(
+      fc.record({
+        key: fc.nat(63),
+        crashed: fc.subarray([20, 30, 40, 50], { minLength: 1, maxLength: 2 }),
+        fault: fc.constantFrom('crash', 'crashHost'),
+      }),
+    ),
+    scenario: ({ key, crashed, fault }) => `
+      duration: 10s, config: { idBits: ${ID_BITS}, ids: [10, 20, 30, 40, 50, 60], replicas: ${crashed.length + 1} },
+      script: [
+        { at: 0s, upload: { node: '10', file: a, key: ${key} } }, { at: 3s, ${fault}: [${crashed.map((id) => `'${id}'`)}] },
+        { at: 3s, download: { node: all, file: a, key: ${key} } } ]`,
+    check({ calls, saw, expectJudgeAgrees }, { crashed }) {
+      const [upload, ...downloads] = calls;
+      if (crashed.includes(upload.outcome.at.id)) saw('the owner has crashed');
+      const served = downloads.filter(({ outcome }) => outcome?.kind === 'fetched');
+      expect(served, 'downloads').toHaveLength(6 - crashed.length);
+      for (const call of served) expectJudgeAgrees(call);
+    },
+  });
+
+  guarantee('files return with their uploader', {
+    system: chord,
+    numRuns: 10,
+    cases: fc.record({ key: fc.noBias(fc.nat(63)), replicas: fc.integer({ min: 1, max: 2 }), options: anyOptions }),
+    scenario: ({ key, replicas, options }) => `
+      duration: 125s, config: ${toYaml({ idBits: ID_BITS, ids: [10, 30, 50], replicas, ...options })},
+      script: [
+        { at: 0s, upload: { node: '30', file: a, key: ${key}, size: 1kB } },
+        { at: 2s, upload: { node: '10', file: a, key: ${key}, size: 2kB } },
+        { at: 5s, crash: { nodes: all, restart: after 1s } },
+        { at: 2m, download: { node: '50', file: a, key: ${key} } }, { at: 2m, info: { node: all } } ]`,
+    check({ calls, expectJudgeAgrees }, { replicas }) {
+      expectFilesInPlace(calls, calls, [10, 30, 50], replicas);
+      for (const call of calls) expectJudgeAgrees(call);
+    },
+  });
+
+  guarantee('replicas are on different hosts', {
+    system: chord,
+    numRuns: 15,
+    cases: fc.record({
+      seed: fc.nat(999),
+      virtualNodes: fc.integer({ min: 2, max: 3 }),
+      crashed: fc.subarray(['n1', 'n2', 'n3'], { minLength: 1, maxLength: 2 }),
+      options: anyOptions,
+    }),
+    // Half of the files are in place from the start, and the others are uploaded just before the crash.
+    scenario({ seed, virtualNodes, crashed, options }) {
+      const sizes = { virtualNodes, replicas: crashed.length + 1, successors: crashed.length * virtualNodes + 1 };
+      return `seed: ${seed}, nodes: 4, duration: 121s,
+        config: ${toYaml({ idBits: 8, files: { perPeer: 1 }, repair: '15s', ...sizes, ...options })},
+        script: [
+          { at: 0s, files: { node: all } }, { at: 0s, upload: { node: all } },
+          { at: 5s, crashHost: [${crashed}] }, { at: 2m, info: { node: all } } ]`;
+    },
+    check(observed, { crashed }) {
+      const { calls } = observed;
+      const shared = callsOf('files', calls).flatMap(({ outcome }) => outcome.shared);
+      const uploaded = callsOf('upload', calls).map(({ operation }) => operation.file);
+      for (const { name } of [...shared, ...uploaded]) {
+        const holders = callsOf('info', calls).filter(({ outcome }) =>
+          outcome.files.some((file) => file.name === name),
+        );
+        const hosts = new Set(holders.map(({ node }) => node.split('.')[0]));
+        expect(holders.length, `replicas of ${name}`).toBe(crashed.length + 1);
+        // Either there are two replicas, or only two hosts are left.
+        expect(hosts.size, `hosts with ${name}`).toBe(2);
+      }
+      expectJudgeFinds(observed, 'no stored key lost', 'keys in place');
+    },
+  });
+
+  guarantee('a slow transfer is made once', {
+    system: chord,
+    numRuns: 20,
+    cases: fc.noBias(
+      fc.record({
+        key: fc.nat(63),
+        // 1 MB takes 8 s, which is longer than the short timeout and the period of repair.
+        kilobytes: fc.integer({ min: 500, max: 2000 }),
+        replicas: fc.integer({ min: 2, max: 3 }),
+        limit: fc.constantFrom(LIMITS.access, LIMITS.links, LIMITS.transfers),
+        transferTimeout: fc.constantFrom('3s', '30s'),
+        change: fc.constantFrom("crash: '40'", 'join: { id: 35 }', "leave: '40'"),
+      }),
+    ),
+    scenario: ({ key, kilobytes, replicas, limit, transferTimeout, change }) => `
+      duration: 3m, network: ${toYaml(limit.network)},
+      config: ${toYaml({ idBits: ID_BITS, ids: [10, 20, 40, 60], replicas, transferTimeout, repair: '4s', ...limit.config })},
+      script: [
+        { at: 0s, upload: { node: '10', file: film, key: ${key}, size: ${kilobytes}kB } }, { at: 1m, ${change} },
+        { at: 150s, download: { node: '20', file: film, key: ${key} } }, { at: 150s, info: { node: all } } ]`,
+    check({ calls, simulation, expectJudgeAgrees }, { kilobytes, replicas, change }) {
+      const members = change.startsWith('join') ? [10, 20, 35, 40, 60] : [10, 20, 60];
+      expectFilesInPlace(calls, calls, members, replicas);
+      for (const call of calls) expectJudgeAgrees(call);
+      // One transfer for each replica, one for the new holder, and one for a leaver's successor.
+      const stores = replicas + (change.startsWith('leave') ? 2 : 1);
+      expect(simulation.counters.tally('store').sent, 'store messages').toBeLessThanOrEqual(stores);
+      // The download is one more transfer, and all small messages together are less than one.
+      expect(simulation.counters.bytes / (1000 * kilobytes), 'transfers').toBeLessThan(stores + 2);
+    },
+  });
+});
