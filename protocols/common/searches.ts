@@ -1,7 +1,9 @@
 /** How the judges of supernodes and superpeers rate searches. */
 import type { Address, Judgement, Observation, OperationId, ProtocolTypes, World } from '../../sim/protocol.ts';
 import { countSearchResult, NO_INCIDENTS } from './incidents.ts';
+import { EMPTY_TIMELINE } from './timeline.ts';
 import { get, remove, set, type Trie } from './trie.ts';
+import { endWrites } from './unsaved.ts';
 import { nameOf } from './world.ts';
 
 export type SearchJudgeState = Readonly<typeof NO_SEARCHES>;
@@ -10,6 +12,7 @@ export type SearchJudgeState = Readonly<typeof NO_SEARCHES>;
 export const NO_SEARCHES = {
   /** By search that is not answered yet: when it began. */
   began: null as Trie<number>,
+  timeline: EMPTY_TIMELINE,
   wrong: NO_INCIDENTS,
   falseNegatives: NO_INCIDENTS,
 };
@@ -32,9 +35,12 @@ export function createObserver<P extends ProtocolTypes, J extends SearchJudgeSta
     if (seen.kind === 'noted') return on.noted(judgeState, seen.address, seen.note, world);
     if (seen.kind !== 'began') return on[seen.kind](judgeState, seen.address, world);
     const { id, operation, startUs } = seen.record;
-    return searches.includes(operation.kind)
-      ? { ...judgeState, began: set(judgeState.began, id, startUs) }
-      : judgeState;
+    if (!searches.includes(operation.kind)) return judgeState;
+    return {
+      ...judgeState,
+      began: set(judgeState.began, id, startUs),
+      timeline: endWrites(judgeState.timeline, world),
+    };
   };
 }
 

@@ -29,13 +29,22 @@ export interface Timeline {
   readonly serving: Trie<readonly ServingPeriod[]>;
   /** For each holder, live or dead, the items that it has now and has registered. */
   readonly registered: Trie<readonly Item[]>;
-  /** For each key the live holders that have it now, registered or not. */
+  /** For each key the live holders that have saved it, registered or not. */
   readonly present: Trie<readonly ServingPeriod[]>;
   /** For each holder all its items. */
   readonly items: Trie<readonly Item[]>;
+  /** For each holder that may still be saving a change, its earlier items; see `unsaved.ts`. */
+  readonly beforeWrite: Trie<readonly Item[]>;
 }
 
-export const EMPTY_TIMELINE: Timeline = { ever: null, serving: null, registered: null, present: null, items: null };
+export const EMPTY_TIMELINE: Timeline = {
+  ever: null,
+  serving: null,
+  registered: null,
+  present: null,
+  items: null,
+  beforeWrite: null,
+};
 
 /** Records that this source has served the key. */
 export function recordServed(timeline: Timeline, source: string | Address, key: string): Timeline {
@@ -88,9 +97,11 @@ export function updateHolder(
   // Either the holder has fewer items, or it has registered more: lists of equal length are equal.
   const isSame = now.length === before.length;
   const registered = isSame ? timeline.registered : set(timeline.registered, holder, now);
+  const beforeWrite = get(timeline.beforeWrite, holder);
+  const saved = beforeWrite === undefined ? has : has.filter((item) => includes(beforeWrite, item));
   let { present } = timeline;
   for (const { key } of [...(get(timeline.items, holder) ?? []), ...has]) {
-    present = withHolder(present, key, holder, isLive && has.some((item) => item.key === key), nowUs);
+    present = withHolder(present, key, holder, isLive && saved.some((item) => item.key === key), nowUs);
   }
   let next: Timeline = { ...timeline, registered, present, items: set(timeline.items, holder, has) };
   for (const { key } of isSame ? now : [...before, ...now]) {

@@ -75,6 +75,6 @@ function sendRegistration(
     version: traits.ordersRegistrations ? version : null,
     resources: ownEntries(state),
   } as const;
-  ctx.request(homeOf(state), message, { kind: 'registration' }, requestTimeoutUs);
+  ctx.request(homeOf(state), message, { kind: 'registration' }, requestTimeoutUs, 'idle');
   return { ...state, version, registering: { completions, attempt } };
 }

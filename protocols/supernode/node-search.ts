@@ -132,7 +132,7 @@ function tryNext(state: NodeState, pending: PendingSearch, ctx: SupernodeContext
   // The node has no such file any more, or it would have found it at once.
   if (resolved === null || resolved.address === ctx.self) return skip(state, pending, ctx);
   const { address, fileName } = resolved;
-  ctx.request(address, { kind: 'fetch', fileName }, { kind: 'trial', pending }, requestTimeoutUs);
+  ctx.request(address, { kind: 'fetch', fileName }, { kind: 'trial', pending }, requestTimeoutUs, 'idle');
   return state;
 }
 
@@ -147,7 +147,7 @@ function skip(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): 
 function ask(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): NodeState {
   const message = { kind: 'search', ids: missingIds(pending), except: pending.except } as const;
   const tag = { kind: 'search', pending: { ...pending, failedTries: 0, asked: pending.asked + 1 } } as const;
-  ctx.request(homeOf(state), message, tag, searchAnswerTimeoutUs(ctx.config));
+  ctx.request(homeOf(state), message, tag, searchAnswerTimeoutUs(ctx.config), 'idle');
   return state;
 }
 

@@ -128,7 +128,13 @@ export const node = defineMachine<NodeRole>({
       case 'list':
         return complete(state, id, { kind: 'listed', files: resources.map(({ id, name }) => ({ id, name })) }, ctx);
       case 'alive':
-        ctx.request(homeOf(state), { kind: 'alive' }, { kind: 'alive', operation: id }, ctx.config.requestTimeoutUs);
+        ctx.request(
+          homeOf(state),
+          { kind: 'alive' },
+          { kind: 'alive', operation: id },
+          ctx.config.requestTimeoutUs,
+          'idle',
+        );
         return state;
       case 'search':
       case 'searchMany':

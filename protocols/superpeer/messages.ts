@@ -26,6 +26,8 @@ export type ToSuperpeer =
   | { readonly kind: 'keepAlive' }
   | { readonly kind: 'search'; readonly name: string }
   | { readonly kind: 'upload'; readonly name: string; readonly bytes: number }
+  /** The response to an upload is overdue. */
+  | { readonly kind: 'pollUpload'; readonly name: string }
   | { readonly kind: 'listResources' }
   | { readonly kind: 'listSuperpeers' }
   // From other superpeers, and from the balancer.
@@ -39,6 +41,8 @@ export type ToSuperpeer =
 
 export type ToPeer =
   | Ping
+  /** The sender has copied this version of the peer's registration. A pong confirms the copy. */
+  | { readonly kind: 'confirmCopy'; readonly version: number | null }
   | { readonly kind: 'store'; readonly name: string; readonly bytes: number }
   /** Another peer downloads the file. */
   | { readonly kind: 'fetch'; readonly name: string };
@@ -58,8 +62,7 @@ export type Reply =
   | { readonly kind: 'hit'; readonly peer: Address; readonly superpeer: Address }
   /** Not found; `incomplete` if not all superpeers have answered. */
   | { readonly kind: 'miss'; readonly incomplete: boolean }
-  | { readonly kind: 'uploaded'; readonly peer: Address }
-  | { readonly kind: 'uploadFailed'; readonly reason: string }
+  | UploadStatus
   | { readonly kind: 'resources'; readonly entries: readonly IndexEntry[] }
   /**
    * The superpeers that the sender knows: `active` ones, itself included, and those that do not
@@ -69,12 +72,17 @@ export type Reply =
   | { readonly kind: 'indexCopy'; readonly registrations: readonly CopiedRegistration[] }
   /** `peers` is the number of registered peers. */
   | { readonly kind: 'pong'; readonly peers: number }
-  /** Answers a ping of a superpeer that the peer has left. */
+  /** Answers a ping of a superpeer that the peer has left, or rejects a copy. */
   | { readonly kind: 'notYours' }
   | { readonly kind: 'stored'; readonly version: number | null; readonly resources: readonly string[] }
   /** The file itself, with its size. */
   | { readonly kind: 'file'; readonly name: string; readonly bytes: number }
   | { readonly kind: 'noSuchFile' };
+
+export type UploadStatus =
+  | { readonly kind: 'storing' }
+  | { readonly kind: 'uploaded'; readonly peer: Address }
+  | { readonly kind: 'uploadFailed'; readonly reason: string };
 
 export interface PeerRegistration {
   readonly name: string;
@@ -133,6 +141,7 @@ export const MESSAGES: MessageTable<Message> = {
     text: ({ registrations }) =>
       `my index has ${registrations.length === 0 ? 'no peers' : formatNames(registrations.map(({ name }) => name))}`,
   },
+  confirmCopy: { purpose: 'registration', bytes: HEAD, text: () => 'is my copy of your registration valid?' },
 
   keepAlive: { purpose: 'liveness', bytes: HEAD, text: () => 'are you there?' },
   stillHere: { purpose: 'liveness', bytes: HEAD, text: () => 'still here' },
@@ -151,6 +160,8 @@ export const MESSAGES: MessageTable<Message> = {
   miss: { purpose: 'search', bytes: HEAD, text: ({ incomplete }) => notFoundText(incomplete) },
 
   upload: { purpose: 'files', bytes: ({ bytes }) => HEAD + bytes, text: ({ name }) => `upload ${name}` },
+  pollUpload: { purpose: 'files', bytes: HEAD, text: ({ name }) => `is ${name} stored?` },
+  storing: { purpose: 'files', bytes: HEAD, text: () => 'still storing' },
   uploaded: { purpose: 'files', bytes: HEAD, text: ({ peer }, nameOf) => `uploaded: ${nameOf(peer)} has it` },
   uploadFailed: { purpose: 'files', bytes: HEAD, text: ({ reason }) => `upload failed: ${reason}` },
   store: { purpose: 'files', bytes: ({ bytes }) => HEAD + bytes, text: ({ name }) => `store ${name}` },

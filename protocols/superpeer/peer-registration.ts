@@ -12,12 +12,13 @@
  * one must have removed it, since the peer misses pings too.
  */
 
-import type { Address, DatagramInput, FailureReason } from '../../sim/protocol.ts';
+import { type Address, type DatagramInput, type FailureReason, isCorrected } from '../../sim/protocol.ts';
 import { trySave } from '../common/disk.ts';
+import { reply } from '../common/replies.ts';
 import type { Message } from './messages.ts';
 import { evictionBoundUs, groupCount, membersOf } from './setup/config.ts';
 import type { Partner, PeerState } from './state.ts';
-import type { PeerTag, SuperpeerContext, SuperpeerTypes } from './types.ts';
+import type { Incoming, PeerTag, SuperpeerContext, SuperpeerTypes } from './types.ts';
 
 // --- Finding a superpeer ---
 
@@ -106,10 +107,34 @@ function register(state: PeerState, partner: Partner, ctx: SuperpeerContext): Pe
   const epoch = partner.epoch + 1;
   const version = traits.ordersRegistrations ? state.version : null;
   const message = { kind: 'register', name, version, resources } as const;
-  ctx.request(partner.superpeer, message, { kind: 'register', epoch }, requestTimeoutUs);
+  ctx.request(partner.superpeer, message, { kind: 'register', epoch }, requestTimeoutUs, 'idle');
   // The superpeer may receive this message at the end of the time-out, and register the peer then.
   const lastContactUs = ctx.nowUs + requestTimeoutUs;
   return withPartner(state, { ...partner, sending: state.version, epoch, gone: false, lastContactUs });
+}
+
+/** A registration has ended. Over a slow link it may have arrived only now, after its timeout. */
+function endSending(partner: Partner, ctx: SuperpeerContext): Partner {
+  const isLate = ctx.nowUs > partner.lastContactUs && isCorrected(ctx.config, 'waitsForSlowTransfers');
+  return { ...partner, sending: null, lastContactUs: isLate ? ctx.nowUs : partner.lastContactUs };
+}
+
+/**
+ * A restarted partner has copied the peer's registration. To confirm the copy is like sending a
+ * registration: the peer must wait for it to expire, and failures of earlier requests do not count.
+ */
+export function confirmCopy(
+  state: PeerState,
+  { id, from, message }: Incoming<'confirmCopy'>,
+  ctx: SuperpeerContext,
+): PeerState {
+  const partner = state.phase === 'home' ? partnerOf(state, from) : undefined;
+  const isCurrent = message.version === null || message.version === state.version;
+  if (partner === undefined || partner.sending !== null || !isCurrent)
+    return reply(state, id, { kind: 'notYours' }, ctx);
+  ctx.reply(id, { kind: 'pong', peers: 0 });
+  const lastContactUs = ctx.nowUs + ctx.config.requestTimeoutUs;
+  return withPartner(state, { ...partner, epoch: partner.epoch + 1, gone: false, lastContactUs });
 }
 
 /** A partner has confirmed the registration. */
@@ -121,7 +146,7 @@ export function becomeRegistered(
 ): PeerState {
   const partner = currentPartner(state, superpeer, epoch);
   if (partner === undefined) return state;
-  const confirmed = { ...partner, sending: null, confirmed: partner.sending, misses: 0, lost: false };
+  const confirmed = { ...endSending(partner, ctx), confirmed: partner.sending, misses: 0, lost: false };
   return registerAll(completeChanges({ ...withPartner(state, confirmed), wasRegistered: true }, ctx), ctx);
 }
 
@@ -182,11 +207,11 @@ export function onPartnerFailure(
 ): PeerState {
   const partner = currentPartner(state, superpeer, epoch);
   if (partner === undefined) return state;
-  const sending = kind === 'register' ? null : partner.sending;
-  const isCertain = (reason === 'refused' || reason === 'reset') && sending === null;
+  const ended = kind === 'register' ? endSending(partner, ctx) : partner;
+  const isCertain = (reason === 'refused' || reason === 'reset') && ended.sending === null;
   const misses = partner.misses + 1;
-  if (!isCertain && misses < ctx.config.strikes) return withPartner(state, { ...partner, sending, misses });
-  return losePartner(state, { ...partner, sending }, isCertain, ctx);
+  if (!isCertain && misses < ctx.config.strikes) return withPartner(state, { ...ended, misses });
+  return losePartner(state, ended, isCertain, ctx);
 }
 
 /** A partner is leaving. */
@@ -220,7 +245,9 @@ function becomeOrphan(state: PeerState, ctx: SuperpeerContext): PeerState {
 function waitingTimeUs(state: PeerState, ctx: SuperpeerContext): number {
   if (!ctx.config.traits.waitsOutRegistration) return 0;
   const lastContactUs = state.partners.filter((partner) => !partner.gone).map((partner) => partner.lastContactUs);
-  return Math.max(0, Math.max(...lastContactUs) + evictionBoundUs(ctx.config) - ctx.nowUs);
+  // A contact is never further ahead than this, unless the clock was set back.
+  const latestUs = isCorrected(ctx.config, 'waitIsBounded') ? ctx.nowUs + ctx.config.requestTimeoutUs : Infinity;
+  return Math.max(0, Math.min(Math.max(...lastContactUs), latestUs) + evictionBoundUs(ctx.config) - ctx.nowUs);
 }
 
 // --- Partners ---

@@ -58,6 +58,6 @@ export function onSearchReply(
   const next = { ...onPartnerReply(state, from), answered: state.answered + 1 };
   if (answer.kind !== 'hit') return complete(next, operation, { kind: 'notFound', incomplete }, ctx);
   if (!download) return complete(next, operation, { ...answer, kind: 'found' }, ctx);
-  ctx.request(answer.peer, { kind: 'fetch', name }, { kind: 'fetch', operation }, ctx.config.transferTimeoutUs);
+  ctx.request(answer.peer, { kind: 'fetch', name }, { kind: 'fetch', operation }, ctx.config.transferTimeoutUs, 'idle');
   return next;
 }

@@ -21,6 +21,7 @@ import { complete, fail, reply } from '../common/replies.ts';
 import type { Datagram, Message, ToPeer, ToSuperpeer } from './messages.ts';
 import {
   becomeRegistered,
+  confirmCopy,
   keepAlive,
   livePartners,
   onAssigned,
@@ -37,6 +38,7 @@ import {
   withPartner,
 } from './peer-registration.ts';
 import { onSearchFailed, onSearchReply, search } from './peer-search.ts';
+import { onUploadFailed, onUploadReply, pollUpload, upload } from './peer-upload.ts';
 import { membersOf } from './setup/config.ts';
 import type { PeerState } from './state.ts';
 import type { Incoming, PeerBoot, PeerDisk, PeerRole, SuperpeerContext, SuperpeerOutcome } from './types.ts';
@@ -71,7 +73,7 @@ function start(boot: PeerBoot, durable: PeerDisk | null, ctx: SuperpeerContext):
 
 const DATAGRAMS: DatagramHandlers<PeerRole, Datagram> = { goodbye: onGoodbye };
 
-const REQUESTS: RequestHandlers<PeerRole, ToPeer> = { ping, fetch, store };
+const REQUESTS: RequestHandlers<PeerRole, ToPeer> = { ping, confirmCopy, fetch, store };
 
 export const peer = defineMachine<PeerRole>({
   start,
@@ -95,6 +97,9 @@ export const peer = defineMachine<PeerRole>({
       case 'fetch':
         if (message.kind === 'file') return complete(state, tag.operation, { kind: 'downloaded', from }, ctx);
         return fail(state, tag.operation, 'the peer that was found does not have it', ctx);
+      case 'upload':
+      case 'pollUpload':
+        return onUploadReply(state, tag.pending, message, ctx);
       case 'ask':
         ctx.complete(tag.operation, toOutcome(message, from));
         return onPartnerReply(state, from);
@@ -116,6 +121,9 @@ export const peer = defineMachine<PeerRole>({
         return onSearchFailed(state, tag, to, reason, ctx);
       case 'fetch':
         return fail(state, tag.operation, `the peer that was found did not send it: ${reason}`, ctx);
+      case 'upload':
+      case 'pollUpload':
+        return onUploadFailed(state, tag, reason, ctx);
       case 'ask': {
         const next = onPartnerFailure(state, to, reason, tag, ctx);
         return fail(next, tag.operation, `its superpeer did not answer: ${reason}`, ctx);
@@ -129,27 +137,24 @@ export const peer = defineMachine<PeerRole>({
         return keepAlive(state, ctx);
       case 'seek':
         return state.phase === 'waiting' ? seek(state, ctx) : state;
+      case 'pollUpload':
+        return pollUpload(state, timer.pending, ctx);
       case 'transferred':
         return reply(state, timer.request, { kind: 'file', name: timer.name, bytes: ctx.config.fileBytes }, ctx);
     }
   },
 
   onOperation(state, { id, operation }, ctx) {
-    const { fileBytes, requestTimeoutUs, transferTimeoutUs, uploadsOwnOnly } = ctx.config;
     const { resources } = state;
     switch (operation.kind) {
       case 'search':
       case 'download':
         return search(state, id, operation, ctx);
-      case 'upload': {
-        const { name } = operation;
-        if (uploadsOwnOnly && !resources.includes(name)) return fail(state, id, `it does not have ${name}`, ctx);
-        const message = { kind: 'upload', name, bytes: fileBytes } as const;
-        return ask(state, id, message, transferTimeoutUs + requestTimeoutUs, ctx);
-      }
+      case 'upload':
+        return upload(state, id, operation.name, ctx);
       case 'listResources':
       case 'listSuperpeers':
-        return ask(state, id, { kind: operation.kind }, requestTimeoutUs, ctx);
+        return ask(state, id, { kind: operation.kind }, ctx);
       case 'whichSuperpeer':
         return complete(
           state,
@@ -197,6 +202,9 @@ function fetch(state: PeerState, { id, message: { name } }: Incoming<'fetch'>, c
 
 /** Stores an uploaded file, and registers again. */
 function store(state: PeerState, { id, message: { name } }: Incoming<'store'>, ctx: SuperpeerContext): PeerState {
+  if (state.phase === 'leaving' && isCorrected(ctx.config, 'leavingPeersRefuseUploads')) {
+    return reply(state, id, { kind: 'uploadFailed', reason: 'it is leaving' }, ctx);
+  }
   const next = state.resources.includes(name) ? state : changeTo(state, [...state.resources, name], ctx);
   if (next === null) return reply(state, id, { kind: 'uploadFailed', reason: DISK_FULL }, ctx);
   const version = ctx.config.traits.ordersRegistrations ? next.version : null;
@@ -229,16 +237,11 @@ function without(names: readonly string[], name: string): readonly string[] {
 
 // --- Asking its superpeer ---
 
-function ask(
-  state: PeerState,
-  operation: OperationId,
-  message: ToSuperpeer,
-  timeoutUs: number,
-  ctx: SuperpeerContext,
-): PeerState {
+function ask(state: PeerState, operation: OperationId, message: ToSuperpeer, ctx: SuperpeerContext): PeerState {
   const [partner] = livePartners(state);
   if (partner === undefined) return fail(state, operation, 'it has no superpeer', ctx);
-  ctx.request(partner.superpeer, message, { kind: 'ask', operation, epoch: partner.epoch }, timeoutUs);
+  const tag = { kind: 'ask', operation, epoch: partner.epoch } as const;
+  ctx.request(partner.superpeer, message, tag, ctx.config.requestTimeoutUs, 'idle');
   return state;
 }
 

@@ -2,7 +2,8 @@
 import type { Address, OperationId, RequestId } from '../../sim/protocol.ts';
 import type { Item } from '../common/holder-index.ts';
 import type { Registry } from '../common/registrations.ts';
-import type { Query } from './messages.ts';
+import type { Trie } from '../common/trie.ts';
+import type { Query, UploadStatus } from './messages.ts';
 
 export type State = PeerState | SuperpeerState | BalancerState;
 
@@ -47,7 +48,7 @@ export interface Partner {
   readonly sending: number | null;
   /** Version of the last confirmed registration, or null. */
   readonly confirmed: number | null;
-  /** Number of registrations that the peer has sent there. */
+  /** Number of registrations that the peer has sent there, or has confirmed as copies. */
   readonly epoch: number;
   /** Requests without an answer, in a row. */
   readonly misses: number;
@@ -72,12 +73,14 @@ export interface SuperpeerState extends Registry<Item>, Watcher {
   readonly startedAtUs: number;
   /** Whether it has copied the index of its partner since its start. */
   readonly ready: boolean;
+  /** By uploading peer and file name: the status of the last such upload. */
+  readonly uploads: Trie<UploadStatus>;
 
   // Searches.
   readonly searches: readonly Search[];
   readonly lastSearch: number;
   /** Queries that it has received and may receive again, if `ttl` is more than 1. */
-  readonly seen: readonly { readonly query: Query; readonly untilUs: number }[];
+  readonly seen: readonly { readonly query: Query; readonly ttl: number; readonly untilUs: number }[];
   /** Its load: number of searches and lookups. */
   readonly handled: number;
 }

@@ -2,8 +2,9 @@
 import { type Address, isCorrected, type OfKind } from '../../sim/protocol.ts';
 import { holdersOf, itemsOf } from '../common/holder-index.ts';
 import { register, unregister } from '../common/registrations.ts';
+import { reply } from '../common/replies.ts';
 import { addressesIn, entriesOf, get, has, remove, set } from '../common/trie.ts';
-import type { CopiedRegistration, IndexEntry, Message, PeerRegistration } from './messages.ts';
+import type { CopiedRegistration, IndexEntry, Message, PeerRegistration, UploadStatus } from './messages.ts';
 import type { SuperpeerState } from './state.ts';
 import type { Incoming, SuperpeerContext, SuperpeerTag } from './types.ts';
 
@@ -74,12 +75,49 @@ export function upload(
   const { fileBytes, transferTimeoutUs } = ctx.config;
   const holders = holdersOf(state.index, name).map((held) => held.holder);
   const peer = chooseStoringPeer(state, from, holders);
+  const started = { request: id, uploader: from, name };
   if (peer !== undefined) {
-    const tag = { kind: 'store', request: id, name, peer } as const;
-    ctx.request(peer, { kind: 'store', name, bytes: fileBytes }, tag, transferTimeoutUs);
-  } else if (holders.length > 0) ctx.reply(id, { kind: 'uploaded', peer: holders[0] });
-  else ctx.reply(id, { kind: 'uploadFailed', reason: 'it has no peer to store it on' });
-  return state;
+    const tag = { kind: 'store', ...started, peer } as const;
+    ctx.request(peer, { kind: 'store', name, bytes: fileBytes }, tag, transferTimeoutUs, 'idle');
+    return setStatus(state, started, { kind: 'storing' }, ctx);
+  }
+  if (holders.length > 0) return setStatus(state, started, { kind: 'uploaded', peer: holders[0] }, ctx);
+  return setStatus(state, started, { kind: 'uploadFailed', reason: 'it has no peer to store it on' }, ctx);
+}
+
+type Upload = Pick<OfKind<SuperpeerTag, 'store'>, 'request' | 'uploader' | 'name'>;
+
+/** Responds if the upload has ended. The request may have timed out, so the status is kept too. */
+function setStatus(
+  state: SuperpeerState,
+  { request, uploader, name }: Upload,
+  status: UploadStatus,
+  ctx: SuperpeerContext,
+): SuperpeerState {
+  if (status.kind !== 'storing') ctx.reply(request, status);
+  return { ...state, uploads: set(state.uploads, `${uploader} ${name}`, status) };
+}
+
+export function pollUpload(
+  state: SuperpeerState,
+  { id, from, message: { name } }: Incoming<'pollUpload'>,
+  ctx: SuperpeerContext,
+): SuperpeerState {
+  const status = get(state.uploads, `${from} ${name}`);
+  // The status may belong to an earlier upload, whose file is gone.
+  const isGone =
+    status?.kind === 'uploaded' && holdersOf(state.index, name).every(({ holder }) => holder !== status.peer);
+  if (status !== undefined && !isGone) return reply(state, id, status, ctx);
+  return reply(state, id, { kind: 'uploadFailed', reason: 'its superpeer does not know the upload' }, ctx);
+}
+
+export function onStoreFailed(
+  state: SuperpeerState,
+  tag: Upload,
+  reason: string,
+  ctx: SuperpeerContext,
+): SuperpeerState {
+  return setStatus(state, tag, { kind: 'uploadFailed', reason: `the peer did not store it: ${reason}` }, ctx);
 }
 
 function chooseStoringPeer(state: SuperpeerState, uploader: Address, holders: readonly Address[]): Address | undefined {
@@ -92,17 +130,17 @@ function chooseStoringPeer(state: SuperpeerState, uploader: Address, holders: re
 /** A peer has stored a file: updates the index at once, if the peer is still registered here. */
 export function onStored(
   state: SuperpeerState,
-  { request, peer }: OfKind<SuperpeerTag, 'store'>,
+  tag: OfKind<SuperpeerTag, 'store'>,
   answer: Message,
   ctx: SuperpeerContext,
 ): SuperpeerState {
-  if (answer.kind === 'uploadFailed')
-    ctx.reply(request, { ...answer, reason: `the peer did not store it: ${answer.reason}` });
+  if (answer.kind === 'uploadFailed') return onStoreFailed(state, tag, answer.reason, ctx);
   if (answer.kind !== 'stored') return state;
-  ctx.reply(request, { kind: 'uploaded', peer });
+  const { peer } = tag;
+  const ended = setStatus(state, tag, { kind: 'uploaded', peer }, ctx);
   const known = get(state.registrations, peer);
-  if (known === undefined) return state;
-  const next = registerPeer(state, peer, { ...answer, name: known.name }, ctx);
+  if (known === undefined) return ended;
+  const next = registerPeer(ended, peer, { ...answer, name: known.name }, ctx);
   if (!isCorrected(ctx.config, 'uploadDoesNotRenew')) return next;
   // The peer may be waiting for this registration to expire, so its missed pings still count.
   const registration = { ...get(next.registrations, peer)!, number: known.number };
@@ -118,9 +156,26 @@ export function copyRegistrations(state: SuperpeerState): readonly CopiedRegistr
   });
 }
 
-/** Adds the registrations of the partner that it does not have itself. */
+/**
+ * Adds the registrations of the partner that it does not have itself. A peer may be waiting for its
+ * registration to expire (trait `waitsOutRegistration`), and a copy would prolong the registration.
+ * So such peers must confirm their copies first.
+ */
 export function takeCopy(state: SuperpeerState, answer: Message, ctx: SuperpeerContext): SuperpeerState {
+  const { config } = ctx;
   const copied = answer.kind === 'indexCopy' ? answer.registrations : [];
-  const unknown = copied.filter(({ peer }) => !has(state.registrations, peer));
-  return { ...unknown.reduce((now, one) => registerPeer(now, one.peer, one, ctx), state), ready: true };
+  const ready: SuperpeerState = { ...state, ready: true };
+  if (!config.traits.waitsOutRegistration || !isCorrected(config, 'copiesNeedConfirming')) {
+    return copied.reduce((now, copy) => addCopy(now, copy, ctx), ready);
+  }
+  for (const copy of copied.filter(({ peer }) => !has(state.registrations, peer))) {
+    const message = { kind: 'confirmCopy', version: copy.version } as const;
+    ctx.request(copy.peer, message, { kind: 'confirmCopy', copy }, config.requestTimeoutUs);
+  }
+  return ready;
+}
+
+/** A copy never replaces what the peer has registered itself. */
+export function addCopy(state: SuperpeerState, copy: CopiedRegistration, ctx: SuperpeerContext): SuperpeerState {
+  return has(state.registrations, copy.peer) ? state : registerPeer(state, copy.peer, copy, ctx);
 }

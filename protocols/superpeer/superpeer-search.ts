@@ -7,12 +7,13 @@
  * With a `ttl` of more than 1 the search is a flood: each superpeer forwards a query once, to all
  * neighbours except the one that it came from, and answers later copies with "not found". On a
  * connected graph with E edges and N superpeers a search that finds nothing costs exactly 2E − N +
- * 1 lookups, if `ttl` is large enough.
+ * 1 lookups, if `ttl` is at least N − 1. With a smaller `ttl` the first copy may have used up its
+ * hops on a detour, so a later copy with more hops left is forwarded too.
  *
  * Without the trait `marksSearches` a lookup is a search like any other. The receiver asks the
  * other superpeers too, also the one that asks it. If no peer has the file, this never ends.
  */
-import type { Address, OfKind } from '../../sim/protocol.ts';
+import { type Address, isCorrected, type OfKind } from '../../sim/protocol.ts';
 import { holdersOf } from '../common/holder-index.ts';
 import { reply } from '../common/replies.ts';
 import type { Message, Query, Reply } from './messages.ts';
@@ -39,7 +40,7 @@ export function search(
   if (held !== undefined) return reply(counted, id, { kind: 'hit', peer: held.holder, superpeer: ctx.self }, ctx);
   const query: Query = { origin: ctx.self, startedAtUs: state.startedAtUs, number };
   const started = { number, request: id, name, query, ttl: ctx.config.ttl };
-  return askOthers(remember(counted, query, ctx), started, null, ctx);
+  return askOthers(remember(counted, query, ctx.config.ttl, ctx), started, null, ctx);
 }
 
 /** A lookup of another superpeer. */
@@ -48,10 +49,10 @@ export function lookup(state: SuperpeerState, input: Incoming<'lookup'>, ctx: Su
   const { name, ttl, query } = message;
   if (query === null) return search(state, input, ctx);
   const counted = { ...state, handled: state.handled + 1 };
-  if (hasSeen(state, query)) return reply(counted, id, { kind: 'miss', incomplete: false }, ctx);
+  if (isDuplicate(state, query, ttl, ctx.config)) return reply(counted, id, { kind: 'miss', incomplete: false }, ctx);
   const [held] = holdersOf(state.index, name);
   if (held !== undefined) return reply(counted, id, { kind: 'hit', peer: held.holder, superpeer: ctx.self }, ctx);
-  const seen = remember(counted, query, ctx);
+  const seen = remember(counted, query, ttl, ctx);
   if (ttl > 1) {
     const number = seen.lastSearch + 1;
     return askOthers({ ...seen, lastSearch: number }, { number, request: id, name, query, ttl: ttl - 1 }, from, ctx);
@@ -196,15 +197,25 @@ function withSearch(state: SuperpeerState, search: Search): SuperpeerState {
 // --- Queries that arrive twice ---
 
 /** Remembers a query. With a `ttl` of 1 none can arrive twice. */
-function remember(state: SuperpeerState, query: Query, ctx: SuperpeerContext): SuperpeerState {
+function remember(state: SuperpeerState, query: Query, ttl: number, ctx: SuperpeerContext): SuperpeerState {
   if (ctx.config.ttl === 1) return state;
   const untilUs = ctx.nowUs + 2 * lookupTimeoutUs(ctx.config, ctx.config.ttl);
   const fresh = state.seen.filter((one) => one.untilUs > ctx.nowUs);
-  return { ...state, seen: [...fresh, { query, untilUs }] };
+  return { ...state, seen: [...fresh, { query, ttl, untilUs }] };
 }
 
-function hasSeen(state: SuperpeerState, { origin, startedAtUs, number }: Query): boolean {
+/** Whether an earlier copy of the query reaches every superpeer that this copy would reach. */
+function isDuplicate(state: SuperpeerState, query: Query, ttl: number, config: SuperpeerConfig): boolean {
   return state.seen.some(
-    ({ query }) => query.origin === origin && query.number === number && query.startedAtUs === startedAtUs,
+    (earlier) => isSameQuery(earlier.query, query) && (earlier.ttl >= ttl || !detoursMatter(config)),
   );
+}
+
+/** In a mesh the origin asks every superpeer itself, and no detour has more than N − 1 hops. */
+function detoursMatter(config: SuperpeerConfig): boolean {
+  return config.shape !== 'mesh' && config.ttl < config.superpeers - 1 && isCorrected(config, 'floodsReachTheirTtl');
+}
+
+function isSameQuery(a: Query, b: Query): boolean {
+  return a.origin === b.origin && a.number === b.number && a.startedAtUs === b.startedAtUs;
 }

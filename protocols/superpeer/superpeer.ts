@@ -23,11 +23,14 @@ import {
   pingSuperpeers,
 } from './superpeer-liveness.ts';
 import {
+  addCopy,
   copyRegistrations,
   entriesIn,
   onPingEnded,
   onStored,
+  onStoreFailed,
   pingPeers,
+  pollUpload,
   registerPeer,
   takeCopy,
   upload,
@@ -42,7 +45,7 @@ function start(boot: SuperpeerBoot, _durable: unknown, ctx: SuperpeerContext): S
   ctx.setTimer({ kind: 'ping' }, joinedLater(config, self) ? 1 : config.pingEveryUs);
   if (config.traits.pingsPeers) ctx.setTimer({ kind: 'pingPeers' }, config.peerPingEveryUs);
   if (partner !== undefined) {
-    ctx.request(partner, { kind: 'copyIndex' }, { kind: 'copyIndex' }, config.requestTimeoutUs);
+    ctx.request(partner, { kind: 'copyIndex' }, { kind: 'copyIndex' }, config.requestTimeoutUs, 'idle');
   }
   return {
     role: 'superpeer',
@@ -50,6 +53,7 @@ function start(boot: SuperpeerBoot, _durable: unknown, ctx: SuperpeerContext): S
     startedAtUs: ctx.nowUs,
     ...EMPTY_REGISTRY,
     ready: partner === undefined,
+    uploads: null,
     others: boot.neighbours.map(knownSuperpeer),
     searches: [],
     lastSearch: 0,
@@ -76,6 +80,7 @@ const REQUESTS: RequestHandlers<SuperpeerRole, ToSuperpeer> = {
   search,
   lookup,
   upload,
+  pollUpload,
   listResources: (state, { id }, ctx) => reply(state, id, { kind: 'resources', entries: entriesIn(state) }, ctx),
   listSuperpeers(state, { id }, ctx) {
     const active = [...activeSuperpeers(state), ctx.self].sort((a, b) => a - b);
@@ -105,6 +110,8 @@ export const superpeer = defineMachine<SuperpeerRole>({
         return onLookupEnded(state, tag.search, from, message, ctx);
       case 'copyIndex':
         return takeCopy(state, message, ctx);
+      case 'confirmCopy':
+        return message.kind === 'pong' ? addCopy(state, tag.copy, ctx) : state;
       case 'store':
         return onStored(state, tag, message, ctx);
     }
@@ -120,8 +127,10 @@ export const superpeer = defineMachine<SuperpeerRole>({
         return onLookupEnded(state, tag.search, to, null, ctx);
       case 'copyIndex':
         return { ...state, ready: true };
+      case 'confirmCopy':
+        return state;
       case 'store':
-        return reply(state, tag.request, { kind: 'uploadFailed', reason: `the peer did not store it: ${reason}` }, ctx);
+        return onStoreFailed(state, tag, reason, ctx);
     }
   },
 

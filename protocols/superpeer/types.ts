@@ -8,7 +8,7 @@ import type {
   RequestId,
   RequestInput,
 } from '../../sim/protocol.ts';
-import type { IndexEntry, Message, Request } from './messages.ts';
+import type { CopiedRegistration, IndexEntry, Message, Request } from './messages.ts';
 import type { SuperpeerConfig } from './setup/config.ts';
 import type { BalancerState, PeerState, State, SuperpeerState } from './state.ts';
 
@@ -86,6 +86,8 @@ export type PeerTimer =
   | { readonly kind: 'keepAlive' }
   /** Look for a superpeer. */
   | { readonly kind: 'seek' }
+  /** Ask for the status of an upload; the timer's id is the operation. */
+  | { readonly kind: 'pollUpload'; readonly pending: PendingUpload }
   /** A file has been sent; the timer's id is the request. */
   | { readonly kind: 'transferred'; readonly request: RequestId; readonly name: string };
 
@@ -161,6 +163,7 @@ export type PeerTag =
   | { readonly kind: 'unregister' }
   | { readonly kind: 'search'; readonly pending: PendingSearch; readonly epoch: number }
   | { readonly kind: 'fetch'; readonly operation: OperationId }
+  | { readonly kind: 'upload' | 'pollUpload'; readonly pending: PendingUpload; readonly epoch: number }
   | { readonly kind: 'ask'; readonly operation: OperationId; readonly epoch: number };
 
 export type SuperpeerTag =
@@ -169,7 +172,14 @@ export type SuperpeerTag =
   | { readonly kind: 'pingPeer'; readonly peer: Address; readonly registration: number }
   | { readonly kind: 'lookup'; readonly search: number }
   | { readonly kind: 'copyIndex' }
-  | { readonly kind: 'store'; readonly request: RequestId; readonly name: string; readonly peer: Address };
+  | { readonly kind: 'confirmCopy'; readonly copy: CopiedRegistration }
+  | {
+      readonly kind: 'store';
+      readonly request: RequestId;
+      readonly uploader: Address;
+      readonly name: string;
+      readonly peer: Address;
+    };
 
 /** A client's search at a peer. The tags of its requests carry it. */
 export interface PendingSearch {
@@ -179,4 +189,11 @@ export interface PendingSearch {
   readonly download: boolean;
   /** Superpeers that the peer has asked. */
   readonly tried: readonly Address[];
+}
+
+/** A client's upload at a peer. */
+export interface PendingUpload {
+  readonly operation: OperationId;
+  readonly name: string;
+  readonly superpeer: Address;
 }

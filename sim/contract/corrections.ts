@@ -184,6 +184,41 @@ const TABLE = {
     systems: ['superpeer'],
     what: 'A peer that stores an upload does not renew its registration by that.',
   },
+  judgesIgnoreUnsaved: {
+    since: '0.6.0',
+    systems: ['supernode', 'superpeer'],
+    what: 'The judge does not blame a search for ignoring a change that is not saved yet.',
+  },
+  floodsReachTheirTtl: {
+    since: '0.6.0',
+    systems: ['superpeer'],
+    what: 'A superpeer forwards a search again if a later copy has a larger TTL.',
+  },
+  partnersShareLinks: {
+    since: '0.6.0',
+    systems: ['superpeer'],
+    what: 'Two partners have the same neighbours in the overlay.',
+  },
+  copiesNeedConfirming: {
+    since: '0.6.0',
+    systems: ['superpeer'],
+    what: 'A registration that is copied from a partner counts only when its peer has confirmed it.',
+  },
+  waitsForSlowTransfers: {
+    since: '0.6.0',
+    systems: ['superpeer'],
+    what: 'A peer waits for an upload that makes progress, and counts a slow registration from its end.',
+  },
+  waitIsBounded: {
+    since: '0.6.0',
+    systems: ['superpeer'],
+    what: 'A clock that was set back does not delay the failover of a peer.',
+  },
+  leavingPeersRefuseUploads: {
+    since: '0.6.0',
+    systems: ['superpeer'],
+    what: 'A peer that is leaving does not store an upload.',
+  },
 } satisfies Record<string, Row>;
 
 export type CorrectionName = keyof typeof TABLE;

@@ -17,6 +17,7 @@ import { findRegistries } from '../../common/registrations.ts';
 import { createObserver, recordSearchResult } from '../../common/searches.ts';
 import { recordServed, type Timeline, updateHolder } from '../../common/timeline.ts';
 import { forEachDifference, get, remove, set, type Trie } from '../../common/trie.ts';
+import { beginWrite } from '../../common/unsaved.ts';
 import { allAddresses } from '../../common/world.ts';
 import { formatLocation } from '../locations.ts';
 import { homeOf, ownEntries } from '../node-registration.ts';
@@ -96,12 +97,8 @@ function onChanged(
   if (before.role === 'node' && after.role === 'node') {
     const homes = homesAfter(judgeState, address, after, world);
     if (before.resources === after.resources) return { ...judgeState, homes };
-    return trackNode(
-      { ...judgeState, homes, timeline: recordResources(judgeState.timeline, after) },
-      address,
-      after,
-      world,
-    );
+    const timeline = recordResources(beginWrite(judgeState.timeline, address, world), after);
+    return trackNode({ ...judgeState, homes, timeline }, address, after, world);
   }
   let now = judgeState;
   if (before.role === 'supernode' && after.role === 'supernode') {

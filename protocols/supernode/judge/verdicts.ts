@@ -4,6 +4,7 @@ import { formatNames } from '../../common/incidents.ts';
 import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches.ts';
 import { everServed, findPresentSince, findServingSince } from '../../common/timeline.ts';
 import { forEach, get } from '../../common/trie.ts';
+import { isStillOnDisk } from '../../common/unsaved.ts';
 import { nameOf, namesOf } from '../../common/world.ts';
 import { formatLocation } from '../locations.ts';
 import { idsOf, type Resource } from '../resources.ts';
@@ -151,7 +152,9 @@ export function verdictOnResult(
   }
   if (!everServed(judgeState.timeline, location, id)) return { verdict: 'wrong', why: `${location} never had ${what}` };
   if (servesNow(location, id, world)) return CORRECT;
+  const node = findLocation(location, world)?.address ?? NO_PROCESS;
+  if (isStillOnDisk(judgeState.timeline, node, id, world)) return CORRECT;
   const stale = { verdict: 'stale', why: `${location} no longer serves ${what}` };
-  const deadSinceUs = get(judgeState.deadSinceUs, findLocation(location, world)?.address ?? NO_PROCESS);
+  const deadSinceUs = get(judgeState.deadSinceUs, node);
   return deadSinceUs === undefined ? stale : { ...stale, measures: { 'dead for': world.nowUs - deadSinceUs } };
 }

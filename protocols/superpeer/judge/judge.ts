@@ -16,6 +16,7 @@ import { addIncident } from '../../common/incidents.ts';
 import { createObserver, recordSearchResult } from '../../common/searches.ts';
 import { recordServed, setServing, type Timeline, updateHolder } from '../../common/timeline.ts';
 import { addressesIn, forEachDifference, get, set, type Trie } from '../../common/trie.ts';
+import { beginWrite } from '../../common/unsaved.ts';
 import { allAddresses, nameOf, namesOf } from '../../common/world.ts';
 import { groupCount } from '../setup/config.ts';
 import type { PeerState, State, SuperpeerState } from '../state.ts';
@@ -95,7 +96,7 @@ function onChanged(
   if (before.role === 'peer' && after.role === 'peer') {
     const followed = { ...judgeState, homes: homesAfter(judgeState, address, after) };
     if (before.resources === after.resources && before.phase === after.phase) return followed;
-    const timeline = recordResources(judgeState.timeline, address, after);
+    const timeline = recordResources(beginWrite(judgeState.timeline, address, world), address, after);
     const updated = updateIndexed({ ...followed, timeline }, address, before.resources, world);
     return trackPeer(updated, address, after, world);
   }

@@ -6,6 +6,7 @@ import { findRegistries } from '../../common/registrations.ts';
 import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches.ts';
 import { everServed, findPresentSince, findServingSince } from '../../common/timeline.ts';
 import { forEach, get } from '../../common/trie.ts';
+import { isStillOnDisk } from '../../common/unsaved.ts';
 import { nameOf, namesOf } from '../../common/world.ts';
 import { partnerOf } from '../peer-registration.ts';
 import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../types.ts';
@@ -109,7 +110,12 @@ export function verdictOnSearch(
   if (!everServed(judgeState.timeline, peer, name)) {
     return { verdict: 'wrong', why: `${nameOf(peer, world)} never had ${name}` };
   }
-  return correctIf(servesNow(peer, name, world), 'stale', `${nameOf(peer, world)} no longer serves ${name}`);
+  return correctIf(mayServe(judgeState, peer, name, world), 'stale', `${nameOf(peer, world)} no longer serves ${name}`);
+}
+
+/** Whether the peer serves the resource, or has not yet saved its removal. */
+function mayServe({ timeline }: JudgeState, peer: Address, name: string, world: SuperpeerWorld): boolean {
+  return servesNow(peer, name, world) || isStillOnDisk(timeline, peer, name, world);
 }
 
 /** Whether the peer had the resource, and another operation has removed it. Then nothing is lost. */
@@ -177,7 +183,7 @@ function verdictOnResources(
   if (state.role !== 'superpeer') return { verdict: 'wrong', why: 'no superpeer answered' };
   const names = entries.map(({ name }) => name);
   const gone = names.filter(
-    (name) => !holdersOf(state.index, name).some(({ holder }) => servesNow(holder, name, world)),
+    (name) => !holdersOf(state.index, name).some(({ holder }) => mayServe(judgeState, holder, name, world)),
   );
   if (gone.length > 0) return { verdict: 'stale', why: `none of its live peers has ${formatNames(gone)}` };
   const named = new Set(names);

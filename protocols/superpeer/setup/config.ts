@@ -112,7 +112,7 @@ export const superpeerSettings = settings({
   transferTime: zDuration
     .prefault('200ms')
     .describe('How long a peer takes to send a file. Use 0 if links have a bandwidth.'),
-  transferTimeout: zPeriod.prefault('10s').describe('Timeout of a download or an upload.'),
+  transferTimeout: zPeriod.prefault('10s').describe('A download or an upload fails after this long without progress.'),
   fileSize: zSize.prefault('1MB').describe('Size of each file. It matters if links have a bandwidth.'),
 });
 

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import {
   type Address,
+  isCorrected,
   type Membership,
   type Participant,
   type ProcessSpec,
@@ -50,7 +51,7 @@ export const membership: Membership<SuperpeerTypes> = {
     const neighbours = neighboursIn(edges, config.superpeers);
     return [
       ...superpeers.map(({ role, name, host }, i): Spec => {
-        return { role, name, host, boot: { role: 'superpeer', name, neighbours: knownTo(i, neighbours[i], config) } };
+        return { role, name, host, boot: { role: 'superpeer', name, neighbours: knownTo(i, neighbours, config) } };
       }),
       ...balancers.map(({ role, name, host }): Spec => ({ role, name, host, boot: { role: 'balancer' } })),
       ...participantsOrDefaults('peer', config.peers, participants).map((peer, turn) =>
@@ -130,9 +131,14 @@ function peerSpec(
 
 // --- Topologies ---
 
-/** The superpeers that this one knows: its neighbours with their partners, and its own partner. */
-function knownTo(superpeer: Address, neighbours: readonly Address[], config: SuperpeerConfig): readonly Address[] {
-  const groups = [superpeer, ...neighbours].map((one) => groupOf(config, one));
+/** The superpeers that this one knows: its partner, and the groups that are linked to either. */
+function knownTo(
+  superpeer: Address,
+  neighbours: readonly (readonly Address[])[],
+  config: SuperpeerConfig,
+): readonly Address[] {
+  const own = isCorrected(config, 'partnersShareLinks') ? membersOf(config, groupOf(config, superpeer)) : [superpeer];
+  const groups = [superpeer, ...own.flatMap((one) => neighbours[one])].map((one) => groupOf(config, one));
   const known = [...new Set(groups)].flatMap((group) => membersOf(config, group));
   return known.filter((one) => one !== superpeer).sort((a, b) => a - b);
 }

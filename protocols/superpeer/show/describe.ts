@@ -24,6 +24,7 @@ export const describe: Describe<SuperpeerTypes> = {
   timer: byKind<SuperpeerTypes['Timer']>({
     keepAlive: 'keep-alive',
     seek: 'look for a superpeer',
+    pollUpload: ({ pending }) => `poll the upload of ${pending.name}`,
     transferred: ({ name }) => `${name} has been sent`,
     ping: 'ping superpeers',
     pingPeers: 'ping peers',
@@ -104,7 +105,7 @@ function state(state: State, nameOf: NameOf = byAddress): unknown {
       return { phase, partners: named, resources, ...rest, unregistering: unregistering.map(nameOf) };
     }
     case 'superpeer': {
-      const { role: _, name: __, registrations, index, strikes, others, ...rest } = state;
+      const { role: _, name: __, uploads: ___, registrations, index, strikes, others, ...rest } = state;
       return {
         registered: addressesIn(registrations).map(nameOf),
         strikes: byName(strikes, nameOf),

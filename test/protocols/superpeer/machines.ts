@@ -1,5 +1,6 @@
 // The machines for the driver. The superpeers are n0 to n3, the balancer is n4, and the peers are n5 to n7.
 
+import { entriesOf } from '../../../protocols/common/trie.ts';
 import { balancer } from '../../../protocols/superpeer/balancer.ts';
 import { superpeer as system } from '../../../protocols/superpeer/index.ts';
 import { peer } from '../../../protocols/superpeer/peer.ts';
@@ -33,7 +34,8 @@ export const fixture: Fixture<SuperpeerTypes> = {
     const { others, partners, ...rest } = describe.state!(state, String) as Record<string, { superpeer: string }[]>;
     const each = (others ?? partners).map(({ superpeer, ...fields }) => [`n${superpeer}`, fields]);
     const searches = state.role === 'superpeer' ? state.searches.map(({ number }) => number) : [];
-    return { ...rest, searches, partners: partners?.map((one) => one.superpeer) ?? null, ...Object.fromEntries(each) };
+    const uploads = state.role === 'superpeer' ? entriesOf(state.uploads).map(([, { kind }]) => kind) : [];
+    return { ...rest, searches, uploads, partners: partners?.map((one) => one.superpeer) ?? null, ...Object.fromEntries(each) };
   },
 };
 

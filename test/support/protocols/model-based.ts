@@ -69,7 +69,7 @@ function observe<P extends ProtocolTypes, J>(
   scenario: string,
   seen: Set<string>,
 ): Observed<P> {
-  const simulation = new Simulation(planFrom(system, scenario));
+  const simulation = new Simulation(planFrom(system, scenario), { gauges: false });
   simulation.run();
   const { history, world } = simulation;
   expect(simulation.ended.forgotten, 'operations that the history has dropped').toBe(0);

@@ -65,7 +65,8 @@ describe('a location', () => {
 test('of several findings the worst one counts', () => {
   const { rate } = moment(
     3 * SECOND,
-    '{ at: 1s, crash: eva }, { at: 1s, crash: supernode-1 }, { at: 1s, addResource: { node: ana, resource: d } }',
+    `{ at: 1s, crash: eva }, { at: 1s, crash: supernode-1 }, { at: 1s, addResource: { node: ana, resource: d } },
+    { at: 1s, findMany: { node: zoe } }`,
   );
   const findings = [
     { id: idFor('a'), location: at('zoe', 'a') },

@@ -39,6 +39,7 @@ const messages: Samples<Message> = {
     { name: 'song', ttl: 2, query },
   ],
   copyIndex: [{}],
+  confirmCopy: [{ version: 1 }],
   ping: [{}],
   store: [{ name: 'song', bytes: 1000 }],
   fetch: [{ name: 'song' }],
@@ -51,6 +52,8 @@ const messages: Samples<Message> = {
   hit: [{ peer: 4, superpeer: 0 }],
   miss: [{ incomplete: false }, { incomplete: true }],
   uploaded: [{ peer: 4 }],
+  pollUpload: [{ name: 'a' }],
+  storing: [{}],
   uploadFailed: [{ reason: 'no peer' }],
   resources: [{ entries: [] }, { entries }],
   superpeers: [

@@ -1,0 +1,138 @@
+// Generates the cases of the two systems with an index, supernodes and superpeers: four members
+// that share three files, and a script of operations, churn and faults.
+
+import fc from 'fast-check';
+import { packetLoss, partition, serverCrash, timingFault } from '../../support/protocols/faults.ts';
+
+export const MEMBERS = ['ana', 'bob', 'eva', 'leo'];
+/** Few names, so that operations often meet on one file. */
+export const FILES = ['a', 'b', 'c'];
+
+export interface Member {
+  readonly name: string;
+  readonly files: readonly string[];
+  /** Selects its supernode or superpeer, modulo their number. */
+  readonly home: number;
+}
+
+/** An entry of a script, with what the model must know about it. */
+export interface Step {
+  readonly text: string;
+  readonly joins?: Omit<Member, 'home'>;
+  readonly stops?: { readonly name: string; readonly forS: number };
+}
+
+export type TimedStep = Step & { readonly atS: number };
+
+export interface SharingCase {
+  readonly members: readonly Member[];
+  readonly script: readonly TimedStep[];
+}
+
+export const member = fc.constantFrom(...MEMBERS);
+export const file = fc.constantFrom(...FILES);
+export const variant = fc.constantFrom('hardened', 'described');
+export const between = (min: number, max: number) => fc.noBias(fc.integer({ min, max }));
+export const listOf = <T>(item: fc.Arbitrary<T>, maxLength: number) =>
+  fc.noBias(fc.array(item, { maxLength, size: 'max' }));
+
+/** Any subset of these settings. A failure shrinks to the settings that it needs. */
+export const anyOf = (...settings: string[]) => fc.noBias(fc.subarray(settings));
+
+const files = fc.subarray(FILES, { maxLength: 2 });
+
+export const members: fc.Arbitrary<Member[]> = fc.noBias(
+  fc.tuple(...MEMBERS.map((name) => fc.record({ name: fc.constant(name), files, home: fc.nat(11) }))),
+);
+
+/** A seed, and a network that loses nothing and is fast enough for the default timeouts. */
+export const network = fc
+  .tuple(
+    fc.noShrink(between(1, 9999)),
+    anyOf('latency: { uniform: [1ms, 60ms] }', 'duplicate: 20%', 'bandwidth: 50Mbit/s', 'requests: { transport: udp }'),
+  )
+  .map(([seed, settings]) => `seed: ${seed}, network: { ${settings} }`);
+
+// --- Steps ---
+
+export function operation(kind: string, resource = file, node = member): fc.Arbitrary<Step> {
+  return fc.tuple(node, resource).map(([at, name]) => ({ text: `${kind}: { node: ${at}, resource: ${name} }` }));
+}
+
+export const query = (kind: string, node: string): Step => ({ text: `${kind}: { node: ${node} }` });
+
+export const change = fc.oneof(operation('addResource'), operation('removeResource'));
+
+export const join = fc.tuple(fc.noShrink(between(1, 999_999_999)), files).map(([id, files]): Step => {
+  return { text: `join: { name: new-${id}, files: [${files}] }`, joins: { name: `new-${id}`, files } };
+});
+
+/** Only leo leaves, and leo never crashes: a member that is down would miss the request to leave. */
+export const leave = fc.constant<Step>({ text: 'leave: leo', stops: { name: 'leo', forS: Infinity } });
+
+export function crashOf(name: string, forS = Infinity, kind = 'crash'): Step {
+  const restart = forS === Infinity ? '' : `, restart: after ${forS}s`;
+  return { text: `${kind}: { nodes: ${name}${restart} }`, stops: { name, forS } };
+}
+
+/** A crashed process refuses connections, and a crashed host is silent. */
+export const crashKind = fc.constantFrom('crash', 'crashHost');
+
+export const crash = fc
+  .tuple(fc.constantFrom('ana', 'bob', 'eva'), fc.constantFrom(0.1, 1, 4, Infinity), crashKind)
+  .map((drawn) => crashOf(...drawn));
+
+const badDisk = fc
+  .tuple(member, fc.constantFrom('writes: refused', 'latency: 700ms'))
+  .map(([name, how]): Step => ({ text: `disk: { nodes: ${name}, ${how}, for: 4s }` }));
+
+// --- Scripts ---
+
+/** One step after the other. @param takesS how long the next step waits. */
+export function inSequence(step: fc.Arbitrary<Step>, maxLength: number, takesS: (step: Step) => number) {
+  return listOf(step, maxLength).map((steps) =>
+    steps.map((one, i) => ({ ...one, atS: steps.slice(0, i).reduce((sum, earlier) => sum + takesS(earlier), 2) })),
+  );
+}
+
+/** Steps at any times in this period, so that they may overlap. */
+export function during(fromS: number, untilS: number, step: fc.Arbitrary<Step>, maxLength: number) {
+  const timed = fc.tuple(step, between(10 * fromS, 10 * untilS));
+  return listOf(
+    timed.map(([one, tenths]): TimedStep => ({ ...one, atS: tenths / 10 })),
+    maxLength,
+  );
+}
+
+export function together(...scripts: fc.Arbitrary<readonly TimedStep[]>[]): fc.Arbitrary<TimedStep[]> {
+  return fc.tuple(...scripts).map((parts) => parts.flat().sort((a, b) => a.atS - b.atS));
+}
+
+export const FAULTS_END_S = 20;
+
+/** Members join, leave, crash and restart, and their disks are slow or full. */
+export const churn = during(1, FAULTS_END_S - 4, fc.oneof(crash, crash, join, leave, badDisk), 4);
+
+/** Servers restart, and all processes suffer loss, partitions, pauses and wrong clocks. */
+export function faults(servers: readonly string[]): fc.Arbitrary<string[]> {
+  const phase = { members: MEMBERS, servers, endS: FAULTS_END_S };
+  return listOf(fc.oneof(serverCrash(phase), partition(phase), packetLoss(phase), timingFault(phase)), 6);
+}
+
+/** Ana crashes before her slow disk has saved a change. A client searches for the changed file. */
+export function unsavedChange(searchAt: string) {
+  const write = fc.constantFrom('addResource', 'removeResource').map((kind) => [
+    { atS: 1, text: 'disk: { nodes: ana, latency: 6s, for: 2s }' },
+    { atS: 2, text: `${kind}: { node: ana, resource: a }` },
+    { atS: 7, ...crashOf('ana', 0.1) },
+  ]);
+  const search = operation('search', fc.constant('a'), fc.constant(searchAt));
+  return together(write, during(2, 3, search, 5), during(9, 10, search, 3));
+}
+
+export const formatScript = (script: readonly TimedStep[]) =>
+  `script: [${script.map(({ atS, text }) => `{ at: ${atS}s, ${text} }`)}]`;
+
+/** The run goes on for this long after the last step. */
+export const formatDuration = (script: readonly TimedStep[], afterS: number) =>
+  `duration: ${Math.ceil(Math.max(FAULTS_END_S / 2, ...script.map(({ atS }) => atS))) + afterS}s`;

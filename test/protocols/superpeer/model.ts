@@ -1,0 +1,75 @@
+// Compares what the clients of superpeers were told with the model of a file-sharing network.
+
+import { expect } from 'vitest';
+import type { SuperpeerTypes } from '../../../protocols/superpeer/types.ts';
+import { type Call, describeCall, type Observed } from '../../support/protocols/model-based.ts';
+import type { SharingCase } from '../common/sharing-cases.ts';
+import { type Change, expectCorrectResult, type SharingModel, sharingModel } from '../common/sharing-model.ts';
+
+type Run = Observed<SuperpeerTypes>;
+type SuperpeerCall = Call<SuperpeerTypes>;
+
+export function modelOf(run: Run, drawn: SharingCase): SharingModel {
+  const changes = run.calls.flatMap((call) => changesBy(run, call));
+  return sharingModel(drawn, changes);
+}
+
+function changesBy(run: Run, { node, operation, outcome, startUs, endUs }: SuperpeerCall): Change[] {
+  const isAcknowledged = outcome !== null && outcome.kind !== 'failed';
+  const change = (file: string, adds: boolean, member: string | null = node) => ({
+    member,
+    file,
+    adds,
+    startUs,
+    endUs,
+    isAcknowledged,
+  });
+  if (operation.kind === 'upload')
+    return [change(operation.name, true, isAcknowledged ? nameAt(run, outcome.peer) : null)];
+  // A peer that refuses a change has not made it.
+  if (outcome?.kind === 'failed') return [];
+  if (operation.kind === 'changeResource') return [change(operation.from, false), change(operation.to, true)];
+  if (operation.kind === 'addResource') return [change(operation.name, true)];
+  return operation.kind === 'removeResource' ? [change(operation.name, false)] : [];
+}
+
+const nameAt = (run: Run, address: number) => run.simulation.world.process(address).name;
+
+/** The member that a search or download names, null for "not found", and otherwise undefined. */
+export function resultOf(run: Run, { outcome }: SuperpeerCall): string | null | undefined {
+  if (outcome?.kind === 'found') return nameAt(run, outcome.peer);
+  if (outcome?.kind === 'downloaded') return nameAt(run, outcome.from);
+  return outcome?.kind === 'notFound' ? null : undefined;
+}
+
+function mustRefuse(model: SharingModel, call: SuperpeerCall): boolean {
+  const { node, operation } = call;
+  if (operation.kind === 'addResource') return model.had(node, operation.name, call);
+  if (operation.kind === 'removeResource') return !model.had(node, operation.name, call);
+  return operation.kind === 'changeResource' && !model.had(node, operation.from, call);
+}
+
+/** Each call has the response that the model predicts, and the judge agrees. */
+export function expectCorrect(run: Run, model: SharingModel, calls = run.calls): void {
+  for (const call of calls) {
+    const { operation, outcome } = call;
+    const what = describeCall(call);
+    const isRefused = mustRefuse(model, call);
+    expect(outcome, what).not.toBeNull();
+    expect(outcome.kind === 'failed', `the failure of ${what}`).toBe(isRefused);
+    const result = resultOf(run, call);
+    if (result !== undefined) expectCorrectResult(result, model.holders(operation.name, call), what);
+    for (const { name, peers } of outcome.kind === 'resources' ? outcome.entries : []) {
+      for (const peer of peers) expectCorrectResult(nameAt(run, peer), model.holders(name, call), what);
+    }
+    run.saw(outcome.kind);
+    run.expectJudgeAgrees(call, !isRefused);
+  }
+}
+
+/** The vertices of a graph that are at most this many hops from the start: breadth-first search. */
+export function withinHops(edges: readonly (readonly number[])[], start: number, hops: number): number[] {
+  if (hops === 0) return [start];
+  const near = withinHops(edges, start, hops - 1);
+  return [...new Set([...near, ...edges.filter((ends) => ends.some((end) => near.includes(end))).flat()])];
+}
