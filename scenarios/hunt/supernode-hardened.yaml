@@ -25,6 +25,8 @@ faults:
 expect:
   - no wrong location: always
   - no location of a removed node: always
+  - removed only after strikes: always
+  - files survive restarts: always
   - every live node registered: stable within 1m of the last fault
   - indexes accurate: stable by 4m
   - progress: stable within 40s of the last fault

@@ -21,8 +21,10 @@ faults:
 hunt:
   until: 40s
   vary: { config.nodesPerHost: [1, 2], config.missCounted: [onFailure, atNextEvaluation] }
+overdue: 1m
 expect:
   - no wrong location: always
   - files survive restarts: always
   - every live node registered: stable within 1m of the last fault
   - indexes accurate: stable by 2m
+  - progress: stable within 1m of the last fault

@@ -25,6 +25,8 @@ expect:
   - no peer goes dark: always
   - no wrong peer: always
   - no false negative: always
+  - hands out evenly: always
+  - files survive restarts: always
   - every live peer registered: stable within 1m of the last fault
   - indexes accurate: stable within 1m of the last fault
   - superpeers know each other: eventually within 1m of the last fault

@@ -26,6 +26,7 @@ hunt:
     config.forward: [parallel, sequential]
     config.balance: [roundRobin, leastLoaded]
     network.bandwidth: [200kbit/s, 10Mbit/s]
+overdue: { changeResource: 1m }
 expect:
   - registered once: always
   - no wrong peer: always
@@ -33,3 +34,4 @@ expect:
   - files survive restarts: always
   - every live peer registered: stable within 1m of the last fault
   - indexes accurate: stable by 2m
+  - progress: stable within 1m of the last fault

@@ -45,6 +45,10 @@ export const members: fc.Arbitrary<Member[]> = fc.noBias(
   fc.tuple(...MEMBERS.map((name) => fc.record({ name: fc.constant(name), files, home: fc.nat(11) }))),
 );
 
+/** Members with these files. A second copy of a file would hide many bugs. */
+export const membersWith = (filesOf: (member: Member) => readonly string[]) =>
+  members.map((all) => all.map((one) => ({ ...one, files: filesOf(one) })));
+
 /** A seed, and a network that loses nothing and is fast enough for the default timeouts. */
 export const network = fc
   .tuple(
@@ -117,6 +121,29 @@ export const churn = during(1, FAULTS_END_S - 4, fc.oneof(crash, crash, join, le
 export function faults(servers: readonly string[]): fc.Arbitrary<string[]> {
   const phase = { members: MEMBERS, servers, endS: FAULTS_END_S };
   return listOf(fc.oneof(serverCrash(phase), partition(phase), packetLoss(phase), timingFault(phase)), 6);
+}
+
+/**
+ * Ana changes her files in two bursts, and may restart after each. A registration may be so late
+ * that the next one passes it. At the end, a client searches for each file.
+ */
+export function changesAndRestarts(searchAt: string) {
+  const ana = fc.constant('ana');
+  const change = fc.oneof(operation('addResource', file, ana), operation('removeResource', file, ana));
+  const restart = fc.constant(crashOf('ana', 0.1));
+  const trouble = fc.constantFrom(
+    { text: 'delayMessage: { from: ana, message: register, by: 5s, within: 1s }' },
+    { text: 'disk: { nodes: ana, writes: refused, for: 3s }' },
+  );
+  const audit = FILES.map((name) => ({ atS: 14, text: `search: { node: ${searchAt}, resource: ${name} }` }));
+  return together(
+    during(1, 1.3, trouble, 1),
+    during(1, 1.3, change, 5),
+    during(2, 2, restart, 1),
+    during(5, 5.3, change, 5),
+    during(5, 7, restart, 1),
+    fc.constant(audit),
+  );
 }
 
 /** Ana crashes before her slow disk has saved a change. A client searches for the changed file. */

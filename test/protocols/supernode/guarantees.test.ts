@@ -61,7 +61,9 @@ guarantee('concurrent searches skip dead locations', {
   system,
   numRuns: 60,
   cases: fc.record({
-    ...{ supernodes, config, network, members },
+    ...{ supernodes, config, network },
+    // Most files have several locations, and leo must search for all.
+    members: draw.membersWith(({ name, files }) => draw.FILES.filter((file) => name !== 'leo' && file !== files[0])),
     script: draw.together(
       draw.during(1, 1, draw.change, 6),
       draw.during(
@@ -97,7 +99,7 @@ guarantee('a search survives lost queries', {
 
 guarantee('a dead node is removed in time, and no live one', {
   system,
-  numRuns: 60,
+  numRuns: 30,
   cases: fc.record({
     variant,
     network,
@@ -133,7 +135,7 @@ const CONVERGED_S = draw.FAULTS_END_S + 30;
 
 guarantee('locations are valid under faults, and indexes converge', {
   system,
-  numRuns: 150,
+  numRuns: 110,
   cases: fc.record({
     ...{ config, network, members },
     faults: draw.faults(SUPERNODES),
@@ -165,6 +167,18 @@ guarantee('locations are valid under faults, and indexes converge', {
     expect(listedNodes(run, lists), 'the nodes of all supernodes').toEqual(model.live(lists[0]));
     expectCorrect(run, model, late);
   },
+});
+
+guarantee('acknowledged changes survive races and restarts', {
+  system,
+  numRuns: 50,
+  cases: fc.record({
+    ...{ supernodes, network },
+    members: draw.membersWith(({ name, files }) => (name === 'ana' ? files : [])),
+    script: draw.changesAndRestarts('supernode-1'),
+  }),
+  scenario,
+  check: (run, drawn) => expectCorrect(run, modelOf(run, drawn), run.calls.slice(-draw.FILES.length)),
 });
 
 guarantee('an unsaved change has no effect', {

@@ -66,6 +66,9 @@ guarantee('one operation at a time is exact', {
   },
 });
 
+/** Each member has one file, which has the member's name. */
+const soleHolders = draw.membersWith(({ name }) => [name]);
+
 /** A connected graph of the vertices 0 to 5: a tree, and some more edges that make cycles. */
 const overlay = fc
   .tuple(
@@ -83,8 +86,7 @@ guarantee('a search reaches exactly the superpeers within its TTL', {
   numRuns: 80,
   cases: fc.record({
     ...{ variant, network, overlay },
-    // Each member has one file, which has the member's name.
-    members: members.map((all) => all.map((one) => ({ ...one, files: [one.name] }))),
+    members: soleHolders,
     ttl: fc.constantFrom(2, 1, 2, 3, 4, 5),
     redundancy: fc.constantFrom(1, 1, 2),
     forward: fc.constantFrom('sequential', 'parallel'),
@@ -117,7 +119,8 @@ guarantee('a search that misses a file says that it is incomplete', {
   system,
   numRuns: 30,
   cases: fc.record({
-    ...{ network, members },
+    network,
+    members: soleHolders,
     config: draw.anyOf('redundancy: 2', 'forward: sequential', 'topology: ring', 'ttl: 3'),
     faults: draw.listOf(
       fc
@@ -125,7 +128,7 @@ guarantee('a search that misses a file says that it is incomplete', {
         .map(([one, ...others]) => `{ at: 2s, partition: [${one}, [${others}]] }`),
       3,
     ),
-    script: draw.during(1, 6, draw.operation('search'), 12),
+    script: draw.during(1.5, 4, draw.operation('search', draw.member), 16),
   }),
   scenario,
   sometimes: ['a partition hid a file'],
@@ -252,6 +255,18 @@ guarantee('the balancer spreads peers evenly over the live superpeers', {
     expect(counts.reduce((sum, count) => sum + count)).toBe(joins);
     expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1);
   },
+});
+
+guarantee('acknowledged changes survive races and restarts', {
+  system,
+  numRuns: 50,
+  cases: fc.record({
+    ...{ config, network },
+    members: draw.membersWith(({ name, files }) => (name === 'ana' ? files : [])),
+    script: draw.changesAndRestarts('bob'),
+  }),
+  scenario,
+  check: (run, drawn) => expectCorrect(run, modelOf(run, drawn), run.calls.slice(-draw.FILES.length)),
 });
 
 guarantee('an unsaved change has no effect', {

@@ -35,7 +35,13 @@ export const fixture: Fixture<SuperpeerTypes> = {
     const each = (others ?? partners).map(({ superpeer, ...fields }) => [`n${superpeer}`, fields]);
     const searches = state.role === 'superpeer' ? state.searches.map(({ number }) => number) : [];
     const uploads = state.role === 'superpeer' ? entriesOf(state.uploads).map(([, { kind }]) => kind) : [];
-    return { ...rest, searches, uploads, partners: partners?.map((one) => one.superpeer) ?? null, ...Object.fromEntries(each) };
+    return {
+      ...rest,
+      searches,
+      uploads,
+      partners: partners?.map((one) => one.superpeer) ?? null,
+      ...Object.fromEntries(each),
+    };
   },
 };
 

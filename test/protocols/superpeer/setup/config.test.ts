@@ -139,7 +139,12 @@ describe('topologies', () => {
   test('a superpeer knows its partner, and the groups that are linked to either', () => {
     const world = worldOf('nodes: 1, config: { superpeers: 6, redundancy: 2, topology: [[5, 1], [5, 4]] }');
     const known = [0, 1, 3, 4].map((address) => (world.process(address).boot as SuperpeerBoot).neighbours);
-    expect(known).toEqual([[1, 4, 5], [0, 4, 5], [2, 4, 5], [0, 1, 2, 3, 5]]);
+    expect(known).toEqual([
+      [1, 4, 5],
+      [0, 4, 5],
+      [2, 4, 5],
+      [0, 1, 2, 3, 5],
+    ]);
   });
 });
 
