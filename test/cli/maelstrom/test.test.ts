@@ -46,6 +46,16 @@ test('a program that refuses everything does not pass, and is not shrunk to one 
   expect(out).toContain('no echo succeeded');
 });
 
+test.each([
+  ['hang', 'for (;;) console.error()', false],
+  ['crash', 'throw new Error()', true],
+])('a %s has its kind, which decides whether it is shrunk', async (violationKind, body, isShrunk) => {
+  const bin = `${violationKind}.js`;
+  writeFileSync(join(folder, bin), `setTimeout(() => { ${body} }, 1)`);
+  const { out } = await run(...words(`maelstrom test -w echo --node-count 1 --time-limit 1 --json --bin ${bin}`));
+  expect(JSON.parse(out)).toMatchObject({ failure: { violationKind }, shrunk: isShrunk ? expect.anything() : null });
+});
+
 test('a run without any request is undecided', async () => {
   expect(await maelstrom('echo', '-w echo --rate 0.001')).toMatchObject({
     code: 1,

@@ -108,6 +108,13 @@ export const PORTABLE_FORMS: Readonly<Record<string, Files>> = {
     `import * as b from './b.mjs'; export const result = [b.x, b === await import('./b.mjs')]`,
     'export let x = 0; for await (x of [1, 2]);',
   ]),
+  'a module that throws runs once': modules([
+    `for (const i of [1, 2]) for (const load of [() => import('./b.mjs'), () => import('./c.mjs')]) await load().catch((e) => log.push(e));
+     export const result = log`,
+    `log.push('b'); throw 1`,
+    `import './d.mjs'; log.push('c')`,
+    `log.push('d'); await 0; throw 2`,
+  ]),
   'own variables with the names of CommonJS': modules([
     'const exports = 1, module = 2; function require() { return 3 } export const result = [exports, module, require()]',
   ]),
@@ -165,13 +172,6 @@ export const REALM_FORMS: Readonly<Record<string, Files>> = {
     `import './b.mjs'; import './c.mjs'; export const result = log`,
     'log.push(1); await new Promise((done) => setTimeout(done)); log.push(3)',
     'log.push(2)',
-  ]),
-  'a module that throws runs once': modules([
-    `for (const i of [1, 2]) for (const load of [() => import('./b.mjs'), () => import('./c.mjs')]) await load().catch((e) => log.push(e));
-     export const result = log`,
-    `log.push('b'); throw 1`,
-    `import './d.mjs'; log.push('c')`,
-    `log.push('d'); await 0; throw 2`,
   ]),
   'a missing export or module': modules([
     `export const result = [await import('./b.mjs').catch((e) => e.name), await import('absent').catch((e) => e.code), log]`,
