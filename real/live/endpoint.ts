@@ -132,19 +132,27 @@ export class Endpoint {
     else if (to !== undefined) this.sockets[0]?.send(text, to.port, to.host, () => {});
   }
 
-  /** Uses a connection of its own, so that `refused` proves that the request was not executed. */
-  async request(to: Address, message: Kinded, signal: AbortSignal): Promise<Kinded | FailureReason> {
+  /**
+   * Uses a connection of its own, so that `refused` proves that the request was not executed.
+   * @param idleMs the request times out if its socket is inactive for so long; 0 for no limit.
+   */
+  async request(to: Address, message: Kinded, signal: AbortSignal, idleMs = 0): Promise<Kinded | FailureReason> {
     const target = this.book[to];
     if (target === undefined) return 'unreachable';
+    let wasIdle = false;
     try {
-      const request = httpRequest({ ...target, family: 4, method: 'POST', path: PEER_PATH, agent: false, signal });
+      const options = { family: 4, method: 'POST', path: PEER_PATH, agent: false, signal, timeout: idleMs };
+      const request = httpRequest({ ...target, ...options }).on('timeout', () => {
+        wasIdle = true;
+        request.destroy();
+      });
       request.on('error', () => {}).end(this.wrap(message));
       const [response] = (await once(request, 'response')) as [IncomingMessage];
       const reply = await readJson(response, LIMITS.peerBytes).finally(() => request.destroy());
       if (response.statusCode === 200) return this.unwrap(reply)?.message ?? 'reset';
       return response.statusCode === 503 ? 'refused' : 'reset';
     } catch (error) {
-      return signal.aborted ? 'timeout' : (FAILURES[(error as NodeJS.ErrnoException).code ?? ''] ?? 'reset');
+      return signal.aborted || wasIdle ? 'timeout' : (FAILURES[(error as NodeJS.ErrnoException).code ?? ''] ?? 'reset');
     }
   }
 

@@ -158,18 +158,19 @@ export class Host implements Receiver {
     else if (kind === 'multicast') endpoint.multicast(name, message);
     else if (kind === 'joinGroup') this.groups.add(name);
     else if (kind === 'leaveGroup') this.groups.delete(name);
-    else if (kind === 'request') void this.request(target, message, tag, us);
+    else if (kind === 'request') void this.request(target, message, tag, us, name === 'idle');
     else if (kind === 'reply') this.incoming.get(target)?.(message);
     else if (kind === 'complete') onComplete(target, message);
     else if (kind === 'cancelTimer') this.cancelTimer(name, target);
     else if (kind === 'setTimer') this.setTimer(message, target, this.options.nowUs() + us);
   }
 
-  private async request(to: Address, message: Kinded, tag: unknown, timeoutUs: number): Promise<void> {
+  private async request(to: Address, message: Kinded, tag: unknown, timeoutUs: number, isIdle: boolean): Promise<void> {
     const request = new AbortController();
-    const timeout = setTimeout(() => request.abort(), this.toMs(timeoutUs));
+    const timeoutMs = this.toMs(timeoutUs);
+    const timeout = isIdle ? undefined : setTimeout(() => request.abort(), timeoutMs);
     this.outgoing.add(request);
-    const result = await this.options.endpoint.request(to, message, request.signal);
+    const result = await this.options.endpoint.request(to, message, request.signal, isIdle ? timeoutMs : 0);
     clearTimeout(timeout);
     // It belongs to an incarnation that has ended.
     if (!this.outgoing.delete(request)) return;

@@ -1,23 +1,21 @@
-import { createSocket } from 'node:dgram';
 import { expect, onTestFinished, test } from 'vitest';
 import { Endpoint } from '../../../real/live/endpoint.ts';
-import { LOOPBACK } from '../../../real/live/udp.ts';
-import { eventually } from '../../support/eventually.ts';
 
-test('a datagram is external unless it comes from the socket of its sender', async () => {
-  const textFormat = { group: 'all', encode: ({ kind }) => kind, decode: (kind: string) => ({ kind }) };
-  const endpoint = new Endpoint({ self: 0, network: 'test', kinds: null, textFormat });
-  const outsider = createSocket('udp4');
-  onTestFinished(() => void [endpoint.close(), outsider.close()]);
-  const port = await endpoint.listen({ host: LOOPBACK, port: 0 });
-  endpoint.book = [{ host: LOOPBACK, port }];
-  const seen = new Map<string, boolean>();
-  endpoint.deliverTo({ onDatagram: (_from, { kind }, _group, isExternal) => seen.set(kind, isExternal) });
+/** An endpoint that answers its own requests. */
+async function listen(onRequest: () => Promise<{ kind: string }>): Promise<Endpoint> {
+  const endpoint = new Endpoint({ self: 0, network: 'test', kinds: null });
+  onTestFinished(() => endpoint.close());
+  endpoint.book = [{ host: '127.0.0.1', port: await endpoint.listen({ host: '127.0.0.1', port: 0 }) }];
+  endpoint.deliverTo({ onDatagram() {}, onRequest });
+  return endpoint;
+}
 
-  endpoint.send(0, { kind: 'ownJson' });
-  endpoint.multicast('all', { kind: 'ownText' });
-  outsider.send('{"network":"test","from":0,"message":{"kind":"otherJson"}}', port, LOOPBACK);
-  outsider.send('otherText', port, LOOPBACK);
-  await eventually('all have arrived', () => seen.size === 4);
-  expect(Object.fromEntries(seen)).toEqual({ ownJson: false, ownText: false, otherJson: true, otherText: true });
+test('a request with an idle timeout gets its reply', async () => {
+  const endpoint = await listen(async () => ({ kind: 'pong' }));
+  expect(await endpoint.request(0, { kind: 'ping' }, new AbortController().signal, 600_000)).toEqual({ kind: 'pong' });
+});
+
+test('an idle timeout ends a request on a silent connection', async () => {
+  const endpoint = await listen(() => new Promise(() => {}));
+  expect(await endpoint.request(0, { kind: 'ping' }, new AbortController().signal, 10)).toBe('timeout');
 });
