@@ -277,7 +277,7 @@ export class StateBuilder {
     this.at.groups = mapValues(this.at.groups, (members) => members.filter((each) => each !== address));
     this.at.requests = this.at.requests
       .filter(({ from }) => from !== address)
-      .map((request) => (request.to === address ? this.interrupt(request) : request));
+      .map((request) => (request.to === address ? this.interrupt(request, status === 'down') : request));
     this.at.operations = this.at.operations.map((each) =>
       each.record.issuer === address && each.record.status === 'pending'
         ? { record: { ...each.record, status: 'aborted', judgement: { verdict: 'aborted' } }, atStart: null }
@@ -287,9 +287,13 @@ export class StateBuilder {
   }
 
   /** The request after its receiver has ended. A reply that has left still arrives. */
-  private interrupt(request: ModelRequest): ModelRequest {
+  private interrupt(request: ModelRequest, hasCrashed: boolean): ModelRequest {
     if (request.heldBy > 0) return { ...request, heldBy: 0, failure: this.overTcp ? 'reset' : 'timeout' };
-    if (!isOnItsWay(request, this.at)) return request;
+    if (!isOnItsWay(request, this.at)) {
+      const hasReply = this.at.messages.some((each) => each.kind === 'reply' && each.id === request.id);
+      const mayBeUnsent = hasReply && hasCrashed && this.overTcp && canDelaySending(this.context.plan.network);
+      return mayBeUnsent ? { ...request, mayReset: true } : request;
+    }
     // At time 0, no connection has been accepted yet.
     return { ...request, failure: this.refusal, ...(this.overTcp && this.begun && { mayReset: true }) };
   }
@@ -326,6 +330,12 @@ function checkState(state: unknown, name: string, on: string): void {
   if (state instanceof Promise) throw new CheckError(`${name} ${asyncHandlerMessage(state, on)}`);
   if (!isImmutable(deepFreeze(state)))
     throw new CheckError(`${name}: state${freezeAndCheck(state)}, but check can compare only plain data`);
+}
+
+/** Whether a message can still be at its sender after the step: as a transfer, or after a loss. */
+function canDelaySending(network: Plan['network']): boolean {
+  const hasLimit = [network, ...network.links].some(({ loss, bandwidth }) => Boolean(loss || bandwidth));
+  return hasLimit || network.access.length > 0 || network.bursts !== null;
 }
 
 export function compareTimers(a: ModelTimer, b: ModelTimer): number {

@@ -176,7 +176,7 @@ function carryOut(draft: StateBuilder, move: Move, model: Model, random: Scripte
         messages:
           move.kind === 'timeout'
             ? messages
-            : messages.filter((each) => each.kind !== 'request' || each.id !== request.id),
+            : messages.filter((each) => each.kind === 'datagram' || each.id !== request.id),
         requests: requests.filter((each) => each !== request),
         left: move.kind === 'timeout' ? { ...left, timeouts: left.timeouts - 1 } : left,
       }));

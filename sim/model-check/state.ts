@@ -73,7 +73,7 @@ export interface ModelRequest {
   readonly heldBy: number;
   /** Why it fails, unless it still reaches a later incarnation of the receiver; null if all is well. */
   readonly failure: 'refused' | 'timeout' | 'reset' | 'unreachable' | null;
-  /** The receiver ended while the request was in flight, perhaps after it accepted the connection. */
+  /** The receiver ended, perhaps after it accepted the connection and before its reply had left. */
   readonly mayReset?: true;
 }
 

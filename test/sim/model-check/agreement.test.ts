@@ -86,6 +86,19 @@ test('check visits each state that a run reaches within the bounds', () => {
   );
 });
 
+test('check visits the reset of a connection whose server crashes before its reply has left', () => {
+  const rules = [
+    { at: 0, on: 'start', effect: 'request', to: 1 },
+    { at: 1, on: 'request', effect: 'reply' },
+    { at: 1, on: 'request', effect: 'crash' },
+  ];
+  const protocol = { exchanges: [], rules, actions: [], transport: 'tcp' };
+  const plan = planProtocol(protocol, { latency: '1ms', links: [{ from: 'p1', loss: '40%' }] });
+  const reached = Array.from({ length: 40 }, (_, seed) => [...visitWithEngine({ ...plan, seed: `${seed}` }, 0)]).flat();
+  expect(reached.join()).toContain('reset');
+  expect(without(reached, visitWithCheck(plan, 0))).toEqual([]);
+});
+
 test('without timers and timeouts, check visits exactly the states of all orders of events', () => {
   fc.assert(
     fc.property(randomProtocols(true), (protocol) => {
