@@ -4,6 +4,7 @@
 import { systems } from '../../../protocols/registry.ts';
 import { type Observer, SECOND, Simulation } from '../../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../support/load-text.ts';
 import { isFull } from '../../support/long.ts';
 import { COLUMNS, type Column } from './columns.ts';
 import { type Hit, ROWS, type Target } from './rows.ts';
@@ -21,7 +22,7 @@ function toTarget({ members, grown, write }: Column, { member, servers, fromS, u
 }
 
 /** The scenario, in JSON: save it as a file to run a failing case. */
-export function writeScenario(name: string, seed: number, hits: readonly Hit[]): string {
+export function writeScenario(name: string, seed: number, hits: readonly Hit[], network = {}): string {
   const column = COLUMNS[name];
   const parts = hits.map((hit) => ({ row: ROWS[hit.row], target: toTarget(column, hit) }));
   const recoveredS = FAULTS_END_S + column.recoveryS;
@@ -29,7 +30,7 @@ export function writeScenario(name: string, seed: number, hits: readonly Hit[]):
     Object.entries(operations).map(([name, args]) => ({ [name]: { ...args, from: `${fromS}s`, until: `${untilS}s` } }));
   return JSON.stringify({
     ...{ system: column.system, seed, duration: `${recoveredS + QUERIES_S + LAST_ANSWER_S}s`, ...column.scenario },
-    network: Object.assign({ latency: '20ms' }, ...parts.map(({ row, target }) => row.network?.(target))),
+    network: Object.assign({ latency: '20ms', ...network }, ...parts.map(({ row, target }) => row.network?.(target))),
     // Gauges and frequent checks cost more than these small runs.
     sample: '1m',
     check: isFull || hits.length > 1 ? 'event' : '2s',
@@ -44,8 +45,8 @@ export function writeScenario(name: string, seed: number, hits: readonly Hit[]):
   });
 }
 
-export function simulate(name: string, seed: number, hits: readonly Hit[]): Simulation {
-  const text = writeScenario(name, seed, hits);
+export function simulate(name: string, seed: number, hits: readonly Hit[], network = {}): Simulation {
+  const text = writeScenario(name, seed, hits, network);
   const loaded = loadScenario(text, { file: 'cell.json', systems });
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems, text));
 
@@ -69,6 +70,19 @@ export function simulate(name: string, seed: number, hits: readonly Hit[]): Simu
   }
   simulation.run();
   return simulation;
+}
+
+/** A member and a time at which it has a transfer in a run without faults; null if none has. */
+export function findTransfer(name: string, seed: number, network: object): Pick<Hit, 'member' | 'fromS'> | null {
+  const simulation = new Simulation(loadText(writeScenario(name, seed, [], network)).plan);
+  const { world } = simulation;
+  for (let fromS = 5; fromS < 20; fromS += 0.125) {
+    simulation.runUntil(fromS * SECOND);
+    const ends = world.inFlight().flatMap(({ from, to, transfer }) => (transfer?.sentBytes > 0 ? [from, to] : []));
+    const member = COLUMNS[name].members.find((each) => ends.includes(world.named(each).address));
+    if (member !== undefined) return { member, fromS };
+  }
+  return null;
 }
 
 /** What went wrong, by the property or verdict that reports it. Empty if the system has survived. */

@@ -10,13 +10,15 @@ import { FAULTS } from '../../../sim/faults/kinds.ts';
 import type { Simulation } from '../../../sim/index.ts';
 import { network } from '../../../sim/scenario/language/network.ts';
 import { isFull, isLong, sample } from '../../support/long.ts';
-import { FAULTS_END_S, findDamage, simulate, writeScenario } from './cell.ts';
+import { FAULTS_END_S, findDamage, findTransfer, simulate, writeScenario } from './cell.ts';
 import { ANYTHING, COLUMNS, type Column, type Limit, MAIN_COLUMNS } from './columns.ts';
 import { FAULT_ROWS, type Hit, NETWORK_ROWS, ROWS } from './rows.ts';
 
 const SEED = 1;
 /** For each column. */
 const PAIRS = isFull ? 80 : 6;
+/** A file of 4 kB takes a quarter of a second. Where a system has transfers, each fault begins during one. */
+const SLOW_LINKS = { bandwidth: '128kbit/s' };
 const OTHER_SETTINGS = Object.keys(COLUMNS).filter((name) => !(name in MAIN_COLUMNS));
 
 describe('the matrix', () => {
@@ -73,6 +75,19 @@ describe.each(Object.entries(isLong ? COLUMNS : MAIN_COLUMNS))('%s', (name, colu
     expect(withoutExpected(damage, expected), writeScenario(name, SEED, [hit])).toEqual([]);
     // With other settings, one small run need not reach the limit.
     if (name in MAIN_COLUMNS) for (const { reports } of expected) expect(Object.keys(damage)).toContain(reports[0]);
+  });
+
+  const faults = rows.filter((row) => row in FAULT_ROWS);
+  const limited = isLong && name in MAIN_COLUMNS ? sample(faults, name, Object.keys(MAIN_COLUMNS)) : [];
+  test.each(limited)('%s, with limited bandwidth', (row) => {
+    const aim = findTransfer(name, SEED, SLOW_LINKS);
+    const hits = [{ row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24, ...aim }];
+    const simulation = simulate(name, SEED, hits, SLOW_LINKS);
+    const { stalls, aborted } = simulation.counters.transfers;
+    if (aim !== null && row.startsWith('crashHost'))
+      expect(stalls + aborted, 'interrupted transfers').toBeGreaterThan(0);
+    const damage = withoutExpected(findDamage(name, hits, simulation), findLimits(column, hits));
+    expect(damage, writeScenario(name, SEED, hits, SLOW_LINKS)).toEqual([]);
   });
 
   const shown = name in MAIN_COLUMNS ? limits.filter(({ example }) => example !== undefined) : [];
