@@ -7,6 +7,7 @@ import { programPath } from '../real/maelstrom/harness.ts';
 import { command } from '../support/cli/commands.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { writeFiles } from '../support/cli/outside.ts';
+import { isFull } from '../support/long.ts';
 
 afterAll(stopProcesses);
 
@@ -46,7 +47,8 @@ const KINDS = [
 ] as const;
 
 describe.each([
-  ['a clone', './peerscope', {}, KINDS],
+  // Only the gallery is found in another way without a project.
+  ['a clone', './peerscope', {}, KINDS.filter(([kind]) => isFull || kind === 'the gallery')],
   ['a project', 'peerscope', PROJECT, [...KINDS, ["the project's module", 'project.mjs', reportsOf('project.yaml')]]],
 ])('in %s', (_, program, files, kinds) => {
   const folder = join(temporaryFolder(), 'work');

@@ -22,7 +22,7 @@ async function runIn(...args: readonly string[]): Promise<unknown> {
 }
 
 test('a page has all that its run needs, and opens where something goes wrong', async () => {
-  const common = { engine: packageJson.version, fingerprint: null };
+  const common = { format: 1, engine: packageJson.version, fingerprint: null };
   const scenario = { file: 'greet.yaml', text: textOf('greet.yaml') };
   const plain = { ...common, scenario, seed: null, overrides: [], recording: null };
   expect(await runIn('greet.yaml')).toEqual({ ...plain, event: 177 });
