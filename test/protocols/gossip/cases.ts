@@ -8,7 +8,7 @@ import { FILES, initialFile, type Outage } from './model.ts';
 /** Faults and changes of folders have ended at this second. */
 export const QUIET_S = 20;
 
-export const variant = fc.constantFrom('hardened', 'described');
+export const variant = fc.constantFrom('hardened', 'hardened', 'described');
 export const network = fc.constantFrom(
   '{ latency: 10ms }',
   '{ latency: { uniform: [1ms, 100ms] }, duplicate: 10% }',
@@ -53,7 +53,7 @@ export function gossipCases({ stops, stalls }: Assumptions) {
         faults: upTo(
           3,
           fc.oneof(
-            packetLoss(phase),
+            packetLoss(phase, { maxDelay: '200ms' }),
             partition(phase),
             timedFault(peer.map((n) => `disk: { writes: refused, nodes: n${n},`)),
           ),

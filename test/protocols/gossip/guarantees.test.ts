@@ -34,6 +34,8 @@ const answered = (kind: string, calls: readonly GossipCall[]) =>
 /** An update reaches four peers within this time, with high probability. */
 const SPREAD_S = 20;
 const CONVERGED_S = DEPARTURE_S + SPREAD_S + 5;
+/** As after a long uptime: a peer that restarts will not reach its old version number again. */
+const HIGH_VERSIONS = 'publish: { every: 15ms, until: 900ms }';
 
 guarantee('gossip converges', {
   system: gossip,
@@ -49,7 +51,7 @@ guarantee('gossip converges', {
   sometimes: ['a peer has departed', 'a peer has restarted'],
   scenario: ({ variant, drawn, limit }) => `variant: ${variant}, duration: ${CONVERGED_S + 2}s,
     ${formatCase(drawn, `${limit}: ${SPREAD_S}s`)},
-    workload: ${list(['filesOf', 'whoHas', 'whoIsThere'].map((query) => `${query}: { every: 200ms, from: ${CONVERGED_S}s }`))}`,
+    workload: [${HIGH_VERSIONS}, ${['filesOf', 'whoHas', 'whoIsThere'].map((query) => `${query}: { every: 200ms, from: ${CONVERGED_S}s }`)}]`,
   check({ calls, saw, expectJudgeAgrees }, { drawn }) {
     const model = modelOf(drawn, calls);
     const queries = calls.filter(isAnsweredQuery);
@@ -87,8 +89,19 @@ guarantee('gossip invents nothing', {
   },
 });
 
-/** An age omits the time in transit: here at most five hops of 500 ms. */
-const TRANSIT_US = 2.5 * SECOND;
+/** An age omits the time in transit: here at most five hops of 200 ms. */
+const TRANSIT_US = SECOND;
+
+/** All listings of one version must give it the same time of birth, however it was forwarded. */
+function expectAgesAgree(listings: readonly GossipCall[]): void {
+  const birthsUs = new Map<string, number>();
+  for (const call of listings) {
+    const key = `${call.operation.origin} ${rankOf(call)}`;
+    const birthUs = call.endUs - call.outcome.source.ageUs;
+    if (!birthsUs.has(key)) birthsUs.set(key, birthUs);
+    expect(Math.abs(birthUs - birthsUs.get(key)), describeCall(call)).toBeLessThanOrEqual(TRANSIT_US);
+  }
+}
 
 guarantee('gossip bounds staleness, and never goes back', {
   system: gossip,
@@ -104,6 +117,7 @@ guarantee('gossip bounds staleness, and never goes back', {
     expect: [version monotonic: always, no flicker: always, no zombie: always, no stale names: always]`,
   check({ calls, simulation, saw }, { drawn, maxAgeS, expiryS }) {
     const model = modelOf(drawn, calls);
+    expectAgesAgree(answered('filesOf', calls).filter(({ outcome }) => outcome.source !== null));
     /** By reader, its number of restarts, and origin: the oldest version that it may still return. */
     const oldest = new Map<string, number>();
     for (const call of answered('filesOf', calls)) {

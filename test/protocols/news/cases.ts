@@ -124,6 +124,31 @@ export function transientFaults(hasStandby: boolean) {
     .map((lists) => lists.flat());
 }
 
+/** Outages of the databases and the arbiter, each long enough for a failover. They may overlap. */
+export function storageOutages(count: number, everyS: number, forS: number) {
+  const kind = fc.constantFrom(
+    'crash: { restart: after',
+    'crash: { restart: after',
+    'isolate: { for:',
+    'pause: { for:',
+    'disk: { writes: refused, for:',
+  );
+  const outages = fc.array(fc.tuple(kind, fc.constantFrom(...STORAGE)), { minLength: count, maxLength: count });
+  return fc
+    .noBias(outages)
+    .map((drawn) =>
+      drawn.map(([head, name], i) => `{ at: ${START_S + i * everyS}s, ${head} ${forS}s, nodes: ${name} } }`),
+    );
+}
+
+/** The database restarts just before some full seconds. */
+export const quickRestarts = upTo(
+  3,
+  fc
+    .integer({ min: START_S, max: 20 })
+    .map((atS) => `{ at: ${atS}.98s, crash: { nodes: database, restart: after 1ms } }`),
+);
+
 /** One server fails for good. */
 export const permanentFault = fc
   .tuple(

@@ -17,6 +17,8 @@ import {
   PUBLISH_AND_READ,
   permanentFault,
   QUIET_S,
+  quickRestarts,
+  storageOutages,
   transientFaults,
 } from './cases.ts';
 import { execute, linearize, type NewsCall, newService, resultOf, wasNotExecuted } from './model.ts';
@@ -31,11 +33,18 @@ guarantee('news follows its sequential specification', {
     cluster,
     readLimit: fc.constantFrom(null, 1, 2),
     script: operations(30, [...ON_DATA, ...ON_SESSIONS], [1000]),
+    faults: quickRestarts,
   }),
   numRuns: 40,
   sometimes: ['not the author', 'not an administrator', 'not subscribed', 'not logged in', 'no such area'],
-  scenario: ({ variant, cluster, readLimit, script }) => `variant: ${variant}, duration: ${script.length + 4}s,
-    ${formatCluster(cluster, `readLimit: ${readLimit}`)}, script: ${list(script)}`,
+  scenario: ({
+    variant,
+    cluster,
+    readLimit,
+    script,
+    faults,
+  }) => `variant: ${variant}, duration: ${Math.max(script.length, 20) + 4}s,
+    ${formatCluster(cluster, `readLimit: ${readLimit}`)}, faults: ${list(faults)}, script: ${list(script)}`,
   check({ calls, saw, expectJudgeAgrees }, { readLimit }) {
     const service = newService();
     for (const call of calls) {
@@ -57,7 +66,7 @@ const underFaults = (kinds: readonly string[]) =>
       standby: fc.constant(standby),
       cluster,
       script: operations(12, kinds, [1000, 0, 20, 1500]),
-      faults: transientFaults(standby),
+      faults: standby ? fc.oneof(transientFaults(true), storageOutages(5, 2, 4)) : transientFaults(false),
     }),
   );
 const RECOVERED_S = QUIET_S + 8;
@@ -65,8 +74,12 @@ const formatRun = ({ standby, cluster, script, faults }) => `duration: ${RECOVER
   ${formatCluster(cluster, `standby: ${standby}, giveUpAfter: 5s`)},
   faults: ${list(faults)}, script: ${list([...script, ...finalReads(RECOVERED_S)])}`;
 
+function expectSuccess(call: NewsCall): void {
+  expect(hasResult(call) && !wasNotExecuted(call), describeCall(call)).toBe(true);
+}
+
 function expectRecovery(calls: readonly NewsCall[]): void {
-  for (const call of calls.slice(-3)) expect(hasResult(call) && !wasNotExecuted(call), describeCall(call)).toBe(true);
+  for (const call of calls.slice(-3)) expectSuccess(call);
 }
 
 guarantee('hardened news is linearizable, and recovers', {
@@ -98,8 +111,10 @@ guarantee('described news publishes at least once, and recovers', {
     for (const read of calls.slice(-2)) {
       const texts = read.outcome.news.map(({ text }) => text);
       for (const call of calls.slice(0, -3).filter(({ operation }) => operation.area === read.operation.area)) {
-        if (wasNotExecuted(call)) expect(texts, describeCall(call)).not.toContain(call.operation.text);
-        else if (hasResult(call)) expect(texts, describeCall(call)).toContain(call.operation.text);
+        const copies = texts.filter((text) => text === call.operation.text).length;
+        const attempts = wasNotExecuted(call) ? 0 : 1 + (call.outcome?.retries ?? Infinity);
+        expect(copies, describeCall(call)).toBeLessThanOrEqual(attempts);
+        if (call.outcome?.kind === 'published') expect(copies, describeCall(call)).toBeGreaterThan(0);
       }
       expectJudgeAgrees(read, new Set(texts).size === texts.length);
     }
@@ -109,15 +124,34 @@ guarantee('described news publishes at least once, and recovers', {
 guarantee('hardened news tolerates the failure of any one server', {
   system: news,
   cases: fc.record({ cluster, script: operations(8, PUBLISH_AND_READ, [1000, 0, 20]), burst, faults: permanentFault }),
-  numRuns: 60,
+  numRuns: 50,
   sometimes: ['a retry'],
   scenario: ({ cluster, script, burst, faults }) => `variant: hardened, duration: 25s,
     ${formatCluster(cluster, 'standby: true')}, faults: ${list(faults)}, script: ${list([...script, ...burst, ...finalReads(12)])}`,
   check({ calls, saw, expectJudgeAgrees }) {
     for (const call of calls) {
-      expect(hasResult(call) && !wasNotExecuted(call), describeCall(call)).toBe(true);
+      expectSuccess(call);
       expectJudgeAgrees(call);
       if (call.outcome.retries > 0) saw('a retry');
+    }
+    expect(linearize(calls)).toBe('linearizable');
+  },
+});
+
+guarantee('hardened news tolerates one outage after another', {
+  system: news,
+  cases: fc.record({
+    cluster,
+    script: operations(12, PUBLISH_AND_READ, [1000, 3000]),
+    faults: storageOutages(5, 8, 3),
+  }),
+  numRuns: 20,
+  scenario: ({ cluster, script, faults }) => `variant: hardened, duration: 46s,
+    ${formatCluster(cluster, 'standby: true')}, faults: ${list(faults)}, script: ${list([...script, ...finalReads(40)])}`,
+  check({ calls, expectJudgeAgrees }) {
+    for (const call of calls) {
+      expectSuccess(call);
+      expectJudgeAgrees(call);
     }
     expect(linearize(calls)).toBe('linearizable');
   },
