@@ -264,9 +264,12 @@ export class StateBuilder {
 
   /** @param hasRestart whether the fault has a `restart`. */
   crash(address: Address, hasRestart: boolean): void {
+    const wasUp = this.world.alive(address);
     this.end(address, 'down');
-    if (hasRestart || isSupervised(address, this.world, this.context.plan))
-      this.put({ ...this.at.processes[address], restarts: true });
+    // Crashes compose: the process restarts only if each of them ends.
+    const { restarts, ...process } = this.at.processes[address];
+    const ends = hasRestart || isSupervised(address, this.world, this.context.plan);
+    this.put((wasUp || restarts) && ends ? { ...process, restarts: true } : process);
   }
 
   /** Ends a process and removes its timers and requests. Messages to it may reach its next incarnation. */

@@ -40,7 +40,9 @@ export function moveText(step: PathStep, model: Model): string {
 
 function actText({ act, on }: Move & { kind: 'act' }, { before, after }: PathStep, model: Model, context: TextContext) {
   const { action, label } = model.actions[act];
-  const names = on.map((address) => nameOf(address, context));
+  const names = on
+    .filter((address) => before.processes[address].status === 'up')
+    .map((address) => nameOf(address, context));
   switch (action.kind) {
     case 'join': {
       // It may be a process that comes back.
@@ -55,7 +57,7 @@ function actText({ act, on }: Move & { kind: 'act' }, { before, after }: PathSte
     }
     default: {
       const { explored } = FAULTS[action.kind];
-      const [crashes, is] = on.length === 1 ? ['crashes', 'is'] : ['crash', 'are'];
+      const [crashes, is] = names.length === 1 ? ['crashes', 'is'] : ['crash', 'are'];
       if (explored === 'crash') return `${names.join(', ')} ${crashes}`;
       return explored === 'leave' ? `${names.join(', ')} ${is} asked to leave` : label;
     }

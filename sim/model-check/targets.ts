@@ -11,9 +11,12 @@ type Choices = readonly (readonly Address[])[];
 export function listTargets(action: Action, world: World, system: System): Choices {
   if (action.kind === 'join') return [[]];
   const selector = action.kind === 'operation' ? action.node : 'who' in action ? action.who : [];
+  const isAffected = (address: Address) => canAffect(action, address, world, system);
+  // A second crash can keep a process down.
+  const isTarget = (address: Address) => isAffected(address) || (action.kind === 'crash' && !world.alive(address));
   return resolveSelector(selector, world, system)
-    .map((addresses) => addresses.filter((address) => canAffect(action, address, world, system)))
-    .filter((addresses) => addresses.length > 0);
+    .filter((addresses) => addresses.some(isAffected))
+    .map((addresses) => addresses.filter(isTarget));
 }
 
 export function canAffect(action: Action, address: Address, world: World, system: System): boolean {

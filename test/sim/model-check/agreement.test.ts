@@ -7,9 +7,9 @@ import { ACTION, TIMEOUT } from '../../../sim/engine/event-kind.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { Search } from '../../../sim/model-check/search.ts';
 import { buildModel } from '../../../sim/model-check/start.ts';
+import { CASE_FACTOR } from '../../support/protocols/model-based.ts';
 import { describeWorld, planProtocol, randomProtocols } from './random-protocols.ts';
 
-const SCALE = Number(process.env.PEERSCOPE_CASES ?? 1);
 /** Larger cases are discarded, and others are drawn. */
 const MAX_STATES = 600;
 
@@ -82,7 +82,7 @@ test('check visits each state that a run reaches within the bounds', () => {
       for (let seed = 1; seed <= 8; seed++)
         expect(without(visitWithEngine({ ...plan, seed: String(seed) }, budget), visited)).toEqual([]);
     }),
-    { numRuns: 150 * SCALE },
+    { numRuns: Math.ceil(300 * CASE_FACTOR) },
   );
 });
 
@@ -110,6 +110,6 @@ test('without timers and timeouts, check visits exactly the states of all orders
       const hasTimeout = [...visited].some((state) => state.includes('timeout'));
       if (!hasTimeout) expect(without(visited, reached), 'invented').toEqual([]);
     }),
-    { numRuns: 100 * SCALE },
+    { numRuns: Math.ceil(300 * CASE_FACTOR) },
   );
 });

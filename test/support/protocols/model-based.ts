@@ -9,7 +9,7 @@ import type { AnySystem } from './runs.ts';
 import { planFrom } from './scenarios.ts';
 
 /** `PEERSCOPE_CASES=20` runs twenty times the cases. */
-const CASE_FACTOR = Number(process.env.PEERSCOPE_CASES ?? 1);
+export const CASE_FACTOR = Number(process.env.PEERSCOPE_CASES ?? 1);
 if (!(CASE_FACTOR > 0)) throw new Error('PEERSCOPE_CASES must be a positive number');
 
 /** An operation with its times and its outcome, which is null if the client got no response. */
