@@ -2,7 +2,8 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Lesson } from '../../sim/lesson/lesson.ts';
-import { parseProgress, type StudentProgress, serializeProgress } from '../../sim/lesson/progress.ts';
+import { parseProgress, type StudentProgress } from '../../sim/lesson/progress.ts';
+import { serializeProgress } from '../../sim/lesson/stored-progress.ts';
 import { writeAtomically } from '../files/write.ts';
 import { describeError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';

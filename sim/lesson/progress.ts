@@ -2,7 +2,6 @@
  * A student's progress in one lesson, as serializable data. A UI stores it on the student's device.
  */
 import { z } from 'zod';
-import { explainUnreadable, FORMATS } from '../base/formats.ts';
 import type { SettingValue } from './course.ts';
 import { MOVES, type ProgressMove } from './moved-lessons.ts';
 
@@ -53,16 +52,6 @@ export function parseProgress(kept: unknown, id: string): StudentProgress {
   const move = MOVES[id];
   if (own !== undefined || move === undefined) return own ?? NO_PROGRESS;
   return moveProgress(storedUnder(move.from) ?? NO_PROGRESS, move);
-}
-
-/**
- * The text to store for all lessons, with new progress in one.
- * @throws Error if a later version has stored `kept`, which must not be overwritten.
- */
-export function serializeProgress(kept: { readonly format?: unknown }, id: string, progress: StudentProgress): string {
-  const problem = explainUnreadable('saved progress', kept.format);
-  if (problem !== null) throw new Error(problem);
-  return JSON.stringify({ ...kept, format: FORMATS['saved progress'], [id]: progress });
 }
 
 function moveProgress({ answers, tries, isDone }: StudentProgress, move: ProgressMove): StudentProgress {

@@ -2,7 +2,8 @@
  * Stores the student's progress in all lessons in local storage, by lesson id. It is never
  * uploaded.
  */
-import { type StudentProgress, serializeProgress } from '../../sim/lesson/progress.ts';
+import type { StudentProgress } from '../../sim/lesson/progress.ts';
+import { serializeProgress } from '../../sim/lesson/stored-progress.ts';
 
 const KEY = 'peerscope.lessons';
 
