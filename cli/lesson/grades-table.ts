@@ -2,6 +2,7 @@
 
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
+import { FORMATS } from '../../sim/base/formats.ts';
 import type { FileRow, SubmissionRow } from '../../sim/lesson/homework/files.ts';
 import {
   COLUMNS,
@@ -103,6 +104,7 @@ const truncate = (text: string, max: number) =>
 /** `docs/how-to/grade.md` describes it. */
 export function gradesJson(rows: readonly FileRow[]): unknown {
   return {
+    format: FORMATS.result,
     files: rows.map(fileJson),
     tasks: gradesByTask(rows).map(({ task, release, rows, questions, reached }) => ({
       task,

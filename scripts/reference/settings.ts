@@ -2,6 +2,7 @@
 import { stringify } from 'yaml';
 import { type ZodType, z } from 'zod';
 import type { System } from '../../sim/index.ts';
+import { formatCorrections } from './corrections.ts';
 import { code, formatTable, formatText, GENERATED, joinBlocks } from './markdown.ts';
 
 /** The parts of JSON Schema that the page shows. */
@@ -37,7 +38,7 @@ On the command line, \`--set config.successors=4\` changes a setting, and \`--se
 export function formatSettingsPage(systems: readonly System[]): string {
   const contents = systems.map(({ name }) => `[${name}](#${name})`).join(' · ');
   const head = ['# Settings of the systems', GENERATED, INTRODUCTION, contents];
-  return `${joinBlocks(...head, ...systems.map(formatSystem))}\n`;
+  return `${joinBlocks(...head, ...systems.map(formatSystem), formatCorrections())}\n`;
 }
 
 function formatSystem(system: System): string {
@@ -127,7 +128,7 @@ function listKeys(schema: Schema, prefix = ''): Rows {
   const alternatives = [schema, ...(schema.anyOf ?? [])];
   return alternatives
     .flatMap(({ properties = {} }) => Object.entries(properties))
-    .filter(([, { description }]) => !description?.startsWith('The former name'))
+    .filter(([, { description = '' }]) => !/^(The former name|Only for old)/.test(description))
     .flatMap(([key, value]) => [
       [code(prefix + key), formatValues(value), formatDefault(value), formatText(value.description ?? '')],
       ...listKeys(value, `${prefix}${key}.`),

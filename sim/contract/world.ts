@@ -118,7 +118,8 @@ export interface Judgement {
   readonly why?: string;
   /**
    * The verdict that earlier versions gave. The fingerprint still uses it, so correcting a verdict
-   * does not change the fingerprint, and recordings stay valid.
+   * does not change the fingerprint, and recordings stay valid. The built-in judges ask
+   * `isCorrected` for new corrections.
    */
   readonly formerly?: string;
 }

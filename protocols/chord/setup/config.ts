@@ -122,7 +122,7 @@ export const chordSettings = settings({
   filesUseLinks: z
     .boolean()
     .default(true)
-    .describe("Whether the contents of files use the bandwidth of the network's links."),
+    .describe("Only for old scenarios: with false, files ignore the bandwidth of the network's links."),
   transferTimeout: zPeriod
     .prefault('30s')
     .describe('Timeout of a file transfer that makes no progress, if there is a `bandwidth` here or in the network.'),

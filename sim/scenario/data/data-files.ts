@@ -3,10 +3,10 @@
 import { isCorrected } from '../../contract/corrections.ts';
 import { parseDelays } from '../../files/delays.ts';
 import { parseTopology } from '../../files/graph.ts';
+import * as oldReaders from '../../files/legacy/readers.ts';
 import { DataFileError, type Refusal } from '../../files/reading.ts';
 import { parseSessions } from '../../files/sessions.ts';
 import { columnOf } from '../../files/table.ts';
-import * as oldReaders from '../../files/version-0.4/readers.ts';
 import { describeValue, type Problems } from '../errors/problem.ts';
 import type { ReadFile } from '../plan.ts';
 import { type Path, pathText, rawValueAt, type Tree, treeAt } from '../syntax/tree.ts';

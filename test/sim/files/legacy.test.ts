@@ -1,6 +1,6 @@
 /** The frozen readers give what version 0.4.0 gave, also where that was wrong: stored runs depend on it. */
 import { expect, test } from 'vitest';
-import { parseDelays, parseSessions, parseTopology } from '../../../sim/files/version-0.4/readers.ts';
+import { parseDelays, parseSessions, parseTopology } from '../../../sim/files/legacy/readers.ts';
 import { outcomeOf, sample } from './outcome.ts';
 
 test.each([
