@@ -11,6 +11,7 @@ import { QueuePool } from '../queue/pool.ts';
 import { QueueServer } from '../queue/server.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
+import { codeLines } from '../text/code.ts';
 import { layoutFor } from '../text/layout.ts';
 import { finishStudy, isBroken } from './finish.ts';
 import { defaultFolder, writeResults, writeStudy } from './folder.ts';
@@ -47,7 +48,8 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   };
   const signal = await runMissing(runs, shell).finally(() => progress?.finish());
   if (options.json === true) printJson(shell, toJson(results));
-  else if (shard === null) printLines(shell, resultLines(results, palette, width));
+  else if (shard === null)
+    printLines(shell, [...resultLines(results, palette, width), ...codeLines(findCode(shell)).map(palette.dim)]);
   if (signal !== null) {
     if (shard === null && results.runs().length > 0) {
       await writeResults(out, { ...loaded, results, code }, shell);

@@ -9,7 +9,7 @@ import { type ContractViolation, formatContractViolation, formatDuration, type P
 import { datedEventText, textContextOf } from '../../sim/steps/text.ts';
 import type { VerifyOptions } from '../commands/comparing.ts';
 import { parseInteger } from '../commands/options.ts';
-import { findCode } from '../load/code.ts';
+import { findCode, findCode } from '../load/code.ts';
 import { loadSource, type Source } from '../load/load.ts';
 import { withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
@@ -17,6 +17,7 @@ import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, type Shell, withSignalHandler } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
 import { type Palette, paletteFor } from '../shell/terminal.ts';
+import { codeLines } from '../text/code.ts';
 import { eventWithOrigin } from '../text/event-origin.ts';
 import { FreshProcess } from './fresh-process.ts';
 
@@ -53,6 +54,7 @@ export async function verify(files: readonly string[], options: VerifyOptions, s
   const width = Math.max(...files.map((file) => file.length));
   const print = (text: string) => options.json === true || shell.out.write(text);
   const verdicts: ({ readonly file: string } & VerifyResult)[] = [];
+  for (const line of codeLines(findCode(shell))) print(`${palette.dim(line)}\n`);
   const signal = await withSignalHandler(shell, async (goesOn) => {
     for (const source of sources) {
       const verdict = await verifySeeds(source, seeds, { shell, status, atMost, goesOn });
