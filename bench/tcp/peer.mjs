@@ -6,18 +6,22 @@ import { createInterface } from 'node:readline';
 const [role, host] = process.argv.slice(2);
 const PORT = 7000;
 const HEADER_BYTES = 8;
+/** @type {Record<string, string>} */
+const OUTCOMES = { ECONNREFUSED: 'refused', ECONNRESET: 'reset', EPIPE: 'reset' };
 
+/** @param {import('node:net').Socket} socket */
 function serve(socket) {
   let header = Buffer.alloc(0);
   let received = 0;
   socket.on('error', () => {});
-  socket.on('data', (chunk) => {
+  socket.on('data', (/** @type {Buffer} */ chunk) => {
     if (header.length < HEADER_BYTES) header = Buffer.concat([header, chunk]);
     received += chunk.length;
     if (received >= HEADER_BYTES && received === header.readUInt32BE(0)) socket.end(Buffer.alloc(header.readUInt32BE(4)));
   });
 }
 
+/** @param {import('./situations.ts').Call} call */
 async function call({ requestBytes, replyBytes, timeoutS }) {
   const request = Buffer.alloc(requestBytes);
   request.writeUInt32BE(requestBytes, 0);
@@ -28,7 +32,7 @@ async function call({ requestBytes, replyBytes, timeoutS }) {
   const outcome = await new Promise((resolve) => {
     setTimeout(resolve, 1000 * timeoutS, 'timeout');
     socket.on('end', () => resolve(socket.bytesRead === replyBytes ? 'arrives' : 'reset'));
-    socket.on('error', ({ code }) => resolve({ ECONNREFUSED: 'refused', ECONNRESET: 'reset', EPIPE: 'reset' }[code] ?? code));
+    socket.on('error', (/** @type {NodeJS.ErrnoException} */ { code = '' }) => resolve(OUTCOMES[code] ?? code));
   });
   socket.destroy();
   return { outcome, seconds: (performance.now() - startMs) / 1000 };
