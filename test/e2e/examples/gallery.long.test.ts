@@ -59,5 +59,5 @@ test('Raft keeps its promises in more storms', async () => {
     join(folder, 'storm'),
   ]);
   expect(code).toBe(0);
-  expect(out).toMatch(new RegExp(`${seeds.toLocaleString('en')} seeds.*\\n +No violation in`));
+  expect(out).toContain(`No violation in ${seeds.toLocaleString('en')} runs`);
 });
