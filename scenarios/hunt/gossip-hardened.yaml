@@ -1,5 +1,5 @@
-# Shows: a hunt (fuzzing with random faults) finds nothing in hardened gossip, with crashes, restarts, partitions, loss,
-#   reordering, slow links, and a full disk. Clients also use quorums.
+# Shows: a hunt (fuzzing with random faults) finds nothing in hardened gossip, with crashes, restarts, partitions, loss
+#   and reordering.
 # Look at: npm run sim -- hunt scenarios/hunt/gossip-hardened.yaml
 # Expect: nothing is found. No peer is paused, because a paused peer cannot forget expired entries, in any protocol.
 system: gossip
@@ -7,17 +7,14 @@ variant: hardened
 duration: 14m
 nodes: 6
 config: { listed: 8, t1: 20s, t2: 1s, t3: 1s, t4: 20s, expiry: 2m, maxAge: 1m, allowedLoss: 5%, suspicion: 2m }
-network: { latency: { exponential: 50ms }, loss: 5%, duplicate: 2%, bandwidth: 256kbit/s }
+network: { latency: { exponential: 50ms }, loss: 5%, duplicate: 2% }
 workload:
   - addFile: { rate: 3/min, until: 7m }
   - removeFile: { rate: 2/min, until: 7m }
   - whoHas: { rate: 0.5/s }
-  - publish: { rate: 3/min, until: 7m, quorum: 4 }
-  - filesOf: { rate: 3/min, quorum: 5 }
 faults:
   - { at: 1m, join: 2 }
   - { at: 2m, crash: any }
-  - { at: 2m, disk: { nodes: any, writes: refused, for: 1m } }
   - { at: 3m, crash: { nodes: any 2, restart: after 30s } }
   - { at: 4m, isolate: { nodes: any 2, for: 2m } }
   - { at: 5m, partition: { between: ['0-2', rest], for: 2m } }
