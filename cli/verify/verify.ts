@@ -9,7 +9,7 @@ import { type ContractViolation, formatContractViolation, formatDuration, type P
 import { datedEventText, textContextOf } from '../../sim/steps/text.ts';
 import type { VerifyOptions } from '../commands/comparing.ts';
 import { parseInteger } from '../commands/options.ts';
-import { findCode, findCode } from '../load/code.ts';
+import { findCode } from '../load/code.ts';
 import { loadSource, type Source } from '../load/load.ts';
 import { withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
