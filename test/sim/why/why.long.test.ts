@@ -34,7 +34,8 @@ const CASES: readonly (readonly [file: string, set?: readonly string[], property
   ['test/sim/why/testdata/scenarios/ping.yaml'],
   ['test/sim/why/testdata/scenarios/twice.yaml', ['variant=forgetful']],
   ['docs/examples/kademlia/partition.yaml', ['variant=forgetful']],
-  ['docs/examples/kademlia/kademlia.yaml'],
+  // A wrong result is rare here, and the run of this version has one.
+  ['docs/examples/kademlia/kademlia.yaml', ['version=0.5.0']],
 ];
 
 const folder = temporaryFolder();
