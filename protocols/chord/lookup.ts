@@ -108,7 +108,7 @@ export function finish(state: PeerState, found: LookupResult, ctx: ChordContext)
   }
   if (goal.kind !== 'finger') return { ...state, ended: [...state.ended, found as LookupResult<DeferredGoal>] };
   // An eager newcomer looks up its fingers only once, and maybe before its predecessor knows it.
-  const checksOwnArc = ctx.config.traits.eagerMembership && isCorrected(ctx.config, 'newcomerIsOwnFinger');
+  const checksOwnArc = ctx.config.traits.eagerMembership && isCorrected(ctx.config, 'eagerFingersAreIdeal');
   const finger = checksOwnArc && isResponsible(state, found.key) ? state.me : owner;
   if (finger === null || samePeer(state.fingers[goal.index], finger)) return state;
   return { ...state, fingers: state.fingers.with(goal.index, finger) };

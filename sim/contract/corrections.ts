@@ -128,10 +128,10 @@ const TABLE = {
     systems: ['chord'],
     what: 'With `refresh: one`, a ring that is smaller than the successor list stays ideal.',
   },
-  newcomerIsOwnFinger: {
+  eagerFingersAreIdeal: {
     since: '0.6.0',
     systems: ['chord'],
-    what: 'In `described`, a finger that starts in the arc of a newcomer points at the newcomer.',
+    what: 'In `described`, all fingers are right after a single join or leave.',
   },
   publishRetriesByName: {
     since: '0.6.0',

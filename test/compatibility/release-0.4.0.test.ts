@@ -33,8 +33,9 @@ describe('a scenario', () => {
   });
 
   const findings = readdirSync(join(folder, 'hunt/out')).filter((name) => name.endsWith('.yaml'));
-  test.each(findings)('%s, which a hunt found, still fails the property in its name', async (name) => {
-    const { out } = await sim([`hunt/out/${name}`, '--json'], { systems, env: { INIT_CWD: folder } });
+  test.each(findings)('%s, which a hunt found, fails the property in its name under its version', async (name) => {
+    const args = [`hunt/out/${name}`, '--set', 'version=0.4.0', '--json'];
+    const { out } = await sim(args, { systems, env: { INIT_CWD: folder } });
     const subject = name.replace(/^chord-|\.yaml$/g, '').replaceAll('-', ' ');
     expect(JSON.parse(out).expectations).toMatchObject([{ subject, result: 'failed' }]);
   });

@@ -10,10 +10,12 @@
  * peers between a dead successor and the nearest live finger are lost to the ring.
  */
 
+import { isCorrected } from '../../../sim/protocol.ts';
 import { becomeMember, findFinger, joinLater } from '../chord.ts';
-import { arcLength, between, fingerStart } from '../identifiers.ts';
+import { arcLength, between, betweenOrLast, fingerStart } from '../identifiers.ts';
 import type { LeaveNotice, Request, RingUpdate } from '../messages.ts';
 import { ask, emitNote, PING, reply, withAcknowledgement } from '../sending.ts';
+import type { ChordConfig } from '../setup/config.ts';
 import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
 import { firstFreeFinger, isHead, setSuccessors, takePredecessor, withPredecessor } from '../tables.ts';
 import type { ChordContext, Requests, ResponseHandlers } from '../types.ts';
@@ -76,10 +78,14 @@ function forwardUpdate(state: PeerState, message: RingUpdate, ctx: ChordContext)
   return goesOn ? sendUpdate(state, next, message, ctx) : state;
 }
 
-function applyUpdate(state: PeerState, { gone, heir, joined }: RingUpdate, size: number): PeerState {
+function applyUpdate(state: PeerState, { origin, gone, heir, joined }: RingUpdate, config: ChordConfig): PeerState {
   const { me } = state;
+  const size = config.ringSize;
+  // The update for a leave begins at the heir. A lookup may have dropped the leaver meanwhile.
+  const fillsGaps = gone !== null && samePeer(origin, heir) && isCorrected(config, 'eagerFingersAreIdeal');
   const fingers = state.fingers.map((finger, i) => {
-    const kept = gone !== null && samePeer(finger, gone) ? heir : finger;
+    const wasDropped = fillsGaps && finger === null && betweenOrLast(me.id, fingerStart(me.id, i, size), gone.id);
+    const kept = wasDropped || (gone !== null && samePeer(finger, gone)) ? heir : finger;
     if (!isOther(me, joined)) return kept;
     const before = fingerStart(me.id, i, size) - 1;
     return kept === null || arcLength(before, joined.id, size) < arcLength(before, kept.id, size) ? joined : kept;
@@ -118,7 +124,7 @@ const onSeekResponse: ResponseHandlers['seekSuccessor'] = (state, { gone, tried,
   if (!isHead(state, gone)) return state;
   if (answer.kind !== 'pong') return seekSuccessor(state, gone, next, ctx);
   const update: RingUpdate = { kind: 'ringUpdate', origin: state.me, joined: null, gone, heir: tried };
-  const taken = applyUpdate(setSuccessors(state, [tried], ctx), update, ctx.config.ringSize);
+  const taken = applyUpdate(setSuccessors(state, [tried], ctx), update, ctx.config);
   sendUpdate(taken, tried, { kind: 'setPredecessor', peer: state.me }, ctx);
   return forwardUpdate(taken, update, ctx);
 };
@@ -128,7 +134,7 @@ export const requests = {
   setSuccessor: withAcknowledgement((state, { peer }, ctx) => setSuccessors(state, [peer], ctx)),
   setPredecessor: withAcknowledgement((state, { peer }, ctx) => takePredecessor(state, peer, ctx)),
   ringUpdate: withAcknowledgement((state, update, ctx) =>
-    forwardUpdate(applyUpdate(state, update, ctx.config.ringSize), update, ctx),
+    forwardUpdate(applyUpdate(state, update, ctx.config), update, ctx),
   ),
 } satisfies Partial<Requests>;
 

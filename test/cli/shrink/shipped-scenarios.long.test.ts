@@ -45,7 +45,8 @@ describe('shrink', () => {
 
   test('reduces a ring that splits after a minute of churn to a few members', async () => {
     const file = join(folder, 'split-ring.yaml');
-    const drawn = scenarioForSeed(hunted(scenario('hunt/chord.yaml')), '10', systems);
+    // The version keeps this failure, which later corrections of Chord prevent.
+    const drawn = { ...scenarioForSeed(hunted(scenario('hunt/chord.yaml')), '10', systems), version: '0.5.0' };
     const [failure] = runScenario(drawn, { systems }).failures.filter(
       ({ property }) => property === 'at most one ring',
     );

@@ -12,6 +12,9 @@ const anyId = fc.noBias(fc.nat((1 << ID_BITS) - 1));
 /** The schedule of a round, in seconds. */
 export const ROUND = { changesAt: 10, inspectionAt: 110, length: 120 };
 
+/** An upload waits `replicas` × `transferTimeout` for a silent owner, which must end long before the inspection. */
+const TIMES = { rpcTimeout: '2s', transferTimeout: '5s', repair: '15s' };
+
 const RARE_OPTIONS = [
   { routing: 'recursive' },
   { answerFrom: 'successor' },
@@ -87,7 +90,7 @@ export function anyRing(
     const sizes = variant === 'described' ? { successors: 1, replicas: 1 } : drawn;
     const script = new Script(ids, keys, variant === 'correct' ? sizes.successors + 1 : 1);
     const members = rounds.map((round, index) => script.addRound(index, round, assumptions.maxChanges(sizes)));
-    const config = { idBits: ID_BITS, ids, ...sizes, rpcTimeout: '2s', repair: '15s', ...options, ...limit.config };
+    const config = { idBits: ID_BITS, ids, ...sizes, ...TIMES, ...options, ...limit.config };
     const network = { latency: { uniform: ['5ms', '50ms'] }, ...limit.network };
     const named = faults.map((fault) => fault.replace(/\$(\d)/g, (_, index) => `'${ids[index % ids.length]}'`));
     const scenario = `variant: ${variant}, seed: ${seed}, duration: ${rounds.length * ROUND.length}s,

@@ -91,6 +91,12 @@ test.each([
     'ideal ring',
     `variant: described, config: { idBits: 6, ids: [ 0, 1 ], routing: recursive }, script: { at: 5s, join: { id: 34 } }`,
   ],
+  [
+    'a lookup meets a described leaver before the update does',
+    'ideal ring',
+    `variant: described, config: { idBits: 6, ids: [ 5, 15, 21, 42, 46, 50, 55, 63 ] },
+     script: [ { at: 5s, leave: '42' }, { at: 5.7s, lookup: { node: '5', key: 58 } } ]`,
+  ],
 ])('%s: "%s" holds in the end, unlike in version 0.5.0', (_, property, scenario) => {
   const holds = (version: string) =>
     run(`{ ${version} system: chord, duration: 1m, ${scenario}, expect: { ${property}: stable by 1m } }`).watches[0]
