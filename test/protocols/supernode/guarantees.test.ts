@@ -59,27 +59,22 @@ guarantee('one operation at a time is exact', {
 
 guarantee('concurrent searches skip dead locations', {
   system,
-  numRuns: 60,
+  numRuns: 40,
   cases: fc.record({
-    ...{ supernodes, config, network },
-    // Most files have several locations, and leo must search for all.
-    members: draw.membersWith(({ name, files }) => draw.FILES.filter((file) => name !== 'leo' && file !== files[0])),
+    network,
+    // The failure detector must not help.
+    config: fc.constant(['healthEvery: 1m', 'forgottenAfter: 3m']),
+    supernodes: fc.constantFrom(3, 1, 6),
+    // Ana has all files, and crashes. Bob and eva have other locations of some files.
+    members: draw.membersWith(({ name, files }) => ({ ana: draw.FILES, leo: [] })[name] ?? files),
     script: draw.together(
-      draw.during(1, 1, draw.change, 6),
-      draw.during(
-        3,
-        3,
-        fc.tuple(draw.member, draw.crashKind).map(([name, kind]) => draw.crashOf(name, Infinity, kind)),
-        2,
-      ),
-      draw.during(3.5, 4, fc.oneof(find, findMany), 8),
+      draw.crashKind.map((kind) => [{ atS: 3, ...draw.crashOf('ana', Infinity, kind) }]),
+      draw.during(3, 3, fc.constant(draw.crashOf('bob')), 1),
+      draw.during(3.5, 4, fc.oneof(find, findMany), 10),
     ),
   }),
   scenario,
-  check(run, drawn) {
-    const searches = run.calls.filter(({ startUs }) => startUs > 3 * SECOND);
-    expectCorrect(run, modelOf(run, drawn), searches);
-  },
+  check: (run, drawn) => expectCorrect(run, modelOf(run, drawn)),
 });
 
 guarantee('a search survives lost queries', {

@@ -121,13 +121,12 @@ guarantee('a search that misses a file says that it is incomplete', {
   cases: fc.record({
     network,
     members: soleHolders,
-    config: draw.anyOf('redundancy: 2', 'forward: sequential', 'topology: ring', 'ttl: 3'),
-    faults: draw.listOf(
-      fc
-        .shuffledSubarray(SUPERPEERS, { minLength: 2 })
-        .map(([one, ...others]) => `{ at: 2s, partition: [${one}, [${others}]] }`),
-      3,
-    ),
+    config: fc.oneof(fc.constant([]), draw.anyOf('redundancy: 2', 'forward: sequential', 'topology: ring', 'ttl: 3')),
+    faults: fc.subarray(SUPERPEERS, { minLength: 1, maxLength: 2 }).map((side) => {
+      const others = SUPERPEERS.filter((name) => !side.includes(name));
+      return [`{ at: 2s, partition: [[${side}], [${others}]] }`];
+    }),
+    // Before and after the pings have detected the partition.
     script: draw.during(1.5, 4, draw.operation('search', draw.member), 16),
   }),
   scenario,
