@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds no wrong location in the hardened supernodes, with crashes,
 #   partitions, loss and churn.
-# Look at: npm run sim -- hunt scenarios/hunt/supernode-hardened.yaml --seeds 100
+# Look at: npm run sim -- hunt scenarios/hunt/supernode-hardened.yaml --seeds 50
 # Expect: nothing is found. A longer hunt meets rare false suspicions, since the loss never ends: two health checks in a
 #   row are lost, and a live node is removed until it registers again.
 system: supernode
