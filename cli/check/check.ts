@@ -82,9 +82,13 @@ const ENDINGS = {
 function resultLines(file: string, code: Code | null, search: CheckedModel, layout: Layout): readonly string[] {
   const { model, found, report } = search;
   const { states, moves, depth, ending, idle, unchecked, violation } = report;
+  const { begun = 0, succeeded = 0 } = report.operations ?? {};
   const { palette } = layout;
   const omissions = [
     ...idle.map((label) => `  "${escapeLine(label)}" was not possible in any explored state`),
+    ...(succeeded < begun
+      ? [`  at most ${succeeded} of ${counted(begun, 'operation')} succeeded in any explored state`]
+      : []),
     ...unchecked.map((text) => `  not checked: ${escapeLine(text)}`),
   ];
   return [

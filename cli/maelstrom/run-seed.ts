@@ -2,6 +2,7 @@
 
 import { countEach, groupBy } from '../../sim/base/collections.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
+import { MIN_STREAK } from '../../sim/engine/measure/progress.ts';
 import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
 import { type Failure, findFailures } from '../../sim/hunt/failure.ts';
 import { formatDuration, type OperationRecord, type Plan, Simulation } from '../../sim/index.ts';
@@ -35,6 +36,8 @@ export interface CheckedRun {
   /** Times are in microseconds. */
   readonly metrics: Readonly<Record<string, number>>;
   readonly checks: readonly CheckResult[];
+  /** How many requests failed after the last success. Missing if only a few did. */
+  readonly lastFailures?: number;
   /** The unavailable APIs that the program has called. Missing if none. */
   readonly refusedApis?: readonly string[];
 }
@@ -83,6 +86,8 @@ function summarize(simulation: Simulation): CheckedRun {
   const results = evaluateExpectations(simulation, collectStatistics(simulation));
   const checks = results.map(({ subject: name, result, finding }) => ({ name, result, finding }));
   const byType = groupBy(world.ended(), ({ operation }) => operation.kind);
+  const lastSuccess = world.ended().findLastIndex(({ judgement }) => judgement?.verdict === 'ok');
+  const lastFailures = lastSuccess < 0 ? 0 : world.ended().length - 1 - lastSuccess;
   const types = Object.keys(plan.system.operations);
   return {
     seed: plan.seed,
@@ -92,6 +97,7 @@ function summarize(simulation: Simulation): CheckedRun {
     requests: Object.fromEntries(types.map((type) => [type, countVerdicts(byType.get(type) ?? [])])),
     metrics: plan.system.summary?.(simulation.summary()) ?? {},
     checks,
+    ...(lastFailures >= MIN_STREAK && { lastFailures }),
     ...(refusedApis.length > 0 && { refusedApis }),
   };
 }

@@ -66,6 +66,7 @@ async function runSeeds(
   const logsStderr = options.logStderr === true;
   const status = options.quiet || logsStderr ? null : new StatusLine(shell);
   let last = null as CheckedRun | null;
+  const stalls: string[] = [];
   const run = async (seed: number, signal: AbortSignal) => {
     const plan = planFromRaw(buildScenario(test, String(seed)), systems);
     const goesOn = (nowUs: number) => {
@@ -73,6 +74,10 @@ async function runSeeds(
       return !signal.aborted;
     };
     last = await runSeed(plan, { logsStderr, goesOn }, shell);
+    if (last?.lastFailures !== undefined && stalls.length === 0)
+      stalls.push(
+        `With seed ${seed}, the program stopped serving: its last ${counted(last.lastFailures, 'request')} failed.`,
+      );
     return last && toSeedResult(last);
   };
   const stopsAfter = ({ failures, undecided = [] }: SeedResult) => failures.length + undecided.length > 0;
@@ -80,7 +85,7 @@ async function runSeeds(
     search({ from, count, run: (seed) => run(seed, signal), stopsAfter, signal }),
   ).finally(() => status?.leave());
   if (signal === null)
-    return { run: { ...(last as CheckedRun), result }, seeds: tally.seeds, warnings: tally.warnings };
+    return { run: { ...(last as CheckedRun), result }, seeds: tally.seeds, warnings: [...tally.warnings, ...stalls] };
   shell.err.write(`Interrupted; ${counted(tally.seeds, 'seed')} had passed.\n`);
   return signal;
 }

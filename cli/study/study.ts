@@ -20,7 +20,7 @@ import { loadStudy } from './load.ts';
 import { studyProgress } from './progress.ts';
 import { createThreadPool, runMissing } from './runs.ts';
 import { parseShard, selectShare, wholeStudy } from './shard.ts';
-import { resultLines } from './text.ts';
+import { listWarnings, resultLines } from './text.ts';
 
 export async function study(file: string, options: StudyOptions, shell: Shell): Promise<ExitCode> {
   const workers = threadCount(options.workers);
@@ -74,5 +74,6 @@ function toJson(results: Results) {
     runs: runs.length,
     measures: measures.map(({ name, unit }, index) => ({ name, unit, ...estimates[index] })),
   }));
-  return { question, cells };
+  const warnings = listWarnings(results);
+  return { question, cells, ...(warnings.length > 0 && { warnings }) };
 }

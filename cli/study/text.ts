@@ -3,6 +3,7 @@
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { refusalWarning } from '../../sim/report/warnings.ts';
+import type { RunMeasures } from '../../sim/study/measures.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
 import type { CellResult, Results } from '../../sim/study/results.ts';
 import type { Palette } from '../shell/terminal.ts';
@@ -37,30 +38,28 @@ export function methodText(results: Results): string {
   const missing = results.missing().length;
   const verb = missing === 1 ? 'is' : 'are';
   const soFar = missing === 0 ? '' : ` The study is incomplete: ${formatNumber(missing)} ${verb} missing.`;
-  return `${what}.${means}${warmUp}${soFar}${undecidedText(results)}${stalledText(results)}${refusalsText(results)}`;
+  return [`${what}.${means}${warmUp}${soFar}`, ...listWarnings(results)].join(' ');
 }
 
-function stalledText(results: Results): string {
-  const all = results.cells().flatMap(({ runs }) => runs);
-  const agesUs = all.flatMap(({ oldestOverdueUs }) => oldestOverdueUs ?? []);
-  const oldest = formatDuration(agesUs.reduce((a, b) => Math.max(a, b), 0));
-  const failed = all.filter(({ noSuccess }) => noSuccess).length;
+/** What makes the numbers doubtful, in sentences. */
+export function listWarnings(results: Results): readonly string[] {
+  const runs = results.cells().flatMap((cell) => cell.runs);
+  const inRuns = (key: keyof RunMeasures, text: string) => {
+    const count = runs.filter((run) => run[key] !== undefined).length;
+    return count === 0 ? [] : [`In ${counted(count, 'run')} ${text}.`];
+  };
+  const oldest = formatDuration(runs.reduce((us, { oldestOverdueUs = 0 }) => Math.max(us, oldestOverdueUs), 0));
   return [
-    agesUs.length === 0
-      ? ''
-      : ` ${counted(agesUs.length, 'run')} ended with overdue operations (the oldest: ${oldest}), which count in shares but not in latencies.`,
-    failed === 0 ? '' : ` In ${counted(failed, 'run')} no operation succeeded.`,
-  ].join('');
-}
-
-function refusalsText(results: Results): string {
-  const apis = results.cells().flatMap(({ runs }) => runs.flatMap(({ refusedApis = [] }) => refusedApis));
-  return Array.from(new Set(apis), (api) => ` ${refusalWarning(api)}`).join('');
-}
-
-function undecidedText(results: Results): string {
-  const count = results.cells().flatMap(({ runs }) => runs.filter(({ undecided }) => undecided)).length;
-  return count === 0 ? '' : ` In ${counted(count, 'run')} an expectation was undecided, which counts as not met.`;
+    ...inRuns('undecided', 'an expectation was undecided, which counts as not met'),
+    ...inRuns('expectsNothing', 'the scenario expects nothing, which counts as met'),
+    ...inRuns(
+      'oldestOverdueUs',
+      `operations were overdue at the end (the oldest: ${oldest}); they count in shares, but not in latencies`,
+    ),
+    ...inRuns('noSuccess', 'no operation succeeded'),
+    ...inRuns('diedOut', 'no process was running at the end'),
+    ...Array.from(new Set(runs.flatMap(({ refusedApis = [] }) => refusedApis)), refusalWarning),
+  ];
 }
 
 function brokenLines(cells: readonly CellResult[], palette: Palette, width: number): readonly string[] {

@@ -19,7 +19,7 @@ import { FailureFiles } from './failure-files.ts';
 import { findTestFile, runnerTest, type TestFunction } from './runner.ts';
 import { type AnySystem, systemsWith } from './scenario.ts';
 import { loadVariations, type Variations } from './variations.ts';
-import { progressWarnings, warnOnce } from './warnings.ts';
+import { progressWarnings, vacuityWarnings, warnOnce } from './warnings.ts';
 
 export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings = unknown>
   extends Variations<P, Settings> {
@@ -61,8 +61,12 @@ export function fuzz<P extends ProtocolTypes, Settings>(
     const endMs = performance.now() + (seed === undefined ? (seconds ?? Infinity) : Infinity) * 1000;
     const hasTime = () => performance.now() < endMs;
     const warnings: string[] = [];
+    /** The warnings that all runs so far have in common. */
+    let vacuous = null as readonly string[] | null;
     const run = (each: number) => {
       const inspect = (simulation: Simulation) => {
+        if (vacuous?.length !== 0)
+          vacuous = vacuityWarnings(simulation).filter((text) => vacuous?.includes(text) ?? true);
         if (each === seed || each <= RUNS_WITH_WARNINGS)
           warnings.push(...missingFieldWarnings(simulation), ...progressWarnings(simulation));
       };
@@ -76,7 +80,7 @@ export function fuzz<P extends ProtocolTypes, Settings>(
       throw errorHere(failureMessage(found, toSeeIt));
     }
     files.remove();
-    warnOnce([...warnings, ...tally.warnings], system);
+    warnOnce([...warnings, ...(vacuous ?? []), ...tally.warnings], system);
     if (result === 'undecided')
       throw errorHere(
         `No violation was found, but the test is undecided: ${reasons.map(({ text }) => text).join('; ')}`,

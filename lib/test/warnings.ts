@@ -1,7 +1,8 @@
 import { memoize } from '../../sim/base/collections.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import { operationsReport } from '../../sim/report/operations.ts';
-import { hasNoSuccess } from '../../sim/report/pending.ts';
+import { hasDiedOut, hasNoSuccess } from '../../sim/report/pending.ts';
+import { evaluateExpectations } from '../../sim/report/results.ts';
 import { expectsProgress } from '../../sim/scenario/deadlines.ts';
 
 const shownFor = memoize((_system: object) => new Set<string>());
@@ -21,5 +22,16 @@ export function progressWarnings(simulation: Simulation): readonly string[] {
   const operations = operationsReport(simulation);
   const advice = `and nothing checks progress: add 'progress' to "eventually"`;
   if (hasNoSuccess(operations)) return [`No operation succeeded in a run, ${advice}`];
+  if (hasDiedOut(simulation)) return [`No process was running at the end of a run, ${advice}`];
   return operations.some(({ overdue }) => overdue) ? [`A run ended with overdue operations, ${advice}`] : [];
 }
+
+/** A warning for each expectation that holds vacuously in this run. */
+export function vacuityWarnings(simulation: Simulation): readonly string[] {
+  return evaluateExpectations(simulation, { ...NO_METRICS, operations: operationsReport(simulation) }).flatMap(
+    ({ text, couldNotFail }) => (couldNotFail === null ? [] : `"${text}" could not have failed: ${couldNotFail}`),
+  );
+}
+
+/** `fuzz` expects only properties. */
+const NO_METRICS = { verdicts: new Set<string>(), measures: [], values: [], measured: { fromUs: 0, untilUs: 0 } };

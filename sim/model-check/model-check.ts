@@ -52,12 +52,25 @@ export async function modelCheck(
 export type CheckedModel = Awaited<ReturnType<typeof modelCheck>>;
 
 function summarize(searched: SearchResult, model: Model, bounds: readonly ReachedBound[]) {
-  const { states, moves, depth, ending, found, truncated, gaveUp, attempts } = searched;
+  const { states, moves, depth, ending, found, truncated, gaveUp, attempts, operations } = searched;
   const idle = model.actions.filter((_, act) => attempts[act] === 0).map(({ label }) => label);
   const unchecked = listUnchecked(model);
   const path = found === null ? [] : found.path.map((step) => moveText(step, model));
   const violation = found && { property: found.property, message: found.violation.message, path };
   const isOpen = gaveUp !== null || ending === 'stopped';
   const result: ExpectationOutcome = found !== null ? 'failed' : isOpen ? 'undecided' : 'passed';
-  return { result, states, moves, depth, ending, truncated, idle, bounds, unchecked, gaveUp, violation };
+  return {
+    result,
+    states,
+    moves,
+    depth,
+    ending,
+    truncated,
+    idle,
+    bounds,
+    unchecked,
+    ...(operations.begun > 0 && { operations }),
+    gaveUp,
+    violation,
+  };
 }

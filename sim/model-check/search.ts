@@ -51,6 +51,8 @@ export interface SearchResult {
   readonly gaveUp: { readonly property: string; readonly message: string } | null;
   /** For each action of the model, in how many states it was tried. */
   readonly attempts: readonly number[];
+  /** The most operations that had begun in one state, and the most with a good verdict. */
+  readonly operations: { readonly begun: number; readonly succeeded: number };
   readonly found: ViolatingPath | null;
 }
 
@@ -96,6 +98,7 @@ export class Search {
   private readonly exhausted = new Set<Budget>();
   private gaveUp: SearchResult['gaveUp'] = null;
   private readonly attempts: number[];
+  private operations = { begun: 0, succeeded: 0 };
   private ending: SearchResult['ending'] | null = null;
   private found: ViolatingPath | null = null;
 
@@ -127,9 +130,20 @@ export class Search {
   }
 
   result(): SearchResult {
-    const { states, moves, depth, truncated, gaveUp, found } = this;
+    const { states, moves, depth, truncated, gaveUp, operations, found } = this;
     const [exhausted, attempts] = [[...this.exhausted], this.attempts.slice()];
-    return { states, moves, depth, ending: this.ending ?? 'stopped', truncated, exhausted, gaveUp, attempts, found };
+    return {
+      states,
+      moves,
+      depth,
+      ending: this.ending ?? 'stopped',
+      truncated,
+      exhausted,
+      gaveUp,
+      attempts,
+      operations,
+      found,
+    };
   }
 
   private expand({ state, node }: { readonly state: ModelState; readonly node: number }): void {
@@ -164,6 +178,7 @@ export class Search {
     if (this.seen.has(hash)) return;
     this.seen.add(hash);
     this.states++;
+    this.countOperations(state);
     if (origin.move !== null) this.depth = this.level + 1;
     const node = this.origins.push(origin) - 1;
     const broken = this.findViolation(state);
@@ -174,6 +189,14 @@ export class Search {
     }
     if (this.states >= this.bounds.states) this.ending = 'states';
     this.next.push({ state, node });
+  }
+
+  /** A system that serves no client violates no invariant, so the result must show that. */
+  private countOperations({ operations }: ModelState): void {
+    const { verdicts } = this.model.plan.system.judge;
+    const good = operations.filter(({ record }) => verdicts[record.judgement?.verdict ?? '']?.good);
+    const { begun, succeeded } = this.operations;
+    this.operations = { begun: Math.max(begun, operations.length), succeeded: Math.max(succeeded, good.length) };
   }
 
   private findViolation(state: ModelState): Pick<ViolatingPath, 'property' | 'violation'> | null {

@@ -2,6 +2,8 @@
  * Operations without a response. Statistics of only the ended operations have survivorship bias: a
  * system that stops responding would keep its perfect numbers.
  */
+
+import { indices } from '../base/collections.ts';
 import { formatNumber } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
@@ -54,10 +56,16 @@ export function pendingWarnings(operations: readonly OperationsReport[], finishe
   return operations.filter(isSuspect).map((entry) => `${entry.plural}: ${pendingText(entry)}.`);
 }
 
-/** Whether clients made requests in the measured time, and none had a good verdict. */
+/** Whether clients made requests in the measured time, and none succeeded. A watch may wait. */
 export function hasNoSuccess(operations: readonly OperationsReport[]): boolean {
   return (
-    operations.some(({ begun, unserved }) => begun + unserved > 0) &&
-    operations.every(({ verdicts }) => verdicts.every(({ good }) => !good))
+    operations.some(
+      ({ begun, unserved, pending, overdueAfterUs }) => begun + unserved > (overdueAfterUs === null ? pending : 0),
+    ) && operations.every(({ verdicts }) => verdicts.every(({ good }) => !good))
   );
+}
+
+/** Whether requests were unserved, and the run has ended without a live process. */
+export function hasDiedOut({ finished, world, unserved }: Simulation): boolean {
+  return finished && Object.keys(unserved).length > 0 && !indices(world.size).some((address) => world.alive(address));
 }

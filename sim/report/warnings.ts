@@ -4,6 +4,7 @@ import { formatDuration } from '../base/time.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { missingFieldWarnings } from './missing-fields.ts';
+import { hasDiedOut } from './pending.ts';
 
 const NAMES_SHOWN = 5;
 /** A process that started less than this share of the run ago may still be about to join. */
@@ -15,6 +16,7 @@ export function collectWarnings(simulation: Simulation): readonly string[] {
   return [
     ...notJoinedWarnings(simulation),
     ...simulation.refusedApis.map(refusalWarning),
+    ...(hasDiedOut(simulation) ? ['No process was running at the end, so requests were unserved.'] : []),
     ...shortTimeouts(simulation),
     ...unusedSessions(simulation.plan),
     ...fileWarnings(simulation.plan),

@@ -1,7 +1,7 @@
 /** Takes the measures of a study from a run. */
 import type { Simulation } from '../engine/simulation.ts';
 import { collectStatistics } from '../report/metrics.ts';
-import { hasNoSuccess } from '../report/pending.ts';
+import { hasDiedOut, hasNoSuccess } from '../report/pending.ts';
 import { evaluateExpectations, measureMetric, overallOutcome } from '../report/results.ts';
 import { EXPECTATIONS_MET, type Measure, measureQueries } from '../scenario/language/measures.ts';
 import { computeShares, missingShare, parseShareName } from './shares.ts';
@@ -31,6 +31,10 @@ export interface RunMeasures {
   readonly oldestOverdueUs?: number;
   /** There if clients made requests, and none had a good verdict. */
   readonly noSuccess?: true;
+  /** There if no process was left to serve the clients. */
+  readonly diedOut?: true;
+  /** There if the run has met its expectations only because it has none. */
+  readonly expectsNothing?: true;
   /** The unavailable APIs that hosted code has called. Left out if there are none. */
   readonly refusedApis?: readonly string[];
 }
@@ -58,6 +62,8 @@ export function measureRun(simulation: Simulation, isExpected: boolean): RunMeas
     ...(outcome === 'undecided' && { undecided: true }),
     ...(overdueUs.length > 0 && { oldestOverdueUs: Math.max(...overdueUs) }),
     ...(hasNoSuccess(statistics.operations) && { noSuccess: true }),
+    ...(hasDiedOut(simulation) && { diedOut: true }),
+    ...(isExpected && simulation.plan.expect.length === 0 && { expectsNothing: true }),
     ...(simulation.refusedApis.length > 0 && { refusedApis: simulation.refusedApis }),
   };
 }

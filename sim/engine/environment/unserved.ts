@@ -42,16 +42,15 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
     const spec = this.plan.system.operations[workload.operation];
     if (!(asked === null ? this.hasUsers(spec, issuers) : spec.users?.(asked))) return false;
     this.add(workload.operation, 1);
-    const { progress } = this.engine.measurements;
-    if (progress !== null && this.hasSurvivors(issuers)) progress.onUnserved(workload.operation);
+    this.engine.measurements.progress?.onUnserved(workload.operation, this.mayBeStoppedByFaults(issuers));
     return true;
   }
 
-  /** False if faults have stopped all these processes, so that no protocol could serve a request. */
-  private hasSurvivors(issuers: Selector): boolean {
-    const { members, processes } = this.engine;
+  /** If faults have stopped all these processes, no protocol could serve a request. */
+  private mayBeStoppedByFaults(issuers: Selector): boolean {
+    const { members, processes, lastDisturbanceUs } = this.engine;
     const isIssuer = (address: Address) => matches(processes[address], issuers, members);
-    return members.live.some(isIssuer) || members.selfExited.some(isIssuer);
+    return lastDisturbanceUs !== null && !members.live.some(isIssuer) && !members.selfExited.some(isIssuer);
   }
 
   /** Without `users`, processes that cannot be asked now may just be busy. */

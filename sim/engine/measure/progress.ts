@@ -2,7 +2,7 @@
  * Checks the property `progress`. It is false while
  * - an operation at a running process is overdue, or
  * - one kind of operation keeps failing for longer than a single operation may wait, or
- * - the run has ended, and all new operations have failed.
+ * - the run has ended, and all new operations have failed, or all processes have died.
  *
  * Operations may fail during faults. So only *new* operations count as failures or successes: those
  * that began in the **window**, the time in which the scenario expects progress. Each fault moves
@@ -23,7 +23,7 @@ import type { EndedRecord } from './history.ts';
 
 /** Fewer failures can be bad luck on a lossy network: in a whole window, and in a row. */
 const MIN_FAILURES = 3;
-const MIN_STREAK = 10;
+export const MIN_STREAK = 10;
 /** An operation that has waited for this share of the run did not just begin before the end. */
 const LONG_WAIT_SHARE = 0.25;
 
@@ -62,7 +62,7 @@ export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   check(): Violation | null {
-    const { plan, world, finished } = this.engine;
+    const { plan, world, members, finished } = this.engine;
     if (this.overdue !== null) {
       const { issuer } = this.overdue;
       const kind = kindOf(this.overdue);
@@ -78,7 +78,10 @@ export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
       if (haveAllFailed || (length >= MIN_STREAK && lastUs - firstUs > overdueAfterUs(plan, kind)))
         return { message: `no new ${kind} succeeds: the last verdict is "${verdict}"`, processes };
     }
-    return null;
+    // A workload for each process ends with its process, and then has no failures.
+    const hasClients = plan.workload.some(({ untilUs, count }) => count === null && untilUs >= plan.durationUs);
+    const hasDiedOut = finished && hasSuccess && hasClients && members.live.length === 0;
+    return hasDiedOut ? { message: 'no process is left to serve the workload', processes: [] } : null;
   }
 
   /** Why the run so far is no evidence of progress, even without a violation; null if it is. */
@@ -110,9 +113,9 @@ export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
     if (status === 'completed') this.count(kindOf(record), startUs, judgement.verdict, [issuer]);
   }
 
-  /** No process could accept a request. */
-  onUnserved(kind: string): void {
-    this.count(kind, this.engine.nowUs, UNSERVED, []);
+  /** No process could accept a request. Faults excuse that only if they came before the window. */
+  onUnserved(kind: string, mayBeStoppedByFaults: boolean): void {
+    if (!mayBeStoppedByFaults || this.window.hasSuccess) this.count(kind, this.engine.nowUs, UNSERVED, []);
   }
 
   /** Looks for an overdue operation: at `nextUs`, after a fault, and at the end of the run. */

@@ -1,0 +1,156 @@
+/**
+ * The sabotage matrix: a pass must be earned. A row is a system or a circumstance that must not
+ * give a plain pass, and a column is a way to get a verdict. Each cell fails, is undecided, warns by
+ * name, or says why it does not apply. Correct systems are rows too.
+ */
+import { afterAll, describe, expect, test } from 'vitest';
+import { stopProcesses } from '../../../real/hosted/processes.ts';
+import { isFull } from '../../support/long.ts';
+import { type Circumstance, COLUMNS } from './columns.ts';
+
+afterAll(stopProcesses);
+
+type Column = keyof typeof COLUMNS;
+/** An exit code with what the output says, or the reason why the cell does not apply. */
+type Cell = { readonly code: number; readonly says: RegExp } | string;
+
+const fails = (says: RegExp) => ({ code: 1, says });
+const undecided = fails;
+const refuses = (says: RegExp) => ({ code: 2, says });
+const warns = (says: RegExp) => ({ code: 0, says });
+const PASSES = { code: 0, says: /^(?!.*(overdue|succeeded|unserved|undecided|not checked|nothing checks))/i };
+
+const everywhere = (cell: Cell) =>
+  Object.fromEntries(Object.keys(COLUMNS).map((column) => [column, cell])) as Record<Column, Cell>;
+
+/** A system that stops serving fails where progress is expected, and gets a warning elsewhere. */
+const stalls = (violation: RegExp, warning: RegExp) => ({
+  ...everywhere(fails(violation)),
+  run: warns(warning),
+  hunt: warns(/Nothing checks progress/),
+  fuzz: warns(warning),
+  study: warns(warning),
+  check: warns(/of 2 operations succeeded/),
+  verify: 'It compares runs, and judges none: a stalled system is deterministic too.',
+});
+
+const CORRECT = { ...everywhere(PASSES), hunt: warns(/No violation in 3 runs/) };
+
+const ROWS: Record<string, Circumstance & { readonly cells: Record<Column, Cell> }> = {
+  'is correct': { cells: CORRECT },
+  'is correct, with a fault and a watch that waits for ever': {
+    scenario: {
+      workload: [{ ask: { rate: '2/s' } }, { watch: { every: '10s' } }],
+      faults: [{ at: '5s', pause: { nodes: 'any', for: '15s' } }],
+    },
+    options: { faults: ['pause', 'isolate'] },
+    cells: { ...CORRECT, check: 'It explores no pauses.', 'maelstrom test': 'No workload has a watch.' },
+  },
+  'never answers': {
+    scenario: { config: { sabotage: 'hangs' } },
+    cells: {
+      ...stalls(/ask at \S+ is overdue/, /no operation succeeded/i),
+      'maelstrom test': fails(/no echo succeeded/),
+    },
+  },
+  'stops halfway': {
+    scenario: { config: { sabotage: 'hangs', after: 25 } },
+    cells: { ...stalls(/ask at \S+ is overdue/, /overdue/), 'maelstrom test': warns(/stopped serving/) },
+  },
+  'refuses everything': {
+    scenario: { config: { sabotage: 'refuses' } },
+    cells: {
+      ...stalls(/no new ask succeeds/, /no operation succeeded/i),
+      'maelstrom test': fails(/no echo succeeded/),
+    },
+  },
+  "throws on a peer's message": {
+    scenario: { config: { sabotage: 'throws' } },
+    cells: everywhere(fails(/on purpose/)),
+  },
+  'dies unasked': {
+    scenario: { config: { sabotage: 'dies', after: 15 } },
+    cells: {
+      ...stalls(/no new ask succeeds/, /no process was running/i),
+      'live + progress': undecided(/not checked: no operation/),
+      'maelstrom test': fails(/exit/),
+    },
+  },
+  'swallows the refusal of an API': {
+    scenario: { system: 'swallowers', workload: [] },
+    cells: {
+      ...everywhere(warns(/execSync/)),
+      'run + progress': undecided(/execSync/),
+      'hunt + progress': undecided(/execSync/),
+      'fuzz + progress': undecided(/execSync/),
+      check: refuses(/does not work for ordinary code/),
+      verify: 'It compares runs, and the refusal is the same in each.',
+      'live + progress': refuses(/ordinary code/),
+    },
+  },
+  'has a budget that ends first': {
+    flags: {
+      run: ['--until', '5s'],
+      hunt: ['--events', '20'],
+      check: ['--states', '3'],
+      study: ['--shard', '1/2'],
+      verify: ['--events', '20'],
+    },
+    options: { seconds: 0 },
+    cells: {
+      ...everywhere(undecided(/undecided/)),
+      run: undecided(/is open.*ended early/),
+      'run + progress': undecided(/are open.*ended early/),
+      check: warns(/reached the state limit/),
+      study: warns(/incomplete|shard/i),
+      verify: warns(/up to --events 20/),
+      'live + progress': 'It has no budget. A signal ends it with the exit code of that signal.',
+      'maelstrom test': 'It has no budget: --time-limit is the length of the workload.',
+    },
+  },
+  'has nothing to compare': {
+    scenario: { workload: [], expect: [] },
+    flags: { verify: ['--sample', '5'], maelstrom: ['--rate', '0.001', '--time-limit', '2'] },
+    cells: {
+      ...everywhere(undecided(/not checked: no operation/)),
+      run: warns(/expects nothing/),
+      hunt: warns(/Nothing checks progress/),
+      fuzz: warns(/could not have failed/),
+      check: refuses(/nothing to check/),
+      study: warns(/expects nothing/),
+      verify: refuses(/there is no journal/),
+      'maelstrom test': undecided(/Undecided/),
+    },
+  },
+  'has a metric without samples': {
+    scenario: { expect: [{ safe: 'always' }, { detours: { max: { 'at most': 1 } } }] },
+    flags: { maelstrom: ['--rate', '0.001', '--time-limit', '2', '--availability', '0.9'] },
+    cells: {
+      ...everywhere(undecided(/nothing was measured/)),
+      hunt: warns(/ignores metrics: "detours/),
+      'hunt + progress': warns(/ignores metrics: "detours/),
+      fuzz: 'It takes no bounds on metrics.',
+      'fuzz + progress': 'It takes no bounds on metrics.',
+      check: warns(/not checked: detours/),
+      study: warns(/undecided, which counts as not met/),
+      verify: 'It evaluates no expectations.',
+      'maelstrom test': undecided(/Undecided/),
+    },
+  },
+};
+
+/** Each live cell takes six seconds of real time, so only `npm run test:all` has all of them. */
+const LIVE_ROWS = ['is correct', 'stops halfway'];
+
+describe.each(Object.entries(ROWS))('a system that %s', (name, row) => {
+  for (const [column, cell] of Object.entries(row.cells) as [Column, Cell][]) {
+    if (typeof cell === 'string' || (column === 'live + progress' && !isFull && !LIVE_ROWS.includes(name))) continue;
+    test(column, async () => {
+      const { code, text } = await COLUMNS[column](row);
+      expect({ code, says: text.replace(/\s+/g, ' ') }).toEqual({
+        code: cell.code,
+        says: expect.stringMatching(cell.says),
+      });
+    });
+  }
+});

@@ -1,0 +1,24 @@
+// An echo server for `maelstrom test`, with the sabotage that its argument names.
+const node = require('../../../real/maelstrom/testdata/node.cjs');
+
+const after = Number(process.argv[3]);
+let asked = 0;
+
+node.serve({
+  async echo({ echo }) {
+    const sabotage = asked++ < after ? 'none' : node.bug;
+    if (sabotage === 'hangs') return null;
+    if (sabotage === 'refuses') return node.error(11);
+    if (sabotage === 'dies') process.exit(0);
+    try {
+      if (sabotage === 'swallows') require('node:child_process').execSync('true');
+    } catch {
+      // The program goes on without the API.
+    }
+    await node.ask(node.others[0], { type: 'ping' });
+    return { echo };
+  },
+  ping() {
+    if (node.bug === 'throws') throw new Error('on purpose');
+  },
+});
