@@ -74,6 +74,12 @@ const EXPECTATIONS: Readonly<Record<Requirement['kind'], Readonly<Record<string,
       lamp(60, 301),
       'permanently true only from 5m1s, 1s after the deadline',
     ],
+    'is on: stable within 2m of quiescence': [
+      lamp(60, 360),
+      'true 2m after quiescence (4m) and to the end, 0us before the deadline',
+      lamp(60, 361),
+      'permanently true only from 6m1s, 1s after the deadline',
+    ],
     'is on: stable within 2m of the last fault': [
       lamp(60, 300),
       'true 2m after the last fault (3m) and to the end, 0us before the deadline',
@@ -129,7 +135,9 @@ const CRASH = 'faults: [ { at: 2m30s, crash: lamp-0 } ]';
 
 test.each(Object.keys(ENGINE_VERDICTS))('asks %s: 0%', (verdict) => {
   expect(resultOf(slow, `asks ${verdict}: 0%`)).toBe('passed: 0%');
-  expect(resultOf(slow, `asks ${verdict}: 0%`, CRASH)).toBe('failed: 50%, too much');
+  // For `overdue`, the lamp goes off at that time instead, and stays off.
+  const [mutant, faults] = verdict === 'overdue' ? [lamp(150), ''] : [slow, CRASH];
+  expect(resultOf(mutant, `asks ${verdict}: 0%`, faults)).toBe('failed: 50%, too much');
 });
 
 /** The parts of the JSON Schema that list what an expectation may say. */
