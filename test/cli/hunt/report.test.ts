@@ -64,6 +64,8 @@ describe('a hunt without findings', () => {
       "<heading>a.yaml: 1 of 4 seeds, 10 events</>
       <good>  No violation in 1 run.</>
         The seeds differed in: random draws, churn.
+      <warning>  Nothing checks progress, so a system that never responds could pass. Expect \`progress: stable within 2s of the last</>
+      <warning>  fault\`.</>
       <dim>  The same command with --resume continues from here.</>
       "
     `);

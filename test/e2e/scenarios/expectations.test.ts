@@ -31,6 +31,7 @@ const OF_PROPERTIES = {
   'stable by 15s': 'passed',
   'stable within 100ms of the last fault': 'failed',
   'stable within 15s of the start': 'passed',
+  'stable within 100ms of quiescence': 'passed',
 } as const;
 
 const OF_METRICS = {

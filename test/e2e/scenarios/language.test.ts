@@ -126,6 +126,7 @@ const ELSEWHERE: Readonly<Record<string, string>> = {
     ]),
   ),
   title: 'only the report shows it',
+  overdue: 'it changes only verdicts: test/sim/report/pending.test.ts',
   strict: 'the run is the same, with more checks: test/cli/contract-violations.test.ts',
   hunt: 'for another command: test/sim/hunt',
   config: 'settings.test.ts',
