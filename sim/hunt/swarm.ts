@@ -106,7 +106,7 @@ export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
 }
 
 /** The time without faults that the deadlines need at the end of a run. */
-function quietTimeUs({ expect, system, durationUs }: Plan): number {
+function quietTimeUs({ expect, system, durationUs, overdue }: Plan): number {
   const deadlines = (ofProgress: boolean) =>
     expect.flatMap(({ subject, requirement }) =>
       'withinUs' in requirement &&
@@ -117,7 +117,8 @@ function quietTimeUs({ expect, system, durationUs }: Plan): number {
     );
   const others = deadlines(false);
   // Progress is checked after its deadline, so it needs time for new operations.
-  const progress = deadlines(true).map((us) => us + Math.min(DEFAULT_OVERDUE_US, Math.floor((durationUs - us) / 2)));
+  const windowUs = Math.min(DEFAULT_OVERDUE_US, typeof overdue === 'number' ? overdue : Infinity);
+  const progress = deadlines(true).map((us) => us + Math.min(windowUs, Math.floor((durationUs - us) / 2)));
   return Math.max(...(others.length > 0 ? others : [durationUs * 0.4]), ...progress);
 }
 

@@ -59,9 +59,11 @@ function propertyGoal(name: string, requirement: Exclude<Requirement, Bounds>): 
     case 'eventually':
     case 'stable': {
       const { kind, since, withinUs } = requirement;
+      const start =
+        since.kind === 'quiescence' ? 'the last fault and the end of the workload' : deadlineStartText(since);
       const deadline =
         since.kind !== 'instant'
-          ? `within ${formatDuration(withinUs)} of ${deadlineStartText(since)}`
+          ? `within ${formatDuration(withinUs)} of ${start}`
           : `by ${formatDuration(since.us + withinUs)}`;
       return `The property ${name} must hold ${deadline}${kind === 'stable' ? ', and from then on' : ''}.`;
     }

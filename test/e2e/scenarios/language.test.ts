@@ -107,6 +107,7 @@ const SCENARIOS: readonly Json[] = [
   },
   { faults: { at, degrade: { nodes: 'n1', latency: '99ms', loss: '50%', for: '3s' } } },
   { system: 'gossip', faults: { at, degrade: { duplicate: 1 } } },
+  { faults: { at, degrade: { bandwidth: '20kbit/s' } } },
   { faults: { at, degrade: { between: ['n1', 'n2'], latency: '99ms' } } },
   { faults: { at, degrade: { from: 'n1', to: 'n2', latency: '99ms' } } },
   { faults: { at, skew: { nodes: 'n1', by: '1s', drift: 100_000, for: '3s' } } },
