@@ -44,7 +44,12 @@ const ROWS: Record<string, Circumstance & { readonly cells: Record<Column, Cell>
       faults: [{ at: '5s', pause: { nodes: 'any', for: '15s' } }],
     },
     options: { faults: ['pause', 'isolate'] },
-    cells: { ...CORRECT, check: 'It explores no pauses.', 'maelstrom test': 'No workload has a watch.' },
+    cells: {
+      ...CORRECT,
+      check: 'It explores no pauses.',
+      'live + progress': refuses(/cannot make the fault "pause"/),
+      'maelstrom test': 'No workload has a watch.',
+    },
   },
   'never answers': {
     scenario: { config: { sabotage: 'hangs' } },
@@ -72,7 +77,6 @@ const ROWS: Record<string, Circumstance & { readonly cells: Record<Column, Cell>
     scenario: { config: { sabotage: 'dies', after: 15 } },
     cells: {
       ...stalls(/no new ask succeeds/, /no process was running/i),
-      'live + progress': undecided(/not checked: no operation/),
       'maelstrom test': fails(/exit/),
     },
   },
