@@ -17,7 +17,8 @@ function serve(socket) {
   socket.on('data', (/** @type {Buffer} */ chunk) => {
     if (header.length < HEADER_BYTES) header = Buffer.concat([header, chunk]);
     received += chunk.length;
-    if (received >= HEADER_BYTES && received === header.readUInt32BE(0)) socket.end(Buffer.alloc(header.readUInt32BE(4)));
+    if (received >= HEADER_BYTES && received === header.readUInt32BE(0))
+      socket.end(Buffer.alloc(header.readUInt32BE(4)));
   });
 }
 
@@ -40,5 +41,6 @@ async function call({ requestBytes, replyBytes, timeoutS }) {
 
 if (role === 'server') createServer(serve).listen(PORT, host, () => console.log('ready'));
 else console.log('ready');
-for await (const line of createInterface({ input: process.stdin })) console.log(JSON.stringify(await call(JSON.parse(line))));
+for await (const line of createInterface({ input: process.stdin }))
+  console.log(JSON.stringify(await call(JSON.parse(line))));
 process.exit();

@@ -155,8 +155,7 @@ function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelSt
     const known = { address, name, role, host, boot, status, incarnation, durable, timers };
     return { ...known, state: record.state, fired: {}, requestCount: 0, ...(restarts && { restarts }) };
   });
-  const pending =
-    simulation.world.inFlight().length + connections.table.slots.filter((place) => place !== null).length;
+  const pending = simulation.world.inFlight().length + connections.table.slots.filter((place) => place !== null).length;
   if (pending > 0 || simulation.world.pending().length > 0) {
     throw new CheckError(
       `--after ${formatDuration(afterUs)}: a message, request or operation is in progress then; choose a time when none is`,
