@@ -19,7 +19,7 @@ export function withOwnSystems(outside: Shell, choice: Pick<Shell, 'givenCode' |
   const load = async () => {
     const code = findCode(shell);
     if (code?.isGuessed)
-      shell.err.write(`Running the gallery's ${code.name}; --systems names a module with your own\n`);
+      shell.err.write(`Using the gallery's ${code.name}; --systems names a module with your own\n`);
     // The user's code may fill the heap in a single step.
     if (code !== null) shell.guardMemory?.();
     return addOwnSystems(await builtInSystems(), code);

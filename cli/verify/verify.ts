@@ -17,7 +17,6 @@ import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, type Shell, withSignalHandler } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
 import { type Palette, paletteFor } from '../shell/terminal.ts';
-import { codeLines } from '../text/code.ts';
 import { eventWithOrigin } from '../text/event-origin.ts';
 import { FreshProcess } from './fresh-process.ts';
 
@@ -54,7 +53,6 @@ export async function verify(files: readonly string[], options: VerifyOptions, s
   const width = Math.max(...files.map((file) => file.length));
   const print = (text: string) => options.json === true || shell.out.write(text);
   const verdicts: ({ readonly file: string } & VerifyResult)[] = [];
-  for (const line of codeLines(findCode(shell))) print(`${palette.dim(line)}\n`);
   const signal = await withSignalHandler(shell, async (goesOn) => {
     for (const source of sources) {
       const verdict = await verifySeeds(source, seeds, { shell, status, atMost, goesOn });

@@ -199,8 +199,8 @@ test.each([
   ['course', { start: 0 }],
   ['study', { start: 0 }],
   ['protocol', { start: 0, test: 0, types: 0 }],
-  // Its store has a bug, which the test is meant to find.
-  ['library', { start: 0, test: 1, types: 0 }],
+  // Its store has a bug, which the scenario and the test are meant to find.
+  ['library', { start: 1, test: 1, types: 0 }],
 ])('the scripts of the %s project of version 0.5.0 end as they did', (name, expected) => {
   const cwd = join(folder, `old-${name}`);
   cpSync(join(root, 'test/compatibility/old/0.5.0/projects', name), cwd, { recursive: true });

@@ -132,6 +132,7 @@ describe('answers', () => {
       { verdict: 'aborted', good: false, count: 8 },
     ];
     expect(countAnswers({ operations: [{ verdicts }, { verdicts }] as never })).toEqual({
+      overdue: 0,
       right: 2,
       wrong: 4,
       unserved: 8,
