@@ -59,7 +59,7 @@ test('each thing is told once, in order', () => {
     effect 0 setTimer
     effect 0 complete
     ended 0 correct
-    action ["do at 0",1,false,false]
+    action ["do at 0",1,false,false,null,{"kind":"operation"}]
     4: timer 0 -1 #8 from #0 at 0 alarm
     input 0 timer
     5: datagram 1 0 #5 from #0 at 0 echo
@@ -72,16 +72,16 @@ test('each thing is told once, in order', () => {
     9: reply 0 1 #11 from #10 at 150000 echoed
     input 0 reply
     10: action -1 -1 #1 from #-1 at 0
-    action ["crash 1, restart after 10us",1,false,true]
+    action ["crash 1, restart after 10us",1,false,true,null,{"kind":"crash","target":"1"}]
     property ["all are up",false,"peer-1 is not"]
     11: action -1 -1 #2 from #-1 at 0
-    action ["partition 0 from 1 for 5us",0,true,true]
+    action ["partition 0 from 1 for 5us",0,true,true,null,{"kind":"partition"}]
     12: action -1 -1 #3 from #-1 at 0
     began 1
     input 0 operation
     effect 0 send
     dropped unknown 0 99 echo
-    action ["send",1,false,false]
+    action ["send",1,false,false,null,{"kind":"operation"}]
     13: action-end -1 -1 #13 from #2 at 1000000
     14: restart 1 -1 #12 from #1 at 1000000
     15: start 1 -1 #-1 from #12 at 1000010 peer-1
