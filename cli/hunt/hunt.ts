@@ -78,13 +78,13 @@ export async function hunt(
   const runInThread = async (seed: number) => {
     const result = results.problem === null ? await pool.runOne(seed) : null;
     if (result === null) return null;
-    newRuns++;
     results.appendToJournal(result);
     return result;
   };
   const run = (seed: number) => earlier.get(seed) ?? runInThread(seed);
   const stopsAfter = ({ failures }: SeedResult) => options.first === true && failures.length > 0;
   const onProgress = (result: CountedRun) => {
+    if (!earlier.has(result.seed)) newRuns++;
     results.save(result);
     line?.show(progress);
     if (stopsAfter(result)) void pool.close();
