@@ -100,15 +100,18 @@ export function updateHolder(
   const beforeWrite = get(timeline.beforeWrite, holder);
   const saved = beforeWrite === undefined ? has : has.filter((item) => includes(beforeWrite, item));
   let { present } = timeline;
-  for (const { key } of [...(get(timeline.items, holder) ?? []), ...has]) {
-    present = withHolder(present, key, holder, isLive && saved.some((item) => item.key === key), nowUs);
-  }
+  const presentKeys = collectKeys(isLive ? saved : []);
+  for (const key of collectKeys([...(get(timeline.items, holder) ?? []), ...has]))
+    present = withHolder(present, key, holder, presentKeys.has(key), nowUs);
   let next: Timeline = { ...timeline, registered, present, items: set(timeline.items, holder, has) };
-  for (const { key } of isSame ? now : [...before, ...now]) {
-    const serves = isLive && now.some((item) => item.key === key);
-    next = setServing(next, key, holder, serves, nowUs);
-  }
+  const servedKeys = collectKeys(isLive ? now : []);
+  for (const key of collectKeys(isSame ? now : [...before, ...now]))
+    next = setServing(next, key, holder, servedKeys.has(key), nowUs);
   return next;
+}
+
+function collectKeys(items: readonly Item[]): ReadonlySet<string> {
+  return new Set(items.map(({ key }) => key));
 }
 
 /** A holder that has served the key without a break since then, or null. */
