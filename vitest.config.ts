@@ -11,7 +11,8 @@ const hasLongTests = (mode: string) => ['long', 'ci'].includes(mode) || hasFullP
 function listTests(mode: string): readonly string[] {
   const files = readdirSync('test', { recursive: true, encoding: 'utf8' })
     .map((name) => `test/${name.replaceAll('\\', '/')}`)
-    .filter((file) => /\.test\.tsx?$/.test(file));
+    // The tests of old projects run against the package, and one of them must fail.
+    .filter((file) => /\.test\.tsx?$/.test(file) && !/^test\/compatibility\/old\/.*\/projects\//.test(file));
   const isLong = (file: string) => file.includes('.long.test.');
   // Such a file runs with `npm test` too, but with fewer cases.
   const hasLongCases = (file: string) => readFileSync(file, 'utf8').includes("/support/long.ts'");
