@@ -13,7 +13,7 @@ duration: 2m
 network: { bandwidth: 8Mbit/s }
 config: { files: { perPeer: 1, size: 5MB, shared: by upload } }
 workload: { upload: { every: 20s, count: 3 } }
-expect: [uploads latency max: { at most: 3s }]`,
+expect: [uploads latency: { max: { at most: 3s } }]`,
 };
 
 test.each([
