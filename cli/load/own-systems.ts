@@ -18,8 +18,7 @@ export function withOwnSystems(outside: Shell, choice: Pick<Shell, 'givenCode' |
   let loaded: Promise<Systems> | undefined;
   const load = async () => {
     const code = findCode(shell);
-    if (code?.isGuessed)
-      shell.err.write(`Using the gallery's ${code.name}; --systems names a module with your own\n`);
+    if (code?.isGuessed) shell.err.write(`Using the gallery's ${code.name}; --systems names a module with your own\n`);
     // The user's code may fill the heap in a single step.
     if (code !== null) shell.guardMemory?.();
     return addOwnSystems(await builtInSystems(), code);
