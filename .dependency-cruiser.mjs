@@ -315,8 +315,11 @@ export default {
       name: 'no-missing-modules',
       comment: 'An import that resolves to nothing fails only when that line runs, perhaps in the middle of a run.',
       severity: 'error',
-      // A file in `testdata` stands for a user's file, which imports the package by its name.
-      from: { path: '^(sim|protocols|real|lib|session|cli|tui|web|test|bench|scripts)/', pathNot: '/testdata/' },
+      // Files in `testdata` and the sabotaged systems stand for a user's files, which import the package by its name.
+      from: {
+        path: '^(sim|protocols|real|lib|session|cli|tui|web|test|bench|scripts)/',
+        pathNot: '/testdata/|^test/e2e/sabotage/systems[.]ts$|^test/support/systems/saboteurs[.]ts$',
+      },
       to: { couldNotResolve: true },
     },
   ],
