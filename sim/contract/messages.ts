@@ -1,6 +1,7 @@
 import type { DatagramInput, RequestInput } from './input.ts';
 import type { Context } from './machine.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
+import { isSocketPacket, SOCKET_PACKETS } from './sockets.ts';
 
 /** The name of a process, for texts. */
 export type NameOf = (address: Address) => string;
@@ -71,9 +72,10 @@ export function kindsFor(
   return Object.keys(table).filter((kind) => table[kind].purpose === purpose);
 }
 
-/** The table's entry for the kind of this message, if it has one. */
+/** The table's entry for the kind of this message, if it has one. Packets of sockets have a default. */
 export function kindOf<M extends Kinded>(table: MessageTable<M> | undefined, message: M): MessageKind<M> | undefined {
-  return (table as Readonly<Record<string, MessageKind<M>>> | undefined)?.[message.kind];
+  const own = (table as Readonly<Record<string, MessageKind<M>>> | undefined)?.[message.kind];
+  return own ?? (isSocketPacket(message) ? (SOCKET_PACKETS as MessageKind<never> as MessageKind<M>) : undefined);
 }
 
 /** The system's text for a message; by default its kind and the rest as JSON. */

@@ -26,6 +26,7 @@ import { LegacyConnections, LegacyTransfers } from './network/legacy.ts';
 import { Network } from './network/network.ts';
 import { queueArrivals } from './network/path/arrivals.ts';
 import { NatFilter } from './network/path/nat-filter.ts';
+import { Sockets } from './network/sockets.ts';
 import { Transfers } from './network/transfers.ts';
 import { Transport } from './network/transport.ts';
 import { type Observer, toObservedEvent } from './observer.ts';
@@ -86,6 +87,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
   readonly network: Network;
   readonly transfers: Transfers<P>;
   readonly connections: Connections<P>;
+  readonly sockets: Sockets<P>;
   readonly natFilter: NatFilter<P>;
   readonly transport: Transport<P>;
   readonly machines: Machines<P>;
@@ -142,6 +144,7 @@ export class Engine<P extends ProtocolTypes = ProtocolTypes> {
     const obeysFaults = isCorrected(plan, 'connectionsObeyFaults');
     this.transfers = obeysFaults ? new Transfers(this) : new LegacyTransfers(this);
     this.connections = obeysFaults ? new Connections(this) : new LegacyConnections(this);
+    this.sockets = new Sockets(this);
     this.transport = new Transport(this);
     this.machines = new Machines(this);
     this.history = new History(plan.system.judge, plan.measureFromUs, options.keepFirst);

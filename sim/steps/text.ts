@@ -8,6 +8,7 @@ import type { Input } from '../contract/input.ts';
 import { messageText, type NameOf, plainText } from '../contract/messages.ts';
 import { verdictText } from '../contract/no-judge.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
+import { formatPorts, isSocketTag, isTcpSegment, LISTENER_PREFIX } from '../contract/sockets.ts';
 import type { System } from '../contract/system.ts';
 import type { OperationRecord, TransferProgress, World } from '../contract/world.ts';
 import type { ObservedDrop, ObservedEvent } from '../engine/observer.ts';
@@ -128,9 +129,9 @@ export function effectText({ kind, target, value, us, name }: Effect, context: T
     case 'save':
       return `saves ${formatFlowWithin(value, MAX_SAVED_CHARACTERS)}`;
     case 'joinGroup':
-      return `joins the group ${name}`;
+      return `${name.startsWith(LISTENER_PREFIX) ? 'listens on' : 'joins the group'} ${name}`;
     case 'leaveGroup':
-      return `leaves the group ${name}`;
+      return `${name.startsWith(LISTENER_PREFIX) ? 'stops listening on' : 'leaves the group'} ${name}`;
     case 'exit':
       return name === 'crash' ? 'crashes' : 'exits';
   }
@@ -172,8 +173,10 @@ function eventText({ kind, process, peer, subject, says, bornUs }: ObservedEvent
 function inputText(process: Address, input: Input<ProtocolTypes>, context: TextContext): string {
   const name = nameOf(process, context);
   switch (input.kind) {
-    case 'failure':
-      return `${name}: the request to ${nameOf(input.to, context)} fails (${input.reason})`;
+    case 'failure': {
+      const what = isSocketTag(input.tag) ? `TCP connection ${formatPorts(input.tag.route)}` : 'request';
+      return `${name}: the ${what} to ${nameOf(input.to, context)} fails (${input.reason})`;
+    }
     case 'timer':
       return `timer of ${name}: ${valueText('timer', input.timer, context)}`;
     case 'operation':
@@ -194,7 +197,7 @@ export function messageLine(
   message: Kinded,
   context: TextContext,
 ) {
-  const link = `${nameOf(from, context)} → ${nameOf(to, context)}${TRANSPORT_LABELS[kind]}`;
+  const link = `${nameOf(from, context)} → ${nameOf(to, context)}${isTcpSegment(message) ? '' : TRANSPORT_LABELS[kind]}`;
   return `${link}: ${valueText('message', message, context)}`;
 }
 
@@ -204,7 +207,9 @@ export function dropCause({ reason, isSenderDown }: ObservedDrop): string {
 }
 
 /** `stalled at 40%` or `resumed at 40%`. */
-export function stallText(transfer: TransferProgress): string {
+export function stallText(transfer: TransferProgress & { readonly message?: Kinded }): string {
+  if (transfer.message !== undefined && isTcpSegment(transfer.message))
+    return transfer.isStalled ? 'not delivered: the connection stalls' : 'retransmitted: the connection resumes';
   return `${transfer.isStalled ? 'stalled' : 'resumed'} at ${percentSent(transfer)}`;
 }
 

@@ -8,6 +8,7 @@ import type { ProcessRecord } from '../processes/process-record.ts';
 import type { Connection } from './connection.ts';
 import { ConnectionTable } from './connection-table.ts';
 import { Segments } from './segments.ts';
+import { SocketConnection } from './socket-connection.ts';
 
 /**
  * Opens and closes connections, and delivers their messages in order. `connection.ts` has the state
@@ -124,11 +125,13 @@ export class Connections<P extends ProtocolTypes> extends EnginePart<P> {
     // Without latency, a transfer arrives before the event that ends its transmission.
     engine.transfers.collectFinished();
     const connection = (this.table.get(id) ?? this.draining.get(id)) as Connection;
-    connection.changeStatus(stage, payload, 'sent', 'arrived');
     const wasClosed = connection.client === 'closed';
+    const isSocket = connection instanceof SocketConnection;
+    if (isSocket && !wasClosed && engine.sockets.intercept(connection, event)) return;
+    connection.changeStatus(stage, payload, 'sent', 'arrived');
     for (let message = connection.takeArrived(stage); message !== null; message = connection.takeArrived(stage)) {
       if (stage === REPLY && connection.client === 'closed') engine.transport.drop('late', from, to, message);
-      else if (stage === REPLY || this.hasServer(connection)) connection.onMessage(engine, stage, message);
+      else if (stage === REPLY || isSocket || this.hasServer(connection)) connection.onMessage(engine, stage, message);
       else {
         engine.transport.drop('dead', from, to, message);
         this.onStray(event);
@@ -166,12 +169,20 @@ export class Connections<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   /** Ends the transfers and connections of a process that has crashed or exited. */
-  onProcessEnd({ address, status, hostRecord }: ProcessRecord): void {
-    const { transfers, transport } = this.engine;
+  onProcessEnd(process: ProcessRecord): void {
+    const { address, status, hostRecord } = process;
+    const { transfers, transport, sockets } = this.engine;
     const hasCrashed = status === 'down' || !hostRecord.up;
     transfers.abortProcess(address, hasCrashed);
-    for (const own of this.table.openedBy(address)) this.close(own);
+    for (const own of this.table.openedBy(address)) {
+      if (own instanceof SocketConnection) sockets.onProcessEnd(own, process);
+      else this.close(own);
+    }
     for (const connection of this.table.acceptedBy(address)) {
+      if (connection instanceof SocketConnection) {
+        sockets.onProcessEnd(connection, process);
+        continue;
+      }
       if (!connection.canServerSend || (connection.server === 'finished' && !hasCrashed)) continue;
       const resets = transport.overTcp && hostRecord.up && this.isIncomplete(connection);
       connection.server = hostRecord.up ? 'dead' : 'vanished';

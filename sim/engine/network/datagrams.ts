@@ -63,6 +63,10 @@ export class Datagrams<P extends ProtocolTypes> extends EnginePart<P> {
     if (members[place] === address) this.groups.set(group, members.toSpliced(place, 1));
   }
 
+  isMember(address: Address, group: string): boolean {
+    return this.groups.get(group)?.includes(address) === true;
+  }
+
   leaveAllGroups(address: Address): void {
     for (const group of this.groups.keys()) this.leaveGroup(address, group);
   }

@@ -30,7 +30,7 @@ export interface Unanswered {
 }
 
 /** The longest time between two probes, as on Linux. */
-const MAX_PROBE_DELAY_US = 120 * SECOND;
+export const MAX_PROBE_DELAY_US = 120 * SECOND;
 
 /** The packets of connections. TCP sends a lost one again, after a timeout that doubles. */
 export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
@@ -59,7 +59,8 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
       return true;
     }
     const cut = network.cutBetween(from, to);
-    if (cut?.answers && (stage === CONNECT || stage === REQUEST)) {
+    // An established socket ignores the answer, as RFC 1122 requires (4.2.3.9).
+    if (cut?.answers && (stage === CONNECT || stage === REQUEST) && !engine.sockets.find(id)?.canServerSend) {
       this.dropSegment('cut', stage, from, to, payload);
       engine.schedule(0, FAILURE, from, to, id, 'unreachable');
       return false;
@@ -68,7 +69,8 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
     const { loss } = link;
     const bytes = message !== null && network.limitsBandwidth(link) ? bytesOf(engine.plan.system.messages, message) : 0;
     engine.counters.bytes += bytes;
-    const links = transfers.takes(bytes) ? network.bottlenecks(link, from, to) : null;
+    const links =
+      transfers.takes(bytes) && engine.sockets.find(id) === null ? network.bottlenecks(link, from, to) : null;
     const queuedBytes = links === null ? bytes : 0;
     // Cuts and losses stall or slow a reliable transfer, and never drop it as a whole.
     const isFlow = links !== null && links.length > 0 && transfers.isReliable(stage);
@@ -98,13 +100,17 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
   ): ScheduledEvent | null {
     const { engine } = this;
     const { stage, payload, attempt } = lost;
-    if (!engine.transport.overTcp || (stage !== STRAY && attempt >= engine.plan.network.requests.retries)) {
+    const socket = engine.sockets.find(id);
+    if (socket !== null && stage !== FAILURE) return engine.sockets.retry(socket, lost, sentUs);
+    const hasRetries = engine.transport.overTcp && (stage === STRAY || attempt < engine.plan.network.requests.retries);
+    if (socket === null && !hasRetries) {
       this.dropSegment(reason, stage, from, to, payload);
       return null;
     }
     engine.counters.retransmitted++;
     const again: Segment = { stage, payload, attempt: attempt + 1 };
-    const waitUs = Math.max(0, sentUs + this.retryDelayUs(stage, attempt) - engine.nowUs);
+    const delayUs = socket === null ? this.retryDelayUs(stage, attempt) : this.probeDelayUs(attempt);
+    const waitUs = Math.max(0, sentUs + delayUs - engine.nowUs);
     return engine.schedule(waitUs, RETRANSMIT, from, to, id, again);
   }
 
@@ -164,12 +170,16 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
 
   onRetransmit({ extra: id, target: from, peer: to, payload: again, bornUs }: ScheduledEvent): void {
     const { stage, payload, attempt } = again as Segment;
-    const { connections, processes } = this.engine;
+    const { connections, sockets, processes } = this.engine;
     const connection = connections.table.get(id);
-    if (!connections.canRetransmit(connection, stage, processes[from])) {
+    const socket = sockets.find(id);
+    if (socket !== null && stage !== FAILURE) {
+      if (!sockets.keepsTrying(socket, again as Segment)) this.dropSegment('lost', stage, from, to, payload);
+      else if (this.send(stage, id, from, to, payload, attempt)) connections.onSent(id, stage, payload);
+    } else if (!connections.canRetransmit(connection, stage, processes[from])) {
       this.dropSegment('dead', stage, from, to, payload, true);
       const isHandshakeLost = payload === 'refused' || (stage === ACCEPT && connection?.server === 'vanished');
-      if (connection !== null && isHandshakeLost) connections.onUnanswered(connection, bornUs);
+      if (connection !== null && socket === null && isHandshakeLost) connections.onUnanswered(connection, bornUs);
     } else if (connection === null) this.dropSegment('late', stage, from, to, payload);
     else {
       if (from === connection.from) connection.attempt = attempt;

@@ -1,5 +1,7 @@
 import { isCorrected } from '../../contract/corrections.ts';
+import { listHostedCode } from '../../contract/hosting.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
+import { isTcpSegment, type TcpSegment } from '../../contract/sockets.ts';
 import type { TransferProgress } from '../../contract/world.ts';
 import { FAILURE, isMessage, REPLY, REQUEST, RETRANSMIT, TIMEOUT } from '../event-kind.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
@@ -14,7 +16,8 @@ import type { Segment } from './segments.ts';
 import { ShortTimeouts } from './short-timeouts.ts';
 
 /**
- * The two transports: datagrams (`datagrams.ts`) and requests. A request over TCP first sets up a
+ * The transports: datagrams (`datagrams.ts`), the TCP sockets of hosted code (`sockets.ts`), and
+ * requests. A request over TCP first sets up a
  * connection (CONNECT, ACCEPT), then REQUEST and REPLY follow; see `connection.ts`.
  * Over UDP, REQUEST and REPLY are one packet each, and are never sent again.
  *
@@ -34,6 +37,16 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
   readonly overTcp = this.engine.plan.network.requests.transport === 'tcp';
   readonly shortTimeouts = new ShortTimeouts();
   readonly datagrams: Datagrams<P> = new Datagrams(this.engine);
+  private readonly hasHostedCode = listHostedCode(this.engine.plan.system).length > 0;
+
+  send(from: Address, to: Address, message: Kinded): void {
+    if (this.isSegment(message)) this.engine.sockets.send(from, to, message);
+    else this.datagrams.send(from, to, message);
+  }
+
+  private isSegment(message: Kinded): message is TcpSegment {
+    return this.hasHostedCode && isTcpSegment(message);
+  }
 
   // --- Requests ---
 
@@ -58,7 +71,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     const { extra: id, target: to, peer: from, payload } = event;
     const { connections, machines } = this.engine;
     const message = payload as Kinded;
-    if (this.overTcp) connections.onMessage(event);
+    if (this.overTcp || this.isSegment(message)) connections.onMessage(event);
     else if (!this.isLive(to)) this.drop('dead', from, to, message);
     else {
       const request = connections.table.get(id);
@@ -86,7 +99,7 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
 
   onReply(event: ScheduledEvent): void {
     const { engine } = this;
-    if (this.overTcp) {
+    if (this.overTcp || this.isSegment(event.payload as Kinded)) {
       engine.connections.onMessage(event);
       return;
     }
@@ -124,11 +137,16 @@ export class Transport<P extends ProtocolTypes> extends EnginePart<P> {
     this.datagrams.leaveAllGroups(process.address);
   }
 
-  /** Removes a message that is in flight. It is not sent again. */
+  /** Removes a message that is in flight. Only a TCP socket sends it again. */
   lose(packet: ScheduledEvent): void {
-    const { queue, transfers, connections } = this.engine;
+    const { queue, transfers, connections, sockets } = this.engine;
     if (transfers.abortPacket(packet)) return;
     queue.remove(packet);
+    const socket = this.isSegment(packet.payload as Kinded) ? sockets.find(packet.extra) : null;
+    if (socket !== null) {
+      sockets.lose(socket, packet);
+      return;
+    }
     this.drop('removed', packet.peer, packet.target, packet.payload as Kinded);
     connections.onLost(packet);
   }

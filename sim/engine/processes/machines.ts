@@ -102,7 +102,7 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
       if (observer !== null && observer.isMuted !== true) observer.effect?.(address, { ...effect } as Effect);
       if (this.judgesEffects) this.engine.observeEffect(address, effect);
       // The most frequent effect comes first.
-      if (effect.kind === 'send') transport.datagrams.send(address, effect.target, this.messageOf(effect));
+      if (effect.kind === 'send') transport.send(address, effect.target, this.messageOf(effect));
       else if (effect.kind === 'exit') exit = effect.name;
       else if (effect.kind !== 'save') this.carryOutOther(address, effect);
       else if (!this.save(processes[address], rows, i, count)) return;

@@ -1,0 +1,187 @@
+/**
+ * What hosts do for the TCP sockets of hosted code. `connections.ts` delivers the segments in order.
+ * A host answers the handshake and keep-alive probes by itself, also while its process is paused.
+ *
+ * | at one end | the other end sees |
+ * | --- | --- |
+ * | nothing listens on the port | `refused` |
+ * | the process closes the socket, or exits | all data, then the end of the stream; `reset` if it sends more |
+ * | the process crashes | `reset` |
+ * | the host crashes | nothing until it sends: then `timeout`, or `reset` once the host has rebooted |
+ */
+import { SECOND } from '../../base/time.ts';
+import type { FailureReason } from '../../contract/input.ts';
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import { ANY_IP, listenerGroup, SOCKET_PACKETS, type SocketTag, type TcpSegment } from '../../contract/sockets.ts';
+import { FAILURE, REPLY, REQUEST, RETRANSMIT } from '../event-kind.ts';
+import type { ScheduledEvent } from '../event-queue.ts';
+import { EnginePart } from '../part.ts';
+import type { ProcessRecord } from '../processes/process-record.ts';
+import { MAX_PROBE_DELAY_US, type Segment } from './segments.ts';
+import { SocketConnection, type SocketEnd } from './socket-connection.ts';
+
+/** Linux gives up on data after 15 retransmissions, and Node after ten keep-alive probes, one a second. */
+const maxStallUs = ({ kind }: TcpSegment) => (kind === 'tcp-keepalive' ? 10 : 925) * SECOND;
+
+/** How long Linux looks for a host that does not exist. */
+const ARP_TIMEOUT_US = 3 * SECOND;
+
+export class Sockets<P extends ProtocolTypes> extends EnginePart<P> {
+  /** Null for a request, and for a connection that no process has open. */
+  find(id: number): SocketConnection | null {
+    const connection = this.engine.connections.table.get(id);
+    return connection instanceof SocketConnection ? connection : null;
+  }
+
+  // --- Sending ---
+
+  /** Carries out a segment that a process sends. */
+  send(from: Address, to: Address, segment: TcpSegment): void {
+    const { table } = this.engine.connections;
+    if (segment.kind === 'tcp-syn') table.add(new SocketConnection(table.reserveId(), from, to, segment));
+    const connection = table
+      .openedBy(segment.isClient ? from : to)
+      .filter((each) => each instanceof SocketConnection)
+      .find(({ syn }) => syn.connection === segment.connection);
+    const end = connection?.senderOf(segment.isClient ? REQUEST : REPLY);
+    // After a pause, a process may write before it handles the failure of its connection.
+    if (connection === undefined || end?.status !== 'open') return;
+    if (segment.kind === 'tcp-reset') this.reset(connection, end);
+    else if (segment.kind === 'tcp-close') this.close(connection, end, segment);
+    else if (to < this.engine.processes.length) this.write(connection, end, segment);
+    else this.engine.schedule(ARP_TIMEOUT_US, FAILURE, from, to, connection.id, 'unreachable');
+  }
+
+  private write(connection: SocketConnection, end: SocketEnd, segment: TcpSegment): void {
+    end.hasSentFin ||= segment.kind === 'tcp-fin';
+    this.engine.counters.countSent(segment.kind);
+    this.engine.connections.write(connection, end.isClient ? REQUEST : REPLY, segment);
+  }
+
+  // --- Arrivals ---
+
+  /** @returns whether the arriving segment counts as lost, and will be retransmitted. */
+  intercept(connection: SocketConnection, packet: ScheduledEvent): boolean {
+    const { connections, network, plan } = this.engine;
+    const { kind: stage, target: to, peer: from, payload, bornUs } = packet;
+    const sender = connection.senderOf(stage);
+    // Without acknowledgements, new segments leave only until the first retransmission timeout.
+    const isOneWay = !this.engine.transport.isLocal(from, to) && network.cutBetween(to, from) !== null;
+    sender.unacknowledgedSinceUs = isOneWay ? (sender.unacknowledgedSinceUs ?? bornUs) : null;
+    const isOverdue = bornUs > (sender.unacknowledgedSinceUs ?? Infinity) + plan.network.requests.rtoUs;
+    const isUnanswered = isOneWay && (payload as TcpSegment).kind === 'tcp-keepalive';
+    if (connections.isHostUp(to) && !isOverdue && !isUnanswered) return false;
+    this.lose(connection, packet);
+    return true;
+  }
+
+  /** The next segment of a direction has reached the other host. */
+  deliver(connection: SocketConnection, sender: SocketEnd, segment: TcpSegment): void {
+    const { machines, counters } = this.engine;
+    const receiver = connection.peerOf(sender);
+    const { kind } = segment;
+    if (sender.stalledSinceUs !== null) this.setStall(connection, sender, segment, null);
+    if (receiver.status === 'open' && kind !== 'tcp-keepalive') {
+      if (kind === 'tcp-syn-ack') this.write(connection, receiver, connection.createSegment('tcp-ack', receiver));
+      machines.arrive(receiver.address, { kind: 'datagram', from: sender.address, message: segment, group: null });
+      return;
+    }
+    counters.delivered++;
+    if (kind === 'tcp-syn') this.accept(connection, receiver);
+    else if (receiver.status === 'absent' || kind === 'tcp-data') this.reset(connection, receiver);
+  }
+
+  private accept(connection: SocketConnection, server: SocketEnd): void {
+    const { connections, transport } = this.engine;
+    const { to, toPort } = connection.syn.$route;
+    if ([ANY_IP, to].some((ip) => transport.datagrams.isMember(server.address, listenerGroup(ip, toPort)))) {
+      connections.table.accept(connection);
+      server.status = 'open';
+      this.write(connection, server, connection.createSegment('tcp-syn-ack', server));
+    } else this.reset(connection, server, 'refused');
+  }
+
+  // --- Retransmission ---
+
+  /** A packet that has left does not arrive. */
+  lose(connection: SocketConnection, packet: ScheduledEvent): void {
+    this.engine.connections.onLost(packet);
+    this.retry(connection, { stage: packet.kind, payload: packet.payload as TcpSegment, attempt: 0 }, packet.bornUs);
+  }
+
+  /** Each wait is one timeout longer than the stall so far, so the waits double. */
+  retry(connection: SocketConnection, lost: Segment, sentUs: number): ScheduledEvent {
+    const { engine } = this;
+    const [sender, segment] = [connection.senderOf(lost.stage), lost.payload as TcpSegment];
+    const sinceUs = sender.stalledSinceUs ?? sentUs;
+    if (sender.stalledSinceUs === null) this.setStall(connection, sender, segment, sinceUs);
+    const waitUs = Math.min(Math.max(0, sentUs - sinceUs) + engine.plan.network.requests.rtoUs, MAX_PROBE_DELAY_US);
+    const delayUs = Math.max(0, Math.min(sentUs + waitUs, sinceUs + maxStallUs(segment)) - engine.nowUs);
+    const again = { ...lost, attempt: lost.attempt + 1 };
+    engine.counters.retransmitted++;
+    return engine.schedule(
+      delayUs,
+      RETRANSMIT,
+      sender.address,
+      connection.peerOf(sender).address,
+      connection.id,
+      again,
+    );
+  }
+
+  /** Ends the sender's socket if it has stalled for too long. @returns whether it retransmits. */
+  keepsTrying(connection: SocketConnection, { stage, payload }: Segment): boolean {
+    const { nowUs } = this.engine;
+    const sender = connection.senderOf(stage);
+    if (nowUs >= (sender.stalledSinceUs ?? nowUs) + maxStallUs(payload as TcpSegment))
+      this.fail(connection, sender, 'timeout');
+    return sender.status !== 'absent';
+  }
+
+  private setStall(connection: SocketConnection, sender: SocketEnd, message: TcpSegment, sinceUs: number | null): void {
+    sender.stalledSinceUs = sinceUs;
+    const link = { from: sender.address, to: connection.peerOf(sender).address };
+    const bytes = SOCKET_PACKETS.bytes(message);
+    this.engine.observer?.transfer?.({ ...link, message, bytes, sentBytes: 0, isStalled: sinceUs !== null });
+  }
+
+  // --- Closing ---
+
+  /** Also for a process that had ended before its host crashed. */
+  onProcessEnd(connection: SocketConnection, { address, status, hostRecord }: ProcessRecord): void {
+    for (const end of connection.ends) {
+      if (end.address !== address) continue;
+      if (!hostRecord.up) this.setStatus(connection, end, 'absent');
+      else if (end.status === 'open' && status === 'down') this.reset(connection, end);
+      else if (end.status === 'open') this.close(connection, end, connection.createSegment('tcp-close', end));
+    }
+  }
+
+  fail(connection: SocketConnection, end: SocketEnd, reason: FailureReason): void {
+    const wasOpen = end.status === 'open';
+    this.setStatus(connection, end, 'absent');
+    const { kind: _, $route: route, ...$socket } = connection.createSegment('tcp-reset', end);
+    const tag: SocketTag = { $socket, route };
+    const to = connection.peerOf(end).address;
+    if (wasOpen) this.engine.machines.arrive(end.address, { kind: 'failure', to, reason, tag });
+  }
+
+  private close(connection: SocketConnection, end: SocketEnd, fin: TcpSegment): void {
+    this.setStatus(connection, end, 'closed');
+    if (connection.client !== 'closed' && !end.hasSentFin) this.write(connection, end, fin);
+  }
+
+  private reset(connection: SocketConnection, end: SocketEnd, reason: FailureReason = 'reset'): void {
+    this.setStatus(connection, end, 'absent');
+    if (connection.client === 'closed') return;
+    const { segments } = this.engine.connections;
+    segments.send(FAILURE, connection.id, end.address, connection.peerOf(end).address, reason, 0);
+  }
+
+  /** No process can notice a connection without an open end, so the engine forgets that connection. */
+  private setStatus(connection: SocketConnection, end: SocketEnd, status: 'closed' | 'absent'): void {
+    end.status = status;
+    if (connection.client !== 'closed' && connection.peerOf(end).status !== 'open')
+      this.engine.connections.close(connection);
+  }
+}
