@@ -1,6 +1,6 @@
 /** Gives a module its host, and turns the host's calls into lines. This file runs inside the realm. */
 import type { Host, HostStorage } from './host.ts';
-import type { CallResult, CallSource, ModuleInput, ModuleOutput, StorageCall } from './lines.ts';
+import type { CallResult, CallSource, ModuleInput, ModuleOutput, SocketInput, StorageCall } from './lines.ts';
 import { decode, encode } from './values.ts';
 
 export interface Connection {
@@ -17,7 +17,7 @@ export function connect(main: unknown, writeLine: (line: string) => void): Conne
 }
 
 type StartInput = Extract<ModuleInput, { kind: 'start' }>;
-type HandledInput = Exclude<ModuleInput, StartInput | CallResult>;
+type HandledInput = Exclude<ModuleInput, StartInput | CallResult | SocketInput>;
 type Handler = (value: never, from: string) => unknown;
 
 const REGISTER = { message: 'onMessage', request: 'onRequest', operation: 'onOperation' } as const;
@@ -50,7 +50,7 @@ class ModuleConnection implements Connection {
   }
 
   receive(line: string): void {
-    const input = decode(line) as ModuleInput;
+    const input = decode(line) as Exclude<ModuleInput, SocketInput>;
     // Nobody awaits these promises, so an error is an unhandled rejection, which crashes the node.
     if (input.kind === 'start') void this.start(input);
     else if ('call' in input) this.settle(input);

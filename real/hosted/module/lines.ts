@@ -1,5 +1,6 @@
 /** The lines between a module and its state machine: each is one of these objects as JSON. */
 import type { FailureReason } from '../../../sim/contract/input.ts';
+import type { SocketId, SocketPacket } from '../../../sim/contract/sockets.ts';
 
 export type ModuleInput =
   | {
@@ -15,7 +16,26 @@ export type ModuleInput =
   | { readonly kind: 'request'; readonly id: number; readonly from: string; readonly value: unknown }
   | { readonly kind: 'operation'; readonly id: number; readonly value: unknown }
   | { readonly kind: 'leave' }
-  | CallResult;
+  | CallResult
+  | SocketInput;
+
+export type SocketInput =
+  | { readonly kind: 'packet'; readonly packet: SocketPacket }
+  | { readonly kind: 'socket failure'; readonly socket: SocketId; readonly reason: FailureReason }
+  /** `ip` is null if no node has the name. */
+  | { readonly kind: 'resolved'; readonly query: number; readonly ip: string | null };
+
+export type SocketOutput =
+  | { readonly kind: 'packet'; readonly packet: SocketPacket }
+  | { readonly kind: 'joinGroup' | 'leaveGroup'; readonly group: string }
+  | NameQuery;
+
+/** Asks for a name that no node had when the module started. */
+export interface NameQuery {
+  readonly kind: 'resolve';
+  readonly query: number;
+  readonly name: string;
+}
 
 /** Settles the promise of a request or of a call of the storage. */
 export type CallResult =
@@ -36,6 +56,7 @@ export type ModuleOutput =
   | { readonly kind: 'view'; readonly value?: unknown }
   | { readonly kind: 'exit' }
   | CallSource
+  | SocketOutput
   | StorageCall;
 
 /** Where the module made a call. */

@@ -3,11 +3,14 @@ import type { Hosting } from '../../../sim/contract/hosting.ts';
 import type { Input } from '../../../sim/contract/input.ts';
 import type { Context, Machine } from '../../../sim/contract/machine.ts';
 import type { Address, ProtocolTypes } from '../../../sim/contract/protocol-types.ts';
+import { isSocketPacket, isSocketTag, type SocketTag } from '../../../sim/contract/sockets.ts';
 import { ContractViolationError } from '../../../sim/engine/contract-violation.ts';
 import { feed, type Hosted, historyOf, startProgram, type WakeTimer } from '../machine.ts';
 import { type Exit, type Program, ProgramError } from '../program.ts';
+import { toIp } from './ip.ts';
 import { fromKinded, toKinded } from './kinds.ts';
-import type { CallResult, ModuleInput, ModuleOutput, StorageCall } from './lines.ts';
+import type { CallResult, ModuleInput, ModuleOutput, NameQuery, StorageCall } from './lines.ts';
+import { joinWrites, sendPacket } from './packets.ts';
 import { locateCalls } from './source-lines.ts';
 import { commit, isWrite, STORAGE_DELAY_US, type Stored } from './storage.ts';
 
@@ -29,12 +32,14 @@ export interface ModuleState<View = unknown> {
 interface Types extends ProtocolTypes {
   State: ModuleState;
   Durable: Stored;
-  Timer: WakeTimer | { readonly kind: 'storageStart' | 'storageEnd' };
-  /** The number of the module's call. */
-  Tag: number;
+  Timer: WakeTimer | NameQuery | { readonly kind: 'storageStart' | 'storageEnd' };
+  /** The number of the module's call, or its socket. */
+  Tag: number | SocketTag;
 }
 
 type Ctx = Context<Types>;
+
+const RESOLVER_DELAY_US = 1000;
 
 export function moduleMachine(program: Program): Machine<Types> {
   return {
@@ -63,6 +68,7 @@ function start(program: Program, boot: unknown, stored: Stored, ctx: Ctx): Modul
 function handle(state: ModuleState, input: Input<Types>, ctx: Ctx): ModuleState {
   if (input.kind !== 'timer') return run(state, toModuleInput(input, hostingOf(ctx)), ctx);
   if (input.timer.kind === 'wake') return run(state, null, ctx);
+  if (input.timer.kind === 'resolve') return run(state, resolveName(input.timer, ctx), ctx);
   if (input.timer.kind === 'storageEnd') return deliverResults(state, ctx);
   const next = commitQueued(state, ctx);
   // Effects after a save wait for a slow disk, and so does this timer.
@@ -73,18 +79,25 @@ function handle(state: ModuleState, input: Input<Types>, ctx: Ctx): ModuleState 
 function toModuleInput(input: Exclude<Input<Types>, { kind: 'timer' }>, hosting: Hosting): ModuleInput {
   switch (input.kind) {
     case 'datagram':
+      if (isSocketPacket(input.message)) return { kind: 'packet', packet: input.message };
       return { kind: 'message', from: hosting.nameOf(input.from), value: fromKinded(input.message) };
     case 'request':
       return { kind: 'request', id: input.id, from: hosting.nameOf(input.from), value: fromKinded(input.message) };
     case 'reply':
-      return { kind: 'result', call: input.tag, value: fromKinded(input.message) };
+      return { kind: 'result', call: input.tag as number, value: fromKinded(input.message) };
     case 'failure':
+      if (isSocketTag(input.tag)) return { kind: 'socket failure', socket: input.tag.$socket, reason: input.reason };
       return { kind: 'failure', call: input.tag, to: hosting.nameOf(input.to), reason: input.reason };
     case 'operation':
       return { kind: 'operation', id: input.id, value: input.operation };
     case 'leave':
       return { kind: 'leave' };
   }
+}
+
+function resolveName({ query, name }: NameQuery, ctx: Ctx): ModuleInput {
+  const address = hostingOf(ctx).addressOf(name);
+  return { kind: 'resolved', query, ip: address === undefined ? null : toIp(address) };
 }
 
 function commitQueued(state: ModuleState, ctx: Ctx): ModuleState {
@@ -100,7 +113,7 @@ function deliverResults(state: ModuleState, ctx: Ctx): ModuleState {
 function run(before: ModuleState, input: ModuleInput | null, ctx: Ctx): ModuleState {
   const { hosted, output } = feed(before.hosted, input === null ? null : JSON.stringify(input), ctx);
   let state = { ...before, hosted };
-  for (const line of output.lines) state = carryOut(state, JSON.parse(line), ctx);
+  for (const each of joinWrites(output.lines.map((line) => JSON.parse(line)))) state = carryOut(state, each, ctx);
   return output.exit === null ? state : end(state, output.exit, ctx);
 }
 
@@ -122,6 +135,16 @@ function carryOut(state: ModuleState, output: ModuleOutput, ctx: Ctx): ModuleSta
       return state;
     case 'exit':
       ctx.exit();
+      return state;
+    case 'packet':
+      sendPacket(output.packet, hostingOf(ctx).size, ctx);
+      return state;
+    case 'joinGroup':
+    case 'leaveGroup':
+      ctx[output.kind](output.group);
+      return state;
+    case 'resolve':
+      ctx.setTimer(output, RESOLVER_DELAY_US, output.query);
       return state;
     case 'source':
       return state;

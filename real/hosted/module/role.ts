@@ -37,6 +37,7 @@ const noUncaughtError: Property<ProtocolTypes> = {
 
 const TIMER_TEXTS: Readonly<Record<string, string>> = {
   wake: 'a timer of its code',
+  resolve: 'a DNS lookup returns',
   storageStart: 'storage calls reach the disk',
   storageEnd: 'storage calls return',
 };

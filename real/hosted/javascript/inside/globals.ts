@@ -13,6 +13,7 @@ import { random } from './random.ts';
 import { makeRefusal } from './refusals.ts';
 import { trackRejections } from './rejections.ts';
 import { installStacks } from './stack.ts';
+import { BroadcastChannel } from './web/broadcast-channel.ts';
 import { atob, btoa, TextDecoder, TextEncoder } from './web/encoding.ts';
 import * as events from './web/events.ts';
 
@@ -52,6 +53,7 @@ export function installGlobals(): void {
     { queueMicrotask, structuredClone, WeakRef: StrongRef, FinalizationRegistry: IdleRegistry },
     { TextEncoder, TextDecoder, atob, btoa, URL, URLSearchParams },
     Object.fromEntries(['fetch', 'WebSocket', 'EventSource'].map((name) => [name, makeRefusal(name)])),
+    { BroadcastChannel },
     outside.globals,
   );
 }

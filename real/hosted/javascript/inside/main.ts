@@ -13,6 +13,7 @@ import { deliverInput, isReading, queueInput } from './node/stdio.ts';
 import { writeLine } from './output.ts';
 import { outside } from './outside.ts';
 import { noteDerived, noteSettled, takeUnhandled } from './rejections.ts';
+import { configureNetwork, receiveSocketInput } from './sockets/network.ts';
 import { beginStep, finishStep } from './step.ts';
 
 /** What differs between a module and a script. */
@@ -33,7 +34,11 @@ function driveModule(): Driver {
   };
   return {
     start: () => (isMainAsync() ? importMain().then(connectTo).catch(reportUncaught) : connectTo(requireMain())),
-    receive: (line) => (connection === undefined ? early.push(line) : connection.receive(line)),
+    receive(line) {
+      if (receiveSocketInput(line)) return;
+      if (connection === undefined) early.push(line);
+      else connection.receive(line);
+    },
     finish: () => connection?.endStep(),
   };
 }
@@ -60,6 +65,8 @@ export const inside: Inside = {
     beginStep(atUs, wallOffsetUs);
     // A script may block in its first lines, and must find its input there.
     if (input !== null && outside.kind === 'script') driver.receive(input);
+    // The top level of a module may open sockets.
+    if (!hasStarted && input !== null && outside.kind === 'module') configureNetwork(input);
     if (!hasStarted) runCallback(driver.start);
     hasStarted = true;
     runDueTimers();

@@ -9,9 +9,10 @@ const isModule = outside.kind === 'module';
 
 /** The first that matches the name counts. */
 const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
+  [/^dns\b/, isModule ? 'use dns.lookup with the name of a node' : 'write messages to stdout'],
   [
-    /^(fetch|WebSocket|EventSource|net|tls|dgram|dns|https?|http2)\b/,
-    isModule ? 'use host.send() or host.request()' : 'write messages to stdout',
+    /^(fetch|WebSocket|EventSource|net|tls|dgram|https?|http2)\b/,
+    isModule ? 'use node:net, node:dgram, host.send() or host.request()' : 'write messages to stdout',
   ],
   [/^(fs|sqlite)\b/, isModule ? 'use host.storage, or import a JSON file' : 'keep data in memory, and log to stderr'],
   [/^(child_process|cluster|worker_threads)\b/, 'a node is one thread: call the code directly'],
@@ -35,9 +36,19 @@ export function noteRefusal(name: string, message: string): void {
   write(2, `${message}\n`);
 }
 
+/** The package that makes the current call, and the one through which the user's code reached it. */
+function nameCallers(): string {
+  const frames = String(new Error().stack).split('\n').slice(1);
+  const names = frames.map((frame) => /node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(frame)?.[1]);
+  const packages = names.slice(0, [...names, undefined].indexOf(undefined));
+  if (packages.length === 0) return '';
+  return ` (called by the package ${[...new Set([packages[0], packages.at(-1)])].join(' for ')})`;
+}
+
 export function refuse(name: string, alternative = ALTERNATIVES.find(([names]) => names.test(name))?.[1]): never {
-  const message = `${name} is not available in a simulation${alternative === undefined ? '' : `: ${alternative}`}`;
-  noteRefusal(name, message);
+  const api = name + nameCallers();
+  const message = `${api} is not available in a simulation${alternative === undefined ? '' : `: ${alternative}`}`;
+  noteRefusal(api, message);
   throw Object.assign(new Error(message), { code: 'ERR_NOT_SIMULATED' });
 }
 

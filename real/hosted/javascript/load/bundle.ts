@@ -57,6 +57,11 @@ function nameFile(path: string, main: string): string {
   return name.replace(/^.*\/node_modules\//, 'node_modules/');
 }
 
+function namePackage(path: string): string {
+  const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path.replaceAll('\\', '/'))?.[1];
+  return name === undefined ? '' : ` of the package ${name}`;
+}
+
 /** A package that is compiled to WebAssembly reads its code from a file beside it. */
 function readAssets(text: string, path: string): BundledFile['assets'] {
   const names = Array.from(text.matchAll(/\.wasm['"`]/g), ({ index }) =>
@@ -70,7 +75,7 @@ function readAssets(text: string, path: string): BundledFile['assets'] {
 function compileOrExplain(text: string, path: string): Compiled {
   const failLater = (message: string) => wrapStatement(`throw new Error(${JSON.stringify(message)})`);
   if (path.endsWith('.node'))
-    return failLater('a native addon cannot run in a simulation: use a package in JavaScript');
+    return failLater(`a native addon${namePackage(path)} cannot run in a simulation: use a package in JavaScript`);
   try {
     return compileWithCache({ text, extension: extname(path), isInModulePackage: isInModulePackage(path) });
   } catch (error) {

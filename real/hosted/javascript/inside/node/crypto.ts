@@ -5,6 +5,7 @@ import { type AnyFunction, real } from '../outside.ts';
 import { getRandomValues, randomInt, randomUUID } from '../random.ts';
 import { makeRefusal, withRefusals } from '../refusals.ts';
 import { Buffer } from './buffer.ts';
+import { createKeyFunctions } from './keys.ts';
 
 const REFUSED_SUBTLE = 'decrypt deriveBits deriveKey encrypt exportKey generateKey importKey sign verify'.split(' ');
 
@@ -61,6 +62,7 @@ export function createCrypto(): object {
     ...webcrypto,
     ...Object.fromEntries(factories),
     ...borrowAll(crypto, /^(hash|timingSafeEqual|getHashes|getCiphers|(pbkdf2|scrypt|hkdf)Sync)$/),
+    ...createKeyFunctions(allowCallback),
     webcrypto,
     pbkdf2: allowCallback(borrow(crypto.pbkdf2Sync)),
     scrypt: allowCallback(borrow(crypto.scryptSync)),

@@ -4,11 +4,15 @@ import { borrow, borrowAll } from '../clone.ts';
 import { timerFunctions } from '../event-loop.ts';
 import { FOLDER, outside, real } from '../outside.ts';
 import { withRefusals } from '../refusals.ts';
+import { SOCKET_MODULES } from '../sockets/index.ts';
+import { listInterfaces } from '../sockets/network.ts';
+import { BroadcastChannel } from '../web/broadcast-channel.ts';
 import { atob, btoa } from '../web/encoding.ts';
 import { Buffer } from './buffer.ts';
 import { createConsole } from './console.ts';
 import { createCrypto } from './crypto.ts';
 import { createDiagnostics } from './diagnostics.ts';
+import { EventEmitter } from './emitter.ts';
 import { createEvents } from './events.ts';
 import { createFs } from './fs.ts';
 import { process } from './process.ts';
@@ -27,6 +31,8 @@ const BUILTINS: Readonly<Record<string, () => object>> = {
   assert: () => Object.assign(createAssert(real('assert')), { strict: requireBuiltin('assert/strict') }),
   'assert/strict': () => createAssert(real('assert').strict),
   buffer: () => ({ ...borrowAll(real('buffer'), /^is/), Buffer, atob, btoa, ...BUFFER_LIMITS }),
+  cluster: () =>
+    withRefusals('cluster', Object.assign(new EventEmitter(), { isPrimary: true, isMaster: true, isWorker: false })),
   console: createConsole,
   crypto: createCrypto,
   diagnostics_channel: createDiagnostics,
@@ -52,8 +58,10 @@ const BUILTINS: Readonly<Record<string, () => object>> = {
   url: () => ({ ...real('url') }),
   util: createUtil,
   'util/types': () => getMember('util', 'types'),
-  worker_threads: () => withRefusals('worker_threads', { isMainThread: true, threadId: 0, parentPort: null }),
+  worker_threads: () =>
+    withRefusals('worker_threads', { isMainThread: true, threadId: 0, parentPort: null, BroadcastChannel }),
   zlib: () => borrowModule('zlib', /Sync$|^crc32$/),
+  ...(outside.kind === 'module' && SOCKET_MODULES),
 };
 
 const BUFFER_LIMITS = {
@@ -73,7 +81,7 @@ const OS = {
   tmpdir: () => '/tmp',
   availableParallelism: () => 1,
   cpus: () => [{ model: 'simulated', speed: 0 }],
-  networkInterfaces: () => ({}),
+  networkInterfaces: () => (outside.kind === 'module' ? listInterfaces() : {}),
   uptime: process.uptime,
 };
 
