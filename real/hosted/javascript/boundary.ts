@@ -62,6 +62,8 @@ export interface Outside extends Setup, Launch {
   isBuiltin(name: string): boolean;
   /** A built-in module of the real Node, or undefined. */
   getBuiltin(name: string): object | undefined;
+  /** Globals of the real Node that no module exports. */
+  readonly web: Pick<typeof globalThis, 'DOMException' | 'structuredClone'>;
   /** Whether this step has taken too much real time or memory. The first call of a step starts to measure. */
   isOverBudget(): boolean;
   /** Ends this step, and blocks until the next one. Only a realm with a thread of its own has it. */
@@ -71,8 +73,8 @@ export interface Outside extends Setup, Launch {
 /** What a realm gives Peerscope. */
 export interface Inside {
   step(...step: Step): Output;
-  /** Called for each new promise during a step. @param isDerived whether `then` or `await` made it. */
-  onCreated(promise: Promise<unknown>, isDerived: boolean): void;
+  /** Called for each new promise during a step. Only `then` and `await` give it a parent. */
+  onCreated(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void;
   /** Called for each promise that is resolved or rejected during a step. */
   onSettled(promise: Promise<unknown>): void;
   /** Whether the program has started WebAssembly, whose loops cannot be counted. */

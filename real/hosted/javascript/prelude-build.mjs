@@ -9,7 +9,8 @@ export const PRELUDE_BUILD = {
   platform: 'browser',
   target: 'node20.20',
   // What the package readable-stream imports. It gets the realm's modules of these names.
-  external: ['abort-controller', 'buffer', 'process', 'string_decoder'],
+  // Without the wildcard, `events/events.js` would be external too.
+  external: ['abort-controller', 'buffer', '*events', 'process', 'string_decoder'],
   banner: { js: '(function ($outside, require) { "use strict"; const module = {};' },
   footer: { js: 'return module.exports.inside})' },
   minifyWhitespace: true,

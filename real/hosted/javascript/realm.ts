@@ -41,6 +41,7 @@ export function startRealm(
     runMicrotasks: () => EMPTY_SCRIPT.runInContext(context),
     isBuiltin,
     getBuiltin: (name) => (isBuiltin(name) ? process.getBuiltinModule(name) : undefined),
+    web: { DOMException, structuredClone },
     isOverBudget: () => budget.isExceeded(),
     block: thread === undefined ? null : block,
   };
@@ -110,7 +111,7 @@ function watchPromises(inside: Inside, step: () => Output): Output {
   if (!isHooked) {
     isHooked = true;
     const unhook = promiseHooks.createHook({
-      init: (promise, parent) => running?.onCreated(promise, parent !== undefined),
+      init: (promise, parent) => running?.onCreated(promise, parent),
       settled: (promise) => running?.onSettled(promise),
     });
     // The hook slows down all promises, but is too costly to set for each step.

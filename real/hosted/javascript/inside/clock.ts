@@ -76,6 +76,9 @@ function switchToUtc(prototype: Date): void {
     };
   const time = '$5 GMT+0000 (Coordinated Universal Time)';
   Object.assign(prototype, {
+    getYear(this: Date) {
+      return this.getUTCFullYear() - 1900;
+    },
     getTimezoneOffset: () => 0,
     toDateString: format('$1 $3 $2 $4'),
     toTimeString: format(time),

@@ -3,9 +3,12 @@
  * the immediates. After each callback come the `nextTick` queue, the promise jobs, and the
  * unhandled rejections, as in Node.
  */
+
 import { getNowUs } from './clock.ts';
+import { DISPOSE } from './dispose.ts';
 import { hasEnded, reportRejection, reportUncaught } from './ending.ts';
 import { countJob } from './guard.ts';
+import { requireType } from './node/errors.ts';
 import { type AnyFunction, outside } from './outside.ts';
 import { takeUnhandled } from './rejections.ts';
 
@@ -150,6 +153,10 @@ class Timeout extends Handle {
     return this.refresh();
   }
 
+  [DISPOSE](): void {
+    this.close();
+  }
+
   [Symbol.toPrimitive](): number {
     return this.id;
   }
@@ -175,10 +182,14 @@ class Immediate extends Handle {
     this.callback = () => callback.apply(this, [...args]);
     immediates.push(this);
   }
+
+  [DISPOSE](): void {
+    this.isCleared = true;
+  }
 }
 
 function requireFunction(callback: unknown): void {
-  if (typeof callback !== 'function') throw new TypeError(`the callback must be a function, not ${typeof callback}`);
+  requireType('callback', callback, 'function');
 }
 
 export function setTimeout(callback: AnyFunction, delayMs?: unknown, ...args: unknown[]): Timeout {

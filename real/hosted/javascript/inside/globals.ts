@@ -8,13 +8,13 @@ import { Buffer } from './node/buffer.ts';
 import { webcrypto } from './node/crypto.ts';
 import { requireBuiltin } from './node/index.ts';
 import { process } from './node/process.ts';
-import { outside, real } from './outside.ts';
+import { outside } from './outside.ts';
 import { random } from './random.ts';
 import { makeRefusal } from './refusals.ts';
 import { trackRejections } from './rejections.ts';
 import { installStacks } from './stack.ts';
 import { atob, btoa, TextDecoder, TextEncoder } from './web/encoding.ts';
-import * as events from './web/events.ts';
+import { eventClasses } from './web/events.ts';
 
 /** When the collector runs is no function of the inputs, so here it never takes anything. */
 class StrongRef<T> {
@@ -34,6 +34,15 @@ class IdleRegistry {
   unregister(): void {}
 }
 
+/** An export of a built-in module, which is made only if the program uses it. */
+function defineLazyGlobal(name: string, module: string): void {
+  Object.defineProperty(globalThis, name, {
+    get: () => Reflect.get(requireBuiltin(module), name),
+    set: (value) => Object.defineProperty(globalThis, name, { value, writable: true }),
+    configurable: true,
+  });
+}
+
 export function installGlobals(): void {
   installStacks();
   installDate();
@@ -43,14 +52,14 @@ export function installGlobals(): void {
   Math.random = random;
   Object.assign(Atomics, { wait: makeRefusal('Atomics.wait'), waitAsync: makeRefusal('Atomics.waitAsync') });
   Object.defineProperty(globalThis, '$tick', { value: tick });
-  const { URL, URLSearchParams } = real('url');
+  for (const name of ['URL', 'URLSearchParams']) defineLazyGlobal(name, 'url');
   Object.assign(
     globalThis,
     timerFunctions,
-    events,
+    eventClasses,
     { global: globalThis, process, console: requireBuiltin('console'), Buffer, performance, crypto: webcrypto },
     { queueMicrotask, structuredClone, WeakRef: StrongRef, FinalizationRegistry: IdleRegistry },
-    { TextEncoder, TextDecoder, atob, btoa, URL, URLSearchParams },
+    { TextEncoder, TextDecoder, atob, btoa },
     Object.fromEntries(['fetch', 'WebSocket', 'EventSource'].map((name) => [name, makeRefusal(name)])),
     outside.globals,
   );

@@ -6,11 +6,27 @@ import type { AnyFunction } from './outside.ts';
 
 const LOCALE = 'en-US';
 
-/** The arguments `locales` and `options`, which all of these functions have. */
-const addDefaults = ([locales, options]: readonly unknown[]) => [
-  locales ?? LOCALE,
-  { ...(options as object), timeZone: (options as Intl.DateTimeFormatOptions | undefined)?.timeZone ?? 'UTC' },
-];
+/** A class of `Intl`. */
+interface Service {
+  readonly prototype: object;
+  supportedLocalesOf(locales: unknown): string[];
+}
+
+/**
+ * @returns what completes the arguments `locales` and `options`. V8 would take the computer's
+ *   locale if the service supports none of the given ones.
+ */
+function createDefaults(service: Service): (args: readonly unknown[]) => unknown[] {
+  // A comparison in a sort must be fast.
+  const known = new Map<unknown, string>([[undefined, LOCALE]]);
+  const hasZone = service.prototype === Intl.DateTimeFormat.prototype;
+  return ([locales, options]) => {
+    const locale = known.get(locales) ?? service.supportedLocalesOf(locales)[0] ?? LOCALE;
+    if (typeof locales === 'string') known.set(locales, locale);
+    const given = options as Intl.DateTimeFormatOptions | undefined;
+    return [locale, hasZone ? { ...given, timeZone: given?.timeZone ?? 'UTC' } : given];
+  };
+}
 
 function wrap(owner: object, name: string, change: (args: unknown[]) => unknown[]): void {
   const members = owner as Record<string, AnyFunction>;
@@ -21,11 +37,18 @@ function wrap(owner: object, name: string, change: (args: unknown[]) => unknown[
 }
 
 export function fixLocale(): void {
-  for (const name of ['Collator', 'DateTimeFormat', 'ListFormat', 'NumberFormat', 'PluralRules', 'RelativeTimeFormat'])
-    wrap(Intl, name, addDefaults);
-  for (const { prototype } of [Number, BigInt, Date]) wrap(prototype, 'toLocaleString', addDefaults);
-  for (const name of ['toLocaleDateString', 'toLocaleTimeString']) wrap(Date.prototype, name, addDefaults);
-  wrap(String.prototype, 'localeCompare', ([other, locales, options]) => [other, locales ?? LOCALE, options]);
+  const services = Intl as unknown as Record<string, Service>;
+  const [forNumbers, forDates, forOrder] = [Intl.NumberFormat, Intl.DateTimeFormat, Intl.Collator].map(createDefaults);
+  for (const name of Object.getOwnPropertyNames(Intl).filter((name) => 'supportedLocalesOf' in services[name])) {
+    wrap(Intl, name, createDefaults(services[name]));
+    Object.assign(services[name].prototype, { constructor: services[name] });
+  }
+  for (const { prototype } of [Number, BigInt]) wrap(prototype, 'toLocaleString', forNumbers);
+  for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
+    wrap(Date.prototype, name, forDates);
+  wrap(String.prototype, 'localeCompare', ([other, ...rest]) => [other, ...forOrder(rest)]);
+  for (const name of ['toLocaleLowerCase', 'toLocaleUpperCase'])
+    wrap(String.prototype, name, ([locales]) => [Intl.getCanonicalLocales(locales as string)[0] ?? LOCALE]);
 
   const { prototype } = Intl.DateTimeFormat;
   const getFormat = Object.getOwnPropertyDescriptor(prototype, 'format')!.get!;

@@ -12,7 +12,7 @@ import { process } from './node/process.ts';
 import { deliverInput, isReading, queueInput } from './node/stdio.ts';
 import { writeLine } from './output.ts';
 import { outside } from './outside.ts';
-import { noteDerived, noteSettled, takeUnhandled } from './rejections.ts';
+import { noteCreated, noteSettled, takeUnhandled } from './rejections.ts';
 import { beginStep, finishStep } from './step.ts';
 
 /** What differs between a module and a script. */
@@ -70,10 +70,10 @@ export const inside: Inside = {
     runCallback(driver.finish);
     return finishStep();
   },
-  onCreated(promise, isDerived) {
+  onCreated(promise, parent) {
     expectMicrotasks();
     countJob();
-    if (isDerived) noteDerived(promise);
+    noteCreated(promise, parent);
   },
   onSettled(promise) {
     expectMicrotasks();

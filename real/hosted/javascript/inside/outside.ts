@@ -23,6 +23,7 @@ interface RealModules {
   fs: typeof import('node:fs');
   net: typeof import('node:net');
   path: typeof import('node:path');
+  string_decoder: typeof import('node:string_decoder');
   url: typeof import('node:url');
   util: typeof import('node:util');
 }

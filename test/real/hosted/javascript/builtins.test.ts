@@ -1,19 +1,74 @@
 // The globals and built-in modules of a realm: like Node's, but deterministic.
+import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { join } from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { loadScript } from '../../../../real/hosted/javascript/index.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { runInNode, runProgram, writeProgram } from './harness.ts';
+import { runInNode, runProgram, type Transcript, writeProgram } from './harness.ts';
 
 const root = temporaryFolder();
 const run = (source: string) => runProgram(writeProgram(root, source));
 
-test('built-in modules and globals do what they do in the real Node', () => {
-  const file = join(import.meta.dirname, 'testdata/builtins.cjs');
-  const { lines, exit } = runProgram(file);
-  expect(exit).toEqual({ kind: 'exit', message: 'exit code 0' });
-  expect(lines).toEqual(runInNode(file));
+const readData = (name: string) => readFileSync(join(import.meta.dirname, 'testdata', name), 'utf8');
+
+for (const section of readData('builtins.txt').split('\n# ').slice(1)) {
+  const [title, ...entries] = section.trim().split(/\n(?! )/);
+  const declarations = entries.filter((entry) => entry.startsWith('const '));
+  const rows = entries.filter((entry) => !declarations.includes(entry));
+
+  describe(`compared with the real Node: ${title}`, () => {
+    let inNode: string[];
+    let inRealm: Transcript;
+    beforeAll(() => {
+      const functions = rows.map((row) => `async (see) => ${row.replace(/^(throws|differs) /, '')}`);
+      const file = writeProgram(root, {
+        'main.cjs': `${declarations.join('\n')}\nrequire('./run-rows.cjs')([${functions.join(',\n')}])`,
+        'run-rows.cjs': readData('run-rows.cjs'),
+      });
+      [inNode, inRealm] = [runInNode(file), runProgram(file)];
+      expect(inRealm.exit).toEqual({ kind: 'exit', message: 'exit code 0' });
+    });
+
+    for (const [index, row] of rows.entries())
+      test(row, () => {
+        // A row with a typing error would fail in the same way on both sides.
+        expect(inNode[index]).toMatch(row.startsWith('throws ') ? /^"throws / : /^"returns /);
+        expect(inNode[index]).not.toContain('ReferenceError');
+        if (row.startsWith('differs ')) expect(inRealm.lines[index]).not.toBe(inNode[index]);
+        else expect(inRealm.lines[index]).toBe(inNode[index]);
+      });
+  });
+}
+
+const MODULES = `assert buffer crypto events path querystring readline readline/promises stream stream/consumers
+  stream/promises string_decoder timers/promises url util zlib`.split(/\s+/);
+
+test.each(MODULES)('each function of %s exists, if only to refuse', (name) => {
+  const original = process.getBuiltinModule(name);
+  const keys = Object.keys(original).filter(
+    (key) => !/^(_|Blob|File)/.test(key) && typeof original[key] === 'function',
+  );
+  const source = `console.log(${JSON.stringify(keys)}.filter((key) => typeof require('${name}')[key] !== 'function'))`;
+  expect(run(source).lines).toEqual(['[]']);
+});
+
+test("the locale is en-US, whatever the computer's is", () => {
+  const file = writeProgram(
+    root,
+    `for (const locales of [undefined, [], 'zz', ['und']]) {
+    console.log([1234.5, 1234n, new Date(0)].toLocaleString(locales), 'i'.toLocaleUpperCase(locales), 'ç'.localeCompare('cz', locales));
+    for (const name of Object.getOwnPropertyNames(Intl).filter((name) => Intl[name].supportedLocalesOf).sort())
+      console.log(new Intl[name](locales, name === 'DisplayNames' ? { type: 'region' } : {}).resolvedOptions().locale.slice(0, 2)) }`,
+  );
+  // A process reads its locale once, when it starts.
+  const resolve = (path: string) => new URL(`../../../../${path}`, import.meta.url).href;
+  const outer = writeProgram(root, {
+    'main.mjs': `await import('${resolve('scripts/typescript.mjs')}');
+      const { loadScript } = await import('${resolve('real/hosted/javascript/index.ts')}');
+      for (const line of loadScript(${JSON.stringify(file)}).start({ name: 'n1', seed: 1 }).step(0, null).lines) console.log(line)`,
+  });
+  expect(runInNode(outer, 'tr_TR.UTF-8')).toEqual(runInNode(file));
 });
 
 test.each([
@@ -70,6 +125,9 @@ describe('what cannot be virtual', () => {
     ['require("fs").readFileSync(0)', 'it waits for the end of stdin, which never comes'],
     ['require("child_process").fork("a")', 'child_process.fork is not available in a simulation: a node is one thread'],
     ['require("crypto").generateKeyPairSync("ed25519")', 'crypto.generateKeyPairSync is not available'],
+    ['require("stream").Readable.toWeb()', 'stream.Readable.toWeb is not available'],
+    ['URL.createObjectURL()', 'URL.createObjectURL is not available'],
+    ['crypto.subtle.wrapKey()', 'crypto.subtle.wrapKey is not available'],
     ['Atomics.wait()', 'Atomics.wait is not available in a simulation: wait with setTimeout'],
   ])('%s is refused by name', (call, message) => {
     expect(run(call).exit).toEqual({ kind: 'crash', message: expect.stringContaining(message) });
@@ -93,8 +151,22 @@ describe('what cannot be virtual', () => {
 });
 
 test('what one realm changes, another one does not see', () => {
-  const source = `for (const shared of [globalThis, Buffer.prototype, require('events').prototype, require('util')]) {
+  const source = `for (const shared of [globalThis, Buffer.prototype, require('events').prototype, require('util'), URL.prototype]) {
     console.log(shared.mark); shared.mark = 1 }`;
   const program = loadScript(writeProgram(root, source));
-  for (const _ of [1, 2]) expect(runProgram(program).lines).toEqual(Array(4).fill('undefined'));
+  for (const _ of [1, 2]) expect(runProgram(program).lines).toEqual(Array(5).fill('undefined'));
+});
+
+test('no global and no export leads to an object of the real Node, which all realms would share', () => {
+  const source = `const seen = new Set();
+    function visit(value, path) {
+      if (Object(value) !== value || seen.has(value)) return;
+      seen.add(value);
+      if (Object.getPrototypeOf(value) !== null && !(value instanceof Object)) return console.log(path);
+      for (const key of Reflect.ownKeys(value))
+        for (const part of Object.values(Object.getOwnPropertyDescriptor(value, key))) visit(part, path + '.' + String(key));
+    }
+    for (const name of Object.getOwnPropertyNames(globalThis)) visit(globalThis[name], name);
+    for (const name of ${JSON.stringify(MODULES)}) visit(require(name), name)`;
+  expect(run(source)).toMatchObject({ lines: [], exit: { kind: 'exit' } });
 });

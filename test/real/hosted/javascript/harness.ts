@@ -41,6 +41,7 @@ export function runProgram(program: Program | string, inputs: readonly string[] 
 }
 
 /** The lines that the real Node prints. */
-export function runInNode(file: string): string[] {
-  return execFileSync(process.execPath, [file], { encoding: 'utf8', maxBuffer: 1e8 }).trimEnd().split('\n');
+export function runInNode(file: string, locale = 'en_US.UTF-8'): string[] {
+  const env = { ...process.env, TZ: 'UTC', LC_ALL: locale, NODE_NO_WARNINGS: '1' };
+  return execFileSync(process.execPath, [file], { encoding: 'utf8', maxBuffer: 1e8, env }).trimEnd().split('\n');
 }

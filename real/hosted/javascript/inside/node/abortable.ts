@@ -1,5 +1,7 @@
 /** What Node's functions do with the option `signal`. */
+
 import type { AbortSignal } from '../web/events.ts';
+import { requireSignal, requireType } from './errors.ts';
 
 export interface Abortable {
   readonly signal?: AbortSignal | undefined;
@@ -12,11 +14,14 @@ export function createAbortError({ reason }: AbortSignal): Error {
 
 /** A promise that the signal rejects. @param start returns what undoes it, which is called in any case. */
 export function waitAbortably<T>(
-  { signal }: Abortable,
+  options: Abortable,
   start: (resolve: (value: T) => void, reject: (error: unknown) => void) => () => void,
 ): Promise<T> {
-  if (signal?.aborted) return Promise.reject(createAbortError(signal));
   return new Promise((resolve, reject) => {
+    requireType('options', options, 'object');
+    const { signal } = options;
+    requireSignal(signal);
+    if (signal?.aborted) throw createAbortError(signal);
     const settle =
       <Value>(how: (value: Value) => void) =>
       (value: Value) => {

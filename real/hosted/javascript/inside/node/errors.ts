@@ -37,3 +37,8 @@ export function requireInteger(name: string, value: unknown, min = 0, max = Numb
   if (!Number.isInteger(value) || (value as number) < min || (value as number) > max)
     throw createRangeError(name, `an integer from ${min} to ${max}`, value);
 }
+
+/** The option may be missing, and may be the signal of a polyfill. */
+export function requireSignal(signal: unknown): void {
+  if (signal !== undefined && !('aborted' in Object(signal))) throw createTypeError('signal', 'an AbortSignal', signal);
+}

@@ -1,10 +1,12 @@
 /** The built-in modules of a realm. Each is made on first use; one that is not listed only refuses. */
+
 import { performance } from '../clock.ts';
-import { borrow, borrowAll } from '../clone.ts';
+import { borrow, borrowAll, borrowClass } from '../clone.ts';
 import { timerFunctions } from '../event-loop.ts';
 import { FOLDER, outside, real } from '../outside.ts';
 import { withRefusals } from '../refusals.ts';
 import { atob, btoa } from '../web/encoding.ts';
+import { createAssert } from './assert.ts';
 import { Buffer } from './buffer.ts';
 import { createConsole } from './console.ts';
 import { createCrypto } from './crypto.ts';
@@ -13,9 +15,10 @@ import { createEvents } from './events.ts';
 import { createFs } from './fs.ts';
 import { process } from './process.ts';
 import { readline } from './readline.ts';
-import { loadStreams } from './stdio.ts';
+import { consumers, loadStreams } from './stream.ts';
 import { timerPromises } from './timers.ts';
-import { createAssert, createUtil } from './util.ts';
+import { createUrl } from './url.ts';
+import { createUtil } from './util.ts';
 
 const getMember = (name: string, member: string) => (requireBuiltin(name) as Record<string, object>)[member];
 
@@ -24,9 +27,9 @@ const borrowModule = (name: string, names: RegExp, own = {}) =>
   withRefusals(name, { ...borrowAll(outside.getBuiltin(name)!, names), ...own });
 
 const BUILTINS: Readonly<Record<string, () => object>> = {
-  assert: () => Object.assign(createAssert(real('assert')), { strict: requireBuiltin('assert/strict') }),
+  assert: () => createAssert(real('assert'), requireBuiltin('assert/strict')),
   'assert/strict': () => createAssert(real('assert').strict),
-  buffer: () => ({ ...borrowAll(real('buffer'), /^is/), Buffer, atob, btoa, ...BUFFER_LIMITS }),
+  buffer: createBuffer,
   console: createConsole,
   crypto: createCrypto,
   diagnostics_channel: createDiagnostics,
@@ -38,28 +41,34 @@ const BUILTINS: Readonly<Record<string, () => object>> = {
   os: () => withRefusals('os', { ...OS }),
   path: createPath,
   'path/posix': () => getMember('path', 'posix'),
+  'path/win32': () => getMember('path', 'win32'),
   perf_hooks: () => withRefusals('perf_hooks', { performance }),
   process: () => process,
   querystring: () => borrowModule('querystring', /code$|escape$|parse|stringify/),
-  readline: () => withRefusals('readline', { ...readline, promises: readline }),
-  'readline/promises': () => readline,
+  readline: () => withRefusals('readline', { ...readline, promises: requireBuiltin('readline/promises') }),
+  'readline/promises': () => withRefusals('readline/promises', { ...readline }),
   stream: loadStreams,
+  'stream/consumers': () => withRefusals('stream/consumers', consumers),
   'stream/promises': () => getMember('stream', 'promises'),
-  string_decoder: () => ({ ...outside.getBuiltin('string_decoder') }),
+  string_decoder: () => ({ StringDecoder: borrowClass(real('string_decoder').StringDecoder) }),
   timers: () => ({ ...timerFunctions, promises: timerPromises }),
   'timers/promises': () => timerPromises,
   tty: () => withRefusals('tty', { isatty: () => false }),
-  url: () => ({ ...real('url') }),
+  url: createUrl,
   util: createUtil,
   'util/types': () => getMember('util', 'types'),
   worker_threads: () => withRefusals('worker_threads', { isMainThread: true, threadId: 0, parentPort: null }),
   zlib: () => borrowModule('zlib', /Sync$|^crc32$/),
 };
 
-const BUFFER_LIMITS = {
-  kMaxLength: 0xffff_ffff,
-  constants: { MAX_LENGTH: 0xffff_ffff, MAX_STRING_LENGTH: 0x1fff_ffe8 },
-};
+function createBuffer(): object {
+  const constants = { MAX_LENGTH: 0xffff_ffff, MAX_STRING_LENGTH: 0x1fff_ffe8 };
+  const limits = { constants, kMaxLength: constants.MAX_LENGTH, kStringMaxLength: constants.MAX_STRING_LENGTH };
+  // Packages test whether these exist.
+  const missing = { Blob: undefined, File: undefined };
+  const own = { Buffer, SlowBuffer: Buffer.allocUnsafeSlow, atob, btoa, INSPECT_MAX_BYTES: 50 };
+  return borrowModule('buffer', /^is|^transcode$/, { ...own, ...limits, ...missing });
+}
 
 const OS = {
   EOL: '\n',
@@ -78,11 +87,14 @@ const OS = {
 };
 
 function createPath(): object {
-  const { posix } = real('path');
-  const resolve = (...paths: string[]) => borrow(posix.resolve)(FOLDER, ...paths);
-  const relative = (from: string, to: string) => posix.relative(resolve(from), resolve(to));
-  const path = { ...borrowAll(posix, /^[a-z]/), resolve, relative, sep: '/', delimiter: ':' };
-  return Object.assign(path, { posix: path });
+  const [posix, win32] = [real('path').posix, real('path').win32].map((original) => {
+    const { sep, delimiter } = original;
+    const resolve = (...paths: string[]) => borrow(original.resolve)(FOLDER, ...paths);
+    const relative = (from: string, to: string) => original.relative(resolve(from), resolve(to));
+    return { ...borrowAll(original, /^[a-z]/), resolve, relative, sep, delimiter };
+  });
+  Object.assign(win32, { posix, win32 });
+  return Object.assign(posix, { posix, win32 });
 }
 
 const loaded = new Map<string, object>();

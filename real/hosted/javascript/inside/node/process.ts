@@ -11,6 +11,14 @@ import { getOutput, getStdin } from './stdio.ts';
 
 const VERSION = '20.20.0';
 
+function emitWarning(warning: string | Error, kind?: string | { type?: string; code?: string }, code?: string): void {
+  write(2, `Warning: ${warning}\n`);
+  const { type, ...details } = typeof kind === 'object' ? { ...kind } : { type: kind, code };
+  const name = typeof type === 'string' ? type : 'Warning';
+  const error = warning instanceof Error ? warning : Object.assign(new Error(warning), { name }, details);
+  nextTick(() => processEvents.emit('warning', error));
+}
+
 export const process = Object.assign(processEvents, {
   argv: ['node', `${FOLDER}/${outside.files[0].name}`, ...outside.args],
   argv0: 'node',
@@ -33,7 +41,7 @@ export const process = Object.assign(processEvents, {
   umask: () => 0o22,
   cpuUsage: () => ({ user: 0, system: 0 }),
   memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
-  emitWarning: (warning: unknown) => write(2, `Warning: ${warning}\n`),
+  emitWarning,
   exit(code?: number): never {
     endWithCode(Number(code ?? process.exitCode ?? 0));
     return halt();

@@ -1,37 +1,53 @@
 /** The modules `readline` and `readline/promises`, for input that is no terminal. */
-import type { Readable, Writable } from 'node:stream';
-import { TextDecoder } from '../web/encoding.ts';
-import { EventEmitter } from './emitter.ts';
-import { on } from './events.ts';
 
-interface Options {
+import type { Readable, Writable } from 'node:stream';
+import { getNowUs } from '../clock.ts';
+import { TextDecoder } from '../web/encoding.ts';
+import { type Abortable, waitAbortably } from './abortable.ts';
+import { EventEmitter } from './emitter.ts';
+import { createError } from './errors.ts';
+import { addAbortListener, on } from './events.ts';
+
+interface Options extends Abortable {
   readonly input: Readable;
   readonly output?: Writable | undefined;
   readonly prompt?: string;
+  readonly crlfDelay?: number;
 }
 
 class Interface extends EventEmitter {
   readonly input: Readable;
   readonly output: Writable | undefined;
+  readonly terminal = false;
+  readonly crlfDelay: number;
   closed = false;
+  paused = false;
+  /** When the last chunk came, if it ended with a carriage return. */
+  #returnAtUs: number | null = null;
   #prompt: string;
   /** The start of a line whose end has not come yet. */
   #rest = '';
   /** Gets the next line in place of the listeners. */
   #onAnswer: ((line: string) => void) | null = null;
-  readonly #decoder = new TextDecoder();
+  readonly #decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
-  constructor({ input, output, prompt = '> ' }: Options) {
+  constructor({ input, output, prompt = '> ', crlfDelay = 0, signal }: Options) {
     super();
     this.input = input;
     this.output = output;
     this.#prompt = prompt;
-    input.on('data', this.#onData).on('end', this.#onEnd).resume();
+    this.crlfDelay = Math.max(100, crlfDelay);
+    input.on('data', this.#onData).on('end', this.#onEnd).on('error', this.#onError).resume();
+    if (signal) addAbortListener(signal, () => this.close());
   }
+
+  readonly #onError = (error: unknown) => this.emit('error', error);
 
   readonly #onData = (chunk: string | Uint8Array) => {
     const text = typeof chunk === 'string' ? chunk : this.#decoder.decode(chunk, { stream: true });
-    const lines = (this.#rest + text).split(/\r?\n/);
+    const followsReturn = this.#returnAtUs !== null && getNowUs() - this.#returnAtUs <= this.crlfDelay * 1000;
+    this.#returnAtUs = text.endsWith('\r') ? getNowUs() : null;
+    const lines = (this.#rest + (followsReturn ? text.replace(/^\n/, '') : text)).split(/\r\n?|\n/);
     this.#rest = lines.pop()!;
     for (const line of lines) this.#onLine(line);
   };
@@ -51,11 +67,31 @@ class Interface extends EventEmitter {
   /** With a callback as in `readline`, without one as in `readline/promises`. */
   question(query: string, ...rest: unknown[]): Promise<string> | undefined {
     const callback = rest.find((argument) => typeof argument === 'function') as ((line: string) => void) | undefined;
-    if (callback === undefined) return new Promise((resolve) => this.question(query, resolve));
-    this.#onAnswer = callback;
+    const options: Abortable = rest.find((argument) => typeof argument === 'object') ?? {};
+    if (callback === undefined) return waitAbortably(options, (resolve) => this.#ask(query, resolve));
+    if (options.signal?.aborted) return undefined;
+    const cancel = this.#ask(query, callback);
+    if (options.signal) addAbortListener(options.signal, cancel);
+    return undefined;
+  }
+
+  /** @returns what cancels the question. */
+  #ask(query: string, onAnswer: (line: string) => void): () => void {
+    if (this.closed) throw createError(Error, 'ERR_USE_AFTER_CLOSE', 'the readline interface is closed');
+    this.#onAnswer ??= onAnswer;
     this.output?.write(query);
     this.resume();
-    return undefined;
+    return () => {
+      if (this.#onAnswer === onAnswer) this.#onAnswer = null;
+    };
+  }
+
+  write(data: string): void {
+    this.resume().#onData(data);
+  }
+
+  getPrompt(): string {
+    return this.#prompt;
   }
 
   setPrompt(prompt: string): void {
@@ -68,19 +104,25 @@ class Interface extends EventEmitter {
   }
 
   pause(): this {
-    this.input.pause();
-    return this;
+    return this.#setFlow('pause');
   }
 
   resume(): this {
-    this.input.resume();
+    return this.#setFlow('resume');
+  }
+
+  #setFlow(change: 'pause' | 'resume'): this {
+    if (this.paused === (change === 'pause')) return this;
+    this.input[change]();
+    this.paused = !this.paused;
+    this.emit(change);
     return this;
   }
 
   close(): void {
     if (this.closed) return;
     this.closed = true;
-    this.input.pause().off('data', this.#onData).off('end', this.#onEnd);
+    this.pause().input.off('error', this.#onError).off('data', this.#onData).off('end', this.#onEnd);
     this.emit('close');
   }
 

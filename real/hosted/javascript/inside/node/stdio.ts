@@ -1,4 +1,5 @@
 /** stdin, stdout and stderr: as streams, and as the file descriptors 0, 1 and 2. */
+
 import type { Readable, Writable } from 'node:stream';
 import { hasEnded } from '../ending.ts';
 import { runCallback } from '../event-loop.ts';
@@ -7,11 +8,9 @@ import { outside } from '../outside.ts';
 import { refuse } from '../refusals.ts';
 import { beginStep, finishStep } from '../step.ts';
 import { Buffer } from './buffer.ts';
+import { loadStreams } from './stream.ts';
 
-/** From the npm package, which is Node's own code. The first call loads it. */
-export function loadStreams(): typeof import('node:stream') {
-  return require('readable-stream').Stream;
-}
+export { loadStreams };
 
 /** Input that the program has not yet taken. */
 const unread: Uint8Array[] = [];

@@ -1,11 +1,19 @@
 /** The module `timers/promises`. */
+
 import * as loop from '../event-loop.ts';
 import { type Abortable, waitAbortably } from './abortable.ts';
+import { requireType } from './errors.ts';
 
 type Options = Abortable & { readonly ref?: boolean };
 
+function requireOptions(options: Options): void {
+  requireType('options', options, 'object');
+  requireType('options.ref', options.ref ?? true, 'boolean');
+}
+
 function setTimeout<T>(delayMs?: number, value?: T, options: Options = {}): Promise<T | undefined> {
   return waitAbortably(options, (resolve) => {
+    requireOptions(options);
     const timer = loop.setTimeout(() => resolve(value), delayMs);
     if (options.ref === false) timer.unref();
     return () => timer.close();
@@ -14,6 +22,7 @@ function setTimeout<T>(delayMs?: number, value?: T, options: Options = {}): Prom
 
 function setImmediate<T>(value?: T, options: Options = {}): Promise<T | undefined> {
   return waitAbortably(options, (resolve) => {
+    requireOptions(options);
     const immediate = loop.setImmediate(() => resolve(value));
     return () => loop.clearImmediate(immediate);
   });
@@ -21,6 +30,7 @@ function setImmediate<T>(value?: T, options: Options = {}): Promise<T | undefine
 
 /** Periods that pass while the caller is busy are made up for, as in Node. */
 async function* setInterval<T>(delayMs?: number, value?: T, options: Options = {}): AsyncGenerator<T | undefined> {
+  requireOptions(options);
   let due = 0;
   let wake = () => {};
   const timer = loop.setInterval(() => {
