@@ -1,7 +1,8 @@
 /** `BroadcastChannel`. As in Node, a message reaches the other channels of that name in the same process. */
 import { structuredClone } from '../clone.ts';
 import { setImmediate } from '../event-loop.ts';
-import { DOMException, Event, EventTarget } from './events.ts';
+import { Event, EventTarget } from './events.ts';
+import { DOMException } from './exception.ts';
 
 const open = new Set<BroadcastChannel>();
 
