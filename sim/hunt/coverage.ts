@@ -100,7 +100,9 @@ export class CoverageObserver implements Observer {
   /** Call it once, after the last event. */
   finish({ plan, counters, faults, watches }: Simulation): Coverage {
     const { tally } = this;
-    for (const kind of Object.keys(counters.sentByKind())) tally.count('messages', kind, 0);
+    // A host handles some TCP segments by itself, so no process can receive them.
+    for (const kind of Object.keys(counters.sentByKind()))
+      if (!kind.startsWith('tcp-')) tally.count('messages', kind, 0);
     if (this.hasRequests) for (const reason of FAILURE_REASONS) tally.count('failures', reason, 0);
     [...plan.actions, ...plan.faultRates].forEach(({ action }, index) => {
       if (faults[index].isFault) tally.count('faults', describeFault(action), faults[index].changed);

@@ -17,6 +17,7 @@ import type { Plan } from '../scenario/plan.ts';
 import { findLateCause } from './arrivals.ts';
 import { byTime, type Cause, CauseSearch } from './causes.ts';
 import { noCauseSentence } from './conditions.ts';
+import { findConnectionSteps } from './connections.ts';
 import { CounterfactualRunner, MAX_RECORDED_EVENTS } from './counterfactual-runner.ts';
 import { findFaultyStep } from './faulty-step.ts';
 import { Findings } from './findings.ts';
@@ -151,6 +152,7 @@ function describeFailure(findings: Findings, runner: CounterfactualRunner, asked
           .filter(({ fact }) => processesOf(fact).some((each) => processes.includes(each)))),
     ...relevantMessages(reason, steps, MAX_MESSAGES),
     ...toExplainedSteps(findExceptions(steps)),
+    ...findConnectionSteps(steps, processes),
   ];
   return { subject, named, involved, followed, details };
 }

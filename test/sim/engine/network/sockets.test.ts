@@ -128,7 +128,7 @@ describe('with random networks and faults', () => {
       const [, [{ text, hadError }]] = finishSockets(simulation);
       expect(text).toBe(hadError ? numbers.slice(0, text.length) : numbers);
       const { fingerprint, counters } = simulation;
-      expect(counters.sent).toBe(counters.delivered + counters.dropped);
+      expect(counters.inFlight).toBe(simulation.countInFlight());
       simulation.restore(checkpoint);
       finishSockets(simulation);
       expect(simulation.fingerprint).toBe(fingerprint);
