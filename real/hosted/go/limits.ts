@@ -5,24 +5,9 @@
  * its head. There we count down the exported global `fuel`, and trap at zero. A watchdog thread
  * would double the time of a run, and could not say where the loop is.
  */
+import { appendEntry, encodeNumber, HEADER_BYTES, I32, MUTABLE, NO_RESULT, OP, Reader, SECTION } from '../wasm.ts';
 
-const SECTION = { memory: 5, global: 6, export: 7, code: 10 };
-const OP = {
-  unreachable: 0x00,
-  block: 0x02,
-  loop: 0x03,
-  if: 0x04,
-  end: 0x0b,
-  localSet: 0x21,
-  globalGet: 0x23,
-  globalSet: 0x24,
-  const: 0x41,
-  lessOrEqual: 0x4c,
-  subtract: 0x6b,
-};
-const [I32, NO_RESULT, MUTABLE, HAS_MAXIMUM, GLOBAL_EXPORT] = [0x7f, 0x40, 1, 1, 3];
-
-const HEADER_BYTES = 8;
+const [HAS_MAXIMUM, GLOBAL_EXPORT] = [1, 3];
 
 /** 1 GiB. */
 const MAX_MEMORY_PAGES = 16_384;
@@ -57,12 +42,6 @@ function limitMemory(section: Uint8Array): Uint8Array {
   return Buffer.concat([count, HAS_MAXIMUM, minimum, Math.max(minimum, MAX_MEMORY_PAGES)].map(encodeNumber));
 }
 
-/** A section is a count, and then its entries. */
-function appendEntry(section: Uint8Array, entry: readonly number[]): Uint8Array {
-  const reader = new Reader(section);
-  return Buffer.concat([encodeNumber(reader.readNumber() + 1), section.subarray(reader.at), Uint8Array.from(entry)]);
-}
-
 function countLoops(section: Uint8Array, fuel: number): { section: Uint8Array; loops: number } {
   const countDown = Uint8Array.of(
     ...[OP.globalGet, fuel, OP.const, 1, OP.subtract, OP.globalSet, fuel],
@@ -90,41 +69,4 @@ function findLoopHead(body: Uint8Array): number | null {
   reader.skip(OP.globalGet, 0, OP.localSet, 1);
   reader.skip(OP.block, NO_RESULT);
   return reader.skip(OP.loop, NO_RESULT) ? reader.at : null;
-}
-
-/** In LEB128: seven bits in each byte, the lowest first. */
-function encodeNumber(value: number): Uint8Array {
-  return value < 128 ? Uint8Array.of(value) : Uint8Array.of((value & 127) | 128, ...encodeNumber(value >>> 7));
-}
-
-class Reader {
-  at = 0;
-  private readonly bytes: Uint8Array;
-
-  constructor(bytes: Uint8Array) {
-    this.bytes = bytes;
-  }
-
-  isAtEnd(): boolean {
-    return this.at >= this.bytes.length;
-  }
-
-  readNumber(): number {
-    const byte = this.bytes[this.at++];
-    return byte >= 128 ? (byte & 127) + 128 * this.readNumber() : byte;
-  }
-
-  /** A length, and then so many bytes. */
-  readSized(): Uint8Array {
-    const length = this.readNumber();
-    this.at += length;
-    return this.bytes.subarray(this.at - length, this.at);
-  }
-
-  /** @returns whether these bytes came next. */
-  skip(...expected: readonly number[]): boolean {
-    const matches = expected.every((byte, index) => this.bytes[this.at + index] === byte);
-    if (matches) this.at += expected.length;
-    return matches;
-  }
 }

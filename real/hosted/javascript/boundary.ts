@@ -1,4 +1,4 @@
-/** All that crosses the boundary between Peerscope and a realm. Both sides import these types. */
+/** All that crosses the boundary between Peerscope and a realm. Both sides import this file. */
 import type { Launch, Output, Process } from '../program.ts';
 
 /** An export of another module. The name is null for that module's namespace object. */
@@ -49,6 +49,9 @@ export interface Setup {
   readonly hasOwnGuard?: boolean;
 }
 
+/** What `wasm-guard.ts` adds to the exports of a module. */
+export const WASM_EXPORTS = { table: 'peerscope:guard', start: 'peerscope:start' } as const;
+
 export type Step = Parameters<Process['step']>;
 
 /** What Peerscope gives a realm. Its functions are synchronous, and never make a promise. */
@@ -66,6 +69,8 @@ export interface Outside extends Setup, Launch {
   readonly web: Pick<typeof globalThis, 'DOMException' | 'structuredClone'>;
   /** Whether this step has taken too much real time or memory. The first call of a step starts to measure. */
   isOverBudget(): boolean;
+  /** A valid module with counters in its loops, or null if they cannot be added. */
+  guardWebAssembly(wasm: Uint8Array): Uint8Array | null;
   /** Ends this step, and blocks until the next one. Only a realm with a thread of its own has it. */
   readonly block: ((output: Output) => Step) | null;
 }
@@ -77,8 +82,8 @@ export interface Inside {
   onCreated(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void;
   /** Called for each promise that is resolved or rejected during a step. */
   onSettled(promise: Promise<unknown>): void;
-  /** Whether the program has started WebAssembly, whose loops cannot be counted. */
-  runsWebAssembly(): boolean;
+  /** Whether the program has started WebAssembly whose loops have no counters. */
+  runsUnguardedCode(): boolean;
   /** Ends a step that was interrupted. */
   abandon(): Output;
   requireBuiltin(name: string): unknown;

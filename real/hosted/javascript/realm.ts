@@ -2,12 +2,14 @@
  * A process as a realm: a `vm` context with its own globals and its own queue of promise jobs. So
  * all that an input causes, through any number of `await`s, happens in one synchronous step.
  */
+
 import { isBuiltin } from 'node:module';
 import { getHeapStatistics, promiseHooks } from 'node:v8';
 import vm from 'node:vm';
 import type { Launch, Output, Process } from '../program.ts';
 import type { BundledFile, Inside, Outside, Setup, Step } from './boundary.ts';
 import { readPrelude } from './prelude.ts';
+import { guardWebAssembly } from './wasm-guard.ts';
 
 /** What one step may take. Most endless loops end much earlier, by `inside/guard.ts`. */
 const MAX_STEP_MS = 20_000;
@@ -43,6 +45,7 @@ export function startRealm(
     getBuiltin: (name) => (isBuiltin(name) ? process.getBuiltinModule(name) : undefined),
     web: { DOMException, structuredClone },
     isOverBudget: () => budget.isExceeded(),
+    guardWebAssembly,
     block: thread === undefined ? null : block,
   };
   prelude ??= new vm.Script(thread?.prelude ?? readPrelude(), { filename: 'peerscope:prelude' });
@@ -51,8 +54,8 @@ export function startRealm(
   return {
     step(...step) {
       budget.reset();
-      // The guard inside cannot stop WebAssembly, which most programs start in their first step.
-      const needsWatchdog = thread === undefined && !setup.hasOwnGuard && (isFirstStep || inside.runsWebAssembly());
+      // The guard inside cannot stop all WebAssembly, and most programs start theirs in their first step.
+      const needsWatchdog = thread === undefined && !setup.hasOwnGuard && (isFirstStep || inside.runsUnguardedCode());
       isFirstStep = false;
       const { lines, log, wakeUs, exit, refused } = watchPromises(inside, () =>
         needsWatchdog ? stepWithWatchdog(inside, step) : inside.step(...step),

@@ -77,7 +77,7 @@ function adopt(value: unknown): unknown {
   if (prototype === null || prototypes.has(prototype)) return adoptInPlace(value, prototypes.get(prototype) ?? null);
   if (Symbol.iterator in value && 'next' in value) return adoptEach(value as Iterable<unknown>);
   return Object.getPrototypeOf(prototype) === null
-    ? adoptInPlace({ ...value }, Object.prototype)
+    ? adoptInPlace({ ...(value as object) }, Object.prototype)
     : structuredClone(value);
 }
 

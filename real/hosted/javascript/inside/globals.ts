@@ -1,8 +1,9 @@
 /** The globals of a realm: what a new one lacks, and what is not deterministic in it. */
+
 import { installDate, performance } from './clock.ts';
 import { structuredClone } from './clone.ts';
 import { queueMicrotask, timerFunctions } from './event-loop.ts';
-import { makeWebAssemblySynchronous, tick } from './guard.ts';
+import { tick } from './guard.ts';
 import { fixLocale } from './locale.ts';
 import { Buffer } from './node/buffer.ts';
 import { webcrypto } from './node/crypto.ts';
@@ -15,6 +16,7 @@ import { trackRejections } from './rejections.ts';
 import { installStacks } from './stack.ts';
 import { atob, btoa, TextDecoder, TextEncoder } from './web/encoding.ts';
 import { eventClasses } from './web/events.ts';
+import { makeWebAssemblySynchronous } from './webassembly.ts';
 
 /** When the collector runs is no function of the inputs, so here it never takes anything. */
 class StrongRef<T> {

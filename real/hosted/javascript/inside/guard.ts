@@ -18,7 +18,6 @@ const TICKS_BETWEEN_CHECKS = 4096;
 let untilCheck = 0;
 let checks = 0;
 let hasNewJobs = false;
-let hasStartedWebAssembly = false;
 
 export function resetGuard(): void {
   untilCheck = TICKS_BETWEEN_CHECKS;
@@ -36,17 +35,25 @@ export function countJob(): void {
 
 /** After the end, each tick throws: so no `catch` in the program can keep it running. */
 function check(): void {
-  if (hasEnded()) throw HALT;
+  checkBudget();
   checks += 1 - untilCheck / TICKS_BETWEEN_CHECKS;
-  if (checks * TICKS_BETWEEN_CHECKS > MAX_TICKS || countLines() > MAX_LINES || outside.isOverBudget()) {
-    end('hang', ['an endless loop: the code computes and never waits', ...listFrames(new Error())].join('\n'));
-    throw HALT;
-  }
+  if (checks * TICKS_BETWEEN_CHECKS > MAX_TICKS || countLines() > MAX_LINES) endAsHang();
   untilCheck = TICKS_BETWEEN_CHECKS;
   // Else an endless loop of promises would keep them all in memory.
   probeSettled();
   if (hasNewJobs) requireStackSpace();
   hasNewJobs = false;
+}
+
+/** WebAssembly has only this check, because its turns are much faster than those of JavaScript. */
+export function checkBudget(): void {
+  if (hasEnded()) throw HALT;
+  if (outside.isOverBudget()) endAsHang();
+}
+
+function endAsHang(): never {
+  end('hang', ['an endless loop: the code computes and never waits', ...listFrames(new Error())].join('\n'));
+  return halt();
 }
 
 /** As arguments, they take 80 kB of the stack. */
@@ -65,28 +72,4 @@ function requireStackSpace(): void {
 export function halt(): never {
   untilCheck = 0;
   throw HALT;
-}
-
-export const runsWebAssembly = (): boolean => hasStartedWebAssembly;
-
-/** V8 compiles WebAssembly in the background, and would settle its promises at any time. */
-export function makeWebAssemblySynchronous(): void {
-  type Constructor = new (...args: unknown[]) => object;
-  const api = (globalThis as unknown as { WebAssembly: Record<'Module' | 'Instance', Constructor> }).WebAssembly;
-  const Instance = new Proxy(api.Instance, {
-    construct(...args) {
-      hasStartedWebAssembly = true;
-      return Reflect.construct(...args);
-    },
-  });
-  Object.assign(api, {
-    Instance,
-    compile: async (bytes: unknown) => new api.Module(bytes),
-    async instantiate(source: object, imports: unknown) {
-      if (Object.prototype.toString.call(source) === '[object WebAssembly.Module]')
-        return new Instance(source, imports);
-      const module = new api.Module(source);
-      return { module, instance: new Instance(module, imports) };
-    },
-  });
 }

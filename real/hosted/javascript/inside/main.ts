@@ -5,7 +5,7 @@ import type { Inside } from '../boundary.ts';
 import { end, endWithCode, reportUncaught } from './ending.ts';
 import { expectMicrotasks, hasWork, queueMicrotask, runCallback, runDueTimers, runImmediates } from './event-loop.ts';
 import { installGlobals } from './globals.ts';
-import { countJob, runsWebAssembly } from './guard.ts';
+import { countJob } from './guard.ts';
 import { importMain, isMainAsync, requireMain } from './modules/index.ts';
 import { requireBuiltin } from './node/index.ts';
 import { process } from './node/process.ts';
@@ -14,6 +14,7 @@ import { writeLine } from './output.ts';
 import { outside } from './outside.ts';
 import { noteCreated, noteSettled, takeUnhandled } from './rejections.ts';
 import { beginStep, finishStep } from './step.ts';
+import { runsUnguardedCode } from './webassembly.ts';
 
 /** What differs between a module and a script. */
 interface Driver {
@@ -79,7 +80,7 @@ export const inside: Inside = {
     expectMicrotasks();
     noteSettled(promise);
   },
-  runsWebAssembly,
+  runsUnguardedCode,
   abandon() {
     end('hang', 'an endless loop: the code computes and never waits');
     takeUnhandled();

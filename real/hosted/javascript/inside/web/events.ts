@@ -249,7 +249,8 @@ export class AbortSignal extends EventTarget {
     const aborted = given.find((each) => each.aborted);
     if (aborted) return AbortSignal.abort(aborted.reason);
     const signal = new AbortSignal(PERMIT);
-    const [own, polyfilled] = [given.filter((each) => #reason in each), given.filter((each) => !(#reason in each))];
+    const own = given.filter((each) => #reason in each);
+    const polyfilled = given.filter((each) => !own.includes(each));
     signal.#sources = new Set(own.flatMap((each) => [...(each.#sources ?? [each])]));
     for (const source of signal.#sources) source.#dependents.add(signal);
     for (const source of polyfilled) source.addEventListener('abort', () => abort(signal, source.reason));
