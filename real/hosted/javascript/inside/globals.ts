@@ -36,10 +36,10 @@ class IdleRegistry {
   unregister(): void {}
 }
 
-/** An export of a built-in module, which is made only if the program uses it. */
-function defineLazyGlobal(name: string, module: string): void {
+/** A global from a built-in module, which is made only if the program uses it. */
+function defineLazyGlobal(name: string, get: () => unknown): void {
   Object.defineProperty(globalThis, name, {
-    get: () => Reflect.get(requireBuiltin(module), name),
+    get,
     set: (value) => Object.defineProperty(globalThis, name, { value, writable: true }),
     configurable: true,
   });
@@ -54,12 +54,13 @@ export function installGlobals(): void {
   Math.random = random;
   Object.assign(Atomics, { wait: makeRefusal('Atomics.wait'), waitAsync: makeRefusal('Atomics.waitAsync') });
   Object.defineProperty(globalThis, '$tick', { value: tick });
-  for (const name of ['URL', 'URLSearchParams']) defineLazyGlobal(name, 'url');
+  for (const name of ['URL', 'URLSearchParams']) defineLazyGlobal(name, () => Reflect.get(requireBuiltin('url'), name));
+  defineLazyGlobal('console', () => requireBuiltin('console'));
   Object.assign(
     globalThis,
     timerFunctions,
     eventClasses,
-    { global: globalThis, process, console: requireBuiltin('console'), Buffer, performance, crypto: webcrypto },
+    { global: globalThis, process, Buffer, performance, crypto: webcrypto },
     { queueMicrotask, structuredClone, WeakRef: StrongRef, FinalizationRegistry: IdleRegistry },
     { TextEncoder, TextDecoder, atob, btoa },
     Object.fromEntries(['fetch', 'WebSocket', 'EventSource'].map((name) => [name, makeRefusal(name)])),

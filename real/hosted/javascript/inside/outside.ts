@@ -28,10 +28,13 @@ interface RealModules {
   util: typeof import('node:util');
 }
 
+const realModules: Partial<RealModules> = {};
+
 /**
  * A module of the real Node. Only its synchronous, pure functions may be used: a promise from
  * outside would go on after the step has ended.
  */
 export function real<Name extends keyof RealModules>(name: Name): RealModules[Name] {
-  return outside.getBuiltin(name) as RealModules[Name];
+  realModules[name] ??= outside.getBuiltin(name) as RealModules[Name];
+  return realModules[name] as RealModules[Name];
 }
