@@ -1,8 +1,9 @@
 /** The globals of a realm: what a new one lacks, and what is not deterministic in it. */
+
 import { installDate, performance } from './clock.ts';
 import { structuredClone } from './clone.ts';
 import { queueMicrotask, timerFunctions } from './event-loop.ts';
-import { makeWebAssemblySynchronous, tick } from './guard.ts';
+import { tick } from './guard.ts';
 import { fixLocale } from './locale.ts';
 import { Buffer } from './node/buffer.ts';
 import { webcrypto } from './node/crypto.ts';
@@ -16,6 +17,7 @@ import { installStacks } from './stack.ts';
 import { BroadcastChannel } from './web/broadcast-channel.ts';
 import { atob, btoa, TextDecoder, TextEncoder } from './web/encoding.ts';
 import { eventClasses } from './web/events.ts';
+import { makeWebAssemblySynchronous } from './webassembly.ts';
 
 /** When the collector runs is no function of the inputs, so here it never takes anything. */
 class StrongRef<T> {
@@ -35,10 +37,10 @@ class IdleRegistry {
   unregister(): void {}
 }
 
-/** An export of a built-in module, which is made only if the program uses it. */
-function defineLazyGlobal(name: string, module: string): void {
+/** A global from a built-in module, which is made only if the program uses it. */
+function defineLazyGlobal(name: string, get: () => unknown): void {
   Object.defineProperty(globalThis, name, {
-    get: () => Reflect.get(requireBuiltin(module), name),
+    get,
     set: (value) => Object.defineProperty(globalThis, name, { value, writable: true }),
     configurable: true,
   });
@@ -53,12 +55,13 @@ export function installGlobals(): void {
   Math.random = random;
   Object.assign(Atomics, { wait: makeRefusal('Atomics.wait'), waitAsync: makeRefusal('Atomics.waitAsync') });
   Object.defineProperty(globalThis, '$tick', { value: tick });
-  for (const name of ['URL', 'URLSearchParams']) defineLazyGlobal(name, 'url');
+  for (const name of ['URL', 'URLSearchParams']) defineLazyGlobal(name, () => Reflect.get(requireBuiltin('url'), name));
+  defineLazyGlobal('console', () => requireBuiltin('console'));
   Object.assign(
     globalThis,
     timerFunctions,
     eventClasses,
-    { global: globalThis, process, console: requireBuiltin('console'), Buffer, performance, crypto: webcrypto },
+    { global: globalThis, process, Buffer, performance, crypto: webcrypto },
     { queueMicrotask, structuredClone, WeakRef: StrongRef, FinalizationRegistry: IdleRegistry },
     { TextEncoder, TextDecoder, atob, btoa },
     Object.fromEntries(['fetch', 'WebSocket', 'EventSource'].map((name) => [name, makeRefusal(name)])),
