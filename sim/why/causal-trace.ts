@@ -4,12 +4,14 @@
  * explanation adds the faulty step, and the steps that changed the processes of the violation.
  */
 
+import { isTcpSegment } from '../contract/sockets.ts';
 import { ENGINE_BUG, type Failure } from '../hunt/failure.ts';
 import { type HasTime, unlessOutOfTime } from '../hunt/time-limit.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { isFiring, type RunStep } from '../steps/recorder.ts';
 import { valueText } from '../steps/text.ts';
 import { byTime } from './causes.ts';
+import { changesConnection } from './connections.ts';
 import { CounterfactualRunner } from './counterfactual-runner.ts';
 import { explain } from './explain.ts';
 import { causalChain, findNecessaryMessages, inputKindOf, isAboutMessage, toExplainedStep } from './messages.ts';
@@ -92,7 +94,8 @@ export function reportFailure(
   const merged = new Map(own.steps.map((each) => [keyOf(each), each]));
   for (const each of steps) {
     const known = merged.get(keyOf(each));
-    const isWorthALine = each.isFaulty || each.details.length > 0 || isAboutMessage(each.fact);
+    const isWorthALine =
+      each.isFaulty || each.details.length > 0 || isAboutMessage(each.fact) || changesConnection(each.fact);
     if (known !== undefined || isWorthALine) merged.set(keyOf(each), { ...known, ...each });
   }
   const trace = toCausalTrace({ ...own, steps: [...merged.values()].sort(byTime) }, failure);
@@ -188,12 +191,14 @@ function toTraceLines(all: TraceSteps['steps']): readonly TraceLine[] {
     const reply = findReply(current, all.slice(index + 1));
     if (reply !== undefined) joined.add(reply);
     const text = reply === undefined ? current.text : `${current.text}; response: ${reply.response}`;
+    // Two facts of one step, such as a reboot and a start, have the same details.
+    const repeated = all[index + 1]?.step.event.number === event ? all[index + 1].details : [];
     const line = {
       us,
       event,
       text,
       times: 1,
-      details: [...current.details, ...(reply?.details ?? [])],
+      details: [...current.details.filter((detail) => !repeated.includes(detail)), ...(reply?.details ?? [])],
       faulty: current.isFaulty,
     };
     const last = lines.at(-1);
@@ -205,7 +210,7 @@ function toTraceLines(all: TraceSteps['steps']): readonly TraceLine[] {
 
 /** Only if no fault comes between the two, and the reply is not the faulty step. */
 function findReply({ step: { event } }: ExplainedStep, later: TraceSteps['steps']) {
-  if (event.kind !== 'request') return undefined;
+  if (event.kind !== 'request' || (event.subject !== null && isTcpSegment(event.subject))) return undefined;
   const next = later.find(
     ({ step, fact }) => fact.what === 'fault' || (step.event.cause === event.sequence && step.event.kind === 'reply'),
   );

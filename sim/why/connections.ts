@@ -28,6 +28,8 @@ export function findConnectionSteps(
   return found.slice(-MAX_STEPS);
 }
 
+export const changesConnection = (fact: Fact) => toChange(fact) !== null;
+
 function toChange(fact: Fact): readonly [kind: string, one: Address, other: Address] | null {
   if (fact.what === 'transfer') {
     const { message, isStalled, from, to } = fact.transfer;

@@ -183,7 +183,7 @@ export class Findings {
     if (isAboutMessage(fact)) return described;
     const faulty = fact === this.faultyStep?.fact ? this.faultyStep : null;
     const lateness = isLate ? ` (late: sent at ${time(step.event.bornUs)})` : '';
-    const details = faulty?.details ?? this.details?.describe(step);
+    const details = faulty?.details ?? (isFirst ? this.details?.describe(step) : []);
     return {
       ...described,
       text: text + (findFirstDelivery(step, steps) === undefined ? lateness : ' (duplicate)'),

@@ -174,7 +174,7 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
     const connection = connections.table.get(id);
     const socket = sockets.find(id);
     if (socket !== null && stage !== FAILURE) {
-      if (!sockets.keepsTrying(socket, again as Segment)) this.dropSegment('lost', stage, from, to, payload);
+      if (!sockets.keepsTrying(socket, stage)) this.dropSegment('lost', stage, from, to, payload);
       else if (this.send(stage, id, from, to, payload, attempt)) connections.onSent(id, stage, payload);
     } else if (!connections.canRetransmit(connection, stage, processes[from])) {
       this.dropSegment('dead', stage, from, to, payload, true);

@@ -15,15 +15,15 @@ export interface SocketEnd {
    */
   status: 'open' | 'closed' | 'absent';
   hasSentFin: boolean;
-  /** When the oldest segment was sent that must be retransmitted; null if there is none. */
-  stalledSinceUs: number | null;
+  /** The first segment that was lost, and when it was sent; null once that segment is delivered. */
+  stall: { readonly segment: TcpSegment; readonly sinceUs: number } | null;
   /** When the oldest segment was sent whose acknowledgement a partition has dropped, or null. */
   unacknowledgedSinceUs: number | null;
 }
 
 function createEnd(address: Address, isClient: boolean): SocketEnd {
   const status = isClient ? 'open' : 'absent';
-  return { address, isClient, status, hasSentFin: false, stalledSinceUs: null, unacknowledgedSinceUs: null };
+  return { address, isClient, status, hasSentFin: false, stall: null, unacknowledgedSinceUs: null };
 }
 
 /** The connection of two TCP sockets. Either end may outlive the other; `sockets.ts` has the rules. */

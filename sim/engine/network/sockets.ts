@@ -46,6 +46,7 @@ export class Sockets<P extends ProtocolTypes> extends EnginePart<P> {
     const end = connection?.senderOf(segment.isClient ? REQUEST : REPLY);
     // After a pause, a process may write before it handles the failure of its connection.
     if (connection === undefined || end?.status !== 'open') return;
+    if (segment.kind === 'tcp-keepalive' && end.stall !== null) return;
     if (segment.kind === 'tcp-reset') this.reset(connection, end);
     else if (segment.kind === 'tcp-close') this.close(connection, end, segment);
     else if (to < this.engine.processes.length) this.write(connection, end, segment);
@@ -80,7 +81,10 @@ export class Sockets<P extends ProtocolTypes> extends EnginePart<P> {
     const { machines, counters } = this.engine;
     const receiver = connection.peerOf(sender);
     const { kind } = segment;
-    if (sender.stalledSinceUs !== null) this.setStall(connection, sender, segment, null);
+    if (sender.stall?.segment === segment) {
+      sender.stall = null;
+      if (receiver.status === 'open') this.announce(connection, sender, segment);
+    }
     if (receiver.status === 'open' && kind !== 'tcp-keepalive') {
       if (kind === 'tcp-syn-ack') this.write(connection, receiver, connection.createSegment('tcp-ack', receiver));
       machines.arrive(receiver.address, { kind: 'datagram', from: sender.address, message: segment, group: null });
@@ -112,10 +116,14 @@ export class Sockets<P extends ProtocolTypes> extends EnginePart<P> {
   /** Each wait is one timeout longer than the stall so far, so the waits double. */
   retry(connection: SocketConnection, lost: Segment, sentUs: number): ScheduledEvent {
     const { engine } = this;
-    const [sender, segment] = [connection.senderOf(lost.stage), lost.payload as TcpSegment];
-    const sinceUs = sender.stalledSinceUs ?? sentUs;
-    if (sender.stalledSinceUs === null) this.setStall(connection, sender, segment, sinceUs);
-    const waitUs = Math.min(Math.max(0, sentUs - sinceUs) + engine.plan.network.requests.rtoUs, MAX_PROBE_DELAY_US);
+    const sender = connection.senderOf(lost.stage);
+    if (sender.stall === null) {
+      sender.stall = { segment: lost.payload as TcpSegment, sinceUs: sentUs };
+      this.announce(connection, sender, sender.stall.segment);
+    }
+    const { segment, sinceUs } = sender.stall;
+    const backoffUs = Math.max(0, sentUs - sinceUs) + engine.plan.network.requests.rtoUs;
+    const waitUs = segment.kind === 'tcp-keepalive' ? SECOND : Math.min(backoffUs, MAX_PROBE_DELAY_US);
     const delayUs = Math.max(0, Math.min(sentUs + waitUs, sinceUs + maxStallUs(segment)) - engine.nowUs);
     const again = { ...lost, attempt: lost.attempt + 1 };
     engine.counters.retransmitted++;
@@ -130,19 +138,18 @@ export class Sockets<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   /** Ends the sender's socket if it has stalled for too long. @returns whether it retransmits. */
-  keepsTrying(connection: SocketConnection, { stage, payload }: Segment): boolean {
+  keepsTrying(connection: SocketConnection, stage: number): boolean {
     const { nowUs } = this.engine;
     const sender = connection.senderOf(stage);
-    if (nowUs >= (sender.stalledSinceUs ?? nowUs) + maxStallUs(payload as TcpSegment))
+    if (sender.stall !== null && nowUs >= sender.stall.sinceUs + maxStallUs(sender.stall.segment))
       this.fail(connection, sender, 'timeout');
     return sender.status !== 'absent';
   }
 
-  private setStall(connection: SocketConnection, sender: SocketEnd, message: TcpSegment, sinceUs: number | null): void {
-    sender.stalledSinceUs = sinceUs;
+  private announce(connection: SocketConnection, sender: SocketEnd, message: TcpSegment): void {
     const link = { from: sender.address, to: connection.peerOf(sender).address };
     const bytes = SOCKET_PACKETS.bytes(message);
-    this.engine.observer?.transfer?.({ ...link, message, bytes, sentBytes: 0, isStalled: sinceUs !== null });
+    this.engine.observer?.transfer?.({ ...link, message, bytes, sentBytes: 0, isStalled: sender.stall !== null });
   }
 
   // --- Closing ---

@@ -17,8 +17,8 @@ import { ShortTimeouts } from './short-timeouts.ts';
 
 /**
  * The transports: datagrams (`datagrams.ts`), the TCP sockets of hosted code (`sockets.ts`), and
- * requests. A request over TCP first sets up a
- * connection (CONNECT, ACCEPT), then REQUEST and REPLY follow; see `connection.ts`.
+ * requests. A request over TCP first sets up a connection (CONNECT, ACCEPT), then REQUEST and REPLY
+ * follow; see `connection.ts`.
  * Over UDP, REQUEST and REPLY are one packet each, and are never sent again.
  *
  * | failure | cause |

@@ -38,6 +38,7 @@ describe.each([
     ['finds a reboot with keep-alive', reboot, keepAlive, ['6s ECONNRESET']],
     ['finds a one-way partition with keep-alive', cut({ 'one-way': true }), keepAlive, ['15s ETIMEDOUT']],
     ['gets answers to keep-alive from the host of a paused peer', { pause: { nodes, for: '5m' } }, keepAlive, []],
+    ['survives a partition that ends before the last probe', cut({ for: '12s' }), keepAlive, []],
     ['times out in a long partition', cut({}), writeAt(2), ['927s ETIMEDOUT']],
   ])('%s', (_name, fault, code, expected) => {
     expect(run(fault, code)[0]).toEqual(expected);
