@@ -15,7 +15,7 @@ export interface DocPage {
 export function docPages(root: string): readonly DocPage[] {
   const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .map((file) => posix.join('docs', file.replaceAll('\\', '/')))
-    .filter((file) => file.endsWith('.md'))
+    .filter((file) => file.endsWith('.md') && !file.includes('/node_modules/'))
     .sort()
     .map((file) => renderMarkdown(file, readFileSync(join(root, file), 'utf8')));
   const moves = readMoves(join(root, 'docs/moved.txt'));

@@ -1,4 +1,4 @@
-/** What a hosted module gets from the simulator: its only way to the network, a disk and clients. */
+/** What a hosted module gets from the simulator: messages to other nodes, a disk and clients. */
 import type { FailureReason } from '../../../sim/contract/input.ts';
 
 /**

@@ -1,0 +1,2 @@
+// This package has no types.
+declare module 'bittorrent-dht';
