@@ -37,6 +37,8 @@ const SCRIPTS = Object.keys(JSON.parse(read('package.json')).scripts);
 /** Names that belong to other programs, or to the reader's own project; and a former flag. */
 const FOREIGN = new Set([
   'NA',
+  'beforeExit',
+  'rejectionHandled',
   '--answers',
   '--workdir',
   '--verbose',
