@@ -10,8 +10,6 @@ import { beginStep, finishStep } from '../step.ts';
 import { Buffer } from './buffer.ts';
 import { loadStreams } from './stream.ts';
 
-export { loadStreams };
-
 /** Input that the program has not yet taken. */
 const unread: Uint8Array[] = [];
 /** Calls of `fs.read` that wait for input. */

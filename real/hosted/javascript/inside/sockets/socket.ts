@@ -5,7 +5,7 @@ import { isBroadcast, isMulticast } from '../../../module/ip.ts';
 import { clearTimeout, nextTick, setImmediate, setTimeout } from '../event-loop.ts';
 import { Buffer } from '../node/buffer.ts';
 import { createError, createRangeError, requireType } from '../node/errors.ts';
-import { loadStreams } from '../node/stdio.ts';
+import { loadStreams } from '../node/stream.ts';
 import { real } from '../outside.ts';
 import { randomInt } from '../random.ts';
 import { refuse } from '../refusals.ts';
