@@ -59,10 +59,14 @@ export const LISTENER_PREFIX = 'TCP ';
 
 export const listenerGroup = (ip: string, port: number) => `${LISTENER_PREFIX}${ip}:${port}`;
 
-export const isSocketPacket = (message: Kinded): message is SocketPacket => '$route' in message;
+export const isSocketPacket = (message: Kinded): message is SocketPacket =>
+  (message.kind === 'udp' || Object.hasOwn(TCP_TEXTS, message.kind)) && '$route' in message;
 
 export const isTcpSegment = (message: Kinded): message is TcpSegment =>
   isSocketPacket(message) && message.kind !== 'udp';
+
+/** Whether a host may send or handle segments of this kind without the code of a process. */
+export const isControlSegment = (kind: string) => Object.hasOwn(TCP_TEXTS, kind) && kind !== 'tcp-data';
 
 /** The tag of the input `failure`, for a connection. */
 export interface SocketTag {

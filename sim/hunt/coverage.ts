@@ -2,6 +2,7 @@
 import type { Effect } from '../contract/effect.ts';
 import type { FailureReason, Input } from '../contract/input.ts';
 import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
+import { isControlSegment } from '../contract/sockets.ts';
 import type { System } from '../contract/system.ts';
 import type { Observer } from '../engine/observer.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -75,9 +76,14 @@ export class CoverageObserver implements Observer {
   input(process: Address, input: Input<ProtocolTypes>): void {
     this.inputs[process] = input;
     this.hasSaved[process] = false;
-    if ('message' in input) this.tally.count('messages', input.message.kind, 1);
+    if ('message' in input) this.countMessage(input.message.kind, 1);
     else if (input.kind === 'timer') this.tally.count('timers', input.timer.kind, 1);
     else if (input.kind === 'failure') this.tally.count('failures', input.reason, 1);
+  }
+
+  /** Control segments are not the system's, so they are neither gaps in the coverage nor mutants. */
+  private countMessage(kind: string, count: number): void {
+    if (!isControlSegment(kind)) this.tally.count('messages', kind, count);
   }
 
   stopped(process: Address): void {
@@ -100,9 +106,7 @@ export class CoverageObserver implements Observer {
   /** Call it once, after the last event. */
   finish({ plan, counters, faults, watches }: Simulation): Coverage {
     const { tally } = this;
-    // A host handles some TCP segments by itself, so no process can receive them.
-    for (const kind of Object.keys(counters.sentByKind()))
-      if (!kind.startsWith('tcp-')) tally.count('messages', kind, 0);
+    for (const kind of Object.keys(counters.sentByKind())) this.countMessage(kind, 0);
     if (this.hasRequests) for (const reason of FAILURE_REASONS) tally.count('failures', reason, 0);
     [...plan.actions, ...plan.faultRates].forEach(({ action }, index) => {
       if (faults[index].isFault) tally.count('faults', describeFault(action), faults[index].changed);

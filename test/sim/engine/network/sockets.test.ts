@@ -2,6 +2,7 @@
 // retransmission after 200 ms, waits that double, 127 s for a handshake and about 925 s for data.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { CoverageObserver } from '../../../../sim/hunt/coverage.ts';
 import { Simulation } from '../../../../sim/index.ts';
 import { finishSockets, planSockets, runSockets } from '../../../support/real/sockets.ts';
 
@@ -75,6 +76,20 @@ test.each([
 ])('a handshake %s', (_, fault, expected) => {
   const late = "setTimeout(() => watch(net.connect(80, 'n-0')), 2000)";
   expect(runSockets([server(), late], { faults: { at: '1s', ...fault } })[1]).toEqual([expected]);
+});
+
+test('a NAT passes outgoing connections only, and stalls one whose mapping has expired', () => {
+  const behindNat = (nodes: number) =>
+    runSockets([server(writeAt(10) + writeAt(300)), client()], { network: { nat: { nodes, timeout: '2m' } } });
+  expect(behindNat(0)).toEqual([[], ['127s ETIMEDOUT']]);
+  expect(behindNat(1)).toEqual([['1225s ETIMEDOUT'], ['0s connect', '10s x']]);
+});
+
+test("the segments of hosts are no part of a hunt's coverage", () => {
+  const observer = new CoverageObserver();
+  const simulation = new Simulation(planSockets([server(), client(writeAt(1) + keepAlive)]), { observer });
+  finishSockets(simulation);
+  expect(observer.finish(simulation).messages).toEqual({ 'tcp-data': 1 });
 });
 
 test('bandwidth limits a stream', () => {
