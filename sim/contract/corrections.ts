@@ -20,6 +20,8 @@ interface Row extends Correction {
 }
 
 const TABLE = {
+  // Scenarios
+  emptyOverrideRemoves: { since: '0.6.0', what: '`--set` with an empty value also removes a nested key.' },
   // The network
   transfersShareBandwidth: {
     since: '0.4.0',

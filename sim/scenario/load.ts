@@ -3,11 +3,11 @@
  *
  * The steps: parse the YAML with source locations (`yaml.ts`), apply the overrides
  * (`overrides.ts`), parse with the schema of the system (`language/`), and make the plan and check
- * the parts against each other (`planning/`). Each step reports all its problems, and the next one
- * runs only if there are none.
+ * the parts against each other (`planning/`). Each step reports all its problems. If the schema
+ * rejects the text of a scenario, the later steps check what error recovery makes of it (`recovery/`).
  */
 import type { z } from 'zod';
-import { memoize } from '../base/collections.ts';
+import { memoize, sumOf } from '../base/collections.ts';
 import { formatDuration } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
 import { DataFiles } from './data/data-files.ts';
@@ -25,13 +25,15 @@ import { planFromSettings } from './planning/plan.ts';
 import { planPlay } from './planning/play.ts';
 import { checkPlay } from './planning/play-check.ts';
 import type { Play } from './play.ts';
+import { recover } from './recovery/recover.ts';
+import { checkRest, isSetupValid } from './recovery/rest.ts';
+import { findSystem, guessSystem, withSystem } from './recovery/system.ts';
 import { parseHeader } from './syntax/header.ts';
 import { withOverrides } from './syntax/overrides.ts';
 import { parseLeniently } from './syntax/spelling.ts';
 import {
   type MapTree,
   mapTree,
-  rawValueAt,
   scalarTree,
   type Tree,
   toRawValue,
@@ -140,24 +142,29 @@ function loadTree(
   const links = readLinks(root, files);
   const written = links === null ? withoutEmpty(root) : withLinks(withoutEmpty(root), links, addresses);
   if (!problems.none) return null;
-  const system = findSystem(written, options.systems, problems);
+  // Recovery proposes lines for a file that somebody is writing.
+  const recovers = text !== '' && options.stored !== true;
+  const known = findSystem(written, options.systems, problems);
+  const system = known ?? (recovers ? guessSystem(written, options.systems) : null);
   if (system === null) return null;
   const schema = schemaOf(system);
-  const { tree, result } = parseLeniently(schema, written);
-  if (!result.success) {
-    addIssues(result.error.issues, schema, tree, problems);
+  const { tree, result } = parseLeniently(schema, known === null ? withSystem(written, system) : written);
+  if (!result.success || known === null) {
+    const rest = recovers ? recover(tree, schema, system, problems) : null;
+    if (!recovers) addIssues(result.error?.issues ?? [], schema, tree, problems);
+    if (rest !== null && !isTooLarge(rest.settings, rest.root, options, problems)) checkRest(rest, system, problems);
     return null;
   }
-  const participants = Object.values(result.data.participants ?? {}).reduce((sum, { count = 1 }) => sum + count, 0);
-  if (isTooLarge(result.data.nodes ?? participants, root, options, problems)) return null;
+  if (isTooLarge(result.data, root, options, problems)) return null;
   const draft = new ScenarioDraft(tree, result.data, files, problems);
   const unnamed = planFromSettings(system, result.data, draft);
   // Only a plan has the names of the processes. If these move the graph's nodes, it is made again.
-  const moved = problems.none ? assignNodes(unnamed, files) : null;
+  const hasProcesses = isSetupValid(problems);
+  const moved = hasProcesses ? assignNodes(unnamed, files) : null;
   if (moved !== null && addresses === undefined) return loadTree(parsed, text, options, problems, moved);
-  const named = problems.none ? withFileNames(unnamed, files) : unnamed;
+  const named = hasProcesses ? withFileNames(unnamed, files) : unnamed;
   const plan = files.list.length === 0 ? named : { ...named, files: files.describe() };
-  if (problems.none && options.stored !== true) checkNames(plan, result.data, draft);
+  if (isSetupValid(problems) && options.stored !== true) checkNames(plan, result.data, draft);
   const play = result.data.play && planPlay(result.data.play, system, draft);
   const { head, shows } = parseHeader(text);
   const title = result.data.title ?? shows ?? options.file;
@@ -173,7 +180,13 @@ function problemsWith(parsed: Tree, overrides: readonly string[], { file, system
   return problems.sorted();
 }
 
-function isTooLarge(nodes: number, root: Tree, { file, systems, checkSize }: LoadOptions, problems: Problems): boolean {
+function isTooLarge(
+  settings: ScenarioSettings,
+  root: Tree,
+  { file, systems, checkSize }: LoadOptions,
+  problems: Problems,
+): boolean {
+  const nodes = settings.nodes ?? sumOf(Object.values(settings.participants ?? {}), ({ count = 1 }) => count);
   const refusal = checkSize?.(nodes, (fewer) => {
     const others = new Problems(file);
     const loaded = loadTree(root, '', { file, systems, overrides: [`nodes=${fewer}`], stored: true }, others);
@@ -196,16 +209,6 @@ function withSeed(root: Tree, seed: string | number | undefined): Tree {
 function withoutEmpty(root: MapTree): MapTree {
   const entries = [...root.entries].filter(([, { tree }]) => tree.kind !== 'scalar' || tree.value !== null);
   return mapTree(root.source, new Map(entries));
-}
-
-function findSystem(root: MapTree, systems: ReadonlyMap<string, System>, problems: Problems): System | null {
-  const names = [...systems.keys()];
-  const name = rawValueAt(root, ['system']);
-  const system = typeof name === 'string' ? (systems.get(name) ?? systems.get(name.toLowerCase())) : undefined;
-  if (system !== undefined) return system;
-  if (typeof name === 'string') problems.unknown(['system'], 'system', name, names);
-  else problems.value(['system'], describeValue(name), `one of: ${names.join(', ')}`);
-  return null;
 }
 
 /** Schemas are expensive to build and have no state. */

@@ -1,35 +1,50 @@
 /** Turns the issues of zod into problems that say what was found and what was expected. */
-import { z } from 'zod';
-import { type Path, pathText, rawValueAt, type Tree, toRawValue, treeAt } from '../syntax/tree.ts';
+
+import type { z } from 'zod';
+import { type Path, pathText, rawValueAt, type Tree, treeAt } from '../syntax/tree.ts';
 import { parseExpectation } from './expectation.ts';
+import { fieldsAt, type Schema } from './fields.ts';
 import { describeValue, didYouMean, type Problems } from './problem.ts';
 import { replacementHint } from './renamed.ts';
 
-type Issue = z.core.$ZodIssue;
+export type Issue = z.core.$ZodIssue;
 
 /** Adds a problem for each issue. */
-export function addIssues(issues: readonly Issue[], schema: z.core.$ZodType, root: Tree, problems: Problems): void {
-  const all = issues.flatMap((each) => flattenIssue(each, [], root));
-  // A mistyped key also causes "exactly one of …", which does not help.
-  const mistyped = new Set(
-    all.filter((issue) => issue.code === 'unrecognized_keys').map((issue) => pathText(issue.path)),
-  );
-  for (const issue of all) {
-    if (issue.code !== 'custom' || !mistyped.has(pathText(issue.path))) addIssue(issue, schema, root, problems);
-  }
+export function addIssues(issues: readonly Issue[], schema: Schema, root: Tree, problems: Problems): void {
+  for (const issue of withoutConsequences(listIssues(issues, root))) addIssue(issue, schema, root, problems);
 }
 
-function addIssue(issue: Issue, schema: z.core.$ZodType, root: Tree, problems: Problems): void {
+/** The issues with their complete paths. Each unknown key is one issue, at the path of that key. */
+export function listIssues(issues: readonly Issue[], root: Tree): readonly Issue[] {
+  return issues
+    .flatMap((each) => flattenIssue(each, [], root))
+    .flatMap((issue): Issue[] =>
+      issue.code === 'unrecognized_keys'
+        ? issue.keys.map((key) => ({ ...issue, path: [...issue.path, key] }))
+        : [issue],
+    );
+}
+
+export function isUnknownKey(issue: Issue): boolean {
+  return issue.code === 'unrecognized_keys';
+}
+
+/** A mistyped key also causes "exactly one of …", which does not help. */
+export function withoutConsequences(issues: readonly Issue[]): readonly Issue[] {
+  const mistyped = new Set(issues.filter(isUnknownKey).map(({ path }) => pathText(path.slice(0, -1))));
+  return issues.filter((issue) => issue.code !== 'custom' || !mistyped.has(pathText(issue.path)));
+}
+
+/** @param issue from `listIssues`. */
+export function addIssue(issue: Issue, schema: Schema, root: Tree, problems: Problems): void {
   const path = issue.path;
   const value = rawValueAt(root, path);
-  if (issue.code === 'unrecognized_keys') {
-    const known = knownKeys(schema, path, toRawValue(root));
-    for (const key of issue.keys) {
-      const here = [...path, key];
-      // The key belongs to another option of a union.
-      if (known.includes(key)) problems.key(here, null, `"${key}" cannot be combined with the other keys here`);
-      else problems.name(here, 'key', key, known, replacementHint(here, root));
-    }
+  if (isUnknownKey(issue)) {
+    const key = String(path.at(-1));
+    const known = [...new Set(fieldsAt(schema, root, path.slice(0, -1)).map(([name]) => name))];
+    // The key belongs to another option of a union.
+    if (known.includes(key)) problems.key(path, null, `"${key}" cannot be combined with the other keys here`);
+    else problems.name(path, 'key', key, known, replacementHint(path, root));
     return;
   }
   if (issue.code === 'custom' && parseExpectation(issue.message) === null) {
@@ -66,8 +81,7 @@ function intendedOption(options: readonly (readonly Issue[])[], path: Path): rea
   const isWrongShape = (issue: Issue) => here(issue) && WRONG_SHAPE.has(issue.code);
   const fitting = options.filter((issues) => !issues.some(isWrongShape));
   if (fitting.length === 1) return fitting[0];
-  const isUnknownKey = (issue: Issue) => here(issue) && issue.code === 'unrecognized_keys';
-  const known = fitting.filter((issues) => !issues.some(isUnknownKey));
+  const known = fitting.filter((issues) => !issues.some((issue) => here(issue) && isUnknownKey(issue)));
   // If no option has these keys, they are the error in any case.
   return known.length === 1 ? known[0] : (fitting.find((issues) => issues.every(here)) ?? null);
 }
@@ -137,42 +151,4 @@ function hintFor(issue: Issue, expected: string, value: unknown): string | null 
   return wantsText && typeof value !== 'object' && value !== undefined
     ? `write it in quotes: "${String(value)}"`
     : null;
-}
-
-/** The keys that a schema allows at a path, in any option that has an object there. */
-function knownKeys(schema: z.core.$ZodType, path: Path, value: unknown): readonly string[] {
-  const [key, ...rest] = path;
-  const below = key === undefined ? undefined : (value as Record<PropertyKey, unknown> | undefined)?.[key];
-  const keys = unwrapSchema(schema, value).flatMap((object) => {
-    if (object instanceof z.core.$ZodObject) {
-      const shape: z.core.$ZodLooseShape = object._zod.def.shape;
-      if (key === undefined) return Object.keys(shape);
-      const child = shape[String(key)];
-      return child === undefined ? [] : knownKeys(child, rest, below);
-    }
-    if (key === undefined) return [];
-    if (object instanceof z.core.$ZodArray) return knownKeys(object._zod.def.element, rest, below);
-    if (object instanceof z.core.$ZodTuple) return knownKeys(object._zod.def.items[Number(key)], rest, below);
-    if (object instanceof z.core.$ZodRecord) return knownKeys(object._zod.def.valueType, rest, below);
-    return [];
-  });
-  return [...new Set(keys)];
-}
-
-/** The schemas that apply to a value, without wrappers and unions. */
-function unwrapSchema(schema: z.core.$ZodType, value: unknown): readonly z.core.$ZodType[] {
-  if (schema instanceof z.core.$ZodDiscriminatedUnion) {
-    const chosen = (value as Record<string, z.core.util.Primitive> | null)?.[schema._zod.def.discriminator];
-    return schema._zod.def.options.filter((option) =>
-      option._zod.propValues?.[schema._zod.def.discriminator]?.has(chosen),
-    );
-  }
-  if (schema instanceof z.core.$ZodUnion)
-    return schema._zod.def.options.flatMap((option) => unwrapSchema(option, value));
-  if (schema instanceof z.core.$ZodPipe) {
-    const { in: first, out } = schema._zod.def;
-    return unwrapSchema(first instanceof z.core.$ZodTransform ? out : first, value);
-  }
-  const inner = (schema._zod.def as { readonly innerType?: z.core.$ZodType }).innerType;
-  return inner === undefined ? [schema] : unwrapSchema(inner, value);
 }

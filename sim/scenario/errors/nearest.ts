@@ -1,4 +1,5 @@
 import { distance } from 'fastest-levenshtein';
+import { groupBy } from '../../base/collections.ts';
 
 /** The known name that is most similar to a mistyped one, or null. Ignores case and separators. */
 export function nearest(found: string, known: readonly string[]): string | null {
@@ -16,13 +17,28 @@ export function nearest(found: string, known: readonly string[]): string | null 
   return bestDistance <= tolerated ? best : null;
 }
 
-/** The nearest name of a process: `n7` for `n99`, if the last one is n7. */
+/** The nearest name of a process: `n7` for `n99`, if the last one is n7, and `superpeer-1` for `sp1`. */
 export function nearestName(found: string, names: readonly string[]): string | null {
-  const alike = names.filter((name) => withoutNumbers(name) === withoutNumbers(found));
-  const away = (name: string) => Math.abs(lastNumber(name) - lastNumber(found));
-  if (alike.length > 0) return alike.reduce((a, b) => (away(b) < away(a) ? b : a));
+  const byStem = groupBy(names, withoutNumbers);
+  const own = withoutNumbers(found);
+  // A name with a number means one process, and one without it may mean a whole role.
+  const stems = [...byStem].filter(([stem, [name]]) => (stem === name) === (own === found)).map(([stem]) => stem);
   const isAddress = /^[\d-]+$/.test(found);
-  return isAddress ? null : nearest(found, names);
+  const stem = stems.includes(own) ? own : isAddress ? null : nearestStem(own, stems);
+  const away = (name: string) => Math.abs(lastNumber(name) - lastNumber(found));
+  return stem === null ? null : (byStem.get(stem)?.reduce((a, b) => (away(b) < away(a) ? b : a)) ?? null);
+}
+
+function nearestStem(found: string, stems: readonly string[]): string | null {
+  const related = stems.filter((stem) => isAbbreviation(found, stem) || isAbbreviation(stem, found));
+  return nearest(found, stems) ?? (related.length === 1 ? related[0] : null);
+}
+
+/** Whether it has the first letter of the name, and some of the others in their order. */
+function isAbbreviation(short: string, name: string): boolean {
+  const [letters, all] = [short, name].map(normalizeName);
+  const matched = [...all].reduce((count, letter) => (letter === letters[count] ? count + 1 : count), 0);
+  return letters[0] === all[0] && matched === letters.length;
 }
 
 export function withoutNumbers(name: string): string {
@@ -40,6 +56,6 @@ export function nearestFew(found: string, known: readonly string[], max = 3): re
   return first === null ? [] : [first, ...nearestFew(found, others, max - 1)];
 }
 
-function normalizeName(name: string): string {
+export function normalizeName(name: string): string {
   return name.toLowerCase().replace(/[-_ ]/g, '');
 }

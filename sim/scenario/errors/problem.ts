@@ -2,8 +2,16 @@
 
 import { groupBy } from '../../base/collections.ts';
 import { escapeLine } from '../../base/escape.ts';
-import { keySourceOf, type Path, pathText, sourceOf, type Tree, type ValueSource } from '../syntax/tree.ts';
-import { nearest } from './nearest.ts';
+import {
+  keySourceOf,
+  type Path,
+  pathText,
+  sourceOf,
+  type Tree,
+  type ValueSource,
+  writtenPath,
+} from '../syntax/tree.ts';
+import { nearest, withoutNumbers } from './nearest.ts';
 
 export interface Problem {
   /** The name of the file, or the option with the error (`--set config.stabilise`, `--until`). */
@@ -19,6 +27,8 @@ export interface Problem {
   readonly expected: string;
   /** What the user probably meant, or how to correct it. */
   readonly hint: string | null;
+  /** What else helps to correct it: the meanings of proposed keys, valid examples, known names. */
+  readonly notes?: readonly string[];
   /** The line with the error, if it is in a file that the scenario names. */
   readonly excerpt?: string;
 }
@@ -26,7 +36,7 @@ export interface Problem {
 /** Collects the problems of one scenario, and finds the location of each path. */
 export class Problems {
   private readonly list: Problem[] = [];
-  private readonly file: string;
+  readonly file: string;
   root: Tree | null = null;
 
   constructor(file: string) {
@@ -57,17 +67,31 @@ export class Problems {
     this.value(path, `unknown ${what} "${found}"`, oneOf(what, known), didYouMean(found, known));
   }
 
-  /** Reports a problem in a file that the scenario names. */
+  /** Reports a problem that has its location already. */
   add(problem: Problem): void {
     this.list.push(problem);
   }
 
-  at(source: ValueSource, path: Path, found: string | null, expected: string, hint: string | null = null): void {
+  at(
+    source: ValueSource,
+    path: Path,
+    found: string | null,
+    expected: string,
+    hint: string | null = null,
+    notes?: readonly string[],
+  ): void {
     const place =
       source.kind === 'file'
         ? { file: this.file, line: source.line, column: source.column }
         : { file: source.option, line: null, column: null };
-    this.list.push({ ...place, path: pathText(path), found, expected, hint });
+    const written = this.root === null ? path : writtenPath(this.root, path);
+    this.list.push({ ...place, path: pathText(written), found, expected, hint, ...(notes && { notes }) });
+  }
+
+  /** Adds a note to the last problem that it is about. */
+  addNote(isAbout: (problem: Problem) => boolean, note: string): void {
+    const index = this.list.findLastIndex(isAbout);
+    if (index >= 0) this.list[index] = { ...this.list[index], notes: [...(this.list[index].notes ?? []), note] };
   }
 
   /** In the order of the file, then overrides, without duplicates. */
@@ -99,12 +123,12 @@ export function problemText(problem: Problem): string {
 const MAX_PROBLEM_LENGTH = 300;
 
 /**
- * The same, truncated if it is long. With a hint it is truncated earlier, since the hint names the
- * likely item of a long list.
+ * The same, truncated if it is long. With a hint that needs no notes it is truncated earlier, since
+ * the hint names the likely item of a long list.
  */
 export function shortProblemText(problem: Problem): string {
   const text = problemText(problem);
-  const longest = problem.hint === null ? 3 * MAX_PROBLEM_LENGTH : MAX_PROBLEM_LENGTH;
+  const longest = problem.hint === null || problem.notes !== undefined ? 3 * MAX_PROBLEM_LENGTH : MAX_PROBLEM_LENGTH;
   const cut = text.length <= longest ? -1 : text.lastIndexOf(',', longest);
   if (cut < 0) return escapeLine(text);
   return escapeLine(`${text.slice(0, cut)} and ${text.slice(cut + 1).split(', ').length} more`);
@@ -116,11 +140,17 @@ export function shortProblemText(problem: Problem): string {
  */
 export function formatProblems(problems: readonly Problem[], text?: string): string {
   const lines = text?.split(/\r?\n/) ?? [];
-  const kinds = groupBy(problems, ({ file, path, found, expected }) =>
-    [file, path.replace(/\d+/g, '*'), found, expected].join('\n'),
+  const kinds = groupBy(problems, ({ file, path, found, expected, notes }) =>
+    // Notes explain `n1`, `n2` and `n3` together.
+    [file, path.replace(/\d+/g, '*'), notes && found ? withoutNumbers(found) : found, expected].join('\n'),
   );
-  return Array.from(kinds.values(), (alike) => formatSimilar(alike, lines)).join('\n');
+  const all = [...kinds.values()].flatMap((alike) => formatSimilar(alike, lines).split('\n'));
+  const notes = new Set<string>();
+  // Each note is shown only once.
+  return all.filter((line) => !line.startsWith(NOTE) || (!notes.has(line) && notes.add(line))).join('\n');
 }
+
+const NOTE = '  note: ';
 
 /** More similar problems than this are summarized. */
 const MAX_SIMILAR = 3;
@@ -144,7 +174,7 @@ function formatProblem(problem: Problem, lines: readonly string[]): string {
     parts.push(`    ${excerpt(EXCERPT)}`, `    ${' '.repeat(excerpt(problem.column - 1).length)}^`);
   }
   if (problem.hint !== null) parts.push(escapeLine(`  hint: ${problem.hint}`));
-  return parts.join('\n');
+  return [...parts, ...(problem.notes ?? []).map((note) => escapeLine(NOTE + note))].join('\n');
 }
 
 const MAX_VALUE_LENGTH = 60;

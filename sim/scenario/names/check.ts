@@ -17,13 +17,15 @@ import { tryInitialProcesses } from './initial-processes.ts';
 import { locateWord } from './locate.ts';
 import { ProcessNames } from './names.ts';
 
-export function checkNames(plan: Plan, settings: ScenarioSettings, draft: ScenarioDraft): void {
+/** @param isPartial the plan lacks invalid parts of the scenario, which may add processes or files. */
+export function checkNames(plan: Plan, settings: ScenarioSettings, draft: ScenarioDraft, isPartial = false): void {
   const terms = [...termsInPlane(settings), ...SECTIONS.flatMap((key) => findTerms(settings[key], [key]))];
-  const requests = findActionsWithArguments(plan, settings, draft);
+  const requests = isPartial ? [] : findActionsWithArguments(plan, settings, draft);
   const initialProcesses = terms.length + requests.length === 0 ? null : tryInitialProcesses(plan);
   if (initialProcesses === null) return;
   const names = new ProcessNames(plan, initialProcesses);
   for (const { term, path } of terms) {
+    if (isPartial && names.hasUsualForm(selectorText([term]))) continue;
     if (!names.canMatch(term)) refuseTerm(term, path, names, draft);
     else if (names.dependsOnState(term) && isChosenOnce(path, plan)) refuseState(term, path, draft);
   }
@@ -73,7 +75,7 @@ function refuseTerm(term: SelectorTerm, path: Path, names: ProcessNames, { root,
   const expected = /^[\d-]+$/.test(text)
     ? `an address from 0 to ${processes.length - 1}, or a name`
     : `the name of a process, host or role of this run, such as ${processes[0]}`;
-  problems.at(place.source, place.path, `"${text}"`, expected, names.hint(text));
+  problems.at(place.source, place.path, `"${text}"`, expected, names.hint(text), [names.describe()]);
 }
 
 /** These sections evaluate a selector only when a process starts or has ended. */

@@ -2,10 +2,13 @@
  * The names that a scenario can use for processes: those of the start, and those of processes that
  * may join later.
  */
+import { groupBy } from '../../base/collections.ts';
 import type { ProcessSpec } from '../../contract/system.ts';
 import { nearest, nearestName, withoutNumbers } from '../errors/nearest.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
 import { unusedName } from './unused-name.ts';
+
+const MAX_SERIES = 12;
 
 export class ProcessNames {
   /** The names of processes, by address. */
@@ -87,12 +90,35 @@ export class ProcessNames {
   }
 
   hint(name: string): string | null {
+    // A range has addresses, not names: `n0-n4`.
+    const ends = /^(.+?\d) ?(?:-|\.\.|to) ?(\D.*)$/
+      .exec(name)
+      ?.slice(1)
+      .map((end) => this.addressOf(end));
+    if (ends !== undefined) return ends.includes(undefined) ? null : `did you mean "${ends.join('-')}"?`;
     const meant = nearestName(name, [
       ...this.processes,
       ...this.groups,
       ...Object.keys(this.plan.system.selectors ?? {}),
     ]);
     return meant === null ? null : `did you mean "${meant}"?`;
+  }
+
+  /** Whether it differs from the name or address of a process only in its numbers. */
+  hasUsualForm(name: string): boolean {
+    return /^[\d-]+$/.test(name) || this.processes.some((own) => withoutNumbers(own) === withoutNumbers(name));
+  }
+
+  /** The names of all processes and roles, in one line. */
+  describe(): string {
+    const series = [...groupBy(this.processes, (name) => name.replace(/\d+$/, '')).values()];
+    const texts = series.map((names) => (names.length > 2 ? `${names[0]} to ${names.at(-1)}` : names.join(', ')));
+    const shown = texts.length > MAX_SERIES ? [...texts.slice(0, MAX_SERIES), '…'] : texts;
+    const roles = Object.keys(this.plan.system.roles).filter(
+      (role) => this.groups.has(role) && !this.addresses.has(role),
+    );
+    const byRole = roles.length === 0 ? '' : `, and a role (${roles.join(', ')}) all of its processes`;
+    return `the processes are ${shown.join(', ')}; "any 2" selects two at random${byRole}`;
   }
 }
 

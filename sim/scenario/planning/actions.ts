@@ -43,7 +43,11 @@ export function planActions(entry: ActionSettings, path: Path, system: System, d
   }
   for (const key of ['from', 'until'] as const) {
     if (entry[key] !== undefined && entry.rate === undefined)
-      draft.contradiction([...path, key], `no \`${key}\` without a \`rate\``);
+      draft.contradiction(
+        [...path, key],
+        `no \`${key}\` without a \`rate\``,
+        '`at` starts a fault, and its own `for` or `restart` ends it: partition: { between: [ 0, rest ], for: 10s }',
+      );
   }
   if (entry.rate !== undefined) {
     const window = draft.window(path, entry.from, entry.until);

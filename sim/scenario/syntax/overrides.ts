@@ -1,6 +1,20 @@
 /** `--set path=value`: the same as editing the file at that path. */
-import { describeValue, type Problems } from '../errors/problem.ts';
-import { childOf, listTree, mapTree, type Tree, type ValueSource, withEntry } from './tree.ts';
+
+import { isCorrected } from '../../contract/corrections.ts';
+import { describeValue, Problems } from '../errors/problem.ts';
+import { atVersion } from '../version.ts';
+import { LISTS } from './raw.ts';
+import {
+  childOf,
+  listTree,
+  mapTree,
+  rawValueAt,
+  type Tree,
+  treeAt,
+  type ValueSource,
+  withEntry,
+  withoutTree,
+} from './tree.ts';
 import { treeFromOverride } from './yaml.ts';
 
 /** Applies the overrides in order. Invalid ones are added to the problems. */
@@ -17,8 +31,34 @@ function withOverride(root: Tree, text: string, problems: Problems): Tree {
     problems.at(source, [], `"${text}"`, 'path=value, such as config.stabilize=2s or workload.0.lookup.rate=10/s');
     return root;
   }
-  const value = treeFromOverride(text.slice(equals + 1), path, problems);
-  return value === null ? root : (setAtPath(root, keys, 0, value, source, problems) ?? root);
+  const written = text.slice(equals + 1);
+  const value = treeFromOverride(written, path, problems);
+  if (value === null) return root;
+  const [tree, target] = resolveIndexes(root, keys, source);
+  const changed = setAtPath(tree, target, 0, value, source, problems);
+  if (changed === null) return root;
+  return written.trim() === '' && isRemoval(tree, target) ? withoutTree(tree, target) : changed;
+}
+
+/** Whether an empty value removes this key. `heal:` and a new participant are complete without a value. */
+function isRemoval(root: Tree, keys: readonly string[]): boolean {
+  const isNewParticipant = keys.length === 2 && keys[0] === 'participants' && treeAt(root, keys) === undefined;
+  if (isNewParticipant || (keys[0] !== 'config' && keys.at(-1) === 'heal')) return false;
+  return isCorrected(atVersion(rawValueAt(root, ['version'])), 'emptyOverrideRemoves');
+}
+
+/** Where a single entry stands for a list of one. In other maps, a number can be a key. */
+const ONE_OR_MORE = new RegExp(`^(${[...LISTS].join('|')}|network\\.access|play\\.challenges\\.[^.]+\\.goal)$`);
+
+/** The index 0 names a single entry. For other indexes, it becomes a list, and so does a missing key. */
+function resolveIndexes(root: Tree, keys: readonly string[], source: ValueSource): readonly [Tree, readonly string[]] {
+  const depth = keys.findIndex((key, i) => /^\d+$/.test(key) && ONE_OR_MORE.test(keys.slice(0, i).join('.')));
+  const above = keys.slice(0, depth);
+  const entry = treeAt(root, above);
+  if (depth < 0 || entry?.kind === 'list') return [root, keys];
+  if (entry?.kind === 'map' && keys[depth] === '0') return [root, keys.toSpliced(depth, 1)];
+  const list = listTree(source, entry?.kind === 'map' ? [entry] : []);
+  return [setAtPath(root, above, 0, list, source, new Problems('')) ?? root, keys];
 }
 
 /** The tree with `value` at the rest of the path; null if the path is not possible. */

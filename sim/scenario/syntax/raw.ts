@@ -109,8 +109,8 @@ function seedValue(seed: unknown): unknown {
   return typeof seed === 'string' && /^(0|[1-9]\d{0,14})$/.test(seed) ? Number(seed) : seed;
 }
 
-/** Keys with a list that has one entry on each line. */
-const LISTS = new Set(['faults', 'script', 'workload', 'expect', 'supervise', 'churn']);
+/** The sections with a list of entries, or a single entry in its place. */
+export const LISTS: ReadonlySet<string> = new Set(['faults', 'script', 'workload', 'expect', 'supervise', 'churn']);
 
 /** Whether a node is written on one line. */
 function inFlow(path: readonly unknown[]): boolean {

@@ -5,9 +5,13 @@
 import { sumOf } from '../../base/collections.ts';
 
 /** A location in the file (from 1), or an option of the command (`--set config.stabilize`). */
-export type ValueSource =
+export type ValueSource = (
   | { readonly kind: 'file'; readonly line: number; readonly column: number }
-  | { readonly kind: 'option'; readonly option: string };
+  | { readonly kind: 'option'; readonly option: string }
+) & {
+  /** The path at which the user wrote it, in a tree whose parts error recovery may move. */
+  readonly written?: Path;
+};
 
 export type Scalar = string | number | boolean | null;
 
@@ -104,6 +108,28 @@ export function withTree(root: Tree, [key, ...rest]: Path, value: Tree): Tree {
   const below = withTree(child, rest, value);
   if (root.kind === 'list') return listTree(root.source, root.items.with(Number(key), below));
   return root.kind === 'map' ? withEntry(root, String(key), below, below.source) : root;
+}
+
+/** The tree without the key or the item at a path. */
+export function withoutTree(root: Tree, path: Path): Tree {
+  const [above, key] = [path.slice(0, -1), String(path.at(-1))];
+  const parent = treeAt(root, above);
+  if (parent === undefined || parent.kind === 'scalar' || childOf(parent, key) === undefined) return root;
+  const rest =
+    parent.kind === 'list'
+      ? listTree(parent.source, parent.items.toSpliced(Number(key), 1))
+      : mapTree(parent.source, new Map([...parent.entries].filter(([other]) => other !== key)));
+  return withTree(root, above, rest);
+}
+
+/** The path at which the user wrote what is now at this path. */
+export function writtenPath(root: Tree, path: Path): Path {
+  if (root.source.written === undefined) return path;
+  return treeAt(root, path)?.source.written ?? [...writtenPath(root, path.slice(0, -1)), ...path.slice(-1)];
+}
+
+export function startsWith(path: Path, prefix: Path): boolean {
+  return prefix.every((key, index) => key === path[index]);
 }
 
 /** The source of the value at a path; if it does not exist, that of its nearest ancestor. */

@@ -55,10 +55,9 @@ describe('docs/reference/scenario.md', () => {
 
   test('the mistakes give the messages on the page', () => {
     const wrong = blocks.findIndex(({ language }) => language === 'yaml wrong');
-    const [{ text }, first, second, misnamed, third] = blocks.slice(wrong);
+    const [{ text }, first, misnamed, second] = blocks.slice(wrong);
     expect(`${told(text)}\n`).toBe(first.text);
-    expect(`${told(text.replace('expirey', 'expiry').replace('loss: 5', 'loss: 5%'))}\n`).toBe(second.text);
-    expect(`${told(misnamed.text)}\n`).toBe(third.text);
+    expect(`${told(misnamed.text)}\n`).toBe(second.text);
   });
 
   test('the overrides that it shows apply to the first example', () => {

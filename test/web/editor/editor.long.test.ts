@@ -128,7 +128,8 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.type('9');
-    const expected = /script\.0\.crash: found "n39", expected the name of a process.*did you mean "n7"\?$/;
+    const expected =
+      /script\.0\.crash: found "n39", expected the name of a process.*did you mean "n7"\?\s*the processes are n0 to n7/;
     await soon(async () => expect(await mistakes.textContent()).toMatch(expected));
     expect(await page.locator('.cm-lintRange-error').textContent()).toBe('n39');
     await page.keyboard.press('Backspace');

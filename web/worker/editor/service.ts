@@ -29,7 +29,8 @@ export function diagnose({ run }: { readonly run: RunData }, state: WorkerState)
   const loaded = loadScenario(scenario.text, options);
   if (loaded.ok) return [];
   return loaded.problems.map((problem) => {
-    const { line, column, hint, file } = problem;
+    const { line, column, file, notes = [] } = problem;
+    const hint = [problem.hint ?? [], notes].flat().join('\n') || null;
     const text = shortProblemText(problem);
     return { line, column, text: line === null ? `${file}: ${text}` : text, hint };
   });

@@ -19,6 +19,9 @@ test.each([
   ['n5', ['n4', 'n6'], 'n4'],
   ['n99', ['n0', 'n5', 'n7'], 'n7'],
   ['a9-n2x', ['a1-n9x', 'a5-n3x'], 'a5-n3x'],
+  ['superpeer1', ['superpeer', 'superpeer-1', 'superpeer-2'], 'superpeer-1'],
+  ['sp2', ['peer-2', 'superpeer-1', 'superpeer-2'], 'superpeer-2'],
+  ['peer1', ['n1', 'peer'], null],
   ['m12', ['n12'], 'n12'],
   ['12', ['n12'], null],
 ])('the process nearest to %j among %j is %j', (found, names, expected) => {

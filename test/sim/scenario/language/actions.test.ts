@@ -37,7 +37,7 @@ mistakesIn('faults', [
   [
     'a window without a rate',
     'faults: [ { at: 1m, until: 2m, crash: 3 } ]',
-    '4:28 faults.0.until: found "2m", expected no `until` without a `rate`',
+    '4:28 faults.0.until: found "2m", expected no `until` without a `rate` (… its own `for` …)',
   ],
   [
     'a rate that ends before it begins',
@@ -154,7 +154,7 @@ mistakesIn('faults', [
   [
     'an operation among the faults',
     'faults: [ { at: 1m, ping: { node: 1, target: 2 } } ]',
-    '4:21 faults.0.ping: found unknown key "ping", expected one of: at, …',
+    '4:11 faults.0: … under `script`, not under `faults` (did you mean script: [ { at: 1m, ping: { node: 1, target: 2 } } ]?)',
   ],
   [
     'an event before the first',
@@ -223,7 +223,7 @@ mistakesIn('the script', [
   [
     'a rate in the script',
     'script: [ { rate: 1/s, ping: { node: 1, target: 2 } } ]',
-    '4:13 script.0.rate: found unknown key "rate", expected one of: at, … (did you mean "at"?)',
+    '4:13 script.0.rate: found unknown key "rate", expected one of: at, …, burst',
   ],
   ['a script', 'script: crash', '4:9 script: found "crash", expected an action, or a list of them'],
   [

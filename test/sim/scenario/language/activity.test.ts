@@ -74,7 +74,7 @@ mistakesIn('the workload', [
   [
     'two operations in one entry',
     'workload: [ { ping: { rate: 5/s }, pong: { rate: 1/s } } ]',
-    '4:36 workload.0.pong: found unknown key "pong", expected one of: ping, burst (did you mean "ping"?)',
+    '4:13 workload.0: … one operation in each entry (did you mean workload: [ { ping: { rate: 5/s } }, { ping: { rate: 1/s } } ]?)',
   ],
   [
     'an operation without arrivals',

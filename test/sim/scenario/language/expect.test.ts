@@ -10,7 +10,7 @@ mistakesIn('expectations', [
   [
     'an unknown property',
     'expect:\n  - someone is upp: always',
-    '5:5 expect.0.someone is upp: found unknown key "someone is upp", expected one of: round trip, … (did you mean "someone is up"?)',
+    '5:5 expect.0.someone is upp: found unknown key "someone is upp", expected a property or metric of echo (did you mean "someone is up"?)',
   ],
   [
     'a deadline without a beginning',
@@ -70,7 +70,7 @@ mistakesIn('expectations', [
   [
     'a statistic that does not exist',
     'expect:\n  - round trip: { p97: { at most: 2s } }',
-    '5:19 expect.0.round trip.p97: found unknown key "p97", expected one of: at least, at most, between, exactly, mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count (did you mean "p90"?)',
+    '5:19 expect.0.round trip.p97: found unknown key "p97", expected one of: at least, at most, between, exactly, mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count',
   ],
   [
     'a count that is a duration',
@@ -80,7 +80,7 @@ mistakesIn('expectations', [
   [
     'two expectations in one entry',
     'expect:\n  - { someone is up: always, all are heard: always }',
-    '5:5 expect.0: found a map with someone is up, all are heard, expected one property or metric in each entry',
+    '5:5 expect.0: found a map with someone is up, all are heard, expected one property or metric in each entry (did you mean expect: [ { someone is up: always }, { all are heard: always } ]?)',
   ],
   [
     'a property',

@@ -46,6 +46,7 @@ const WHOLE: readonly Mistake[] = [
   [
     'an unknown system',
     'seed: 1\nsystem: ecoh\n',
+    '1:1 duration: found nothing, …',
     '2:9 system: found unknown system "ecoh", expected one of: echo, mute (did you mean "echo"?)',
   ],
   ['no duration', 'system: echo\n', '1:1 duration: found nothing, expected a duration …'],

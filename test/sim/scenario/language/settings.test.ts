@@ -57,7 +57,6 @@ mistakesIn("a system's settings", [
   [
     'a mistyped word in a distribution',
     'config: { think: { normal: { mean: 5ms, deviaton: 1ms } } }',
-    '4:28 config.think.normal.deviation: found nothing, expected a duration in whole microseconds, …',
     '4:41 config.think.normal.deviaton: found unknown key "deviaton", expected one of: mean, deviation (did you mean "deviation"?)',
   ],
   [

@@ -35,6 +35,7 @@ a.yaml:5:23: faults.0.crash: found "n99", expected the name of a process, host o
       - { at: 20s, crash: n99 }
                           ^
   hint: did you mean "n7"?
+  note: the processes are n0 to n7; "any 2" selects two at random, and a role (peer) all of its processes
 `);
 });
 

@@ -45,6 +45,27 @@ describe('an override', () => {
     expect(plan(text, ['expect.1={ someone is up: always }']).expect).toHaveLength(2);
   });
 
+  test('with an empty value removes a nested key or an entry, if it is there', () => {
+    expect(plan(`${text}network: { loss: 1% }`, ['network.loss=']).network.loss).toBe(0);
+    expect(plan(text, ['workload.0=']).workload).toEqual([]);
+    expect(plan(text, ['churn.joins=']).churn).toEqual([]);
+  });
+
+  test('with an empty value sets null for `heal`, and in an earlier version', () => {
+    expect(plan(text, ['faults.at=1s', 'faults.heal=']).actions[0].action.kind).toBe('heal');
+    expect(told(text, ['version=0.5.0', 'network.loss='])).toContain('found nothing (null)');
+  });
+
+  test.each([
+    [['faults.0.at=2s'], [2e6]],
+    [['faults.0.at=2s', 'faults.at=3s'], [3e6]],
+    [['faults.1={ at: 7s, crash: 1 }'], [5e6, 7e6]],
+    [['faults.0='], []],
+    [['faults=', 'faults.0={ at: 7s, crash: 1 }'], [7e6]],
+  ])('takes a single entry as a list of one: %j', (overrides, timesUs) => {
+    expect(plan(`${text}faults: { at: 5s, crash: 0 }`, overrides).actions.map(({ atUs }) => atUs)).toEqual(timesUs);
+  });
+
   test('comes after the ones before it', () => {
     expect(plan(text, ['seed=1', 'seed=2', 'churn={ joins: 1/s }', 'churn.joins=3/s'])).toMatchObject({
       seed: '2',

@@ -1,0 +1,151 @@
+/** Turns the results of error recovery into problems with hints and notes. */
+
+import { groupBy } from '../../base/collections.ts';
+import type { System } from '../../contract/system.ts';
+import { descriptionOf, fieldsAt, type Schema } from '../errors/fields.ts';
+import { addIssue, type Issue, isUnknownKey } from '../errors/issues.ts';
+import { didYouMean, type Problem, Problems } from '../errors/problem.ts';
+import { replacementHint } from '../errors/renamed.ts';
+import { sourceOf, type Tree, treeAt, type ValueSource, writtenPath } from '../syntax/tree.ts';
+import { entryPath } from './edits.ts';
+import { type Candidate, isBeside } from './keys.ts';
+import { formatLine } from './lines.ts';
+import { CLOSE, MISSPELT, similarity } from './similarity.ts';
+import { describeExpectations, describeOperations, describeUsage, describeVariants } from './usage.ts';
+
+export interface Diagnosis {
+  readonly issue: Issue;
+  /** The scenario in which the issue was found. */
+  readonly root: Tree;
+  /** The keys that may be meant, the best first. */
+  readonly candidates: readonly Candidate[];
+  /** What recovery went on with: the corrected scenario, and the values that moved. */
+  readonly correction: { readonly root: Tree; readonly values: readonly Tree[] } | null;
+}
+
+/** @param final the scenario after all corrections. */
+export function addDiagnoses(
+  diagnoses: readonly Diagnosis[],
+  final: Tree,
+  schema: Schema,
+  system: System,
+  problems: Problems,
+): void {
+  // One corrected line stands for all corrections that it shows.
+  const withLine = diagnoses.filter(hasLine);
+  const groups = groupBy(diagnoses, (each) => withLine.find((first) => shows(first, each, final)) ?? each);
+  for (const [diagnosis, shown] of groups) {
+    const { issue, root, correction } = diagnosis;
+    const problem = describeIssue(diagnosis, schema, system, problems.file);
+    const usual = isUnknownKey(issue)
+      ? (replacementHint(issue.path, root) ?? spellingHint(diagnosis, schema))
+      : problem.hint;
+    const hint = formatHint(diagnosis, final) ?? usual;
+    const notes =
+      correction === null && usual !== null
+        ? []
+        : [...new Set(shown.flatMap((each) => listNotes(each, schema, system)))];
+    // `findSystem` has reported a missing system.
+    if (problem.path !== 'system') problems.add({ ...problem, hint, ...(notes.length > 0 && { notes }) });
+  }
+}
+
+/** For a misspelt key that is no candidate, because the map has the right one too. */
+function spellingHint({ issue: { path }, root }: Diagnosis, schema: Schema): string | null {
+  const key = String(path.at(-1));
+  const known = fieldsAt(schema, root, path.slice(0, -1)).map(([name]) => name);
+  return didYouMean(
+    key,
+    known.filter((name) => treeAt(root, path.with(-1, name)) && similarity(key, name, '').score === MISSPELT),
+  );
+}
+
+function isRenamed(issue: Issue, { path }: Candidate): boolean {
+  return isUnknownKey(issue) && isBeside(path, issue.path);
+}
+
+/** Whether the hint is a corrected line, and not only a key. */
+function hasLine({ issue, candidates, correction }: Diagnosis): boolean {
+  return correction !== null && !candidates.some((each) => isRenamed(issue, each));
+}
+
+function movedSources({ correction }: Diagnosis): readonly ValueSource[] {
+  return correction?.values.map(({ source }) => source) ?? [];
+}
+
+function shows(first: Diagnosis, other: Diagnosis, final: Tree): boolean {
+  const isSameSection = writtenPath(first.root, first.issue.path)[0] === writtenPath(other.root, other.issue.path)[0];
+  if (other.correction === null || !isSameSection) return false;
+  return formatLine(final, movedSources(first)) === formatLine(final, [first, other].flatMap(movedSources));
+}
+
+function describeIssue(diagnosis: Diagnosis, schema: Schema, system: System, file: string): Problem {
+  const { issue, root, candidates, correction } = diagnosis;
+  const own = new Problems(file);
+  own.root = root;
+  addIssue(issue, schema, root, own);
+  const [problem] = own.sorted();
+  if (problem.found === null || !isUnknownKey(issue)) return problem;
+  if (correction !== null && candidates.length > 0 && !isBeside(candidates[0].path, issue.path))
+    return { ...problem, expected: 'it at another level' };
+  return isUnknownIn('expect', diagnosis)
+    ? { ...problem, expected: `a property or metric of ${system.name}` }
+    : problem;
+}
+
+/** Whether the unknown key is the operation, property or metric of an entry in this section. */
+function isUnknownIn(section: string, { issue, root }: Diagnosis): boolean {
+  return (
+    isUnknownKey(issue) && issue.path[0] === section && entryPath(root, issue.path)?.length === issue.path.length - 1
+  );
+}
+
+function formatHint(diagnosis: Diagnosis, final: Tree): string | null {
+  const { issue, root, candidates } = diagnosis;
+  if (hasLine(diagnosis)) return `did you mean ${formatLine(final, movedSources(diagnosis))}?`;
+  const choices = candidates.map((each) =>
+    isRenamed(issue, each) ? `"${String(each.path.at(-1))}"` : formatLine(each.root, [sourceOf(root, issue.path)]),
+  );
+  return choices.length === 0 ? null : `did you mean ${choices.join(' or ')}?`;
+}
+
+function listNotes(diagnosis: Diagnosis, schema: Schema, system: System): readonly string[] {
+  const { candidates, correction } = diagnosis;
+  // Only the reader can tell whether a key with another name means the same.
+  const guesses = candidates.filter((each) => each.score < MISSPELT && descriptionOf(each.schema) !== '');
+  const meanings = guesses.map(
+    (each) => `${String(each.path.at(-1))}: ${descriptionOf(each.schema).replaceAll('\n', ' ')}`,
+  );
+  const isSure = correction !== null && guesses.every(({ score }) => score >= CLOSE);
+  return isSure
+    ? meanings
+    : [...meanings, ...listChoices(diagnosis, schema, system), ...listExamples(diagnosis, system)];
+}
+
+/** What the system offers at the place of the issue, beyond the keys in its message. */
+function listChoices(diagnosis: Diagnosis, schema: Schema, system: System): readonly string[] {
+  const { issue, root, candidates } = diagnosis;
+  const [section] = issue.path;
+  const isWholeEntry = entryPath(root, issue.path)?.length === issue.path.length;
+  if (section === 'expect' && (isWholeEntry || isUnknownIn(section, diagnosis))) return describeExpectations(system);
+  if (candidates.length > 0) return [];
+  if (section === 'workload' && (isWholeEntry || isUnknownIn(section, diagnosis))) return describeOperations(system);
+  if (section === 'variant') return describeVariants(system);
+  const settings = fieldsAt(schema, root, ['config']).map(([key]) => key);
+  const isLoose = issue.path.length === 1 && (isUnknownKey(issue) || (section === 'nodes' && !isScalar(diagnosis)));
+  return isLoose && settings.length > 0 ? [`the keys under config: ${settings.join(', ')}`] : [];
+}
+
+function listExamples(diagnosis: Diagnosis, system: System): readonly string[] {
+  const { issue, root } = diagnosis;
+  // The message of a wrong quantity has examples already.
+  const isQuantity =
+    !isUnknownKey(issue) &&
+    isScalar(diagnosis) &&
+    (/such as|probability/.test(issue.message) || entryPath(root, issue.path) === null);
+  return isQuantity ? [] : describeUsage(system, String(issue.path[0]));
+}
+
+function isScalar({ issue, root }: Diagnosis): boolean {
+  return treeAt(root, issue.path)?.kind === 'scalar';
+}

@@ -1,0 +1,223 @@
+/**
+ * Searches the schema for the key that a wrong one stands for, under another name or at another level.
+ * A key moves only to where it causes no new issue.
+ */
+import { accepts, descriptionOf, type Field, fieldsAt, fieldsOf, type Schema, schemasAt } from '../errors/fields.ts';
+import type { Issue } from '../errors/issues.ts';
+import { WHEN_KEYS } from '../language/actions.ts';
+import { STATISTICS } from '../language/expect.ts';
+import {
+  childOf,
+  type Path,
+  pathText,
+  startsWith,
+  type Tree,
+  toRawValue,
+  treeAt,
+  withoutTree,
+} from '../syntax/tree.ts';
+import { entryPath, listKeys, move } from './edits.ts';
+import { findIssues } from './find-issues.ts';
+import { CLOSE, LIKELY, MISSPELT, SAME, type Similarity, SYNONYM, similarity } from './similarity.ts';
+
+export interface Candidate extends Similarity {
+  readonly path: Path;
+  readonly schema: Schema;
+  /** The scenario with the value at that path. */
+  readonly root: Tree;
+  /** The score, adjusted for the distance and for how well the value fits. */
+  readonly rank: number;
+}
+
+/** A key that the scenario could have, but has not. */
+interface Vacancy {
+  readonly path: Path;
+  readonly schema: Schema;
+  readonly parent: Schema;
+  /** The number of keys at the end of the path that are new. */
+  readonly added: number;
+}
+
+/** Each candidate costs a parse of the scenario. */
+const MAX_CANDIDATES = 12;
+
+/** The places for the value at this path, the best first. */
+export function findKeys(schema: Schema, root: Tree, path: Path): readonly Candidate[] {
+  const value = treeAt(root, path);
+  if (value === undefined) return [];
+  const before = countOutside(findIssues(schema, root), path);
+  const byRank = (a: { rank: number }, b: { rank: number }) => b.rank - a.rank;
+  const vacancies = new Map(
+    Array.from(listVacancies(schema, withoutTree(root, path), [], 0), (each) => [pathText(each.path), each]),
+  );
+  return [...vacancies.values()]
+    .flatMap((vacancy) => {
+      const needed = requiredScore(vacancy, root, path);
+      return (needed === null ? null : rateVacancy(vacancy, needed, path, value)) ?? [];
+    })
+    .sort(byRank)
+    .slice(0, MAX_CANDIDATES)
+    .flatMap((rated) => {
+      const moved = move(expandShortForms(schema, root, rated.path), path, rated.path);
+      const issues = findIssues(schema, moved);
+      const solved = before - countOutside(issues, rated.path);
+      // A valid value can still conflict with the keys beside it.
+      const conflicts = rated.fits && issues.some((issue) => startsWith(issue.path, rated.path));
+      const above = path.slice(0, -1);
+      const isMissed = treeAt(moved, above)?.size === 1 && issues.some((issue) => startsWith(issue.path, above));
+      const isTypo = isBeside(rated.path, path) && rated.score >= MISSPELT;
+      if (!isTypo && (solved < 0 || conflicts || isMissed)) return [];
+      return [{ ...rated, root: moved, rank: rated.rank + 0.1 * Math.sign(solved) }];
+    })
+    .sort(byRank);
+}
+
+function countOutside(issues: readonly Issue[], part: Path): number {
+  return issues.filter(({ path }) => !startsWith(path, part)).length;
+}
+
+export function isBeside(one: Path, other: Path): boolean {
+  return one.length === other.length && startsWith(one, other.slice(0, -1));
+}
+
+function* listVacancies(parent: Schema, tree: Tree | undefined, above: Path, added: number): Generator<Vacancy> {
+  const written: PropertyKey[] = tree?.kind === 'list' ? [...tree.items.keys()] : listKeys(tree).map(([key]) => key);
+  for (const key of written) {
+    for (const child of schemasAt(parent, tree, [key]))
+      yield* listVacancies(child, tree && childOf(tree, key), [...above, key], 0);
+  }
+  const short = tree && shortFormKey(parent, tree);
+  if (tree !== undefined && tree.kind !== 'map' && short === null) return;
+  // A new map in a new map would switch on a feature that nobody asked for.
+  const maxAdded = above[0] === 'expect' && written.length > 0 ? 1 : 2;
+  for (const [key, schema] of fieldsOf(parent, tree)) {
+    if (written.includes(key) || key === short) continue;
+    const path = [...above, key];
+    yield { path, schema, parent, added: added + 1 };
+    if (added + 1 < maxAdded) yield* listVacancies(schema, undefined, path, added + 1);
+  }
+}
+
+/** `nodes` for `crash: n1`, which is short for `crash: { nodes: n1 }`. */
+function shortFormKey(schema: Schema, tree: Tree): string | null {
+  if (tree.kind === 'map') return null;
+  const required = fieldsOf(schema).filter(([, child]) => !accepts(child, undefined));
+  return required.length === 1 && accepts(required[0][1], toRawValue(tree)) ? required[0][0] : null;
+}
+
+function expandShortForms(schema: Schema, root: Tree, target: Path): Tree {
+  const path = target.slice(0, -1);
+  const tree = treeAt(root, path);
+  const [own] = schemasAt(schema, root, path);
+  const key = tree && own && shortFormKey(own, tree);
+  return key ? move(root, path, [...path, key]) : root;
+}
+
+/** @param needed the least score. */
+function rateVacancy(vacancy: Vacancy, needed: number, from: Path, value: Tree) {
+  const { path, schema, added } = vacancy;
+  const key = String(from.at(-1));
+  if (needed === SAME && key !== path.at(-1)) return null;
+  // The words of `p99 latency` are in two keys.
+  const isStatistic = from[0] === 'expect' && added === 2 && needed < MISSPELT;
+  const match = isStatistic ? matchStatistic(key, vacancy) : matchKey(key, vacancy, value);
+  if (match === null || match.score < needed) return null;
+  const fits = accepts(schema, toRawValue(value));
+  // A discriminator, such as `role`, has other words in the other options of its union.
+  const isWord = schema._zod.values !== undefined && match.score >= MISSPELT;
+  const isSameKind = fits || isWord || (value.kind === 'map' && fieldsOf(schema).length > 0);
+  if (match.score < CLOSE && !(match.isComplete ? isSameKind : fits && from[0] !== 'expect')) return null;
+  // A distant key, or a fault with half of the name, needs the value as further evidence.
+  const isDoubtful = needed === SAME || (from[0] === 'faults' && match.score < SYNONYM);
+  if (isDoubtful && !isSameKind) return null;
+  // Short words are alike by chance: `loss` and `lose`.
+  if (match.score === MISSPELT && key.length <= 4 && !isSameKind) return null;
+  // `max: 5` in place of `below: 5` would mean that the maximum is exactly 5.
+  const isExactly = from[0] === 'expect' && value.kind === 'scalar' && Object.hasOwn(STATISTICS, String(path.at(-1)));
+  if (isExactly && match.score < MISSPELT) return null;
+  const shared = path.findIndex((each, i) => each !== from[i]);
+  const steps = isStatistic ? 0 : from.length + path.length - 2 * shared - 2 + (added - 1);
+  return {
+    ...match,
+    path,
+    schema,
+    fits,
+    rank: match.score - (match.score === MISSPELT ? 0.1 : 0.05) * steps - (fits ? 0 : isSameKind ? 0.1 : 0.3),
+  };
+}
+
+function matchKey(key: string, { path, schema }: Vacancy, value: Tree): Similarity {
+  const match = similarity(key, String(path.at(-1)), descriptionOf(schema).replace(/Default:.*/is, ''));
+  // A word that is one of a few choices gives its key away: `mode: push-pull`.
+  const word = value.kind === 'scalar' && path[0] !== 'expect' ? value.value : null;
+  const isChoice = typeof word === 'string' && /^\D+$/.test(word) && accepts(schema, word) && !takesAnyWord(schema);
+  return isChoice && match.score < CLOSE ? { score: CLOSE, isComplete: true } : match;
+}
+
+function matchStatistic(key: string, { path, parent }: Vacancy): Similarity | null {
+  if (!Object.hasOwn(STATISTICS, String(path.at(-1)))) return null;
+  const words = key.split(/[ _-]/);
+  const others = words.filter((word) => ![SAME, SYNONYM].includes(similarity(word, String(path.at(-1)), '').score));
+  if (others.length === words.length) return null;
+  return similarity(others.join(' '), String(path.at(-2)), descriptionOf(parent));
+}
+
+function takesAnyWord(schema: Schema): boolean {
+  return accepts(schema, 'word');
+}
+
+/** The parts that hold for the whole run. A loose key most likely belongs to one of them. */
+const SETTINGS: ReadonlySet<PropertyKey> = new Set(['config', 'network']);
+
+/** The further a key moves, the more similar it must be. Null if the move would change its meaning. */
+function requiredScore(vacancy: Vacancy, root: Tree, from: Path): number | null {
+  const { path, added } = vacancy;
+  if (startsWith(path, from)) return null;
+  // The descriptions of sections and faults all have the same common words.
+  const isGeneral = path.length === 1 ? path[0] !== 'config' : path[0] === 'faults';
+  if (isBeside(path, from)) return isGeneral ? CLOSE : LIKELY;
+  const entry = from.length > 1 ? entryPath(root, from) : null;
+  if (entry !== null && startsWith(path, entry)) return requiredInEntry(vacancy, root, from, entry);
+  if (entry !== null) return path.length === 1 ? SAME : null;
+  const isSetting = (each: Path) => each.length === 1 || (each.length === 2 && SETTINGS.has(each[0]));
+  const isTime = WHEN_KEYS.includes(String(from.at(-1)));
+  if (isSetting(path) && isSetting(from) && !isTime) return path.length === 1 ? CLOSE : LIKELY;
+  const isNewSection = added === path.length;
+  return added === 1 || isSetting(path) || (isNewSection && added === 2 && path[0] !== 'hunt') ? SAME : null;
+}
+
+function requiredInEntry({ path, added, parent }: Vacancy, root: Tree, from: Path, entry: Path): number | null {
+  const isOfEntry = (each: Path) => each.length === entry.length + 1;
+  const others = listKeys(treeAt(withoutTree(root, from), entry)).map(([key]) => key);
+  // `from` and `until` of a fault bound its rate, not the fault.
+  const isWindow = isOfEntry(path) && ['from', 'until'].includes(String(path.at(-1)));
+  if (isWindow && others.includes('at')) return null;
+  if (added !== 2) return added === 1 ? CLOSE : null;
+  if (!isOfEntry(path.slice(0, -1))) return MISSPELT;
+  // A new action or metric must take all other keys of the entry: `{ at: 5s, loss: 1%, for: 2s }`.
+  const allowed = [...WHEN_KEYS, ...fieldsOf(parent).map(([key]) => key)];
+  if (!others.every((key) => allowed.some((name) => similarity(key, name, '').score >= CLOSE))) return null;
+  return from[0] === 'expect' ? LIKELY : MISSPELT;
+}
+
+/** The keys that a plain value could have, where a map is expected: `rate` for `lookup: 5/s`. */
+export function findInnerKeys(schema: Schema, root: Tree, path: Path): readonly Candidate[] {
+  const tree = treeAt(root, path);
+  const [outer] = schemasAt(schema, root, path);
+  if (tree === undefined || outer === undefined || tree.kind === 'map') return [];
+  // Most settings take a number or a list, so a value does not tell them apart.
+  if (entryPath(root, path) === null && path[0] !== 'network') return [];
+  const value = toRawValue(tree);
+  const rate = ([key, child]: Field): Candidate => {
+    const isMentioned = similarity(key, '', descriptionOf(outer)).score > LIKELY;
+    // A key that takes any word says little about the value.
+    const rank = (takesAnyWord(child) ? 0 : 0.5) + (isMentioned ? 0.25 : 0);
+    const inner = [...path, key];
+    return { path: inner, schema: child, root: move(root, path, inner), rank, score: CLOSE, isComplete: rank > 0 };
+  };
+  return fieldsAt(schema, root, path)
+    .filter(([key]) => accepts(outer, { [key]: value }))
+    .map(rate)
+    .filter(({ rank }) => rank > 0 || path.length > 1)
+    .sort((a, b) => b.rank - a.rank);
+}

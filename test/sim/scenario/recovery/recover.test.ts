@@ -1,0 +1,103 @@
+/** Scenarios as a newcomer guesses them, and what one round of errors says. */
+import { describe, expect, test } from 'vitest';
+import { systems } from '../../../../protocols/registry.ts';
+import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
+import { describeUsage } from '../../../../sim/scenario/recovery/usage.ts';
+
+function problemsOf(system: string, lines: string) {
+  const loaded = loadScenario(`system: ${system}\nduration: 1m\n${lines}`, { file: 'a.yaml', systems });
+  return loaded.ok ? [] : loaded.problems;
+}
+
+const hintsOf = (system: string, lines: string) =>
+  problemsOf(system, lines).map(({ hint }) => hint?.replace(/^did you mean (.*)\?$/, '$1') ?? null);
+
+describe('a guess gets one corrected line, which loads', () => {
+  test.each([
+    ['chord', 'bits: 5', 'config: { idBits: 5 }'],
+    ['chord', 'm: 5', 'config: { idBits: 5 }'],
+    ['chord', 'nodes: [1, 4, 9]', 'config: { ids: [ 1, 4, 9 ] }'],
+    ['chord', 'workload: [{ at: 5s, lookup: 26, from: 1 }]', 'script: [ { at: 5s, lookup: { key: 26, node: 1 } } ]'],
+    [
+      'chord',
+      'workload: { put: 1/s, get: 2/s }',
+      'workload: [ { upload: { rate: 1/s } }, { download: { rate: 2/s } } ]',
+    ],
+    ['chord', 'expect: { mean hops: { at most: 5 } }', 'expect: { path length: { mean: { at most: 5 } } }'],
+    ['chord', 'expect: { p99 lookup latency: { max: 1s } }', 'expect: { lookups latency: { p99: { at most: 1s } } }'],
+    [
+      'chord',
+      'faults: { at: 5s, crash: n1, restart: after 5s }',
+      'faults: { at: 5s, crash: { nodes: n1, restart: after 5s } }',
+    ],
+    ['supernode', 'numSupernodes: 3', 'config: { supernodes: 3 }'],
+    ['supernode', 'faults: { at: 5s, loss: 20%, for: 5s }', 'faults: { at: 5s, degrade: { loss: 20%, for: 5s } }'],
+    ['superpeer', 'faults: { at: 5s, type: crash, node: peer-1 }', 'faults: { at: 5s, crash: { nodes: peer-1 } }'],
+    ['superpeer', 'faults: { at: 5s, churn: { join: 1/s } }', 'churn: [ { from: 5s, joins: 1/s } ]'],
+    [
+      'news',
+      'expect: { reads correct: { min: 99% }, posts lost: 0 }',
+      'expect: [ { readings correct: { at least: 99% } }, { publications lost: 0 } ]',
+    ],
+    ['gossip', 'mode: push-pull', 'config: { strategy: push-pull }'],
+    [
+      'gossip',
+      'faults: { at: 5s, partition: [n0, n1], duration: 5s }',
+      'faults: { at: 5s, partition: { between: [ n0, n1 ], for: 5s } }',
+    ],
+  ])('%s: %s', (system, guess, corrected) => {
+    const nodes = guess.startsWith('nodes') ? '' : 'nodes: 8\n';
+    expect(hintsOf(system, nodes + guess)).toEqual([corrected]);
+    expect(problemsOf(system, nodes + corrected)).toEqual([]);
+  });
+});
+
+test.each([
+  ['superpeer', 'faults: { at: 5s, crash: superpeer1 }', '"superpeer-1"'],
+  ['chord', 'faults: { at: 5s, crash: n1-n4 }', '"1-4"'],
+  ['chord', 'expect: { lookups incorrect: 0 }', '"lookups wrong"'],
+  ['chord', 'expect: { lookups latency: { at most: 1s } }', null],
+  ['chord', 'faults: { at: 5s, crash: n1, loss: 5% }', null],
+  ['chord', 'config: { timeout: 1s }', '"rpcTimeout" or "lookupTimeout" or "transferTimeout"'],
+])('a hint keeps the meaning: %s, %s', (system, guess, hint) => {
+  expect(hintsOf(system, `nodes: 8\n${guess}`)).toEqual([hint]);
+});
+
+test('a wrong system, key, time and name come in one round, at their paths in the file', () => {
+  const problems = problemsOf('super-peer', 'nodes: { superpeers: 6, peers: 9 }\nevents: [{ at: 2m, crash: sp6 }]');
+  expect(problems.map(({ path, hint }) => [path, hint])).toEqual([
+    ['system', 'did you mean "superpeer"?'],
+    ['nodes', 'did you mean config: { superpeers: 6 } and nodes: 9?'],
+    ['events', 'did you mean "faults"?'],
+    ['events.0.at', null],
+    ['events.0.crash', 'did you mean "superpeer-6"?'],
+  ]);
+});
+
+test.each([
+  ['nodes: many\nfaults: { at: 5s, crash: n99 }', 'nodes'],
+  ['nodes: 8\nchurn: { joins: 5 }\nfaults: { at: 5s, crash: n9 }', 'churn.joins'],
+  ['nodes: 8\nworkload: { lookup: { rate: 5 } }', 'workload.lookup.rate'],
+  ['nodes: 8\nfaults: { at: 5s, xyz: n1 }\nexpect: { ideal ring: stable within 5s of the last fault }', 'faults.xyz'],
+])('an invalid part causes no further error: %j', (lines, path) => {
+  expect(problemsOf('chord', lines).map((problem) => problem.path)).toEqual([path]);
+});
+
+test('keys that are equally likely come with their meanings', () => {
+  expect(formatProblems(problemsOf('gossip', 'nodes: 8\ninterval: 1s'))).toMatch(/note: t2: .*sends its own metadata/);
+});
+
+test('unknown expectations get all properties, and only once', () => {
+  const text = formatProblems(problemsOf('news', 'expect: [{ abc: 1 }, { xyz: 1 }]'));
+  expect(text.split(Object.keys(systems.get('news').properties).join(', '))).toHaveLength(2);
+});
+
+test.each([...systems])('the examples for %s load', (name, system) => {
+  const notes = ['network', 'churn', 'faults', 'workload', 'expect'].flatMap((key) => describeUsage(system, key));
+  expect(notes).toHaveLength(6);
+  expect(problemsOf(name, `nodes: 8\n${notes.join('\n').replaceAll('for example, ', '')}`)).toEqual([]);
+});
+
+test('more errors than recovery takes on are still all reported', () => {
+  expect(problemsOf('chord', `faults:\n${'  - { at: 5, crash: n1 }\n'.repeat(70)}`)).toHaveLength(70);
+});
