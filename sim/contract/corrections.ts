@@ -42,6 +42,7 @@ const TABLE = {
 
   // Data files
   dataFilesAreLiteral: { since: '0.5.0', what: 'Names, units and directions in data files count.' },
+  inetMayHaveTabs: { since: '0.6.0', what: 'In an Inet file with tabs, the positions of nodes are no links.' },
 
   // Expectations and hunts
   huntNeedsDecidedRuns: {

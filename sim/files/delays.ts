@@ -94,16 +94,12 @@ function readMatrix(table: Table, grid: Grid, options: DelayOptions, notes: Note
   if (header !== undefined) notes.add(`header in line ${header.line}`);
   notes.add(cells.describe());
   matrix.fillWithMedians((host) => names[0]?.[host] || `host ${host + 1}`, notes);
-  warnOfOddNumbers(matrix, notes);
+  warnOfLargeDiagonal(matrix, notes);
   return { matrix, names, summary: `${counted(size, 'host')}; ${isHalf ? 'half a matrix' : 'a matrix'}` };
 }
 
-function warnOfOddNumbers(matrix: DelayMatrix, notes: Notes): void {
+function warnOfLargeDiagonal(matrix: DelayMatrix, notes: Notes): void {
   const hosts = Array.from({ length: matrix.size }, (_, host) => host);
-  const isZero = (isHalf: (from: number, to: number) => boolean) =>
-    hosts.every((from) => hosts.every((to) => !isHalf(from, to) || matrix.get(from, to) === 0));
-  if (hosts.length > 2 && isZero((from, to) => from < to) !== isZero((from, to) => from > to))
-    notes.warn('All delays on one side of its diagonal are 0. Empty cells would get the delay of the other direction.');
   const isFarFromItself = (host: number) => matrix.rowOf(host).some((us) => us < matrix.get(host, host));
   if (2 * hosts.filter(isFarFromItself).length > hosts.length)
     notes.warn('Most hosts are closer to another host than to themselves, so it may not be a matrix of delays.');

@@ -1,6 +1,6 @@
 /** Tables with a link or a measured pair in each line: SNAP, Gephi, pandas, R, NetworkX, CAIDA. */
 import { counted } from '../base/format.ts';
-import { type Body, checkWidths, findColumn } from './columns.ts';
+import { type Body, checkWidths, findColumn, HEADER_SETTING } from './columns.ts';
 import { FROM_NAMES, findPairOfNames, splitEdgeList, TO_NAMES } from './edge-header.ts';
 import { Attributes, DELAY_NAMES, type Edges } from './edges.ts';
 import { isNumber, isWord } from './numbers.ts';
@@ -28,6 +28,7 @@ export function parseEdgeList(table: Table, options: Options, notes: Notes): Edg
     return { from, to, isDirected: IS_DIRECTED.get((row.cells[type] ?? ofAll).toLowerCase()), row };
   });
   warnOfStrayLine(edges, notes);
+  if (header === undefined && options.header === undefined) warnOfCounts(edges, notes);
   const found = { format: 'an edge list', nodes: [], edges, attributes: names };
   if (rows.every(endsWithBraces)) return { ...found, ...readBraces(edges), list: { table, header, third: -1 } };
   if (header === undefined && options.columns === undefined) {
@@ -93,6 +94,15 @@ function warnOfStrayLine(edges: Edges['edges'], notes: Notes): void {
   const [stray, other] = edges.filter(({ from, to }) => !isNumber(from) || !isNumber(to));
   if (stray !== undefined && other === undefined && edges.length > 2)
     notes.warn(`Line ${stray.row.line} is read as a link, although the nodes of all other links are numbers.`);
+}
+
+/** Many files begin with the numbers of their nodes and links, which look like a link. */
+function warnOfCounts([first, ...others]: Edges['edges'], notes: Notes): void {
+  if (widthOf(first.row) !== 2 || others.length < 2 || Number(first.to) !== others.length) return;
+  if (new Set(others.flatMap(({ from, to }) => [from, to])).size <= Number(first.from))
+    notes.warn(
+      `Line ${first.row.line} is read as a link, but may count the nodes and links; ${HEADER_SETTING} decides.`,
+    );
 }
 
 /** `provider|customer|-1`: the third column is a relationship, not a delay. */

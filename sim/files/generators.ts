@@ -27,12 +27,18 @@ export function parseBrite(text: string): Edges {
   };
 }
 
+/** Inet writes a space between its two counts, and tabs in all other lines. */
+export function splitCounts(table: Table): Table {
+  const [first] = table.rows;
+  return { ...table, rows: table.rows.with(0, { ...first, cells: first.cells.flatMap((cell) => cell.split(/ +/)) }) };
+}
+
 /** Inet: the numbers of nodes and links, then `id x y` for each node from 0, then `id id weight`. */
 export function isInet({ rows: [counts, ...rows] }: Table): boolean {
-  const size = Number(counts.cells[0]);
+  const [size, links] = counts.cells.map(Number);
   const isCounts = widthOf(counts) === 2 && /^\d+ \d+$/.test(counts.cells.slice(0, 2).join(' '));
   const isNode = (row: Row, id: number) => widthOf(row) === 3 && row.cells[0] === String(id);
-  return isCounts && size > 1 && rows.length > size && rows.slice(0, size).every(isNode);
+  return isCounts && size > 1 && rows.length > size && rows.length !== links && rows.slice(0, size).every(isNode);
 }
 
 export function parseInet({ rows: [counts, ...rows] }: Table): Edges {

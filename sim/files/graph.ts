@@ -1,8 +1,9 @@
 /** Recognizes the format of a graph, and numbers its nodes. */
 import { counted } from '../base/format.ts';
+import { isCorrected } from '../contract/corrections.ts';
 import { parseEdgeList } from './edge-list.ts';
 import type { Edges } from './edges.ts';
-import { isInet, parseBrite, parseInet } from './generators.ts';
+import { isInet, parseBrite, parseInet, splitCounts } from './generators.ts';
 import { parseGml } from './gml.ts';
 import { parseGraphml } from './graphml.ts';
 import { findGrid, isAdjacencyMatrix } from './grid.ts';
@@ -57,7 +58,8 @@ export function parseGraphOrTable(text: string, options: GraphOptions, notes: No
   const other = OTHER_FORMATS.find(([, pattern]) => pattern.test(text));
   if (other !== undefined) refuse({ found: other[0], expected: 'a table, GML, GraphML, BRITE or Inet' });
   const table = parseTable(text, options, notes);
-  return options.header === undefined && isInet(table) ? parseInet(table) : table;
+  const inet = isCorrected(options, 'inetMayHaveTabs') ? splitCounts(table) : table;
+  return options.header === undefined && isInet(inet) ? parseInet(inet) : table;
 }
 
 const DOT = /^[ \t]*(?:strict )?(?:di)?graph\b[^\n[]*\{/m;

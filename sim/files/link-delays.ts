@@ -10,7 +10,7 @@ import { DelayMatrix } from './delay-matrix.ts';
 import { DELAY_NAMES, type Edges, LENGTH_NAMES } from './edges.ts';
 import { type Graph, numberNodes } from './graph.ts';
 import { warnOfSimilarNames } from './names.ts';
-import { NumberParser } from './numbers.ts';
+import { isNumber, NumberParser } from './numbers.ts';
 import type { DelayOptions } from './options.ts';
 import { listSome, type Notes, type Row, refuse } from './reading.ts';
 
@@ -107,7 +107,19 @@ function findDelayColumn(source: Edges, { columns, unit }: DelayOptions): number
   const tests = unit === 'km' ? LENGTH_NAMES : DELAY_NAMES;
   const named = findColumn({ names, header: list?.header }, 'delay', columns?.delay, tests);
   const third = list === undefined || NO_DELAY.test(names[list.third] ?? '') ? -1 : list.third;
-  return edges.length === 0 || (named < 0 && third < 0) ? refuseWithoutDelays(source) : named < 0 ? third : named;
+  if (edges.length === 0) refuseWithoutDelays(source);
+  if (named >= 0 || third >= 0) return named >= 0 ? named : third;
+  const hasNumbers = (cell: number) => edges.some(({ row }) => isNumber(row.cells[cell]));
+  const candidates = names.filter((name, cell) => name !== '' && !NO_DELAY.test(name) && hasNumbers(cell));
+  if (list?.header === undefined || candidates.length === 0) refuseWithoutDelays(source);
+  const likely = candidates.find((name) => /avg|average|mean|median/i.test(name)) ?? candidates[0];
+  return refuse({
+    row: list.header,
+    cell: names.indexOf(likely),
+    found: `numbers in ${listSome(candidates, 10)}`,
+    expected: 'one column for `delay`',
+    setting: `\`columns: { delay: ${likely} }\``,
+  });
 }
 
 function refuseWithoutDelays({ attributes, list, edges }: Edges): never {

@@ -22,10 +22,13 @@ export function detectSeparator(lines: readonly string[]): Separator {
   };
   const other = (['\t', ';', '|'] as const).filter((mark) => mark !== '\t' || hasTabs).find(separates);
   if (!separates(',')) return other ?? ' ';
-  if (other === undefined) return hasDecimalCommas(sample) ? ' ' : ',';
+  if (other === undefined) return hasDecimalCommas(sample) || sample.every(isRocketfuel) ? ' ' : ',';
   // A column of a CSV file may have lists with semicolons. Its header has none.
   return sample.filter((line) => /\D,|,\D/.test(line)).length > count(other) ? ',' : other;
 }
+
+/** `San+Jose,+CA12 Reno,+NV7 4`: the commas belong to the names, in which `+` stands for a space. */
+const isRocketfuel = (line: string) => /^\S+ \S+ [\d.]+$/.test(line.trim()) && !/,(?!\+[a-z])/i.test(line);
 
 /** `a b 10,5` has a decimal comma, and is separated by spaces. */
 function hasDecimalCommas(sample: readonly string[]): boolean {

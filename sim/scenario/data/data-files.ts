@@ -1,6 +1,6 @@
 /** Reads the files that a scenario names from its `data`, and keeps what the report says of each. */
 
-import { isCorrected } from '../../contract/corrections.ts';
+import { isCorrected, type Versioned } from '../../contract/corrections.ts';
 import { parseDelays } from '../../files/delays.ts';
 import { parseTopology } from '../../files/graph.ts';
 import * as oldReaders from '../../files/legacy/readers.ts';
@@ -40,6 +40,7 @@ interface Parsed {
 
 export class DataFiles {
   readonly list: DataFile[] = [];
+  readonly version: Versioned;
   /** Whether the scenario asks for a version whose readers were different. */
   readonly isOld: boolean;
   private readonly root: Tree;
@@ -48,7 +49,8 @@ export class DataFiles {
   constructor(root: Tree, problems: Problems) {
     this.root = root;
     this.problems = problems;
-    this.isOld = !isCorrected(atVersion(rawValueAt(root, ['version'])), 'dataFilesAreLiteral');
+    this.version = atVersion(rawValueAt(root, ['version']));
+    this.isOld = !isCorrected(this.version, 'dataFilesAreLiteral');
   }
 
   /** @param path of the setting that names the file. @returns null after reporting a problem. */

@@ -15,7 +15,8 @@ const SETTINGS = z.strictObject({ file: z.string(), ...graphOptions });
 export function readLinks(root: MapTree, files: DataFiles): readonly (readonly number[])[] | null {
   const { data } = (files.isOld ? SETTINGS.loose() : SETTINGS).safeParse(rawValueAt(root, PATH));
   if (data === undefined) return null;
-  return files.read(PATH, data.file, (text, { parseTopology }) => parseTopology(text, data))?.links ?? null;
+  const options = { ...data, ...files.version };
+  return files.read(PATH, data.file, (text, { parseTopology }) => parseTopology(text, options))?.links ?? null;
 }
 
 /** @param addresses of the process of each node; by default the nodes are in order. */

@@ -31,10 +31,11 @@ function planePlan({ side, at }: NonNullable<NetworkSettings['plane']>, draft: S
 let last: { readonly text: string; readonly settings: string; readonly delays: Delays } | null = null;
 
 function matrixPlan(
-  { file, ...options }: NonNullable<NetworkSettings['matrix']>,
+  { file, ...written }: NonNullable<NetworkSettings['matrix']>,
   { files }: ScenarioDraft,
 ): MatrixPlan | null {
-  const settings = JSON.stringify([options, files.isOld]);
+  const options = { ...written, ...files.version };
+  const settings = JSON.stringify(options);
   const delays = files.read(['network', 'matrix'], file, (text, { parseDelays }) => {
     if (last?.text !== text || last.settings !== settings)
       last = { text, settings, delays: parseDelays(text, options) };

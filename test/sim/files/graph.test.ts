@@ -32,6 +32,13 @@ describe('an edge list', () => {
     ['of NetworkX has braces', 'a b {}\nb c {}', 'a b c: a-b, b-c'],
     ['of CAIDA has relationships', '1|2|-1\n2|3|0|bgp', '1 2 3: 1-2, 2-3'],
     ['of Inet has lines for nodes', '3 1\n0 70 80\n1 90 10\n2 30 30\n0 2 25', '0 1 2: 0-2'],
+    ['of Inet has tabs, except between its counts', '3 1\n0\t70\t80\n1\t90\t10\n2\t30\t30\n0\t2\t25', '0 1 2: 0-2'],
+    ['may begin as one of Inet does', '2 3\n0\t1\t5\n1\t0\t5\n1\t1\t5', '0 1: 0-1'],
+    [
+      'of Rocketfuel has commas in names',
+      'A,+X1 B+C,+Y2 4\nB+C,+Y2 D3 1',
+      'A,+X1 B+C,+Y2 D3: A,+X1-B+C,+Y2, B+C,+Y2-D3',
+    ],
   ])('%s', (_, text, graph) => {
     expect(read(text)).toBe(graph);
   });
@@ -65,6 +72,15 @@ describe('an edge list', () => {
     expect(read(text)).toMatch(new RegExp(`^refused in line 1: .*\`${Object.keys(options)[0]}`));
     expect(read(text, options)).toBe(graph);
   });
+});
+
+test.each<[string, GraphOptions, number]>([
+  ['4 3\n0 1\n1 2\n2 3', {}, 1],
+  ['4 3\n0 1\n1 2\n2 3', { header: false }, 0],
+  ['4 2\n0 1\n1 2\n2 3', {}, 0],
+  ['0 3\n0 1\n1 2\n2 3', {}, 0],
+])('%j with %j has %i warnings about a line of counts', (text, options, count) => {
+  expect(parseTopology(text, options).warnings).toEqual(Array(count).fill(expect.stringMatching(/Line 1.*`header/)));
 });
 
 const EDGE = 'edge [ source 1 target 2 ]';

@@ -171,3 +171,10 @@ script: { at: 1s, search: { node: p, resource: nothing } }`;
   // Each superpeer forwards it once, to all neighbours except the one that it came from.
   expect(simulation.counters.sentByKind().lookup).toBe(2 * 4 - 3);
 });
+
+test('version 0.5.0 reads the positions in an Inet file with tabs as links, as it did', () => {
+  const inet = '2 1\n0\t70\t80\n1\t90\t10\n0\t1\t25';
+  const formOf = (version: string) => planOf(`version: ${version}\nnodes: 4\n${GRAPH}`, inet).files[0].form;
+  expect(formOf('0.5.0')).toContain('4 nodes with 3 links');
+  expect(formOf('0.6.0')).toContain('2 nodes with 1 link');
+});
