@@ -52,6 +52,15 @@ export function isInside(path: string, folder: string): boolean {
   return way.split(sep)[0] !== '..' && !isAbsolute(way);
 }
 
+/**
+ * A path for a file that the user may hand on: from their working directory, or only the name if it
+ * is outside. Other folders would tell the name of their account.
+ */
+export function toPortablePath(file: string, env: Shell['env']): string {
+  const [path, folder] = [file, '.'].map((each) => resolveUserPath(each, env));
+  return isInside(path, folder) ? relative(folder, path) : basename(path);
+}
+
 /** A scenario's text, or a file of keys. @throws like `readBytes`. */
 export function readTextAt(path: string): string {
   const text = decodeText(readBytes(path, MAX_TEXT_LENGTH + MAX_DATA_LENGTH));

@@ -1,6 +1,7 @@
 /** Minimizes a failure for a command: with a time limit, a status line, and a file for the result. */
 
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { eventBudget, withLimit } from '../../sim/hunt/time-limit.ts';
@@ -18,10 +19,12 @@ import {
 import { toStepTexts } from '../../sim/why/causal-trace.ts';
 import { traceTitle } from '../../sim/why/trace-text.ts';
 import { type OutputTarget, resolveTarget } from '../files/outputs.ts';
+import { toPortablePath } from '../files/read.ts';
 import { createTempFile, writeTo } from '../files/write.ts';
 import { describeWriteFailure, tryOrExplain } from '../shell/errors.ts';
 import { type EndSignal, type Shell, withAbortSignal } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
+import { resolveUserPath } from '../shell/user.ts';
 import { section, sentenceLines, stepLines } from '../text/explanation.ts';
 import { type Layout, paragraph } from '../text/layout.ts';
 
@@ -81,13 +84,14 @@ export async function minimizeToFile(failing: FailingScenario, job: MinimizeJob,
   status?.leave(escapeLine(reached));
   const target = out ?? unusedTarget(file, shell);
   const result = { ...small, stoppedBy: signal ?? small.stoppedBy };
-  attempt(target, () => writeTo(target, minimizedYaml(result, file)));
+  attempt(target, () => writeTo(target, minimizedYaml(result, toPortablePath(file, shell.env))));
   return { ...result, file, out: target.path, signal };
 }
 
-/** An unused file name next to the scenario. */
+/** An unused file name next to the scenario; for the name of a shipped one, in the user's folder. */
 function unusedTarget(file: string, { env }: Shell): OutputTarget {
-  const [, base = file, ending = '.yaml'] = /^(.*?)(\.ya?ml)?$/s.exec(file) ?? [];
+  const beside = existsSync(resolveUserPath(dirname(file), env)) ? file : basename(file);
+  const [, base = beside, ending = '.yaml'] = /^(.*?)(\.ya?ml)?$/s.exec(beside) ?? [];
   for (let n = 1; ; n++) {
     const target = resolveTarget(`${base}-small${n === 1 ? '' : `-${n}`}${ending}`, env);
     if (target.holds === 'nothing') return target;

@@ -16,6 +16,7 @@ import { parseInteger } from '../commands/options.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { Pool, type PoolOptions, threadCount } from '../cores/pool.ts';
 import { Outputs } from '../files/outputs.ts';
+import { toPortablePath } from '../files/read.ts';
 import { loadSource } from '../load/load.ts';
 import { findSetupError, toRawScenario } from '../load/raw-scenario.ts';
 import { InputError, invalidOption } from '../shell/errors.ts';
@@ -62,7 +63,7 @@ export async function hunt(
   const results = new HuntResults({
     base,
     system: plan.system,
-    file,
+    file: toPortablePath(file, shell.env),
     out: options.out,
     env: shell.env,
     journal: opened.journal,

@@ -42,7 +42,7 @@ export async function live(name: string, options: LiveOptions, shell: Shell): Pr
   refuseImpossible(source);
   if (options.dashboard && interactiveTerminal(shell) === null)
     throw new InputError('--dashboard: the dashboard needs a terminal');
-  const target = await new Outputs({ 'the scenario itself': source.file }, options, shell).reserve(
+  const target = await new Outputs({ 'the scenario itself': source.path }, options, shell).reserve(
     '--record',
     options.record,
     'recording',
@@ -78,7 +78,7 @@ class LiveRun {
     const create = () =>
       new LiveNetwork({
         ...{ plan, folder, group, firstPort },
-        origin: { engine: packageJson.version, scenario: { file, text }, seed: plan.seed, overrides },
+        origin: { engine: packageJson.version, scenario: source.portable, seed: plan.seed, overrides },
         speed: this.speed,
         keep: options.keep === true,
         keepsLog: options.dashboard === true || options.results === 'all',
@@ -151,8 +151,8 @@ class LiveRun {
 
   /** The dashboard has its own simulation, which follows the same log. */
   private async watch(): Promise<void> {
-    const { file, text, overrides, seed, plan } = this.source;
-    const origin = { scenario: { file, text }, seed: plan.seed, overrides };
+    const { portable, overrides, seed, plan } = this.source;
+    const origin = { scenario: portable, seed: plan.seed, overrides };
     const shown = { plan: this.network.simulation.plan, scenario: this.source, edits: { overrides, seed }, origin };
     await showDashboard(
       { ...shown, replay: null },

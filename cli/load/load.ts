@@ -3,7 +3,7 @@
 import { formatDuration, type Plan, parseDuration } from '../../sim/index.ts';
 import type { Code } from '../../sim/report/code.ts';
 import type { Problem, Scenario } from '../../sim/scenario/load.ts';
-import { findStudyQuestion, readScenario } from '../files/read.ts';
+import { findStudyQuestion, readScenario, toPortablePath } from '../files/read.ts';
 import { InputError, invalidOption } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import { commandName } from '../shell/user.ts';
@@ -19,8 +19,12 @@ export interface Edits {
   readonly until?: string | undefined;
 }
 
-/** A scenario that can be run. Its path is relative to the user's working directory. */
+/** A scenario that can be run. Its `file` names it in reports and in commands. */
 export interface Source extends Scenario {
+  /** Where it was read, from the user's working directory. */
+  readonly path: string;
+  /** The scenario for recordings, traces and HTML files: without the folders of this computer. */
+  readonly portable: Pick<Scenario, 'file' | 'text'>;
   readonly plan: Plan;
   /** `--seed`, if it was given. */
   readonly seed: string | undefined;
@@ -77,7 +81,12 @@ export async function loadSource(name: string, { seed, set = [], until }: Edits,
   const limitUs = parseUntil(until, plan.durationUs);
   const code = (await shell.builtInSystems?.())?.has(plan.system.name) ? null : findCode(shell);
   const program = commandName(shell.env);
-  return { ...scenario, plan, seed, overrides: set, code, program, limitUs };
+  const portable = { file: toPortablePath(file, shell.env), text: scenario.text };
+  // A scenario without a title has its path as one.
+  const [title, shows] = [scenario.title, scenario.shows].map((each) => (each === file ? portable.file : each));
+  // A shipped scenario outside the user's folder keeps the name by which it was found.
+  const names = { title, shows, file: portable.file === file ? file : name, path: file, portable };
+  return { ...scenario, ...names, plan, seed, overrides: set, code, program, limitUs };
 }
 
 const needsProgram = ({ path, found }: Problem) => path === 'system' && isProgramSystem(found?.split('"')[1]);

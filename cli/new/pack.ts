@@ -3,7 +3,7 @@ import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { InputError } from '../shell/errors.ts';
 import { isClone, PROJECT } from '../shell/modules.ts';
 
@@ -13,6 +13,9 @@ export interface Tarball {
   readonly content: Uint8Array;
 }
 
+/** The folder of `scripts/bundle/code-cache.mjs`. Its files have the paths of this computer. */
+const CODE_CACHE = 'compiled';
+
 /** @throws InputError if that fails. */
 export function pack(): Tarball {
   const root = isClone ? PROJECT : join(PROJECT, '..');
@@ -20,7 +23,7 @@ export function pack(): Tarball {
   try {
     const build = join(copy, 'build');
     if (isClone) outputOf(spawnSync(process.execPath, ['scripts/package.mjs', build], { cwd: root, encoding: 'utf8' }));
-    else cpSync(PROJECT, build, { recursive: true });
+    else cpSync(PROJECT, build, { recursive: true, filter: (path) => basename(path) !== CODE_CACHE });
     for (const name of ['README.md', 'CHANGELOG.md', 'LICENSE']) cpSync(join(root, name), join(copy, name));
     // Scripts and tools are for a clone, and npm would warn about them.
     const { scripts, devDependencies, workspaces, allowScripts, ...manifest } = JSON.parse(

@@ -24,8 +24,8 @@ export type Pace = Pick<Shell, 'nowMs' | 'turn'>;
 const MAX_EVENTS = 200_000;
 const WHY_SECONDS = 20;
 
-export async function hostedRunData({ plan, file, text, seed, overrides }: Source, pace: Pace): Promise<RunData> {
-  const origin = { engine: packageJson.version, scenario: { file, text }, seed: seed ?? null, overrides };
+export async function hostedRunData({ plan, portable, seed, overrides }: Source, pace: Pace): Promise<RunData> {
+  const origin = { engine: packageJson.version, scenario: portable, seed: seed ?? null, overrides };
   const recorder = new Recorder(new Simulation(plan, { outputs: new Map() }), origin);
   const { simulation } = recorder;
   recorder.play(plan.durationUs, MAX_EVENTS);

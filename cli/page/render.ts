@@ -49,10 +49,10 @@ export async function writePage(run: Run, target: OutputTarget, shell: Shell): P
 const MAX_EVENTS = 1_000_000;
 
 async function scenarioRun(source: Source, pace: Pace): Promise<RunData> {
-  const { plan, file, text, seed, overrides } = source;
+  const { plan, portable, seed, overrides } = source;
   if (listHostedCode(plan.system).length > 0) return hostedRunData(source, pace);
   const event = (await findOpening(new Player(plan), pace.turn, MAX_EVENTS))?.event ?? null;
-  return runData({ file, text }, { seed: seed ?? null, overrides, event });
+  return runData(portable, { seed: seed ?? null, overrides, event });
 }
 
 async function recordingRun({ recording, plan, scenario }: LoadedRecording, pace: Pace): Promise<RunData> {

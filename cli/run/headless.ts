@@ -24,7 +24,7 @@ import { drive, withRunErrors } from './drive.ts';
 import { NoteLog } from './log.ts';
 
 export async function headless(source: Source, options: RunOptions, shell: Shell): Promise<ExitCode> {
-  const outputs = new Outputs({ 'the scenario itself': source.file }, options, shell);
+  const outputs = new Outputs({ 'the scenario itself': source.path }, options, shell);
   return (await runAndReport(source, options, outputs, shell)).code;
 }
 
@@ -136,9 +136,9 @@ function retentionOptions(options: RunOptions, hasOwnSystems: boolean): Simulati
 async function openRecording(target: OutputTarget, source: Source, simulation: Simulation, shell: Shell) {
   const { Recorder } = await import('../../sim/recording/recorder.ts');
   const { RecordingFile } = await import('../files/recording-file.ts');
-  const { file, text, overrides } = source;
+  const { portable, overrides } = source;
   const { seed } = simulation.plan;
-  const recorder = new Recorder(simulation, { engine: packageJson.version, scenario: { file, text }, seed, overrides });
+  const recorder = new Recorder(simulation, { engine: packageJson.version, scenario: portable, seed, overrides });
   const recordingFile = new RecordingFile(target, shell);
   // Writes at once, so that a bad path is reported before the run, not after it.
   recordingFile.write(recorder.recording('unfinished'));
@@ -160,7 +160,7 @@ async function withCommand(error: InternalError, { plan, limitUs, ...source }: S
 async function openTrace(target: OutputTarget, source: Source): Promise<{ file: LineFile; writer: TraceWriter }> {
   const { createManifest, TraceWriter } = await import('../../sim/trace/writer.ts');
   const file = new LineFile('--trace', target);
-  const manifest = createManifest({ ...source, engine: packageJson.version });
+  const manifest = createManifest({ ...source, ...source.portable, engine: packageJson.version });
   return { file, writer: new TraceWriter(manifest, (line) => file.writeLine(line)) };
 }
 

@@ -6,6 +6,7 @@ import { Simulation } from '../../sim/index.ts';
 import { reportOf } from '../../sim/report/report.ts';
 import type { RunOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
+import { toPortablePath } from '../files/read.ts';
 import { writeOutput } from '../files/write.ts';
 import { loadSource } from '../load/load.ts';
 import { InputError } from '../shell/errors.ts';
@@ -31,7 +32,7 @@ export async function runAll(files: readonly string[], options: RunOptions, shel
   const outputs = new Outputs(inputs, options, shell);
   const junit = await outputs.reserve('--junit', options.junit, 'test report');
   const keep = (all: readonly RunOutcome[]) => {
-    if (junit !== null) writeOutput('--junit', junit, junitText(all));
+    if (junit !== null) writeOutput('--junit', junit, junitText(all.map((each) => withPortablePath(each, shell))));
   };
   if (other !== undefined) return runInFull(files[0], options, outputs, keep, shell);
   const layout = layoutFor(shell, options.color, shell.out.isTerminal ? shell.out.columns : 100);
@@ -50,6 +51,12 @@ export async function runAll(files: readonly string[], options: RunOptions, shel
   else if (all.length > 1 && signal === null) shell.out.write(`${totalText(all)}\n`);
   keep(all);
   return signal === null ? worstExitCode(all) : exitAfter(signal);
+}
+
+function withPortablePath(outcome: RunOutcome, { env }: Shell): RunOutcome {
+  const file = toPortablePath(outcome.file, env);
+  if (!('problem' in outcome)) return { ...outcome, file };
+  return { file, problem: outcome.problem.replaceAll(outcome.file, () => file) };
 }
 
 /** One scenario with the other outputs of a run: it gets its whole report in place of a line. */

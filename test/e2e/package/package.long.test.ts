@@ -132,6 +132,19 @@ test('a script finds, shrinks and explains a bug', () => {
   expect(out).toMatch(/^failed after .* events became .*halfIsEnough=false/s);
 });
 
+test('a new project has no path of the package from which it was made', () => {
+  // This fills the code cache.
+  peerscope('chord-ring');
+  peerscope('new', '../handed-on');
+  const { status, out } = run(
+    'sh',
+    '-c',
+    'tar -xOf ../handed-on/vendor/*.tgz > ../unpacked && grep -cF "$0" ../unpacked',
+    folder,
+  );
+  expect({ status, out }).toEqual({ status: 1, out: '0\n' });
+});
+
 test('messages name the command that the user typed', () => {
   expect(peerscope('--help').out).toContain('Usage: peerscope [options]');
   const { out } = run('env', 'npm_lifecycle_event=npx', process.execPath, command, '--help');

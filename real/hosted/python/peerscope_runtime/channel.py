@@ -64,7 +64,8 @@ def report(wake_us: int | None, exit: dict[str, str] | None = None) -> None:
     real_setitimer(signal.ITIMER_REAL, 0)
     if unflushed.endswith(b"\n"):
         note("a line on stdout was not sent, as it was not flushed: use print(..., flush=True)")
-    output = {"lines": _take_lines(1), "log": _take_lines(2), "wakeUs": wake_us, "exit": exit}
+    log = [stacks.without_folders(line) for line in _take_lines(2)]
+    output = {"lines": _take_lines(1), "log": log, "wakeUs": wake_us, "exit": exit}
     if list_files is not None:
         output["files"] = list_files()
     _outputs.write(dumps(output).encode() + b"\n")
@@ -106,7 +107,7 @@ def end(kind: Literal["exit", "crash", "hang"], message: str) -> NoReturn:
     for data in written.values():
         if data and not data.endswith(b"\n"):
             data += b"\n"
-    report(None, {"kind": kind, "message": message})
+    report(None, {"kind": kind, "message": stacks.without_folders(message)})
     real_exit(0)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import os
+import re
 import sys
 import traceback
 from traceback import FrameSummary
@@ -11,6 +12,18 @@ from typing import Iterable
 
 MAX_FRAMES = 20
 RUNTIME_FOLDER = os.path.dirname(__file__)
+
+
+def without_folders(text: str) -> str:
+    """Shortens the paths of modules, whose folders tell the name of the user's account.
+
+    `<path>/json/decoder.py` is in a folder of `sys.path`.
+    """
+    if "/" not in text:
+        return text
+    folders = {os.path.dirname(RUNTIME_FOLDER), *(str(each).rstrip("/") for each in sys.path)}
+    longest_first = sorted(filter(os.path.isabs, folders), key=len, reverse=True)
+    return re.sub(rf"(?<![\w.])(?:{'|'.join(map(re.escape, longest_first))})/", "<path>/", text)
 
 
 def _own_frames(frames: Iterable[FrameSummary]) -> list[FrameSummary]:

@@ -199,6 +199,8 @@ logging.error(sys.argv[1])`;
     const { lines, log } = drive(load('threading.Thread(target=lambda: 1 / 0).start()\nsay(input())'), ['alive']);
     expect(lines).toEqual(['100 alive']);
     expect(log.join('\n')).toMatch(/File "node.py", line 2.*ZeroDivisionError/s);
+    expect(log.join('\n')).toContain('File "<path>/threading.py"');
+    expect(log.join('\n')).not.toContain('File "/');
   });
 
   test.each([
