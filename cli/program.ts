@@ -1,13 +1,14 @@
-/** The command line: its commands, its help, and its error messages. */
+/** The command line: its commands and its error messages. */
 
-import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
+import { Command, CommanderError } from '@commander-js/extra-typings';
 import packageJson from '../package.json' with { type: 'json' };
 import { escapeText } from '../sim/base/escape.ts';
 import { ProgramError } from '../sim/contract/hosting.ts';
 import { RecordingTooLarge } from '../sim/recording/recording.ts';
-import { commandFactory, examples } from './commands/command.ts';
+import { commandFactory } from './commands/command.ts';
 import { diffCommand, verifyCommand } from './commands/comparing.ts';
 import { checkCommand, type HuntOptions, huntCommand, shrinkCommand, whyCommand } from './commands/failures.ts';
+import { configureMainHelp, RUN_APPENDIX } from './commands/help.ts';
 import { consoleCommand, liveCommand } from './commands/live.ts';
 import { BIN, listGivenOptions, maelstromCommand, maelstromTestCommand } from './commands/maelstrom.ts';
 import { explainSwallowedOptions, listAllOptions } from './commands/npm-flags.ts';
@@ -23,41 +24,6 @@ import { InputError, InternalError } from './shell/errors.ts';
 import { EXIT, type ExitCode } from './shell/exit-code.ts';
 import type { Shell } from './shell/shell.ts';
 import { commandName } from './shell/user.ts';
-
-const TERMS = `
-Terms:
-  scenario     a YAML file: system, network, workload, faults and expectations
-  seed         determines all random choices of a run
-  property     a condition on the global state: an invariant (safety) if it
-               must always hold, a liveness property if it must eventually
-  expectation  what a scenario asserts about a property or a metric
-  judge        the test oracle: gives the result of each operation a verdict
-  trait        a feature flag of a protocol; a variant is a named set of them:
-               "described" is the original design, "hardened" has the fixes
-  contract     the rules for a protocol's handlers: pure and deterministic
-  fingerprint  a hash of all events of a run
-  dashboard    the terminal UI
-`;
-
-const EXIT_CODES = `
-Exit codes:
-  0    all expectations hold
-  1    an expectation failed, or the run ended too early to decide it, or the
-       system under test violated the contract (a handler threw, for example)
-  2    invalid input: the command line, the scenario or a file;
-       or the run has finished, but an output file is incomplete
-  3    a run differs from its recording
-  4    runs of a study are missing
-  70   a bug in Peerscope
-  130  interrupted (Ctrl-C), after a report of the run so far
-`;
-
-const EXAMPLES = [
-  'list',
-  'scenarios/chord-churn.yaml',
-  'scenarios/chord-churn.yaml --seed 7 --until 2m',
-  'scenarios/chord-churn.yaml --json > report.json',
-];
 
 /** These often return to the event loop, where `main.ts` notices that the heap is filling. */
 const YIELDING_COMMANDS = ['run', 'hunt', 'study'];
@@ -111,8 +77,7 @@ export function createProgram(outside: Shell, done: (code: ExitCode) => void): C
       writeErr: (text) => shell.err.write(escapeText(text)),
       getOutHelpWidth: () => shell.out.columns,
       getErrHelpWidth: () => shell.err.columns,
-    })
-    .addHelpText('after', () => `\n${runOptionsHelp(run)}${TERMS}${EXIT_CODES}${examples(shell.env, ...EXAMPLES)}`);
+    });
   /** Loads the function of a command only when it is called. It gets the shell in place of Commander's last argument. */
   const lazily =
     <Args extends unknown[]>(load: () => Promise<(...args: [...Args, Shell]) => ExitCode | Promise<ExitCode>>) =>
@@ -158,13 +123,9 @@ export function createProgram(outside: Shell, done: (code: ExitCode) => void): C
     done(EXIT.ok);
   });
   newCommand(add).action(lazily(async () => (await import('./new/new-project.ts')).newProject));
+  run.addHelpText('after', RUN_APPENDIX).showHelpAfterError('(run --help lists the options)');
+  configureMainHelp(program, shell.env);
   return program;
-}
-
-/** `run` is the default command, so the main help lists its options too. */
-function runOptionsHelp(run: CommandUnknownOpts): string {
-  const help = run.helpInformation();
-  return help.slice(help.indexOf('Options:')).replace('Options:', 'Options of a run:');
 }
 
 /** Prints the error, and returns the exit code for it. */

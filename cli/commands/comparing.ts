@@ -13,8 +13,8 @@ export const verifyCommand = (add: AddCommand) =>
     notes:
       'Exit codes: 0 no difference, 1 a contract violation, 2 a scenario is invalid, 3 two runs of one scenario differ.',
     examples: [
-      'verify scenarios/chord-churn.yaml',
-      'verify scenarios/*.yaml --seeds 200 --events 20000',
+      'verify chord-churn',
+      'verify chord-ring gossip-zombie --seeds 200 --events 20000',
       'verify out/studies/stabilize-and-churn --sample 20',
     ],
   })
@@ -37,9 +37,9 @@ export const diffCommand = (add: AddCommand) =>
       'Runs two recordings or scenarios in lockstep, and stops at the first difference. With one file, the second run is the same scenario with --set or --seed.',
     notes: 'Exit codes: 0 both runs are the same, 1 they differ, 2 invalid input.',
     examples: [
-      'diff scenarios/chord-churn.yaml --set config.successors=2',
-      'diff scenarios/gossip-zombie.yaml --set variant=hardened',
-      'diff scenarios/chord-churn.yaml --against HEAD~1',
+      'diff chord-churn --set config.successors=2',
+      'diff gossip-zombie --set variant=hardened',
+      'diff chord-churn --against HEAD~1',
       'diff before.recording after.recording',
     ],
   })

@@ -16,9 +16,9 @@ export const whyCommand = (add: AddCommand) =>
     notes:
       'Exit codes: 0 explained, 1 the run cannot be replayed, so no cause can be found, 2 invalid input or nothing to explain.',
     examples: [
-      'why scenarios/chord-churn.yaml          # the first wrong result or violation',
-      'why scenarios/chord-churn.yaml 515      # operation #515 of the report',
-      'why scenarios/gossip-zombie.yaml "no zombie"     # why this property was violated',
+      'why chord-churn          # the first wrong result or violation',
+      'why chord-churn 515      # operation #515 of the report',
+      'why gossip-zombie "no zombie"     # why this property was violated',
     ],
   })
     .argument('<scenario>', 'a scenario file or a recording')
@@ -44,9 +44,9 @@ export const huntCommand = (add: AddCommand) =>
     notes:
       'Exit codes: 0 passed, 1 a run failed or the hunt is undecided, 2 the scenario is invalid or no run ended, 130 interrupted.',
     examples: [
-      'hunt scenarios/hunt/gossip.yaml',
-      'hunt scenarios/hunt/chord-correct.yaml --seeds 2000 --minutes 10',
-      'hunt scenarios/hunt/chord-correct.yaml --seeds 2000 --resume',
+      'hunt hunt/gossip',
+      'hunt hunt/chord-correct --seeds 2000 --minutes 10',
+      'hunt hunt/chord-correct --seeds 2000 --resume',
       'shrink out/hunt/gossip-no-zombie.yaml',
     ],
   })
@@ -78,7 +78,7 @@ export const shrinkCommand = (add: AddCommand) =>
       'Removes nodes, faults, operations and time from a failing scenario, as long as it still fails in the same way. Then explains the failure as the command why does: the bug, the counterexample, and the necessary events.',
     notes:
       'Exit codes: 0 the smallest scenario that was found is written, 1 the scenario does not fail, 2 it is invalid.',
-    examples: ['shrink out/hunt/gossip-no-zombie.yaml', 'shrink scenarios/news-double-publish.yaml --out small.yaml'],
+    examples: ['shrink out/hunt/gossip-no-zombie.yaml', 'shrink news-double-publish --out small.yaml'],
   })
     .argument('<scenario>', 'a scenario file (YAML) that fails, or that shows a bug')
     .option(...SEED)
@@ -104,9 +104,9 @@ export const checkCommand = (add: AddCommand) =>
       'Bounded model checking. Explores every state that a small system can reach: messages and timers in any order, and each fault and operation of the scenario once, at any point (docs/reference/hunt.md lists the limits).',
     notes: 'Exit codes: 0 no violation within the bounds, 1 a violation was found, 2 the scenario cannot be explored.',
     examples: [
-      'check scenarios/check/chord-paper.yaml',
-      'check scenarios/check/chord-correct.yaml --depth 60',
-      'check scenarios/check/supernode-crossed.yaml --after 2s --rounds 0',
+      'check check/chord-paper',
+      'check check/chord-correct --depth 60',
+      'check check/supernode-crossed --after 2s --rounds 0',
     ],
   })
     .argument('<scenario>', 'a scenario file (YAML) with a few processes')

@@ -24,15 +24,15 @@ export const runCommand = (add: AddCommand) =>
     description:
       'Simulates a scenario and prints a report. Progress goes to standard error, the report to standard output. Several scenarios run in sequence, with one summary line each.',
     examples: [
-      'scenarios/chord-churn.yaml',
-      'scenarios/chord-churn.yaml --seed 7 --set config.successors=2',
-      'scenarios/chord-churn.yaml --until 2m --trace churn.ndjson',
-      'scenarios/chord-churn.yaml --json > report.json',
-      'scenarios/originals/*.yaml --junit results.xml',
+      'chord-churn',
+      'chord-churn --seed 7 --set config.successors=2',
+      'chord-churn --until 2m --trace churn.ndjson',
+      'chord-churn --json > report.json',
+      'chord-ring supernode-search --junit results.xml',
     ],
     isDefault: true,
   })
-    .argument('[scenarios...]', 'scenario files (YAML)')
+    .argument('[scenarios...]', 'scenario files (YAML), or the names of shipped scenarios')
     .option(...SEED)
     .option('--set <path=value>', 'override a setting: --set config.successors=2 (repeatable)', collect)
     .option(
@@ -89,11 +89,11 @@ export const replayCommand = (add: AddCommand) =>
 
 Exit codes: 0 the run matches the recording, 2 the file is not a complete recording, 3 the run differs from the recording.`,
     examples: [
-      'scenarios/chord-churn.yaml --record churn.recording',
+      'chord-churn --record churn.recording',
       'replay churn.recording',
       'replay homework                      # grades a folder or a zip file of submissions',
       'replay lesson.recording --submit ana.recording --name Ana',
-      'replay --lesson scenarios/lessons/01-a-key-finds-its-peer.recording',
+      'replay --lesson lessons/01-a-key-finds-its-peer',
     ],
   })
     .argument('<recording>', 'a file that --record or the dashboard wrote, or a folder or zip file of them')

@@ -13,7 +13,7 @@ export const studyCommand = (add: AddCommand) =>
     notes:
       'Exit codes: 0 all runs finished, 1 a contract violation, or a result outside the tolerance of its published value, 2 the study is invalid, 130 interrupted.',
     examples: [
-      'study scenarios/studies/stabilize-and-churn.yaml',
+      'study studies/stabilize-and-churn',
       'study chord-churn --vary nodes=16,64,256 --repeat 20',
       "study chord-churn --vary config.successors=2,4,8 --measure 'lookups wrong'",
     ],

@@ -21,10 +21,7 @@ export const pageCommand = (add: AddCommand) =>
     summary: 'write a run as a self-contained HTML file',
     description:
       'Writes one HTML file that contains the run and the simulator. It works offline, and opens at the first failure; a lesson opens at its first step.',
-    examples: [
-      'page scenarios/chord-churn.yaml --out churn.html',
-      'page scenarios/lessons/01-a-key-finds-its-peer.recording --out lesson.html',
-    ],
+    examples: ['page chord-churn --out churn.html', 'page lessons/01-a-key-finds-its-peer --out lesson.html'],
   })
     .argument('<file>', 'a scenario, a recording or a lesson')
     .requiredOption('--out <file>', 'the HTML file')
@@ -40,8 +37,8 @@ export const exportCommand = (add: AddCommand) =>
     description:
       'Runs a scenario or a recording, and writes its events in the format of another tool (docs/how-to/export.md).',
     examples: [
-      'export scenarios/chord-churn.yaml --until 1m --perfetto churn.json',
-      'export scenarios/gossip-zombie.yaml --from 2m --until 3m --shiviz zombie.log',
+      'export chord-churn --until 1m --perfetto churn.json',
+      'export gossip-zombie --from 2m --until 3m --shiviz zombie.log',
       'export supernode-search --from 10s --until 11s --mermaid search.mmd',
     ],
   })

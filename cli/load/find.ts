@@ -27,6 +27,13 @@ export function resolveScenario(name: string, env: Shell['env']): string {
   throw new InputError(`${name}: several scenarios have this name\n${fitting.map((each) => `  ${each}`).join('\n')}`);
 }
 
+/** The file of a shipped lesson, for `lessons/NAME`; otherwise the same text. */
+export function resolveLesson(name: string, env: Shell['env']): string {
+  const file = `${name}.recording`;
+  const isShipped = !existsSync(resolveUserPath(name, env)) && existsSync(join(FOLDER, file));
+  return isShipped ? shippedScenarioPath(file, env) : name;
+}
+
 /** A file in the folder of scenarios, as the user would write it. */
 export function shippedScenarioPath(file: string, env: Shell['env']): string {
   return relative(resolveUserPath('.', env), resolve(FOLDER, file));

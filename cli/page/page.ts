@@ -3,6 +3,7 @@
 import type { PageOptions } from '../commands/tools.ts';
 import { Outputs } from '../files/outputs.ts';
 import { isRecording } from '../files/recording-file.ts';
+import { resolveLesson } from '../load/find.ts';
 import { loadSource } from '../load/load.ts';
 import { loadPlayableRecording } from '../load/recording.ts';
 import { InputError } from '../shell/errors.ts';
@@ -10,7 +11,8 @@ import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { writePage } from './render.ts';
 
-export async function page(file: string, options: PageOptions, shell: Shell): Promise<ExitCode> {
+export async function page(name: string, options: PageOptions, shell: Shell): Promise<ExitCode> {
+  const file = resolveLesson(name, shell.env);
   const outputs = new Outputs({ 'the file itself': file }, options, shell);
   const target = await outputs.reserve('--out', options.out, 'page');
   const isRecorded = isRecording(file, shell.env);

@@ -4,6 +4,7 @@ import { Replay } from '../../sim/recording/replay.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { wantsDashboard } from '../dashboard/open.ts';
 import { isFolder } from '../files/read.ts';
+import { resolveLesson } from '../load/find.ts';
 import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import { withRunErrors } from '../run/drive.ts';
 import { InputError } from '../shell/errors.ts';
@@ -22,7 +23,7 @@ export async function replay(file: string, options: ReplayOptions, shell: Shell)
     const { replayFolder } = await import('../lesson/grade-folder.ts');
     return replayFolder(file, options, shell);
   }
-  const recorded = await loadPlayableRecording(file, shell);
+  const recorded = await loadPlayableRecording(resolveLesson(file, shell.env), shell);
   if (options.submit !== undefined) {
     const { submit } = await import('../lesson/submit.ts');
     return submit(recorded, options, shell);

@@ -1,4 +1,4 @@
-/** The exit codes of the command; `--help` lists them too. */
+/** The exit codes of the command; `run --help` lists them too. */
 import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
 
 export const EXIT = {

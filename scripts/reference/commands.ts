@@ -1,5 +1,6 @@
 /** The text of `docs/reference/commands.md`, from the declarations that `--help` prints. */
 import type { CommandUnknownOpts as Command } from '@commander-js/extra-typings';
+import { RUN_APPENDIX } from '../../cli/commands/help.ts';
 import { createProgram } from '../../cli/program.ts';
 import { createCapturingShell } from '../quoted-outputs.ts';
 import { code, formatTable, formatText, GENERATED, joinBlocks } from './markdown.ts';
@@ -8,7 +9,7 @@ const INTRODUCTION = `Type \`./peerscope\` in a clone, and \`npx peerscope\` in 
 its section of this page.
 
 A scenario is a path, or the name of a shipped one: \`chord-churn\` is \`scenarios/chord-churn.yaml\`, and \`famous/paid-twice\` is a
-[famous bug](../examples/famous/README.md), whose system is loaded with it.
+[famous bug](../examples/famous/README.md), whose system is loaded with it. \`replay\` and \`page\` take a shipped lesson as \`lessons/NAME\`.
 
 An output file that exists is replaced only if you confirm it, or with \`--force\`. Without a terminal, the command refuses before it
 runs. The old file stays until the new one is complete.`;
@@ -27,7 +28,7 @@ export function formatCommandsPage(): string {
     formatTable(['command', 'what it does'], summaries),
     '## Exit codes',
     "A command's section says where it gives a code another meaning.",
-    formatTable(['code', 'meaning'], listExitCodes(program)),
+    formatTable(['code', 'meaning'], listExitCodes()),
     '## Options of every command',
     formatOptions(program),
     ...commands.map(formatCommand),
@@ -70,11 +71,11 @@ function formatOptions(command: Command): string {
 function readTextAfterOptions(command: Command): string {
   const printed: string[] = [];
   command.configureOutput({ writeOut: (text) => printed.push(text) }).outputHelp();
-  return printed.join('').slice(command.helpInformation().length);
+  return printed.join('').slice(command.helpInformation().length).replace(RUN_APPENDIX, '');
 }
 
-function listExitCodes(program: Command): readonly (readonly string[])[] {
-  const [, block] = /^Exit codes:\n([\s\S]*?)\n\n/m.exec(readTextAfterOptions(program)) ?? [];
+function listExitCodes(): readonly (readonly string[])[] {
+  const [, block] = RUN_APPENDIX.split('Exit codes:\n');
   const lines = block.replace(/\n {3,}/g, ' ');
   return [...lines.matchAll(/^ +(\d+) +(.*)/gm)].map(([, number, meaning]) => [number, meaning]);
 }

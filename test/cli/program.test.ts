@@ -14,7 +14,14 @@ const commands = createProgram(processShell(), () => {})
   .commands.map((command) => command.name())
   .filter((name) => name !== 'run');
 
-const helpOf = async (name: string): Promise<string> => (await sim([...(name === 'run' ? [] : [name]), '--help'])).out;
+const helpOf = async (name: string): Promise<string> => (await sim([name, '--help'])).out;
+
+const isShipped = (name: string) => ['yaml', 'recording'].some((ending) => existsSync(`scenarios/${name}.${ending}`));
+
+test('the main help lists each command once', async () => {
+  const listed = (await sim(['--help'])).out.match(/(?<=^ {2})\w+(?= {2})/gm);
+  expect(listed?.sort()).toEqual([...commands, 'run', 'help'].sort());
+});
 
 describe.each(['run', ...commands])('%s', (name) => {
   test('describes itself and each option', async () => {
@@ -30,11 +37,13 @@ describe.each(['run', ...commands])('%s', (name) => {
     if (name !== 'list') expect(examples.length).toBeGreaterThan(0);
     for (const [, line] of examples) {
       const [first, ...words] = line.split(' ');
-      expect(commands.includes(first) || first.includes('/'), line).toBe(true);
+      expect(commands.includes(first) || isShipped(first), line).toBe(true);
       const help = await helpOf(commands.includes(first) ? first : 'run');
       for (const word of [first, ...words]) {
         if (word.startsWith('--')) expect(help, line).toContain(word);
-        if (/^scenarios\/[^*]+$/.test(word)) expect(existsSync(word), line).toBe(true);
+        // Only a clone has the folder `scenarios`, so a shipped file must go by its name.
+        if (/^(scenarios|originals|lessons|studies|hunt|check)\/|^(chord|gossip|news|supernode)-/.test(word))
+          expect(isShipped(word), line).toBe(true);
       }
     }
   });

@@ -10,7 +10,7 @@ test.each([
   expect((await sim(['nowhere.yaml'], { env })).err).toContain(`\n  hint: ${command} list shows`);
   const { out } = await sim(['why', '--help'], { env });
   expect(out).toContain(`Usage: ${command} why `);
-  expect(out).toContain(`\n  ${command} why scenarios/`);
+  expect(out).toContain(`\n  ${command} why chord-churn`);
   expect((await sim(['fails.yaml', '--quiet'], { env })).out).toContain(`\n      ${command} fails.yaml --seed 1`);
 });
 

@@ -51,7 +51,7 @@ const FOREIGN = new Set([
 const options = new Set<string>();
 beforeAll(async () => {
   const { out } = await sim(['--help']);
-  const commands = all(out.slice(out.indexOf('Commands:'), out.indexOf('Options of')), /^ {2}(\w+)/gm);
+  const commands = all(out, /^ {2}(\w+) {2}/gm);
   for (const args of [[], ['study', 'merge'], ['maelstrom', 'test'], ...commands.map((name) => [name])])
     for (const option of all((await sim([...args, '--help'])).out, /--[a-z][\w-]*/g)) options.add(option);
 });

@@ -184,8 +184,8 @@ describe.each([
   });
 
   test('each command of --help has a row', async () => {
-    const [, list] = /^Commands:\n([\s\S]*?)\n\n/m.exec(await type(home, `${command} --help`)) ?? [];
-    expect(list.match(/(?<=^ {2})\w+/gm)?.sort()).toEqual([...Object.keys(ROWS), ...LAST].sort());
+    const help = await type(home, `${command} --help`);
+    expect(help.match(/(?<=^ {2})\w+(?= {2})/gm)?.sort()).toEqual([...Object.keys(ROWS), ...LAST].sort());
   });
 
   test.runIf(inPackage)('maelstrom saves a failure of a program, which other commands take with --bin', async () => {

@@ -145,6 +145,14 @@ test('a new project has no path of the package from which it was made', () => {
   expect({ status, out }).toEqual({ status: 1, out: '0\n' });
 });
 
+test('the examples of --help run, and a lesson opens by its name', () => {
+  const examples = peerscope('--help').out.match(/(?<=^ {2}peerscope )[^#\n]+/gm) ?? [];
+  expect(examples).not.toEqual([]);
+  const lesson = 'lessons/01-a-key-finds-its-peer';
+  for (const line of [...examples, `replay ${lesson}`, `page ${lesson} --out first-lesson.html`])
+    expect(peerscope(...line.trim().split(' ')), line).toMatchObject({ status: 0 });
+});
+
 test('messages name the command that the user typed', () => {
   expect(peerscope('--help').out).toContain('Usage: peerscope [options]');
   const { out } = run('env', 'npm_lifecycle_event=npx', process.execPath, command, '--help');
