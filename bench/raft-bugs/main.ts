@@ -2,8 +2,9 @@
  * `npm run bench:bugs`: how many known bugs of Raft does `hunt famous/raft/storm` find? Each bug is
  * put into a copy of the gallery's Raft, and hunted on one thread for a limited processor time.
  *
- *     npm run bench:bugs -- [--seconds 60] [--from SEED] [--checkout FOLDER] [NAME…]
+ *     npm run bench:bugs -- [--seconds 60] [--from SEED] [--end-to-end] [--checkout FOLDER] [NAME…]
  *
+ * `--end-to-end` checks only Raft's guarantees, and not the invariants from which they follow.
  * `--checkout` measures another version: its command, its Raft, and its `storm`.
  */
 import { execFileSync } from 'node:child_process';
@@ -19,11 +20,15 @@ const { values: options, positionals: names } = parseArgs({
   options: {
     seconds: { type: 'string', default: '60' },
     from: { type: 'string', default: '1' },
+    'end-to-end': { type: 'boolean', default: false },
     checkout: { type: 'string', default: '.' },
   },
 });
 const checkout = resolve(options.checkout);
 const command = join(checkout, 'scripts/sim.mjs');
+
+const GUARANTEES = 'expect=[one leader in a term: always, no committed entry lost: always, linearizable: always]';
+const edits = options['end-to-end'] ? ['--set', GUARANTEES] : [];
 
 /** Hunts in a copy of Raft that has the bug. */
 function hunt(bug: RaftBug, folder: string): { seconds: number; results: readonly SeedResult[] } {
@@ -35,7 +40,7 @@ function hunt(bug: RaftBug, folder: string): { seconds: number; results: readonl
   const files = [join(folder, 'storm.yaml'), '--systems', join(folder, 'raft.ts'), '--out', out];
   const seeds = ['--from', options.from, '--seeds', '1000000', '--workers', '1', '--quiet'];
   const env = { ...process.env, RAFT_BUGS_FINDINGS: out, RAFT_BUGS_SECONDS: options.seconds };
-  const printed = execFileSync(process.execPath, [...stopwatch, command, 'hunt', ...files, ...seeds], {
+  const printed = execFileSync(process.execPath, [...stopwatch, command, 'hunt', ...files, ...edits, ...seeds], {
     cwd: checkout,
     env,
     encoding: 'utf8',
