@@ -48,6 +48,9 @@ const FOREIGN = new Set([
   '--max-txn-length',
   '--max-writes-per-key',
   'ring.ts',
+  'BlockList',
+  'out/dht/system.ts',
+  'out/libp2p/system.ts',
 ]);
 
 const options = new Set<string>();
