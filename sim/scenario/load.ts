@@ -26,7 +26,7 @@ import { planPlay } from './planning/play.ts';
 import { checkPlay } from './planning/play-check.ts';
 import type { Play } from './play.ts';
 import { recover } from './recovery/recover.ts';
-import { checkRest, isSetupValid } from './recovery/rest.ts';
+import { checkRest, isSetupValid, type ValidRest } from './recovery/rest.ts';
 import { findSystem, guessSystem, withSystem } from './recovery/system.ts';
 import { parseHeader } from './syntax/header.ts';
 import { withOverrides } from './syntax/overrides.ts';
@@ -150,9 +150,11 @@ function loadTree(
   const schema = schemaOf(system);
   const { tree, result } = parseLeniently(schema, known === null ? withSystem(written, system) : written);
   if (!result.success || known === null) {
-    const rest = recovers ? recover(tree, schema, system, problems) : null;
-    if (!recovers) addIssues(result.error?.issues ?? [], schema, tree, problems);
-    if (rest !== null && !isTooLarge(rest.settings, rest.root, options, problems)) checkRest(rest, system, problems);
+    const check = (rest: ValidRest, found: Problems) => {
+      if (!isTooLarge(rest.settings, rest.root, options, found)) checkRest(rest, system, found);
+    };
+    if (recovers) recover(tree, schema, system, problems, check);
+    else addIssues(result.error?.issues ?? [], schema, tree, problems);
     return null;
   }
   if (isTooLarge(result.data, root, options, problems)) return null;

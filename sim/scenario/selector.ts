@@ -26,6 +26,13 @@ export function hasRest(selector: Selector): boolean {
   return selector.some((term) => term.kind === 'rest');
 }
 
+/** For a text that asks for a share of the processes, or for random ones of a role. */
+export function selectorHint(text: string): string | null {
+  return /^(?:any|one|some|\d+) .*[a-z]|^(?:random|half)|%/.test(text)
+    ? 'no selector takes a percentage, or random processes of one role; write "any 3" for three of all live processes, or list their names'
+    : null;
+}
+
 /** `0-9, n12, any 3`. */
 export function selectorText(selector: Selector): string {
   return selector.map(termText).join(', ');

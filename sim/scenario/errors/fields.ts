@@ -39,7 +39,7 @@ function childSchema(schema: Schema, key: PropertyKey): Schema | undefined {
 }
 
 /** The schemas that apply to a value, without wrappers and unions. */
-function unwrapSchema(schema: Schema, tree: Tree | undefined): readonly Schema[] {
+export function unwrapSchema(schema: Schema, tree?: Tree): readonly Schema[] {
   if (schema instanceof z.core.$ZodDiscriminatedUnion) {
     const { discriminator, options } = schema._zod.def;
     const chosen = (tree && rawValueAt(tree, [discriminator])) as z.core.util.Primitive;

@@ -1,6 +1,8 @@
 /** Turns the issues of zod into problems that say what was found and what was expected. */
 
 import type { z } from 'zod';
+import { SELECTOR_EXPECTED } from '../language/units.ts';
+import { selectorHint } from '../selector.ts';
 import { type Path, pathText, rawValueAt, type Tree, treeAt } from '../syntax/tree.ts';
 import { parseExpectation } from './expectation.ts';
 import { fieldsAt, type Schema } from './fields.ts';
@@ -143,6 +145,7 @@ const SIZED: Readonly<Record<string, string>> = {
 
 function hintFor(issue: Issue, expected: string, value: unknown): string | null {
   if (issue.code === 'custom' && issue.params?.hint) return issue.params.hint;
+  if (expected.startsWith(SELECTOR_EXPECTED) && typeof value === 'string') return selectorHint(value);
   if (expected.startsWith(ONE_OF) && typeof value === 'string') {
     return didYouMean(value, expected.slice(ONE_OF.length).split(', '));
   }

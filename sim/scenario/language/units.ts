@@ -299,7 +299,7 @@ const number = z.int().min(1);
  * Pairs of neighbours by their numbers, from 1, or a file with a graph (`links.ts` replaces it).
  */
 export const zLinks = z.union([
-  z.array(z.tuple([number, number])),
+  z.array(z.tuple([number, number]), expecting('a list of pairs such as [[1, 2], [2, 3]]')),
   settings({
     file: z.string().min(1).describe('A graph: two nodes in each line, GML, GraphML, BRITE or Inet.'),
     ...graphOptions,

@@ -6,6 +6,7 @@ import { groupBy } from '../../base/collections.ts';
 import type { ProcessSpec } from '../../contract/system.ts';
 import { nearest, nearestName, withoutNumbers } from '../errors/nearest.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
+import { selectorHint } from '../selector.ts';
 import { unusedName } from './unused-name.ts';
 
 const MAX_SERIES = 12;
@@ -98,10 +99,11 @@ export class ProcessNames {
     if (ends !== undefined) return ends.includes(undefined) ? null : `did you mean "${ends.join('-')}"?`;
     const meant = nearestName(name, [
       ...this.processes,
-      ...this.groups,
+      // A role selects all of its processes, which `first superpeer` does not mean.
+      ...[...this.groups].filter((group) => /\d/.test(group) || name.length <= group.length + 1),
       ...Object.keys(this.plan.system.selectors ?? {}),
     ]);
-    return meant === null ? null : `did you mean "${meant}"?`;
+    return selectorHint(name) ?? (meant === null ? null : `did you mean "${meant}"?`);
   }
 
   /** Whether it differs from the name or address of a process only in its numbers. */

@@ -129,10 +129,16 @@ function workloadPlan(entry: LoadByOperation, path: Path, draft: ScenarioDraft):
   };
 }
 
-function arrivals({ rate, every }: WorkloadSettings, path: Path, draft: ScenarioDraft): WorkloadPlan['arrivals'] {
+function arrivals(
+  { rate, every, count }: WorkloadSettings,
+  path: Path,
+  draft: ScenarioDraft,
+): WorkloadPlan['arrivals'] {
   if (rate !== undefined && every !== undefined)
     draft.contradiction(path, '`rate` (at random) or `every` (regular), not both');
   if (every !== undefined) return { kind: 'every', us: every };
-  if (rate === undefined) draft.contradiction(path, 'how often: rate: 5/s (at random) or every: 200ms (regular)');
+  const hint =
+    count === undefined ? null : '`count` is only a limit, and needs `rate` or `every`; for a burst, add every: 1ms';
+  if (rate === undefined) draft.contradiction(path, 'how often: rate: 5/s (at random) or every: 200ms (regular)', hint);
   return { kind: 'rate', perSecond: rate ?? 0 };
 }

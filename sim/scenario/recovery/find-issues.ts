@@ -12,8 +12,9 @@ export function findIssues(schema: Schema, root: Tree): readonly Issue[] {
 }
 
 /** Without its discriminator, such as `do` in a step, a union does not report its unknown keys. */
-function findHiddenKeys({ code, path }: Issue, schema: Schema, root: Tree): readonly Issue[] {
-  if (code !== 'invalid_union' || treeAt(root, path) !== undefined) return [];
+function findHiddenKeys(issue: Issue, schema: Schema, root: Tree): readonly Issue[] {
+  const { path } = issue;
+  if (issue.code !== 'invalid_union' || issue.errors.length > 0 || treeAt(root, path) !== undefined) return [];
   const above = path.slice(0, -1);
   const known = new Map(fieldsAt(schema, root, above));
   return listKeys(treeAt(root, above))

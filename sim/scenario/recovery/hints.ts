@@ -2,16 +2,17 @@
 
 import { groupBy } from '../../base/collections.ts';
 import type { System } from '../../contract/system.ts';
-import { descriptionOf, fieldsAt, type Schema } from '../errors/fields.ts';
+import { descriptionOf, fieldsAt, type Schema, schemasAt } from '../errors/fields.ts';
 import { addIssue, type Issue, isUnknownKey } from '../errors/issues.ts';
 import { didYouMean, type Problem, Problems } from '../errors/problem.ts';
 import { replacementHint } from '../errors/renamed.ts';
-import { sourceOf, type Tree, treeAt, type ValueSource, writtenPath } from '../syntax/tree.ts';
+import { pathText, sourceOf, type Tree, treeAt, type ValueSource, writtenPath } from '../syntax/tree.ts';
 import { entryPath } from './edits.ts';
+import { findIssues } from './find-issues.ts';
 import { type Candidate, isBeside } from './keys.ts';
-import { formatLine } from './lines.ts';
+import { formatLine, GAP, maskInvalid } from './lines.ts';
 import { CLOSE, MISSPELT, similarity } from './similarity.ts';
-import { describeExpectations, describeOperations, describeUsage, describeVariants } from './usage.ts';
+import { describeExpectations, describeForms, describeOperations, describeUsage, describeVariants } from './usage.ts';
 
 export interface Diagnosis {
   readonly issue: Issue;
@@ -23,16 +24,21 @@ export interface Diagnosis {
   readonly correction: { readonly root: Tree; readonly values: readonly Tree[] } | null;
 }
 
-/** @param final the scenario after all corrections. */
+/**
+ * @param final the scenario after all corrections.
+ * @param later the problems with its times and names.
+ */
 export function addDiagnoses(
   diagnoses: readonly Diagnosis[],
   final: Tree,
+  later: readonly Problem[],
   schema: Schema,
   system: System,
   problems: Problems,
 ): void {
   // One corrected line stands for all corrections that it shows.
   const withLine = diagnoses.filter(hasLine);
+  const masked = withLine.length === 0 ? final : maskInvalid(final, findIssues(schema, final), later);
   const groups = groupBy(diagnoses, (each) => withLine.find((first) => shows(first, each, final)) ?? each);
   for (const [diagnosis, shown] of groups) {
     const { issue, root, correction } = diagnosis;
@@ -40,7 +46,7 @@ export function addDiagnoses(
     const usual = isUnknownKey(issue)
       ? (replacementHint(issue.path, root) ?? spellingHint(diagnosis, schema))
       : problem.hint;
-    const hint = formatHint(diagnosis, final) ?? usual;
+    const hint = formatHint(diagnosis, masked, schema) ?? usual;
     const notes =
       correction === null && usual !== null
         ? []
@@ -100,13 +106,22 @@ function isUnknownIn(section: string, { issue, root }: Diagnosis): boolean {
   );
 }
 
-function formatHint(diagnosis: Diagnosis, final: Tree): string | null {
-  const { issue, root, candidates } = diagnosis;
-  if (hasLine(diagnosis)) return `did you mean ${formatLine(final, movedSources(diagnosis))}?`;
-  const choices = candidates.map((each) =>
-    isRenamed(issue, each) ? `"${String(each.path.at(-1))}"` : formatLine(each.root, [sourceOf(root, issue.path)]),
-  );
-  return choices.length === 0 ? null : `did you mean ${choices.join(' or ')}?`;
+function formatHint(diagnosis: Diagnosis, masked: Tree, schema: Schema): string | null {
+  const { issue, root, candidates, correction } = diagnosis;
+  const name = ({ path }: Candidate) => `"${String(path.at(-1))}"`;
+  if (correction === null && isUnknownKey(issue) && candidates[0]?.score < MISSPELT) {
+    const keys = candidates.map((each) =>
+      isRenamed(issue, each) ? name(each) : `${name(each)} in ${pathText(each.path.slice(0, -1)) || 'the top level'}`,
+    );
+    return `similar, but check the meaning: ${keys.join(', ')}`;
+  }
+  const line = (each: Candidate) =>
+    formatLine(maskInvalid(each.root, findIssues(schema, each.root)), [sourceOf(root, issue.path)]);
+  const text = hasLine(diagnosis)
+    ? formatLine(masked, movedSources(diagnosis))
+    : candidates.map((each) => (isRenamed(issue, each) ? name(each) : line(each))).join(' or ');
+  if (text.includes(GAP)) return `the form is ${text}, where ${GAP} has an error of its own`;
+  return text === '' ? null : `did you mean ${text}?`;
 }
 
 function listNotes(diagnosis: Diagnosis, schema: Schema, system: System): readonly string[] {
@@ -128,8 +143,13 @@ function listChoices(diagnosis: Diagnosis, schema: Schema, system: System): read
   const [section] = issue.path;
   const isWholeEntry = entryPath(root, issue.path)?.length === issue.path.length;
   if (section === 'expect' && (isWholeEntry || isUnknownIn(section, diagnosis))) return describeExpectations(system);
-  if (candidates.length > 0) return [];
+  if (candidates.length > 0) return candidates.flatMap((each) => describeForms(each.path, each.schema));
+  const map = issue.path.slice(0, -1);
+  const forms = schemasAt(schema, root, map).flatMap((each) => describeForms(map, each));
+  if (isUnknownKey(issue) && forms.length > 0) return forms;
   if (section === 'workload' && (isWholeEntry || isUnknownIn(section, diagnosis))) return describeOperations(system);
+  const keys = issue.code === 'invalid_type' ? fieldsAt(schema, root, issue.path).map(([key]) => key) : [];
+  if (keys.length > 0 && section === 'faults') return [`its keys: ${keys.join(', ')}`];
   if (section === 'variant') return describeVariants(system);
   const settings = fieldsAt(schema, root, ['config']).map(([key]) => key);
   const isLoose = issue.path.length === 1 && (isUnknownKey(issue) || (section === 'nodes' && !isScalar(diagnosis)));

@@ -115,17 +115,20 @@ function expandShortForms(schema: Schema, root: Tree, target: Path): Tree {
 
 /** @param needed the least score. */
 function rateVacancy(vacancy: Vacancy, needed: number, from: Path, value: Tree) {
-  const { path, schema, added } = vacancy;
+  const { path, schema, parent, added } = vacancy;
   const key = String(from.at(-1));
   if (needed === SAME && key !== path.at(-1)) return null;
   // The words of `p99 latency` are in two keys.
   const isStatistic = from[0] === 'expect' && added === 2 && needed < MISSPELT;
   const match = isStatistic ? matchStatistic(key, vacancy) : matchKey(key, vacancy, value);
   if (match === null || match.score < needed) return null;
+  // `mean` is a key of `normal`, so it does not stand for `exponential`, whose description has the word.
+  if (match.score < CLOSE && from.length > 1 && fieldsOf(parent).some(([, other]) => hasKey(other, key))) return null;
   const fits = accepts(schema, toRawValue(value));
   // A discriminator, such as `role`, has other words in the other options of its union.
   const isWord = schema._zod.values !== undefined && match.score >= MISSPELT;
-  const isSameKind = fits || isWord || (value.kind === 'map' && fieldsOf(schema).length > 0);
+  const isSameKind =
+    fits || isWord || hasKey(schema, toRawValue(value)) || (value.kind === 'map' && fieldsOf(schema).length > 0);
   if (match.score < CLOSE && !(match.isComplete ? isSameKind : fits && from[0] !== 'expect')) return null;
   // A distant key, or a fault with half of the name, needs the value as further evidence.
   const isDoubtful = needed === SAME || (from[0] === 'faults' && match.score < SYNONYM);
@@ -144,6 +147,10 @@ function rateVacancy(vacancy: Vacancy, needed: number, from: Path, value: Tree) 
     fits,
     rank: match.score - (match.score === MISSPELT ? 0.1 : 0.05) * steps - (fits ? 0 : isSameKind ? 0.1 : 0.3),
   };
+}
+
+function hasKey(schema: Schema, key: unknown): boolean {
+  return fieldsOf(schema).some(([name]) => name === key);
 }
 
 function matchKey(key: string, { path, schema }: Vacancy, value: Tree): Similarity {

@@ -7,7 +7,7 @@ import type { System } from '../../contract/system.ts';
 import { expectation } from '../errors/expectation.ts';
 import { accepts, descriptionOf, fieldsOf, type Schema, schemasAt } from '../errors/fields.ts';
 import { addIssue, type Issue, isUnknownKey, withoutConsequences } from '../errors/issues.ts';
-import type { Problems } from '../errors/problem.ts';
+import { Problems } from '../errors/problem.ts';
 import { replacementHint } from '../errors/renamed.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import { parseLeniently } from '../syntax/spelling.ts';
@@ -25,13 +25,14 @@ const MAX_SEARCHES = 60;
 const MAX_KEYS = 8;
 const MAX_TREE_SIZE = 3_000;
 
-/** Reports the issues of a scenario, and returns its valid part after the corrections, if there is one. */
+/** Reports the issues of a scenario. @param check checks its valid part after the corrections. */
 export function recover(
   written: Tree,
   schema: z.ZodType<ScenarioSettings>,
   system: System,
   problems: Problems,
-): ValidRest | null {
+  check: (rest: ValidRest, problems: Problems) => void,
+): void {
   const listOpen = (tree: Tree) => withoutConsequences(findIssues(schema, tree));
   let searches = written.size > MAX_TREE_SIZE ? MAX_SEARCHES : 0;
   let root = recordPaths(written);
@@ -59,13 +60,17 @@ export function recover(
       candidates: findCandidates(issue, schema, root),
       correction: null,
     }));
-    addDiagnoses([...corrected, ...uncertain], root, schema, system, problems);
-    return removeInvalid(root, schema);
+    const rest = removeInvalid(root, schema);
+    // A corrected line must not show a wrong time or name either.
+    const later = new Problems(problems.file);
+    if (rest !== null && corrected.length > 0) check(rest, later);
+    addDiagnoses([...corrected, ...uncertain], root, later.sorted(), schema, system, problems);
+    if (rest !== null) check(rest, problems);
+    return;
   }
-  addDiagnoses(corrected, root, schema, system, problems);
+  addDiagnoses(corrected, root, [], schema, system, problems);
   problems.root = root;
   for (const issue of open) addIssue(issue, schema, root, problems);
-  return null;
 }
 
 function diagnose(issue: Issue, schema: Schema, root: Tree): Diagnosis {
@@ -77,7 +82,9 @@ function diagnose(issue: Issue, schema: Schema, root: Tree): Diagnosis {
   }
   const candidates = findCandidates(issue, schema, root);
   const value = treeAt(root, issue.path);
-  if (value !== undefined && isCertain(candidates, value))
+  // Words in a description are too little evidence for an unknown key.
+  const isGuess = isUnknownKey(issue) && candidates[0]?.score < CLOSE;
+  if (value !== undefined && !isGuess && isCertain(candidates, value))
     return { issue, root, candidates, correction: { root: candidates[0].root, values: [value] } };
   return (
     resolveConflict(issue, schema, root) ?? {
@@ -121,6 +128,7 @@ function findCandidates(issue: Issue, schema: Schema, root: Tree): readonly Cand
   if (replacementHint(issue.path, root) !== null) return [];
   const all = isUnknownKey(issue) ? findKeys(schema, root, issue.path) : findKeysForValue(issue, schema, root);
   const best = all.filter(({ rank }) => rank > all[0].rank - MARGIN);
+  if (best.length === 1 && !best[0].isComplete) return all.slice(0, MAX_CHOICES);
   return best.length > MAX_CHOICES ? [] : best;
 }
 
@@ -131,6 +139,8 @@ function findKeysForValue({ code, path }: Issue, schema: Schema, root: Tree): re
   // In `expect`, a plain value would mean `exactly`.
   if (tree === undefined || !isWrongKind || path[0] === 'expect' || typeof path.at(-1) !== 'string') return [];
   const value = toRawValue(tree);
+  // A number does not choose among the forms of a union: `keys: 50` is no Zipf exponent.
+  if (code === 'invalid_union' && typeof value === 'number') return [];
   const inner = findInnerKeys(schema, root, path);
   // A number probably lacks only its unit, and a word is probably just wrong, unless it names a process.
   if (inner.length > 0 || (tree.kind === 'scalar' && !/^[a-z]\D*\d+$/.test(String(value)))) return inner;
@@ -153,7 +163,8 @@ function isCertain([best, second]: readonly Candidate[], value: Tree): boolean {
 /** A map that the language does not have may hold keys that it has: `nodes: { superpeers: 3, peers: 20 }`. */
 function dissolve(issue: Issue, schema: Schema, root: Tree): Diagnosis['correction'] {
   const { path } = issue;
-  const flat = isUnknownKey(issue) || issue.code === 'invalid_type' ? flatten(root, path) : null;
+  const flat =
+    isUnknownKey(issue) || (issue.code === 'invalid_type' && issue.expected !== 'array') ? flatten(root, path) : null;
   const keys = listKeys(treeAt(root, path));
   if (flat === null || keys.length > MAX_KEYS || replacementHint(path, root) !== null) return null;
   const hasPlace = (key: string) =>

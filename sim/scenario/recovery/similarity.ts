@@ -13,7 +13,7 @@ export const LIKELY = 0.4;
 
 export interface Similarity {
   readonly score: number;
-  /** Whether each word of the guess has a counterpart. Otherwise a part of its meaning would be lost. */
+  /** Whether no word is lost or added. Either changes the meaning: `files` is not `filesPerNode`. */
   readonly isComplete: boolean;
 }
 
@@ -28,11 +28,13 @@ export function similarity(guess: string, name: string, description: string): Si
     Math.max(matchWord(word, named), word.length > 2 ? matchWord(word, described) / 2 : 0),
   );
   const mean = sumOf(scores, (score) => score) / Math.max(1, scores.length);
-  const unmatched = named.filter((word) => matchWord(word, words) === 0).length;
+  const unmatched = named.filter((word) => matchWord(word, words) === 0);
+  const isByName = unmatched.length < named.length;
   // Of two names with all the words, the shorter one is better.
-  const score = unmatched < named.length ? mean - 0.1 * unmatched : mean;
+  const score = isByName ? mean - 0.1 * unmatched.length : mean;
+  const isComplete = !scores.includes(0) && !(isByName && unmatched.some((word) => word.length > 2));
   const isGarbled = words.length === 1 && one.length > 6 && one[0] === other[0] && distance(one, other) === 2;
-  return { score: isGarbled ? Math.max(score, CLOSE) : score, isComplete: !scores.includes(0) };
+  return { score: isGarbled ? Math.max(score, CLOSE) : score, isComplete };
 }
 
 /** One wrong, missing or extra letter, or two swapped ones. `p97` is not a misspelt `p99`. */
@@ -71,7 +73,6 @@ const SYNONYMS = [
   'number count num many size length',
   'node peer process client member user leaf',
   'node by origin source issuer target',
-  'from by node',
   'from start begin at',
   'at time when',
   'until end stop to',
@@ -80,7 +81,9 @@ const SYNONYMS = [
   'most max maximum below under less lte <= <',
   'exactly equals eq = ==',
   'mean average avg',
+  'deviation stddev',
   'latency delay',
+  'degrade slow',
   'median p50',
   'loss drop',
   'crash kill fail failure',
@@ -107,6 +110,10 @@ const SYNONYMS = [
 ].map((group) => group.split(' ').map(stem));
 
 const RELATED = groupBy(
-  SYNONYMS.flatMap((group) => group.map((word) => ({ word, group }))),
+  [
+    ...SYNONYMS.flatMap((group) => group.map((word) => ({ word, group }))),
+    // Only in this direction, because the key `from` is usually a time.
+    { word: 'from', group: ['by', 'node'].map(stem) },
+  ],
   ({ word }) => word,
 );

@@ -1,6 +1,9 @@
 /** How to write each section, for errors that have no certain correction. */
 import { propertiesOf } from '../../contract/progress.ts';
 import type { System } from '../../contract/system.ts';
+import { accepts, type Field, fieldsOf, type Schema, unwrapSchema } from '../errors/fields.ts';
+import type { Path } from '../syntax/tree.ts';
+import { GAP } from './lines.ts';
 
 /** Valid values of the sections. */
 function makeExamples(system: System): Readonly<Record<string, string>> {
@@ -24,6 +27,23 @@ export function describeUsage(system: System, section: string): readonly string[
   return Object.entries(makeExamples(system))
     .filter(([key]) => key === section || (key === 'script' && section === 'workload'))
     .map(([key, example]) => `for example, ${key}: ${example}`);
+}
+
+/** The words and maps that a union takes. An error in a map names only the keys of that map. */
+export function describeForms(path: Path, schema: Schema): readonly string[] {
+  const words = unwrapSchema(schema)
+    .flatMap((option) => [...(option._zod.values ?? [])])
+    .filter((word) => word !== null);
+  const fields = fieldsOf(schema);
+  if (words.length === 0 || fields.length === 0) return [];
+  const required = fields.filter(([, child]) => !accepts(child, undefined));
+  const maps = required.length > 0 ? [formatKeys(required)] : fields.map((field) => formatKeys([field]));
+  return [`forms of ${String(path.at(-1))}: ${[...words.filter((word) => word !== 0), ...maps].join(', ')}`];
+}
+
+function formatKeys(fields: readonly Field[]): string {
+  const keys = fields.map(([key, child]) => `${key}: ${formatKeys(fieldsOf(child))}`);
+  return keys.length === 0 ? GAP : `{ ${keys.join(', ')} }`;
 }
 
 /** All names for `expect`. Those of operations are a product, so only its factors are listed. */

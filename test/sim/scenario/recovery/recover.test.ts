@@ -23,7 +23,6 @@ describe('a guess gets one corrected line, which loads', () => {
       'workload: { put: 1/s, get: 2/s }',
       'workload: [ { upload: { rate: 1/s } }, { download: { rate: 2/s } } ]',
     ],
-    ['chord', 'expect: { mean hops: { at most: 5 } }', 'expect: { path length: { mean: { at most: 5 } } }'],
     ['chord', 'expect: { p99 lookup latency: { max: 1s } }', 'expect: { lookups latency: { p99: { at most: 1s } } }'],
     [
       'chord',
@@ -58,9 +57,63 @@ test.each([
   ['chord', 'expect: { lookups incorrect: 0 }', '"lookups wrong"'],
   ['chord', 'expect: { lookups latency: { at most: 1s } }', null],
   ['chord', 'faults: { at: 5s, crash: n1, loss: 5% }', null],
-  ['chord', 'config: { timeout: 1s }', '"rpcTimeout" or "lookupTimeout" or "transferTimeout"'],
+  ['chord', 'workload: { lookup: { rate: 1/s, keys: 50 } }', null],
+  ['chord', 'network: { latency: { mean: 50ms } }', null],
+  ['chord', 'faults: { rate: 1/s, crash: n1, by: 500ms }', null],
+  ['superpeer', 'faults: { at: 5s, crash: first superpeer }', null],
 ])('a hint keeps the meaning: %s, %s', (system, guess, hint) => {
   expect(hintsOf(system, `nodes: 8\n${guess}`)).toEqual([hint]);
+});
+
+test.each([
+  ['chord', 'config: { timeout: 1s }', '"rpcTimeout", "lookupTimeout", "transferTimeout"'],
+  ['chord', 'expect: { mean hops: { at most: 5 } }', '"mean" in expect.path length'],
+  ['supernode', 'files: 50', '"catalogue" in config'],
+  ['supernode', 'peer: 20', '"nodesPerHost" in config'],
+  ['gossip', 'expect: { messages per node: { at most: 9 } }', '"traffic per site"'],
+  ['superpeer', 'expect: { messages: { at most: 9 } }', '"messages per search"'],
+])('a key that is only similar is a candidate, not a correction: %s, %s', (system, guess, keys) => {
+  expect(hintsOf(system, `nodes: 8\n${guess}`)).toEqual([expect.stringMatching(`^similar.*${keys}`)]);
+});
+
+test.each(['random superpeer', 'any superpeer', 'any 8 peer', '10%', '{ nodes: [ any peer ] }'])(
+  'crash: %s gets the nearest selector that exists',
+  (selector) => {
+    expect(hintsOf('superpeer', `faults: { at: 5s, crash: ${selector} }`)).toEqual([
+      expect.stringMatching(/^no selector .*"any 3"/),
+    ]);
+  },
+);
+
+test.each([
+  ['superpeer', "expect: { success ratio: '>= 90%', dark peers: 0 }", '[ { success ratio: … }, { dark peers: 0 } ]'],
+  ['chord', 'workload: { lookup: { count: 40, at: 10s }, put: 1/s }', '{ lookup: { count: 40, from: 10s, … } }'],
+  ['superpeer', 'faults: { at: 5s, for: 5s, isolate: n1 }', '{ nodes: …, for: 5s }'],
+  ['gossip', 'topology: { type: random }', 'config: { topology: { … } }'],
+  ['news', 'nodes: { server: 3, client: 4 }', /^config: { replicas: 3 }$/],
+  ['gossip', 'gossip: { mode: push, interval: 500ms }', /^config: { strategy: push }$/],
+])('a line shows nothing that is invalid: %s, %s', (system, guess, line) => {
+  expect(hintsOf(system, guess.startsWith('nodes') ? guess : `nodes: 8\n${guess}`)[0]).toMatch(line);
+});
+
+test.each([
+  ['config: { topology: { type: random } }', 'full, line, ring'],
+  ['network: { latency: { mean: 50ms, stddev: 10ms } }', '{ normal: { mean: …, deviation: … } }'],
+  ['workload: { whoHas: { rate: 1/s, popularity: zipf } }', 'keys: uniform, { zipf: … }'],
+  ['workload: { whoHas: { count: 40 } }', /`count` .* needs `rate` or `every`/],
+  ['faults: { at: 5s, slow: n5 }', /"degrade".*its keys: .*latency/s],
+  ['faults: { partition: { oneWay: true } }', 'between, for, one-way'],
+  ['faults: { dropMessage: { kind: x } }', 'message, from, to'],
+  ['faults: { at: 5s, partition: { between: [n0, n1], oneWay: true } }', 'between, for, one-way'],
+])('the errors of %s show what is valid there', (guess, valid) => {
+  expect(formatProblems(problemsOf('gossip', `nodes: 8\n${guess}`))).toMatch(valid);
+});
+
+test('an unknown key beside a missing one is reported once', () => {
+  const paths = problemsOf('supernode', 'faults: [{ at: 5s, crash: { role: supernode, count: 1 } }]').map(
+    ({ path }) => path,
+  );
+  expect(paths).toEqual(['faults.0.crash.nodes', 'faults.0.crash.role', 'faults.0.crash.count']);
 });
 
 test('a wrong system, key, time and name come in one round, at their paths in the file', () => {
@@ -76,6 +129,7 @@ test('a wrong system, key, time and name come in one round, at their paths in th
 
 test.each([
   ['nodes: many\nfaults: { at: 5s, crash: n99 }', 'nodes'],
+  ['nodes: 8\nhunt: { faults: { partition: { oneWay: true } } }', 'hunt.faults'],
   ['nodes: 8\nchurn: { joins: 5 }\nfaults: { at: 5s, crash: n9 }', 'churn.joins'],
   ['nodes: 8\nworkload: { lookup: { rate: 5 } }', 'workload.lookup.rate'],
   ['nodes: 8\nfaults: { at: 5s, xyz: n1 }\nexpect: { ideal ring: stable within 5s of the last fault }', 'faults.xyz'],
