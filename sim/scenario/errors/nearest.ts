@@ -23,8 +23,9 @@ export function nearestName(found: string, names: readonly string[]): string | n
   const own = withoutNumbers(found);
   // A name with a number means one process, and one without it may mean a whole role.
   const stems = [...byStem].filter(([stem, [name]]) => (stem === name) === (own === found)).map(([stem]) => stem);
-  const isAddress = /^[\d-]+$/.test(found);
-  const stem = stems.includes(own) ? own : isAddress ? null : nearestStem(own, stems);
+  // An address, a range or a quantity such as `50s` abbreviates no name.
+  const isNumeric = /^[\d-]/.test(found);
+  const stem = stems.includes(own) ? own : isNumeric ? null : nearestStem(own, stems);
   const away = (name: string) => Math.abs(lastNumber(name) - lastNumber(found));
   return stem === null ? null : (byStem.get(stem)?.reduce((a, b) => (away(b) < away(a) ? b : a)) ?? null);
 }

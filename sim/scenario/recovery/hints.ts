@@ -124,13 +124,13 @@ function formatHint(diagnosis: Diagnosis, masked: Tree, schema: Schema): string 
   return text === '' ? null : `did you mean ${text}?`;
 }
 
+const describeKey = (key: string, schema: Schema) => `${key}: ${descriptionOf(schema).replaceAll('\n', ' ')}`;
+
 function listNotes(diagnosis: Diagnosis, schema: Schema, system: System): readonly string[] {
   const { candidates, correction } = diagnosis;
   // Only the reader can tell whether a key with another name means the same.
   const guesses = candidates.filter((each) => each.score < MISSPELT && descriptionOf(each.schema) !== '');
-  const meanings = guesses.map(
-    (each) => `${String(each.path.at(-1))}: ${descriptionOf(each.schema).replaceAll('\n', ' ')}`,
-  );
+  const meanings = guesses.map((each) => describeKey(String(each.path.at(-1)), each.schema));
   const isSure = correction !== null && guesses.every(({ score }) => score >= CLOSE);
   return isSure
     ? meanings
@@ -148,8 +148,9 @@ function listChoices(diagnosis: Diagnosis, schema: Schema, system: System): read
   const forms = schemasAt(schema, root, map).flatMap((each) => describeForms(map, each));
   if (isUnknownKey(issue) && forms.length > 0) return forms;
   if (section === 'workload' && (isWholeEntry || isUnknownIn(section, diagnosis))) return describeOperations(system);
-  const keys = issue.code === 'invalid_type' ? fieldsAt(schema, root, issue.path).map(([key]) => key) : [];
-  if (keys.length > 0 && section === 'faults') return [`its keys: ${keys.join(', ')}`];
+  const fields = issue.code === 'invalid_type' ? fieldsAt(schema, root, issue.path) : [];
+  if (fields.length > 0 && section === 'faults') return [`its keys: ${fields.map(([key]) => key).join(', ')}`];
+  if (section === 'config' && issue.path.length > 1) return fields.map(([key, each]) => describeKey(key, each));
   if (section === 'variant') return describeVariants(system);
   const settings = fieldsAt(schema, root, ['config']).map(([key]) => key);
   const isLoose = issue.path.length === 1 && (isUnknownKey(issue) || (section === 'nodes' && !isScalar(diagnosis)));

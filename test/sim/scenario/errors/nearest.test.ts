@@ -23,6 +23,7 @@ test.each([
   ['sp2', ['peer-2', 'superpeer-1', 'superpeer-2'], 'superpeer-2'],
   ['peer1', ['n1', 'peer'], null],
   ['m12', ['n12'], 'n12'],
+  ['50s', ['supernode-4'], null],
   ['12', ['n12'], null],
 ])('the process nearest to %j among %j is %j', (found, names, expected) => {
   expect(nearestName(found, names)).toBe(expected);

@@ -109,6 +109,10 @@ test.each([
   expect(formatProblems(problemsOf('gossip', `nodes: 8\n${guess}`))).toMatch(valid);
 });
 
+test('a number in place of a map of settings gets the keys of that map, with their meanings', () => {
+  expect(formatProblems(problemsOf('chord', 'nodes: 8\nconfig: { files: 50 }'))).toMatch(/perPeer: \w.*size: \w/s);
+});
+
 test('an unknown key beside a missing one is reported once', () => {
   const paths = problemsOf('supernode', 'faults: [{ at: 5s, crash: { role: supernode, count: 1 } }]').map(
     ({ path }) => path,
