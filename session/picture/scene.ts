@@ -115,6 +115,8 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
     const isKept = isNamed || hasRow.has(address) || given.state === 'stale' || (isGraph && given.beside === undefined);
     if (process !== null && !isShown(process) && !isKept) return [];
     const node = withDefaults(given, process);
+    // A scene may leave out a label to save room, but the reader of an explanation must find its processes.
+    if (process !== null && explained?.includes(address)) node.label ||= process.name;
     node.weight = first.has(address) ? 3 : route.has(address) || isNamed ? 2 : node.state === 'up' ? 0 : 1;
     const isFollowed = address === selected || (route.has(address) && active.has(address) && node.state === 'up');
     node.tone = stepsBack && node.weight < 2 ? 'faded' : isFollowed && !node.highlight ? 'followed' : toneOf(node);

@@ -81,7 +81,9 @@ describe.each(EXPLAINED)('%s', (file) => {
     if (explanation === null) return;
     const { scene, peers, events } = view();
     expect(witness(run.plan)(events, 0, scene)).toEqual([]);
-    const words = new Set(explanation.sentences.flatMap(({ text }) => text.match(/[\p{L}\d]+(-[\p{L}\d]+)*/gu) ?? []));
+    // The names within a quoted state are its data; the sentence is not about those processes.
+    const prose = explanation.sentences.map(({ text }) => text.replace(/^(At the deadline, [^:]+):.*/s, '$1'));
+    const words = new Set(prose.flatMap((text) => text.match(/[\p{L}\d]+(-[\p{L}\d]+)*/gu) ?? []));
     // A peer that is called by its number cannot be told from a key.
     const named = peers.filter(({ name, address }) =>
       /^\d+$/.test(name) ? explanation.sentences.some(({ processes }) => processes.includes(address)) : words.has(name),
