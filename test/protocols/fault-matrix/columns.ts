@@ -140,6 +140,11 @@ const gossip: Column = {
         { row: 'crash for good', member: 'peer-1', servers: [], fromS: 21, untilS: 22 },
       ],
     },
+    {
+      name: 'A long pause while an origin is silent',
+      rows: [/^(pause|resume)/, SILENCES],
+      reports: ['no stale names', 'no zombie', 'dead metadata gone', 'outdated'],
+    },
   ],
 };
 
