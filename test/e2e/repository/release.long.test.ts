@@ -67,7 +67,8 @@ test.runIf(isFull)('a release installs from a web address', async () => {
     '--allow-remote=root',
     `http://127.0.0.1:${port}/peerscope-9.8.7.tgz`,
   );
-  expect(installed).toMatchObject({ code: 0, stdout: expect.stringContaining('added 2 packages') });
+  // Peerscope, zod, esbuild and its binary.
+  expect(installed).toMatchObject({ code: 0, stdout: expect.stringContaining('added 4 packages') });
   const command = join(project, 'node_modules/peerscope/build/peerscope.js');
   expect((await run(project, process.execPath, command, '--version')).stdout).toBe('9.8.7\n');
   expect(await run(project, process.execPath, command, 'chord-ring', '--quiet')).toMatchObject({ code: 0 });
