@@ -102,7 +102,8 @@ export const checkCommand = (add: AddCommand) =>
     summary: 'model-check a small system: all interleavings of messages, timeouts and crashes, within bounds',
     description:
       'Bounded model checking. Explores every state that a small system can reach: messages and timers in any order, and each fault and operation of the scenario once, at any point (docs/reference/hunt.md lists the limits).',
-    notes: 'Exit codes: 0 no violation within the bounds, 1 a violation or undecided, 2 the scenario cannot be explored.',
+    notes:
+      'Exit codes: 0 no violation within the bounds, 1 a violation or undecided, 2 the scenario cannot be explored.',
     examples: [
       'check check/chord-paper',
       'check check/chord-correct --depth 60',
