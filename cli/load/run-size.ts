@@ -7,7 +7,7 @@ import { orNull } from '../shell/errors.ts';
 import { limitBytes, memoryHint, sizeText } from '../shell/memory.ts';
 
 /** The sizes of the two runs that are measured. */
-const [SMALL, LARGER] = [500, 1_500];
+const [SMALL, LARGER] = [250, 1_500];
 /** If each node may use this much, measuring is not worth its time. */
 const PLENTY_BYTES = 64 * 1024;
 
@@ -18,11 +18,8 @@ const PLENTY_BYTES = 64 * 1024;
 export const fitsInMemory: SizeCheck = (nodes, planWith) => {
   const limit = limitBytes();
   if (nodes <= LARGER || nodes * PLENTY_BYTES < limit) return null;
-  // The first start also compiles code and fills caches. If one throws, the real run has the same
-  // error, and reports it.
-  const [, small, larger] = [SMALL, SMALL, LARGER].map((size) => orNull(() => bytesAtStart(planWith(size))));
-  if (small === null || larger === null) return null;
-  const needed = (nodes * (larger - small)) / (LARGER - SMALL);
+  // If a start throws, the real run has the same error, and reports it.
+  const needed = nodes * (orNull(() => measureBytesPerNode(planWith)) ?? 0);
   if (needed <= limit) return null;
   return {
     expected: `fewer: they need ${sizeText(needed)} of memory or more, and a run may use ${sizeText(limit)}`,
@@ -36,16 +33,32 @@ export function isSmall({ nodes, participants }: Plan): boolean {
   return size > 0 && size <= LARGER;
 }
 
-/** All memory in use while a run has just started; null if it cannot start. */
-function bytesAtStart(plan: Plan | null): number | null {
-  const simulation = plan === null ? null : new Simulation(plan);
-  const bytes = bytesInUse();
-  return simulation?.breakdown === null ? bytes : null;
+/**
+ * Null if a run cannot start. All runs stay reachable until the last measurement: a dropped run
+ * sometimes survives a garbage collection, and would then count towards the next run.
+ */
+function measureBytesPerNode(planWith: (nodes: number) => Plan | null): number | null {
+  const runs: Simulation[] = [];
+  const totals: number[] = [];
+  // The first start also compiles code and fills caches.
+  for (const size of [SMALL, SMALL, LARGER]) {
+    const plan = planWith(size);
+    if (plan === null) return null;
+    runs.push(new Simulation(plan));
+    totals.push(bytesInUse());
+  }
+  if (runs.some((run) => run.breakdown !== null)) return null;
+  const [small, larger] = [totals[1] - totals[0], totals[2] - totals[1]];
+  return (larger - small) / (LARGER - SMALL);
 }
 
-/** The heap in use after a garbage collection. */
+/** The heap in use without garbage: the minimum of three collections, because one may leave 400 KB. */
 export function bytesInUse(): number {
   setFlagsFromString('--expose-gc');
-  runInNewContext('gc()');
-  return getHeapStatistics().used_heap_size;
+  const collect: () => void = runInNewContext('gc');
+  const measure = () => {
+    collect();
+    return getHeapStatistics().used_heap_size;
+  };
+  return Math.min(measure(), measure(), measure());
 }

@@ -5,9 +5,9 @@ import { setImmediate } from 'node:timers/promises';
 import v8 from 'node:v8';
 import { describe, expect, test, vi } from 'vitest';
 import { bytesInUse, fitsInMemory } from '../../../cli/load/run-size.ts';
-import { systems } from '../../../protocols/registry.ts';
 import type { Plan } from '../../../sim/index.ts';
-import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { simProcess } from '../../support/cli/as-process.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { failing, replace } from '../../support/cli/outside.ts';
 import { planFrom } from '../../support/sim/recordings.ts';
 
@@ -22,7 +22,8 @@ const file = join(temporaryFolder(), 'large.yaml');
 
 test('ten million nodes are refused at their line, with an estimate', async () => {
   writeFileSync(file, 'system: superpeer\nduration: 1s\nnodes: 10000000\n');
-  const { code, err } = await sim([file], { systems });
+  // The heap of this process also changes with what earlier tests left behind.
+  const { code, err } = await simProcess([file]);
   const [, gib] =
     /:3:8: nodes: found 10000000, expected fewer: they need (\S+) GiB of memory or more, and a run may use \d/.exec(
       err,
@@ -39,12 +40,12 @@ describe('memory', () => {
     replace(os, 'totalmem', () => () => totalMib * MIB);
     vi.spyOn(process, 'constrainedMemory').mockReturnValue(containerMib * MIB);
   }
-  /** Each node takes this much. @returns the plans that were started. */
+  /** Caches take 50 MiB, each run 7 MiB besides its nodes, and no run is freed. @returns the sizes that were started. */
   function heap(limitMib: number, bytesOfNode = 0) {
     const sizes: number[] = [];
     replace(v8, 'getHeapStatistics', () => () => ({
       heap_size_limit: limitMib * MIB,
-      used_heap_size: (sizes.length === 1 ? 50 : 7) * MIB + (sizes.at(-1) ?? 0) * bytesOfNode,
+      used_heap_size: sizes.reduce((sum, size) => sum + 7 * MIB + size * bytesOfNode, 50 * MIB),
     }));
     return sizes;
   }
