@@ -125,7 +125,7 @@ interface Concerned {
 /** All that needs no re-run. Call it while the run is at the moment of this question. */
 function describeFailure(findings: Findings, runner: CounterfactualRunner, asked: WhyQuestion): Concerned {
   const { run, stepsBeforeFailure: steps } = runner;
-  const { question, sentences, reason } = openingSentences(asked, run);
+  const { question, sentences, reason, item: declared } = openingSentences(asked, run);
   const chain = causalChain(lastStep(runner), steps);
   const named = [...new Set(sentences.flatMap(({ processes }) => processes))];
   const involved = [...new Set([...named, ...chain.flatMap(({ fact }) => processesOf(fact))])];
@@ -136,7 +136,7 @@ function describeFailure(findings: Findings, runner: CounterfactualRunner, asked
   const followed = (violators.length > 0 ? violators : processes).slice(0, MAX_FOLLOWED);
   const readFields = asked.kind === 'property' ? findReadFields(asked.name, run) : new Set<string>();
   findings.isFailure = isFailure(runner);
-  const item = findItem(findings.isFailure ? (violation?.text ?? '') : '', runner);
+  const item = findings.isFailure ? findItem(declared, violation?.text ?? '', runner) : new Set<string>();
   const subject = { processes, readFields, item, text: sentences.map(({ text }) => text).join(' ') };
   const details = new StepDetails(runner, subject);
   findings.question = question;

@@ -8,10 +8,10 @@ import type { CounterfactualRunner } from './counterfactual-runner.ts';
 export type Item = ReadonlySet<string>;
 
 /**
- * The values in this text that a client gave or got, or that look like an id. A single digit could
- * as well be an address or a counter.
+ * The values of the item that a violation declares, and the values in its text that a client gave
+ * or got, or that look like an id. A single digit could as well be an address or a counter.
  */
-export function findItem(text: string, { stepsBeforeFailure, context }: CounterfactualRunner): Item {
+export function findItem(declared: unknown, text: string, { stepsBeforeFailure, context }: CounterfactualRunner): Item {
   const known = new Set(
     stepsBeforeFailure.flatMap(({ facts }) =>
       facts.flatMap((fact) =>
@@ -23,8 +23,8 @@ export function findItem(text: string, { stepsBeforeFailure, context }: Counterf
   const words = text.match(/[\p{L}\d](?:[\p{L}\d_.:/-]*[\p{L}\d])?/gu) ?? [];
   const isValue = (word: string) => known.has(word) || /^\d{4,}$|^\p{L}+[-_:]?\d+$/u.test(word);
   return new Set(
-    [...quoted, ...words].filter(
-      (word) => isValue(word) && !/^\d$/.test(word) && context.world.named(word) === undefined,
+    [...leavesOf(declared), ...[...quoted, ...words].filter(isValue)].filter(
+      (word) => !/^\d$/.test(word) && context.world.named(word) === undefined,
     ),
   );
 }

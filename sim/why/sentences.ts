@@ -31,6 +31,8 @@ export interface Opening {
   /** Those of the system's own reason come first. */
   readonly sentences: readonly Sentence[];
   readonly reason: Reason;
+  /** The item of the violation, if its property gives one. */
+  readonly item: unknown;
 }
 
 interface OpeningParts {
@@ -39,14 +41,15 @@ interface OpeningParts {
   readonly texts: readonly string[];
   /** The processes that the texts are about. */
   readonly about: readonly number[];
+  readonly item?: unknown;
 }
 
 export function openingSentences(asked: WhyQuestion, run: Simulation): Opening {
   const context = textContextOf(run);
-  const { question, reason: given, texts, about } = describeQuestion(asked, run);
+  const { question, reason: given, texts, about, item } = describeQuestion(asked, run);
   const reason = given ?? { sentences: [], processes: [] };
   const own = reason.sentences.map((text) => sentenceAbout(text, reason.processes, context));
-  return { question, reason, sentences: [...own, ...texts.map((text) => sentenceAbout(text, about, context))] };
+  return { question, reason, item, sentences: [...own, ...texts.map((text) => sentenceAbout(text, about, context))] };
 }
 
 function describeQuestion(asked: WhyQuestion, run: Simulation): OpeningParts {
@@ -95,13 +98,13 @@ function describeProperty({ name, state, us }: WhyQuestion & { kind: 'property' 
   // The operation that violated it may have a reason too.
   const answer = run.history.findLast(({ endUs }) => endUs === us);
   const reason = property.explain?.(world, judged) ?? (answer && plan.system.explain?.(answer, world, judged));
-  const { message, processes } = monitor.lastViolation;
+  const { message, processes, item } = monitor.lastViolation;
   const texts = [
     `Violation: ${message}`,
     ...(reason ? [] : definition),
     ...(monitor.everHeld ? [] : ['The property was false from the start']),
   ];
-  return { question, reason, texts, about: processes };
+  return { question, reason, texts, about: processes, item };
 }
 
 /** How a re-run ends that does not fail. */
