@@ -3,12 +3,12 @@ import { stringify } from 'yaml';
 import { escapeLine } from '../base/escape.ts';
 import { counted, formatNumber } from '../base/format.ts';
 import { addIssues } from '../scenario/errors/issues.ts';
-import { nearestFew } from '../scenario/errors/nearest.ts';
 import type { Problem, Problems } from '../scenario/errors/problem.ts';
 import { availableMeasures, EXPECTATIONS_MET, type Measure } from '../scenario/language/measures.ts';
 import { durationText } from '../scenario/language/quantities.ts';
 import { loadScenario, type SizeCheck } from '../scenario/load.ts';
 import type { Plan } from '../scenario/plan.ts';
+import { reportUnknownMeasure } from '../scenario/recovery/measures.ts';
 import { keySourceOf, type Tree, toRawValue } from '../scenario/syntax/tree.ts';
 import { type Cell, cellName, designCells } from './cells.ts';
 import { type Edit, type Factor, parseFactor } from './factors.ts';
@@ -177,10 +177,7 @@ function measuresFor(
   return names.flatMap(({ name, at }) => {
     const found = known.get(name) ?? shareNamed(name, known);
     if (found !== undefined) return found;
-    const all = [...known.keys()];
-    const near = nearestFew(name, all).map((each) => `"${each}"`);
-    const hint = near.length === 0 ? null : `did you mean ${near.join(' or ')}?`;
-    problems.value(at, `unknown measure "${name}"`, `one of: ${all.join(', ')}`, hint);
+    reportUnknownMeasure(name, at, plan.system, problems);
     return [];
   });
 }

@@ -48,8 +48,14 @@ export class Problems {
   }
 
   /** Reports a wrong value. */
-  value(path: Path, found: string | null, expected: string, hint: string | null = null): void {
-    this.at(this.root === null ? START : sourceOf(this.root, path), path, found, expected, hint);
+  value(
+    path: Path,
+    found: string | null,
+    expected: string,
+    hint: string | null = null,
+    notes?: readonly string[],
+  ): void {
+    this.at(this.root === null ? START : sourceOf(this.root, path), path, found, expected, hint, notes);
   }
 
   /** Reports a wrong key. */

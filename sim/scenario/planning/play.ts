@@ -4,6 +4,7 @@ import { describeValue } from '../errors/problem.ts';
 import { availableMeasures } from '../language/measures.ts';
 import type { PlaySettings } from '../language/play.ts';
 import type { Challenge, Control, Play, PlayButton } from '../play.ts';
+import { reportUnknownMeasure } from '../recovery/measures.ts';
 import type { Path } from '../syntax/tree.ts';
 import { type ActionSettings, checkAim, toActions } from './actions.ts';
 import type { ScenarioDraft } from './draft.ts';
@@ -15,7 +16,7 @@ export function planPlay(settings: PlaySettings, system: System, draft: Scenario
   const controls = Object.entries(settings.controls ?? {}).map(([name, control]) => planControl(name, control, draft));
   const measures = availableMeasures(system);
   for (const [index, name] of settings.show.entries()) {
-    if (!measures.has(name)) draft.problems.unknown(['play', 'show', index], 'metric', name, [...measures.keys()]);
+    if (!measures.has(name)) reportUnknownMeasure(name, ['play', 'show', index], system, draft.problems);
   }
   const challenges = Object.entries(settings.challenges).map(([title, challenge]) =>
     planChallenge(title, challenge, controls, draft),

@@ -46,8 +46,13 @@ function formatKeys(fields: readonly Field[]): string {
   return keys.length === 0 ? GAP : `{ ${keys.join(', ')} }`;
 }
 
-/** All names for `expect`. Those of operations are a product, so only its factors are listed. */
+/** All names for `expect`. */
 export function describeExpectations(system: System): readonly string[] {
+  return [...describeMetrics(system), `properties: ${Object.keys(propertiesOf(system)).join(', ')}`];
+}
+
+/** The metrics of operations are a product, so only its factors are listed. */
+export function describeMetrics(system: System): readonly string[] {
   const metrics = Object.entries(system.metrics).map(([key, { label = key }]) => label);
   const plurals = clientOperations(system).map(([name, { plural }]) =>
     plural.startsWith(name) ? plural : `${plural} (${name})`,
@@ -58,7 +63,6 @@ export function describeExpectations(system: System): readonly string[] {
       ? []
       : [`metrics of operations: one of ${plurals.join(', ')}; then one of ${ends.join(', ')}`]),
     ...(metrics.length === 0 ? [] : [`other metrics: ${metrics.join(', ')}`]),
-    `properties: ${Object.keys(propertiesOf(system)).join(', ')}`,
   ];
 }
 

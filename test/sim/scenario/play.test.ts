@@ -171,7 +171,7 @@ describe('a mistake', () => {
 
   test('in a metric to show', () => {
     expect(told(`${CONTROLS}, show: [ pings, x ]`)).toMatch(
-      /^play.show.1: found unknown metric "x", expected one of: .*pings/,
+      /^play.show.1: found unknown measure "x", expected a metric of /,
     );
   });
 
@@ -322,8 +322,11 @@ test('says where a mistake is', () => {
     play.yaml:8:67: play.controls.Checks.values: found a list, expected at least two values
     play.yaml:8:13: play.controls.Checks: found a map with values, expected \`set\` with the path of a setting, such as config.stabilize
     play.yaml:12:11: play.controls.Copies.values.1: config.replicas: 3 needs successors: 2 or more, found 1
-    play.yaml:13:10: play.show.0: found unknown metric "path lenght", expected one of: expectations met, …
-      hint: did you mean "path length"?
+    play.yaml:13:10: play.show.0: found unknown measure "path lenght", expected a metric of chord, or "expectations met"
+      hint: did you mean "path length" or "path length p1" or "path length p5"?
+      note: metrics of operations: one of lookups, uploads, downloads, finger tables (fingerTable), finger changes (fingerChanges), infos, file lists (files); then one of correct, stale, wrong, failed, false negative, lost, unexpected, latency
+      note: other metrics: path length, timeouts, dead peers returned, lookup stretch, holders, members, appendages, successor staleness, finger staleness, dead fingers, keys per peer, keys per peer p1, keys per peer p99, keys per peer max, peers without keys, keys per host, keys per host p1, keys per host p99, keys per host max, hosts without keys, files held per peer, false suspicions, maintenance rate, maintenance messages, failed lookups per 10,000, incorrect lookups per 10,000, convergence time
+      note: a distribution may end with a statistic: mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count
     play.yaml:17:16: play.challenges.Quiet.start.Check: found unknown control "Check", expected one of: Checks, Copies
       hint: did you mean "Checks"?
     play.yaml:17:24: play.challenges.Quiet.start.Checks: found unknown value "2s", expected one of: 1s, 5s
