@@ -147,11 +147,3 @@ describe('an output keeps its form', () => {
     expect(arrows('play.mmd')).toEqual(arrows('outputs/play.mmd'));
   });
 });
-
-test.each(Object.entries<{ values: string[] }>(JSON.parse(read('lists/exports.json'))))(
-  '%s exports each value',
-  async (entry, { values }) => {
-    const exported = await import(`../../lib/${entry.split('/')[1] ?? 'index'}.ts`);
-    expect(Object.keys(exported)).toEqual(expect.arrayContaining(values));
-  },
-);

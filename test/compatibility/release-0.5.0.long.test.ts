@@ -5,10 +5,9 @@ import { expect, test, vi } from 'vitest';
 import { startNetwork } from '../cli/live/running-network.ts';
 import { simProcess } from '../support/cli/as-process.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
-import { closedPort } from '../support/closed-port.ts';
 import { hasPython } from '../support/languages.ts';
 import { missingKeys } from './compare.ts';
-import { copyOfRelease, RELEASES } from './support.ts';
+import { copyOfRelease, serveSavedData } from './support.ts';
 
 const folder = copyOfRelease('0.5.0', temporaryFolder());
 const read = (file: string) => readFileSync(join(folder, file), 'utf8');
@@ -58,13 +57,8 @@ test('an interrupted hunt continues, or says why not and leaves its journal as i
   } else expect(out).toContain('12 seeds');
 });
 
-test('`serve` reads its saved data', async ({ onTestFinished }) => {
-  const print = vi.spyOn(console, 'log').mockImplementation(() => {});
-  const { argv } = process;
-  onTestFinished(() => void Object.assign(process, { argv }));
-  process.argv = ['node', 'serve.mjs', String(await closedPort()), join(folder, 'live/saved.json')];
-  await import(join(RELEASES, '0.5.0/live/serve.mjs'));
-  expect(print.mock.calls).toEqual([['kept.txt']]);
+test('`serve` reads its saved data', async () => {
+  expect(await serveSavedData('0.5.0', folder)).toEqual(['kept.txt']);
 });
 
 const startLive = (options: string) => startNetwork(join(folder, 'live'), `./peerscope live ${options}`);

@@ -74,11 +74,3 @@ test('an explanation keeps its keys', async () => {
   const { out } = await run('why scenarios/overlapping.yaml --json');
   expect(missingKeys(JSON.parse(read('outputs/why.json')), JSON.parse(out))).toEqual([]);
 });
-
-test.each(Object.entries<{ values: string[] }>(JSON.parse(read('lists/exports.json'))))(
-  '%s exports each value',
-  async (entry, { values }) => {
-    const exported = await import(`../../lib/${entry.split('/')[1] ?? 'index'}.ts`);
-    expect(Object.keys(exported)).toEqual(expect.arrayContaining(values));
-  },
-);

@@ -20,7 +20,9 @@ afterAll(() => server.close());
 test('the site has each page and picture', async () => {
   const lists = [
     textOf('addresses.txt'),
-    ...['0.4.0', '0.5.0'].map((version) => textOf(`../${version}/lists/addresses.txt`).replace(/^(?=.)/gm, '/')),
+    ...['0.4.0', '0.5.0', '0.6.0'].map((version) =>
+      textOf(`../${version}/lists/addresses.txt`).replace(/^(?=.)/gm, '/'),
+    ),
   ];
   const addresses = lists.flatMap((list) => list.trimEnd().split('\n'));
   const answers = await Promise.all(addresses.map(async (address) => (await fetch(root + address)).status));
@@ -47,6 +49,12 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
       `run.html${new URL(textOf('../0.4.0/link/disk.txt')).hash}`,
       '[data-event="382"] #picture',
     ],
+    ['an editor link of version 0.6.0', textOf('../0.6.0/links/editor.txt').trim(), 'text=nodes: 7'],
+    ...Object.entries(JSON.parse(textOf('../0.6.0/links/exercises.json'))).map(([url, answer]) => [
+      url,
+      url,
+      `text=${answer}`,
+    ]),
     // Last, because this run of ten hours keeps the browser busy.
     ['the link to a run', `run.html${shared}`, '[data-event="16"] #picture'],
   ])('%s opens', async (_, address, shown) => {

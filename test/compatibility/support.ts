@@ -1,7 +1,9 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { onTestFinished, vi } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { type Outcome, sim } from '../support/cli/fake-shell.ts';
+import { closedPort } from '../support/closed-port.ts';
 
 /** Has a folder for each earlier release, with what it read and wrote. */
 export const RELEASES = join(import.meta.dirname, 'old');
@@ -19,6 +21,16 @@ export const runIn = (folder: string, ...args: readonly string[]): Promise<Outco
 export function copyOfRelease(version: string, folder: string): string {
   cpSync(join(RELEASES, version), folder, { recursive: true });
   return folder;
+}
+
+/** Runs a release's `live/serve.mjs` on the saved data in this copy, and returns what it prints. */
+export async function serveSavedData(version: string, copy: string): Promise<readonly string[]> {
+  const print = vi.spyOn(console, 'log').mockImplementation(() => {});
+  const { argv } = process;
+  onTestFinished(() => void Object.assign(process, { argv }));
+  process.argv = ['node', 'serve.mjs', String(await closedPort()), join(copy, 'live/saved.json')];
+  await import(join(RELEASES, version, 'live/serve.mjs'));
+  return print.mock.calls.flat();
 }
 
 /** The rows of a CSV text, each with its cells by the names of the columns. */

@@ -203,8 +203,10 @@ test('old programs compile, and print the same', () => {
 test.each([
   ['0.4.0', 'own-system'],
   ['0.5.0', 'hosted'],
-])('a system of version %s compiles, and each of its exports still has a type', (version, system) => {
-  const [release, old] = [join(root, 'test/compatibility/old', version), join(folder, `old-${version}`)];
+  ['0.6.0', 'sockets'],
+  ['0.6.0', 'program'],
+])('the code of version %s in %s/ compiles, and each export still has a type', (version, system) => {
+  const [release, old] = [join(root, 'test/compatibility/old', version), join(folder, `old-${version}-${system}`)];
   cpSync(join(release, system), old, { recursive: true });
   for (const name of ['package.json', 'tsconfig.json']) cpSync(join(project, name), join(old, name));
   const entries = Object.entries<Record<string, string[]>>(
