@@ -6,8 +6,9 @@
 //   session   → sim, yaml
 //   tui       → session, sim
 //   web       → session, sim; its worker: protocols/registry.ts
-//   cli       → session, real, sim, protocols/registry.ts, tui by dynamic import, and types of web
-//   lib       → what users of the npm package may import
+//   platform  → session, real, sim, protocols/registry.ts, Node, and types of web
+//   cli       → platform, session, real, sim, protocols/registry.ts, tui by dynamic import, and types of web
+//   lib       → what users of the npm package may import; nothing of cli
 //   test, bench, scripts → everything;  no other folder imports lib, tui, web, cli, test, bench or scripts
 //
 // `test/e2e/repository/import-rules.test.ts` breaks each rule once, to show that it bites.
@@ -175,7 +176,7 @@ export default {
     {
       name: 'no-node-behind-the-screens',
       comment:
-        'Runs and sessions work alike in a worker, a test, or a browser. Files, processes and clocks belong to cli/ and tui/, ' +
+        'Runs and sessions work alike in a worker, a test, or a browser. Files, processes and clocks belong to platform/, cli/ and tui/, ' +
         'which hand in what is needed.',
       severity: 'error',
       from: { path: '^(sim|protocols|session|web)/' },
@@ -211,7 +212,7 @@ export default {
       name: 'cli-asks-the-registry',
       comment: 'A command that names a protocol would have to change with each new one. Ask protocols/registry.ts.',
       severity: 'error',
-      from: { path: '^(cli|scripts)/' },
+      from: { path: '^(platform|cli|scripts)/' },
       to: { path: '^protocols/', pathNot: '^protocols/registry\\.ts$' },
     },
     {
@@ -220,7 +221,7 @@ export default {
         'A command prints, and returns an exit code, so its caller would have to parse text. Call the function that returns ' +
         'the data: search, minimize, explainRun, modelCheck, renderPage.',
       severity: 'error',
-      from: { path: '^(cli|lib)/', pathNot: DISPATCHERS },
+      from: { path: '^cli/', pathNot: DISPATCHERS },
       to: { path: [...COMMANDS, DISPATCHERS] },
     },
     {
@@ -269,11 +270,18 @@ export default {
     {
       name: 'no-imports-of-cli',
       comment:
-        'The commands are the outermost shell. What another folder needs from there belongs in sim/. Only a failed test of a ' +
-        'user loads its system as a command does, to render its HTML file.',
+        'The commands are the outermost shell. What another folder needs from there belongs in sim/, or in platform/ if it needs Node.',
       severity: 'error',
-      from: { pathNot: '^(lib|cli|test|bench|scripts)/' },
+      from: { pathNot: '^(cli|test|bench|scripts)/' },
       to: { path: '^cli/' },
+    },
+    {
+      name: 'no-imports-of-platform',
+      comment:
+        'Only the commands and the package find and load files and code. All other folders get the result as a value.',
+      severity: 'error',
+      from: { pathNot: '^(platform|lib|cli|test|bench|scripts)/' },
+      to: { path: '^platform/' },
     },
     {
       name: 'no-imports-of-test-bench-or-scripts',
@@ -287,7 +295,7 @@ export default {
       comment:
         'In a cycle no file can be read, tested or moved first. Move what both sides need into a third file. Types count too. The one exception is the engine, which holds its parts, and whose type they know.',
       severity: 'error',
-      from: { path: '^(sim|protocols|real|lib|session|cli|tui|web|test|bench|scripts)/' },
+      from: { path: '^(sim|protocols|real|lib|session|platform|cli|tui|web|test|bench|scripts)/' },
       to: { circular: true, viaOnly: { pathNot: '^sim/engine/engine\\.ts$' } },
     },
     {
@@ -295,7 +303,7 @@ export default {
       comment:
         'A package that is there only because another one brought it goes away with that one. Declare it in package.json, or in the one of scripts/tools.',
       severity: 'error',
-      from: { path: '^(sim|protocols|real|lib|session|cli|tui|web|test|bench|scripts)/' },
+      from: { path: '^(sim|protocols|real|lib|session|platform|cli|tui|web|test|bench|scripts)/' },
       to: { dependencyTypes: ['npm-no-pkg', 'npm-unknown'], pathNot: packages(...listedFor('tools')) },
     },
     {
@@ -304,7 +312,7 @@ export default {
         'What a user runs must work with the packages of scripts/run alone: the first command installs only these. Types ' +
         "vanish, and are exempt. The test runner and the drivers of a queue are the user's own.",
       severity: 'error',
-      from: { path: '^(sim|protocols|real|lib|session|cli|tui|web)/', pathNot: '^lib/test/runner\\.ts$' },
+      from: { path: '^(sim|protocols|real|lib|session|platform|cli|tui|web)/', pathNot: '^lib/test/runner\\.ts$' },
       to: {
         path: anyPackage,
         dependencyTypesNot: ['type-only'],
@@ -317,7 +325,7 @@ export default {
       severity: 'error',
       // Files in `testdata`, the benchmark's systems and the sabotaged systems stand for a user's files, which import the package by its name.
       from: {
-        path: '^(sim|protocols|real|lib|session|cli|tui|web|test|bench|scripts)/',
+        path: '^(sim|protocols|real|lib|session|platform|cli|tui|web|test|bench|scripts)/',
         pathNot: '/testdata/|^bench/scenarios/|^test/e2e/sabotage/systems[.]ts$|^test/support/systems/saboteurs[.]ts$',
       },
       to: { couldNotResolve: true },

@@ -1,12 +1,13 @@
 /** Without a scenario, the user chooses the command in a menu: a run, a lesson, or the web UI. */
+
+import { withOwnSystems } from '../platform/load/own-systems.ts';
+import { InputError } from '../platform/process/errors.ts';
+import { commandName } from '../platform/process/user.ts';
 import type { RunOptions } from './commands/running.ts';
 import { DEFAULT_PORT } from './commands/tools.ts';
-import { withOwnSystems } from './load/own-systems.ts';
 import { run } from './run/run.ts';
-import { InputError } from './shell/errors.ts';
 import { EXIT, type ExitCode } from './shell/exit-code.ts';
 import type { Shell } from './shell/shell.ts';
-import { commandName } from './shell/user.ts';
 
 export async function runFromMenu(options: RunOptions, shell: Shell): Promise<ExitCode> {
   const { json, quiet, junit, color } = options;
@@ -18,5 +19,9 @@ export async function runFromMenu(options: RunOptions, shell: Shell): Promise<Ex
   if (choice.kind === 'lesson')
     return (await import('./replay/replay.ts')).replay(choice.file, { ...options, lesson: true }, shell);
   // A famous bug needs its system, as if the command line had named it.
-  return run([choice.file], options, withOwnSystems(shell, { named: () => [choice.file] }));
+  return run(
+    [choice.file],
+    options,
+    withOwnSystems(shell, { named: () => [choice.file] }, (line) => shell.err.write(line)),
+  );
 }

@@ -2,6 +2,10 @@
 
 import { Command, CommanderError } from '@commander-js/extra-typings';
 import packageJson from '../package.json' with { type: 'json' };
+import { parseCodeOptions } from '../platform/load/code.ts';
+import { withOwnSystems } from '../platform/load/own-systems.ts';
+import { InputError, InternalError } from '../platform/process/errors.ts';
+import { commandName } from '../platform/process/user.ts';
 import { escapeText } from '../sim/base/escape.ts';
 import { ProgramError } from '../sim/contract/hosting.ts';
 import { RecordingTooLarge } from '../sim/recording/recording.ts';
@@ -18,12 +22,8 @@ import { replayCommand, runCommand } from './commands/running.ts';
 import { mergeCommand, studyCommand, workerCommand } from './commands/studies.ts';
 import { exportCommand, listCommand, newCommand, pageCommand, schemaCommand, webCommand } from './commands/tools.ts';
 import { expandWildcards } from './files/wildcards.ts';
-import { parseCodeOptions } from './load/code.ts';
-import { withOwnSystems } from './load/own-systems.ts';
-import { InputError, InternalError } from './shell/errors.ts';
 import { EXIT, type ExitCode } from './shell/exit-code.ts';
 import type { Shell } from './shell/shell.ts';
-import { commandName } from './shell/user.ts';
 
 /** These often return to the event loop, where `main.ts` notices that the heap is filling. */
 const YIELDING_COMMANDS = ['run', 'hunt', 'study'];
@@ -51,10 +51,14 @@ export async function runProgram(args: readonly string[], shell: Shell): Promise
 /** All commands with their options. @param done gets the exit code. */
 export function createProgram(outside: Shell, done: (code: ExitCode) => void): Command {
   let named: readonly string[] = [];
-  const shell = withOwnSystems(outside, {
-    givenCode: () => parseCodeOptions(program.opts(), outside.env),
-    named: () => named,
-  });
+  const shell: Shell = withOwnSystems(
+    outside,
+    {
+      givenCode: () => parseCodeOptions(program.opts(), outside.env),
+      named: () => named,
+    },
+    (line) => outside.err.write(line),
+  );
   const program = new Command(commandName(shell.env))
     .description(
       'Peerscope is a deterministic simulator of peer-to-peer systems: the same scenario and seed always give the same run.',

@@ -1,5 +1,7 @@
 /** Explores a small scenario exhaustively, and prints the shortest path to a violation. */
 
+import { loadSource } from '../../platform/load/load.ts';
+import { InputError, invalidOption, toInputError } from '../../platform/process/errors.ts';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { formatFlowWithin } from '../../sim/base/flow-style.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
@@ -15,8 +17,6 @@ import { type Code, codeReport } from '../../sim/report/code.ts';
 import { readableState } from '../../sim/steps/text.ts';
 import type { CheckOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
-import { loadSource } from '../load/load.ts';
-import { InputError, invalidOption, toInputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { printLines, printResult, type Shell, withAbortSignal } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';

@@ -4,8 +4,8 @@
  * from here.
  */
 import type { Command, CommandUnknownOpts } from '@commander-js/extra-typings';
+import { commandName, NPM } from '../../platform/process/user.ts';
 import type { Shell } from '../shell/shell.ts';
-import { commandName, NPM } from '../shell/user.ts';
 
 interface CommandHelp {
   readonly name: string;

@@ -4,7 +4,7 @@
  */
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { isInProject, isStartedByNpm } from '../shell/user.ts';
+import { isInProject, isStartedByNpm } from '../../platform/process/user.ts';
 
 /** An option of a command, as the command declares it. */
 export interface Option {

@@ -6,12 +6,12 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { addOwnSystems } from '../../platform/load/own-systems.ts';
+import { orNull } from '../../platform/process/errors.ts';
+import { BUNDLE, PROJECT } from '../../platform/process/installation.ts';
 import { listHostedCode } from '../../sim/contract/hosting.ts';
 import type { Code } from '../../sim/report/code.ts';
 import { writeAtomically } from '../files/write.ts';
-import { addOwnSystems } from '../load/own-systems.ts';
-import { orNull } from '../shell/errors.ts';
-import { BUNDLE, PROJECT } from '../shell/modules.ts';
 
 const USED = ['sim/study/run', 'sim/hunt/swarm', 'sim/hunt/run', 'protocols/registry', 'real/maelstrom/systems'];
 

@@ -5,13 +5,15 @@
  * A journal is NDJSON. Lines are only appended, so a killed process leaves at most one incomplete
  * line, the last, which is dropped.
  */
+
 import { appendFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { parseJsonLine } from '../../platform/load/read.ts';
+import { tryOrExplain } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import { writeAtomically } from '../files/write.ts';
-import { InputError, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 
 export class Journal<Result> {
   /** As the user would write it. */
@@ -61,12 +63,4 @@ function dropTornLine(path: string): void {
   const bytes = readFileSync(path);
   const end = bytes.lastIndexOf('\n') + 1;
   if (end < bytes.length) truncateSync(path, end);
-}
-
-export function parseJsonLine(line: string, location: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    throw new InputError(`${location}: found a damaged line, expected JSON`);
-  }
 }

@@ -1,6 +1,8 @@
 /** The files that the dashboard writes: recordings and saved branches. */
 
 import packageJson from '../../package.json' with { type: 'json' };
+import { nextCommand } from '../../platform/load/code.ts';
+import { describeWriteFailure, InputError, tryOrExplain } from '../../platform/process/errors.ts';
 import type { RecordingFiles } from '../../session/recording/recording-session.ts';
 import type { SaveFile } from '../../session/session.ts';
 import type { SessionResult } from '../../session/state.ts';
@@ -11,8 +13,6 @@ import { bookmarksOf, injectionsOf, type RecordingOrigin } from '../../sim/recor
 import { type Outputs, resolveTarget } from '../files/outputs.ts';
 import { RecordingFile } from '../files/recording-file.ts';
 import { writeTo } from '../files/write.ts';
-import { nextCommand } from '../load/code.ts';
-import { describeWriteFailure, InputError, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 
 /** @param record the file of `--record`; the user has agreed to replace it if it exists. */

@@ -1,5 +1,7 @@
 /** Opens the dashboard, for a scenario or a recording. */
 
+import { readText } from '../../platform/load/read.ts';
+import { InputError, toInputError } from '../../platform/process/errors.ts';
 import type { RecordingFiles } from '../../session/recording/recording-session.ts';
 import { SetupError } from '../../sim/index.ts';
 import type { RecordingOrigin } from '../../sim/recording/recording.ts';
@@ -8,8 +10,6 @@ import type { RunOptions } from '../commands/running.ts';
 import type { IncompleteFile } from '../files/incomplete.ts';
 import { LineFile } from '../files/line-file.ts';
 import { Outputs } from '../files/outputs.ts';
-import { readText } from '../files/read.ts';
-import { InputError, toInputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 import { interactiveTerminal, isColoured } from '../shell/terminal.ts';
 

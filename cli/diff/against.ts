@@ -1,13 +1,14 @@
 /** `diff --against`: runs a scenario with an earlier version and with this one, and compares them. */
+
+import { loadSource, type Source } from '../../platform/load/load.ts';
+import { isRecording } from '../../platform/load/read-recording.ts';
+import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
 import { findDifferences } from '../../sim/compare/differences.ts';
 import { type MakeRun, StateComparison } from '../../sim/compare/states.ts';
 import { formatDuration, Simulation } from '../../sim/index.ts';
 import { type RunMetadata, reportOf } from '../../sim/report/report.ts';
 import type { DiffOptions } from '../commands/comparing.ts';
-import { isRecording } from '../files/recording-file.ts';
-import { loadSource, type Source } from '../load/load.ts';
 import { playAll, withRunErrors } from '../run/drive.ts';
-import { InputError, tryOrExplain } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';

@@ -1,5 +1,8 @@
 /** Plays two runs up to the first event that differs, and shows events, effects and states. */
 
+import { loadRun } from '../../platform/load/run.ts';
+import { InputError } from '../../platform/process/errors.ts';
+import { isClone } from '../../platform/process/installation.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { findDifferences } from '../../sim/compare/differences.ts';
@@ -14,11 +17,8 @@ import {
   textContextOf,
 } from '../../sim/steps/text.ts';
 import type { DiffOptions } from '../commands/comparing.ts';
-import { loadRun } from '../load/run.ts';
 import { playAll, withRunErrors } from '../run/drive.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
-import { isClone } from '../shell/modules.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { eventWithOrigin } from '../text/event-origin.ts';

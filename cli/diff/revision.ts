@@ -2,12 +2,12 @@
 import { execFileSync } from 'node:child_process';
 import { posix } from 'node:path';
 import { type BuildFailure, build, type Plugin } from 'esbuild';
+import { InputError, invalidOption } from '../../platform/process/errors.ts';
+import { importExternal } from '../../platform/process/import-external.ts';
+import { PROJECT } from '../../platform/process/installation.ts';
 import type { Simulation, System } from '../../sim/index.ts';
 import type { reportOf } from '../../sim/report/report.ts';
 import type { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { InputError, invalidOption } from '../shell/errors.ts';
-import { importExternal } from '../shell/import-external.ts';
-import { PROJECT } from '../shell/modules.ts';
 
 /** What a comparison needs of the other version. */
 export interface Revision {

@@ -1,5 +1,7 @@
 /** `export`: writes a run for other tools. */
 
+import { loadRun } from '../../platform/load/run.ts';
+import { InputError, invalidOption } from '../../platform/process/errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { mermaidDiagram } from '../../sim/export/mermaid.ts';
@@ -11,10 +13,8 @@ import { textContextOf } from '../../sim/steps/text.ts';
 import type { ExportOptions } from '../commands/tools.ts';
 import { LineFile } from '../files/line-file.ts';
 import { Outputs, type OutputTarget } from '../files/outputs.ts';
-import { loadRun } from '../load/run.ts';
 import { checkNames, transcriptChoice } from '../run/answers.ts';
 import { playAll, withRunErrors } from '../run/drive.ts';
-import { InputError, invalidOption } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 

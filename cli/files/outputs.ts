@@ -5,10 +5,10 @@
  */
 import { lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { InputError, orNull } from '../shell/errors.ts';
+import { InputError, orNull } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import type { Shell } from '../shell/shell.ts';
 import { ask } from '../shell/terminal.ts';
-import { resolveUserPath } from '../shell/user.ts';
 
 export interface OutputTarget {
   /** As the user wrote it. */

@@ -1,9 +1,9 @@
 /** Expands `*` and `?` in the names of files, since the shells of Windows leave that to the program. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { orNull } from '../shell/errors.ts';
+import { orNull } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 
 /** The matching paths in alphabetical order. As in a POSIX shell, a pattern without a match stays as it is. */
 export function expandWildcards(pattern: string, env: Shell['env']): readonly string[] {

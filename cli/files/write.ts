@@ -17,7 +17,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { describeWriteFailure, orNull, tryOrExplain } from '../shell/errors.ts';
+import { describeWriteFailure, orNull, tryOrExplain } from '../../platform/process/errors.ts';
 import { type OutputTarget, parseDescriptor } from './outputs.ts';
 
 /**

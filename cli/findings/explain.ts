@@ -1,4 +1,10 @@
 /** Explains a run for a command, within the limits of its options. */
+
+import { loadSource } from '../../platform/load/load.ts';
+import { toRawScenario } from '../../platform/load/raw-scenario.ts';
+import { isRecording } from '../../platform/load/read-recording.ts';
+import { loadRecordedPlan } from '../../platform/load/run.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import { explainRun, QuestionError, type RunExplanation, textsOf } from '../../session/explain.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { hasOnlyHuntFaults } from '../../sim/hunt/as-written.ts';
@@ -8,11 +14,6 @@ import { type Explanation, splitSentences } from '../../sim/why/question.ts';
 import { traceTitle } from '../../sim/why/trace-text.ts';
 import type { WhyOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
-import { isRecording } from '../files/recording-file.ts';
-import { loadSource } from '../load/load.ts';
-import { toRawScenario } from '../load/raw-scenario.ts';
-import { loadRecordedPlan } from '../load/run.ts';
-import { InputError } from '../shell/errors.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { section, sentenceLines, stepLines } from '../text/explanation.ts';
 import { type Layout, layoutFor, wrapText } from '../text/layout.ts';

@@ -2,6 +2,9 @@
 
 import { existsSync, rmSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { toPortablePath } from '../../platform/load/read.ts';
+import { describeWriteFailure, tryOrExplain } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { eventBudget, withLimit } from '../../sim/hunt/time-limit.ts';
@@ -19,12 +22,9 @@ import {
 import { toStepTexts } from '../../sim/why/causal-trace.ts';
 import { traceTitle } from '../../sim/why/trace-text.ts';
 import { type OutputTarget, resolveTarget } from '../files/outputs.ts';
-import { toPortablePath } from '../files/read.ts';
 import { createTempFile, writeTo } from '../files/write.ts';
-import { describeWriteFailure, tryOrExplain } from '../shell/errors.ts';
 import { type EndSignal, type Shell, withAbortSignal } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
-import { resolveUserPath } from '../shell/user.ts';
 import { section, sentenceLines, stepLines } from '../text/explanation.ts';
 import { type Layout, paragraph } from '../text/layout.ts';
 

@@ -1,5 +1,9 @@
 /** Runs a scenario with many seeds, and saves the first failure of each kind as a scenario. */
 
+import { loadSource } from '../../platform/load/load.ts';
+import { findSetupError, toRawScenario } from '../../platform/load/raw-scenario.ts';
+import { toPortablePath } from '../../platform/load/read.ts';
+import { InputError, invalidOption } from '../../platform/process/errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { isCorrected } from '../../sim/contract/corrections.ts';
 import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
@@ -16,10 +20,6 @@ import { parseInteger } from '../commands/options.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { Pool, type PoolOptions, threadCount } from '../cores/pool.ts';
 import { Outputs } from '../files/outputs.ts';
-import { toPortablePath } from '../files/read.ts';
-import { loadSource } from '../load/load.ts';
-import { findSetupError, toRawScenario } from '../load/raw-scenario.ts';
-import { InputError, invalidOption } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { HUNT_WORKER } from '../shell/modules.ts';
 import { type EndSignal, type Shell, withAbortSignal } from '../shell/shell.ts';
@@ -159,7 +159,7 @@ async function explainAll({ counterexamples }: HuntResults, { color }: HuntOptio
 }
 
 async function writePages({ counterexamples }: HuntResults, shell: Shell): Promise<void> {
-  const { writePage } = await import('../page/render.ts');
+  const { writePage } = await import('../page/write.ts');
   for (const { file } of counterexamples) {
     if (file === null) continue;
     // A scenario's name is reused only for the same text, so its HTML file can be overwritten.

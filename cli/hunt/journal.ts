@@ -5,13 +5,13 @@
 import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
+import { listFolder } from '../../platform/load/read.ts';
+import { describeError, InputError, orNull } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
 import { Journal, readJournal, toJsonLine } from '../cores/journal.ts';
-import { listFolder } from '../files/read.ts';
 import { writeNew } from '../files/write.ts';
-import { describeError, InputError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 
 const FORMAT = 1;
 const NAME = /^journal(-\d+)?\.ndjson$/;

@@ -1,5 +1,6 @@
 /** The text output of a hunt: its progress, and what it found or tried. */
 
+import { nextCommand } from '../../platform/load/code.ts';
 import { escapeDeep, escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import type { HuntTally } from '../../sim/hunt/counterexamples.ts';
@@ -17,7 +18,6 @@ import { type Code, codeReport } from '../../sim/report/code.ts';
 import { expectsProgress } from '../../sim/scenario/deadlines.ts';
 import { durationText } from '../../sim/scenario/syntax/raw.ts';
 import type { HuntOptions } from '../commands/failures.ts';
-import { nextCommand } from '../load/code.ts';
 import { barLine } from '../shell/progress.ts';
 import { printLines, printResult, type Shell } from '../shell/shell.ts';
 import { codeLines } from '../text/code.ts';

@@ -1,6 +1,8 @@
 /** The results of a hunt on the disk: its journal, and a scenario for each kind of failure. */
 
 import { join } from 'node:path';
+import { describeError, InputError } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import {
   type Counterexample,
   counterexampleName,
@@ -13,9 +15,7 @@ import type { CountedRun } from '../../sim/hunt/search.ts';
 import { type HuntBase, runsAsWritten, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
 import { writeNew } from '../files/write.ts';
-import { describeError, InputError } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 import type { OpenJournal } from './journal.ts';
 
 /** A counterexample with its file; null if that could not be written. */

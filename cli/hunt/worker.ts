@@ -1,13 +1,13 @@
 /** One seed of a hunt, with or without a mutant, in a thread of its own. */
 
 import { workerData } from 'node:worker_threads';
+import { addOwnSystems } from '../../platform/load/own-systems.ts';
 import { systems as known } from '../../protocols/registry.ts';
 import { keepProgramError } from '../../sim/contract/hosting.ts';
 import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
 import { runMutant, runSeed } from '../../sim/hunt/seed.ts';
 import type { HuntBase } from '../../sim/hunt/swarm.ts';
 import type { Code } from '../../sim/report/code.ts';
-import { addOwnSystems } from '../load/own-systems.ts';
 import type { MutantRun, MutantTask } from './mutants.ts';
 
 export interface WorkerData {

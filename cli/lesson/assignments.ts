@@ -3,6 +3,14 @@
  */
 import { readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { withDataFiles } from '../../platform/load/data-files.ts';
+import { FAMOUS } from '../../platform/load/famous.ts';
+import { shippedScenarioPath } from '../../platform/load/find.ts';
+import { isFolder, readScenario } from '../../platform/load/read.ts';
+import { loadRecording } from '../../platform/load/read-recording.ts';
+import { InputError, orNull } from '../../platform/process/errors.ts';
+import { PROJECT } from '../../platform/process/installation.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import {
   type AssignedScenario,
   type Assignments,
@@ -11,15 +19,7 @@ import {
   withEarlierForms,
 } from '../../sim/lesson/assignments.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
-import { isFolder, readScenario } from '../files/read.ts';
-import { loadRecording } from '../files/recording-file.ts';
-import { withDataFiles } from '../load/data-files.ts';
-import { FAMOUS } from '../load/famous.ts';
-import { shippedScenarioPath } from '../load/find.ts';
-import { InputError, orNull } from '../shell/errors.ts';
-import { PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 
 const SCENARIO = /\.ya?ml$/;
 

@@ -2,19 +2,19 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { nextCommand } from '../../platform/load/code.ts';
+import { type LoadedRecording, loadPlayableRecording } from '../../platform/load/recording.ts';
+import { InputError } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { createLesson, type Lesson, type LessonState, withStudentSeed } from '../../sim/lesson/lesson.ts';
 import { NO_PROGRESS, type StudentProgress } from '../../sim/lesson/progress.ts';
 import { openingProgress } from '../../sim/lesson/submission.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { wantsDashboard } from '../dashboard/open.ts';
-import { nextCommand } from '../load/code.ts';
-import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import { reportDivergence } from '../replay/outcome.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 import { layoutFor, widthFor } from '../text/layout.ts';
 import { openLineReader, playLesson } from './line-mode.ts';
 import { loadProgress, saveProgress } from './progress.ts';

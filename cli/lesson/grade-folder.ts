@@ -1,18 +1,18 @@
 /** `replay <folder>`: grades the homework of a class, in a folder or a zip file. Each file gets a line. */
 import { dirname } from 'node:path';
+import { isFolder } from '../../platform/load/read.ts';
+import { InputError } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { FileRow } from '../../sim/lesson/homework/files.ts';
 import { gradesCsv, markSharedSeeds } from '../../sim/lesson/homework/tables.ts';
 import { findRecordings } from '../../sim/lesson/homework/unpack.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { Outputs, resolveTarget } from '../files/outputs.ts';
-import { isFolder } from '../files/read.ts';
 import { writeOutput } from '../files/write.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';
-import { resolveUserPath } from '../shell/user.ts';
 import { layoutFor } from '../text/layout.ts';
 import { loadAssignments } from './assignments.ts';
 import { gradeLines, gradesJson } from './grades-table.ts';

@@ -5,11 +5,11 @@
  */
 
 import { type ChildProcess, fork } from 'node:child_process';
+import { systemsForRecording } from '../../platform/load/recording-systems.ts';
 import type { Assignments } from '../../sim/lesson/assignments.ts';
 import { type FileRow, failedRow, MAX_SECONDS, STOPPED } from '../../sim/lesson/homework/files.ts';
 import { createFileGrader, type GradeFile } from '../../sim/lesson/homework/grade-file.ts';
 import type { Code } from '../../sim/report/code.ts';
-import { systemsForRecording } from '../load/recording-systems.ts';
 import { GRADING_CHILD, MODULE_OPTIONS } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
 import { loadAssignments } from './assignments.ts';

@@ -1,12 +1,12 @@
 /** The files of a class on the disk: all that are in a folder and its subfolders, or one zip file. */
 import { type Dirent, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { isFolder, isInside } from '../../platform/load/read.ts';
+import { describeError, tryOrExplain } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import type { InputFile } from '../../sim/lesson/homework/files.ts';
 import { TOOL_FOLDER } from '../../sim/lesson/homework/unpack.ts';
-import { isFolder, isInside } from '../files/read.ts';
-import { describeError, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 
 export interface DiskFile extends InputFile {
   readonly path: string;

@@ -1,16 +1,16 @@
 /** Lists the lessons in a folder: one line for each, and the command that starts the next one. */
 
 import { basename, join } from 'node:path';
+import { listFolder } from '../../platform/load/read.ts';
+import { loadRecording } from '../../platform/load/read-recording.ts';
+import { orNull } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { arrangeCourse, type LessonDetails } from '../../sim/lesson/course.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { parseHeader } from '../../sim/scenario/syntax/header.ts';
-import { listFolder } from '../files/read.ts';
-import { loadRecording } from '../files/recording-file.ts';
-import { orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 import { type Layout, table } from '../text/layout.ts';
 import { loadProgress } from './progress.ts';
 

@@ -1,11 +1,11 @@
 /** Stores the user's progress in all lessons in one local file. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { describeError, orNull } from '../../platform/process/errors.ts';
 import type { Lesson } from '../../sim/lesson/lesson.ts';
 import { parseProgress, type StudentProgress } from '../../sim/lesson/progress.ts';
 import { serializeProgress } from '../../sim/lesson/stored-progress.ts';
 import { writeAtomically } from '../files/write.ts';
-import { describeError, orNull } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
 
 /** Null if the user has no home folder. */

@@ -3,6 +3,9 @@
  * not run the recording.
  */
 
+import { loadRecording } from '../../platform/load/read-recording.ts';
+import type { LoadedRecording } from '../../platform/load/recording.ts';
+import { InputError, invalidOption } from '../../platform/process/errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { gradeAnswers, scoreAnswers } from '../../sim/lesson/grade-answers.ts';
@@ -13,10 +16,7 @@ import { injectionsOf, MAX_NAME_LENGTH, MAX_NOTES_LENGTH, type Recording } from 
 import { recordingText } from '../../sim/recording/write.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
-import { loadRecording } from '../files/recording-file.ts';
 import { writeOutput } from '../files/write.ts';
-import type { LoadedRecording } from '../load/recording.ts';
-import { InputError, invalidOption } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { loadProgress } from './progress.ts';

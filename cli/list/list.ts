@@ -1,19 +1,19 @@
 /** The scenarios in a directory, and what each one shows. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { withDataFiles } from '../../platform/load/data-files.ts';
+import { shippedScenarioPath } from '../../platform/load/find.ts';
+import { findStudyQuestion, isFolder, readTextAt } from '../../platform/load/read.ts';
+import { describeError, describeWriteFailure, InputError } from '../../platform/process/errors.ts';
+import { commandName, resolveUserPath } from '../../platform/process/user.ts';
 import { escapeDeep } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import type { System } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import type { ListOptions } from '../commands/tools.ts';
-import { findStudyQuestion, isFolder, readTextAt } from '../files/read.ts';
 import { type ListedLesson, lessonLines, listLessons } from '../lesson/list.ts';
-import { withDataFiles } from '../load/data-files.ts';
-import { shippedScenarioPath } from '../load/find.ts';
-import { describeError, describeWriteFailure, InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printJson, type Shell } from '../shell/shell.ts';
-import { commandName, resolveUserPath } from '../shell/user.ts';
 import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
 
 export async function list(named: string | undefined, { json, color }: ListOptions, shell: Shell): Promise<ExitCode> {

@@ -2,12 +2,12 @@
 
 import { existsSync } from 'node:fs';
 import { parse } from 'yaml';
-import { readTextAt } from '../files/read.ts';
+import { famousScenarios } from '../../platform/load/famous.ts';
+import { shippedScenarioPath } from '../../platform/load/find.ts';
+import { readTextAt } from '../../platform/load/read.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { type ListedLesson, listLessons, orderLessons } from '../lesson/list.ts';
-import { famousScenarios } from '../load/famous.ts';
-import { shippedScenarioPath } from '../load/find.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 
 /** `file` is as the user would write it. */
 export type MenuChoice = { readonly kind: 'scenario' | 'lesson'; readonly file: string } | { readonly kind: 'web' };

@@ -1,13 +1,13 @@
 /** What the command shows without arguments: runs to watch, the course, the famous bugs and the web UI. */
 
 import { statSync } from 'node:fs';
+import { resolveScenario, similarNames } from '../../platform/load/find.ts';
+import { InputError, orNull } from '../../platform/process/errors.ts';
+import { commandName, resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { nearest } from '../../sim/scenario/errors/nearest.ts';
-import { resolveScenario, similarNames } from '../load/find.ts';
-import { InputError, orNull } from '../shell/errors.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { ask, type Palette, paletteFor } from '../shell/terminal.ts';
-import { commandName, resolveUserPath } from '../shell/user.ts';
 import { buildMenu, type MenuChoice, type MenuItem, type MenuPage } from './menu-items.ts';
 
 /** Prints the menu. On a terminal, asks what to start. @returns null for nothing. */

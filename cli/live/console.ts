@@ -1,10 +1,10 @@
 /** `live console`: a menu that sends operations to one process of a live network. */
 import { createInterface } from 'node:readline';
+import { InputError } from '../../platform/process/errors.ts';
 import type { OperationResult } from '../../real/live/clients.ts';
 import { isLoopback } from '../../real/live/http.ts';
 import { type MenuItem, originalOf } from '../../real/live/originals.ts';
 import { escapeDeep } from '../../sim/base/escape.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { table, widthFor } from '../text/layout.ts';

@@ -3,6 +3,7 @@
  * only its last second. If the disk is full, the lines wait in memory, and each write tries again.
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
+import { describeError } from '../../platform/process/errors.ts';
 import { LogAppender, type Segment } from '../../sim/recording/appended-log.ts';
 import type { Recorder } from '../../sim/recording/recorder.ts';
 import type { EndReason, RecordingEnd } from '../../sim/recording/recording.ts';
@@ -10,7 +11,6 @@ import type { LiveEntry } from '../../sim/scenario/live-log.ts';
 import type { IncompleteFile } from '../files/incomplete.ts';
 import type { OutputTarget } from '../files/outputs.ts';
 import { writeRecordingFile } from '../files/recording-file.ts';
-import { describeError } from '../shell/errors.ts';
 
 /** The manual promises two seconds, also on a busy host. */
 const APPEND_MS = 1_000;

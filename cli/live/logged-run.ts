@@ -1,14 +1,14 @@
 /** The report of a run that followed the log of a live network. */
 
+import type { LoadedRecording } from '../../platform/load/recording.ts';
+import { commandName } from '../../platform/process/user.ts';
 import type { Simulation } from '../../sim/index.ts';
 import { formatCommand, setOptions } from '../../sim/report/code.ts';
 import { type Report, type RunMetadata, reportOf } from '../../sim/report/report.ts';
 import { durationText } from '../../sim/scenario/language/quantities.ts';
 import type { ReplayOptions } from '../commands/running.ts';
-import type { LoadedRecording } from '../load/recording.ts';
 import { print } from '../run/headless.ts';
 import type { Shell } from '../shell/shell.ts';
-import { commandName } from '../shell/user.ts';
 
 /**
  * The commands of a usual report would simulate the scenario, which is another run.

@@ -1,11 +1,11 @@
 /** The process of one participant of `live`. Its first message says which scenario it belongs to. */
 
 import { once } from 'node:events';
+import { addOwnSystems } from '../../platform/load/own-systems.ts';
 import { systems as known } from '../../protocols/registry.ts';
 import { runParticipant } from '../../real/live/participant.ts';
 import type { Code } from '../../sim/report/code.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { addOwnSystems } from '../load/own-systems.ts';
 
 export interface ParticipantScenario {
   readonly file: string;

@@ -1,13 +1,13 @@
 /** `live --share`: real folders of participants. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isFolder } from '../../platform/load/read.ts';
+import { InputError, invalidOption } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import type { LiveNetwork } from '../../real/live/network.ts';
 import { originalOf } from '../../real/live/originals.ts';
 import { SharedFolder } from '../../real/live/shared-folder.ts';
 import type { ProcessView } from '../../sim/contract/world.ts';
-import { isFolder } from '../files/read.ts';
-import { InputError, invalidOption } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 
 const SCAN_MS = 500;
 

@@ -2,14 +2,14 @@
 import { accessSync, constants, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
+import { detectLanguage } from '../../platform/load/program.ts';
+import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import type { Command } from '../../real/hosted/real-time/child.ts';
 import { readShebang } from '../../real/hosted/shebang.ts';
 import { shellQuote } from '../../sim/base/escape.ts';
 import type { Code } from '../../sim/report/code.ts';
-import { detectLanguage } from '../load/program.ts';
-import { InputError, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 
 /** The first bytes of an executable, in hexadecimal: Mach-O on macOS, and ELF elsewhere. */
 const NATIVE_MAGIC = process.platform === 'darwin' ? /^(cffaedfe|cafebabe)/ : /^7f454c46/;

@@ -2,6 +2,9 @@
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { nextCommand } from '../../platform/load/code.ts';
+import { describeWriteFailure, tryOrExplain } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { SERVES_REQUESTS } from '../../real/maelstrom/judge.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counterexampleName } from '../../sim/hunt/counterexamples.ts';
@@ -12,10 +15,7 @@ import { firstFailure } from '../../sim/shrink/shrinker.ts';
 import type { MaelstromOptions } from '../commands/maelstrom.ts';
 import { writeNew } from '../files/write.ts';
 import { minimizeToFile, startTimeLimit } from '../findings/minimize.ts';
-import { nextCommand } from '../load/code.ts';
-import { describeWriteFailure, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 import type { Layout } from '../text/layout.ts';
 import type { SeedRun } from './run-seed.ts';
 

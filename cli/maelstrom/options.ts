@@ -1,4 +1,6 @@
 /** Validates the options of `maelstrom test`. */
+
+import { InputError, invalidOption } from '../../platform/process/errors.ts';
 import { nodeNames } from '../../real/maelstrom/protocol.ts';
 import { LATENCY_DISTRIBUTIONS, type TestOptions } from '../../real/maelstrom/scenario.ts';
 import { CONCURRENCY } from '../../real/maelstrom/settings.ts';
@@ -9,7 +11,6 @@ import { CONSISTENCY_MODELS, type ConsistencyModel } from '../../real/maelstrom/
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { MaelstromOptions } from '../commands/maelstrom.ts';
 import { parseInteger } from '../commands/options.ts';
-import { InputError, invalidOption } from '../shell/errors.ts';
 
 const MODELS = Object.keys(CONSISTENCY_MODELS) as ConsistencyModel[];
 

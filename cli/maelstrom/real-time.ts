@@ -3,6 +3,8 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import packageJson from '../../package.json' with { type: 'json' };
+import { describeWriteFailure, orNull, tryOrExplain } from '../../platform/process/errors.ts';
+import { commandName, resolveUserPath } from '../../platform/process/user.ts';
 import { findMainSource, isGoExecutable } from '../../real/hosted/go/executable.ts';
 import { stopProcesses } from '../../real/hosted/processes.ts';
 import { Pacer } from '../../real/hosted/real-time/pacer.ts';
@@ -20,9 +22,7 @@ import { recordingText } from '../../sim/recording/write.ts';
 import { type Code, formatCommand } from '../../sim/report/code.ts';
 import { type RawMap, scenarioYaml } from '../../sim/scenario/syntax/raw.ts';
 import { writeNew } from '../files/write.ts';
-import { describeWriteFailure, orNull, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { commandName, resolveUserPath } from '../shell/user.ts';
 import { type Layout, paragraph } from '../text/layout.ts';
 import { type CheckedRun, runSeed, type SeedOptions } from './run-seed.ts';
 

@@ -1,5 +1,7 @@
 /** `maelstrom test`: runs a workload against a program, seed after seed, up to the first failure. */
 
+import { detectLanguage, loadProgram } from '../../platform/load/program.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import type { Program } from '../../real/hosted/program.ts';
 import { createRealTimeProgram } from '../../real/hosted/real-time/index.ts';
 import { buildScenario, type TestOptions } from '../../real/maelstrom/scenario.ts';
@@ -15,8 +17,6 @@ import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
 import type { MaelstromOptions } from '../commands/maelstrom.ts';
 import { parseInteger } from '../commands/options.ts';
 import { minimumLines, minimumToJson } from '../findings/minimize.ts';
-import { detectLanguage, loadProgram } from '../load/program.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { type EndSignal, printLines, printResult, type Shell, withAbortSignal } from '../shell/shell.ts';
 import { bar, StatusLine } from '../shell/status-line.ts';

@@ -7,12 +7,12 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
+import { describeError, InputError } from '../../platform/process/errors.ts';
+import { isClone, PROJECT } from '../../platform/process/installation.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import type { NewOptions } from '../commands/tools.ts';
-import { describeError, InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
-import { isClone, PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 import { pack } from './pack.ts';
 import { chooseTemplate, type Template } from './purpose.ts';
 

@@ -1,7 +1,8 @@
 /** What a new project is for, and what it then begins with. */
+
+import { InputError } from '../../platform/process/errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { NewOptions } from '../commands/tools.ts';
-import { InputError } from '../shell/errors.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { ask } from '../shell/terminal.ts';
 

@@ -1,15 +1,15 @@
 /** `page`: writes a run and the simulator as one HTML file. */
 
+import { resolveLesson } from '../../platform/load/find.ts';
+import { loadSource } from '../../platform/load/load.ts';
+import { isRecording } from '../../platform/load/read-recording.ts';
+import { loadPlayableRecording } from '../../platform/load/recording.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import type { PageOptions } from '../commands/tools.ts';
 import { Outputs } from '../files/outputs.ts';
-import { isRecording } from '../files/recording-file.ts';
-import { resolveLesson } from '../load/find.ts';
-import { loadSource } from '../load/load.ts';
-import { loadPlayableRecording } from '../load/recording.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { writePage } from './render.ts';
+import { writePage } from './write.ts';
 
 export async function page(name: string, options: PageOptions, shell: Shell): Promise<ExitCode> {
   const file = resolveLesson(name, shell.env);

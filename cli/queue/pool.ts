@@ -2,8 +2,8 @@
 
 import { setTimeout } from 'node:timers/promises';
 import type { QueueEvents } from 'bullmq';
+import { findCode, nextCommand } from '../../platform/load/code.ts';
 import type { RunResult, RunTask } from '../../sim/study/run.ts';
-import { findCode, nextCommand } from '../load/code.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { RunPool } from '../study/runs.ts';
 import { hashText, ScenarioStore } from './scenario-store.ts';

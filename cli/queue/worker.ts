@@ -2,13 +2,13 @@
 
 import { setTimeout } from 'node:timers/promises';
 import type { Job } from 'bullmq';
+import { findCode } from '../../platform/load/code.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import { counted } from '../../sim/base/format.ts';
 import { abortedResult } from '../../sim/study/run.ts';
 import type { WorkerOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
-import { findCode } from '../load/code.ts';
-import { InputError } from '../shell/errors.ts';
 import { type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { EndSignal, Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';

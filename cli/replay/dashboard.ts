@@ -1,12 +1,12 @@
 /** Shows a recording or lesson in the dashboard, and prints the result at the end. */
 
+import type { LoadedRecording } from '../../platform/load/recording.ts';
 import type { ReplayedFile } from '../../session/recording/recording-session.ts';
 import type { LessonState } from '../../sim/lesson/lesson.ts';
 import type { ReplayOptions, RunOptions } from '../commands/running.ts';
 import { reportRecorded } from '../dashboard/files.ts';
 import { showDashboard } from '../dashboard/open.ts';
 import { incompleteLines } from '../files/incomplete.ts';
-import type { LoadedRecording } from '../load/recording.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { replaySummaryLines, reportDivergence, stoppedLine } from './outcome.ts';

@@ -1,5 +1,6 @@
 /** Formats the result of a replay. */
 import packageJson from '../../package.json' with { type: 'json' };
+import type { LoadedRecording } from '../../platform/load/recording.ts';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { counted, formatNumber, formatTitle } from '../../sim/base/format.ts';
 import { formatDuration, type Plan } from '../../sim/index.ts';
@@ -8,7 +9,6 @@ import { bookmarksOf, injectionsOf } from '../../sim/recording/recording.ts';
 import { divergenceLines, type Replay } from '../../sim/recording/replay.ts';
 import { textContextOf } from '../../sim/steps/text.ts';
 import type { ReplayOptions } from '../commands/running.ts';
-import type { LoadedRecording } from '../load/recording.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { hangingIndent, layoutFor } from '../text/layout.ts';

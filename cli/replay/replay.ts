@@ -1,13 +1,13 @@
 /** Plays recordings: to check every fingerprint, as a lesson, or to write them again. */
 import packageJson from '../../package.json' with { type: 'json' };
+import { resolveLesson } from '../../platform/load/find.ts';
+import { isFolder } from '../../platform/load/read.ts';
+import { type LoadedRecording, loadPlayableRecording } from '../../platform/load/recording.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import { wantsDashboard } from '../dashboard/open.ts';
-import { isFolder } from '../files/read.ts';
-import { resolveLesson } from '../load/find.ts';
-import { type LoadedRecording, loadPlayableRecording } from '../load/recording.ts';
 import { withRunErrors } from '../run/drive.ts';
-import { InputError } from '../shell/errors.ts';
 import { type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
 import { printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';

@@ -4,6 +4,10 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
+import { loadRecording, readRecordingBytes } from '../../platform/load/read-recording.ts';
+import { loadPlayableRecording } from '../../platform/load/recording.ts';
+import { InputError, orNull } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import type { Plan } from '../../sim/index.ts';
@@ -17,14 +21,11 @@ import type { Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { formatRecordingProblem, type RecordingProblem } from '../../sim/recording/source-location.ts';
 import { resolveTarget } from '../files/outputs.ts';
-import { loadRecording, readRecordingBytes, replaceRecording } from '../files/recording-file.ts';
-import { readDraftScenario } from '../load/draft-scenario.ts';
-import { loadPlayableRecording } from '../load/recording.ts';
+import { replaceRecording } from '../files/recording-file.ts';
 import { withRunErrors } from '../run/drive.ts';
-import { InputError, orNull } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
+import { readDraftScenario } from './draft-scenario.ts';
 
 export async function rewrite(file: string, shell: Shell): Promise<ExitCode> {
   const draft = loadRecording(file, shell.env, { draft: true });

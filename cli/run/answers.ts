@@ -1,9 +1,10 @@
 /** Which results a report shows: `--results` and `--who`. */
+
+import { invalidOption } from '../../platform/process/errors.ts';
 import type { Plan, Simulation } from '../../sim/index.ts';
 import type { TranscriptChoice } from '../../sim/report/transcript.ts';
 import { nearestName } from '../../sim/scenario/errors/nearest.ts';
 import type { RunOptions } from '../commands/running.ts';
-import { invalidOption } from '../shell/errors.ts';
 
 type AnswerOptions = Pick<RunOptions, 'results' | 'who'>;
 

@@ -1,10 +1,11 @@
 /** Shows a run in the dashboard. When the user quits, prints the report of the run so far. */
+
+import type { Source } from '../../platform/load/load.ts';
 import { type Timeline, timelineText } from '../../session/playback/timeline.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { RunOptions } from '../commands/running.ts';
 import { reportRecorded } from '../dashboard/files.ts';
 import { showDashboard } from '../dashboard/open.ts';
-import type { Source } from '../load/load.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { headless, print } from './headless.ts';

@@ -1,9 +1,9 @@
 /** Plays a run to its end in batches, and checks for signals between them. */
 
+import { InputError, InternalError, toInputError } from '../../platform/process/errors.ts';
 import { ProgramError } from '../../sim/contract/hosting.ts';
 import { type ProtocolTypes, SetupError, type Simulation, SimulationError } from '../../sim/index.ts';
 import type { Recorder } from '../../sim/recording/recorder.ts';
-import { InputError, InternalError, toInputError } from '../shell/errors.ts';
 import type { RunPosition } from '../shell/progress.ts';
 import { type EndSignal, type Shell, withSignalHandler } from '../shell/shell.ts';
 

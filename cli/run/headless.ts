@@ -1,6 +1,8 @@
 /** A run without a dashboard: progress on standard error, then a report on standard output. */
 
 import packageJson from '../../package.json' with { type: 'json' };
+import type { Source } from '../../platform/load/load.ts';
+import { InternalError } from '../../platform/process/errors.ts';
 import { Simulation, type SimulationOptions } from '../../sim/index.ts';
 import type { EndReason } from '../../sim/recording/recording.ts';
 import type { Report, RunMetadata } from '../../sim/report/report.ts';
@@ -13,8 +15,6 @@ import { type IncompleteFile, incompleteLines } from '../files/incomplete.ts';
 import { LineFile } from '../files/line-file.ts';
 import { Outputs, type OutputTarget } from '../files/outputs.ts';
 import { writeOutput } from '../files/write.ts';
-import type { Source } from '../load/load.ts';
-import { InternalError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
@@ -68,7 +68,7 @@ export async function runAndReport(
   await print(report, incomplete, options, shell);
   // The HTML file repeats the run in the browser, so it is complete even after Ctrl-C.
   if (pageTarget !== null) {
-    const { writePage } = await import('../page/render.ts');
+    const { writePage } = await import('../page/write.ts');
     await writePage(source, pageTarget, shell);
   }
   if (incomplete.length > 0) return { report, code: EXIT.wrongInput };

@@ -1,9 +1,9 @@
 /** Results in the XML of JUnit, which most CI systems show: a test case for each expectation. */
 
+import { escapeHtml } from '../../platform/page/html.ts';
 import { escapeText } from '../../sim/base/escape.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ExpectationResult } from '../../sim/report/results.ts';
-import { escapeHtml } from '../page/html.ts';
 
 /** A scenario that has run, or why it could not. */
 export type RunOutcome =

@@ -1,15 +1,15 @@
 /** `run` with several scenarios, or with `--junit`: one after the other, with a line for each and a total. */
 
+import { loadSource } from '../../platform/load/load.ts';
+import { toPortablePath } from '../../platform/load/read.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import { escapeDeep, escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { Simulation } from '../../sim/index.ts';
 import { reportOf } from '../../sim/report/report.ts';
 import type { RunOptions } from '../commands/running.ts';
 import { Outputs } from '../files/outputs.ts';
-import { toPortablePath } from '../files/read.ts';
 import { writeOutput } from '../files/write.ts';
-import { loadSource } from '../load/load.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
 import { printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';

@@ -1,8 +1,9 @@
 /** `run`: decides between the dashboard, a run without it, and several runs. */
+
+import { loadSource } from '../../platform/load/load.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import type { RunOptions } from '../commands/running.ts';
 import { headlessOptions, wantsDashboard } from '../dashboard/open.ts';
-import { loadSource } from '../load/load.ts';
-import { InputError } from '../shell/errors.ts';
 import type { ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { headless } from './headless.ts';

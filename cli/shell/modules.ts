@@ -2,20 +2,10 @@
  * The entry modules of worker threads and child processes. They run the same code as this process:
  * the sources, or the bundle (`scripts/bundle/build.mjs`), where all files are in one folder.
  */
-import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
+
+import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
-
-const isBundled = basename(import.meta.url) !== 'modules.ts';
-
-/** The folder of the project or of the npm package: it has the sources, the scenarios and the documentation. */
-export const PROJECT = fileURLToPath(new URL('../../', import.meta.url));
-
-/** The folder of the bundle that runs; null for the sources. */
-export const BUNDLE = isBundled ? fileURLToPath(new URL('.', import.meta.url)) : null;
-
-/** Whether the program runs in a clone: the npm package does not have this script. */
-export const isClone = existsSync(join(PROJECT, 'scripts/sim.mjs'));
+import { isBundled } from '../../platform/process/installation.ts';
 
 export const HUNT_WORKER = resolveEntry('../hunt/worker.ts');
 export const STUDY_WORKER = resolveEntry('../study/thread.ts');

@@ -1,35 +1,21 @@
+import { type LoadContext, loadBuiltInSystems } from '../../platform/load/context.ts';
+import { describeError } from '../../platform/process/errors.ts';
+import { type Pace, PROCESS_PACE } from '../../platform/process/pace.ts';
 import { escapeText } from '../../sim/base/escape.ts';
 import { FORMATS } from '../../sim/base/formats.ts';
-import type { Plan, System } from '../../sim/index.ts';
-import type { Code } from '../../sim/report/code.ts';
-import { describeError } from './errors.ts';
+import type { Plan } from '../../sim/index.ts';
 import { EXIT } from './exit-code.ts';
 
 /** Everything outside the program that a command uses. */
-export interface Shell {
+export interface Shell extends LoadContext, Pace {
   readonly out: Sink;
   readonly err: Sink;
-  readonly env: Readonly<Record<string, string | undefined>>;
-  /** The systems that scenarios may name. Loaded only when needed: `--help` needs none. */
-  readonly systems: () => Promise<ReadonlyMap<string, System>>;
-  /** The same without the user's own: it loads no code of theirs. Default: `systems`. */
-  readonly builtInSystems?: Shell['systems'];
   /** Whether a child process has the same built-in systems, because they are those of the registry. */
   readonly canFork?: boolean;
-  /** The code that `--systems` or `--bin` names. */
-  readonly givenCode?: () => Code | null;
-  /** The arguments of the command, without its options. */
-  readonly named?: () => readonly string[];
   /** Called before the only run of a command, if it has a process of its own. */
   readonly beforeRun?: (plan: Plan) => void;
   /** The same before the runs of a study, which repeat the same code for a long time. */
   readonly beforeStudy?: () => void;
-  /** From now on, a full heap ends the process with a plain message. */
-  readonly guardMemory?: () => void;
-  /** The wall clock in milliseconds, for progress only. */
-  readonly nowMs: () => number;
-  /** Yields to the event loop, so that signals and output are handled during a long run. */
-  readonly turn: () => Promise<void>;
   /**
    * Calls the handler on the first signal. Another signal more than a second later ends the
    * process. Returns a function that stops listening.
@@ -92,10 +78,9 @@ export function processShell(): Shell {
     out: createSink(process.stdout),
     err: createSink(process.stderr),
     env: process.env,
-    systems: async () => (await import('../../protocols/registry.ts')).systems,
+    systems: loadBuiltInSystems,
     canFork: true,
-    nowMs: () => performance.now(),
-    turn: () => new Promise((resolve) => setImmediate(resolve)),
+    ...PROCESS_PACE,
     onSignal,
     terminal:
       process.stdin.isTTY === true && process.stdout.isTTY === true

@@ -1,5 +1,8 @@
 /** Shrinks a failing scenario, and explains how it fails. */
 
+import { loadSource, type Source } from '../../platform/load/load.ts';
+import { findSetupError, toRawScenario } from '../../platform/load/raw-scenario.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import { escapeText } from '../../sim/base/escape.ts';
 import { scenarioAsWritten } from '../../sim/hunt/as-written.ts';
 import { ScenarioError } from '../../sim/hunt/run.ts';
@@ -11,9 +14,6 @@ import type { ShrinkOptions } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
 import { Outputs } from '../files/outputs.ts';
 import { minimizeToFile, minimumLines, minimumToJson, startTimeLimit } from '../findings/minimize.ts';
-import { loadSource, type Source } from '../load/load.ts';
-import { findSetupError, toRawScenario } from '../load/raw-scenario.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printLines, printResult, type Shell } from '../shell/shell.ts';
 import { layoutFor } from '../text/layout.ts';

@@ -2,6 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { runData } from '../../platform/page/html.ts';
+import { describeError, InputError } from '../../platform/process/errors.ts';
 import { headline } from '../../sim/base/format.ts';
 import { listHostedCode } from '../../sim/contract/hosting.ts';
 import type { System } from '../../sim/index.ts';
@@ -11,8 +13,6 @@ import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { Contents, LessonEntry } from '../../web/site/contents.ts';
-import { runData } from '../page/html.ts';
-import { describeError, InputError } from '../shell/errors.ts';
 
 /** A run that has a page of its own. */
 export interface SiteRun {

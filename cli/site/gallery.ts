@@ -1,12 +1,12 @@
 /** The famous bugs on the site, in the order of their README, and the runs that introduce Raft. */
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { FAMOUS } from '../../platform/load/famous.ts';
+import { runData } from '../../platform/page/html.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import type { RunData } from '../../web/run-data.ts';
 import type { GalleryEntry } from '../../web/site/contents.ts';
-import { FAMOUS } from '../load/famous.ts';
-import { runData } from '../page/html.ts';
 
 /** A folder of the gallery that has a page. */
 export interface FamousRun {

@@ -1,9 +1,9 @@
 /** The files of a user's folder that a site may have. Nothing else is ever read for it. */
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { describeError, InputError, orNull } from '../shell/errors.ts';
+import { describeError, InputError, orNull } from '../../platform/process/errors.ts';
+import { commandName, resolveUserPath } from '../../platform/process/user.ts';
 import type { Shell } from '../shell/shell.ts';
-import { commandName, resolveUserPath } from '../shell/user.ts';
 
 export interface OwnFolder {
   /** Relative to the folder, with `/`, sorted as people number them: 2 before 10. */

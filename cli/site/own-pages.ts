@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import type { Token } from 'marked';
-import { readText } from '../files/read.ts';
-import { orNull, tryOrExplain } from '../shell/errors.ts';
-import { resolveUserPath } from '../shell/user.ts';
+import { readText } from '../../platform/load/read.ts';
+import { orNull, tryOrExplain } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { type DocPage, renderMarkdown } from './docs.ts';
 import { NOT_PUBLIC } from './own-folder.ts';
 import { isRun, locateText, type SiteContext } from './own-runs.ts';

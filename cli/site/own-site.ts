@@ -1,19 +1,19 @@
 /** The site of a user's folder: a page for each lesson and scenario, and its README as the start page. */
 
 import { basename, posix } from 'node:path';
+import { findCode, findProjectCode } from '../../platform/load/code.ts';
+import { addOwnSystems } from '../../platform/load/own-systems.ts';
+import { escapeHtml, jsonScriptTag } from '../../platform/page/html.ts';
+import { InputError } from '../../platform/process/errors.ts';
+import { PROJECT } from '../../platform/process/installation.ts';
+import { commandName, resolveUserPath } from '../../platform/process/user.ts';
 import { systems as builtIn } from '../../protocols/registry.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { type AssignedScenario, createAssignments } from '../../sim/lesson/assignments.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import type { OwnContents } from '../../web/site/contents.ts';
 import { withArchive } from '../lesson/assignments.ts';
-import { findCode, findProjectCode } from '../load/code.ts';
-import { addOwnSystems } from '../load/own-systems.ts';
-import { escapeHtml, jsonScriptTag } from '../page/html.ts';
-import { InputError } from '../shell/errors.ts';
-import { PROJECT } from '../shell/modules.ts';
 import type { Shell } from '../shell/shell.ts';
-import { commandName, resolveUserPath } from '../shell/user.ts';
 import type { SiteRun } from './contents.ts';
 import { docPages } from './docs.ts';
 import { ownFolder } from './own-folder.ts';

@@ -1,7 +1,7 @@
 /** Serves the files of the site to browsers on this machine. */
 import { createServer, type Server } from 'node:http';
 import { extname } from 'node:path';
-import { orNull } from '../shell/errors.ts';
+import { orNull } from '../../platform/process/errors.ts';
 import type { Files } from './site.ts';
 
 const TYPES: Readonly<Record<string, string>> = {

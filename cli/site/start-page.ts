@@ -1,9 +1,9 @@
 /** Chooses what the start page of Peerscope's site shows. `web/site/` draws it. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { PROJECT } from '../../platform/process/installation.ts';
 import type { System } from '../../sim/index.ts';
 import type { Contents, Gallery, SystemEntry } from '../../web/site/contents.ts';
-import { PROJECT } from '../shell/modules.ts';
 import { lessonEntries, type SiteRun } from './contents.ts';
 
 /** At this time, a lookup is on its way around the ring, just after a crash. */

@@ -3,15 +3,15 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
+import { findCode } from '../../platform/load/code.ts';
+import { describeError, InputError, tryOrExplain } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { parseInteger } from '../commands/options.ts';
 import type { WebOptions } from '../commands/tools.ts';
-import { findCode } from '../load/code.ts';
-import { describeError, InputError, tryOrExplain } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 import { type OwnSite, ownSite } from './own-site.ts';
 import { serve } from './serve.ts';
 import { type Files, siteFiles } from './site.ts';

@@ -5,12 +5,12 @@
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { explainUnreadable, FORMATS } from '../../sim/base/formats.ts';
 import type { RunResult } from '../../sim/study/run.ts';
 import { Journal, readJournal } from '../cores/journal.ts';
-import { InputError, tryOrExplain } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 import type { Shard } from './shard.ts';
 
 export interface JournalLine extends RunResult {

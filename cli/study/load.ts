@@ -3,6 +3,12 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
+import { resolveScenario } from '../../platform/load/find.ts';
+import { loadSource, type Source } from '../../platform/load/load.ts';
+import { findStudyQuestion, readText } from '../../platform/load/read.ts';
+import { fitsInMemory } from '../../platform/load/run-size.ts';
+import { InputError, invalidOption } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { Problems } from '../../sim/scenario/errors/problem.ts';
 import { formatProblems } from '../../sim/scenario/load.ts';
 import {
@@ -16,13 +22,7 @@ import {
 import { treeFromYaml } from '../../sim/scenario/syntax/yaml.ts';
 import { buildStudy, parseStudySettings, type Study } from '../../sim/study/study.ts';
 import type { StudyOptions } from '../commands/studies.ts';
-import { findStudyQuestion, readText } from '../files/read.ts';
-import { resolveScenario } from '../load/find.ts';
-import { loadSource, type Source } from '../load/load.ts';
-import { fitsInMemory } from '../load/run-size.ts';
-import { InputError, invalidOption } from '../shell/errors.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 
 interface StudyRequest extends Pick<StudyOptions, 'vary' | 'measure' | 'repeat' | 'set'> {
   /** A study, or a scenario to vary or to repeat. */

@@ -1,12 +1,12 @@
 /** `study merge`: joins the journals of shards, and writes the results if no run is missing. */
 
 import { join } from 'node:path';
+import { findCode, nextCommand } from '../../platform/load/code.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import { counted } from '../../sim/base/format.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { MergeOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
-import { findCode, nextCommand } from '../load/code.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { layoutFor } from '../text/layout.ts';

@@ -1,12 +1,12 @@
 /** The results of a study as one HTML file: plots, tables, and how to reproduce them. */
 import * as Plot from '@observablehq/plot';
 import packageJson from '../../package.json' with { type: 'json' };
+import { cspHash, escapeHtml, renderDocument } from '../../platform/page/html.ts';
 import { compareWithPublished } from '../../sim/study/comparison.ts';
 import { bandText, chooseScales, heading, intervalText, numberText, type Scale } from '../../sim/study/format.ts';
 import { buildPanels, type Panel } from '../../sim/study/panels.ts';
 import type { CellDifference, Results } from '../../sim/study/results.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
-import { cspHash, escapeHtml, renderDocument } from '../page/html.ts';
 import { verdictText } from './comparison.ts';
 import { type PlotStyle, renderFigure } from './figure.ts';
 import { runsText } from './panel.ts';

@@ -1,8 +1,8 @@
 /** Executes the missing runs of a study, in threads or through a queue. */
 
+import { findCode } from '../../platform/load/code.ts';
 import { abortedResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
 import { Pool, withPool } from '../cores/pool.ts';
-import { findCode } from '../load/code.ts';
 import { STUDY_WORKER } from '../shell/modules.ts';
 import type { EndSignal, Shell } from '../shell/shell.ts';
 import type { StudyJob, WorkerData } from './thread.ts';

@@ -1,7 +1,8 @@
 /** `--shard 3/10`: one of ten parts of a study, for hosts that share nothing. */
+
+import { invalidOption } from '../../platform/process/errors.ts';
 import type { Results } from '../../sim/study/results.ts';
 import type { RunTask } from '../../sim/study/run.ts';
-import { invalidOption } from '../shell/errors.ts';
 
 export interface Shard {
   readonly part: number;

@@ -1,12 +1,12 @@
 /** `study`: runs a scenario with many settings and seeds, and writes a folder with the results. */
 
+import { findCode, nextCommand } from '../../platform/load/code.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { RunResult } from '../../sim/study/run.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
-import { findCode, nextCommand } from '../load/code.ts';
 import { QueuePool } from '../queue/pool.ts';
 import { QueueServer } from '../queue/server.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';

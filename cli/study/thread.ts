@@ -1,11 +1,11 @@
 /** The runs of studies, in a thread. */
 
 import { workerData } from 'node:worker_threads';
+import { addOwnSystems } from '../../platform/load/own-systems.ts';
 import { systems } from '../../protocols/registry.ts';
 import { keepProgramError } from '../../sim/contract/hosting.ts';
 import type { Code } from '../../sim/report/code.ts';
 import { executeTask, PlanCache, type RunResult, type RunTask } from '../../sim/study/run.ts';
-import { addOwnSystems } from '../load/own-systems.ts';
 
 export interface WorkerData {
   readonly code: Code | null;

@@ -6,16 +6,16 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { findCode, nextCommand } from '../../platform/load/code.ts';
+import { isFolder, readText } from '../../platform/load/read.ts';
+import { InputError } from '../../platform/process/errors.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
 import { counted } from '../../sim/base/format.ts';
 import { createTask, hashOfScenario, type RunResult } from '../../sim/study/run.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
-import { isFolder, readText } from '../files/read.ts';
-import { findCode, nextCommand } from '../load/code.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { resolveUserPath } from '../shell/user.ts';
 import { defaultFolder, SCENARIO } from './folder.ts';
 import { JOURNAL, type JournalLine, readJournals } from './journal.ts';
 import { createThreadPool, runMissing } from './runs.ts';

@@ -1,11 +1,11 @@
 /** A new process that runs scenarios for `verify`. Its argument is the module of the user's own systems. */
 
+import { addOwnSystems } from '../../platform/load/own-systems.ts';
+import { onOutOfMemory } from '../../platform/process/memory.ts';
 import { systems as known } from '../../protocols/registry.ts';
 import { digestRun, type RunDigest } from '../../sim/compare/run-digest.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { addOwnSystems } from '../load/own-systems.ts';
 import { EXIT } from '../shell/exit-code.ts';
-import { onOutOfMemory } from '../shell/memory.ts';
 
 export interface TrackRequest {
   readonly file: string;

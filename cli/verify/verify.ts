@@ -1,5 +1,8 @@
 /** Tests that a scenario and a seed always give the same run, in this process and in a new one. */
 
+import { findCode } from '../../platform/load/code.ts';
+import { loadSource, type Source } from '../../platform/load/load.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { Lockstep, playableFromPlan } from '../../sim/compare/lockstep.ts';
@@ -9,10 +12,7 @@ import { type ContractViolation, formatContractViolation, formatDuration, type P
 import { datedEventText, textContextOf } from '../../sim/steps/text.ts';
 import type { VerifyOptions } from '../commands/comparing.ts';
 import { parseInteger } from '../commands/options.ts';
-import { findCode } from '../load/code.ts';
-import { loadSource, type Source } from '../load/load.ts';
 import { withRunErrors } from '../run/drive.ts';
-import { InputError } from '../shell/errors.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, type Shell, withSignalHandler } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';

@@ -5,11 +5,12 @@
 
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { parseCodeOptions } from '../../cli/load/code.ts';
-import { loadSource } from '../../cli/load/load.ts';
-import { withOwnSystems } from '../../cli/load/own-systems.ts';
-import { processShell } from '../../cli/shell/shell.ts';
-import { commandName } from '../../cli/shell/user.ts';
+import { parseCodeOptions } from '../../platform/load/code.ts';
+import { loadBuiltInSystems } from '../../platform/load/context.ts';
+import { loadSource } from '../../platform/load/load.ts';
+import { withOwnSystems } from '../../platform/load/own-systems.ts';
+import { PROCESS_PACE } from '../../platform/process/pace.ts';
+import { commandName } from '../../platform/process/user.ts';
 import { findSystemModule } from './system-module.ts';
 
 const FOLDER = '__failures__';
@@ -71,7 +72,9 @@ const quote = (word: string) => (/^[\p{L}\p{N}_./\\:-]+$/u.test(word) ? word : `
 
 /** The gallery is not searched: a system of the same name there is not the one that was tested. */
 async function renderScenario(file: string, systems: string | undefined): Promise<string> {
-  const { renderPage } = await import('../../cli/page/render.ts');
-  const shell = withOwnSystems(processShell(), { givenCode: () => parseCodeOptions({ systems }, process.env) });
-  return renderPage(await loadSource(file, {}, shell), shell);
+  const { renderPage } = await import('../../platform/page/render.ts');
+  const { env } = process;
+  const givenCode = () => parseCodeOptions({ systems }, env);
+  const context = withOwnSystems({ env, systems: loadBuiltInSystems }, { givenCode });
+  return renderPage(await loadSource(file, {}, context), PROCESS_PACE);
 }

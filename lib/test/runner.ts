@@ -1,6 +1,6 @@
 /** The test runner in use: Vitest, or else Node's own. */
 import { relative } from 'node:path';
-import { importExternal } from '../../cli/shell/import-external.ts';
+import { importExternal } from '../../platform/process/import-external.ts';
 
 /** `test`, `test.only` or `test.skip` of Vitest or `node:test`. */
 export type TestFunction = (

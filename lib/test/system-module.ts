@@ -1,7 +1,7 @@
 /** Finds the module of the system that a test is about, so that the command can load it too. */
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { orNull } from '../../cli/shell/errors.ts';
+import { orNull } from '../../platform/process/errors.ts';
 
 const readOrEmpty = (file: string) => orNull(() => readFileSync(file, 'utf8')) ?? '';
 

@@ -25,7 +25,7 @@ const CACHING = {
   main: './cli/main.ts',
   worker: './cli/hunt/worker.ts',
   thread: './cli/study/thread.ts',
-  typescript: './cli/typescript/hooks.ts',
+  typescript: './platform/typescript/hooks.ts',
 };
 
 const ENTRIES = {

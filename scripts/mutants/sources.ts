@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import type { SourceFile } from 'typescript/unstable/ast';
 import { API } from 'typescript/unstable/sync';
 
-export const FOLDERS = ['sim/', 'protocols/', 'real/', 'session/', 'cli/', 'tui/', 'web/'] as const;
+export const FOLDERS = ['sim/', 'protocols/', 'real/', 'session/', 'platform/', 'cli/', 'tui/', 'web/'] as const;
 
 export interface Sources {
   /** By their paths in the project, such as `sim/engine.ts`. */

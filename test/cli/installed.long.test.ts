@@ -10,29 +10,31 @@ import { brotliCompressSync } from 'node:zlib';
 import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
 import type { NewOptions } from '../../cli/commands/tools.ts';
-import { PROJECT } from '../../cli/shell/modules.ts';
+import { PROJECT } from '../../platform/process/installation.ts';
 import { moduleCode, temporaryFolder } from '../support/cli/fake-shell.ts';
 import { replace, withShell, writeFiles } from '../support/cli/outside.ts';
 
 type Parts = typeof import('../../cli/new/new-project.ts') &
-  typeof import('../../cli/shell/user.ts') &
+  typeof import('../../platform/process/user.ts') &
   typeof import('../../cli/shell/modules.ts') &
+  typeof import('../../platform/process/installation.ts') &
   typeof import('../../cli/cores/code-hash.ts') &
-  typeof import('../../cli/page/bundle.ts') &
-  typeof import('../../cli/typescript/hooks.ts') &
-  typeof import('../../cli/typescript/resolve.ts');
+  typeof import('../../platform/page/bundle.ts') &
+  typeof import('../../platform/typescript/hooks.ts') &
+  typeof import('../../platform/typescript/resolve.ts');
 
 const MODULES = [
-  'new/new-project',
-  'shell/user',
-  'shell/modules',
-  'cores/code-hash',
-  'page/bundle',
-  'typescript/resolve',
-  'typescript/hooks',
+  'cli/new/new-project',
+  'platform/process/installation',
+  'platform/process/user',
+  'cli/shell/modules',
+  'cli/cores/code-hash',
+  'platform/page/bundle',
+  'platform/typescript/resolve',
+  'platform/typescript/hooks',
 ];
 const [{ text: BUNDLE }] = buildSync({
-  stdin: { contents: MODULES.map((name) => `export * from './cli/${name}.ts';`).join(''), resolveDir: PROJECT },
+  stdin: { contents: MODULES.map((name) => `export * from './${name}.ts';`).join(''), resolveDir: PROJECT },
   bundle: true,
   write: false,
   format: 'esm',

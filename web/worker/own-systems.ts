@@ -1,5 +1,5 @@
 /**
- * The entry of a worker that also runs the user's own systems. `cli/page/own-script.ts` appends a
+ * The entry of a worker that also runs the user's own systems. `platform/page/own-script.ts` appends a
  * script that registers them through `$peerscope`.
  */
 import * as zod from 'zod';

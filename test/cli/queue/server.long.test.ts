@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import timers from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { closeOrDisconnect, QueueServer, waitWithTimeout } from '../../../cli/queue/server.ts';
-import { PROJECT } from '../../../cli/shell/modules.ts';
+import { PROJECT } from '../../../platform/process/installation.ts';
 import { replace, withShell } from '../../support/cli/outside.ts';
 import { closedPort } from '../../support/closed-port.ts';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { FAMOUS } from '../../../cli/load/famous.ts';
 import { famousBugs } from '../../../cli/site/gallery.ts';
+import { FAMOUS } from '../../../platform/load/famous.ts';
 
 const bugs = famousBugs();
 

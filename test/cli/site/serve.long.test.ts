@@ -1,8 +1,8 @@
 import { type AddressInfo, connect } from 'node:net';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { bytesInUse } from '../../../cli/load/run-size.ts';
 import { serve } from '../../../cli/site/serve.ts';
+import { bytesInUse } from '../../../platform/load/run-size.ts';
 import { eventually } from '../../support/eventually.ts';
 
 const files = new Map([

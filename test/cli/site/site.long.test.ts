@@ -29,7 +29,7 @@ const frameOf = (page: unknown) =>
     .replace(/(<main class="text">.*?<\/h1>(?:<a .*?<\/a>)?).*<\/main>/s, '$1…</main>')
     .replace(/(<nav class="(?:neighbours|parts)".*?>).*?<\/nav>/gs, '$1…</nav>');
 
-/** Lines that all pages share. `test/cli/page/html.test.ts` is about them. */
+/** Lines that all pages share. `test/platform/page/html.test.ts` is about them. */
 const COMMON_HEAD = /^<(!doctype|meta|link rel="icon"|noscript|\/?head>|\/?body>|\/html>).*\n/gm;
 
 test("Peerscope's own site", async () => {

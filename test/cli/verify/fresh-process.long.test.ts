@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { InternalError } from '../../../cli/shell/errors.ts';
-import { outOfMemory } from '../../../cli/shell/memory.ts';
 import { FreshProcess } from '../../../cli/verify/fresh-process.ts';
+import { InternalError } from '../../../platform/process/errors.ts';
+import { outOfMemory } from '../../../platform/process/memory.ts';
 import { digestRun } from '../../../sim/compare/run-digest.ts';
 import { planFrom } from '../../support/sim/recordings.ts';
 import { type Child, children } from './fake-child.ts';

@@ -14,6 +14,7 @@ const FOLDERS = [
   'session',
   'tui',
   'web',
+  'platform',
   'cli',
   'lib',
   'scripts',

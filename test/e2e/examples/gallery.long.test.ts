@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { FAMOUS, famousModules } from '../../../cli/load/famous.ts';
 import { famousBugs, raftBasics } from '../../../cli/site/gallery.ts';
+import { FAMOUS, famousModules } from '../../../platform/load/famous.ts';
 import { command } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { isFull } from '../../support/long.ts';

@@ -10,6 +10,7 @@ import { isFull } from '../../support/long.ts';
 import { lendPackages, type SmallRepository, smallRepository } from '../../support/repository.ts';
 
 const PROJECT = [
+  'platform',
   'cli',
   'lib',
   'protocols',

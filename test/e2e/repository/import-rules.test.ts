@@ -31,6 +31,7 @@ const targets: Readonly<Record<string, string>> = {
   'tui/app.tsx': plain,
   'web/worker/main.ts': plain,
   'lib/protocol.ts': plain,
+  'platform/load.ts': plain,
   'cli/main.ts': plain,
   'cli/shrink/shrink.ts': plain,
   'test/helper.ts': plain,
@@ -99,7 +100,9 @@ const refused: readonly (readonly [path: string, code: string, ...rules: string[
   ['cli/i5.ts', "import '../scripts/tool.ts'", 'no-imports-of-test-bench-or-scripts'],
   ['cli/i6.ts', "import { test } from 'vitest'", 'no-development-packages-at-run-time'],
   ['cli/hunt/i7.ts', "await import('../shrink/shrink.ts')", 'commands-call-no-commands'],
-  ['lib/i8.ts', "import '../cli/main.ts'", 'commands-call-no-commands'],
+  ['lib/i8.ts', "import '../cli/main.ts'", 'no-imports-of-cli'],
+  ['platform/i9.ts', "import '../cli/main.ts'", 'no-imports-of-cli'],
+  ['session/i10.ts', "import '../platform/load.ts'", 'no-imports-of-platform'],
   ['sim/j1.ts', "import './j2.ts'", 'no-cycles'], // the way back is a type
   ['cli/k1.ts', "import 'vite'", 'no-undeclared-packages', 'no-development-packages-at-run-time'],
   ['cli/k2.ts', "import './nowhere.ts'", 'no-missing-modules'],

@@ -15,6 +15,7 @@ const SOURCES = [
   'real',
   'session',
   'tui',
+  'platform',
   'cli',
   'lib',
   'web',

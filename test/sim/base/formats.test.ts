@@ -1,10 +1,10 @@
 /** Each reader refuses a later format by name. `test/compatibility/` has the files without a number. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadRecording } from '../../../cli/files/recording-file.ts';
 import { readJournals } from '../../../cli/study/journal.ts';
 import { ping } from '../../../docs/examples/ping.ts';
 import { serve } from '../../../lib/live.ts';
+import { loadRecording } from '../../../platform/load/read-recording.ts';
 import { NO_PROGRESS } from '../../../sim/lesson/progress.ts';
 import { serializeProgress } from '../../../sim/lesson/stored-progress.ts';
 import { zLiveLog } from '../../../sim/recording/live-log.ts';

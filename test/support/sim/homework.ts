@@ -2,8 +2,8 @@
 
 import { deflateRawSync } from 'node:zlib';
 import { zipSync } from 'fflate';
-import { renderHtmlFile, runData } from '../../../cli/page/html.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
+import { renderHtmlFile, runData } from '../../../platform/page/html.ts';
 import type { InputFile } from '../../../sim/lesson/homework/files.ts';
 import { NO_PROGRESS, type StudentProgress } from '../../../sim/lesson/progress.ts';
 import { readRecording } from '../../../sim/recording/read.ts';

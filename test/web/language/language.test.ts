@@ -1,8 +1,8 @@
 /** The translation files are complete, and a text finds its translation. `npm run languages` lists the same findings. */
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { renderHtmlFile } from '../../../cli/page/html.ts';
-import { EMPTY_TRANSLATIONS, readTranslationFiles } from '../../../cli/page/languages.ts';
+import { renderHtmlFile } from '../../../platform/page/html.ts';
+import { EMPTY_TRANSLATIONS, readTranslationFiles } from '../../../platform/page/languages.ts';
 import { leftInPictures } from '../../../scripts/languages/pictures.ts';
 import { addMissingKeys, isWarning, keysOf, review, SHIPPED_LANGUAGES } from '../../../scripts/languages/review.ts';
 import {

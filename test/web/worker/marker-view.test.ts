@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runData } from '../../../cli/page/html.ts';
+import { runData } from '../../../platform/page/html.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { computeOutline } from '../../../web/worker/outline.ts';
 

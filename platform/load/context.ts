@@ -1,0 +1,20 @@
+import type { System } from '../../sim/index.ts';
+import type { Code } from '../../sim/report/code.ts';
+import type { Env } from '../process/user.ts';
+
+/** What loading a scenario or a recording depends on. */
+export interface LoadContext {
+  readonly env: Env;
+  /** The systems that scenarios may name. Loaded only when needed: `--help` needs none. */
+  readonly systems: () => Promise<ReadonlyMap<string, System>>;
+  /** The same without the user's own: it loads no code of theirs. Default: `systems`. */
+  readonly builtInSystems?: LoadContext['systems'];
+  /** The code that `--systems` or `--bin` names. */
+  readonly givenCode?: () => Code | null;
+  /** The arguments of the command, without its options. */
+  readonly named?: () => readonly string[];
+  /** From now on, a full heap ends the process with a plain message. */
+  readonly guardMemory?: () => void;
+}
+
+export const loadBuiltInSystems = async () => (await import('../../protocols/registry.ts')).systems;

@@ -1,0 +1,52 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { nearestFew } from '../../sim/scenario/errors/nearest.ts';
+import { InputError } from '../process/errors.ts';
+import { PROJECT } from '../process/installation.ts';
+import { type Env, resolveUserPath } from '../process/user.ts';
+import { famousScenarios, findFamousScenario } from './famous.ts';
+
+const FOLDER = join(PROJECT, 'scenarios');
+const ENDING = /\.ya?ml$/;
+
+/** The file that a user means; the same text if there is none. @throws InputError for several. */
+export function resolveScenario(name: string, env: Env): string {
+  if (existsSync(resolveUserPath(name, env))) return name;
+  const wanted = name.replace(ENDING, '');
+  const names = scenarioNames();
+  const fitting = names.includes(wanted) ? [wanted] : names.filter((known) => known.endsWith(`/${wanted}`));
+  if (fitting.length === 0) {
+    const famous = findFamousScenario(name);
+    return famous === undefined ? name : shippedScenarioPath(famous, env);
+  }
+  // `chord` alone means the demonstration of Chord.
+  const found = fitting.length === 1 ? fitting[0] : fitting.find((known) => known === `originals/${wanted}`);
+  if (found !== undefined) return shippedScenarioPath(`${found}.yaml`, env);
+  throw new InputError(`${name}: several scenarios have this name\n${fitting.map((each) => `  ${each}`).join('\n')}`);
+}
+
+/** The file of a shipped lesson, for `lessons/NAME`; otherwise the same text. */
+export function resolveLesson(name: string, env: Env): string {
+  const file = `${name}.recording`;
+  const isShipped = !existsSync(resolveUserPath(name, env)) && existsSync(join(FOLDER, file));
+  return isShipped ? shippedScenarioPath(file, env) : name;
+}
+
+/** A file in the folder of scenarios, as the user would write it. */
+export function shippedScenarioPath(file: string, env: Env): string {
+  return relative(resolveUserPath('.', env), resolve(FOLDER, file));
+}
+
+/** The most similar names, for a hint. */
+export function similarNames(name: string): readonly string[] {
+  return nearestFew(name.replace(ENDING, ''), [...scenarioNames(), ...famousScenarios().keys()]);
+}
+
+/** Relative to the folder, without an extension: `originals/chord`. */
+function scenarioNames(): readonly string[] {
+  if (!existsSync(FOLDER)) return [];
+  return readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.yaml'))
+    .map((file) => join(file).replaceAll('\\', '/').replace(ENDING, ''))
+    .sort();
+}

@@ -1,0 +1,113 @@
+/** Makes a plan from the arguments of a command. */
+
+import { formatDuration, type Plan, parseDuration } from '../../sim/index.ts';
+import type { Code } from '../../sim/report/code.ts';
+import type { Problem, Scenario } from '../../sim/scenario/load.ts';
+import { InputError, invalidOption } from '../process/errors.ts';
+import { commandName } from '../process/user.ts';
+import { BIN_HINT, findCode, isProgramSystem, nextCommand } from './code.ts';
+import type { LoadContext } from './context.ts';
+import { resolveScenario } from './find.ts';
+import { findStudyQuestion, readScenario, toPortablePath } from './read.ts';
+import { fitsInMemory, isSmall } from './run-size.ts';
+
+/** The options that change a scenario or its run. */
+export interface Edits {
+  readonly seed?: string | undefined;
+  /** Edits of the scenario, `path=value`. */
+  readonly set?: readonly string[] | undefined;
+  readonly until?: string | undefined;
+}
+
+/** A scenario that can be run. Its `file` names it in reports and in commands. */
+export interface Source extends Scenario {
+  /** Where it was read, from the user's working directory. */
+  readonly path: string;
+  /** The scenario for recordings, traces and HTML files: without the folders of this computer. */
+  readonly portable: Pick<Scenario, 'file' | 'text'>;
+  readonly plan: Plan;
+  /** `--seed`, if it was given. */
+  readonly seed: string | undefined;
+  readonly overrides: readonly string[];
+  readonly code: Code | null;
+  /** How the user starts Peerscope, for the commands of the report. */
+  readonly program: string;
+  /** Virtual time to stop at: the duration, or `--until`, which does not change the plan. */
+  readonly limitUs: number;
+}
+
+/** Names that a user may have meant instead of a file. */
+const COMMANDS = [
+  'run',
+  'list',
+  'replay',
+  'live',
+  'why',
+  'verify',
+  'diff',
+  'page',
+  'export',
+  'web',
+  'hunt',
+  'study',
+  'worker',
+  'shrink',
+  'check',
+  'maelstrom',
+  'schema',
+  'new',
+  'help',
+];
+
+/** @param name a path, or the name of one of the project's scenarios. @throws InputError with everything that is wrong. */
+export async function loadSource(
+  name: string,
+  { seed, set = [], until }: Edits,
+  context: LoadContext,
+): Promise<Source> {
+  const file = resolveScenario(name, context.env);
+  const written = readScenario(file, context.env, COMMANDS);
+  if (findStudyQuestion(written) !== null)
+    throw new InputError(`${file} is a study, not a scenario\n  hint: ${nextCommand(context, 'study', file)}`);
+  const [{ loadScenario, formatProblems }, { withDataFiles }, systems] = await Promise.all([
+    import('../../sim/scenario/load.ts'),
+    import('./data-files.ts'),
+    context.systems(),
+  ]);
+  const text = withDataFiles(written, file, set, context.env);
+  const options = { file, systems, overrides: set, checkSize: fitsInMemory };
+  const loaded = loadScenario(text, { ...options, ...(seed === undefined ? {} : { seed }) });
+  if (!loaded.ok && context.givenCode?.()?.kind !== 'program' && loaded.problems.some(needsProgram))
+    throw new InputError(`${file}: ${BIN_HINT}`);
+  if (!loaded.ok) throw new InputError(formatProblems(loaded.problems.map(withHint), text));
+  const { plan, scenario } = loaded;
+  if (!isSmall(plan)) context.guardMemory?.();
+  const limitUs = parseUntil(until, plan.durationUs);
+  const code = (await context.builtInSystems?.())?.has(plan.system.name) ? null : findCode(context);
+  const program = commandName(context.env);
+  const portable = { file: toPortablePath(file, context.env), text: scenario.text };
+  // A scenario without a title has its path as one.
+  const [title, shows] = [scenario.title, scenario.shows].map((each) => (each === file ? portable.file : each));
+  // A shipped scenario outside the user's folder keeps the name by which it was found.
+  const names = { title, shows, file: portable.file === file ? file : name, path: file, portable };
+  return { ...scenario, ...names, plan, seed, overrides: set, code, program, limitUs };
+}
+
+const needsProgram = ({ path, found }: Problem) => path === 'system' && isProgramSystem(found?.split('"')[1]);
+
+/** An unknown system may be the user's own, with `--systems` forgotten. */
+function withHint(problem: Problem): Problem {
+  if (problem.path !== 'system' || problem.hint !== null) return problem;
+  return { ...problem, hint: '--systems names a module with your own' };
+}
+
+/** `--until`. @throws InputError if it is not within the duration. */
+export function parseUntil(until: string | undefined, durationUs: number): number {
+  if (until === undefined) return durationUs;
+  const us = parseDuration(until);
+  if (us === null || us === 0) throw invalidOption('--until', until, 'a duration greater than 0, such as 2m or 1.5s');
+  if (us <= durationUs) return us;
+  throw new InputError(
+    `--until: found ${until}, expected at most the scenario's duration, ${formatDuration(durationUs)}\n  hint: --set duration=${until} makes it longer`,
+  );
+}

@@ -1,0 +1,95 @@
+/** Loads the systems of the code that `code.ts` has found. */
+
+import { relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { System } from '../../sim/index.ts';
+import type { Code } from '../../sim/report/code.ts';
+import { InputError } from '../process/errors.ts';
+import { importExternal } from '../process/import-external.ts';
+import { findCode } from './code.ts';
+import type { LoadContext } from './context.ts';
+
+type Systems = ReadonlyMap<string, System>;
+
+/**
+ * The context with the systems that these options and arguments need.
+ * @param warn gets a line for the user if the code was guessed.
+ */
+export function withOwnSystems<Context extends LoadContext>(
+  outside: Context,
+  choice: Pick<LoadContext, 'givenCode' | 'named'>,
+  warn?: (line: string) => void,
+): Context {
+  const builtInSystems = outside.builtInSystems ?? outside.systems;
+  const context = { ...outside, ...choice, builtInSystems };
+  let loaded: Promise<Systems> | undefined;
+  const load = async () => {
+    const code = findCode(context);
+    if (code?.isGuessed) warn?.(`Using the gallery's ${code.name}; --systems names a module with your own\n`);
+    // The user's code may fill the heap in a single step.
+    if (code !== null) context.guardMemory?.();
+    return addOwnSystems(await builtInSystems(), code);
+  };
+  return { ...context, systems: () => (loaded ??= load()) };
+}
+
+/** @throws InputError if the code cannot be loaded, or has no systems. */
+export async function addOwnSystems(known: Systems, code: Code | null): Promise<Systems> {
+  if (code === null) return known;
+  if (code.kind === 'program') {
+    const { loadProgramSystems } = await import('./program.ts');
+    return new Map([...known, ...(await loadProgramSystems(code)).map((each) => [each.name, each] as const)]);
+  }
+  const module = code.path;
+  const file = relative('.', module);
+  // Loaded late, because `--help` needs no system.
+  const { systemsIn } = await import('../../protocols/registry.ts');
+  const all = new Map(known);
+  const own = systemsIn(await importModule(module, file));
+  if (own.length === 0)
+    throw new InputError(
+      `${file}: it exports no system\n  hint: export const ring = defineSystem({ name: 'ring', … })`,
+    );
+  for (const system of own) {
+    if (all.has(system.name)) throw new InputError(`${file}: there is already a system with the name "${system.name}"`);
+    all.set(system.name, system);
+  }
+  return all;
+}
+
+async function importModule(module: string, file: string): Promise<object> {
+  try {
+    // Also a module in JavaScript may import one in TypeScript, or Peerscope.
+    const { runTypeScript } = await import('../typescript/hooks.ts');
+    await runTypeScript();
+    return await importExternal(pathToFileURL(module).href);
+  } catch (error) {
+    throw new InputError(`${file}: it cannot be loaded\n  ${await describeLoadError(module, error as Error)}`);
+  }
+}
+
+/** What is wrong, with its place. */
+async function describeLoadError(module: string, error: Error): Promise<string> {
+  if (/ES Module|outside a module/.test(error.message)) return 'its package.json needs "type": "module"';
+  const wrong = await findSyntaxError(module);
+  if (wrong !== null) return wrong;
+  const { systemFrames } = await import('../../sim/engine/contract-violation.ts');
+  const place = systemFrames(error)[0];
+  return place === undefined ? error.message : `${error.message}\n  at ${place}`;
+}
+
+/** Node does not tell where it is. */
+async function findSyntaxError(module: string): Promise<string | null> {
+  const { readImportedFiles } = await import('../typescript/bundler.ts');
+  const { transpile } = await import('../typescript/script.ts');
+  for (const [file, text] of await readImportedFiles(module)) {
+    try {
+      if (!file.endsWith('.json')) transpile(text, file);
+    } catch (error) {
+      const { message, loc } = error as Error & { loc?: { line: number; column: number } };
+      const position = loc && `${loc.line}:${loc.column}`;
+      if (position) return `${message.replace(` (${position})`, '')}\n  at ${relative('.', file)}:${position}`;
+    }
+  }
+  return null;
+}

@@ -1,0 +1,54 @@
+/** The run in a file that may be a scenario or a recording. */
+
+import { type MakePlayable, playableFromPlan, playableFromRecording } from '../../sim/compare/lockstep.ts';
+import type { Plan } from '../../sim/index.ts';
+import { Replay } from '../../sim/recording/replay.ts';
+import { planWithInjections } from '../../sim/why/question.ts';
+import { InputError } from '../process/errors.ts';
+import { nextCommand } from './code.ts';
+import type { LoadContext } from './context.ts';
+import { type Edits, loadSource, parseUntil } from './load.ts';
+import { isRecording } from './read-recording.ts';
+import { loadPlayableRecording } from './recording.ts';
+
+export interface LoadedRun {
+  /** The file and its edits, for messages. */
+  readonly name: string;
+  readonly seed: string;
+  readonly make: MakePlayable;
+  readonly limitUs: number;
+}
+
+/** @throws InputError if the file is neither, or if a recording should be edited. */
+export async function loadRun(file: string, options: Edits, context: LoadContext): Promise<LoadedRun> {
+  if (isRecording(file, context.env)) {
+    const { recording, plan } = await loadUnedited(file, options, context);
+    const limitUs = parseUntil(options.until, plan.durationUs);
+    return { name: file, seed: plan.seed, make: playableFromRecording(recording, plan), limitUs };
+  }
+  const { plan, limitUs } = await loadSource(file, options, context);
+  return { name: `${file}${formatEdits(options)}`, seed: plan.seed, make: playableFromPlan(plan), limitUs };
+}
+
+/**
+ * The plan that gives the run of a recording, with the faults that were injected by hand.
+ * @throws InputError if this version plays another run.
+ */
+export async function loadRecordedPlan(file: string, options: Edits, context: LoadContext): Promise<Plan> {
+  const { recording, plan } = await loadUnedited(file, options, context);
+  const replay = new Replay(recording, plan);
+  replay.play();
+  if (replay.divergence === null) return planWithInjections(replay.simulation);
+  const hint = `${nextCommand(context, 'replay', file, '--no-tui')} shows where`;
+  throw new InputError(`${file}: its replay differs from the recorded run\n  hint: ${hint}`);
+}
+
+function loadUnedited(file: string, options: Edits, context: LoadContext) {
+  const edits = formatEdits(options);
+  if (edits !== '') throw new InputError(`${file}: a recording cannot be edited;${edits} works only with scenarios`);
+  return loadPlayableRecording(file, context);
+}
+
+function formatEdits({ set = [], seed }: Edits): string {
+  return [...set.map((edit) => ` --set ${edit}`), ...(seed === undefined ? [] : [` --seed ${seed}`])].join('');
+}

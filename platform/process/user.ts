@@ -1,0 +1,34 @@
+/** How the user has started Peerscope: from which folder, and with which words. */
+import { resolve } from 'node:path';
+import { isClone } from './installation.ts';
+
+/** Environment variables. */
+export type Env = Readonly<Record<string, string | undefined>>;
+
+/** Whether it was `npm run sim` or `npm start`, here or in a user's project. */
+export function isStartedByNpm({ npm_lifecycle_event: script }: Env): boolean {
+  return script === 'sim' || script === 'start';
+}
+
+/** Whether npm runs a script of another project, with paths that the script has. */
+export function isInProject({ npm_package_name: name = 'peerscope' }: Env): boolean {
+  return name !== 'peerscope';
+}
+
+/** Resolves a path from the user's folder. npm and `./peerscope` change to the project's folder first. */
+export function resolveUserPath(path: string, env: Env): string {
+  const isMoved = env.PEERSCOPE_COMMAND !== undefined || (isStartedByNpm(env) && !isInProject(env));
+  return resolve((isMoved ? env.INIT_CWD : undefined) ?? '.', path);
+}
+
+export const NPM = 'npm run sim --';
+
+/**
+ * What each message that proposes a command begins it with: `npm run sim --` or `./peerscope` in a clone,
+ * `peerscope` or `npx peerscope` with the npm package.
+ */
+export function commandName({ PEERSCOPE_COMMAND: command, npm_lifecycle_event: script }: Env): string {
+  if (!isClone) return script === undefined ? 'peerscope' : 'npx peerscope';
+  if (command === undefined) return NPM;
+  return command.includes(' ') ? `"${command}"` : command;
+}
