@@ -3,7 +3,10 @@
 import { loadSource, type Source } from '../../platform/load/load.ts';
 import { isRecording } from '../../platform/load/read-recording.ts';
 import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
+import { indices } from '../../sim/base/collections.ts';
 import { findDifferences } from '../../sim/compare/differences.ts';
+import { compareEffects } from '../../sim/compare/effects.ts';
+import type { Side } from '../../sim/compare/lockstep.ts';
 import { type MakeRun, StateComparison } from '../../sim/compare/states.ts';
 import { formatDuration, Simulation } from '../../sim/index.ts';
 import { type RunMetadata, reportOf } from '../../sim/report/report.ts';
@@ -15,6 +18,7 @@ import { StatusLine } from '../shell/status-line.ts';
 import { loadRevision, type Revision } from './revision.ts';
 import {
   describeStateDifference,
+  describeStepDifference,
   summarizeReport,
   type VersionDifference,
   versionDifferenceLines,
@@ -36,16 +40,23 @@ export async function diffAgainst(
     withRunErrors(source.plan, file, () => new Simulation(source.plan, observer && { observer }));
 
   const comparison = new StateComparison(makeEarlier, makeRun, limitUs);
-  const [before, now] = [makeEarlier(), makeRun()];
+  const steps = compareEffects(makeEarlier, makeRun, limitUs);
+  const [before, now] = [steps.left.simulation, steps.right.simulation];
   const status = new StatusLine(shell);
   const part = (what: string, run: Simulation, goOn: () => boolean) => () => {
     status.show(() => `${what}: ${formatDuration(run.nowUs)} of ${formatDuration(limitUs)}`);
     return goOn();
   };
-  const toEnd = (name: string, run: Simulation) =>
-    part(`results of ${name}`, run, () => run.runUntil(limitUs, BATCH) === BATCH);
+  const toEnd = (name: string, side: Side) =>
+    part(`results of ${name}`, side.simulation, () => indices(BATCH).every(() => side.step(limitUs)));
   const toFirstDifference = part('comparing states', comparison.left.simulation, () => comparison.play(BATCH));
-  const parts = [toFirstDifference, toEnd(revision, before), toEnd('now', now)];
+  let step: VersionDifference['step'] = null;
+  const toFirstStep = part('comparing effects', now, () => {
+    steps.play(BATCH);
+    step = describeStepDifference(steps);
+    return !steps.finished;
+  });
+  const parts = [toFirstDifference, toFirstStep, toEnd(revision, steps.left), toEnd('now', steps.right)];
   const signal = await playAll(parts, shell).finally(() => status.leave());
   if (signal !== null) return exitAfter(signal);
 
@@ -57,13 +68,14 @@ export async function diffAgainst(
   const result: VersionDifference = {
     against: revision,
     ...describeStateDifference(comparison),
+    step,
     outcomes,
     events: now.events,
     ...(limitUs < source.plan.durationUs && { untilUs: limitUs }),
   };
   if (options.json === true) printJson(shell, result);
   else printLines(shell, versionDifferenceLines(result, options.color, shell));
-  return result.state === null && outcomes.length === 0 ? EXIT.ok : EXIT.expectationFailed;
+  return result.state === null && step === null && outcomes.length === 0 ? EXIT.ok : EXIT.expectationFailed;
 }
 
 /** @throws InputError if that version cannot run the scenario. */

@@ -3,10 +3,19 @@
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { type Difference, findDifferences } from '../../sim/compare/differences.ts';
+import { findEffectDifferences } from '../../sim/compare/effects.ts';
+import type { Lockstep, Side } from '../../sim/compare/lockstep.ts';
 import type { ProcessActivity, StateComparison } from '../../sim/compare/states.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { factText, nameOf, readableState, type TextContext, textContextOf } from '../../sim/steps/text.ts';
+import {
+  datedEventText,
+  factText,
+  nameOf,
+  readableState,
+  type TextContext,
+  textContextOf,
+} from '../../sim/steps/text.ts';
 import type { Shell } from '../shell/shell.ts';
 import { columnLayout, leafLines, pairs, sideBySide } from './columns.ts';
 
@@ -23,6 +32,8 @@ export interface VersionDifference {
   } | null;
   /** Parts that only one version has in its states. They are not compared. */
   readonly notCompared: readonly string[];
+  /** The first step with another event or other effects; null if there is none. */
+  readonly step: StepDifference | null;
   readonly outcomes: readonly Difference[];
   /** The number of events with this version. */
   readonly events: number;
@@ -33,6 +44,29 @@ export interface VersionDifference {
 interface Cause {
   readonly event: number;
   readonly text: string;
+}
+
+interface StepDifference {
+  readonly event: number;
+  /** The event with the earlier version, and with this one. */
+  readonly before: string;
+  readonly now: string;
+  /** In the first effect that differs. */
+  readonly differences: readonly Difference[];
+}
+
+export function describeStepDifference({ diverged, agreed, left, right }: Lockstep): StepDifference | null {
+  if (!diverged) return null;
+  const describe = ({ last: [event], simulation }: Side) => {
+    if (agreed === 0) return 'the processes start';
+    return event === undefined ? 'no further event' : datedEventText(event, textContextOf(simulation));
+  };
+  return {
+    event: agreed + 1,
+    before: describe(left),
+    now: describe(right),
+    differences: findEffectDifferences(left, right),
+  };
 }
 
 export function describeStateDifference(comparison: StateComparison): Pick<VersionDifference, 'state' | 'notCompared'> {
@@ -78,7 +112,7 @@ export function summarizeReport({
 }
 
 export function versionDifferenceLines(
-  { against, state, notCompared, outcomes, events, untilUs }: VersionDifference,
+  { against, state, notCompared, step, outcomes, events, untilUs }: VersionDifference,
   color: boolean,
   shell: Shell,
 ): readonly string[] {
@@ -103,6 +137,14 @@ export function versionDifferenceLines(
       ...pairs(state.before.map(cause), state.now.map(cause), width),
     );
   }
+  if (step === null) lines.push('', 'The effects of each step are identical.');
+  else
+    lines.push(
+      '',
+      heading(`The first step that differs: event ${step.event}`),
+      ...sideBySide(step.before, step.now, width),
+      ...leafLines(step.differences, width),
+    );
   if (outcomes.length === 0) return [...lines, '', 'The results are identical.'];
   return [...lines, '', heading('Results that differ'), ...leafLines(outcomes, width)];
 }

@@ -41,10 +41,12 @@ export class Lockstep {
   readonly right: Side;
   private over = false;
   private readonly untilUs: number;
+  private readonly agree: (left: Side, right: Side) => boolean;
   private readonly checksumRecorder = new ChecksumRecorder(MAX_LOCKSTEP_CHECKSUMS);
 
-  /** @param untilUs virtual time to stop at. */
-  constructor(left: MakePlayable, right: MakePlayable, untilUs = Number.POSITIVE_INFINITY) {
+  /** @param untilUs virtual time to stop at. @param agree compares more than the fingerprints. */
+  constructor(left: MakePlayable, right: MakePlayable, untilUs = Infinity, agree: Lockstep['agree'] = () => true) {
+    this.agree = agree;
     this.untilUs = untilUs;
     this.left = new Side(left);
     this.right = new Side(right);
@@ -77,7 +79,8 @@ export class Lockstep {
     const { left, right } = this;
     const { fingerprint, events } = left.simulation;
     this.checksumRecorder.update(left.simulation);
-    if (fingerprint === right.simulation.fingerprint && events === right.simulation.events) this.agreed = events;
+    const isSameEvent = fingerprint === right.simulation.fingerprint && events === right.simulation.events;
+    if (isSameEvent && this.agree(left, right)) this.agreed = events;
     else this.diverged = true;
   }
 }

@@ -8,6 +8,11 @@ export function hashEffects(effects: readonly Effect[]): number {
   return hashText(toCanonicalJson(visible.map(({ kind, target, value, us, name }) => [kind, target, value, us, name])));
 }
 
+/** A tag and the fields of a timer only return to their own process. `name` has the timer's kind. */
+export function omitPrivateData({ kind, target, value, us, name }: Effect): Effect {
+  return { kind, target, value: kind === 'setTimer' ? null : value, tag: null, us, name };
+}
+
 /** JSON that does not depend on the order of keys. */
 export function toCanonicalJson(value: unknown): string {
   return JSON.stringify(value, (_key, part: unknown) =>

@@ -11,6 +11,12 @@ export const RELEASES = join(import.meta.dirname, 'old');
 /** What version 0.2.0 read and wrote. */
 export const OLD = join(RELEASES, '0.2.0');
 
+/** The commits of the releases that serve as oracles. Their tests need the history of the clone. */
+export const COMMITS = { '0.5.0': 'cb141689', '0.6.0': 'ad9847e5' };
+export const LAST_RELEASE = '0.6.0';
+
+export const FIVE_SYSTEMS = ['chord', 'gossip', 'news', 'supernode', 'superpeer'];
+
 export const textOf = (...path: readonly string[]) => readFileSync(join(OLD, ...path), 'utf8');
 
 /** Runs the command as a user does in this folder. */

@@ -9,6 +9,7 @@ import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 import { inShell, type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { replace, writeFiles } from '../../support/cli/outside.ts';
 import { smallRepository } from '../../support/repository.ts';
+import { editSystem } from '../../support/systems/edit-system.ts';
 import { greeters, systems as usual } from '../../support/systems/greeters.ts';
 import { customGreeters } from '../custom-greeters.ts';
 import { shown } from '../sessions.ts';
@@ -71,10 +72,11 @@ export const formatProblems = (...args) => globalThis.earlier.formatProblems(...
         "against": "HEAD",
         "state": null,
         "notCompared": [],
+        "step": null,
         "outcomes": [],
         "events": 1198
       }
-      ! <again>comparing states: 0us of 3m20s<again>results of HEAD: 0us of 3m20s<again>results of HEAD: 2m47s of 3m20s<again>results of now: 0us of 3m20s<again>results of now: 2m47s of 3m20s<again>
+      ! <again>comparing states: 0us of 3m20s<again>comparing effects: 0us of 3m20s<again>comparing effects: 2m47s of 3m20s<again>results of HEAD: 3m20s of 3m20s<again>results of now: 3m20s of 3m20s<again>
       [exit 0]"
     `);
   });
@@ -93,6 +95,8 @@ export const formatProblems = (...args) => globalThis.earlier.formatProblems(...
       Its inputs at that time
         event 3: timer of greeter-0: beat                 event 3: timer of greeter-0: beat
 
+      The effects of each step are identical.
+
       The results are identical.
       [exit 1]"
     `);
@@ -102,6 +106,13 @@ export const formatProblems = (...args) => globalThis.earlier.formatProblems(...
     const failed = (...args: Parameters<typeof reportOf>) => ({ ...reportOf(...args), result: 'failed' });
     expect(await against(usual, {}, {}, 'few.yaml', { reportOf: failed })).toMatch(
       /All states are identical.*\n {2}result: failed +\| result: passed\n\[exit 1\]$/s,
+    );
+  });
+
+  test('fails if only an effect differs', async () => {
+    const effects = (all) => [...all, { kind: 'cancelTimer', name: 'unset', target: 0 }];
+    expect(await against(new Map([['greeters', editSystem(greeters, { effects })]]))).toMatch(
+      /All states are identical.*step that differs.*cancelTimer.*results are identical.\n\[exit 1\]$/s,
     );
   });
 

@@ -59,7 +59,7 @@ test('the outcome of a run is what a user notices first', () => {
 });
 
 test('two versions of the code', async () => {
-  const same = { against: 'HEAD~1', state: null, notCompared: [], outcomes: [], events: 1 };
+  const same = { against: 'HEAD~1', state: null, notCompared: [], step: null, outcomes: [], events: 1 };
   const state = {
     ...{ us: 2_000_000, process: 'n1', differences: [{ path: 'a', left: 1, right: 2 }] },
     ...{
@@ -70,11 +70,17 @@ test('two versions of the code', async () => {
       ],
     },
   };
+  const step = {
+    event: 3,
+    before: 'a timer',
+    now: 'a timer',
+    differences: [{ path: 'send.target', left: 1, right: 2 }],
+  };
   const outcomes = [{ path: 'result', left: 'passed', right: 'failed' }];
   const { out } = await inShell(async (shell) => {
     for (const difference of [
       { ...same, untilUs: 3e6 },
-      { ...same, notCompared: ['b', 'c.d'], state, outcomes },
+      { ...same, notCompared: ['b', 'c.d'], state, step, outcomes },
     ])
       shell.out.write(`${versionDifferenceLines(difference, false, shell).join('\n')}\n\n`);
     return 0;
@@ -85,6 +91,8 @@ test('two versions of the code', async () => {
     Events after 3s were not compared.
 
     All states are identical, in 1 event.
+
+    The effects of each step are identical.
 
     The results are identical.
 
@@ -98,6 +106,10 @@ test('two versions of the code', async () => {
     Its inputs at that time
       event 3: a timer                                  event 3: a timer
       (nothing)                                       | event 4: a message
+
+    The first step that differs: event 3
+      a timer                                           a timer
+      send.target: 1                                  | send.target: 2
 
     Results that differ
       result: passed                                  | result: failed
