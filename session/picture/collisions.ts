@@ -37,6 +37,9 @@ export function boundingBox(points: readonly Point[]): Box {
 
 /** The part of the segment from `a` to `b` that is inside the box (Liang and Barsky); or null. */
 export function clipSegment(a: Point, b: Point, box: Box): Range | null {
+  // Most segments are wholly on one side of the box.
+  if (Math.max(a.x, b.x) < box.left || Math.min(a.x, b.x) > box.right) return null;
+  if (Math.max(a.y, b.y) < box.top || Math.min(a.y, b.y) > box.bottom) return null;
   let [from, to] = [0, 1];
   for (const [start, change, low, high] of [
     [a.x, b.x - a.x, box.left, box.right],

@@ -111,13 +111,21 @@ function planRing(problem: Problem): Plan | null {
   return plans.get(key) ?? null;
 }
 
-/** The largest ring whose tables are near their nodes; or else one whose tables fit at all. */
+/**
+ * The largest ring whose tables are near their nodes; or else one whose tables fit at all. A smaller
+ * ring leaves more room, so a binary search finds the radius.
+ */
 function findLargestRing(problem: Problem): Plan | null {
+  const largest = Math.min(problem.width, problem.height) / 2 - 6.5;
   for (const rule of LEADER_RULES) {
-    for (let radius = Math.min(problem.width, problem.height) / 2 - 6.5; radius >= MIN_RADIUS; radius--) {
-      const middles = assignSlots(problem, radius, rule);
-      if (middles !== null) return { radius, middles };
+    let best: Plan | null = null;
+    for (let [low, high] = [0, Math.floor(largest - MIN_RADIUS)]; low <= high; ) {
+      const shrink: number = best === null ? high : (low + high) >> 1;
+      const middles = assignSlots(problem, largest - shrink, rule);
+      if (middles === null) low = shrink + 1;
+      else [best, high] = [{ radius: largest - shrink, middles }, shrink - 1];
     }
+    if (best !== null) return best;
   }
   return null;
 }
@@ -125,6 +133,7 @@ function findLargestRing(problem: Problem): Plan | null {
 /** A position for a table. `turn` is its direction from the centre of the ring. */
 interface Slot extends Point {
   readonly turn: number;
+  readonly box: Box;
 }
 
 const findCentre = ({ width, height }: Problem): Point => ({ x: width / 2, y: height / 2 + 1 });
@@ -137,45 +146,74 @@ function listSlots(problem: Problem, radius: number): readonly Slot[] {
     const steps = Math.floor((to - from - size) / SLOT_STEP);
     return Array.from({ length: steps + 1 }, (_, i) => from + size / 2 + ((to - from - size) * i) / Math.max(1, steps));
   };
-  return spread(2.2, height - 2.2, table.height).flatMap((y) =>
-    spread(0, width, table.width).flatMap((x) => {
-      const isClear = distanceToBox(boxAround({ x, y }, table), centre) >= radius + RING_GAP;
-      return isClear ? { x, y, turn: Math.atan2(x - centre.x, centre.y - y) / (2 * Math.PI) } : [];
-    }),
-  );
+  const [slots, xs] = [[] as Slot[], spread(0, width, table.width)];
+  for (const y of spread(2.2, height - 2.2, table.height))
+    for (const x of xs) {
+      const box = boxAround({ x, y }, table);
+      if (distanceToBox(box, centre) >= radius + RING_GAP)
+        slots.push({ x, y, box, turn: Math.atan2(x - centre.x, centre.y - y) / (2 * Math.PI) });
+    }
+  return slots;
+}
+
+/** A table in a slot, with its leader line from `node` to `end`. `cost` includes the previous tables. */
+interface Placement extends Slot {
+  readonly node: Point;
+  readonly end: Point;
+  cost: number;
+  previous: Placement | undefined;
 }
 
 /** Dynamic programming: for each slot of the next table, the cheapest series of tables that ends there. */
 function assignSlots(problem: Problem, radius: number, rule: LeaderRule): readonly Point[] | null {
-  const { turns, nodes, table } = problem;
-  const [centre, slots] = [findCentre(problem), listSlots(problem, radius)];
-  const locate = (turn: number) => ({ x: centre.x + radius * heading(turn).x, y: centre.y + radius * heading(turn).y });
-  const overlap = (a: Point, b: Point) =>
-    Math.abs(a.x - b.x) < table.width + TABLE_GAP && Math.abs(a.y - b.y) < table.height + TABLE_GAP;
-  const hides = (a: Point, b: Point & { readonly node: Point }) =>
-    clipSegment(b.node, nearestPoint(boxAround(b, table), b.node), boxAround(a, table)) !== null;
-  let series = [{ cost: 0, used: [] as readonly (Slot & { readonly node: Point })[] }];
-  for (const turn of turns) {
-    const node = locate(turn);
-    const others = nodes.map(locate).filter((other) => distance(other, node) > 1.5);
-    series = slots.flatMap((given) => {
-      const end = nearestPoint(boxAround(given, table), node);
-      if (distance(end, node) > rule.maxLength) return [];
-      const around = { width: 2 * rule.clearance, height: 2 * rule.clearance };
-      if (others.some((other) => clipSegment(node, end, boxAround(other, around)) !== null)) return [];
-      const slot = { ...given, node, turn: given.turn + Math.round(turn - given.turn) };
-      const best = series.find(({ used }) =>
-        used.every(
-          (other) => other.turn < slot.turn && !overlap(other, slot) && !hides(other, slot) && !hides(slot, other),
-        ),
-      );
-      const far = distance(slot, node);
-      return best === undefined ? [] : { cost: best.cost + far * far, used: [...best.used, slot] };
+  const slots = listSlots(problem, radius);
+  const [first, ...others] = problem.turns;
+  let series = listPlacements(problem, radius, rule, slots, first);
+  for (const turn of others) {
+    if (series.length === 0) return null;
+    series = listPlacements(problem, radius, rule, slots, turn).filter((next) => {
+      next.previous = series.find((last) => last.turn < next.turn && canFollow(last, next));
+      next.cost += next.previous?.cost ?? 0;
+      return next.previous !== undefined;
     });
     series.sort((a, b) => a.cost - b.cost);
   }
-  return series[0]?.used.map(({ x, y }) => ({ x, y })) ?? null;
+  const middles: Point[] = [];
+  for (let each = series.at(0); each !== undefined; each = each.previous) middles.unshift({ x: each.x, y: each.y });
+  return middles.length === 0 ? null : middles;
 }
+
+/** The slots that the rule allows for the table of the node at `turn`, the nearest first. */
+function listPlacements(problem: Problem, radius: number, rule: LeaderRule, slots: readonly Slot[], turn: number) {
+  const centre = findCentre(problem);
+  const locate = (at: number) => ({ x: centre.x + radius * heading(at).x, y: centre.y + radius * heading(at).y });
+  const node = locate(turn);
+  const obstacles = problem.nodes
+    .map(locate)
+    .filter((other) => distance(other, node) > 1.5)
+    .map((other) => boxAround(other, { width: 2 * rule.clearance, height: 2 * rule.clearance }));
+  const placements: Placement[] = [];
+  for (const { x, y, box, turn: own } of slots) {
+    const end = nearestPoint(box, node);
+    if (distance(end, node) > rule.maxLength || obstacles.some((other) => crosses(node, end, other))) continue;
+    const cost = (x - node.x) ** 2 + (y - node.y) ** 2;
+    placements.push({ x, y, box, turn: own + Math.round(turn - own), node, end, cost, previous: undefined });
+  }
+  return placements.sort((a, b) => a.cost - b.cost);
+}
+
+/** Whether no table of a series collides with the next one. Most collisions are with the last table. */
+function canFollow(last: Placement, { x, y, box, node, end }: Placement): boolean {
+  for (let each: Placement | undefined = last; each !== undefined; each = each.previous) {
+    const isOverlapping =
+      Math.abs(each.x - x) < box.right - box.left + TABLE_GAP &&
+      Math.abs(each.y - y) < box.bottom - box.top + TABLE_GAP;
+    if (isOverlapping || crosses(node, end, each.box) || crosses(each.node, each.end, box)) return false;
+  }
+  return true;
+}
+
+const crosses = (a: Point, b: Point, box: Box) => clipSegment(a, b, box) !== null;
 
 export function boxAround({ x, y }: Point, { width, height }: Problem['table']): Box {
   return { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
