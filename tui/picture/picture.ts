@@ -4,12 +4,13 @@
  */
 
 import { arrangeScene } from '../../session/picture/arrange.ts';
+import { distanceToBox } from '../../session/picture/collisions.ts';
 import { buildLegend, plainText } from '../../session/picture/legend.ts';
 import { listCaptions } from '../../session/picture/partitions.ts';
 import type { ShownNode } from '../../session/picture/scene.ts';
-import type { SceneLayout } from '../../session/picture/scene-layout.ts';
+import { distance, type Point, type SceneLayout } from '../../session/picture/scene-layout.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
-import { formatDuration, type RichText, type SceneCurve } from '../../sim/index.ts';
+import { type Address, formatDuration, type RichText, type SceneCurve } from '../../sim/index.ts';
 import { findPinnedFailure } from '../model/pinned-failure.ts';
 import type { Ui } from '../model/ui.ts';
 import { fitGroups, flowGroups, ruleSpans } from '../screen/spans.ts';
@@ -38,6 +39,15 @@ export function drawPicture(view: ViewModel, ui: Ui, size: Size): Surface {
   const legend = flowGroups(legendGroups(view, layout, rows > top), size.columns - 1);
   for (const [row, spans] of legend.entries()) surface.spans(1, rows + 1 + row, spans);
   return surface;
+}
+
+/** The process whose symbol or label is in that cell of the picture, or beside it. */
+export function findNodeAt(view: ViewModel, ui: Ui, size: Size, { x, y }: Point): Address | null {
+  const layout = arrangePicture(view, ui, size);
+  const point = { x: x + 0.5, y: 2 * y + 1 };
+  const labelled = layout.texts.find((text) => distanceToBox(layout.boxOf(text), point) === 0)?.of;
+  const near = layout.nodes.filter((placed) => placed.node.process !== undefined && distance(placed, point) <= 2);
+  return (labelled ?? near.sort((a, b) => distance(a, point) - distance(b, point)).at(0))?.node.process ?? null;
 }
 
 /** The partitions, and the route of the followed request. They share a row. */
