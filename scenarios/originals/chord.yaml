@@ -5,6 +5,7 @@ title: A tour of the original
 system: chord
 variant: described
 duration: 1m
+pace: hops
 config: { idBits: 8, start: manual }
 participants:
   ana: { address: 10.0.0.1:5000, files: [notes.txt, photo.jpg] }

@@ -9,6 +9,7 @@ system: gossip
 variant: described
 traits: { ageTravels: true, deathCertificates: true } # they fix the zombie and the flicker
 duration: 10m
+pace: hops
 participants:
   X: { files: [notes.txt, report.pdf] }
   W: { files: [notes.txt] }

@@ -6,6 +6,7 @@ title: A tour of the original
 system: news
 variant: described
 duration: 30s
+pace: hops
 config: { areas: [ sport, politics ] }
 participants:
   ana: { registered: false }

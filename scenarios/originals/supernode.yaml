@@ -7,6 +7,7 @@ title: A tour of the original
 system: supernode
 variant: described
 duration: 15s
+pace: hops
 participants:
   supernode-1: { role: supernode, address: host-1:5000 }
   supernode-2: { role: supernode, address: host-1:5001 }

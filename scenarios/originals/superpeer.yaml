@@ -5,6 +5,7 @@ title: A tour of the original
 system: superpeer
 variant: described
 duration: 30s
+pace: hops
 participants:
   superpeer-1: { role: superpeer, host: rack-1 }
   superpeer-2: { role: superpeer, host: rack-2 }

@@ -65,7 +65,8 @@ export interface SimulationOptions {
  * which part handles it. Each part knows the engine, and finds the others here.
  */
 export class Engine<P extends ProtocolTypes = ProtocolTypes> {
-  readonly plan: Plan<P>;
+  /** Only its cool-down can change. */
+  plan: Plan<P>;
   readonly observer: Observer | null;
   draws: RecordedDraws | null;
   /** See `SimulationOptions`. */

@@ -14,6 +14,8 @@ import type { DropReason } from './measure/counters.ts';
  * must not change anything: the fingerprint is the same with and without an observer.
  */
 export interface Observer {
+  /** An action is about to be injected. It is no event, and may come later than the last one. */
+  injecting?(): void;
   /** While this is true, it gets no events, inputs and effects, and has almost no overhead. */
   readonly isMuted?: boolean;
   /** Gets the `Simulation`, before its first process starts. */

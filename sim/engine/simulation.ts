@@ -1,8 +1,9 @@
 import type { Effect } from '../contract/effect.ts';
 import type { Output } from '../contract/hosting.ts';
 import type { RunSummary } from '../contract/metrics.ts';
-import type { Address, Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
+import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
+import { withCoolDown } from '../scenario/cool-down.ts';
 import type { Plan, TimedAction } from '../scenario/plan.ts';
 import { type Checkpoint, restoreCheckpoint, takeCheckpoint } from './checkpoint.ts';
 import { type ContractViolation, formatContractViolation } from './contract-violation.ts';
@@ -14,6 +15,7 @@ import type { History } from './measure/history.ts';
 import type { PropertyMonitor } from './measure/monitors.ts';
 import type { Series } from './measure/series.ts';
 import type { ShortTimeout } from './network/short-timeouts.ts';
+import { listPendingWork, type PendingWork } from './pending-work.ts';
 import type { PendingTimer } from './processes/timers.ts';
 import type { RecordedDraws } from './recorded-draws.ts';
 
@@ -30,7 +32,8 @@ export class SimulationError extends Error {
  * earlier moment, exactly. The same plan gives the same run on every platform.
  */
 export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
-  readonly plan: Plan<P>;
+  /** Only `setCoolDown` changes it. */
+  plan: Plan<P>;
   readonly world: World<P>;
   private readonly engine: Engine<P>;
 
@@ -98,6 +101,11 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   /** Operations by id; in a long run only a sample (see `keepFirst`). `ended` counts all. */
   get history(): readonly OperationRecord<P>[] {
     return this.engine.history.records;
+  }
+
+  /** The number of operations so far, which is the id of the next one. */
+  get begun(): number {
+    return this.engine.history.length;
   }
 
   /** The numbers of all ended operations. */
@@ -186,6 +194,11 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
     return latestFirst.reverse().map(({ to, message, tag }) => ({ to, message, tag }));
   }
 
+  /** The open requests, messages in flight and timers that an operation has caused. */
+  pendingWorkOf(operation: OperationId): readonly PendingWork[] {
+    return listPendingWork(this.engine, operation);
+  }
+
   /** Counts messages in the network, and those that wait for a paused process or a connection. */
   countInFlight(): number {
     return this.engine.transport.countInFlight();
@@ -217,6 +230,12 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   /** Carries out an action before the next event. A plan with `injections` gives the same run. */
   inject(action: TimedAction['action'], label: string): FaultTally {
     return this.engine.injections.inject(action, label);
+  }
+
+  /** Moves the end of the run. Checkpoints do not include it; a finished run must restore one. */
+  setCoolDown(coolDownUs: number): void {
+    this.plan = withCoolDown(this.plan, coolDownUs);
+    this.engine.plan = this.plan;
   }
 
   /** From now on, records all random draws in this object, or replays them from it. */

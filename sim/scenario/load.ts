@@ -77,6 +77,8 @@ export interface Scenario {
   readonly head: string;
   /** `title:`, or the text after `Shows:`, or the name of the file. */
   readonly title: string;
+  /** How the UIs play it at first. */
+  readonly pace?: 'real time' | 'hops' | undefined;
   /** The text after `Shows:`, or else the title. */
   readonly shows: string;
   readonly text: string;
@@ -172,7 +174,15 @@ function loadTree(
   const title = result.data.title ?? shows ?? options.file;
   return {
     plan: truncatePlan(plan, options.until, problems),
-    scenario: { head, title, shows: shows ?? title, text, file: options.file, ...(play && { play }) },
+    scenario: {
+      head,
+      title,
+      pace: result.data.pace,
+      shows: shows ?? title,
+      text,
+      file: options.file,
+      ...(play && { play }),
+    },
   };
 }
 

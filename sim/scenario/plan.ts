@@ -27,6 +27,8 @@ export interface Plan<P extends ProtocolTypes = ProtocolTypes> extends Versioned
   /** The run's seed as text: `seed: 42` and `seed: "42"` are the same run. */
   readonly seed: string;
   readonly durationUs: number;
+  /** The last part of the duration: see `cool-down.ts`. */
+  readonly coolDownUs?: number;
   readonly network: NetworkPlan;
   readonly churn: readonly ChurnPlan[];
   readonly workload: readonly WorkloadPlan[];

@@ -19,6 +19,8 @@ export interface RunStep {
   readonly event: ObservedEvent;
   /** In order; the first is the event itself. The list grows until the next step begins. */
   readonly facts: readonly Fact[];
+  /** It has the number and the sequence number of the event before it. */
+  readonly isInjection?: true;
 }
 
 /**
@@ -63,9 +65,11 @@ export interface StepReader {
 
 export class StepRecorder implements Observer {
   isMuted = false;
+  /** Whether an injection is a step of its own. Otherwise it belongs to the event before it. */
+  separatesInjections = false;
   private readonly readers: readonly StepReader[];
   private run!: Simulation;
-  private step: { readonly event: ObservedEvent; readonly facts: Fact[] } | null = null;
+  private step: (RunStep & { readonly facts: Fact[] }) | null = null;
 
   constructor(...readers: readonly StepReader[]) {
     this.readers = readers;
@@ -83,6 +87,15 @@ export class StepRecorder implements Observer {
 
   event(event: ObservedEvent): void {
     if (event.kind !== 'start' || event.cause < 0 || this.step === null) this.step = { event, facts: [] };
+    this.add({ what: 'event', event });
+  }
+
+  injecting(): void {
+    if (!this.separatesInjections || this.step === null) return;
+    const { nowUs: timeUs, events: number } = this.run;
+    const nothing = { process: -1, peer: -1, cause: -1, subject: null, operation: null, says: null };
+    const event = { ...this.step.event, ...nothing, kind: 'action', number, timeUs, bornUs: timeUs } as const;
+    this.step = { event, facts: [], isInjection: true };
     this.add({ what: 'event', event });
   }
 

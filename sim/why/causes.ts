@@ -245,7 +245,10 @@ function collectCandidates(runner: CounterfactualRunner): readonly CandidateCaus
   const { actions, draws, steps, question } = runner;
   const own = question.kind === 'answer' ? question.record : null;
   const done = [...actions].flatMap(([recorded, { step, fact }]): CandidateCause[] => {
-    const isOwn = fact.what === 'input' && step.event.sequence === own?.startSequence;
+    const isOwn =
+      fact.what === 'input' &&
+      step.event.sequence === own?.startSequence &&
+      (!step.isInjection || ('id' in fact.input && fact.input.id === own.id));
     if (isOwn || recorded.kind === 'heal') return [];
     const undo = recorded.sequence < 0 ? null : ({ kind: 'skip', sequence: recorded.sequence } as const);
     return [{ kind: fact.what === 'fault' ? 'fault' : 'operation', recorded, step, fact, undo }];

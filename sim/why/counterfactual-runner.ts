@@ -86,6 +86,7 @@ export class CounterfactualRunner {
       0,
       Math.min(startUs, Math.floor(question.us * (1 - MAX_RECORDED_EVENTS / (question.event + 1)))),
     );
+    this.recorder.separatesInjections = true;
     this.recorder.interrupt(this.fromUs > 0);
     this.run = this.start(this.plan, this.fromUs > 0 ? null : this.draws);
     this.context = textContextOf(this.run);
@@ -242,6 +243,7 @@ export class CounterfactualRunner {
 
   /** Replays a step, and calls the listener from within the state machine for each effect. */
   *watchEffects(step: RunStep, listener: (effect: Effect) => void): Pausable<void> {
+    if (step.isInjection) return;
     yield* this.pause();
     const run = this.switchConfig(this.plan.config, step);
     run.setEffectListener(listener);
@@ -331,7 +333,7 @@ export class CounterfactualRunner {
   read(fact: Fact, step: RunStep | null, run: Simulation): void {
     if (!this.isRecording) {
       this.outcome ??= this.classify(fact, run);
-      this.replayed = step ?? this.replayed;
+      if (step !== null && !step.isInjection) this.replayed = step;
       return;
     }
     if (fact.what === 'ended' && this.question.kind === 'answer')

@@ -14,6 +14,7 @@ import type { Address } from '../contract/protocol-types.ts';
 import { type HasTime, OutOfTime } from '../hunt/time-limit.ts';
 import { explainRecordedOnly } from '../recording/outputs.ts';
 import type { Plan } from '../scenario/plan.ts';
+import type { RunStep } from '../steps/recorder.ts';
 import { findLateCause } from './arrivals.ts';
 import { byTime, type Cause, CauseSearch } from './causes.ts';
 import { noCauseSentence } from './conditions.ts';
@@ -208,13 +209,16 @@ function lastStep({ question, steps, run, failedEvent }: CounterfactualRunner) {
     const cause = run.world.inFlight().find(({ sequence }) => sequence === question.sequence)?.cause;
     return steps.findLast(({ event }) => event.sequence === cause);
   }
-  if (question.kind === 'property' || question.record.endUs !== null)
-    return steps.findLast(({ event }) => event.number <= failedEvent);
-  const { id, startSequence } = question.record;
-  return steps.findLast(({ event }) => event.operation === id || event.sequence === startSequence);
+  const last = steps.findLast(({ event }) => event.number <= failedEvent);
+  if (question.kind === 'property') return last;
+  const { id, endUs } = question.record;
+  const has = (what: 'began' | 'ended', { facts }: RunStep) =>
+    facts.some((fact) => fact.what === what && fact.record.id === id);
+  if (endUs !== null) return steps.findLast((step) => has('ended', step)) ?? last;
+  return steps.findLast((step) => step.event.operation === id || has('began', step));
 }
 
 function isFailure({ question, plan }: CounterfactualRunner): boolean {
   if (question.kind !== 'answer') return question.kind === 'property' && question.state !== 'true';
-  return plan.system.judge.verdicts[question.record.judgement?.verdict ?? '']?.good !== true;
+  return !question.isWaiting && plan.system.judge.verdicts[question.record.judgement?.verdict ?? '']?.good !== true;
 }

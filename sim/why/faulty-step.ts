@@ -33,6 +33,7 @@ export function* findFaultyStep(runner: CounterfactualRunner, fixed: Plan['confi
   const steps = runner.steps.filter(
     (step) =>
       step.event.kind !== 'start' &&
+      !step.isInjection &&
       runner.precedesFailure(step.event.number, step.event.timeUs) &&
       actorsOf(step).length > 0,
   );

@@ -27,9 +27,11 @@ export const inputKindOf = ({ fact }: ExplainedStep) => (fact.what === 'input' ?
  */
 export function causalChain(last: RunStep | undefined, steps: readonly RunStep[]): readonly ExplainedStep[] {
   const chain: ExplainedStep[] = [];
+  let effect: RunStep | undefined;
   for (let at = steps.lastIndexOf(last as RunStep), cause = last?.event.sequence; at >= 0 && cause !== -1; at--) {
     const { event } = steps[at];
-    if (event.sequence !== cause) continue;
+    if (event.sequence !== cause || (effect !== undefined && !mayHaveCaused(steps[at], effect))) continue;
+    effect = steps[at];
     const link = toExplainedStep(steps[at]);
     cause = event.cause;
     if (link === null) continue;
@@ -38,6 +40,17 @@ export function causalChain(last: RunStep | undefined, steps: readonly RunStep[]
     if (kind === null || kind === 'operation' || (kind === 'timer' && event.operation === null)) break;
   }
   return chain.reverse();
+}
+
+/** An injection shares its sequence number with the event before it, and with other injections. */
+function mayHaveCaused({ isInjection, event, facts }: RunStep, { event: effect }: RunStep): boolean {
+  if (!isInjection) return true;
+  if (event.timeUs !== effect.bornUs) return false;
+  return (
+    effect.operation === null ||
+    effect.kind === 'failure' ||
+    facts.some((fact) => fact.what === 'began' && fact.record.id === effect.operation)
+  );
 }
 
 /** The last messages that the system declares relevant, including lost ones. */

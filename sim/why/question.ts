@@ -8,8 +8,11 @@ import type { Action, Plan } from '../scenario/plan.ts';
 import type { Fact, RunStep } from '../steps/recorder.ts';
 
 /** Its moment is right after `event`, or at the time `us`, whichever comes first. */
-export type WhyQuestion = { readonly event: number; readonly us: number } & (
-  | { readonly kind: 'answer'; readonly record: OperationRecord }
+export type WhyQuestion = {
+  readonly event: number;
+  readonly us: number;
+} /** With `isWaiting`, the operation may still get its result, so it has not failed. */ & (
+  | { readonly kind: 'answer'; readonly record: OperationRecord; readonly isWaiting?: true }
   /** Also a rule of the contract. */
   | { readonly kind: 'property'; readonly name: string; readonly state: 'violated' | 'not true' | 'true' }
   /** One in flight, by the sequence number of its arrival. */

@@ -3,7 +3,6 @@
 import { formatDuration } from '../base/time.ts';
 import { propertiesOf } from '../contract/progress.ts';
 import type { Reason } from '../contract/system.ts';
-import type { OperationRecord } from '../contract/world.ts';
 import { formatContractViolation } from '../engine/contract-violation.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { nameOf, type TextContext, textContextOf, valueText } from '../steps/text.ts';
@@ -11,6 +10,7 @@ import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { FaultyStep } from './faulty-step.ts';
 import type { Fix } from './fixes.ts';
 import type { Sentence, WhyQuestion } from './question.ts';
+import { describeWaiting } from './waiting.ts';
 
 export function sentence(text: string, processes: readonly number[] = []): Sentence {
   return { text: /[.!?:]$/.test(text) ? text : `${text}.`, processes };
@@ -53,7 +53,7 @@ export function openingSentences(asked: WhyQuestion, run: Simulation): Opening {
 }
 
 function describeQuestion(asked: WhyQuestion, run: Simulation): OpeningParts {
-  if (asked.kind === 'answer') return describeOperation(asked.record, run);
+  if (asked.kind === 'answer') return describeOperation(asked, run);
   if (asked.kind === 'property') return describeProperty(asked, run);
   const context = textContextOf(run);
   const [{ from, to, message, sentAtUs }] = run.world.inFlight().filter(({ sequence }) => sequence === asked.sequence);
@@ -64,12 +64,15 @@ function describeQuestion(asked: WhyQuestion, run: Simulation): OpeningParts {
   };
 }
 
-function describeOperation(record: OperationRecord, run: Simulation): OpeningParts {
+function describeOperation({ record, isWaiting }: WhyQuestion & { kind: 'answer' }, run: Simulation): OpeningParts {
   const { id, issuer, operation, outcome, judgement, startUs, endUs } = record;
   const context = textContextOf(run);
   const name = nameOf(issuer, context);
   const result = judgement === null ? 'no response' : `the verdict "${judgement.verdict}"`;
-  const question = `Why did operation #${id} (${valueText('operation', operation, context)}, at ${name}) get ${result}?`;
+  const subject = `operation #${id} (${valueText('operation', operation, context)}, at ${name})`;
+  if (isWaiting)
+    return { question: `What does ${subject} wait for?`, texts: describeWaiting(record, run), about: [issuer] };
+  const question = `Why did ${subject} get ${result}?`;
   if (endUs === null)
     return {
       question,

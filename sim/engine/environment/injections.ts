@@ -76,6 +76,7 @@ export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
       if (firstUs > plan.durationUs) engine.finish();
       engine.finished = false;
     }
+    engine.observer?.injecting?.();
     fingerprint.mix(hashText(action.kind));
     fingerprint.mixNumber(nowUs);
   }

@@ -72,7 +72,7 @@ const whenShape = {
     .int()
     .min(1)
     .optional()
-    .describe('Right after event number n of the run, in place of `at`. Saved injections use it.'),
+    .describe('Right after event number n of the run; with `at`, not before that time. Saved injections use it.'),
 };
 
 const rateShape = {

@@ -40,6 +40,13 @@ export function scenarioSchema(system: System) {
         'Reproduces the run of this earlier version of Peerscope, including the bugs that were fixed later. Old recordings set it automatically.',
       ),
     duration: zPeriod.describe('The length of the run, in virtual time.'),
+    'cool-down': zDuration
+      .optional()
+      .describe('The run continues this long after `duration`, without new workload, churn or random faults.'),
+    pace: z
+      .enum(['real time', 'hops'])
+      .optional()
+      .describe('How the UIs play the run: in real time (default), or each request hop by hop, without idle time.'),
     nodes: z
       .int()
       .min(1)

@@ -37,7 +37,7 @@ export function planActions(entry: ActionSettings, path: Path, system: System, d
   const described = toActions(entry, path, system, draft).map((action) => ({ action, place }));
   for (const { action } of described) checkAim(action, [...path, action.kind], system, draft);
   const given = (['at', 'after-event', 'rate'] as const).filter((key) => entry[key] !== undefined);
-  if (given.length !== 1) {
+  if (given.length === 0 || (given.length > 1 && given.includes('rate'))) {
     const found = given.length === 0 ? `${kindOf(entry)} without a time` : given.join(' and ');
     draft.problems.value(path, found, `exactly one of: at, after-event${path[0] === 'script' ? '' : ', rate'}`);
   }
@@ -54,8 +54,10 @@ export function planActions(entry: ActionSettings, path: Path, system: System, d
     const perSecond = entry.rate;
     return { actions: [], faultRates: described.map((fault) => ({ perSecond, ...window, ...fault })) };
   }
-  const atUs = entry.at === undefined ? 0 : draft.instant([...path, 'at'], entry.at);
   const afterEvent = entry['after-event'] ?? null;
+  const atUs = entry.at ?? 0;
+  // A user can inject an action at the very end of a run.
+  if (afterEvent === null || atUs > draft.durationUs) draft.instant([...path, 'at'], atUs);
   return { actions: described.map((action) => ({ atUs, afterEvent, ...action })), faultRates: [] };
 }
 

@@ -42,7 +42,7 @@ function checkEquilibrium({ sessions, from = 0 }: ChurnSettings, path: Path, dra
 
 function tracePlan(settings: NonNullable<ChurnSettings['trace']>, path: Path, draft: ScenarioDraft): TracePlan {
   const { file, crashes, ...options } = settings;
-  const { durationUs, files } = draft;
+  const { activeUntilUs: durationUs, files } = draft;
   const sessions = files.read(path, file, (text, { parseSessions }) => parseSessions(text, durationUs, options));
   const processes = sessions?.participants ?? [];
   if (processes.length > 0 && processes.every(({ changesUs }) => changesUs[0] >= durationUs))

@@ -11,14 +11,18 @@ import { atVersion } from '../version.ts';
 export class ScenarioDraft {
   readonly root: Tree;
   readonly problems: Problems;
+  /** With the cool-down. */
   readonly durationUs: number;
+  /** Where the cool-down begins. */
+  readonly activeUntilUs: number;
   readonly files: DataFiles;
   readonly version: Versioned;
 
   constructor(root: Tree, settings: ScenarioSettings, files: DataFiles, problems: Problems) {
     this.root = root;
     this.version = atVersion(settings.version);
-    this.durationUs = settings.duration;
+    this.durationUs = settings.duration + (settings['cool-down'] ?? 0);
+    this.activeUntilUs = settings.duration;
     this.files = files;
     this.problems = problems;
   }
@@ -50,13 +54,16 @@ export class ScenarioDraft {
     return list.map((entry, index) => ({ entry, path: isList ? [key, index] : [key] }));
   }
 
-  /** `from` and `until` of an entry, by default the whole run. */
+  /** `from` and `until` of an entry, by default the whole run up to its cool-down. */
   window(path: Path, from: number | undefined, until: number | undefined) {
     const fromUs = from ?? 0;
-    const untilUs = until ?? this.durationUs;
+    const untilUs = until ?? this.activeUntilUs;
     if (untilUs > this.durationUs) this.contradiction([...path, 'until'], this.beforeTheEnd('at or before'));
     else if (fromUs >= untilUs && until === undefined)
-      this.contradiction([...path, 'from'], this.beforeTheEnd('before'));
+      this.contradiction(
+        [...path, 'from'],
+        fromUs < this.durationUs ? 'a time before the cool-down' : this.beforeTheEnd('before'),
+      );
     else if (fromUs >= untilUs)
       this.contradiction([...path, 'until'], `a time after \`from\`, which is ${formatDuration(fromUs)}`);
     return { fromUs, untilUs };

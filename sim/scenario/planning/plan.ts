@@ -40,15 +40,15 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   const workload = draft
     .entries('workload', settings.workload as readonly LoadByOperation[] | LoadByOperation)
     .map(({ entry, path }) => workloadPlan(entry, path, draft));
-  const workloadEndUs = plannedWorkloadEndUs({ workload, actions, durationUs: settings.duration });
+  const workloadEndUs = plannedWorkloadEndUs({ workload, actions, durationUs: draft.durationUs });
   const planned = { lastDisturbanceUs: lastFaultUs, workloadEndUs };
   const entries = draft.entries('expect', settings.expect);
   checkProgress(entries, system, draft);
   const expected = entries.flatMap(({ entry, path }) => planExpectations(entry, path, planned, system, draft));
-  return completePlan(system, configuration, {
+  const plan = completePlan(system, configuration, {
     ...setup,
     seed: settings.seed,
-    durationUs: settings.duration,
+    durationUs: draft.durationUs,
     churn,
     workload,
     actions,
@@ -61,6 +61,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     ...(settings.sample === undefined ? {} : { sampleUs: settings.sample }),
     measureFromUs: draft.instant(['measure', 'from'], settings.measure.from),
   });
+  return settings['cool-down'] ? { ...plan, coolDownUs: settings['cool-down'] } : plan;
 }
 
 function buildConfiguration(
