@@ -23,13 +23,13 @@ export type SessionAction =
   | { readonly kind: 'select'; readonly peer: Address | null }
   /** Follows the next operation. */
   | { readonly kind: 'follow' }
-  /** Goes to the end of an operation, and keeps following it. Null releases it. */
+  /** Goes to the end of an operation, and keeps following it. Null releases it, or else the user's own. */
   | { readonly kind: 'hold'; readonly answer: OperationId | null }
   /** Holds the followed request, and goes to its next (1) or previous (−1) message. */
   | { readonly kind: 'stepRequest'; readonly direction: 1 | -1 }
   /**
    * Explains an answer (by its number) or a message (by its sequence number). Without either, the
-   * held request, or the last thing that went wrong before now.
+   * held request, the user's own one, or the last thing that went wrong before now.
    */
   | { readonly kind: 'why'; readonly answer?: OperationId; readonly message?: number; readonly property?: string }
   /** Starts a branch without a cause of the explanation, counted from 0. Default: the next one. */
@@ -38,7 +38,7 @@ export type SessionAction =
   | { readonly kind: 'dismiss' }
   // Branches
   /** Injects an action now. On the trunk this starts a branch. */
-  | { readonly kind: 'whatIf'; readonly action: Action }
+  | ({ readonly kind: 'whatIf'; readonly action: Action } & Timing)
   /** Injects what the user did in another run of the scenario, each at its time. Its notice outlasts the actions `after` it. */
   | {
       readonly kind: 'repeat';
@@ -46,14 +46,16 @@ export type SessionAction =
       readonly after?: readonly SessionAction[];
     }
   /** Starts an operation at a peer. The arguments have the form that they have in a scenario. */
-  | {
+  | ({
       readonly kind: 'operate';
       readonly peer: string;
       readonly operation: string;
       readonly arguments: Readonly<Record<string, unknown>>;
-      /** Whether the picture follows it. */
-      readonly follows?: boolean;
-    }
+      /** More arguments, as they were typed without their names. */
+      readonly positional?: readonly string[];
+      /** Whether the run plays hop by hop up to the result. */
+      readonly plays?: boolean;
+    } & Timing)
   /** `timeline` is an id: 0 is the trunk. */
   | { readonly kind: 'switchTo'; readonly timeline: number }
   /** Compares the current timeline with another one; with its parent if the id is its own. */
@@ -71,6 +73,11 @@ export type SessionAction =
     }
   | { readonly kind: 'record'; readonly path: string; readonly mayReplace: boolean }
   | { readonly kind: 'lesson'; readonly step: LessonAction };
+
+interface Timing {
+  /** For key scripts before 0.7.0: the clock goes back to the last event, and the run keeps its end. */
+  readonly atLastEvent?: boolean;
+}
 
 export type ActionOfKind<Kind extends SessionAction['kind']> = Extract<SessionAction, { kind: Kind }>;
 

@@ -67,7 +67,7 @@ export function dispatch(context: SessionContext, lesson: LessonController, acti
       branches.branchWithoutCause(context, action.cause);
       return null;
     case 'whatIf':
-      branches.whatIf(context, action.action);
+      branches.whatIf(context, action);
       return null;
     case 'repeat': {
       branches.repeat(context, action.injections);

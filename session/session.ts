@@ -9,6 +9,7 @@
  * This file only connects the parts. `context.ts` lists them, and `dispatch.ts` leads from each
  * action to its handler.
  */
+
 import type { EndReason } from '../sim/recording/recording.ts';
 import type { Refusal, SessionAction } from './action.ts';
 import { publishChange, type SessionContext } from './context.ts';
@@ -18,6 +19,7 @@ import { LessonController } from './lesson/controller.ts';
 import type { SessionOptions } from './options.ts';
 import { onDriverReport, prepareSeek } from './playback/actions.ts';
 import { Driver } from './playback/driver.ts';
+import { Pacer } from './playback/pacer.ts';
 import { Player } from './playback/player.ts';
 import type { Position, Timeline } from './playback/timeline.ts';
 import { onRecordingEvent } from './recording/actions.ts';
@@ -50,7 +52,9 @@ export class Session {
     const { plan, limitUs, clock, speed, playing, fail } = options;
     const player = new Player(plan, limitUs);
     const statistics = new StatisticsCache(player, clock);
+    const follower = new Follower(player, clock);
     const driver = new Driver({
+      pacer: new Pacer(player, follower),
       player,
       clock,
       pace: { playing, direction: 1, speed },
@@ -65,7 +69,7 @@ export class Session {
       options,
       player,
       driver,
-      follower: new Follower(player, clock),
+      follower,
       explainer: new Explainer(player, driver, options.explanations),
       recordings: this.recordings,
       feedback: new Feedback(),
@@ -121,6 +125,11 @@ export class Session {
     const refusal = dispatch(this.context, this.lesson, action);
     publishChange(this.context);
     return refusal;
+  }
+
+  /** Shows a refusal as a notice, for a UI without a prompt to show it in. */
+  warn({ why }: Refusal): void {
+    this.context.feedback.notify(why, 'warn');
   }
 
   /**

@@ -3,9 +3,11 @@
  * state and commands for the session. `<Dashboard>` shows the state. Without a
  * terminal, tests and casts use the same class.
  */
+
 import type { Timeline } from '../session/playback/timeline.ts';
 import { Session, type SessionOptions } from '../session/session.ts';
 import type { Notice, SessionState } from '../session/state.ts';
+import { findClicked } from './components/clicks.ts';
 import { pathAtCursor } from './components/inspector.tsx';
 import { PANELS } from './components/panels.ts';
 import { interpretKey } from './keys/press.ts';
@@ -25,6 +27,8 @@ export interface ControlsOptions extends SessionOptions {
   readonly introduces?: boolean;
   /** Whether the keys come from a script. */
   readonly isScripted?: boolean;
+  /** See `Screen`. */
+  readonly isLegacy?: boolean;
   readonly quit: () => void;
   /** Whether `q` warns before it drops a branch. A script cannot read the warning. */
   readonly warns?: boolean;
@@ -55,6 +59,8 @@ export class Controls {
   private readonly listeners = new Set<() => void>();
   /** The branches that are saved in a file. Extending a branch makes a new `Timeline` object. */
   private readonly saved = new Set<Timeline | null | undefined>();
+  /** Whether the run is paused only while the user answers a dialog. */
+  private isInterrupted = false;
 
   constructor(options: ControlsOptions) {
     this.options = options;
@@ -134,8 +140,21 @@ export class Controls {
     const before = this.ui;
     const { ui, commands } = reduce(before, action, this.environment());
     this.screen = ui;
+    this.pauseDuringDialog();
     for (const command of commands) this.perform(command, before.overlay);
+    // A refusal opens the prompt again.
+    this.pauseDuringDialog();
     this.session.driver.redraw();
+  }
+
+  /** A run that skips idle time would be over before the user has typed a name. */
+  private pauseDuringDialog(): void {
+    const { driver } = this.session;
+    const { playing, speed } = driver.pace;
+    const isAsking = this.screen.overlay?.kind === 'prompt' || this.screen.overlay?.kind === 'what-if';
+    if (isAsking ? !playing || speed.kind !== 'hops' : !this.isInterrupted) return;
+    this.isInterrupted = isAsking;
+    driver.setPace({ ...driver.pace, playing: !isAsking });
   }
 
   private perform(command: Command, overlay: Screen['overlay']): void {
@@ -147,7 +166,8 @@ export class Controls {
       this.session.driver.stop();
       this.options.quit();
     } else {
-      const refusal = this.session.act(command);
+      const atLastEvent = this.screen.isLegacy && (command.kind === 'whatIf' || command.kind === 'operate');
+      const refusal = this.session.act(atLastEvent ? { ...command, atLastEvent } : command);
       if (refusal === null && command.kind === 'save') this.saved.add(this.session.player.timeline);
       // The command opens the next lesson.
       if (command.kind === 'lesson' && this.ui.lesson?.state.leaves) this.perform({ kind: 'quit' }, null);
@@ -175,6 +195,7 @@ export class Controls {
       pathAtCursor: pathAtCursor(ui, view),
       isSeeking: session.player.isSeeking || state.searching,
       colours: this.options.colours,
+      findClicked: (x, y) => findClicked(ui, state, x, y),
       recordingName: () => session.recordings?.freeName(view.about.file) ?? '',
     };
   }

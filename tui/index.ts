@@ -8,7 +8,7 @@
  */
 
 import { stripVTControlCharacters } from 'node:util';
-import { parseSpeed, REAL_TIME, type Speed } from '../session/playback/speed.ts';
+import { initialSpeed, parseSpeed, REAL_TIME, type Speed } from '../session/playback/speed.ts';
 import type { Timeline } from '../session/playback/timeline.ts';
 import type { RecordingTarget } from '../session/recording/writer.ts';
 import type { Session, SessionOptions } from '../session/session.ts';
@@ -32,7 +32,7 @@ export type { Ending, Terminal } from './terminal.tsx';
 
 /** What the flags say, as text; all may be left out. */
 export interface DashboardFlags {
-  /** `--speed`: `0.1`, `x10`, `4/s` (events a second), `max`. Default: real time. */
+  /** `--speed`: `0.1`, `x10`, `4/s` (events a second), `hops`, `max`. Default: the scenario's pace. */
   readonly speed?: string | undefined;
   /** `--paused`: starts paused. */
   readonly paused?: boolean | undefined;
@@ -140,6 +140,7 @@ interface Settings {
   readonly introduces: boolean;
   readonly main: PanelName;
   readonly steps: readonly ScriptStep[] | null;
+  readonly isLegacy: boolean;
 }
 
 function parseFlags({
@@ -153,9 +154,11 @@ function parseFlags({
   if (flags.at !== undefined && (atUs === null || atUs > limitUs)) {
     throw new DashboardError(`--at ${flags.at}: expected a time of the run, such as 3m20s`);
   }
-  const speed = flags.speed === undefined ? REAL_TIME : parseSpeed(flags.speed);
+  const { steps, isLegacy } = parseKeyScript(flags.script);
+  const defaultSpeed = isLegacy || plan.live !== undefined ? REAL_TIME : initialSpeed(scenario);
+  const speed = flags.speed === undefined ? defaultSpeed : parseSpeed(flags.speed);
   if (speed === null)
-    throw new DashboardError(`--speed ${flags.speed}: expected 0.1, x10, 4/s (events a second) or max`);
+    throw new DashboardError(`--speed ${flags.speed}: expected 0.1, x10, 4/s (events a second), hops or max`);
   const usesDefaults = [flags.paused, flags.speed, flags.script, recordings?.replay].every((flag) => !flag);
   return {
     introduces: atUs === null && flags.view === undefined && headerSections(scenario.head).length > 0,
@@ -163,7 +166,8 @@ function parseFlags({
     playing: flags.paused !== true && atUs === null,
     atUs: atUs ?? (usesDefaults ? openingUs(plan, limitUs) : null),
     main: parseMainPanel(flags.view),
-    steps: parseKeyScript(flags.script),
+    steps,
+    isLegacy,
   };
 }
 
@@ -186,11 +190,11 @@ function parseMainPanel(view: string | undefined): PanelName {
   );
 }
 
-function parseKeyScript(script: DashboardFlags['script']): readonly ScriptStep[] | null {
-  if (script === undefined) return null;
+function parseKeyScript(script: DashboardFlags['script']): Pick<Settings, 'steps' | 'isLegacy'> {
+  if (script === undefined) return { steps: null, isLegacy: false };
   const parsed = parseScript(script.text, script.file);
   if (!parsed.ok) throw new DashboardError(parsed.problems.join('\n'));
-  return parsed.steps;
+  return parsed;
 }
 
 function screenOptions(options: Omit<DashboardOptions, 'terminal' | 'colour'>, settings: Settings) {

@@ -2,11 +2,13 @@
  * The dashboard on a real terminal. Ink lays it out, reads the keys, and restores the screen however
  * the session ends.
  */
-import { type Instance, type RenderOptions, render, type SuspendTerminal, useApp, useInput } from 'ink';
-import { createRef, type Ref, useImperativeHandle, useSyncExternalStore } from 'react';
+
+import { type Instance, type RenderOptions, render, type SuspendTerminal, useApp, useInput, useStdout } from 'ink';
+import { createRef, type Ref, useImperativeHandle, useLayoutEffect, useSyncExternalStore } from 'react';
 import type { Session } from '../session/session.ts';
 import { Dashboard, type DashboardProps } from './components/dashboard.tsx';
 import { Controls, type ControlsOptions } from './controls.ts';
+import { MOUSE_OFF, MOUSE_ON } from './keys/mouse.ts';
 import { keyNames } from './keys/names.ts';
 import type { ScriptStep } from './keys/script.ts';
 import { FrameWriter } from './screen/changed-rows.ts';
@@ -144,6 +146,12 @@ interface ScreenProps {
 function Screen({ controls, onKey, onFrame, handOver }: ScreenProps) {
   const { suspendTerminal } = useApp();
   useImperativeHandle(handOver, () => suspendTerminal, [suspendTerminal]);
+  const { stdout } = useStdout();
+  // Ink unmounts however the process ends, also by a signal that nothing here handles.
+  useLayoutEffect(() => {
+    stdout.write(MOUSE_ON);
+    return () => void stdout.write(MOUSE_OFF);
+  }, [stdout]);
   useSyncExternalStore(controls.subscribe, controls.getSnapshot);
   useInput((input, key) => {
     for (const name of keyNames(input, key)) onKey(name);

@@ -5,7 +5,10 @@ import type { AddCommand, OptionsOf } from './command.ts';
 import { AS_JSON, collect, FORCE, NO_COLOR, QUIET, renamedOption, SEED } from './options.ts';
 
 const NO_TUI = ['--no-tui', 'do not open the dashboard, even on a terminal'] as const;
-const SPEED = ['--speed <speed>', 'dashboard: 0.1 or x10 (times real time), 4/s (events per second) or max'] as const;
+const SPEED = [
+  '--speed <speed>',
+  'dashboard: 0.1 or x10 (times real time), 4/s (events per second), hops or max',
+] as const;
 const PAUSED = ['--paused', 'dashboard: start paused'] as const;
 const AT = ['--at <time>', 'dashboard: start paused at this virtual time'] as const;
 const VIEW = ['--view <panel>', 'dashboard: the panel to maximize'] as const;

@@ -12,8 +12,8 @@ import { headless, print } from './headless.ts';
 
 export async function runInDashboard(source: Source, options: RunOptions, shell: Shell): Promise<ExitCode> {
   const { StartupError } = await import('../../tui/index.ts');
-  const { plan, title, shows, head, portable, play, overrides, seed, limitUs } = source;
-  const scenario = { title, shows, head, ...portable, ...(play && { play }) };
+  const { plan, title, shows, head, pace, portable, play, overrides, seed, limitUs } = source;
+  const scenario = { title, shows, head, pace, ...portable, ...(play && { play }) };
   const origin = { scenario: portable, seed: plan.seed, overrides };
   try {
     const shown = { plan, limitUs, scenario, edits: { overrides, seed }, origin, replay: null };

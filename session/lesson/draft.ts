@@ -5,7 +5,13 @@
  */
 import type { LessonDetails } from '../../sim/lesson/course.ts';
 import type { HiddenPart, RecordingEnd, RecordingOrigin } from '../../sim/recording/recording.ts';
-import { comparePositions, type Injection, type Position } from '../playback/timeline.ts';
+import {
+  comparePositions,
+  type Injection,
+  type Position,
+  readCoolDownUs,
+  withoutCoolDown,
+} from '../playback/timeline.ts';
 import type { DraftAnswer } from './draft-answer.ts';
 import type { DraftFigures } from './draft-figures.ts';
 
@@ -112,7 +118,11 @@ export function placeStop(
   current: CurrentLocation,
 ): Draft | { readonly inTheWay: DraftStop } {
   const moved = { ...stop, place: current.place };
-  if (isOnCommonPrefix(current, current.place, draft)) return withStop(draft, moved);
+  if (isOnCommonPrefix(current, current.place, draft)) {
+    const outlasts =
+      current.place.injections > 0 && readCoolDownUs(current.origin.overrides) > readCoolDownUs(draft.origin.overrides);
+    return withStop(outlasts ? { ...draft, origin: current.origin, ended: null } : draft, moved);
+  }
   const inTheWay = draft.stops.find(({ id, place }) => id !== stop.id && !isOnCommonPrefix(draft, place, current));
   if (inTheWay !== undefined) return { inTheWay };
   return withStop({ ...draft, origin: current.origin, changes: current.changes, ended: null }, moved);
@@ -125,7 +135,7 @@ type DraftRun = Pick<Draft, 'origin' | 'changes'>;
  */
 export function isOnCommonPrefix(own: DraftRun, { event, injections }: Position, other: DraftRun): boolean {
   const upToThere = ({ origin: { scenario, seed, overrides }, changes }: DraftRun) =>
-    JSON.stringify([scenario.text, seed, overrides, changes.slice(0, injections).map(injectionKey)]);
+    JSON.stringify([scenario.text, seed, withoutCoolDown(overrides), changes.slice(0, injections).map(injectionKey)]);
   return upToThere(own) === upToThere(other) && (other.changes[injections]?.afterEvent ?? event) >= event;
 }
 

@@ -1,14 +1,19 @@
 /** The actions that move through time: play, pause, step, seek and search. */
+
 import type { ActionOfKind } from '../action.ts';
 import { publishChange, type SessionContext } from '../context.ts';
-import { type Bookmark, bookmarksOn } from '../recording/cues.ts';
+import { bookmarksOn } from '../recording/cues.ts';
+import { canProlong, findAftermathEndUs } from './branch-end.ts';
 import type { DriverReport } from './driver.ts';
 import { type EventMarker, isWrong, type MarkerFilter } from './event-markers.ts';
 import { type Speed, speedText } from './speed.ts';
 import { comparePositions } from './timeline.ts';
 
-export function play({ driver, feedback }: SessionContext, { direction = 1, speed }: ActionOfKind<'play'>): void {
-  driver.setPace({ playing: true, direction, speed: speed ?? driver.pace.speed });
+/** At the end of a branch, the branch goes on. */
+export function play(context: SessionContext, { direction = 1, speed }: ActionOfKind<'play'>): void {
+  const { driver, player, feedback } = context;
+  if (direction === 1 && player.isAtEnd && canProlong(context)) player.prolong(findAftermathEndUs(context));
+  driver.setPace({ ...(speed === undefined ? driver.pace : { speed }), playing: true, direction });
   if (speed !== undefined) feedback.notify(`Speed: ${speedText(speed)}`);
 }
 
@@ -17,7 +22,7 @@ export function pause({ driver }: SessionContext): void {
 }
 
 export function setSpeed({ driver, feedback }: SessionContext, speed: Speed): void {
-  driver.setPace({ ...driver.pace, speed });
+  driver.setPace({ ...driver.pace, speed, afterwards: undefined });
   feedback.notify(`Speed: ${speedText(speed)}`);
 }
 
@@ -28,6 +33,7 @@ export function step({ driver }: SessionContext, events: number): void {
 
 export function goToTime(context: SessionContext, timeUs: number): void {
   prepareSeek(context);
+  if (canProlong(context) && timeUs < Infinity) context.player.prolong(timeUs);
   context.driver.seekTime(timeUs);
 }
 
@@ -36,15 +42,20 @@ export function goToEvent(context: SessionContext, event: number): void {
   context.driver.seekEvent(event);
 }
 
-/** First looks for bookmarks at the current event, then lets the driver search. */
+/** First looks for bookmarks and injections at the current event, then lets the driver search. */
 export function goToMarker(context: SessionContext, direction: 1 | -1, filter: MarkerFilter): void {
   prepareSeek(context);
   const { driver, player } = context;
   const here = { ...player.position, timeUs: player.simulation.nowUs };
   // A search for faults or failures skips bookmarks.
   const bookmarks = filter === 'all' || filter === 'chapters' ? bookmarksOn(player.timeline, context.bookmarks) : [];
-  const order = (marker: Bookmark) => comparePositions(marker, here) || marker.timeUs - here.timeUs;
-  const near = bookmarks.filter((marker) => marker.event === here.event && Math.sign(order(marker)) === direction);
+  const order = (marker: EventMarker) => comparePositions(marker, here) || marker.timeUs - here.timeUs;
+  const injected = player.log.markers
+    .at(here.event, filter)
+    .filter(({ injections, timeUs }) => injections !== here.injections && timeUs !== here.timeUs);
+  const near = [...bookmarks, ...injected]
+    .filter((marker) => marker.event === here.event && Math.sign(order(marker)) === direction)
+    .sort((a, b) => comparePositions(a, b) || a.timeUs - b.timeUs);
   const found = direction === 1 ? near[0] : near.at(-1);
   if (found === undefined || player.isSeeking) {
     driver.seekMarker(direction, filter, bookmarks);
@@ -88,6 +99,7 @@ export function onDriverReport(context: SessionContext, report: DriverReport): v
 function showMarker(context: SessionContext, marker: EventMarker, filter: MarkerFilter): void {
   const { player, follower, feedback, texts } = context;
   if (marker.kind === 'ended') follower.show(marker.record);
+  else if (isWrong(marker)) follower.disown();
   // A fault and the properties that it violates are one event, so they share one notice.
   const all = marker.kind === 'bookmark' ? [marker] : player.log.markers.at(marker.event, filter);
   feedback.notify(all.map((each) => texts.marker(each)).join(', '), all.some(isWrong) ? 'bad' : 'info');

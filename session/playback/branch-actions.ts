@@ -1,10 +1,15 @@
 /** The actions that create branches ("what if?"), switch between them and compare them. */
+
 import { type Action, type Plan, SetupError } from '../../sim/index.ts';
 import { explainRecordedOnly } from '../../sim/recording/outputs.ts';
 import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
 import { type ActionOfKind, type Refusal, toRefusal } from '../action.ts';
 import type { SessionContext } from '../context.ts';
+import { nameArguments } from '../operations/arguments.ts';
 import { compareTimelines } from '../view/compare.ts';
+import { canProlong, findAftermathEndUs } from './branch-end.ts';
+import type { InjectionResult } from './runner.ts';
+import { HOPS } from './speed.ts';
 import { type Injection, type TimedInjection, TRUNK, timelineText } from './timeline.ts';
 
 /** Null if branches are possible. Hosted code may be missing, as in an HTML file. */
@@ -14,18 +19,22 @@ export function explainNoBranches(plan: Plan): string | null {
   return reason === null ? null : `"What if" is not possible: ${reason}.`;
 }
 
-export function whatIf(context: SessionContext, action: Action): void {
-  inject(context, action, toScriptEntry(action, context.options.plan.system.operations));
+export function whatIf(context: SessionContext, { action, atLastEvent }: ActionOfKind<'whatIf'>): void {
+  injectByHand(context, action, toScriptEntry(action, context.options.plan.system.operations), atLastEvent);
 }
 
 /** An injection that finds nothing to act on in this run, such as a write without a leader, is left out. */
-export function repeat({ driver, player, feedback }: SessionContext, injections: readonly TimedInjection[]): void {
+export function repeat(context: SessionContext, injections: readonly TimedInjection[]): void {
+  const { driver, player, feedback } = context;
   driver.halt();
   const kept = injections.filter(({ timeUs, action, label, entry }) => {
+    if (canProlong(context)) player.prolong(timeUs);
     player.goToTime(timeUs);
     player.finishSeek();
     try {
-      return player.simulation.breakdown === null && player.inject(action, label, entry).isKept;
+      return (
+        player.simulation.breakdown === null && player.inject(action, label, entry, findAftermathEndUs(context)).isKept
+      );
     } catch (error) {
       if (error instanceof SetupError) return false;
       throw error;
@@ -42,35 +51,68 @@ export function branchWithoutCause(context: SessionContext, cause: number | unde
     context.feedback.notify('No cause is known yet. Open an explanation first.');
     return;
   }
-  for (const [index, action] of intervention.actions.entries())
-    inject(context, action, toScriptEntry(action, {}), intervention.labels?.[index]);
+  for (const [index, action] of intervention.actions.entries()) {
+    const label = intervention.labels?.[index] ?? actionLabel(action);
+    reportInjection(context, label, () => context.player.inject(action, label, toScriptEntry(action, {})));
+  }
 }
 
-/** Validates the arguments of an operation, and starts it at a peer. */
+/** Validates the arguments of an operation, starts it at a peer, and follows it. */
 export function operate(context: SessionContext, request: ActionOfKind<'operate'>): Refusal | null {
-  const { peer, operation: name, arguments: given, follows } = request;
+  const { peer, operation: name, positional = [], plays, atLastEvent } = request;
+  const { player, follower, driver } = context;
   const { operations } = context.options.plan.system;
-  const spec = operations[name];
-  if (spec === undefined) {
+  if (!Object.hasOwn(operations, name)) {
     return { why: `there is no operation "${name}"; expected one of ${Object.keys(operations).join(', ')}` };
   }
+  const spec = operations[name];
+  const given = nameArguments(spec.arguments, request.arguments, positional);
+  if (typeof given === 'string') return { why: `${name}: ${given}` };
   const parsed = spec.arguments.safeParse(given);
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     return { why: `${issue.path.join('.') || name}: ${issue.message}` };
   }
   const action = { kind: 'operation', name, node: [{ kind: 'name', name: peer }], arguments: parsed.data } as const;
+  const id = player.simulation.begun;
   try {
-    inject(context, action, toScriptEntry({ ...action, arguments: given }, operations));
+    injectByHand(context, action, toScriptEntry({ ...action, arguments: given }, operations), atLastEvent);
   } catch (error) {
     if (!(error instanceof SetupError)) throw error;
     return toRefusal(error);
   }
-  if (follows === true) context.follower.showNewest();
+  // Nothing has changed, or it was a single step of the protocol, which has no result.
+  if (player.simulation.begun === id) return null;
+  if (atLastEvent !== true) context.explainer.dismiss();
+  follower.adopt(id);
+  // The request itself is the feedback, and the UI needs the room for its keys.
+  if (plays === true) context.feedback.clear();
+  const { pace } = driver;
+  const isPaced = pace.speed.kind === 'hops';
+  if (follower.own?.endUs !== null) {
+    if (isPaced) driver.pauseIfPlaying();
+  } else if (plays === true) {
+    driver.setPace({
+      playing: true,
+      direction: 1,
+      speed: HOPS,
+      afterwards: isPaced ? pace.afterwards : { ...pace, direction: 1 },
+    });
+  }
   return null;
 }
 
-function inject(context: SessionContext, action: Action, entry: Injection['entry'], label = actionLabel(action)): void {
+function injectByHand(context: SessionContext, action: Action, entry: Injection['entry'], atLastEvent = false): void {
+  const { player } = context;
+  const label = actionLabel(action);
+  reportInjection(context, label, () =>
+    atLastEvent
+      ? player.injectAtLastEvent(action, label, entry)
+      : player.inject(action, label, entry, findAftermathEndUs(context)),
+  );
+}
+
+function reportInjection(context: SessionContext, label: string, inject: () => InjectionResult): void {
   const { driver, player, follower, feedback } = context;
   driver.halt();
   if (player.simulation.breakdown !== null) {
@@ -79,7 +121,7 @@ function inject(context: SessionContext, action: Action, entry: Injection['entry
   }
   follower.heldAt = null;
   const before = player.timeline;
-  const { isKept, tally } = player.inject(action, label, entry);
+  const { isKept, tally } = inject();
   const { id, name } = player.timeline;
   if (!isKept) feedback.notify(`Nothing changed: ${tally.why ?? label}.`, 'warn');
   else if (id === before.id) feedback.notify(`Added to ${name}: ${label}.`, 'good');

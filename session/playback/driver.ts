@@ -2,11 +2,13 @@
  * Plays the run in real time, in slices short enough that input is handled at once. Frames come at
  * a fixed rate, however many events there are. While the run is paused, the driver does no work.
  */
+
 import type { Clock } from '../clock.ts';
 import type { EventMarker, MarkerFilter } from './event-markers.ts';
 import { FrameRate, type Load } from './frame-rate.ts';
 import { findNextKnownMarker, findPreviousMarker, type MarkerSearch } from './marker-search.ts';
 import { type IsTimeUp, Mover } from './mover.ts';
+import type { Pacer } from './pacer.ts';
 import type { Player } from './player.ts';
 import type { Speed } from './speed.ts';
 import type { Timeline } from './timeline.ts';
@@ -16,6 +18,8 @@ export interface Pace {
   /** 1 is forward, −1 back. */
   readonly direction: 1 | -1;
   readonly speed: Speed;
+  /** If the speed is only for the user's own request: the pace after its result. */
+  readonly afterwards?: Pace | undefined;
 }
 
 /** What the driver reports on its own. */
@@ -30,6 +34,7 @@ export interface DriverOptions {
   readonly player: Player;
   readonly clock: Clock;
   readonly pace: Pace;
+  readonly pacer: Pacer;
   /** Draws a frame. The driver measures how long this takes, and draws less often if it is slow. */
   readonly draw: () => void;
   readonly report: (report: DriverReport) => void;
@@ -110,6 +115,7 @@ export class Driver {
     if (wasAtFullSpeed && !pace.playing) this.player.playUntilLogged();
     this.pace = pace;
     this.mover.reset();
+    if (pace.speed.kind === 'hops') this.options.pacer.reset();
     if (!pace.playing || (wasAtFullSpeed && !this.isAtFullSpeed)) this.player.refillLog();
     this.wake();
   }
@@ -126,9 +132,10 @@ export class Driver {
     this.wake();
   }
 
-  seekEvent(event: number): void {
+  /** @param thenUs see `Player.goToEvent`. */
+  seekEvent(event: number, thenUs = 0): void {
     this.halt();
-    this.player.goToEvent(event);
+    this.player.goToEvent(event, thenUs);
     this.wake();
   }
 
@@ -261,7 +268,9 @@ export class Driver {
     const { speed, direction } = this.pace;
     const { simulation, firstEvent } = this.player;
     if (direction === 1) {
-      this.mover.playForward(speed, elapsedMs, isTimeUp);
+      if (speed.kind !== 'hops') this.mover.playForward(speed, elapsedMs, isTimeUp);
+      else if (this.options.pacer.play(elapsedMs, isTimeUp))
+        this.pace = this.pace.afterwards ?? { ...this.pace, playing: false };
       if (this.player.isAtEnd && !this.player.isSeeking) this.stopAt('end');
     } else if (simulation.events <= firstEvent && simulation.nowUs === 0) {
       this.stopAt('beginning');

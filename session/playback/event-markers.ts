@@ -140,8 +140,8 @@ export class EventMarkers {
   }
 
   /** A copy up to a position, for a branch that starts there. */
-  upTo(position: Position): EventMarkers {
-    const copy = new EventMarkers(this.expect);
+  upTo(position: Position, expect = this.expect): EventMarkers {
+    const copy = new EventMarkers(expect);
     const all = [...new Set([...this.added, ...this.operations, ...this.wrong])].sort(comparePositions);
     for (const marker of all) if (comparePositions(marker, position) <= 0) copy.add(marker);
     copy.setComplete(position);
@@ -152,12 +152,12 @@ export class EventMarkers {
     return [...this.chapters, ...this.operations].sort(comparePositions);
   }
 
-  /** The last operations that had ended after that event, the latest first. */
-  answers(event: number, limit: number): readonly OperationRecord[] {
+  /** The last operations that had ended after that event and by that time, the latest first. */
+  answers(event: number, limit: number, timeUs = Infinity): readonly OperationRecord[] {
     const found: OperationRecord[] = [];
     for (let i = this.operations.length - 1; i >= 0 && found.length < limit; i--) {
       const marker = this.operations[i];
-      if (marker.kind === 'ended' && marker.event <= event) found.push(marker.record);
+      if (marker.kind === 'ended' && marker.event <= event && marker.timeUs <= timeUs) found.push(marker.record);
     }
     return found;
   }

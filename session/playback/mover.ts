@@ -41,7 +41,7 @@ export class Mover {
     } while (!isTimeUp());
   }
 
-  playForward(speed: Speed, elapsedMs: number, isTimeUp: IsTimeUp): void {
+  playForward(speed: Exclude<Speed, { kind: 'hops' }>, elapsedMs: number, isTimeUp: IsTimeUp): void {
     if (speed.kind === 'max') this.playAtFullSpeed(isTimeUp);
     else if (speed.kind === 'time') this.playTime(elapsedMs * 1000 * speed.factor, isTimeUp);
     else this.player.forward(Infinity, this.takeWholeUnits((elapsedMs / 1000) * speed.perSecond));

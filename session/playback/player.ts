@@ -62,13 +62,14 @@ export class Player extends Runner {
     const { events, nowUs } = simulation;
     if (holdAfter?.event === events)
       return { timeline, event: events, timeUs: null, injections: holdAfter.injections, thenUs: nowUs };
-    return this.isAtEvent ? { timeline, event: events, timeUs: null } : { timeline, event: null, timeUs: nowUs };
+    return this.isAtEvent ? targetAfter(timeline, this.position) : { timeline, event: null, timeUs: nowUs };
   }
 
   // --- Starting a seek ---
 
-  goToEvent(event: number): void {
-    this.goTo({ timeline: this.timeline, event: Math.max(event, this.firstEvent), timeUs: null });
+  /** @param thenUs the clock goes on to this time, unless another event comes before. */
+  goToEvent(event: number, thenUs = 0): void {
+    this.goTo({ timeline: this.timeline, event: Math.max(event, this.firstEvent), timeUs: null, thenUs });
   }
 
   /** To a virtual time of the current timeline, after all events of that time. */
@@ -80,19 +81,20 @@ export class Player extends Runner {
   /** To an exact position and time, which may be between two events. */
   goToPosition(timeline: Timeline, { event, injections }: Position, timeUs: number): void {
     if (timeline !== this.timeline) this.state.leftAt = this.currentTarget();
-    this.goTo({ timeline, event: Math.max(event, this.firstEvent), timeUs: null, injections, thenUs: timeUs });
+    const thenUs = Math.max(timeUs, lastInjectionUs(timeline, { event, injections }));
+    this.goTo({ timeline, event: Math.max(event, this.firstEvent), timeUs: null, injections, thenUs });
   }
 
   /** To a bookmark's exact position, or to the end of another marker's event. */
   goToMarker(marker: EventMarker): void {
     if (marker.kind === 'bookmark') this.goToPosition(this.timeline, marker, marker.timeUs);
-    else this.goToEvent(marker.event);
+    else this.goToEvent(marker.event, lastInjectionUs(this.timeline, marker));
   }
 
   /** To the furthest position that was executed on a timeline. */
   goToFrontier(timeline: Timeline): void {
-    if (this.tree.stateOf(timeline).hasEnded) this.goTo({ timeline, event: null, timeUs: this.limitUs });
-    else this.goTo({ timeline, event: this.frontierOf(timeline), timeUs: null });
+    const { hasEnded, frontier } = this.tree.stateOf(timeline);
+    this.goTo(hasEnded ? { timeline, event: null, timeUs: Infinity } : targetAfter(timeline, frontier));
   }
 
   /** To another timeline: to where the user left it, or to where it branched off. */
@@ -126,17 +128,17 @@ export class Player extends Runner {
     if (this.isAtEvent) this.replayInjections();
   }
 
-  /** Whether the clock has passed the time of the timeline's next injection. */
+  /** Whether the clock may have passed the time of the timeline's next injection. */
   private hasMissedInjection(): boolean {
     const next = this.nextInjection();
     return !this.isAtEvent && next !== undefined && next.afterEvent <= this.simulation.events;
   }
 
   private hasPassed(target: SeekTarget): boolean {
-    const { events, nowUs, injections } = this.simulation;
+    const { events, nowUs } = this.simulation;
     if (target.timeUs !== null) return target.timeUs < nowUs;
     if (target.event !== events) return target.event < events;
-    return !this.isAtEvent || injections.length > (target.injections ?? Infinity);
+    return !this.isAtEvent || isBeyond(this.position, target);
   }
 
   /**
@@ -177,7 +179,11 @@ export class Player extends Runner {
       target.timeUs === null ? this.runToEvent(target.event, limit) : this.forward(target.timeUs, limit) < limit;
     if (!hasArrived) return false;
     this.target = null;
-    if (target.timeUs === null && this.simulation.events === target.event) this.advanceClock(target.thenUs ?? 0);
+    if (target.timeUs === null && this.simulation.events === target.event) {
+      this.replayInjections(target.thenUs);
+      this.advanceClock(target.thenUs ?? 0);
+      this.recordProgress();
+    }
     // The run ended before the target, while the log was still muted.
     if (this.log.isMuted) this.refillLog();
     return true;
@@ -222,7 +228,7 @@ export class Player extends Runner {
   private correctOvershoot(event: number): void {
     this.recordProgress();
     const position = { event, injections: this.position.injections };
-    this.restore(this.tree.findCheckpoint(this.timeline, position) ?? this.origin);
+    this.restore(this.tree.findCheckpoint(this.timeline, position, ({ events }) => events < event) ?? this.origin);
     while (this.simulation.events < event && this.forward(Infinity, 1) === 1) {
       // Continue.
     }
@@ -260,17 +266,54 @@ export class Player extends Runner {
   // --- New timelines ---
 
   /**
-   * Injects an action right after the last event. At the end of a branch, this extends the branch.
+   * Injects an action at the time on the clock. At the end of a branch, this extends the branch.
    * Anywhere else, a new branch starts. An injection that changes nothing is undone.
+   * @param untilUs the branch lasts at least until this time.
    */
-  inject(action: Action, label: string, entry: Injection['entry']): InjectionResult {
-    const madeAtUs = this.simulation.nowUs;
-    // The clock goes back to the last event, because a script can only say "after event 17".
-    if (!this.isAtEvent) {
-      this.goToEvent(this.simulation.events);
-      this.finishSeek();
+  inject(action: Action, label: string, entry: Injection['entry'], untilUs = 0): InjectionResult {
+    const atUs = this.simulation.nowUs;
+    const coolDownUs = this.coolDownUntil(untilUs);
+    if (untilUs > this.limitUs) this.moveEnd(coolDownUs);
+    try {
+      return this.injectNow({ action, label, entry, atUs }, coolDownUs);
+    } finally {
+      // If the injection was undone, the run has its old end again.
+      if (this.isAtEnd && !this.isAtEvent) this.forward(atUs);
     }
-    return this.injectAtEvent({ action, label, entry, madeAtUs });
+  }
+
+  /** The same, but the clock first goes back to the last event, as key scripts before 0.7.0 expect. */
+  injectAtLastEvent(action: Action, label: string, entry: Injection['entry']): InjectionResult {
+    this.returnToLastEvent();
+    return this.injectNow({ action, label, entry }, this.timeline.coolDownUs);
+  }
+
+  /** Lets the current branch last at least until this time. */
+  prolong(untilUs: number): void {
+    if (!this.isOnBranch || untilUs <= this.limitUs) return;
+    const timeline = { ...this.timeline, coolDownUs: this.coolDownUntil(untilUs) };
+    this.moveEnd(timeline.coolDownUs);
+    this.tree.extend(timeline, this.log.markers.upTo(this.state.frontier, this.simulation.plan.expect));
+    this.setTimeline(timeline);
+  }
+
+  private coolDownUntil(untilUs: number): number | undefined {
+    const { durationUs, coolDownUs = 0 } = this.simulation.plan;
+    return untilUs > durationUs ? coolDownUs + untilUs - durationUs : this.timeline.coolDownUs;
+  }
+
+  /** The last checks of a finished run are undone, because a longer run would not make them here. */
+  private moveEnd(coolDownUs: number | undefined): void {
+    const { nowUs, finished } = this.simulation;
+    if (finished) this.returnToLastEvent();
+    this.setCoolDown(coolDownUs);
+    this.advanceClock(nowUs);
+  }
+
+  private returnToLastEvent(): void {
+    if (this.isAtEvent) return;
+    this.goTo(targetAfter(this.timeline, this.position));
+    this.finishSeek();
   }
 
   /** Adds the timeline of a recording, before anything was played, and goes to its start. */
@@ -287,6 +330,21 @@ export class Player extends Runner {
 
 function isAtOrBefore(checkpoint: Checkpoint, target: SeekTarget): boolean {
   if (target.timeUs !== null) return checkpoint.nowUs <= target.timeUs;
-  const { event, injections = Infinity } = target;
-  return comparePositions(positionOf(checkpoint), { event, injections }) <= 0;
+  return !isBeyond(positionOf(checkpoint), target);
+}
+
+function isBeyond(position: Position, target: SeekTarget & { readonly timeUs: null }): boolean {
+  const { timeline, event, injections = Infinity, thenUs = 0 } = target;
+  if (comparePositions(position, { event, injections }) > 0) return true;
+  const last = timeline.injections[position.injections - 1];
+  return last?.afterEvent === event && (last.atUs ?? 0) > thenUs;
+}
+
+/** Right after the last event or injection of a position. */
+function targetAfter(timeline: Timeline, position: Position): SeekTarget {
+  return { timeline, event: position.event, timeUs: null, thenUs: lastInjectionUs(timeline, position) };
+}
+
+function lastInjectionUs(timeline: Timeline, { injections }: Position): number {
+  return timeline.injections[injections - 1]?.atUs ?? 0;
 }

@@ -3,6 +3,7 @@
  * positions, and takes checkpoints on the way. So a position on a timeline always has the same
  * state and the same fingerprint, however the run came there. `Player` adds seeking.
  */
+
 import {
   type Action,
   type Checkpoint,
@@ -12,6 +13,7 @@ import {
   Simulation,
 } from '../../sim/index.ts';
 import { playableUntilUs } from '../../sim/recording/outputs.ts';
+import { canAdvanceTo } from '../../sim/recording/recorder.ts';
 import { positionOf } from './checkpoints.ts';
 import { EventLog } from './event-log.ts';
 import { comparePositions, type Injection, type Position, type Timeline, TRUNK } from './timeline.ts';
@@ -58,15 +60,13 @@ export class Runner {
   /** The current timeline. */
   timeline: Timeline = TRUNK;
   bound: Bound | null = null;
-  /** Injections that were applied between two events. A scenario cannot express these. */
-  readonly betweenEvents = new Set<Injection>();
   private readonly simulatedUntilUs: number;
   protected readonly tree = new TimelineTree();
   /** The run after the starts at time 0. */
   protected readonly origin: Checkpoint;
   /** Injections after this position wait until the run continues. */
   protected holdAfter: Position | null = null;
-  /** Whether the clock is at the time of the last event, and not between two events. */
+  /** Whether the clock is at the time of the last event or injection, and not later. */
   protected isAtEvent = true;
   /** The timeline of a recording. It is complete, so it is never extended. */
   protected recordedTimeline: Timeline | null = null;
@@ -84,11 +84,16 @@ export class Runner {
     this.recordProgress();
   }
 
-  /** Where the run ends in this session. It grows with the log of a live network. */
+  /** Where the current timeline ends. It grows with the log of a live network. */
   get limitUs(): number {
     const { live, durationUs } = this.log.plan;
-    if (live === undefined) return this.simulatedUntilUs;
+    if (live === undefined) return this.simulatedUntilUs + this.simulation.plan.durationUs - durationUs;
     return live.isOver ? live.untilUs : durationUs;
+  }
+
+  /** Whether the user has made the current timeline, so that it can be extended. */
+  get isOnBranch(): boolean {
+    return this.timeline !== TRUNK && this.timeline !== this.recordedTimeline;
   }
 
   /** In order of creation; the trunk is first. */
@@ -138,7 +143,10 @@ export class Runner {
 
   // --- Forward ---
 
-  /** Executes at most `limit` events, up to a time. @returns how many. */
+  /**
+   * Executes at most `limit` events, up to a time. An injection between two events counts as one.
+   * @returns how many.
+   */
   forward(untilUs: number, limit = Infinity): number {
     let handled = 0;
     this.releaseHeldInjections();
@@ -160,6 +168,10 @@ export class Runner {
   private runBatch(endUs: number, count: number): number {
     const { simulation } = this;
     const next = this.nextInjection();
+    if (next?.atUs !== undefined && next.afterEvent <= simulation.events && next.atUs <= endUs) {
+      this.replayInjections(next.atUs);
+      return 1;
+    }
     // One by one before an injection: an event may start many processes, and each start counts.
     const step = next === undefined ? count : 1;
     let done = 0;
@@ -198,6 +210,12 @@ export class Runner {
   protected setTimeline(timeline: Timeline): void {
     this.log.markers = this.tree.stateOf(timeline).markers;
     this.timeline = timeline;
+    this.setCoolDown(timeline.coolDownUs);
+  }
+
+  /** Default: that of the scenario. */
+  protected setCoolDown(coolDownUs = this.log.plan.coolDownUs ?? 0): void {
+    this.simulation.setCoolDown(coolDownUs);
   }
 
   /** @param shared up to here, the log is valid for the checkpoint's timeline too. */
@@ -211,25 +229,25 @@ export class Runner {
     return this.timeline.injections[this.simulation.injections.length];
   }
 
-  /** Applies the injections of the timeline that are due. */
-  protected replayInjections(): void {
+  /** Applies the injections of the timeline that are due now, or up to a time before the next event. */
+  protected replayInjections(untilUs = 0): void {
     const { simulation, holdAfter } = this;
     for (let next = this.nextInjection(); next !== undefined; next = this.nextInjection()) {
       if (simulation.events < next.afterEvent) return;
       if (holdAfter?.event === simulation.events && simulation.injections.length >= holdAfter.injections) return;
-      if (this.advanceClock(next.atUs ?? 0)) this.betweenEvents.add(next);
+      const { atUs = 0 } = next;
+      if (atUs > untilUs && canAdvanceTo(simulation, atUs)) return;
+      this.advanceClock(atUs);
       simulation.inject(next.action, next.label);
       this.isAtEvent = true;
     }
   }
 
-  /** Lets time pass up to `timeUs`, unless there is an event before. @returns whether it did. */
-  protected advanceClock(timeUs: number): boolean {
-    const { simulation } = this;
-    if (timeUs <= simulation.nowUs || timeUs > this.limitUs || simulation.nextEventUs <= timeUs) return false;
-    simulation.runUntil(timeUs);
+  /** Lets time pass up to `timeUs`, unless there is an event before. */
+  protected advanceClock(timeUs: number): void {
+    if (timeUs > this.limitUs || !canAdvanceTo(this.simulation, timeUs)) return;
+    this.simulation.runUntil(timeUs);
     this.isAtEvent = false;
-    return true;
   }
 
   /** Call this after the run has advanced. */
@@ -243,29 +261,30 @@ export class Runner {
 
   // --- New injections ---
 
-  /** Applies a new injection. The clock must be at the time of the last event. */
-  protected injectAtEvent(request: Omit<Injection, 'afterEvent'>): InjectionResult {
+  /** Applies a new injection now. @param coolDownUs of the timeline that results. */
+  protected injectNow(request: Omit<Injection, 'afterEvent'>, coolDownUs: number | undefined): InjectionResult {
     const { action, label } = request;
     const { simulation, timeline } = this;
     const before = simulation.snapshot();
     const injection: Injection = { afterEvent: simulation.events, ...request };
     const injections = [...timeline.injections.slice(0, simulation.injections.length), injection];
-    const isExtension =
-      timeline !== TRUNK && timeline !== this.recordedTimeline && simulation.events >= this.frontierOf(timeline);
+    const isExtension = this.isOnBranch && comparePositions(this.position, this.state.frontier) >= 0;
+    this.setCoolDown(coolDownUs);
     const tally = this.applyOrUndo(action, label, before);
     if (tally.changed === 0 && !tally.lasts) {
       this.undo(before);
       return { tally, isKept: false };
     }
     this.holdAfter = null;
-    this.state.checkpoints.keepRecent(before);
+    if (this.isAtEvent) this.state.checkpoints.keepRecent(before);
+    this.isAtEvent = true;
     if (isExtension) {
-      this.timeline = { ...timeline, injections };
+      this.timeline = { ...timeline, injections, coolDownUs };
       this.tree.extend(this.timeline, this.log.markers);
     } else {
-      this.state.leftAt = { timeline, event: before.events, timeUs: null };
+      this.state.leftAt = { timeline, event: before.events, timeUs: null, thenUs: before.nowUs };
       const id = this.tree.nextId;
-      this.timeline = { id, name: `branch ${id}`, parent: timeline.id, injections };
+      this.timeline = { id, name: `branch ${id}`, parent: timeline.id, injections, coolDownUs };
       this.tree.add(this.timeline, this.log.markers, simulation);
     }
     this.state.checkpoints.keep(simulation.snapshot());
@@ -275,7 +294,7 @@ export class Runner {
 
   private applyOrUndo(action: Action, label: string, before: Checkpoint): FaultTally {
     // A copy, so that the markers of the old timeline stay as they are.
-    this.log.markers = this.log.markers.upTo(positionOf(before));
+    this.log.markers = this.log.markers.upTo(positionOf(before), this.simulation.plan.expect);
     try {
       return this.simulation.inject(action, label);
     } catch (error) {
@@ -285,7 +304,9 @@ export class Runner {
   }
 
   private undo(before: Checkpoint): void {
-    this.log.markers = this.state.markers;
+    const { isAtEvent } = this;
+    this.setTimeline(this.timeline);
     this.restore(before);
+    this.isAtEvent = isAtEvent;
   }
 }

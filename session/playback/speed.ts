@@ -1,9 +1,12 @@
-/** How fast a run plays: events or virtual time for each real second, or full speed. */
+/** How fast a run plays: events or virtual time for each real second, hop by hop, or full speed. */
+import type { Scenario } from '../../sim/scenario/load.ts';
 
 export type Speed =
   | { readonly kind: 'events'; readonly perSecond: number }
   /** Virtual seconds for each real second. */
   | { readonly kind: 'time'; readonly factor: number }
+  /** See `pacer.ts`. */
+  | { readonly kind: 'hops' }
   | { readonly kind: 'max' };
 
 /** The speeds that "faster" and "slower" choose from. */
@@ -25,6 +28,12 @@ export const SPEEDS: readonly Speed[] = [
 ];
 
 export const REAL_TIME: Speed = { kind: 'time', factor: 1 };
+export const HOPS: Speed = { kind: 'hops' };
+
+/** The speed that a scenario asks for. */
+export function initialSpeed({ pace }: Scenario): Speed {
+  return pace === 'hops' ? HOPS : REAL_TIME;
+}
 
 /** `4 events/s`, `×0.1`, `max`. */
 export function speedText(speed: Speed): string {
@@ -33,15 +42,16 @@ export function speedText(speed: Speed): string {
       return `${speed.perSecond} event${speed.perSecond === 1 ? '' : 's'}/s`;
     case 'time':
       return `×${speed.factor}`;
+    case 'hops':
     case 'max':
-      return 'max';
+      return speed.kind;
   }
 }
 
-/** Reads `--speed`: `0.1`, `x10`, `4/s` (events) or `max`. @returns null for any other text. */
+/** Reads `--speed`: `0.1`, `x10`, `4/s` (events), `hops` or `max`. @returns null for any other text. */
 export function parseSpeed(text: string): Speed | null {
   const input = text.trim().toLowerCase();
-  if (input === 'max') return { kind: 'max' };
+  if (input === 'max' || input === 'hops') return { kind: input };
   const events = /^(\d+(?:\.\d+)?) ?(?:events?)?\/s$/.exec(input);
   if (events !== null) return Number(events[1]) > 0 ? { kind: 'events', perSecond: Number(events[1]) } : null;
   const time = /^[x×]?(\d+(?:\.\d+)?)x?$/.exec(input);
@@ -63,6 +73,8 @@ function rank(speed: Speed): number {
       return -1e9 + speed.perSecond;
     case 'time':
       return speed.factor;
+    case 'hops':
+      return 1;
     case 'max':
       return Infinity;
   }

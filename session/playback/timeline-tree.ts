@@ -36,7 +36,7 @@ export class TimelineTree {
     this.states.push({ ...NOT_STARTED, checkpoints, markers, leftAt: null });
   }
 
-  /** Replaces a branch by a version with one more injection at its end. */
+  /** Replaces a branch by a version with one more injection, or a later end. */
   extend(timeline: Timeline, markers: EventMarkers): void {
     this.timelines = this.timelines.with(timeline.id, timeline);
     const state = this.stateOf(timeline);

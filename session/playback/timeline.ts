@@ -3,7 +3,9 @@
  * branch: it starts where the user injected an action. Runs are deterministic, so a timeline is
  * fully described by its injections.
  */
-import type { Action } from '../../sim/index.ts';
+
+import { type Action, parseDuration } from '../../sim/index.ts';
+import { durationText } from '../../sim/scenario/language/quantities.ts';
 
 /** A change by the user: a fault, a join or an operation. */
 export interface Injection {
@@ -16,12 +18,10 @@ export interface Injection {
   readonly entry: Readonly<Record<string, unknown>>;
   /** It is applied at this time, if no event comes before. Default: the time of `afterEvent`. */
   readonly atUs?: number;
-  /** The time that the user saw when making it. A recording does not keep this. */
-  readonly madeAtUs?: number;
 }
 
 /** An injection for another run, in which the events have other numbers. */
-export type TimedInjection = Omit<Injection, 'afterEvent' | 'atUs' | 'madeAtUs'> & { readonly timeUs: number };
+export type TimedInjection = Omit<Injection, 'afterEvent' | 'atUs'> & { readonly timeUs: number };
 
 /** In order of time: all that a run was asked to repeat, and the injections of that run that are new. */
 export function mergeInjections(
@@ -29,10 +29,7 @@ export function mergeInjections(
   injections: readonly Injection[],
 ): readonly TimedInjection[] {
   const unmatched = [...repeated];
-  let timeUs = 0;
-  const added = injections.flatMap(({ action, label, entry, atUs = 0, madeAtUs = atUs }) => {
-    // An injection sets the clock back to the last event, but the next one must not overtake it.
-    timeUs = Math.max(timeUs, madeAtUs);
+  const added = injections.flatMap(({ action, label, entry, atUs: timeUs = 0 }) => {
     const index = unmatched.findIndex((each) => each.timeUs === timeUs && each.label === label);
     if (index >= 0) unmatched.splice(index, 1);
     return index >= 0 ? [] : [{ action, label, entry, timeUs }];
@@ -47,11 +44,30 @@ export interface Timeline {
   readonly parent: number | null;
   /** All injections from the start of the run, in order, including those of the parent. */
   readonly injections: readonly Injection[];
+  /** Replaces the scenario's cool-down, if the branch outlasts the scenario. */
+  readonly coolDownUs?: number | undefined;
 }
 
 /** The timeline's name in a sentence: `the trunk`, `branch 1`. */
 export function timelineText({ name }: Timeline): string {
   return /\d$/.test(name) ? name : `the ${name}`;
+}
+
+const COOL_DOWN = 'cool-down=';
+
+export function readCoolDownUs(overrides: readonly string[]): number {
+  return (
+    parseDuration(overrides.findLast((override) => override.startsWith(COOL_DOWN))?.slice(COOL_DOWN.length) ?? '') ?? 0
+  );
+}
+
+export function withoutCoolDown(overrides: readonly string[]): readonly string[] {
+  return overrides.filter((override) => !override.startsWith(COOL_DOWN));
+}
+
+/** The overrides with which the scenario lasts as long as this timeline. */
+export function overridesFor({ coolDownUs }: Timeline, overrides: readonly string[]): readonly string[] {
+  return coolDownUs === undefined ? overrides : [...withoutCoolDown(overrides), COOL_DOWN + durationText(coolDownUs)];
 }
 
 export const TRUNK: Timeline = { id: 0, name: 'trunk', parent: null, injections: [] };
@@ -69,7 +85,7 @@ export type SeekTarget =
       readonly timeline: Timeline;
       readonly event: number;
       readonly timeUs: null;
-      /** After this many injections. Default: after all injections at this event. */
+      /** After this many injections. Default: after all injections at this event, up to `thenUs`. */
       readonly injections?: number;
       /** The clock then goes on to this time, unless there is an event before it. */
       readonly thenUs?: number;

@@ -14,7 +14,7 @@ export function saveScenario(context: SessionContext, { path, mayReplace }: Acti
   const { scenario, edits, save } = context.options;
   if (save === undefined) return { why: 'saving is not possible here' };
   try {
-    const text = branchScenario(scenario.text, player.timeline, edits, player.betweenEvents);
+    const text = branchScenario(scenario.text, player.timeline, edits);
     if (!save(path, text, mayReplace)) return refuseExistingFile(path);
   } catch (error) {
     return toRefusal(error);

@@ -1,6 +1,8 @@
 /** Saves a branch as a scenario file: the original text, with the injections in its script. */
+
 import { type Document, isMap, isSeq, type Node, parse, parseDocument, visit } from 'yaml';
-import type { Injection, Timeline } from '../playback/timeline.ts';
+import { durationText } from '../../sim/scenario/language/quantities.ts';
+import { overridesFor, type Timeline } from '../playback/timeline.ts';
 
 /** How the run differs from the scenario's file. */
 export interface Edits {
@@ -13,18 +15,11 @@ export interface Edits {
  * The text of a scenario that gives this timeline of the run. Comments and order of the file are
  * kept.
  * @param edits the run's changes to the file; they become part of the text.
- * @param between injections that were applied between two events.
- * @throws Error for an injection that a scenario cannot express.
  */
-export function branchScenario(
-  text: string,
-  timeline: Timeline,
-  edits: Edits,
-  between: ReadonlySet<Injection> = new Set(),
-): string {
+export function branchScenario(text: string, timeline: Timeline, edits: Edits): string {
   const document = parseDocument(text);
   writeOutAliases(document);
-  for (const override of edits.overrides) {
+  for (const override of overridesFor(timeline, edits.overrides)) {
     const equals = override.indexOf('=');
     const path = override
       .slice(0, equals)
@@ -36,10 +31,9 @@ export function branchScenario(
   }
   if (edits.seed !== undefined) document.set('seed', edits.seed);
   const script = document.get('script');
-  const added = timeline.injections.map((injection) => {
-    const { afterEvent, entry, label } = injection;
-    if (between.has(injection)) throw new Error(`"${label}" struck between two events, which a script cannot say`);
-    return document.createNode({ 'after-event': afterEvent, ...entry }, { flow: true });
+  const added = timeline.injections.map(({ afterEvent, atUs, entry }) => {
+    const at = atUs === undefined ? {} : { at: durationText(atUs) };
+    return document.createNode({ 'after-event': afterEvent, ...at, ...entry }, { flow: true });
   });
   if (isSeq(script)) script.items.push(...added);
   else if (added.length > 0) document.set('script', document.createNode(isMap(script) ? [script, ...added] : added));

@@ -32,14 +32,12 @@ export function collectCues(timeline: Timeline, bookmarks: readonly Bookmark[], 
     return { position, cue: { event: afterEvent, us: atUs, inject: action, label } };
   });
   const remarks = bookmarks.map((marker): PositionedCue => {
-    // An injection is applied at the time of the last event, so a bookmark before it has that time
-    // too.
-    const isFollowed = timeline.injections
-      .slice(marker.injections)
-      .some(({ afterEvent, atUs }) => afterEvent === marker.event && atUs === undefined);
+    // A bookmark before an injection cannot be later than it. Without `atUs`, that is the last event.
+    const next = timeline.injections[marker.injections];
+    const us = Math.min(marker.timeUs, next?.afterEvent === marker.event ? (next.atUs ?? 0) : Infinity);
     return {
       position: marker,
-      cue: { event: marker.event, us: isFollowed ? 0 : marker.timeUs, remark: marker.text },
+      cue: { event: marker.event, us, remark: marker.text },
     };
   });
   return [...injections, ...remarks]

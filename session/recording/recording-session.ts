@@ -3,17 +3,19 @@
  * own simulation, which follows the visible run in slices short enough that input is handled at
  * once.
  */
+
 import type { Plan } from '../../sim/index.ts';
 import type { Lesson } from '../../sim/lesson/lesson.ts';
 import type { StudentProgress } from '../../sim/lesson/progress.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
 import type { Cue } from '../../sim/recording/recorder.ts';
 import type { EndReason, Recording, RecordingOrigin } from '../../sim/recording/recording.ts';
+import { withCoolDown } from '../../sim/scenario/cool-down.ts';
 import { toScriptEntry } from '../../sim/scenario/label.ts';
 import { type Refusal, refuseExistingFile, toRefusal } from '../action.ts';
 import type { Clock } from '../clock.ts';
 import type { Player } from '../playback/player.ts';
-import type { Injection, Timeline } from '../playback/timeline.ts';
+import { type Injection, overridesFor, type Timeline } from '../playback/timeline.ts';
 import { ReplayChecker } from './checker.ts';
 import { type Bookmark, bookmarksOn, collectCues, type PlacedBookmark } from './cues.ts';
 import { type RecordingTarget, RecordingWriter } from './writer.ts';
@@ -104,6 +106,17 @@ export class RecordingSession {
     return this.writer?.path ?? null;
   }
 
+  /** The origin of the current timeline, which may outlast the scenario. */
+  get origin(): RecordingOrigin {
+    const { origin } = this.files;
+    return { ...origin, overrides: overridesFor(this.options.player.timeline, origin.overrides) };
+  }
+
+  private get plan(): Plan {
+    const { plan, player } = this.options;
+    return withCoolDown(plan, player.simulation.plan.coolDownUs ?? 0);
+  }
+
   /** The stops, as bookmarks on the timeline of the recording. */
   get bookmarks(): readonly PlacedBookmark[] {
     const { timeline, stops } = this;
@@ -150,7 +163,7 @@ export class RecordingSession {
   /** A recording of the current timeline, as far as it was shown. */
   recordingSoFar(): Recording {
     const { cues, frontier } = this.executedPart();
-    const recorder = new BranchRecorder(this.options.plan, this.files.origin);
+    const recorder = new BranchRecorder(this.plan, this.origin);
     recorder.setTarget(cues, frontier);
     recorder.play(Number.POSITIVE_INFINITY);
     return recorder.recording(this.endReason('stopped'));
@@ -162,6 +175,7 @@ export class RecordingSession {
     if (this.timeline !== null) this.checker?.setTarget(this.options.player.frontierOf(this.timeline));
     if (this.writer !== null) {
       const { cues, frontier } = this.executedPart();
+      this.writer.setRun(this.plan, this.origin);
       this.writer.setTarget(cues, frontier.event);
     }
     this.schedule();
@@ -219,9 +233,9 @@ export class RecordingSession {
 
   /** Null if the file exists and may not be replaced. */
   private openWriter(path: string, mayReplace: boolean): RecordingWriter | null {
-    const { plan, clock } = this.options;
+    const { clock } = this.options;
     const target = this.files.open(path, mayReplace);
-    return target && new RecordingWriter({ plan, origin: this.files.origin, path, target }, clock.now());
+    return target && new RecordingWriter({ plan: this.plan, origin: this.origin, path, target }, clock.now());
   }
 
   // --- Slices ---

@@ -31,7 +31,7 @@ export class RecordingWriter {
   readonly path: string;
   /** Why the last write failed; null if it did not. */
   problem: string | null = null;
-  private readonly options: RecordingWriterOptions;
+  private options: RecordingWriterOptions;
   private recorder: BranchRecorder;
   /** The recorder has reached at least the end of the file, so writing loses nothing. */
   private isAhead = true;
@@ -48,6 +48,15 @@ export class RecordingWriter {
     this.recorder = new BranchRecorder(options.plan, options.origin);
     this.nextMs = nowMs + FLUSH_MS;
     options.target.write(this.recorder.recording('unfinished'));
+  }
+
+  /** Starts again if the run has another duration now. */
+  setRun(plan: Plan, origin: RecordingOrigin): void {
+    if (plan.coolDownUs === this.options.plan.coolDownUs) return;
+    this.options = { ...this.options, plan, origin };
+    this.recorder = new BranchRecorder(plan, origin);
+    this.target = { cues: [], event: 0 };
+    this.isAhead = false;
   }
 
   /** Sets what the recording must contain: a timeline, up to the last event that was shown. */

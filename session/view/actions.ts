@@ -13,17 +13,18 @@ export function followNext({ follower, feedback }: SessionContext): void {
   if (follower.next() === null) feedback.notify(NO_OPERATION);
 }
 
-/** Goes to the end of an operation, and holds it. Null releases the held one. */
+/** Goes to the end of an operation, and holds it. Null releases the held one, or else the user's own. */
 export function hold({ player, driver, follower }: SessionContext, operation: OperationId | null): void {
   const marker = player.log.markers.findAnswer(operation ?? undefined);
   if (marker?.kind !== 'ended') {
+    if (follower.heldAt === null) follower.disown();
     follower.heldAt = null;
     return;
   }
   driver.pauseIfPlaying();
   driver.halt();
   follower.hold(marker.record, player.simulation.events);
-  driver.seekEvent(marker.event);
+  driver.seekEvent(marker.event, marker.timeUs);
 }
 
 /** Holds the followed request, and goes to its next or previous message. */
@@ -35,21 +36,29 @@ export function stepRequest({ player, driver, follower, feedback }: SessionConte
     if (followed !== null) follower.hold(followed, player.simulation.events);
   }
   if (follower.heldAt === null) feedback.notify(NO_OPERATION);
-  else driver.seekEvent(follower.adjacentEvent(direction));
+  else driver.seekEvent(follower.adjacentEvent(direction), follower.heldSinceUs);
 }
 
 export function explain(context: SessionContext, action: ActionOfKind<'why'>): void {
   const { driver, player, follower, explainer, feedback } = context;
   driver.halt();
   driver.pauseIfPlaying();
-  const held = follower.heldAt === null ? undefined : follower.current(false, false)?.id;
+  const followed = follower.current(false, false);
+  const held = follower.heldAt === null ? undefined : followed?.id;
   const answer = action.answer ?? held;
-  const question = chooseQuestion(player, { ...action, answer });
+  const own = follower.own?.id;
+  // Only the user's own request is explained as it is now. A held one is explained by its result.
+  const isWaiting = followed?.endUs === null;
+  const { events: event, nowUs: us } = player.simulation;
+  const waiting = isWaiting ? ({ kind: 'answer', record: followed, isWaiting, event, us } as const) : null;
+  const isAboutOwn = own !== undefined && (action.message ?? action.property) === undefined && (answer ?? own) === own;
+  const question =
+    (isAboutOwn ? waiting : null) ?? chooseQuestion(player, { ...action, answer: answer ?? own }) ?? waiting;
   if (question === null) {
     feedback.notify('Nothing has gone wrong yet.');
     return;
   }
-  if (question.kind !== 'message') goToQuestion(context, question, answer !== undefined);
+  if (question.kind !== 'message' && question !== waiting) goToQuestion(context, question, answer !== undefined);
   explainer.ask(question);
 }
 
@@ -66,7 +75,8 @@ function chooseQuestion({ simulation, log }: Player, { message, property, answer
   if (flight !== undefined) return { kind: 'message', sequence: flight.sequence, event, us };
   const { markers } = log;
   const violation = markers.chapters.find((each) => isOfProperty(each, property ?? '') && each.meaning !== 'allowed');
-  const marker = violation ?? markers.findAnswer(answer) ?? markers.before(event + 1, 'wrong');
+  const isPending = world.pending().some(({ id }) => id === answer);
+  const marker = violation ?? markers.findAnswer(answer) ?? (isPending ? null : markers.before(event + 1, 'wrong'));
   return marker && questionAt(marker);
 }
 
@@ -77,6 +87,9 @@ function goToQuestion({ player, follower }: SessionContext, question: WhyQuestio
   if (record === null) follower.release();
   else if (holds) follower.hold(record, player.simulation.events);
   else follower.show(record);
-  player.goToPosition(player.timeline, { event: question.event, injections: Infinity }, question.us);
+  // What the user has injected after a result is no cause of it, even at the same time.
+  const { injections = Infinity } =
+    (question.kind === 'answer' ? player.log.markers.findAnswer(record?.id) : null) ?? {};
+  player.goToPosition(player.timeline, { event: question.event, injections }, question.us);
   player.finishSeek();
 }

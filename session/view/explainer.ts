@@ -4,7 +4,7 @@
  */
 
 import { eventBudget, type HasTime } from '../../sim/hunt/time-limit.ts';
-import type { Address, Plan } from '../../sim/index.ts';
+import type { Address, OperationRecord, Plan } from '../../sim/index.ts';
 import { explain } from '../../sim/why/explain.ts';
 import {
   type Explanation as Found,
@@ -105,6 +105,10 @@ export class Explainer {
     this.tried = 0;
   }
 
+  isAbout(record: OperationRecord | null): boolean {
+    return this.asked?.question.kind === 'answer' && this.asked.question.record.id === record?.id;
+  }
+
   /** Whether the run is at the event that is explained. */
   get isAtExplained(): boolean {
     return (
@@ -123,7 +127,9 @@ export class Explainer {
     if (change === undefined) return undefined;
     this.driver.halt();
     const timeline = player.timelines.find(({ id }) => id === this.asked?.timeline) ?? player.timeline;
-    player.goTo({ timeline, event: Math.max(change.afterEvent, player.firstEvent), timeUs: null });
+    const event = Math.max(change.afterEvent, player.firstEvent);
+    const thenUs = timeline.injections.findLast(({ afterEvent }) => afterEvent <= event)?.atUs ?? 0;
+    player.goTo({ timeline, event, timeUs: null, thenUs });
     player.finishSeek();
     return change;
   }

@@ -1,12 +1,13 @@
 /**
  * Chooses the operation that the picture follows: from its start to its result, and then until
- * there is another one.
+ * there is another one. A request that the user has started stays until the user turns to another.
  */
 
 import type { OperationId, OperationRecord } from '../../sim/index.ts';
 import type { Clock } from '../clock.ts';
 import type { LogEntry } from '../playback/event-log.ts';
 import type { Player } from '../playback/player.ts';
+import type { Injection } from '../playback/timeline.ts';
 import { type TracedMessage, traceRequest } from './request-trace.ts';
 import type { Texts } from './texts.ts';
 
@@ -41,10 +42,35 @@ export class Follower {
   private isChosen = false;
   /** When the result was first shown; null before. */
   private answeredMs: number | null = null;
+  /** The operations that the user has started, on any timeline. */
+  private readonly adopted = new Map<Injection, OperationId>();
 
   constructor(player: Player, clock: Clock) {
     this.player = player;
     this.clock = clock;
+  }
+
+  /** The latest request that the user has started before this position, in its current state. */
+  get own(): OperationRecord | null {
+    const { timeline, position, simulation, log } = this.player;
+    const injection = timeline.injections.slice(0, position.injections).findLast((each) => this.adopted.has(each));
+    if (injection === undefined) return null;
+    const id = this.adopted.get(injection);
+    const pending = simulation.world.pending().find((each) => each.id === id);
+    if (pending !== undefined) return pending;
+    const marker = log.markers.findAnswer(id);
+    return marker?.kind === 'ended' ? marker.record : null;
+  }
+
+  /** Makes the operation that the last injection has started the user's own. */
+  adopt(id: OperationId): void {
+    const { injections } = this.player.timeline;
+    this.adopted.set(injections[injections.length - 1], id);
+  }
+
+  /** From now on, the user's requests are like all others. */
+  disown(): void {
+    this.adopted.clear();
   }
 
   /**
@@ -52,6 +78,8 @@ export class Follower {
    * @param isSeeking whether the run only passes through the current event.
    */
   current(isPlaying: boolean, isSeeking: boolean): OperationRecord | null {
+    const { own } = this;
+    if (own !== null && (this.heldAt === null || isPlaying)) return this.setFollowed(own);
     const pending = this.player.simulation.world.pending();
     const known = this.find(pending);
     if (this.heldAt !== null && (isSeeking || (known === null && !isPlaying))) return known;
@@ -85,6 +113,7 @@ export class Follower {
   next(): OperationRecord | null {
     const pending = this.player.simulation.world.pending();
     const next = pending.find(({ id }) => this.id !== null && id > this.id) ?? pending[0] ?? this.lastAnswered();
+    this.disown();
     this.setFollowed(next);
     this.isChosen = next !== null;
     return next;
@@ -92,19 +121,20 @@ export class Follower {
 
   /** Shows this one. While the run plays, others follow. */
   show(record: OperationRecord): void {
+    if (![...this.adopted.values()].includes(record.id)) this.disown();
     this.setFollowed(record);
   }
 
   /** Shows the operation that began last. It may have its result already. */
-  showNewest(): void {
+  showNewest(): OperationRecord | null {
     const [pending, answered] = [this.player.simulation.world.pending().at(-1), this.lastAnswered()];
-    this.setFollowed(pending !== undefined && pending.id > (answered?.id ?? -1) ? pending : answered);
+    return this.setFollowed(pending !== undefined && pending.id > (answered?.id ?? -1) ? pending : answered);
   }
 
   /** Shows this one until the user releases it, or plays beyond its end. */
   hold(record: OperationRecord, listedUpTo: number): void {
     const heldAt = this.heldAt ?? listedUpTo;
-    this.setFollowed(record);
+    this.show(record);
     this.heldAt = heldAt;
     this.trace(record);
   }
@@ -118,6 +148,11 @@ export class Follower {
         ? (events.find((event) => event > now) ?? events[1])
         : events.findLast((event) => event < now)) ?? events[0]
     );
+  }
+
+  /** When the held request began. If a user has started it, that is between two events. */
+  get heldSinceUs(): number {
+    return this.traced?.record.startUs ?? 0;
   }
 
   /** Which message of the held request this is; null if none is held. */
@@ -207,6 +242,6 @@ export class Follower {
 
   private answers(limit: number): readonly OperationRecord[] {
     const { log, simulation } = this.player;
-    return log.markers.answers(simulation.events, limit);
+    return log.markers.answers(simulation.events, limit, simulation.nowUs);
   }
 }

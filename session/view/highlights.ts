@@ -2,16 +2,16 @@
 import { type EventMarker, earliest, isIdleFault, isWrong, latest } from '../playback/event-markers.ts';
 import type { ViewModel } from './view-model.ts';
 
-type Markers = Pick<ViewModel, 'chapters' | 'wrongResults' | 'events'>;
+type Markers = Pick<ViewModel, 'chapters' | 'wrongResults' | 'events' | 'nowUs'>;
 
 /**
  * Those up to now, in order. A property that may be false for a while is left out: under churn it
  * changes all the time.
  */
-export function listHighlights({ chapters, wrongResults, events }: Markers): readonly EventMarker[] {
+export function listHighlights({ chapters, wrongResults, events, nowUs }: Markers): readonly EventMarker[] {
   const violated = new Set<string>();
   const notable = chapters.filter((marker) => {
-    if (marker.event > events) return false;
+    if (marker.event > events || marker.timeUs > nowUs) return false;
     if (marker.kind === 'violated' && isWrong(marker)) violated.add(marker.label);
     if (marker.kind === 'restored' && violated.delete(marker.label)) return true;
     return marker.kind === 'fault' ? !isIdleFault(marker) : marker.kind === 'bookmark' || isWrong(marker);

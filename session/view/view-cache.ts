@@ -6,11 +6,13 @@
  * one of the inputs differs. Inputs are immutable, so identity is enough. To make the view depend
  * on more of the session, add an input: `build` gets no other access to it.
  */
+
 import type { Address, OperationRecord } from '../../sim/index.ts';
 import type { SessionContext } from '../context.ts';
 import { concealAnswer } from '../lesson/conceal.ts';
 import { findViewer, hiddenParts, type LessonProgress } from '../lesson/progress.ts';
 import { withLessonTable } from '../picture/scene-tables.ts';
+import { canProlong } from '../playback/branch-end.ts';
 import type { RunVersion } from '../playback/runner.ts';
 import { bookmarksOn, type PlacedBookmark } from '../recording/cues.ts';
 import { isShallowEqual } from '../shallow-equal.ts';
@@ -24,6 +26,7 @@ interface ViewInputs {
   readonly selected: Address | null;
   readonly bookmarks: readonly PlacedBookmark[];
   readonly followed: OperationRecord | null;
+  readonly isOwn: boolean;
   /** See `Follower.heldAt`. */
   readonly heldAt: number | null;
   readonly explanation: ExplanationView | null;
@@ -73,13 +76,15 @@ export class ViewCache {
     const { heldAt } = follower;
     const { explanation, isAtExplained } = explainer;
     // A request that has nothing to do with the explanation would only distract.
-    const isUnrelated = isAtExplained && heldAt === null && current?.endUs !== player.simulation.nowUs;
+    const isUnrelated =
+      isAtExplained && heldAt === null && current?.endUs !== player.simulation.nowUs && !explainer.isAbout(current);
     const followed = isUnrelated ? null : current;
     return {
       statistics,
       selected,
       bookmarks,
       followed,
+      isOwn: followed !== null && followed.id === follower.own?.id,
       heldAt,
       explanation,
       isAtExplained,
@@ -106,6 +111,8 @@ function build({ player, follower, texts, options }: Sources, inputs: ViewInputs
     recentUs: player.isAtEnd ? 0 : STOPPED_VISIBLE_US * Math.min(speedFactor ?? 1, 10),
     arrowsForUs: ARROW_VISIBLE_US * Math.max(1, speedFactor ?? 1),
     trace: followed === null ? traceExplanation(explainedSteps) : follower.messagesSoFar(followed, !isBusy),
+    isOwn: inputs.isOwn,
+    canProlong: canProlong({ player, options }),
     held: follower.heldText(texts),
     listedUpTo: heldAt ?? simulation.events,
     explained: explanation?.processes ?? null,

@@ -1,4 +1,5 @@
 /** Everything that a UI shows of the run at its current position. */
+
 import {
   type Address,
   formatDuration,
@@ -15,6 +16,7 @@ import type { Scenario } from '../../sim/scenario/load.ts';
 import type { Play } from '../../sim/scenario/play.ts';
 import { headerSections } from '../../sim/scenario/syntax/header.ts';
 import { stallText } from '../../sim/steps/text.ts';
+import { listOperations, type OperationInfo, Suggestions } from '../operations/suggestions.ts';
 import { clipText, plainText } from '../picture/legend.ts';
 import { buildScene, type SceneOptions, type ShownScene } from '../picture/scene.ts';
 import { isLostInTransit, type LogEntry } from '../playback/event-log.ts';
@@ -33,6 +35,8 @@ export interface ViewModel {
   readonly firstEvent: number;
   readonly fingerprint: string;
   readonly finished: boolean;
+  /** Whether the run can play beyond its end. */
+  readonly canProlong: boolean;
   readonly timeline: Timeline;
   readonly timelines: readonly TimelineInfo[];
   /** By address. */
@@ -46,6 +50,8 @@ export interface ViewModel {
   readonly answers: readonly OperationRecord[];
   /** The operation that the UI follows. */
   readonly followed: OperationRecord | null;
+  /** Whether the user has started it. */
+  readonly isOwn: boolean;
   /** If the user holds it: which of its messages this is. */
   readonly held: string | null;
   /** What happens now, in one sentence. */
@@ -64,6 +70,7 @@ export interface ViewModel {
   /** Details of the selected process. */
   readonly inspected: ProcessDetails | null;
   readonly operations: readonly OperationInfo[];
+  readonly suggestions: Suggestions;
   /** Those of the scenario's `play`. */
   readonly buttons: Play['buttons'];
   readonly processMenu: Play['menu'];
@@ -153,15 +160,9 @@ export interface ProcessDetails {
   readonly operations: readonly { readonly text: string; readonly sinceUs: number }[];
 }
 
-export interface OperationInfo {
-  readonly name: string;
-  readonly description: string;
-  readonly arguments: readonly { readonly name: string; readonly description: string }[];
-}
-
 export interface Focus
   extends Omit<SceneOptions, 'answers' | 'isHeld' | 'violation' | 'lastStep'>,
-    Pick<ViewModel, 'held'> {
+    Pick<ViewModel, 'held' | 'isOwn' | 'canProlong'> {
   /** Losses are shown for this long, in virtual time. */
   readonly lossesForUs: number;
   /** The list of answers ends with this event. */
@@ -186,8 +187,8 @@ export function buildViewModel(
   // A copy, because the log changes.
   const entries = log.entries.slice();
   const peers = Array.from({ length: world.size }, (_, address) => describePeer(world, address));
-  const { followed, trace, held } = focus;
-  const answers = log.markers.answers(focus.listedUpTo, MAX_ANSWERS);
+  const { followed, trace, held, isOwn, canProlong } = focus;
+  const answers = log.markers.answers(focus.listedUpTo, MAX_ANSWERS, held === null ? simulation.nowUs : Infinity);
   // An answer that lies ahead may name processes that do not exist yet.
   const past = answers.filter(({ endUs }) => (endUs ?? 0) <= simulation.nowUs);
   const { detail } = log.justViolated ?? {};
@@ -211,6 +212,7 @@ export function buildViewModel(
     firstEvent: player.firstEvent,
     fingerprint: simulation.fingerprint,
     finished: player.isAtEnd,
+    canProlong,
     timeline,
     timelines: player.timelines.map((each) => ({
       timeline: each,
@@ -224,12 +226,13 @@ export function buildViewModel(
     scene,
     answers,
     followed,
+    isOwn,
     held,
     sentence: plainText(scene.now) || eventText(entries.at(-1), texts),
     entries,
     chapters: [...log.markers.chapters, ...bookmarks].sort((a, b) => a.event - b.event),
     bookmarks,
-    wrongResults: log.markers.wrongResults(simulation.events),
+    wrongResults: log.markers.wrongResults(simulation.events).filter(({ timeUs }) => timeUs <= simulation.nowUs),
     expectations: listExpectationStatuses(simulation, statistics),
     statistics,
     gauges: collectGauges(simulation),
@@ -240,7 +243,8 @@ export function buildViewModel(
       flying: simulation.counters.inFlight,
     },
     inspected: focus.selected === null || focus.selected >= world.size ? null : inspect(player, focus.selected, texts),
-    operations: listOperations(player),
+    operations: listOperations(plan.system),
+    suggestions: new Suggestions(simulation),
     buttons: scenario.play?.buttons ?? [],
     processMenu: scenario.play?.menu ?? [],
     texts,
@@ -364,17 +368,6 @@ function inspect(player: Player, address: Address, texts: Texts): ProcessDetails
       .filter(({ issuer }) => issuer === address)
       .map(({ operation, startUs }) => ({ text: texts.operation(operation), sinceUs: simulation.nowUs - startUs })),
   };
-}
-
-function listOperations({ simulation }: Player): OperationInfo[] {
-  return Object.entries(simulation.plan.system.operations).map(([name, spec]) => ({
-    name,
-    description: spec.description,
-    arguments: Object.entries(spec.arguments.shape).map(([key, schema]) => ({
-      name: key,
-      description: (schema as { description?: string }).description ?? '',
-    })),
-  }));
 }
 
 /** Virtual time with the digits that the run needs: `3:20.123456` in a run of minutes. */

@@ -33,7 +33,7 @@ export function whatIfChoices(selection: Selection, view: ViewModel): readonly W
   const side = marked.length > 0 ? marked.map((address) => view.peers[address]) : peer === null ? [] : [peer];
   const peers = peer === null ? [] : [peer];
   const who = selectorFor(peers);
-  const name = peer?.name ?? 'the node';
+  const name = peer?.name ?? 'a node';
   const apart = side[0]?.name ?? name;
   const noNode = peer === null ? SELECT_NODE : null;
   const unless = (isFine: boolean, why: string) => noNode ?? (isFine ? null : why);
@@ -73,6 +73,10 @@ export function whatIfChoices(selection: Selection, view: ViewModel): readonly W
     choice('h', 'heal all partitions', null, { kind: 'heal' }),
     ...view.buttons.slice(0, 9).map(({ label, action }, index) => choice(`${index + 1}`, label, null, action)),
   ];
+}
+
+export function findChoice(key: string, selection: Selection, view: ViewModel): WhatIfChoice | undefined {
+  return whatIfChoices(selection, view).find((choice) => choice.key === key);
 }
 
 export function crash(peers: readonly Peer[]): Action {

@@ -1,9 +1,11 @@
 /** Recordings of small runs, and sessions that play them. */
+
 import type { LessonDetails } from '../../sim/lesson/course.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import type { StudentProgress } from '../../sim/lesson/progress.ts';
 import { type BookmarkText, type Cue, recordRun } from '../../sim/recording/recorder.ts';
 import type { Recording, RunPosition } from '../../sim/recording/recording.ts';
+import { loadText } from '../support/load-text.ts';
 import { diskWith } from '../support/ui/memory-disk.ts';
 import { crashOf, GREETINGS, loaded, open } from './open.ts';
 
@@ -35,7 +37,11 @@ export function replaying(recording: Recording, text = recording.scenario.text) 
     scenario: loaded(text).scenario,
     replay: { file: 'a.recording', recording, lesson: null },
   });
-  return { disk, ...open(text, { recordings: disk }) };
+  return { disk, ...open(text, { recordings: disk, plan: loadPlan(recording, text) }) };
+}
+
+export function loadPlan({ overrides, scenario }: Recording, text = scenario.text) {
+  return (overrides.length === 0 ? loaded(text) : loadText(text, { overrides })).plan;
 }
 
 export function learning(recorded: Recording, details: LessonDetails = {}, work?: StudentProgress) {

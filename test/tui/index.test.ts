@@ -49,7 +49,7 @@ describe('the first frame', () => {
   it.each([
     [{ at: '31s' }, '--at 31s: expected a time of the run, such as 3m20s'],
     [{ view: 'metric' }, /^--view metric: expected one of picture, .*; did you mean metrics\?$/],
-    [{ speed: 'fast' }, '--speed fast: expected 0.1, x10, 4/s (events a second) or max'],
+    [{ speed: 'fast' }, '--speed fast: expected 0.1, x10, 4/s (events a second), hops or max'],
     [{ script: { file: 'k.txt', text: 'spave' } }, 'k.txt:1: there is no key "spave"'],
   ])('is refused for %j', (flags, message) => {
     expect(() => frame(churn('1s'), flags)).toThrow(message);

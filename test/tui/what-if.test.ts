@@ -24,7 +24,7 @@ it.each([
   [['m', 'x', 'm'], /^lose message \d+$/],
 ])('%j is %s, and gives the same run as a saved scenario and as a recording', (keys, labels) => {
   const disk = diskWith({ record: 'a.recording' });
-  const { press, view, written, session, plan } = openBusyToy({ recordings: disk });
+  const { press, view, written, session } = openBusyToy({ recordings: disk });
   press(...keys, 'end', 'w', ...type('branch.yaml'));
   const { timeline, fingerprint } = view();
   expect(timeline.injections.map(({ label }) => label).join('; ')).toMatch(labels);
@@ -34,7 +34,8 @@ it.each([
   expect(saved.fingerprint).toBe(fingerprint);
 
   session.finish('stopped');
-  const replay = new Replay(disk.read('a.recording'), plan);
+  const recording = disk.read('a.recording');
+  const replay = new Replay(recording, loadText(TOY, { overrides: recording.overrides }).plan);
   while (!replay.finished) replay.play();
   expect(replay.divergence).toBeNull();
   expect(replay.simulation.fingerprint).toBe(fingerprint);
@@ -42,8 +43,8 @@ it.each([
 
 it('says why a choice is not possible, and starts no branch', () => {
   const { dashboard, press, view } = openToy();
-  press('x', 'c');
-  expect(dashboard.ui.notice?.text).toContain('select a node first');
+  press('x', 'm');
+  expect(dashboard.ui.notice?.text).toContain('select a message first');
   press('escape', 'n', 'x', 'r');
   expect(dashboard.ui.notice?.text).toBe('greeter-0 is not down');
   expect(view().timelines).toHaveLength(1);

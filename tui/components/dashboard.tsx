@@ -2,6 +2,7 @@
  * The whole screen. It depends on its props alone: the terminal, casts, documents and tests draw
  * the same tree.
  */
+
 import { Box } from 'ink';
 import { Fragment, useSyncExternalStore } from 'react';
 import type { Controls } from '../controls.ts';
@@ -18,6 +19,7 @@ import { Header } from './header.tsx';
 import { Definitions, Help } from './help.tsx';
 import type { PanelProps } from './panel.tsx';
 import { PANELS } from './panels.ts';
+import { Tabs } from './tabs.tsx';
 import { Lines, TextRow } from './text.tsx';
 
 export interface DashboardProps {
@@ -61,6 +63,7 @@ function Panels({ ui, state, size }: ReturnType<Controls['getSnapshot']> & { rea
           </Fragment>
         ))}
       </Box>
+      {layout.hasTabs && <Tabs ui={ui} />}
       {layout.hasChecks && <ChecksSummary ui={ui} view={view} size={size} />}
       <Footer ui={ui} view={view} size={size} />
       {overlay !== null && (

@@ -1,11 +1,13 @@
 /**
  * Dialogs in which the user answers or reads: a line of text, "what if?", a comparison, a message.
  */
+
 import type { Difference } from '../../session/view/compare.ts';
 import { clockText, type ViewModel } from '../../session/view/view-model.ts';
-import { whatIfChoices } from '../../session/view/what-if-menu.ts';
+import { SELECT_NODE, whatIfChoices } from '../../session/view/what-if-menu.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import { withKey } from '../keys/bindings.ts';
+import { listCompletions } from '../model/complete.ts';
 import { promptLabels } from '../model/prompt.ts';
 import type { Prompt, Ui } from '../model/ui.ts';
 import { spansWidth } from '../screen/spans.ts';
@@ -14,6 +16,7 @@ import type { Size, Span } from '../screen/surface.ts';
 import { pad, wrap } from '../screen/width.ts';
 import { Dialog } from './dialog.tsx';
 import { Lines } from './text.tsx';
+import { timeText } from './time-text.ts';
 
 type Spans = readonly Span[];
 
@@ -43,21 +46,20 @@ interface OverlayProps {
 }
 
 export function PromptDialog({ prompt, ui, view, size }: OverlayProps & { readonly prompt: Prompt }) {
-  const { title, hint } = promptLabels(prompt.purpose, ui, view);
+  const { title, hint } = promptLabels(prompt, ui, view);
   const columns = Math.max(20, Math.min(76, size.columns - 4));
   const below = wrap(prompt.error ?? hint, columns).slice(0, 3);
+  const completions = completionLines(prompt, view, columns);
   return (
     <Dialog
       title={title}
-      keys={[
-        ['⏎', 'ok'],
-        ['esc', 'cancel'],
-      ]}
-      size={{ columns: columns + 4, rows: below.length + 3 }}
+      keys={[...(completions.length > 0 ? [['tab', 'complete'] as const] : []), ['⏎', 'ok'], ['esc', 'cancel']]}
+      size={{ columns: columns + 4, rows: completions.length + below.length + 3 }}
     >
       <Lines
         lines={[
           inputSpans(prompt, columns),
+          ...completions,
           ...below.map((line): Spans => [[line, prompt.error === null ? FAINT : BAD]]),
         ]}
         columns={columns}
@@ -66,13 +68,22 @@ export function PromptDialog({ prompt, ui, view, size }: OverlayProps & { readon
   );
 }
 
+/** One row with the completions, in which the current one is visible; none without completions. */
+function completionLines(prompt: Prompt, view: ViewModel, columns: number): readonly Spans[] {
+  const { head, words } = listCompletions(prompt, view);
+  if (words.length === 0) return [];
+  const current = words.indexOf(prompt.text.slice(head.length));
+  const spans = words.map((word, index): Span => [`  ${word}`, index === current ? bold(ACCENT) : MUTED]);
+  return [spansWidth(spans.slice(0, current + 1)) < columns ? spans : spans.slice(current)];
+}
+
 /** The text with the cursor in it; of a long text, the part around the cursor. */
-function inputSpans({ text, cursor }: Prompt, columns: number): Spans {
+function inputSpans({ text, cursor, isProposal }: Prompt, columns: number): Spans {
   const characters = [...text];
   const first = Math.max(0, cursor - (columns - 4));
   return [
     ['› ', bold(ACCENT)],
-    [characters.slice(first, cursor).join(''), STRONG],
+    [characters.slice(first, cursor).join(''), isProposal === true ? inverted(ACCENT) : STRONG],
     // Without colours, an underscore shows the cursor at the end.
     [characters[cursor] ?? '_', inverted(STRONG)],
     [characters.slice(cursor + 1).join(''), STRONG],
@@ -81,14 +92,14 @@ function inputSpans({ text, cursor }: Prompt, columns: number): Spans {
 
 export function WhatIf({ ui, view, size }: OverlayProps) {
   const lines = whatIfChoices(ui, view).map(({ key, text, obstacle }): Spans => {
-    const isPossible = obstacle === null;
+    const isPossible = obstacle === null || obstacle === SELECT_NODE;
     return [
       [key, isPossible ? bold(ACCENT) : FAINT],
       [`  ${text}`, isPossible ? PLAIN : FAINT],
       [isPossible ? '' : `  ${withKey(obstacle)}`, FAINT],
     ];
   });
-  const title = `What if, after #${formatNumber(view.events)}, …`;
+  const title = `What if, at ${timeText(view.nowUs, ui, view)}, …`;
   return <TextDialog title={title} lines={lines} keys={[['esc', 'cancel']]} size={size} />;
 }
 

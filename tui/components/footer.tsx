@@ -27,6 +27,7 @@ export function Footer({ ui, view, size }: PanelProps) {
     for (const name of availableActions(ui, view)) {
       // The lesson has its own use for this key.
       if (ui.focus === 'lesson' && findLessonAction(findBinding(name)?.keys[0] ?? '') !== null) continue;
+      if (name === 'request forward' && view.held !== null && ui.notice === null) continue;
       const longer = [...left, ...hintSpans(keyHint(name, ui))];
       if (spansWidth(longer) + spansWidth(always) + 1 > size.columns) break;
       left = longer;
@@ -46,44 +47,40 @@ function noticeSpans({ notice }: Ui, held: string | null): readonly Span[] {
 }
 
 function keyHint(name: ActionName, { pace }: Ui): readonly [key: string, does: string] {
+  if (name === 'request forward') return ['( )', 'message'];
+  if (name === 'hop by hop' && pace.speed.kind === 'hops') return [keyLabel(name), 'real time'];
   const does = name === 'play or pause' && pace.playing ? 'pause' : findBinding(name)?.short;
   return [keyLabel(name), does ?? ''];
 }
 
 /** The most useful ones first: the row is cut where the screen ends. */
 function availableActions(ui: Ui, view: PanelProps['view']): readonly ActionName[] {
-  const { flights, finished } = view;
+  const { flights, followed, isOwn } = view;
+  const finished = view.finished && !view.canProlong;
   const node: readonly ActionName[] = ui.selected === null ? ['next node'] : ['next node', 'enter'];
-  const why: readonly ActionName[] = findFailure(view, 'latest') === null || ui.lesson !== null ? [] : ['why'];
+  const hasFailure = findFailure(view, 'latest') !== null;
+  const why: readonly ActionName[] = (hasFailure || isOwn) && ui.lesson === null ? ['why'] : [];
+  const request: readonly ActionName[] = followed === null ? [] : ['request forward'];
+  const operation: readonly ActionName[] = view.operations.length === 0 ? [] : ['operation'];
+  const demonstration: readonly ActionName[] =
+    ui.lesson === null ? [...request, ...operation, 'what if', ...why, 'hop by hop'] : [];
   if (ui.explanation !== null) return ['close', 'without cause', 'next wrong answer', 'event back', 'play or pause'];
   if (ui.main !== 'picture' && ui.lesson === null)
     return ['close', 'play or pause', 'event forward', 'event back', ...why, ...node, 'what if', 'filter'];
-  if (ui.pace.playing)
-    return [
-      'play or pause',
-      'next wrong answer',
-      ...why,
-      ...node,
-      'what if',
-      'show log',
-      'show about',
-      'faster',
-      'slower',
-    ];
+  if (ui.pace.playing) return ['play or pause', ...demonstration, 'next wrong answer', ...node, 'faster', 'slower'];
   return [
     ...(ui.lesson === null ? [] : (['next panel'] as const)),
-    ...(finished ? (['to the start', 'event back'] as const) : (['play or pause', 'event forward'] as const)),
-    ...why,
+    finished ? 'to the start' : 'play or pause',
+    ...demonstration,
+    finished ? 'event back' : 'event forward',
     ...(finished || ui.lesson !== null ? [] : (['next wrong answer'] as const)),
     ...node,
-    'what if',
-    'show log',
+    ...(ui.lesson === null ? [] : (['what if', 'show log'] as const)),
     ...(finished ? [] : (['event back'] as const)),
     'go to',
     ...(flights.length > 0 ? (['next message'] as const) : []),
     'next marker',
     'bookmark',
-    'show space-time',
     'record',
   ];
 }

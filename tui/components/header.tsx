@@ -42,18 +42,41 @@ const MIN_TRACK_COLUMNS = 6;
 const MIN_BAR_COLUMNS = 36;
 
 export function Header(props: HeaderProps) {
-  const { ui, view, activity, columns, rows } = props;
+  const { ui, view, columns, rows } = props;
+  const { title, badges, bar } = arrangeHeader(props);
+  return (
+    <Box flexDirection="column" flexShrink={0}>
+      <SplitRow columns={columns} left={title} right={rows > 2 ? badges : [...badges, ...bar.flat()]} />
+      {rows > 2 && <SplitRow columns={columns} left={bar.flat()} />}
+      <Headline ui={ui} view={view} size={{ columns, rows: 1 }} />
+    </Box>
+  );
+}
+
+function arrangeHeader(props: HeaderProps) {
+  const { view, activity, columns, rows } = props;
   const badges = badgeSpans(view, activity);
   const free = columns - spansWidth(badges) - 1;
   const title = titleSpans(view, rows > 2 ? free : free - MIN_BAR_COLUMNS);
   const beside = Math.max(free - spansWidth(title), Math.min(MIN_BAR_COLUMNS, free - 14));
-  return (
-    <Box flexDirection="column" flexShrink={0}>
-      <SplitRow columns={columns} left={title} right={rows > 2 ? badges : [...badges, ...timeBar(props, beside)]} />
-      {rows > 2 && <SplitRow columns={columns} left={timeBar(props, columns)} />}
-      <Headline ui={ui} view={view} size={{ columns, rows: 1 }} />
-    </Box>
+  return { title, badges, bar: timeBar(props, rows > 2 ? columns : beside) };
+}
+
+/** The moment of the timeline in a cell of the header: that of a marker, if the cell has one. */
+export function findTimeAt(props: HeaderProps, x: number, y: number): number | null {
+  const { view, columns, rows } = props;
+  const [, cells, end] = arrangeHeader(props).bar;
+  const cell = x - (columns - spansWidth(end) - cells.length);
+  if (y !== rows - 2 || cell < 0 || cell >= cells.length) return null;
+  const markers = [...view.wrongResults, ...view.chapters];
+  const marker = markers.find(
+    (each) => findCell(each.timeUs, view, cells.length) === cell && markerSymbol(each)[0] === cells[cell][0],
   );
+  return marker?.timeUs ?? Math.round((cell / (cells.length - 1)) * view.about.durationUs);
+}
+
+function findCell(us: number, { about }: ViewModel, cells: number): number {
+  return Math.min(cells - 1, Math.floor((us / about.durationUs) * cells));
 }
 
 function titleSpans({ about }: ViewModel, columns: number): readonly Span[] {
@@ -81,7 +104,8 @@ function badgeSpans({ timeline }: ViewModel, { recording, differs }: Activity): 
   ];
 }
 
-function timeBar({ ui, view, activity }: HeaderProps, columns: number): readonly Span[] {
+/** What stands before the track, its cells, and what stands after it. */
+function timeBar({ ui, view, activity }: HeaderProps, columns: number): readonly (readonly Span[])[] {
   const { about, nowUs } = view;
   const [state, speed] = paceSpans(ui, view, activity);
   // The microseconds of a run that plays would only flicker.
@@ -97,7 +121,7 @@ function timeBar({ ui, view, activity }: HeaderProps, columns: number): readonly
     columns - spansWidth([end]) - MIN_TRACK_COLUMNS,
   );
   const room = columns - spansWidth([...left, end]);
-  return room < 3 ? left : [...left, ...track(view, room), end];
+  return room < 3 ? [left, [], []] : [left, track(view, room), [end]];
 }
 
 function paceSpans(
@@ -129,13 +153,12 @@ const RANKS = ['━', '─', '▾', '⚑', '✗'];
 
 /** How far the run is, with its faults, failures and bookmarks. What lies ahead is faint. */
 function track(view: ViewModel, columns: number): readonly Span[] {
-  const { about, nowUs, events, finished } = view;
-  const cellOf = (us: number) => Math.min(columns - 1, Math.floor((us / about.durationUs) * columns));
-  const now = cellOf(nowUs);
+  const { nowUs, events, finished } = view;
+  const now = findCell(nowUs, view, columns);
   const cells = Array.from({ length: columns }, (_, cell): Span => (cell <= now ? ['━', ACCENT] : ['─', FAINT]));
   for (const marker of [...view.chapters, ...view.wrongResults]) {
     const symbol = markerSymbol(marker);
-    const cell = cellOf(marker.timeUs);
+    const cell = findCell(marker.timeUs, view, columns);
     if (isIdleFault(marker) || RANKS.indexOf(cells[cell][0]) > RANKS.indexOf(symbol[0])) continue;
     cells[cell] = marker.event > events ? [symbol[0], FAINT] : symbol;
   }

@@ -1,4 +1,4 @@
-/** One row below the title: the verdict at the end, the pinned failure, or what happens now. */
+/** One row below the title: the user's request, the verdict, the pinned failure, or what happens now. */
 
 import { showsOtherRun } from '../../session/lesson/figure.ts';
 import type { Rating } from '../../session/playback/event-log.ts';
@@ -33,6 +33,12 @@ import { SplitRow } from './text.tsx';
 import { shortTimeText } from './time-text.ts';
 
 export function Headline({ ui, view, size }: PanelProps) {
+  if (view.isOwn && ui.lesson === null) {
+    const isPending = view.followed?.endUs === null;
+    const key = isPending && ui.explanation === null ? whySpans('waits for what?') : [];
+    const left: Span[] = [[' ', PLAIN], ...nowSpans(ui, view, size.columns - 1)];
+    return <SplitRow columns={size.columns} left={left} right={key} />;
+  }
   const failure = findPinnedFailure(ui, view);
   const isElsewhere =
     ui.lesson !== null || ui.explanation !== null || view.held !== null || failure?.event === view.events;
@@ -116,7 +122,14 @@ function describeFailure(marker: EventMarker, view: ViewModel): { verdict: strin
 function nowSpans({ pace, lesson, figure }: Ui, view: ViewModel, columns: number): readonly Span[] {
   if (showsOtherRun(figure)) return [];
   const { scene, followed, texts } = view;
-  if (scene.now.length > 0) {
+  const latest = listHighlights(view).at(-1);
+  const showsFault =
+    pace.speed.kind === 'hops' &&
+    pace.playing &&
+    !view.isOwn &&
+    latest?.kind === 'fault' &&
+    latest.timeUs > (followed?.endUs ?? Infinity);
+  if (scene.now.length > 0 && !showsFault) {
     const whole = toSpans(scene.now);
     if (followed?.outcome == null || scene.nowParts === undefined) return whole;
     const { request, verdict, isClipped } = scene.nowParts;
@@ -136,7 +149,6 @@ function nowSpans({ pace, lesson, figure }: Ui, view: ViewModel, columns: number
       [text, PLAIN],
     ];
   }
-  const latest = listHighlights(view).at(-1);
   if (latest === undefined) return [['No request or fault yet.', MUTED]];
   return [
     [`At ${shortTimeText(latest.timeUs, view)}: `, MUTED],

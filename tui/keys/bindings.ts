@@ -1,5 +1,5 @@
 /** Which key is which action. The help page, the footer and the tests are made from this table. */
-import { SELECT_MESSAGE, SELECT_NODE } from '../../session/view/what-if-menu.ts';
+import { SELECT_MESSAGE } from '../../session/view/what-if-menu.ts';
 
 /** The table below defines the actions. The compiler checks that the reducer knows each one. */
 export type ActionName = ((typeof GROUPS)[number] | typeof LESSON_BINDINGS)['bindings'][number]['action'];
@@ -47,6 +47,7 @@ const GROUPS = [
       bind('end', 'to the end', 'end', 'To the end of the run.'),
       bind('+ =', 'faster', 'faster', 'Faster.'),
       bind('- _', 'slower', 'slower', 'Slower, down to one event a second.'),
+      bind('h', 'hop by hop', 'hops', 'Play each request hop by hop, and skip idle time; or play in real time again.'),
       bind('f', 'full speed', 'full speed', 'As fast as possible.'),
       bind('r', 'play backwards', 'backwards', 'Play backwards, or forward again.'),
     ],
@@ -81,11 +82,16 @@ const GROUPS = [
         'inspect',
         'Inspect the selected node; open or close a part of its state; go to a branch; hold a request.',
       ),
-      bind('escape', 'close', 'close', 'Close what is open, then clear the selection.'),
+      bind('escape', 'close', 'close', 'Close what is open, then clear the selection, then release your own request.'),
       bind('n', 'next node', 'node', 'Select the next node.'),
       bind('N p', 'previous node', 'previous node', 'Select the previous node.'),
       bind('s', 'select node', 'select', 'Select a node by its name.'),
-      bind('y', 'why', 'why?', 'Why? Explains the chosen request or message, the pinned failure, or the latest one.'),
+      bind(
+        'y',
+        'why',
+        'why?',
+        'Why? Explains the chosen request or message, your own request, the pinned failure, or the latest one.',
+      ),
       bind(
         'Y',
         'without cause',
@@ -93,7 +99,7 @@ const GROUPS = [
         'Replay without the next cause of the explanation, in a new branch.',
       ),
       bind('l', 'follow', 'follow', 'Follow the next request to its result.'),
-      bind('m', 'next message', 'message', 'Select the next message in flight.'),
+      bind('m', 'next message', 'in flight', 'Select the next message in flight.'),
       bind('M', 'previous message', 'previous message', 'Select the previous message.'),
       bind('/', 'filter', 'filter', 'Filter the log by node, kind and words.'),
       bind('d', 'definitions', 'definitions', 'What the metrics mean.'),
@@ -106,6 +112,7 @@ const GROUPS = [
   {
     title: 'Actions',
     bindings: [
+      bind('o', 'operation', 'operation', 'Start an operation at a node, and play it hop by hop to its result.'),
       bind(
         'x',
         'what if',
@@ -169,7 +176,6 @@ export function keyLabel(action: ActionName): string {
 
 /** Adds the terminal's key to a text of the session that asks for a selection. */
 export function withKey(text: string): string {
-  if (text === SELECT_NODE) return `${text} (${keyLabel('next node')})`;
   return text === SELECT_MESSAGE ? `${text} (${keyLabel('next message')})` : text;
 }
 

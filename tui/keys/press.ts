@@ -1,7 +1,9 @@
 /** From a key to an action, by what is open. */
+
 import type { Edit, UiAction } from '../model/action.ts';
 import type { Ui } from '../model/ui.ts';
 import { findAction, findLessonAction } from './bindings.ts';
+import { parseClick } from './mouse.ts';
 
 const EDITS: Readonly<Record<string, Edit>> = {
   left: 'left',
@@ -45,7 +47,10 @@ export function interpretKey(key: string, ui: Ui): UiAction | null {
   const { overlay } = ui;
   if (findAction(key) === 'suspend') return { type: 'named', name: 'suspend' };
   if (key === 'q' && isReading(ui)) return { type: 'named', name: 'close' };
+  const cell = parseClick(key);
+  if (cell !== null && (overlay === null || overlay.kind === 'prompt')) return { type: 'click', ...cell };
   if (overlay?.kind === 'prompt') {
+    if (key === 'tab' || key === 'shift+tab') return { type: 'complete', step: key === 'tab' ? 1 : -1 };
     const edit = EDITS[key];
     if (edit !== undefined) return { type: 'edit', edit };
     if (key === 'space') return { type: 'typed', text: ' ' };

@@ -5,11 +5,16 @@
  *     type node:n3    the rest of the line, character by character
  *     wait 500ms      in real time, or in the time of the cast
  *     at 10s          until the run has come to that virtual time
+ *     click 12 5      a click in this column and row
+ *     version 0.7.0   the version that the script was written for
  *     # a comment
  */
+
 import { parseDuration } from '../../sim/index.ts';
 import { nearest } from '../../sim/scenario/errors/nearest.ts';
+import { isEarlier } from '../../sim/scenario/version.ts';
 import { KEY_NAMES } from './bindings.ts';
+import { parseClick } from './mouse.ts';
 
 export type ScriptStep =
   | { readonly kind: 'key'; readonly key: string }
@@ -17,21 +22,24 @@ export type ScriptStep =
   | { readonly kind: 'at'; readonly timeUs: number };
 
 export type ParsedScript =
-  | { readonly ok: true; readonly steps: readonly ScriptStep[] }
+  | { readonly ok: true; readonly steps: readonly ScriptStep[]; readonly isLegacy: boolean }
   /** One line for each error: `keys.txt:3: …`. */
   | { readonly ok: false; readonly problems: readonly string[] };
 
 export function parseScript(text: string, file: string): ParsedScript {
   const steps: ScriptStep[] = [];
   const problems: string[] = [];
+  let isLegacy = true;
   text.split(/\r?\n/).forEach((raw, index) => {
     const line = raw.trim();
     if (line === '' || (line.startsWith('#') && line !== '#')) return;
-    const step = parseLine(line);
+    const [, version] = /^version (\d+\.\d+\.\d+)$/.exec(line) ?? [];
+    if (version !== undefined) isLegacy = isEarlier(version, '0.7.0');
+    const step = version === undefined ? parseLine(line) : [];
     if (typeof step === 'string') problems.push(`${file}:${index + 1}: ${step}`);
     else steps.push(...step);
   });
-  return problems.length === 0 ? { ok: true, steps } : { ok: false, problems };
+  return problems.length === 0 ? { ok: true, steps, isLegacy } : { ok: false, problems };
 }
 
 function parseLine(line: string): readonly ScriptStep[] | string {
@@ -44,7 +52,7 @@ function parseLine(line: string): readonly ScriptStep[] | string {
     if (us === null) return `"${input}" is not a duration; expected for example 500ms or 1m20s`;
     return [word === 'wait' ? { kind: 'wait', ms: us / 1000 } : { kind: 'at', timeUs: us }];
   }
-  if (KEY_NAMES.has(line) || [...line].length === 1) return [{ kind: 'key', key: line }];
-  const meant = nearest(line, [...KEY_NAMES, 'wait 500ms', 'at 10s', 'type …']);
+  if (KEY_NAMES.has(line) || [...line].length === 1 || parseClick(line) !== null) return [{ kind: 'key', key: line }];
+  const meant = nearest(line, [...KEY_NAMES, 'wait 500ms', 'at 10s', 'type …', 'click 12 5', 'version 0.7.0']);
   return `there is no key "${line}"${meant === null ? '' : `, did you mean "${meant}"?`}`;
 }

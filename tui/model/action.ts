@@ -10,6 +10,10 @@ export type UiAction =
   | { readonly type: 'choose'; readonly key: string }
   | { readonly type: 'typed'; readonly text: string }
   | { readonly type: 'edit'; readonly edit: Edit }
+  /** A cell of the screen, counted from 0. */
+  | { readonly type: 'click'; readonly x: number; readonly y: number }
+  /** Tab in a prompt: to the next (1) or previous (−1) completion. */
+  | { readonly type: 'complete'; readonly step: 1 | -1 }
   | { readonly type: 'resized'; readonly size: Size }
   /** In a lesson: the number of a stop, from 0. */
   | { readonly type: 'stop'; readonly stop: number }
@@ -29,4 +33,16 @@ export type Command =
 export interface Transition {
   readonly ui: Screen;
   readonly commands: readonly Command[];
+}
+
+export function withoutCommands(ui: Screen): Transition {
+  return { ui, commands: [] };
+}
+
+export function withCommands(ui: Screen, ...commands: readonly Command[]): Transition {
+  return { ui, commands };
+}
+
+export function showNotice(ui: Screen, text: string, tone: 'info' | 'warn' = 'info'): Transition {
+  return withoutCommands({ ...ui, notice: { text, tone } });
 }

@@ -9,6 +9,7 @@ export function findPinnedFailure(ui: Ui, view: ViewModel): EventMarker | null {
   const { pins, pace, lesson, explanation, message, focus } = ui;
   if (lesson !== null || explanation !== null || message !== null || view.held !== null || focus === 'answers')
     return null;
+  if (view.isOwn) return null;
   const latest = findFailure(view, 'latest');
   if (!pace.playing && latest?.event === view.events) return latest;
   if (pins === null) return null;

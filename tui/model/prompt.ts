@@ -1,11 +1,12 @@
 /** A prompt for one line of text: editing it, and interpreting the input. */
-import { parse } from 'yaml';
+
 import type { Refusal } from '../../session/action.ts';
+import { parseOperation, splitWords } from '../../session/operations/arguments.ts';
 import { timelineText } from '../../session/playback/timeline.ts';
 import { filterText, parseFilter } from '../../session/view/log-filter.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
-import { cutLink, selectedPeer } from '../../session/view/what-if-menu.ts';
-import { counted } from '../../sim/base/format.ts';
+import { cutLink, findChoice, selectedPeer } from '../../session/view/what-if-menu.ts';
+import { capitalize, counted } from '../../sim/base/format.ts';
 import { formatDuration, parseDuration } from '../../sim/index.ts';
 import { openTypedQuestion, refusalReason } from '../../sim/lesson/lesson.ts';
 import { stripMarkup } from '../../sim/lesson/markup.ts';
@@ -13,8 +14,7 @@ import type { Command, Edit } from './action.ts';
 import type { Prompt, PromptPurpose, Screen, Ui } from './ui.ts';
 
 export function promptFor(purpose: PromptPurpose, text = ''): Prompt {
-  const prompt = { purpose, text, cursor: [...text].length, error: null };
-  return purpose === 'operate' || purpose === 'cut' ? { ...prompt, isProposal: true } : prompt;
+  return { purpose, text, cursor: [...text].length, error: null, isProposal: true };
 }
 
 export interface PromptLabels {
@@ -22,8 +22,9 @@ export interface PromptLabels {
   readonly hint: string;
 }
 
-export function promptLabels(purpose: PromptPurpose, ui: Ui, view: ViewModel): PromptLabels {
-  const selected = selectedPeer(ui, view)?.name ?? '';
+export function promptLabels(prompt: Prompt, ui: Ui, view: ViewModel): PromptLabels {
+  const { purpose, text, choice = '', node = ui.selected } = prompt;
+  const selected = selectedPeer({ selected: node }, view)?.name ?? '';
   switch (purpose) {
     case 'seek':
       return { title: 'Go to', hint: '3m20s · +5s · -200ms · #1234 (event) · +#10 · start · end' };
@@ -34,10 +35,17 @@ export function promptLabels(purpose: PromptPurpose, ui: Ui, view: ViewModel): P
       };
     case 'select':
       return { title: 'Select a node', hint: 'its name, or its address' };
+    case 'node': {
+      const does = findChoice(choice, { ...ui, selected: null }, view)?.text ?? '';
+      return {
+        title: `${capitalize(does.replace(/( to)? …$/, '').replace('a node', 'which node'))}?`,
+        hint: 'its name, or a part of it; or click it',
+      };
+    }
     case 'bookmark':
       return { title: 'Bookmark', hint: 'a title · title | a note · title | a note | what happens next?' };
     case 'operate':
-      return { title: `Start an operation at ${selected}`, hint: operationsHint(view) };
+      return { title: `Start an operation at ${selected}`, hint: operationHint(text, view) };
     case 'cut':
       return { title: `Cut the link from ${selected} to`, hint: 'the name of the other node' };
     case 'answer':
@@ -56,13 +64,15 @@ export function promptLabels(purpose: PromptPurpose, ui: Ui, view: ViewModel): P
 export const waitingQuestion = ({ lesson }: Ui) =>
   lesson?.from === null ? openTypedQuestion(lesson.lesson, lesson.state) : null;
 
-function operationsHint({ operations }: ViewModel): string {
-  return operations
-    .map(({ name, arguments: args }) => [name, ...args.map((arg) => `${arg.name}=…`)].join(' '))
-    .join(' · ');
+/** The usage of the operation that is typed. */
+function operationHint(text: string, { operations }: ViewModel): string {
+  const operation = operations.find(({ name }) => name === splitWords(text)[0]);
+  if (operation === undefined) return 'an operation, and then its arguments';
+  const usage = operation.arguments.map(({ name }, index) => (index === 0 ? name.toUpperCase() : `${name}=…`));
+  return `${[operation.name, ...usage].join(' ')}: ${operation.description}`;
 }
 
-export function applyEdit({ isProposal: _, ...prompt }: Prompt, edit: Edit): Prompt {
+export function applyEdit({ isProposal: _, stem: __, ...prompt }: Prompt, edit: Edit): Prompt {
   const characters = [...prompt.text];
   const { cursor } = prompt;
   const to = (text: readonly string[], at: number): Prompt => ({
@@ -92,7 +102,7 @@ export function applyEdit({ isProposal: _, ...prompt }: Prompt, edit: Edit): Pro
   }
 }
 
-export function insertText({ isProposal, ...prompt }: Prompt, text: string): Prompt {
+export function insertText({ isProposal, stem: _, ...prompt }: Prompt, text: string): Prompt {
   if (isProposal === true && !text.startsWith(' ')) return insertText(applyEdit(prompt, 'clear'), text);
   const characters = [...prompt.text];
   // A paste may hold line ends; a prompt is one line.
@@ -110,7 +120,8 @@ export type PromptResult =
   | { readonly ok: true; readonly ui: Screen; readonly commands: readonly Command[] }
   | { readonly ok: false; readonly error: string };
 
-export function submitPrompt({ purpose, text, confirms }: Prompt, ui: Ui, view: ViewModel): PromptResult {
+export function submitPrompt(prompt: Prompt, ui: Ui, view: ViewModel): PromptResult {
+  const { purpose, text, confirms, plays, node = ui.selected } = prompt;
   const input = text.trim();
   const done = (changed: Screen, ...commands: readonly Command[]): PromptResult => ({
     ok: true,
@@ -128,6 +139,7 @@ export function submitPrompt({ purpose, text, confirms }: Prompt, ui: Ui, view: 
       if ('error' in filter) return refused(filter.error);
       return done({ ...ui, filter, scroll: { ...ui.scroll, log: 0 } });
     }
+    case 'node':
     case 'select': {
       const address = parseAddress(input, view);
       return address === null ? refused(`there is no node "${input}"`) : done(ui, { kind: 'select', peer: address });
@@ -138,15 +150,14 @@ export function submitPrompt({ purpose, text, confirms }: Prompt, ui: Ui, view: 
       return done(ui, { kind: 'bookmark', title, note, ask: ask === '' ? null : ask, panel });
     }
     case 'operate': {
-      const peer = selectedPeer(ui, view);
+      const peer = selectedPeer({ selected: node }, view);
       if (peer === null) return refused('no node is selected');
-      const [operation = ''] = input.split(/\s+/);
-      const given = parseArguments(input.slice(operation.length));
-      if (typeof given === 'string') return refused(given);
-      return done(ui, { kind: 'operate', peer: peer.name, operation, arguments: given });
+      const typed = parseOperation(input);
+      if (typeof typed === 'string') return refused(typed);
+      return done(ui, { kind: 'operate', peer: peer.name, ...typed, ...(plays && { plays }) });
     }
     case 'cut': {
-      const from = selectedPeer(ui, view);
+      const from = selectedPeer({ selected: node }, view);
       const to = parseAddress(input, view);
       if (from === null) return refused('no node is selected');
       if (to === null || to === from.address) return refused(`there is no other node "${input}"`);
@@ -172,29 +183,13 @@ export function withRefusal(prompt: Prompt, { why, fileExists = false }: Refusal
   return { ...prompt, error, confirms: prompt.text.trim() };
 }
 
-/** `key=54 size=1MB` as a scenario would say it, or what is wrong with it. */
-function parseArguments(text: string): Record<string, unknown> | string {
-  const given: Record<string, unknown> = {};
-  for (const part of text.match(/\S+=("[^"]*"|\[[^\]]*\]|\S+)|\S+/g) ?? []) {
-    const equals = part.indexOf('=');
-    if (equals < 1) return 'write arguments as key=value, separated by spaces';
-    const [key, value] = [part.slice(0, equals), part.slice(equals + 1)];
-    try {
-      given[key] = parse(value, { logLevel: 'error' });
-    } catch {
-      return `${key}: found ${value}, expected a number, a word, "a text" or [a, list]`;
-    }
-  }
-  return given;
-}
-
 /** What the prompt holds when it opens. */
 export function initialText(purpose: PromptPurpose, ui: Ui, view: ViewModel): string {
   switch (purpose) {
     case 'filter':
       return filterText(ui.filter);
     case 'operate':
-      return view.operations[0]?.name ?? '';
+      return view.suggestions.listAccepted(ui.selected ?? 0)[0] ?? '';
     case 'cut':
       return otherEnd(ui, view);
     case 'save':
@@ -240,6 +235,7 @@ function seekCommand(text: string, view: ViewModel, stops: number): Command | st
   const us = parseDuration(text.replace(/^[+-]/, ''));
   if (us === null) return `"${text}" is not a time or an event`;
   const timeUs = text.startsWith('+') ? view.nowUs + us : text.startsWith('-') ? view.nowUs - us : us;
-  if (timeUs > view.about.durationUs) return `the run ends at ${formatDuration(view.about.durationUs)}`;
+  if (timeUs > view.about.durationUs && !view.canProlong)
+    return `the run ends at ${formatDuration(view.about.durationUs)}`;
   return { kind: 'goTo', timeUs: Math.max(0, timeUs) };
 }

@@ -1,17 +1,18 @@
 /** The terminal's reducer. A state and an action give the next state and some commands. */
 
-import { nextSpeed } from '../../session/playback/speed.ts';
+import { HOPS, nextSpeed, REAL_TIME } from '../../session/playback/speed.ts';
 import { findFailure } from '../../session/view/highlights.ts';
 import { isFiltering, NO_FILTER } from '../../session/view/log-filter.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
-import { whatIfChoices } from '../../session/view/what-if-menu.ts';
 import { actionForLetter } from '../../sim/lesson/lesson.ts';
-import { type ActionName, withKey } from '../keys/bindings.ts';
+import type { ActionName } from '../keys/bindings.ts';
 import type { Colours } from '../screen/theme.ts';
-import type { Command, Transition, UiAction } from './action.ts';
+import { type Command, showNotice, type Transition, type UiAction, withCommands, withoutCommands } from './action.ts';
+import { complete } from './complete.ts';
+import { askForOperation, choose, editPrompt, openPrompt, showPrompt } from './dialogs.ts';
 import { findPinnedFailure } from './pinned-failure.ts';
-import { applyEdit, initialText, insertText, promptFor, submitPrompt, waitingQuestion } from './prompt.ts';
-import { type PanelName, type PromptPurpose, type Screen, scrollOf, type Ui } from './ui.ts';
+import { insertText, waitingQuestion } from './prompt.ts';
+import { type PanelName, type Screen, scrollOf, type Ui } from './ui.ts';
 
 /** What the reducer needs besides its state, such as the order in which `n` selects nodes. */
 export interface Environment {
@@ -29,77 +30,52 @@ export interface Environment {
   readonly colours: Colours;
   /** The file for a recording: the current one, or a free name. */
   readonly recordingName: () => string;
+  readonly findClicked: (x: number, y: number) => Clicked | null;
 }
 
+/** A node of the picture, a moment of the timeline, or a tab. */
+export type Clicked = { readonly node: number } | { readonly timeUs: number } | { readonly tab: ActionName };
+
 export function reduce(ui: Ui, action: UiAction, environment: Environment): Transition {
+  const { view } = environment;
+  const prompt = ui.overlay?.kind === 'prompt' ? ui.overlay.prompt : null;
   switch (action.type) {
     case 'resized':
       return withoutCommands({ ...ui, size: action.size });
     case 'stop':
       // A digit begins a typed answer.
-      if (waitingQuestion(ui) !== null) return openPrompt(ui, 'answer', environment.view, String(action.stop + 1));
+      if (waitingQuestion(ui) !== null) return openPrompt(ui, 'answer', view, String(action.stop + 1));
       return withCommands({ ...ui, notice: null }, { kind: 'lesson', step: { kind: 'goTo', stop: action.stop } });
     case 'letter': {
       const step = ui.lesson && actionForLetter(ui.lesson.lesson, ui.lesson.state, action.letter);
       return step === null ? withoutCommands(ui) : withCommands({ ...ui, notice: null }, { kind: 'lesson', step });
     }
     case 'typed':
-      return ui.overlay?.kind === 'prompt'
-        ? withoutCommands({ ...ui, overlay: { kind: 'prompt', prompt: insertText(ui.overlay.prompt, action.text) } })
-        : withoutCommands(ui);
+      return prompt === null ? withoutCommands(ui) : showPrompt(ui, insertText(prompt, action.text));
+    case 'complete':
+      return prompt === null ? withoutCommands(ui) : showPrompt(ui, complete(prompt, action.step, view));
     case 'edit':
-      return edit(ui, action, environment.view);
+      return prompt === null ? withoutCommands(ui) : editPrompt(ui, prompt, action.edit, view);
     case 'choose':
-      return choose({ ...ui, notice: null }, action.key, environment.view);
+      return choose({ ...ui, notice: null }, action.key, view, ui.selected);
+    case 'click':
+      return click({ ...ui, notice: null }, environment.findClicked(action.x, action.y), environment);
     case 'named':
       return reduceNamed({ ...ui, notice: null }, action.name, environment);
   }
 }
 
-function withoutCommands(ui: Screen): Transition {
-  return { ui, commands: [] };
-}
-
-function withCommands(ui: Screen, ...commands: readonly Command[]): Transition {
-  return { ui, commands };
-}
-
-function showNotice(ui: Screen, text: string, tone: 'info' | 'warn' = 'info'): Transition {
-  return withoutCommands({ ...ui, notice: { text, tone } });
-}
-
-// --- Prompts and menus ---
-
-function edit(ui: Ui, { edit: what }: Extract<UiAction, { type: 'edit' }>, view: ViewModel): Transition {
-  if (ui.overlay?.kind !== 'prompt') return withoutCommands(ui);
-  const { prompt } = ui.overlay;
-  if (what === 'cancel') return withoutCommands({ ...ui, overlay: null });
-  if (what !== 'submit')
-    return withoutCommands({ ...ui, overlay: { kind: 'prompt', prompt: applyEdit(prompt, what) } });
-  const answer = submitPrompt(prompt, ui, view);
-  if (!answer.ok)
-    return withoutCommands({ ...ui, overlay: { kind: 'prompt', prompt: { ...prompt, error: answer.error } } });
-  return { ui: { ...answer.ui, overlay: null }, commands: answer.commands };
-}
-
-function openPrompt(
-  ui: Ui,
-  purpose: PromptPurpose,
-  view: ViewModel,
-  text = initialText(purpose, ui, view),
-): Transition {
-  const prompt = promptFor(purpose, text);
-  return withoutCommands({ ...ui, overlay: { kind: 'prompt', prompt } });
-}
-
-function choose(ui: Ui, key: string, view: ViewModel): Transition {
-  const choice = whatIfChoices(ui, view).find((candidate) => candidate.key === key);
-  const closed: Ui = { ...ui, overlay: null };
-  if (choice === undefined) return withoutCommands(closed);
-  const { does, obstacle } = choice;
-  if (obstacle !== null) return showNotice(ui, withKey(obstacle), 'warn');
-  if (does === 'cut' || does === 'operate') return openPrompt(closed, does, view);
-  return withCommands(closed, { kind: 'whatIf', action: does });
+/** A click on a node also answers a prompt that asks for one. */
+function click(ui: Ui, clicked: Clicked | null, environment: Environment): Transition {
+  const { view } = environment;
+  if (clicked === null) return withoutCommands(ui);
+  if (ui.overlay?.kind === 'prompt') {
+    const { prompt } = ui.overlay;
+    if (!('node' in clicked) || !['node', 'select', 'cut'].includes(prompt.purpose)) return withoutCommands(ui);
+    return editPrompt(ui, insertText({ ...prompt, isProposal: true }, view.peers[clicked.node].name), 'submit', view);
+  }
+  if ('tab' in clicked) return reduceNamed(ui, clicked.tab, environment);
+  return withCommands(ui, 'node' in clicked ? { kind: 'select', peer: clicked.node } : { kind: 'goTo', ...clicked });
 }
 
 // --- Named actions ---
@@ -142,6 +118,13 @@ function reduceNamed(ui: Ui, name: ActionName, environment: Environment): Transi
       return withCommands(ui, { kind: 'setSpeed', speed: nextSpeed(ui.pace.speed, 1) });
     case 'slower':
       return withCommands(ui, { kind: 'setSpeed', speed: nextSpeed(ui.pace.speed, -1) });
+    case 'hop by hop':
+      return withCommands(
+        { ...ui, isLegacy: false },
+        { kind: 'setSpeed', speed: ui.pace.speed.kind === 'hops' ? REAL_TIME : HOPS },
+      );
+    case 'operation':
+      return askForOperation({ ...ui, isLegacy: false }, view);
     case 'play backwards':
       return withCommands(ui, { kind: 'play', direction: ui.pace.direction === 1 || !ui.pace.playing ? -1 : 1 });
     case 'next wrong answer':
@@ -256,9 +239,10 @@ function nextColours(now: Colours, own: Colours): Colours {
   return order[(order.indexOf(now) + 1) % order.length];
 }
 
-function playOrPause(ui: Ui, { finished }: ViewModel): Transition {
+function playOrPause(ui: Ui, { finished, canProlong }: ViewModel): Transition {
   if (ui.pace.playing) return withCommands(ui, { kind: 'pause' });
-  if (finished) return showNotice(ui, 'The run is over. Go back (←), to the start (home) or quit (q).');
+  if (finished && (!canProlong || ui.isLegacy))
+    return showNotice(ui, 'The run is over. Go back (←), to the start (home) or quit (q).');
   return withCommands(ui, { kind: 'play' });
 }
 
@@ -335,7 +319,7 @@ function activate(ui: Ui, { view, pathAtCursor }: Environment): Transition {
 }
 
 /** Each press closes one thing, in the order below. */
-function closeTopmost(ui: Ui, { held }: ViewModel): Transition {
+function closeTopmost(ui: Ui, { held, isOwn }: ViewModel): Transition {
   if (ui.overlay !== null) return withoutCommands({ ...ui, overlay: null });
   if (ui.explanation !== null) return withCommands(ui, { kind: 'dismiss' });
   if (ui.main !== 'picture') return withoutCommands({ ...ui, main: 'picture', focus: home(ui) });
@@ -344,6 +328,7 @@ function closeTopmost(ui: Ui, { held }: ViewModel): Transition {
   if (ui.focus === 'log' && isFiltering(ui.filter)) return withoutCommands({ ...ui, filter: NO_FILTER });
   if (ui.message !== null) return withoutCommands({ ...ui, message: null });
   if (ui.marked.length > 0) return withoutCommands({ ...ui, marked: [] });
+  if (ui.selected === null && isOwn) return withCommands(ui, { kind: 'hold', answer: null });
   const unpinned = ui.selected === null ? { pins: null, showsFocus: false } : {};
   return withCommands({ ...ui, ...unpinned }, { kind: 'select', peer: null });
 }

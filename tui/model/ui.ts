@@ -48,6 +48,8 @@ export interface Screen {
    * explains the latest one.
    */
   readonly pins: 'first' | 'latest' | null;
+  /** The keys come from a script for a version before 0.7.0, and must give the same run as then. */
+  readonly isLegacy: boolean;
   readonly isQuitting: boolean;
 }
 
@@ -72,12 +74,21 @@ export interface Prompt {
   readonly error: string | null;
   /** An input that would replace a file. It is accepted when the user repeats it. */
   readonly confirms?: string;
+  /** For `node`: the key of the choice in the menu "What if?" that needs the node. */
+  readonly choice?: string;
+  /** For `operate` and `cut`: the node that acts. Default: the selected one. */
+  readonly node?: Address | null;
+  /** Whether the run plays up to the result of the operation. */
+  readonly plays?: boolean;
+  /** While Tab goes through the completions: the text that they complete. */
+  readonly stem?: string;
 }
 
 export type PromptPurpose =
   | 'seek'
   | 'filter'
   | 'select'
+  | 'node'
   | 'bookmark'
   | 'operate'
   | 'cut'
@@ -94,6 +105,7 @@ export function initialScreen(
     readonly hasLesson?: boolean;
     readonly introduces?: boolean;
     readonly isScripted?: boolean;
+    readonly isLegacy?: boolean;
   },
 ): Screen {
   const { size, main, colours, large, hasLesson = false, introduces = false } = of;
@@ -116,6 +128,7 @@ export function initialScreen(
     side: 1,
     overlay: null,
     notice: null,
+    isLegacy: of.isLegacy ?? false,
     isQuitting: false,
   };
 }

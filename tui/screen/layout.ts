@@ -13,6 +13,8 @@ export interface PanelLayout {
   readonly headerRows: number;
   /** Whether there is a row that sums up the checks. */
   readonly hasChecks: boolean;
+  /** Whether there is a tab bar below the panels. */
+  readonly hasTabs: boolean;
   /** Of all panels together. */
   readonly rows: number;
   /** From left to right. The first panel of the first column is the main one. */
@@ -48,8 +50,10 @@ type Content = Pick<ViewModel, 'about' | 'scene'>;
 export function arrangePanels(size: Size, ui: LayoutInputs, view: Content): PanelLayout {
   const headerRows = size.rows >= 30 ? 3 : 2;
   const hasChecks = size.rows >= 16;
-  const rows = Math.max(0, size.rows - headerRows - Number(hasChecks) - FOOTER_ROWS);
-  return { headerRows, hasChecks, rows, columns: arrangeColumns({ columns: size.columns, rows }, ui, view) };
+  // A lesson has its own use for the digits.
+  const hasTabs = size.rows >= 20 && ui.lesson === null && !ui.large;
+  const rows = Math.max(0, size.rows - headerRows - Number(hasTabs) - Number(hasChecks) - FOOTER_ROWS);
+  return { headerRows, hasChecks, hasTabs, rows, columns: arrangeColumns({ columns: size.columns, rows }, ui, view) };
 }
 
 /** The panels that `tab` visits, whether or not the layout shows them. */

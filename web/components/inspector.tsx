@@ -1,6 +1,6 @@
 /** The selected process: its state, its pending requests and timers, and the faults to inject. */
 
-import { type SyntheticEvent, useState } from 'react';
+import { Fragment, type SyntheticEvent, useState } from 'react';
 import { t, tRun } from '../language/t.ts';
 import { Card } from '../picture/aside.tsx';
 import type { Act } from '../remote.ts';
@@ -68,15 +68,18 @@ export function Inspector({ page, act }: InspectorProps) {
 }
 
 /** Starts a client operation at the selected process. */
-function OperationForm({ page: { operations, inspected }, act }: InspectorProps) {
-  const [name, setName] = useState(operations[0]?.name ?? '');
-  const operation = operations.find((each) => each.name === name);
+function OperationForm({ page, act }: InspectorProps) {
+  const { inspected } = page;
+  const [chosen, setName] = useState('');
+  const operations = page.operations.filter((each) => inspected?.accepts.includes(each.name));
+  const operation = operations.find((each) => each.name === chosen) ?? operations.at(0);
   if (inspected === null || operation === undefined || inspected.peer.status !== 'up') return null;
+  const { name } = operation;
   const ask = (event: SyntheticEvent<HTMLFormElement>) => {
     event.preventDefault();
     const given = [...new FormData(event.currentTarget)].filter(([, text]) => text !== '');
     const values = Object.fromEntries(given.map(([key, text]) => [key, parseArgument(String(text))]));
-    act({ kind: 'operate', peer: inspected.peer.name, operation: name, arguments: values });
+    act({ kind: 'operate', peer: inspected.peer.name, operation: name, arguments: values, plays: true });
   };
   return (
     <form className="ask" onSubmit={ask}>
@@ -88,12 +91,19 @@ function OperationForm({ page: { operations, inspected }, act }: InspectorProps)
         ))}
       </select>
       {operation.arguments.map((argument) => (
-        <input
-          key={`${name} ${argument.name}`}
-          name={argument.name}
-          placeholder={argument.name}
-          title={argument.description}
-        />
+        <Fragment key={`${name} ${argument.name}`}>
+          <input
+            name={argument.name}
+            placeholder={argument.name}
+            title={argument.description}
+            list={`values-${argument.name}`}
+          />
+          <datalist id={`values-${argument.name}`}>
+            {inspected.values[argument.name]?.map((value) => (
+              <option key={value} value={value} />
+            ))}
+          </datalist>
+        </Fragment>
       ))}
       <button type="submit">{t('Send')}</button>
     </form>

@@ -1,6 +1,7 @@
 /** The whole page of one run. */
 
 import { useCallback, useSyncExternalStore } from 'react';
+import { HOPS, REAL_TIME } from '../../session/playback/speed.ts';
 import { isEmbedded, version } from '../hosting.ts';
 import { t } from '../language/t.ts';
 import { translateState } from '../language/translate-state.ts';
@@ -132,6 +133,7 @@ function keyBindings(page: PageState | null, act: Act): Readonly<Record<string, 
     ArrowLeft: () => act({ kind: 'step', events: -1 }),
     '!': () => act({ kind: 'goToMarker', direction: 1, which: 'wrong' }),
     y: () => act({ kind: 'why' }),
+    h: () => act({ kind: 'setSpeed', speed: page?.isHopByHop === true ? REAL_TIME : HOPS }),
     l: () => act({ kind: 'follow' }),
     ')': () => act({ kind: 'stepRequest', direction: 1 }),
     '(': () => act({ kind: 'stepRequest', direction: -1 }),

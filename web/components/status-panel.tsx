@@ -20,8 +20,8 @@ interface StatusPanelProps {
 const LONG_SENTENCE = 52;
 
 export function StatusPanel({ page, act, introduces }: StatusPanelProps) {
-  const { scene, about, held, nowUs } = page;
-  const isNew = scene.now.length === 0 || nowUs === 0;
+  const { scene, about, held, isOwn, nowUs } = page;
+  const isNew = scene.now.length === 0 || (nowUs === 0 && !isOwn);
   const { length } = isNew ? about.title : plainText(scene.now);
   return (
     <section>
@@ -29,7 +29,7 @@ export function StatusPanel({ page, act, introduces }: StatusPanelProps) {
         {isNew ? about.title : <StyledText words={scene.now} />}
       </h1>
       <PlayButtons page={page} act={act} />
-      {held !== null && (
+      {(held !== null || isOwn) && (
         <nav className="held" aria-label={t('Messages of this request')}>
           <button
             type="button"
@@ -45,6 +45,11 @@ export function StatusPanel({ page, act, introduces }: StatusPanelProps) {
           >
             ›
           </button>
+          {isOwn && (
+            <button type="button" onClick={() => act({ kind: 'why' })}>
+              {t('Why?')}
+            </button>
+          )}
           <button type="button" onClick={() => act({ kind: 'hold', answer: null })}>
             {t('Deselect')}
           </button>

@@ -1,6 +1,7 @@
 /** The whole run: what lies ahead is grey. A click or a drag goes to that time. */
 
 import { useEffect, useRef } from 'react';
+import { parseSpeed } from '../../session/playback/speed.ts';
 import { formatClock } from '../format.ts';
 import { t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';
@@ -39,7 +40,7 @@ export function Timeline({ page, outline, act, lookAhead }: TimelineOptions) {
           type="button"
           className="main round"
           aria-label={playing ? t('Pause') : t('Play')}
-          disabled={page.finished && !playing}
+          disabled={page.finished && !page.canProlong && !playing}
           onClick={() => act({ kind: playing ? 'pause' : 'play' })}
         >
           <Icon d={playing ? 'M6,4v10M12,4v10' : 'M6,4L14,9L6,14z'} isFilled={!playing} />
@@ -58,11 +59,11 @@ export function Timeline({ page, outline, act, lookAhead }: TimelineOptions) {
             {playing ? t('playing') : t('paused')}
             <select
               aria-label={t('Speed')}
-              value={String(factor)}
+              value={page.isHopByHop ? 'hops' : String(factor)}
               onChange={({ target }) =>
                 act({
                   kind: 'setSpeed',
-                  speed: target.value === 'null' ? { kind: 'max' } : { kind: 'time', factor: Number(target.value) },
+                  speed: parseSpeed(target.value) ?? { kind: 'max' },
                 })
               }
             >
@@ -82,6 +83,7 @@ export function Timeline({ page, outline, act, lookAhead }: TimelineOptions) {
 
 const speeds = () =>
   [
+    ['hops', t('hop by hop')],
     [0.01, '1/100'],
     [0.1, '1/10'],
     [0.3, '1/3'],

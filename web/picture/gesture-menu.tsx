@@ -76,7 +76,7 @@ function ringItems({ scene: { places, marks }, peers, selected }: PageState, ide
   if (client === undefined) return [join];
   const lookUp: MenuItem = [
     t('Look up key {key} from {peer}', { peer: client.name, key: identifier }),
-    { kind: 'operate', peer: client.name, operation, arguments: { [argument]: identifier }, follows: true },
+    { kind: 'operate', peer: client.name, operation, arguments: { [argument]: identifier } },
   ];
   return [join, lookUp];
 }

@@ -74,7 +74,7 @@ export function writeLesson({ draft }: { readonly draft: Draft }, state: WorkerS
 
 /** The origin of the open run, with the version of this program. */
 function currentOrigin(state: WorkerState): RecordingOrigin {
-  const { scenario, seed, overrides } = requireSession(state).recordings.files.origin;
+  const { scenario, seed, overrides } = requireSession(state).recordings.origin;
   return { engine: packageJson.version, scenario, seed, overrides };
 }
 

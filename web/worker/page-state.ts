@@ -39,6 +39,7 @@ export function toPageState(state: SessionState, filter: string) {
   // These contain functions, or more than the UI needs. The rest is sent unchanged.
   const {
     texts,
+    suggestions,
     isGood: _,
     timeline: __,
     timelines,
@@ -60,11 +61,15 @@ export function toPageState(state: SessionState, filter: string) {
     alert,
     about: { ...view.about, title: state.lesson?.lesson.details.title ?? headline(view.about) },
     playing: pace.playing,
-    /** Virtual time over real time; null at full speed. */
+    /** Virtual time over real time; null at full speed, and hop by hop. */
     factor: pace.speed.kind === 'time' ? pace.speed.factor * pace.direction : null,
+    isHopByHop: pace.speed.kind === 'hops',
     inspected: inspected && {
       ...inspected,
       lastStep: null,
+      accepts: suggestions.listAccepted(inspected.peer.address),
+      /** Values for the arguments of operations, by their names. They take too long for each frame. */
+      values: pace.playing ? {} : listArgumentValues(inspected.peer.address, view),
       waitsFor: inspected.waits.map(({ to, text }) => `${texts.name(to)}: ${text}`),
     },
     followedId: followed?.id,
@@ -85,6 +90,18 @@ export function toPageState(state: SessionState, filter: string) {
     lesson: state.lesson && toLessonView(state.lesson),
     figure: state.figure && toFigureView(state.figure),
   };
+}
+
+function listArgumentValues(
+  address: number,
+  { operations, suggestions }: ViewModel,
+): Record<string, readonly string[]> {
+  const operationOf = new Map(
+    operations.flatMap((operation) => operation.arguments.map(({ name }) => [name, operation.name])),
+  );
+  return Object.fromEntries(
+    [...operationOf].map(([name, operation]) => [name, suggestions.listValues(address, operation, name)]),
+  );
 }
 
 export function toMarkerView(marker: EventMarker, texts: Texts) {

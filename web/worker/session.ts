@@ -1,6 +1,8 @@
 /** The run on the screen: opens its session, applies the user's actions, and sends each frame. */
+
 import type { SessionAction } from '../../session/action.ts';
 import type { Clock } from '../../session/clock.ts';
+import { initialSpeed } from '../../session/playback/speed.ts';
 import { Session } from '../../session/session.ts';
 import { withStudentSeed } from '../../sim/lesson/lesson.ts';
 import { parseProgress } from '../../sim/lesson/progress.ts';
@@ -55,7 +57,8 @@ export function openSession(
 
 /** The UI does not wait for `open`, so there is no session if that has failed. */
 export function act({ action }: { readonly action: SessionAction }, { session }: WorkerState): void {
-  session?.act(action);
+  const refusal = session?.act(action);
+  if (refusal) session?.warn(refusal);
 }
 
 export function setFilter({ text }: { readonly text: string }, state: WorkerState): void {
@@ -86,7 +89,7 @@ export function createSession(
     scenario,
     edits: { overrides: origin.overrides, seed: origin.seed ?? undefined },
     clock,
-    speed: { kind: 'time', factor: 1 },
+    speed: initialSpeed(scenario),
     playing: false,
     recordings: {
       origin,

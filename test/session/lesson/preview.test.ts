@@ -60,7 +60,10 @@ describe('a trial', () => {
     const player = playerOf(GREETINGS, 1.5e6);
     player.inject(CRASH.action, CRASH.label, {});
     player.forward(Infinity);
-    expect(tried(GREETINGS, [CRASH])).toMatchObject({ fingerprint: player.simulation.fingerprint, live: 2 });
+    expect(tried(GREETINGS, player.timeline.injections)).toMatchObject({
+      fingerprint: player.simulation.fingerprint,
+      live: 2,
+    });
   });
 
   it('reports its progress in a long run', () => {

@@ -36,17 +36,14 @@ describe('an operation by hand', () => {
     const { session, state, act, goTo } = open(GREETINGS);
     goTo(7);
     act({ kind: 'hold', answer: 0 });
-    expect(session.act({ ...operate('greet', { target: 'x' }), follows: true })?.why).toMatch(/^target: /);
+    expect(session.act({ ...operate('greet', { target: 'x' }), plays: true })?.why).toMatch(/^target: /);
     expect(state().view.held).not.toBeNull();
   });
 
-  it.each([
-    [true, 4],
-    [false, 3],
-  ])('with follows: %s leaves the picture with request #%i', (follows, id) => {
+  it('is followed by the picture', () => {
     const { act, goTo } = open(GREETINGS);
     goTo(7);
-    expect(act({ ...operate('greet', { target: 1 }), follows }).view.followed?.id).toBe(id);
+    expect(act(operate('greet', { target: 1 })).view.followed?.id).toBe(4);
   });
 
   it('is saved with the arguments that the user gave', () => {
@@ -86,7 +83,7 @@ describe('injections of another run', () => {
     session.act({ kind: 'repeat', injections: wanted });
     const { view, notice } = state();
     expect(view.timelines).toHaveLength(2);
-    expect(view.timeline.injections.map(({ madeAtUs }) => madeAtUs)).toEqual([2e6, 4e6]);
+    expect(view.timeline.injections.map(({ atUs }) => atUs)).toEqual([2e6, 4e6]);
     expect(notice).toMatchObject({ tone: 'warn', text: expect.stringContaining('2 of 3') });
     expect(mergeInjections(wanted, view.timeline.injections)).toEqual(wanted);
     expect(mergeInjections([], view.timeline.injections)).toEqual([wanted[0], wanted[2]]);

@@ -46,7 +46,7 @@ describe('the timeline of a recording', () => {
   }
 
   it('has a moment before, between and after its changes', () => {
-    const { player, timeline, injections } = recorded();
+    const { player, timeline } = recorded();
     expect(arrive(player)).toBe('recording 3+0 at 0');
     expect(player.frontierOf(timeline)).toBe(3);
     expect(timeline.id).toBe(1);
@@ -61,7 +61,19 @@ describe('the timeline of a recording', () => {
       'recording 8+1 at 1.2',
       'recording 8+0 at 1.2',
     ]);
-    expect([...player.betweenEvents]).toEqual([injections[1]]);
+  });
+
+  it('reaches a change between two events only at its time, from either side', () => {
+    const { player } = recorded();
+    const visit = (us: number) => {
+      player.goToTime(us);
+      return arrive(player);
+    };
+    expect([1.3e6, 1.5e6, 1.4e6].map(visit)).toEqual([
+      'recording 8+1 at 1.3',
+      'recording 8+2 at 1.5',
+      'recording 8+1 at 1.4',
+    ]);
   });
 
   it('applies changes that waited when the run goes on', () => {
@@ -156,8 +168,8 @@ describe('what was seen of a timeline', () => {
     inject(player, 'greeter-0');
     player.forward(Infinity);
     expect(player.hasRunToEnd(player.timeline)).toBe(true);
-    inject(player, 'greeter-1');
-    expect(arrive(player)).toBe('branch 1 24+2 at 6.08');
+    player.inject(crashOf('greeter-1'), 'crash', {}, 12e6);
+    expect(arrive(player)).toBe('branch 1 24+2 at 10');
     expect(player.hasRunToEnd(player.timeline)).toBe(false);
   });
 });
@@ -185,7 +197,7 @@ describe('a new branch', () => {
     player.forward(Infinity, 40);
     inject(player, 'n6');
     player.forward(Infinity);
-    const actions = player.timeline.injections.map((each) => ({ ...each, atUs: 0, place: null }));
+    const actions = player.timeline.injections.map((each) => ({ ...each, place: null }));
     const headless = new Simulation({ ...plan, actions });
     headless.run();
     expect(player.simulation.fingerprint).toBe(headless.fingerprint);
@@ -245,6 +257,6 @@ test('what was seen of another timeline has no time', () => {
   player.inject(crashOf('greeter-0'), 'crash', {});
   expect([player.furthestPosition(TRUNK), player.furthestPosition(player.timeline)]).toEqual([
     { event: 13, injections: 0, us: 0 },
-    { event: 13, injections: 1, us: 2_080_000 },
+    { event: 13, injections: 1, us: 2_500_000 },
   ]);
 });

@@ -75,9 +75,7 @@ describe('a saved branch', () => {
     expect([saved(title, []), saved(title)]).toEqual([title, `${title}script:\n${ADDED}`]);
   });
 
-  it('cannot have a change between two events', () => {
-    const save = () =>
-      branchScenario(HEAD, { ...TRUNK, injections: [CRASH] }, { overrides: [], seed: undefined }, new Set([CRASH]));
-    expect(save).toThrow('"crash it" struck between two events, which a script cannot say');
+  it('has the exact time of a change between two events', () => {
+    expect(saved('', [{ ...CRASH, atUs: 1_500_001 }])).toContain('{ after-event: 8, at: 1.500001s, crash: greeter-1 }');
   });
 });

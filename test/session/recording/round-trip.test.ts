@@ -7,7 +7,7 @@ import { Replay } from '../../../sim/recording/replay.ts';
 import { runs } from '../../support/long.ts';
 import { diskWith } from '../../support/ui/memory-disk.ts';
 import { BEATS, bookmark, crashOf, GREETINGS, loaded, open } from '../open.ts';
-import { replaying } from '../recorded.ts';
+import { loadPlan, replaying } from '../recorded.ts';
 
 const FILE = 'a.recording';
 const goTo = (seconds: number) => ({ kind: 'goTo', timeUs: seconds * 1e6 }) as const;
@@ -25,7 +25,7 @@ function record(text: string, ...actions: readonly SessionAction[]) {
 }
 
 function replayHeadless(recording: Recording): Replay {
-  const replay = new Replay(recording, loaded(recording.scenario.text).plan);
+  const replay = new Replay(recording, loadPlan(recording));
   while (!replay.finished) replay.play();
   return replay;
 }
@@ -115,7 +115,7 @@ it('whatever the user does, the file is always valid, and finally plays to the f
       const recording = finish();
       expect(recording.ended.fingerprint).toBe(fingerprint);
       expect(replayHeadless(recording).divergence).toBeNull();
-      expect(replaying(recording).goTo(10)).toMatchObject({ differs: false, view: { fingerprint } });
+      expect(replaying(recording).goTo(1000)).toMatchObject({ differs: false, view: { fingerprint } });
     }),
     { numRuns: runs(30) },
   );

@@ -72,7 +72,7 @@ describe('a comparison', () => {
     expect(compared(GREETINGS, 7e6, greet('greeter-0', 1))).toMatchObject({
       lastCommonEvent: 24,
       same: 'The first event that differs:',
-      first: [null, { event: 25, timeUs: 6_100_000, text: 'a connection from greeter-0 reaches greeter-1' }],
+      first: [null, { event: 25, timeUs: 7_020_000, text: 'a connection from greeter-0 reaches greeter-1' }],
       numbersAtUs: 6_080_000,
     });
   });

@@ -22,9 +22,10 @@ describe('why', () => {
     expect(asked(GREETINGS, 7, { kind: 'why' }).told).toEqual(['trunk 17 at 4.04 | #2', IN_VAIN]);
     expect(asked(GREETINGS, 4.04, { kind: 'why' }).told).toEqual(['trunk 17 at 4.04 | #2', IN_VAIN]);
     expect(asked(GREETINGS, 4.03, { kind: 'why' }).told).toEqual([
-      'trunk 16 at 4.03 | #2 | info: Nothing has gone wrong yet.',
-      undefined,
+      'trunk 16 at 4.03 | #2',
+      'What does operation #2 (greet 2, at greeter-0) wait for?',
     ]);
+    expect(asked(GREETINGS, 2.5, { kind: 'why' }).told[0]).toContain('Nothing has gone wrong yet.');
     expect(asked(GREETINGS, 7, { kind: 'why', answer: 2 }).told).toEqual([`trunk 17 at 4.04 | #2 | ${LOST}`, IN_VAIN]);
   });
 

@@ -6,6 +6,7 @@ describe('the file of --keys', () => {
     const text = '# a demonstration\nspace\n\nat 1m20s\nx\nwait 500ms\n/\ntype n 3\n#\n';
     expect(parseScript(text, 'keys.txt')).toEqual({
       ok: true,
+      isLegacy: true,
       steps: [
         { kind: 'key', key: 'space' },
         { kind: 'at', timeUs: 80_000_000 },

@@ -29,7 +29,7 @@ it('has its labels, its proposal, and a result for each input', async () => {
   const run = openBusyToy();
   const [{ ui }, view] = [run.dashboard.getSnapshot(), run.view()];
   const lines = (Object.keys(ANSWERS) as PromptPurpose[]).flatMap((purpose) => [
-    `${inLine(promptLabels(purpose, ui, view))} begins with "${initialText(purpose, ui, view)}"`,
+    `${inLine(promptLabels(promptFor(purpose), ui, view))} begins with "${initialText(purpose, ui, view)}"`,
     ...ANSWERS[purpose].map((text) => {
       const answer = submitPrompt(promptFor(purpose, text), ui, view);
       return `  "${text}": ${answer.ok ? inLine(purpose === 'filter' ? answer.ui.scroll : answer.commands) : answer.error}`;

@@ -39,12 +39,12 @@ test.each<[number, number, Partial<Ui>, string]>([
   expect(layout.columns.map(({ panels }) => panels.map(({ name }) => name).join(' over ')).join(' | ')).toBe(names);
 });
 
-test('from 80 × 24 on, the picture has at least half of the screen', () => {
+test('from 80 × 24 on, the picture has at least half of the screen without the tab bar', () => {
   fc.assert(
     fc.property(sizesFrom(80, 24), fc.constantFrom(null, 0), (size, selected) => {
       const [{ name, width, rows }] = panelsOf(size, { selected });
       expect(name).toBe('picture');
-      expect(2 * width * rows).toBeGreaterThanOrEqual(size.columns * size.rows);
+      expect(2 * width * rows).toBeGreaterThanOrEqual(size.columns * (size.rows - 1));
     }),
   );
 });

@@ -1,0 +1,73 @@
+/** An operation as a user types it: `find film.avi`, `read sport unread=true`. */
+import { parse } from 'yaml';
+import type { ZodObject } from 'zod';
+
+type Arguments = Readonly<Record<string, unknown>>;
+
+export interface TypedOperation {
+  readonly operation: string;
+  readonly arguments: Arguments;
+  /** The values without a name, as they were typed. */
+  readonly positional: readonly string[];
+}
+
+/** A text in quotes and a list are one word. */
+export function splitWords(line: string): readonly string[] {
+  return line.match(/([^\s="]+=)?("(\\.|[^"\\])*"|\[[^\]]*\])|\S+/g) ?? [];
+}
+
+/** The name in `key=54`; undefined for a positional value. */
+export const findArgumentName = (word: string) => /^([^\s="[]+)=/.exec(word)?.[1];
+
+/** A value as one word. */
+export function formatArgument(value: string | number): string {
+  return typeof value === 'string' && (/[\s="]/.test(value) || parseValue(value) !== value)
+    ? JSON.stringify(value)
+    : String(value);
+}
+
+/** @returns the operation, or what is wrong with the line. */
+export function parseOperation(line: string): TypedOperation | string {
+  const [operation = '', ...words] = splitWords(line);
+  const named: Record<string, unknown> = {};
+  for (const word of words) {
+    const name = findArgumentName(word);
+    if (word.startsWith('=')) return 'write name=value without spaces';
+    if (name === undefined) continue;
+    const text = word.slice(name.length + 1);
+    named[name] = parseValue(text);
+    if (named[name] === undefined) return `${name}: found ${text}, expected a number, a word, "a text" or [a, list]`;
+  }
+  return { operation, arguments: named, positional: words.filter((word) => findArgumentName(word) === undefined) };
+}
+
+/** As in a scenario; undefined if it is no YAML. */
+function parseValue(text: string): unknown {
+  try {
+    return parse(text, { logLevel: 'error' });
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Gives each positional value to the first free argument that accepts it: `lookup 54` has a key, and
+ * `lookup dog.jpg` a name. A list takes all values that are left, and so does a text at the end.
+ * @returns all arguments by name, or what is wrong with them.
+ */
+export function nameArguments(schema: ZodObject, named: Arguments, positional: readonly string[]): Arguments | string {
+  if (positional.length === 0) return named;
+  const [word, ...rest] = positional;
+  const free = Object.keys(schema.shape).filter((name) => !Object.hasOwn(named, name));
+  const [first] = free;
+  if (first === undefined) return `found ${word}, expected no further argument`;
+  const accepts = (name: string, value: unknown) => schema.shape[name].safeParse(value).success;
+  const values = positional.map((each) => parseValue(each) ?? each);
+  const [value] = values;
+  if (!accepts(first, value) && accepts(first, values)) return { ...named, [first]: values };
+  const text = positional.join(' ');
+  if (free.length === 1 && rest.length > 0 && accepts(first, text)) return { ...named, [first]: text };
+  // A name may look like a number.
+  if (!accepts(first, value) && accepts(first, word)) return nameArguments(schema, { ...named, [first]: word }, rest);
+  return nameArguments(schema, { ...named, [free.find((name) => accepts(name, value)) ?? first]: value }, rest);
+}

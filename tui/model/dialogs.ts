@@ -1,0 +1,73 @@
+/** The reducer's part for prompts and for the menu "What if?". */
+import { listNodesFor } from '../../session/operations/nodes.ts';
+import type { ViewModel } from '../../session/view/view-model.ts';
+import { findChoice, SELECT_NODE } from '../../session/view/what-if-menu.ts';
+import type { Address } from '../../sim/index.ts';
+import { withKey } from '../keys/bindings.ts';
+import { type Edit, showNotice, type Transition, withCommands, withoutCommands } from './action.ts';
+import { listCompletions } from './complete.ts';
+import { applyEdit, initialText, promptFor, submitPrompt } from './prompt.ts';
+import type { Prompt, PromptPurpose, Ui } from './ui.ts';
+
+export function showPrompt(ui: Ui, prompt: Prompt): Transition {
+  return withoutCommands({ ...ui, overlay: { kind: 'prompt', prompt } });
+}
+
+export function openPrompt(
+  ui: Ui,
+  purpose: PromptPurpose,
+  view: ViewModel,
+  text = initialText(purpose, ui, view),
+): Transition {
+  // An answer begins with the digit that opened its prompt, and old key scripts append to the text.
+  return showPrompt(ui, { ...promptFor(purpose, text), isProposal: purpose !== 'answer' && !ui.isLegacy });
+}
+
+export function editPrompt(ui: Ui, prompt: Prompt, edit: Edit, view: ViewModel): Transition {
+  if (edit === 'cancel') return withoutCommands({ ...ui, overlay: null });
+  if (edit !== 'submit') return showPrompt(ui, applyEdit(prompt, edit));
+  if (prompt.purpose === 'node') return submitNode(ui, prompt, view);
+  const result = submitPrompt(prompt, ui, view);
+  if (!result.ok) return showPrompt(ui, { ...prompt, error: result.error });
+  return withCommands({ ...result.ui, overlay: null }, ...result.commands);
+}
+
+/** A part of a name is enough if only one node has it. */
+function submitNode(ui: Ui, prompt: Prompt, view: ViewModel): Transition {
+  const { choice = '', plays } = prompt;
+  const input = prompt.text.trim();
+  const { words } = listCompletions({ ...prompt, stem: input }, view);
+  const findPeer = (wanted: string) => view.peers.find(({ name }) => name === wanted);
+  const peer = findPeer(input) ?? (words.length === 1 ? findPeer(words[0]) : undefined);
+  if (peer === undefined) {
+    const error = words.length === 0 ? `there is no node "${input}"` : `which one? ${words.join(', ')}`;
+    return showPrompt(ui, { ...prompt, error });
+  }
+  if (listNodesFor(choice, view).includes(peer)) return choose(ui, choice, view, peer.address, plays);
+  const { obstacle } = findChoice(choice, { ...ui, selected: peer.address }, view) ?? {};
+  return showPrompt(ui, { ...prompt, isProposal: true, error: obstacle ?? `${peer.name} accepts no operation` });
+}
+
+/** Asks for an operation to play, and first for a node unless the selected one accepts operations. */
+export function askForOperation(ui: Ui, view: ViewModel): Transition {
+  const accepts = ui.selected !== null && view.suggestions.listAccepted(ui.selected).length > 0;
+  return choose(ui, 'o', view, accepts ? ui.selected : null, true);
+}
+
+/** Carries out a choice of the menu at a node, or asks for what is missing. */
+export function choose(ui: Ui, key: string, view: ViewModel, node: Address | null, plays = false): Transition {
+  const atNode = { ...ui, selected: node };
+  const choice = findChoice(key, atNode, view);
+  const closed: Ui = { ...ui, overlay: null };
+  if (choice === undefined) return withoutCommands(closed);
+  const { does, obstacle, text } = choice;
+  if (obstacle === SELECT_NODE) {
+    const [first] = listNodesFor(key, view);
+    if (first === undefined) return showNotice(ui, `No node fits: ${text}`, 'warn');
+    return showPrompt(ui, { ...promptFor('node', first.name), choice: key, plays });
+  }
+  if (obstacle !== null) return showNotice(ui, withKey(obstacle), 'warn');
+  if (typeof does === 'object') return withCommands(closed, { kind: 'whatIf', action: does });
+  const proposal = plays && node !== null ? view.suggestions.proposeOperation(node) : initialText(does, atNode, view);
+  return showPrompt(ui, { ...promptFor(does, proposal), node, plays });
+}
