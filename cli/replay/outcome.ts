@@ -5,7 +5,7 @@ import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { counted, formatNumber, formatTitle } from '../../sim/base/format.ts';
 import { formatDuration, type Plan } from '../../sim/index.ts';
 import { explainRecordedOnly } from '../../sim/recording/outputs.ts';
-import { bookmarksOf, injectionsOf } from '../../sim/recording/recording.ts';
+import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
 import { divergenceLines, type Replay } from '../../sim/recording/replay.ts';
 import { textContextOf } from '../../sim/steps/text.ts';
 import type { ReplayOptions } from '../commands/running.ts';
@@ -67,12 +67,38 @@ export function replaySummaryLines(
     ...(ended.how === 'unfinished'
       ? hangingIndent('', incomplete, 0, width).map(palette.warning)
       : [palette.good(`The same run: ${played}.`)]),
-    ...(recording.live === undefined ? [] : ['This is the log of a live network. The code behaves as it did then.']),
+    ...(ended.observed === undefined ? hangingIndent('', describeOldChecks(recording), 0, width) : []),
+    ...(recording.live === undefined ? [] : hangingIndent('', describeLog(simulation.uncomparedSteps), 0, width)),
     ...(recording.outputs === undefined ? [] : hangingIndent('', describeOutputs(simulation.plan), 0, width)),
     ...(corrected.length === 0
       ? []
       : hangingIndent('', `Verdicts that differ from earlier versions: ${corrected.join(', ')}.`, 0, width)),
   ];
+}
+
+/** What the checksums of a recording cover. */
+export function listCompared({ ended, live = [] }: Recording): readonly string[] {
+  const hasEffects = live.some((entry) => 'effects' in entry || 'behaviour' in entry);
+  return [
+    ...['events', 'verdicts'],
+    ...(hasEffects ? ['effects'] : []),
+    ...(hasEffects || ended.observed ? ['results'] : []),
+    ...(ended.observed ? ['violations'] : []),
+  ];
+}
+
+function describeOldChecks(recording: Recording): string {
+  const compared = listCompared(recording);
+  const missing = compared.includes('results') ? 'violations' : 'results or violations';
+  return `Compared: ${compared.join(', ')}. This older recording has no checksum of ${missing}.`;
+}
+
+function describeLog(uncompared: number): string {
+  const rest =
+    uncompared === 0
+      ? 'The code behaves as it did then.'
+      : `The effects of ${counted(uncompared, 'step')} could not be compared: their old checksums cover fields of timers that the log does not show.`;
+  return `This is the log of a live network. ${rest}`;
 }
 
 function describeOutputs(plan: Plan): string {

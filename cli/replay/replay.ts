@@ -11,7 +11,7 @@ import { withRunErrors } from '../run/drive.ts';
 import { type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
 import { printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';
-import { replaySummaryLines, reportDivergence, stoppedLine } from './outcome.ts';
+import { listCompared, replaySummaryLines, reportDivergence, stoppedLine } from './outcome.ts';
 
 export async function replay(file: string, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
   refuseStrayOptions(file, options, shell);
@@ -91,6 +91,8 @@ function replayJson({ file, recording }: LoadedRecording, { simulation, divergen
     fingerprint: simulation.fingerprint,
     recordedBy: recording.engine,
     playedBy: packageJson.version,
+    compared: listCompared(recording),
+    ...(simulation.uncomparedSteps > 0 && { uncomparedSteps: simulation.uncomparedSteps }),
     divergence,
   };
 }

@@ -1,5 +1,6 @@
 /**
  * `replay --rewrite`: plays a file as it is now, and replaces it with a new recording of that run.
+ * A run of real processes cannot be repeated, so it is rewritten only if all its events stay.
  */
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -16,6 +17,8 @@ import { validateAnswers } from '../../sim/lesson/instance.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { listChoices } from '../../sim/lesson/question.ts';
 import { validateFigures } from '../../sim/lesson/validate-figures.ts';
+import type { Observed } from '../../sim/recording/observed.ts';
+import { isRepeatable } from '../../sim/recording/outputs.ts';
 import { recordAgain, UnknownProcess } from '../../sim/recording/recorder.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
@@ -26,13 +29,15 @@ import { withRunErrors } from '../run/drive.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { readDraftScenario } from './draft-scenario.ts';
+import { reportDivergence } from './outcome.ts';
 
 export async function rewrite(file: string, shell: Shell): Promise<ExitCode> {
   const draft = loadRecording(file, shell.env, { draft: true });
   if (draft.sheet !== undefined) throw new InputError(`${file}: a submission is not rewritten; submit it again`);
   const text = draft.scenario.text || readDraftScenario(file, draft, shell);
   // Hosted code runs as it is now.
-  const given: Recording = { ...draft, outputs: undefined, scenario: { ...draft.scenario, text } };
+  const outputs = isRepeatable(draft) ? undefined : draft.outputs;
+  const given: Recording = { ...draft, outputs, scenario: { ...draft.scenario, text } };
   const { plan } = await loadPlayableRecording(file, shell, given);
   const { exercise } = createLesson(given, '');
   const updated = withRunErrors({ seed: plan.seed }, file, () => {
@@ -45,11 +50,16 @@ export async function rewrite(file: string, shell: Shell): Promise<ExitCode> {
     throw new InputError(
       escapeLine(formatRecordingProblem(file, decodeTextLossy(readRecordingBytes(file, shell.env)), updated)),
     );
+  if (!isRepeatable(given) && !hasWholeRun(updated, given)) {
+    reportDivergence(file, playEvents({ ...given, moments: [] }, plan), shell);
+    shell.err.write(
+      `${escapeLine(file)}: not rewritten: real processes made this run, and a part of it would be lost\n`,
+    );
+    return EXIT.diverged;
+  }
   replaceRecording(resolveTarget(file, shell.env), updated);
   const { fingerprint } = updated.ended;
-  shell.out.write(
-    `${escapeLine(file)}: ${describeRewrite(given.ended.fingerprint, fingerprint)}, fingerprint ${fingerprint}\n`,
-  );
+  shell.out.write(`${escapeLine(file)}: ${describeRewrite(given, updated, plan)}, fingerprint ${fingerprint}\n`);
   return EXIT.ok;
 }
 
@@ -59,9 +69,23 @@ function readSource(source: string, lesson: string, { env }: Shell): string | nu
   return orNull(() => (statSync(path).isFile() ? readFileSync(path, 'utf8') : null));
 }
 
+function hasWholeRun({ ended, live }: Recording, given: Recording): boolean {
+  return (
+    ended.fingerprint === given.ended.fingerprint &&
+    ended.how === given.ended.how &&
+    live?.length === given.live?.length
+  );
+}
+
+/** @param observed what to compare besides the events. */
+function playEvents(recording: Recording, plan: Plan, observed?: Observed): Replay {
+  const replay = new Replay({ ...recording, ended: { ...recording.ended, observed } }, plan);
+  replay.play();
+  return replay;
+}
+
 function rerecord(given: Recording, plan: Plan): Recording | RecordingProblem {
-  const before = new Replay(given, plan);
-  while (!before.finished) before.play();
+  const before = playEvents(given, plan);
   const agreed = before.divergence === null ? given.ended.event : before.divergence.agreed;
   try {
     return recordAgain(given, plan, packageJson.version, agreed);
@@ -77,7 +101,9 @@ function rerecord(given: Recording, plan: Plan): Recording | RecordingProblem {
 }
 
 /** A hand-written draft has no fingerprint. */
-function describeRewrite(before: string, now: string): string {
-  if (/^0+$/.test(before)) return 'complete now';
-  return before === now ? 'rewritten, the same run as before' : 'rewritten, the run has changed';
+function describeRewrite({ ended }: Recording, updated: Recording, plan: Plan): string {
+  if (/^0+$/.test(ended.fingerprint)) return 'complete now';
+  if (ended.fingerprint !== updated.ended.fingerprint) return 'rewritten, the run has changed';
+  const isSame = ended.observed === undefined || playEvents(updated, plan, ended.observed).divergence === null;
+  return isSame ? 'rewritten, the same run as before' : 'rewritten, a result or a violation has changed';
 }

@@ -8,17 +8,20 @@ import type { Input } from '../../sim/contract/input.ts';
 import type { Machine, MachineEnvironment } from '../../sim/contract/machine.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes, RequestId } from '../../sim/contract/protocol-types.ts';
 import type { Stream } from '../../sim/random/stream.ts';
-import { makeRequestId } from '../../sim/scenario/live-log.ts';
+import { type LoggedStep, makeRequestId } from '../../sim/scenario/live-log.ts';
 import type { Endpoint, Receiver } from './endpoint.ts';
 import { HttpError, LIMITS } from './http.ts';
 
 type AnyInput = Input<ProtocolTypes>;
 
+/** Which timer or request an input belongs to; see `LoggedStep`. */
+type InputSource = Pick<LoggedStep & { kind: 'input' }, 'timerId' | 'request'>;
+
 /** A step of the state machine, before any of its effects. */
 export interface HostStep {
   /** Null for the start. */
   readonly input: AnyInput | null;
-  readonly timerId: number | undefined;
+  readonly source: InputSource;
   readonly clockUs: number;
   readonly effects: readonly Effect[];
   /** The last `save` of the step. */
@@ -74,7 +77,7 @@ export class Host implements Receiver {
     // Saved data may still name the requests of an earlier incarnation.
     this.lastRequest = Math.max(this.lastRequest, Date.now());
     endpoint.deliverTo(this);
-    const hasStarted = this.step(null, undefined, clockUs, (around) => startOf(machine, boot, durable, around));
+    const hasStarted = this.step(null, {}, clockUs, (around) => startOf(machine, boot, durable, around));
     if (!hasStarted) this.stop();
     return hasStarted;
   }
@@ -92,17 +95,16 @@ export class Host implements Receiver {
   }
 
   /** @returns false if the state machine does not run, or if its handler threw. */
-  give(given: AnyInput, timerId?: number, isExternal = false): boolean {
+  give(given: AnyInput, source: InputSource = {}, isExternal = false): boolean {
     if (!this.isRunning) return false;
     // A log has the input as JSON, and must give the same state.
     const input = JSON.parse(JSON.stringify(given)) as AnyInput;
     const { machine, nowUs } = this.options;
-    return this.step(input, timerId, nowUs(), (around) => stepOf(machine, this.state, input, around), isExternal);
+    return this.step(input, source, nowUs(), (around) => stepOf(machine, this.state, input, around), isExternal);
   }
 
   onDatagram(from: Address, message: Kinded, group: string | null, isExternal: boolean): void {
-    if (group === null || this.groups.has(group))
-      this.give({ kind: 'datagram', from, message, group }, undefined, isExternal);
+    if (group === null || this.groups.has(group)) this.give({ kind: 'datagram', from, message, group }, {}, isExternal);
   }
 
   async onRequest(from: Address, message: Kinded, closed: AbortSignal): Promise<Kinded> {
@@ -121,7 +123,7 @@ export class Host implements Receiver {
 
   private step(
     input: AnyInput | null,
-    timerId: number | undefined,
+    source: InputSource,
     clockUs: number,
     run: (around: MachineEnvironment<ProtocolTypes>) => Step<ProtocolTypes>,
     isExternal = false,
@@ -135,11 +137,11 @@ export class Host implements Receiver {
     } catch (error) {
       // A log may leave this step out, so its draws must not count.
       random.restore(drawn);
-      onError(error, { input, timerId, clockUs, effects: [], saves: undefined }, isExternal);
+      onError(error, { input, source, clockUs, effects: [], saves: undefined }, isExternal);
       return false;
     }
     const { state, effects } = step;
-    commit({ input, timerId, clockUs, effects, saves: effects.findLast(({ kind }) => kind === 'save') });
+    commit({ input, source, clockUs, effects, saves: effects.findLast(({ kind }) => kind === 'save') });
     this.state = state;
     for (const effect of effects) this.carryOut(effect);
     if (effects.some(({ kind }) => kind === 'exit')) {
@@ -172,11 +174,12 @@ export class Host implements Receiver {
     this.outgoing.add(request);
     const result = await this.options.endpoint.request(to, message, request.signal, isIdle ? timeoutMs : 0);
     clearTimeout(timeout);
+    const source = { request: [...this.outgoing].indexOf(request) };
     // It belongs to an incarnation that has ended.
     if (!this.outgoing.delete(request)) return;
-    if (typeof result === 'string') this.give({ kind: 'failure', to, reason: result, tag });
-    else if (!this.give({ kind: 'reply', from: to, message: result, tag }))
-      this.give({ kind: 'failure', to, reason: 'reset', tag });
+    if (typeof result === 'string') this.give({ kind: 'failure', to, reason: result, tag }, source);
+    else if (!this.give({ kind: 'reply', from: to, message: result, tag }, source))
+      this.give({ kind: 'failure', to, reason: 'reset', tag }, source);
   }
 
   private setTimer(timer: Kinded, id: number, dueUs: number): void {
@@ -185,7 +188,7 @@ export class Host implements Receiver {
       // Node's timers can be a little early, and a protocol may compare the clock with its deadline.
       if (nowUs() < dueUs) return this.setTimer(timer, id, dueUs);
       this.cancelTimer(timer.kind, id);
-      this.give({ kind: 'timer', timer }, id);
+      this.give({ kind: 'timer', timer }, id ? { timerId: id } : {});
     };
     this.cancelTimer(timer.kind, id);
     this.timers.set(`${id} ${timer.kind}`, setTimeout(fire, this.toMs(dueUs - nowUs())));

@@ -8,9 +8,10 @@ import type { IncomingMessage } from 'node:http';
 import { dirname } from 'node:path';
 import type { Address } from '../../sim/contract/protocol-types.ts';
 import { errorText } from '../../sim/engine/contract-violation.ts';
-import { hashEffects } from '../../sim/engine/effect-hash.ts';
+import { hashBehaviour, hashEffects } from '../../sim/engine/effect-hash.ts';
 import { Stream } from '../../sim/random/stream.ts';
 import { Streams } from '../../sim/random/streams.ts';
+import { toLoggedInput } from '../../sim/scenario/live-log.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
 import {
   type Done,
@@ -66,7 +67,7 @@ class Participant {
   private lines = 0;
   private lastClient = 0;
   /** What the log says about the current start; null at time 0, which needs no line. */
-  private started: { readonly durable: unknown; readonly seed: number } | null = null;
+  private started: { readonly seed: number } | null = null;
   private hasWarned = false;
 
   constructor(plan: Plan, { network, folder, speed, group }: NetworkSetup, self: Address, role: string) {
@@ -119,8 +120,8 @@ class Participant {
       this.host.start(boot, null, new Streams(this.plan.seed).ofProcess(this.self), 0);
     } else if (!this.host.isRunning) {
       this.lines = lines;
-      this.started = { durable: readSaved<SavedFile>(this.savedFile)?.durable ?? null, seed: randomInt(2 ** 47) };
-      this.host.start(boot, structuredClone(this.started.durable), new Stream(this.started.seed));
+      this.started = { seed: randomInt(2 ** 47) };
+      this.host.start(boot, readSaved<SavedFile>(this.savedFile)?.durable ?? null, new Stream(this.started.seed));
     }
   }
 
@@ -152,12 +153,11 @@ class Participant {
     this.hasWarned = true;
   }
 
-  private toLine(step: HostStep): StepLine | null {
-    const { input, timerId, clockUs } = step;
-    const effects = hashEffects(step.effects);
+  private toLine({ input, source, clockUs, effects }: HostStep): StepLine | null {
+    const hashes = { behaviour: hashBehaviour(effects), effects: hashEffects(effects) };
     if (input !== null)
-      return { kind: 'input', input, ...(timerId ? { timerId } : {}), effects, ...this.stamp(clockUs) };
-    return this.started && { kind: 'start', ...this.started, effects, ...this.stamp(clockUs) };
+      return { kind: 'input', input: toLoggedInput(input), ...source, ...hashes, ...this.stamp(clockUs) };
+    return this.started && { kind: 'start', ...this.started, ...hashes, ...this.stamp(clockUs) };
   }
 
   private stamp(clockUs: number) {

@@ -3,8 +3,11 @@
  * means 1. Recordings, reports, traces and the journals of hunts define their numbers themselves.
  */
 export const FORMATS = {
-  /** 2: a step has the hash of its effects, not of its state. 3: segments may be appended. */
-  'live log': 3,
+  /**
+   * 2: a step has the hash of its effects, not of its state. 3: segments may be appended.
+   * 4: no tags, fields of timers or saved data.
+   */
+  'live log': 4,
   'output of hosted code': 1,
   /** In a link or an HTML file. */
   run: 1,

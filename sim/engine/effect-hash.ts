@@ -1,11 +1,26 @@
-/** What a live log compares: the behaviour of a step, and nothing that is private to a process. */
+/** Hashes of the effects of a step, which a live log compares. None covers notes or tags. */
 import type { Effect } from '../contract/effect.ts';
+import type { Kinded } from '../contract/protocol-types.ts';
 import { hashText } from './fingerprint.ts';
 
-/** Covers messages, timers, saved data and results. Leaves out notes and the tags of requests. */
+/** Covers messages, timers, saved data and results, so it suits only the code that made it. */
 export function hashEffects(effects: readonly Effect[]): number {
   const visible = effects.filter(({ kind }) => kind !== 'note');
   return hashText(toCanonicalJson(visible.map(({ kind, target, value, us, name }) => [kind, target, value, us, name])));
+}
+
+/**
+ * The hash for a stored log, which must survive a refactoring. Saved data shows in the behaviour
+ * after a restart, and `recording/results.ts` covers the fields of results.
+ */
+export function hashBehaviour(effects: readonly Effect[]): number {
+  return hashEffects(
+    effects.map((effect) => {
+      if (effect.kind === 'save') return { ...effect, value: null };
+      if (effect.kind === 'complete') return { ...effect, value: (effect.value as Kinded | null)?.kind };
+      return omitPrivateData(effect);
+    }),
+  );
 }
 
 /** A tag and the fields of a timer only return to their own process. `name` has the timer's kind. */

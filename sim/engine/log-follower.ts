@@ -13,7 +13,7 @@ import { actionLabel } from '../scenario/label.ts';
 import { type LiveCommand, type LiveEntry, type LiveLog, type LoggedStep, requesterOf } from '../scenario/live-log.ts';
 import type { Action } from '../scenario/plan.ts';
 import { ContractViolationError } from './contract-violation.ts';
-import { hashEffects, toCanonicalJson } from './effect-hash.ts';
+import { hashBehaviour, hashEffects, toCanonicalJson } from './effect-hash.ts';
 import type { Engine } from './engine.ts';
 import {
   ACTION,
@@ -29,6 +29,8 @@ import {
   TIMER,
 } from './event-kind.ts';
 import { ScheduledEvent } from './event-queue.ts';
+import { findByOldTag, OldTimers } from './legacy-log.ts';
+import type { PendingRequest } from './network/request.ts';
 import { EnginePart } from './part.ts';
 import type { ProcessRecord } from './processes/process-record.ts';
 
@@ -44,6 +46,9 @@ const NETWORK_EVENTS = [DATAGRAM, TIMER, REQUEST, REPLY, TIMEOUT, FAILURE];
 export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
   /** What the clock of the current process showed. */
   clockUs = 0;
+  /** The numbers of the entries of an old log whose effects could not be compared. */
+  readonly uncompared = new Set<number>();
+  private oldTimers: OldTimers | null = null;
   private readonly log: LiveLog;
   private readonly onCommand: (command: LiveCommand) => void;
   /** Whether the scenario or a client acts now, and not a process. */
@@ -140,27 +145,37 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
 
   private followInput(entry: EntryOf<'input'>, process: ProcessRecord<P>): void {
     if (!process.live) this.fail(`${process.name} is not running`);
-    const { input, timerId = 0 } = entry;
+    const { input } = entry;
     const { address } = process;
-    const step = () => {
-      this.engine.machines.step(address, input as Input<P>);
-      this.compareEffects(process, entry);
-    };
+    const step =
+      (own: object = {}) =>
+      () => {
+        this.engine.machines.step(address, { ...input, ...copyAsJson(own) } as Input<P>);
+        this.compareEffects(process, entry);
+      };
     if (input.kind === 'timer') {
-      this.handle(entry, about(TIMER, address, -1, input.timer), this.takeTimer(address, input.timer, timerId), step);
+      const due = this.takeTimer(process, input.timer.kind, entry.timerId ?? 0);
+      this.handle(entry, due, due, step({ timer: due.payload }));
     } else if (input.kind === 'failure') {
-      const kind = input.reason === 'timeout' ? TIMEOUT : FAILURE;
-      this.handle(entry, about(kind, address, input.to), this.closeRequest(address, input.to, input.tag), step);
+      const { timeout, tag } = this.closeRequest(process, input.to, entry.request, input.tag);
+      // The timeout knows the cause of the request.
+      this.handle(
+        entry,
+        about(input.reason === 'timeout' ? TIMEOUT : FAILURE, address, input.to),
+        timeout,
+        step({ tag }),
+      );
     } else if ('message' in input) {
-      if (input.kind === 'reply') this.closeRequest(address, input.from, input.tag);
+      const own =
+        input.kind === 'reply' ? { tag: this.closeRequest(process, input.from, entry.request, input.tag).tag } : {};
       const arrival = about(MESSAGE_EVENTS[input.kind], address, input.from, input.message);
-      this.handle(entry, arrival, this.takeMessage(arrival), step);
-    } else this.handle(entry, about(HELD, address), null, step);
+      this.handle(entry, arrival, this.takeMessage(arrival), step(own));
+    } else this.handle(entry, about(HELD, address), null, step());
   }
 
   private start(entry: EntryOf<'start'>, process: ProcessRecord<P>): void {
     if (process.live) this.fail(`${process.name} is running already`);
-    process.durable = entry.durable;
+    process.durable = copyAsJson(process.durable ?? null);
     process.stream = new Stream(entry.seed);
     this.engine.lifecycle.startAgain(process, process.boot);
     this.engine.recordDisturbance();
@@ -190,12 +205,17 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
     });
   }
 
-  private compareEffects({ name }: ProcessRecord<P>, { effects, hash = 0 }: LoggedStep): void {
-    const { fingerprint, machines } = this.engine;
-    const { rows, count } = machines.context;
-    fingerprint.mix(effects ?? hash);
-    if (effects !== undefined && hashEffects(rows.slice(0, count)) !== effects)
-      this.fail(`the real process of ${name} had other effects in this step`);
+  private compareEffects({ name }: ProcessRecord<P>, { behaviour, effects, hash = 0 }: LoggedStep): void {
+    const { fingerprint, machines, followed } = this.engine;
+    const own = machines.context.rows.slice(0, machines.context.count);
+    fingerprint.mix(behaviour ?? effects ?? hash);
+    if (
+      effects === undefined ? behaviour === undefined || hashBehaviour(own) === behaviour : hashEffects(own) === effects
+    )
+      return;
+    if (behaviour === undefined) this.oldTimers ??= new OldTimers(this.log.entries);
+    if (this.oldTimers?.mayBeReshaped(own)) this.uncompared.add(followed);
+    else this.fail(`the real process of ${name} had other effects in this step`);
   }
 
   private fail(why: string): never {
@@ -204,22 +224,24 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
 
   // --- What waits in the event list ---
 
-  private takeTimer(address: Address, { kind: name }: Kinded, id: number): ScheduledEvent | null {
+  private takeTimer({ address, name }: ProcessRecord<P>, timerKind: string, id: number): ScheduledEvent {
     const timer = this.findFirst(
       ({ kind, target, extra, payload }) =>
-        kind === TIMER && target === address && extra === id && (payload as Kinded).kind === name,
+        kind === TIMER && target === address && (extra || 0) === id && (payload as Kinded).kind === timerKind,
     );
-    this.engine.timers.cancel(address, name, id);
-    return timer ?? null;
+    if (timer === undefined) this.fail(`${name} has not set the timer ${timerKind}`);
+    this.engine.timers.cancel(address, timerKind, timer.extra);
+    return timer;
   }
 
-  /** @returns its timeout, which knows the cause of the request. */
-  private closeRequest(from: Address, to: Address, tag: unknown): ScheduledEvent | null {
-    const { transport, connections } = this.engine;
-    const request = transport.requestsOf(from).findLast((each) => each.to === to && isSame(each.tag, tag));
-    if (request === undefined) return null;
-    connections.close(request);
-    return request.timeout;
+  /** @param index among the pending requests. An old log has only the tag. */
+  private closeRequest(from: ProcessRecord<P>, to: Address, index: number | undefined, tag: unknown): PendingRequest {
+    const pending = this.engine.transport.requestsOf(from.address).reverse();
+    const isToPeer = (request: PendingRequest) => request.to === to;
+    const request = index === undefined ? findByOldTag(pending.filter(isToPeer), tag) : pending.at(index);
+    if (request?.to !== to) this.fail(`${from.name} has no such request to process ${to}`);
+    this.engine.connections.close(request);
+    return request;
   }
 
   /** Null for a message from outside, such as a text that a user sent to a multicast group. */
@@ -257,6 +279,11 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
 
 function about(kind: number, target: Address, peer = -1, payload: unknown = null): Subject {
   return { kind, target, peer, payload };
+}
+
+/** A real process gets its inputs and its saved data through JSON. */
+function copyAsJson<T>(value: T): T {
+  return JSON.parse(JSON.stringify(value));
 }
 
 function isSame(one: unknown, other: unknown): boolean {

@@ -173,6 +173,11 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
     return this.engine.follower?.nextOfScenario?.timeUs ?? Infinity;
   }
 
+  /** With an old `plan.live`: the number of steps whose effects could not be compared with the log. */
+  get uncomparedSteps(): number {
+    return this.engine.follower?.uncompared.size ?? 0;
+  }
+
   /** The timers of a process, soonest first, in virtual time. */
   timersOf(address: Address): readonly PendingTimer[] {
     return this.engine.timers.of(address);
@@ -254,6 +259,11 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   /** From now on, calls this when a state machine asks for an effect. Checkpoints do not include it. */
   setEffectListener(listener: ((effect: Effect) => void) | null): void {
     this.engine.machines.context.listener = listener;
+  }
+
+  /** From now on, calls this when an operation returns a result. Checkpoints do not include it. */
+  setResultListener(listener: ((record: OperationRecord) => void) | null): void {
+    this.engine.history.listener = listener;
   }
 
   /** The summary of the run so far. */

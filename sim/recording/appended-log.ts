@@ -9,7 +9,9 @@
 import { z } from 'zod';
 import { sha256Hex } from '../base/hash.ts';
 import type { LiveEntry } from '../scenario/live-log.ts';
-import { parseEntries } from './live-log.ts';
+import { serializeChecksums } from './checksums.ts';
+import { parseEntries, toStoredEntry } from './live-log.ts';
+import { serializeObserved } from './observed.ts';
 import { checkJsonSize, inflate, MAX_JSON_BYTES, packBytes, toJsonBytes } from './packed.ts';
 import type { Recording } from './recording.ts';
 import { checkFileSize, recordingText } from './write.ts';
@@ -30,6 +32,7 @@ export class LogAppender {
   private digest = '';
   private fileBytes: number;
   private jsonBytes = 0;
+  private observed: Readonly<Record<string, unknown>> = {};
 
   /** @param start the run before the first entry of its log. */
   constructor(start: Recording) {
@@ -38,17 +41,31 @@ export class LogAppender {
   }
 
   /** The next line of the file. @throws RecordingTooLarge if a reader would refuse the file then. */
-  formatSegment({ ended, trail, live }: Segment): string {
-    const bytes = toJsonBytes(live);
+  formatSegment({ ended: { observed, ...ended }, trail, live }: Segment): string {
+    const bytes = toJsonBytes(live.map(toStoredEntry));
     this.jsonBytes += bytes.length;
     checkJsonSize(this.jsonBytes);
-    const checksums = trail && { every: trail.every, checks: trail.checks.join(' ') };
-    const json = JSON.stringify({ ended, trail: checksums, log: packBytes(bytes).replaceAll('\n', '') });
+    const changes =
+      observed && this.takeChanges({ ...serializeObserved(observed), ...(!trail && { trail: undefined }) });
+    const json = JSON.stringify({
+      ended,
+      observed: changes,
+      trail: trail && serializeChecksums(trail),
+      log: packBytes(bytes).replaceAll('\n', ''),
+    });
     this.digest = chainDigest(this.digest, json);
     const line = `- { sha256: "${this.digest}", segment: ${json} }\n`;
     this.fileBytes += line.length;
     checkFileSize(this.fileBytes);
     return line;
+  }
+
+  /** The parts of `observed` that differ from the segment before. Most segments have no new field. */
+  private takeChanges(observed: Readonly<Record<string, unknown>>): object {
+    const before = this.observed;
+    this.observed = observed;
+    const isNew = ([key, value]: [string, unknown]) => JSON.stringify(value) !== JSON.stringify(before[key]);
+    return Object.fromEntries(Object.entries(observed).filter(isNew));
   }
 }
 
@@ -74,7 +91,12 @@ export function verifySegments(lines: readonly string[]): readonly string[] | nu
   return segments;
 }
 
-const zSegment = z.strictObject({ ended: z.unknown(), trail: z.unknown().optional(), log: z.string() });
+const zSegment = z.strictObject({
+  ended: z.looseObject({}),
+  observed: z.looseObject({}).optional(),
+  trail: z.unknown().optional(),
+  log: z.string(),
+});
 
 /**
  * The entries of all segments, and the keys of the head that the last one replaces.
@@ -83,13 +105,15 @@ const zSegment = z.strictObject({ ended: z.unknown(), trail: z.unknown().optiona
 export function joinSegments(segments: readonly string[]): { readonly live: LiveEntry[]; readonly latest: object } {
   const live: LiveEntry[] = [];
   let latest = {};
+  let observed: object | undefined;
   let room = MAX_JSON_BYTES;
   for (const segment of segments) {
-    const { log, ...position } = zSegment.parse(JSON.parse(segment));
+    const { log, ended, trail, observed: changes } = zSegment.parse(JSON.parse(segment));
     const json = inflate(log, room);
     room -= json.length;
     for (const entry of parseEntries(JSON.parse(json), live.at(-1)?.us)) live.push(entry);
-    latest = position;
+    observed = changes && { ...observed, ...changes };
+    latest = { ended: { ...ended, ...(observed && { observed }) }, trail };
   }
   return { live, latest };
 }

@@ -58,10 +58,7 @@ export class BranchRecorder {
   private collectOutputsOfInstant(): void {
     const { simulation } = this.recorder;
     if (simulation.outputs?.size === 0 || simulation.nextEventUs > simulation.nowUs) return;
-    if (explainRecordedOnly(simulation.plan) !== null) return;
-    const here = simulation.snapshot();
-    simulation.runUntil(simulation.nowUs);
-    simulation.restore(here);
+    if (explainRecordedOnly(simulation.plan) === null) this.recorder.previewInstant();
   }
 
   private playTo({ event, us }: RunPosition, atMost: number): number {

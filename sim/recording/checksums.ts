@@ -22,6 +22,17 @@ export function checksumOf(fingerprint: string): string {
   return fingerprint.slice(-3);
 }
 
+/** Keeps the lines of a file short. */
+const CHECKSUMS_PER_LINE = 30;
+
+/** As a file has them. */
+export function serializeChecksums({ every, checks }: Checksums): object {
+  const lines: string[] = [];
+  for (let i = 0; i < checks.length; i += CHECKSUMS_PER_LINE)
+    lines.push(checks.slice(i, i + CHECKSUMS_PER_LINE).join(' '));
+  return { every, checks: lines.join('\n') };
+}
+
 /** Collects the checksums of a run while it is played forward. */
 export class ChecksumRecorder {
   private every = 1;

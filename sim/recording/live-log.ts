@@ -45,10 +45,16 @@ const input = z.discriminatedUnion('kind', [
 ]);
 
 const atProcess = { us: count, process: count };
-const step = { ...atProcess, clockUs: count, effects: z.int().optional(), hash: z.int().optional() };
+const step = {
+  ...atProcess,
+  clockUs: count,
+  behaviour: z.int().optional(),
+  effects: z.int().optional(),
+  hash: z.int().optional(),
+};
 
 const entry = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('input'), ...step, input, timerId: z.number().optional() }),
+  z.object({ kind: z.literal('input'), ...step, input, timerId: z.number().optional(), request: count.optional() }),
   z.object({ kind: z.literal('start'), ...step, seed: count }),
   z.object({ kind: z.literal('scenario'), us: count }),
   z.object({ kind: z.literal('invoke'), ...atProcess, name: z.string(), operation: kinded }),
@@ -57,7 +63,7 @@ const entry = z.discriminatedUnion('kind', [
 ]);
 
 /**
- * Returns the entries themselves: the schema would drop tags and saved data.
+ * Returns the entries themselves: the schema would drop the tags of old logs.
  * @param afterUs the time of the entry before them. @throws if they are malformed or out of order.
  */
 export function parseEntries(value: unknown, afterUs = -1): readonly LiveEntry[] {
@@ -71,8 +77,13 @@ export function parseEntries(value: unknown, afterUs = -1): readonly LiveEntry[]
 
 export const zLiveEntries = zPacked('a log', parseEntries);
 
+/** Drops the hash that covers private data, if the step has another one. */
+export function toStoredEntry(entry: LiveEntry): object {
+  return 'behaviour' in entry ? { ...entry, effects: undefined } : entry;
+}
+
 export function serializeLiveLog(entries: readonly LiveEntry[]): object {
-  return { format: FORMATS['live log'], log: pack(entries) };
+  return { format: FORMATS['live log'], log: pack(entries.map(toStoredEntry)) };
 }
 
 /** Format 1 is the packed text alone. */

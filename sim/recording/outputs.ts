@@ -4,7 +4,13 @@
  */
 import { z } from 'zod';
 import { FORMATS } from '../base/formats.ts';
-import { explainUnavailable, listHostedCode, type Output, type RecordedOutputs } from '../contract/hosting.ts';
+import {
+  explainUnavailable,
+  listHostedCode,
+  type Output,
+  REAL_TIME_IDENTITY,
+  type RecordedOutputs,
+} from '../contract/hosting.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { withLiveLog } from './live-log.ts';
@@ -24,6 +30,13 @@ export function collectOutputs({ outputs: steps, plan }: Simulation): RecordedOu
 export function withRecordedOutputs(plan: Plan, { outputs, live, ended }: Recording): Plan {
   if (live !== undefined) return withLiveLog(plan, { entries: live, discarded: 0, untilUs: ended.us, isOver: true });
   return outputs === undefined ? plan : { ...plan, outputs: { ...outputs, untilUs: ended.us } };
+}
+
+/** False if real processes made the run: then the recording is all that is left of it. */
+export function isRepeatable({ live, outputs }: Recording): boolean {
+  return (
+    live === undefined && !Object.values(outputs?.identities ?? {}).some((id) => id.startsWith(REAL_TIME_IDENTITY))
+  );
 }
 
 /** Why a run of this plan cannot leave its recording; null if it can. */

@@ -99,11 +99,11 @@ export function looksLikeRecording(bytes: Uint8Array): boolean {
 
 /**
  * The text as Peerscope wrote it: git, mail and editors may have changed the encoding and the line
- * ends, or dropped the last one. The writer puts other carriage returns in quotes, as `\r`.
+ * ends, dropped the last one, or added empty lines. The writer puts other carriage returns in
+ * quotes, as `\r`.
  */
 function normalizeText(bytes: Uint8Array): string {
-  const text = decodeTextLossy(bytes);
-  return text.endsWith('\n') ? text : `${text}\n`;
+  return `${decodeTextLossy(bytes).trimEnd()}\n`;
 }
 
 /** People write drafts, so the first key may follow comments and `---`, and have a comment too. */
@@ -185,8 +185,14 @@ const checks = z
       .max(MAX_CHECKSUMS, { error: `expected at most ${MAX_CHECKSUMS} checks` }),
   );
 
-const ended = z.strictObject({ ...checkedPosition, how: z.enum(END_REASONS) });
 const checksums = z.strictObject({ every: z.int().min(1), checks });
+const observed = z.strictObject({
+  results: fingerprint,
+  fields: z.record(z.string(), z.string()),
+  trail: checksums.default({ every: 1, checks: [] }),
+  violations: z.record(z.string(), z.strictObject({ us: count, untilUs: count.optional() }).nullable()),
+});
+const ended = z.strictObject({ ...checkedPosition, how: z.enum(END_REASONS), observed: observed.optional() });
 
 const run = { ended, moments: entryList(injectionEntry, bookmarkEntry), trail: checksums };
 

@@ -5,6 +5,7 @@ import { pickFigures, type StepFigures } from '../lesson/figures.ts';
 import { listChoices } from '../lesson/question.ts';
 import type { Action, Plan } from '../scenario/plan.ts';
 import { ChecksumRecorder, type Checksums } from './checksums.ts';
+import { ObservedRecorder } from './observed.ts';
 import { collectOutputs } from './outputs.ts';
 import type {
   Bookmark,
@@ -37,6 +38,7 @@ export class Recorder {
   readonly simulation: Simulation;
   private readonly origin: RecordingOrigin;
   private readonly checksumRecorder = new ChecksumRecorder();
+  private readonly observed = new ObservedRecorder();
   private readonly moments: RecordedEntry[] = [];
 
   /** @param simulation at its beginning; for hosted code, with the option `outputs`. */
@@ -44,6 +46,7 @@ export class Recorder {
     this.simulation = simulation;
     this.origin = origin;
     this.checksumRecorder.update(simulation);
+    simulation.setResultListener(this.observed.addResult);
   }
 
   /** Like the simulation's `runUntil`, but event by event, so that no checksum is missed. */
@@ -52,6 +55,16 @@ export class Recorder {
     let played = 0;
     for (; played < atMost && simulation.runUntil(timeUs, 1) === 1; played++) this.checksumRecorder.update(simulation);
     return played;
+  }
+
+  /** Plays the remaining events of this instant without recording them, and goes back. */
+  previewInstant(): void {
+    const { simulation } = this;
+    const here = simulation.snapshot();
+    simulation.setResultListener(null);
+    simulation.runUntil(simulation.nowUs);
+    simulation.restore(here);
+    simulation.setResultListener(this.observed.addResult);
   }
 
   /** Injects an action now, and records it. */
@@ -102,7 +115,10 @@ export class Recorder {
 
   /** The end of a recording that is made now. */
   end(how: EndReason): RecordingEnd {
-    return { ...this.here(), how: this.simulation.breakdown === null ? how : 'broken' };
+    const { simulation } = this;
+    if (how === 'complete') finishInstant(simulation);
+    const observed = this.observed.summarize(simulation);
+    return { ...this.here(), how: simulation.breakdown === null ? how : 'broken', observed };
   }
 
   get checksums(): Checksums {
@@ -168,6 +184,11 @@ function playTo(recorder: Recorder, { event, us }: RunPosition): void {
 /** Whether time can pass until then without an event. */
 export function canAdvanceTo({ nowUs, nextEventUs }: Simulation, us: number): boolean {
   return us > nowUs && nextEventUs > us;
+}
+
+/** After the last event of an instant, makes the checks of properties that are due at that time. */
+export function finishInstant(simulation: Simulation): void {
+  if (simulation.nextEventUs > simulation.nowUs) simulation.runUntil(simulation.nowUs);
 }
 
 /**

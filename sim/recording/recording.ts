@@ -15,6 +15,7 @@ import type { TypedAnswer } from '../lesson/typed-answer.ts';
 import type { LiveEntry } from '../scenario/live-log.ts';
 import type { Action } from '../scenario/plan.ts';
 import type { Checksums } from './checksums.ts';
+import type { Observed } from './observed.ts';
 
 export const RECORDING_FORMAT = 1;
 /** Every recording begins with this, and the number of its format. */
@@ -144,6 +145,8 @@ export const END_REASONS = ['complete', 'stopped', 'interrupted', 'broken', 'unf
 export interface RecordingEnd extends RunPosition {
   readonly how: EndReason;
   readonly fingerprint: string;
+  /** Results and violations up to here; missing before version 0.7.0. */
+  readonly observed?: Observed | undefined;
 }
 
 /** The parts of a recording that are known before the run. */

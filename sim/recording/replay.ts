@@ -11,7 +11,8 @@ import { isEarlier } from '../scenario/version.ts';
 import { type Fact, type StepReader, StepRecorder } from '../steps/recorder.ts';
 import { datedEventText, type TextContext } from '../steps/text.ts';
 import { checksumOf } from './checksums.ts';
-import { canAdvanceTo } from './recorder.ts';
+import { ObservedChecker, type ObservedDifference } from './observed.ts';
+import { canAdvanceTo, finishInstant } from './recorder.ts';
 import type { Injection, RecordedEntry, Recording, RunPosition } from './recording.ts';
 
 /** Where a replay differs from its recording. */
@@ -22,11 +23,11 @@ export interface Divergence {
   readonly differs: number;
   readonly expected: string;
   readonly found: string;
-  /** The check that found it. */
-  readonly at: 'trail' | 'moment' | 'end';
+  /** The check that found it. With `result` and `property`, the events are the same. */
+  readonly at: 'trail' | 'moment' | 'end' | ObservedDifference['at'];
   /** The events of the replay after `agreed` up to `differs`, or the first of them. */
   readonly events: readonly ObservedEvent[];
-  /** What happened instead of an event: the run ended early, or the engine threw. */
+  /** What happened instead: an early end, an exception, another result or another violation. */
   readonly instead: string | null;
 }
 
@@ -40,6 +41,8 @@ export class Replay {
   /** The last event at which the run is known to be the same, and the events after it. */
   private agreed = 0;
   private readonly since: ObservedEvent[] = [];
+  /** Null for a recording that has only its events. */
+  private readonly observed: ObservedChecker | null;
   private nextCheck = 0;
   private nextEntry = 0;
   private over = false;
@@ -49,7 +52,9 @@ export class Replay {
     this.recording = recording;
     const read = (fact: Fact) => fact.what === 'event' && this.keepEvent(fact.event);
     this.simulation = new Simulation(plan, { observer: new StepRecorder({ read }, ...readers) });
-    this.verifyChecksums();
+    const { observed } = recording.ended;
+    this.observed = observed === undefined ? null : new ObservedChecker(observed, this.simulation);
+    this.verifyStep();
   }
 
   /** Whether it has reached the end of the recording, or differs from it. */
@@ -96,7 +101,7 @@ export class Replay {
 
   private step(): boolean {
     try {
-      if (this.simulation.step()) return this.verifyChecksums();
+      if (this.simulation.step()) return this.verifyStep();
     } catch (error) {
       return this.diverge('trail', 'an event', 'an error', String(error));
     }
@@ -105,6 +110,43 @@ export class Replay {
     const why = breakdown === null ? '' : `: ${formatContractViolation(breakdown)}`;
     const instead = `the run ends after event ${events}, the recorded one had ${event} and more${why}`;
     return this.diverge('end', 'an event', 'the end', instead, event);
+  }
+
+  /** False if the run differs. */
+  private verifyStep(): boolean {
+    return this.verifyContract() && this.verifyChecksums() && this.report(this.observed?.difference);
+  }
+
+  /** An exception may leave the fingerprint as it was, or come long before the next checksum. */
+  private verifyContract(): boolean {
+    const { breakdown, events } = this.simulation;
+    const { how, event } = this.recording.ended;
+    if (breakdown === null || (how === 'broken' && events === event)) return true;
+    return this.diverge('trail', 'an event', 'a contract violation', formatContractViolation(breakdown));
+  }
+
+  private verifyEnd(): void {
+    const { simulation, observed } = this;
+    const { ended, outputs } = this.recording;
+    // A run that was stopped may or may not have made the checks of its last instant.
+    const isOver = ended.how === 'complete' || ended.how === 'broken';
+    if (observed !== null && (isOver || observed.compareAll() !== null)) finishInstant(simulation);
+    this.verifyContract();
+    this.compare(ended, 'end');
+    // Recorded outputs cannot exceed a limit of hosted code again.
+    if (ended.how === 'broken' && simulation.breakdown === null && observed !== null && outputs === undefined)
+      this.report({
+        at: 'property',
+        expected: 'a contract violation',
+        found: 'none',
+        text: 'the recorded contract violation is gone',
+      });
+    // The replay of a killed live network ends with final checks that the network never made.
+    this.report(observed?.compareAll(simulation.finished && !isOver ? ended.us : Infinity));
+  }
+
+  private report(difference: ObservedDifference | null = null): boolean {
+    return difference === null || this.diverge(difference.at, difference.expected, difference.found, difference.text);
   }
 
   /** Compares the run with the checksums that are due. False if it differs. */
@@ -128,9 +170,10 @@ export class Replay {
     const entry = this.recording.moments[this.nextEntry];
     if (entry === undefined) {
       this.over = true;
-      this.compare(this.recording.ended, 'end');
+      this.verifyEnd();
       return;
     }
+    if (!this.verifyContract()) return;
     const position = this.position();
     if (entry.kind === 'injection' && !this.inject(entry)) return;
     this.compare(entry, 'moment', position);
@@ -193,26 +236,34 @@ export function divergenceLines(
   engine: string,
   context: TextContext,
 ): readonly string[] {
-  const { agreed, differs, expected, found, events, instead } = divergence;
-  const exact = differs - agreed === 1;
-  const named = events
-    .slice(0, MAX_SHOWN_EVENTS)
-    .map((event, index) => `${index === 0 ? '  found:' : '    then'} ${datedEventText(event, context)}`);
+  const { at, agreed, instead } = divergence;
   const versions =
     recording.engine === engine
-      ? `  recorded by the same version, ${engine}, so the run depends on more than the scenario and the seed`
+      ? `  recorded by the same version, ${engine}, so the code has changed, or is not deterministic`
       : `  recorded by version ${recording.engine}, this is ${engine}`;
   return [
-    agreed === 0 ? '  they differ from the beginning' : `  up to event ${agreed} both agree`,
-    exact
-      ? `  event ${differs} is the first that differs: expected ${expected}, found ${found}`
-      : `  the first event that differs is one of ${agreed + 1} to ${differs}: expected ${expected} after the last of them, found ${found}`,
-    ...(instead === null ? [] : [`  ${instead}`]),
-    ...named,
+    ...(at === 'result' || at === 'property'
+      ? `the events agree up to event ${agreed}, but ${instead}`.split('\n').map((line) => `  ${line}`)
+      : eventLines(divergence, context)),
     versions,
     ...(context.system.corrections ?? [])
       .filter(({ since }) => isEarlier(recording.engine, since))
       .map(({ since, what }) => `  corrected in ${since}: ${what}`),
+  ];
+}
+
+function eventLines({ agreed, differs, expected, found, events, instead }: Divergence, context: TextContext) {
+  return [
+    agreed === 0 ? '  they differ from the beginning' : `  up to event ${agreed} both agree`,
+    differs - agreed === 1
+      ? `  event ${differs} is the first that differs: expected ${expected}, found ${found}`
+      : differs === agreed
+        ? `  after it: expected ${expected}, found ${found}`
+        : `  the first event that differs is one of ${agreed + 1} to ${differs}: expected ${expected} after the last of them, found ${found}`,
+    ...(instead === null ? [] : [`  ${instead}`]),
+    ...events
+      .slice(0, MAX_SHOWN_EVENTS)
+      .map((event, index) => `${index === 0 ? '  found:' : '    then'} ${datedEventText(event, context)}`),
   ];
 }
 

@@ -2,8 +2,10 @@
 import { parse, stringify } from 'yaml';
 import { pickFigures } from '../lesson/figures.ts';
 import { MAX_RECORDING_BYTES, mebibytes } from '../lesson/homework/files.ts';
+import { serializeChecksums } from './checksums.ts';
 import { withDigest } from './digest.ts';
 import { serializeLiveLog } from './live-log.ts';
+import { serializeObserved } from './observed.ts';
 import { outputsEntry } from './outputs.ts';
 import {
   RECORDING_FORMAT,
@@ -19,9 +21,6 @@ const HEAD = `\
 # A recording of Peerscope: "peerscope replay" plays it, docs/recordings.md explains it.
 # The last line is a digest. After a change by hand, run "peerscope replay --rewrite".
 `;
-
-/** Keeps the lines of the file short. */
-const CHECKSUMS_PER_LINE = 30;
 
 /** @throws RecordingTooLarge */
 export function checkFileSize(bytes: number): void {
@@ -47,10 +46,11 @@ export function recordingText(recording: Recording): string {
 }
 
 function runParts({ ended, moments, trail }: RecordedBranch): readonly object[] {
+  const { event, us, how, fingerprint, observed } = ended;
   return [
-    { ended: { event: ended.event, us: ended.us, how: ended.how, fingerprint: ended.fingerprint } },
+    { ended: { event, us, how, fingerprint, ...(observed && { observed: serializeObserved(observed) }) } },
     { moments: moments.map(serializeEntry) },
-    { trail: { every: trail.every, checks: formatChecksums(trail.checks) } },
+    { trail: serializeChecksums(trail) },
   ];
 }
 
@@ -90,11 +90,4 @@ function serializeEntry(entry: RecordedEntry): Record<string, unknown> {
     ...(answer && { answer }),
     ...pickFigures(entry),
   };
-}
-
-function formatChecksums(checks: readonly string[]): string {
-  const lines: string[] = [];
-  for (let i = 0; i < checks.length; i += CHECKSUMS_PER_LINE)
-    lines.push(checks.slice(i, i + CHECKSUMS_PER_LINE).join(' '));
-  return lines.join('\n');
 }

@@ -1,6 +1,7 @@
 /**
  * The log of a live network: what real processes did, in an order that respects causality. State
  * machines are pure, so their inputs give every state again (`engine/log-follower.ts`).
+ * The log has nothing private to a process: the replaying code makes its own tags, timers and saved data.
  */
 import type { Input } from '../contract/input.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
@@ -37,15 +38,29 @@ export type LoggedStep = {
   readonly process: Address;
   /** Its `ctx.nowUs`. */
   readonly clockUs: number;
-  /** The hash of the step's effects. */
+  /** `hashBehaviour` of the step's effects; since format 4. */
+  readonly behaviour?: number;
+  /** `hashEffects` of them: while the network runs, and in files of formats 2 and 3. */
   readonly effects?: number;
   /** In its place, format 1 has a hash of the state. Only the fingerprint still uses that hash. */
   readonly hash?: number;
 } & (
-  | { readonly kind: 'input'; readonly input: Input<ProtocolTypes>; readonly timerId?: number }
+  | {
+      readonly kind: 'input';
+      /** Without a tag, and with only the kind of a timer. */
+      readonly input: Input<ProtocolTypes>;
+      readonly timerId?: number;
+      /** For a reply or a failure: its index among the pending requests of the process, oldest first. */
+      readonly request?: number;
+    }
   /** Any start but those of time 0. `seed` begins a new random stream. */
-  | { readonly kind: 'start'; readonly durable: unknown; readonly seed: number }
+  | { readonly kind: 'start'; readonly seed: number }
 );
+
+export function toLoggedInput(input: Input<ProtocolTypes>): Input<ProtocolTypes> {
+  if (input.kind === 'timer') return { ...input, timer: { kind: input.timer.kind } };
+  return 'tag' in input ? { ...input, tag: undefined } : input;
+}
 
 /** What the scenario or a client wants from a real process. The log says when it has happened. */
 export type LiveCommand =

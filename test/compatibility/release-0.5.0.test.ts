@@ -3,9 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { systems } from '../../protocols/registry.ts';
-import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
-import { changeValues, editSystem } from '../support/systems/edit-system.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { missingKeys } from './compare.ts';
 import { copyOfRelease, parseCsv, runIn } from './support.ts';
 
@@ -41,22 +39,6 @@ test.each([
   'lesson/lesson.recording',
 ])('%s replays', async (file) => {
   expect(await run(`replay ${file}`)).toMatchObject({ code: 0 });
-});
-
-describe.each(['chord', 'gossip', 'news', 'supernode', 'superpeer'])('the live log of %s', (name) => {
-  async function replayAfter(edit): Promise<number> {
-    const edited = new Map([[name, editSystem(systems.get(name), edit)]]);
-    return (await sim(['replay', join(folder, `live/${name}.recording`)], { systems: edited })).code;
-  }
-
-  test('replays after the state has gained a field', async () => {
-    expect(await replayAfter({ state: (state) => ({ added: 1, ...state }) })).toBe(0);
-  });
-
-  test('differs after a message has changed', async () => {
-    const effects = changeValues(name === 'gossip' ? 'send' : 'reply', (message) => ({ ...message, added: 1 }));
-    expect(await replayAfter({ effects })).toBe(3);
-  });
 });
 
 test('a lesson is made from its draft', async () => {

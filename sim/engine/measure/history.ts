@@ -55,6 +55,8 @@ export class History<P extends ProtocolTypes> {
   private isRead = false;
   /** How many ended operations have no full record. */
   forgotten = 0;
+  /** Gets each operation that has returned, also if its record is not kept. */
+  listener: ((record: OperationRecord) => void) | null = null;
 
   /**
    * @param measureFromUs operations that began earlier belong to the warm-up.
@@ -146,6 +148,7 @@ export class History<P extends ProtocolTypes> {
     } catch (error) {
       throw wrapSystemError('the judge', error);
     }
+    this.listener?.(unjudged);
     return this.end({ id, issuer, operation, startUs, endUs, status, outcome, judgement, startSequence, scripted });
   }
 

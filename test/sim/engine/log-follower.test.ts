@@ -4,7 +4,7 @@ import { explainNoBranches } from '../../../session/playback/branch-actions.ts';
 import { Player } from '../../../session/playback/player.ts';
 import { prepareExplanation } from '../../../session/view/explainer.ts';
 import { EffectList } from '../../../sim/contract/context.ts';
-import { hashEffects } from '../../../sim/engine/effect-hash.ts';
+import { hashBehaviour } from '../../../sim/engine/effect-hash.ts';
 import { Simulation } from '../../../sim/engine/simulation.ts';
 import { eventBudget } from '../../../sim/hunt/time-limit.ts';
 import { withLiveLog, zLiveEntries } from '../../../sim/recording/live-log.ts';
@@ -21,7 +21,7 @@ const CHECK = { kind: 'check', peer: 1 };
 function step(process: number, input: object, act: (ctx) => void) {
   const ctx = new EffectList();
   act(ctx);
-  return { kind: 'input', process, input, clockUs: 0, effects: hashEffects(ctx.rows) };
+  return { kind: 'input', process, input, request: 0, clockUs: 0, behaviour: hashBehaviour(ctx.rows) };
 }
 
 /** Process 1 replies after the scenario has asked for its crash, and before it dies. */
@@ -32,7 +32,7 @@ const ENTRIES = [
   step(1, { kind: 'request', from: 0, id: makeRequestId(0, 1), message: { kind: 'ping' } }, (ctx) =>
     ctx.reply(makeRequestId(0, 1), { kind: 'pong' }),
   ),
-  step(0, { kind: 'reply', from: 1, message: { kind: 'pong' }, tag: 0 }, (ctx) => ctx.complete(0, { kind: 'alive' })),
+  step(0, { kind: 'reply', from: 1, message: { kind: 'pong' } }, (ctx) => ctx.complete(0, { kind: 'alive' })),
   { kind: 'stop', process: 1, how: 'down' },
 ].map((entry, index) => ({ ...entry, us: 10 * (index + 1) }));
 
@@ -54,8 +54,11 @@ test('actions become commands, and only the log changes a process', () => {
 
 test.each([
   [{ effects: 1 }, 'had other effects'],
+  [{ behaviour: 1 }, 'had other effects'],
+  [{ input: { kind: 'timer', timer: { kind: 'tick' } } }, 'has not set the timer tick'],
+  [{ input: { kind: 'failure', to: 0, reason: 'reset' } }, 'has no such request'],
   [{ process: 7 }, 'there is no process 7'],
-  [{ kind: 'start', seed: 1, durable: null }, 'is running already'],
+  [{ kind: 'start', seed: 1 }, 'is running already'],
 ])('a log with %j ends the run at that entry', (change, why) => {
   const simulation = new Simulation(withLiveLog(PLAN, logOf(ENTRIES.with(3, { ...ENTRIES[3], ...change }))));
   simulation.runUntil(Infinity);
@@ -66,6 +69,7 @@ test.each([
 test.each([
   ['a new field of the state', true, { state: (state) => ({ added: 1, ...state }) }],
   ['a new note', true, { effects: (all) => [...all, { kind: 'note', value: 'hello' }] }],
+  ['a new field of a result', true, { effects: changeValues('complete', (value) => ({ ...value, load: 1 })) }],
   ['another reply', false, { effects: changeValues('reply', (value) => ({ ...value, load: 1 })) }],
   ['another result', false, { effects: changeValues('complete', () => ({ kind: 'silent' })) }],
   ['another timeout', false, { effects: (all) => all.map((each) => ({ ...each, us: 2 * each.us })) }],
@@ -73,6 +77,15 @@ test.each([
   const simulation = new Simulation(withLiveLog({ ...PLAN, system: editSystem(ping, edit) }, logOf()));
   simulation.runUntil(Infinity);
   expect(simulation.breakdown?.rule).toBe(matches ? undefined : 'same states');
+});
+
+test('a response gets the tag of its own request, also if it overtakes another one', () => {
+  const check = (id: number) => [ENTRIES[0], { ...ENTRIES[1], input: { ...ENTRIES[1].input, id } }];
+  const reply = step(0, ENTRIES[4].input, (ctx) => ctx.complete(1, { kind: 'alive' }));
+  const entries = [...check(0), ...check(1), { ...reply, request: 1 }].map((entry, i) => ({ ...entry, us: i + 1 }));
+  const simulation = new Simulation(withLiveLog(PLAN, logOf(entries)));
+  simulation.run();
+  expect(simulation.history.map(({ status }) => status)).toEqual(['pending', 'completed']);
 });
 
 test('a session waits at the end of a growing log, goes back, and makes no branches', () => {

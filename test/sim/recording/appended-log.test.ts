@@ -35,8 +35,17 @@ test('the segments give one recording, which is YAML, and can be written in one 
   const whole = { ...START, live: [1, 2, 5].map(entryAt), ended: endAt(6, 'complete'), trail: TRAIL };
   expect(read(text)).toEqual(whole);
   expect(read(text.replaceAll('\n', '\r\n'))).toEqual(whole);
+  expect(read(`${text}\n\n`)).toEqual(whole);
   expect(read(recordingText(read(text)))).toEqual(whole);
   expect(parse(text).appended).toHaveLength(3);
+});
+
+test('a segment has only what is new of the results and violations, and a killed log has them all', () => {
+  const first = { results: 'b'.repeat(16), fields: { 'get.ok': 'value' }, violations: { safe: null }, trail: TRAIL };
+  const second = { ...first, results: 'c'.repeat(16) };
+  const file = format([first, second, second].map((observed, us) => ({ live: [], ended: { ...endAt(us), observed } })));
+  expect(file.lines[1]).not.toContain('get.ok');
+  expect(read(file.head + file.lines.join('')).ended.observed).toEqual({ ...second, trail: START.trail });
 });
 
 property.prop([fc.nat(lines.length - 1), fc.nat()])(

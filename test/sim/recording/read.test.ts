@@ -42,13 +42,17 @@ const CHANGES: readonly (readonly [RegExp, string])[] = [
   [/how: complete/, 'how: somehow'],
   [/"kind":"crash"/, '"kind":"smash"'],
   [/action: .*/, 'action: "{"'],
-  [/every: 1/, 'every: 0'],
+  [/^ {2}every: 1/m, '  every: 0'],
   [/([0-9a-f]{3}) ([0-9a-f]{3})/, '$1 xyz'],
   [/seed: null/, 'seed: 7'],
   [/look: /, 'looks: '],
   [/engine: /, 'engin: '],
   [/moments:/, 'moments: ['],
 ];
+
+test.each(['\n', '\r\n\r\n', ' \n\t\n'])('the empty lines %j at the end are harmless', (end) => {
+  expect(complaint(TEXT + end)).toBe('it is right');
+});
 
 test('each mistake has a message', () => {
   const messages = CHANGES.map(([from, to]) => complaint(withDigest(withoutDigest(TEXT).replace(from, to))));
@@ -57,22 +61,22 @@ test('each mistake has a message', () => {
       "a.recording: there is no format 0 of recordings",
       "a.recording: a recording of format 2: this version reads format 1; you need a newer one",
       "a.recording: not a recording of Peerscope: expected the first line to be "peerscope-recording: 1"",
-      "a.recording:15:12: invalid recording: moments.0.event: Too small: expected number to be >=0",
-      "a.recording:26:5: invalid recording: moments.1: it is earlier than the entry before it",
+      "a.recording:22:12: invalid recording: moments.0.event: Too small: expected number to be >=0",
+      "a.recording:33:5: invalid recording: moments.1: it is earlier than the entry before it",
       "a.recording:9:3: invalid recording: ended: it is earlier than the last entry",
-      "a.recording:32:3: invalid recording: trail: it has checks after the end",
+      "a.recording:39:3: invalid recording: trail: it has checks after the end",
       "a.recording:12:16: invalid recording: ended.fingerprint: expected sixteen hexadecimal digits",
-      "a.recording:22:7: invalid recording: moments.0.choices: expected \`right\` to be one of \`peers\`",
-      "a.recording:23:9: invalid recording: moments.0.choices.peers: Too small: expected array to have >=2 items",
+      "a.recording:29:7: invalid recording: moments.0.choices: expected \`right\` to be one of \`peers\`",
+      "a.recording:30:9: invalid recording: moments.0.choices.peers: Too small: expected array to have >=2 items",
       "a.recording:11:8: invalid recording: ended.how: Invalid option: expected one of "complete"|"stopped"|"interrupted"|"broken"|"unfinished"",
-      "a.recording:30:13: invalid recording: moments.1.action: expected an action that a scenario could have, as JSON",
-      "a.recording:30:13: invalid recording: moments.1.action: expected an action that a scenario could have, as JSON",
-      "a.recording:32:10: invalid recording: trail.every: Too small: expected number to be >=1",
-      "a.recording:33:11: invalid recording: trail.checks.1: expected three hexadecimal digits",
+      "a.recording:37:13: invalid recording: moments.1.action: expected an action that a scenario could have, as JSON",
+      "a.recording:37:13: invalid recording: moments.1.action: expected an action that a scenario could have, as JSON",
+      "a.recording:39:10: invalid recording: trail.every: Too small: expected number to be >=1",
+      "a.recording:40:11: invalid recording: trail.checks.1: expected three hexadecimal digits",
       "a.recording:6:7: invalid recording: seed: Invalid input: expected string, received number",
-      "a.recording:18:5: invalid recording: moments.0: Unrecognized key: "looks"",
+      "a.recording:25:5: invalid recording: moments.0: Unrecognized key: "looks"",
       "a.recording:4:1: invalid recording: Unrecognized key: "engin"",
-      "a.recording:14:15: invalid recording: Nested mappings are not allowed in compact mappings",
+      "a.recording:21:15: invalid recording: Nested mappings are not allowed in compact mappings",
     ]
   `);
   expect([

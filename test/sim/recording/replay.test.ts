@@ -35,7 +35,7 @@ describe('a replay', () => {
     return [`${divergence?.at} after ${count}`, ...plain];
   }
 
-  const SAME = '  recorded by the same version, 9.0.0-test, so the run depends on more than the scenario and the seed';
+  const SAME = '  recorded by the same version, 9.0.0-test, so the code has changed, or is not deterministic';
   const { trail, moments, ended } = recording;
   const NO_TRAIL = { every: 1, checks: [] };
   const WRONG = '0'.repeat(16);
@@ -117,9 +117,7 @@ describe('a replay', () => {
 
   test('says why, if it broke down', () => {
     const { replay } = played({ trail: NO_TRAIL }, clerksPlan(script(does('1s', 'faint'))));
-    expect(replay.divergence?.instead).toMatch(
-      /^the run ends after event 3, the recorded one had 4 and more: .*faints/,
-    );
+    expect(replay.divergence?.instead).toMatch(/^clerk-0 threw .*faints/);
   });
 
   test('says that a change cannot be made, and does not pass it', () => {
