@@ -110,6 +110,15 @@ export default {
       to: { path: '^protocols/', pathNot: '^protocols/($1|common)/' },
     },
     {
+      name: 'chord-of-the-paper-stands-alone',
+      comment:
+        'A student reads these files beside the paper. A variant, a setting or an old version replaces their functions from ' +
+        'outside: add a row to protocols/chord/rules.ts.',
+      severity: 'error',
+      from: { path: '^protocols/chord/(chord|stabilization|lookup|tables)\\.ts$' },
+      to: { path: '^protocols/(chord/(deviations|legacy)/|common/versioned)' },
+    },
+    {
       name: 'protocols-know-no-user',
       comment: 'A protocol does not know who shows, starts or tests it: the arrows point towards it.',
       severity: 'error',

@@ -7,117 +7,59 @@
  * the successor of id + 2^i. A lookup goes to the closest known peer before the key. Each hop
  * halves the distance, so a lookup takes O(log N) hops.
  *
- * Successors make lookups right, and fingers make them fast. A peer that joins learns only its
- * successor. Periodic routines do the rest: `stabilize` and `notify` correct successors and
- * predecessors, `fixFingers` the fingers, and `checkPredecessor` forgets a dead predecessor.
- *
- * A remote call of the paper is two functions here: one sends the request, and the next one handles
- * the response. `peer.ts` calls them when a timer fires or a message arrives.
- *
- * What is subtle:
- * - A join is visible only after both neighbours have noticed it. Until then a lookup can be right
- *   by the pointers and wrong by the membership.
- * - A response may be stale when it arrives. Most published flaws come from taking a successor that
- *   has died meanwhile, or from lists that skip members. `variants/correct.ts` fixes them.
+ * This file has the lookup (section IV-D), and `stabilization.ts` joins and failures (section IV-E).
+ * Two conventions hold in both:
+ * - A remote call is three functions in a row: the request, the receiver's side, and the handler of
+ *   the response. A request's tag comes back with its response, and holds the caller's variables.
+ * - `rules.f` is the function `f` of these two files. The call goes through a table, so that a
+ *   variant or a setting can replace `f` (`rules.ts`).
  */
 
-import type { RequestId } from '../../sim/protocol.ts';
-import { arcLength, between, betweenOrLast, fingerStart, highestBit } from './identifiers.ts';
-import {
-  continueAtOwner,
-  continueLookupAt,
-  fail,
-  lookUpOwnId,
-  makeResult,
-  newLookup,
-  verifyAndFinish,
-} from './lookup.ts';
-import { ask, emitNote, GET_NEIGHBOURS, PING, reply } from './sending.ts';
-import type { ChordConfig } from './setup/config.ts';
+import { type Address, NO_PROCESS } from '../../sim/protocol.ts';
+import { arcLength, between, betweenOrLast, highestBit } from './identifiers.ts';
+import { avoidHop, isMaintenance, makeResult, toRoute, withHop } from './lookup.ts';
+import type { NextHop } from './messages.ts';
+import { ask, reply } from './sending.ts';
 import {
   type AvoidList,
+  type DeferredGoal,
+  firstUsable,
   isKnown,
-  isOther,
-  isResponsible,
+  isMember,
   isUsable,
   type Lookup,
+  type LookupResult,
   NONE,
   type Peer,
   type PeerState,
-  samePeer,
+  type Target,
 } from './state.ts';
-import {
-  dropHead,
-  fallbackFinger,
-  firstFreeFinger,
-  followHead,
-  isHead,
-  replaceHead,
-  setSuccessors,
-  takePredecessor,
-  withPredecessor,
-} from './tables.ts';
-import { endsAtOwner, findEntryAt } from './to-owner.ts';
-import type { ChordContext, ResponseHandlers } from './types.ts';
+import { replaceFinger, withSuccessors } from './tables.ts';
+import type { ChordContext, Requests, ResponseHandlers } from './types.ts';
 
 // Key location (section IV-D, figure 5)
 
 /** find_successor: the key belongs to the successor, or the closest preceding node is asked. */
 export function findSuccessor(state: PeerState, lookup: Lookup, ctx: ChordContext): PeerState {
-  const { key, avoid } = lookup;
-  const owner = knownOwner(state, key, ctx.config, avoid);
-  if (endsAtOwner(lookup.goal, ctx.config)) {
-    const last = key === state.me.id || isResponsible(state, key) ? state.me : owner;
-    const known = last ?? findEntryAt(state, key, ctx.config, avoid);
-    if (known !== null) return continueAtOwner(state, lookup, known, ctx);
-  }
-  if (owner !== null) return verifyAndFinish(state, makeResult(lookup, owner, state.me, state.successors), ctx);
-  const next = chooseNextHop(state, key, ctx.config, avoid);
-  return next === null ? fail(state, lookup, ctx) : continueLookupAt(state, lookup, next, ctx);
+  const { rules } = ctx.config;
+  const owner = rules.knownOwner(state, lookup, ctx);
+  if (owner !== null) return rules.finish(state, makeResult(lookup, owner, state.me, state.successors), ctx);
+  const next = rules.closestPrecedingNode(state, lookup, ctx);
+  return next === null ? fail(state, lookup, ctx) : rules.askNext(state, lookup, next, ctx);
 }
 
-/**
- * "if id ∈ (n, successor] return successor", and null otherwise. With `resolve: list`, any entry of
- * the list can be the answer.
- * @param avoid peers that did not answer in this lookup.
- */
-export function knownOwner(state: PeerState, key: number, config: ChordConfig, avoid: AvoidList = NONE): Peer | null {
-  const me = state.me.id;
-  const list = state.successors;
-  for (let i = 0; i < list.length; i++) {
-    const peer = list[i];
-    if (!isUsable(peer, avoid)) continue;
-    if (betweenOrLast(me, key, peer.id)) return peer;
-    if (!config.resolvesInList) return null;
-  }
-  if (list.some((peer) => isUsable(peer, avoid))) return null;
-  const finger = fallbackFinger(state, config, avoid);
-  return finger !== null && betweenOrLast(me, key, finger.id) ? finger : null;
-}
-
-/** The closest preceding node among the entries that `routeBy` allows, or else among all. */
-export function chooseNextHop(
-  state: PeerState,
-  key: number,
-  config: ChordConfig,
-  avoid: AvoidList = NONE,
-): Peer | null {
-  const { routeBy, ringSize } = config;
-  if (routeBy === 'all' || avoid.length > 0) return closestPrecedingNode(state, key, ringSize, avoid);
-  const entries = routeBy === 'fingers' ? state.fingers : state.fingers.slice(0, 1);
-  return closestFinger(entries, state.me.id, key, ringSize) ?? closestPrecedingNode(state, key, ringSize);
+/** "if id ∈ (n, successor] return successor", and null otherwise. */
+export function knownOwner(state: PeerState, { key, avoid }: Target, ctx: ChordContext): Peer | null {
+  const successor = firstUsable(state.successors, avoid) ?? ctx.config.rules.fallbackFinger(state, avoid, ctx);
+  return successor !== null && betweenOrLast(state.me.id, key, successor.id) ? successor : null;
 }
 
 /**
  * closest_preceding_node: the entry that lies closest before the key, or null. It searches the
  * fingers from the highest one down, and then the successor list (section IV-E.3).
  */
-export function closestPrecedingNode(
-  state: PeerState,
-  key: number,
-  size: number,
-  avoid: AvoidList = NONE,
-): Peer | null {
+export function closestPrecedingNode(state: PeerState, { key, avoid }: Target, ctx: ChordContext): Peer | null {
+  const size = ctx.config.ringSize;
   if (avoid.length > 0) return closestAvoiding(state, key, size, avoid);
   const me = state.me.id;
   const finger = closestFinger(state.fingers, me, key, size);
@@ -130,7 +72,7 @@ export function closestPrecedingNode(
   return finger;
 }
 
-function closestFinger(fingers: PeerState['fingers'], me: number, key: number, size: number): Peer | null {
+export function closestFinger(fingers: PeerState['fingers'], me: number, key: number, size: number): Peer | null {
   // Finger i is at least 2^i away, so higher fingers than this one cannot precede the key.
   const highest = Math.min(highestBit(arcLength(me, key, size) - 1), fingers.length - 1);
   for (let i = highest; i >= 0; i--) {
@@ -138,6 +80,83 @@ function closestFinger(fingers: PeerState['fingers'], me: number, key: number, s
     if (finger !== null && between(me, finger.id, key)) return finger;
   }
   return null;
+}
+
+// The remote call "n'.find_successor(id)". It is iterative, as in the paper's simulator (section
+// V-A): the initiator asks one peer after the other for the next hop.
+
+/** The request. @param dead a peer that `asked` has named before, and that did not respond. */
+export function askNext(
+  state: PeerState,
+  lookup: Lookup,
+  asked: Peer,
+  ctx: ChordContext,
+  dead = NO_PROCESS,
+): PeerState {
+  const { goal, key, avoid, trail } = lookup;
+  const kind = isMaintenance(goal) ? 'nextFingerHop' : 'nextHop';
+  const message: NextHop = { kind, key, avoid, dead, initiator: state.me, trail };
+  return ask(state, asked, message, { kind: 'search', lookup, asked }, ctx);
+}
+
+/** The receiver does one step of find_successor. It names the owner (`final`), or a closer peer. */
+export const onNextHop: Requests['nextHop'] = (before, { id, message }, ctx) => {
+  const { rules } = ctx.config;
+  const state = rules.dropEntry(before, message.dead, ctx);
+  const kind = message.kind === 'nextHop' ? 'nextHopIs' : 'nextFingerHopIs';
+  const owner = rules.knownOwner(state, message, ctx);
+  if (owner !== null) return reply(state, id, { kind, final: true, peer: owner, candidates: state.successors }, ctx);
+  const next = rules.closestPrecedingNode(state, message, ctx);
+  return reply(state, id, { kind, final: false, peer: next, candidates: NONE }, ctx);
+};
+
+/** The initiator has the owner, or asks the closer peer. */
+export const onHopResponse: ResponseHandlers['search'] = (state, { lookup, asked }, answer, ctx) => {
+  const { rules } = ctx.config;
+  if (answer.kind !== 'nextHopIs' && answer.kind !== 'nextFingerHopIs') return onHopFailed(state, lookup, asked, ctx);
+  const { peer, final, candidates } = answer;
+  const reached = withHop(lookup, asked);
+  if (peer !== null && final) return rules.finish(state, makeResult(reached, peer, asked, candidates), ctx);
+  if (peer !== null && between(asked.id, peer.id, lookup.key) && !lookup.avoid.includes(peer.address))
+    return askNext(state, reached, peer, ctx);
+  // The asked peer knows no live peer that is closer to the key.
+  return rules.askAgain(state, avoidHop(reached, asked), NO_PROCESS, ctx);
+};
+
+// The result
+
+/** Returns the result to the caller of find_successor, which the lookup's goal names. */
+export function finish(state: PeerState, found: LookupResult, ctx: ChordContext): PeerState {
+  const { goal, owner } = found;
+  if (goal.kind === 'lookup') {
+    const route = toRoute(found, ctx.config);
+    ctx.complete(goal.operation, owner === null ? { kind: 'notFound', route } : { kind: 'found', owner, route });
+    return state;
+  }
+  if (goal.kind === 'finger') return ctx.config.rules.setFinger(state, goal.index, owner, ctx);
+  // A lookup can end at once, in the middle of its caller. So joins and file operations continue at
+  // the end of the step (`goalHandlers` in `peer.ts`).
+  return { ...state, ended: [...state.ended, found as LookupResult<DeferredGoal>] };
+}
+
+export function fail(state: PeerState, lookup: Lookup, ctx: ChordContext): PeerState {
+  return finish(state, makeResult(lookup, null, null, NONE), ctx);
+}
+
+// Failures during a lookup (section IV-E.3)
+
+/** The asked peer is dead, or no member. The lookup avoids that peer from now on. */
+function onHopFailed(state: PeerState, lookup: Lookup, asked: Peer, ctx: ChordContext): PeerState {
+  const next = { ...avoidHop(lookup, asked), timeouts: lookup.timeouts + 1 };
+  return ctx.config.rules.askAgain(state, next, asked.address, ctx);
+}
+
+/** The previous hop, or else this peer, drops the dead peer and names its next closest entry. */
+export function askAgain(state: PeerState, lookup: Lookup, dead: Address, ctx: ChordContext): PeerState {
+  const { rules } = ctx.config;
+  if (lookup.trail !== null) return askNext(state, lookup, lookup.trail.peer, ctx, dead);
+  if (!isMember(state)) return fail(state, lookup, ctx);
+  return rules.findSuccessor(rules.dropEntry(state, dead, ctx), lookup, ctx);
 }
 
 /** `closestPrecedingNode` after a time-out. That is rare, so it looks at every entry. */
@@ -151,130 +170,27 @@ function closestAvoiding(state: PeerState, key: number, size: number, avoid: Avo
   return best;
 }
 
-// Joins and stabilization (section IV-E.1, figure 6)
-
-/** create: a new ring, in which the peer is its own successor. */
-export function create(state: PeerState, ctx: ChordContext): PeerState {
-  return becomeMember(state, [state.me], ctx);
+/** Removes a dead peer from the fingers and the successor list. */
+export function dropEntry(state: PeerState, dead: Address, ctx: ChordContext): PeerState {
+  if (dead === NO_PROCESS) return state;
+  const next = replaceFinger(state, dead, null);
+  const rest = next.successors.filter((peer) => peer.address !== dead);
+  return rest.length === next.successors.length ? next : withSuccessors(next, orFallback(next, rest, ctx), ctx.config);
 }
 
-/** join: asks a peer of the ring for the successor of this peer's own identifier. */
-export function join(state: PeerState, attempt: number, ctx: ChordContext): PeerState {
-  const { bootstraps, phase } = state;
-  const joining: PeerState = phase === 'waiting' ? { ...state, phase: 'joining' } : state;
-  return lookUpOwnId(joining, { kind: 'join', attempt }, bootstraps[attempt % bootstraps.length], ctx);
+/** The list, or the nearest finger if the list is empty. */
+export function orFallback(state: PeerState, list: readonly Peer[], ctx: ChordContext): readonly Peer[] {
+  const finger = list.length === 0 ? ctx.config.rules.fallbackFinger(state, NONE, ctx) : null;
+  return finger === null ? list : [finger];
 }
 
-/** The result of `join`: the peer has a successor, and no predecessor yet. */
-export function becomeMember(state: PeerState, successors: readonly Peer[], ctx: ChordContext): PeerState {
-  return { ...setSuccessors(state, successors, ctx), phase: 'member' };
-}
-
-/** A failed join is retried, through the next bootstrap peer. */
-export function joinLater(state: PeerState, failed: number, ctx: ChordContext): PeerState {
-  const attempt = failed + 1;
-  ctx.note({ kind: 'joinFailed', attempt });
-  ctx.setTimer({ kind: 'join', attempt }, ctx.config.joinRetryUs);
-  return state;
-}
-
-/**
- * stabilize: asks the successor for its predecessor. The successor is the `head` of the list.
- * @param round true in the periodic routine, which also refreshes the list. False in a single step
- * of a script, which changes only the head (Zave, CCR 2012, section 2).
- */
-export function stabilize(state: PeerState, ctx: ChordContext, round = true): PeerState {
-  const { me, predecessor } = state;
-  const head = state.successors[0];
-  if (head === undefined) return emitNote(state, { kind: 'isolated' }, ctx);
-  if (head.address !== me.address) return ask(state, head, GET_NEIGHBOURS, { kind: 'stabilize', head, round }, ctx);
-  // The peer is its own successor, so it has the answer itself.
-  return isOther(me, predecessor) ? notifySuccessor(replaceHead(state, predecessor, ctx), ctx) : state;
-}
-
-/** The successor's side of `stabilize`. */
-export function replyWithNeighbours(state: PeerState, id: RequestId, ctx: ChordContext): PeerState {
-  return reply(state, id, { kind: 'neighbours', predecessor: state.predecessor, successors: state.successors }, ctx);
-}
-
-/** "x = successor.predecessor; if x ∈ (n, successor) successor = x; successor.notify(n)" */
-export const onStabilizeResponse: ResponseHandlers['stabilize'] = (state, { head, round }, answer, ctx) => {
-  if (!isHead(state, head)) return state;
-  // A dead successor is replaced by the next one in the list (section IV-E.3).
-  if (answer.kind !== 'neighbours') return stabilize(dropHead(state, ctx), ctx, round);
-  const x = answer.predecessor;
-  const refreshesList = round && ctx.config.refreshesWholeList;
-  if (x !== null && between(state.me.id, x.id, head.id)) {
-    // In a round, the old successor stays in the list until x has sent its own list.
-    const adopted = round ? followHead(state, x, state.successors, ctx) : replaceHead(state, x, ctx);
-    notifySuccessor(adopted, ctx);
-    return refreshesList ? reconcile(adopted, ctx, true) : adopted;
+/** The nearest finger: it is the successor of a peer whose whole list is dead. */
+export function fallbackFinger({ me, fingers }: PeerState, avoid: AvoidList, { config }: ChordContext): Peer | null {
+  const way = ({ id }: Peer) => arcLength(me.id, id, config.ringSize);
+  let nearest: Peer | null = null;
+  for (const finger of fingers) {
+    if (finger !== null && !avoid.includes(finger.address) && (nearest === null || way(finger) < way(nearest)))
+      nearest = finger;
   }
-  // A successor that knows this peer already would ignore the message.
-  if (!samePeer(x, state.me)) notifySuccessor(state, ctx);
-  return refreshesList ? followHead(state, head, answer.successors, ctx) : state;
-};
-
-export function notifySuccessor(state: PeerState, ctx: ChordContext): PeerState {
-  const { me, successors } = state;
-  if (isOther(me, successors[0])) ctx.send(successors[0].address, { kind: 'notify', peer: me });
-  return state;
+  return nearest;
 }
-
-/** notify: the other peer thinks that it might be this peer's predecessor. */
-export function notify(state: PeerState, other: Peer, ctx: ChordContext): PeerState {
-  const { me, predecessor } = state;
-  const isCloser = predecessor === null || between(predecessor.id, other.id, me.id);
-  return isCloser && isOther(me, other) ? takePredecessor(state, other, ctx) : state;
-}
-
-/**
- * fix_fingers: refreshes finger `next`, and returns the index for the next round. It skips the
- * fingers that start before the successor, because they are the successor.
- */
-export function fixFingers(state: PeerState, next: number, ctx: ChordContext): { state: PeerState; next: number } {
-  const { idBits } = ctx.config;
-  const first = firstFreeFinger(state, ctx.config);
-  if (first >= idBits) return { state, next };
-  const index = next < first || next >= idBits ? first : next;
-  return { state: findFinger(state, index, ctx), next: index + 1 };
-}
-
-/** "finger[next] = find_successor(n + 2^(next − 1))". Here fingers are counted from 0. */
-export function findFinger(state: PeerState, index: number, ctx: ChordContext): PeerState {
-  const start = fingerStart(state.me.id, index, ctx.config.ringSize);
-  return findSuccessor(state, newLookup({ kind: 'finger', index }, start), ctx);
-}
-
-/** check_predecessor: asks whether the predecessor has failed. */
-export function checkPredecessor(state: PeerState, ctx: ChordContext): PeerState {
-  const { me, predecessor } = state;
-  if (!isOther(me, predecessor)) return state;
-  return ask(state, predecessor, PING, { kind: 'checkPredecessor', predecessor }, ctx);
-}
-
-/** "if (predecessor has failed) predecessor = nil" */
-const onPredecessorChecked: ResponseHandlers['checkPredecessor'] = (state, { predecessor }, answer, ctx) => {
-  if (answer.kind === 'pong' || !samePeer(state.predecessor, predecessor)) return state;
-  ctx.note({ kind: 'newPredecessor', before: predecessor, now: null });
-  return withPredecessor(state, null);
-};
-
-// Failures (section IV-E.3)
-
-/**
- * Asks the successor for its list. This peer's list is then the successor, followed by that list.
- */
-export function reconcile(state: PeerState, ctx: ChordContext, round = false): PeerState {
-  const head = state.successors[0];
-  return isOther(state.me, head) ? ask(state, head, GET_NEIGHBOURS, { kind: 'reconcile', head, round }, ctx) : state;
-}
-
-const onSuccessorList: ResponseHandlers['reconcile'] = (state, { head, round }, answer, ctx) => {
-  if (!isHead(state, head)) return state;
-  if (answer.kind === 'neighbours') return followHead(state, head, answer.successors, ctx);
-  // It does not stabilize again now: the next successor would still name the dead peer.
-  return round ? dropHead(state, ctx) : state;
-};
-
-export const responses = { checkPredecessor: onPredecessorChecked, reconcile: onSuccessorList };

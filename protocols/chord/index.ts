@@ -1,13 +1,13 @@
 /**
  * Chord, a ring-shaped distributed hash table for files.
  *
- * Read `chord.ts` first: it is the paper's protocol. `state.ts` says what a peer keeps,
- * `messages.ts` what it sends, and `peer.ts` which function handles each input. Then:
- * - `lookup.ts`, `routing.ts`: the messages of a lookup; `to-owner.ts`: a textbook's convention;
- * - `tables.ts`: changes to the predecessor, the successor list and the fingers;
- * - `maintenance/`: the periodic routines, leaving, and recovery after isolation or a partition;
+ * Read `chord.ts` and `stabilization.ts` first: they are the paper's protocol. `state.ts` says what
+ * a peer keeps, `messages.ts` what it sends, and `peer.ts` which function handles each input. Then:
+ * - `lookup.ts`, `tables.ts`: helpers that update the record of a lookup, and a peer's tables;
+ * - `maintenance/`: the timers of the periodic routines, and leaving;
  * - `storage/`: files and their replicas;
- * - `variants/`: what `described` and `correct` change. Their traits are in `setup/variants.ts`.
+ * - `deviations/`: what each variant and setting changes. `rules.ts` composes them;
+ * - `legacy/`: the bugs of earlier versions, only for their recordings.
  *
  * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`
  * the texts and pictures.
@@ -22,6 +22,7 @@ import { PROPERTIES } from './judge/properties.ts';
 import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
 import { peer } from './peer.ts';
+import { withRules } from './rules.ts';
 import { type ChordSettings, chordSettings, configure } from './setup/config.ts';
 import { membership } from './setup/membership.ts';
 import { OPERATIONS } from './setup/operations.ts';
@@ -40,7 +41,7 @@ const system = defineSystem<ChordTypes, JudgeState, ChordSettings, ChordView>({
   variants: VARIANTS,
   defaultVariant: 'paper',
   corrections: correctionsOf('chord'),
-  configure,
+  configure: (settings, traits, setup) => withRules(configure(settings, traits, setup)),
   roles: { peer: { description: 'A node of the ring, both server and client.', machine: peer } },
   membership,
   operations: OPERATIONS,

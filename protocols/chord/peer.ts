@@ -1,17 +1,26 @@
-/** A peer as a machine: which function handles each message, timer and operation. */
+/**
+ * A peer as a state machine: which function handles each message, timer and operation. Every
+ * variant handles the messages of all deviations, because `why` changes traits in the middle of a run.
+ */
 
 import { byMessage, type DatagramInput, defineMachine, type Machine, type RequestInput } from '../../sim/protocol.ts';
-import { findSuccessor } from './chord.ts';
+import { onHopResponse } from './chord.ts';
+import { onFingers, onGetFingers } from './deviations/copy-fingers.ts';
+import * as correct from './deviations/correct.ts';
+import * as described from './deviations/described.ts';
+import * as recovery from './deviations/recovery.ts';
+import * as recursive from './deviations/recursive.ts';
+import { onEntry } from './deviations/refresh-one.ts';
+import { onReconciledOnce, onUpdateResponse, runStep } from './deviations/single-steps.ts';
+import { onNewPredecessor } from './deviations/tell-old-predecessor.ts';
 import { fingerStart } from './identifiers.ts';
 import { newLookup } from './lookup.ts';
 import * as leave from './maintenance/leave.ts';
-import * as options from './maintenance/options.ts';
-import { onBootstrapChecked, onReuniteResult, rejoin, scheduleReunion, tryReunion } from './maintenance/recovery.ts';
-import { onUpdateResponse, runRoutine, runStep, scheduleRepair, startRoutines } from './maintenance/routines.ts';
+import { runRoutine, scheduleRepair, startRoutines } from './maintenance/routines.ts';
 import { DECIDES_DEATH, type StoreTag, type Tag } from './messages.ts';
-import * as routing from './routing.ts';
 import { PONG, reply, withAcknowledgement } from './sending.ts';
 import { firstMember } from './setup/ideal.ts';
+import { join, onJoinResult, onPredecessorChecked, onSuccessorList, replyWithNeighbours } from './stabilization.ts';
 import { blankState, isMember, NONE, type PeerState } from './state.ts';
 import * as download from './storage/download.ts';
 import * as repair from './storage/repair.ts';
@@ -28,39 +37,55 @@ import type {
   Response,
   ResponseHandlers,
 } from './types.ts';
-import { findAllFingers } from './variants/described.ts';
-import * as variant from './variants/dispatch.ts';
+
+const forward: Datagrams['findSuccessor'] = (state, input, ctx) => ctx.config.rules.forward(state, input, ctx);
+const onNextHop: Requests['nextHop'] = (state, input, ctx) => ctx.config.rules.onNextHop(state, input, ctx);
 
 const datagrams: Datagrams = {
-  ...routing.datagrams,
-  notify: (state, { message }, ctx) => variant.notify(state, message.peer, ctx),
-  newPredecessor: (state, { message }, ctx) => options.onNewPredecessor(state, message.peer, ctx),
-  leaving: (state, { message }, ctx) => leave.onLeaving(state, message, ctx),
+  notify: (state, { message }, ctx) => ctx.config.rules.notify(state, message.peer, ctx),
+  leaving: (state, { message }, ctx) => ctx.config.rules.onLeaving(state, message, ctx),
   keysTaken: storage.onKeysTaken,
+  // Deviations
+  findSuccessor: forward,
+  findFinger: forward,
+  successorFound: recursive.onSuccessorFound,
+  fingerFound: recursive.onSuccessorFound,
+  newPredecessor: (state, { message }, ctx) => onNewPredecessor(state, message.peer, ctx),
 };
 
 const requests: Requests = {
-  ...routing.requests,
-  ...variant.requests,
+  nextHop: onNextHop,
+  nextFingerHop: onNextHop,
+  getNeighbours: (state, { id }, ctx) =>
+    state.busy ? correct.delayQuery(state, id) : replyWithNeighbours(state, id, ctx),
+  ping: (state, { id }, ctx) => reply(state, id, PONG, ctx),
+  leaving: withAcknowledgement((state, message, ctx) => ctx.config.rules.onLeaving(state, message, ctx)),
   ...storage.requests,
   ...upload.requests,
   ...download.requests,
   ...repair.requests,
-  ping: (state, { id }, ctx) => reply(state, id, PONG, ctx),
-  getFingers: (state, { id }, ctx) => reply(state, id, { kind: 'fingers', fingers: state.fingers }, ctx),
-  leaving: withAcknowledgement(leave.onLeaving),
+  // Deviations
+  ...described.requests,
+  getFingers: onGetFingers,
 };
 
 const responses: ResponseHandlers = {
-  ...routing.responses,
-  ...variant.responses,
-  ...options.responses,
+  search: onHopResponse,
+  stabilize: (state, tag, answer, ctx) => ctx.config.rules.onStabilizeResponse(state, tag, answer, ctx),
+  reconcile: (state, tag, answer, ctx) => (tag.round ? onSuccessorList : onReconciledOnce)(state, tag, answer, ctx),
+  checkPredecessor: onPredecessorChecked,
   ...leave.responses,
   ...storage.responses,
   ...upload.responses,
   ...download.responses,
   ...repair.responses,
-  checkBootstrap: onBootstrapChecked,
+  // Deviations
+  ...correct.responses,
+  ...described.responses,
+  verify: (state, tag, answer, ctx) => ctx.config.rules.onVerified(state, tag, answer, ctx),
+  copyFingers: onFingers,
+  entry: onEntry,
+  checkBootstrap: recovery.onBootstrapChecked,
   update: onUpdateResponse,
 };
 
@@ -68,8 +93,8 @@ const goalHandlers: GoalHandlers = {
   upload: upload.onOwnerFound,
   publish: upload.onOwnerFound,
   download: download.onOwnerFound,
-  join: variant.onJoinLookupEnded,
-  reunite: onReuniteResult,
+  join: (state, found, ctx) => (isMember(state) ? recovery.onRejoinResult : onJoinResult)(state, found, ctx),
+  reunite: recovery.onReuniteResult,
   copies: repair.onOwnerFound,
 };
 
@@ -105,18 +130,18 @@ const steps = defineMachine<ChordTypes>({
     if (reason === 'refused' || reason === 'reset') return onResponse(state, tag, { kind: 'gone' }, ctx);
     if (DECIDES_DEATH.has(tag.kind)) ctx.note({ kind: 'takenForDead', at: to });
     const silent = state.successors.find(({ address }) => address === to);
-    if (silent !== undefined) scheduleReunion(silent, 0, ctx);
+    if (silent !== undefined) recovery.scheduleReunion(silent, 0, ctx);
     return onResponse(state, tag, { kind: 'noAnswer' }, ctx);
   },
 
   onTimer(state, { timer }, ctx) {
     switch (timer.kind) {
       case 'join':
-        return variant.joinOrCreate(state, timer.attempt, ctx);
+        return isMember(state) ? recovery.tryRejoin(state, timer.attempt, ctx) : join(state, timer.attempt, ctx);
       case 'reunite':
-        return tryReunion(state, timer, ctx);
+        return recovery.tryReunion(state, timer, ctx);
       case 'lookupTimeout':
-        return routing.onLookupTimeout(state, timer.lookup, ctx);
+        return recursive.onLookupTimeout(state, timer.lookup, ctx);
       case 'transferred':
         return upload.onTransferred(state, timer, ctx);
       case 'slowCopy':
@@ -131,11 +156,11 @@ const steps = defineMachine<ChordTypes>({
   onOperation(state, { id, operation }, ctx) {
     switch (operation.kind) {
       case 'lookup':
-        return findSuccessor(state, newLookup({ kind: 'lookup', operation: id }, operation.key), ctx);
+        return ctx.config.rules.findSuccessor(state, newLookup({ kind: 'lookup', operation: id }, operation.key), ctx);
       case 'upload':
         return upload.upload(state, id, operation, ctx);
       case 'download':
-        return findSuccessor(
+        return ctx.config.rules.findSuccessor(
           state,
           newLookup({ kind: 'download', operation: id, name: operation.name }, operation.key),
           ctx,
@@ -178,7 +203,7 @@ export const peer: Machine<ChordTypes> = {
     if (next === state) return state;
     next = runGoalHandlers(next, ctx);
     if (next.phase === 'member' && state.phase !== 'member') next = runGoalHandlers(onJoined(next, ctx), ctx);
-    if (next.successors.length === 0 && state.successors.length > 0) return rejoin(next, ctx);
+    if (next.successors.length === 0 && state.successors.length > 0) return ctx.config.rules.onIsolated(next, ctx);
     scheduleRepair(state, next, ctx);
     return next;
   },
@@ -190,8 +215,7 @@ function onJoined(state: PeerState, ctx: ChordContext): PeerState {
   ctx.note({ kind: 'joined', successor });
   startRoutines(state, true, ctx);
   const next = upload.publishAll(storage.takeKeys(state, ctx), ctx);
-  if (successor.address === state.me.address) return next;
-  return ctx.config.traits.eagerMembership ? findAllFingers(next, ctx) : options.copyFingers(next, ctx);
+  return successor.address === state.me.address ? next : ctx.config.rules.initFingers(next, ctx);
 }
 
 /** More lookups than this in a row without a message are an endless loop. */

@@ -82,6 +82,9 @@ export interface Lookup<G extends Goal = Goal> {
   readonly avoid: AvoidList;
 }
 
+/** What a peer needs of a lookup to choose its next hop. */
+export type Target = Pick<Lookup, 'key' | 'avoid'>;
+
 /** A lookup that has ended. */
 export interface LookupResult<G extends Goal = Goal> extends Lookup<G> {
   /** successor(key), or null if the lookup failed. */
@@ -96,6 +99,13 @@ export interface LookupResult<G extends Goal = Goal> extends Lookup<G> {
 export interface PendingLookup {
   readonly number: number;
   readonly lookup: Lookup;
+}
+
+/** Where the lookup of a join has placed the newcomer. */
+export interface JoinPosition {
+  readonly predecessor: Peer;
+  readonly successor: Peer;
+  readonly attempt: number;
 }
 
 // The state
@@ -232,6 +242,11 @@ export function isKnown(peer: Peer): boolean {
 
 export function isUsable(peer: Peer, avoid: AvoidList): boolean {
   return isKnown(peer) && (avoid.length === 0 || !avoid.includes(peer.address));
+}
+
+export function firstUsable(peers: readonly Peer[], avoid: AvoidList): Peer | null {
+  for (let i = 0; i < peers.length; i++) if (isUsable(peers[i], avoid)) return peers[i];
+  return null;
 }
 
 /** Whether this entry is a peer that can be asked, and not `me`. */

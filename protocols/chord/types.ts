@@ -8,13 +8,25 @@ import type {
   RequestId,
   World,
 } from '../../sim/protocol.ts';
-import type { Datagram, Message, Reply, Request, Store, Tag, Transfer } from './messages.ts';
+import type { Datagram, LeaveMessage, Message, Reply, Request, Store, Tag, Transfer } from './messages.ts';
 import type { ChordConfig } from './setup/config.ts';
-import type { DeferredGoal, Directory, LookupResult, Peer, PeerState, SharedFile } from './state.ts';
+import type {
+  AvoidList,
+  DeferredGoal,
+  Directory,
+  Goal,
+  JoinPosition,
+  Lookup,
+  LookupResult,
+  Peer,
+  PeerState,
+  SharedFile,
+  Target,
+} from './state.ts';
 
 /** The types of a Chord peer. */
 export interface ChordTypes extends ProtocolTypes {
-  Config: ChordConfig;
+  Config: ChordConfig & { readonly rules: Rules };
   Boot: Boot;
   Durable: Directory;
   State: PeerState;
@@ -55,6 +67,48 @@ export type Response =
 export type GoalHandlers = {
   readonly [G in DeferredGoal as G['kind']]: (state: PeerState, found: LookupResult<G>, ctx: ChordContext) => PeerState;
 };
+
+type Rule<Args extends unknown[] = [], Result = PeerState> = (
+  state: PeerState,
+  ...args: [...Args, ctx: ChordContext]
+) => Result;
+
+/** The functions that a deviation can replace. Each is described where it is defined. */
+export interface Rules {
+  // chord.ts
+  readonly findSuccessor: Rule<[Lookup]>;
+  readonly knownOwner: Rule<[Target], Peer | null>;
+  readonly closestPrecedingNode: Rule<[Target], Peer | null>;
+  readonly askNext: Rule<[Lookup, next: Peer]>;
+  readonly onNextHop: Requests['nextHop'];
+  readonly finish: Rule<[LookupResult]>;
+  readonly askAgain: Rule<[Lookup, dead: Address]>;
+  readonly dropEntry: Rule<[dead: Address]>;
+  readonly fallbackFinger: Rule<[AvoidList], Peer | null>;
+  // stabilization.ts
+  readonly create: Rule;
+  readonly lookUpOwnId: Rule<[Goal, through: Peer]>;
+  readonly enterRing: Rule<[JoinPosition]>;
+  readonly stabilize: Rule;
+  readonly onStabilizeResponse: ResponseHandlers['stabilize'];
+  readonly notify: Rule<[Peer]>;
+  readonly takePredecessor: Rule<[Peer]>;
+  readonly setFinger: Rule<[index: number, owner: Peer | null]>;
+  readonly dropHead: Rule;
+  // maintenance/leave.ts
+  readonly announceLeave: Rule;
+  readonly onLeaving: Rule<[LeaveMessage]>;
+  // The paper does nothing when a peer has joined, or has lost its last successor.
+  readonly initFingers: Rule;
+  readonly onIsolated: Rule;
+  // Functions of one deviation that another one replaces
+  readonly forward: Datagrams['findSuccessor'];
+  readonly onVerified: ResponseHandlers['verify'];
+  readonly stabilizeOnce: Rule;
+}
+
+/** Returns the functions that it replaces. @param base the rules without this deviation. */
+export type Deviation = (base: Rules) => Partial<Rules>;
 
 /** What a peer is told when it is spawned. */
 export interface Boot {

@@ -2,7 +2,10 @@
  * How the systems use their disks: a process saves a change before it confirms it, and refuses the
  * change if its disk is full.
  */
-import { isCorrected, type Versioned } from '../../sim/protocol.ts';
+
+import type { Versioned } from '../../sim/protocol.ts';
+import * as legacy from './legacy.ts';
+import { versioned } from './versioned.ts';
 
 export const DISK_FULL = 'its disk is full';
 
@@ -12,20 +15,11 @@ interface DiskContext<Data> {
 }
 
 /** Saves the data. @returns false if the disk is full. */
-export function trySave<Data>(data: Data, ctx: DiskContext<Data>): boolean {
-  return ctx.save(data) || !isCorrected(ctx.config, 'savesBeforeConfirming');
-}
+export const trySave = versioned(<Data>(data: Data, ctx: DiskContext<Data>) => ctx.save(data), legacy.trySave);
 
-/**
- * Confirms after the write, so that the confirmation waits for a slow disk. Earlier versions did it
- * before. @returns false if the disk is full.
- */
-export function saveAndConfirm<Data>(data: Data, confirm: () => void, ctx: DiskContext<Data>): boolean {
-  if (!isCorrected(ctx.config, 'savesBeforeConfirming')) {
-    confirm();
-    return trySave(data, ctx);
-  }
+/** Confirms after the write, so that the confirmation waits for a slow disk. @returns like `trySave`. */
+export const saveAndConfirm = versioned(<Data>(data: Data, confirm: () => void, ctx: DiskContext<Data>) => {
   const isSaved = ctx.save(data);
   if (isSaved) confirm();
   return isSaved;
-}
+}, legacy.saveAndConfirm);

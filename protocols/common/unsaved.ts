@@ -2,19 +2,17 @@
  * Changes that wait for a slow disk. The state of a process shows such a change at once, but no
  * client knows of it, and a crash undoes it. So a search may miss the new files, and find the old.
  */
-import { type Address, isCorrected, type ProtocolTypes, type Versioned, type World } from '../../sim/protocol.ts';
+
+import type { Address, ProtocolTypes, Versioned, World } from '../../sim/protocol.ts';
+import * as legacy from './legacy.ts';
 import { type Timeline, updateHolder } from './timeline.ts';
 import { addressesIn, get, remove, set } from './trie.ts';
+import { versioned } from './versioned.ts';
 
 /** The holder is changing its items, so its last write has ended. */
-export function beginWrite<P extends ProtocolTypes & { Config: Versioned }>(
-  timeline: Timeline,
-  holder: Address,
-  world: World<P>,
-): Timeline {
-  if (!isCorrected(world.config, 'judgesIgnoreUnsaved')) return timeline;
+export const beginWrite = versioned((timeline: Timeline, holder: Address, _world: { config: Versioned }): Timeline => {
   return { ...timeline, beforeWrite: set(timeline.beforeWrite, holder, get(timeline.items, holder) ?? []) };
-}
+}, legacy.beginWrite);
 
 /** Counts the changes whose writes have ended. A judge calls this before each search begins. */
 export function endWrites<P extends ProtocolTypes>(timeline: Timeline, world: World<P>): Timeline {

@@ -7,8 +7,11 @@
  * the other database, unless the first may have executed the transaction and a repetition would do
  * harm.
  */
-import { type Address, type FailureReason, isCorrected } from '../../sim/protocol.ts';
+
+import type { Address, FailureReason } from '../../sim/protocol.ts';
+import { versioned } from '../common/versioned.ts';
 import type { Statement, StatementResult, Transaction } from './database/statements.ts';
+import * as legacy from './legacy.ts';
 import { type Message, mayBeExecuted, type Unavailable, unavailable } from './messages.ts';
 import type { NewsTraits } from './setup/variants.ts';
 import type { ActiveRequest, AgentContext, CallTag, NodeContext, Purpose } from './types.ts';
@@ -117,15 +120,19 @@ export function onCallReply(
     case 'notPrimary':
       return callNext(from, message.primary ?? nextDatabase(caller, from), tag, false, ctx);
     case 'diskFull': {
-      // The standby may have taken over already.
-      const left = isCorrected(ctx.config, 'fullDiskFailsOver') ? tag.call.left : 0;
-      const call = { ...tag.call, left, sawFullDisk: true } as const;
+      const call = { ...tag.call, left: countRetriesAtFullDisk(tag, ctx), sawFullDisk: true } as const;
       return callNext(from, nextDatabase(caller, from), { ...tag, call }, false, ctx);
     }
     default:
       return { primary: from, result: unavailable(tag.call.unsure, 'overload', ctx.config) };
   }
 }
+
+/** A full disk does not end a call, because the standby may have taken over already. */
+const countRetriesAtFullDisk = versioned(
+  (tag: CallTag, _ctx: CallerContext) => tag.call.left,
+  legacy.countRetriesAtFullDisk,
+);
 
 export function onCallFailure(
   caller: Caller,

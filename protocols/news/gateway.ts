@@ -10,11 +10,13 @@ import {
   type Address,
   byMessage,
   defineMachine,
-  isCorrected,
   type MachineEnvironment,
   type RequestHandlers,
+  type Versioned,
 } from '../../sim/protocol.ts';
 import { reply } from '../common/replies.ts';
+import { versioned } from '../common/versioned.ts';
+import * as legacy from './legacy.ts';
 import { type GatewayRequest, mayBeExecuted } from './messages.ts';
 import type { ClientState, GatewayBoot, GatewayState } from './state.ts';
 import type { Forward, GatewayContext, GatewayTypes, NewsTypes } from './types.ts';
@@ -76,12 +78,15 @@ export function tryNextAgent<S extends GatewayState | ClientState>(
   failed: Address,
   ctx: MachineEnvironment<NewsTypes>,
 ): S {
-  if (!ctx.config.traits.triesOtherAgents) return state;
-  // A concurrent request may have failed there first.
-  if (failed !== state.agents[state.agent] && isCorrected(ctx.config, 'agentsChangeOnce')) return state;
+  if (!ctx.config.traits.triesOtherAgents || !usesAgent(state, failed, ctx.config)) return state;
   const agent = (state.agent + 1) % state.agents.length;
   return agent === state.agent ? state : { ...state, agent };
 }
+
+/** False if a concurrent request has failed at that agent first. */
+const usesAgent = versioned((state: GatewayState | ClientState, agent: Address, _config: Versioned) => {
+  return agent === state.agents[state.agent];
+}, legacy.usesAgent);
 
 function firstTry(state: GatewayState, id: number, message: Forward['message']): Forward {
   return { kind: 'forward', id, message, left: state.replicas.length, unsure: false };

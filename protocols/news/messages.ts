@@ -1,9 +1,9 @@
 /** What the processes send each other: requests and replies. */
+
 import {
   type Address,
   counted,
   type FailureReason,
-  isCorrected,
   type MessageKind,
   type MessageTable,
   type OfKind,
@@ -11,6 +11,7 @@ import {
   type Versioned,
 } from '../../sim/protocol.ts';
 import { byKind } from '../common/texts.ts';
+import { versioned } from '../common/versioned.ts';
 import type { LogEntry, Position } from './database/log.ts';
 import type {
   Cause,
@@ -24,6 +25,7 @@ import type {
   Transaction,
 } from './database/statements.ts';
 import { rowsIn, type Tables } from './database/tables.ts';
+import * as legacy from './legacy.ts';
 
 // --- Requests, by the role that answers them ---
 
@@ -124,10 +126,9 @@ export interface Unavailable {
 
 export const NOT_EXECUTED: Unavailable = { kind: 'unavailable', executed: 'no' };
 
-export function unavailable(isUnsure: boolean, cause: Cause | undefined, config: Versioned): Unavailable {
-  const reply = { kind: 'unavailable', executed: isUnsure ? 'unknown' : 'no' } as const;
-  return cause !== undefined && isCorrected(config, 'failuresNameCause') ? { ...reply, cause } : reply;
-}
+export const unavailable = versioned((isUnsure: boolean, cause: Cause | undefined, _config: Versioned): Unavailable => {
+  return { kind: 'unavailable', executed: isUnsure ? 'unknown' : 'no', ...(cause && { cause }) };
+}, legacy.unavailable);
 
 /** Whether a failed request may still have been executed. */
 export function mayBeExecuted(reason: FailureReason): boolean {

@@ -12,9 +12,11 @@
  * one must have removed it, since the peer misses pings too.
  */
 
-import { type Address, type DatagramInput, type FailureReason, isCorrected } from '../../sim/protocol.ts';
+import type { Address, DatagramInput, FailureReason } from '../../sim/protocol.ts';
 import { trySave } from '../common/disk.ts';
 import { reply } from '../common/replies.ts';
+import { versioned } from '../common/versioned.ts';
+import * as legacy from './legacy.ts';
 import type { Message } from './messages.ts';
 import { evictionBoundUs, groupCount, membersOf } from './setup/config.ts';
 import type { Partner, PeerState } from './state.ts';
@@ -114,10 +116,9 @@ function register(state: PeerState, partner: Partner, ctx: SuperpeerContext): Pe
 }
 
 /** A registration has ended. Over a slow link it may have arrived only now, after its timeout. */
-function endSending(partner: Partner, ctx: SuperpeerContext): Partner {
-  const isLate = ctx.nowUs > partner.lastContactUs && isCorrected(ctx.config, 'waitsForSlowTransfers');
-  return { ...partner, sending: null, lastContactUs: isLate ? ctx.nowUs : partner.lastContactUs };
-}
+const endSending = versioned((partner: Partner, ctx: SuperpeerContext): Partner => {
+  return { ...partner, sending: null, lastContactUs: Math.max(partner.lastContactUs, ctx.nowUs) };
+}, legacy.endSending);
 
 /**
  * A restarted partner has copied the peer's registration. To confirm the copy is like sending a
@@ -245,10 +246,13 @@ function becomeOrphan(state: PeerState, ctx: SuperpeerContext): PeerState {
 function waitingTimeUs(state: PeerState, ctx: SuperpeerContext): number {
   if (!ctx.config.traits.waitsOutRegistration) return 0;
   const lastContactUs = state.partners.filter((partner) => !partner.gone).map((partner) => partner.lastContactUs);
-  // A contact is never further ahead than this, unless the clock was set back.
-  const latestUs = isCorrected(ctx.config, 'waitIsBounded') ? ctx.nowUs + ctx.config.requestTimeoutUs : Infinity;
-  return Math.max(0, Math.min(Math.max(...lastContactUs), latestUs) + evictionBoundUs(ctx.config) - ctx.nowUs);
+  return Math.max(0, clampContact(Math.max(...lastContactUs), ctx) + evictionBoundUs(ctx.config) - ctx.nowUs);
 }
+
+/** A contact is never further ahead than one timeout, unless the clock was set back. */
+const clampContact = versioned((contactUs: number, ctx: SuperpeerContext) => {
+  return Math.min(contactUs, ctx.nowUs + ctx.config.requestTimeoutUs);
+}, legacy.clampContact);
 
 // --- Partners ---
 

@@ -3,8 +3,11 @@
  * stores it. The uploading peer cannot see the progress of the second transfer. So if the response
  * is overdue, the peer polls its superpeer; it never sends the file again.
  */
-import { type FailureReason, isCorrected, type OperationId } from '../../sim/protocol.ts';
+
+import type { FailureReason, OperationId } from '../../sim/protocol.ts';
 import { complete, fail } from '../common/replies.ts';
+import { versioned } from '../common/versioned.ts';
+import * as legacy from './legacy.ts';
 import type { Message } from './messages.ts';
 import { livePartners, onPartnerFailure, onPartnerReply } from './peer-registration.ts';
 import type { PeerState } from './state.ts';
@@ -16,12 +19,14 @@ export function upload(state: PeerState, operation: OperationId, name: string, c
   const [partner] = livePartners(state);
   if (partner === undefined) return fail(state, operation, 'it has no superpeer', ctx);
   const { superpeer, epoch } = partner;
-  const tag: PeerTag = isCorrected(ctx.config, 'waitsForSlowTransfers')
-    ? { kind: 'upload', pending: { operation, name, superpeer }, epoch }
-    : { kind: 'ask', operation, epoch };
+  const tag = makeUploadTag({ operation, name, superpeer }, epoch, ctx);
   ctx.request(superpeer, { kind: 'upload', name, bytes: fileBytes }, tag, transferTimeoutUs + requestTimeoutUs, 'idle');
   return state;
 }
+
+const makeUploadTag = versioned((pending: PendingUpload, epoch: number, _ctx: SuperpeerContext): PeerTag => {
+  return { kind: 'upload', pending, epoch };
+}, legacy.makeUploadTag);
 
 export function pollUpload(state: PeerState, pending: PendingUpload, ctx: SuperpeerContext): PeerState {
   const { operation, name, superpeer } = pending;

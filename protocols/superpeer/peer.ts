@@ -12,12 +12,13 @@ import {
   byMessage,
   type DatagramHandlers,
   defineMachine,
-  isCorrected,
   type OperationId,
   type RequestHandlers,
 } from '../../sim/protocol.ts';
 import { DISK_FULL } from '../common/disk.ts';
 import { complete, fail, reply } from '../common/replies.ts';
+import { versioned } from '../common/versioned.ts';
+import * as legacy from './legacy.ts';
 import type { Datagram, Message, ToPeer, ToSuperpeer } from './messages.ts';
 import {
   becomeRegistered,
@@ -63,13 +64,15 @@ function start(boot: PeerBoot, durable: PeerDisk | null, ctx: SuperpeerContext):
     answered: 0,
   };
   const old = ctx.config.traits.waitsOutRegistration ? (durable?.home ?? []) : [];
-  // A full disk does no harm here: only a change makes a new version, and that saves `starts` too.
-  ctx.save({ resources: state.resources, starts, home: isCorrected(ctx.config, 'savesBeforeConfirming') ? old : [] });
+  saveAtStart({ resources: state.resources, starts, home: old }, ctx);
   // A random phase, so that the peers of a superpeer do not all ask at the same instant.
   ctx.setTimer({ kind: 'keepAlive' }, 1 + ctx.random.int(ctx.config.keepAliveEveryUs));
   const home = old.length === 0 && boot.knowsGroup ? membersOf(ctx.config, boot.group) : old;
   return home.length > 0 ? returnTo(state, home, ctx) : seek(state, ctx);
 }
+
+/** A full disk does no harm here: only a change makes a new version, and that saves `starts` too. */
+const saveAtStart = versioned((data: PeerRole['Durable'], ctx: SuperpeerContext) => ctx.save(data), legacy.saveAtStart);
 
 const DATAGRAMS: DatagramHandlers<PeerRole, Datagram> = { goodbye: onGoodbye };
 
@@ -202,14 +205,17 @@ function fetch(state: PeerState, { id, message: { name } }: Incoming<'fetch'>, c
 
 /** Stores an uploaded file, and registers again. */
 function store(state: PeerState, { id, message: { name } }: Incoming<'store'>, ctx: SuperpeerContext): PeerState {
-  if (state.phase === 'leaving' && isCorrected(ctx.config, 'leavingPeersRefuseUploads')) {
-    return reply(state, id, { kind: 'uploadFailed', reason: 'it is leaving' }, ctx);
-  }
+  if (refusesUploads(state, ctx)) return reply(state, id, { kind: 'uploadFailed', reason: 'it is leaving' }, ctx);
   const next = state.resources.includes(name) ? state : changeTo(state, [...state.resources, name], ctx);
   if (next === null) return reply(state, id, { kind: 'uploadFailed', reason: DISK_FULL }, ctx);
   const version = ctx.config.traits.ordersRegistrations ? next.version : null;
   return reply(next, id, { kind: 'stored', version, resources: next.resources }, ctx);
 }
+
+const refusesUploads = versioned(
+  (state: PeerState, _ctx: SuperpeerContext) => state.phase === 'leaving',
+  legacy.refusesUploads,
+);
 
 // --- Its resources ---
 

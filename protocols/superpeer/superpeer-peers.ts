@@ -1,9 +1,12 @@
 /** A superpeer and its peers: registrations, pings, uploads, and copies for the partner. */
-import { type Address, isCorrected, type OfKind } from '../../sim/protocol.ts';
+
+import type { Address, OfKind } from '../../sim/protocol.ts';
 import { holdersOf, itemsOf } from '../common/holder-index.ts';
 import { register, unregister } from '../common/registrations.ts';
 import { reply } from '../common/replies.ts';
 import { addressesIn, entriesOf, get, has, remove, set } from '../common/trie.ts';
+import { versioned } from '../common/versioned.ts';
+import * as legacy from './legacy.ts';
 import type { CopiedRegistration, IndexEntry, Message, PeerRegistration, UploadStatus } from './messages.ts';
 import type { SuperpeerState } from './state.ts';
 import type { Incoming, SuperpeerContext, SuperpeerTag } from './types.ts';
@@ -140,12 +143,14 @@ export function onStored(
   const ended = setStatus(state, tag, { kind: 'uploaded', peer }, ctx);
   const known = get(state.registrations, peer);
   if (known === undefined) return ended;
-  const next = registerPeer(ended, peer, { ...answer, name: known.name }, ctx);
-  if (!isCorrected(ctx.config, 'uploadDoesNotRenew')) return next;
-  // The peer may be waiting for this registration to expire, so its missed pings still count.
-  const registration = { ...get(next.registrations, peer)!, number: known.number };
-  return { ...next, registrations: set(next.registrations, peer, registration), strikes: state.strikes };
+  return keepExpiry(registerPeer(ended, peer, { ...answer, name: known.name }, ctx), state, peer, ctx);
 }
+
+/** The peer may be waiting for its registration to expire, so its missed pings still count. */
+const keepExpiry = versioned((next: SuperpeerState, before: SuperpeerState, peer: Address, _ctx: SuperpeerContext) => {
+  const registration = { ...get(next.registrations, peer)!, number: get(before.registrations, peer)!.number };
+  return { ...next, registrations: set(next.registrations, peer, registration), strikes: before.strikes };
+}, legacy.keepExpiry);
 
 // --- Partners ---
 
@@ -165,15 +170,18 @@ export function takeCopy(state: SuperpeerState, answer: Message, ctx: SuperpeerC
   const { config } = ctx;
   const copied = answer.kind === 'indexCopy' ? answer.registrations : [];
   const ready: SuperpeerState = { ...state, ready: true };
-  if (!config.traits.waitsOutRegistration || !isCorrected(config, 'copiesNeedConfirming')) {
-    return copied.reduce((now, copy) => addCopy(now, copy, ctx), ready);
-  }
+  if (!confirmsCopies(ctx)) return copied.reduce((now, copy) => addCopy(now, copy, ctx), ready);
   for (const copy of copied.filter(({ peer }) => !has(state.registrations, peer))) {
     const message = { kind: 'confirmCopy', version: copy.version } as const;
     ctx.request(copy.peer, message, { kind: 'confirmCopy', copy }, config.requestTimeoutUs);
   }
   return ready;
 }
+
+const confirmsCopies = versioned(
+  (ctx: SuperpeerContext) => ctx.config.traits.waitsOutRegistration,
+  legacy.confirmsCopies,
+);
 
 /** A copy never replaces what the peer has registered itself. */
 export function addCopy(state: SuperpeerState, copy: CopiedRegistration, ctx: SuperpeerContext): SuperpeerState {

@@ -13,9 +13,12 @@
  * Without the trait `marksSearches` a lookup is a search like any other. The receiver asks the
  * other superpeers too, also the one that asks it. If no peer has the file, this never ends.
  */
-import { type Address, isCorrected, type OfKind } from '../../sim/protocol.ts';
+
+import type { Address, OfKind } from '../../sim/protocol.ts';
 import { holdersOf } from '../common/holder-index.ts';
 import { reply } from '../common/replies.ts';
+import { versioned } from '../common/versioned.ts';
+import * as legacy from './legacy.ts';
 import type { Message, Query, Reply } from './messages.ts';
 import { deadlineUs, groupOf, lookupTimeoutUs, MAX_SEARCH_US, type SuperpeerConfig } from './setup/config.ts';
 import type { Search, SuperpeerState, Target } from './state.ts';
@@ -221,9 +224,9 @@ function isDuplicate(state: SuperpeerState, query: Query, ttl: number, config: S
 }
 
 /** In a mesh the origin asks every superpeer itself, and no detour has more than N − 1 hops. */
-function detoursMatter(config: SuperpeerConfig): boolean {
-  return config.shape !== 'mesh' && config.ttl < config.superpeers - 1 && isCorrected(config, 'floodsReachTheirTtl');
-}
+const detoursMatter = versioned((config: SuperpeerConfig) => {
+  return config.shape !== 'mesh' && config.ttl < config.superpeers - 1;
+}, legacy.detoursMatter);
 
 function isSameQuery(a: Query, b: Query): boolean {
   return a.origin === b.origin && a.number === b.number && a.startedAtUs === b.startedAtUs;

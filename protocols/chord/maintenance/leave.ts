@@ -3,17 +3,17 @@
  * neighbours.
  */
 
-import { type Address, isCorrected } from '../../../sim/protocol.ts';
+import { versioned } from '../../common/versioned.ts';
+import { orFallback } from '../chord.ts';
 import { arcLength } from '../identifiers.ts';
+import * as legacy from '../legacy/ring.ts';
 import type { LeaveMessage, LeaveNotice } from '../messages.ts';
 import { ask } from '../sending.ts';
-import { isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
+import { type AvoidList, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
 import { refusesFiles } from '../storage/storage.ts';
 import { replicaRequest, sendStore } from '../storage/transfers.ts';
-import { isHead, orFallback, replaceFinger, setSuccessors, withPredecessor } from '../tables.ts';
+import { replaceFinger, setSuccessors, withPredecessor } from '../tables.ts';
 import type { ChordContext, ResponseHandlers } from '../types.ts';
-import { eagerLeaveNotices } from '../variants/described.ts';
-import { stabilize } from '../variants/dispatch.ts';
 
 // The leaver
 
@@ -28,58 +28,60 @@ export function onLeave(state: PeerState, ctx: ChordContext): PeerState {
  * The files go to the first of these peers that accepts them. If all are dead or leaving, any known
  * peer will do, because repair brings files to their owners. Without any heir, the files are lost.
  */
-function handOver(state: PeerState, heirs: readonly Peer[], tried: readonly Address[], ctx: ChordContext): PeerState {
+const handOver = versioned((state: PeerState, heirs: readonly Peer[], tried: AvoidList, ctx: ChordContext) => {
   const { me, successors, fingers, predecessor, bootstraps, store } = state;
-  const isHandOver = isCorrected(ctx.config, 'leavesKeepFiles');
-  const isUntried = (peer: Peer | null): peer is Peer =>
-    isOther(me, peer) && !(isHandOver && tried.includes(peer.address));
-  const lastResort = isHandOver ? [...successors, ...fingers, predecessor, ...bootstraps].find(isUntried) : undefined;
+  const isUntried = (peer: Peer | null): peer is Peer => isOther(me, peer) && !tried.includes(peer.address);
+  const lastResort = [...successors, ...fingers, predecessor, ...bootstraps].find(isUntried);
   const [heir = lastResort, ...next] = heirs.filter(isUntried);
-  if (store.length === 0 || heir === undefined) return announceLeave(state, ctx);
-  const order = { ...replicaRequest(store, 1, heir), ...(isHandOver ? { isHandOver } : {}) };
+  if (store.length === 0 || heir === undefined) return depart(state, ctx);
+  const order = { ...replicaRequest(store, 1, heir), isHandOver: true };
   return sendStore(state, heir, order, { kind: 'handOver', next, tried: [...tried, heir.address] }, ctx);
+}, legacy.handOver);
+
+const onHandedOver: ResponseHandlers['handOver'] = (state, { next, tried }, answer, ctx) => {
+  if (answer.kind === 'stored') return depart(state, ctx);
+  return handOver(state, answer.kind === 'isLeaving' ? [...next, ...answer.successors] : next, tried, ctx);
+};
+
+function depart(state: PeerState, ctx: ChordContext): PeerState {
+  ctx.note({ kind: 'left', files: state.store.length });
+  return ctx.config.rules.announceLeave(state, ctx);
 }
 
-function announceLeave(state: PeerState, ctx: ChordContext): PeerState {
-  const { me, predecessor, successors, store } = state;
-  const { eagerMembership, leaverIsBelieved } = ctx.config.traits;
-  ctx.note({ kind: 'left', files: store.length });
-  if (eagerMembership) return sendLeaveNotices(state, eagerLeaveNotices(state), ctx);
+export function announceLeave(state: PeerState, ctx: ChordContext): PeerState {
+  return sendLeaveNotices(state, listLeaveNotices(state), ctx);
+}
+
+export function listLeaveNotices({ me, predecessor, successors }: PeerState): readonly LeaveNotice[] {
   const message: LeaveMessage = { kind: 'leaving', peer: me, predecessor, successors };
   // The predecessor first: after that, no lookup comes through this peer.
   const neighbours = samePeer(successors[0], predecessor) ? [predecessor] : [predecessor, successors[0]];
-  const farewells = neighbours.filter((peer) => isOther(me, peer)).map((to) => ({ to, message }));
-  if (leaverIsBelieved) return sendLeaveNotices(state, farewells, ctx);
-  for (const { to } of farewells) ctx.send(to.address, message);
-  return sendLeaveNotices(state, NONE, ctx);
+  return neighbours.filter((peer) => isOther(me, peer)).map((to) => ({ to, message }));
 }
 
 /**
  * Sends the next message, and waits for its answer or time-out. After the last one, the peer exits.
  */
-function sendLeaveNotices(state: PeerState, [first, ...next]: readonly LeaveNotice[], ctx: ChordContext): PeerState {
+export function sendLeaveNotices(
+  state: PeerState,
+  [first, ...next]: readonly LeaveNotice[],
+  ctx: ChordContext,
+): PeerState {
   if (first !== undefined) return ask(state, first.to, first.message, { kind: 'farewell', next }, ctx);
   ctx.exit();
   return state;
 }
 
 export const responses = {
-  handOver(state, { next, tried }, answer, ctx) {
-    if (answer.kind === 'stored') return announceLeave(state, ctx);
-    return handOver(state, answer.kind === 'isLeaving' ? [...next, ...answer.successors] : next, tried, ctx);
-  },
+  handOver: onHandedOver,
   farewell: (state, { next }, _answer, ctx) => sendLeaveNotices(state, next, ctx),
 } satisfies Partial<ResponseHandlers>;
 
 // Its neighbours
 
-/**
- * The leaver's successors and predecessor replace it in the tables. Without the trait
- * `leaverIsBelieved`, the peer only stabilizes.
- */
+/** The leaver's successors and predecessor replace it in the tables. */
 export function onLeaving(state: PeerState, message: LeaveMessage, ctx: ChordContext): PeerState {
   const { peer, predecessor } = message;
-  if (!ctx.config.traits.leaverIsBelieved) return isHead(state, peer) ? stabilize(state, ctx) : state;
   const closed = closeGap(state, message, ctx);
   if (!samePeer(closed.predecessor, peer)) return closed;
   const now = samePeer(predecessor, state.me) ? null : predecessor;
@@ -97,5 +99,5 @@ function closeGap(state: PeerState, { peer, successors }: LeaveMessage, ctx: Cho
   for (const one of successors) if (stays(one) && !others.some((known) => samePeer(known, one))) others.push(one);
   const way = ({ id }: Peer) => arcLength(state.me.id, id, ctx.config.ringSize);
   const list = others.sort((a, b) => way(a) - way(b)).slice(0, ctx.config.successors);
-  return setSuccessors(next, orFallback(next, list, ctx.config), ctx);
+  return setSuccessors(next, orFallback(next, list, ctx), ctx);
 }

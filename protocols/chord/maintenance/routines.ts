@@ -1,16 +1,14 @@
-/** When the routines of a member run: periodically, or step by step as a script says. */
+/** The timers of the periodic routines. A routine that the variant lacks has the period null. */
 
 import { type Distribution, MILLISECOND } from '../../../sim/protocol.ts';
-import { checkPredecessor, fixFingers, notifySuccessor, reconcile } from '../chord.ts';
-import { ask, PING } from '../sending.ts';
+import { pingSuccessor } from '../deviations/described.ts';
+import { refreshOne } from '../deviations/refresh-one.ts';
 import { isMaintained } from '../setup/config.ts';
-import { isKnown, isMember, type PeerState } from '../state.ts';
+import { checkPredecessor, fixFingers } from '../stabilization.ts';
+import { isMember, type PeerState } from '../state.ts';
 import { repair } from '../storage/repair.ts';
-import { dropHead, firstFreeFinger, isHead } from '../tables.ts';
-import type { ChordContext, ProtocolStep, ResponseHandlers, Routine } from '../types.ts';
-import { pingSuccessor } from '../variants/described.ts';
-import { notify, stabilize } from '../variants/dispatch.ts';
-import { refreshOne } from './options.ts';
+import { firstFreeFinger } from '../tables.ts';
+import type { ChordContext, Routine } from '../types.ts';
 
 /**
  * @param isNew a newcomer stabilizes at once, and begins with its first finger. A member of the
@@ -45,7 +43,7 @@ export function runRoutine(state: PeerState, timer: Routine, ctx: ChordContext):
     case 'stabilize': {
       const other = config.refreshesWholeList ? { state, next: timer.cursor } : refreshOne(state, timer.cursor, ctx);
       scheduleNext({ kind: 'stabilize', cursor: other.next }, config.stabilize, ctx);
-      return stabilize(other.state, ctx);
+      return config.rules.stabilize(other.state, ctx);
     }
     case 'fixFingers': {
       const fixed = fixFingers(state, timer.index, ctx);
@@ -76,41 +74,3 @@ export function scheduleRepair(before: PeerState, after: PeerState, ctx: ChordCo
   else if (before.successors !== successors || before.predecessor !== predecessor)
     ctx.setTimer({ kind: 'repair' }, SETTLING_US);
 }
-
-// Single steps (Zave, CCR 2012, section 2)
-
-/**
- * Where the corrected protocol has no such step, it runs what replaced it. So a script runs on
- * both.
- */
-export function runStep(state: PeerState, step: ProtocolStep, ctx: ChordContext): PeerState {
-  const { adoptsUnchecked, rectifies } = ctx.config.traits;
-  switch (step.kind) {
-    case 'stabilize':
-      return stabilize(state, ctx, false);
-    case 'notify':
-      return notifySuccessor(state, ctx);
-    case 'reconcile':
-      return adoptsUnchecked ? reconcile(state, ctx) : stabilize(state, ctx, false);
-    case 'update':
-      return adoptsUnchecked ? update(state, ctx) : stabilize(state, ctx, false);
-    case 'flush':
-      return rectifies ? state : checkPredecessor(state, ctx);
-    case 'rectify':
-      return notify(state, step.peer, ctx);
-    case 'fixFinger':
-      return fixFingers(state, step.index, ctx).state;
-    case 'repair':
-      return repair(state, ctx);
-  }
-}
-
-/** Replaces a dead successor by the second one. */
-function update(state: PeerState, ctx: ChordContext): PeerState {
-  const head = state.successors[0];
-  if (head === undefined || head.address === state.me.address) return state;
-  return isKnown(head) ? ask(state, head, PING, { kind: 'update', head }, ctx) : dropHead(state, ctx);
-}
-
-export const onUpdateResponse: ResponseHandlers['update'] = (state, { head }, answer, ctx) =>
-  answer.kind === 'pong' || !isHead(state, head) ? state : dropHead(state, ctx);

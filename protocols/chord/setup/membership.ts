@@ -1,8 +1,8 @@
 /** Which peers are on the ring at the start, how others join or come back, and which may fail. */
+
 import { z } from 'zod';
 import {
   type Address,
-  isCorrected,
   type Membership,
   type Participant,
   type PopulateSetup,
@@ -14,8 +14,10 @@ import {
 } from '../../../sim/protocol.ts';
 import { parseHost, zEndpoint } from '../../common/endpoints.ts';
 import { zFiles } from '../../common/participants.ts';
+import { versioned } from '../../common/versioned.ts';
 import { hashToIdentifier } from '../identifiers.ts';
 import { extendedList, findPrincipals, isLiveMember, liveMembers } from '../judge/ground-truth.ts';
+import * as legacy from '../legacy/storage.ts';
 import { type Directory, EMPTY_DIRECTORY, isMember, NONE, type Peer, type SharedFile } from '../state.ts';
 import { byKey } from '../storage/files.ts';
 import { listBehind } from '../tables.ts';
@@ -122,10 +124,9 @@ function assignIdentities(config: ChordConfig, { nodes, participants, seed }: Po
   return identities;
 }
 
-function makePeer(id: number, address: Address, host: string | null, config: ChordConfig): Peer {
-  const hostMatters = host !== null && config.replicas > 1 && isCorrected(config, 'replicasSpanHosts');
-  return hostMatters ? { id, address, host } : { id, address };
-}
+const makePeer = versioned((id: number, address: Address, host: string | null, config: ChordConfig): Peer => {
+  return host !== null && config.replicas > 1 ? { id, address, host } : { id, address };
+}, legacy.makePeer);
 
 /** With virtual nodes, a peer's own name stands for its host and all its virtual nodes. */
 function hostOf({ name, host }: Participant, { virtualNodes, participants }: ChordConfig): string | null {

@@ -1,19 +1,15 @@
 /** The operations that clients and scripts can issue at a peer. */
+
 import { z } from 'zod';
-import {
-  isCorrected,
-  MINUTE,
-  type OperationDraw,
-  type OperationSpec,
-  SetupError,
-  settings,
-  zSize,
-} from '../../../sim/protocol.ts';
+import { MINUTE, type OperationDraw, type OperationSpec, SetupError, settings, zSize } from '../../../sim/protocol.ts';
+import { versioned } from '../../common/versioned.ts';
 import { hashToIdentifier, truncateIdentifier } from '../identifiers.ts';
 import { listAllFingerChanges } from '../judge/finger-changes.ts';
 import { type JudgeState, storedCount, storedFile } from '../judge/state.ts';
+import * as legacy from '../legacy/storage.ts';
 import { isMember } from '../state.ts';
 import type { ChordTypes, Operation, ProtocolStep } from '../types.ts';
+import type { ChordConfig } from './config.ts';
 
 type ChordOperation = OperationSpec<ChordTypes, JudgeState>;
 type Arguments = Readonly<Record<string, unknown>>;
@@ -57,10 +53,13 @@ function makeUpload(args: Arguments, draw: Draw): Operation | null {
 }
 
 function resolveKey(operation: string, args: Arguments, name: string, draw: Draw): number {
-  const { idBits, ringSize } = draw.world.config;
-  const key = givenKey(args, draw) ?? hashToIdentifier(name, idBits);
-  return isCorrected(draw.world.config, 'checksFileKeys') ? checkKey(operation, key, ringSize) : key;
+  const { config } = draw.world;
+  return checkFileKey(givenKey(args, draw) ?? hashToIdentifier(name, config.idBits), operation, config);
 }
+
+const checkFileKey = versioned((key: number, operation: string, config: ChordConfig) => {
+  return checkKey(operation, key, config.ringSize);
+}, legacy.checkFileKey);
 
 function checkKey(operation: string, key: number, ringSize: number): number {
   if (key < ringSize) return key;

@@ -7,8 +7,7 @@
  * but only when the owner has the file. So no key is dropped without that confirmation.
  */
 
-import { isCorrected } from '../../../sim/protocol.ts';
-import { findSuccessor } from '../chord.ts';
+import { mayEndEarly } from '../deviations/list-resolution.ts';
 import { arcLength, between, betweenOrLast } from '../identifiers.ts';
 import { newLookup } from '../lookup.ts';
 import { ask, reply } from '../sending.ts';
@@ -51,7 +50,7 @@ function findFurthestOwner(state: PeerState, files: readonly SharedFile[], ctx: 
   if (files.length === 0) return state;
   const way = ({ key }: SharedFile) => arcLength(key, state.me.id, ctx.config.ringSize);
   const { key } = files.reduce((furthest, file) => (way(file) > way(furthest) ? file : furthest));
-  return findSuccessor(state, newLookup({ kind: 'copies' }, key), ctx);
+  return ctx.config.rules.findSuccessor(state, newLookup({ kind: 'copies' }, key), ctx);
 }
 
 /**
@@ -64,7 +63,7 @@ export const onOwnerFound: GoalHandlers['copies'] = (state, found, ctx) => {
   const copies = foreignFiles(state);
   // With `resolve: list`, the peer that named the owner may be far before it. Its list may then end
   // before this peer, and the remaining copies need another lookup.
-  const isPartial = ctx.config.resolvesInList && isCorrected(ctx.config, 'listResolutionWorks');
+  const isPartial = mayEndEarly(ctx.config);
   let before = isPartial ? found.key - 1 : predecessor.id;
   for (const peer of candidates.slice(candidates.findIndex((one) => samePeer(one, owner)))) {
     if (peer.address === me.address || (isPartial && between(before, me.id, peer.id))) return state;

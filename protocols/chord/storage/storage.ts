@@ -7,9 +7,11 @@
  * the predecessor.
  */
 
-import { isCorrected } from '../../../sim/protocol.ts';
+import { versioned } from '../../common/versioned.ts';
 import { betweenOrLast, distance } from '../identifiers.ts';
+import * as legacy from '../legacy/storage.ts';
 import { ask } from '../sending.ts';
+import type { ChordConfig } from '../setup/config.ts';
 import { isOther, isResponsible, type Peer, type PeerState, type SharedFile, samePeer } from '../state.ts';
 import type { ChordContext, Datagrams, Requests, ResponseHandlers } from '../types.ts';
 import { withFiles, withoutFiles } from './files.ts';
@@ -24,9 +26,10 @@ export function peerBefore(state: PeerState, key: number): Peer | null {
 }
 
 /** A leaver has sent its store to an heir, so a file that it accepted now would be lost. */
-export function refusesFiles({ phase }: PeerState, { config }: ChordContext): boolean {
-  return phase === 'leaving' && isCorrected(config, 'leavesKeepFiles');
-}
+export const refusesFiles = versioned(
+  ({ phase }: PeerState, _ctx: ChordContext) => phase === 'leaving',
+  legacy.refusesFiles,
+);
 
 export function keep(state: PeerState, files: readonly SharedFile[]): PeerState {
   const store = withFiles(state.store, files);
@@ -35,19 +38,22 @@ export function keep(state: PeerState, files: readonly SharedFile[]): PeerState 
 
 /**
  * Drops files because their owner has confirmed that it has them. A confirmation is void if the
- * owner's hand-over may have overtaken it. Without replicas it counts only from a peer that is
- * nearer to the key, because two neighbours could otherwise drop a file for each other.
+ * owner's hand-over may have overtaken it.
  */
 export function dropFiles(state: PeerState, files: readonly SharedFile[], owner: Peer, ctx: ChordContext): PeerState {
-  const way = (key: number, { id }: Peer) => distance(key, id, ctx.config.ringSize);
   const { handOver } = state.transfers;
   if (handOver?.from === owner.address && ctx.nowUs < handOver.atUs + ctx.config.transferTimeoutUs) return state;
-  const isSafe = ({ key }: SharedFile) => ctx.config.replicas > 1 || way(key, owner) < way(key, state.me);
-  const store = withoutFiles(state.store, isCorrected(ctx.config, 'leavesKeepFiles') ? files.filter(isSafe) : files);
+  const confirmed = files.filter(({ key }) => mayConfirm(owner, key, state.me, ctx.config));
+  const store = withoutFiles(state.store, confirmed);
   if (store === state.store) return state;
   ctx.note({ kind: 'droppedKeys', files: state.store.length - store.length });
   return { ...state, store };
 }
+
+/** Without replicas the owner must be nearer to the key, or two peers could drop a file for each other. */
+const mayConfirm = versioned((owner: Peer, key: number, me: Peer, config: ChordConfig) => {
+  return config.replicas > 1 || distance(key, owner.id, config.ringSize) < distance(key, me.id, config.ringSize);
+}, legacy.mayConfirm);
 
 // The keys of a newcomer
 

@@ -5,7 +5,9 @@
  * setting `bandwidth`, the peer that was asked also waits size / bandwidth before it answers.
  */
 
-import { isCorrected, type RequestId } from '../../../sim/protocol.ts';
+import type { RequestId } from '../../../sim/protocol.ts';
+import { versioned } from '../../common/versioned.ts';
+import * as legacy from '../legacy/storage.ts';
 import type { Store, StoreTag, Transfer } from '../messages.ts';
 import { ask, reply } from '../sending.ts';
 import { type ChordConfig, transferUs } from '../setup/config.ts';
@@ -18,10 +20,9 @@ export function withTransfers(state: PeerState, changes: Partial<Transfers>): Pe
 }
 
 /** Whether a transfer of this size may take longer than the timeout of a small message. */
-export function isBulk(bytes: number, config: ChordConfig): boolean {
-  const isSlow = config.filesUseLinks || transferUs(bytes, config.bandwidth) > config.rpcTimeoutUs;
-  return isSlow && isCorrected(config, 'chordTransfersRunOnce');
-}
+export const isBulk = versioned((bytes: number, config: ChordConfig) => {
+  return config.filesUseLinks || transferUs(bytes, config.bandwidth) > config.rpcTimeoutUs;
+}, legacy.isBulk);
 
 function contentBytesOf(message: Store | Transfer): number {
   return totalBytes(message.kind === 'file' ? [message.file] : message.files);

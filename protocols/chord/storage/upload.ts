@@ -6,11 +6,12 @@
  * time, which the owner raises above the version that it has, in case the clocks disagree.
  */
 
-import { isCorrected, type OfKind, type OperationId } from '../../../sim/protocol.ts';
+import type { OfKind, OperationId } from '../../../sim/protocol.ts';
 import { trySave } from '../../common/disk.ts';
 import { complete } from '../../common/replies.ts';
-import { findSuccessor } from '../chord.ts';
+import { versioned } from '../../common/versioned.ts';
 import { hashToIdentifier } from '../identifiers.ts';
+import * as legacy from '../legacy/storage.ts';
 import { newLookup, toRoute } from '../lookup.ts';
 import type { Copying, Reply, Store, StoreLookup, Tag } from '../messages.ts';
 import { reply } from '../sending.ts';
@@ -35,8 +36,7 @@ export function upload(
   ctx: ChordContext,
 ): PeerState {
   const { directory } = state;
-  const isVersioned = isCorrected(ctx.config, 'uploadsReplace');
-  const file = isVersioned ? asNewest({ ...given, version: Math.max(1, ctx.nowUs) }, directory.shared) : given;
+  const file = stampFile(given, state, ctx);
   if (!ctx.config.sharesAtJoin && !add && !hasFile(directory, file.name)) {
     ctx.complete(operation, { kind: 'notInDirectory', name: file.name });
     return state;
@@ -47,8 +47,12 @@ export function upload(
   const next = shared === directory.shared ? state : { ...state, directory: { ...directory, shared, ...rest } };
   if (next !== state && !trySave(next.directory, ctx))
     return complete(state, operation, { kind: 'diskFull', name: file.name }, ctx);
-  return findSuccessor(next, newLookup({ kind: 'upload', operation, file }, file.key), ctx);
+  return ctx.config.rules.findSuccessor(next, newLookup({ kind: 'upload', operation, file }, file.key), ctx);
 }
+
+const stampFile = versioned((file: SharedFile, state: PeerState, ctx: ChordContext) => {
+  return asNewest({ ...file, version: Math.max(1, ctx.nowUs) }, state.directory.shared);
+}, legacy.stampFile);
 
 /** Puts all that this peer shares into the ring: after it joined. */
 export function publishAll(state: PeerState, ctx: ChordContext): PeerState {
@@ -65,7 +69,7 @@ export function publishAgain(
 }
 
 function publish(state: PeerState, file: SharedFile, ctx: ChordContext): PeerState {
-  return findSuccessor(state, newLookup({ kind: 'publish', file }, file.key), ctx);
+  return ctx.config.rules.findSuccessor(state, newLookup({ kind: 'publish', file }, file.key), ctx);
 }
 
 /** The owner of a file has been looked up: sends the file there. */
@@ -82,7 +86,7 @@ function storeAt(state: PeerState, attempt: Attempt, forOwner: boolean, ctx: Cho
   const replaces = kind === 'upload' && file.version !== undefined ? { replaces: true } : {};
   const order: Store = { kind: 'store', ...replicaRequest([file], ctx.config.replicas, at), forOwner, ...replaces };
   if (at.address !== state.me.address) return sendStore(state, at, order, attempt, ctx);
-  const refusal = isCorrected(ctx.config, 'leavesKeepFiles') ? findRefusal(state, order, ctx) : null;
+  const refusal = findLateRefusal(state, order, ctx);
   if (refusal !== null) return onStoreResponse(state, attempt, refusal, ctx);
   return accept(state, order, { kind: 'storeCopies', found }, ctx);
 }
@@ -126,12 +130,14 @@ function failStore(state: PeerState, found: StoreLookup, ctx: ChordContext): Pee
     return state;
   }
   const index = state.directory.shared.findIndex((one) => one.name === file.name);
-  // An upload may shift the index before the timer fires, so the name identifies file and timer.
-  if (isCorrected(ctx.config, 'publishRetriesByName'))
-    ctx.setTimer({ kind: 'publish', index, name: file.name }, ctx.config.joinRetryUs, hashToIdentifier(file.name, 30));
-  else ctx.setTimer({ kind: 'publish', index }, ctx.config.joinRetryUs, index);
+  publishLater(file, index, ctx);
   return state;
 }
+
+/** An upload may shift the index before the timer fires, so the name identifies file and timer. */
+const publishLater = versioned(({ name }: SharedFile, index: number, ctx: ChordContext) => {
+  ctx.setTimer({ kind: 'publish', index, name }, ctx.config.joinRetryUs, hashToIdentifier(name, 30));
+}, legacy.publishLater);
 
 // The receiver
 
@@ -152,8 +158,7 @@ export function onTransferred(
   ctx: ChordContext,
 ): PeerState {
   if (message.kind !== 'store') return reply(state, request, withContents(message, ctx), ctx);
-  // During the transfer the peer may have begun to leave, or a newcomer may have taken the key.
-  const refusal = isCorrected(ctx.config, 'leavesKeepFiles') ? findRefusal(state, message, ctx) : null;
+  const refusal = findLateRefusal(state, message, ctx);
   return refusal === null
     ? accept(state, message, { kind: 'chain', request }, ctx)
     : reply(state, request, refusal, ctx);
@@ -164,6 +169,9 @@ function findRefusal(state: PeerState, { forOwner, files }: Store, ctx: ChordCon
   if (peer !== null) return { kind: 'elsewhere', peer };
   return refusesFiles(state, ctx) ? { kind: 'isLeaving', successors: state.successors } : null;
 }
+
+/** During a lookup or a transfer, the peer may have begun to leave, or a newcomer taken the key. */
+const findLateRefusal = versioned(findRefusal, legacy.findLateRefusal);
 
 // Replicas
 

@@ -10,17 +10,19 @@
  * If one of them fails, it asks all the others. So an operation ends within two timeouts, and fails
  * only if too few peers are available.
  */
+
 import {
   type Address,
   byMessage,
   type Handlers,
-  isCorrected,
   type OperationId,
   type RequestHandlers,
 } from '../../../sim/protocol.ts';
 import { complete } from '../../common/replies.ts';
+import { versioned } from '../../common/versioned.ts';
 import { retain } from '../by-origin.ts';
 import { look, nextVersion, receive } from '../gossip.ts';
+import * as legacy from '../legacy.ts';
 import type { QuorumRequest } from '../messages.ts';
 import { drawPartners } from '../partners.ts';
 import { filesOf, listFiles } from '../queries.ts';
@@ -106,19 +108,24 @@ export const QUORUMS: Pick<Handlers<GossipTypes>, 'onRequest' | 'onReply' | 'onF
 function onMemberFailed(state: PeerState, id: OperationId, ctx: GossipContext): PeerState {
   const quorum = state.quorums.find(({ operation }) => operation === id);
   if (quorum === undefined) return state;
-  const asked = new Set([ctx.self, ...quorum.asked]);
-  const all = state.neighbours ?? [...Array(ctx.config.peers).keys()];
-  const others = isCorrected(ctx.config, 'quorumsTolerateFailures') ? all.filter((peer) => !asked.has(peer)) : [];
-  return ask(state, { ...quorum, inFlight: quorum.inFlight - 1 }, others, ctx);
+  return ask(state, { ...quorum, inFlight: quorum.inFlight - 1 }, listUnasked(state, quorum, ctx), ctx);
 }
 
+const listUnasked = versioned((state: PeerState, quorum: Quorum, ctx: GossipContext) => {
+  const asked = new Set([ctx.self, ...quorum.asked]);
+  return (state.neighbours ?? [...Array(ctx.config.peers).keys()]).filter((peer) => !asked.has(peer));
+}, legacy.listUnasked);
+
 function endIfComplete(state: PeerState, quorum: Quorum, ctx: GossipContext): PeerState {
-  const { operation, about, written, missing } = quorum;
+  const { operation, missing } = quorum;
   if (missing > 0) return { ...state, quorums: [...otherQuorums(state, operation), quorum] };
-  // The writer may have published a later version since, which the quorum does not have.
-  const returnsWritten = written !== null && isCorrected(ctx.config, 'quorumsTolerateFailures');
-  return end(state, operation, returnsWritten ? listFiles(written, ctx) : filesOf(state, about, ctx), ctx);
+  return end(state, operation, makeOutcome(state, quorum, ctx), ctx);
 }
+
+/** A writer may have published a later version since, which the quorum does not have. */
+const makeOutcome = versioned((state: PeerState, { about, written }: Quorum, ctx: GossipContext) => {
+  return written === null ? filesOf(state, about, ctx) : listFiles(written, ctx);
+}, legacy.makeOutcome);
 
 function end(state: PeerState, id: OperationId, outcome: GossipOutcome, ctx: GossipContext): PeerState {
   const quorums = otherQuorums(state, id);

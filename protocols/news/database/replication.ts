@@ -29,9 +29,11 @@
  * So any one of the three processes may fail. If the arbiter fails, the pair continues as it is.
  */
 
-import { type Address, isCorrected, type OfKind, type RequestId } from '../../../sim/protocol.ts';
+import type { Address, OfKind, RequestId } from '../../../sim/protocol.ts';
 import { trySave } from '../../common/disk.ts';
 import { reply } from '../../common/replies.ts';
+import { versioned } from '../../common/versioned.ts';
+import * as legacy from '../legacy.ts';
 import type { Configuration, Message, Ship } from '../messages.ts';
 import type { DatabaseState, Replication } from '../state.ts';
 import type { DatabaseContext, ShipTag } from '../types.ts';
@@ -208,9 +210,11 @@ export function onTakeover(state: DatabaseState, ctx: DatabaseContext): Database
   ctx.setTimer({ kind: 'takeover' }, ctx.config.takeoverAfterUs);
   if (state.replication.changing) return state;
   if (state.durable.configuration.inSync.includes(ctx.self)) return claim(state, [ctx.self], ctx);
-  // The primary may have failed after it admitted this standby, and before it said so.
-  return isCorrected(ctx.config, 'fullDiskFailsOver') ? askArbiter(state, ctx) : state;
+  return askIfAdmitted(state, ctx);
 }
+
+/** The primary may have failed after it admitted this standby, and before it said so. */
+const askIfAdmitted = versioned(askArbiter, legacy.askIfAdmitted);
 
 // --- Configuration ---
 
@@ -293,15 +297,16 @@ function askArbiter(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
 
 /** Rule 7: a new epoch for a database that cannot save it would only lock the other one out. */
 function claim(state: DatabaseState, inSync: readonly Address[], ctx: DatabaseContext): DatabaseState {
-  const canWrite = !isCorrected(ctx.config, 'fullDiskFailsOver') || ctx.save(state.durable);
+  const canWrite = probeDisk(state, ctx);
   const next = withDiskFull(state, !canWrite, ctx);
   return canWrite ? change(next, inSync, ctx) : next;
 }
 
-export function withDiskFull(state: DatabaseState, isDiskFull: boolean, ctx: DatabaseContext): DatabaseState {
-  const isSame = isDiskFull === (state.replication.isDiskFull ?? false);
-  return isSame || !isCorrected(ctx.config, 'fullDiskFailsOver') ? state : withReplication(state, { isDiskFull });
-}
+const probeDisk = versioned((state: DatabaseState, ctx: DatabaseContext) => ctx.save(state.durable), legacy.probeDisk);
+
+export const withDiskFull = versioned((state: DatabaseState, isDiskFull: boolean, _ctx: DatabaseContext) => {
+  return isDiskFull === (state.replication.isDiskFull ?? false) ? state : withReplication(state, { isDiskFull });
+}, legacy.withDiskFull);
 
 /** Asks the arbiter for a configuration in which this database is primary. */
 function change(state: DatabaseState, inSync: readonly Address[], ctx: DatabaseContext): DatabaseState {

@@ -74,7 +74,12 @@ type Diagnostic = {
 };
 
 /** The rules that ban; what the lint says beside (a shorter way to write it, and such) is no concern here. */
-const bans = new Set(['plugin', 'lint/style/noRestrictedGlobals', 'lint/correctness/noNodejsModules']);
+const bans = new Set([
+  'plugin',
+  'lint/style/noRestrictedGlobals',
+  'lint/correctness/noNodejsModules',
+  'lint/style/noRestrictedImports',
+]);
 
 describe('the determinism bans', () => {
   const folders = ['sim', 'protocols/chord', 'cli'];
@@ -88,6 +93,8 @@ describe('the determinism bans', () => {
       for (const [index, [code]] of broken.entries()) files[fileOf(folder, 'broken', index)] = `${code}\n`;
       for (const [index, code] of allowed.entries()) files[fileOf(folder, 'allowed', index)] = `${code}\n`;
     }
+    for (const file of ['protocols/news/node.ts', 'protocols/common/versioned.ts'])
+      files[file] = "import { isCorrected } from '../../sim/protocol.ts';\n";
     repository = smallRepository(['biome.jsonc', '.gitignore', 'scripts/lint'], files);
 
     const { stdout, stderr } = run('biome', ['lint', '--reporter=json', '--max-diagnostics=none'], repository);
@@ -110,6 +117,11 @@ describe('the determinism bans', () => {
     test.each(allowed.map((code, index) => ({ code, index })))('allow $code', ({ index }) => {
       expect(messages.get(fileOf(folder, 'allowed', index))).toBeUndefined();
     });
+  });
+
+  test("keep old versions out of today's handlers", () => {
+    expect(messages.get('protocols/news/node.ts')).toContain('legacy file');
+    expect(messages.get('protocols/common/versioned.ts')).toBeUndefined();
   });
 
   test('leave the other folders alone', () => {

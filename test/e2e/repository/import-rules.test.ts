@@ -24,6 +24,7 @@ const targets: Readonly<Record<string, string>> = {
   'protocols/registry.ts': plain,
   'protocols/common/ring.ts': plain,
   'protocols/chord/state.ts': plain,
+  'protocols/chord/deviations/correct.ts': plain,
   'protocols/gossip/state.ts': plain,
   'protocols/gossip/show/view.ts': plain,
   'real/program.ts': plain,
@@ -47,6 +48,7 @@ const refused: readonly (readonly [path: string, code: string, ...rules: string[
   ['protocols/chord/b1.ts', "import '../gossip/state.ts'", 'protocols-stand-alone'],
   ['protocols/chord/b2.ts', "import '../registry.ts'", 'protocols-stand-alone'],
   ['protocols/common/b3.ts', "import '../chord/state.ts'", 'protocols-stand-alone'],
+  ['protocols/chord/chord.ts', "import './deviations/correct.ts'", 'chord-of-the-paper-stands-alone'],
   ['protocols/chord/c1.ts', "import '../../cli/main.ts'", 'protocols-know-no-user', 'no-imports-of-cli'],
   ['protocols/chord/c2.ts', "import '../../tui/app.tsx'", 'protocols-know-no-user', 'no-imports-of-tui'],
   [

@@ -104,6 +104,9 @@ function memberOf(ids: readonly number[], listed: number): PeerState {
   };
 }
 
+const findClosest = (state: PeerState, key: number, ringSize: number, avoid: number[] = []) =>
+  closestPrecedingNode(state, { key, avoid }, { config: { ringSize } });
+
 test.prop([fc.uniqueArray(id, { minLength: 1, maxLength: 20 }), fc.integer({ min: 1, max: 4 }), id])(
   'a lookup goes to the entry that precedes the key most closely, or round one that is dead',
   (ids, listed, key) => {
@@ -113,16 +116,16 @@ test.prop([fc.uniqueArray(id, { minLength: 1, maxLength: 20 }), fc.integer({ min
       [...successors, ...fingers]
         .filter((peer) => peer !== null && peer.address !== dead && between(me.id, peer.id, key))
         .reduce((best, peer) => Math.max(best, arcLength(me.id, peer?.id ?? 0, SIZE)), 0);
-    const next = closestPrecedingNode(state, key, SIZE);
+    const next = findClosest(state, key, SIZE);
     expect(next === null ? 0 : arcLength(me.id, next.id, SIZE)).toBe(nearest(undefined));
-    const other = closestPrecedingNode(state, key, SIZE, next === null ? [] : [next.address]);
+    const other = findClosest(state, key, SIZE, next === null ? [] : [next.address]);
     expect(other === null ? 0 : arcLength(me.id, other.id, SIZE)).toBe(nearest(next?.address));
   },
 );
 
 test('a peer that has no fingers yet goes by its list', () => {
   const state = { ...blankState({ me: p(21), bootstraps: [] }), successors: [-30, 32].map(p) };
-  expect([31, 50].map((key) => closestPrecedingNode(state, key, 64))).toEqual([null, p(32)]);
+  expect([31, 50].map((key) => findClosest(state, key, 64))).toEqual([null, p(32)]);
 });
 
 test('the results, violations and metrics of a small run with faults', async () => {

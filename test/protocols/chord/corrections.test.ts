@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { blankState } from '../../../protocols/chord/state.ts';
-import { dropHead, withSuccessors } from '../../../protocols/chord/tables.ts';
+import { withSuccessors } from '../../../protocols/chord/tables.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { loadText } from '../../support/load-text.ts';
 
@@ -31,7 +31,8 @@ test('a peer that drops a successor which is twice in its list keeps its low fin
   const lowestFinger = (version: string) => {
     const { config } = loadText(`${version}\nsystem: chord\nduration: 1s\nconfig: { idBits: 6 }`).plan;
     const blank = blankState({ me: { id: 10, address: 0 }, bootstraps: [] });
-    return dropHead(withSuccessors(blank, [successor, successor], config), { config, note() {} }).fingers[0];
+    return config.rules.dropHead(withSuccessors(blank, [successor, successor], config), { config, note() {} })
+      .fingers[0];
   };
   expect(lowestFinger('')).toBe(successor);
   expect(lowestFinger(OLD)).toBe(null);

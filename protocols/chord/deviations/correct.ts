@@ -5,23 +5,35 @@
  * - Join: the newcomer takes over the list of the member before it, and that member as predecessor.
  * - Stabilize: a closer successor is taken only after it has answered, together with its list.
  * - Rectify replaces notify and check_predecessor: a predecessor is checked when a rival notifies.
+ * - Failures and leaves: the list keeps its length, and takes no entry from a finger or a leaver.
  *
  * A query and its update are one atomic step: a peer that waits for an answer delays the queries of
  * others. Two peers could wait for each other for ever. So a time-out ends the step, and a ping,
  * which is never delayed, decides whether the successor is dead.
  */
 
-import { isCorrected, type RequestId } from '../../../sim/protocol.ts';
-import * as paper from '../chord.ts';
-import { between } from '../identifiers.ts';
+import { NO_PROCESS, type OfKind, type RequestId } from '../../../sim/protocol.ts';
+import { between, clockwise } from '../identifiers.ts';
+import { listLeaveNotices } from '../maintenance/leave.ts';
+import type { Tag } from '../messages.ts';
 import { ask, emitNote, GET_NEIGHBOURS, PING } from '../sending.ts';
+import * as paper from '../stabilization.ts';
 import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
-import { dropHead, followHead, isHead, takePredecessor, withPredecessor } from '../tables.ts';
-import type { ChordContext, ResponseHandlers } from '../types.ts';
+import { followHead, isHead, withPredecessor } from '../tables.ts';
+import type { ChordContext, Deviation, Response, ResponseHandlers, Rules } from '../types.ts';
+import { mayEndEarly } from './list-resolution.ts';
+import { stabilizeOnce } from './single-steps.ts';
 
 // Join
 
-export function joinAfter(state: PeerState, predecessor: Peer, attempt: number, ctx: ChordContext): PeerState {
+/** The invariant needs r + 1 members from the start, so no peer creates a ring alone. */
+export const noCreation: Deviation = () => ({ create: (state, ctx) => emitNote(state, { kind: 'isolated' }, ctx) });
+
+export const joinWithList: Deviation = () => ({
+  enterRing: (state, { predecessor, attempt }, ctx) => joinAfter(state, predecessor, attempt, ctx),
+});
+
+function joinAfter(state: PeerState, predecessor: Peer, attempt: number, ctx: ChordContext): PeerState {
   return ask(state, predecessor, GET_NEIGHBOURS, { kind: 'joinAt', predecessor, attempt }, ctx);
 }
 
@@ -31,39 +43,52 @@ const onJoinResponse: ResponseHandlers['joinAt'] = (state, { predecessor, attemp
   const isInArc = list.length > 0 && between(predecessor.id, state.me.id, list[0].id);
   if (isInArc) return paper.becomeMember(withPredecessor(state, predecessor), list, ctx);
   // With `resolve: list`, the lookup may have ended several peers before the predecessor.
-  const goesOn = ctx.config.resolvesInList && isCorrected(ctx.config, 'listResolutionWorks');
+  const goesOn = mayEndEarly(ctx.config);
   const closer = list.findLast((peer) => isKnown(peer) && between(predecessor.id, peer.id, state.me.id));
   return goesOn && closer !== undefined ? joinAfter(state, closer, attempt, ctx) : paper.joinLater(state, attempt, ctx);
 };
 
 // Stabilize
 
-export function stabilize(state: PeerState, ctx: ChordContext, round = true): PeerState {
+export const checkedStabilization: Deviation = (base) => ({
+  stabilize,
+  stabilizeOnce: (state, ctx) => stabilize(state, ctx, false),
+  onStabilizeResponse: (state, tag, answer, ctx) => onStabilizeResponse(state, tag, answer, ctx, base),
+});
+
+/** @param round false in a single step of a script. */
+function stabilize(state: PeerState, ctx: ChordContext, round = true): PeerState {
   if (state.busy) return state;
   const head = state.successors[0];
   if (!state.successors.some(isKnown)) return emitNote(state, { kind: 'isolated' }, ctx);
-  if (!isKnown(head)) return stabilize(dropHead(state, ctx), ctx, round);
-  const next = paper.stabilize(state, ctx, round);
+  if (!isKnown(head)) return stabilize(ctx.config.rules.dropHead(state, ctx), ctx, round);
+  const next = round ? paper.stabilize(state, ctx) : stabilizeOnce(state, ctx);
   return isOther(state.me, head) ? beginStep(next, ctx) : next;
 }
 
-export const onStabilizeResponse: ResponseHandlers['stabilize'] = (state, tag, answer, ctx) => {
+function onStabilizeResponse(
+  state: PeerState,
+  tag: OfKind<Tag, 'stabilize'>,
+  answer: Response,
+  ctx: ChordContext,
+  base: Rules,
+): PeerState {
   const { head, round } = tag;
   const { adoptsUnchecked, delaysQueries } = ctx.config.traits;
   if (!isHead(state, head)) return endStep(state, ctx);
   if (answer.kind !== 'neighbours') {
     const free = endStep(state, ctx);
     if (delaysQueries && answer.kind === 'noAnswer') return ask(free, head, PING, { kind: 'probe', head }, ctx);
-    return stabilize(dropHead(free, ctx), ctx, round);
+    return stabilize(ctx.config.rules.dropHead(free, ctx), ctx, round);
   }
-  if (adoptsUnchecked) return endStep(paper.onStabilizeResponse(state, tag, answer, ctx), ctx);
+  if (adoptsUnchecked) return endStep(base.onStabilizeResponse(state, tag, answer, ctx), ctx);
   const candidate = answer.predecessor;
   const updated = endStep(followHead(state, head, answer.successors, ctx), ctx);
   if (candidate !== null && between(state.me.id, candidate.id, head.id)) {
     return beginStep(ask(updated, candidate, GET_NEIGHBOURS, { kind: 'adopt', head, candidate }, ctx), ctx);
   }
   return samePeer(candidate, state.me) ? updated : paper.notifySuccessor(updated, ctx);
-};
+}
 
 const onCandidateResponse: ResponseHandlers['adopt'] = (state, { head, candidate }, answer, ctx) => {
   const isTaken = answer.kind === 'neighbours' && isHead(state, head);
@@ -72,7 +97,9 @@ const onCandidateResponse: ResponseHandlers['adopt'] = (state, { head, candidate
 };
 
 const onHeadProbed: ResponseHandlers['probe'] = (state, { head }, answer, ctx) =>
-  answer.kind === 'pong' || state.busy || !isHead(state, head) ? state : stabilize(dropHead(state, ctx), ctx);
+  answer.kind === 'pong' || state.busy || !isHead(state, head)
+    ? state
+    : stabilize(ctx.config.rules.dropHead(state, ctx), ctx);
 
 // Atomic steps
 
@@ -93,8 +120,10 @@ function endStep(state: PeerState, ctx: ChordContext): PeerState {
 
 // Rectify
 
+export const rectification: Deviation = () => ({ notify: rectify });
+
 /** A newcomer from further back replaces the predecessor only if the predecessor is dead. */
-export function rectify(state: PeerState, newcomer: Peer, ctx: ChordContext): PeerState {
+function rectify(state: PeerState, newcomer: Peer, ctx: ChordContext): PeerState {
   const next = paper.notify(state, newcomer, ctx);
   const { me, predecessor } = next;
   if (predecessor === null || !isOther(me, newcomer) || samePeer(predecessor, newcomer)) return next;
@@ -105,9 +134,33 @@ const onRectifyResponse: ResponseHandlers['rectify'] = (state, { predecessor, ne
   if (answer.kind === 'pong') return state;
   // Another peer may have replaced the dead one meanwhile.
   return samePeer(state.predecessor, predecessor)
-    ? takePredecessor(state, newcomer, ctx)
+    ? ctx.config.rules.takePredecessor(state, newcomer, ctx)
     : rectify(state, newcomer, ctx);
 };
+
+// Failures and leaves
+
+/** Padding is last + 1: an identifier behind which no peer is known. */
+export const paddedList: Deviation = (base) => ({
+  dropHead(state, ctx) {
+    const last = state.successors[state.successors.length - 1];
+    const padding = { id: clockwise(last.id, 1, ctx.config.ringSize), address: NO_PROCESS };
+    return base.dropHead({ ...state, successors: [...state.successors, padding] }, ctx);
+  },
+});
+
+/** A finger as the successor could skip members. */
+export const noFallback: Deviation = () => ({ fallbackFinger: () => null });
+
+/** A leave counts as a failure. The notice only makes the predecessor stabilize at once. */
+export const leaveAsFailure: Deviation = () => ({
+  announceLeave(state, ctx) {
+    for (const { to, message } of listLeaveNotices(state)) ctx.send(to.address, message);
+    ctx.exit();
+    return state;
+  },
+  onLeaving: (state, { peer }, ctx) => (isHead(state, peer) ? ctx.config.rules.stabilize(state, ctx) : state),
+});
 
 export const responses = {
   joinAt: onJoinResponse,

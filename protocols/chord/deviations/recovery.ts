@@ -10,44 +10,63 @@
  * the rings.
  */
 
-import { isCorrected, type OfKind } from '../../../sim/protocol.ts';
-import { joinLater } from '../chord.ts';
+import type { OfKind } from '../../../sim/protocol.ts';
+import { versioned } from '../../common/versioned.ts';
 import { between } from '../identifiers.ts';
-import { lookUpOwnId } from '../lookup.ts';
-import { ask, PING } from '../sending.ts';
+import * as legacy from '../legacy/ring.ts';
+import { ask, emitNote, PING } from '../sending.ts';
 import { isMaintained } from '../setup/config.ts';
-import { isMember, isOther, type LookupResult, type Peer, type PeerState } from '../state.ts';
-import { isHead, setSuccessors } from '../tables.ts';
-import type { ChordContext, GoalHandlers, ResponseHandlers, Timer } from '../types.ts';
+import { join, joinLater } from '../stabilization.ts';
+import { isMember, isOther, type LookupResult, type Peer, type PeerState, samePeer } from '../state.ts';
+import { isHead, setSuccessors, withPredecessor } from '../tables.ts';
+import type { ChordContext, Deviation, GoalHandlers, ResponseHandlers, Timer } from '../types.ts';
+
+export const rejoining: Deviation = (base) => ({
+  onIsolated: versioned(rejoin, legacy.rejoin),
+  dropHead(state, ctx) {
+    // In a ring of two, the dead successor is the predecessor too, and `stabilize` would take it back.
+    const isBoth = samePeer(state.predecessor, state.successors[0]);
+    return base.dropHead(isBoth ? withPredecessor(state, null) : state, ctx);
+  },
+});
 
 // Rejoin
 
 /** Whether a member knows no other: it has lost all successors, or it is a ring of its own. */
-export function isAlone({ me, predecessor, successors }: PeerState): boolean {
+function isAlone({ me, predecessor, successors }: PeerState): boolean {
   return successors.length === 0 || (predecessor === null && !successors.some((peer) => isOther(me, peer)));
 }
 
-export function rejoin(state: PeerState, ctx: ChordContext): PeerState {
+function rejoin(state: PeerState, ctx: ChordContext): PeerState {
   const { bootstraps, phase } = state;
-  if (!ctx.config.traits.rejoinsWhenIsolated || phase !== 'member') return state;
+  if (phase !== 'member') return state;
   // The peer that created the ring has no peer to ask.
-  if (bootstraps.length === 0)
-    return isCorrected(ctx.config, 'lastPeerFormsRing') ? setSuccessors(state, [state.me], ctx) : state;
+  if (bootstraps.length === 0) return setSuccessors(state, [state.me], ctx);
   ctx.note({ kind: 'rejoining' });
   // It begins with any bootstrap peer, and with either of the two ways of `chooseSuccessors`.
   ctx.setTimer({ kind: 'join', attempt: ctx.random.int(2 * bootstraps.length) }, ctx.config.joinRetryUs);
   return state;
 }
 
+export function tryRejoin(state: PeerState, attempt: number, ctx: ChordContext): PeerState {
+  if (!isAlone(state)) return state;
+  return state.bootstraps.length > 0 ? join(state, attempt, ctx) : emitNote(state, { kind: 'isolated' }, ctx);
+}
+
 export const onRejoinResult: GoalHandlers['join'] = (state, found, ctx) => {
+  if (state.phase !== 'member' || !isAlone(state)) return state;
   const { attempt } = found.goal;
   const behind = chooseSuccessors(state, found, attempt);
   if (behind.length === 0) return rejoinLater(state, attempt, ctx);
-  if (found.owner !== null || !isCorrected(ctx.config, 'lastPeerFormsRing')) return setSuccessors(state, behind, ctx);
-  // The lookup has failed, so the only choice is the bootstrap peer, which may be dead.
-  const [bootstrap] = behind;
-  return ask(state, bootstrap, PING, { kind: 'checkBootstrap', bootstrap, attempt }, ctx);
+  return found.owner === null ? checkBootstrap(state, behind, attempt, ctx) : setSuccessors(state, behind, ctx);
 };
+
+/** The lookup has failed, so the only choice is the bootstrap peer, which may be dead. */
+const checkBootstrap = versioned(
+  (state: PeerState, [bootstrap]: readonly Peer[], attempt: number, ctx: ChordContext) =>
+    ask(state, bootstrap, PING, { kind: 'checkBootstrap', bootstrap, attempt }, ctx),
+  legacy.checkBootstrap,
+);
 
 export const onBootstrapChecked: ResponseHandlers['checkBootstrap'] = (state, { bootstrap, attempt }, answer, ctx) => {
   if (!isAlone(state)) return state;
@@ -92,7 +111,9 @@ export function tryReunion(
   { silent, attempt }: OfKind<Timer, 'reunite'>,
   ctx: ChordContext,
 ): PeerState {
-  return isMember(state) ? lookUpOwnId(state, { kind: 'reunite', silent, attempt }, silent, ctx) : state;
+  return isMember(state)
+    ? ctx.config.rules.lookUpOwnId(state, { kind: 'reunite', silent, attempt }, silent, ctx)
+    : state;
 }
 
 export const onReuniteResult: GoalHandlers['reunite'] = (state, { owner, goal, avoid }, ctx) => {

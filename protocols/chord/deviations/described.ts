@@ -10,19 +10,28 @@
  * peers between a dead successor and the nearest live finger are lost to the ring.
  */
 
-import { isCorrected } from '../../../sim/protocol.ts';
-import { becomeMember, findFinger, joinLater } from '../chord.ts';
+import { versioned } from '../../common/versioned.ts';
 import { arcLength, between, betweenOrLast, fingerStart } from '../identifiers.ts';
+import * as legacy from '../legacy/ring.ts';
+import { sendLeaveNotices } from '../maintenance/leave.ts';
 import type { LeaveNotice, Request, RingUpdate } from '../messages.ts';
 import { ask, emitNote, PING, reply, withAcknowledgement } from '../sending.ts';
 import type { ChordConfig } from '../setup/config.ts';
-import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
-import { firstFreeFinger, isHead, setSuccessors, takePredecessor, withPredecessor } from '../tables.ts';
-import type { ChordContext, Requests, ResponseHandlers } from '../types.ts';
+import { becomeMember, findFinger, joinLater, setFinger } from '../stabilization.ts';
+import { isKnown, isOther, isResponsible, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
+import { firstFreeFinger, isHead, setSuccessors, withPredecessor } from '../tables.ts';
+import type { ChordContext, Deviation, Requests, ResponseHandlers } from '../types.ts';
+
+export const eagerMembership: Deviation = () => ({
+  enterRing: (state, { successor, attempt }, ctx) => joinBefore(state, successor, attempt, ctx),
+  initFingers: findAllFingers,
+  setFinger: versioned(setEagerFinger, legacy.setEagerFinger),
+  announceLeave: (state, ctx) => sendLeaveNotices(state, eagerLeaveNotices(state), ctx),
+});
 
 // Join and leave
 
-export function joinBefore(state: PeerState, successor: Peer, attempt: number, ctx: ChordContext): PeerState {
+function joinBefore(state: PeerState, successor: Peer, attempt: number, ctx: ChordContext): PeerState {
   return ask(state, successor, { kind: 'insert', peer: state.me }, { kind: 'insert', successor, attempt }, ctx);
 }
 
@@ -31,7 +40,7 @@ const onInsert: Requests['insert'] = (state, { id, message: { peer } }, ctx) => 
   const fits = before.address === peer.address || between(before.id, peer.id, state.me.id);
   if (!fits) return reply(state, id, { kind: 'elsewhere', peer: before }, ctx);
   ctx.reply(id, { kind: 'inserted', predecessor: before });
-  return takePredecessor(state, peer, ctx);
+  return ctx.config.rules.takePredecessor(state, peer, ctx);
 };
 
 const onInserted: ResponseHandlers['insert'] = (state, { attempt, successor }, answer, ctx) => {
@@ -43,13 +52,19 @@ const onInserted: ResponseHandlers['insert'] = (state, { attempt, successor }, a
   return forwardUpdate(placed, { kind: 'ringUpdate', origin: state.me, joined: state.me, gone: null, heir: null }, ctx);
 };
 
-export function findAllFingers(state: PeerState, ctx: ChordContext): PeerState {
+function findAllFingers(state: PeerState, ctx: ChordContext): PeerState {
   let next = state;
   for (let i = firstFreeFinger(state, ctx.config); i < ctx.config.idBits; i++) next = findFinger(next, i, ctx);
   return next;
 }
 
-export function eagerLeaveNotices({ me, predecessor, successors }: PeerState): readonly LeaveNotice[] {
+/** A newcomer looks up its fingers only once, and maybe before its predecessor knows it. */
+function setEagerFinger(state: PeerState, index: number, owner: Peer | null, ctx: ChordContext): PeerState {
+  const isOwn = isResponsible(state, fingerStart(state.me.id, index, ctx.config.ringSize));
+  return setFinger(state, index, isOwn ? state.me : owner);
+}
+
+function eagerLeaveNotices({ me, predecessor, successors }: PeerState): readonly LeaveNotice[] {
   const heir = successors.find(isKnown);
   if (predecessor === null || !isOther(me, heir)) return NONE;
   return [
@@ -78,20 +93,27 @@ function forwardUpdate(state: PeerState, message: RingUpdate, ctx: ChordContext)
   return goesOn ? sendUpdate(state, next, message, ctx) : state;
 }
 
-function applyUpdate(state: PeerState, { origin, gone, heir, joined }: RingUpdate, config: ChordConfig): PeerState {
+function applyUpdate(state: PeerState, update: RingUpdate, config: ChordConfig): PeerState {
   const { me } = state;
   const size = config.ringSize;
-  // The update for a leave begins at the heir. A lookup may have dropped the leaver meanwhile.
-  const fillsGaps = gone !== null && samePeer(origin, heir) && isCorrected(config, 'eagerFingersAreIdeal');
-  const fingers = state.fingers.map((finger, i) => {
-    const wasDropped = fillsGaps && finger === null && betweenOrLast(me.id, fingerStart(me.id, i, size), gone.id);
-    const kept = wasDropped || (gone !== null && samePeer(finger, gone)) ? heir : finger;
+  const { gone, heir, joined } = update;
+  const fingers = fillGaps(state, update, config).map((finger, i) => {
+    const kept = gone !== null && samePeer(finger, gone) ? heir : finger;
     if (!isOther(me, joined)) return kept;
     const before = fingerStart(me.id, i, size) - 1;
     return kept === null || arcLength(before, joined.id, size) < arcLength(before, kept.id, size) ? joined : kept;
   });
   return fingers.some((finger, i) => finger !== state.fingers[i]) ? { ...state, fingers } : state;
 }
+
+/** The update for a leave begins at the heir. A lookup may have dropped the leaver meanwhile. */
+const fillGaps = versioned((state: PeerState, update: RingUpdate, config: ChordConfig) => {
+  const { me, fingers } = state;
+  const { origin, gone, heir } = update;
+  if (gone === null || !samePeer(origin, heir)) return fingers;
+  const wasLeaver = (i: number) => betweenOrLast(me.id, fingerStart(me.id, i, config.ringSize), gone.id);
+  return fingers.map((finger, i) => finger ?? (wasLeaver(i) ? heir : null));
+}, legacy.fillGaps);
 
 // Failure of the successor
 
@@ -132,7 +154,7 @@ const onSeekResponse: ResponseHandlers['seekSuccessor'] = (state, { gone, tried,
 export const requests = {
   insert: onInsert,
   setSuccessor: withAcknowledgement((state, { peer }, ctx) => setSuccessors(state, [peer], ctx)),
-  setPredecessor: withAcknowledgement((state, { peer }, ctx) => takePredecessor(state, peer, ctx)),
+  setPredecessor: withAcknowledgement((state, { peer }, ctx) => ctx.config.rules.takePredecessor(state, peer, ctx)),
   ringUpdate: withAcknowledgement((state, update, ctx) =>
     forwardUpdate(applyUpdate(state, update, ctx.config), update, ctx),
   ),

@@ -1,0 +1,56 @@
+/** The bugs that earlier versions had in the ring. Only runs of those versions use them. */
+
+import { before } from '../../common/versioned.ts';
+import { between } from '../identifiers.ts';
+import { setFinger } from '../stabilization.ts';
+import { type AvoidList, isOther, type Peer, type PeerState } from '../state.ts';
+import { replicaRequest, sendStore } from '../storage/transfers.ts';
+import { replaceFinger, setSuccessors } from '../tables.ts';
+import type { ChordContext, Rules } from '../types.ts';
+
+/** A dead successor that was twice in the list left the low fingers empty. */
+export const dropHead = before('keepsLowFingers', (state: PeerState, ctx: ChordContext, today: Rules['dropHead']) => {
+  const [head, second] = state.successors;
+  const next = today(state, ctx);
+  return head === second ? { ...next, fingers: replaceFinger(state, head.address, null).fingers } : next;
+});
+
+/** A lookup through another ring was retried in the peer's own ring. */
+export const mayRetry = before('recursiveRingsReunite', () => true);
+
+/** Joins and repair took the last hop of a lookup for the key's predecessor. */
+export const mayEndEarly = before('listResolutionWorks', () => false);
+
+/** The list of a small ring lost its last entry, the peer itself. */
+export const follows = before('shortListsKeepTheirEnd', (next: Peer, entry: Peer, me: Peer) =>
+  between(next.id, entry.id, me.id),
+);
+
+// In `described`, a newcomer missed the fingers that point to itself, and a leave left gaps.
+export const setEagerFinger = before('eagerFingersAreIdeal', setFinger);
+export const fillGaps = before('eagerFingersAreIdeal', (state: PeerState) => state.fingers);
+
+/** The creator of the ring stayed isolated. */
+export const rejoin = before('lastPeerFormsRing', (state: PeerState, ctx: ChordContext, today: Rules['onIsolated']) =>
+  state.bootstraps.length === 0 ? state : today(state, ctx),
+);
+
+/** An isolated peer adopted its bootstrap peer without a ping. */
+export const checkBootstrap = before(
+  'lastPeerFormsRing',
+  (state: PeerState, behind: readonly Peer[], _attempt: number, ctx: ChordContext) => setSuccessors(state, behind, ctx),
+);
+
+/** A leaver tried only its successors, and sent its files as ordinary replicas. */
+export const handOver = before(
+  'leavesKeepFiles',
+  (state: PeerState, heirs: readonly Peer[], tried: AvoidList, ctx: ChordContext) => {
+    const [heir, ...next] = heirs.filter((peer) => isOther(state.me, peer));
+    if (state.store.length > 0 && heir !== undefined) {
+      const order = replicaRequest(state.store, 1, heir);
+      return sendStore(state, heir, order, { kind: 'handOver', next, tried: [...tried, heir.address] }, ctx);
+    }
+    ctx.note({ kind: 'left', files: state.store.length });
+    return ctx.config.rules.announceLeave(state, ctx);
+  },
+);

@@ -1,0 +1,28 @@
+/** The bugs that earlier versions had in storing files. Only runs of those versions use them. */
+
+import type { Address } from '../../../sim/protocol.ts';
+import { before } from '../../common/versioned.ts';
+import type { SharedFile } from '../state.ts';
+import type { ChordContext } from '../types.ts';
+
+/** Uploads and downloads took a key beyond the ring. */
+export const checkFileKey = before('checksFileKeys', (key: number) => key);
+
+/** A peer did not know its host, so replicas could share one. */
+export const makePeer = before('replicasSpanHosts', (id: number, address: Address) => ({ id, address }));
+
+/** A file had no version, so a second upload of its name changed nothing. */
+export const stampFile = before('uploadsReplace', (file: SharedFile) => file);
+
+/** The retry named its file by an index, which an upload could shift. */
+export const publishLater = before('publishRetriesByName', (_file: SharedFile, index: number, ctx: ChordContext) =>
+  ctx.setTimer({ kind: 'publish', index }, ctx.config.joinRetryUs, index),
+);
+
+/** No transfer was tracked, so a slow one timed out or was repeated. */
+export const isBulk = before('chordTransfersRunOnce', () => false);
+
+// A leaver accepted files, a store was checked only on arrival, and every confirmation counted.
+export const refusesFiles = before('leavesKeepFiles', () => false);
+export const findLateRefusal = before('leavesKeepFiles', () => null);
+export const mayConfirm = before('leavesKeepFiles', () => true);

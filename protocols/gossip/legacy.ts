@@ -1,0 +1,16 @@
+/** The bugs of earlier versions. Only runs of those versions use them. */
+import { before } from '../common/versioned.ts';
+import { filesOf } from './queries.ts';
+import type { PeerState, Quorum } from './state.ts';
+import type { GossipContext } from './types.ts';
+
+/** A quorum write was kept only in memory. */
+export const saveCopy = before('quorumsTolerateFailures', (state: PeerState) => state);
+
+/** A quorum did not replace a member that failed. */
+export const listUnasked = before('quorumsTolerateFailures', () => []);
+
+/** A write returned the writer's latest version, and not the version that it wrote. */
+export const makeOutcome = before('quorumsTolerateFailures', (state: PeerState, quorum: Quorum, ctx: GossipContext) =>
+  filesOf(state, quorum.about, ctx),
+);

@@ -1,0 +1,22 @@
+/** The bugs of earlier versions. Only runs of those versions use them. */
+import { before } from '../common/versioned.ts';
+
+const unchanged = <State>(state: State) => state;
+
+/** A call ended at a primary with a full disk, and did not try the standby. */
+export const countRetriesAtFullDisk = before('fullDiskFailsOver', () => 0);
+
+/** A standby that had not heard of its admission never took over. */
+export const askIfAdmitted = before('fullDiskFailsOver', unchanged);
+
+// A database claimed an epoch that it could not save, and did not remember that its disk was full.
+export const probeDisk = before('fullDiskFailsOver', () => true);
+export const withDiskFull = before('fullDiskFailsOver', unchanged);
+
+/** Every failed request changed the agent, so concurrent failures led back to the dead agent. */
+export const usesAgent = before('agentsChangeOnce', () => true);
+
+/** A failure had no cause. */
+export const unavailable = before('failuresNameCause', (isUnsure: boolean) => {
+  return { kind: 'unavailable', executed: isUnsure ? 'unknown' : 'no' } as const;
+});
