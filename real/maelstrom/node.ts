@@ -19,7 +19,7 @@ import {
 } from './clients.ts';
 import { countConsequence, countExcess, excessLimit, floodLimit } from './flood.ts';
 import { clip } from './json.ts';
-import { isLimitExit, separatesLimits, TRY_REAL_TIME } from './limits.ts';
+import { separatesLimits, TRY_REAL_TIME } from './limits.ts';
 import { addId, type Envelope, nodeNames, numberInName, parseLine, stripEnvelope } from './protocol.ts';
 import { addWarnings, listEnvelopeWarnings } from './schema.ts';
 import { SERVICE_NAMES } from './services/index.ts';
@@ -213,7 +213,7 @@ function explainExit(exit: Exit, log: readonly string[], config: Config): Proble
   const [first, ...stack] = message.split('\n');
   const stderr = log.slice(-MAX_LOG_LINES).filter((line) => !message.includes(line.trim()));
   const quote = (sentence: string) => [sentence, ...stderr, ...stack].join('\n');
-  if (separatesLimits(config) && isLimitExit(exit, log)) {
+  if (separatesLimits(config) && exit.isLimit) {
     const sentence = `${kind === 'hang' ? 'seems to be stuck in' : 'was stopped:'} ${first}. ${TRY_REAL_TIME}`;
     return { rule: 'no crash', kind, message: quote(sentence), isLimit: true };
   }

@@ -8,7 +8,8 @@ export const FORMATS = {
    * 4: no tags, fields of timers or saved data.
    */
   'live log': 4,
-  'output of hosted code': 1,
+  /** 2: an exit says whether it is a limit of the simulator. */
+  'output of hosted code': 2,
   /** In a link or an HTML file. */
   run: 1,
   'study journal': 1,

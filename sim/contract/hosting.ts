@@ -35,6 +35,11 @@ export interface Exit {
   readonly kind: 'exit' | 'crash' | 'hang';
   /** One line that says what happened; further lines may hold the stack. It is not compared. */
   readonly message: string;
+  /**
+   * A limit of the simulator ended the process, so the code may be correct. That includes every hang
+   * but a deadlock: no runtime can tell an endless loop from a long computation or a busy wait.
+   */
+  readonly isLimit?: true;
 }
 
 /** The outputs of all hosted code in one run. */

@@ -2,6 +2,7 @@
  * The outputs of hosted code in a recording, with which it plays without that code. In the file
  * they are JSON, compressed and in base64.
  */
+
 import { z } from 'zod';
 import { FORMATS } from '../base/formats.ts';
 import {
@@ -13,6 +14,7 @@ import {
 } from '../contract/hosting.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
+import { markLimits } from './legacy-outputs.ts';
 import { withLiveLog } from './live-log.ts';
 import { pack, zFormat, zPacked } from './packed.ts';
 import type { Recording } from './recording.ts';
@@ -67,7 +69,11 @@ export function outputsEntry({ identities, steps }: RecordedOutputs): object {
 }
 
 const texts = z.array(z.string());
-const exit = z.strictObject({ kind: z.enum(['exit', 'crash', 'hang']), message: z.string() });
+const exit = z.strictObject({
+  kind: z.enum(['exit', 'crash', 'hang']),
+  message: z.string(),
+  isLimit: z.literal(true).exactOptional(),
+});
 const rows = z.array(z.tuple([z.string(), texts, texts, z.number().nullable(), exit.nullable()], z.string()));
 
 const steps = zPacked(
@@ -85,4 +91,9 @@ const steps = zPacked(
 
 export const zOutputs = z
   .strictObject({ format: zFormat('output of hosted code'), code: z.record(z.string(), z.string()), steps })
-  .transform(({ code, steps }): RecordedOutputs => ({ identities: code, steps }));
+  .transform(
+    ({ format = 1, code, steps }): RecordedOutputs => ({
+      identities: code,
+      steps: format === 1 ? markLimits(steps) : steps,
+    }),
+  );

@@ -46,13 +46,18 @@ function explainExits(process: Process): Process {
   };
 }
 
+/** How Go's runtime, its standard library and `inside/files.ts` report what WebAssembly lacks. */
+const MISSING_FEATURE = /^fatal error: (out of memory|.* is not available in a simulation)|not implemented on js/;
+
 /** The realm knows only the exit code. Go has written the reason to stderr. */
 function explainExit(exit: Exit, log: readonly string[]): Exit {
+  if (exit.kind !== 'crash') return exit;
   const last = log.at(-1) ?? '';
-  if (exit.kind === 'crash' && last.startsWith('an endless loop')) return { kind: 'hang', message: last };
+  if (last.startsWith('an endless loop')) return { kind: 'hang', message: last, isLimit: true };
+  const crash: Exit = log.some((line) => MISSING_FEATURE.test(line)) ? { ...exit, isLimit: true } : exit;
   const start = log.findLastIndex((line) => /^(panic|fatal error): /.test(line));
-  if (exit.kind !== 'crash' || start < 0) return exit;
+  if (start < 0) return crash;
   const report = log.slice(start);
   const [, location] = /^main\..*\n\t\S*?([^/\s]+\.go:\d+)/m.exec(report.join('\n')) ?? [];
-  return { kind: 'crash', message: location === undefined ? report[0] : `${report[0]} (${location})` };
+  return { ...crash, message: location === undefined ? report[0] : `${report[0]} (${location})` };
 }

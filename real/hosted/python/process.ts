@@ -39,7 +39,11 @@ export class PythonProcess implements Process {
     const frames = [...dump.matchAll(OWN_FRAME)].slice(0, 20);
     const location = frames.length === 0 ? '' : ` (${frames[0][1]}:${frames[0][2]})`;
     const stack = frames.map(([line]) => line).reverse();
-    const describe = (kind: Exit['kind'], text: string) => ({ kind, message: [text + location, ...stack].join('\n') });
+    const describe = (kind: Exit['kind'], text: string): Exit => ({
+      kind,
+      message: [text + location, ...stack].join('\n'),
+      ...(kind === 'hang' && { isLimit: true }),
+    });
     if (this.cause === 'SIGPROF')
       return describe('hang', `an endless loop: it computed for ${this.limitMs / 1000} s without waiting`);
     if (this.cause === 'SIGALRM')

@@ -38,15 +38,13 @@ test('in version 0.5.0, a loop of messages is a violation', () => {
 });
 
 test.each<[Exit['kind'], string, boolean]>([
-  ['hang', 'an endless loop in main.worker', true],
-  ['hang', 'a blocking call that cannot be simulated', true],
-  ['crash', 'socket.bind is not available in a simulation', true],
-  ['crash', 'fatal error: out of memory', true],
-  ['hang', 'a deadlock: all threads wait', false],
-  ['crash', 'panic: assignment to entry in nil map', false],
-])('the %s "%s" is a limit: %s', (kind, message, isLimit) => {
-  const step = () => ({ lines: [], log: [], wakeUs: null, exit: { kind, message } });
-  const found = runTest({ name: 'ends', identity: message, start: () => ({ step, stop() {} }) }, PAIR);
+  ['hang', 'any words', true],
+  ['crash', 'any words', true],
+  ['hang', 'an endless loop', false],
+  ['crash', 'socket.bind is not available in a simulation', false],
+])('the %s "%s" is a limit if its runtime says so: %s', (kind, message, isLimit) => {
+  const step = () => ({ lines: [], log: [], wakeUs: null, exit: { kind, message, ...(isLimit && { isLimit }) } });
+  const found = runTest({ name: 'ends', identity: kind + message, start: () => ({ step, stop() {} }) }, PAIR);
   expect(found['no crash'].includes('--real-time')).toBe(isLimit);
   expect(Object.values(found).every(isUndecided)).toBe(isLimit);
 });

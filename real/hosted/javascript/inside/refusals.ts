@@ -36,6 +36,20 @@ export function noteRefusal(name: string, message: string): void {
   write(2, `${message}\n`);
 }
 
+/** The errors that say what this process lacks. V8 writes the first two. */
+const limitErrors = new Set(['Deno is not defined', 'Bun is not defined']);
+
+/** Notes a call of an API that a real process would have. @returns the message for the program. */
+export function noteUnavailable(api: string, alternative?: string): string {
+  const message = `${api} is not available in a simulation${alternative === undefined ? '' : `: ${alternative}`}`;
+  limitErrors.add(message);
+  noteRefusal(api, message);
+  return message;
+}
+
+/** A program may wrap such an error, or log it and exit, so only the error's text is left of it. */
+export const quotesLimitError = (text: string): boolean => [...limitErrors].some((error) => text.includes(error));
+
 /** The package that makes the current call, and the one through which the user's code reached it. */
 function nameCallers(): string {
   const frames = String(new Error().stack).split('\n').slice(1);
@@ -46,9 +60,7 @@ function nameCallers(): string {
 }
 
 export function refuse(name: string, alternative = ALTERNATIVES.find(([names]) => names.test(name))?.[1]): never {
-  const api = name + nameCallers();
-  const message = `${api} is not available in a simulation${alternative === undefined ? '' : `: ${alternative}`}`;
-  noteRefusal(api, message);
+  const message = noteUnavailable(name + nameCallers(), alternative);
   throw Object.assign(new Error(message), { code: 'ERR_NOT_SIMULATED' });
 }
 

@@ -59,7 +59,7 @@ def receive() -> tuple[int, int]:
     return int(at_us) * 1000, int(wall_offset_us) * 1000
 
 
-def report(wake_us: int | None, exit: dict[str, str] | None = None) -> None:
+def report(wake_us: int | None, exit: dict[str, object] | None = None) -> None:
     """Ends the step."""
     real_setitimer(signal.ITIMER_REAL, 0)
     if unflushed.endswith(b"\n"):
@@ -87,7 +87,7 @@ def write(fd: int, data: bytes | bytearray) -> None:
     if len(written[fd]) > MAX_STEP_BYTES:
         written[1].clear()
         written[2].clear()
-        end("hang", stacks.describe_here("an endless loop: it writes and never waits"))
+        end("hang", stacks.describe_here("an endless loop: it writes and never waits"), is_limit=True)
 
 
 def flush_stdout() -> None:
@@ -103,11 +103,13 @@ def note(text: str) -> None:
         written[2] += f"peerscope: {text}\n".encode()
 
 
-def end(kind: Literal["exit", "crash", "hang"], message: str) -> NoReturn:
+def end(kind: Literal["exit", "crash", "hang"], message: str, is_limit: bool = False) -> NoReturn:
+    """`is_limit`: the simulator cannot go on, although the program may be correct."""
     for data in written.values():
         if data and not data.endswith(b"\n"):
             data += b"\n"
-    report(None, {"kind": kind, "message": stacks.without_folders(message)})
+    limit = {"isLimit": True} if is_limit else {}
+    report(None, {"kind": kind, "message": stacks.without_folders(message), **limit})
     real_exit(0)
 
 

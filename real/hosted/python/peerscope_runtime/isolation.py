@@ -41,7 +41,7 @@ _logs: set[str] = set()
 
 def refuse(name: str, advice: str) -> NoReturn:
     """Ends the node. An exception could be caught, and the user would never see the reason."""
-    channel.end("crash", stacks.describe_here(f"{name} is not available in a simulation: {advice}"))
+    channel.end("crash", stacks.describe_here(f"{name} is not available in a simulation: {advice}"), is_limit=True)
 
 
 def _refusing(name: str, advice: str) -> Callable[..., NoReturn]:

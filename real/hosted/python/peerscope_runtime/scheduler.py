@@ -161,7 +161,7 @@ def _pause() -> None:
     _budget_us = PAUSE_US
     _pauses_with_input += bool(channel.stdin)
     if _pauses_with_input > MAX_PAUSES_WITH_INPUT:
-        channel.end("hang", stacks.describe_here("an endless loop: it no longer reads stdin"))
+        channel.end("hang", stacks.describe_here("an endless loop: it no longer reads stdin"), is_limit=True)
     current.pauses += 1
     if current.pauses == 100 and not _empty_polls:
         channel.note(f"a thread is in a busy loop{stacks.locate_here()}")
@@ -208,7 +208,7 @@ def _switch(me: Task | None, other: Task) -> None:
         try:
             real_start(_run_task, (other,))
         except RuntimeError:
-            channel.end("crash", f"the system refuses another thread, after {len(tasks)}")
+            channel.end("crash", f"the system refuses another thread, after {len(tasks)}", is_limit=True)
     if me is not None:
         me.turn.acquire()
 

@@ -42,7 +42,8 @@ describe.skipIf(!hasGo())('a Go program', () => {
     ['spin', 'hang', /^an endless loop in main\.spin: /],
     ['hoard', 'crash', /^fatal error: out of memory/],
   ])('ends by %s, with a message', (command, kind, message) => {
-    expect(drive(load(), [command]).exit).toEqual({ kind, message: expect.stringMatching(message) });
+    const isLimit = ['store', 'spin', 'hoard'].includes(command) || undefined;
+    expect(drive(load(), [command]).exit).toEqual({ kind, isLimit, message: expect.stringMatching(message) });
   });
 
   const main = 'package main\nfunc main() { println(text) }';

@@ -135,7 +135,7 @@ describe('what cannot be virtual', () => {
     ['crypto.subtle.wrapKey()', 'crypto.subtle.wrapKey is not available'],
     ['Atomics.wait()', 'Atomics.wait is not available in a simulation: wait with setTimeout'],
   ])('%s is refused by name', (call, message) => {
-    expect(run(call).exit).toEqual({ kind: 'crash', message: expect.stringContaining(message) });
+    expect(run(call).exit).toEqual({ kind: 'crash', isLimit: true, message: expect.stringContaining(message) });
   });
 
   test('names the package that asked, and the package that the program called', () => {

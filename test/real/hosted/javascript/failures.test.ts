@@ -83,7 +83,11 @@ test.each([
   ['a chain of promises', 'const again = () => void Promise.resolve().then(again); again()'],
 ])('%s without end is stopped, with its line', (_, source) => {
   const { exit, lines } = run(`\n${source}`);
-  expect(exit).toEqual({ kind: 'hang', message: expect.stringMatching(/^an endless loop.*\n.*main\.js:2/) });
+  expect(exit).toEqual({
+    kind: 'hang',
+    isLimit: true,
+    message: expect.stringMatching(/^an endless loop.*\n.*main\.js:2/),
+  });
   expect(lines).toEqual([]);
 });
 
@@ -98,4 +102,15 @@ test('the limit is for each step, not for the run', () => {
   const source =
     'let n = 0; const t = setInterval(() => { for (let i = 0; i < 4e7; i++); ++n < 3 || clearInterval(t) })';
   expect(run(source).exit?.kind).toBe('exit');
+});
+
+test.each([
+  ['try { fetch("/") } catch { process.exit(1) }', true],
+  ['try { fetch("/") } catch (e) { setTimeout(() => { throw new Error("no peers: " + e.message) }, 5) }', true],
+  ['Deno.stdin', true],
+  ['try { fetch("/") } catch { setTimeout(() => null.x, 5) }', false],
+  ['throw new Error("the leader is not available in a simulation")', false],
+])('the crash of %s is a limit of the simulator: %s', (source, isLimit) => {
+  const { exit } = run(source);
+  expect([exit.kind, exit.isLimit ?? false]).toEqual(['crash', isLimit]);
 });

@@ -50,7 +50,7 @@ test.each([
 ])('an endless loop after %s is stopped, with the line of its caller', (_, before) => {
   speedUpRealTime();
   const message = expect.stringMatching(/^an endless loop.*\n.*main\.js:3/);
-  expect(run(`${before} ${ENDLESS}`).exit).toEqual({ kind: 'hang', message });
+  expect(run(`${before} ${ENDLESS}`).exit).toEqual({ kind: 'hang', isLimit: true, message });
 });
 
 test('an endless start function is stopped', () => {

@@ -215,22 +215,57 @@ logging.error(sys.argv[1])`;
     ['a status', 'sys.exit(3)', 'crash', /^exited with status 3$/],
     ['os._exit', 'os._exit(0)', 'exit', /^exited with status 0$/],
     ['a fatal signal', 'os.abort()', 'crash', /^the interpreter ended with SIGABRT \(node.py:2\)/],
-    ['an endless loop', 'input()\nwhile True: pass', 'hang', /^an endless loop.*\(node.py:3\)/],
+    ['an endless loop', 'input()\nwhile True: pass', 'hang', /^an endless loop.*\(node.py:3\)/, true],
     [
       'an endless loop in C',
       'input()\nthreading.Thread(target=lambda: sum(range(10**15))).start()',
       'hang',
       /node.py:3/,
+      true,
     ],
     ['a deadlock', 'input()\nthreading.Event().wait()', 'hang', /^a deadlock.*\(node.py:3\)/],
-    ['a socket', 'import socket; socket.socket().bind(("127.0.0.1", 0))', 'crash', /^socket.bind is not.*node.py:2/],
-    ['a child process', 'import subprocess; subprocess.run("true")', 'crash', /^subprocess.Popen is not available/],
-    ['multiprocessing', 'import multiprocessing; multiprocessing.Lock()', 'crash', /^multiprocessing is not available/],
-    ['a file as storage', 'open("state", "w").write("1"); open("state")', 'crash', /^reading back the file state/],
-    ['a caught refusal', 'try: os.system("true")\nexcept BaseException: pass', 'crash', /^os.system is not available/],
-  ])('ends by %s, with a message', (_, code, kind, message) => {
+    [
+      'a socket',
+      'import socket; socket.socket().bind(("127.0.0.1", 0))',
+      'crash',
+      /^socket.bind is not.*node.py:2/,
+      true,
+    ],
+    [
+      'a child process',
+      'import subprocess; subprocess.run("true")',
+      'crash',
+      /^subprocess.Popen is not available/,
+      true,
+    ],
+    [
+      'multiprocessing',
+      'import multiprocessing; multiprocessing.Lock()',
+      'crash',
+      /^multiprocessing is not available/,
+      true,
+    ],
+    [
+      'a file as storage',
+      'open("state", "w").write("1"); open("state")',
+      'crash',
+      /^reading back the file state/,
+      true,
+    ],
+    [
+      'a caught refusal',
+      'try: os.system("true")\nexcept BaseException: pass',
+      'crash',
+      /^os.system is not available/,
+      true,
+    ],
+  ])('ends by %s, with a message', (_, code, kind, message, isLimit = undefined) => {
     const limitMs = kind === 'hang' ? 300 : undefined;
-    expect(drive(load(code, {}, limitMs), ['go']).exit).toEqual({ kind, message: expect.stringMatching(message) });
+    expect(drive(load(code, {}, limitMs), ['go']).exit).toEqual({
+      kind,
+      isLimit,
+      message: expect.stringMatching(message),
+    });
   });
 
   test.each([
@@ -241,7 +276,11 @@ logging.error(sys.argv[1])`;
     ],
     ['writes without end', 'while True: say("x" * 100_000)', /it writes and never waits \(node.py:1/],
   ])('is in an endless loop if it %s', (_, code, message) => {
-    expect(drive(load(code), ['go']).exit).toEqual({ kind: 'hang', message: expect.stringMatching(message) });
+    expect(drive(load(code), ['go']).exit).toEqual({
+      kind: 'hang',
+      isLimit: true,
+      message: expect.stringMatching(message),
+    });
   });
 
   describe('of several files', () => {

@@ -5,7 +5,7 @@ import type { CallSource, SocketInput, SocketOutput } from '../../../module/line
 import { writeLine } from '../output.ts';
 import { outside } from '../outside.ts';
 import { randomInt } from '../random.ts';
-import { noteRefusal } from '../refusals.ts';
+import { noteUnavailable } from '../refusals.ts';
 import type { ErrorCode } from './errors.ts';
 
 export interface SocketAddress {
@@ -79,7 +79,7 @@ export function findRoute(local: string, remote: string): { readonly from: strin
 
 /** The error of a host without IPv6, on which many packages fall back to IPv4. */
 function refuseIpv6(): ErrorCode {
-  noteRefusal('IPv6', 'IPv6 is not available in a simulation: use IPv4');
+  noteUnavailable('IPv6', 'use IPv4');
   return 'EAFNOSUPPORT';
 }
 
