@@ -2,7 +2,16 @@
  * Whether processes keep their files across a restart. The other checks of the file-sharing systems
  * take the files of a live process as the ground truth, so they cannot notice a lost write.
  */
-import type { Observation, ProcessView, Property, ProtocolTypes, Violation, World } from '../../sim/protocol.ts';
+import {
+  isCorrected,
+  type Observation,
+  type ProcessView,
+  type Property,
+  type ProtocolTypes,
+  type Versioned,
+  type Violation,
+  type World,
+} from '../../sim/protocol.ts';
 import { formatNames } from './incidents.ts';
 import { get, remove, set, type Trie } from './trie.ts';
 import { violation } from './world.ts';
@@ -11,8 +20,8 @@ export type DurabilityState = Readonly<typeof NO_RESTARTS>;
 
 /** The part of a judge's state that is about restarts. */
 export const NO_RESTARTS = {
-  /** By stopped process: the names of the files that it had. */
-  filesAtStop: null as Trie<readonly string[]>,
+  /** By stopped process: each list of file names with which it may restart. */
+  filesAtStop: null as Trie<readonly (readonly string[])[]>,
   /** The first restart with other files. */
   lostWrite: null as Violation | null,
 };
@@ -23,7 +32,7 @@ type Observe<P extends ProtocolTypes, J> = (judgeState: J, seen: Observation<P>,
  * A judge's `observe` that also follows stops and starts.
  * @param listFiles the names of the files that a process keeps on disk; null if it has no disk.
  */
-export function followRestarts<P extends ProtocolTypes, J extends DurabilityState>(
+export function followRestarts<P extends ProtocolTypes & { Config: Versioned }, J extends DurabilityState>(
   listFiles: (state: P['State']) => readonly string[] | null,
   observe: Observe<P, J>,
 ): Observe<P, J> {
@@ -34,9 +43,10 @@ export function followRestarts<P extends ProtocolTypes, J extends DurabilityStat
     const files = listFiles(process.state);
     if (files === null) return judgeState;
     if (seen.kind === 'started') return checkRestart(judgeState, process, files);
-    // A change that was still being saved was not confirmed, so it may be lost.
-    if (seen.wasSaving) return judgeState;
-    return { ...judgeState, filesAtStop: set(judgeState.filesAtStop, seen.address, files) };
+    if (seen.wasSaving && !isCorrected(world.config, 'judgesSkipNoCase')) return judgeState;
+    // A change that was neither saved nor confirmed may be lost.
+    const allowed = seen.wasSaving ? [listFiles(seen.confirmedState) ?? files, files] : [files];
+    return { ...judgeState, filesAtStop: set(judgeState.filesAtStop, seen.address, allowed) };
   };
 }
 
@@ -47,8 +57,8 @@ function checkRestart<J extends DurabilityState>(
 ): J {
   const before = get(judgeState.filesAtStop, address);
   if (before === undefined) return judgeState;
-  const difference = describeDifference(before, files);
-  const found = difference === null ? null : violation(`${name} restarted ${difference}`, [address]);
+  const differences = before.map((allowed) => describeDifference(allowed, files));
+  const found = differences.includes(null) ? null : violation(`${name} restarted ${differences[0]}`, [address]);
   const filesAtStop = remove(judgeState.filesAtStop, address);
   return { ...judgeState, filesAtStop, lostWrite: judgeState.lostWrite ?? found };
 }
@@ -61,7 +71,7 @@ function describeDifference(before: readonly string[], after: readonly string[])
 }
 
 export const FILES_SURVIVE: Property<ProtocolTypes, DurabilityState> = {
-  description: 'A process restarts with the files that it had when it stopped, unless it was still saving a change.',
+  description: 'A process restarts with the files that it had when it stopped. Only an unconfirmed change may be lost.',
   source: 'durability; violated by a disk that loses or tears a write',
   check: (_world, { lostWrite }) => lostWrite,
   // The engine knows when the judge's state changes.

@@ -35,8 +35,12 @@ export function createJudge(workload: Workload): Judge<Types, JudgeState> {
     }),
     verdicts: {
       ok: { good: true, description: 'The request succeeded.' },
-      refused: { good: false, description: 'A definite error: the request had no effect.' },
-      unknown: { good: false, description: 'A timeout or an indefinite error: the request may have had an effect.' },
+      refused: { good: false, noResult: true, description: 'A definite error: the request had no effect.' },
+      unknown: {
+        good: false,
+        noResult: true,
+        description: 'A timeout or an indefinite error: the request may have had an effect.',
+      },
     },
   };
 }

@@ -41,6 +41,7 @@ const TABLE = {
     since: '0.6.0',
     what: 'A supervisor also restarts a process that crashes in its first start.',
   },
+  partitionsSeparate: { since: '0.7.0', what: 'In a partition, `any` leaves a process for each other side.' },
 
   // Data files
   dataFilesAreLiteral: { since: '0.5.0', what: 'Names, units and directions in data files count.' },
@@ -63,6 +64,21 @@ const TABLE = {
   deadlinesFollowWorkload: {
     since: '0.6.0',
     what: 'Hunts and shrinking never move a deadline into a workload that it followed.',
+  },
+  huntsForceCrashes: {
+    since: '0.7.0',
+    what: 'A crash that a hunt has aimed happens even if its moment does not come.',
+  },
+  huntsDrawBursts: { since: '0.7.0', what: 'Some variations end a bounded workload with a burst of operations.' },
+  huntsSeeWrongResults: {
+    since: '0.7.0',
+    what: 'A hunt fails if wrong results violate a bound of the scenario as written.',
+  },
+  skippedChecksAreUndecided: { since: '0.7.0', what: 'A property that a run has not tested is undecided.' },
+  metricsNeedSamples: { since: '0.7.0', what: 'A mean, share or maximum of no samples has no value.' },
+  judgesSkipNoCase: {
+    since: '0.7.0',
+    what: 'The judges also check reads with a `readLimit`, and restarts after a crash during a write.',
   },
 
   // Several systems

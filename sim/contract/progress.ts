@@ -3,6 +3,7 @@
  * invariant, so a test needs this property too. `sim/engine/measure/progress.ts` checks it.
  */
 import { SECOND } from '../base/time.ts';
+import { CORRECT_RESULTS, createCorrectResults } from './correct-results.ts';
 import type { ProtocolTypes } from './protocol-types.ts';
 import type { Property, System } from './system.ts';
 
@@ -11,7 +12,7 @@ export const PROGRESS = 'progress';
 /** A pending operation is overdue after this time, unless its system or scenario sets another. */
 export const DEFAULT_OVERDUE_US = 10 * SECOND;
 
-export const PROGRESS_PROPERTY: Property<ProtocolTypes> = {
+const PROGRESS_PROPERTY: Property<ProtocolTypes> = {
   description: 'No operation at a running process is overdue, and new operations succeed.',
   // The engine replaces this check with one that knows the history of the run.
   check: () => ({ message: 'a single state does not show progress', processes: [], gaveUp: true }),
@@ -24,7 +25,17 @@ export function isProgress({ properties }: HasProperties, name: string): boolean
   return name === PROGRESS && !Object.hasOwn(properties, name);
 }
 
+/** Whether this is `progress` or `correct results`, which need operations after their deadline. */
+export function isBuiltInProperty({ properties }: HasProperties, name: string): boolean {
+  return (name === PROGRESS || name === CORRECT_RESULTS) && !Object.hasOwn(properties, name);
+}
+
 /** All properties that a scenario can name. */
-export function propertiesOf({ properties }: HasProperties): System['properties'] {
-  return { ...properties, [PROGRESS]: properties[PROGRESS] ?? PROGRESS_PROPERTY };
+export function propertiesOf(system: Pick<System, 'properties' | 'judge'>): System['properties'] {
+  const { properties } = system;
+  return {
+    ...properties,
+    [PROGRESS]: properties[PROGRESS] ?? PROGRESS_PROPERTY,
+    [CORRECT_RESULTS]: properties[CORRECT_RESULTS] ?? createCorrectResults(system),
+  };
 }

@@ -333,8 +333,13 @@ export interface Judge<P extends ProtocolTypes, J> {
     /** The process that it found; null for none, or if the operation looks for something else. */
     found(outcome: P['Outcome']): Address | null;
   };
-  /** All possible verdicts, and whether each is good. The engine adds `aborted`. */
-  readonly verdicts: Readonly<Record<string, { readonly good: boolean; readonly description: string }>>;
+  /**
+   * All possible verdicts. The engine adds `aborted`. One that is not `good` is a wrong result, unless
+   * it has `noResult`: the client was told of a failure, such as a timeout.
+   */
+  readonly verdicts: Readonly<
+    Record<string, { readonly good: boolean; readonly noResult?: boolean; readonly description: string }>
+  >;
 }
 
 /** A named statement about the world. Scenarios say when it must be true. */
@@ -361,6 +366,8 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
   touchedBy?(before: P['State'], after: P['State']): boolean;
   /** Only the result of an operation can violate it, so a run without results does not test it. */
   readonly aboutAnswers?: true;
+  /** Why `check` has nothing to test, such as a setting that is off; else null. It is then undecided. */
+  whyUntested?(world: World<P>, judgeState: J): string | null;
   /** It must always hold, unless the scenario's `expect` says something else about it. */
   readonly isRequired?: true;
   /** Why it is false now. Default: the message of the violation. */

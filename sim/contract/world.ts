@@ -128,8 +128,16 @@ export interface Judgement {
 export type Observation<P extends ProtocolTypes = ProtocolTypes> =
   /** Started or restarted; the process already has its first state. */
   | { readonly kind: 'started'; readonly address: Address }
-  /** Crashed (`down`) or exited (`gone`). `wasSaving`: its last step had a write that was not finished. */
-  | { readonly kind: 'stopped'; readonly address: Address; readonly status: 'down' | 'gone'; readonly wasSaving?: true }
+  /** Crashed (`down`) or exited (`gone`). */
+  | {
+      readonly kind: 'stopped';
+      readonly address: Address;
+      readonly status: 'down' | 'gone';
+      /** Its last step had a write that was not finished. */
+      readonly wasSaving?: true;
+      /** With `wasSaving`: its state before that step, or after it if the step has responded already. */
+      readonly confirmedState?: P['State'];
+    }
   /** A state changed, and the judge's `watches` returned true. */
   | {
       readonly kind: 'changed';

@@ -91,6 +91,16 @@ export const BLOCKED = kind(21, 'blocked', 'pair', (event, { connections }) => c
 export const PROBE = kind(22, 'probe', 'pair', (event, { transfers }) => transfers.onProbe(event));
 /** A retransmitted segment reaches a host on which its connection no longer exists. */
 export const STRAY = kind(23, 'stray', 'pair', (event, { connections }) => connections.onStray(event));
+/** The calm phase of the network begins. */
+export const CALM = kind(24, 'calm', 'scenario', (_, { environment }) => environment.actions.onCalm());
+/** A crash with `force` has waited for its moment as long as it may. */
+export const FORCE = kind(
+  25,
+  'force',
+  'process',
+  ({ target }, { aimedFaults }) => aimedFaults.onForce(target),
+  'reaches the deadline of an aimed crash',
+);
 
 export function isMessage({ kind }: ScheduledEvent): boolean {
   return kind === DATAGRAM || kind === REQUEST || kind === REPLY;

@@ -12,25 +12,31 @@ const when = zMoment
 
 const nth = z.int().min(1).optional().describe('It crashes at the nth such moment. Default: 1, the next.');
 
+const force = z.boolean().optional().describe('It crashes at the end of `within`, if its moment has not come.');
+
 export const crash = defineFault({
-  schema: zNodeFault({ when, nth, within, restart: restartDelay, guard })
-    .transform(({ who, when: moment, nth = 1, within: withinUs = null, restart: restartAfterUs, guard }, ctx) => {
-      if (moment === undefined && withinUs !== null) refuse(ctx, 'no `within` without `when`', ['within']);
-      if (moment === undefined && nth > 1) refuse(ctx, 'no `nth` without `when`', ['nth']);
-      return { who, restartAfterUs, guard, ...(moment && { moment, nth, withinUs }) };
-    })
+  schema: zNodeFault({ when, nth, within, force, restart: restartDelay, guard })
+    .transform(
+      ({ who, when: moment, nth = 1, within: withinUs = null, force, restart: restartAfterUs, guard }, ctx) => {
+        if (moment === undefined && withinUs !== null) refuse(ctx, 'no `within` without `when`', ['within']);
+        if (moment === undefined && nth > 1) refuse(ctx, 'no `nth` without `when`', ['nth']);
+        if (force && withinUs === null) refuse(ctx, 'no `force` without `within`', ['force']);
+        return { who, restartAfterUs, guard, ...(moment && { moment, nth, withinUs }), ...(force && { force }) };
+      },
+    )
     .meta({ id: 'crash', description: 'Processes end without notice and lose their volatile state.' }),
   label: ({ who, moment, nth = 1, restartAfterUs }) =>
     `crash ${selectorText(who)}${moment ? ` ${nextMomentText(moment, nth)}` : ''}${restartText(restartAfterUs)}`,
-  entry: ({ who, moment, nth = 1, withinUs, restartAfterUs, guard }) =>
+  entry: ({ who, moment, nth = 1, withinUs, force = false, restartAfterUs, guard }) =>
     nodeFaultEntry(who, {
       when: moment ? momentEntry(moment) : null,
       nth: nth > 1 && nth,
       within: withinUs ? durationText(withinUs) : null,
+      force,
       restart: restartEntry(restartAfterUs),
       guard,
     }),
-  inject({ who, moment, nth = 1, withinUs = null, restartAfterUs, guard }, run) {
+  inject({ who, moment, nth = 1, withinUs = null, force = false, restartAfterUs, guard }, run) {
     if (moment === undefined)
       return run.eachProcess(who, (process) => {
         if (guard && !run.mayFail(process)) return run.noChange(`the failure guard protects ${process.name}`);
@@ -38,7 +44,11 @@ export const crash = defineFault({
         return hasStarted || run.noChange(`${process.name} was not running`);
       });
     return run.eachProcess(who, ({ address }) => {
-      run.aim({ effect: 'crash', address, moment, nth, restartAfterUs, guard }, withinUs, 'its moment did not come');
+      run.aim(
+        { effect: 'crash', address, moment, nth, restartAfterUs, guard, force },
+        withinUs,
+        'its moment did not come',
+      );
       return false;
     });
   },

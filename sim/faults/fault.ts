@@ -71,8 +71,11 @@ export interface FaultRun {
   noChange(why: string): false;
   /** Whether the system's failure guard allows this process to crash or leave. */
   mayFail(process: ProcessRecord): boolean;
-  /** The processes on each side now. `rest` means all that no side names. */
-  sides(selectors: readonly Selector[]): readonly AddressSet[];
+  /**
+   * The processes on each side now. `rest` means all that no side names.
+   * @param mustDiffer whether `any` leaves a process for each other side.
+   */
+  sides(selectors: readonly Selector[], mustDiffer?: boolean): readonly AddressSet[];
   /** Returns 0, because only affected messages count. @param why the report's text until then. */
   cut(cut: Unnumbered<Cut>, forUs: number | null, why: string): number;
   degrade(links: Unnumbered<Degradation>, forUs: number | null, why: string): number;
@@ -114,6 +117,8 @@ export interface CrashAim {
   readonly restartAfterUs: number | null;
   /** Whether it lets moments pass at which the system's failure guard protects the process. */
   readonly guard: boolean;
+  /** Whether it fires at the end of its wait, if the moment has not come. */
+  readonly force: boolean;
 }
 
 /** A fault that waits for a message between hosts that is not lost. */

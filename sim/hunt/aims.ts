@@ -10,6 +10,7 @@
  * | `one-way` | partitions and isolations block only one direction |
  * | `disk` | disks are slow for as long as faults may happen |
  *
+ * A crash whose moment does not come happens at the time that it had without its aim.
  * No fault ends later than `hunt.until` because of its aim.
  */
 import { indices } from '../base/collections.ts';
@@ -41,6 +42,8 @@ export interface AimSettings {
   readonly lateUs: number;
   /** The mean latency of the scenario, as a scale for its disks. */
   readonly latencyUs: number;
+  /** Whether an aimed crash happens even if its moment does not come. */
+  readonly forcesCrashes: boolean;
 }
 
 /** The maximum segment lifetime that TCP assumes (RFC 9293). */
@@ -90,7 +93,11 @@ function aimCrash(entry: RawMap, settings: AimSettings, random: Random): RawMap 
   if (crash.when === undefined && random.chance(0.7)) {
     // The next moment is nearly always the first of a series, so some crashes wait for a later one.
     const nth = random.pick([undefined, undefined, 2, 2, 3, 4]);
-    crash = withKey({ ...crash, when: drawMoment(settings, random) }, 'nth', nth);
+    crash = withKey(
+      { ...crash, when: drawMoment(settings, random), ...(settings.forcesCrashes && { force: true }) },
+      'nth',
+      nth,
+    );
   }
   const restartUs = restartUsOf(crash);
   if (restartUs !== null && random.chance(0.5))

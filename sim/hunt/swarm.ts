@@ -138,6 +138,7 @@ function aimSettings(scenario: RawMap, settings: HuntSettings, system: System, u
     untilUs,
     lateUs: settings.late ?? defaultLateUs(untilUs),
     latencyUs: latencyRange(scenario, settings)?.[1] ?? readMeanUs(DEFAULT_LATENCY),
+    forcesCrashes: isCorrected(atVersion(scenario.version), 'huntsForceCrashes'),
   };
 }
 

@@ -139,7 +139,8 @@ function countVerdicts(
   if (overdue > 0) counts.set(OVERDUE, (counts.get(OVERDUE) ?? 0) + overdue);
   const total = countValues(ended) + unserved + overdue;
   return Array.from(counts, ([verdict, count]) => {
-    const report = { verdict, ...verdictNamed(system, verdict), count, share: count / total };
+    const { good, description } = verdictNamed(system, verdict);
+    const report = { verdict, good, description, count, share: count / total };
     return isUnjudged(system, verdict)
       ? { ...report, description: NOT_JUDGED_MEANING, judged: false as const }
       : report;

@@ -26,6 +26,12 @@ export function deadlineWindow({ since, withinUs }: Deadline, origins: DeadlineO
   return sinceUs === null ? null : { sinceUs, deadlineUs: sinceUs + withinUs };
 }
 
+/** Operations that begin from this time on count for `progress` and `correct results`. */
+export function settledFromUs(requirement: Requirement, origins: DeadlineOrigins): number {
+  if ('withinUs' in requirement) return (deadlineStartUs(requirement.since, origins) ?? 0) + requirement.withinUs;
+  return requirement.kind === 'always' ? requirement.fromUs : 0;
+}
+
 /** The words after `within 1m of`. */
 export function deadlineStartText(since: DeadlineStart, format = formatDuration): string {
   if (since.kind === 'instant') return format(since.us);
@@ -55,6 +61,8 @@ export function overdueAfterUs({ overdue, system }: Pick<Plan, 'overdue' | 'syst
   return overdue?.[operation] ?? ownUs;
 }
 
-export function expectsProgress({ expect }: Pick<Plan, 'expect'>): boolean {
-  return expect.some(({ subject }) => subject.kind === 'property' && subject.name === PROGRESS);
+export function expectsProperty({ expect }: Pick<Plan, 'expect'>, name: string): boolean {
+  return expect.some(({ subject }) => subject.kind === 'property' && subject.name === name);
 }
+
+export const expectsProgress = (plan: Pick<Plan, 'expect'>) => expectsProperty(plan, PROGRESS);

@@ -42,6 +42,7 @@ export interface PlanParts extends Versioned {
   readonly sampleUs?: number;
   readonly measureFromUs?: number;
   readonly overdue?: Plan['overdue'];
+  readonly errorBudget?: Plan['errorBudget'];
 }
 
 /**
@@ -120,6 +121,7 @@ export function completePlan<P extends ProtocolTypes>(
     sampleUs: parts.sampleUs ?? defaultSampleUs(durationUs, nodes ?? participants.length),
     measureFromUs: parts.measureFromUs ?? 0,
     ...(parts.overdue !== undefined && { overdue: parts.overdue }),
+    ...(parts.errorBudget !== undefined && { errorBudget: parts.errorBudget }),
     ...(parts.uncorrected && { uncorrected: parts.uncorrected }),
   };
 }

@@ -52,6 +52,8 @@ export interface Plan<P extends ProtocolTypes = ProtocolTypes> extends Versioned
   readonly measureFromUs: number;
   /** From `overdue:`, in microseconds: for all operations, or by name. See `overdueAfterUs`. */
   readonly overdue?: number | Readonly<Record<string, number | undefined>>;
+  /** The share of new operations that `progress` allows to fail: of each kind, or by name. */
+  readonly errorBudget?: number | Readonly<Record<string, number | undefined>>;
   /** The files that the scenario names. */
   readonly files?: readonly ReadFile[];
   /** In a replay: what hosted code did. The run then needs the code only to leave the recording. */
@@ -81,6 +83,8 @@ export interface NetworkPlan {
   readonly bursts: BurstsPlan | null;
   /** Probability that a datagram arrives twice. */
   readonly duplicate: number;
+  /** From this time on, only faults lose or duplicate packets, or delay them beyond the mean. */
+  readonly calmUs?: number;
   /** Bits per second of each link, null for no limit. Packets on a link wait for each other. */
   readonly bandwidth: number | null;
   /**

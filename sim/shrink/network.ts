@@ -1,5 +1,6 @@
 /** Simpler networks. None is slower than before: that could break an assumption of the protocol. */
 
+import { isNoisy, roundToMilliseconds } from '../hunt/quantities.ts';
 import { latencyOf } from '../hunt/swarm.ts';
 import {
   asRawMap,
@@ -20,6 +21,7 @@ const IMPAIRMENTS = ['loss', 'duplicate', 'bandwidth', 'bursts', 'access', 'nat'
 function isRemovable(key: string, network: RawMap): boolean {
   const meanUs = readMeanUs(latencyOf(network));
   if (key === 'latency') return readMeanUs(latencyOf(withKey(network, key, undefined))) <= meanUs;
+  if (key === 'calm') return !isNoisy(network);
   if (key !== 'links') return IMPAIRMENTS.includes(key);
   const isBetter = (link: RawMap) =>
     readMeanUs(link.latency ?? latencyOf(network)) < meanUs ||
@@ -29,6 +31,14 @@ function isRemovable(key: string, network: RawMap): boolean {
 
 function withNetwork(scenario: RawMap, network: RawMap): RawMap {
   return withKey(scenario, 'network', Object.keys(network).length === 0 ? undefined : network);
+}
+
+export const readCalmUs = ({ network }: RawMap) => readDuration(asRawMap(network).calm);
+
+/** @param us the start of the calm phase; null for none. */
+export function withCalm(scenario: RawMap, us: number | null): RawMap {
+  const calm = us === null ? undefined : durationText(roundToMilliseconds(us));
+  return withNetwork(scenario, withKey(asRawMap(scenario.network), 'calm', calm));
 }
 
 /** Without all keys that can go, and with a constant latency. */

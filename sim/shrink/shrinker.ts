@@ -35,6 +35,7 @@ import { entriesOf, type RawMap, withEntries, withKey } from '../scenario/syntax
 import type { Candidate, FailingScenario } from './candidate.ts';
 import { countDistributions, countRates } from './chance.ts';
 import { Limits } from './limits.ts';
+import { readCalmUs } from './network.ts';
 import { SameBug } from './same-bug.ts';
 import { stepsFor } from './steps.ts';
 import { listRandomTargets } from './targets.ts';
@@ -190,6 +191,7 @@ function measureOrigins(plan: Plan, hasTime: HasTime): DeadlineOrigins {
 /** Without faults and churn, a deadline after the last fault counts from the start of the run. */
 function withoutLastFault(scenario: RawMap): RawMap {
   if (entriesOf(scenario, 'faults').length + entriesOf(scenario, 'churn').length > 0) return scenario;
+  if (readCalmUs(scenario) !== null) return scenario;
   const fromStart = (text: unknown) =>
     typeof text === 'string'
       ? text

@@ -17,6 +17,7 @@ import {
   withKey,
 } from '../scenario/syntax/raw.ts';
 import type { Candidate, FailingScenario } from './candidate.ts';
+import { readCalmUs, withCalm } from './network.ts';
 import { roundTo } from './smaller.ts';
 
 /** Faults and churn end after this many seconds. */
@@ -76,5 +77,7 @@ function scaleTimes(scenario: RawMap, untilUs: number, factor: number): RawMap {
   const part = (value: unknown) => (isRawMap(value) ? shorter(value) : value);
   let small = withEntries(scenario, ['churn'], (entry) => ({ until: durationText(untilUs), ...shorter(entry) }));
   small = withEntries(small, ['workload'], (entry) => mapValues(entry, part));
+  const calmUs = readCalmUs(scenario);
+  if (calmUs !== null) small = withCalm(small, Math.min(untilUs, calmUs * factor));
   return withEntries(small, ['faults', 'script'], shorter);
 }

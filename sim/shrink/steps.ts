@@ -31,7 +31,7 @@ import { explicitFaults } from './fault-rates.ts';
 import { integerSettings } from './limits.ts';
 import { materializeOperations } from './materialize.ts';
 import { explicitChurn, fewerFaults, fewerMembers, fewerNodes } from './members.ts';
-import { simplerNetwork, withPlainNetwork } from './network.ts';
+import { readCalmUs, simplerNetwork, withCalm, withPlainNetwork } from './network.ts';
 import { explicitPackets } from './packets.ts';
 import { fewerParticipants, simplerParticipants } from './participants.ts';
 import { smallRuns } from './small-runs.ts';
@@ -136,6 +136,7 @@ function truncateAt(scenario: RawMap, us: number): RawMap {
   const text = durationText(us);
   // The warm-up may be longer than the run now, and properties do not need it.
   let cut = withKeys(scenario, { measure: undefined, duration: text });
+  if ((readCalmUs(cut) ?? 0) >= us) cut = withCalm(cut, null);
   cut = withEntries(cut, TIMED, (entry) => ((readDuration(entry.at) ?? 0) < us ? clipWindow(entry, us) : null));
   cut = withEntries(cut, ['churn'], (entry) => clipWindow(entry, us));
   cut = withEntries(cut, ['workload'], (entry) =>
@@ -240,8 +241,7 @@ function* weakenings(entry: RawMap): Generator<RawMap> {
     const keys = Object.keys(value);
     if (keys.every((part) => part === 'nodes')) yield { ...entry, [key]: value.nodes };
     // A plain crash is easier to read than an aimed one.
-    if (value.when !== undefined)
-      yield { ...entry, [key]: withKeys(value, { when: undefined, nth: undefined, within: undefined }) };
+    if (key === 'crash' && value.when !== undefined) yield* plainCrashes(entry, value);
     for (const part of keys) {
       // The first key of a join names the process.
       const isKept = KEPT_PARTS.has(part) || FAULTS[key]?.keeps?.includes(part) || (key === 'join' && part === keys[0]);
@@ -259,6 +259,15 @@ function* weakenings(entry: RawMap): Generator<RawMap> {
         for (const inner of weakenings({ nodes: value.nodes })) yield { ...entry, [key]: { ...value, ...inner } };
     }
   }
+}
+
+/** A crash without its aim: when it is forced, and when it is armed. */
+function* plainCrashes(entry: RawMap, aimed: RawMap): Generator<RawMap> {
+  const crash = withKeys(aimed, { when: undefined, nth: undefined, within: undefined, force: undefined });
+  const atUs = readDuration(entry.at);
+  if (aimed.force === true && atUs !== null)
+    yield { at: durationText(atUs + (readDuration(aimed.within) ?? 0)), crash };
+  yield { ...entry, crash };
 }
 
 /** Without these parts a fault would be worse than in the original, and perhaps not tolerable. */
@@ -303,9 +312,11 @@ function* rounderTimes(scenario: RawMap, original: RawMap): Generator<RawMap> {
   }
 }
 
-/** Changes all times of faults and script; times above one second become whole milliseconds. */
+/** Changes the times of faults, script and calm phase; times above one second become whole milliseconds. */
 function mapTimes(scenario: RawMap, map: (us: number) => number): RawMap {
-  return withEntries(scenario, TIMED, (entry) => {
+  const calmUs = readCalmUs(scenario);
+  const moved = calmUs === null ? scenario : withCalm(scenario, Math.min(calmUs, Math.max(0, map(calmUs))));
+  return withEntries(moved, TIMED, (entry) => {
     const us = readDuration(entry.at);
     if (us === null) return entry;
     const goal = map(us);

@@ -155,6 +155,8 @@ function eventText({ kind, process, peer, subject, says, bornUs }: ObservedEvent
       return `${at}: the request to ${from} times out`;
     case 'action-end':
       return `the fault that began at ${formatDuration(bornUs)} ends`;
+    case 'calm':
+      return 'the calm phase begins';
     case 'connect':
       return `a connection from ${from} reaches ${at}`;
     case 'blocked':

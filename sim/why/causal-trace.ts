@@ -163,7 +163,8 @@ function scenarioSteps(step: RunStep): readonly ExplainedStep[] {
   if (step.facts.some(isFiring)) return [toExplainedStep(step) ?? []].flat();
   const facts = step.facts.filter((fact) => {
     if (fact.what === 'fault') return fact.changed > 0 || fact.lasts;
-    if (fact.what === 'event') return kind === 'action-end' || (kind === 'restart' && fact.event.kind === 'start');
+    if (fact.what === 'event')
+      return kind === 'action-end' || kind === 'calm' || (kind === 'restart' && fact.event.kind === 'start');
     return fact.what === 'input' && fact.input.kind === 'operation';
   });
   return facts.map((fact) => ({ step, fact }));

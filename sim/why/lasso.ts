@@ -99,7 +99,8 @@ function findEndOfStem(patterns: readonly Pattern[], runner: CounterfactualRunne
   const read = changing.filter(({ fields }) => fields.some((field) => readFields.has(field)));
   const rareUs = lastUs(changing.filter(isRare));
   const disturbance = runner.stepsBeforeFailure.findLast(
-    ({ event, facts }) => ['action-end', 'restart'].includes(event.kind) || facts.some(({ what }) => what === 'fault'),
+    ({ event, facts }) =>
+      ['action-end', 'calm', 'restart'].includes(event.kind) || facts.some(({ what }) => what === 'fault'),
   );
   const fromUs = Math.max(disturbance?.event.timeUs ?? 0, runner.question.us, isEarly(rareUs) ? rareUs : 0);
   const ends = [

@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { mapValues } from '../base/collections.ts';
 import { SECOND } from '../base/time.ts';
-import { isProgress } from '../contract/progress.ts';
+import { isBuiltInProperty } from '../contract/progress.ts';
 import { SetupError } from '../contract/system.ts';
 import { Simulation } from '../engine/simulation.ts';
 import { findFailures } from '../hunt/failure.ts';
@@ -98,7 +98,7 @@ function underLoad(plan: Plan, seed: string): Plan {
   const requirement = { kind: 'stable', withinUs: durationUs, since: { kind: 'instant', us: 0 } } as const;
   // The scenario's own deadlines could fall into this workload.
   const postponed = plan.expect.map((each) =>
-    'withinUs' in each.requirement && !isProgress(system, each.subject.name)
+    'withinUs' in each.requirement && !isBuiltInProperty(system, each.subject.name)
       ? { ...each, requirement: { ...requirement, kind: each.requirement.kind } }
       : each,
   );

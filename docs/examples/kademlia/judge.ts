@@ -27,7 +27,7 @@ export const judge: Judge<KademliaTypes, JudgeState> = {
     missed: { good: false, description: 'A live peer has the value, but the lookup did not find it.' },
     lost: { good: false, description: 'No live peer has the value any more.' },
     misplaced: { good: false, description: 'The closest peer did not get the value.' },
-    failed: { good: false, description: 'The closest peer did not confirm the value.' },
+    failed: { good: false, noResult: true, description: 'The closest peer did not confirm the value.' },
   },
 };
 

@@ -39,7 +39,7 @@ export const VERDICTS: Judge<ChordTypes, JudgeState>['verdicts'] = {
     description:
       'The returned peer is on the ring, but never owned the key during the operation; or the result is for another key or file.',
   },
-  failed: { good: false, description: 'No result: timeouts, no peer left to contact, or a full disk.' },
+  failed: { good: false, noResult: true, description: 'No result: timeouts, no peer left to contact, or a full disk.' },
   'false negative': {
     good: false,
     description:

@@ -38,14 +38,14 @@ export const VERDICTS: Judge<GossipTypes, JudgeState>['verdicts'] = {
   ghost: { good: false, description: 'The result contained a dead peer, or a file that the peer no longer has.' },
   accurate: { good: true, description: 'The estimate was less than 1 % from the mean of the live peers.' },
   inaccurate: { good: false, description: 'The estimate was further from the mean.' },
-  unanswered: { good: false, description: 'Too few peers were available for the quorum.' },
+  unanswered: { good: false, noResult: true, description: 'Too few peers were available for the quorum.' },
   done: { good: true, description: 'The folder was changed.' },
   unchanged: {
     good: true,
     description: 'There was nothing to do: the folder had the file already, or did not have it.',
   },
   lost: { good: false, description: 'The change was acknowledged, but not applied to the folder.' },
-  failed: { good: false, description: 'The peer refused the change, because its disk is full.' },
+  failed: { good: false, noResult: true, description: 'The peer refused the change, because its disk is full.' },
 };
 
 export function verdict(

@@ -38,7 +38,7 @@ export const VERDICTS = {
       'supernode had ever registered it.',
   },
   lost: { good: false, description: 'The registration was acknowledged, but no live supernode has it in its index.' },
-  failed: { good: false, description: 'There was no response, or the operation was refused.' },
+  failed: { good: false, noResult: true, description: 'There was no response, or the operation was refused.' },
 } as const;
 
 export function verdictOn(

@@ -38,11 +38,16 @@ export const VERDICTS = {
   },
   incomplete: {
     good: false,
+    noResult: true,
     description:
       '"Not found", though a live peer had the resource, but the answer said that not all superpeers had answered.',
   },
   lost: { good: false, description: 'The change was acknowledged, but no live superpeer has it in its index.' },
-  failed: { good: false, description: 'There was no response, the operation was refused, or a download failed.' },
+  failed: {
+    good: false,
+    noResult: true,
+    description: 'There was no response, the operation was refused, or a download failed.',
+  },
 } as const;
 
 export function verdictOn(

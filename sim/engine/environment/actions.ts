@@ -1,3 +1,4 @@
+import { isCorrected } from '../../contract/corrections.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
 import type {
   CrashAim,
@@ -13,12 +14,12 @@ import { actionDetail } from '../../scenario/label.ts';
 import type { AddressSet } from '../../scenario/names/address-set.ts';
 import type { Action, FaultRate, Selector, TimedAction } from '../../scenario/plan.ts';
 import { callSystem } from '../contract-violation.ts';
-import { ACTION, ACTION_END, FAULT_RATE, isMessage } from '../event-kind.ts';
+import { ACTION, ACTION_END, CALM, FAULT_RATE, isMessage } from '../event-kind.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
 import type { SnapshotOf } from '../part.ts';
 import { EnginePart } from '../part.ts';
 import type { ListedFault, ProcessRecord } from '../processes/process-record.ts';
-import { resolve, resolveSides } from '../processes/selection.ts';
+import { resolve, resolveDistinctSides, resolveSides } from '../processes/selection.ts';
 import { scheduleArrival } from './sampling.ts';
 
 /** How often a fault fired, and what it changed. A fault that changed nothing tested nothing. */
@@ -64,6 +65,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     plan.faultRates.forEach((rate, index) => {
       this.scheduleFaultRate(index, rate, rate.fromUs);
     });
+    if (plan.network.calmUs !== undefined) engine.schedule(plan.network.calmUs, CALM, -1, -1, 0, null);
   }
 
   /** Carries out one of the plan's actions, by its index. */
@@ -148,8 +150,10 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
     return this.engine.lifecycle.mayFail(process);
   }
 
-  sides(selectors: readonly Selector[]): readonly AddressSet[] {
-    return this.engine.choice('sides', resolveSides(selectors, this.engine.members, this.engine.streams.faults));
+  sides(selectors: readonly Selector[], mustDiffer = false): readonly AddressSet[] {
+    const { engine } = this;
+    const draw = mustDiffer && isCorrected(this.plan, 'partitionsSeparate') ? resolveDistinctSides : resolveSides;
+    return engine.choice('sides', draw(selectors, engine.members, engine.streams.faults));
   }
 
   cut(cut: Unnumbered<Cut>, forUs: number | null, why: string): number {
@@ -223,6 +227,12 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
         : activeFaults.end(payload as ListedFault, processes[target]);
     if (target < 0) this.engine.transfers.onNetworkChange();
     if (hasChanged) this.engine.recordDisturbance();
+  }
+
+  onCalm(): void {
+    this.engine.network.path.isCalm = true;
+    this.engine.transfers.onNetworkChange();
+    this.engine.recordDisturbance();
   }
 
   private joinMany(args: Readonly<Record<string, unknown>>, count: number): number {

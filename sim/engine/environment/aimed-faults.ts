@@ -7,7 +7,7 @@ import { type Moment, momentText } from '../../faults/moment.ts';
 import { restartText } from '../../faults/parts.ts';
 import type { ActionDetail } from '../../scenario/label.ts';
 import { contains } from '../../scenario/names/address-set.ts';
-import { ACTION_END } from '../event-kind.ts';
+import { ACTION_END, FORCE } from '../event-kind.ts';
 import { EnginePart, type SnapshotOf } from '../part.ts';
 
 /** An aim with the index of its fault's tally, and the last time at which it may fire. */
@@ -41,6 +41,8 @@ export class AimedFaults<P extends ProtocolTypes> extends EnginePart<P> {
     const aim = { ...armed, event: this.engine.events };
     if (aim.effect === 'crash') this.crashes = [...this.stillWaiting(this.crashes), aim];
     else this.messageFaults = [...this.stillWaiting(this.messageFaults), aim];
+    if (aim.effect === 'crash' && aim.force)
+      this.engine.schedule(aim.untilUs - this.engine.nowUs, FORCE, aim.address, -1, 0, null);
   }
 
   private stillWaiting<Aim>(armed: readonly Waiting<Aim>[]): readonly Waiting<Aim>[] {
@@ -55,7 +57,7 @@ export class AimedFaults<P extends ProtocolTypes> extends EnginePart<P> {
    * @returns whether it has crashed.
    */
   crashAt(address: Address, moment: Moment, lost: readonly Effect<P>[] = []): boolean {
-    const { nowUs, processes, lifecycle, activeFaults } = this.engine;
+    const { nowUs, processes, lifecycle } = this.engine;
     const process = processes[address];
     const waits = (each: Armed<CrashAim>) =>
       each.address === address &&
@@ -69,13 +71,8 @@ export class AimedFaults<P extends ProtocolTypes> extends EnginePart<P> {
     const others = this.crashes.filter((each) => each !== aim);
     this.crashes = others.map((each) => (waits(each) ? { ...each, nth: each.nth - 1 } : each));
     if (aim === undefined) return false;
-    lifecycle.crash(
-      process,
-      lost.some(({ kind }) => kind === 'save'),
-    );
-    activeFaults.start({ kind: 'crash' }, process, aim.restartAfterUs);
-    const label = `crash ${process.name} ${momentText(moment)}${restartText(aim.restartAfterUs)}`;
-    this.recordFiring(aim, label, { kind: 'crash', target: process.name });
+    const losesWrite = lost.some(({ kind }) => kind === 'save');
+    this.crash(aim, momentText(moment), losesWrite);
     return true;
   }
 
@@ -97,6 +94,25 @@ export class AimedFaults<P extends ProtocolTypes> extends EnginePart<P> {
     if ('message' in input && this.crashAt(address, { point: 'received', subject: input.message.kind })) return;
     for (const subject of this.selectorsOf(address))
       if (!selectedBefore.includes(subject) && this.crashAt(address, { point: 'became', subject })) return;
+  }
+
+  /** Fires a crash with `force` whose moment has not come. */
+  onForce(address: Address): void {
+    const { nowUs, processes, lifecycle } = this.engine;
+    const aim = this.crashes.find((each) => each.force && each.address === address && each.untilUs === nowUs);
+    if (aim === undefined) return;
+    this.crashes = this.crashes.filter((each) => each !== aim);
+    const process = processes[address];
+    if (process.live && (!aim.guard || lifecycle.mayFail(process))) this.crash(aim, 'without its moment', false);
+  }
+
+  private crash(aim: Waiting<CrashAim>, when: string, losesWrite: boolean): void {
+    const { processes, lifecycle, activeFaults } = this.engine;
+    const process = processes[aim.address];
+    lifecycle.crash(process, losesWrite);
+    activeFaults.start({ kind: 'crash' }, process, aim.restartAfterUs);
+    const label = `crash ${process.name} ${when}${restartText(aim.restartAfterUs)}`;
+    this.recordFiring(aim, label, { kind: 'crash', target: process.name });
   }
 
   // --- Messages ---

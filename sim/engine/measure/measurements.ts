@@ -1,11 +1,14 @@
+import { CORRECT_RESULTS } from '../../contract/correct-results.ts';
+import { isCorrected } from '../../contract/corrections.ts';
 import type { RunSummary, RunTotals } from '../../contract/metrics.ts';
-import { isProgress, PROGRESS, PROGRESS_PROPERTY } from '../../contract/progress.ts';
+import { isBuiltInProperty, PROGRESS, propertiesOf } from '../../contract/progress.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { Property } from '../../contract/system.ts';
 import { callSystem, checkDeclared } from '../contract-violation.ts';
 import type { Engine } from '../engine.ts';
 import type { SnapshotOf } from '../part.ts';
 import { EnginePart } from '../part.ts';
+import { CorrectResults } from './correct-results.ts';
 import { Monitors, type PropertyMonitor } from './monitors.ts';
 import { Progress } from './progress.ts';
 import { Series } from './series.ts';
@@ -18,6 +21,8 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
   readonly monitors: Monitors<P>;
   /** Null unless the scenario expects progress. */
   readonly progress: Progress<P> | null;
+  /** Null unless the scenario expects correct results. */
+  readonly correctResults: CorrectResults<P> | null;
   readonly series: Series;
   /** Whether to check properties after each event, or every `checkUs`. */
   readonly checkEachEvent: boolean;
@@ -42,16 +47,14 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
     this.samplesGauges = gauges || expect.some(({ subject }) => Object.hasOwn(system.metrics, subject.name));
     this.series = new Series(sampleUs);
     this.checkEachEvent = check === 'event' || (check === 'auto' && engine.processes.length <= 128);
-    const expected = expect.find(({ subject }) => subject.kind === 'property' && isProgress(system, subject.name));
-    this.progress = expected === undefined ? null : new Progress(engine, expected.requirement);
-    const builtIn: Property<P> = {
-      ...PROGRESS_PROPERTY,
-      check: () => this.progress?.check() ?? null,
-      touchedBy: () => false,
-    };
-    const properties = [...watched].map(
-      (name) => [name, isProgress(system, name) ? builtIn : system.properties[name]] as const,
+    const [progress, results] = [PROGRESS, CORRECT_RESULTS].map((name) =>
+      expect.find(
+        ({ subject }) => subject.kind === 'property' && subject.name === name && isBuiltInProperty(system, name),
+      ),
     );
+    this.progress = progress === undefined ? null : new Progress(engine, progress.requirement);
+    this.correctResults = results === undefined ? null : new CorrectResults(engine, results.requirement);
+    const properties = [...watched].map((name) => [name, this.findProperty(name)] as const);
     this.monitors = new Monitors(properties, this.checkEachEvent);
     this.checkUs = typeof check === 'number' ? check : Math.max(1, Math.round(durationUs / 100));
     this.nextCheckUs = this.checkEachEvent || watched.size === 0 ? Infinity : this.checkUs;
@@ -59,11 +62,34 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
     this.updateNext();
   }
 
+  private findBuiltIn(name: string): Progress<P> | CorrectResults<P> | null {
+    if (name === PROGRESS) return this.progress;
+    return name === CORRECT_RESULTS ? this.correctResults : null;
+  }
+
+  private findProperty(name: string): Property<P> {
+    const property = propertiesOf(this.engine.plan.system)[name];
+    const builtIn = this.findBuiltIn(name);
+    return builtIn === null ? property : { ...property, check: () => builtIn.check(), touchedBy: () => false };
+  }
+
   /** The results for the properties so far. */
   get watches(): readonly PropertyMonitor[] {
-    const { all } = this.monitors;
-    const untested = this.progress?.whyUntested() ?? null;
-    return untested === null ? all : all.map((each) => (each.name === PROGRESS ? { ...each, untested } : each));
+    return this.monitors.all.map((monitor) => {
+      const untested = this.whyUntested(monitor.name);
+      return untested === null ? monitor : { ...monitor, untested };
+    });
+  }
+
+  private whyUntested(name: string): string | null {
+    const { plan, world, judgeState, contractViolation } = this.engine;
+    const builtIn = this.findBuiltIn(name);
+    if (builtIn !== null) return builtIn.whyUntested();
+    if (contractViolation !== null || !isCorrected(plan, 'skippedChecksAreUndecided')) return null;
+    return callSystem(
+      `the property "${name}"`,
+      () => plan.system.properties[name].whyUntested?.(world, judgeState) ?? null,
+    );
   }
 
   /** Called after the first processes have started. */
@@ -178,6 +204,7 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
     return {
       monitors: this.monitors.snapshot(),
       progress: this.progress?.snapshot(),
+      correctResults: this.correctResults?.snapshot(),
       series: this.series.snapshot(),
       nextCheckUs,
       nextSampleUs,
@@ -188,6 +215,7 @@ export class Measurements<P extends ProtocolTypes> extends EnginePart<P> {
   restore(state: SnapshotOf<Measurements<P>>): void {
     this.monitors.restore(state.monitors);
     if (state.progress !== undefined) this.progress?.restore(state.progress);
+    if (state.correctResults !== undefined) this.correctResults?.restore(state.correctResults);
     this.series.restore(state.series);
     this.nextCheckUs = state.nextCheckUs;
     this.nextSampleUs = state.nextSampleUs;

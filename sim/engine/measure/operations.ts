@@ -26,6 +26,7 @@ export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
     const record = engine.history.begin(operation, issuer, engine.nowUs, engine.current, engine.judgeState, scripted);
     engine.measurements.monitors.touchOperations();
     engine.measurements.progress?.onBegin(record);
+    engine.measurements.correctResults?.onBegin();
     if (engine.plan.system.judge.begins?.(operation) ?? true) engine.observe({ kind: 'began', record });
     engine.observer?.began?.(record as OperationRecord);
     return record.id;
@@ -53,6 +54,7 @@ export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
   private ended(record: EndedRecord<P>): void {
     const { fingerprint, counters, observer, measurements } = this.engine;
     measurements.progress?.onEnd(record);
+    measurements.correctResults?.onEnd(record);
     const { verdict, formerly, measures } = record.judgement;
     fingerprint.mix(counters.tally(formerly ?? verdict).hash);
     if (measures !== undefined) for (const name in measures) fingerprint.mixNumber(measures[name]);

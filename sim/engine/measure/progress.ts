@@ -2,7 +2,8 @@
  * Checks the property `progress`. It is false while
  * - an operation at a running process is overdue, or
  * - one kind of operation keeps failing for longer than a single operation may wait, or
- * - the run has ended, and all new operations have failed, or all processes have died.
+ * - the run has ended, and all new operations have failed, or more of one kind than the
+ *   scenario's `errorBudget` allows, or all processes have died.
  *
  * Operations may fail during faults. So only *new* operations count as failures or successes: those
  * that began in the **window**, the time in which the scenario expects progress. Each fault moves
@@ -15,7 +16,7 @@ import { PROGRESS } from '../../contract/progress.ts';
 import type { Address, Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { Violation } from '../../contract/violation.ts';
 import type { OperationRecord } from '../../contract/world.ts';
-import { deadlineStartUs, overdueAfterUs } from '../../scenario/deadlines.ts';
+import { overdueAfterUs, settledFromUs } from '../../scenario/deadlines.ts';
 import type { Requirement } from '../../scenario/plan.ts';
 import type { Engine } from '../engine.ts';
 import { EnginePart } from '../part.ts';
@@ -37,15 +38,24 @@ interface Streak {
   readonly processes: readonly Address[];
 }
 
+/** The operations of one kind that have ended. */
+interface Tally {
+  readonly ended: number;
+  readonly failed: number;
+  /** The streak of the last failure, even if a success has ended it. */
+  readonly last: Streak | null;
+}
+
 /** The results of the operations that began in the window. */
 export interface Window {
   readonly fromUs: number;
   readonly hasSuccess: boolean;
   readonly failures: number;
   readonly streaks: Readonly<Record<string, Streak | null>>;
+  readonly tallies: Readonly<Record<string, Tally>>;
 }
 
-const emptyWindow = (fromUs: number): Window => ({ fromUs, hasSuccess: false, failures: 0, streaks: {} });
+const emptyWindow = (fromUs: number): Window => ({ fromUs, hasSuccess: false, failures: 0, streaks: {}, tallies: {} });
 
 export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
   /** No operation becomes overdue before this time. Infinity while one is overdue already. */
@@ -58,7 +68,7 @@ export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
   constructor(engine: Engine<P>, requirement: Requirement) {
     super(engine);
     this.requirement = requirement;
-    this.window = emptyWindow(this.windowStartUs());
+    this.window = emptyWindow(settledFromUs(requirement, engine));
   }
 
   check(): Violation | null {
@@ -81,7 +91,20 @@ export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
     // A workload for each process ends with its process, and then has no failures.
     const hasClients = plan.workload.some(({ untilUs, count }) => count === null && untilUs >= plan.durationUs);
     const hasDiedOut = finished && hasSuccess && hasClients && members.live.length === 0;
-    return hasDiedOut ? { message: 'no process is left to serve the workload', processes: [] } : null;
+    if (hasDiedOut) return { message: 'no process is left to serve the workload', processes: [] };
+    return finished ? this.checkErrorBudget() : null;
+  }
+
+  /** The budget is rounded up, so that one failure among a few operations exceeds only 0%. */
+  private checkErrorBudget(): Violation | null {
+    const { errorBudget } = this.engine.plan;
+    for (const [kind, { ended, failed, last }] of Object.entries(this.window.tallies)) {
+      const share = typeof errorBudget === 'number' ? errorBudget : errorBudget?.[kind];
+      if (share === undefined || last === null || (failed - 1) / ended < share) continue;
+      const excess = `${kind} exceeds its error budget (${failed} of ${ended} failed)`;
+      return { message: `${excess}: the last verdict is "${last.verdict}"`, processes: last.processes };
+    }
+    return null;
   }
 
   /** Why the run so far is no evidence of progress, even without a violation; null if it is. */
@@ -137,26 +160,23 @@ export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
     const isSuccess = plan.system.judge.verdicts[verdict]?.good === true;
     const { length = 0, firstUs = nowUs } = window.streaks[kind] ?? {};
     const streak = isSuccess ? null : { length: length + 1, firstUs, lastUs: nowUs, verdict, processes };
+    const { ended = 0, failed = 0, last = null } = window.tallies[kind] ?? {};
+    const tally = { ended: ended + 1, failed: failed + Number(!isSuccess), last: streak ?? last };
     this.window = {
       fromUs: window.fromUs,
       hasSuccess: window.hasSuccess || isSuccess,
       failures: window.failures + Number(!isSuccess),
       streaks: { ...window.streaks, [kind]: streak },
+      tallies: { ...window.tallies, [kind]: tally },
     };
     this.touch();
   }
 
   private moveWindow(): void {
-    const fromUs = this.windowStartUs();
+    const fromUs = settledFromUs(this.requirement, this.engine);
     if (fromUs === this.window.fromUs) return;
     this.window = emptyWindow(fromUs);
     this.touch();
-  }
-
-  private windowStartUs(): number {
-    const { requirement, engine } = this;
-    if ('withinUs' in requirement) return (deadlineStartUs(requirement.since, engine) ?? 0) + requirement.withinUs;
-    return requirement.kind === 'always' ? requirement.fromUs : 0;
   }
 
   private overdueFromUs(record: OperationRecord<P>): number {

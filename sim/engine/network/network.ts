@@ -117,7 +117,7 @@ export class Network {
    */
   link(from: Address, to: Address, isUsed = true): Link {
     const base = this.baseLink(from, to);
-    if (this.rules.length === 0 && this.degradations.length === 0) return base;
+    if (this.rules.length === 0 && this.degradations.length === 0 && !this.path.isCalm) return base;
     const link = this.scratch;
     link.latency = base.latency;
     link.loss = base.loss;
@@ -132,6 +132,10 @@ export class Network {
       if (inRounds) continue;
       if (rule.latency !== undefined) link.latency = rule.latency;
       if (rule.bandwidth !== undefined) link.bandwidth = rule.bandwidth;
+    }
+    if (this.path.isCalm) {
+      link.loss = 0;
+      link.duplicate = 0;
     }
     for (const degradation of this.degradations) {
       if (!affects(degradation, from, to)) continue;
@@ -148,7 +152,7 @@ export class Network {
   meanLoss(from: Address, to: Address): number {
     const { bursts } = this.plan;
     const { loss } = this.link(from, to, false);
-    return bursts === null ? loss : 1 - ((1 - loss) * bursts.end) / (bursts.begin + bursts.end);
+    return bursts === null || this.path.isCalm ? loss : 1 - ((1 - loss) * bursts.end) / (bursts.begin + bursts.end);
   }
 
   /** Without link rules and faults. */
@@ -179,6 +183,7 @@ export class Network {
   /** Draws the delay of a packet, including the wait for bandwidth. */
   delayUs(link: Link, from: Address, to: Address, bytes: number, nowUs: number): number {
     let delayUs = this.random.sampleUs(link.latency);
+    if (this.path.isCalm) delayUs = Math.min(delayUs, calmLimitUs(link.latency));
     for (const degradation of this.degradations) {
       if (degradation.extraLatency !== null && affects(degradation, from, to)) {
         delayUs += this.random.sampleUs(degradation.extraLatency);
@@ -289,6 +294,11 @@ export class Network {
     this.path.restore(state.path);
     this.updateUniformDelay();
   }
+}
+
+/** The longest latency in the calm phase: the mean, or the minimum if the mean is infinite. */
+function calmLimitUs(latency: Distribution): number {
+  return latency.kind === 'pareto' && latency.shape <= 1 ? latency.minimumUs : Math.round(meanUs(latency));
 }
 
 function copyRule({ rule, from, to }: ResolvedLinkRule): ResolvedLinkRule {

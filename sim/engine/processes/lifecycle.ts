@@ -151,7 +151,9 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     const { engine } = this;
     // An earlier effect of the same step may have ended it.
     if (!process.live || engine.follower?.defer({ kind: 'stop', process: process.address, how: status })) return;
-    const saving = process.write === null && !losesWrite ? {} : ({ wasSaving: true } as const);
+    const waiting = process.held?.[0]?.input;
+    const { confirmedState } = waiting?.kind === 'rest' ? waiting : engine.machines;
+    const saving = process.write === null && !losesWrite ? {} : ({ wasSaving: true, confirmedState } as const);
     engine.members.ended(process, status, engine.nowUs);
     engine.activeFaults.clear('pause', process);
     engine.timers.clear(process.address);
@@ -200,13 +202,14 @@ export class Lifecycle<P extends ProtocolTypes> extends EnginePart<P> implements
     const next = held.shift();
     if (held.length === 0) process.held = null;
     else this.scheduleHeld(process);
-    if (next?.input.kind === 'rest') this.engine.machines.carryOut(target, next.input.effects);
+    if (next?.input.kind === 'rest') this.engine.machines.carryOut(target, next.input);
     else if (next !== undefined) this.engine.machines.step(target, next.input);
   }
 
   /** The process waits for a slow disk, and carries out the rest of its effects afterwards. */
   waitForDisk(process: ProcessRecord<P>, latencyUs: number, data: unknown, effects: readonly Effect<P>[]): void {
-    process.held = [{ input: { kind: 'rest', effects }, timerId: -1 }, ...(process.held ?? [])];
+    const { confirmedState } = this.engine.machines;
+    process.held = [{ input: { kind: 'rest', effects, confirmedState }, timerId: -1 }, ...(process.held ?? [])];
     const result = afterWrite(process.disk, process.durable, data);
     process.write = this.engine.schedule(latencyUs, SAVED, process.address, -1, process.incarnation, result);
   }

@@ -12,7 +12,7 @@ import type { Engine } from '../engine.ts';
 import { EnginePart } from '../part.ts';
 import { deepFreeze, freezeAndCheck } from './freeze.ts';
 import { EngineHosting } from './hosting.ts';
-import { HOLDING, type ProcessRecord } from './process-record.ts';
+import { HOLDING, type ProcessRecord, type RestOfStep } from './process-record.ts';
 
 const SAVING = { point: 'saving', subject: null } as const;
 
@@ -25,6 +25,8 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
   readonly context: EngineContext<P> = new EngineContext(this.engine);
   /** The input of that step; null at a start. */
   input: Input<P> | null = null;
+  /** The state before that step, until the step responds to a client or a request. Then the new one. */
+  confirmedState: P['State'] = null;
   private readonly judgesEffects = this.engine.plan.system.judge.observeEffect !== undefined;
 
   /** The first state of a process. Its effects wait for `carryOut`. */
@@ -37,6 +39,7 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
       throw this.wrapError(error, 'start');
     }
     this.checkState(state, 'start');
+    this.confirmedState = state;
     return state;
   }
 
@@ -61,6 +64,7 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
     this.enter(address, input);
     const selectedBefore = aimedFaults.hasCrashes ? aimedFaults.selectorsOf(address) : null;
     const before = table.states[address];
+    this.confirmedState = before;
     let after: P['State'];
     try {
       after = table.machines[address].handle(before, input, this.context);
@@ -87,11 +91,12 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   /** Carries out the effects of the last step, in order. Only an exit comes last. */
-  carryOut(address: Address, rest?: readonly Effect<P>[]): void {
+  carryOut(address: Address, rest?: RestOfStep<P>): void {
     const { observer, freeze, transport, lifecycle, processes, aimedFaults } = this.engine;
     const { hasCrashes } = aimedFaults;
-    const rows = rest ?? this.context.rows;
-    const count = rest?.length ?? this.context.count;
+    const rows = rest?.effects ?? this.context.rows;
+    const count = rest?.effects.length ?? this.context.count;
+    if (rest !== undefined) this.confirmedState = rest.confirmedState;
     let exit: string | null = null;
     for (let i = 0; i < count; i++) {
       const effect = rows[i];
@@ -145,6 +150,7 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
         break;
       }
       case 'reply':
+        this.confirmedState = engine.table.states[address];
         transport.reply(address, target, this.messageOf(effect));
         break;
       case 'setTimer':
@@ -156,6 +162,7 @@ export class Machines<P extends ProtocolTypes> extends EnginePart<P> {
         timers.cancel(address, name, target);
         break;
       case 'complete':
+        this.confirmedState = engine.table.states[address];
         engine.operations.complete(address, target, value as P['Outcome']);
         break;
       case 'multicast':

@@ -69,9 +69,11 @@ export interface HeldInput<P extends ProtocolTypes> {
 }
 
 /** The effects that come after a write to a slow disk. */
-interface RestOfStep<P extends ProtocolTypes> {
+export interface RestOfStep<P extends ProtocolTypes> {
   readonly kind: 'rest';
   readonly effects: readonly Effect<P>[];
+  /** See `Machines.confirmedState`. */
+  readonly confirmedState: P['State'];
 }
 
 /** The process is not live and receives nothing. */

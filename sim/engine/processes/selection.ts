@@ -24,6 +24,31 @@ export function resolveSides(sides: readonly Selector[], members: Members, rando
   });
 }
 
+/**
+ * The sides of a partition. If a draw leaves a side without a process of its own, as `any 2` does
+ * with two nodes, `any` is drawn again: without replacement, and at most so many that one remains
+ * for each other side.
+ */
+export function resolveDistinctSides(sides: readonly Selector[], members: Members, random: Random): AddressSet[] {
+  const drawn = resolveSides(sides, members, random);
+  const sideOf = (address: Address) => drawn.findIndex(({ addresses }) => addresses.has(address));
+  if (drawn.every(({ addresses }, i) => [...addresses].some((address) => sideOf(address) === i))) return drawn;
+  const terms = sides.flat();
+  const named = new Set(terms.flatMap((term) => (term.kind === 'any' ? [] : resolveTerm(term, members, random))));
+  let free = withoutExternal(members.live, members).filter((address) => !named.has(address));
+  let waiting = terms.filter(({ kind }) => kind === 'any' || kind === 'rest').length;
+  if (free.length < waiting) return drawn;
+  const redraw = (term: SelectorTerm): Selector => {
+    if (term.kind !== 'any') return [term];
+    waiting--;
+    const chosen = new Set(sample(free, Math.min(term.count, free.length - waiting), random));
+    free = free.filter((address) => !chosen.has(address));
+    return [...chosen].map((address) => ({ kind: 'range', from: address, to: address }));
+  };
+  const redrawn = sides.map((side) => side.flatMap(redraw));
+  return resolveSides(redrawn, members, random);
+}
+
 /** Whether the selector includes future processes. */
 function isOpenEnded(selector: Selector): boolean {
   return selector.some((term) => term.kind === 'all' || term.kind === 'rest');

@@ -4,7 +4,7 @@ import type { LinkRule } from '../plan.ts';
 import { access, bursts, matrix, nat, plane } from './path.ts';
 import { ends, resolveEnds } from './selectors.ts';
 import { oneOrMore } from './shapes.ts';
-import { settings, zBandwidth, zDistribution, zPeriod, zProbability, zSelector } from './units.ts';
+import { settings, zBandwidth, zDistribution, zDuration, zPeriod, zProbability, zSelector } from './units.ts';
 
 const requests = settings({
   transport: z
@@ -70,6 +70,11 @@ export const network = settings({
       'shared (default): files and other messages of more than 1,500 bytes share an access link fairly, as with TCP, and small messages overtake them. queued: first in, first out.',
     ),
   bursts: bursts.optional(),
+  calm: zDuration
+    .optional()
+    .describe(
+      'The start of the calm phase: no more loss, duplicates, or latencies above the mean. Deadlines count it as a fault.',
+    ),
   access: oneOrMore(access, 'a map with up and down')
     .prefault([])
     .describe('The bandwidth of access links. In a list, for each direction the last match wins.'),

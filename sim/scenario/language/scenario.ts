@@ -10,7 +10,7 @@ import { network } from './network.ts';
 import { type ParticipantsSettings, participants } from './participants.ts';
 import { play } from './play.ts';
 import { oneOrMore } from './shapes.ts';
-import { settings, zDuration, zPeriod } from './units.ts';
+import { settings, zDuration, zPeriod, zProbability } from './units.ts';
 
 /**
  * The schema for scenarios of one system, with its settings, traits, operations, properties and
@@ -73,6 +73,7 @@ export function scenarioSchema(system: System) {
       .prefault([])
       .describe('Assertions about properties and metrics. The run passes if all of them hold.'),
     overdue: overdue(system).optional(),
+    errorBudget: errorBudget(system).optional(),
     check: z
       .union([z.enum(['auto', 'event']), zPeriod], expecting('auto, event, or a duration such as 100ms'))
       .default('auto')
@@ -107,16 +108,32 @@ function participantsKey(system: System): Record<string, z.ZodType> {
   return schema === null ? {} : { participants: schema.optional() };
 }
 
-function overdue({ operations }: System) {
-  const never = z.literal('never').transform(() => Infinity);
-  const bound = z.union([zPeriod, never], expecting('a duration such as 30s, or never'));
+/** A map from the names of operations to a bound. */
+function boundsByOperation({ operations }: System, bound: z.ZodType<number>) {
   const names = Object.keys(operations).filter((name) => operations[name].step !== true);
   const byName = names.map(
     (name) => [name, bound.optional().describe(`The bound for ${operations[name].plural}.`)] as const,
   );
+  return settings(Object.fromEntries(byName));
+}
+
+function errorBudget(system: System) {
   return z
     .union(
-      [zPeriod, never, settings(Object.fromEntries(byName))],
+      [zProbability, boundsByOperation(system, zProbability)],
+      expecting('a share such as 5%, or a map from operations to shares'),
+    )
+    .describe(
+      'The share of new operations that `progress` allows to fail: of each kind, or by name. Default: no bound.',
+    );
+}
+
+function overdue(system: System) {
+  const never = z.literal('never').transform(() => Infinity);
+  const bound = z.union([zPeriod, never], expecting('a duration such as 30s, or never'));
+  return z
+    .union(
+      [zPeriod, never, boundsByOperation(system, bound)],
       expecting('a duration such as 30s, never, or a map from operations to these'),
     )
     .describe(

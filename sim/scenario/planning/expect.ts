@@ -1,5 +1,7 @@
 import { formatDuration } from '../../base/time.ts';
-import { isProgress, PROGRESS } from '../../contract/progress.ts';
+import { CORRECT_RESULTS } from '../../contract/correct-results.ts';
+import { hasJudge } from '../../contract/no-judge.ts';
+import { isBuiltInProperty } from '../../contract/progress.ts';
 import type { System } from '../../contract/system.ts';
 import { type DeadlineOrigins, deadlineStartUs } from '../deadlines.ts';
 import { type ExpectSettings, type MetricSettings, metricKey } from '../language/expect.ts';
@@ -102,24 +104,27 @@ function refuseLastFault(path: Path, draft: ScenarioDraft): void {
   draft.contradiction(path, expected, 'for example: eventually by 5m');
 }
 
-/** Progress is checked in one window. At a single moment, even a dead system has no overdue operation. */
-export function checkProgress(
+/** Each is checked in one window. At a single moment, even a dead system has no overdue operation. */
+export function checkBuiltInProperties(
   entries: readonly { entry: ExpectSettings; path: Path }[],
   system: System,
   draft: ScenarioDraft,
 ): void {
-  if (!isProgress(system, PROGRESS)) return;
-  const found = entries.flatMap(({ entry: { [PROGRESS]: settings }, path }) =>
-    settings !== undefined && 'kind' in settings ? [{ kind: settings.kind, path: [...path, PROGRESS] }] : [],
-  );
-  for (const [index, { kind, path }] of found.entries()) {
-    if (index > 0) draft.contradiction(path, 'only one expectation of progress');
-    else if (kind === 'eventually' || kind === 'sometimes' || kind === 'never')
+  const seen = new Set<string>();
+  for (const { entry, path } of entries) {
+    const [[name, settings]] = Object.entries(entry);
+    if (!('kind' in settings) || !isBuiltInProperty(system, name)) continue;
+    const here = [...path, name];
+    if (seen.has(name)) draft.contradiction(here, `only one expectation of ${name}`);
+    else if (name === CORRECT_RESULTS && !hasJudge(system))
+      draft.contradiction(here, `no expectation of ${name}, because ${system.name} has no judge (test oracle)`);
+    else if (['eventually', 'sometimes', 'never'].includes(settings.kind))
       draft.contradiction(
-        path,
-        'stable, always or violated, because progress needs a period of time',
+        here,
+        'stable, always or violated, because this property needs a period of time',
         'for example: stable within 30s of the last fault',
       );
+    seen.add(name);
   }
 }
 

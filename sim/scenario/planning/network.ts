@@ -21,6 +21,7 @@ export function networkPlan(network: NetworkSettings, draft: ScenarioDraft): Net
     ...baseNetworkPlan(network),
     latency: distances === null || saysLatency ? latency : { kind: 'constant', us: 0 },
     distances,
+    ...(network.calm !== undefined && { calmUs: draft.instant(['network', 'calm'], network.calm) }),
     ...((network.transfers ?? byDefault) === 'queued' ? { transfers: 'queued' } : {}),
     regions: regions === undefined ? null : regionsPlan(regions, draft),
   };

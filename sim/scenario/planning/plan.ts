@@ -12,7 +12,7 @@ import { isEarlier } from '../version.ts';
 import { disturbanceEnds, planActions, timedEntries } from './actions.ts';
 import { churnPlan } from './churn.ts';
 import type { ScenarioDraft } from './draft.ts';
-import { checkProgress, planExpectations, requiredExpectations } from './expect.ts';
+import { checkBuiltInProperties, planExpectations, requiredExpectations } from './expect.ts';
 import { networkPlan } from './network.ts';
 import { expandParticipants } from './participants.ts';
 
@@ -25,6 +25,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   const ends = [...disturbanceEnds({ actions, faultRates }), ...churn.map((each) => each.untilUs)];
   // A hunt draws the times of its faults, and leaves room for the deadlines.
   if (settings.hunt?.faults?.length) ends.push(0);
+  if (settings.network.calm !== undefined) ends.push(settings.network.calm);
   const lastFaultUs = ends.length === 0 ? null : Math.max(...ends);
   checkPeriod('sample', settings.sample, draft);
   checkPeriod('check', settings.check, draft);
@@ -43,7 +44,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   const workloadEndUs = plannedWorkloadEndUs({ workload, actions, durationUs: draft.durationUs });
   const planned = { lastDisturbanceUs: lastFaultUs, workloadEndUs };
   const entries = draft.entries('expect', settings.expect);
-  checkProgress(entries, system, draft);
+  checkBuiltInProperties(entries, system, draft);
   const expected = entries.flatMap(({ entry, path }) => planExpectations(entry, path, planned, system, draft));
   const plan = completePlan(system, configuration, {
     ...setup,
@@ -56,6 +57,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     supervise: [settings.supervise].flat().map(({ nodes, after }) => ({ who: nodes, afterUs: after })),
     expect: [...expected, ...requiredExpectations(system, expected, draft)],
     overdue: settings.overdue,
+    errorBudget: settings.errorBudget,
     check: settings.check,
     strict: settings.strict,
     ...(settings.sample === undefined ? {} : { sampleUs: settings.sample }),

@@ -21,6 +21,8 @@ export class Path {
   readonly accessLinks: AccessLinks | null;
   /** The streams that packets draw from. */
   readonly randoms: Stream[];
+  /** Whether the calm phase has begun; see `NetworkPlan.calmUs`. */
+  isCalm = false;
   private readonly nat: Nat | null;
   private readonly distances: Plane | Matrix | null;
   /** In the order in which a packet meets them. */
@@ -73,7 +75,7 @@ export class Path {
   send(from: Address, to: Address, bytes: number, nowUs: number, skipsBursts = false): number | DropReason {
     let delayUs = 0;
     for (const model of this.models) {
-      if (skipsBursts && model instanceof Bursts) continue;
+      if ((skipsBursts || this.isCalm) && model instanceof Bursts) continue;
       const verdict = model.send(this.hosts.of(from), this.hosts.of(to), bytes, nowUs + delayUs);
       if (typeof verdict === 'string') return verdict;
       delayUs += verdict;
@@ -102,10 +104,15 @@ export class Path {
   }
 
   snapshot() {
-    return { hosts: this.hosts.snapshot(), models: this.models.map((model) => model.snapshot?.()) };
+    return {
+      isCalm: this.isCalm,
+      hosts: this.hosts.snapshot(),
+      models: this.models.map((model) => model.snapshot?.()),
+    };
   }
 
-  restore({ hosts, models }: SnapshotOf<Path>): void {
+  restore({ isCalm, hosts, models }: SnapshotOf<Path>): void {
+    this.isCalm = isCalm;
     this.hosts.restore(hosts);
     for (const [index, model] of this.models.entries()) model.restore?.(models[index]);
   }

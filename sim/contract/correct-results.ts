@@ -1,0 +1,36 @@
+/**
+ * `correct results`, the property of every system with a judge: no client gets a wrong result. An
+ * operation without a result does not violate it, but counts against `progress`.
+ * `sim/engine/measure/correct-results.ts` checks it in a run.
+ */
+import type { Kinded, ProtocolTypes } from './protocol-types.ts';
+import type { Property, System } from './system.ts';
+import type { Violation } from './violation.ts';
+import type { OperationRecord, World } from './world.ts';
+
+export const CORRECT_RESULTS = 'correct results';
+
+type HasJudge = Pick<System, 'judge'>;
+
+/** Whether an operation with this verdict returned a result, and the result was not correct. */
+export function isWrongResult({ judge }: HasJudge, verdict: string | undefined): boolean {
+  const definition = judge.verdicts[verdict ?? ''];
+  return definition?.good === false && definition.noResult !== true;
+}
+
+export function describeWrongResult({ operation, issuer, judgement }: OperationRecord, world: World): Violation {
+  const { verdict, why } = judgement ?? {};
+  const result = `${(operation as Kinded).kind} at ${world.process(issuer).name} has the verdict "${verdict}"`;
+  return { message: why === undefined ? result : `${result}: ${why}`, processes: [issuer] };
+}
+
+/** This check is for single states. The engine replaces it with one that knows the settling time. */
+export function createCorrectResults(system: HasJudge): Property<ProtocolTypes> {
+  return {
+    description: 'The judge finds no result wrong. An operation may end without a result.',
+    check(world) {
+      const wrong = world.ended().find(({ judgement }) => isWrongResult(system, judgement?.verdict));
+      return wrong === undefined ? null : describeWrongResult(wrong, world);
+    },
+  };
+}
