@@ -1,3 +1,6 @@
+import { isCorrected, type Versioned } from '../../sim/protocol.ts';
+import { ratio } from './numbers.ts';
+
 /** Statistics of durations. They take the same memory however long the run is. */
 export interface DurationStats {
   readonly count: number;
@@ -23,7 +26,19 @@ export function durationsSince(earlier: DurationStats, tally: DurationStats): Du
   return { ...tally, count: tally.count - earlier.count, sumUs: tally.sumUs - earlier.sumUs };
 }
 
-/** The mean, or 0 if nothing was counted. */
-export function meanUs(tally: DurationStats): number {
-  return tally.count === 0 ? 0 : tally.sumUs / tally.count;
+export const meanUs = ({ sumUs, count }: DurationStats) => ratio(sumUs, count);
+
+export const shortestUs = ({ minUs, count }: DurationStats) => (count === 0 ? Number.NaN : minUs);
+
+/**
+ * The maximum; NaN if nothing was counted, and Infinity if the longest wait has not ended.
+ * @param waiting what has begun and not ended.
+ */
+export function longestUs(
+  { maxUs, count }: DurationStats,
+  waiting: readonly { readonly sinceUs: number }[],
+  { nowUs, config }: { readonly nowUs: number; readonly config: Versioned },
+): number {
+  if (isCorrected(config, 'metricsNeedSamples') && waiting.some(({ sinceUs }) => nowUs - sinceUs > maxUs)) return Infinity;
+  return count === 0 ? Number.NaN : maxUs;
 }

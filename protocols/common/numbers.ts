@@ -6,14 +6,18 @@ export function sum<T>(items: readonly T[], size: (item: T) => number): number {
   return total;
 }
 
-/** 0 if there is nothing to divide by. */
+/** NaN if there is nothing to divide by: the metric then has no value. */
 export function ratio(part: number, whole: number): number {
-  return whole === 0 ? 0 : part / whole;
+  return whole === 0 ? Number.NaN : part / whole;
 }
 
 export function mean(values: readonly number[]): number {
   const total = sum(values, (value) => value);
   return ratio(total, values.length);
+}
+
+export function maximum(values: readonly number[]): number {
+  return values.length === 0 ? Number.NaN : values.reduce((a, b) => Math.max(a, b));
 }
 
 /** How many messages of these kinds were sent. */

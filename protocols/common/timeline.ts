@@ -128,3 +128,8 @@ function findHolderSince(holders: Trie<readonly ServingPeriod[]>, key: string, s
   for (const one of get(holders, key) ?? []) if (one.sinceUs <= sinceUs) return one.holder;
   return null;
 }
+
+/** Whether the holder had the key before that time, and ever since. */
+export function hasHeldSince(timeline: Timeline, holder: Address, key: string, us: number): boolean {
+  return (get(timeline.present, key) ?? []).some((one) => one.holder === holder && one.sinceUs < us);
+}

@@ -78,7 +78,7 @@ const TABLE = {
   metricsNeedSamples: { since: '0.7.0', what: 'A mean, share or maximum of no samples has no value.' },
   judgesSkipNoCase: {
     since: '0.7.0',
-    what: 'The judges also check reads with a `readLimit`, and restarts after a crash during a write.',
+    what: 'The judges check all reads of news, quorum writes, lists of superpeers, and crashes during a write.',
   },
 
   // Several systems

@@ -31,7 +31,8 @@ export interface SystemParts<P extends ProtocolTypes, J, Settings, View>
 
 /**
  * A metric's definition with its formula. A metric without a formula is a measure, which the
- * judge's verdicts give. A formula returns undefined if the run has no such metric.
+ * judge's verdicts give. A formula returns undefined if the run has no such metric, and NaN if it has no
+ * samples.
  */
 export interface MetricSpec<P extends ProtocolTypes, J> extends MetricDefinition {
   /** Its current value. It is sampled during the run, for a time series. */

@@ -38,3 +38,7 @@ export function wasReplaced(file: SharedFile, atStart: UploadHistory, atEnd: Upl
   const isCurrent = ({ storedUs }: Upload) => storedUs === null || storedUs >= latest.startUs;
   return !listUploads(atEnd, file).some((upload) => upload.bytes === file.bytes && isCurrent(upload));
 }
+
+export function wasUploaded(file: SharedFile, history: UploadHistory): boolean {
+  return listUploads(history, file).some(({ bytes }) => bytes === file.bytes);
+}

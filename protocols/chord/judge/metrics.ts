@@ -17,12 +17,13 @@ import { firstFreeFinger } from '../tables.ts';
 import type { ChordTypes } from '../types.ts';
 import { captureRing, findRings, isSuccessor, type Ring } from './ground-truth.ts';
 import { type JudgeState, storedCount, storedFiles } from './state.ts';
+import { withLegacyValues } from '../../common/legacy-metrics.ts';
 
 type Metric = MetricSpec<ChordTypes, JudgeState>;
 type Sample = GaugeSample<ChordTypes, JudgeState>;
 type Run = RunSummary<ChordTypes, JudgeState>;
 
-export const METRICS: Readonly<Record<string, Metric>> = {
+const TABLE: Readonly<Record<string, Metric>> = {
   // Measures of operations.
   'path length': {
     unit: 'hops',
@@ -168,6 +169,8 @@ export const METRICS: Readonly<Record<string, Metric>> = {
   },
 };
 
+export const METRICS = withLegacyValues(TABLE);
+
 export const REPORT_ORDER: ReportOrder = { 'maintenance messages': ['maintenance rate'] };
 
 // Summary
@@ -256,7 +259,7 @@ function countFingers(ring: Ring, state: PeerState): FingerCount {
  */
 const keyCounts = memoize((sample: Sample) => {
   const { world, judged: judgeState } = sample;
-  // Without files all these metrics are 0, and a large ring need not be counted.
+  // Without files these metrics have no value, and a large ring need not be counted.
   const members = storedCount(judgeState) === 0 ? [] : sampledRing(sample).members;
   const perPeer = members.map(() => 0);
   if (members.length > 0) for (const { key } of storedFiles(judgeState)) perPeer[successorIndex(members, key)]++;
@@ -275,5 +278,5 @@ function shareOfZeros(loads: readonly number[]): number {
 
 /** The least value with at least this share of all values at or below it. */
 function percentile(sorted: readonly number[], share: number): number {
-  return sorted.length === 0 ? 0 : sorted[Math.ceil(sorted.length * share) - 1];
+  return sorted.length === 0 ? Number.NaN : sorted[Math.ceil(sorted.length * share) - 1];
 }

@@ -179,7 +179,11 @@ const orderedAppendages: RingCheck = (ring) => {
   return null;
 };
 
-export const PROPERTIES: Readonly<Record<string, ChordProperty>> = {
+/** An empty ring has not converged. */
+const withoutMembers: NonNullable<ChordProperty['whyUntested']> = (_world, { timeline }) =>
+  timeline.members.length === 0 ? 'the ring has no member' : null;
+
+export const PROPERTIES = {
   'at least one ring': {
     description: 'Some member reaches itself through best successors. Necessary.',
     source: `${CCR}: AtLeastOneRing`,
@@ -234,11 +238,13 @@ export const PROPERTIES: Readonly<Record<string, ChordProperty>> = {
     description: 'Every successor list and predecessor matches the true membership.',
     source: `${CCR}: Ideal`,
     ...ringProperty(idealPointers, tablesTouched),
+whyUntested: withoutMembers,
   },
   'ideal ring': {
     description: 'Every successor list, predecessor and finger matches the true membership.',
     source: `${CCR}: Ideal; ToN 2003, section IV-E.2`,
     ...ringProperty(idealRing, tablesTouched),
+whyUntested: withoutMembers,
   },
   'no stored key lost': {
     description: 'Durability: every file whose upload was acknowledged is stored on some live member.',
@@ -250,6 +256,7 @@ export const PROPERTIES: Readonly<Record<string, ChordProperty>> = {
     description: 'Each file is stored on the owner of its key and on its successors, `replicas` peers in all.',
     source: 'ToN 2003, section IV-A: successor(key)',
     check: checkKeysInPlace,
+whyUntested: withoutMembers,
     touchedBy: storesTouched,
   },
   'files survive restarts': FILES_SURVIVE,
@@ -264,7 +271,7 @@ export const PROPERTIES: Readonly<Record<string, ChordProperty>> = {
     source: `${CCR}: OrderedAppendages`,
     ...ringProperty(orderedAppendages),
   },
-};
+} satisfies Record<string, ChordProperty>;
 
 // Sentences
 

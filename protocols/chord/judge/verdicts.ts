@@ -5,24 +5,17 @@
  * A peer is a member from the end of its own join until it stops. So, as in the papers, the answers
  * of peers that have not noticed it yet are wrong.
  */
-import {
-  type Address,
-  counted,
-  isCorrected,
-  type Judge,
-  type Judgement,
-  type OfKind,
-  type OperationRecord,
-} from '../../../sim/protocol.ts';
-import { successorIndex } from '../identifiers.ts';
+import { type Address, counted, isCorrected, type Judge, type Judgement, type OfKind, type OperationRecord, allProcesses } from '../../../sim/protocol.ts';
+import { fingerStart, successorIndex } from '../identifiers.ts';
 import { isKnown, isMember, type Peer, type SharedFile } from '../state.ts';
 import { fileIn, hasFile } from '../storage/files.ts';
 import type { ChordTypes, ChordWorld, Operation, Outcome, Route } from '../types.ts';
-import { wasReplaced } from './contents.ts';
+import { wasReplaced, wasUploaded } from './contents.ts';
 import { compareWithExpected } from './expected.ts';
 import { isLiveMember, nameOf } from './ground-truth.ts';
 import { isStored, type JudgeState } from './state.ts';
 import { wasSuccessor } from './timeline.ts';
+import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 
 export const VERDICTS: Judge<ChordTypes, JudgeState>['verdicts'] = {
   correct: {
@@ -47,6 +40,22 @@ export const VERDICTS: Judge<ChordTypes, JudgeState>['verdicts'] = {
   },
   lost: { good: false, description: 'The file was not found, and no live member has it any more.' },
   unexpected: { good: false, description: 'The result is correct, but differs from the `expect` of its operation.' },
+};
+
+const OUTCOMES: OutcomeTable<Operation, Outcome> = {
+  found: ['lookup'],
+  notFound: ['lookup'],
+  stored: ['upload'],
+  notStored: ['upload'],
+  notInDirectory: ['upload'],
+  diskFull: ['upload', 'download'],
+  fetched: ['download'],
+  noSuchFile: ['download'],
+  notFetched: ['download'],
+  fingerTable: ['fingerTable'],
+  fingerChanges: ['fingerChanges'],
+  info: ['info'],
+  files: ['files'],
 };
 
 export function verdict(
@@ -78,6 +87,10 @@ const CORRECT: Judgement = { verdict: 'correct' };
 
 /** Whether the answer is about the key and the file that the client asked for; null if it is. */
 function judgeSubject(operation: Operation, outcome: Outcome): Judgement | null {
+  const mismatch = findMismatch(OUTCOMES, operation, outcome);
+  if (mismatch !== null) return wrong(mismatch);
+  if ('changes' in operation && 'changes' in outcome && JSON.stringify(operation.changes) !== JSON.stringify(outcome.changes))
+    return wrong('these are not the rows that have changed');
   const asked = operation.kind === 'upload' ? operation.file : operation;
   if (!('key' in asked) || !('route' in outcome)) return null;
   const { key } = outcome.route;
@@ -103,7 +116,7 @@ function verdictOn(outcome: Outcome, evidence: Evidence): Judgement {
     case 'notFetched':
       return judgeMissing(outcome, evidence);
     case 'fingerTable':
-      return judgeTable(outcome.fingers, evidence);
+      return judgeFingers(outcome.fingers, evidence);
     case 'fingerChanges':
       return judgeTable(
         outcome.changes.map(({ node, index, start }) => ({
@@ -113,6 +126,7 @@ function verdictOn(outcome: Outcome, evidence: Evidence): Judgement {
         evidence,
       );
     case 'info':
+      if (outcome.me.address !== evidence.issuer) return wrong('the result is about another peer');
       return judgeTable(neighbourEntries(outcome, evidence.world), evidence);
     case 'files':
       return judgeFiles(outcome.files, evidence);
@@ -141,7 +155,18 @@ function isHeir({ at, route }: OfKind<Outcome, 'stored'>, { judgeState, world }:
 function judgeContents(file: SharedFile, { judgeState, atStart, world }: Evidence): Judgement {
   const isStale =
     isCorrected(world.config, 'uploadsReplace') && wasReplaced(file, atStart.contents, judgeState.contents);
-  return isStale ? { verdict: 'stale', why: `a later upload had replaced this version of ${file.name}` } : CORRECT;
+  if (isStale) return { verdict: 'stale', why: `a later upload had replaced this version of ${file.name}` };
+  return hasExisted(file, judgeState, world) ? CORRECT : wrong(`no peer has ever shared this version of ${file.name}`);
+}
+
+/** Whether the ring began with these contents, a client uploaded them, or a peer brought them along. */
+function hasExisted(file: SharedFile, { placed, contents }: JudgeState, world: ChordWorld): boolean {
+  const isSame = (other: SharedFile | null) => other?.name === file.name && other.bytes === file.bytes;
+  return (
+    isSame(fileIn(placed, file.key, file.name)) ||
+    wasUploaded(file, contents) ||
+    allProcesses(world).some(({ boot }) => boot.shared.some(isSame))
+  );
 }
 
 function attemptsText({ hops, timeouts }: Route): string {
@@ -190,6 +215,14 @@ function judgeTable(entries: readonly TableEntry[], evidence: Evidence): Judgeme
     verdict: 'false negative',
     why: 'an entry of its routing tables is empty, although there are other members',
   };
+}
+
+function judgeFingers(rows: readonly TableEntry[], evidence: Evidence): Judgement {
+  const { world, issuer } = evidence;
+  const { me, fingers } = world.process(issuer).state;
+  const hasAllRows = fingers.every((_, i) => rows[i]?.start === fingerStart(me.id, i, world.config.ringSize));
+  const judgement = judgeTable(rows, evidence);
+  return hasAllRows || judgement !== CORRECT ? judgement : wrong('a row of the finger table is missing');
 }
 
 /** A peer's list of files must name those that it keeps. */

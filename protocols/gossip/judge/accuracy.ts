@@ -18,7 +18,7 @@ export const ACCURACY_METRICS: Readonly<Record<string, Metric>> = {
   'largest estimate error': {
     unit: 'ratio',
     description: 'Relative error of the worst estimate of the mean at a live peer (push-sum).',
-    gauge: ({ world }) => (hasPushSum(world) ? (worstEstimate(world)?.error ?? 0) : undefined),
+    gauge: ({ world }) => (hasPushSum(world) ? (worstEstimate(world)?.error ?? Number.NaN) : undefined),
   },
   'stopped peers': {
     unit: 'ratio',
@@ -40,7 +40,7 @@ export const ACCURACY_METRICS: Readonly<Record<string, Metric>> = {
   },
 };
 
-/** The true mean; 0 if no peer is alive. */
+/** The true mean; NaN if no peer is alive. */
 export function trueMean(world: GossipWorld): number {
   const live = liveProcesses(world);
   const total = live.reduce((sum, { boot }) => sum + boot.value, 0);

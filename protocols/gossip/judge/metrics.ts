@@ -7,7 +7,7 @@ import {
   type RunSummary,
   SECOND,
 } from '../../../sim/protocol.ts';
-import { type DurationStats, durationsSince, meanUs } from '../../common/durations.ts';
+import { type DurationStats, durationsSince, meanUs, longestUs, shortestUs } from '../../common/durations.ts';
 import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
 import { entriesOf, forEach } from '../../common/trie.ts';
@@ -19,12 +19,15 @@ import { ACCURACY_METRICS } from './accuracy.ts';
 import { holdersByIndex, reachedAfterUs } from './ground-truth.ts';
 import { at, toArray } from './sequence.ts';
 import type { JudgeState } from './state.ts';
+import { withLegacyValues } from '../../common/legacy-metrics.ts';
+import { find } from '../by-origin.ts';
+import { type PeerState } from '../state.ts';
 
 type Metric = MetricSpec<GossipTypes, JudgeState>;
 type Sample = GaugeSample<GossipTypes, JudgeState>;
 type Run = RunSummary<GossipTypes, JudgeState>;
 
-export const METRICS: Readonly<Record<string, Metric>> = {
+const TABLE: Readonly<Record<string, Metric>> = {
   // Measures of answers.
   'versions behind': {
     unit: 'versions',
@@ -180,9 +183,9 @@ export const METRICS: Readonly<Record<string, Metric>> = {
     summary: (run) => run.judged.flickers.count - run.before.judged.flickers.count,
   },
   detections: { unit: 'pairs', description: 'Suspicions of dead peers.', summary: (run) => detectionTimes(run).count },
-  'mean detection time': detectionTime('mean', meanUs),
-  'shortest detection time': { ...detectionTime('shortest', ({ minUs }) => minUs), wholeRun: true },
-  'longest detection time': { ...detectionTime('longest', ({ maxUs }) => maxUs), wholeRun: true },
+  'mean detection time': detectionTime('mean', (run) => meanUs(detectionTimes(run))),
+  'shortest detection time': { ...detectionTime('shortest', (run) => shortestUs(run.judged.detections)), wholeRun: true },
+  'longest detection time': { ...detectionTime('longest', longestDetectionUs), wholeRun: true },
   'false suspicions': { unit: 'pairs', description: 'Suspicions of live peers.', summary: countFalseSuspicions },
   'false suspicion rate': {
     unit: '1/s',
@@ -195,6 +198,8 @@ export const METRICS: Readonly<Record<string, Metric>> = {
     summary: (run) => meanUs(durationsSince(run.before.judged.mistakes, run.judged.mistakes)),
   },
 };
+
+export const METRICS = withLegacyValues(TABLE);
 
 export const REPORT_ORDER: ReportOrder = {
   'bytes sent': ['infective peers'],
@@ -320,12 +325,23 @@ function detectionTimes(run: Run): DurationStats {
   return durationsSince(run.before.judged.detections, run.judged.detections);
 }
 
-function detectionTime(name: string, statistic: (times: DurationStats) => number): Metric {
+function detectionTime(name: string, summary: (run: Run) => number): Metric {
   return {
     unit: 'us',
     description: `Time from a peer's failure until another peer suspects it: the ${name}.`,
-    summary: (run) => statistic(detectionTimes(run)),
+    summary,
   };
+}
+
+/** A detection has not ended while a peer that saw the failure still trusts the dead peer. */
+function longestDetectionUs(run: Run): number {
+  const { world, judged } = run;
+  const dead = world.config.suspicionUs === null ? [] : entriesOf(judged.endedAtUs);
+  const trusts = ({ store, suspects }: PeerState, origin: number) => find(store, origin) && !find(suspects, origin);
+  const waiting = dead.flatMap(([origin, sinceUs]) =>
+    livePeers(run).some(({ state, startedAtUs }) => startedAtUs <= sinceUs && trusts(state, Number(origin))) ? [{ sinceUs }] : [],
+  );
+  return longestUs(judged.detections, waiting, world);
 }
 
 function countFalseSuspicions(run: Run): number {

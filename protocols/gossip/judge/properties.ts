@@ -56,6 +56,9 @@ function withExplanation(check: GossipProperty['check']): Pick<GossipProperty, '
   return { check, explain };
 }
 
+const withoutExpiry = ({ config }: GossipWorld) => (config.expiryUs === null ? 'config.expiry is off' : null);
+const withoutDetector = ({ config }: GossipWorld) => (config.suspicionUs === null ? 'config.suspicion is off' : null);
+
 export const PROPERTIES = {
   'version monotonic': {
     description: "A peer never replaces an origin's metadata by an older version of the same incarnation.",
@@ -73,6 +76,7 @@ export const PROPERTIES = {
     description: 'Every live peer knows the latest published file names of every other live peer.',
     source: 'liveness: convergence, once folders stop changing and faults stop',
     ...withExplanation(checkUpToDate),
+whyUntested: (_world, { live }) => (live === 0 ? 'no peer is alive' : null),
     touchedBy: storeTouched,
   },
   convergence: {
@@ -87,12 +91,14 @@ export const PROPERTIES = {
     description: "No peer holds a dead peer's metadata longer after its death than it takes to spread and to expire.",
     source: 'invariant of the protocol: expiry; the described variant violates it (the zombie)',
     ...withExplanation(checkDead),
+whyUntested: withoutExpiry,
     touchedBy: storeTouched,
   },
   'no zombie': {
     description: 'No peer holds metadata that is older than `expiry` and one period of activity 4.',
     source: 'the zombie: any receipt of the same version refreshes an entry',
     ...withExplanation((world, judgeState) => checkAge(world, judgeState, ageBoundUs(world.config))),
+whyUntested: withoutExpiry,
     touchedBy: storeTouched,
   },
   'restarts heard': {
@@ -125,6 +131,7 @@ export const PROPERTIES = {
       const [is, mean] = [worst.estimate, trueMean(world)].map((value) => formatNumber(value, 6));
       return violation(`${nameOf(worst.address, world)} estimates ${is}, but the mean is ${mean}`, [worst.address]);
     },
+whyUntested: ({ config }) => (config.pushSum.everyUs === null ? 'config.pushSum is off' : null),
     touchedBy: (before, after) => before?.pushSum !== after.pushSum,
   },
   'no false suspicion': {
@@ -135,6 +142,7 @@ export const PROPERTIES = {
         ? null
         : findWrongSuspicion(world, (holder, origin) => world.alive(origin) && isSuspected(holder, origin)),
     ),
+whyUntested: withoutDetector,
     touchedBy: suspicionsTouched,
   },
   'dead suspected': {
@@ -142,6 +150,7 @@ export const PROPERTIES = {
       'A live peer that knows a dead peer suspects it, at the latest after the time `suspicion` and the time limit of "convergence".',
     source: 'completeness of a failure detector (Chandra and Toueg 1996, section 3)',
     check: checkSuspicions,
+whyUntested: withoutDetector,
     touchedBy: suspicionsTouched,
   },
   'files survive restarts': FILES_SURVIVE,

@@ -1,22 +1,16 @@
 /** Whether an answer was right, by the folders of the live peers at this moment. */
-import {
-  type Address,
-  formatDuration,
-  formatNumber,
-  type Judge,
-  type Judgement,
-  type OperationRecord,
-  type ProcessView,
-} from '../../../sim/protocol.ts';
+import { type Address, formatDuration, formatNumber, type Judge, type Judgement, type OperationRecord, type ProcessView, allProcesses, isCorrected, type OfKind } from '../../../sim/protocol.ts';
 import { formatNames } from '../../common/incidents.ts';
 import { get } from '../../common/trie.ts';
 import { allAddresses, liveProcesses, nameOf } from '../../common/world.ts';
-import { isSame, type Metadata, type Stamp } from '../metadata.ts';
+import { isNewer, isSame, type Metadata, type Stamp } from '../metadata.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes, GossipWorld, Source } from '../types.ts';
 import { relativeError, TOLERANCE, trueMean } from './accuracy.ts';
-import { EMPTY_HISTORY } from './ground-truth.ts';
+import { EMPTY_HISTORY, findVersionIndex } from './ground-truth.ts';
 import { at } from './sequence.ts';
 import type { JudgeState } from './state.ts';
+import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
+import { find } from '../by-origin.ts';
 
 export const VERDICTS: Judge<GossipTypes, JudgeState>['verdicts'] = {
   fresh: {
@@ -48,6 +42,17 @@ export const VERDICTS: Judge<GossipTypes, JudgeState>['verdicts'] = {
   failed: { good: false, noResult: true, description: 'The peer refused the change, because its disk is full.' },
 };
 
+const OUTCOMES: OutcomeTable<GossipOperation, GossipOutcome> = {
+  folder: ['addFile', 'removeFile'],
+  holders: ['whoHas'],
+  files: ['filesOf', 'publish'],
+  members: ['whoIsThere'],
+  estimate: ['estimate'],
+  noQuorum: 'all',
+  diskFull: 'all',
+  stepped: ['step'],
+};
+
 export function verdict(
   judgeState: JudgeState,
   _atStart: JudgeState,
@@ -55,6 +60,11 @@ export function verdict(
   world: GossipWorld,
 ): Judgement {
   const { operation, outcome, issuer } = record;
+  const mismatch = outcome && findMismatch(OUTCOMES, operation, outcome);
+  if (mismatch !== null) return { verdict: 'missing', why: mismatch };
+  if (outcome?.kind === 'files' && operation.kind === 'publish' && isCorrected(world.config, 'judgesSkipNoCase')) {
+    return verdictOnPublication(judgeState, outcome, operation.quorum, issuer, world);
+  }
   if (outcome?.kind === 'holders' && operation.kind === 'whoHas') {
     return verdictOnHolders(judgeState, operation.file, outcome.holders, issuer, world);
   }
@@ -67,6 +77,21 @@ export function verdict(
   if (outcome?.kind === 'estimate') return verdictOnEstimate(outcome.mean, world);
   if (outcome?.kind === 'folder') return verdictOnChange(operation, outcome.changed, world.process(issuer));
   return { verdict: 'done' };
+}
+
+/** The writer must have made the version that it returns, and a quorum must have saved it, or a later one. */
+function verdictOnPublication(
+  { origins }: JudgeState,
+  { source, files }: OfKind<GossipOutcome, 'files'>,
+  quorum: number,
+  writer: Address,
+  world: GossipWorld,
+): Judgement {
+  if (source === null || findVersionIndex(get(origins, writer) ?? EMPTY_HISTORY, { ...source, files }) < 0)
+    return { verdict: 'lost', why: `${nameOf(writer, world)} has never made this version` };
+  const copies = allProcesses(world).flatMap(({ state }) => find(state.copies ?? [], writer) ?? []);
+  const holders = copies.filter(({ metadata }) => !isNewer(source, metadata)).length;
+  return holders < quorum ? { verdict: 'lost', why: `only ${holders} of ${quorum} peers have saved it` } : { verdict: 'done' };
 }
 
 /** Afterwards the folder must have the new file, or must not have the old one. */

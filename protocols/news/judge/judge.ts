@@ -12,7 +12,7 @@ import {
 } from '../../../sim/protocol.ts';
 import { endOf } from '../database/log.ts';
 import type { NewsRow, Outcome } from '../database/statements.ts';
-import { get, keysOf, memberKey, put, remove, scan } from '../database/tables.ts';
+import { get, keysOf, memberKey, put, readUpTo, remove, scan } from '../database/tables.ts';
 import { failureText, operationText } from '../messages.ts';
 import type { ClientState, DatabaseState, State } from '../state.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';
@@ -29,7 +29,7 @@ import {
   tick,
   withAnomaly,
 } from './state.ts';
-import { findRedelivery, type Rating, rate, VERDICTS } from './verdicts.ts';
+import { findRedelivery, isFull, type Rating, rate, VERDICTS } from './verdicts.ts';
 
 export const judge: Judge<NewsTypes, JudgeState> = { init, observe, watches, verdict, verdicts: VERDICTS };
 
@@ -125,9 +125,10 @@ function withoutOpen(judgeState: JudgeState, { id }: OpenOperation, world: NewsW
 }
 
 /** A reading without an answer may have marked news as read. */
-function withUncertain(judgeState: JudgeState, { operation, user }: OpenOperation): JudgeState {
+function withUncertain(judgeState: JudgeState, { id, operation, user }: OpenOperation): JudgeState {
   if (operation.kind !== 'read') return judgeState;
-  return { ...judgeState, uncertain: put(judgeState.uncertain, memberKey(operation.area, user), true) };
+  const key = memberKey(operation.area, user);
+  return { ...judgeState, uncertain: put(judgeState.uncertain, key, [...(get(judgeState.uncertain, key) ?? []), id]) };
 }
 
 /** Records what is wrong with the outcome. */
@@ -162,15 +163,18 @@ function recordOutcome(judgeState: JudgeState, open: OpenOperation, outcome: Out
   }
   if (outcome.kind === 'failed') return outcome.executed === 'no' ? judgeState : withUncertain(judgeState, open);
   if (operation.kind !== 'read' || outcome.kind !== 'news') return judgeState;
-  if (outcome.news.length === 0 || world.config.readLimit !== null) return judgeState;
+  const { readLimit } = world.config;
+  const checksAll = isCorrected(world.config, 'judgesSkipNoCase');
+  const last = outcome.news.at(-1);
+  if (last === undefined || (readLimit !== null && !checksAll)) return judgeState;
+  // A reading of only the newest news leaves them unread, if older ones are unread too.
+  const isMarked = readUpTo(judgeState.tables, operation.area, user) >= last.id;
+  if (!operation.unread && isFull(outcome.news, readLimit) && !isMarked) return judgeState;
   const key = memberKey(operation.area, user);
   const given = get(judgeState.deliveries, key) ?? { floor: 0, unread: [], all: [] };
-  const deliveries = put(
-    judgeState.deliveries,
-    key,
-    withReading(given, operation.unread, outcome.news, judgeState.clock),
-  );
-  return { ...judgeState, deliveries };
+  const next = withReading(given, operation.unread, outcome.news, judgeState.clock);
+  const dated = next.floor > given.floor && checksAll ? { ...next, floorAt: judgeState.clock } : next;
+  return { ...judgeState, deliveries: put(judgeState.deliveries, key, dated) };
 }
 
 /** The number of readings that the judge remembers one by one. */

@@ -1,6 +1,6 @@
 /** The metrics of a run: their definitions and formulas. */
 import { type GaugeSample, type MetricSpec, memoize, type RunSummary, SECOND } from '../../../sim/protocol.ts';
-import { mean, sum } from '../../common/numbers.ts';
+import { mean, sum, maximum, ratio } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
 import { liveIn } from '../../common/world.ts';
 import { keysOf } from '../database/tables.ts';
@@ -10,12 +10,14 @@ import { type AreaResult, checkAllAreas } from './area-history.ts';
 import { servedBy } from './ground-truth.ts';
 import { WINDOW_SECONDS } from './judge.ts';
 import type { JudgeState } from './state.ts';
+import { withLegacyValues } from '../../common/legacy-metrics.ts';
+import { addDuration, longestUs, NO_DURATIONS } from '../../common/durations.ts';
 
 type Metric = MetricSpec<NewsTypes, JudgeState>;
 type Sample = GaugeSample<NewsTypes, JudgeState>;
 type Run = RunSummary<NewsTypes, JudgeState>;
 
-export const METRICS: Readonly<Record<string, Metric>> = {
+const TABLE: Readonly<Record<string, Metric>> = {
   retries: { unit: 'count', description: 'Number of retries of an operation.' },
   'operations per second': {
     unit: '1/s',
@@ -87,7 +89,7 @@ export const METRICS: Readonly<Record<string, Metric>> = {
     label: 'longest failover time',
     unit: 'us',
     description: 'Maximum time from the failure of an area’s service until the area is served again.',
-    summary: (run) => unlessEmpty(failoverTimesUs(run), maximum),
+    summary: longestFailoverUs,
   },
   'fewest requests per replica': perReplica('minimum', minimum),
   'mean requests per replica': perReplica('mean', mean),
@@ -111,6 +113,8 @@ export const METRICS: Readonly<Record<string, Metric>> = {
     summary: (run) => countAreas(run, 'undecided'),
   },
 };
+
+export const METRICS = withLegacyValues(TABLE, { availability: 1, 'areas not linearizable': Number.NaN });
 
 export const REPORT_ORDER: ReportOrder = { 'areas undecided': ['mean fail-over time', 'longest fail-over time'] };
 
@@ -137,11 +141,11 @@ function recentThroughput(sample: Sample): number {
 
 function throughput(run: Run): number {
   const seconds = (run.world.nowUs - run.measuredFromUs) / SECOND;
-  return seconds <= 0 ? 0 : countMeasured(run, 'answered') / seconds;
+  return ratio(countMeasured(run, 'answered'), Math.max(0, seconds));
 }
 
 function availability(answered: number, failed: number): number {
-  return answered + failed === 0 ? 1 : answered / (answered + failed);
+  return ratio(answered, answered + failed);
 }
 
 // --- Replicas and fail-overs ---
@@ -172,6 +176,12 @@ function failoverTimesUs(run: Run): readonly number[] {
   return run.judged.failovers.durationsUs.slice(run.before.judged.failovers.durationsUs.length);
 }
 
+function longestFailoverUs(run: Run): number | undefined {
+  const waiting = Object.values(run.judged.failovers.broken).filter(({ hadNode }) => hadNode);
+  const us = longestUs(failoverTimesUs(run).reduce(addDuration, NO_DURATIONS), waiting, run.world);
+  return Number.isNaN(us) ? undefined : us;
+}
+
 type Statistic = (values: readonly number[]) => number;
 
 function unlessEmpty(values: readonly number[], statistic: Statistic): number | undefined {
@@ -180,10 +190,6 @@ function unlessEmpty(values: readonly number[], statistic: Statistic): number | 
 
 function minimum(values: readonly number[]): number {
   return values.reduce((a, b) => Math.min(a, b));
-}
-
-function maximum(values: readonly number[]): number {
-  return values.reduce((a, b) => Math.max(a, b));
 }
 
 // --- Linearizability ---

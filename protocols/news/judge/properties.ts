@@ -11,7 +11,7 @@ import type { Anomaly, JudgeState } from './state.ts';
 
 type NewsProperty = Property<NewsTypes, JudgeState>;
 
-export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
+export const PROPERTIES = {
   'no acknowledged publish is lost': forbidAnomaly(
     'lost publish',
     'Acknowledged news stays in the database until its author deletes it, or an administrator deletes its area.',
@@ -97,7 +97,7 @@ export const PROPERTIES: Readonly<Record<string, NewsProperty>> = {
     check: checkOnePrimary,
     touchedBy: changesDuty,
   },
-};
+} satisfies Record<string, NewsProperty>;
 
 /** An invariant: this anomaly never occurs. */
 function forbidAnomaly(anomaly: Anomaly, description: string, source: string): NewsProperty {
@@ -147,8 +147,11 @@ function checkOrphans(tables: Tables): Violation | null {
 // --- Assignments ---
 
 function checkServedOnce(world: NewsWorld, judgeState: JudgeState): Violation | null {
-  // With this trait agents do not answer from their views.
-  if (world.config.traits.comparesAndSets) return null;
+  // With this trait agents answer from the database, so they disagree only if it replaces a live service.
+  if (world.config.traits.comparesAndSets) {
+    const seen = judgeState.anomalies['overwritten assignment'];
+    return seen === undefined ? null : violation(seen.message);
+  }
   const first = new Map<string, { readonly address: Address; readonly name: string; readonly commission: string }>();
   for (const { address, name, status, state } of processesWithRole(world, 'agent')) {
     if (status !== 'up' || state.role !== 'agent' || state.view === null) continue;

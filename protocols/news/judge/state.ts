@@ -54,6 +54,8 @@ export interface OpenOperation {
 /** News of one area that one user has received. Those up to `floor` are forgotten. */
 export interface Deliveries {
   readonly floor: number;
+  /** When the floor was last raised, by the judge's clock. A later reading must deliver nothing below it. */
+  readonly floorAt?: number;
   /**
    * The first and last id of each reading of unread news, which delivered all news between them.
    */
@@ -128,10 +130,8 @@ export const EMPTY_JUDGE_STATE = {
   open: EMPTY_TABLE as Table<OpenOperation>,
   /** By area and user. */
   deliveries: EMPTY_TABLE as Table<Deliveries>,
-  /**
-   * By area and user: whether some reading may have delivered news without the judge's knowledge.
-   */
-  uncertain: EMPTY_TABLE as Table<true>,
+  /** By area and user: the readings that ended without a result, and may still mark news as read. */
+  uncertain: EMPTY_TABLE as Table<readonly OperationId[]>,
   areas: EMPTY_TABLE as Table<AreaRecord>,
   // Which processes are up.
   services: {} as Readonly<Record<string, ServiceStatus>>,

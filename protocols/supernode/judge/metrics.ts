@@ -1,6 +1,6 @@
 /** The metrics of a run: their definitions and formulas. */
 import { type GaugeSample, type MetricSpec, memoize, type RunSummary } from '../../../sim/protocol.ts';
-import { type DurationStats, durationsSince, meanUs } from '../../common/durations.ts';
+import { type DurationStats, durationsSince, meanUs, longestUs } from '../../common/durations.ts';
 import { countSent, ratio, sum } from '../../common/numbers.ts';
 import { entriesOf } from '../../common/trie.ts';
 import { processesWithRole } from '../../common/world.ts';
@@ -8,12 +8,13 @@ import type { SupernodeState } from '../state.ts';
 import type { SupernodeTypes } from '../types.ts';
 import { liveSupernodes, servesNow } from './ground-truth.ts';
 import { type JudgeState, SEARCHES } from './state.ts';
+import { withLegacyValues } from '../../common/legacy-metrics.ts';
 
 type Metric = MetricSpec<SupernodeTypes, JudgeState>;
 type Sample = GaugeSample<SupernodeTypes, JudgeState>;
 type Run = RunSummary<SupernodeTypes, JudgeState>;
 
-export const METRICS: Readonly<Record<string, Metric>> = {
+const TABLE: Readonly<Record<string, Metric>> = {
   'dead for': {
     label: 'location staleness',
     unit: 'us',
@@ -56,7 +57,7 @@ export const METRICS: Readonly<Record<string, Metric>> = {
     unit: 'us',
     description: 'Maximum time from the failure of a node to its removal from an index.',
     wholeRun: true,
-    summary: (run) => detectionTimes(run).maxUs,
+    summary: ({ judged, world }) => longestUs(judged.detection, judged.ghosts, world),
   },
   'false removals': {
     unit: 'nodes',
@@ -86,6 +87,8 @@ export const METRICS: Readonly<Record<string, Metric>> = {
     summary: (run) => ratio(countSent(['wire'], run.sentByKind), countSearches(run)),
   },
 };
+
+export const METRICS = withLegacyValues(TABLE);
 
 /** For each registration at a live supernode: the node's entries in the index. */
 const indexedLists = memoize(({ world }: Sample) =>

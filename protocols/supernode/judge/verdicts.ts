@@ -2,14 +2,14 @@
 import { type Address, type Judgement, NO_PROCESS, type OperationRecord } from '../../../sim/protocol.ts';
 import { formatNames } from '../../common/incidents.ts';
 import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches.ts';
-import { everServed, findPresentSince, findServingSince } from '../../common/timeline.ts';
+import { everServed, findPresentSince, findServingSince, hasHeldSince } from '../../common/timeline.ts';
 import { forEach, get } from '../../common/trie.ts';
 import { isStillOnDisk } from '../../common/unsaved.ts';
 import { nameOf, namesOf } from '../../common/world.ts';
 import { formatLocation } from '../locations.ts';
 import { idsOf, type Resource } from '../resources.ts';
 import type { SearchResult, State } from '../state.ts';
-import type { SupernodeTypes } from '../types.ts';
+import type { SupernodeOperation, SupernodeOutcome, SupernodeTypes } from '../types.ts';
 import {
   findLocation,
   indexedFor,
@@ -20,6 +20,7 @@ import {
   servesNow,
 } from './ground-truth.ts';
 import type { JudgeState } from './state.ts';
+import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 
 export const VERDICTS = {
   correct: { good: true, description: 'The result was correct when it was returned.' },
@@ -41,6 +42,18 @@ export const VERDICTS = {
   failed: { good: false, noResult: true, description: 'There was no response, or the operation was refused.' },
 } as const;
 
+const OUTCOMES: OutcomeTable<SupernodeOperation, SupernodeOutcome> = {
+  found: ['find', 'search'],
+  notFound: ['find', 'search'],
+  foundMany: ['findMany', 'searchMany'],
+  listed: ['list'],
+  registered: ['register'],
+  added: ['addResource'],
+  removed: ['removeResource'],
+  aliveNodes: ['alive', 'evaluate'],
+  failed: 'all',
+};
+
 export function verdictOn(
   judgeState: JudgeState,
   atStart: JudgeState,
@@ -49,6 +62,8 @@ export function verdictOn(
 ): Judgement {
   const { issuer, operation, outcome, startUs } = record;
   const { name, state } = world.process(issuer);
+  const mismatch = outcome && findMismatch(OUTCOMES, operation, outcome);
+  if (mismatch !== null) return { verdict: 'wrong', why: mismatch };
   switch (outcome?.kind) {
     case 'found':
     case 'notFound': {
@@ -60,8 +75,12 @@ export function verdictOn(
         world,
       );
     }
-    case 'foundMany':
+    case 'foundMany': {
+      const asked = 'files' in operation ? operation.files : [];
+      const omitted = asked.find((file) => !outcome.findings.some(({ id }) => id === file.id));
+      if (omitted !== undefined) return { verdict: 'wrong', why: `the result says nothing about ${omitted.name}` };
       return verdictOnResults(judgeState, outcome.findings, startUs, world);
+    }
     case 'listed': {
       const isOwn = state.role === 'node' && idsOf(outcome.files).join() === idsOf(state.resources).join();
       return correctIf(isOwn, 'wrong', `this is not the list of resources of ${name}`);
@@ -70,6 +89,7 @@ export function verdictOn(
       if (wasRemovedAgain(judgeState, state, outcome)) return { ...CORRECT, formerly: 'lost' };
       return correctIf(isServing(issuer, outcome.id, world), 'lost', `no live supernode knows that ${name} has it`);
     case 'removed': {
+      if (wasKept(judgeState, record, state)) return { verdict: 'lost', why: `${name} has not removed it` };
       // Another file of the node may have the same content.
       const isGone = state.role !== 'node' || state.resources.every(({ id }) => id !== outcome.id);
       const isIndexed = isGone && indexedFor(issuer, outcome.id, world).length > 0;
@@ -84,6 +104,12 @@ export function verdictOn(
     case undefined:
       return { verdict: 'failed', why: 'there is no outcome' };
   }
+}
+
+/** Whether the node has had the file of a removal all the time. */
+function wasKept({ timeline }: JudgeState, { issuer, operation, startUs }: OperationRecord<SupernodeTypes>, state: State): boolean {
+  if (state.role !== 'node' || operation.kind !== 'removeResource') return false;
+  return state.resources.some(({ id, name }) => name === operation.name && hasHeldSince(timeline, issuer, id, startUs));
 }
 
 /** Whether the node had the file, and another operation has removed it. Then nothing is lost. */

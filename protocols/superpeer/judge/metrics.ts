@@ -1,19 +1,20 @@
 /** The metrics of a run: their definitions and formulas. */
 import { type GaugeSample, kindsFor, type MetricSpec, memoize, type RunSummary } from '../../../sim/protocol.ts';
-import { type DurationStats, durationsSince, meanUs } from '../../common/durations.ts';
-import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
+import { type DurationStats, durationsSince, meanUs, longestUs } from '../../common/durations.ts';
+import { countSent, mean, ratio, sum, maximum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
 import { addressesIn } from '../../common/trie.ts';
 import { MESSAGES } from '../messages.ts';
 import type { SuperpeerTypes } from '../types.ts';
 import { keysOf, livePeers, liveSuperpeers, orphansIn, servesNow } from './ground-truth.ts';
 import { type JudgeState, SEARCHES } from './state.ts';
+import { withLegacyValues } from '../../common/legacy-metrics.ts';
 
 type Metric = MetricSpec<SuperpeerTypes, JudgeState>;
 type Sample = GaugeSample<SuperpeerTypes, JudgeState>;
 type Run = RunSummary<SuperpeerTypes, JudgeState>;
 
-export const METRICS: Readonly<Record<string, Metric>> = {
+const TABLE: Readonly<Record<string, Metric>> = {
   'live peers': { unit: 'peers', description: 'Live peers.', gauge: ({ world }) => livePeers(world).length },
   'orphaned peers': {
     unit: 'peers',
@@ -40,12 +41,12 @@ export const METRICS: Readonly<Record<string, Metric>> = {
   'peers per superpeer max': {
     unit: 'peers',
     description: 'Maximum number of registered peers of a live superpeer.',
-    gauge: (sample) => Math.max(0, ...peersPerSuperpeer(sample)),
+    gauge: (sample) => maximum(peersPerSuperpeer(sample)),
   },
   'success ratio': {
     unit: 'ratio',
     description: 'Share of searches and downloads with a correct outcome. "Not found" can be correct.',
-    summary: (run) => (countSearches(run) === 0 ? 1 : countSearches(run, 'correct') / countSearches(run)),
+    summary: (run) => ratio(countSearches(run, 'correct'), countSearches(run)),
   },
   'messages per search': {
     unit: 'messages',
@@ -69,7 +70,7 @@ export const METRICS: Readonly<Record<string, Metric>> = {
     unit: 'requests',
     description: 'Searches and lookups that a superpeer has handled since its last start: the maximum.',
     wholeRun: true,
-    summary: (run) => Math.max(0, ...loads(run)),
+    summary: (run) => maximum(loads(run)),
   },
   're-homing time mean': {
     unit: 'us',
@@ -80,7 +81,10 @@ export const METRICS: Readonly<Record<string, Metric>> = {
     unit: 'us',
     description: "Maximum failover time: from the failure of a peer's last superpeer to its registration with another.",
     wholeRun: true,
-    summary: (run) => rehomingTimes(run).maxUs,
+    summary: ({ judged, world }) => {
+const waiting = judged.orphans.filter(({ because }) => because === 'superpeer ended');
+return longestUs(judged.rehoming, waiting, world);
+},
   },
   're-homings': {
     unit: 'peers',
@@ -88,6 +92,8 @@ export const METRICS: Readonly<Record<string, Metric>> = {
     summary: (run) => rehomingTimes(run).count,
   },
 };
+
+export const METRICS = withLegacyValues(TABLE, { 'success ratio': 1 });
 
 export const REPORT_ORDER: ReportOrder = { 're-homings': ['dark peers'] };
 

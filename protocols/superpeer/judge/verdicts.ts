@@ -1,10 +1,10 @@
 /** Whether an outcome was right. */
-import type { Address, Judgement, OfKind, OperationRecord } from '../../../sim/protocol.ts';
+import { type Address, type Judgement, type OfKind, type OperationRecord, isCorrected } from '../../../sim/protocol.ts';
 import { holdersOf } from '../../common/holder-index.ts';
 import { formatNames } from '../../common/incidents.ts';
 import { findRegistries } from '../../common/registrations.ts';
 import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches.ts';
-import { everServed, findPresentSince, findServingSince } from '../../common/timeline.ts';
+import { everServed, findPresentSince, findServingSince, hasHeldSince } from '../../common/timeline.ts';
 import { forEach, get } from '../../common/trie.ts';
 import { isStillOnDisk } from '../../common/unsaved.ts';
 import { nameOf, namesOf } from '../../common/world.ts';
@@ -12,6 +12,7 @@ import { partnerOf } from '../peer-registration.ts';
 import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../types.ts';
 import { isServing, keysOf, liveSuperpeers, type SuperpeerWorld, servesNow } from './ground-truth.ts';
 import type { JudgeState } from './state.ts';
+import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 
 export const VERDICTS = {
   correct: { good: true, description: 'The result was correct when it was returned.' },
@@ -50,6 +51,18 @@ export const VERDICTS = {
   },
 } as const;
 
+const OUTCOMES: OutcomeTable<SuperpeerOperation, SuperpeerOutcome> = {
+  found: ['search'],
+  notFound: ['search', 'download'],
+  downloaded: ['download'],
+  uploaded: ['upload'],
+  indexed: ['addResource', 'removeResource', 'changeResource'],
+  resources: ['listResources'],
+  superpeers: ['listSuperpeers'],
+  home: ['whichSuperpeer'],
+  failed: 'all',
+};
+
 export function verdictOn(
   judgeState: JudgeState,
   atStart: JudgeState,
@@ -58,6 +71,8 @@ export function verdictOn(
 ): Judgement {
   const { issuer, operation, outcome, startUs } = record;
   const name = 'name' in operation ? operation.name : '';
+  const mismatch = outcome && findMismatch(OUTCOMES, operation, outcome);
+  if (mismatch !== null) return { verdict: 'wrong', why: mismatch };
   switch (outcome?.kind) {
     case 'found':
       return verdictOnSearch(judgeState, name, outcome.peer, false, startUs, world);
@@ -71,12 +86,15 @@ export function verdictOn(
       return correctIf(isServing(outcome.peer, name, world), 'lost', why);
     }
     case 'indexed':
+      if (!wasApplied(judgeState, record)) return { verdict: 'lost', why: `${nameOf(issuer, world)} has not made the change` };
       return verdictOnIndexed(issuer, operation, world);
     case 'resources':
       return verdictOnResources(judgeState, atStart, outcome, startUs, world);
     case 'superpeers': {
       const { active, silent } = outcome;
       const wrong = [...active.filter((one) => !world.alive(one)), ...silent.filter((one) => world.alive(one))];
+      const omitted = liveSuperpeers(world).filter(([one]) => !active.includes(one) && !silent.includes(one));
+      if (isCorrected(world.config, 'judgesSkipNoCase')) wrong.push(...omitted.map(([one]) => one));
       return correctIf(wrong.length === 0, 'stale', `wrong about ${namesOf(wrong, world)}`);
     }
     case 'home': {
@@ -128,6 +146,13 @@ function wasRemovedAgain({ timeline }: JudgeState, peer: Address, name: string, 
   if (!everServed(timeline, peer, name)) return false;
   const { state } = world.process(peer);
   return state.role === 'peer' && !state.resources.includes(name);
+}
+
+/** Whether the peer has made the change, even if a later one has undone it. */
+function wasApplied({ timeline }: JudgeState, { issuer, operation, startUs }: OperationRecord<SuperpeerTypes>): boolean {
+  const { from, to } = changeBy(operation);
+  const wasKept = from !== null && from !== to && hasHeldSince(timeline, issuer, from, startUs);
+  return !wasKept && (to === null || everServed(timeline, issuer, to));
 }
 
 /**
