@@ -1,6 +1,31 @@
 /** `peerscope/systems`: the systems that come with Peerscope. */
-export { chord } from '../protocols/chord/index.ts';
-export { gossip } from '../protocols/gossip/index.ts';
-export { news } from '../protocols/news/index.ts';
-export { supernode } from '../protocols/supernode/index.ts';
-export { superpeer } from '../protocols/superpeer/index.ts';
+import { chord as chordSystem } from '../protocols/chord/index.ts';
+import type * as chordJudge from '../protocols/chord/judge/properties.ts';
+import type * as chordSetup from '../protocols/chord/setup/variants.ts';
+import { gossip as gossipSystem } from '../protocols/gossip/index.ts';
+import type * as gossipJudge from '../protocols/gossip/judge/properties.ts';
+import type * as gossipSetup from '../protocols/gossip/setup/variants.ts';
+import { news as newsSystem } from '../protocols/news/index.ts';
+import type * as newsJudge from '../protocols/news/judge/properties.ts';
+import type * as newsSetup from '../protocols/news/setup/variants.ts';
+import { supernode as supernodeSystem } from '../protocols/supernode/index.ts';
+import type * as supernodeJudge from '../protocols/supernode/judge/properties.ts';
+import type * as supernodeSetup from '../protocols/supernode/setup/variants.ts';
+import { superpeer as superpeerSystem } from '../protocols/superpeer/index.ts';
+import type * as superpeerJudge from '../protocols/superpeer/judge/properties.ts';
+import type * as superpeerSetup from '../protocols/superpeer/setup/variants.ts';
+import type { Named } from './test/names.ts';
+
+/** The keys of a system's two tables, for editors. */
+type NamesIn<Tables extends { PROPERTIES: object; VARIANTS: object }> = Named<{
+  property: keyof Tables['PROPERTIES'] & string;
+  variant: keyof Tables['VARIANTS'] & string;
+}>;
+
+export const chord: typeof chordSystem & NamesIn<typeof chordJudge & typeof chordSetup> = chordSystem;
+export const gossip: typeof gossipSystem & NamesIn<typeof gossipJudge & typeof gossipSetup> = gossipSystem;
+export const news: typeof newsSystem & NamesIn<typeof newsJudge & typeof newsSetup> = newsSystem;
+export const supernode: typeof supernodeSystem & NamesIn<typeof supernodeJudge & typeof supernodeSetup> =
+  supernodeSystem;
+export const superpeer: typeof superpeerSystem & NamesIn<typeof superpeerJudge & typeof superpeerSetup> =
+  superpeerSystem;

@@ -7,6 +7,7 @@
  */
 export type { Check, Checks } from './test/checks.ts';
 export { type FuzzOptions, fuzz } from './test/fuzz.ts';
+export type { Named, Names } from './test/names.ts';
 export type { Duration, FaultEntry, Network, Scenario, ScriptEntry, SettingsOf } from './test/scenario.ts';
 export { Run, simulate } from './test/simulate.ts';
 export type { Load, Variations } from './test/variations.ts';

@@ -11,7 +11,6 @@ const GAPS: readonly (readonly [Category, string])[] = [
   ['timers', 'Timers that never fired'],
   ['notes', 'Notes that were never written'],
   ['failures', 'Failures that no request had'],
-  ['faults', 'Faults that never changed anything'],
 ];
 
 export function gapLines(coverage: Coverage, { width }: Layout): readonly string[] {

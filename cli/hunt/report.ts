@@ -63,7 +63,13 @@ export function print(
   const unused = describeUnused(base, plan);
   const coverage = withDeclaredKinds(tally.coverage.toCoverage(), plan.system);
   if (options.json === true) {
-    const findings = saved.map(({ firstSeed, times, failure, file }) => ({ firstSeed, times, ...failure, file }));
+    const findings = saved.map(({ firstSeed, times, failure, file, diagnosis }) => ({
+      firstSeed,
+      times,
+      ...failure,
+      file,
+      diagnosis,
+    }));
     const runs = {
       asked: count,
       seeds,
@@ -195,7 +201,7 @@ function progressAdvice(plan: Plan, hasFaults: boolean): readonly string[] {
 }
 
 function counterexampleLines(
-  { failure, firstSeed, times, file }: SavedCounterexample,
+  { failure, firstSeed, times, file, diagnosis }: SavedCounterexample,
   shrink: (file: string) => string,
   { palette, width }: Layout,
 ): readonly string[] {
@@ -206,6 +212,7 @@ function counterexampleLines(
   return [
     ...paragraph(`${property}: ${often}, first with seed ${firstSeed}, ${when}`, 2, width).map(palette.bad),
     ...paragraph(message.split('\n')[0], 4, width),
+    ...(diagnosis === undefined ? [] : paragraph(diagnosis.text, 4, width)),
     // A wrapped command could not be pasted.
     palette.dim(`    ${again}`),
   ];

@@ -11,7 +11,9 @@ import {
   type SeedResult,
 } from '../../sim/hunt/counterexamples.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
+import type { Diagnosis } from '../../sim/hunt/missed-deadline.ts';
 import type { CountedRun } from '../../sim/hunt/search.ts';
+import { diagnoseSeed } from '../../sim/hunt/seed.ts';
 import { type HuntBase, runsAsWritten, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import type { System } from '../../sim/index.ts';
 import { writeNew } from '../files/write.ts';
@@ -21,6 +23,8 @@ import type { OpenJournal } from './journal.ts';
 /** A counterexample with its file; null if that could not be written. */
 export interface SavedCounterexample extends Counterexample {
   readonly file: string | null;
+  /** For a missed deadline. */
+  readonly diagnosis?: Diagnosis | undefined;
 }
 
 export interface HuntResultsOptions extends Pick<OpenJournal, 'journal'> {
@@ -44,6 +48,7 @@ export class HuntResults {
   problem: InputError | null = null;
   private readonly options: HuntResultsOptions;
   private readonly files = new Map<string, string | null>();
+  private readonly diagnoses = new Map<string, Diagnosis | null>();
 
   constructor(options: HuntResultsOptions) {
     this.options = options;
@@ -53,6 +58,7 @@ export class HuntResults {
     return this.tally.counterexamples.map((counterexample) => ({
       ...counterexample,
       file: this.files.get(counterexample.key) ?? null,
+      diagnosis: this.diagnoses.get(counterexample.key) ?? undefined,
     }));
   }
 
@@ -70,12 +76,14 @@ export class HuntResults {
     if (runsAsWritten(base, result.seed)) this.asWritten++;
     for (const failure of result.failures) {
       if (this.files.has(failure.key)) continue;
-      const scenario = scenarioForSeed(base, String(result.seed), new Map([[system.name, system]]));
+      const systems = new Map([[system.name, system]]);
+      const scenario = scenarioForSeed(base, String(result.seed), systems);
       const text = counterexampleYaml(scenario, failure, `Found: by a hunt of ${file}, with seed ${result.seed}.`);
       const name = `${counterexampleName(system, failure)}${suffix}`;
       const path = this.write(() => join(out, writeNew(resolveUserPath(out, env), name, '.yaml', text)));
       this.files.set(failure.key, path);
       if (path !== null) onFound(failure, result.seed, path);
+      this.diagnoses.set(failure.key, diagnoseSeed(base, { firstSeed: result.seed, failure }, systems));
     }
   }
 

@@ -5,27 +5,31 @@ import { scenarioAsWritten } from '../../sim/hunt/as-written.ts';
 import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
 import { ScenarioError } from '../../sim/hunt/run.ts';
 import { search as searchSeeds } from '../../sim/hunt/search.ts';
-import { runVariation } from '../../sim/hunt/seed.ts';
+import { diagnoseSeed, runVariation } from '../../sim/hunt/seed.ts';
 import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
 import { type Control, eventBudget } from '../../sim/hunt/time-limit.ts';
+import { describeUnused } from '../../sim/hunt/variation-summary.ts';
 import { type CheckBounds, type CheckProgress, modelCheck as checkPlan } from '../../sim/model-check/model-check.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
+import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
 import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
 import { minimizedYaml, minimize as minimizeFailure } from '../../sim/shrink/minimize.ts';
 import { firstFailure } from '../../sim/shrink/shrinker.ts';
+import type { Named, Names } from '../test/names.ts';
 import { type AnySystem, loadPlan, type Scenario, systemsWith } from '../test/scenario.ts';
+import { warnOnce } from '../test/warnings.ts';
 
 /** After an `AbortSignal`, a function returns what it has found so far. */
 export type WorkOptions<Progress> = Pick<Control<Progress>, 'signal' | 'onProgress'>;
 
 /** Fuzzes a scenario with the seeds of `hunt`, up to the first failure. `runs` is 100 by default. */
-export async function search<P extends ProtocolTypes, Settings>(
-  system: AnySystem<P, Settings>,
-  scenario: Scenario<P, Settings> | string,
-  { runs = 100, signal, onProgress }: WorkOptions<{ runs: number }> & { readonly runs?: number } = {},
+export async function search<P extends ProtocolTypes, Settings, N extends Names = Names>(
+  system: AnySystem<P, Settings> & Named<N>,
+  scenario: Scenario<P, Settings, N> | string,
+  { runs = 100, signal, onProgress, ...unknown }: WorkOptions<{ runs: number }> & { readonly runs?: number } = {},
 ) {
   const { plan, raw, systems, turn } = prepare(system, scenario, { runs });
   const base = createHuntBase(raw, plan);
@@ -41,9 +45,12 @@ export async function search<P extends ProtocolTypes, Settings>(
   const found = tally.counterexamples.map(({ firstSeed: seed, failure }) => {
     const failing = scenarioForSeed(base, String(seed), systems);
     const scenario = counterexampleYaml(failing, failure, `Found: by a search, with seed ${seed}.`);
-    return { seed, property: failure.property, message: failure.message, scenario };
+    const diagnosis = diagnoseSeed(base, { firstSeed: seed, failure }, systems);
+    return { seed, property: failure.property, message: failure.message, scenario, diagnosis };
   });
-  return { result, reasons, warnings: tally.warnings, runs: tally.seeds, counterexample: found.at(0) ?? null };
+  const warnings = [...describeUnknown('search', unknown, ['runs']), ...describeUnused(base, plan), ...tally.warnings];
+  warnOnce(warnings, system);
+  return { result, reasons, warnings, runs: tally.seeds, counterexample: found.at(0) ?? null };
 }
 
 /** Shrinks a scenario. `events` is the budget of all runs together. @throws Error if it does not fail. */
@@ -52,7 +59,8 @@ export async function minimize<P extends ProtocolTypes, Settings>(
   scenario: Scenario<P, Settings> | string,
   options: WorkOptions<{ runs: number; events: number }> & { readonly events?: number } = {},
 ) {
-  const { events: budget = 30_000_000, signal, onProgress } = options;
+  const { events: budget = 30_000_000, signal, onProgress, ...unknown } = options;
+  warnOnce(describeUnknown('minimize', unknown, ['events']), system);
   const { plan, raw, systems, turn } = prepare(system, scenario, { events: budget });
   const failing = firstFailure(scenarioAsWritten(raw, plan), { systems, hasTime: () => true });
   if (failing === null) throw new Error('the scenario violates no property, so there is nothing to minimize');
@@ -83,7 +91,8 @@ export async function explain<P extends ProtocolTypes, Settings>(
   scenario: Scenario<P, Settings> | string,
   options: WorkOptions<{ question: string }> & { readonly about?: string | number; readonly events?: number } = {},
 ) {
-  const { about, events = 3_000_000, signal, onProgress } = options;
+  const { about, events = 3_000_000, signal, onProgress, ...unknown } = options;
+  warnOnce(describeUnknown('explain', unknown, ['about', 'events']), system);
   const { plan, turn } = prepare(system, scenario, { events });
   const found = await explainRun(plan, about?.toString(), {
     ...{ signal, turn, startLimits: () => [eventBudget(events)] },
@@ -100,8 +109,19 @@ export async function modelCheck<P extends ProtocolTypes, Settings>(
 ) {
   const { depth = 60, states = 2_000_000, rounds = 1, losses = 0, duplicates = 0, timeouts = 0, ...control } = options;
   const bounds = { depth, states, rounds, losses, duplicates, timeouts, afterUs: 0 };
+  warnOnce(describeUnknown('modelCheck', control, Object.keys(bounds)), system);
   const { plan, turn } = prepare(system, scenario, bounds);
   return (await checkPlan(plan, bounds, { ...control, turn, nowMs: () => performance.now() })).report;
+}
+
+/** A warning for each option that the function does not have. */
+function describeUnknown(name: string, options: object, own: readonly string[]): readonly string[] {
+  const known = [...own, 'signal', 'onProgress'];
+  return Object.keys(options)
+    .filter((key) => !known.includes(key))
+    .map(
+      (key) => `${name} ignores the unknown option "${key}": ${didYouMean(key, known) ?? `it has ${known.join(', ')}`}`,
+    );
 }
 
 /** How long the work may block the event loop, not counting the current run. */

@@ -1,12 +1,15 @@
 /** Properties that a test writes itself, in addition to those of the system. */
 import type { CheckResult, Property, ProtocolTypes, World } from '../../sim/protocol.ts';
+import type { Names, PropertyName } from './names.ts';
 import type { AnySystem } from './scenario.ts';
 
 /** Null or true if the property holds; otherwise false, or a description of the violation. */
 export type Check<P extends ProtocolTypes> = (world: World<P>, judgeState: unknown) => CheckResult;
 
 /** Names of the system's own properties, or new ones with their names. */
-export type Checks<P extends ProtocolTypes> = readonly string[] | Readonly<Record<string, Check<P>>>;
+export type Checks<P extends ProtocolTypes, N extends Names = Names> =
+  | readonly PropertyName<N>[]
+  | Readonly<Record<string, Check<P>>>;
 
 export const propertyNames = <P extends ProtocolTypes>(checks: Checks<P>): readonly string[] =>
   isNames(checks) ? checks : Object.keys(checks);

@@ -1,8 +1,9 @@
 import { propertiesOf } from '../../sim/contract/progress.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
+import type { Diagnosis } from '../../sim/hunt/missed-deadline.ts';
 import { search } from '../../sim/hunt/search.ts';
-import { runVariation } from '../../sim/hunt/seed.ts';
+import { diagnoseSeed, runVariation } from '../../sim/hunt/seed.ts';
 import { type HuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
 import { eventBudget, unlessOutOfTime, withLimit } from '../../sim/hunt/time-limit.ts';
 import type { ProtocolTypes, System } from '../../sim/protocol.ts';
@@ -15,13 +16,14 @@ import { formatSteps, traceTitle } from '../../sim/why/trace-text.ts';
 import { errorAtCallSite } from './caller.ts';
 import { withChecks } from './checks.ts';
 import { FailureFiles } from './failure-files.ts';
+import type { Named, Names } from './names.ts';
 import { findTestFile, runnerTest, type TestFunction } from './runner.ts';
 import { type AnySystem, systemsWith } from './scenario.ts';
-import { loadVariations, type Variations } from './variations.ts';
+import { loadVariations, REMEDIES, type Variations } from './variations.ts';
 import { progressWarnings, vacuityWarnings, warnOnce } from './warnings.ts';
 
-export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings = unknown>
-  extends Variations<P, Settings> {
+export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings = unknown, N extends Names = Names>
+  extends Variations<P, Settings, N> {
   /** The number of runs, with the seeds 1, 2, 3, … Default: 100, or no limit if there are `seconds`. */
   readonly runs?: number;
   /** When to stop, also in the middle of a run. */
@@ -44,16 +46,17 @@ export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings =
  * Without `always` and `eventually`, each property of the system that was once true must be true at
  * the end.
  */
-export function fuzz<P extends ProtocolTypes, Settings>(
+export function fuzz<P extends ProtocolTypes, Settings, N extends Names = Names>(
   name: string,
-  system: AnySystem<P, Settings>,
-  options: FuzzOptions<P, Settings> = {},
+  system: AnySystem<P, Settings> & Named<N>,
+  options: FuzzOptions<P, Settings, N> = {},
 ): void {
   const { runs, seconds, seed, test = runnerTest, ...variations } = options;
   const errorHere = errorAtCallSite(fuzz);
   test(name, { timeout: Infinity }, async (context) => {
     const own = withChecks(system, [variations.always ?? [], variations.eventually ?? []]);
-    const base = loadVariations(own, variations, errorHere);
+    const { base, warnings: aboutOptions } = loadVariations(own, variations, errorHere);
+    warnOnce(aboutOptions, system);
     const systems = systemsWith(own);
     const count = seed === undefined ? (runs ?? (seconds === undefined ? 100 : Infinity)) : 1;
     // A single seed gets no time limit: a run that is cut short would pass.
@@ -76,7 +79,8 @@ export function fuzz<P extends ProtocolTypes, Settings>(
     if (result === 'failed') {
       const found = await minimizeSeed(base, tally.counterexamples[0].firstSeed, systems);
       const toSeeIt = await files.write(scenarioText(found, name, system), system.name);
-      throw errorHere(failureMessage(found, toSeeIt));
+      const diagnosis = diagnoseSeed(base, tally.counterexamples[0], systems, REMEDIES);
+      throw errorHere(failureMessage(found, diagnosis, toSeeIt));
     }
     files.remove();
     warnOnce([...warnings, ...(vacuous ?? []), ...tally.warnings], system);
@@ -121,7 +125,7 @@ function scenarioText<P extends ProtocolTypes, Settings>(
   return counterexampleYaml(known, failure, `Found: by the test "${test}", with seed ${seed}.`);
 }
 
-function failureMessage(found: FuzzFailure, toSeeIt: readonly string[]): string {
+function failureMessage(found: FuzzFailure, diagnosis: Diagnosis | null, toSeeIt: readonly string[]): string {
   const { seed, failure, summary, trace, conditions } = found;
   const { property, message, text } = failure;
   const steps = toStepTexts(trace);
@@ -129,6 +133,7 @@ function failureMessage(found: FuzzFailure, toSeeIt: readonly string[]): string 
   const indent = (line: string) => `  ${line}`;
   return [
     `${property}: ${message}`,
+    ...(diagnosis === null ? [] : [diagnosis.text]),
     // The first line has the violation already.
     ...summary.filter((line) => !line.includes(message.split('\n')[0])),
     ...section(traceTitle({ steps }), formatSteps(steps)),

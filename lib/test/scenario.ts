@@ -3,6 +3,7 @@ import type { FaultAction } from '../../sim/faults/kinds.ts';
 import type { ProtocolTypes, System, Traits } from '../../sim/protocol.ts';
 import { formatProblems, loadRawScenario, loadScenario } from '../../sim/scenario/load.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
+import type { Names, PropertyName, VariantName } from './names.ts';
 
 /** `50ms`, `1m30s`, or 0. */
 export type Duration = string | 0;
@@ -37,12 +38,14 @@ export interface Network {
   readonly loss?: number | string;
   /** The probability that a datagram arrives twice. */
   readonly duplicate?: number | string;
+  /** From this time on, there is no loss, no duplicate, and no latency above the mean. */
+  readonly calm?: Duration;
   /** All other keys of `network:`. */
   readonly [key: string]: unknown;
 }
 
 /** The same keys as in a scenario file, which `docs/reference/scenario.md` describes. */
-export interface Scenario<P extends ProtocolTypes = ProtocolTypes, Settings = unknown> {
+export interface Scenario<P extends ProtocolTypes = ProtocolTypes, Settings = unknown, N extends Names = Names> {
   /** The number of processes at the start. */
   readonly nodes?: number;
   /** Processes with names, in place of `nodes`. */
@@ -51,7 +54,7 @@ export interface Scenario<P extends ProtocolTypes = ProtocolTypes, Settings = un
   readonly duration?: Duration;
   /** The same seed gives the same run. Default: 1. */
   readonly seed?: number | string;
-  readonly variant?: string;
+  readonly variant?: VariantName<N>;
   /** Traits (feature flags) that override those of the variant. */
   readonly traits?: Traits;
   readonly config?: SettingsOf<Settings>;
@@ -65,8 +68,10 @@ export interface Scenario<P extends ProtocolTypes = ProtocolTypes, Settings = un
   readonly script?: readonly ScriptEntry<P>[];
   /** The age above which a pending operation is overdue: for all operations, or by name. */
   readonly overdue?: Duration | 'never' | { readonly [Name in OperationName<P>]?: Duration | 'never' };
+  /** The share of new operations that `progress` allows to fail: `'5%'`, or by name. */
+  readonly errorBudget?: number | string | { readonly [Name in OperationName<P>]?: number | string };
   /** When properties must be true: `{ 'one ring': 'stable within 20s of quiescence' }`. */
-  readonly expect?: readonly Readonly<Record<string, unknown>>[];
+  readonly expect?: readonly { readonly [Name in PropertyName<N>]?: unknown }[];
   /** What `search` may vary: `{ nodes: [2, 6], loss: '5%' }`. */
   readonly hunt?: Readonly<Record<string, unknown>>;
 }

@@ -1,8 +1,11 @@
 import { indices } from '../../sim/base/collections.ts';
+import { isCorrected } from '../../sim/contract/corrections.ts';
+import { propertiesOf } from '../../sim/contract/progress.ts';
 import { checkPropertyFully } from '../../sim/contract/violation.ts';
 import { formatContractViolation } from '../../sim/engine/contract-violation.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
 import { findFailures } from '../../sim/hunt/failure.ts';
+import { diagnoseDeadline } from '../../sim/hunt/missed-deadline.ts';
 import { eventBudget } from '../../sim/hunt/time-limit.ts';
 import { type OperationRecord, type ProcessView, type ProtocolTypes, parseDuration } from '../../sim/protocol.ts';
 import { type MessagesReport, messagesReport } from '../../sim/report/messages.ts';
@@ -16,6 +19,7 @@ import type { Statistic } from '../../sim/scenario/plan.ts';
 import { explainFailure, firstLinesOf } from '../../sim/why/causal-trace.ts';
 import { planWithInjections } from '../../sim/why/question.ts';
 import { errorAtCallSite } from './caller.ts';
+import type { Named, Names, PropertyName } from './names.ts';
 import { type AnySystem, type Duration, loadPlan, type Scenario } from './scenario.ts';
 import { warnOnce } from './warnings.ts';
 
@@ -29,10 +33,10 @@ import { warnOnce } from './warnings.ts';
  *
  * @param scenario an object, or the text of a scenario file.
  */
-export function simulate<P extends ProtocolTypes, Settings>(
-  system: AnySystem<P, Settings>,
-  scenario: Scenario<P, Settings> | string = {},
-): Run<P> {
+export function simulate<P extends ProtocolTypes, Settings, N extends Names = Names>(
+  system: AnySystem<P, Settings> & Named<N>,
+  scenario: Scenario<P, Settings, N> | string = {},
+): Run<P, PropertyName<N>> {
   return new Run(
     new Simulation(loadPlan(system, scenario, errorAtCallSite(simulate)), { keepFirst: Infinity, freeze: true }),
   );
@@ -41,7 +45,7 @@ export function simulate<P extends ProtocolTypes, Settings>(
 /**
  * A run inside a test. It throws on a contract violation, for example if a state machine throws.
  */
-export class Run<P extends ProtocolTypes = ProtocolTypes> {
+export class Run<P extends ProtocolTypes = ProtocolTypes, Property extends string = string> {
   /** The underlying simulation, for everything else. */
   readonly simulation: Simulation<P>;
 
@@ -86,16 +90,18 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
     return this.simulation.history;
   }
 
-  /** The current violation of a property; null if it holds. `undecided: …` if its check gave up. */
-  violation(property: string): string | null {
+  /** The current violation of a property; null if it holds. `undecided: …` if it could not be checked. */
+  violation(property: Property): string | null {
     const { plan, world, judged } = this.simulation;
-    const { properties } = plan.system;
+    const properties = propertiesOf(plan.system);
     if (!Object.hasOwn(properties, property)) {
       const names = Object.keys(properties).join(', ');
       throw errorAtCallSite(this.violation)(`${plan.system.name} has no property "${property}", only: ${names}`);
     }
     const found = checkPropertyFully(properties[property], world, judged);
     if (found !== null) return found.gaveUp === true ? `undecided: ${found.message}` : found.message;
+    const untested = properties[property].whyUntested?.(world, judged) ?? null;
+    if (untested !== null && isCorrected(plan, 'skippedChecksAreUndecided')) return `undecided: ${untested}`;
     warnOnce(this.simulation.refusedApis.map(refusalWarning), plan.system);
     if (this.simulation.finished) warnOnce(missingFieldWarnings(this.simulation, [property]), plan.system);
     return null;
@@ -132,9 +138,10 @@ export class Run<P extends ProtocolTypes = ProtocolTypes> {
   why(): string {
     const run: Simulation = this.simulation;
     const [failure] = findFailures(run);
-    return failure === undefined
-      ? ''
-      : firstLinesOf(explainFailure(planWithInjections(run), failure, eventBudget(3_000_000)).sentences).join('\n');
+    if (failure === undefined) return '';
+    const plan = planWithInjections(run);
+    const lines = firstLinesOf(explainFailure(plan, failure, eventBudget(3_000_000)).sentences);
+    return [...lines, diagnoseDeadline(plan, failure)?.text ?? []].flat().join('\n');
   }
 
   private checkRules(entry: Parameters<typeof errorAtCallSite>[0]): this {

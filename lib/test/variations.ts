@@ -1,15 +1,19 @@
 /** Turns the options of `fuzz` into a scenario that varies with each seed, as in `hunt`. */
 
+import { MINUTE, SECOND } from '../../sim/base/time.ts';
 import { PROGRESS } from '../../sim/contract/progress.ts';
 import { boundedEndUs } from '../../sim/hunt/fair-deadlines.ts';
+import type { Remedies } from '../../sim/hunt/missed-deadline.ts';
 import { createHuntBase, type HuntBase } from '../../sim/hunt/swarm.ts';
+import { describeUnused } from '../../sim/hunt/variation-summary.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import type { Aim } from '../../sim/scenario/language/hunt.ts';
 import { formatProblems, loadRawScenario, type Problem } from '../../sim/scenario/load.ts';
-import { durationText, type RawMap, readDuration } from '../../sim/scenario/syntax/raw.ts';
+import { durationText, type RawMap, readDuration, withKey } from '../../sim/scenario/syntax/raw.ts';
 import type { ErrorFactory } from './caller.ts';
 import { type Checks, propertyNames } from './checks.ts';
+import type { Names } from './names.ts';
 import {
   type AnySystem,
   type Duration,
@@ -23,8 +27,8 @@ import {
 export type Load = string | Readonly<Record<string, unknown>>;
 
 /** What may differ between the runs of `fuzz`. All other keys are as in a scenario, the same for each run. */
-export interface Variations<P extends ProtocolTypes, Settings>
-  extends Omit<Scenario<P, Settings>, 'nodes' | 'seed' | 'workload' | 'faults' | 'expect' | 'hunt'> {
+export interface Variations<P extends ProtocolTypes, Settings, N extends Names = Names>
+  extends Omit<Scenario<P, Settings, N>, 'nodes' | 'seed' | 'workload' | 'faults' | 'expect' | 'hunt'> {
   /** The number of processes at the start, or the smallest and the largest number. */
   readonly nodes?: number | readonly [least: number, most: number];
   /** The mean latency one way, or the smallest and the largest mean. Default: 5ms to 50ms. */
@@ -44,13 +48,20 @@ export interface Variations<P extends ProtocolTypes, Settings>
   readonly late?: Duration;
   /** The workload: client operations and their rates, such as `{ lookup: '2/s' }`. */
   readonly operations?: { readonly [Name in OperationName<P>]?: Load };
+  /** Operations that stop when the calm phase begins, so that replicas can converge. */
+  readonly writes?: { readonly [Name in OperationName<P>]?: Load };
+  /**
+   * When the calm phase begins: faults, loss, duplicates, latencies above the mean and `writes` end,
+   * and `within` counts from here. Default: 30s if there are `writes`, and otherwise never.
+   */
+  readonly calm?: Duration;
   /** Invariants (safety properties): they must always hold. */
-  readonly always?: Checks<P>;
+  readonly always?: Checks<P, N>;
   /**
    * Liveness properties: they must become true after the faults and a bounded workload, and stay
-   * true. Every system has `'progress'`.
+   * true. Every system has `'progress'`, and one with a judge has `'correct results'`.
    */
-  readonly eventually?: Checks<P>;
+  readonly eventually?: Checks<P, N>;
   /** How long this may take. Default: 30s. */
   readonly within?: Duration;
 }
@@ -71,17 +82,37 @@ export function loadVariations<P extends ProtocolTypes, Settings>(
   system: AnySystem<P, Settings>,
   options: Variations<P, Settings>,
   errorHere: ErrorFactory,
-): HuntBase {
+): { readonly base: HuntBase; readonly warnings: readonly string[] } {
   const scenario = buildScenario(system.name, options as Variations<ProtocolTypes, unknown>);
   const loaded = loadRawScenario(scenario, { file: 'fuzz', systems: systemsWith(system) });
+  if (!loaded.ok) throw errorHere(formatProblems(loaded.problems.map(relocateProblem)));
   // Nobody wrote this scenario: all its faults are at time 0.
-  if (loaded.ok) return { ...createHuntBase(scenario, loaded.plan), asWritten: null };
-  throw errorHere(formatProblems(loaded.problems.map(relocateProblem)));
+  const base = { ...createHuntBase(withKey(scenario, 'faults', undefined), loaded.plan), asWritten: null };
+  const ignored = Object.entries(REPLACED_KEYS).flatMap(([key, instead]) =>
+    key in options ? `fuzz ignores the option "${key}": use ${instead}.` : [],
+  );
+  return { base, warnings: [...ignored, ...describeUnused(base, loaded.plan)] };
 }
+
+/** Keys of a scenario that `fuzz` makes from its own options. */
+const REPLACED_KEYS = {
+  workload: '"operations"',
+  expect: '"always" and "eventually", which take no bounds on metrics',
+  hunt: 'options such as "nodes" and "loss"',
+};
+
+export const REMEDIES: Remedies = {
+  within: (time) => `set within: '${time}'`,
+  calm: "set calm: '30s'",
+  writes: 'move them from "operations" to "writes"',
+};
 
 /** The same problem with its path in the options of `fuzz`, not in the generated scenario. */
 function relocateProblem(problem: Problem): Problem {
-  const path = problem.path.replace(/^hunt\./, '').replace(/^workload\.\d+/, 'operations');
+  const path = problem.path
+    .replace(/^hunt\./, '')
+    .replace(/^network\.calm/, 'calm')
+    .replace(/^workload\.\d+/, 'operations');
   const isOption = !path.includes('.') && problem.found?.startsWith('unknown key');
   const own = isOption ? { expected: 'an option of fuzz', hint: didYouMean(path, OPTIONS) } : {};
   return { ...problem, file: 'fuzz', path, ...own };
@@ -90,19 +121,18 @@ function relocateProblem(problem: Problem): Problem {
 const OPTIONS = [
   ...['nodes', 'participants', 'duration', 'variant', 'traits', 'config', 'network', 'churn', 'supervise', 'script'],
   ...['latency', 'loss', 'duplicate', 'faults', 'aim', 'late', 'operations', 'always', 'eventually', 'within'],
-  ...['runs', 'seconds', 'seed', 'test', 'overdue'],
+  ...['runs', 'seconds', 'seed', 'test', 'overdue', 'errorBudget', 'writes', 'calm'],
 ];
 
 function buildScenario(system: string, options: Variations<ProtocolTypes, unknown>): RawMap {
-  const { nodes, latency, loss, duplicate, aim, late, faults = [], operations = {}, ...others } = options;
-  const { always = [], eventually = [], within = '30s', duration = '1m', ...rest } = others;
+  const { nodes, latency, loss, duplicate, aim, late, faults = [], operations = {}, writes, ...others } = options;
+  const { always = [], eventually = [], within = '30s', calm = writes && '30s', ...rest } = others;
+  const { duration = defaultDuration(calm, within) } = rest;
   const templates = faults.map((fault) =>
     typeof fault === 'string' ? (NAMED_FAULTS[fault] ?? { [fault]: 'any' }) : fault,
   );
-  const hasFaults = templates.length > 0 || rest.churn !== undefined;
-  const workload = Object.entries(operations).map(([name, load]) => ({
-    [name]: typeof load === 'string' ? { rate: load } : load,
-  }));
+  const hasFaults = templates.length > 0 || rest.churn !== undefined || calm !== undefined;
+  const workload = [...toWorkload(operations), ...toWorkload(writes ?? {}, { until: calm })];
   const latestUs = (readDuration(duration) ?? 0) - (readDuration(within) ?? 0);
   const quietUs = Math.min(boundedEndUs({ ...rest, duration, workload }), latestUs);
   const deadline = (name: string) => {
@@ -115,8 +145,9 @@ function buildScenario(system: string, options: Variations<ProtocolTypes, unknow
   const ranges = { nodes: toRange(nodes), latency: toRange(latency), loss, duplicate, aim, late, faults: templates };
   return {
     system,
-    duration,
     ...rest,
+    duration,
+    ...(calm !== undefined && { network: { ...rest.network, calm } }),
     ...(nodes === undefined ? {} : { nodes: toRange(nodes)?.[1] }),
     workload,
     // `hunt` draws the times.
@@ -129,6 +160,19 @@ function buildScenario(system: string, options: Variations<ProtocolTypes, unknow
     ],
     hunt: Object.fromEntries(Object.entries(ranges).filter(([, value]) => value !== undefined)),
   };
+}
+
+function toWorkload(loads: Readonly<Record<string, Load | undefined>>, defaults: RawMap = {}): readonly RawMap[] {
+  return Object.entries(loads).map(([name, load]) => ({
+    [name]: typeof load === 'string' ? { rate: load, ...defaults } : load && { ...defaults, ...load },
+  }));
+}
+
+/** A minute, or as long as the faults, the deadline and some operations after it need. */
+function defaultDuration(calm: Duration | undefined, within: Duration): string {
+  const withinUs = readDuration(within) ?? 0;
+  if (calm === undefined && withinUs <= MINUTE) return '1m';
+  return durationText((readDuration(calm) ?? 0) + withinUs + 30 * SECOND);
 }
 
 function toRange<T>(value: T | readonly [T, T] | undefined): readonly [T, T] | undefined {

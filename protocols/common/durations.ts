@@ -39,6 +39,7 @@ export function longestUs(
   waiting: readonly { readonly sinceUs: number }[],
   { nowUs, config }: { readonly nowUs: number; readonly config: Versioned },
 ): number {
-  if (isCorrected(config, 'metricsNeedSamples') && waiting.some(({ sinceUs }) => nowUs - sinceUs > maxUs)) return Infinity;
+  if (isCorrected(config, 'metricsNeedSamples') && waiting.some(({ sinceUs }) => nowUs - sinceUs > maxUs))
+    return Infinity;
   return count === 0 ? Number.NaN : maxUs;
 }

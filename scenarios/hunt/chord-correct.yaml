@@ -6,7 +6,7 @@
 #   assumes perfect failure detection.
 system: chord
 variant: correct
-duration: 3m
+duration: 3m20s
 nodes: 6
 config:
   { idBits: 8, successors: 2, replicas: 1, stabilize: { uniform: [3s, 7s] }, fixFingers: 2s, rpcTimeout: 2s }
@@ -14,6 +14,12 @@ network: { latency: { exponential: 50ms } }
 churn: { joins: 0.3/s, crashes: 0.3/s, guard: true, from: 5s, until: 1m25s }
 workload:
   - lookup: { rate: 1/s }
+  - fingerTable: { rate: 0.3/s }
+  - fingerChanges: { rate: 0.3/s }
+  - info: { rate: 0.3/s }
+  - files: { rate: 0.3/s }
+hunt: { until: 1m25s }
+errorBudget: 0%
 expect:
   - at least one ring: always
   - at most one ring: always
@@ -21,4 +27,5 @@ expect:
   - connected appendages: always
   - inductive invariant: always
   - ideal ring: stable within 1m30s of the last fault
-  - progress: stable within 1m of the last fault
+  - progress: stable within 1m30s of the last fault
+  - correct results: stable within 1m30s of the last fault

@@ -12,8 +12,10 @@ churn: { joins: 0.1/s, leaves: 0.2/s, keep: 4, until: 1m }
 workload:
   - upload: { rate: 0.2/s, until: 1m }
   - download: { rate: 0.1/s }
+errorBudget: 0%
 expect:
   - no stored key lost: always
   - keys in place: stable within 4m of the last fault
   - ideal ring: stable within 4m of the last fault
   - progress: stable within 4m of the last fault
+  - correct results: stable within 4m of the last fault

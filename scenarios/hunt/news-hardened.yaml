@@ -6,7 +6,7 @@ system: news
 variant: hardened
 duration: 3m
 config: { users: 6, agents: 2, commissions: 2, replicas: 2, areas: 3, standby: true }
-network: { latency: { exponential: 20ms }, loss: 1%, links: [ { between: [ database, standby ], bandwidth: 256kbit/s } ] }
+network: { latency: { exponential: 20ms }, loss: 1%, calm: 2m, links: [ { between: [ database, standby ], bandwidth: 256kbit/s } ] }
 workload:
   - publish: { rate: 1/s }
   - read: { rate: 1/s }
@@ -14,6 +14,13 @@ workload:
   - deleteNews: { rate: 0.3/s }
   - addArea: { rate: 2/min }
   - deleteArea: { rate: 2/min }
+  - listAreas: { rate: 0.2/s }
+  - listSubscriptions: { rate: 0.2/s }
+  - subscribe: { rate: 0.2/s }
+  - unsubscribe: { rate: 0.2/s }
+  - register: { rate: 0.2/s, by: user6 }
+  - login: { rate: 0.2/s, by: user6 }
+  - logout: { rate: 0.2/s, by: user6 }
 supervise:
   - { nodes: all, after: 10s }
 faults:
@@ -23,6 +30,8 @@ faults:
   - { at: 50s, isolate: { nodes: any 2, for: 20s } }
   - { at: 60s, pause: { nodes: any, for: 10s } }
   - { at: 80s, disk: { nodes: standby, writes: refused, for: 10s } }
+  - { at: 95s, crash: { nodes: all, restart: after 5s } }
+errorBudget: 0%
 expect:
   - no acknowledged publish is lost: always
   - no publish appears twice: always
@@ -36,3 +45,4 @@ expect:
   - one database acknowledges: always
   - every area is served: stable within 1m of the last fault
   - progress: stable within 30s of the last fault
+  - correct results: always

@@ -22,9 +22,11 @@ hunt:
   until: 40s
   vary: { config.nodesPerHost: [1, 2], config.missCounted: [onFailure, atNextEvaluation] }
 overdue: 1m
+errorBudget: 0%
 expect:
   - no wrong location: always
   - files survive restarts: always
   - every live node registered: stable within 1m of the last fault
   - indexes accurate: stable by 2m
   - progress: stable within 1m of the last fault
+  - correct results: stable within 1m of the last fault

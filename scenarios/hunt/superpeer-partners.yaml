@@ -35,3 +35,4 @@ expect:
   - every live peer registered: stable within 1m of the last fault
   - indexes accurate: stable by 2m
   - progress: stable within 1m of the last fault
+  - correct results: stable within 1m of the last fault

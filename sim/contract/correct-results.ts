@@ -3,6 +3,8 @@
  * operation without a result does not violate it, but counts against `progress`.
  * `sim/engine/measure/correct-results.ts` checks it in a run.
  */
+
+import { hasJudge } from './no-judge.ts';
 import type { Kinded, ProtocolTypes } from './protocol-types.ts';
 import type { Property, System } from './system.ts';
 import type { Violation } from './violation.ts';
@@ -31,6 +33,11 @@ export function createCorrectResults(system: HasJudge): Property<ProtocolTypes> 
     check(world) {
       const wrong = world.ended().find(({ judgement }) => isWrongResult(system, judgement?.verdict));
       return wrong === undefined ? null : describeWrongResult(wrong, world);
+    },
+    whyUntested(world) {
+      if (!hasJudge(system)) return 'the system has no judge';
+      const hasResult = world.ended().some(({ judgement }) => system.judge.verdicts[judgement?.verdict ?? '']?.good);
+      return hasResult ? null : 'no operation has a result';
     },
   };
 }

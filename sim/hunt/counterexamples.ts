@@ -1,10 +1,12 @@
 /** Counts the failures of a hunt by key. The order of the seeds does not change the result. */
 
+import { counted } from '../base/format.ts';
+import { CORRECT_RESULTS } from '../contract/correct-results.ts';
 import type { System } from '../contract/system.ts';
 import { CONTRACT_RULES } from '../engine/contract-violation.ts';
 import { refusalWarning } from '../report/warnings.ts';
-import { entriesOf, type RawMap, scenarioYaml, withKey } from '../scenario/syntax/raw.ts';
-import { type Coverage, CoverageTally } from './coverage.ts';
+import { asRawMap, entriesOf, type RawMap, scenarioYaml, withKey } from '../scenario/syntax/raw.ts';
+import { type Coverage, CoverageTally, listNames } from './coverage.ts';
 import type { Failure, Undecided } from './failure.ts';
 
 /** The result of one seed. */
@@ -25,6 +27,8 @@ export interface SeedResult {
   readonly coverage?: Coverage;
   /** For each expectation of a property: why the run did not decide it, or null. */
   readonly open?: Readonly<Record<string, string | null>>;
+  /** The first wrong result, if no expectation is about results. */
+  readonly wrongResult?: string;
 }
 
 /** The runs that left a property undecided, with the message of the first. */
@@ -50,6 +54,7 @@ export class HuntTally {
   periodic = 0;
   readonly coverage = new CoverageTally();
   private readonly refusedApis = new Set<string>();
+  private wrongResults: { readonly runs: number; readonly seed: number; readonly text: string } | null = null;
   private readonly byKey = new Map<string, Counterexample>();
   private readonly byProperty = new Map<string, UndecidedRuns>();
   private readonly open = new Map<string, string | null>();
@@ -64,6 +69,11 @@ export class HuntTally {
     if (cutShort) this.cutShort++;
     if (couldFail) this.couldFail++;
     if (periodic) this.periodic++;
+    if (run.wrongResult !== undefined) {
+      const known = this.wrongResults;
+      const first = known === null || seed < known.seed ? { seed, text: run.wrongResult } : known;
+      this.wrongResults = { ...first, runs: (known?.runs ?? 0) + 1 };
+    }
     for (const failure of failures) {
       const known = this.byKey.get(failure.key);
       const first =
@@ -84,7 +94,17 @@ export class HuntTally {
 
   /** What the runs have not tested, even if they passed. */
   get warnings(): readonly string[] {
-    return [...this.refusedApis].sort().map(refusalWarning);
+    const warnings = [...this.refusedApis].sort().map(refusalWarning);
+    // A run with a failure ends early, and the failure matters more.
+    if (this.byKey.size > 0) return warnings;
+    if (this.wrongResults !== null) {
+      const { runs, seed, text } = this.wrongResults;
+      warnings.push(
+        `${counted(runs, 'run')} had wrong results, and nothing expects "${CORRECT_RESULTS}". With seed ${seed}, ${text}.`,
+      );
+    }
+    const idle = listNames(this.coverage.toCoverage(), 'faults', false);
+    return idle.length === 0 ? warnings : [...warnings, `Faults that never changed anything: ${idle.join(', ')}.`];
   }
 
   /** Sorted by property. */
@@ -109,7 +129,11 @@ export function onlyFailing(scenario: RawMap, { property }: Pick<Failure, 'prope
   // Some rules are checked only with `strict`.
   if (Object.hasOwn(CONTRACT_RULES, property)) return withKey(scenario, 'strict', true);
   const expected = entriesOf(scenario, 'expect').filter((entry) => Object.hasOwn(entry, property));
-  return expected.length === 0 ? scenario : withKey(scenario, 'expect', expected);
+  if (expected.length > 0) return withKey(scenario, 'expect', expected);
+  if (property !== CORRECT_RESULTS) return scenario;
+  // It stands for a bound on verdicts, which does not count the warm-up.
+  const { from } = asRawMap(scenario.measure);
+  return withKey(scenario, 'expect', [{ [property]: from ? `always from ${from}` : 'always' }]);
 }
 
 /** @param origin a sentence that says how it was found. */

@@ -104,19 +104,27 @@ export class CoverageObserver implements Observer {
   }
 
   /** Call it once, after the last event. */
-  finish({ plan, counters, faults, watches }: Simulation): Coverage {
+  finish(simulation: Simulation): Coverage {
+    const { plan, counters, watches } = simulation;
     const { tally } = this;
     for (const kind of Object.keys(counters.sentByKind())) this.countMessage(kind, 0);
     if (this.hasRequests) for (const reason of FAILURE_REASONS) tally.count('failures', reason, 0);
-    [...plan.actions, ...plan.faultRates].forEach(({ action }, index) => {
-      if (faults[index].isFault) tally.count('faults', describeFault(action), faults[index].changed);
-    });
+    tally.add(findFaultCoverage(simulation));
     for (const { subject, requirement } of plan.expect) {
       const wasTrue = watches.some(({ name, everHeld }) => name === subject.name && everHeld);
       if (requirement.kind === 'sometimes') tally.count('sometimes', subject.name, Number(wasTrue));
     }
     return tally.toCoverage(1);
   }
+}
+
+/** The part of a run's coverage that needs no observer. */
+export function findFaultCoverage({ plan, faults }: Simulation): Coverage {
+  const tally = new CoverageTally();
+  [...plan.actions, ...plan.faultRates].forEach(({ action }, index) => {
+    if (faults[index].isFault) tally.count('faults', describeFault(action), faults[index].changed);
+  });
+  return tally.toCoverage(1);
 }
 
 /** The name of a step: `message "vote"`. @param input null for the start of a process. */
@@ -136,6 +144,9 @@ export function isOutput(effect: Effect): boolean {
   return isMessageEffect(effect) || effect.kind === 'complete';
 }
 
+/** A crash with `force` does not show that its moment has come. */
 function describeFault(action: Action): string {
-  return action.kind === 'crash' && action.moment ? `crash (when: ${action.moment.point})` : action.kind;
+  return action.kind === 'crash' && action.moment && !action.force
+    ? `crash (when: ${action.moment.point})`
+    : action.kind;
 }

@@ -8,6 +8,7 @@
  */
 import { mapValues } from '../base/collections.ts';
 import { SECOND } from '../base/time.ts';
+import { CORRECT_RESULTS } from '../contract/correct-results.ts';
 import { isCorrected } from '../contract/corrections.ts';
 import { isProgress } from '../contract/progress.ts';
 import { type Deadline, type DeadlineOrigins, deadlineStartText, deadlineWindow } from '../scenario/deadlines.ts';
@@ -37,17 +38,20 @@ export function findSettlingTimes(
 ): readonly SettlingTime[] {
   const { system, expect, durationUs } = plan;
   const loads = listLoads(scenario).filter(({ name }) => Object.hasOwn(system.operations, name));
-  if (!isCorrected(plan, 'deadlinesFollowWorkload') || loads.every(({ endUs }) => endUs >= durationUs)) return [];
+  if (!isCorrected(plan, 'deadlinesFollowWorkload')) return [];
   return expect.flatMap(({ subject: { name: property }, requirement: deadline }) => {
     // Progress needs operations after its deadline.
     if (!('withinUs' in deadline) || isProgress(system, property)) return [];
+    // If `shrink` writes out the operations that test results, they must not postpone quiescence.
+    const mustStay = property === CORRECT_RESULTS && deadline.since.kind === 'quiescence';
+    if (!mustStay && loads.every(({ endUs }) => endUs >= durationUs)) return [];
     const window = deadlineWindow(
       deadline,
       deadline.since.kind === 'instant' ? { lastDisturbanceUs: null } : origins(),
     );
     const deadlineUs = Math.min(window?.deadlineUs ?? 0, durationUs);
     const followed = loads.filter((load) => load.endUs < deadlineUs);
-    if (followed.length === 0) return [];
+    if (!mustStay && followed.length === 0) return [];
     const operations = [...new Set(followed.map(({ name }) => name))];
     const endUs = lastEndUs(followed);
     const isPartial = loads.some((load) => load.endUs > endUs && operations.includes(load.name));

@@ -2,15 +2,7 @@
 import { mapValues } from '../base/collections.ts';
 import { MILLISECOND } from '../base/time.ts';
 import { parseRate } from '../scenario/language/quantities.ts';
-import {
-  asRawMap,
-  durationText,
-  entriesOf,
-  isDistribution,
-  type RawMap,
-  readDuration,
-  readProbability,
-} from '../scenario/syntax/raw.ts';
+import { durationText, type RawMap, readDuration } from '../scenario/syntax/raw.ts';
 
 export function clampTime(written: unknown, untilUs: number): string {
   return durationText(Math.min(readDuration(written) ?? Number.POSITIVE_INFINITY, untilUs));
@@ -40,15 +32,4 @@ export function roundProbability(probability: number): number {
 /** Rounds to whole milliseconds, as a person would write; shorter times stay. */
 export function roundToMilliseconds(us: number): number {
   return us < MILLISECOND ? Math.round(us) : Math.round(us / MILLISECOND) * MILLISECOND;
-}
-
-/** Whether a network, or a rule for its links, has anything that a calm phase would end. */
-export function isNoisy(network: RawMap): boolean {
-  const { loss, duplicate, bursts, latency, regions } = network;
-  return (
-    readProbability(loss) + readProbability(duplicate) > 0 ||
-    bursts !== undefined ||
-    [latency, asRawMap(regions).latency].flat(2).some(isDistribution) ||
-    entriesOf(network, 'links').some(isNoisy)
-  );
 }

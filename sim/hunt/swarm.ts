@@ -3,7 +3,7 @@
  * of each kind.
  *
  * This file makes the scenario of one seed; read it first. `disturbances.ts` draws its faults,
- * `aims.ts` aims them, `participants.ts` and `prune.ts` decide who takes part,
+ * `aims.ts` aims them, `burst.ts` adds operations, `participants.ts` and `prune.ts` decide who takes part,
  * `run.ts` runs the scenario, `failure.ts` finds its failures and their kinds, `coverage.ts` what it
  * reached, and `counterexamples.ts` counts the failures and writes each one as a scenario.
  * `search.ts` is the loop over seeds, and `mutants.ts` measures what a hunt can find.
@@ -19,7 +19,7 @@
  */
 
 import { isCorrected } from '../contract/corrections.ts';
-import { DEFAULT_OVERDUE_US, isProgress } from '../contract/progress.ts';
+import { DEFAULT_OVERDUE_US, isBuiltInProperty } from '../contract/progress.ts';
 import type { System } from '../contract/system.ts';
 import type { Random } from '../random/random.ts';
 import { Stream } from '../random/stream.ts';
@@ -42,6 +42,7 @@ import {
 import { atVersion } from '../scenario/version.ts';
 import { type AimSettings, defaultLateUs, impliedAims, withAims } from './aims.ts';
 import { hasOnlyHuntFaults, scenarioAsWritten, shrinkRanges } from './as-written.ts';
+import { withBurst } from './burst.ts';
 import { drawDisturbances, faultTemplates } from './disturbances.ts';
 import { boundedEndUs, findSettlingTimes, type SettlingTime, withFairDeadlines } from './fair-deadlines.ts';
 import { withFewerParticipants } from './participants.ts';
@@ -76,10 +77,11 @@ export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
   const { hunt: written, seed: _, ...rest } = scenario;
   const settings = hunt.parse(written ?? {});
   const { durationUs } = plan;
-  const untilUs = settings.until ?? Math.max(0, durationUs - quietTimeUs(plan));
+  const { calmUs } = plan.network;
+  const untilUs = settings.until ?? calmUs ?? Math.max(0, durationUs - quietTimeUs(plan));
   // Faults under `hunt:` have no written times, and may last until `untilUs`.
   const endsUs = [...disturbanceEnds(plan), ...plan.churn.map((each) => each.untilUs)];
-  const lastDisturbanceUs = Math.max(settings.faults === undefined ? 0 : untilUs, ...endsUs);
+  const lastDisturbanceUs = Math.max(settings.faults === undefined ? 0 : untilUs, calmUs ?? 0, ...endsUs);
   const origins = () => ({
     lastDisturbanceUs,
     workloadEndUs: Math.min(boundedEndUs(scenario), durationUs - quietTimeUs(plan)),
@@ -107,16 +109,16 @@ export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
 
 /** The time without faults that the deadlines need at the end of a run. */
 function quietTimeUs({ expect, system, durationUs, overdue }: Plan): number {
-  const deadlines = (ofProgress: boolean) =>
+  const deadlines = (ofOperations: boolean) =>
     expect.flatMap(({ subject, requirement }) =>
       'withinUs' in requirement &&
       requirement.since.kind !== 'instant' &&
-      isProgress(system, subject.name) === ofProgress
+      isBuiltInProperty(system, subject.name) === ofOperations
         ? [requirement.withinUs]
         : [],
     );
   const others = deadlines(false);
-  // Progress is checked after its deadline, so it needs time for new operations.
+  // Progress and results are checked after their deadlines, so they need time for new operations.
   const windowUs = Math.min(DEFAULT_OVERDUE_US, typeof overdue === 'number' ? overdue : Infinity);
   const progress = deadlines(true).map((us) => us + Math.min(windowUs, Math.floor((durationUs - us) / 2)));
   return Math.max(...(others.length > 0 ? others : [durationUs * 0.4]), ...progress);
@@ -218,6 +220,13 @@ function drawVariation(base: HuntBase, seed: string): RawMap {
   // After the draws, so that the rest of the variation is the same with and without it.
   if (kept !== undefined) drawn = withPath(drawn, ['network', 'latency'], kept);
   drawn = withKey(drawn, 'workload', drawWorkload(entriesOf(drawn, 'workload'), base, random));
+  if (isCorrected(atVersion(scenario.version), 'huntsDrawBursts'))
+    drawn = withBurst(
+      drawn,
+      base.settlingTimes,
+      readMeanUs(latencyOf(asRawMap(drawn.network))),
+      new Stream(seedOf(seed, 'burst')),
+    );
   return withFairDeadlines(drawDisturbances(drawn, base, random), base.settlingTimes);
 }
 

@@ -1,6 +1,6 @@
 /** Simpler networks. None is slower than before: that could break an assumption of the protocol. */
 
-import { isNoisy, roundToMilliseconds } from '../hunt/quantities.ts';
+import { roundToMilliseconds } from '../hunt/quantities.ts';
 import { latencyOf } from '../hunt/swarm.ts';
 import {
   asRawMap,
@@ -21,7 +21,6 @@ const IMPAIRMENTS = ['loss', 'duplicate', 'bandwidth', 'bursts', 'access', 'nat'
 function isRemovable(key: string, network: RawMap): boolean {
   const meanUs = readMeanUs(latencyOf(network));
   if (key === 'latency') return readMeanUs(latencyOf(withKey(network, key, undefined))) <= meanUs;
-  if (key === 'calm') return !isNoisy(network);
   if (key !== 'links') return IMPAIRMENTS.includes(key);
   const isBetter = (link: RawMap) =>
     readMeanUs(link.latency ?? latencyOf(network)) < meanUs ||

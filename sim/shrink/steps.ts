@@ -8,6 +8,7 @@ import { MILLISECOND, MINUTE, SECOND } from '../base/time.ts';
 import { findDifferences } from '../compare/differences.ts';
 import type { System } from '../contract/system.ts';
 import { FAULTS } from '../faults/kinds.ts';
+import { isNoisyAt } from '../hunt/missed-deadline.ts';
 import { planFromRaw } from '../hunt/run.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
 import { parseRate } from '../scenario/language/quantities.ts';
@@ -103,6 +104,7 @@ export function stepsFor(
     step('names', few, (_, failing) => namedTargets(failing, systems, hasTime)),
     step('simpler network', many, simplerNetwork),
     step('packets written out', few, (_, failing) => explicitPackets(failing, systems, hasTime)),
+    step('no calm phase', few, (from) => withoutCalm(from, systems)),
     step('steadier periods', many, (from) => (isTunable ? steadierPeriods(from) : [])),
     step('weaker faults', few, (from) => varyEachEntry(from, 'faults', weakenings)),
     step('earlier', few, earlierTimes),
@@ -215,6 +217,12 @@ function lowerRates(scenario: RawMap): Iterable<RawMap> {
 }
 
 // --- Simpler ---
+
+/** A calm phase can go once the network has no noise left for it to end. */
+function* withoutCalm(scenario: RawMap, systems: ReadonlyMap<string, System>): Generator<RawMap> {
+  if (readCalmUs(scenario) === null) return;
+  if (!isNoisyAt(planFromRaw(scenario, systems).network, -1)) yield withCalm(scenario, null);
+}
 
 /** Replaces random periods with their mean. */
 function* steadierPeriods(scenario: RawMap): Generator<RawMap> {

@@ -15,3 +15,4 @@ expect:
   - finds correct: { at least: 99% }
   - stores correct: { at least: 95% }
   - progress: stable within 30s of the last fault
+  - correct results: stable within 30s of the last fault

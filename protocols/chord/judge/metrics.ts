@@ -8,6 +8,7 @@ import {
   type RunSummary,
   SECOND,
 } from '../../../sim/protocol.ts';
+import { withLegacyValues } from '../../common/legacy-metrics.ts';
 import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
 import { fingerStart, successorIndex } from '../identifiers.ts';
@@ -17,7 +18,6 @@ import { firstFreeFinger } from '../tables.ts';
 import type { ChordTypes } from '../types.ts';
 import { captureRing, findRings, isSuccessor, type Ring } from './ground-truth.ts';
 import { type JudgeState, storedCount, storedFiles } from './state.ts';
-import { withLegacyValues } from '../../common/legacy-metrics.ts';
 
 type Metric = MetricSpec<ChordTypes, JudgeState>;
 type Sample = GaugeSample<ChordTypes, JudgeState>;

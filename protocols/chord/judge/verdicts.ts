@@ -5,7 +5,17 @@
  * A peer is a member from the end of its own join until it stops. So, as in the papers, the answers
  * of peers that have not noticed it yet are wrong.
  */
-import { type Address, counted, isCorrected, type Judge, type Judgement, type OfKind, type OperationRecord, allProcesses } from '../../../sim/protocol.ts';
+import {
+  type Address,
+  allProcesses,
+  counted,
+  isCorrected,
+  type Judge,
+  type Judgement,
+  type OfKind,
+  type OperationRecord,
+} from '../../../sim/protocol.ts';
+import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 import { fingerStart, successorIndex } from '../identifiers.ts';
 import { isKnown, isMember, type Peer, type SharedFile } from '../state.ts';
 import { fileIn, hasFile } from '../storage/files.ts';
@@ -15,7 +25,6 @@ import { compareWithExpected } from './expected.ts';
 import { isLiveMember, nameOf } from './ground-truth.ts';
 import { isStored, type JudgeState } from './state.ts';
 import { wasSuccessor } from './timeline.ts';
-import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 
 export const VERDICTS: Judge<ChordTypes, JudgeState>['verdicts'] = {
   correct: {
@@ -89,7 +98,11 @@ const CORRECT: Judgement = { verdict: 'correct' };
 function judgeSubject(operation: Operation, outcome: Outcome): Judgement | null {
   const mismatch = findMismatch(OUTCOMES, operation, outcome);
   if (mismatch !== null) return wrong(mismatch);
-  if ('changes' in operation && 'changes' in outcome && JSON.stringify(operation.changes) !== JSON.stringify(outcome.changes))
+  if (
+    'changes' in operation &&
+    'changes' in outcome &&
+    JSON.stringify(operation.changes) !== JSON.stringify(outcome.changes)
+  )
     return wrong('these are not the rows that have changed');
   const asked = operation.kind === 'upload' ? operation.file : operation;
   if (!('key' in asked) || !('route' in outcome)) return null;
@@ -165,7 +178,7 @@ function hasExisted(file: SharedFile, { placed, contents }: JudgeState, world: C
   return (
     isSame(fileIn(placed, file.key, file.name)) ||
     wasUploaded(file, contents) ||
-    allProcesses(world).some(({ boot }) => boot.shared.some(isSame))
+    allProcesses(world).some(({ boot }) => boot.directory.shared.some(isSame))
   );
 }
 

@@ -7,21 +7,21 @@ import {
   type RunSummary,
   SECOND,
 } from '../../../sim/protocol.ts';
-import { type DurationStats, durationsSince, meanUs, longestUs, shortestUs } from '../../common/durations.ts';
+import { type DurationStats, durationsSince, longestUs, meanUs, shortestUs } from '../../common/durations.ts';
+import { withLegacyValues } from '../../common/legacy-metrics.ts';
 import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
 import { entriesOf, forEach } from '../../common/trie.ts';
 import { liveProcesses } from '../../common/world.ts';
+import { find } from '../by-origin.ts';
 import { MESSAGES } from '../messages.ts';
 import type { GossipConfig } from '../setup/config.ts';
+import type { PeerState } from '../state.ts';
 import type { GossipTypes } from '../types.ts';
 import { ACCURACY_METRICS } from './accuracy.ts';
 import { holdersByIndex, reachedAfterUs } from './ground-truth.ts';
 import { at, toArray } from './sequence.ts';
 import type { JudgeState } from './state.ts';
-import { withLegacyValues } from '../../common/legacy-metrics.ts';
-import { find } from '../by-origin.ts';
-import { type PeerState } from '../state.ts';
 
 type Metric = MetricSpec<GossipTypes, JudgeState>;
 type Sample = GaugeSample<GossipTypes, JudgeState>;
@@ -184,7 +184,10 @@ const TABLE: Readonly<Record<string, Metric>> = {
   },
   detections: { unit: 'pairs', description: 'Suspicions of dead peers.', summary: (run) => detectionTimes(run).count },
   'mean detection time': detectionTime('mean', (run) => meanUs(detectionTimes(run))),
-  'shortest detection time': { ...detectionTime('shortest', (run) => shortestUs(run.judged.detections)), wholeRun: true },
+  'shortest detection time': {
+    ...detectionTime('shortest', (run) => shortestUs(run.judged.detections)),
+    wholeRun: true,
+  },
   'longest detection time': { ...detectionTime('longest', longestDetectionUs), wholeRun: true },
   'false suspicions': { unit: 'pairs', description: 'Suspicions of live peers.', summary: countFalseSuspicions },
   'false suspicion rate': {
@@ -339,7 +342,9 @@ function longestDetectionUs(run: Run): number {
   const dead = world.config.suspicionUs === null ? [] : entriesOf(judged.endedAtUs);
   const trusts = ({ store, suspects }: PeerState, origin: number) => find(store, origin) && !find(suspects, origin);
   const waiting = dead.flatMap(([origin, sinceUs]) =>
-    livePeers(run).some(({ state, startedAtUs }) => startedAtUs <= sinceUs && trusts(state, Number(origin))) ? [{ sinceUs }] : [],
+    livePeers(run).some(({ state, startedAtUs }) => startedAtUs <= sinceUs && trusts(state, Number(origin)))
+      ? [{ sinceUs }]
+      : [],
   );
   return longestUs(judged.detections, waiting, world);
 }

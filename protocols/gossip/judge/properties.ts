@@ -76,7 +76,7 @@ export const PROPERTIES = {
     description: 'Every live peer knows the latest published file names of every other live peer.',
     source: 'liveness: convergence, once folders stop changing and faults stop',
     ...withExplanation(checkUpToDate),
-whyUntested: (_world, { live }) => (live === 0 ? 'no peer is alive' : null),
+    whyUntested: (_world, { live }) => (live === 0 ? 'no peer is alive' : null),
     touchedBy: storeTouched,
   },
   convergence: {
@@ -91,14 +91,14 @@ whyUntested: (_world, { live }) => (live === 0 ? 'no peer is alive' : null),
     description: "No peer holds a dead peer's metadata longer after its death than it takes to spread and to expire.",
     source: 'invariant of the protocol: expiry; the described variant violates it (the zombie)',
     ...withExplanation(checkDead),
-whyUntested: withoutExpiry,
+    whyUntested: withoutExpiry,
     touchedBy: storeTouched,
   },
   'no zombie': {
     description: 'No peer holds metadata that is older than `expiry` and one period of activity 4.',
     source: 'the zombie: any receipt of the same version refreshes an entry',
     ...withExplanation((world, judgeState) => checkAge(world, judgeState, ageBoundUs(world.config))),
-whyUntested: withoutExpiry,
+    whyUntested: withoutExpiry,
     touchedBy: storeTouched,
   },
   'restarts heard': {
@@ -131,7 +131,7 @@ whyUntested: withoutExpiry,
       const [is, mean] = [worst.estimate, trueMean(world)].map((value) => formatNumber(value, 6));
       return violation(`${nameOf(worst.address, world)} estimates ${is}, but the mean is ${mean}`, [worst.address]);
     },
-whyUntested: ({ config }) => (config.pushSum.everyUs === null ? 'config.pushSum is off' : null),
+    whyUntested: ({ config }) => (config.pushSum.everyUs === null ? 'config.pushSum is off' : null),
     touchedBy: (before, after) => before?.pushSum !== after.pushSum,
   },
   'no false suspicion': {
@@ -142,7 +142,7 @@ whyUntested: ({ config }) => (config.pushSum.everyUs === null ? 'config.pushSum 
         ? null
         : findWrongSuspicion(world, (holder, origin) => world.alive(origin) && isSuspected(holder, origin)),
     ),
-whyUntested: withoutDetector,
+    whyUntested: withoutDetector,
     touchedBy: suspicionsTouched,
   },
   'dead suspected': {
@@ -150,7 +150,7 @@ whyUntested: withoutDetector,
       'A live peer that knows a dead peer suspects it, at the latest after the time `suspicion` and the time limit of "convergence".',
     source: 'completeness of a failure detector (Chandra and Toueg 1996, section 3)',
     check: checkSuspicions,
-whyUntested: withoutDetector,
+    whyUntested: withoutDetector,
     touchedBy: suspicionsTouched,
   },
   'files survive restarts': FILES_SURVIVE,

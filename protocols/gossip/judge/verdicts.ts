@@ -1,16 +1,27 @@
 /** Whether an answer was right, by the folders of the live peers at this moment. */
-import { type Address, formatDuration, formatNumber, type Judge, type Judgement, type OperationRecord, type ProcessView, allProcesses, isCorrected, type OfKind } from '../../../sim/protocol.ts';
+import {
+  type Address,
+  allProcesses,
+  formatDuration,
+  formatNumber,
+  isCorrected,
+  type Judge,
+  type Judgement,
+  type OfKind,
+  type OperationRecord,
+  type ProcessView,
+} from '../../../sim/protocol.ts';
 import { formatNames } from '../../common/incidents.ts';
+import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 import { get } from '../../common/trie.ts';
 import { allAddresses, liveProcesses, nameOf } from '../../common/world.ts';
+import { find } from '../by-origin.ts';
 import { isNewer, isSame, type Metadata, type Stamp } from '../metadata.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes, GossipWorld, Source } from '../types.ts';
 import { relativeError, TOLERANCE, trueMean } from './accuracy.ts';
 import { EMPTY_HISTORY, findVersionIndex } from './ground-truth.ts';
 import { at } from './sequence.ts';
 import type { JudgeState } from './state.ts';
-import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
-import { find } from '../by-origin.ts';
 
 export const VERDICTS: Judge<GossipTypes, JudgeState>['verdicts'] = {
   fresh: {
@@ -91,7 +102,9 @@ function verdictOnPublication(
     return { verdict: 'lost', why: `${nameOf(writer, world)} has never made this version` };
   const copies = allProcesses(world).flatMap(({ state }) => find(state.copies ?? [], writer) ?? []);
   const holders = copies.filter(({ metadata }) => !isNewer(source, metadata)).length;
-  return holders < quorum ? { verdict: 'lost', why: `only ${holders} of ${quorum} peers have saved it` } : { verdict: 'done' };
+  return holders < quorum
+    ? { verdict: 'lost', why: `only ${holders} of ${quorum} peers have saved it` }
+    : { verdict: 'done' };
 }
 
 /** Afterwards the folder must have the new file, or must not have the old one. */

@@ -1,6 +1,8 @@
 /** The metrics of a run: their definitions and formulas. */
 import { type GaugeSample, type MetricSpec, memoize, type RunSummary, SECOND } from '../../../sim/protocol.ts';
-import { mean, sum, maximum, ratio } from '../../common/numbers.ts';
+import { addDuration, longestUs, NO_DURATIONS } from '../../common/durations.ts';
+import { withLegacyValues } from '../../common/legacy-metrics.ts';
+import { maximum, mean, ratio, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
 import { liveIn } from '../../common/world.ts';
 import { keysOf } from '../database/tables.ts';
@@ -10,8 +12,6 @@ import { type AreaResult, checkAllAreas } from './area-history.ts';
 import { servedBy } from './ground-truth.ts';
 import { WINDOW_SECONDS } from './judge.ts';
 import type { JudgeState } from './state.ts';
-import { withLegacyValues } from '../../common/legacy-metrics.ts';
-import { addDuration, longestUs, NO_DURATIONS } from '../../common/durations.ts';
 
 type Metric = MetricSpec<NewsTypes, JudgeState>;
 type Sample = GaugeSample<NewsTypes, JudgeState>;

@@ -1,6 +1,7 @@
 /** The metrics of a run: their definitions and formulas. */
 import { type GaugeSample, type MetricSpec, memoize, type RunSummary } from '../../../sim/protocol.ts';
-import { type DurationStats, durationsSince, meanUs, longestUs } from '../../common/durations.ts';
+import { type DurationStats, durationsSince, longestUs, meanUs } from '../../common/durations.ts';
+import { withLegacyValues } from '../../common/legacy-metrics.ts';
 import { countSent, ratio, sum } from '../../common/numbers.ts';
 import { entriesOf } from '../../common/trie.ts';
 import { processesWithRole } from '../../common/world.ts';
@@ -8,7 +9,6 @@ import type { SupernodeState } from '../state.ts';
 import type { SupernodeTypes } from '../types.ts';
 import { liveSupernodes, servesNow } from './ground-truth.ts';
 import { type JudgeState, SEARCHES } from './state.ts';
-import { withLegacyValues } from '../../common/legacy-metrics.ts';
 
 type Metric = MetricSpec<SupernodeTypes, JudgeState>;
 type Sample = GaugeSample<SupernodeTypes, JudgeState>;

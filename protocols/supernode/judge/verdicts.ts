@@ -1,6 +1,7 @@
 /** Whether an outcome was right. */
 import { type Address, type Judgement, NO_PROCESS, type OperationRecord } from '../../../sim/protocol.ts';
 import { formatNames } from '../../common/incidents.ts';
+import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches.ts';
 import { everServed, findPresentSince, findServingSince, hasHeldSince } from '../../common/timeline.ts';
 import { forEach, get } from '../../common/trie.ts';
@@ -20,7 +21,6 @@ import {
   servesNow,
 } from './ground-truth.ts';
 import type { JudgeState } from './state.ts';
-import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 
 export const VERDICTS = {
   correct: { good: true, description: 'The result was correct when it was returned.' },
@@ -107,7 +107,11 @@ export function verdictOn(
 }
 
 /** Whether the node has had the file of a removal all the time. */
-function wasKept({ timeline }: JudgeState, { issuer, operation, startUs }: OperationRecord<SupernodeTypes>, state: State): boolean {
+function wasKept(
+  { timeline }: JudgeState,
+  { issuer, operation, startUs }: OperationRecord<SupernodeTypes>,
+  state: State,
+): boolean {
   if (state.role !== 'node' || operation.kind !== 'removeResource') return false;
   return state.resources.some(({ id, name }) => name === operation.name && hasHeldSince(timeline, issuer, id, startUs));
 }

@@ -1,14 +1,14 @@
 /** The metrics of a run: their definitions and formulas. */
 import { type GaugeSample, kindsFor, type MetricSpec, memoize, type RunSummary } from '../../../sim/protocol.ts';
-import { type DurationStats, durationsSince, meanUs, longestUs } from '../../common/durations.ts';
-import { countSent, mean, ratio, sum, maximum } from '../../common/numbers.ts';
+import { type DurationStats, durationsSince, longestUs, meanUs } from '../../common/durations.ts';
+import { withLegacyValues } from '../../common/legacy-metrics.ts';
+import { countSent, maximum, mean, ratio, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
 import { addressesIn } from '../../common/trie.ts';
 import { MESSAGES } from '../messages.ts';
 import type { SuperpeerTypes } from '../types.ts';
 import { keysOf, livePeers, liveSuperpeers, orphansIn, servesNow } from './ground-truth.ts';
 import { type JudgeState, SEARCHES } from './state.ts';
-import { withLegacyValues } from '../../common/legacy-metrics.ts';
 
 type Metric = MetricSpec<SuperpeerTypes, JudgeState>;
 type Sample = GaugeSample<SuperpeerTypes, JudgeState>;
@@ -82,9 +82,9 @@ const TABLE: Readonly<Record<string, Metric>> = {
     description: "Maximum failover time: from the failure of a peer's last superpeer to its registration with another.",
     wholeRun: true,
     summary: ({ judged, world }) => {
-const waiting = judged.orphans.filter(({ because }) => because === 'superpeer ended');
-return longestUs(judged.rehoming, waiting, world);
-},
+      const waiting = judged.orphans.filter(({ because }) => because === 'superpeer ended');
+      return longestUs(judged.rehoming, waiting, world);
+    },
   },
   're-homings': {
     unit: 'peers',

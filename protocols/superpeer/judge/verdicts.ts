@@ -1,7 +1,8 @@
 /** Whether an outcome was right. */
-import { type Address, type Judgement, type OfKind, type OperationRecord, isCorrected } from '../../../sim/protocol.ts';
+import { type Address, isCorrected, type Judgement, type OfKind, type OperationRecord } from '../../../sim/protocol.ts';
 import { holdersOf } from '../../common/holder-index.ts';
 import { formatNames } from '../../common/incidents.ts';
+import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 import { findRegistries } from '../../common/registrations.ts';
 import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches.ts';
 import { everServed, findPresentSince, findServingSince, hasHeldSince } from '../../common/timeline.ts';
@@ -12,7 +13,6 @@ import { partnerOf } from '../peer-registration.ts';
 import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../types.ts';
 import { isServing, keysOf, liveSuperpeers, type SuperpeerWorld, servesNow } from './ground-truth.ts';
 import type { JudgeState } from './state.ts';
-import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 
 export const VERDICTS = {
   correct: { good: true, description: 'The result was correct when it was returned.' },
@@ -86,7 +86,8 @@ export function verdictOn(
       return correctIf(isServing(outcome.peer, name, world), 'lost', why);
     }
     case 'indexed':
-      if (!wasApplied(judgeState, record)) return { verdict: 'lost', why: `${nameOf(issuer, world)} has not made the change` };
+      if (!wasApplied(judgeState, record))
+        return { verdict: 'lost', why: `${nameOf(issuer, world)} has not made the change` };
       return verdictOnIndexed(issuer, operation, world);
     case 'resources':
       return verdictOnResources(judgeState, atStart, outcome, startUs, world);
@@ -149,7 +150,10 @@ function wasRemovedAgain({ timeline }: JudgeState, peer: Address, name: string, 
 }
 
 /** Whether the peer has made the change, even if a later one has undone it. */
-function wasApplied({ timeline }: JudgeState, { issuer, operation, startUs }: OperationRecord<SuperpeerTypes>): boolean {
+function wasApplied(
+  { timeline }: JudgeState,
+  { issuer, operation, startUs }: OperationRecord<SuperpeerTypes>,
+): boolean {
   const { from, to } = changeBy(operation);
   const wasKept = from !== null && from !== to && hasHeldSince(timeline, issuer, from, startUs);
   return !wasKept && (to === null || everServed(timeline, issuer, to));
