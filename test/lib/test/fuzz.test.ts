@@ -9,6 +9,7 @@ import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
 import { readMeanUs } from '../../../sim/scenario/syntax/raw.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { isLong } from '../../support/long.ts';
+import { copies } from '../../support/systems/copies.ts';
 
 const folder = temporaryFolder();
 // The file of the tests below. It imports only the register.
@@ -101,4 +102,20 @@ fuzz: evntually: found unknown key "evntually", expected an option of fuzz
   hint: did you mean "eventually"?`,
   );
   expect(existsSync(join(folder, '__failures__/x.yaml'))).toBe(false);
+});
+
+describe('convergence', () => {
+  const converge = (options: FuzzOptions) =>
+    failureOf((test) => fuzz('copies', copies, { nodes: 2, runs: 20, writes: { write: { every: '5s' } }, eventually: ['converged'], ...options, test }));
+
+  test('of a slow system fails with an option that makes the test pass', async () => {
+    const config = { delay: '40s' };
+    const [, within] = /slow: .* within: '(\w+)'/.exec((await converge({ config })) ?? '') ?? [];
+    expect(await converge({ config, within })).toBeNull();
+  });
+
+  test('fails if a partition of two nodes loses the last write', async () => {
+    const writes = { write: { every: '5s', until: '15s' } };
+    expect(await converge({ writes, faults: ['partition'] })).toMatch(/^converged: .*\nstuck/);
+  });
 });

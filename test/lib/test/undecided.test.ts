@@ -5,6 +5,7 @@ import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
 import type { System } from '../../../sim/index.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { countersWith, GAVE_UP, TWO_REQUESTS } from '../../support/systems/counters.ts';
+import { copies } from '../../support/systems/copies.ts';
 
 const filePath = join(temporaryFolder(), 'some.test.ts');
 const ALWAYS = `${TWO_REQUESTS}expect: { fine: always }`;
@@ -62,4 +63,15 @@ describe('a misspelt field gets one warning', () => {
     await use(system);
     expect(warn.mock.calls.map(([text]) => text)).toEqual([expect.stringContaining('state.cuont')]);
   });
+});
+
+test.each([
+  [/wrong results/, { operations: { echo: { rate: '2/s', reply: 'wrong' } } }],
+  [/never changed.*restart/, { faults: [{ restart: 'any' }] }],
+  [/ignores.*"expect"/, { expect: [{ 'echos wrong': 0 }] }],
+  [/ignores.*"workload"/, { workload: [{ write: { rate: '1/s' } }] }],
+])('fuzz passes, and warns: %s', async (text, options) => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  await fuzzed({ ...copies }, { operations: {}, always: ['converged'], ...options });
+  expect(warn.mock.calls.join()).toMatch(text);
 });

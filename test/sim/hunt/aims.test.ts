@@ -53,3 +53,8 @@ test.each([
     expect(Math.max(...disturbanceEnds(planFromRaw(each, systems)))).toBeLessThanOrEqual(4 * SECOND);
   for (const action of actionsOf(keys)) expect(action.withinUs).not.toBeNull();
 });
+
+test.each([['', true], [', version: 0.6.0', undefined]])('aimed crashes%s have force: %s', (version, force) => {
+  const aimed = actionsOf(`faults: ${CRASH}${version}`).filter(({ moment }) => moment !== undefined);
+  expect(new Set(aimed.map((crash) => crash.force))).toEqual(new Set([force]));
+});

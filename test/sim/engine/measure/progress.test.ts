@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { simulate } from '../../../../lib/test.ts';
 import { SECOND } from '../../../../sim/base/time.ts';
 import { saboteurs } from '../../../support/systems/saboteurs.ts';
+import { copies } from '../../../support/systems/copies.ts';
 
 const AFTER_FAULT = [{ progress: 'stable within 5s of the last fault' }];
 const ISOLATION = [{ at: '5s', isolate: { nodes: 0, for: '20s' } }];
@@ -80,4 +81,15 @@ test.each([
   [{ overdue: { aks: '1s' } }, /aks/],
 ])('%j is refused', (scenario, message) => {
   expect(() => start(scenario)).toThrow(message);
+});
+
+test.each([
+  [undefined, 'passed'],
+  ['25%', 'passed'],
+  ['20%', 'failed'],
+  [{ echo: '20%' }, 'failed'],
+  [{ write: 0 }, 'passed'],
+])('if a quarter of the operations fail, the error budget %j has %s', (errorBudget, result) => {
+  const workload = [{ echo: { every: '1s' } }, { echo: { every: '3s', reply: 'failed' } }];
+  expect(start({ workload, ...(errorBudget && { errorBudget }) }, copies).finish().report.result).toBe(result);
 });

@@ -1,0 +1,2 @@
+// The tests of `docs/how-to/test-properties.md` run here. `test/e2e/package/` plants bugs for them.
+import '../../../docs/examples/properties.test.ts';
