@@ -4,6 +4,7 @@
  *
  * The list was fixed before the aimed faults and the invariants that it measures were written.
  */
+import { existsSync, readFileSync } from 'node:fs';
 
 export interface RaftBug {
   readonly name: string;
@@ -113,4 +114,13 @@ export function applyBug(source: string, { name, edits }: RaftBug): string {
     if (parts.length !== 2) throw new Error(`${name}: "${before}" occurs ${parts.length - 1} times in server.ts`);
     return parts.join(after);
   }, source);
+}
+
+/**
+ * A scenario that violates a guarantee of Raft with this bug, and passes without it. Null if none is
+ * known: a candidate that forgets its own vote has crashed, and so cannot win its term.
+ */
+export function readWitness({ name }: RaftBug): string | null {
+  const file = new URL(`witnesses/${name}.yaml`, import.meta.url);
+  return existsSync(file) ? readFileSync(file, 'utf8') : null;
 }

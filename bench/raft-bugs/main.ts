@@ -4,7 +4,8 @@
  *
  *     npm run bench:bugs -- [--seconds 60] [--from SEED] [--end-to-end] [--checkout FOLDER] [NAME…]
  *
- * `--end-to-end` checks only Raft's guarantees, and not the invariants from which they follow.
+ * `--end-to-end` checks only Raft's guarantees, and not the invariants from which they follow. It
+ * counts only the bugs with a witness: a script that shows that they can violate a guarantee.
  * `--checkout` measures another version: its command, its Raft, and its `storm`.
  */
 import { execFileSync } from 'node:child_process';
@@ -13,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
-import { applyBug, RAFT_BUGS, type RaftBug } from './bugs.ts';
+import { applyBug, RAFT_BUGS, type RaftBug, readWitness } from './bugs.ts';
 
 const { values: options, positionals: names } = parseArgs({
   allowPositionals: true,
@@ -66,6 +67,9 @@ function measure(bug: RaftBug): boolean {
 
 // The first command of a checkout builds its bundle, which is no part of a hunt.
 execFileSync(process.execPath, [command, '--version'], { cwd: checkout });
-const bugs = RAFT_BUGS.filter(({ name }) => names.length === 0 || names.includes(name));
+const named = RAFT_BUGS.filter(({ name }) => names.length === 0 || names.includes(name));
+const bugs = named.filter((bug) => !options['end-to-end'] || readWitness(bug) !== null);
+for (const bug of named)
+  if (!bugs.includes(bug)) console.log(`${bug.name.padEnd(27)}not counted: no known script violates a guarantee`);
 const found = bugs.filter(measure);
 console.log(`Found ${found.length} of ${bugs.length}, within ${options.seconds} s of processor time each.`);

@@ -1,13 +1,6 @@
 /** The metrics of a run: their definitions and formulas. */
 
-import {
-  type GaugeSample,
-  kindsFor,
-  type MetricSpec,
-  memoize,
-  type RunSummary,
-  SECOND,
-} from '../../../sim/protocol.ts';
+import { type GaugeSample, kindsFor, type MetricSpec, memoize, type RunSummary, SECOND, isCorrected } from '../../../sim/protocol.ts';
 import { withLegacyValues } from '../../common/legacy-metrics.ts';
 import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
@@ -259,8 +252,9 @@ function countFingers(ring: Ring, state: PeerState): FingerCount {
  */
 const keyCounts = memoize((sample: Sample) => {
   const { world, judged: judgeState } = sample;
-  // Without files these metrics have no value, and a large ring need not be counted.
-  const members = storedCount(judgeState) === 0 ? [] : sampledRing(sample).members;
+  // Without files, one member stands for all, so that a large ring need not be counted.
+  const withoutFiles = isCorrected(world.config, 'metricsNeedSamples') ? 1 : 0;
+  const members = sampledRing(sample).members.slice(0, storedCount(judgeState) === 0 ? withoutFiles : Infinity);
   const perPeer = members.map(() => 0);
   if (members.length > 0) for (const { key } of storedFiles(judgeState)) perPeer[successorIndex(members, key)]++;
   const perHost = new Map<string, number>();

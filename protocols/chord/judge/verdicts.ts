@@ -98,12 +98,10 @@ const CORRECT: Judgement = { verdict: 'correct' };
 function judgeSubject(operation: Operation, outcome: Outcome): Judgement | null {
   const mismatch = findMismatch(OUTCOMES, operation, outcome);
   if (mismatch !== null) return wrong(mismatch);
-  if (
-    'changes' in operation &&
-    'changes' in outcome &&
-    JSON.stringify(operation.changes) !== JSON.stringify(outcome.changes)
-  )
-    return wrong('these are not the rows that have changed');
+  if ('changes' in operation && 'changes' in outcome && operation.expect === undefined) {
+    const areSame = JSON.stringify(operation.changes) === JSON.stringify(outcome.changes);
+    return areSame ? null : wrong('these are not the rows that have changed');
+  }
   const asked = operation.kind === 'upload' ? operation.file : operation;
   if (!('key' in asked) || !('route' in outcome)) return null;
   const { key } = outcome.route;

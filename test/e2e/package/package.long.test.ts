@@ -36,7 +36,7 @@ beforeAll(async () => {
   const { name, version, dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   spawnSync('tar', ['-xf', `${name}-${version}.tgz`, '-C', installed, '--strip-components=1'], { cwd: folder });
   // npm would install the package's dependencies, and a project has Vitest and the types of Node.
-  for (const lent of [...Object.keys(dependencies), 'vitest', '@types'])
+  for (const lent of [...Object.keys(dependencies), 'vitest', 'fast-check', '@types'])
     symlinkSync(join(root, 'node_modules', lent), join(folder, 'node_modules', lent), 'junction');
   addCommand(join(folder, 'node_modules'), 'peerscope', 'peerscope/build/peerscope.js');
 });
@@ -122,6 +122,19 @@ test.each([
   reader.follow(readme);
   const links = Array.from(readme.matchAll(/\]\((.*?)\)/g), ([, link]) => link);
   expect([written, ...links].filter((file) => !existsSync(join(reader.folder, file)))).toEqual([]);
+});
+
+test('the tests of lookup correctness and convergence pass, and fail with planted bugs', () => {
+  const { folder: own } = inNewFolder('properties');
+  const tests = readFileSync(join(installed, 'build/docs/examples/properties.test.ts'), 'utf8');
+  writeFileSync(join(own, 'vitest.config.mjs'), 'export default { test: { testTimeout: 0 } };');
+  writeFileSync(join(own, 'green.test.ts'), tests);
+  writeFileSync(join(own, 'red.test.ts'), tests.replace('peerscope/systems', './planted.mjs'));
+  cpSync(join(import.meta.dirname, 'testdata/planted.mjs'), join(own, 'planted.mjs'));
+  const { out } = run(process.execPath, join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--root', own, '--reporter=tap-flat');
+  expect(out.match(/^ok .*green/gm), out).toHaveLength(4);
+  expect(out.match(/^not ok .*red/gm), out).toHaveLength(4);
+  expect(out).toMatch(/correct results: lookup .*all up to date: .*stuck/s);
 });
 
 test('a script finds, shrinks and explains a bug', () => {

@@ -13,10 +13,10 @@ import { contextOf } from '../../support/protocols/runs.ts';
 
 test('sums and shares', () => {
   expect([sum([], Number), sum(['a', 'bcd'], ({ length }) => length)]).toEqual([0, 4]);
-  expect(ratio(3, 0)).toBe(0);
+  expect(ratio(3, 0)).toBeNaN();
   expect(ratio(3, 1)).toBe(3);
   expect(ratio(3, 4)).toBe(0.75);
-  expect(mean([])).toBe(0);
+  expect(mean([])).toBeNaN();
   expect(mean([1, 2, 6])).toBe(3);
   expect(countSent(['a', 'b', 'c'], { a: 2, c: 3, d: 100 })).toBe(5);
 });
@@ -42,7 +42,7 @@ property.prop([fc.array(fc.integer({ min: 0, max: 1_000_000 }), { minLength: 1 }
     maxUs: Math.max(...values),
   });
   expect(meanUs(tally)).toBe(tally.sumUs / values.length);
-  expect(meanUs(NO_DURATIONS)).toBe(0);
+  expect(meanUs(NO_DURATIONS)).toBeNaN();
 });
 
 describe('draws', () => {

@@ -16,8 +16,8 @@ const resultsOf = (system, scenario: object) =>
 test.each([
   ['undecided', 'gossip', 'config: { expiry: never }, expect: { no zombie: always }'],
   ['undecided', 'gossip', 'config: { expiry: never }, expect: { dead metadata gone: always }'],
-  ['undecided', 'gossip', 'expect: { dead suspected: always }'],
-  ['undecided', 'gossip', 'expect: { no false suspicion: always }'],
+  ['undecided', 'gossip', 'config: { suspicion: never }, expect: { dead suspected: always }'],
+  ['undecided', 'gossip', 'config: { suspicion: never }, expect: { no false suspicion: always }'],
   ['undecided', 'gossip', 'expect: { means accurate: stable by 20s }'],
   ['undecided', 'gossip', 'faults: { at: 5s, crash: all }, expect: { all up to date: stable by 20s }'],
   ['undecided', 'chord', 'faults: { at: 5s, crash: all }, expect: { ideal ring: stable by 20s }'],

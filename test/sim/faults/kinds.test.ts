@@ -15,6 +15,8 @@ const ENTRIES: Readonly<Record<string, readonly unknown[]>> = {
     { nodes: 'n1', when: 'saving', within: '1s', restart: '5ms' },
     { nodes: 'n1', when: 'sent request vote', nth: 2 },
     { nodes: 'n1', when: 'became' },
+{ nodes: 'n1', when: 'saved', within: '1s', force: true },
+{ nodes: 'n1', when: 'saved', force: true },
     { nodes: 'n1', when: 'saved twice' },
     { nodes: 'n1', within: '1s' },
   ],

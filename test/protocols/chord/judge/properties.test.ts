@@ -263,14 +263,14 @@ const RINGS: Readonly<Record<string, readonly [readonly number[], Moment]>> = {
   ],
 };
 
-test('each broken property has its sentence and its peers; gauges that are 0 are left out', async () => {
+test('each broken property has its sentence and its peers; gauges that are 0 or have no value are left out', async () => {
   const text = Object.entries(RINGS).map(([title, [ids, moment]]) => {
     const { world, judged } = worldOf(ids, moment);
     const broken = Object.entries(chord.properties).flatMap(([name, { check }]) => {
       const violation = check(world, judged);
       return violation === null ? [] : `${name}: ${violation.message} <${violation.processes.join(' ')}>`;
     });
-    const gauges = Object.entries(chord.gauges?.(world, judged) ?? {}).filter(([, value]) => value !== 0);
+    const gauges = Object.entries(chord.gauges?.(world, judged) ?? {}).filter(([, value]) => value > 0);
     return [title, [...broken, gauges.map(([name, value]) => `${name} ${formatNumber(value, 3)}`).join('; ')]];
   });
   await expect(sections(Object.fromEntries(text))).toMatchFileSnapshot('testdata/violations.txt');

@@ -120,8 +120,10 @@ describe('a download', () => {
     expect(verdict(download, { kind, name: 'f30', route }, moment)).toEqual(expected);
   });
 
-  test('of the file is correct, from any peer', () => {
-    expect(verdict(download, { kind: 'fetched', file: file(30), from: p(20), route })).toEqual(CORRECT);
+  test('of the file is correct, from any peer, if some peer has shared it', () => {
+    const fetched = { kind: 'fetched', file: file(30), from: p(20), route } as const;
+ expect(verdict(download, fetched, { placed: [30] })).toEqual(CORRECT);
+ expect(verdict(download, fetched).verdict).toBe('wrong');
   });
 });
 
@@ -165,8 +167,9 @@ describe('the tables of a peer', () => {
         {
           kind: 'fingerTable',
           fingers: [
-            { start: 9, peer: p(20) },
+            ...[9, 10, 12, 16].map((start) => ({ start, peer: p(20) })),
             { start: 24, peer: id === null ? null : p(id) },
+{ start: 40, peer: p(40) },
           ],
         },
       );

@@ -40,7 +40,7 @@ describe('the numbers', () => {
       'reached 99%',
       'reached 100%',
     ]);
-    expect(Object.values(numbers).filter((value) => value !== 0)).toEqual([]);
+    expect(Object.values(numbers).filter((value) => value !== 0 && !Number.isNaN(value))).toEqual([]);
   });
 
   test('of a run leave out the warm-up', () => {
@@ -67,8 +67,8 @@ describe('the numbers', () => {
       },
       ...{ 'reached 50%': 0.5, 'time to 50%': 2 * SECOND, 'rounds to 50%': 1, ...never(99), ...never(100) },
       ...{ 'traffic per site': 1.5, 'entry messages': 12, 'redundant messages': 6, redundancy: 0.6 },
-      ...{ 'send rate': 10, 'messages per read': 1.5, flickers: 0, detections: 0, 'mean detection time': 0 },
-      ...{ 'shortest detection time': 0, 'longest detection time': 0 },
+      ...{ 'send rate': 10, 'messages per read': 1.5, flickers: 0, detections: 0, 'mean detection time': NaN },
+      ...{ 'shortest detection time': NaN, 'longest detection time': NaN },
       ...{ 'false suspicions': 1, 'false suspicion rate': 0.02, 'mean mistake time': 3 * SECOND },
     });
   });
@@ -99,7 +99,7 @@ describe('the numbers', () => {
     expect(rounds(6 * SECOND)).toEqual({ 'rounds until accurate': 3, 'rounds until the last stop': 11 });
     expect(accuracy(fixture)).toEqual({ 'largest estimate error': 1, 'stopped peers': 0.4 });
     for (const peer of [0, 1, 2, 3, 4]) fixture.stop(peer);
-    expect(accuracy(fixture)).toEqual({ 'largest estimate error': 0, 'stopped peers': 0 });
+    expect(accuracy(fixture)).toEqual({ 'largest estimate error': NaN, 'stopped peers': NaN });
   });
 });
 
@@ -137,7 +137,8 @@ describe('metrics', () => {
       ...one.simulation.history.flatMap(({ judgement }) => Object.entries(judgement?.measures ?? {})),
     ]);
     expect([...new Set(numbers.map(([name]) => name))].sort()).toEqual(Object.keys(gossip.metrics).sort());
-    for (const [, value] of numbers) expect(Number.isFinite(value)).toBe(true);
+    // These runs may lack a detection, and a false suspicion.
+    for (const [name, value] of numbers) expect(Number.isFinite(value) || /(detection|mistake) time/.test(name), name).toBe(true);
   });
 
   test('the shares of the staleness distribution add up to 1', () => {

@@ -27,7 +27,7 @@ describe('the numbers', () => {
     harness.world.patch('database', { queue: waiting(4), executed: waiting(2) });
     harness.world.patch('standby', { queue: waiting(1) });
     expect(gaugesOf(harness)).toEqual({
-      ...{ 'operations per second': 0, availability: 1, 'unserved areas': 1 },
+      ...{ 'operations per second': 0, availability: NaN, 'unserved areas': 1 },
       ...{ 'database queue': 7, 'node queue': 3, 'live replicas': 3 },
     });
   });
@@ -68,7 +68,7 @@ describe('the numbers', () => {
   test('of a run without operations and replicas leave out what does not exist', () => {
     const harness = new JudgeHarness().stop('commission1-1', 'commission2-1');
     expect(summaryOf(harness, harness.judged)).toEqual({
-      ...{ 'operations per second': 0, availability: 1, 'answered operations': 0, 'refused operations': 0 },
+      ...{ 'operations per second': NaN, availability: NaN, 'answered operations': 0, 'refused operations': 0 },
       ...{ 'failed operations': 0, 'retried operations': 0, 'fail-overs': 0 },
       ...{ 'areas checked': 2, 'areas not linearizable': 0, 'areas undecided': 0 },
     });

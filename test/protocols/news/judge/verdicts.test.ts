@@ -66,13 +66,14 @@ describe('an acknowledged change', () => {
   test.each(CHANGES)('%j is lost unless it is in the database, or was changed back meanwhile', (change, back) => {
     const harness = new JudgeHarness();
     const commit = (...all: Operation[]) => all.map((operation) => harness.commitFor('user1', operation));
+    const confirmed = back.kind === 'login' ? ({ kind: 'loggedIn' } as const) : DONE;
     expect(harness.rate('user1', change, DONE)).toBe(NEVER_COMMITTED);
-    expect(harness.rate('user1', back, DONE)).toBe('correct');
+    expect(harness.rate('user1', back, confirmed)).toBe('correct');
     expect(harness.rate('user1', change, DONE, () => commit(change, back))).toBe('correct');
     expect(harness.rate('user1', change, DONE)).toBe(NEVER_COMMITTED);
     commit(change);
     expect(harness.rate('user1', change, DONE)).toBe('correct');
-    expect(harness.rate('user1', back, DONE)).toBe(NEVER_COMMITTED);
+    expect(harness.rate('user1', back, confirmed)).toBe(NEVER_COMMITTED);
   });
 
   test('a registration needs a session, and a deletion needs the news to be gone', () => {
@@ -84,10 +85,10 @@ describe('an acknowledged change', () => {
     expect(harness.rate('user1', { kind: 'register' }, { kind: 'loggedIn' })).toBe(NEVER_COMMITTED);
   });
 
-  test('an outcome of another kind than the operation says nothing about the tables', () => {
+  test('an outcome of another kind than the operation is wrong', () => {
     const harness = new JudgeHarness().publish();
-    expect(harness.rate('user1', ALL, DONE)).toBe('correct');
-    expect(harness.rate('user1', { kind: 'listAreas' }, shown(9))).toBe('correct');
+    expect(harness.rate('user1', ALL, DONE)).toMatch(/^wrong/);
+    expect(harness.rate('user1', { kind: 'listAreas' }, shown(9))).toMatch(/^wrong/);
     expect(harness.anomalies).toEqual({});
   });
 });
@@ -115,14 +116,16 @@ describe('a publication', () => {
       message: 'user1 published "goal" once, but sport got it 2 times',
       processes: [0],
     });
-    expect(harness.rate('user2', ALL, shown(1, 2))).toBe(
+    const goals = (...ids: number[]) => ({ ...shown(), news: shown(...ids).news.map((row) => ({ ...row, text: 'goal' })) });
+    expect(harness.rate('user2', ALL, goals(1, 2))).toBe(
       'duplicate: shows "goal" twice, although it was published once',
     );
     harness.commitFor('user1', deletion(1));
     // No operation has published these two.
     harness.commitFor('user1', PUBLISH);
     harness.commitFor('user1', PUBLISH);
-    expect(harness.rate('user2', ALL, shown(2, 3, 4))).toBe('correct');
+    expect(harness.rate('user2', ALL, goals(2, 3, 4))).toBe('correct');
+ expect(harness.rate('user2', ALL, shown(2, 3, 4))).toMatch(/^wrong: .* never wrote/);
     expect(harness.anomalies).toEqual({ 'publish twice': 1 });
   });
 });
@@ -136,11 +139,12 @@ describe('a reading of all news', () => {
     expect(harness.rate('user2', ALL, shown(2, 3, 4))).toBe('stale: shows "news 2", which was deleted before');
   });
 
-  test('may show news that were in the tables from the start, or that exist in another area', () => {
+  test('may show news that were in the tables from the start, but none of another area', () => {
     const harness = new JudgeHarness().publish(1, 'user1', 'politics');
-    const row = { id: 5, ...sport, author: 'user1', text: 'old', at: 0 };
+    const row = { id: 5, ...sport, author: 'user1', text: 'news 5', at: 0 };
     harness.confirm({ news: put(harness.database.tables.news, 'sport|000000000005', row) });
-    expect(harness.rate('user2', ALL, shown(1, 5))).toBe('correct');
+    expect(harness.rate('user2', ALL, shown(5))).toBe('correct');
+expect(harness.rate('user2', ALL, shown(1, 5))).toMatch(/^wrong: .* politics/);
   });
 
   test('must have the news that the user has read, and the own ones count twice', () => {
@@ -205,13 +209,14 @@ describe('unread news', () => {
     expect(harness.check('no unread news is delivered twice')?.message).toMatch(/: delivers "news 1" as unread, /);
   });
 
-  test('are not remembered with a limit on readings', () => {
-    const harness = new JudgeHarness({ readLimit: 5 }).publish();
-    harness.perform('user2', UNREAD);
-    expect(harness.rate('user2', UNREAD, shown(1))).toBe('correct');
+  test('stay unread if a limited reading of all news has left out older ones', () => {
+    const harness = new JudgeHarness({ readLimit: 2 }).publish(3);
+    const verdicts = [ALL, UNREAD, UNREAD].map((reading) => harness.perform('user2', reading).verdict);
+    expect(verdicts).toEqual(['correct', 'correct', 'correct']);
+    expect(harness.rate('user2', UNREAD, shown(1))).toBe(again(1));
   });
 
-  test('are remembered for the latest readings only', () => {
+  test('are remembered after many readings', () => {
     const harness = new JudgeHarness();
     const readings = (count: number) => {
       for (let i = 0; i < count; i++) harness.publish().perform('user2', UNREAD);
@@ -225,10 +230,9 @@ describe('unread news', () => {
     readings(10);
     expect(repeated(1)).toBe(again(1));
     readings(90);
-    expect([1, 99, 100].map(repeated)).toEqual(['correct', again(99), again(100)]);
-    // A reading of all news has them too, but the judge has forgotten when they were delivered.
+    expect([1, 99, 100].map(repeated)).toEqual([again(1), again(99), again(100)]);
     harness.perform('user2', ALL);
-    expect([1, 99].map(repeated)).toEqual(['correct', again(99)]);
+    expect([1, 99].map(repeated)).toEqual([again(1), again(99)]);
   });
 
   test('the judge keeps only the latest readings of all news', () => {
@@ -256,13 +260,15 @@ describe('unread news', () => {
 
   test.each<readonly [string, (harness: JudgeHarness) => unknown, string]>([
     ['nothing', () => {}, neverGot(1)],
-    ['another reading of the user is open', (harness) => harness.begin('user2', ALL), 'correct'],
+    ['another reading of the user is open', (harness) => harness.begin('user2', ALL), neverGot(1)],
+['an open reading was executed', (harness) => harness.commitFor('user2', ALL, harness.begin('user2', ALL)), 'correct'],
     ['a reading of another user is open', (harness) => harness.begin('user1', ALL), neverGot(1)],
     ['a reading of another area is open', (harness) => harness.begin('user2', OTHER_AREA), neverGot(1)],
     ['a publication is open', (harness) => harness.begin('user2', PUBLISH), neverGot(1)],
     ['another reading has delivered it', give(UNREAD, shown(1)), 'correct'],
     ['a reading of all news has delivered it', give(ALL, shown(1)), 'correct'],
-    ['a failed reading may have been executed', give(UNREAD, failed('unknown')), 'correct'],
+    ['a failed reading was executed', (harness) => harness.rate('user2', UNREAD, failed('unknown'), (id) => harness.commitFor('user2', UNREAD, id)), 'correct'],
+['a failed reading never reached the database', give(UNREAD, failed('unknown')), neverGot(1)],
     ['a failed reading was not executed', give(UNREAD, failed('no')), neverGot(1)],
     ['a failed publication may have been executed', give(PUBLISH, failed('unknown')), neverGot(1)],
     ['its author has deleted it', (harness) => harness.commitFor('user1', deletion(1)), 'correct'],
@@ -278,12 +284,12 @@ describe('unread news', () => {
     const harness = new JudgeHarness().publish();
     const open = harness.begin('user2', UNREAD);
     harness.stop(crashed).start(crashed).end(open, failed('no'));
-    expect(harness.rate('user2', UNREAD, shown(), () => mark(harness, 1))).toBe(verdict);
+    expect(harness.rate('user2', UNREAD, shown(), () => harness.commitFor('user2', UNREAD, open))).toBe(verdict);
   });
 
-  test('are not lost with a limit on readings', () => {
+  test('are also lost with a limit on readings', () => {
     const harness = new JudgeHarness({ readLimit: 5 }).publish();
-    expect(harness.rate('user2', UNREAD, shown(), () => mark(harness, 1))).toBe('correct');
+    expect(harness.rate('user2', UNREAD, shown(), () => mark(harness, 1))).toBe(neverGot(1));
   });
 });
 

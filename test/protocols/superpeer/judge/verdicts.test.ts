@@ -79,15 +79,21 @@ describe('a change that the index does not have yet', () => {
     [{ kind: 'addResource', name: 'new' }, lost('new')],
     [{ kind: 'changeResource', from: 'a', to: 'new' }, lost('a')],
     [{ kind: 'changeResource', from: 'other', to: 'new' }, lost('new')],
-    // The peer has changed these again since.
-    [{ kind: 'addResource', name: 'other' }, CORRECT],
-    [{ kind: 'removeResource', name: 'z' }, CORRECT],
-    // These change nothing.
+    // The peer has changed this again since.
+    [{ kind: 'addResource', name: 'a' }, CORRECT],
+    // This changes nothing.
     [{ kind: 'changeResource', from: 'a', to: 'a' }, CORRECT],
-    [{ kind: 'search', name: 'a' }, CORRECT],
   ])('%j', (operation, judgement) => {
     expect(moment(1_150 * MS - 1, SWAP).rate(operation, INDEXED)).toEqual(judgement);
     expect(moment(1_150 * MS, SWAP).rate(operation, INDEXED)).toEqual(CORRECT);
+  });
+
+  test.each<[SuperpeerOperation, string]>([
+    [{ kind: 'addResource', name: 'other' }, 'lost'],
+    [{ kind: 'removeResource', name: 'z' }, 'lost'],
+    [{ kind: 'search', name: 'a' }, 'wrong'],
+  ])('%j, which the peer has never made, is %s', (operation, verdict) => {
+    expect(moment(1_150 * MS, SWAP).rate(operation, INDEXED).verdict).toBe(verdict);
   });
 
   test('is lost if no live superpeer has the peer', () => {

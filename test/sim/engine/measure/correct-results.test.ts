@@ -54,5 +54,5 @@ test.each(['always', SETTLED, 'stable within 5s of quiescence'])('%s shrinks to 
   const network = { loss: '5%', calm: '12s' };
   const small = await minimize(copies, { ...scenarioWith(requirement, {}), duration: '25s', workload, network });
   expect(small).toMatchObject({ size: { after: { operations: 1, faults: 0 } }, leftToChance: [] });
-  expect((await explain(copies, small.scenario)).summary.join()).toMatch(/echo at .*"wrong"/);
+  expect((await explain(copies, small.scenario, { about: 'correct results' })).summary.join()).toMatch(/echo at .*"wrong"/);
 });
