@@ -2,8 +2,11 @@
  * Finds what went wrong in a run. Some failures are known only at the end, such as a deadline that
  * counts from the last fault, so the run is played to its end.
  */
+
+import { CORRECT_RESULTS } from '../../sim/contract/correct-results.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { evaluateExpectations } from '../../sim/report/results.ts';
+import { expectsProperty } from '../../sim/scenario/deadlines.ts';
 import { type EventMarker, earliest, isOfProperty, isTolerated, type PropertyMarker } from './event-markers.ts';
 import type { Player } from './player.ts';
 
@@ -28,7 +31,9 @@ export async function findFirstFailure(
   let found: FirstFailure = { failed: null, any: null };
   await playToEnd(player, yieldControl, () => {
     const { markers } = player.log;
-    const failed = earliest(found.failed, markers.after(-1, 'failed'));
+    // With `correct results`, a wrong result before the settling time is no failure.
+    const filter = expectsProperty(player.simulation.plan, CORRECT_RESULTS) ? 'untolerated' : 'failed';
+    const failed = earliest(found.failed, markers.after(-1, filter));
     found = { failed, any: earliest(found.any, markers.after(-1, 'wrong')) };
     return failed?.kind === 'ended' || player.simulation.events >= maxEvents;
   });

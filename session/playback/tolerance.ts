@@ -2,10 +2,15 @@
  * An eventually consistent system gives some wrong results by design, and its scenario bounds their
  * share. Such a result is a failure of the run only if that bound is exceeded.
  */
+
+import { CORRECT_RESULTS } from '../../sim/contract/correct-results.ts';
 import type { OperationRecord, Plan } from '../../sim/index.ts';
+import { expectsProperty } from '../../sim/scenario/deadlines.ts';
 
 /** Whether an expectation allows a share of results with this verdict, and does not demand any. */
 export function toleratesResult({ system, expect }: Plan, { operation, judgement }: OperationRecord): boolean {
+  // The violation of that property marks the result that counts.
+  if (expectsProperty({ expect }, CORRECT_RESULTS)) return true;
   const metric = `${system.operations[operation.kind]?.plural} ${judgement?.verdict}`;
   const bounds = expect.flatMap(({ subject, requirement }) =>
     subject.kind === 'metric' && subject.name === metric && requirement.kind === 'bounds' ? [requirement] : [],

@@ -1,6 +1,14 @@
 /** The metrics of a run: their definitions and formulas. */
 
-import { type GaugeSample, kindsFor, type MetricSpec, memoize, type RunSummary, SECOND, isCorrected } from '../../../sim/protocol.ts';
+import {
+  type GaugeSample,
+  isCorrected,
+  kindsFor,
+  type MetricSpec,
+  memoize,
+  type RunSummary,
+  SECOND,
+} from '../../../sim/protocol.ts';
 import { withLegacyValues } from '../../common/legacy-metrics.ts';
 import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';

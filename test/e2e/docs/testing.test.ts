@@ -7,7 +7,7 @@ test.each(['test-a-protocol', 'test-properties'])('the page %s quotes code that 
   const plain = (code: string) => code.trim().replace(/^ +/gm, '');
   const files = [
     'docs/examples/find-bug.ts',
-'docs/examples/properties.test.ts',
+    'docs/examples/properties.test.ts',
     'docs/examples/register.ts',
     'docs/examples/register.test.ts',
     'test/lib/test/simulate.test.ts',

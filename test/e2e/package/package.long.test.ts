@@ -131,7 +131,14 @@ test('the tests of lookup correctness and convergence pass, and fail with plante
   writeFileSync(join(own, 'green.test.ts'), tests);
   writeFileSync(join(own, 'red.test.ts'), tests.replace('peerscope/systems', './planted.mjs'));
   cpSync(join(import.meta.dirname, 'testdata/planted.mjs'), join(own, 'planted.mjs'));
-  const { out } = run(process.execPath, join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--root', own, '--reporter=tap-flat');
+  const { out } = run(
+    process.execPath,
+    join(root, 'node_modules/vitest/vitest.mjs'),
+    'run',
+    '--root',
+    own,
+    '--reporter=tap-flat',
+  );
   expect(out.match(/^ok .*green/gm), out).toHaveLength(4);
   expect(out.match(/^not ok .*red/gm), out).toHaveLength(4);
   expect(out).toMatch(/correct results: lookup .*all up to date: .*stuck/s);

@@ -17,7 +17,12 @@ const cells = [...systems.values()].flatMap(({ name, operations }) =>
     .filter((kind) => operations[kind].step !== true)
     .flatMap((kind) => (['falsifies', 'fails'] as const).map((how) => [name, how, kind] as const)),
 );
-const SAMPLE = ['chord falsifies lookup', 'gossip falsifies publish', 'news falsifies read', 'superpeer fails download'];
+const SAMPLE = [
+  'chord falsifies lookup',
+  'gossip falsifies publish',
+  'news falsifies read',
+  'superpeer fails download',
+];
 
 test.each(cells.filter((cell) => isFull || SAMPLE.includes(cell.join(' '))))('%s that %s %s', (name, how, kind) => {
   const bases = SABOTAGES[name].hunts.map((hunt: string) => hunted(scenario(`hunt/${hunt}.yaml`)));
@@ -27,9 +32,16 @@ test.each(cells.filter((cell) => isFull || SAMPLE.includes(cell.join(' '))))('%s
   const isFoundWith = (seed: number) => {
     const plan = planForSeed(base, String(seed), systems);
     // The other properties only cost time here.
-    const expected = plan.expect.filter(({ subject }) => subject.name === (how === 'fails' ? 'progress' : 'correct results'));
-    const { failures } = runPlan({ ...plan, system: sabotage(plan.system, kind, how), expect: expected }, { gauges: false });
-    return failures.some(({ property, message }) => property === expected[0].subject.name && message.split(' ').includes(kind));
+    const expected = plan.expect.filter(
+      ({ subject }) => subject.name === (how === 'fails' ? 'progress' : 'correct results'),
+    );
+    const { failures } = runPlan(
+      { ...plan, system: sabotage(plan.system, kind, how), expect: expected },
+      { gauges: false },
+    );
+    return failures.some(
+      ({ property, message }) => property === expected[0].subject.name && message.split(' ').includes(kind),
+    );
   };
   expect(indices(SEEDS).some(isFoundWith)).toBe(true);
 });

@@ -26,7 +26,8 @@ export const SABOTAGES = {
       files: () => ({ files: [{ key: 1, name: 'none', bytes: 1 }] }),
     },
     acknowledgements: {},
-    fail: ({ kind, name }, outcome) => (kind in CHORD_FAILURES ? { ...outcome, name, kind: CHORD_FAILURES[kind] } : null),
+    fail: ({ kind, name }, outcome) =>
+      kind in CHORD_FAILURES ? { ...outcome, name, kind: CHORD_FAILURES[kind] } : null,
   },
   gossip: {
     hunts: ['gossip-hardened', 'gossip-quorums'],
@@ -75,7 +76,11 @@ export const SABOTAGES = {
       superpeers: ({ active }) => ({ active: active.slice(1) }),
       home: () => ({ superpeers: [] }),
     },
-    acknowledgements: { addResource: { kind: 'indexed' }, removeResource: { kind: 'indexed' }, changeResource: { kind: 'indexed' } },
+    acknowledgements: {
+      addResource: { kind: 'indexed' },
+      removeResource: { kind: 'indexed' },
+      changeResource: { kind: 'indexed' },
+    },
     fail: () => ({ kind: 'failed', reason: 'on purpose' }),
   },
 };
@@ -103,6 +108,9 @@ export function sabotage(system: System, kind: string, how: 'falsifies' | 'fails
     }
     return state;
   };
-  const roles = mapValues(system.roles, (role) => ({ ...role, machine: { ...role.machine, handle: handleWith(role.machine) } }));
+  const roles = mapValues(system.roles, (role) => ({
+    ...role,
+    machine: { ...role.machine, handle: handleWith(role.machine) },
+  }));
   return { ...system, roles };
 }

@@ -106,7 +106,16 @@ fuzz: evntually: found unknown key "evntually", expected an option of fuzz
 
 describe('convergence', () => {
   const converge = (options: FuzzOptions) =>
-    failureOf((test) => fuzz('copies', copies, { nodes: 2, runs: 20, writes: { write: { every: '5s' } }, eventually: ['converged'], ...options, test }));
+    failureOf((test) =>
+      fuzz('copies', copies, {
+        nodes: 2,
+        runs: 20,
+        writes: { write: { every: '5s' } },
+        eventually: ['converged'],
+        ...options,
+        test,
+      }),
+    );
 
   test('of a slow system fails with an option that makes the test pass', async () => {
     const config = { delay: '40s' };

@@ -4,8 +4,8 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
 import type { System } from '../../../sim/index.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { countersWith, GAVE_UP, TWO_REQUESTS } from '../../support/systems/counters.ts';
 import { copies } from '../../support/systems/copies.ts';
+import { countersWith, GAVE_UP, TWO_REQUESTS } from '../../support/systems/counters.ts';
 
 const filePath = join(temporaryFolder(), 'some.test.ts');
 const ALWAYS = `${TWO_REQUESTS}expect: { fine: always }`;

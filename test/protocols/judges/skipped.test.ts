@@ -11,7 +11,9 @@ const { gossip, news } = systems;
 
 /** Today, and in version 0.6.0. */
 const resultsOf = (system, scenario: object) =>
-  [{}, { version: '0.6.0' }].map((version) => simulate(system, { duration: '20s', ...scenario, ...version }).finish().report.result);
+  [{}, { version: '0.6.0' }].map(
+    (version) => simulate(system, { duration: '20s', ...scenario, ...version }).finish().report.result,
+  );
 
 test.each([
   ['undecided', 'gossip', 'config: { expiry: never }, expect: { no zombie: always }'],
@@ -24,13 +26,21 @@ test.each([
   ['undecided', 'superpeer', 'config: { balance: leastLoaded }, expect: { hands out evenly: always }'],
   ['undecided', 'gossip', 'faults: { at: 5s, crash: n1 }, expect: { longest detection time: { at most: 1s } }'],
   ['undecided', 'superpeer', 'faults: { at: 5s, crash: superpeer-1 }, expect: { re-homing time max: { at most: 1s } }'],
-  ['failed', 'supernode', 'config: { strikes: 50 }, faults: { at: 5s, crash: node-3 }, expect: { detection time max: { at most: 1s } }'],
+  [
+    'failed',
+    'supernode',
+    'config: { strikes: 50 }, faults: { at: 5s, crash: node-3 }, expect: { detection time max: { at most: 1s } }',
+  ],
 ])('%s: %s with %s', (result, name, keys) => {
   expect(resultsOf(systems[name], parse(`{ nodes: 4, ${keys} }`))).toEqual([result, 'passed']);
 });
 
 test('a property that is off does not make a hunt without expectations undecided', async () => {
-  expect((await search(gossip, { nodes: 2, duration: '10s' }, { runs: 2 })).reasons.filter(({ kind }) => kind !== 'violation')).toEqual([]);
+  expect(
+    (await search(gossip, { nodes: 2, duration: '10s' }, { runs: 2 })).reasons.filter(
+      ({ kind }) => kind !== 'violation',
+    ),
+  ).toEqual([]);
 });
 
 test.each([
@@ -50,7 +60,11 @@ test.each([
     script: [ { at: 1s, addFile: { node: n1, file: x } }, { at: 1s, addFile: { node: n1, file: y } }, { at: 3s, removeFile: { node: n1, file: x } } ] }`);
   const confirmsEarly = mutateSystem(gossip, { kind: 'send before save', name: 'operation "removeFile"' });
   const losesOlder = mutateSystem(gossip, { kind: 'drop save', name: 'operation "addFile"' });
-  expect([gossip, confirmsEarly, losesOlder].map((system) => resultsOf(system, scenario)[0])).toEqual(['passed', 'failed', 'failed']);
+  expect([gossip, confirmsEarly, losesOlder].map((system) => resultsOf(system, scenario)[0])).toEqual([
+    'passed',
+    'failed',
+    'failed',
+  ]);
 });
 
 /** What is truly 0 if nothing happens: counts. All other metrics are statistics of samples. */
@@ -58,7 +72,13 @@ const isStatistic = (name: string, unit: string) =>
   ['us', 'ratio', 'rounds'].includes(unit) || /\b(mean|max|p\d+|per|longest|shortest|fewest|most)\b|rate$/.test(name);
 
 test.each(Object.values(systems))('no statistic of $name has a value without processes and operations', (system) => {
-  const { values } = simulate(system, { duration: '1s', faults: [{ at: 0, crash: 'all' }], measure: { from: '500ms' } }).runUntil('500ms').report;
-  expect(values.filter(({ name, unit, value }) => isStatistic(name, unit) && value !== null).map(({ name }) => name)).toEqual([]);
+  const { values } = simulate(system, {
+    duration: '1s',
+    faults: [{ at: 0, crash: 'all' }],
+    measure: { from: '500ms' },
+  }).runUntil('500ms').report;
+  expect(
+    values.filter(({ name, unit, value }) => isStatistic(name, unit) && value !== null).map(({ name }) => name),
+  ).toEqual([]);
   expect(values.filter(({ value }) => value === null)).not.toEqual([]);
 });

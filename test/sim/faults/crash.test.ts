@@ -1,5 +1,4 @@
-import { expect, test, vi } from 'vitest';
-import { search, minimize } from '../../../lib/index.ts';
+import { expect, test } from 'vitest';
 import { simulate } from '../../../lib/test.ts';
 import { copies } from '../../support/systems/copies.ts';
 

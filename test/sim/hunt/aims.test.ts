@@ -54,7 +54,10 @@ test.each([
   for (const action of actionsOf(keys)) expect(action.withinUs).not.toBeNull();
 });
 
-test.each([['', true], [', version: 0.6.0', undefined]])('aimed crashes%s have force: %s', (version, force) => {
+test.each([
+  ['', true],
+  [', version: 0.6.0', undefined],
+])('aimed crashes%s have force: %s', (version, force) => {
   const aimed = actionsOf(`faults: ${CRASH}${version}`).filter(({ moment }) => moment !== undefined);
   expect(new Set(aimed.map((crash) => crash.force))).toEqual(new Set([force]));
 });

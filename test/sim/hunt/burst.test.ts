@@ -1,6 +1,5 @@
-import { expect, test, vi } from 'vitest';
-import { search, minimize } from '../../../lib/index.ts';
-import { simulate } from '../../../lib/test.ts';
+import { expect, test } from 'vitest';
+import { search } from '../../../lib/index.ts';
 import { copies } from '../../support/systems/copies.ts';
 
 test.each([

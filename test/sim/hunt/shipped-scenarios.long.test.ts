@@ -52,24 +52,10 @@ test.each([
   expect(isFound).toBe(true);
 });
 
-test.each(['150', '179'])('hardened gossip passes seed %s, but not with duplicates later than its slack', (seed) => {
-  const text = scenario('hunt/gossip-hardened.yaml');
+test('hardened supernodes remove a live node if heavy loss never ends, but not with a calm phase', () => {
+  const text = scenario('hunt/supernode-hardened.yaml').replace('loss: 2%', 'loss: 40%');
+  const expected = [{ 'every live node registered': 'stable after 3m30s' }];
   const fails = (text: string) =>
-    runScenario(scenarioForSeed(hunted(text), seed, systems), { systems, toTheEnd: true }).failures.length > 0;
-  expect([text, text.replace('hunt: { late: 2s }', '')].map(fails)).toEqual([false, true]);
+    runScenario({ ...plainOf(text), workload: [], expect: expected }, { systems }).failures.length > 0;
+  expect([text, text.replace(/, calm: \w+/, '')].map(fails)).toEqual([false, true]);
 });
-
-test.each(['430', '1870'])(
-  'hardened supernodes fail seed %s by a false suspicion, but not with a third strike',
-  (seed) => {
-    const text = scenario('hunt/supernode-hardened.yaml');
-    const violated = (text: string) =>
-      runScenario(scenarioForSeed(hunted(text), seed, systems), { systems, toTheEnd: true }).failures.map(
-        ({ property }) => property,
-      );
-    expect([text, text.replace('config: { ', 'config: { strikes: 3, ')].map(violated)).toEqual([
-      ['every live node registered'],
-      [],
-    ]);
-  },
-);

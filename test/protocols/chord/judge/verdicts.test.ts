@@ -122,8 +122,8 @@ describe('a download', () => {
 
   test('of the file is correct, from any peer, if some peer has shared it', () => {
     const fetched = { kind: 'fetched', file: file(30), from: p(20), route } as const;
- expect(verdict(download, fetched, { placed: [30] })).toEqual(CORRECT);
- expect(verdict(download, fetched).verdict).toBe('wrong');
+    expect(verdict(download, fetched, { placed: [30] })).toEqual(CORRECT);
+    expect(verdict(download, fetched).verdict).toBe('wrong');
   });
 });
 
@@ -169,7 +169,7 @@ describe('the tables of a peer', () => {
           fingers: [
             ...[9, 10, 12, 16].map((start) => ({ start, peer: p(20) })),
             { start: 24, peer: id === null ? null : p(id) },
-{ start: 40, peer: p(40) },
+            { start: 40, peer: p(40) },
           ],
         },
       );

@@ -138,7 +138,8 @@ describe('metrics', () => {
     ]);
     expect([...new Set(numbers.map(([name]) => name))].sort()).toEqual(Object.keys(gossip.metrics).sort());
     // These runs may lack a detection, and a false suspicion.
-    for (const [name, value] of numbers) expect(Number.isFinite(value) || /(detection|mistake) time/.test(name), name).toBe(true);
+    for (const [name, value] of numbers)
+      expect(Number.isFinite(value) || /(detection|mistake) time/.test(name), name).toBe(true);
   });
 
   test('the shares of the staleness distribution add up to 1', () => {

@@ -116,7 +116,10 @@ describe('a publication', () => {
       message: 'user1 published "goal" once, but sport got it 2 times',
       processes: [0],
     });
-    const goals = (...ids: number[]) => ({ ...shown(), news: shown(...ids).news.map((row) => ({ ...row, text: 'goal' })) });
+    const goals = (...ids: number[]) => ({
+      ...shown(),
+      news: shown(...ids).news.map((row) => ({ ...row, text: 'goal' })),
+    });
     expect(harness.rate('user2', ALL, goals(1, 2))).toBe(
       'duplicate: shows "goal" twice, although it was published once',
     );
@@ -125,7 +128,7 @@ describe('a publication', () => {
     harness.commitFor('user1', PUBLISH);
     harness.commitFor('user1', PUBLISH);
     expect(harness.rate('user2', ALL, goals(2, 3, 4))).toBe('correct');
- expect(harness.rate('user2', ALL, shown(2, 3, 4))).toMatch(/^wrong: .* never wrote/);
+    expect(harness.rate('user2', ALL, shown(2, 3, 4))).toMatch(/^wrong: .* never wrote/);
     expect(harness.anomalies).toEqual({ 'publish twice': 1 });
   });
 });
@@ -144,7 +147,7 @@ describe('a reading of all news', () => {
     const row = { id: 5, ...sport, author: 'user1', text: 'news 5', at: 0 };
     harness.confirm({ news: put(harness.database.tables.news, 'sport|000000000005', row) });
     expect(harness.rate('user2', ALL, shown(5))).toBe('correct');
-expect(harness.rate('user2', ALL, shown(1, 5))).toMatch(/^wrong: .* politics/);
+    expect(harness.rate('user2', ALL, shown(1, 5))).toMatch(/^wrong: .* politics/);
   });
 
   test('must have the news that the user has read, and the own ones count twice', () => {
@@ -261,14 +264,22 @@ describe('unread news', () => {
   test.each<readonly [string, (harness: JudgeHarness) => unknown, string]>([
     ['nothing', () => {}, neverGot(1)],
     ['another reading of the user is open', (harness) => harness.begin('user2', ALL), neverGot(1)],
-['an open reading was executed', (harness) => harness.commitFor('user2', ALL, harness.begin('user2', ALL)), 'correct'],
+    [
+      'an open reading was executed',
+      (harness) => harness.commitFor('user2', ALL, harness.begin('user2', ALL)),
+      'correct',
+    ],
     ['a reading of another user is open', (harness) => harness.begin('user1', ALL), neverGot(1)],
     ['a reading of another area is open', (harness) => harness.begin('user2', OTHER_AREA), neverGot(1)],
     ['a publication is open', (harness) => harness.begin('user2', PUBLISH), neverGot(1)],
     ['another reading has delivered it', give(UNREAD, shown(1)), 'correct'],
     ['a reading of all news has delivered it', give(ALL, shown(1)), 'correct'],
-    ['a failed reading was executed', (harness) => harness.rate('user2', UNREAD, failed('unknown'), (id) => harness.commitFor('user2', UNREAD, id)), 'correct'],
-['a failed reading never reached the database', give(UNREAD, failed('unknown')), neverGot(1)],
+    [
+      'a failed reading was executed',
+      (harness) => harness.rate('user2', UNREAD, failed('unknown'), (id) => harness.commitFor('user2', UNREAD, id)),
+      'correct',
+    ],
+    ['a failed reading never reached the database', give(UNREAD, failed('unknown')), neverGot(1)],
     ['a failed reading was not executed', give(UNREAD, failed('no')), neverGot(1)],
     ['a failed publication may have been executed', give(PUBLISH, failed('unknown')), neverGot(1)],
     ['its author has deleted it', (harness) => harness.commitFor('user1', deletion(1)), 'correct'],

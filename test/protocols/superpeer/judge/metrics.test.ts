@@ -13,14 +13,17 @@ describe('numbers', () => {
     };
     // Live, orphaned and dark peers; stale entries; the mean and the most peers of a superpeer.
     expect(at('{ at: 1s, crash: zoe }')).toEqual([2, 0, 0, 2, 1.5, 2]);
-    expect(at('{ at: 1s, crash: superpeer }')).toEqual([3, 3, 0, 0, 0, 0]);
+    expect(at('{ at: 1s, crash: superpeer }')).toEqual([3, 3, 0, 0, NaN, NaN]);
   });
 
-  test('a run without searches and superpeers has had no failure and no load', () => {
+  test('a run without searches and superpeers has only counts', () => {
     const run = moment(SECOND, '{ at: 1s, crash: superpeer }').simulation.summary() as RunSummary<
       SuperpeerTypes,
       JudgeState
     >;
-    expect(Object.entries(superpeer.summary!(run)).filter(([, value]) => value !== 0)).toEqual([['success ratio', 1]]);
+    expect(Object.entries(superpeer.summary!(run)).filter(([, value]) => !Number.isNaN(value))).toEqual([
+      ['re-homings', 0],
+      ['dark peers', 0],
+    ]);
   });
 });

@@ -45,14 +45,27 @@ test.each([
   expect(String(run.violation('correct results'))).toMatch(text);
 });
 
-test.each([['correct', 'passed'], ['wrong', 'failed']])('a model check of a %s result has %s', async (reply, result) => {
-  expect(await modelCheck(copies, { ...scenarioWith('always', { '1s': reply }), faults: [] })).toMatchObject({ result });
+test.each([
+  ['correct', 'passed'],
+  ['wrong', 'failed'],
+])('a model check of a %s result has %s', async (reply, result) => {
+  expect(await modelCheck(copies, { ...scenarioWith('always', { '1s': reply }), faults: [] })).toMatchObject({
+    result,
+  });
 });
 
-test.each(['always', SETTLED, 'stable within 5s of quiescence'])('%s shrinks to one operation, which is explained', async (requirement) => {
-  const workload = [{ echo: { rate: '0.5/s', reply: 'wrong' } }];
-  const network = { loss: '5%', calm: '12s' };
-  const small = await minimize(copies, { ...scenarioWith(requirement, {}), duration: '25s', workload, network });
-  expect(small).toMatchObject({ size: { after: { operations: 1, faults: 0 } }, leftToChance: [] });
-  expect((await explain(copies, small.scenario, { about: 'correct results' })).summary.join()).toMatch(/echo at .*"wrong"/);
+test.each(['always', SETTLED, 'stable within 5s of quiescence'])(
+  '%s shrinks to one operation, which is explained',
+  async (requirement) => {
+    const workload = [{ echo: { rate: '0.5/s', reply: 'wrong' } }];
+    const network = { loss: '5%', calm: '12s' };
+    const small = await minimize(copies, { ...scenarioWith(requirement, {}), duration: '25s', workload, network });
+    expect(small).toMatchObject({ size: { after: { operations: 1, faults: 0 } }, leftToChance: [] });
+    expect((await explain(copies, small.scenario)).summary.join()).toMatch(/echo at .*"wrong"/);
+  },
+);
+
+test('the explanation skips a wrong result of the settling time', async () => {
+  const { question } = await explain(copies, scenarioWith(SETTLED, { '8s': 'wrong', '12s': 'wrong', '20s': 'wrong' }));
+  expect(question).toMatch(/at 20s/);
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../../lib/test.ts';
 import { SECOND } from '../../../../sim/base/time.ts';
-import { saboteurs } from '../../../support/systems/saboteurs.ts';
 import { copies } from '../../../support/systems/copies.ts';
+import { saboteurs } from '../../../support/systems/saboteurs.ts';
 
 const AFTER_FAULT = [{ progress: 'stable within 5s of the last fault' }];
 const ISOLATION = [{ at: '5s', isolate: { nodes: 0, for: '20s' } }];

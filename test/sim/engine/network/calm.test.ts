@@ -1,10 +1,15 @@
-import { expect, test, vi } from 'vitest';
-import { search, minimize } from '../../../../lib/index.ts';
+import { expect, test } from 'vitest';
 import { simulate } from '../../../../lib/test.ts';
 import { copies } from '../../../support/systems/copies.ts';
 
 const start = (network: object, faults = []) =>
-  simulate(copies, { nodes: 2, duration: '20s', network: { ...network, calm: '10s' }, workload: [{ write: { every: '100ms' } }], faults });
+  simulate(copies, {
+    nodes: 2,
+    duration: '20s',
+    network: { ...network, calm: '10s' },
+    workload: [{ write: { every: '100ms' } }],
+    faults,
+  });
 
 test.each([
   { loss: '50%' },
@@ -35,5 +40,9 @@ test('deadlines count from the calm phase', () => {
 });
 
 test('a fault still loses packets in the calm phase', () => {
-  expect(start({}, [{ at: '15s', degrade: { loss: 1 } }]).finish().violation('converged')).toMatch(/\((149|150) against 200\)/);
+  expect(
+    start({}, [{ at: '15s', degrade: { loss: 1 } }])
+      .finish()
+      .violation('converged'),
+  ).toMatch(/\((149|150) against 200\)/);
 });
