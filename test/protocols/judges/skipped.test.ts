@@ -3,11 +3,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { search } from '../../../lib/index.ts';
-import * as systems from '../../../lib/systems.ts';
+import { gossip, news } from '../../../lib/systems.ts';
 import { simulate } from '../../../lib/test.ts';
+import { systems } from '../../../protocols/registry.ts';
 import { mutateSystem } from '../../../sim/hunt/mutants.ts';
-
-const { gossip, news } = systems;
 
 /** Today, and in version 0.6.0. */
 const resultsOf = (system, scenario: object) =>
@@ -32,7 +31,7 @@ test.each([
     'config: { strikes: 50 }, faults: { at: 5s, crash: node-3 }, expect: { detection time max: { at most: 1s } }',
   ],
 ])('%s: %s with %s', (result, name, keys) => {
-  expect(resultsOf(systems[name], parse(`{ nodes: 4, ${keys} }`))).toEqual([result, 'passed']);
+  expect(resultsOf(systems.get(name), parse(`{ nodes: 4, ${keys} }`))).toEqual([result, 'passed']);
 });
 
 test('a property that is off does not make a hunt without expectations undecided', async () => {
@@ -71,7 +70,7 @@ test.each([
 const isStatistic = (name: string, unit: string) =>
   ['us', 'ratio', 'rounds'].includes(unit) || /\b(mean|max|p\d+|per|longest|shortest|fewest|most)\b|rate$/.test(name);
 
-test.each(Object.values(systems))('no statistic of $name has a value without processes and operations', (system) => {
+test.each([...systems.values()])('no statistic of $name has a value without processes and operations', (system) => {
   const { values } = simulate(system, {
     duration: '1s',
     faults: [{ at: 0, crash: 'all' }],
