@@ -1,6 +1,7 @@
 /** What the menu lists. Each description fits into a row of 80 columns. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { parse } from 'yaml';
 import { famousScenarios } from '../../platform/load/famous.ts';
 import { shippedScenarioPath } from '../../platform/load/find.ts';
@@ -15,8 +16,12 @@ export type MenuChoice = { readonly kind: 'scenario' | 'lesson'; readonly file: 
 export interface MenuItem {
   readonly name: string;
   readonly shows: string;
+  /** On its page. An item keeps its number in later versions, wherever it stands. */
+  readonly number: number;
   readonly opens: MenuChoice | MenuPage;
 }
+
+type Unnumbered = Omit<MenuItem, 'number'>;
 
 export interface MenuPage {
   readonly title: string;
@@ -31,7 +36,7 @@ const SCENARIOS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   chord: {
     'originals/chord': 'Chord, a DHT: four peers form a ring',
-    'chord-churn': 'START HERE: 64 Chord nodes under churn',
+    'chord-churn': '64 Chord nodes under churn',
   },
   superpeer: {
     'originals/superpeer': 'Superpeers forward the searches of their peers',
@@ -56,20 +61,45 @@ export async function buildMenu({ env, systems }: Shell): Promise<MenuPage> {
       opens: { kind: 'scenario', file: shippedScenarioPath(`${name}.yaml`, env) } as const,
     }))
     .filter(({ opens }) => existsSync(resolveUserPath(opens.file, env)));
-  const more: readonly MenuItem[] = [
-    { name: 'course', shows: 'Lessons with questions and exercises', opens: buildCoursePage(env) },
-    { name: 'famous', shows: 'Famous bugs of Raft, Paxos, GitHub and Amazon', opens: buildFamousPage(env) },
-    { name: 'web', shows: 'The web UI: all of this, and a scenario editor', opens: { kind: 'web' } },
-  ];
-  return createPage('Peerscope simulates distributed systems, injects faults, and explains failures.', {
-    'Watch a run in the dashboard': runs,
-    'Learn and explore': more,
-  });
+  const course = { name: 'course', shows: 'Lessons with questions and exercises', opens: buildCoursePage(env) };
+  const textbook = {
+    name: 'textbook',
+    shows: 'Solved exercises on Chord, flooding and gossip',
+    opens: buildTextbookPage(env),
+  };
+  const famous = {
+    name: 'famous',
+    shows: 'Famous bugs of Raft, Paxos, GitHub and Amazon',
+    opens: buildFamousPage(env),
+  };
+  const web = { name: 'web', shows: 'The web UI: all of this, and a scenario editor', opens: { kind: 'web' } } as const;
+  const tours = runs.filter(({ name }) => name.startsWith('originals/'));
+  return createPage(
+    'Peerscope simulates distributed systems, injects faults, and explains failures.',
+    {
+      'A tour of each system': tours,
+      'Learn and explore': [course, textbook, famous, web],
+      'Larger runs': runs.filter((run) => !tours.includes(run)),
+    },
+    [...runs, course, famous, web, textbook],
+  );
+}
+
+function buildTextbookPage(env: Shell['env']): MenuPage {
+  const folder = resolveUserPath(shippedScenarioPath('textbook', env), env);
+  const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith('.yaml')) : [];
+  const items = files.sort().map((file) => readItem(basename(file, '.yaml'), join(folder, file), env));
+  return createPage("Each of these scenarios expects the book's answer.", { 'Textbook exercises': items });
+}
+
+function readItem(name: string, path: string, env: Shell['env']): Unnumbered {
+  const { title = '' } = parse(readTextAt(path)) as { readonly title?: string };
+  return { name, shows: title, opens: { kind: 'scenario', file: shippedScenarioPath(path, env) } };
 }
 
 function buildCoursePage(env: Shell['env']): MenuPage {
   const { course, extras } = orderLessons(listLessons(shippedScenarioPath('.', env), env));
-  const toItem = ({ file, name, shows, isDone }: ListedLesson): MenuItem => ({
+  const toItem = ({ file, name, shows, isDone }: ListedLesson): Unnumbered => ({
     name,
     shows: isDone ? `✓ ${shows}` : shows,
     opens: { kind: 'lesson', file },
@@ -83,18 +113,17 @@ function buildCoursePage(env: Shell['env']): MenuPage {
 function buildFamousPage(env: Shell['env']): MenuPage {
   const items = [...famousScenarios()]
     .filter(([name]) => name.split('/').length === 2)
-    .map(([name, path]): MenuItem => {
-      const { title = '' } = parse(readTextAt(path)) as { readonly title?: string };
-      return {
-        name: name.replace('famous/', ''),
-        shows: title,
-        opens: { kind: 'scenario', file: shippedScenarioPath(path, env) },
-      };
-    });
+    .map(([name, path]) => readItem(name.replace('famous/', ''), path, env));
   return createPage('Each of these went wrong in a real system or a well-known protocol.', { 'Famous bugs': items });
 }
 
-function createPage(title: string, groups: Readonly<Record<string, readonly MenuItem[]>>): MenuPage {
-  const all = Object.entries(groups).map(([name, items]) => ({ title: name, items }));
+/** @param numbered all items, in the order of their numbers. */
+function createPage(
+  title: string,
+  groups: Readonly<Record<string, readonly Unnumbered[]>>,
+  numbered = Object.values(groups).flat(),
+): MenuPage {
+  const addNumber = (item: Unnumbered) => ({ ...item, number: numbered.indexOf(item) + 1 });
+  const all = Object.entries(groups).map(([name, items]) => ({ title: name, items: items.map(addNumber) }));
   return { title, groups: all.filter(({ items }) => items.length > 0) };
 }

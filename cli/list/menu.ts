@@ -1,18 +1,29 @@
-/** What the command shows without arguments: runs to watch, the course, the famous bugs and the web UI. */
+/** What the command shows without arguments: the tours, the course, the textbook, and more. */
 
 import { statSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import { resolveScenario, similarNames } from '../../platform/load/find.ts';
 import { InputError, orNull } from '../../platform/process/errors.ts';
 import { commandName, resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { nearest } from '../../sim/scenario/errors/nearest.ts';
+import type { MenuList, MenuRow } from '../../tui/menu.tsx';
 import { printLines, type Shell } from '../shell/shell.ts';
-import { ask, type Palette, paletteFor } from '../shell/terminal.ts';
+import { ask, interactiveTerminal, isColoured, type Palette, paletteFor } from '../shell/terminal.ts';
 import { buildMenu, type MenuChoice, type MenuItem, type MenuPage } from './menu-items.ts';
 
-/** Prints the menu. On a terminal, asks what to start. @returns null for nothing. */
+/**
+ * Shows a list with a cursor. A plain terminal gets the printed menu and a question, and a pipe only the menu.
+ * @returns null for nothing.
+ */
 export async function menu(color: boolean, shell: Shell): Promise<MenuChoice | null> {
   const first = await buildMenu(shell);
+  const terminal = interactiveTerminal(shell);
+  if (terminal?.stdin.isTTY === true) {
+    const { chooseFromMenu } = await import('../../tui/menu.tsx');
+    const row = await chooseFromMenu(toList(first, shell.env), terminal, isColoured(shell.out, color, shell.env));
+    return row !== null && 'kind' in row.opens ? row.opens : null;
+  }
   const palette = paletteFor(shell.out, color, shell.env);
   for (let page = first; ; ) {
     printPage(page, palette, shell);
@@ -21,6 +32,50 @@ export async function menu(color: boolean, shell: Shell): Promise<MenuChoice | n
     if (chosen !== null && 'kind' in chosen) return chosen;
     page = chosen ?? first;
     printLines(shell, ['']);
+  }
+}
+
+type Row = MenuRow & Pick<MenuItem, 'opens'>;
+
+function toList(page: MenuPage, env: Shell['env']): MenuList<Row> {
+  return {
+    title: page.title,
+    find: (filter) => (filter === '' ? listRows(page) : filterRows(filter, page, env)),
+    open: ({ opens }) => ('kind' in opens ? null : toList(opens, env)),
+  };
+}
+
+function listRows({ groups }: MenuPage): readonly Row[] {
+  return groups.flatMap(({ title, items }) =>
+    items.map((item) => ({ ...item, group: title, name: escapeLine(item.name), shows: escapeLine(item.shows) })),
+  );
+}
+
+/** What the filter names exactly, and then the items of all pages that have its words. */
+function filterRows(filter: string, page: MenuPage, env: Shell['env']): readonly Row[] | string {
+  if (filter === 'q') return '⏎ quits';
+  const own = listRows(page);
+  const inner = own.flatMap(({ opens }) => ('kind' in opens ? [] : listRows(opens)));
+  const all = [...own, ...inner.map((row) => ({ ...row, number: undefined }))].map((row) => ({
+    ...row,
+    group: 'Matches',
+  }));
+  const words = filter.toLowerCase().split(' ');
+  const matches = all.filter(({ name, shows }) =>
+    words.every((word) => `${name} ${shows}`.toLowerCase().includes(word)),
+  );
+  try {
+    const opens = parseChoice(filter, listItems(page), env);
+    const exact = all.find((row) => isDeepStrictEqual(row.opens, opens)) ?? {
+      group: 'Matches',
+      name: filter,
+      shows: 'A scenario',
+      opens,
+    };
+    return [...new Set([exact, ...matches])];
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return matches.length > 0 ? matches : escapeText(error.message);
   }
 }
 
@@ -44,7 +99,7 @@ const listItems = ({ groups }: MenuPage) => groups.flatMap(({ items }) => items)
 
 /** A number of the page, a name on any page, or any scenario. @throws InputError if it is none of them. */
 function parseChoice(answer: string, items: readonly MenuItem[], env: Shell['env']): MenuItem['opens'] {
-  const numbered = items[Number(answer) - 1];
+  const numbered = items.find(({ number }) => number === Number(answer));
   if (numbered !== undefined) return numbered.opens;
   const file = resolveScenario(answer, env);
   if (orNull(() => statSync(resolveUserPath(file, env)))?.isFile()) return { kind: 'scenario', file };
@@ -52,7 +107,8 @@ function parseChoice(answer: string, items: readonly MenuItem[], env: Shell['env
   const named = all.find(({ name }) => name === answer || name.replace(/^\d+-/, '') === answer);
   if (named !== undefined) return named.opens;
   const names = all.map(({ name }) => name);
-  const meant = nearest(answer, names) ?? similarNames(answer)[0];
+  const similar = similarNames(answer);
+  const meant = nearest(answer, [...names, ...similar]) ?? similar[0];
   const hint = meant === undefined || /^\d+$/.test(answer) ? '' : `\n  hint: did you mean ${meant}?`;
   throw new InputError(`${answer}: expected a number from 1 to ${items.length}, or the name of a scenario${hint}`);
 }
@@ -63,7 +119,7 @@ function printPage(page: MenuPage, palette: Palette, shell: Shell): void {
   const items = listItems(page);
   const nameWidth = Math.max(...items.map(({ name }) => name.length));
   const formatItem = (item: MenuItem) => {
-    const start = `${String(items.indexOf(item) + 1).padStart(3)}  ${escapeLine(item.name).padEnd(nameWidth)}  `;
+    const start = `${String(item.number).padStart(3)}  ${escapeLine(item.name).padEnd(nameWidth)}  `;
     return start + palette.dim(truncate(escapeLine(item.shows), width - start.length));
   };
   const program = commandName(shell.env);

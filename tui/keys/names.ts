@@ -9,7 +9,7 @@ export function keyNames(input: string, key: Key): readonly string[] {
   const mouse = parseMouseReport(input);
   if (mouse !== null) return mouse;
   const special = specialKey(key);
-  if (special !== null) return [special];
+  if (special !== null) return key.meta && key.return ? ['escape', special] : [special];
   if (key.ctrl && input.length > 0) return [`ctrl+${input}`];
   const typed = [...input].map((character) => CHARACTERS[character] ?? character);
   // Escape and a key right after it look like that key with alt.

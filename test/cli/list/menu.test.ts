@@ -7,6 +7,7 @@ import { inShell, type Setting, sim } from '../../support/cli/fake-shell.ts';
 import { withShell } from '../../support/cli/outside.ts';
 import { root } from '../../support/repository.ts';
 import { systems as greeters } from '../../support/systems/greeters.ts';
+import { fakeTerminal } from '../../tui/fake-terminal.ts';
 import { answering } from '../answering.ts';
 import { compareTranscript } from '../transcript.ts';
 
@@ -108,4 +109,22 @@ news-dai: expected a number from 1 to N, or the name of a scenario
   hint: did you mean news-day?
 what else: expected a number from 1 to N, or the name of a scenario
 `);
+});
+
+const DOWN = '\u001b[B';
+
+test.each([
+  ['\r', 'originals/supernode'],
+  [`${DOWN}\r`, 'originals/chord'],
+  ['4\r', 'chord-churn'],
+  ['fingers join\r', 'textbook/chord-join'],
+  [`${DOWN.repeat(6)}\r\r`, 'textbook/chord-crash'],
+  ['chord-ring\r', 'chord-ring'],
+  ['q\r', undefined],
+])('in the list with a cursor, %j starts %s', async (keys, name) => {
+  const { terminal, stdin, modes } = fakeTerminal();
+  stdin.write(keys);
+  const { result } = await withShell((shell) => menu(true, { ...shell, terminal }), { env, systems });
+  expect(result?.file).toBe(name && `scenarios/${name}.yaml`);
+  expect(modes.at(-1)).toBe(false);
 });
