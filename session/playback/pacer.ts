@@ -7,7 +7,10 @@ import type { Follower } from '../view/follower.ts';
 import type { IsTimeUp } from './mover.ts';
 import type { Player } from './player.ts';
 
-const HOP_MS = 800;
+const HOP_MS = 750;
+/** A request that takes longer than this is retrying, and the rest of it plays faster. */
+const PATIENCE_MS = 16 * HOP_MS;
+const HURRY_FACTOR = 6;
 /** How long the clock stands still after a result or a fault. */
 const DWELL_MS = 1400;
 /** A whole scenario without requests and faults would take this long, or less. */
@@ -18,6 +21,8 @@ export class Pacer {
   private readonly player: Player;
   private readonly follower: Follower;
   private dwellMs = 0;
+  /** How long the pending request has been playing. */
+  private requestMs = 0;
   /** The message that arrives next, and the real time until then. */
   private hop: { readonly flight: InFlight; leftMs: number } | null = null;
 
@@ -29,22 +34,26 @@ export class Pacer {
   /** Call this when the user has moved the run, or changed its pace. */
   reset(): void {
     this.dwellMs = 0;
+    this.requestMs = 0;
     this.hop = null;
   }
 
   /** @returns whether the user's own request has just ended. */
   play(elapsedMs: number, isTimeUp: IsTimeUp): boolean {
     const { follower, player } = this;
-    let leftMs = elapsedMs - this.dwellMs;
+    this.requestMs += elapsedMs;
+    let leftMs = elapsedMs * (this.requestMs > PATIENCE_MS ? HURRY_FACTOR : 1) - this.dwellMs;
     this.dwellMs = Math.max(0, -leftMs);
     while (leftMs > 0 && !player.isAtEnd) {
       const request = follower.current(true, false);
       if (request === null || request.endUs !== null) {
+        this.requestMs = 0;
         this.skipIdleTime(leftMs, isTimeUp);
         break;
       }
       leftMs = this.playRequest(request, leftMs, isTimeUp);
       if (!this.isPending(request)) {
+        this.requestMs = 0;
         this.dwellMs = DWELL_MS;
         return follower.own?.id === request.id;
       }

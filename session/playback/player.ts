@@ -271,14 +271,15 @@ export class Player extends Runner {
    * @param untilUs the branch lasts at least until this time.
    */
   inject(action: Action, label: string, entry: Injection['entry'], untilUs = 0): InjectionResult {
-    const atUs = this.simulation.nowUs;
+    const { timeline } = this;
+    const { nowUs: atUs, finished } = this.simulation;
     const coolDownUs = this.coolDownUntil(untilUs);
     if (untilUs > this.limitUs) this.moveEnd(coolDownUs);
     try {
       return this.injectNow({ action, label, entry, atUs }, coolDownUs);
     } finally {
       // If the injection was undone, the run has its old end again.
-      if (this.isAtEnd && !this.isAtEvent) this.forward(atUs);
+      if (finished && this.timeline === timeline) this.forward(atUs);
     }
   }
 

@@ -19,8 +19,8 @@ export interface RunStep {
   readonly event: ObservedEvent;
   /** In order; the first is the event itself. The list grows until the next step begins. */
   readonly facts: readonly Fact[];
-  /** It has the number and the sequence number of the event before it. */
-  readonly isInjection?: true;
+  /** Counts the injections after an event, from 1. They have its number and its sequence number. */
+  readonly injection?: number;
 }
 
 /**
@@ -95,7 +95,7 @@ export class StepRecorder implements Observer {
     const { nowUs: timeUs, events: number } = this.run;
     const nothing = { process: -1, peer: -1, cause: -1, subject: null, operation: null, says: null };
     const event = { ...this.step.event, ...nothing, kind: 'action', number, timeUs, bornUs: timeUs } as const;
-    this.step = { event, facts: [], isInjection: true };
+    this.step = { event, facts: [], injection: (this.step.injection ?? 0) + 1 };
     this.add({ what: 'event', event });
   }
 

@@ -248,7 +248,7 @@ function collectCandidates(runner: CounterfactualRunner): readonly CandidateCaus
     const isOwn =
       fact.what === 'input' &&
       step.event.sequence === own?.startSequence &&
-      (!step.isInjection || ('id' in fact.input && fact.input.id === own.id));
+      (step.injection === undefined || ('id' in fact.input && fact.input.id === own.id));
     if (isOwn || recorded.kind === 'heal') return [];
     const undo = recorded.sequence < 0 ? null : ({ kind: 'skip', sequence: recorded.sequence } as const);
     return [{ kind: fact.what === 'fault' ? 'fault' : 'operation', recorded, step, fact, undo }];
@@ -278,7 +278,7 @@ function collectCandidates(runner: CounterfactualRunner): readonly CandidateCaus
 }
 
 export const byTime = (one: ExplainedStep, other: ExplainedStep): number =>
-  one.step.event.number - other.step.event.number;
+  one.step.event.number - other.step.event.number || (one.step.injection ?? 0) - (other.step.injection ?? 0);
 
 function except<T>(all: readonly T[], some: readonly T[]): readonly T[] {
   const gone = new Set(some);

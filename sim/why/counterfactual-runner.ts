@@ -243,7 +243,7 @@ export class CounterfactualRunner {
 
   /** Replays a step, and calls the listener from within the state machine for each effect. */
   *watchEffects(step: RunStep, listener: (effect: Effect) => void): Pausable<void> {
-    if (step.isInjection) return;
+    if (step.injection !== undefined) return;
     yield* this.pause();
     const run = this.switchConfig(this.plan.config, step);
     run.setEffectListener(listener);
@@ -333,7 +333,7 @@ export class CounterfactualRunner {
   read(fact: Fact, step: RunStep | null, run: Simulation): void {
     if (!this.isRecording) {
       this.outcome ??= this.classify(fact, run);
-      if (step !== null && !step.isInjection) this.replayed = step;
+      if (step !== null && step.injection === undefined) this.replayed = step;
       return;
     }
     if (fact.what === 'ended' && this.question.kind === 'answer')

@@ -33,7 +33,7 @@ export function* findFaultyStep(runner: CounterfactualRunner, fixed: Plan['confi
   const steps = runner.steps.filter(
     (step) =>
       step.event.kind !== 'start' &&
-      !step.isInjection &&
+      step.injection === undefined &&
       runner.precedesFailure(step.event.number, step.event.timeUs) &&
       actorsOf(step).length > 0,
   );

@@ -43,8 +43,8 @@ export function causalChain(last: RunStep | undefined, steps: readonly RunStep[]
 }
 
 /** An injection shares its sequence number with the event before it, and with other injections. */
-function mayHaveCaused({ isInjection, event, facts }: RunStep, { event: effect }: RunStep): boolean {
-  if (!isInjection) return true;
+function mayHaveCaused({ injection, event, facts }: RunStep, { event: effect }: RunStep): boolean {
+  if (injection === undefined) return true;
   if (event.timeUs !== effect.bornUs) return false;
   return (
     effect.operation === null ||

@@ -17,6 +17,7 @@ describe.skipIf(!hasTmux).concurrent('on a terminal', () => {
     onTerminal(`${RING} --at 1m30s --no-color`, MIDDLE, async (terminal) => {
       await terminal.until(/q quit/);
       expect(await terminal.fact('alternate_on')).toBe('1');
+      expect(await terminal.fact('mouse_any_flag')).toBe('1');
       expect(await terminal.coloured()).not.toContain('\u001b[38');
       terminal.press('q');
       await terminal.left(0);

@@ -25,12 +25,16 @@ import {
   type Style,
   WARN,
 } from '../screen/style.ts';
+import { clip } from '../screen/width.ts';
 import { briefResult } from './answers.tsx';
 import { highlightText } from './events.tsx';
 import type { PanelProps } from './panel.tsx';
 import { markerSymbol } from './symbols.ts';
 import { SplitRow } from './text.tsx';
 import { shortTimeText } from './time-text.ts';
+
+/** A longer result is cut before its verdict is. */
+const MIN_RESULT_COLUMNS = 20;
 
 export function Headline({ ui, view, size }: PanelProps) {
   if (view.isOwn && ui.lesson === null) {
@@ -134,7 +138,8 @@ function nowSpans({ pace, lesson, figure }: Ui, view: ViewModel, columns: number
     if (followed?.outcome == null || scene.nowParts === undefined) return whole;
     const { request, verdict, isClipped } = scene.nowParts;
     if (!isClipped && spansWidth(whole) <= columns) return whole;
-    return [...toSpans(request), [`${briefResult(followed, view)} `, PLAIN], ...toSpans(verdict)];
+    const room = Math.max(MIN_RESULT_COLUMNS, columns - spansWidth(toSpans([...request, ...verdict])) - 1);
+    return [...toSpans(request), [`${clip(briefResult(followed, view), room)} `, PLAIN], ...toSpans(verdict)];
   }
   if (lesson !== null) return [[view.sentence, PLAIN]];
   const last = view.entries.at(-1);

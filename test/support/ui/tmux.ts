@@ -162,6 +162,7 @@ export class TmuxTerminal {
     const screen = await this.until(new RegExp(`^exit ${code}$`, 'm'));
     expect(await this.scrolled()).toMatch(/^before$/m);
     expect([await this.fact('alternate_on'), await this.fact('cursor_flag')]).toEqual(['0', '1']);
+    expect(await this.fact('mouse_any_flag')).toBe('0');
     return screen;
   }
 
