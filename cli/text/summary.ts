@@ -45,10 +45,13 @@ function workloadText({ operations, transcript }: Report): string {
     kinds.length === 1
       ? `Clients issued ${kinds[0]}.`
       : `Clients issued ${counted(total, 'operation')}: ${joinWithAnd(kinds)}.`;
-  const unserved = operations.reduce((sum, each) => sum + each.unserved, 0);
-  return unserved === 0
-    ? asked
-    : `${asked} Unserved, because no process was up to issue them: ${formatNumber(unserved)} more.`;
+  const unserved = new Map<string, number>();
+  for (const { cause, count } of operations.flatMap(({ unservedCauses = [] }) => unservedCauses))
+    unserved.set(cause, (unserved.get(cause) ?? 0) + count);
+  return [
+    asked,
+    ...[...unserved].map(([cause, count]) => `Unserved, because ${cause}: ${formatNumber(count)} more.`),
+  ].join(' ');
 }
 
 function mostFrequent(operations: Report['operations']): Report['operations'] {

@@ -280,6 +280,8 @@ export interface OperationSpec<P extends ProtocolTypes, J = unknown> {
    * since a process may just be busy.
    */
   users?(process: ProcessView<P>): boolean;
+  /** For the report: what such a process was while `issuable` was false. Default: `not ready`. */
+  readonly notReady?: string;
   /**
    * Makes the operation; null if there is nothing to ask for now (counted as skipped).
    * @param args already parsed: durations in microseconds, sizes in bytes.

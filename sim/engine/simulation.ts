@@ -10,6 +10,7 @@ import { type ContractViolation, formatContractViolation } from './contract-viol
 import { Engine, type SimulationOptions } from './engine.ts';
 import type { FaultTally } from './environment/actions.ts';
 import type { ChurnTally } from './environment/churn.ts';
+import type { UnservedCount } from './environment/unserved.ts';
 import type { Counters } from './measure/counters.ts';
 import type { History } from './measure/history.ts';
 import type { PropertyMonitor } from './measure/monitors.ts';
@@ -120,6 +121,12 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
 
   /** Requests of the workload that no process could accept, by operation name. */
   get unserved(): Readonly<Record<string, number>> {
+    const total: Record<string, number> = {};
+    for (const { operation, count } of this.unservedByCause) total[operation] = (total[operation] ?? 0) + count;
+    return total;
+  }
+
+  get unservedByCause(): readonly UnservedCount[] {
     return this.engine.environment.unserved;
   }
 

@@ -33,6 +33,8 @@ export interface OperationsReport {
   readonly skipped: number;
   /** Requests that no process could accept; not counted in `begun`. */
   readonly unserved: number;
+  /** Why, if there are any. */
+  readonly unservedCauses?: readonly { readonly cause: string; readonly count: number }[];
   /** The verdicts of this run: good ones first, then by count. */
   readonly verdicts: readonly VerdictReport[];
   /** Time from invocation to return, in microseconds; null if none completed. */
@@ -102,6 +104,9 @@ function reportOn(operation: string, simulation: Simulation, allPending: readonl
   const correct = concatValues(completed.filter(({ name }) => verdictNamed(plan.system, name).good));
   const correctLatency = summarizeDistribution(correct);
   const unserved = simulation.unserved[operation] ?? 0;
+  const unservedCauses = simulation.unservedByCause
+    .filter((each) => each.operation === operation)
+    .map(({ cause, count }) => ({ cause, count }));
   const begun = countValues(ended) + measured;
   const warmUp = {
     begun: countValues(endedOfWarmUp) + pending.length - measured,
@@ -117,6 +122,7 @@ function reportOn(operation: string, simulation: Simulation, allPending: readonl
     ...(measured > 0 && { oldestPendingUs: agesUs[0], overdue, overdueAfterUs: boundUs < Infinity ? boundUs : null }),
     skipped: skipped[operation] ?? 0,
     unserved,
+    ...(unserved > 0 && { unservedCauses }),
     verdicts: countVerdicts(ended, unserved, overdue, plan.system),
     latency:
       correct.length === countValues(completed) ? correctLatency : summarizeDistribution(concatValues(completed)),

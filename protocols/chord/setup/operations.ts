@@ -19,7 +19,11 @@ type Draw = OperationDraw<ChordTypes, JudgeState>;
 const issuable: NonNullable<ChordOperation['issuable']> = ({ state }) => isMember(state);
 
 /** Clients of a peer issue operations as soon as it tries to join. */
-const OF_CLIENTS: Partial<ChordOperation> = { issuable, users: ({ state }) => state.phase !== 'waiting' };
+const OF_CLIENTS: Partial<ChordOperation> = {
+  issuable,
+  users: ({ state }) => state.phase !== 'waiting',
+  notReady: 'still joining the ring',
+};
 
 const NOTHING = settings({});
 

@@ -44,7 +44,16 @@ export function explain(
   if (outcome?.kind === 'members') origin = mistaken(outcome.members, ({ boot }) => boot.publishes);
   if (outcome?.kind === 'holders' && operation.kind === 'whoHas')
     origin = mistaken(outcome.holders, ({ state }) => state.folder.includes(operation.file));
-  return origin === undefined ? null : explainKnowledge(issuer, origin, world);
+  if (origin === undefined) return null;
+  const reason = explainKnowledge(issuer, origin, world);
+  if (reason === null || !world.alive(origin)) return reason;
+  // If even the origin's latest version gives a wrong result, no gossip would have helped.
+  const { own, folder } = world.process(origin).state;
+  const isUnpublished =
+    operation.kind === 'whoHas'
+      ? own.files.includes(operation.file) !== folder.includes(operation.file)
+      : operation.kind === 'filesOf' && !sameNames(own.files, folder);
+  return isUnpublished ? { ...reason, sentences: knowledgeSentences(origin, origin, world) } : reason;
 }
 
 /** Explains how a holder's entry differs from the origin's real state. */

@@ -276,7 +276,7 @@ export class Actions<P extends ProtocolTypes> extends EnginePart<P> implements F
       const issuer = engine.processes[address];
       if (!issuer.live || spec.issuable?.(issuer) === false) {
         this.noChange(issuer.live ? `${issuer.name} cannot do that now` : `${issuer.name} was not running`);
-        if (spec.step !== true) engine.environment.workloads.unserved.add(name, 1);
+        if (spec.step !== true) engine.environment.workloads.unserved.add(name, issuer);
         continue;
       }
       const index = (n: number) => engine.streams.faults.int(n);

@@ -8,6 +8,7 @@ import { EnginePart } from '../part.ts';
 import type { ProcessRecord } from '../processes/process-record.ts';
 import { Actions } from './actions.ts';
 import { Churn, type EndedSession } from './churn.ts';
+import type { UnservedCount } from './unserved.ts';
 import { Workloads } from './workloads.ts';
 
 type ScenarioEvent = Pick<ScheduledEvent, 'sequence' | 'kind' | 'target' | 'peer' | 'extra' | 'payload'>;
@@ -24,7 +25,7 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
   readonly workloads: Workloads<P> = new Workloads(this.engine);
 
   /** Requests of the workload that no process accepted, by operation. */
-  get unserved(): Readonly<Record<string, number>> {
+  get unserved(): readonly UnservedCount[] {
     return this.workloads.unserved.total(this.workloads.issuers);
   }
 

@@ -7,6 +7,15 @@ import { CLOSED, ProcessCursor, type ProcessRecord } from '../processes/process-
 import { matches } from '../processes/selection.ts';
 import { pickAmong } from './sampling.ts';
 
+export interface UnservedCount {
+  readonly operation: string;
+  /** Completes "unserved, because …". */
+  readonly cause: string;
+  readonly count: number;
+}
+
+const EXITED = "the client's process had shut itself down";
+
 /**
  * Counts requests that no process accepted.
  *
@@ -19,7 +28,7 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
   private readonly plan = this.engine.plan;
   private readonly random = this.engine.streams.named('unserved');
   private readonly cursor = new ProcessCursor(this.engine.table);
-  private counts: Record<string, number> = {};
+  private counts: readonly UnservedCount[] = [];
 
   /**
    * Called when a process accepts a request of this workload. Counts the unserved ones before it.
@@ -33,7 +42,7 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
       const address = pickAmong(members.live, this.random, isClient, members.selfExited);
       if (address === null) return;
       if (members.table.gates[address] !== CLOSED && issuable?.(this.cursor.at(address)) !== false) return;
-      this.add(workload.operation, 1);
+      this.add(workload.operation, members.processes[address]);
     }
   }
 
@@ -41,9 +50,18 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
   noneTakes(workload: WorkloadPlan, issuers: Selector, asked: ProcessRecord<P> | null): boolean {
     const spec = this.plan.system.operations[workload.operation];
     if (!(asked === null ? this.hasUsers(spec, issuers) : spec.users?.(asked))) return false;
-    this.add(workload.operation, 1);
+    this.add(workload.operation, asked ?? this.findClient(spec, issuers));
     this.engine.measurements.progress?.onUnserved(workload.operation, this.mayBeStoppedByFaults(issuers));
     return true;
+  }
+
+  /** A process with clients, if faults have not stopped them all. */
+  private findClient({ users }: OperationSpec<P>, issuers: Selector): ProcessRecord<P> | undefined {
+    const { members, processes } = this.engine;
+    const isClient = (address: Address) =>
+      users?.(processes[address]) !== false && matches(processes[address], issuers, members);
+    const address = members.live.find(isClient) ?? members.selfExited.find(isClient);
+    return address === undefined ? undefined : processes[address];
   }
 
   /** If faults have stopped all these processes, no protocol could serve a request. */
@@ -61,20 +79,25 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
     );
   }
 
-  add(operation: string, count: number): void {
-    if (this.engine.nowUs >= this.plan.measureFromUs) {
-      this.counts[operation] = (this.counts[operation] ?? 0) + count;
-    }
+  add(operation: string, process: ProcessRecord<P> | undefined): void {
+    if (this.engine.nowUs < this.plan.measureFromUs) return;
+    this.counts = addCount(this.counts, { operation, cause: this.findCause(operation, process), count: 1 });
   }
 
-  /** By operation. */
-  total(selectors: readonly Selector[]): Readonly<Record<string, number>> {
-    const total = { ...this.counts };
-    this.plan.workload.forEach((workload, index) => {
+  private findCause(operation: string, process: ProcessRecord<P> | undefined): string {
+    const { users, notReady = 'not ready' } = this.plan.system.operations[operation];
+    if (process === undefined) return 'no process with such clients was up';
+    if (process.live)
+      return `the client's process ${users?.(process) ? `was ${notReady}` : 'did not accept this operation'}`;
+    if (this.engine.members.selfExited.includes(process.address)) return EXITED;
+    return `the client's process ${process.status === 'gone' ? 'had left' : 'was down'}`;
+  }
+
+  total(selectors: readonly Selector[]): readonly UnservedCount[] {
+    return this.plan.workload.reduce((counts, workload, index) => {
       const count = workload.perNode ? this.countForSelfExited(workload, selectors[index]) : 0;
-      if (count > 0) total[workload.operation] = (total[workload.operation] ?? 0) + count;
-    });
-    return total;
+      return count === 0 ? counts : addCount(counts, { operation: workload.operation, cause: EXITED, count });
+    }, this.counts);
   }
 
   /** The requests that the clients of self-exited processes would have made since the exit. */
@@ -91,11 +114,16 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   snapshot() {
-    return { counts: { ...this.counts }, random: this.random.snapshot() };
+    return { counts: this.counts, random: this.random.snapshot() };
   }
 
   restore({ counts, random }: SnapshotOf<Unserved<P>>): void {
-    this.counts = { ...counts };
+    this.counts = counts;
     this.random.restore(random);
   }
+}
+
+function addCount(counts: readonly UnservedCount[], added: UnservedCount): readonly UnservedCount[] {
+  const index = counts.findIndex(({ operation, cause }) => operation === added.operation && cause === added.cause);
+  return index < 0 ? [...counts, added] : counts.with(index, { ...added, count: counts[index].count + added.count });
 }

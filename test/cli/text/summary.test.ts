@@ -41,12 +41,24 @@ test('the story names the three most frequent operations, and faults at random t
     story([operation('finds', 0)]),
     story([operation('finds', 0), b]),
     story([a, b]),
-    story([a, b, c, { ...d, unserved: 1 }]),
+    story([
+      a,
+      b,
+      c,
+      {
+        ...d,
+        unserved: 3,
+        unservedCauses: [
+          { cause: 'of this', count: 1 },
+          { cause: 'of that', count: 2 },
+        ],
+      },
+    ]),
   ]).toEqual([
     '',
     ' Clients issued 4 bs.',
     ' Clients issued 5 operations: 4 bs and 1 as.',
-    ' Clients issued 10 operations: 4 bs, 3 ds, 2 cs and 1 other. Unserved, because no process was up to issue them: 1 more.',
+    ' Clients issued 10 operations: 4 bs, 3 ds, 2 cs and 1 other. Unserved, because of this: 1 more. Unserved, because of that: 2 more.',
   ]);
   const random = [0, 1].map((struck) => fault(`crash ${struck}`, { isRandom: true, struck }));
   expect(story([], [...random, fault('cut')])).toBe(' At random times: crash 1 (1 time).');

@@ -33,6 +33,16 @@ describe('the reason', () => {
     ]);
   });
 
+  test('for a missing file names an old version only if the latest one has the file', () => {
+    const fixture = new JudgeFixture().publish(0).tell(0, 1).publish(0);
+    const firstSentence = () =>
+      gossip.explain({ operation: WHO_HAS, outcome: holders(), issuer: 1 }, fixture.world).sentences[0];
+    fixture.patch(0, { folder: ['a'] });
+    expect(firstSentence()).toContain('not published');
+    fixture.publish(0);
+    expect(firstSentence()).toContain('still had version 0');
+  });
+
   test('for a live one goes from the first version to the folder that is not published', () => {
     const fixture = new JudgeFixture();
     expect(said(fixture)).toEqual(['n0 had not scanned its folder yet, so no peer could know its files.', EVERY]);
