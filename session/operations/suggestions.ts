@@ -1,5 +1,5 @@
 /** What a user could ask for now: the proposals and completions of the UIs. */
-import type { Action, Address, Simulation, System } from '../../sim/index.ts';
+import { type Action, type Address, SetupError, type Simulation, type System } from '../../sim/index.ts';
 import { Streams } from '../../sim/random/streams.ts';
 import { formatArgument } from './arguments.ts';
 
@@ -90,12 +90,18 @@ export class Suggestions {
     const make = (item: number) => {
       const index = (items: number) => {
         count = Math.min(items, MAX_DRAWN);
-        return item % items;
+        return item % Math.max(1, items);
       };
       return { ...spec.make(args, { world, judged, issuer, random, index }) };
     };
-    make(0);
-    return Array.from({ length: count }, (_, item) => make(item));
+    try {
+      make(0);
+      return Array.from({ length: count }, (_, item) => make(item));
+    } catch (error) {
+      // The operation is not possible with these settings.
+      if (error instanceof SetupError) return [];
+      throw error;
+    }
   }
 
   /** The user's operations, then those of the script that have arguments; the latest first. */

@@ -1,4 +1,5 @@
 /** The current event in a sentence, the followed request, and the scenario's description. */
+import { useEffect, useRef } from 'react';
 import { plainText } from '../../session/picture/legend.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { t, tRun } from '../language/t.ts';
@@ -23,9 +24,19 @@ export function StatusPanel({ page, act, introduces }: StatusPanelProps) {
   const { scene, about, held, isOwn, nowUs } = page;
   const isNew = scene.now.length === 0 || (nowUs === 0 && !isOwn);
   const { length } = isNew ? about.title : plainText(scene.now);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const ownId = isOwn ? page.followedId : undefined;
+  // The form that starts an operation is far below the sentence with its result.
+  useEffect(() => {
+    if (ownId !== undefined) heading.current?.scrollIntoView({ block: 'nearest' });
+  }, [ownId]);
   return (
     <section>
-      <h1 className={length > LONG_SENTENCE ? 'sentence long' : 'sentence'} aria-live={page.playing ? 'off' : 'polite'}>
+      <h1
+        ref={heading}
+        className={length > LONG_SENTENCE ? 'sentence long' : 'sentence'}
+        aria-live={page.playing ? 'off' : 'polite'}
+      >
         {isNew ? about.title : <StyledText words={scene.now} />}
       </h1>
       <PlayButtons page={page} act={act} />
