@@ -1,27 +1,31 @@
 /** Validates an operation that a program has made itself, and not a scenario from its arguments. */
 import { z } from 'zod';
+import type { Kinded } from '../../sim/contract/protocol-types.ts';
 import type { System } from '../../sim/contract/system.ts';
 
-/** What is wrong with the operation; null if nothing is, or if the system declares no `fields`. */
-export function findOperationProblem(operation: unknown, { operations }: System, config: unknown): string | null {
-  const { kind, ...given } = (operation ?? {}) as Readonly<Record<string, unknown>>;
-  if (typeof kind !== 'string') return 'expected an operation: an object with a `kind`';
-  const kinds = Object.keys(operations);
-  if (kinds.every((each) => operations[each].fields === undefined)) return null;
-  if (!kinds.includes(kind)) return `there is no operation "${kind}"; expected one of: ${kinds.join(', ')}`;
-  for (const [name, schema] of Object.entries(operations[kind].fields?.(config) ?? {})) {
-    const issue = findIssue(schema, given[name]);
-    if (issue !== undefined) return `${kind}: ${[name, ...issue.path].join('.')}: ${issue.message}`;
+/** The operation, with the defaults of the fields that it leaves out. @throws TypeError if it is invalid. */
+export function parseOperation(operation: unknown, { operations, isBuiltIn }: System, config: unknown): Kinded {
+  const { kind, ...given } = (operation ?? {}) as Record<string, unknown>;
+  if (typeof kind !== 'string') throw new TypeError('expected an operation: an object with a `kind`');
+  // A user's state machine may handle more kinds than scenarios can ask for.
+  if (isBuiltIn && !Object.hasOwn(operations, kind))
+    throw new TypeError(`there is no operation "${kind}"; expected one of: ${Object.keys(operations).join(', ')}`);
+  for (const [name, schema] of Object.entries(operations[kind]?.fields?.(config) ?? {})) {
+    if (isOutputOf(schema, given[name])) continue;
+    const { data, error } = schema.safeParse(given[name]);
+    const [issue] = error?.issues ?? [];
+    if (issue !== undefined) throw new TypeError(`${kind}: ${[name, ...issue.path].join('.')}: ${issue.message}`);
+    given[name] = data;
   }
-  return null;
+  return { kind, ...given };
 }
 
 /** A field is what its schema gives, such as a duration in microseconds. So it is checked backwards. */
-function findIssue(schema: z.ZodType, value: unknown): z.core.$ZodIssue | undefined {
+function isOutputOf(schema: z.ZodType, value: unknown): boolean {
   try {
-    return z.safeEncode(schema, value).error?.issues[0];
+    return z.safeEncode(schema, value).success;
   } catch {
     // The schema has a transformation, which cannot be reversed.
-    return undefined;
+    return true;
   }
 }

@@ -11,7 +11,7 @@ import { type PlanParts, planOf } from '../../sim/scenario/plan-of.ts';
 import { readSaved, writeDurably } from './disk.ts';
 import { Endpoint } from './endpoint.ts';
 import { Host } from './host.ts';
-import { findOperationProblem } from './operation-check.ts';
+import { parseOperation } from './operation-check.ts';
 import { HOSTED_CODE_REFUSAL } from './refusals.ts';
 import { LOOPBACK, type SocketAddress } from './udp.ts';
 
@@ -99,11 +99,10 @@ export async function serve<P extends ProtocolTypes>(
   }
   // Ids must not repeat after a restart: a protocol may use them to find duplicates.
   let lastId = Date.now() * 1_000;
-  const call = (operation: P['Operation'], timeoutMs = 10_000) =>
+  const call = (given: P['Operation'], timeoutMs = 10_000) =>
     new Promise<P['Outcome']>((resolve, reject) => {
       if (!host.isRunning) throw new Error('the process has ended');
-      const problem = findOperationProblem(operation, system as unknown as System, config);
-      if (problem !== null) throw new TypeError(problem);
+      const operation = parseOperation(given, system as unknown as System, config);
       const id = ++lastId;
       const timeout = setTimeout(() => end(new Error(`no outcome after ${timeoutMs} ms`)), timeoutMs);
       const end = (result: Kinded | Error) => {

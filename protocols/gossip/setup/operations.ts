@@ -11,6 +11,8 @@ type Draw = OperationDraw<GossipTypes, JudgeState>;
 const fileArguments = settings({ file: z.string().optional().describe('Name of the file. Default: drawn at random.') });
 const fileFields = () => ({ file: z.string() });
 const quorum = z.int().min(1).optional();
+/** A program may ask for too large a quorum, and gets the result `noQuorum`. */
+const zQuorumField = z.int().min(0).default(1);
 const zAddress = z.int().min(0);
 const zActivity = z.enum(['look', 'tellOwn', 'tellOther', 'expire', 'cycle', 'share']);
 
@@ -66,7 +68,7 @@ export const OPERATIONS = {
         'Read quorum: how many peers must respond, including this one; the newest version wins. Default: 1, a local read.',
       ),
     }),
-    fields: ({ peers }) => ({ origin: zAddress, quorum: z.int().min(1).max(peers) }),
+    fields: () => ({ origin: zAddress, quorum: zQuorumField }),
     make({ peer, quorum }, draw) {
       const origin = peer === undefined ? draw.index(draw.world.size) : resolveAddress(peer, draw);
       return { kind: 'filesOf', origin, quorum: checkQuorum(quorum, draw) };
@@ -80,7 +82,7 @@ export const OPERATIONS = {
         'Write quorum: how many peers must store the new version, including this one. Default: 1.',
       ),
     }),
-    fields: ({ peers }) => ({ quorum: z.int().min(1).max(peers) }),
+    fields: () => ({ quorum: zQuorumField }),
     make: ({ quorum }, draw) => ({ kind: 'publish', quorum: checkQuorum(quorum, draw) }),
   }),
   whoIsThere: atAnyPeer({
@@ -110,7 +112,7 @@ export const OPERATIONS = {
         .describe('Name of the peer whose metadata is forwarded (tellOther). Default: drawn at random.'),
     }),
     step: true,
-    fields: () => ({ activity: zActivity, to: zAddress.nullable(), about: zAddress.nullable() }),
+    fields: () => ({ activity: zActivity, to: zAddress.nullable().default(null), about: zAddress.nullable().default(null) }),
     make({ do: activity, to, about }, draw) {
       if (activity === 'share' && draw.world.config.pushSum.everyUs === null) throw new SetupError(PUSH_SUM_IS_OFF);
       const named = (name: string | undefined) => (name === undefined ? null : resolveAddress(name, draw));

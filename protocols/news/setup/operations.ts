@@ -15,7 +15,15 @@ const NO_NEWS = 0;
 
 type Arguments = Readonly<Record<string, unknown>>;
 
-/** @param otherFields the fields of the operation that differ from its arguments. */
+/** What a program may give to `serve`. The limits on lengths are only those of scenarios. */
+const FIELDS: Readonly<Record<string, z.ZodType>> = {
+  area: z.string(),
+  text: z.string(),
+  unread: z.boolean().nullable().default(false),
+  id: z.int(),
+};
+
+/** @param otherFields the fields of the operation that differ from `FIELDS`. */
 function clientOperation(
   plural: string,
   description: string,
@@ -23,7 +31,7 @@ function clientOperation(
   make: (args: Arguments, draw: Draw) => Operation | null,
   otherFields: Readonly<Record<string, z.ZodType>> = {},
 ): Spec {
-  const fields = () => settings(args).required().extend(otherFields).shape;
+  const fields = () => ({ ...Object.fromEntries(Object.keys(args).map((name) => [name, FIELDS[name]])), ...otherFields });
   return { plural, description, arguments: settings(args), issuable: ({ role }) => role === 'client', make, fields };
 }
 
@@ -80,6 +88,8 @@ export const OPERATIONS: Readonly<Record<string, Spec>> = {
       if (typeof args.area === 'string') return { kind: 'addArea', area: args.area };
       return isAdministrator(draw) ? { kind: 'addArea', area: `area-${draw.judged.begun + 1}` } : null;
     },
+    // The keys of the tables are joined with this character.
+    { area: z.string().regex(/^[^|]*$/, { error: 'expected a name without |' }) },
   ),
   deleteArea: clientOperation(
     'deleted areas',
@@ -140,7 +150,7 @@ export const OPERATIONS: Readonly<Record<string, Spec>> = {
       id: z.int().min(1).optional().describe('The number of the news in the database, if texts are not unique.'),
     },
     deleteNews,
-    { id: z.int().min(NO_NEWS), text: z.string().nullable() },
+    { text: z.string().nullable().default(null) },
   ),
 };
 

@@ -31,7 +31,7 @@ const findManyArguments = settings({
   howMany: z.int().min(1).max(100).default(3).describe('How many files are drawn.'),
 });
 
-const FILE_REF = { id: z.string().regex(ID, 'expected 64 lower-case hexadecimal digits'), name: z.string() };
+const FILE_REF = { id: z.string(), name: z.string().default('') };
 const ONE_FILE = { arguments: findArguments, fields: () => FILE_REF };
 const MANY_FILES = { arguments: findManyArguments, fields: () => ({ files: z.array(z.object(FILE_REF)).min(1) }) };
 

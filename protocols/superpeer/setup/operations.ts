@@ -9,7 +9,7 @@ import type { SuperpeerTypes } from '../types.ts';
 type Draw = OperationDraw<SuperpeerTypes, JudgeState>;
 
 const zName = z.string().min(1);
-const nameFields = () => ({ name: zName });
+const nameFields = () => ({ name: z.string() });
 const nameArguments = settings({
   resource: zName.optional().describe('Name of the resource. Default: drawn from the catalogue.'),
 });
@@ -78,7 +78,7 @@ export const OPERATIONS = {
         .describe('Name of the old resource. Default: drawn from those of the peer.'),
       into: z.string().min(1).optional().describe('Name of the new resource. Default: drawn from the catalogue.'),
     }),
-    fields: () => ({ from: zName, to: zName }),
+    fields: () => ({ from: z.string(), to: z.string() }),
     make({ resource, into }, draw) {
       const from = resource ?? drawOwn(draw);
       const to = into ?? drawMissing(draw);

@@ -3,13 +3,13 @@ import { z } from 'zod';
 import { ping } from '../../../docs/examples/ping.ts';
 import { defineOperations, zDuration } from '../../../lib/protocol.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { findOperationProblem } from '../../../real/live/operation-check.ts';
+import { parseOperation } from '../../../real/live/operation-check.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { planOf } from '../../../sim/scenario/plan-of.ts';
 import { allOperations, planFrom } from '../../support/protocols/scenarios.ts';
 
 const FIVE = ['supernode', 'chord', 'superpeer', 'news', 'gossip'];
-const check = (system, operation) => findOperationProblem(operation, system, planOf(system, { nodes: 3 }).config);
+const check = (system, operation) => parseOperation(operation, system, planOf(system, { nodes: 3 }).config);
 
 test.each(FIVE)('each operation that a scenario of %s makes is valid', (name) => {
   const system = systems.get(name);
@@ -18,9 +18,7 @@ test.each(FIVE)('each operation that a scenario of %s makes is valid', (name) =>
   const simulation = new Simulation(plan);
   simulation.run();
   expect(simulation.history.length).toBeGreaterThan(50);
-  expect(
-    simulation.history.flatMap(({ operation }) => findOperationProblem(operation, system, plan.config) ?? []),
-  ).toEqual([]);
+  for (const { operation } of simulation.history) expect(parseOperation(operation, system, plan.config)).toEqual(operation);
 });
 
 test.each([
@@ -32,15 +30,30 @@ test.each([
   ['superpeer', { kind: 'upload', resource: 'a' }, 'upload: name: '],
   ['news', { kind: 'publish', area: 'sport' }, 'publish: text: '],
   ['news', { kind: 'addArea', area: 'a|b' }, 'addArea: area: '],
-  ['gossip', { kind: 'publish', quorum: 4 }, 'publish: quorum: '],
+  ['gossip', { kind: 'publish', quorum: 'all' }, 'publish: quorum: '],
 ])('%s refuses %j', (name, operation, problem) => {
-  expect(check(systems.get(name), operation)).toContain(problem);
+  expect(() => check(systems.get(name), operation)).toThrow(problem);
+});
+
+test.each([
+  ['news', { kind: 'read', area: 'sport' }, { unread: false }],
+  ['news', { kind: 'publish', area: 'sport', text: 'x'.repeat(3_000) }, {}],
+  ['news', { kind: 'addArea', area: 'x'.repeat(50) }, {}],
+  ['news', { kind: 'deleteNews', area: 'sport', id: 1 }, { text: null }],
+  ['gossip', { kind: 'filesOf', origin: 0 }, { quorum: 1 }],
+  ['gossip', { kind: 'publish', quorum: 4 }, {}],
+  ['gossip', { kind: 'step', activity: 'look' }, { to: null, about: null }],
+  ['chord', { kind: 'upload', file: { key: 7, name: 'a' } }, { file: { key: 7, name: 'a', bytes: 0 } }],
+  ['supernode', { kind: 'find', id: 'abc' }, { name: '' }],
+])('%s accepts what worked in version 0.5.0 (%#)', (name, operation, defaults) => {
+  expect(check(systems.get(name), operation)).toEqual({ ...operation, ...defaults });
 });
 
 test('declared operations are validated by their arguments, as a handler gets them', () => {
-  expect(check(ping, { kind: 'check', peer: 1 })).toBeNull();
-  expect(check(ping, { kind: 'check' })).toContain('check: peer: ');
-  const declared = { for: zDuration, words: z.string().transform((text) => text.split(' ')), note: z.int().optional() };
+  expect(check(ping, { kind: 'check', peer: 1 })).toEqual({ kind: 'check', peer: 1 });
+  expect(check(ping, { kind: 'undeclared' })).toEqual({ kind: 'undeclared' });
+  expect(() => check(ping, { kind: 'check' })).toThrow('check: peer: ');
+  const declared = { for: zDuration, words: z.string().transform((text) => text.split(' ')), note: z.int().default(7) };
   const operations = defineOperations({ wait: { description: '', arguments: declared } });
-  expect(check({ ...ping, operations }, { kind: 'wait', for: 5, words: ['a'] })).toBeNull();
+  expect(check({ ...ping, operations }, { kind: 'wait', for: 5, words: ['a'] })).toEqual({ kind: 'wait', for: 5, words: ['a'], note: 7 });
 });
