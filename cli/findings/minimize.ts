@@ -1,5 +1,6 @@
 /** Minimizes a failure for a command: with a time limit, a status line, and a file for the result. */
 
+import { stampFinding } from '../../platform/findings/stamp.ts';
 import { existsSync, rmSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { toPortablePath } from '../../platform/load/read.ts';
@@ -84,7 +85,8 @@ export async function minimizeToFile(failing: FailingScenario, job: MinimizeJob,
   status?.leave(escapeLine(reached));
   const target = out ?? unusedTarget(file, shell);
   const result = { ...small, stoppedBy: signal ?? small.stoppedBy };
-  attempt(target, () => writeTo(target, minimizedYaml(result, toPortablePath(file, shell.env))));
+  const text = stampFinding(minimizedYaml(result, toPortablePath(file, shell.env)), limits.systems, time.within(1));
+  attempt(target, () => writeTo(target, text));
   return { ...result, file, out: target.path, signal };
 }
 

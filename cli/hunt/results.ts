@@ -1,6 +1,7 @@
 /** The results of a hunt on the disk: its journal, and a scenario for each kind of failure. */
 
 import { join } from 'node:path';
+import { stampFinding } from '../../platform/findings/stamp.ts';
 import { describeError, InputError } from '../../platform/process/errors.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import {
@@ -78,7 +79,8 @@ export class HuntResults {
       if (this.files.has(failure.key)) continue;
       const systems = new Map([[system.name, system]]);
       const scenario = scenarioForSeed(base, String(result.seed), systems);
-      const text = counterexampleYaml(scenario, failure, `Found: by a hunt of ${file}, with seed ${result.seed}.`);
+      const origin = `Found: by a hunt of ${file}, with seed ${result.seed}.`;
+      const text = stampFinding(counterexampleYaml(scenario, failure, origin), systems);
       const name = `${counterexampleName(system, failure)}${suffix}`;
       const path = this.write(() => join(out, writeNew(resolveUserPath(out, env), name, '.yaml', text)));
       this.files.set(failure.key, path);

@@ -1,5 +1,6 @@
 /** Saves a failing test as a scenario, shrinks it, and says how to open it. */
 
+import { stampFinding } from '../../platform/findings/stamp.ts';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { nextCommand } from '../../platform/load/code.ts';
@@ -9,7 +10,7 @@ import { SERVES_REQUESTS } from '../../real/maelstrom/judge.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counterexampleName } from '../../sim/hunt/counterexamples.ts';
 import type { Failure } from '../../sim/hunt/failure.ts';
-import { unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
+import { eventBudget, unlessOutOfTime } from '../../sim/hunt/time-limit.ts';
 import { type RawMap, scenarioYaml } from '../../sim/scenario/syntax/raw.ts';
 import { firstFailure } from '../../sim/shrink/shrinker.ts';
 import type { MaelstromOptions } from '../commands/maelstrom.ts';
@@ -19,15 +20,21 @@ import type { Shell } from '../shell/shell.ts';
 import type { Layout } from '../text/layout.ts';
 import type { SeedRun } from './run-seed.ts';
 
+/** Programs are slow, so the file of a longer test has no fingerprint. */
+const STAMP_EVENTS = 10_000;
+
 /** Writes the whole test, with all its checks. @returns the path of the file. */
-export function saveScenario(scenario: RawMap, run: SeedRun, workload: string, folder: string, { env }: Shell): string {
+export async function saveScenario(scenario: RawMap, run: SeedRun, workload: string, folder: string, shell: Shell) {
+  const { env } = shell;
   const check = run.limit === undefined ? run.checks.find(({ result }) => result === run.result)?.name : 'limit';
   const property = run.failure?.property ?? check ?? '';
   const head = [`Shows: a program fails the ${workload} test ("${property}").`, 'Name the program with --bin.'];
   const name = counterexampleName({ name: workload }, { property } as Failure);
+  const hasTime = eventBudget(run.limit === undefined ? STAMP_EVENTS : 0);
+  const text = stampFinding(scenarioYaml(scenario, head), await shell.systems(), hasTime);
   const write = () => {
     mkdirSync(resolveUserPath(folder, env), { recursive: true });
-    return writeNew(resolveUserPath(folder, env), name, '.yaml', scenarioYaml(scenario, head));
+    return writeNew(resolveUserPath(folder, env), name, '.yaml', text);
   };
   return join(folder, tryOrExplain(`--out ${folder}`, write, describeWriteFailure));
 }

@@ -56,7 +56,7 @@ export async function maelstromTest(
 
   const scenario = buildScenario(test, run.seed);
   const isValid = run.result === 'passed';
-  const file = isValid || isRealTime ? null : saveScenario(scenario, run, test.workload, options.out, shell);
+  const file = isValid || isRealTime ? null : await saveScenario(scenario, run, test.workload, options.out, shell);
   const shrunk =
     file !== null && shrinks && isWorthShrinking(run) ? await shrinkFailure(scenario, file, options, shell) : null;
   if (shrunk !== null) print(minimumLines(shrunk, layout));

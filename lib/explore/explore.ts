@@ -1,5 +1,6 @@
 /** What `hunt`, `shrink`, `why` and `check` do, for a program: in its thread, and without files. */
 
+import { stampFinding } from '../../platform/findings/stamp.ts';
 import { explainRun, explanationToJson } from '../../session/explain.ts';
 import { scenarioAsWritten } from '../../sim/hunt/as-written.ts';
 import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
@@ -44,7 +45,8 @@ export async function search<P extends ProtocolTypes, Settings, N extends Names 
   });
   const found = tally.counterexamples.map(({ firstSeed: seed, failure }) => {
     const failing = scenarioForSeed(base, String(seed), systems);
-    const scenario = counterexampleYaml(failing, failure, `Found: by a search, with seed ${seed}.`);
+    const origin = `Found: by a search, with seed ${seed}.`;
+    const scenario = stampFinding(counterexampleYaml(failing, failure, origin), systems);
     const diagnosis = diagnoseSeed(base, { firstSeed: seed, failure }, systems);
     return { seed, property: failure.property, message: failure.message, scenario, diagnosis };
   });
@@ -71,7 +73,7 @@ export async function minimize<P extends ProtocolTypes, Settings>(
   const { failure, events, size, isShrunk, leftToChance, stoppedBy } = small;
   const { property, message } = failure;
   return {
-    scenario: minimizedYaml(small, 'a scenario'),
+    scenario: stampFinding(minimizedYaml(small, 'a scenario'), systems, () => !signal?.aborted),
     property,
     message,
     events,

@@ -1,3 +1,4 @@
+import { stampFinding } from '../../platform/findings/stamp.ts';
 import { propertiesOf } from '../../sim/contract/progress.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
@@ -78,7 +79,7 @@ export function fuzz<P extends ProtocolTypes, Settings, N extends Names = Names>
     const files = new FailureFiles(findTestFile(context), name);
     if (result === 'failed') {
       const found = await minimizeSeed(base, tally.counterexamples[0].firstSeed, systems);
-      const toSeeIt = await files.write(scenarioText(found, name, system), system.name);
+      const toSeeIt = await files.write(stampFinding(scenarioText(found, name, system), systems), system.name);
       const diagnosis = diagnoseSeed(base, tally.counterexamples[0], systems, REMEDIES);
       throw errorHere(failureMessage(found, diagnosis, toSeeIt));
     }

@@ -17,6 +17,7 @@ import { type FaultReport, faultsReport } from './faults.ts';
 import { type MessagesReport, messagesReport } from './messages.ts';
 import { collectStatistics, type ValueReport } from './metrics.ts';
 import type { MeasureReport, OperationsReport } from './operations.ts';
+import { foundRunWarnings } from './found-run.ts';
 import { hasNoSuccess, pendingWarnings } from './pending.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from './results.ts';
 import { buildTranscript, SOME_ANSWERS, type TranscriptChoice, type TranscriptReport } from './transcript.ts';
@@ -123,15 +124,16 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
   const origin = { ...about, seed: plan.seed };
   const violation = contractViolationReport(simulation, origin);
   const violations = violationsReport(simulation, expectations, origin);
+  const result = violation === null ? overallOutcome(expectations) : 'failed';
   return {
     format: 2,
     scenario: scenarioReport(simulation, about),
     run: runReport(simulation, about),
-    result: violation === null ? overallOutcome(expectations) : 'failed',
+    result,
     breakdown: violation,
     transcript: buildTranscript(simulation, about.transcript ?? SOME_ANSWERS),
     expectations,
-    warnings: [...collectWarnings(simulation), ...pendingWarnings(operations, simulation.finished)],
+    warnings: [...foundRunWarnings(simulation, about, result === 'failed'), ...collectWarnings(simulation), ...pendingWarnings(operations, simulation.finished)],
     ...(simulation.finished && hasNoSuccess(operations) && { noSuccess: true }),
     measuredFromUs: plan.measureFromUs,
     violations,

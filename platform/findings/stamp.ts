@@ -1,0 +1,31 @@
+/** Writes into a finding which run it gives today; see `sim/report/found-run.ts`. */
+import packageJson from '../../package.json' with { type: 'json' };
+import { ProgramError } from '../../sim/contract/hosting.ts';
+import type { System } from '../../sim/contract/system.ts';
+import { runPlan, ScenarioError } from '../../sim/hunt/run.ts';
+import { type HasTime, OutOfTime } from '../../sim/hunt/time-limit.ts';
+import { withFoundRun } from '../../sim/report/found-run.ts';
+import { loadScenario } from '../../sim/scenario/load.ts';
+
+type Systems = ReadonlyMap<string, System>;
+
+/** A longer finding names only the version. */
+const MAX_EVENTS = 500_000;
+
+export function stampFinding(text: string, systems: Systems, hasTime: HasTime = () => true): string {
+  return withFoundRun(text, packageJson.version, hasTime() ? playToEnd(text, systems, hasTime) : null);
+}
+
+/** A search ends a run at its failure, so this plays the finding once more, as its reader will. */
+function playToEnd(text: string, systems: Systems, hasTime: HasTime) {
+  const loaded = loadScenario(text, { file: 'finding', systems });
+  if (!loaded.ok) return null;
+  try {
+    const { cutShort, fingerprint } = runPlan(loaded.plan, { toTheEnd: true, atMost: MAX_EVENTS, hasTime });
+    return cutShort || fingerprint === '' ? null : { seed: loaded.plan.seed, fingerprint };
+  } catch (error) {
+    // What goes wrong after the failure must not cost the finding.
+    if (error instanceof OutOfTime || error instanceof ProgramError || error instanceof ScenarioError) return null;
+    throw error;
+  }
+}
