@@ -5,7 +5,7 @@
  */
 import { isCorrected, type Versioned } from '../../sim/protocol.ts';
 
-interface Legacy<Old> {
+export interface Legacy<Old> {
   readonly correction: Parameters<typeof isCorrected>[1];
   readonly old: Old;
 }
