@@ -35,6 +35,35 @@ test.each([
   expect(await runInPage(entry)).toEqual({ step: 1 });
 });
 
+test('CommonJS is not strict, an ES module is, and a default import is `module.exports`', async () => {
+  const entry = writeProgram(folder, {
+    'main.ts':
+      "import { self } from './first.ts'; import lib from './lib.cjs'; import strict from './strict.cjs'; export const all = [self, lib.default, strict]",
+    'first.ts': 'export const self = (function () { return typeof this })()',
+    'lib.cjs': 'exports.__esModule = true; exports.default = (function () { return typeof this })()',
+    'strict.cjs': "'use strict'; module.exports = (function () { return typeof this })()",
+  });
+  expect(await runInPage(entry)).toEqual({ all: ['undefined', 'object', 'undefined'] });
+});
+
+test("a page has the command's NODE_ENV, and refuses any other variable that is set", async () => {
+  const entry = writeProgram(folder, { 'main.ts': 'export const all = [process.env.NODE_ENV, process.env.QUORUM]' });
+  expect(await runInPage(entry)).toEqual({ all: [process.env.NODE_ENV, undefined] });
+  await expect(bundleOwnSystems(entry, { QUORUM: '3' })).rejects.toThrow('the environment variable QUORUM');
+});
+
+test('the folders of modules outside the project stay secret, and a native addon is named', async () => {
+  writeFiles(folder, {
+    'app/main.ts': "export * from '../private-folder/a.mjs'",
+    'private-folder/a.mjs': "export { b } from './b.cjs'",
+    'private-folder/b.cjs': 'exports.b = 1',
+    'app/native.cjs': "require('./fast.node')",
+    'app/fast.node': '',
+  });
+  expect(await bundleOwnSystems(join(folder, 'app/main.ts'))).not.toContain('private-folder');
+  await expect(bundleOwnSystems(join(folder, 'app/native.cjs'))).rejects.toThrow('the native addon ./fast.node');
+});
+
 test('an alias works with a broken tsconfig.json, strings stay as they are, and the folder stays secret', async () => {
   const entry = writeProgram(folder, {
     'main.ts': "export * from '@/texts'",
