@@ -141,6 +141,12 @@ export function reportError(error: unknown, { err, env }: Shell): ExitCode {
     return EXIT.wrongInput;
   }
   const message = escapeText(error instanceof Error ? error.message : String(error));
+  if (ESBUILD_IS_MISSING.test(message)) {
+    err.write(
+      'This command needs esbuild, whose binary for this platform is not installed.\n  hint: remove node_modules, and run "npm install --include=optional" on this computer\n',
+    );
+    return EXIT.wrongInput;
+  }
   err.write(
     `This is a bug in Peerscope, not in the scenario:\n  ${message}\nPlease report it with the scenario and this message.\n`,
   );
@@ -148,6 +154,10 @@ export function reportError(error: unknown, { err, env }: Shell): ExitCode {
   else err.write('Set PEERSCOPE_DEBUG=1 in the environment to see where in the code it happened.\n');
   return EXIT.internalError;
 }
+
+/** esbuild's errors have no code, and may come from any thread. */
+const ESBUILD_IS_MISSING =
+  /is needed by esbuild|installed esbuild for another platform|Cannot find (?:package|module) '@?esbuild|spawn.*esbuild\S* E[A-Z]+/;
 
 function formatStack(error: unknown): string {
   const origin = error instanceof InternalError && error.cause !== undefined ? error.cause : error;

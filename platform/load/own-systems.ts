@@ -71,7 +71,8 @@ async function importModule(module: string, file: string): Promise<object> {
 /** What is wrong, with its place. */
 async function describeLoadError(module: string, error: Error): Promise<string> {
   if (/ES Module|outside a module/.test(error.message)) return 'its package.json needs "type": "module"';
-  const wrong = await findSyntaxError(module);
+  // Without a working esbuild, the user's own error still matters most.
+  const wrong = await findSyntaxError(module).catch(() => null);
   if (wrong !== null) return wrong;
   const { systemFrames } = await import('../../sim/engine/contract-violation.ts');
   const place = systemFrames(error)[0];

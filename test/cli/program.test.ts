@@ -130,3 +130,9 @@ test('each command is proposed after a typing mistake', async () => {
   for (const name of [...program.commands.map((command) => command.name()), 'help'])
     expect((await sim([`${name}x`], { env })).err).toContain(`did you mean the command "${name}"?`);
 });
+
+test('a missing binary of esbuild is no bug in Peerscope', async () => {
+  const error = new Error('The package "@esbuild/linux-x64" could not be found, and is needed by esbuild.');
+  const { code, err } = await inShell(async (shell) => reportError(error, shell));
+  expect([code, err]).toEqual([2, expect.stringContaining('npm install')]);
+});

@@ -8,6 +8,7 @@ import { basename } from 'node:path';
 import type { Program } from '../program.ts';
 import type { Setup } from './boundary.ts';
 import { type Bundle, bundleFiles } from './load/bundle.ts';
+import { refuseNativeAddons } from './native-addon.ts';
 import { startRealm } from './realm.ts';
 import { startThread } from './thread.ts';
 
@@ -51,7 +52,8 @@ function defineProgram(file: string, setup: Setup, { name = basename(file), iden
     },
     start(launch) {
       const { files, blocksOnStdin } = getBundle();
-      return (setup.kind === 'script' && blocksOnStdin ? startThread : startRealm)(files, setup, launch);
+      const start = setup.kind === 'script' && blocksOnStdin ? startThread : startRealm;
+      return refuseNativeAddons(start(files, setup, launch), name);
     },
   };
 }

@@ -27,6 +27,27 @@ test.each([
   expect(run(`const fail = () => { throw new Error('bug') }; ${source}`).exit?.message).toMatch(/^uncaught Error: bug/);
 });
 
+describe('a native addon', () => {
+  const withPackage = (index: string, main = '') => ({
+    'main.cjs': `require('fast'); ${main}`,
+    'node_modules/fast/index.js': index,
+    'node_modules/fast/fast.node': '',
+    'node_modules/bindings/index.js': "module.exports = () => { throw new Error('not found') }",
+  });
+
+  test.each([
+    "require('./fast.node')",
+    "require('bindings')('fast')",
+    "try { require('./fast.node') } catch { throw new Error('no build') }",
+  ])('is named, and is no crash: %s', (index) => {
+    expect(() => run(withPackage(index))).toThrow(/needs a native addon \(.*fast/);
+  });
+
+  test("that is optional does not hide the user's crash", () => {
+    expect(run(withPackage("try { require('./fast.node') } catch {}", 'null.x')).exit?.kind).toBe('crash');
+  });
+});
+
 describe('a rejection', () => {
   const prefix = `const error = new Error('bug'), fail = async () => { await null; throw error };\n`;
 
