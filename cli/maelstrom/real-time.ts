@@ -47,7 +47,8 @@ export async function runInRealTime(
     return () => player.play(Math.min(nextUs(), plan.durationUs));
   };
   const turn = () => sleep(1);
-  const run = await runSeed(plan, { ...options, createPlayer }, { ...shell, turn }).finally(stopProcesses);
+  const isUndecided = () => pacer.explainLag(plan.durationUs) !== null;
+  const run = await runSeed(plan, { ...options, createPlayer, isUndecided }, { ...shell, turn }).finally(stopProcesses);
   if (run === null || recorder === null) return { run: null };
   const recording = recorder.recording(recorder.simulation.finished ? 'complete' : 'stopped');
   const lag = pacer.explainLag();

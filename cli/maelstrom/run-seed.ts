@@ -60,6 +60,8 @@ export interface SeedOptions {
   readonly goesOn: (share: number) => boolean;
   /** For a recorded run: makes the function that plays its next events. */
   readonly createPlayer?: (simulation: Simulation) => () => void;
+  /** Whether the rest of the run can no longer give a verdict. */
+  readonly isUndecided?: () => boolean;
 }
 
 /** The events between two looks for a failure or a signal. */
@@ -68,7 +70,7 @@ const BATCH = 100;
 /** @returns null if it was given up. */
 export async function runSeed(
   plan: Plan,
-  { logsStderr, goesOn, createPlayer }: SeedOptions,
+  { logsStderr, goesOn, createPlayer, isUndecided }: SeedOptions,
   shell: Shell,
 ): Promise<CheckedRun | null> {
   const file = 'the test';
@@ -80,6 +82,7 @@ export async function runSeed(
     withRunErrors(simulation, file, player ?? (() => simulation.runUntil(plan.durationUs, BATCH)));
     await shell.turn();
     if (!goesOn(simulation.nowUs / plan.durationUs)) return null;
+    if (isUndecided?.()) break;
   }
   return withRunErrors(simulation, file, () => summarize(simulation));
 }

@@ -2,8 +2,8 @@
  * The clients of one node. They are part of its state machine, so no fault comes between them and
  * their node. Client number `slot * nodes + address` sits in that slot of the node with that address.
  */
-import { type Context, formatDuration, MILLISECOND } from '../../sim/protocol.ts';
-import { clip, formatJson, type JsonObject } from './json.ts';
+import { type Context, formatDuration, isCorrected, MILLISECOND } from '../../sim/protocol.ts';
+import { clip, formatJson, type JsonObject, parseJson } from './json.ts';
 import { type Envelope, formatLine, isDefiniteError, numberInName } from './protocol.ts';
 import { addWarnings, checkResponse, listResponseWarnings } from './schema.ts';
 import { type Config, countClients, followsSource, INIT_TIMEOUT_US } from './settings.ts';
@@ -67,18 +67,33 @@ const currentRequest = ({ followUp, operation }: Call) => followUp?.operation ??
 const timeoutFor = (purpose: Call['purpose'], ctx: Ctx) => (purpose === 'init' ? INIT_TIMEOUT_US : ctx.config.timeout);
 
 /** Handles a message for a client of this node. Late and repeated responses are ignored. */
-export function receiveResponse(state: NodeState, { dest, body }: Envelope, workload: Workload, ctx: Ctx): NodeState {
+export function receiveResponse(
+  state: NodeState,
+  { dest, body: given }: Envelope,
+  workload: Workload,
+  ctx: Ctx,
+): NodeState {
+  const knowsLargeIntegers = isCorrected(ctx.config, 'largeIntegersAreValid');
+  const body = knowsLargeIntegers ? given : (parseJson(formatJson(given), () => false) as JsonObject);
   const slot = Math.floor((numberInName('c', dest) ?? 0) / ctx.config.nodes);
   const { call = null, lastId = 0 } = state.clients[slot] ?? {};
   if (call === null) return state;
   const { kind } = currentRequest(call);
   const mistake = body.in_reply_to === lastId ? checkResponse(kind, body, workload) : checkReplyId(kind, lastId, body);
+  if (mistake !== null && knowsLargeIntegers && body.in_reply_to === lastId && isValidIfRounded(kind, body, workload)) {
+    const message = `answered ${kind} with an integer beyond 2^53, which the checkers cannot compare exactly\n${clip(formatJson(body))}`;
+    return { ...state, problem: { rule: 'valid messages', message, isLimit: true } };
+  }
   if (mistake !== null) return fail(state, 'valid messages', `${mistake}\n${clip(formatJson(body))}`);
   if (body.in_reply_to !== lastId) return state;
   ctx.cancelTimer('timeout', slot);
   const warned = addWarnings(state, listResponseWarnings(kind, body, workload));
   const outcome = toOutcome(dest, body);
   return beginFollowUp(warned, slot, outcome, workload, ctx) ?? endCall(warned, slot, outcome, workload, ctx);
+}
+
+function isValidIfRounded(kind: string, body: JsonObject, workload: Workload): boolean {
+  return checkResponse(kind, JSON.parse(formatJson(body)), workload) === null;
 }
 
 /** @returns null if the operation needs no further request. */

@@ -9,9 +9,9 @@ const MARK = 'integer:';
 const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 const MARKED = /"integer:(-?\d{16,})"/g;
 
-/** The value of a JSON text; undefined if it is invalid. */
-export function parseJson(text: string): unknown {
-  const mark = (token: string) => (/^-?\d{16,}$/.test(token) ? `"${MARK}${token}"` : token);
+/** The value of a JSON text; undefined if it is invalid. @param isExact which long integers stay numbers. */
+export function parseJson(text: string, isExact: (value: number) => boolean = Number.isSafeInteger): unknown {
+  const mark = (token: string) => (/^-?\d{16,}$/.test(token) && !isExact(Number(token)) ? `"${MARK}${token}"` : token);
   try {
     return JSON.parse(/\d{16}/.test(text) ? text.replace(STRING_OR_NUMBER, mark) : text);
   } catch {

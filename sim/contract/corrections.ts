@@ -43,6 +43,12 @@ const TABLE = {
   },
   partitionsSeparate: { since: '0.7.0', what: 'In a partition, `any` leaves a process for each other side.' },
 
+  // Hosted code
+  socketsShowMistakes: {
+    since: '0.7.0',
+    what: 'Sockets follow Node in `remoteAddress`, a second `connect`, and `bind` after `addMembership`.',
+  },
+
   // Data files
   dataFilesAreLiteral: { since: '0.5.0', what: 'Names, units and directions in data files count.' },
   inetMayHaveTabs: { since: '0.6.0', what: 'In an Inet file with tabs, the positions of nodes are no links.' },
@@ -185,6 +191,11 @@ const TABLE = {
     since: '0.6.0',
     systems: ['maelstrom'],
     what: 'A limit of the simulator leaves a run undecided, and a burst of messages that ends is valid.',
+  },
+  largeIntegersAreValid: {
+    since: '0.7.0',
+    systems: ['maelstrom'],
+    what: 'An integer of 16 digits is valid in a response, and one beyond 2^53 leaves the run undecided.',
   },
   deliversBursts: {
     since: '0.6.0',

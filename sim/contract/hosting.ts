@@ -3,6 +3,7 @@
  * (`real/hosted/`). It never runs them itself. It puts their outputs into the fingerprint and into
  * recordings, and gives recorded outputs back.
  */
+import type { Versioned } from './corrections.ts';
 import type { Address } from './protocol-types.ts';
 
 export interface HostedCode {
@@ -56,6 +57,8 @@ export interface Hosting {
   readonly rerunsCode: boolean;
   /** The recorded outputs, and the code that they come from; null if this is no replay. */
   readonly recorded: { readonly identity: string; readonly steps: RecordedOutputs['steps'] } | null;
+  /** The corrections that the scenario leaves out. */
+  readonly version?: Versioned;
   /** The sum of all jumps of the host's clock. Without it, `ctx.nowUs` is monotonic. */
   readonly clockJumpUs: number;
   /** How many processes were ever created. */

@@ -9,6 +9,8 @@ export type ModuleInput =
       readonly nodes: readonly string[];
       readonly config: unknown;
       readonly boot: unknown;
+      /** The correction of this name; missing under an earlier `version`. */
+      readonly socketsShowMistakes?: true;
       /** Only in the replay that explains a failure: asks for the lines of the kind `source`. */
       readonly reportsSources?: true;
     }
@@ -59,10 +61,10 @@ export type ModuleOutput =
   | SocketOutput
   | StorageCall;
 
-/** Where the module made a call. */
+/** Where the module made a call, or handled an input. */
 export interface CallSource {
   readonly kind: 'source';
-  readonly effect: 'send' | 'request' | 'reply' | 'save' | 'setTimer';
+  readonly effect: 'send' | 'request' | 'reply' | 'save' | 'setTimer' | 'handle';
   readonly value?: unknown;
   readonly stack: string;
 }

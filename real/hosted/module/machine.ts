@@ -1,4 +1,5 @@
 /** The state machine around a module: inputs become lines, and the module's lines become effects. */
+import { isCorrected } from '../../../sim/contract/corrections.ts';
 import type { Hosting } from '../../../sim/contract/hosting.ts';
 import type { Input } from '../../../sim/contract/input.ts';
 import type { Context, Machine } from '../../../sim/contract/machine.ts';
@@ -56,7 +57,11 @@ function start(program: Program, boot: unknown, stored: Stored, ctx: Ctx): Modul
   const nodes = Array.from({ length: hosting.size }, (_, address) => hosting.nameOf(address));
   const hosted = startProgram(program, name, ctx);
   const empty = { view: null, stored, uncaughtError: null, queued: [], committed: [], hosted };
-  let state = run(empty, { kind: 'start', name, nodes, config: ctx.config, boot }, ctx);
+  // An old recording finds its outputs by this line, so the line of an old version has no new key.
+  const corrections = isCorrected(hosting.version ?? {}, 'socketsShowMistakes') && {
+    socketsShowMistakes: true as const,
+  };
+  let state = run(empty, { kind: 'start', name, nodes, config: ctx.config, boot, ...corrections }, ctx);
   // Recovery takes no time, so that a module that reads its data first has a view from the start.
   while (state.queued.length > 0 && !state.queued.some(isWrite)) {
     ctx.cancelTimer('storageStart');

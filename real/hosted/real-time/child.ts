@@ -11,6 +11,7 @@ import { closeSync, constants, mkdtempSync, openSync, rmSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 
 export interface Command {
   /** The executable and its arguments. */
@@ -23,6 +24,9 @@ const START = '( (read -r line <&3; kill -s KILL 0) >/dev/null 2>&1 & ); exec "$
 
 /** Output without a line break counts as a line at this length, so that memory stays bounded. */
 const MAX_LINE_LENGTH = 16_000_000;
+
+/** After an exit, the time to read what is still in the pipes. */
+const DRAIN_MS = 100;
 
 export class Child {
   /** Complete lines that nobody has taken yet. */
@@ -45,7 +49,13 @@ export class Child {
     stdin.on('error', () => {});
     const readers = [readLines(output.read, this.stdout), readLines(log.read, this.stderr)];
     this.streams = [stdin, ...readers];
-    Promise.all([once(this.process, 'exit'), ...readers.map((reader) => once(reader, 'close'))]).then(
+    const exited = once(this.process, 'exit');
+    // The pipes stay open as long as a process that the program has started holds them.
+    const drained = Promise.race([
+      Promise.all(readers.map((reader) => once(reader, 'close'))),
+      exited.then(() => sleep(DRAIN_MS)).then(() => nextTurn()),
+    ]);
+    Promise.all([exited, drained]).then(
       ([[status, signal]]) => {
         this.ending = status ?? signal;
       },

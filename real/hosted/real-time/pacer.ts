@@ -29,11 +29,14 @@ export class Pacer {
     return this.nowUs;
   }
 
-  /** How the host fell so far behind that the run is no fair test; null if it kept up. */
-  explainLag(): string | null {
+  /**
+   * How the host fell so far behind that the run is no fair test; null if it kept up.
+   * @param endUs with the end of the test, only a lag that the rest cannot make up for counts.
+   */
+  explainLag(endUs = this.nowUs): string | null {
     const format = (us: number) => formatDuration(Math.round(us / MILLISECOND) * MILLISECOND);
     if (this.longestStallUs > MAX_STALL_US) return `no message was delivered for ${format(this.longestStallUs)}`;
-    if (this.lostUs <= Math.max(SECOND, MAX_LOST_SHARE * this.nowUs)) return null;
+    if (this.lostUs <= Math.max(SECOND, MAX_LOST_SHARE * endUs)) return null;
     return `${format(this.nowUs)} of the test took ${format(this.nowUs + this.lostUs)}`;
   }
 }

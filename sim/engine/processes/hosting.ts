@@ -1,3 +1,4 @@
+import type { Versioned } from '../../contract/corrections.ts';
 import type { Hosting, Output } from '../../contract/hosting.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import { EnginePart } from '../part.ts';
@@ -12,6 +13,10 @@ export class EngineHosting<P extends ProtocolTypes> extends EnginePart<P> implem
   get recorded(): Hosting['recorded'] {
     const { outputs } = this.engine.plan;
     return outputs === undefined ? null : { identity: outputs.identities[this.process.role], steps: outputs.steps };
+  }
+
+  get version(): Versioned {
+    return this.engine.plan;
   }
 
   get clockJumpUs(): number {

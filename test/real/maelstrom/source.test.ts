@@ -125,3 +125,14 @@ test('every echo must succeed', () => {
   const program = scriptedProgram((m) => [ok(m, m.body.msg_id === 3 ? ERROR : { echo: m.body.echo })]);
   expect(Object.keys(runTest(program, { ...CALM, workload: 'echo' }))).toEqual(['always available']);
 });
+
+test.each([
+  ['0.7.0', '1700000000000001', null],
+  ['0.7.0', '1700000000000000001', expect.objectContaining({ isLimit: true })],
+  ['0.6.0', '1700000000000001', expect.objectContaining({ message: expect.stringContaining('must be an integer') })],
+])('what version %s makes of the integer %s', (version, integer, problem) => {
+  const program = scriptedProgram((m) => [JSON.stringify(ok(m, { value: 'N' })).replace('"N"', integer)]);
+  const run = createRun(program, { ...CALM, workload: 'g-counter' }, 1, { version });
+  run.run();
+  expect(nodesOf(run.world)[0].state.problem).toEqual(problem);
+});

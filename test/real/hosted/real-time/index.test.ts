@@ -34,3 +34,11 @@ test.skipIf(process.platform === 'win32')('a process gets its second line only a
   });
   expect(read).toEqual(['init\n', 'gossip\n']);
 });
+
+test.skipIf(process.platform === 'win32')('a crash is seen although a child process holds the pipes', async () => {
+  const words = ['sh', '-c', 'sleep 1000 & echo a bug >&2; exit 3'];
+  const node = createRealTimeProgram('parent', { words, cwd: tmpdir() }).start({ name: 'n0', seed: 0 });
+  onTestFinished(() => node.stop());
+  await eventually('it has ended', () => node.step(0, null).exit !== null);
+  expect(node.step(0, null).exit).toEqual({ kind: 'crash', message: 'exit status 3\na bug' });
+});

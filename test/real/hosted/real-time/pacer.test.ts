@@ -37,3 +37,9 @@ test.each([
 ])('the lag after %s', (_, intervals, lag) => {
   expect(pace(intervals).lag).toEqual(lag);
 });
+
+test('slow turns at the start end a short test at once, but a long one can make up for them', () => {
+  const pacer = new Pacer();
+  for (let wallMs = 0; wallMs <= 2_000; wallMs += 100) pacer.advance(wallMs);
+  expect([5e6, 60e6].map((endUs) => pacer.explainLag(endUs))).toEqual([expect.any(String), null]);
+});

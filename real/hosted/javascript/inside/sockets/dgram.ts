@@ -8,7 +8,15 @@ import { createError, createTypeError, requireType } from '../node/errors.ts';
 import { refuse } from '../refusals.ts';
 import { type Lookup, resolveHost } from './dns.ts';
 import { createSystemError, type ErrorCode, parsePort } from './errors.ts';
-import { accepts, choosePort, findRoute, type SocketAddress, transmit, withFamily } from './network.ts';
+import {
+  accepts,
+  choosePort,
+  findRoute,
+  type SocketAddress,
+  socketsShowMistakes,
+  transmit,
+  withFamily,
+} from './network.ts';
 import { type Binding, bindings, countMember } from './udp-ports.ts';
 
 interface Options {
@@ -49,6 +57,8 @@ export class UdpSocket extends EventEmitter {
   readonly type: string;
   #options: Options;
   #binding: Binding | null = null;
+  /** Joining a group binds an unbound socket to a random port, on which Node never reads. */
+  #implicitBinding: Binding | null = null;
   /** The calls that wait for a `bind` in progress; else null. */
   #queue: (() => void)[] | null = null;
   #remote: SocketAddress | 'connecting' | null = null;
@@ -94,6 +104,7 @@ export class UdpSocket extends EventEmitter {
   }
 
   #bindTo(wanted: SocketAddress): Error | null {
+    if (this.#implicitBinding !== null) return createSystemError('bind', 'EINVAL', wanted);
     const isShared = this.#options.reuseAddr === true;
     const port = choosePort(
       wanted,
@@ -135,8 +146,9 @@ export class UdpSocket extends EventEmitter {
 
   #requireBinding(syscall: string): Binding {
     this.#requireOpen();
-    if (this.#binding === null) throw createSystemError(syscall, 'EBADF');
-    return this.#binding;
+    const binding = this.#binding ?? this.#implicitBinding;
+    if (binding === null) throw createSystemError(syscall, 'EBADF');
+    return binding;
   }
 
   address(): object {
@@ -226,6 +238,10 @@ export class UdpSocket extends EventEmitter {
   addMembership(group: string): void {
     this.#requireOpen();
     if (!isMulticast(group)) throw createSystemError('addMembership', 'EINVAL');
+    if (this.#binding === null && socketsShowMistakes) {
+      const port = choosePort({ address: ANY_IP, port: 0 }, [...bindings]) as number;
+      this.#implicitBinding ??= { address: ANY_IP, port, isShared: true, loopsBack: true, receive() {} };
+    }
     if (!this.#groups.has(group)) countMember(group, 1);
     this.#groups.add(group);
   }

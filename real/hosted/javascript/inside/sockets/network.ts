@@ -16,10 +16,12 @@ export interface SocketAddress {
 /** The names that existed when this node started, by address. */
 let nodes: readonly string[] = [];
 let reportsSources = false;
+/** False under a `version` before 0.7.0, whose sockets forgave what Node does not. */
+export let socketsShowMistakes = true;
 const receivers: ((input: SocketInput) => void)[] = [];
 
 export function configureNetwork(startLine: string): void {
-  ({ nodes = [], reportsSources = false } = JSON.parse(startLine));
+  ({ nodes = [], reportsSources = false, socketsShowMistakes = false } = JSON.parse(startLine));
 }
 
 /** Each receiver gets all inputs. */
@@ -49,6 +51,16 @@ export const getOwnIp = () => findIp(outside.name) ?? LOOPBACK_IP;
 
 /** As `address()` of a socket returns it. */
 export const withFamily = ({ address, port }: SocketAddress) => ({ address, family: 'IPv4', port });
+
+/** A server without a host listens on `::`, and sees each IPv4 address as an IPv4-mapped one. */
+export const MAPPED_PREFIX = '::ffff:';
+
+export function describeAddress(given: SocketAddress, isMapped: boolean) {
+  const { address, port } = given;
+  return isMapped
+    ? { address: address === ANY_IP ? '::' : MAPPED_PREFIX + address, family: 'IPv6', port }
+    : withFamily(given);
+}
 
 /** Whether a socket that is bound to `local` gets the packets for this address and port. */
 export function accepts(local: SocketAddress, address: string, port: number): boolean {

@@ -6,7 +6,16 @@ import { createError, requireType } from '../node/errors.ts';
 import { resolveHost } from './dns.ts';
 import { Endpoint } from './endpoint.ts';
 import { createSystemError, parsePort } from './errors.ts';
-import { accepts, choosePort, onSocketInput, type SocketAddress, withFamily, writeOutput } from './network.ts';
+import {
+  accepts,
+  choosePort,
+  describeAddress,
+  MAPPED_PREFIX,
+  onSocketInput,
+  type SocketAddress,
+  socketsShowMistakes,
+  writeOutput,
+} from './network.ts';
 import { checkOptions, type NetOptions, parseArguments, Socket } from './socket.ts';
 
 interface Listener extends SocketAddress {
@@ -34,6 +43,7 @@ export class Server extends EventEmitter {
   #listener: Listener | null = null;
   /** Counts the calls of `listen` and `close`, each of which cancels a `listen` that still resolves its host. */
   #calls = 0;
+  #isMapped = false;
 
   constructor(options?: NetOptions | OnConnection, onConnection?: OnConnection) {
     super();
@@ -48,7 +58,7 @@ export class Server extends EventEmitter {
   }
 
   address(): object | null {
-    return this.#listener && withFamily(this.#listener);
+    return this.#listener && describeAddress(this.#listener, this.#isMapped);
   }
 
   listen(...args: unknown[]): this {
@@ -63,7 +73,8 @@ export class Server extends EventEmitter {
       signal.addEventListener('abort', close);
       this.once('close', () => signal.removeEventListener('abort', close));
     }
-    if (!host) this.#bind(ANY_IP, port);
+    this.#isMapped = socketsShowMistakes && (!host || host === '::');
+    if (!host || this.#isMapped) this.#bind(ANY_IP, port);
     else
       resolveHost(host, (found) => {
         if (call !== this.#calls) return;
@@ -89,14 +100,16 @@ export class Server extends EventEmitter {
   #accept(endpoint: Endpoint): void {
     if (this.#sockets.size >= (this.maxConnections || Infinity)) {
       const { from, fromPort, to, toPort } = endpoint.route;
-      const local = { localAddress: from, localPort: fromPort, localFamily: 'IPv4' };
-      this.emit('drop', { ...local, remoteAddress: to, remotePort: toPort, remoteFamily: 'IPv4' });
+      const [prefix, family] = this.#isMapped ? [MAPPED_PREFIX, 'IPv6'] : ['', 'IPv4'];
+      const local = { localAddress: prefix + from, localPort: fromPort, localFamily: family };
+      this.emit('drop', { ...local, remoteAddress: prefix + to, remotePort: toPort, remoteFamily: family });
       endpoint.close(false);
       return;
     }
     const socket: Socket = Socket.accept(
       endpoint,
       this.#options,
+      this.#isMapped,
       () => this.#sockets.delete(socket) && this.#closeIfIdle(),
     );
     this.#sockets.add(socket);

@@ -1,6 +1,6 @@
 /** `net.Socket`: a duplex stream on an `Endpoint`. */
 import type { DuplexOptions } from 'node:stream';
-import { ANY_IP, type Route } from '../../../../../sim/contract/sockets.ts';
+import { ANY_IP } from '../../../../../sim/contract/sockets.ts';
 import { isBroadcast, isMulticast } from '../../../module/ip.ts';
 import { clearTimeout, nextTick, setImmediate, setTimeout } from '../event-loop.ts';
 import { Buffer } from '../node/buffer.ts';
@@ -12,7 +12,7 @@ import { refuse } from '../refusals.ts';
 import { type Lookup, resolveHost } from './dns.ts';
 import { Endpoint, listLocalAddresses } from './endpoint.ts';
 import { createSystemError, type ErrorCode, parsePort } from './errors.ts';
-import { choosePort, findRoute, withFamily } from './network.ts';
+import { choosePort, describeAddress, findRoute, MAPPED_PREFIX, socketsShowMistakes } from './network.ts';
 
 /** Those of the constructors, of `connect` and of `listen`. */
 export interface NetOptions extends DuplexOptions {
@@ -27,6 +27,7 @@ export interface NetOptions extends DuplexOptions {
   readonly pauseOnConnect?: boolean;
 }
 
+type Address = ReturnType<typeof describeAddress>;
 type Done = (error?: Error | null) => void;
 
 /** As on Linux. */
@@ -59,8 +60,10 @@ export class Socket extends loadStreams().Duplex {
   bytesRead = 0;
   timeout: number | undefined;
   #endpoint: Endpoint | null = null;
-  /** Of the last connection that was established. */
-  #route: Route | undefined;
+  /** As in Node, the peer's address outlasts the connection only if the program has asked for it. */
+  #peer: Address | undefined;
+  #isEstablished = false;
+  #isMapped = false;
   /** The bytes of all finished writes. */
   #flushedBytes = 0;
   /** A write or a shutdown that waits for the connection. */
@@ -82,8 +85,9 @@ export class Socket extends loadStreams().Duplex {
   }
 
   /** The socket for a connection that a server has accepted. */
-  static accept(endpoint: Endpoint, options: NetOptions, onDestroy: () => void): Socket {
+  static accept(endpoint: Endpoint, options: NetOptions, isMapped: boolean, onDestroy: () => void): Socket {
     const socket = new Socket({ ...options, signal: undefined });
+    socket.#isMapped = isMapped;
     socket.#onDestroy = onDestroy;
     socket.#establish(endpoint);
     if (options.pauseOnConnect) socket.pause();
@@ -97,10 +101,11 @@ export class Socket extends loadStreams().Duplex {
     const [options, listener] = parseArguments(args);
     if (options.port === undefined) throw createError(TypeError, 'ERR_MISSING_ARGS', 'connect needs a port');
     const [port, host] = [parsePort(options.port), options.host || 'localhost'];
+    if (this.destroyed || !socketsShowMistakes) this.#attempts++;
     if (this.destroyed) this.#revive();
     if (listener !== undefined) this.once('connect', listener);
     this.connecting = true;
-    const attempt = ++this.#attempts;
+    const attempt = this.#attempts;
     const isName = real('net').isIP(host) === 0;
     const onResolved = (found: Error | string) => {
       const isFound = typeof found === 'string';
@@ -116,18 +121,21 @@ export class Socket extends loadStreams().Duplex {
   /** A closed socket may connect again. */
   #revive(): void {
     (this as unknown as { _undestroy(): void })._undestroy();
-    this.#route = undefined;
+    this.#peer = undefined;
+    this.#isEstablished = false;
     this.bytesRead = 0;
     this.#flushedBytes = 0;
   }
 
   #open(address: string, port: number, { localAddress, localPort }: NetOptions): unknown {
     const fail = (code: ErrorCode) => this.destroy(createSystemError('connect', code, { address, port }));
-    if (this.#endpoint !== null) return fail('EISCONN');
+    if (this.#endpoint !== null) return fail(this.#isEstablished || !socketsShowMistakes ? 'EISCONN' : 'EALREADY');
+    this.#isMapped = socketsShowMistakes && (address === '::' || address.startsWith(MAPPED_PREFIX));
+    const ip = this.#isMapped ? address.slice(MAPPED_PREFIX.length) || ANY_IP : address;
     const local = { address: localAddress || ANY_IP, port: localPort ?? 0 };
     const fromPort = choosePort(local, listLocalAddresses());
     if (typeof fromPort === 'string') return this.destroy(createSystemError('bind', fromPort, local));
-    const ips = isMulticast(address) || isBroadcast(address) ? 'ENETUNREACH' : findRoute(local.address, address);
+    const ips = isMulticast(ip) || isBroadcast(ip) ? 'ENETUNREACH' : findRoute(local.address, ip);
     if (typeof ips === 'string') return fail(ips);
     const endpoint = new Endpoint(
       { connection: randomInt(2 ** 48), isClient: true },
@@ -149,7 +157,8 @@ export class Socket extends loadStreams().Duplex {
 
   #establish(endpoint: Endpoint): void {
     this.#endpoint = endpoint;
-    this.#route = endpoint.route;
+    this.#isEstablished = true;
+    if (!socketsShowMistakes) this.#readPeer();
     endpoint.setKeepAlive(this.#keepAliveMs);
   }
 
@@ -273,9 +282,15 @@ export class Socket extends loadStreams().Duplex {
 
   // --- Properties ---
 
-  address(): Partial<ReturnType<typeof withFamily>> {
+  address(): Partial<Address> {
     const route = this.#endpoint?.route;
-    return route === undefined ? {} : withFamily({ address: route.from, port: route.fromPort });
+    return route === undefined ? {} : describeAddress({ address: route.from, port: route.fromPort }, this.#isMapped);
+  }
+
+  #readPeer(): Address | undefined {
+    const route = this.#isEstablished ? this.#endpoint?.route : undefined;
+    this.#peer ??= route && describeAddress({ address: route.to, port: route.toPort }, this.#isMapped);
+    return this.#peer;
   }
 
   get localAddress() {
@@ -288,13 +303,13 @@ export class Socket extends loadStreams().Duplex {
     return this.address().family;
   }
   get remoteAddress() {
-    return this.#route?.to;
+    return this.#readPeer()?.address;
   }
   get remotePort() {
-    return this.#route?.toPort;
+    return this.#readPeer()?.port;
   }
   get remoteFamily() {
-    return this.#route && 'IPv4';
+    return this.#readPeer()?.family;
   }
   get bytesWritten() {
     return this.#flushedBytes + this.writableLength;

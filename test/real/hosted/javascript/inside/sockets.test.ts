@@ -30,8 +30,19 @@ describe('addresses', () => {
     const server = 'see(ip); net.createServer((socket) => see(socket.remoteAddress)).listen(80)';
     const client = "see(ip); const socket = net.connect(80, 'n-0', () => see(socket.remoteAddress))";
     expect(runSockets([server, client])).toEqual([
-      ['10.0.0.1', '10.0.0.2'],
+      ['10.0.0.1', '::ffff:10.0.0.2'],
       ['10.0.0.2', '10.0.0.1'],
+    ]);
+  });
+
+  test.each([
+    ['0.7.0', '80', '::ffff:10.0.0.2'],
+    ['0.7.0', "80, '0.0.0.0'", '10.0.0.2'],
+    ['0.6.0', '80', '10.0.0.2'],
+  ])('in version %s, a server on (%s) sees %s, and can connect to that', (version, where, address) => {
+    const server = `net.createServer(({ remoteAddress: to }) => net.connect(81, to, () => see(to))).listen(${where})`;
+    expect(runSockets([server, "net.createServer().listen(81); net.connect(80, 'n-0')"], { version })[0]).toEqual([
+      address,
     ]);
   });
 

@@ -75,6 +75,21 @@ const halfOpen = { allowHalfOpen: true };
 const stateOf = (s) => [s.readyState, s.connecting, s.pending, s.destroyed, s.bytesRead, s.bytesWritten];
 
 module.exports = {
+  async 'the address of the peer outlasts a close only if it was read'() {
+    const { a, b } = await pair();
+    const before = a.remoteAddress;
+    await Promise.all([a, b].map((socket) => next(socket.destroy(), 'close')));
+    return [before, a.remoteAddress, typeof b.remoteAddress, typeof b.remotePort];
+  },
+  async 'a second connect while the first is pending'() {
+    const { port } = await listen((socket) => socket.on('error', () => {}));
+    return failure(new net.Socket().connect(port, host).connect(port, host));
+  },
+  'joining a group before the socket is bound'() {
+    const [early, hasty] = [dgram.createSocket('udp4'), dgram.createSocket('udp4').bind(0, host)];
+    for (const socket of [early, hasty]) socket.addMembership('239.255.1.1', host);
+    return Promise.all([early.bind(0, host), hasty].map(failure));
+  },
   'end closes both directions': both((a) => a.end('bye')),
   'the server ends first': both((_, b) => b.end('bye')),
   'a half-closed connection carries the response': both(
