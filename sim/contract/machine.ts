@@ -31,9 +31,9 @@ export interface Machine<P extends ProtocolTypes> {
   locateEffects?(before: P['State'], after: P['State']): readonly EffectSource[];
 }
 
-/** Where a system's code asked for an effect. */
+/** Where a system's code asked for an effect, or handled an input. */
 export interface EffectSource {
-  readonly kind: keyof Effects<ProtocolTypes>;
+  readonly kind: keyof Effects<ProtocolTypes> | 'handle';
   /** The message or timer, if it is known. */
   readonly subject: unknown;
   /** The stack, innermost first. Each frame ends with its file and line. */

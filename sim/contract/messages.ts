@@ -1,3 +1,4 @@
+import { formatPrintableBytes } from '../base/flow-style.ts';
 import type { DatagramInput, RequestInput } from './input.ts';
 import type { Context } from './machine.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
@@ -86,6 +87,12 @@ export function messageText<M extends Kinded>(table: MessageTable<M> | undefined
 /** A value as its kind, and the rest as JSON: `ask {"key":3}`. */
 export function plainText({ kind, ...rest }: Kinded): string {
   // Hosted code may send any value. One without a kind of its own is wrapped.
-  const json = JSON.stringify('$value' in rest ? rest.$value : rest);
+  const json = JSON.stringify('$value' in rest ? rest.$value : rest)?.replace(
+    BYTES,
+    (all, hex) => formatPrintableBytes(hex) ?? all,
+  );
   return json === '{}' ? kind : `${kind} ${json}`;
 }
+
+/** How the values of hosted code have bytes. */
+const BYTES = /\{"\$bytes":"([0-9a-f]+)"\}/g;

@@ -3,6 +3,7 @@
  * `ctx.send`, and gets them as datagrams. The engine carries TCP segments on a connection
  * (`engine/network/sockets.ts`). A process listens on a TCP port by joining its group.
  */
+import { formatPrintableBytes } from '../base/flow-style.ts';
 import type { Kinded } from './protocol-types.ts';
 
 /** The IP addresses and ports of a packet. */
@@ -86,14 +87,15 @@ export const formatPorts = ({ fromPort, toPort }: Route) => `${fromPort}>${toPor
 
 const countBytes = ({ data = '' }: SocketPacket) => data.length / 2;
 
-/** The entry of the table of messages for all packets. Payloads are often encrypted, so texts omit them. */
+/** The entry of the table of messages for all packets. A text has the payload if that is printable. */
 export const SOCKET_PACKETS = {
   purpose: 'sockets',
   /** With the headers of IP, and of UDP or TCP. */
   bytes: (packet: SocketPacket) => (packet.kind === 'udp' ? 28 : 40) + countBytes(packet),
   text(packet: SocketPacket): string {
     const size = countBytes(packet) === 1 ? '1 byte' : `${countBytes(packet)} bytes`;
-    if (packet.kind === 'udp') return `UDP ${formatPorts(packet.$route)} ${size}`;
-    return `TCP ${formatPorts(packet.$route)} ${packet.data ? size : TCP_TEXTS[packet.kind]}`;
+    const payload = `${size} ${formatPrintableBytes(packet.data ?? '') ?? ''}`.trimEnd();
+    if (packet.kind === 'udp') return `UDP ${formatPorts(packet.$route)} ${payload}`;
+    return `TCP ${formatPorts(packet.$route)} ${packet.data ? payload : TCP_TEXTS[packet.kind]}`;
   },
 };

@@ -102,22 +102,36 @@ export function ruleViolatedBy(thrown: unknown): ContractRule {
 /** The stack frames of the system's own code: those called by the simulator. */
 export function systemFrames(thrown: unknown): readonly string[] {
   if (!(thrown instanceof Error)) return [];
-  // This line's own frame shows the path of the project's folder. In the npm package, files end in
-  // `.js`.
-  const [root, here] = (parseStack(new Error())[0]?.location ?? '').split(/sim\/engine\/contract-violation\.[jt]s/);
+  const { root, isBundled } = locateSimulator();
   const frames = parseStack(thrown);
-  if (here === undefined) {
-    // A bundle without a source map. In the npm package, the simulator and its systems lie in one
-    // folder.
-    const folder = root.slice(0, root.lastIndexOf('/') + 1);
-    return formatFramesBefore(frames, ({ location }) => location.startsWith(folder), /^node:/);
-  }
+  if (isBundled) return formatFramesBefore(frames, ({ location }) => location.startsWith(root), /^node:/);
   const inProject = frames.map(({ name, location }) => ({ name, location: location.replace(root, '') }));
   return formatFramesBefore(
     inProject,
     ({ location }) => /^sim\/engine\/simulation\.[jt]s:/.test(location),
     /^(?:sim\/|node:)/,
   );
+}
+
+/** In a clone, these folders have Peerscope's own code that a state machine may call. */
+const OWN_FOLDERS = /^(?:sim|lib|real|dist|protocols\/(?:common|chord|gossip|news|supernode|superpeer))\//;
+/** A deeper frame is a caller of the simulator, such as a test. */
+const MAX_OWN_FRAMES = 6;
+
+/** For an error that was made in a call from a handler: the innermost frames of the user's code. */
+export function userFrames(error: Error): readonly string[] {
+  const { root, isBundled } = locateSimulator();
+  const isOwn = ({ location }: Frame) =>
+    location.startsWith(root) && (isBundled || OWN_FOLDERS.test(location.slice(root.length)));
+  const frames = parseStack(error).filter(({ location }) => !location.startsWith('node:'));
+  const first = frames.findIndex((frame) => !isOwn(frame));
+  return first < 0 || first > MAX_OWN_FRAMES ? [] : formatFramesBefore(frames.slice(first), isOwn, /node_modules/);
+}
+
+/** The project's folder; or that of a bundle without a source map, such as the npm package's. */
+function locateSimulator(): { readonly root: string; readonly isBundled: boolean } {
+  const [path, rest] = (parseStack(new Error())[0]?.location ?? '').split(/sim\/engine\/contract-violation\.[jt]s/);
+  return { root: path.slice(0, path.lastIndexOf('/') + 1), isBundled: rest === undefined };
 }
 
 /** @param hidden matches the locations to omit. */

@@ -106,10 +106,25 @@ function* analyze(findings: Findings, runner: CounterfactualRunner, plan: Plan):
   if (!(findings.hasReason && plan.system.isBuiltIn))
     findings.rankSteps = (shown) => rankSteps(shown, patterns, subject.item, runner);
   yield* searchCounterfactuals(findings, runner, plan, concerned);
+  if (findings.faultyStep === null && !plan.system.isBuiltIn) findings.breakingStep = findBreakingStep(runner);
   const decisive = findings.faultyStep
     ? [findings.faultyStep]
-    : sortBySuspicion(findings.toExplanation(true).steps, patterns, findings.loop);
-  yield* findSourceLines([...new Set(decisive.map(({ step }) => step))], runner, findings.sourceLines);
+    : [
+        ...toExplainedSteps([findings.breakingStep ?? []].flat()),
+        ...sortBySuspicion(findings.toExplanation(true).steps, patterns, findings.loop),
+      ];
+  yield* findSourceLines([...new Set(decisive.map(({ step }) => step))], runner, details, findings.sourceLines);
+}
+
+/** Null if the property never held, or if a check between two events found it false. */
+function findBreakingStep({ question, steps, failedEvent, run }: CounterfactualRunner): RunStep | null {
+  if (question.kind !== 'property' || run.checkPeriodUs !== null) return null;
+  const isBreaking = ({ event, facts }: RunStep) =>
+    event.kind !== 'start' &&
+    event.number <= failedEvent &&
+    event.timeUs === question.us &&
+    facts.some((fact) => fact.what === 'property' && fact.name === question.name && !fact.holds);
+  return steps.findLast(isBreaking) ?? null;
 }
 
 interface Concerned {

@@ -29,9 +29,9 @@ import { stepText } from './step-text.ts';
 import { type FormatTime, timeFormatFor } from './times.ts';
 
 /** Steps that are only likely to matter are added up to this many lines of the counterexample. */
-const MAX_LINES = 24;
+const MAX_LINES = 16;
 /** For a counterexample that has as many already. */
-const MIN_ADDED_LINES = 8;
+const MIN_ADDED_LINES = 6;
 
 export class Findings {
   question = 'Why?';
@@ -54,6 +54,8 @@ export class Findings {
   loop: Loop | null = null;
   fix: Fix | null = null;
   faultyStep: FaultyStep | null = null;
+  /** Without a faulty step: the step after which the property was false. */
+  breakingStep: RunStep | null = null;
   /** With how long each may last without harm; 0 if that is not known. */
   readonly causes = new Map<Cause, number>();
   late: LateMessage | null = null;
@@ -137,6 +139,9 @@ export class Findings {
       ...toExplainedSteps([...firings.map(({ step }) => step), ...lateArrivals]),
       ...(this.faultyStep ? [this.faultyStep] : []),
     ];
+    const { breakingStep } = this;
+    if (breakingStep && !found.some(({ step }) => step === breakingStep))
+      found.push(...toExplainedSteps([breakingStep]));
     const consequences = [...causes, ...toExplainedSteps(firings.map(({ step }) => step))].flatMap((each) =>
       findConsequences(each, steps),
     );
@@ -160,6 +165,8 @@ export class Findings {
     const maxLines = Math.max(MAX_LINES, lines + MIN_ADDED_LINES);
     for (const each of optional) {
       if (all.has(each.fact) || each.step.event.timeUs > (this.loop?.fromUs ?? Infinity)) continue;
+      // All timers of hosted code look alike, so one that changes nothing tells nothing.
+      if (each.step.event.subject?.kind === 'wake' && each.fact.what === 'input' && countLines(each) === 1) continue;
       lines += countLines(each);
       if (lines > maxLines) break;
       all.set(each.fact, each);
@@ -183,10 +190,11 @@ export class Findings {
     if (isAboutMessage(fact)) return described;
     const faulty = fact === this.faultyStep?.fact ? this.faultyStep : null;
     const lateness = isLate ? ` (late: sent at ${time(step.event.bornUs)})` : '';
+    const breaks = isFirst && step === this.breakingStep ? ' (breaks the property)' : '';
     const details = faulty?.details ?? (isFirst ? this.details?.describe(step) : []);
     return {
       ...described,
-      text: text + (findFirstDelivery(step, steps) === undefined ? lateness : ' (duplicate)'),
+      text: text + (findFirstDelivery(step, steps) === undefined ? lateness : ' (duplicate)') + breaks,
       details: [...(details ?? []), ...described.details],
       isFaulty: faulty !== null,
     };

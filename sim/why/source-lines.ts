@@ -1,19 +1,19 @@
 /**
- * The lines of a user's code at which a step sends, saves or sets a timer. A stack is expensive, so
- * only the steps of a counterexample get them, each in one more replay.
+ * The lines of a user's code at which a step handles its input, sends, saves or sets a timer. A stack is
+ * expensive, so only the steps of a counterexample get them, each in one more replay.
  */
 
-import type { Effect } from '../contract/effect.ts';
 import type { EffectSource } from '../contract/machine.ts';
-import { systemFrames } from '../engine/contract-violation.ts';
+import { userFrames } from '../engine/contract-violation.ts';
 import type { RunStep } from '../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import { locateHandler } from './handler-line.ts';
 import { kindOf } from './patterns.ts';
 import type { Pausable } from './question.ts';
-import { actorsOf } from './step-details.ts';
+import { actorsOf, type StepDetails } from './step-details.ts';
 
 /** The most important first. */
-const VERBS: Partial<Record<Effect['kind'], string>> = {
+const VERBS: Partial<Record<EffectSource['kind'], string>> = {
   request: 'requests',
   reply: 'responds',
   send: 'sends',
@@ -23,27 +23,37 @@ const VERBS: Partial<Record<Effect['kind'], string>> = {
 };
 const MAX_STEPS = 6;
 const MAX_PER_STEP = 2;
-/** The second one is the caller, since many systems send through a helper function. */
-const MAX_FRAMES = 2;
 
 /**
- * A line of text for the first of these steps that have new source lines. A step without effects gets
+ * A line of text for the first of these steps that have new source lines. A step without effects also gets
  * the line that sent its message or set its timer.
  * @param found gets each at once, since time may run out.
  */
 export function* findSourceLines(
   steps: readonly RunStep[],
   runner: CounterfactualRunner,
+  details: StepDetails,
   found: Map<RunStep, string>,
 ): Pausable<void> {
   if (runner.plan.system.isBuiltIn) return;
+  const hasChanges = (step: RunStep) => actorsOf(step).some((each) => details.changesIn(step, each).length > 0);
   const seen = new Set<string>();
   for (const step of steps) {
     if (found.size === MAX_STEPS) return;
-    const own = (yield* locateEffects(step, runner)).toSorted(byImportance).map(formatSource);
-    const texts = own.length > 0 ? own : yield* locateOrigin(step, runner);
-    const fresh = [...new Set(texts)].slice(0, MAX_PER_STEP).filter((text) => !seen.has(text));
-    for (const text of fresh) seen.add(text);
+    const sources = yield* locateEffects(step, runner);
+    const handler = sources.findLast(({ kind }) => kind === 'handle');
+    const own = sources
+      .filter(({ kind }) => kind !== 'handle')
+      .toSorted(byImportance)
+      .map(formatSource);
+    const effects = own.length > 0 ? own : yield* locateOrigin(step, runner);
+    const texts = [...(handler ? [formatHandler(handler.frames)] : []), ...new Set(effects)];
+    // A heartbeat and the step that matters often have the same handler.
+    const toKey = (text: string) => `${text === texts[0] && hasChanges(step)} ${text}`;
+    const fresh = texts
+      .slice(0, steps.length === 1 ? MAX_PER_STEP + 1 : MAX_PER_STEP)
+      .filter((text) => !seen.has(toKey(text)));
+    for (const text of fresh) seen.add(toKey(text)).add(`false ${text}`);
     if (fresh.length > 0) found.set(step, `code: ${fresh.join('; ')}`);
   }
 }
@@ -56,7 +66,8 @@ function* locateOrigin({ event }: RunStep, runner: CounterfactualRunner): Pausab
   if (cause === undefined) return [];
   const isTimer = event.kind === 'timer';
   const source = (yield* locateEffects(cause, runner)).find(
-    ({ kind, subject }) => (kind === 'setTimer') === isTimer && kindOf(subject) === kindOf(event.subject),
+    ({ kind, subject }) =>
+      kind !== 'handle' && (kind === 'setTimer') === isTimer && kindOf(subject) === kindOf(event.subject),
   );
   return source === undefined ? [] : [`${isTimer ? 'set' : 'sent'} at ${formatFrames(source.frames)}`];
 }
@@ -68,14 +79,16 @@ function* locateEffects(step: RunStep, runner: CounterfactualRunner): Pausable<r
   const sources: EffectSource[] = [];
   if (machine.code === undefined) {
     yield* runner.watchEffects(step, ({ kind, value }) => {
-      if (kind in VERBS) sources.push({ kind, subject: value, frames: systemFrames(new Error()) });
+      if (kind in VERBS) sources.push({ kind, subject: value, frames: userFrames(new Error()) });
     });
+    if (!step.injection)
+      sources.push({ kind: 'handle', subject: null, frames: locateHandler(machine, process, step, runner) });
   } else {
     const transition = runner.history.of(process).find((each) => each.step === step);
     if (transition !== undefined) sources.push(...(machine.locateEffects?.(transition.before, transition.after) ?? []));
     yield* runner.pause();
   }
-  return sources.filter(({ frames }) => formatFrames(frames) !== '');
+  return sources.filter(({ frames }) => parseFrames(frames).length > 0);
 }
 
 function formatSource({ kind, subject, frames }: EffectSource): string {
@@ -83,18 +96,34 @@ function formatSource({ kind, subject, frames }: EffectSource): string {
   return `${VERBS[kind]} ${name && `${name} `}at ${formatFrames(frames)}`;
 }
 
-/** `node.ts:12 (from line 40)`. A browser has only the lines of a bundle, which are left out. */
+/** `merge at node.ts:12 (from onDatagram, line 40)`. Callbacks within a function have no name. */
+function formatHandler(frames: readonly string[]): string {
+  const all = parseFrames(frames);
+  const [inner, ...callers] = all.filter(({ name }) => name !== '');
+  const [{ file, line }] = all;
+  const place = `${inner?.name ?? 'handler'} at ${file}:${line}`;
+  const [caller] = callers;
+  return caller === undefined ? place : `${place} (from ${caller.name}, ${formatLine(caller, file)})`;
+}
+
+/** `node.ts:12 (from line 40)`: many systems send through a helper function. */
 function formatFrames(frames: readonly string[]): string {
-  const [first, caller] = frames
+  const [{ file, line }, caller] = parseFrames(frames);
+  const isElsewhere = caller !== undefined && (caller.file !== file || caller.line !== line);
+  return `${file}:${line}${isElsewhere ? ` (from ${formatLine(caller, file)})` : ''}`;
+}
+
+type Frame = Readonly<Record<'name' | 'file' | 'line', string>>;
+
+const formatLine = ({ file, line }: Frame, known: string) => (file === known ? `line ${line}` : `${file}:${line}`);
+
+/** A browser has only the lines of a bundle, which are left out. */
+function parseFrames(frames: readonly string[]): readonly Frame[] {
+  return frames
     .filter((frame) => !/https?:|node_modules/.test(frame))
     .flatMap((frame) => {
       const [, file, line] = /([^\s/\\(]+\.[cm]?[jt]s)(?:\?[^:]*)?:(\d+)(?::\d+)?\)?$/.exec(frame) ?? [];
-      return file === undefined ? [] : { file, line };
-    })
-    .slice(0, MAX_FRAMES);
-  if (first === undefined) return '';
-  const place = `${first.file}:${first.line}`;
-  if (caller === undefined) return place;
-  if (caller.file !== first.file) return `${place} (from ${caller.file}:${caller.line})`;
-  return caller.line === first.line ? place : `${place} (from line ${caller.line})`;
+      const [, name = ''] = /^(?:\s*at )?([^<]+?)(?: \[as \w+\])? \(/.exec(frame) ?? [];
+      return file === undefined ? [] : { name, file, line };
+    });
 }

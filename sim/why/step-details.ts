@@ -5,7 +5,7 @@
 
 import { counted } from '../base/format.ts';
 import type { Address, Kinded } from '../contract/protocol-types.ts';
-import { actorOf, type Fact, isFiring, type RunStep } from '../steps/recorder.ts';
+import { actorOf, type Fact, type FactOf, isFiring, type RunStep } from '../steps/recorder.ts';
 import { nameOf, type TextContext, valueText } from '../steps/text.ts';
 import { type FieldChange, findFieldChanges, formatChange, tracedFields } from './changes.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
@@ -101,7 +101,9 @@ export class StepDetails {
       .map((steps) => steps.filter(({ event }) => event.timeUs <= untilUs))
       .sort((one, other) => one.length - other.length);
     const selected = new Set<RunStep>();
-    for (let age = 1; age <= MAX_PER_FIELD; age++)
+    // The history of the item is shown anyway, and earlier changes are about other items.
+    const perField = this.subject.item.size > 0 && !this.runner.plan.system.isBuiltIn ? 1 : MAX_PER_FIELD;
+    for (let age = 1; age <= perField; age++)
       for (const steps of groups)
         if (age <= steps.length && selected.size < max) selected.add(steps[steps.length - age]);
     return [...selected];
@@ -133,7 +135,8 @@ export class StepDetails {
   }
 
   private stepsWithNotes(process: Address): readonly RunStep[] {
-    const isItsNote = (fact: Fact) => fact.what === 'effect' && fact.process === process && fact.effect.kind === 'note';
+    const isItsNote = (fact: Fact, _: number, facts: readonly Fact[]) =>
+      isTellingNote(fact, facts) && fact.process === process;
     return this.runner.steps.filter((step) => this.precedesFailure(step) && step.facts.some(isItsNote));
   }
 
@@ -203,7 +206,7 @@ function shorten(note: string): string {
 /** The notes of a step, its responses to clients, and the aimed faults that fire in it. */
 export function describeOutputs({ facts }: RunStep, context: TextContext): readonly string[] {
   const notes = facts.flatMap((fact) => {
-    if (fact.what !== 'effect' || fact.effect.kind !== 'note') return [];
+    if (!isTellingNote(fact, facts)) return [];
     const text = valueText('note', fact.effect.value as Kinded, context);
     return { text, line: `${nameOf(fact.process, context)} (log): ${isException(text) ? text : shorten(text)}` };
   });
@@ -214,6 +217,26 @@ export function describeOutputs({ facts }: RunStep, context: TextContext): reado
   );
   const faults = facts.filter(isFiring).map(({ label }) => `fault: ${label}`);
   return [...selectNotes(notes), ...responses, ...faults];
+}
+
+/** `12:00:01 Received {…}`, as the libraries for Maelstrom log each message. */
+const LOGGED_MESSAGE =
+  /^[^{]{0,40}\b(?:received|recv|got|sent|send|sending)\b(?: message| msg| (?:from|to) [\w-]+)*:?\s*(\{.*)$/is;
+
+/** False for other facts than notes, and for a log line that only repeats a message of its step. */
+function isTellingNote(fact: Fact, facts: readonly Fact[]): fact is FactOf<'effect'> {
+  if (fact.what !== 'effect' || fact.effect.kind !== 'note') return false;
+  const { value } = fact.effect;
+  const [, logged] = (typeof value === 'string' && !isException(value) && LOGGED_MESSAGE.exec(value)) || [];
+  const isLogged = (message: unknown) => {
+    const kind = (message as Kinded | null)?.kind;
+    return kind !== undefined && logged.includes(kind);
+  };
+  const hasIt = (each: Fact) =>
+    each.what === 'input'
+      ? Object.values(each.input).some(isLogged)
+      : each.what === 'effect' && isLogged(each.effect.value);
+  return logged === undefined || !facts.some(hasIt);
 }
 
 /** The first notes; or those around the last exception, since Python prints it below its stack. */

@@ -1,4 +1,5 @@
 /** Gives a module its host, and turns the host's calls into lines. This file runs inside the realm. */
+import { watchReads } from '../../../sim/base/watch-reads.ts';
 import type { Host, HostStorage } from './host.ts';
 import type { CallResult, CallSource, ModuleInput, ModuleOutput, SocketInput, StorageCall } from './lines.ts';
 import { decode, encode } from './values.ts';
@@ -9,11 +10,17 @@ export interface Connection {
   endStep(): void;
 }
 
+/** Writes the source lines of callbacks, which only the runtime knows. */
+interface CallbackReporter {
+  reportCallback(name: string, callback: unknown): void;
+  reportListeners(): void;
+}
+
 /** @param main the module's default export. */
-export function connect(main: unknown, writeLine: (line: string) => void): Connection {
+export function connect(main: unknown, writeLine: (line: string) => void, reporter: CallbackReporter): Connection {
   if (typeof main !== 'function')
     throw new TypeError('the module has no default export that is a function: write export default (host) => { … }');
-  return new ModuleConnection(main as (host: Host) => unknown, writeLine);
+  return new ModuleConnection(main as (host: Host) => unknown, writeLine, reporter);
 }
 
 type StartInput = Extract<ModuleInput, { kind: 'start' }>;
@@ -34,17 +41,25 @@ class ModuleConnection implements Connection {
   private readonly main: (host: Host) => unknown;
   private readonly writeLine: (line: string) => void;
   private readonly handlers: Partial<Record<HandledInput['kind'], Handler>> = {};
-  private readonly calls = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>();
+  private readonly calls = new Map<
+    number,
+    { origin: Error; resolve(value: unknown): void; reject(error: Error): void }
+  >();
   private lastCall = 0;
   /** Inputs that came before their handler. Null once `main` has finished. */
   private early: HandledInput[] | null = [];
   private readView: () => unknown = () => null;
   private lastView = encode({ kind: 'view', value: null });
+  private readonly reporter: CallbackReporter;
   private reportsSources = false;
+  /** The stack at which the module last read a field of the current input. */
+  private lastRead: Error | null = null;
+  private steps = 0;
   /** A response is the result of a handler, so its source is the call of `onRequest`. */
   private requestHandlerStack = '';
 
-  constructor(main: (host: Host) => unknown, writeLine: (line: string) => void) {
+  constructor(main: (host: Host) => unknown, writeLine: (line: string) => void, reporter: CallbackReporter) {
+    this.reporter = reporter;
     this.main = main;
     this.writeLine = writeLine;
   }
@@ -58,6 +73,9 @@ class ModuleConnection implements Connection {
   }
 
   endStep(): void {
+    if (this.lastRead !== null) this.reportHandler(this.lastRead);
+    this.lastRead = null;
+    this.steps++;
     const line = encode({ kind: 'view', value: this.readView() });
     if (line !== this.lastView) this.writeLine(line);
     this.lastView = line;
@@ -66,6 +84,7 @@ class ModuleConnection implements Connection {
   private async start(input: StartInput): Promise<void> {
     const { main } = this;
     if (input.reportsSources) this.reportSources();
+    if (this.reportsSources) this.reporter.reportCallback('start', main);
     await main(this.createHost(input));
     const early = this.early ?? [];
     this.early = null;
@@ -81,7 +100,8 @@ class ModuleConnection implements Connection {
       this.write({ kind: 'exit' });
     } else {
       if (handler === undefined) throw new Error(`the module has no handler: call host.${REGISTER[input.kind]}`);
-      const value = await handler(input.value as never, 'from' in input ? input.from : '');
+      if (this.reportsSources) this.reporter.reportCallback(REGISTER[input.kind], handler);
+      const value = await handler(this.watchInput(input.value) as never, 'from' in input ? input.from : '');
       if ('id' in input) this.write({ kind: input.kind === 'request' ? 'respond' : 'complete', id: input.id, value });
     }
   }
@@ -137,14 +157,15 @@ class ModuleConnection implements Connection {
     // Made now, so that a failure has the stack of the caller.
     const origin = new Error();
     return new Promise((resolve, reject) => {
-      this.calls.set(call, { resolve, reject: (error) => reject(withStackOf(origin, error)) });
+      this.calls.set(call, { origin, resolve, reject: (error) => reject(withStackOf(origin, error)) });
     });
   }
 
   private settle(result: CallResult): void {
     const pending = this.calls.get(result.call);
     this.calls.delete(result.call);
-    if (result.kind === 'result') pending?.resolve(result.value);
+    if (this.reportsSources && pending !== undefined) this.reportHandler(pending.origin);
+    if (result.kind === 'result') pending?.resolve(this.watchInput(result.value));
     else pending?.reject(toError(result));
   }
 
@@ -156,13 +177,34 @@ class ModuleConnection implements Connection {
     this.write({ kind: 'source', effect, value: output.value, stack });
   }
 
+  /** A handler often only passes its input on. The last read shows the function that uses it. */
+  private watchInput(value: unknown): unknown {
+    if (!this.reportsSources) return value;
+    const { steps } = this;
+    return watchReads(value, () => {
+      if (steps === this.steps) this.lastRead = new Error();
+    });
+  }
+
+  private reportHandler({ stack = '' }: Error): void {
+    this.write({ kind: 'source', effect: 'handle', stack });
+  }
+
   private reportSources(): void {
+    this.reporter.reportListeners();
     this.reportsSources = true;
     for (const name of ['setTimeout', 'setInterval'] as const)
       globalThis[name] = new Proxy(globalThis[name], {
-        apply: (set, self, args) => {
+        apply: (set, self, [callback, ...args]) => {
           this.write({ kind: 'source', effect: 'setTimer', stack: currentStack() });
-          return Reflect.apply(set, self, args);
+          const apply = (...call: Parameters<typeof Reflect.apply>) => {
+            this.reporter.reportCallback('timer', callback);
+            return Reflect.apply(...call);
+          };
+          return Reflect.apply(set, self, [
+            typeof callback === 'function' ? new Proxy(callback, { apply }) : callback,
+            ...args,
+          ]);
         },
       }) as never;
   }

@@ -30,6 +30,6 @@ export function locateCalls(before: History, after: History): readonly EffectSou
 function toSource(output: ModuleOutput): EffectSource | [] {
   if (output.kind !== 'source') return [];
   const { effect: kind, value, stack } = output;
-  const subject = kind === 'save' || kind === 'setTimer' ? null : toKinded(value, '');
+  const subject = kind === 'save' || kind === 'handle' || kind === 'setTimer' ? null : toKinded(value, '');
   return { kind, subject, frames: stack.split('\n').slice(1) };
 }

@@ -11,3 +11,12 @@ test('values are short to read, and cut between entries', () => {
     '{a:…',
   ]);
 });
+
+test.each([
+  ['{"ñ":5}\n', `'{"ñ":5}\\n'`],
+  ['a'.repeat(61), `'${'a'.repeat(60)}…'`],
+  ['\u001b[2J', '{$bytes: 1b5b324a}'],
+  [[0xff, 0x41], '{$bytes: ff41}'],
+])('the bytes %j are shown as %s', (bytes, text) => {
+  expect(formatFlow({ $bytes: Buffer.from(bytes).toString('hex') })).toBe(text);
+});

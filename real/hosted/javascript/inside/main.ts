@@ -2,6 +2,7 @@
 
 import { type Connection, connect } from '../../module/connect.ts';
 import type { Inside } from '../boundary.ts';
+import { reportCallback, reportListeners } from './callback-lines.ts';
 import { end, endWithCode, reportUncaught } from './ending.ts';
 import { expectMicrotasks, hasWork, queueMicrotask, runCallback, runDueTimers, runImmediates } from './event-loop.ts';
 import { installGlobals } from './globals.ts';
@@ -30,7 +31,10 @@ function driveModule(): Driver {
   /** Lines that came while the module's top level was waiting. */
   const early: string[] = [];
   const connectTo = (exports: unknown) => {
-    connection = connect((exports as { default?: unknown }).default ?? exports, writeLine);
+    connection = connect((exports as { default?: unknown }).default ?? exports, writeLine, {
+      reportCallback,
+      reportListeners,
+    });
     for (const line of early) connection.receive(line);
   };
   return {

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { planFromRaw } from '../../../../sim/hunt/run.ts';
 import { Simulation } from '../../../../sim/index.ts';
+import { planSockets } from '../../../support/real/sockets.ts';
 import { explained } from '../../../support/sim/why.ts';
 import { ledger } from './testdata/ledger-system.ts';
 
@@ -17,4 +18,17 @@ test('why names the lines at which async code sends a request and saves', () => 
   const lineOf = (action: string) => source[Number(new RegExp(`${action} at ledger.ts:(\\d+)`).exec(details)?.[1]) - 1];
   expect(lineOf('requests add')).toContain('host.request(');
   expect(lineOf('saves')).toContain('host.storage.set(');
+});
+
+test('a listener that sends nothing is located', () => {
+  const run = new Simulation(
+    planSockets(['net.createServer(watch).listen(80)', "setTimeout(() => net.connect(80, 'n-0').write('a'), 1000)"]),
+  );
+  run.runUntil(500_000);
+  const before = run.world.process(0).state;
+  run.runUntil(2_000_000);
+  const sources = run.plan.system.roles.n.machine.locateEffects(before, run.world.process(0).state);
+  const [, line] = /on\('data'\) \(node.ts:(\d+)/.exec(sources.at(-1).frames[0]) ?? [];
+  const source = readFileSync(`${import.meta.dirname}/../javascript/inside/sockets/testdata/node.ts`, 'utf8');
+  expect(source.split('\n')[Number(line) - 1]).toContain('socket.on(name');
 });
