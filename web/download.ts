@@ -20,7 +20,10 @@ function serializeDrawing(selector: string): Drawing | null {
   const drawing = document.querySelector<SVGSVGElement>(selector);
   if (drawing === null) return null;
   const copy = drawing.cloneNode(true) as SVGSVGElement;
-  const { width, height } = drawing.getBoundingClientRect();
+  const { width, height: own } = drawing.getBoundingClientRect();
+  addMessages(drawing, copy, own);
+  const height =
+    drawing.id === 'picture' && document.querySelector('.legend.exported') !== null ? addLegend(copy, width, own) : own;
   copy.setAttribute('width', String(width));
   copy.setAttribute('height', String(height));
   const style = document.createElementNS(copy.namespaceURI, 'style');
@@ -29,7 +32,6 @@ svg{background:var(--ground);font-family:${getComputedStyle(drawing).fontFamily}
   copy.prepend(style);
   const { ground } = document.documentElement.dataset;
   if (ground !== undefined) copy.dataset.ground = ground;
-  addMessages(drawing, copy);
   // Labels have users' text, and XML has no way to write most control characters.
   return { text: escapeText(new XMLSerializer().serializeToString(copy)), width, height };
 }
@@ -41,14 +43,38 @@ function readStyles(): string {
 }
 
 /** Messages in flight are on a canvas above the picture. */
-function addMessages(drawing: SVGSVGElement, copy: SVGSVGElement): void {
+function addMessages(drawing: SVGSVGElement, copy: SVGSVGElement, height: number): void {
   const canvas = drawing.parentElement?.querySelector('canvas');
   if (canvas == null) return;
   const image = document.createElementNS(copy.namespaceURI, 'image');
   image.setAttribute('href', canvas.toDataURL());
   image.setAttribute('width', '100%');
-  image.setAttribute('height', '100%');
+  image.setAttribute('height', String(height));
   copy.append(image);
+}
+
+/** In pixels. `letter` is a generous width of one. */
+const LEGEND = { margin: 12, symbol: 26, row: 26, letter: 8 };
+
+/** Copies the legend of the page below the picture. @returns the new height. */
+function addLegend(copy: SVGSVGElement, width: number, top: number): number {
+  let [x, y] = [LEGEND.margin, top];
+  for (const entry of document.querySelectorAll('.legend.exported li')) {
+    if (getComputedStyle(entry).display === 'none') continue;
+    const length = LEGEND.symbol + LEGEND.letter * entry.textContent.length + LEGEND.margin;
+    if (x + length > width) [x, y] = [LEGEND.margin, y + LEGEND.row];
+    const group = document.createElementNS(copy.namespaceURI, 'g');
+    const text = document.createElementNS(copy.namespaceURI, 'text');
+    group.setAttribute('transform', `translate(${x} ${y})`);
+    text.setAttribute('transform', `translate(${LEGEND.symbol} 15)`);
+    text.setAttribute('style', 'fill:var(--text);font-size:14px');
+    text.textContent = entry.lastChild?.textContent ?? '';
+    group.append(entry.children[0].cloneNode(true), text);
+    copy.append(group);
+    x += length;
+  }
+  copy.setAttribute('viewBox', `0 0 ${width} ${y + LEGEND.row}`);
+  return y + LEGEND.row;
 }
 
 export function saveSvg(selector: string, name: string): void {

@@ -1,7 +1,7 @@
 /**
  * A ring with the routing tables beside its nodes, as a textbook prints it. The tables stand around
  * the ring in the order of their nodes, each as near to its own as the others allow. The ring
- * shrinks until they fit; if they never do, it has only those with marked rows, or none.
+ * shrinks until they fit; if they never do, they stand below it.
  */
 import type { Arrow, SceneTable } from '../../sim/index.ts';
 import { clipSegment, distanceToBox, nearestPoint } from './collisions.ts';
@@ -24,6 +24,8 @@ type TableSize = Omit<PlacedTable, keyof Point | 'table' | 'label'>;
 const [RING_GAP, TABLE_GAP] = [4.4, 0.5];
 const FONT_SCALE = 0.7;
 const MIN_RADIUS = 11;
+/** With its labels, above rows of tables. */
+const MIN_RING_HEIGHT = 27;
 const SLOT_STEP = 0.9;
 /** The line from a table to its node: how long, and how near to other nodes. The best rule is first. */
 const LEADER_RULES = [
@@ -34,21 +36,51 @@ const LEADER_RULES = [
 type LeaderRule = (typeof LEADER_RULES)[number];
 
 export function ring(scene: ShownScene, layout: SceneLayout): readonly Arrow[] {
-  const all = listOwners(scene, layout);
-  const marked = all.filter(({ node, table }) => node.weight >= 3 || table.rows.some((row) => row.isUsed || row.state));
-  const { width, height } = layout.viewport;
+  const owners = listOwners(scene, layout);
+  if (owners.length === 0) return circle(scene, layout);
+  const { viewport } = layout;
+  const { width, height } = viewport;
   const nodes = scene.marks.flatMap(({ process, at }) => (process === undefined ? [] : at));
-  for (const owners of [all, marked].filter(({ length }) => length > 0)) {
-    const size = measureTables(owners.map(({ table }) => table));
-    const plan = planRing({ width, height, table: size, turns: owners.map(({ node }) => node.at), nodes });
-    if (plan === null) continue;
-    for (const [index, { table, node }] of owners.entries()) {
-      const label = node.note ? `${node.label} (${node.note})` : node.label;
-      layout.tables.push({ ...plan.middles[index], ...size, table, label });
-    }
+  const size = measureTables(owners.map(({ table }) => table));
+  const plan = planRing({ width, height, table: size, turns: owners.map(({ node }) => node.at), nodes });
+  if (plan !== null) {
+    layout.tables.push(...owners.map(({ table, label }, index) => ({ ...plan.middles[index], ...size, table, label })));
     return circle(scene, layout, plan.radius);
   }
-  return circle(scene, layout);
+  layout.viewport = { ...viewport, height: placeBelow(owners, size, layout) };
+  const arrows = circle(scene, layout);
+  layout.viewport = viewport;
+  return arrows;
+}
+
+/**
+ * In rows at the bottom. If not all fit, the selected table and those with a marked row stay.
+ * @returns the height that is left for the ring.
+ */
+function placeBelow(owners: ReturnType<typeof listOwners>, size: TableSize, layout: SceneLayout): number {
+  const { width, height } = layout.viewport;
+  const pitch = { x: size.width + TABLE_GAP, y: size.height + TABLE_GAP };
+  const most = Math.floor((width + TABLE_GAP) / pitch.x);
+  const rows = Math.min(Math.ceil(owners.length / most), Math.floor((height - MIN_RING_HEIGHT - 2) / pitch.y));
+  if (rows <= 0 || most === 0) return height;
+  const rank = ({ node, table }: (typeof owners)[number]) =>
+    node.weight >= 3 ? 2 : Number(table.rows.some((row) => row.isUsed || row.state));
+  const kept = owners.toSorted((a, b) => rank(b) - rank(a)).slice(0, rows * most);
+  const [across, top] = [Math.ceil(kept.length / rows), height - 2 - rows * pitch.y];
+  for (const [index, { table, label }] of owners.filter((owner) => kept.includes(owner)).entries()) {
+    const x = width / 2 + pitch.x * ((index % across) - (across - 1) / 2);
+    layout.tables.push({
+      x,
+      y: top + pitch.y * (Math.floor(index / across) + 0.5),
+      ...size,
+      table,
+      label,
+      isBelow: true,
+    });
+  }
+  if (kept.length < owners.length)
+    layout.write({ words: [[`${kept.length}/${owners.length}`, 'quiet']], x: width - 1, y: top - 1, align: 1 });
+  return top;
 }
 
 /** Keeps texts away from the tables, and joins each to its node. A line below them says what is marked. */
@@ -56,7 +88,7 @@ export function connectTables({ tableNote = [] }: ShownScene, layout: SceneLayou
   for (const placed of layout.tables) {
     layout.reserve(placed, placed.width / 2, placed.height / 2);
     const own = layout.findNode(placed.table.process);
-    if (own === undefined) continue;
+    if (own === undefined || placed.isBelow) continue;
     const end = nearestPoint(boxAround(placed, placed), own);
     layout.strokes.push({ curve: straight(between(own, end, own.size / distance(own, end)), end), kind: 'route' });
   }
@@ -68,7 +100,9 @@ export const shortenHeading = (heading: string) => (heading.length > 6 ? `${head
 function listOwners({ tables = [], showsAllTables, marks }: ShownScene, { viewport }: SceneLayout) {
   if (viewport.isTerminal || showsAllTables !== true) return [];
   return marks.flatMap((node) =>
-    tables.filter(({ process }) => process === node.process).map((table) => ({ node, table })),
+    tables
+      .filter(({ process }) => process === node.process)
+      .map((table) => ({ node, table, label: node.note ? `${node.label} (${node.note})` : node.label })),
   );
 }
 
@@ -195,7 +229,11 @@ function listPlacements(problem: Problem, radius: number, rule: LeaderRule, slot
   const placements: Placement[] = [];
   for (const { x, y, box, turn: own } of slots) {
     const end = nearestPoint(box, node);
-    if (distance(end, node) > rule.maxLength || obstacles.some((other) => crosses(node, end, other))) continue;
+    if (
+      (end.x - node.x) ** 2 + (end.y - node.y) ** 2 > rule.maxLength ** 2 ||
+      obstacles.some((other) => crosses(node, end, other))
+    )
+      continue;
     const cost = (x - node.x) ** 2 + (y - node.y) ** 2;
     placements.push({ x, y, box, turn: own + Math.round(turn - own), node, end, cost, previous: undefined });
   }

@@ -103,6 +103,8 @@ export interface PlacedGridCell extends Box {
 export interface PlacedTable extends Point {
   readonly table: SceneTable;
   readonly label: string;
+  /** It stands below the ring, without a line to its node. */
+  readonly isBelow?: boolean;
   /** The size of its font, as a share of that of a label. */
   readonly scale: number;
   readonly columnWidths: readonly number[];

@@ -95,9 +95,10 @@ export function cellPath(kind: SceneCell['kind'], at: Point, side: number): stri
 
 const MIDDLE = { x: 10, y: 10 };
 
+/** The symbols of a graph cannot be read without it, so it is exported with that picture. */
 export function Legend({ scene }: { readonly scene: Scene }) {
   return (
-    <ul className="legend">
+    <ul className={scene.form === 'graph' ? 'legend exported' : 'legend'}>
       {[...buildLegend(scene), { word: 'message', text: '•' }].map((sign) => (
         <li key={sign.word}>
           <svg

@@ -39,7 +39,10 @@ export function layOutView(page: PageState, frame: ZoomState): PictureView {
   const hasTables = scene.showsAllTables === true && lesson === null && page.explanation === null;
   // Tables around a ring need a picture that is 54 units high.
   const limit = hasTables ? Math.min(height / 54, isFar ? 15 : 11.5) : isFar ? 15 : scene.marks.length <= 48 ? 11.5 : 9;
-  const unit = Math.max(7.6, Math.min(limit, Math.min(width, 1.15 * height) / letters));
+  const unit = Math.max(
+    hasTables ? MIN_UNIT_FOR_TABLES : 7.6,
+    Math.min(limit, Math.min(width, 1.15 * height) / letters),
+  );
   const marks = scene.marks.map((node) =>
     findChoice(page, node.process) === undefined ? node : { ...node, weight: 3, least: 1.5 },
   );
@@ -49,8 +52,7 @@ export function layOutView(page: PageState, frame: ZoomState): PictureView {
     isTerminal: false,
     widthOf: ({ length }: string) => length,
   };
-  const showsAllTables = hasTables && unit >= MIN_UNIT_FOR_TABLES;
-  const whole = { ...scene, marks, showsAllTables };
+  const whole = { ...scene, marks, showsAllTables: hasTables };
   // Outside a lesson the user clicks on nodes, so they always stay.
   const layout = arrangeScene(lesson === null ? whole : simplifyIfLow(whole, viewport), viewport, scale);
   if (lesson !== null && scene.grid !== undefined) writeKey(page, layout);

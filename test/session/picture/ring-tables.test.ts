@@ -54,12 +54,19 @@ it('a table is inside the picture and outside the ring, and covers no other tabl
   );
 });
 
-it('if not all tables fit, those with a marked row stay', () => {
-  const { tables } = arrangeRing(
+it.each([
+  [76, 52],
+  [43, 50],
+])('tables that do not fit around a ring in %i × %i stand below it, also one with a marked row', (width, height) => {
+  const { tables, nodes } = arrangeRing(
     6,
     times(16, (i) => 4 * i),
-    LAPTOP,
-    20,
+    { ...LAPTOP, width, height },
+    56,
   );
-  expect(tables.map(({ table }) => table.process)).toEqual([20]);
+  expect(tables.length).toBeGreaterThan(2);
+  expect(tables.map(({ table }) => table.process)).toContain(56);
+  expect(Math.min(...tables.map((table) => boxAround(table, table).top))).toBeGreaterThan(
+    Math.max(...nodes.map(({ y }) => y)),
+  );
 });

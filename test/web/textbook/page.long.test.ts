@@ -37,11 +37,20 @@ describe.skipIf(executablePath === undefined)('a textbook exercise', () => {
     await page.getByRole('heading', { name: /^Node 28 .* finger 4, node 4/ }).waitFor();
   });
 
-  it('gives a scenario that the command runs, and an SVG with its styles, also on a phone', async () => {
+  it('has all finger tables on a phone and on a small laptop', async () => {
+    const page = await open('textbook.html', { viewport: { width: 390, height: 844 } });
+    await page.locator('.node-table').nth(8).waitFor();
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.locator('#picture:not([width="390"]) .node-table').nth(8).waitFor();
+  });
+
+  it('gives a scenario that the command runs, and an SVG with its styles and legend, also on a phone', async () => {
     const page = await open('textbook.html?exercise=tree', { viewport: { width: 390, height: 844 } });
     await answer(page, 'The query reaches 12 nodes.');
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
-    expect(await save(page, 'Save as SVG', join(folder, 'a.svg'))).toMatch(/^<svg.*--accent:/s);
+    expect(await save(page, 'Save as SVG', join(folder, 'a.svg'))).toMatch(
+      /^<svg.*--accent:.*<text[^>]*>reached \(TTL left\)</s,
+    );
     await save(page, 'Save the scenario', join(folder, 'a.yaml'));
     const { code, out } = await sim(['a.yaml'], { systems, env: { INIT_CWD: folder } });
     expect([code, out]).toEqual([0, expect.stringMatching(/superpeers reached: 12\b/)]);
