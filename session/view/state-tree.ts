@@ -18,6 +18,8 @@ export interface TreeLine {
 export interface TreeOptions {
   /** Paths that the user has opened or closed. By default only the first level is open. */
   readonly toggled: readonly string[];
+  /** The tables of the first level come first, and are open by default. */
+  readonly opensTables?: boolean;
   /** What to compare with; undefined for nothing. */
   readonly before: unknown;
 }
@@ -31,17 +33,20 @@ const MAX_CHILDREN = 200;
 export function treeLines(value: unknown, options: TreeOptions): readonly TreeLine[] {
   const lines: TreeLine[] = [];
   const compares = options.before !== undefined;
+  const isOpenTable = (node: unknown) => options.opensTables === true && tabulate(node) !== null;
   const visit = (name: string, path: string, node: unknown, before: unknown, depth: number, row?: TextRow): void => {
     const parts = listChildren(node);
     const changed = compares && !sameValue(node, before);
-    const isShut = options.toggled.includes(path) ? depth < 0 : depth >= 0;
+    const isShut = options.toggled.includes(path) === (depth < 0 || (depth === 0 && isOpenTable(node)));
     const branch = parts === null || parts.length === 0 ? null : isShut ? 'shut' : 'open';
     if (depth >= 0) lines.push({ depth, path, name, value: summarize(node), ...row, branch, changed });
     if (branch !== 'open' && depth >= 0) return;
     const [heading, ...rows] = depth < 0 ? [] : alignTable(tabulate(node));
     if (heading !== undefined)
       lines.push({ depth: depth + 1, path: `${path}.#`, ...heading, branch: null, changed: false, isHeading: true });
-    parts?.slice(0, MAX_CHILDREN).forEach(([key, part], index) => {
+    const sorted =
+      depth < 0 ? parts?.toSorted(([, a], [, b]) => Number(isOpenTable(b)) - Number(isOpenTable(a))) : parts;
+    sorted?.slice(0, MAX_CHILDREN).forEach(([key, part], index) => {
       visit(key, path === '' ? key : `${path}.${key}`, part, findChild(before, key), depth + 1, rows[index]);
     });
     if (parts !== null && parts.length > MAX_CHILDREN) {

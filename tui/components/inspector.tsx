@@ -1,6 +1,6 @@
 /** The selected node: what its last event changed, its state, its timers, and what it waits for. */
 
-import { changesBetween, treeLines } from '../../session/view/state-tree.ts';
+import { changesBetween, listChildren, tabulate, treeLines } from '../../session/view/state-tree.ts';
 import { type ProcessDetails, shortDuration, type ViewModel } from '../../session/view/view-model.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf, type Ui } from '../model/ui.ts';
@@ -72,9 +72,11 @@ export function pathAtCursor(ui: Ui, view: ViewModel): string | null {
 }
 
 function inspectorRows(ui: Ui, view: ViewModel, inspected: ProcessDetails): readonly InspectorRow[] {
+  const [step, state] = [lastStepRows(ui, view, inspected), stateRows(ui, inspected)];
+  // The changes of a database would push its tables off the screen.
+  const isDatabase = (listChildren(inspected.state) ?? []).filter(([, part]) => tabulate(part) !== null).length > 2;
   return [
-    ...lastStepRows(ui, view, inspected),
-    ...stateRows(ui, inspected),
+    ...(isDatabase ? [...state, ...step] : [...step, ...state]),
     ...timerRows(inspected),
     ...waitRows(view, inspected),
   ];
@@ -115,7 +117,7 @@ function stateRows(ui: Ui, { state, lastStep, incarnation, peer, host }: Process
     ...(incarnation > 1 ? [`started ${incarnation} times`] : []),
     ...(host === peer.name ? [] : [`on ${host}`]),
   ];
-  const lines = treeLines(state, { toggled: ui.toggled, before: lastStep?.before });
+  const lines = treeLines(state, { toggled: ui.toggled, before: lastStep?.before, opensTables: true });
   return [
     row(['State', ACCENT], [`  ${facts.join(', ')}`, FAINT]),
     ...lines.map((line): InspectorRow => {

@@ -85,12 +85,12 @@ function verdictSpans({
 
 function measureSpans({ unit, distribution: { mean, p50, p99 } }: MeasureReport): Spans {
   return [
-    [pad(valueText(mean, unit), VALUE_WIDTH, 'right'), STRONG],
-    [' mean ', FAINT],
+    ['mean ', MUTED],
+    [valueText(mean, unit), STRONG],
+    ['  p50 ', MUTED],
     [valueText(p50, unit), PLAIN],
-    [' p50 ', FAINT],
+    ['  p99 ', MUTED],
     [valueText(p99, unit), PLAIN],
-    [' p99', FAINT],
   ];
 }
 
