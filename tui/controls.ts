@@ -23,6 +23,7 @@ export interface ControlsOptions extends SessionOptions {
   readonly size: Size;
   readonly colours: Colours;
   readonly large: boolean;
+  readonly ascii?: boolean | undefined;
   readonly main: PanelName;
   readonly introduces?: boolean;
   /** Whether the keys come from a script. */
@@ -108,7 +109,7 @@ export class Controls {
 
   get theme(): Theme {
     const { colours, large } = this.screen;
-    return getTheme(colours, large);
+    return getTheme(colours, large, this.options.ascii);
   }
 
   /** A key was pressed. @param key its name or character. */

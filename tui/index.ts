@@ -44,6 +44,8 @@ export interface DashboardFlags {
   readonly large?: boolean | undefined;
   /** `--light`: for terminals with a light background. */
   readonly light?: boolean | undefined;
+  /** `--ascii`: for terminals and fonts without Unicode. */
+  readonly ascii?: boolean | undefined;
   /** `--keys`: the file's name, and what is in it. */
   readonly script?: { readonly file: string; readonly text: string } | undefined;
 }
@@ -202,6 +204,7 @@ function screenOptions(options: Omit<DashboardOptions, 'terminal' | 'colour'>, s
     ...options,
     ...settings,
     large: options.flags.large ?? false,
+    ascii: options.flags.ascii,
     warns: settings.steps === null,
     isScripted: settings.steps !== null,
   };

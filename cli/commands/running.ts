@@ -76,6 +76,7 @@ export const runCommand = (add: AddCommand) =>
     .option(...PAUSED)
     .option(...AT)
     .option(...VIEW)
+    .option('--ascii', 'dashboard: draw with ASCII characters only')
     .option('--large', 'dashboard: projector mode, with high contrast and only the topology view')
     .option('--light', 'dashboard: colours for a light background')
     .addOption(keys())
@@ -124,6 +125,7 @@ Exit codes: 0 the run matches the recording, 2 the file is not a complete record
     .option(...PAUSED)
     .option(...AT)
     .option(...VIEW)
+    .option('--ascii', 'dashboard: draw with ASCII characters only')
     .option('--large', 'dashboard: projector mode, with high contrast and only the topology view')
     .addOption(keys())
     .option(...NO_COLOR);

@@ -48,7 +48,7 @@ interface DashboardRun extends Pick<DashboardOptions, 'plan' | 'scenario' | 'edi
 export async function showDashboard({ origin, replay, ...shown }: DashboardRun, options: RunOptions, shell: Shell) {
   const { dashboard, DashboardError } = await import('../../tui/index.ts');
   const { dashboardFiles } = await import('./files.ts');
-  const { speed, paused, at, view, large, light, keys, record } = options;
+  const { speed, paused, at, view, large, light, ascii, keys, record } = options;
   const { env } = shell;
   const { file } = origin.scenario;
   const script = keys === undefined ? undefined : { file: keys, text: readText(keys, env) };
@@ -62,7 +62,7 @@ export async function showDashboard({ origin, replay, ...shown }: DashboardRun, 
   try {
     const result = await dashboard({
       ...shown,
-      flags: { speed, paused, at, view, large, light, script },
+      flags: { speed, paused, at, view, large, light, ascii, script },
       recordings,
       save,
       cast: cast === null ? undefined : (line) => cast.writeLine(line),

@@ -2,6 +2,7 @@
  * A rectangle of cells that pictures and panels draw on. Everything is cut at the edges, and a wide
  * character takes two cells. So no row is ever wider than the surface.
  */
+import { toAscii } from './ascii.ts';
 import { PLAIN, type Span, type Style } from './style.ts';
 import type { Theme } from './theme.ts';
 import { clip, printable, splitGraphemes, widthOf } from './width.ts';
@@ -133,7 +134,7 @@ export class Surface {
       current = style;
       text += this.characters[i];
     }
-    return text + theme.change(current, null);
+    return (theme.ascii ? toAscii(text) : text) + theme.change(current, null);
   }
 
   /** The columns of a row, without the invisible ones at its end. */

@@ -11,6 +11,8 @@ export interface Theme {
   readonly colours: Colours;
   /** For projectors: more contrast, and no faint text. */
   readonly large: boolean;
+  /** Symbols and lines are drawn with ASCII characters. */
+  readonly ascii: boolean;
   /**
    * The escape sequences that lead from one style to the next; '' if they look the same. Null is
    * what the terminal has before and after a text.
@@ -64,14 +66,14 @@ const PALETTES: Readonly<Record<Colours, Readonly<Record<Tone, string>> | null>>
 const themes = new Map<string, Theme>();
 
 /** The same theme is the same object. */
-export function getTheme(colours: Colours, large = false): Theme {
-  const key = `${colours} ${large}`;
-  const theme = themes.get(key) ?? newTheme(colours, large);
+export function getTheme(colours: Colours, large = false, ascii = false): Theme {
+  const key = `${colours} ${large} ${ascii}`;
+  const theme = themes.get(key) ?? newTheme(colours, large, ascii);
   themes.set(key, theme);
   return theme;
 }
 
-function newTheme(colours: Colours, large: boolean): Theme {
+function newTheme(colours: Colours, large: boolean, ascii: boolean): Theme {
   const known = new Map<Style | null, Map<Style | null, string>>();
   const change = (from: Style | null, to: Style | null) => {
     const next = known.get(from) ?? new Map<Style | null, string>();
@@ -82,7 +84,7 @@ function newTheme(colours: Colours, large: boolean): Theme {
     next.set(to, found);
     return found;
   };
-  return { colours, large, change };
+  return { colours, large, ascii, change };
 }
 
 /** A style is switched on and off by these. */

@@ -1,0 +1,35 @@
+/** For terminals and fonts without Unicode: an ASCII character for each symbol. Names keep their letters. */
+const SYMBOLS = {
+  '-': '─┄–−▱▃▄',
+  '=': '━═▅▆',
+  '|': '│┊‖▮',
+  '#': '┃┏┓┗┛┣┫┳┻╋■▰▇█',
+  '+': '┌┐└┘├┤┬┴┼╭╮╯╰╒╕╘╛╞╡╤╧╪▪†',
+  '.': '·┈╌∘◌',
+  ':': '╎',
+  '>': '→▶▷▸▹»›≥',
+  '<': '←◀◁◃«≤⌫',
+  '^': '↑▲△▴⇧Δ',
+  v: '↓▼▽▾▿✓',
+  '*': '◆◇•',
+  '@': '◉◈',
+  o: '●',
+  O: '○◍',
+  P: '◐',
+  '%': '◑◔◕',
+  x: '×✕',
+  X: '✗',
+  '/': '▒⊘',
+  '~': '…',
+  _: '▁▂',
+  '!': '⚑',
+  "'": '’',
+  $: '⏎',
+};
+
+const BY_SYMBOL = new Map(Object.entries(SYMBOLS).flatMap(([ascii, all]) => [...all].map((symbol) => [symbol, ascii])));
+
+/** The text keeps its width. */
+export function toAscii(text: string): string {
+  return text.replace(/[\u2800-\u28ff]/g, '.').replace(/[\u0080-\u27ff]/g, (symbol) => BY_SYMBOL.get(symbol) ?? symbol);
+}
