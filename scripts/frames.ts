@@ -20,10 +20,10 @@ interface Frame {
 /** By the name of their marker: `<!-- frame:chord -->`. */
 const FRAMES: Readonly<Record<string, Frame>> = {
   chord: { scenario: 'scenarios/chord-churn.yaml', at: '2m30s', keys: 'n\n', columns: 100, rows: 28 },
-  supernode: { scenario: 'scenarios/supernode-search.yaml', at: '10260ms', keys: '', columns: 110, rows: 26 },
-  superpeer: { scenario: 'scenarios/superpeer-crash.yaml', at: '1m1s', keys: '', columns: 110, rows: 30 },
-  news: { scenario: 'scenarios/news-day.yaml', at: '5m', keys: '', columns: 110, rows: 30 },
-  gossip: { scenario: 'scenarios/gossip-spread.yaml', at: '2m', keys: '', columns: 110, rows: 34 },
+  supernode: { scenario: 'scenarios/supernode-search.yaml', at: '10260ms', keys: '', columns: 80, rows: 24 },
+  superpeer: { scenario: 'scenarios/superpeer-crash.yaml', at: '1m1s', keys: '', columns: 80, rows: 24 },
+  news: { scenario: 'scenarios/originals/news.yaml', at: '7680ms', keys: '', columns: 80, rows: 24 },
+  gossip: { scenario: 'scenarios/originals/gossip.yaml', at: '97455ms', keys: 'escape\n', columns: 80, rows: 24 },
 };
 
 const changed: string[] = [];

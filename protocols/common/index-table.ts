@@ -8,14 +8,23 @@ type Index = NonNullable<Scene['indexes']>[number];
 type Row = Index['rows'][number];
 
 /** No screen has room for more. */
-const [MAX_INDEXES, MAX_ROWS] = [6, 40];
+const [MAX_INDEXES, MAX_ROWS] = [16, 40];
 /** An entry is shown as new for this long after its node has registered. */
 const NEW_FOR_US = 2 * SECOND;
 const ORDER: readonly Row['state'][] = ['sought', 'stale', 'new', 'valid'];
 
-/** The processes whose index is shown: the selected one, those of the followed request, and others. */
-export function chooseIndexes(all: readonly Address[], { selected, named }: Pick<SceneFocus, 'selected' | 'named'>) {
-  const first = [selected ?? -1, ...named].filter((address) => all.includes(address));
+/**
+ * The processes whose index is shown: the selected one, the first of the followed request, those
+ * that know the sought file, and others.
+ */
+export function chooseIndexes(
+  all: readonly Address[],
+  { selected, named }: Pick<SceneFocus, 'selected' | 'named'>,
+  knowsSought: (address: Address) => boolean,
+) {
+  const asked = [...named].filter((address) => all.includes(address) && address !== selected);
+  const knowing = [...new Set([...asked, ...all])].filter(knowsSought);
+  const first = [...all.filter((address) => address === selected), ...asked.slice(0, 1), ...knowing, ...asked];
   return [...new Set([...first, ...all])].slice(0, MAX_INDEXES);
 }
 
@@ -42,5 +51,6 @@ export function tabulateIndex<I extends Item>(
   );
   const rank = ({ file, state }: Row) => (file === sought ? 0 : ORDER.indexOf(state));
   rows.sort((a, b) => rank(a) - rank(b) || Number(a.file > b.file) - Number(a.file < b.file));
-  return { process, size: rows.length, rows: rows.slice(0, MAX_ROWS) };
+  const isLacking = sought !== null && sought !== '' && rows[0]?.file !== sought;
+  return { process, size: rows.length, rows: rows.slice(0, MAX_ROWS), ...(isLacking && { lacks: sought }) };
 }

@@ -3,7 +3,7 @@ import type { Address, OperationRecord, SceneTable, Simulation } from '../../sim
 import type { HiddenPart } from '../../sim/recording/recording.ts';
 import { plainText, toneOf } from '../picture/legend.ts';
 import type { ShownNode, ShownScene } from '../picture/scene.ts';
-import { completeGrid, completeMessages } from '../picture/scene-parts.ts';
+import { completeBoxes, completeGrid, completeMessages } from '../picture/scene-parts.ts';
 import type { ViewModel } from '../view/view-model.ts';
 
 /** @param viewer the process from whose point of view the stop is shown. */
@@ -55,6 +55,7 @@ function withoutRoute(scene: ShownScene, followed: OperationRecord | null): Show
     ...scene,
     marks: scene.marks.map(plain),
     arrows: [],
+    steps: [],
     messages: [],
     now: issuer === null ? [] : scene.now,
     nowParts: undefined,
@@ -65,7 +66,8 @@ function withoutRoute(scene: ShownScene, followed: OperationRecord | null): Show
 }
 
 /** Null if the system has no such scene. */
-function sceneSeenBy(viewer: Address, { plan, world }: Simulation): ShownScene | null {
+function sceneSeenBy(viewer: Address, simulation: Simulation): ShownScene | null {
+  const { plan, world } = simulation;
   const scene = plan.system.seenBy?.(world, viewer);
   if (scene === undefined) return null;
   const nodes = scene.marks.map((given): ShownNode => {
@@ -76,6 +78,7 @@ function sceneSeenBy(viewer: Address, { plan, world }: Simulation): ShownScene |
   const parts = {
     grid: scene.grid && completeGrid(scene.grid, nodes, world),
     messages: completeMessages(scene, world),
+    boxes: completeBoxes(scene, simulation),
   };
-  return { ...scene, ...parts, marks: nodes, arrows: [], stepsBack: false, now, detail };
+  return { ...scene, ...parts, marks: nodes, arrows: [], steps: undefined, stepsBack: false, now, detail };
 }

@@ -1,7 +1,6 @@
 /** The forms of a scene (circle, columns, plot), and where each one places the nodes. */
 import type { Arrow } from '../../sim/index.ts';
 import { clipText } from './legend.ts';
-import { measureNodes, placeBlock, tiers } from './rows.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
 import { along, between, distance, heading, type Point, type SceneLayout, straight } from './scene-layout.ts';
 
@@ -126,7 +125,6 @@ export function columns(scene: ShownScene, layout: SceneLayout): readonly Arrow[
   const { width, height, isTerminal } = layout.viewport;
   const count = nodes.reduce((limit, { at }) => Math.max(limit, at + 1), axis.length);
   const each = width / count;
-  if (isTerminal && axis.length > 0 && each < measureNodes(nodes, layout) + 6) return tiers(scene, layout);
   for (const { label, at } of axis)
     layout.write({ words: clipText([[label, 'quiet']], each + 2), x: each * (at + 0.5), y: 3, align: 0.5 });
   for (let column = 0; column < count; column++) {
@@ -153,6 +151,25 @@ export function columns(scene: ShownScene, layout: SceneLayout): readonly Arrow[
     return isFree(below) || !isFree(above) ? below : above;
   };
   return arrows;
+}
+
+/** A row for each node, or a block of dots if they are too many. */
+export function placeBlock(nodes: readonly ShownNode[], corner: Point, size: Point, layout: SceneLayout): void {
+  const isList = nodes.length * 2 <= size.y;
+  const space = Math.max(
+    0.1,
+    isList ? size.y / nodes.length : Math.min(2, Math.sqrt(Math.abs(size.x * size.y) / nodes.length) * 0.9),
+  );
+  const rows = Math.max(1, Math.floor(size.y / space + 1e-9));
+  for (const [index, node] of nodes.entries()) {
+    const at = { x: corner.x + Math.floor(index / rows) * space, y: corner.y + ((index % rows) + 0.5) * space };
+    layout.put(
+      isList || node.weight >= 2 || !layout.viewport.isTerminal ? node : { ...node, label: '' },
+      at,
+      RIGHT,
+      space,
+    );
+  }
 }
 
 export function plot({ marks: nodes, axis = [], arrows }: ShownScene, layout: SceneLayout): readonly Arrow[] {

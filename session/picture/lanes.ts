@@ -1,14 +1,14 @@
 /** The form `lanes`: heads side by side, each with its members, and their messages as rows. */
 import type { Address, Arrow } from '../../sim/index.ts';
+import { placeBlock } from './forms.ts';
 import { clipText } from './legend.ts';
 import { isBlocked } from './partitions.ts';
-import { countRows, measureNodes, placeBlock, placeInRows } from './rows.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
-import { between, heading, type Point, type SceneLayout, straight } from './scene-layout.ts';
+import { heading, type Point, type SceneLayout, straight } from './scene-layout.ts';
 
 const MAX_ROW_HEIGHT = 7;
 
-const [UP, RIGHT, DOWN] = [0, 0.25, 0.5].map(heading);
+const [UP, RIGHT] = [0, 0.25].map(heading);
 
 /**
  * From the top: the members of each lane, its head, the messages between heads, and what each head
@@ -18,14 +18,10 @@ export function lanes(scene: ShownScene, layout: SceneLayout): readonly Arrow[] 
   const { marks: nodes, arrows } = scene;
   const heads = nodes.filter(({ shape }) => shape === 'square');
   const members = heads.map((head) => nodes.filter((node) => node.at === head.at && node !== head));
-  const { firstY, rowHeight, rows } = (layout.viewport.isTerminal ? placeGridLanes : placeLanes)(
-    heads,
-    members,
-    layout,
-  );
+  const { firstY, rowHeight, rows } = placeLanes(heads, members, layout);
   layout.bend = (a, b) => {
     if (a.y === b.y) return { x: (a.x + b.x) / 2, y: a.y + 6 };
-    return layout.viewport.isTerminal ? between(a, b, 0.5) : { x: Math.min(a.x, b.x), y: Math.min(a.y, b.y) };
+    return { x: Math.min(a.x, b.x), y: Math.min(a.y, b.y) };
   };
   const isAcross = ({ from, to }: Arrow) => [from, to].every((end) => layout.findNode(end)?.node.shape === 'square');
   const across = arrows.filter(isAcross);
@@ -80,36 +76,6 @@ function placeLanes(heads: readonly ShownNode[], members: Members, layout: Scene
       { width: isWide ? each : each - 1, pitch, align: isWide ? 0.5 : 0 },
       layout,
     );
-  });
-  return { firstY, rowHeight, rows };
-}
-
-/** In a terminal, each head is in the middle of its lane, and the lanes fill the height. */
-function placeGridLanes(heads: readonly ShownNode[], members: Members, layout: SceneLayout): MessageRows {
-  const { width, height } = layout.viewport;
-  const each = width / heads.length;
-  const needed = Math.max(0, ...members.map((own) => countRows(own, each - 1, layout)));
-  const held = Math.min(Math.floor(height / 6), Math.max(0, ...heads.map(({ lines = [] }) => lines.length)));
-  const free = Math.floor(height / 2) - held;
-  const top = 2 * Math.min(2 * needed, Math.floor(free * 0.36));
-  const headY = top + (needed === 0 ? 1 : free >= 16 ? 5 : 3);
-  const isNarrow = each < 2 * measureNodes(heads, layout);
-  // If the height allows it, the labels of the heads and the first message have a row each.
-  const firstY = headY + (2 * free - headY >= 19 ? 6 : isNarrow || free >= 16 ? 4 : 2);
-  const rowHeight = 2 * free - firstY >= 13 ? 4 : 2;
-  const rows = Math.max(1, Math.min(4, Math.floor((2 * free - firstY - 1) / rowHeight) + 1));
-  heads.forEach((head, lane) => {
-    const { x } = layout.snap({ x: each * (lane + 0.5), y: 0 });
-    placeInRows(members[lane], { x: each * lane + 0.5, y: 0, width: Math.max(0.1, each - 1), height: top }, layout);
-    const isOptional = each < measureNodes(heads, layout) && head.weight < 3;
-    layout.put(
-      { ...head, lines: [], weight: isOptional ? 1 : head.weight },
-      { x, y: headY },
-      isNarrow ? DOWN : RIGHT,
-      Math.max(1, each),
-    );
-    layout.strokes.push({ curve: straight({ x, y: headY }, { x, y: 2 * free - 1 }), kind: 'normal' });
-    writeLines(head, { x, y: 2 * free + 1 }, { width: each - 1, pitch: 2, align: 0.5 }, layout);
   });
   return { firstY, rowHeight, rows };
 }

@@ -4,10 +4,12 @@ import {
   counted,
   liveProcesses,
   type Scene,
+  type SceneBox,
   type SceneGrid,
   type SceneGridRow,
   type SceneMessage,
   type SceneNode,
+  type SceneTimer,
   type SceneTone,
   type Simulation,
   type World,
@@ -27,6 +29,10 @@ export interface ShownGrid extends SceneGrid {
 export interface ShownMessage extends SceneMessage {
   readonly from: Address;
   readonly to: Address;
+}
+
+export interface ShownBox extends SceneBox {
+  readonly timers?: readonly (SceneTimer & { readonly timeLeft?: number | undefined })[];
 }
 
 /** A partition of the network. Processes on no side are not affected. */
@@ -77,6 +83,26 @@ export function findTimeLeft({ timer, process }: SceneNode, simulation: Simulati
   const span = !('kind' in timer) ? timer : process === undefined ? null : simulation.timerSpan(process, timer.kind);
   if (span === null || simulation.nowUs > span.endUs) return undefined;
   return Math.min(1, (span.endUs - simulation.nowUs) / Math.max(1, span.endUs - span.startUs));
+}
+
+export function completeBoxes(scene: Scene, simulation: Simulation): readonly ShownBox[] | undefined {
+  return (scene.boxes ?? listDefaultBoxes(scene))?.map((box) => {
+    const { process, timers = [] } = box;
+    const withTimeLeft = (timer: SceneTimer) => ({
+      ...timer,
+      timeLeft: findTimeLeft({ process, timer, at: 0 }, simulation),
+    });
+    return { ...box, timers: timers.map(withTimeLeft) };
+  });
+}
+
+/** A box for each server. A grid, a list or labels on all messages leave no room for boxes. */
+export function listDefaultBoxes({ form, marks, grid, list, messages }: Scene): readonly SceneBox[] | undefined {
+  if ((grid ?? list ?? messages) !== undefined || !['circle', 'lanes', 'columns'].includes(form)) return undefined;
+  const isServer = ({ shape, out = 1 }: SceneNode) =>
+    form === 'circle' ? shape === 'hub' && out < 1 : shape === 'square' || (shape === 'hub' && form === 'columns');
+  const boxes = marks.filter(isServer).flatMap(({ process }) => (process === undefined ? [] : { process }));
+  return boxes.length === 0 ? undefined : boxes;
 }
 
 export function completeMessages({ messages = [] }: Scene, world: World): readonly ShownMessage[] {

@@ -18,14 +18,17 @@ import type { Texts } from '../view/texts.ts';
 import { buildDefaultScene, type LastStep } from './default-scene.ts';
 import { clipText, plainText, toneOf } from './legend.ts';
 import {
+  completeBoxes,
   completeGrid,
   completeMessages,
   findTimeLeft,
   listCuts,
+  type ShownBox,
   type ShownCut,
   type ShownGrid,
   type ShownMessage,
 } from './scene-parts.ts';
+import { completeSteps, listSteps, type ShownStep } from './steps.ts';
 
 export type { ShownCut, ShownGrid, ShownGridRow, ShownMessage } from './scene-parts.ts';
 
@@ -51,6 +54,9 @@ export interface ShownNode extends SceneNode {
 export interface ShownScene extends Scene {
   readonly marks: readonly ShownNode[];
   readonly arrows: readonly Arrow[];
+  readonly steps?: readonly ShownStep[] | undefined;
+  /** Undefined if the dashboard does not draw the scene with boxes. */
+  readonly boxes?: readonly ShownBox[] | undefined;
   readonly grid?: ShownGrid | undefined;
   readonly messages?: readonly ShownMessage[];
   readonly cuts?: readonly ShownCut[];
@@ -79,19 +85,32 @@ export interface SceneOptions extends Pick<SceneFocus, 'selected' | 'followed' |
 }
 
 const MAX_NODES_WITH_STATUS_NOTE = 12;
+/** In a network of up to this many processes, a crashed one stays in the picture. */
+const MAX_NODES_KEEPING_CRASHED = 40;
 
 export function buildScene(simulation: Simulation, options: SceneOptions, texts: Texts): ShownScene {
   const { world, plan, judged } = simulation;
   const { selected, followed, explained, recentUs, arrowsForUs = Infinity } = options;
   const isWrong = followed?.judgement != null && plan.system.judge.verdicts[followed.judgement.verdict]?.good !== true;
   const sent = toArrows(options.trace, isWrong, (message) => texts.message(message));
+  const steps = listSteps(options.trace, followed, simulation, texts);
   const route = new Set(followed === null ? [] : [followed.issuer, ...sent.flatMap(({ from, to }) => [from, to])]);
   const first = new Set([...(explained ?? []), ...(selected === null ? [] : [selected])]);
   const named = new Set([...first, ...route].filter((address) => address < world.size));
-  const isShown = ({ address, stoppedAtUs }: ProcessView) =>
-    world.alive(address) || named.has(address) || (stoppedAtUs !== null && world.nowUs - stoppedAtUs < recentUs);
+  const isShown = ({ address, status, stoppedAtUs }: ProcessView) =>
+    (status === 'down' && world.size <= MAX_NODES_KEEPING_CRASHED) ||
+    world.alive(address) ||
+    named.has(address) ||
+    (stoppedAtUs !== null && world.nowUs - stoppedAtUs < recentUs);
   const shown = Array.from({ length: world.size }, (_, address) => world.process(address)).filter(isShown);
-  const focus = { ...options, selected: named.has(selected ?? -1) ? selected : null, arrows: sent, named, shown };
+  const focus = {
+    ...options,
+    selected: named.has(selected ?? -1) ? selected : null,
+    arrows: sent,
+    steps,
+    named,
+    shown,
+  };
   const scene = plan.system.scene?.(world, judged, focus) ?? buildDefaultScene(simulation, focus, options, texts);
   const sentence = followed === null || scene.now !== undefined ? null : describeOperation(followed, isWrong, texts);
   const {
@@ -107,12 +126,17 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
   const isInSentence = now.some((words) => typeof words !== 'string' && words[1] === 'followed');
   const issuer = isInSentence ? followed?.issuer : undefined;
   const active = new Set([issuer, ...arrows.flatMap(({ from, to }) => [from, to])]);
-  const hasRow = new Set(scene.grid?.rows.map(({ process }) => process));
+  const boxes = completeBoxes(scene, simulation);
+  const hasPlace = new Set([
+    ...(scene.grid?.rows.map(({ process }) => process) ?? []),
+    ...(boxes?.flatMap(({ process, parts = [] }) => [process, ...parts]) ?? []),
+  ]);
   const saysStatus = scene.marks.length <= MAX_NODES_WITH_STATUS_NOTE && !['ring', 'matrix'].includes(scene.form);
   const nodes = scene.marks.flatMap((given): ShownNode[] => {
     const { process: address = -1, isNamed = false } = given;
     const process = address < 0 ? null : world.process(address);
-    const isKept = isNamed || hasRow.has(address) || given.state === 'stale' || (isGraph && given.beside === undefined);
+    const isKept =
+      isNamed || hasPlace.has(address) || given.state === 'stale' || (isGraph && given.beside === undefined);
     if (process !== null && !isShown(process) && !isKept) return [];
     const node = withDefaults(given, process);
     // A scene may leave out a label to save room, but the reader of an explanation must find its processes.
@@ -127,6 +151,8 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
     ...scene,
     marks: nodes,
     arrows,
+    steps: completeSteps(scene, steps, allArrows),
+    boxes,
     grid: scene.grid && completeGrid(scene.grid, nodes, world),
     messages: completeMessages(scene, world),
     cuts: listCuts(simulation),

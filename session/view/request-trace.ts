@@ -21,6 +21,10 @@ export interface TracedMessage {
   readonly sentAtUs?: number | undefined;
   /** It belongs to another request, but the answer came from it. */
   readonly isStray: boolean;
+  /** Why it was lost. */
+  readonly dropCause?: string;
+  /** Why its sender has stopped waiting for a reply, and in which event. */
+  readonly failure?: { readonly reason: string; readonly event: number };
 }
 
 const isMessage = ({ kind }: LogEntry) => kind === 'message' || kind === 'request' || kind === 'reply';
@@ -56,10 +60,14 @@ export function traceRequest(
     if (!isPart || message === null) return [];
     // A message is lost when it is sent, or when no process takes it.
     const sender = kind === 'loss' && events.get(sequence)?.step !== null ? sequence : cause;
-    return [
-      { from, to, message, kind: kind as TracedMessage['kind'], event, timeUs, sequence, isStray, ...origin(sender) },
-    ];
+    const traced = { from, to, message, kind: kind as TracedMessage['kind'], event, timeUs, sequence, isStray };
+    return [{ ...traced, ...origin(sender), ...(kind === 'loss' && { dropCause: entry.detail }) }];
   });
+  for (const { kind, process, peer, detail: reason, event } of own.values()) {
+    if (kind !== 'failure') continue;
+    const failed = arrived.findLastIndex((each) => each.from === process && each.to === peer && each.event <= event);
+    if (failed >= 0) arrived[failed] = { ...arrived[failed], failure: { reason, event } };
+  }
   const onTheWay = (record.endUs === null ? flying : [])
     .filter(({ cause, from }) => isOwn(cause, from))
     .map(({ from, to, message, transport, sequence, cause }): TracedMessage => {

@@ -13,11 +13,14 @@ export interface Scene {
   /**
    * - `circle`: `at` is the fraction of a turn, clockwise from the top.
    * - `ring`: the same, and the arc between two processes belongs to the second one.
-   * - `columns`: `at` is the index of a column. A narrow terminal shows named columns as rows.
+   * - `columns`: `at` is the index of a column.
    * - `lanes`: the same, with a square as the head of each. Messages get a row and a label.
    * - `matrix`: each node is a row of cells.
    * - `plot`: `at` goes from left to right, and `out` from the bottom to the top.
    * - `graph`: the links place the nodes, as a tree, a grid or by forces. `at` is not used.
+   *
+   * The dashboard draws the servers (squares and hubs) of columns, lanes and a circle with inner hubs
+   * as boxes, unless the scene has a `grid`, a `list` or `messages`.
    */
   readonly form: 'circle' | 'ring' | 'columns' | 'lanes' | 'matrix' | 'plot' | 'graph';
   readonly marks: readonly SceneNode[];
@@ -33,6 +36,12 @@ export interface Scene {
   readonly places?: ScenePlaces;
   /** Default: those of the focus. With `[]`, the picture follows no request. */
   readonly arrows?: readonly Arrow[];
+  /** The dashboard lists these below boxes and rings. Default: those of the focus. */
+  readonly steps?: readonly SceneStep[] | undefined;
+  /** What the boxes of the dashboard contain. Default: the index or the `lines` of each server. */
+  readonly boxes?: readonly SceneBox[] | undefined;
+  /** A named line that joins all boxes of a row: a multicast group, or the links of a full mesh. */
+  readonly bus?: { readonly name: string; readonly isMulticast?: boolean };
   /** The names of columns, or of the levels of a plot. */
   readonly axis?: readonly { readonly label: string; readonly at: number; readonly isFollowed?: boolean }[];
   /** What happens now, in one sentence. Default: the followed operation and its result. */
@@ -50,7 +59,7 @@ export interface Scene {
   readonly list?: readonly RichText[];
   readonly bars?: readonly { readonly label: string; readonly value: number; readonly text: string }[];
   readonly curve?: SceneCurve;
-  /** The dashboard shows these below the picture, in place of the `lines` of its nodes. */
+  /** The dashboard shows these in the boxes or below the picture, in place of the `lines` of its nodes. */
   readonly indexes?: readonly SceneIndex[];
   readonly tree?: SceneTree | undefined;
   /** The routing tables of processes. That of the selected one is shown in full. */
@@ -121,11 +130,41 @@ export type SceneTimer = { readonly word: string } & (
   | { readonly startUs: number; readonly endUs: number }
 );
 
+/** A server in the dashboard, with what it knows. */
+export interface SceneBox {
+  readonly process: Address;
+  /** For the form `columns`. Default: the `at` of its node. */
+  readonly column?: number;
+  /** In its frame. Default: the `note` of its node. */
+  readonly note?: string;
+  /** `aside` is a second column. If there is no room for all, the marked rows stay. */
+  readonly rows?: readonly { readonly words: RichText; readonly aside?: RichText; readonly isMarked?: boolean }[];
+  /** How many rows it has besides these. */
+  readonly more?: number;
+  /** Processes that are drawn inside it, such as replicas. */
+  readonly parts?: readonly Address[];
+  readonly timers?: readonly SceneTimer[];
+}
+
+/** A message of the followed request. Unlike in an `Arrow`, a reply is a step of its own. */
+export interface SceneStep extends Pick<Arrow, 'from' | 'to' | 'fate' | 'words'> {
+  /** Missing for an action without a message, whose `from` and `to` are the same. */
+  readonly message?: Kinded;
+  /** See `InFlight.sequence`. */
+  readonly sequence?: number;
+  readonly isReply?: boolean;
+  readonly isWrong?: boolean;
+  /** What came of it, such as "not in its index". Default: its fate. */
+  readonly result?: string | undefined;
+}
+
 /** The index of one process: which node has which file. */
 export interface SceneIndex {
   readonly process: Address;
   /** The number of its entries. `rows` may have only the most important ones. */
   readonly size: number;
+  /** The file of the followed request, if the index does not have it. */
+  readonly lacks?: string;
   readonly rows: readonly {
     readonly file: string;
     readonly node: string;
@@ -291,13 +330,14 @@ export interface SceneFocus<P extends ProtocolTypes = ProtocolTypes> {
   /** Whether the user chose the followed operation. */
   readonly isHeld: boolean;
   readonly arrows: readonly Arrow[];
+  readonly steps?: readonly SceneStep[];
   /** The most recently ended operations. */
   readonly answers: readonly OperationRecord<P>[];
   /** Processes that need a node: selected, on the path of the request, or in an explanation. */
   readonly named: ReadonlySet<Address>;
   /**
-   * These, and those that run or have just stopped. Nodes of others are omitted, unless they are
-   * `stale`.
+   * These, those that run or have just stopped, and in a small network all that have crashed. Nodes
+   * of others are omitted, unless they are `stale` or have a box.
    */
   readonly shown: readonly ProcessView<P>[];
 }

@@ -13,6 +13,8 @@ export interface PendingWork {
   readonly subject: Kinded;
   /** When it times out, arrives or fires. */
   readonly dueUs: number;
+  /** A request that waits for its connection, and so is not in flight yet. */
+  readonly isUnsent?: boolean;
 }
 
 /** In the order in which they began. */
@@ -30,6 +32,8 @@ export function listPendingWork<P extends ProtocolTypes>(
     if (isMessage(event)) return [{ kind: 'message', from: peer, to: target, subject, dueUs }];
     if (kind === TIMER) return [{ kind: 'timer', from: target, to: target, subject, dueUs }];
     const request = kind === TIMEOUT ? transport.requestsOf(target).find((each) => each.id === extra) : undefined;
-    return request === undefined ? [] : [{ kind: 'request', from: target, to: peer, subject: request.message, dueUs }];
+    if (request === undefined) return [];
+    const isUnsent = request.messages[0]?.status === 'waiting';
+    return [{ kind: 'request', from: target, to: peer, subject: request.message, dueUs, isUnsent }];
   });
 }

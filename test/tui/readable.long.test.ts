@@ -5,13 +5,15 @@ import { plainText } from '../../session/picture/legend.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { briefResult } from '../../tui/components/answers.tsx';
 import type { Ui } from '../../tui/model/ui.ts';
-import { arrangePicture } from '../../tui/picture/picture.ts';
+import { isDrawnWithBoxes } from '../../tui/picture/boxes/boxes.ts';
+import { arrangeBoxes, arrangePicture } from '../../tui/picture/picture.ts';
 import { arrangePanels } from '../../tui/screen/layout.ts';
 import type { Size } from '../../tui/screen/surface.ts';
 import { widthOf } from '../../tui/screen/width.ts';
 import { SHIPPED, scenariosFor } from '../support/shipped.ts';
 import { plainRows } from '../support/ui/frames.ts';
 import { MIDDLE, openScenario, SMALL } from '../support/ui/open-scenario.ts';
+import { listFlaws } from './picture/boxes/flaws.ts';
 
 const SCENARIOS = scenariosFor('readability');
 
@@ -38,6 +40,12 @@ function splitPanels(screen: readonly string[], ui: Ui, view: ViewModel) {
 
 /** Each text of the layout is on the screen, whole and in its place. So none covers another. */
 function expectWholeLabels(lines: readonly string[], size: Size, ui: Ui, view: ViewModel): void {
+  if (isDrawnWithBoxes(view.scene, size.columns)) {
+    const drawn = arrangeBoxes(view, ui, size);
+    expect(listFlaws(drawn), lines.join('\n')).toEqual([]);
+    checked.labels += drawn.board.areas.length;
+    return;
+  }
   for (const { words, x, y, align } of arrangePicture(view, ui, size).texts) {
     const text = plainText(words);
     const left = Math.round(x - align * text.length);

@@ -1,7 +1,9 @@
 /** The system's own picture. */
 
+import { countAnswers } from '../../session/view/statistics.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { counted } from '../../sim/base/format.ts';
+import { isDrawnWithBoxes } from '../picture/boxes/boxes.ts';
 import { toSpans } from '../picture/glyphs.ts';
 import { drawPicture } from '../picture/picture.ts';
 import { fitGroups } from '../screen/spans.ts';
@@ -15,16 +17,46 @@ export function Picture(props: PanelProps) {
   if (ui.figure !== null) return <Figure {...props} figure={ui.figure} />;
   const title = view.scene.form === 'ring' ? 'Ring' : 'Nodes';
   return (
-    <Panel {...props} name="picture" title={title} note={fitGroups(listFacts(view), size.columns - title.length - 3)}>
+    <Panel
+      {...props}
+      name="picture"
+      title={title}
+      note={fitGroups(listFacts(view, size.columns), size.columns - title.length - 3)}
+    >
       <Drawing surface={drawPicture(view, ui, size)} />
     </Panel>
   );
 }
 
-function listFacts({ scene: { form, facts = [] }, counts }: ViewModel): readonly (readonly Span[])[] {
+function listFacts(view: ViewModel, columns: number): readonly (readonly Span[])[] {
+  if (isDrawnWithBoxes(view.scene, columns)) return summarizeRun(view);
+  const {
+    scene: { form, facts = [] },
+    counts,
+  } = view;
   const traffic: Span[] = [[`${counted(counts.flying, 'message')} in flight`, MUTED]];
   if (form !== 'ring') return [[[`${counts.live} up`, MUTED]], traffic];
   const [first = [], ...others] = facts.filter(({ length }) => length > 0).map(toSpans);
-  const isWrong = (spans: readonly Span[]) => spans.some(([, style]) => style === BAD);
   return [first, ...others.filter(isWrong), ...others.filter((spans) => !isWrong(spans)), traffic];
+}
+
+const isWrong = (spans: readonly Span[]) => spans.some(([, style]) => style === BAD);
+
+/** Boxes take the room of the requests and the events, and leave out other traffic. So these are counted. */
+function summarizeRun({ scene, counts, peers, statistics }: ViewModel): readonly (readonly Span[])[] {
+  const { right, wrong, unserved, overdue } = countAnswers(statistics);
+  const failed = wrong + unserved + overdue;
+  const down = peers.filter(({ status }) => status === 'down').length;
+  const others = counts.flying - (scene.steps ?? []).filter(({ fate }) => fate === 'sent').length;
+  const facts = scene.form === 'matrix' ? [] : (scene.facts ?? []).map(toSpans);
+  const groups: (readonly Span[])[] = [
+    [[`${counts.live} up`, MUTED]],
+    down === 0 ? [] : [[`${down} down`, BAD]],
+    ...facts.filter(isWrong),
+    failed === 0 ? [] : [[`${counted(failed, 'request')} failed`, BAD]],
+    right === 0 ? [] : [[`${counted(right, 'request')} correct`, MUTED]],
+    ...facts.filter((spans) => !isWrong(spans)),
+    others <= 0 ? [] : [[counted(others, 'other message'), MUTED]],
+  ];
+  return groups.filter(({ length }) => length > 0);
 }

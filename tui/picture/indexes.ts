@@ -16,7 +16,7 @@ const STATES = {
   new: { symbol: ['+', GOOD], word: 'just registered' },
 } as const;
 
-export function countFittingIndexes(columns: number): number {
+function countFittingIndexes(columns: number): number {
   return Math.max(1, Math.floor(columns / MIN_COLUMNS));
 }
 

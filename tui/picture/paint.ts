@@ -10,12 +10,15 @@ import {
   type Point,
   type SceneLayout,
 } from '../../session/picture/scene-layout.ts';
+import type { ShownStep } from '../../session/picture/steps.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { Canvas } from '../screen/canvas.ts';
-import { ACCENT, BAD, bold, FAINT, MESSAGE, MUTED, type Style, WARN } from '../screen/style.ts';
+import { ACCENT, BAD, bold, FAINT, inverted, MESSAGE, MUTED, type Style, WARN } from '../screen/style.ts';
 import { Surface } from '../screen/surface.ts';
+import { clip, widthOf } from '../screen/width.ts';
 import { CELL_GLYPHS, FENCED, groupStyle, nodeGlyph, nodeStyle, TONE_STYLES, toSpans, WALL } from './glyphs.ts';
 import { paintGrid } from './grid.ts';
+import { joinLabel, styleStep } from './steps.ts';
 
 /** One dot in `every` is drawn. In a cell that lines share, the highest rank gives the colour. */
 const STROKES = {
@@ -90,9 +93,31 @@ export function paint(layout: SceneLayout, view: ViewModel, message: number | nu
     if (node.waits !== undefined) put({ x: x - 1, y }, '○◔◑◕◕'[Math.floor(4 * node.waits)], WARN);
   }
   for (const text of layout.texts) write(text);
+  for (const step of scene.form === 'ring' ? (scene.steps ?? []).filter(({ fate }) => fate === 'sent').slice(-2) : []) {
+    const at = flights.find(({ flight }) => flight.sequence === step.sequence) ?? layout.findNode(step.from);
+    if (at !== undefined) labelStep(step, { x: Math.floor(at.x), y: Math.floor(at.y / 2) }, surface);
+  }
   for (const placed of flights) if (placed.flight.sequence === message) put(placed, '◈', bold(ACCENT));
   return surface;
 }
+
+/** Writes the longest words of a step that have room near its cell. They cover only dots, as few as possible. */
+function labelStep(step: ShownStep, { x, y }: Point, surface: Surface): void {
+  for (const words of step.words) {
+    const text = ` ${joinLabel(String(step.number), clip(words, 24))} `;
+    const width = widthOf(text);
+    let best = { left: 0, row: 0, cost: Infinity };
+    for (let row = y - 2; row <= y + 2; row++)
+      for (let left = x - width; left <= x + 1; left++) {
+        let cost = 3 * Math.abs(row - y) + Math.abs(left + width / 2 - x) / 4;
+        for (let i = 0; i < width && cost < best.cost; i++) cost += rateCovering(surface.at(left + i, row));
+        if (cost < best.cost) best = { left, row, cost };
+      }
+    if (best.cost < Infinity) return void surface.text(best.left, best.row, text, inverted(bold(styleStep(step))));
+  }
+}
+
+const rateCovering = (cell: string) => (cell === ' ' ? 0 : cell >= '\u2800' && cell <= '\u28ff' ? 1 : Infinity);
 
 /** Draws the curves, and the nodes that are smaller than a cell. A layout unit is two dots. */
 function drawDots({ viewport, ring, lines, nodes: placedNodes }: SceneLayout): Canvas {

@@ -1,6 +1,6 @@
 /**
- * The picture of any system: its scene; below it an index, a tree or a list; then the route of the
- * followed request, and the legend.
+ * The picture of any system: its scene, as boxes or as a drawing with an index, a tree or a list
+ * below it; then the steps or the route of the followed request, and the legend.
  */
 
 import { arrangeScene } from '../../session/picture/arrange.ts';
@@ -13,36 +13,112 @@ import type { ViewModel } from '../../session/view/view-model.ts';
 import { type Address, formatDuration, type RichText, type SceneCurve } from '../../sim/index.ts';
 import { findPinnedFailure } from '../model/pinned-failure.ts';
 import type { Ui } from '../model/ui.ts';
-import { fitGroups, flowGroups, ruleSpans } from '../screen/spans.ts';
-import { ACCENT, MUTED, PLAIN, type Span, WARN } from '../screen/style.ts';
+import { firstFitting, fitGroups, flowGroups, ruleSpans, spansWidth } from '../screen/spans.ts';
+import { ACCENT, MUTED, PLAIN, type Span, STRONG, WARN } from '../screen/style.ts';
 import { type Size, Surface } from '../screen/surface.ts';
 import { widthOf } from '../screen/width.ts';
+import { drawBoxes, isDrawnWithBoxes } from './boxes/boxes.ts';
+import { explainBoxes } from './boxes/legend.ts';
+import { chooseMessages } from './boxes/messages.ts';
 import { FENCED, legendSpan, timerBar, toSpans, WALL } from './glyphs.ts';
-import { countFittingIndexes, drawIndexes, indexLegend } from './indexes.ts';
+import { drawIndexes, indexLegend } from './indexes.ts';
 import { paint } from './paint.ts';
 import { drawTree } from './spread-tree.ts';
+import { drawSteps } from './steps.ts';
 
 const CHART_COLUMNS = 22;
 const ROUTE_TITLE = 'route: ';
 /** What stands below the scene must not hide a part of so small a system. */
 const MAX_NODES_SHOWN_WHOLE = 12;
 
+/** A picture with boxes grows no higher, so the panels below it do not move the boxes. */
+export const countRowsForBoxes = (screen: Size) => Math.max(26, Math.floor(0.66 * screen.rows));
+
 export function drawPicture(view: ViewModel, ui: Ui, size: Size): Surface {
-  const { scene } = view;
-  const layout = arrangePicture(view, ui, size);
-  const top = layout.viewport.height / 2;
-  const rows = Math.max(0, size.rows - 1 - legendRows(scene, size));
+  const rows = divideRows(view, ui, size);
+  const { columns } = size;
   const surface = new Surface(size);
-  surface.blit(paint(layout, view, ui.message), 0, 0);
-  if (rows > top) surface.blit(drawSupplement(view, { columns: size.columns, rows: rows - top }), 0, top);
-  surface.spans(1, rows, detailSpans(view, ui, size.columns - 1));
-  const legend = flowGroups(legendGroups(view, layout, rows > top), size.columns - 1);
-  for (const [row, spans] of legend.entries()) surface.spans(1, rows + 1 + row, spans);
+  const hasBoxes = isDrawnWithBoxes(view.scene, columns);
+  const legend = (hasBoxes ? paintBoxes : paintDrawing)(view, ui, surface);
+  surface.spans(
+    0,
+    rows.scene,
+    rows.steps === 0 ? [[' ', PLAIN], ...detailSpans(view, ui, columns - 1)] : headSteps(view, ui, columns),
+  );
+  surface.blit(drawSteps(view, { columns, rows: rows.steps }), 0, rows.scene + 1);
+  for (const [row, spans] of flowGroups(legend, columns - 1).entries())
+    surface.spans(1, rows.scene + 1 + rows.steps + row, spans);
   return surface;
 }
 
-/** The process whose symbol or label is in that cell of the picture, or beside it. */
+/** The heights do not depend on the content, so that the scene stays in its place. A row lies between the two. */
+function divideRows({ scene }: ViewModel, ui: Ui, { columns, rows }: Size): { scene: number; steps: number } {
+  // A lesson or an explanation tells the steps itself, and leaves little room.
+  const isTold = (ui.lesson !== null || ui.explanation !== null) && (rows < 24 || columns < 50);
+  const room = Math.max(0, rows - 2);
+  if (isDrawnWithBoxes(scene, columns)) {
+    const own = Math.min(
+      Math.floor(0.72 * countRowsForBoxes(ui.size)),
+      isTold ? room : Math.max(12, Math.floor(0.75 * room)),
+      room,
+    );
+    return { scene: own, steps: room - own };
+  }
+  if (scene.form !== 'ring' || rows < 16) return { scene: room, steps: 0 };
+  const steps = isTold || scene.grid !== undefined ? 0 : Math.min(6, Math.floor(rows / 5.5));
+  // A ring under churn has many symbols, so its legend can have a second row.
+  return { scene: room - steps - Number(columns < 90 && (steps === 0 || rows >= 24)), steps };
+}
+
+type Legend = readonly (readonly Span[])[];
+
+function paintDrawing(view: ViewModel, ui: Ui, surface: Surface): Legend {
+  const layout = arrangePicture(view, ui, surface.size);
+  const top = layout.viewport.height / 2;
+  const rows = divideRows(view, ui, surface.size).scene - top;
+  surface.blit(paint(layout, view, ui.message), 0, 0);
+  if (rows > 0) surface.blit(drawSupplement(view, { columns: surface.columns, rows }), 0, top);
+  return legendGroups(view, layout, rows > 0);
+}
+
+function paintBoxes(view: ViewModel, ui: Ui, surface: Surface): Legend {
+  surface.blit(arrangeBoxes(view, ui, surface.size).board.surface, 0, 0);
+  return explainBoxes(view, surface.columns);
+}
+
+/** The boxes and arrows of the scene in a picture of that size. */
+export function arrangeBoxes(view: ViewModel, ui: Ui, size: Size): ReturnType<typeof drawBoxes> {
+  const room = { columns: size.columns, rows: divideRows(view, ui, size).scene };
+  // A scene may leave out a label to save room. Boxes decide that themselves.
+  const marks = view.scene.marks.map((node) =>
+    node.label === '' ? { ...node, label: view.texts.name(node.process ?? -1) } : node,
+  );
+  return drawBoxes(
+    { ...view.scene, marks: markNodes({ ...view.scene, marks }, ui) },
+    chooseMessages(view, ui.message),
+    room,
+  );
+}
+
+/** Above the steps: the system's own text, or else the request, which the headline may not name. */
+function headSteps(view: ViewModel, ui: Ui, columns: number): readonly Span[] {
+  const { scene, followed, texts } = view;
+  const title: Span = ['Steps', STRONG];
+  const hasOwn = scene.detail.length > 0 && (!scene.hasRoute || scene.route !== undefined);
+  if (scene.form === 'ring' && scene.cuts?.length) return ruleSpans(detailSpans(view, ui, columns - 1), columns);
+  const hasRequest = followed !== null && scene.steps?.every(({ message }) => message !== undefined);
+  const text: readonly Span[] = hasOwn
+    ? toSpans(scene.detail)
+    : [[hasRequest ? `${texts.name(followed.issuer)}: ${texts.operation(followed.operation)}` : '', MUTED]];
+  return ruleSpans(
+    spansWidth(text) === 0 ? [title] : firstFitting([[title, [' ', PLAIN], ...text], text], columns - 1),
+    columns,
+  );
+}
+
+/** The process whose box, symbol or label is in that cell of the picture. */
 export function findNodeAt(view: ViewModel, ui: Ui, size: Size, { x, y }: Point): Address | null {
+  if (isDrawnWithBoxes(view.scene, size.columns)) return arrangeBoxes(view, ui, size).board.findProcess({ x, y });
   const layout = arrangePicture(view, ui, size);
   const point = { x: x + 0.5, y: 2 * y + 1 };
   const labelled = layout.texts.find((text) => distanceToBox(layout.boxOf(text), point) === 0)?.of;
@@ -74,19 +150,26 @@ function routeTitle(view: ViewModel, ui: Ui): string {
 }
 
 /** The layout of the scene in a picture of that size. */
-export function arrangePicture({ scene }: ViewModel, { selected, marked }: Ui, size: Size): SceneLayout {
-  const rows = Math.max(0, size.rows - 1 - legendRows(scene, size));
-  const below = supplementRows(scene, { columns: size.columns, rows });
-  const marks = scene.marks.map((given) => {
-    const node = addTimerNote(given, scene.grid?.groupWord);
-    const prefix = node.process === selected ? '▸' : marked.includes(node.process ?? -1) ? '◆' : '';
-    const named = prefix === '' ? node : { ...node, label: prefix + node.label, weight: 4 };
-    return below > 0 && scene.indexes !== undefined && node.lines !== undefined ? { ...named, lines: [] } : named;
-  });
+export function arrangePicture(view: ViewModel, ui: Ui, size: Size): SceneLayout {
+  const { scene } = view;
+  const rows = divideRows(view, ui, size).scene;
+  const below = supplementRows(scene, rows);
+  const marks = markNodes(scene, ui).map((node) =>
+    below > 0 && scene.indexes !== undefined && node.lines !== undefined ? { ...node, lines: [] } : node,
+  );
   return arrangeScene(
     { ...scene, marks },
     { width: size.columns, height: 2 * (rows - below), isTerminal: true, widthOf },
   );
+}
+
+/** The selected node and the marked ones get a symbol before their names. */
+function markNodes({ marks, grid }: ViewModel['scene'], { selected, marked }: Ui): readonly ShownNode[] {
+  return marks.map((given) => {
+    const node = addTimerNote(given, grid?.groupWord);
+    const prefix = node.process === selected ? '▸' : marked.includes(node.process ?? -1) ? '◆' : '';
+    return prefix === '' ? node : { ...node, label: prefix + node.label, weight: 4 };
+  });
 }
 
 /**
@@ -103,21 +186,12 @@ function addTimerNote(node: ShownNode, groupWord = '#'): ShownNode {
   return { ...node, note: parts.join(' ').trim(), lines: note === '' ? lines : [[[note, 'quiet']], ...lines] };
 }
 
-/** A ring under churn has many symbols. */
-function legendRows({ form }: ViewModel['scene'], { columns, rows }: Size): number {
-  return form === 'ring' && columns < 90 && rows >= 16 ? 2 : 1;
-}
-
 /** The height does not depend on the content, so that the scene stays in its place. */
-function supplementRows(scene: ViewModel['scene'], { columns, rows }: Size): number {
-  const { form, marks, indexes, tree, curve, list, stepsBack } = scene;
+function supplementRows(scene: ViewModel['scene'], rows: number): number {
+  const { marks, indexes, tree, curve, list, stepsBack } = scene;
   const isSmall = marks.length <= MAX_NODES_SHOWN_WHOLE;
   if (rows < 12) return 0;
-  if (indexes !== undefined) {
-    // Narrow lanes can list the files of all their heads.
-    if (isSmall && form === 'lanes' && indexes.length > countFittingIndexes(columns)) return 0;
-    return Math.floor(rows * (stepsBack && rows < 24 ? 0.3 : 0.4));
-  }
+  if (indexes !== undefined) return Math.floor(rows * (stepsBack && rows < 24 ? 0.3 : 0.4));
   if (tree === undefined && curve === undefined)
     return list === undefined ? 0 : Math.floor(rows * (rows < 24 ? 0.18 : 0.25));
   // A matrix needs three rows besides those of its nodes.

@@ -3,8 +3,11 @@
  * asks for another panel. A panel that would be too narrow beside it is stacked below it.
  */
 import { hiddenParts } from '../../session/lesson/progress.ts';
+import { listHighlights } from '../../session/view/highlights.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
+import { isDrawnWithBoxes } from '../picture/boxes/boxes.ts';
+import { countRowsForBoxes } from '../picture/picture.ts';
 import { countOverviewRows } from '../picture/routing-tables.ts';
 import { aboutLines } from './about-lines.ts';
 import type { Size } from './surface.ts';
@@ -43,9 +46,19 @@ const TALL = 28;
 
 type LayoutInputs = Pick<
   Ui,
-  'main' | 'focus' | 'showsFocus' | 'large' | 'selected' | 'lesson' | 'figure' | 'explanation' | 'introduces' | 'isNew'
+  | 'size'
+  | 'main'
+  | 'focus'
+  | 'showsFocus'
+  | 'large'
+  | 'selected'
+  | 'lesson'
+  | 'figure'
+  | 'explanation'
+  | 'introduces'
+  | 'isNew'
 >;
-type Content = Pick<ViewModel, 'about' | 'scene'>;
+type Content = Pick<ViewModel, 'about' | 'scene' | 'answers' | 'chapters' | 'wrongResults' | 'events' | 'nowUs'>;
 
 export function arrangePanels(size: Size, ui: LayoutInputs, view: Content): PanelLayout {
   const headerRows = size.rows >= 30 ? 3 : 2;
@@ -79,8 +92,10 @@ function arrangeColumns(size: Size, ui: LayoutInputs, view: Content): readonly C
   const introduction = ui.introduces && main === 'picture' && !ui.large ? arrangeIntroduction(size, ui, view) : null;
   if (introduction !== null) return introduction;
   const side = sidePanels(rows, ui, view);
-  if (ui.large || columns < (main === 'picture' ? COLUMNS_FOR_SIDE : 110)) {
-    const below = asked.length === 0 && main === 'picture' && rows >= 22 && !ui.large ? [side[0]] : asked;
+  if (main === 'picture' && isDrawnWithBoxes(view.scene, columns) && (ui.selected === null || columns < 110))
+    return [stackBelowBoxes(size, ui, asked, ui.large ? [] : side)];
+  if (ui.large || side.length === 0 || columns < (main === 'picture' ? COLUMNS_FOR_SIDE : 110)) {
+    const below = asked.length === 0 && main === 'picture' && rows >= 22 && !ui.large ? side.slice(0, 1) : asked;
     return [stackPanels(columns, rows, [main, ...below])];
   }
   const right = sideWidth(columns);
@@ -88,6 +103,19 @@ function arrangeColumns(size: Size, ui: LayoutInputs, view: Content): readonly C
   if (missing.length > 0 && columns - right < COLUMNS_FOR_LONG_LINES)
     return [stackPanels(columns, rows, [main, ...missing])];
   return [stackPanels(columns - right - GAP, rows, [main, ...missing]), stackSide(right, rows, side, ui, view)];
+}
+
+/** Boxes get the whole width. Other panels get the rows that boxes do not need, unless the user asks for them. */
+function stackBelowBoxes(
+  { columns, rows }: Size,
+  ui: LayoutInputs,
+  asked: readonly PanelName[],
+  others: readonly PanelName[],
+): Column {
+  const rest = rows - countRowsForBoxes(ui.size) - 1;
+  if (asked.length > 0 || others.length === 0 || rest < 3) return stackPanels(columns, rows, ['picture', ...asked]);
+  const { panels } = stackPanels(columns, rest, others.slice(0, rest < 7 ? 1 : 2));
+  return { width: columns, panels: [{ name: 'picture', rows: rows - rest }, ...panels] };
 }
 
 /** Without a selection, the routing tables of a small ring stand above the other panels. */
@@ -112,9 +140,15 @@ function sideWidth(columns: number): number {
   return Math.min(66, Math.max(30, Math.floor(columns * 0.36)));
 }
 
-function sidePanels(rows: number, { main, selected }: LayoutInputs, { scene }: Content): readonly PanelName[] {
+/** An empty panel is left out, except below routing tables, which need the column anyway. */
+function sidePanels(rows: number, { main, selected }: LayoutInputs, view: Content): readonly PanelName[] {
+  const { scene, answers } = view;
+  const lists = [
+    ...(answers.length > 0 || scene.showsAllTables ? ['answers'] : []),
+    ...(listHighlights(view).length > 0 ? ['events'] : []),
+  ];
   const details = selected === null ? [] : [(scene.card?.length ?? 0) > 0 ? 'node' : 'inspector'];
-  const all = ['picture', ...details, 'answers', 'events'].filter((name) => name !== main);
+  const all = ['picture', ...details, ...lists].filter((name) => name !== main);
   const isFirstLarge = all[0] !== 'answers' && all[0] !== 'events';
   return all.slice(0, rows < TALL && isFirstLarge ? 1 : rows < 44 ? 2 : 3);
 }
@@ -141,8 +175,8 @@ function arrangeWithNotes(
 }
 
 /**
- * The whole description of the scenario: above the other panels if there is room. A new screen makes
- * room for it. Null if it is not shown.
+ * The whole description of the scenario: above the other panels if there is room, or below boxes and
+ * rings with routing tables. A new screen makes room for it. Null if it is not shown.
  */
 function arrangeIntroduction({ columns, rows }: Size, ui: LayoutInputs, view: Content): readonly Column[] | null {
   const needs = (width: number) => aboutLines(view.about, width).length + 1;
@@ -150,28 +184,34 @@ function arrangeIntroduction({ columns, rows }: Size, ui: LayoutInputs, view: Co
     stackPanels(columns - right - GAP, rows, ['picture']),
     { width: right, panels },
   ];
-  const usual = sideWidth(columns);
-  const rest = rows - needs(usual);
-  if (columns >= COLUMNS_FOR_SIDE && rest >= 10)
-    return beside(usual, [
-      { name: 'about', rows: needs(usual) },
-      ...stackSide(usual, rest, ['answers', 'events'], ui, view).panels,
-    ]);
+  const below = (width: number, own = needs(width)): Column => ({
+    width,
+    panels: [
+      { name: 'picture', rows: rows - own },
+      { name: 'about', rows: own },
+    ],
+  });
+  const [usual, left] = [sideWidth(columns), rows - needs(columns)];
+  const others = sidePanels(rows, ui, view);
+  if (isDrawnWithBoxes(view.scene, columns)) {
+    if (left > countRowsForBoxes(ui.size)) return [below(columns)];
+    // The steps of the first request need the room.
+    if (!ui.isNew || view.scene.arrows.length > 0 || view.answers.length > 0) return null;
+    return [left < 8 ? stackPanels(columns, rows, ['about']) : below(columns)];
+  }
+  if (columns >= COLUMNS_FOR_SIDE && view.scene.showsAllTables === true) {
+    const width = columns - usual - GAP;
+    const own = Math.min(needs(width), rows - 12);
+    return ui.isNew && own > 2 ? [below(width, own), stackSide(usual, rows, others, ui, view)] : null;
+  }
+  const rest = others.length === 0 ? 0 : rows - needs(usual);
+  if (columns >= COLUMNS_FOR_SIDE && rows - needs(usual) >= 10)
+    return beside(usual, [{ name: 'about', rows: rows - rest }, ...stackPanels(usual, rest, others).panels]);
   if (!ui.isNew) return null;
   const widths = [usual, usual + 4, usual + 8, usual + 12].filter((width) => columns - width > 36);
   const right = widths.find((width) => needs(width) <= rows);
   if (right !== undefined) return beside(right, [{ name: 'about', rows }]);
-  const left = rows - needs(columns);
-  if (left < 8) return [stackPanels(columns, rows, ['about'])];
-  return [
-    {
-      width: columns,
-      panels: [
-        { name: 'picture', rows: left },
-        { name: 'about', rows: rows - left },
-      ],
-    },
-  ];
+  return [left < 8 ? stackPanels(columns, rows, ['about']) : below(columns)];
 }
 
 /** Rows by weight: a picture and notes need many. */

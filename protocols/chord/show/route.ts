@@ -1,5 +1,5 @@
 /** The route of a lookup. Books count its hops in two ways, so each text says which one it uses. */
-import { type Address, counted, type RichText, type SceneFocus } from '../../../sim/protocol.ts';
+import { type Address, counted, type RichText, type SceneFocus, type SceneStep } from '../../../sim/protocol.ts';
 import { listRoute } from '../judge/expected.ts';
 import type { Peer } from '../state.ts';
 import type { ChordTypes, ChordWorld, Route } from '../types.ts';
@@ -36,4 +36,15 @@ export function describeRoute(world: ChordWorld, focus: Focus, isWrong: boolean)
   });
   const lost: RichText = timeouts === 0 ? [] : ['; ', counted(timeouts, 'timeout')];
   return [...steps, ' (', formatHops(outcome.route), ...lost, ')'];
+}
+
+/** The messages of a lookup in words. */
+export function describeStep(step: SceneStep, world: ChordWorld): SceneStep {
+  const message = step.message as ChordTypes['Message'];
+  const name = ({ address }: Peer) => world.process(address).name;
+  if (message.kind === 'nextHop' || message.kind === 'findSuccessor')
+    return { ...step, words: [`who owns ${message.key}?`, `${message.key}?`, 'lookup'] };
+  if (message.kind === 'nextHopIs' && message.peer !== null)
+    return { ...step, words: [message.final ? `${name(message.peer)} owns it` : `ask ${name(message.peer)}`] };
+  return message.kind === 'successorFound' ? { ...step, words: [`${name(message.owner)} owns it`] } : step;
 }

@@ -16,7 +16,7 @@ import { findLatestChanges } from '../judge/finger-changes.ts';
 import type { JudgeState } from '../judge/state.ts';
 import type { ChordTypes } from '../types.ts';
 import { describeChanges, drawFingerTables, TITLE } from './finger-tables.ts';
-import { describeRoute } from './route.ts';
+import { describeRoute, describeStep } from './route.ts';
 import { type ChordView, type PeerView, type PointerView, type SelectedView, view } from './view.ts';
 
 type Focus = SceneFocus<ChordTypes>;
@@ -74,6 +74,7 @@ export function scene(world: World<ChordTypes>, judgeState: JudgeState, focus: F
     card: selected === null ? undefined : buildCard(selected, world),
     ...tables,
     ...(outcome?.kind === 'fingerChanges' && describeChanges(outcome.changes, world)),
+    ...(focus.steps && { steps: focus.steps.map((step) => describeStep(step, world)) }),
     table: lookupTable(world, focus),
     ...(sought !== undefined && drawLookup(sought, world, focus)),
   };

@@ -20,6 +20,7 @@ import { relativeError, trueMean } from '../judge/accuracy.ts';
 import type { JudgeState } from '../judge/state.ts';
 import type { GossipTypes } from '../types.ts';
 import { drawEpidemic, isDrawnAsEpidemic, roundUp } from './epidemic.ts';
+import { drawLists } from './lists.ts';
 import { drawQuorums, isDrawnAsQuorums } from './quorums.ts';
 import { buildSpreadTree } from './spread-tree.ts';
 import { type Cell, type GossipView, type UpdateView, viewWith } from './view.ts';
@@ -43,7 +44,10 @@ export function scene(world: Gossip, judgeState: JudgeState, focus: Focus): Scen
   return {
     ...(isDrawnAsEpidemic(world.config)
       ? drawEpidemic(update?.origin, world, judgeState)
-      : drawMatrix(known, update, world, judgeState)),
+      : {
+          ...drawMatrix(known, update, world, judgeState),
+          ...drawLists(known, update, world, judgeState, isTelling ? focus : { ...focus, followed: null }),
+        }),
     arrows: focus.arrows.map((arrow) => ({ ...arrow, words: [] })),
     card: peer?.folder.map((file) => [file, [peer.published.includes(file) ? 'published' : 'not published yet']]),
     ...(isTelling && { now: undefined }),

@@ -12,6 +12,7 @@ import type {
 import type { JudgeState } from '../judge/state.ts';
 import type { Message } from '../messages.ts';
 import type { NewsTypes } from '../types.ts';
+import { describeSteps, listBoxes } from './boxes.ts';
 import { type NewsView, type ServiceView, view } from './view.ts';
 
 const COLUMNS = ['clients', 'agents', 'services', 'replicas', 'database'];
@@ -61,6 +62,8 @@ export function scene(world: World<NewsTypes>, judgeState: JudgeState, focus: Sc
       ...(arbiter === null ? [] : [{ process: arbiter.address, at: 4, ...SERVER }]),
     ],
     links: buildLinks(service),
+    boxes: listBoxes(service, world, focus),
+    steps: focus.steps && describeSteps(focus.steps),
     arrows: focus.arrows.map((arrow) => ({ ...arrow, words: labelRequest(arrow) })),
     facts: [unserved.length === 0 ? [] : [[`✗ no service for ${unserved.join(', ')}`, 'wrong']]],
     ...(hasTable ? { grid: tabulateNews(service) } : { list: listHeadlines(service, focus) }),

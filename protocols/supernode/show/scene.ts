@@ -10,6 +10,7 @@ import {
   type SceneFocus,
   type SceneLink,
   type SceneNode,
+  type SceneStep,
 } from '../../../sim/protocol.ts';
 import { chooseIndexes, tabulateIndex } from '../../common/index-table.ts';
 import { nameOf } from '../../common/world.ts';
@@ -42,11 +43,14 @@ export function scene(world: SupernodeWorld, judgeState: JudgeState, focus: Focu
     for (const { address } of group.nodes.filter(({ supernode }) => supernode === home))
       marks.push({ process: address, at, ...nodeStyle(known.get(address)) });
   });
+  const arrows = focus.arrows.flatMap((arrow) => labelArrow(arrow, focus, group, world));
   return {
     form: 'lanes',
     marks,
     links,
-    arrows: focus.arrows.flatMap((arrow) => labelArrow(arrow, focus, group, world)),
+    arrows,
+    steps: focus.steps && describeSteps(focus.steps, arrows, group, world),
+    bus: { name: 'multicast group', isMulticast: true },
     now: sought === null ? undefined : describeSearch(sought, focus, group, world),
     card: buildCard(group, world),
     indexes: listIndexes(group, sought, focus, world),
@@ -55,7 +59,8 @@ export function scene(world: SupernodeWorld, judgeState: JudgeState, focus: Focu
 
 function listIndexes({ supernodes }: SupernodeView, sought: string | null, focus: Focus, world: SupernodeWorld) {
   const live = supernodes.map(({ address }) => address).filter((address) => world.alive(address));
-  return chooseIndexes(live, focus).map((address) =>
+  const knowing = supernodes.filter(({ index }) => index.some(({ name }) => name === sought));
+  return chooseIndexes(live, focus, (address) => knowing.some((each) => each.address === address)).map((address) =>
     tabulateIndex(address, world.process(address).state as SupernodeState, {
       nowUs: world.nowUs,
       sought,
@@ -102,6 +107,42 @@ function labelArrow(arrow: Arrow, { arrows }: Focus, group: SupernodeView, world
   return wire.code === 20 || hasAsked || arrow.isWrong
     ? [{ ...arrow, words: describeWire(wire, arrow.isWrong, group, world) }]
     : [];
+}
+
+/** The steps in words. What a supernode sends next tells whether its index has the file. */
+function describeSteps(
+  steps: readonly SceneStep[],
+  arrows: readonly Arrow[],
+  group: SupernodeView,
+  world: SupernodeWorld,
+): readonly SceneStep[] {
+  const codeOf = (message: Message | undefined) =>
+    message?.kind === 'wire' ? decode(message.text, world.config.traits.answersEchoId)?.code : undefined;
+  return steps.flatMap((step, index) => {
+    const message = step.message as Message;
+    const isQuery = (message.kind === 'search' && message.ids.length === 1) || codeOf(message) === 20;
+    const next =
+      isQuery && step.fate === 'arrived' ? steps.find(({ from }, at) => at > index && from === step.to) : undefined;
+    const sent = next?.message as Message | undefined;
+    const isHit =
+      codeOf(sent) === 21 ||
+      (sent?.kind === 'searched' && sent.answers[0]?.via === 'index' && sent.answers[0].locations.length > 0);
+    const result = isHit ? 'in its index' : sent?.kind === 'wire' ? 'not in its index' : step.result;
+    if (message.kind !== 'wire')
+      return { ...step, result, words: describeRequest(message, group, world) ?? step.words };
+    const arrow = arrows.find((each) => each.message === message && each.to === step.to);
+    return arrow === undefined ? [] : { ...step, result, words: arrow.words, isReply: !isQuery };
+  });
+}
+
+function describeRequest(message: Message, group: SupernodeView, world: SupernodeWorld): readonly string[] | undefined {
+  if (message.kind === 'search')
+    return [`who has ${message.ids.map((id) => resourceName(id, world)).join(', ')}?`, 'search'];
+  if (message.kind !== 'searched') return undefined;
+  const results = message.answers.map(({ locations: [first] }) =>
+    first === undefined ? 'not found' : `found at ${holderOf(first, group)}`,
+  );
+  return [results.join(', '), 'result'];
 }
 
 /** From long to short. A response that misled says which file it is really about. */

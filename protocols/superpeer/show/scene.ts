@@ -4,12 +4,14 @@
  */
 import { counted, type Scene, type SceneFocus, type SceneLink, type SceneNode } from '../../../sim/protocol.ts';
 import { chooseIndexes, tabulateIndex } from '../../common/index-table.ts';
+import { get } from '../../common/trie.ts';
 import { namesOf } from '../../common/world.ts';
 import { type SuperpeerWorld, servesNow } from '../judge/ground-truth.ts';
 import type { JudgeState } from '../judge/state.ts';
 import type { SuperpeerState } from '../state.ts';
 import type { SuperpeerTypes } from '../types.ts';
 import { drawAsGraph, isDrawnAsGraph } from './flood.ts';
+import { describeSteps } from './steps.ts';
 import { type PeerPicture, type SuperpeerView, view } from './view.ts';
 
 /** One of the two does not know yet that the other is dead, or alive again. */
@@ -73,6 +75,8 @@ function drawMesh(
     marks,
     links,
     arrows: focus.arrows.map((arrow) => ({ ...arrow, words: REPLIES[arrow.reply?.kind ?? ''] ?? [] })),
+    steps: focus.steps && describeSteps(focus.steps, world),
+    ...(world.config.shape === 'mesh' && { bus: { name: 'full mesh' } }),
     facts: [
       [counted(peers.filter(({ address }) => world.alive(address)).length, 'peer')],
       orphans === 0 ? [] : [[counted(orphans, 'orphan'), 'wrong']],
@@ -90,8 +94,10 @@ function listIndexes(
   world: SuperpeerWorld,
 ) {
   const live = superpeers.map(({ address }) => address).filter((address) => world.alive(address));
-  return chooseIndexes(live, focus).map((address) =>
-    tabulateIndex(address, world.process(address).state as SuperpeerState, {
+  const stateOf = (address: number) => world.process(address).state as SuperpeerState;
+  const knowsSought = (address: number) => get(stateOf(address).index.byKey, sought) !== undefined;
+  return chooseIndexes(live, focus, knowsSought).map((address) =>
+    tabulateIndex(address, stateOf(address), {
       nowUs: world.nowUs,
       sought,
       fileOf: ({ key }) => key,

@@ -76,7 +76,11 @@ describe('marks', () => {
   });
 
   it.each<[string, Partial<SceneOptions>, string[]]>([
-    ['stopped long ago', { recentUs: 1_000_000 }, ['0 up 0 plain', '1 up 0 plain', '3 paused 1 sought']],
+    [
+      'stopped long ago',
+      { recentUs: 1_000_000 },
+      ['0 up 0 plain', '1 up 0 plain', '2 stopped 1 quiet', '3 paused 1 sought'],
+    ],
     ['selected', { selected: 2 }, ['0 up 0 plain', '1 up 0 plain', '2 stopped 3 followed', '3 paused 1 sought']],
     [
       'on the way of a request',
@@ -86,9 +90,13 @@ describe('marks', () => {
     [
       'beside a held request',
       { followed: recordWith({}), isHeld: true },
-      ['0 up 2 followed', '1 up 0 faded', '3 paused 1 faded'],
+      ['0 up 2 followed', '1 up 0 faded', '2 stopped 1 faded', '3 paused 1 faded'],
     ],
-    ['explained', { explained: [1, 4, 5] }, ['0 up 0 faded', '1 up 3 plain', '3 paused 1 faded', '4 gone 3 quiet']],
+    [
+      'explained',
+      { explained: [1, 4, 5] },
+      ['0 up 0 faded', '1 up 3 plain', '2 stopped 1 faded', '3 paused 1 faded', '4 gone 3 quiet'],
+    ],
   ])('of processes that are %s', (_, looking, marks) => {
     expect(marksOf(looking)).toEqual(marks);
   });
@@ -101,16 +109,16 @@ describe('marks', () => {
     expect(scene({ followed: recordWith({}) }, system).marks).toMatchObject([{ tone }]);
   });
 
-  it('of a system stay for a dead process only if it is named or stale', () => {
+  it('of a system stay for a process that has left only if it is named or stale', () => {
     const marks = [
-      { process: 2, at: 0 },
-      { process: 2, at: 0, isNamed: true },
+      { process: 4, at: 0 },
+      { process: 4, at: 0, isNamed: true },
       { process: 4, at: 0, state: 'stale' },
       { at: 0, shape: 'diamond', label: 'k' },
       { at: 0 },
     ] as const;
     expect(marksOf({}, { scene: () => ({ form: 'ring', marks }) })).toEqual([
-      '2 stopped 2 quiet',
+      '4 gone 2 quiet',
       '4 stale 1 wrong',
       'k up 0 sought',
       ' up 0 plain',
@@ -145,6 +153,7 @@ describe('a system', () => {
       hasRoute: false,
       stepsBack: false,
       cuts: [],
+      steps: [expect.objectContaining({ from: 0, to: 1 })],
       messages: [],
     });
   });
@@ -153,14 +162,15 @@ describe('a system', () => {
     const heard: unknown[] = [];
     const view: System['view'] = (_world, _judged, { legs }) => {
       heard.push(legs);
-      return { order: [3, 2, 0], links: [[0, 3]] };
+      return { order: [3, 4, 0], links: [[0, 3]] };
     };
     const trace = [sent(0, 1), sent(0, 1, { kind: 'loss' }), sent(0, 1, { event: Infinity })];
     const { marks, links } = scene({ trace }, { view });
     expect(marks.map(({ process, at }) => [process, at])).toEqual([
       [3, 0],
-      [0, 1 / 3],
-      [1, 2 / 3],
+      [0, 1 / 4],
+      [1, 2 / 4],
+      [2, 3 / 4],
     ]);
     expect(links).toEqual([{ from: 0, to: 3, kind: 'known', word: 'link' }]);
     expect(heard).toEqual([[{ from: 0, to: 1, kind: 'message', message: 'hello', subject: { kind: 'hello' } }]]);

@@ -79,7 +79,7 @@ describe('losses', () => {
     expect(playing(LOSSY, seconds, speed).losses).toHaveLength(count);
   });
 
-  const CRASHED = `${BEATS.replace('1000s', '40s')}faults: [ { at: 1s, crash: greeter-2 } ]`;
+  const LEFT = `${BEATS.replace('1000s', '40s')}faults: [ { at: 1s, leave: greeter-2 } ]`;
 
   it.each<[number, Speed | null, boolean]>([
     [3.999, null, true],
@@ -90,14 +90,22 @@ describe('losses', () => {
     [31, time(100), false],
     [3.999, { kind: 'max' }, true],
     [4, { kind: 'max' }, false],
-  ])('a process that crashed at 1 s has a mark at %d s and the speed %j: %s', (seconds, speed, isShown) => {
-    const { scene } = speed === null ? viewAt(CRASHED, seconds) : playing(CRASHED, seconds, speed);
+  ])('a process that left at 1 s has a mark at %d s and the speed %j: %s', (seconds, speed, isShown) => {
+    const { scene } = speed === null ? viewAt(LEFT, seconds) : playing(LEFT, seconds, speed);
     expect(scene.marks).toHaveLength(isShown ? 3 : 2);
   });
 
-  it('a paused run shows a crash for 3 s whatever its speed, and not at its end', () => {
-    expect(open(CRASHED, { speed: time(10) }).goTo(4).view.scene.marks).toHaveLength(2);
-    expect(viewAt(`${QUIET}faults: [ { at: 9.999999s, crash: greeter-2 } ]`, 10).scene.marks).toHaveLength(2);
+  it.each([
+    [3, true],
+    [100, false],
+  ])('among %i processes, one that crashed long ago has a mark: %s', (nodes, isShown) => {
+    const text = `${QUIET.replace(/nodes: \d+/, `nodes: ${nodes}`)}faults: [ { at: 1s, crash: greeter-2 } ]`;
+    expect(viewAt(text, 9).scene.marks.some(({ process }) => process === 2)).toBe(isShown);
+  });
+
+  it('a paused run shows a process that has left for 3 s whatever its speed, and not at its end', () => {
+    expect(open(LEFT, { speed: time(10) }).goTo(4).view.scene.marks).toHaveLength(2);
+    expect(viewAt(`${QUIET}faults: [ { at: 9.999999s, leave: greeter-2 } ]`, 10).scene.marks).toHaveLength(2);
   });
 });
 

@@ -12,7 +12,7 @@ function openStep(step: number, columns: number, rows: number) {
   return lesson;
 }
 
-const DUPLICATE = 'stop press✗';
+const DUPLICATE = '✗stop press';
 
 test('at 80×24, both verdicts stand above the other run, and a key shows the first', () => {
   const { screen, press } = openStep(5, 80, 24);
@@ -22,7 +22,7 @@ test('at 80×24, both verdicts stand above the other run, and a key shows the fi
   expect(screen()).not.toMatch(/\(duplicate\)|Checks/);
   press('o');
   expect(screen()).toContain('1 duplicate');
-  expect(screen()).toContain(DUPLICATE);
+  expect(screen().split(DUPLICATE)).toHaveLength(3);
 });
 
 test('at 120×40, two runs stand side by side', () => {

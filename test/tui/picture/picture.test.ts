@@ -4,6 +4,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { register } from '../../../docs/examples/register.ts';
 import type { ShownScene } from '../../../session/picture/scene.ts';
+import { listDefaultBoxes } from '../../../session/picture/scene-parts.ts';
+import { completeSteps } from '../../../session/picture/steps.ts';
 import type { System } from '../../../sim/index.ts';
 import { CELL_GLYPHS, nodeGlyph } from '../../../tui/picture/glyphs.ts';
 import { drawPicture } from '../../../tui/picture/picture.ts';
@@ -21,7 +23,14 @@ import { openBusyToy, openToy, TOY } from '../../support/ui/toy.ts';
 
 const toy = openToy();
 const draw = (scene: ShownScene, size: Size, selected: number | null = null) =>
-  drawPicture({ ...toy.view(), scene }, uiOf(size, { selected }), size);
+  drawPicture(
+    {
+      ...toy.view(),
+      scene: { ...scene, boxes: listDefaultBoxes(scene), steps: completeSteps(scene, [], scene.arrows) },
+    },
+    uiOf(size, { selected }),
+    size,
+  );
 
 it.each(Object.keys(SCENES))('draws a %s', async (name) => {
   const picture = draw(SCENES[name](name === 'matrix' ? 4 : 6), { columns: 76, rows: 22 });

@@ -10,10 +10,17 @@ import { uiOf } from '../../support/ui/panel-props.ts';
 
 const lesson = (isOver: boolean, exercise: object | null) =>
   ({ lesson: { state: { isOver }, lesson: { exercise } } }) as Ui;
-const contentOf = (words = 20) =>
-  ({ about: { parts: [['Shows', 'word '.repeat(words)]] }, scene: { card: [['Successor', ['n1']]] } }) as ViewModel;
-const arrange = (size: Size, wishes: Partial<Ui>, words?: number) =>
-  arrangePanels(size, uiOf(size, wishes), contentOf(words));
+const contentOf = (words = 20, parts = {}) =>
+  ({
+    about: { parts: [['Shows', 'word '.repeat(words)]] },
+    scene: { card: [['Successor', ['n1']]] },
+    answers: [{}],
+    chapters: [],
+    wrongResults: [{}],
+    ...parts,
+  }) as ViewModel;
+const arrange = (size: Size, wishes: Partial<Ui>, words?: number, parts?: object) =>
+  arrangePanels(size, uiOf(size, wishes), contentOf(words, parts));
 const panelsOf = (...given: Parameters<typeof arrange>) =>
   arrange(...given).columns.flatMap(({ width, panels }) => panels.map((panel) => ({ ...panel, width })));
 const sizesFrom = (columns: number, rows: number) =>
@@ -37,6 +44,27 @@ test.each<[number, number, Partial<Ui>, string]>([
 ])('%i × %i with %j: %s', (columns, rows, wishes, names) => {
   const layout = arrange({ columns, rows }, wishes);
   expect(layout.columns.map(({ panels }) => panels.map(({ name }) => name).join(' over ')).join(' | ')).toBe(names);
+});
+
+const BOXES = { scene: { form: 'lanes', boxes: [], arrows: [] } };
+const TABLES = { scene: { showsAllTables: true, tables: [{ rows: [{ cells: ['1', '2', '4'] }] }] } };
+
+test.each<[string, number, Partial<Ui>, object, string]>([
+  ['empty panels yield their room', 24, {}, { answers: [], wrongResults: [] }, 'picture'],
+  ['so does one of them', 24, {}, { wrongResults: [] }, 'picture | answers'],
+  ['boxes get the whole width', 24, {}, BOXES, 'picture'],
+  ['a selection does not move boxes', 24, { selected: 0 }, BOXES, 'picture'],
+  ['boxes leave the rows that they do not need', 44, {}, BOXES, 'picture over answers over events'],
+  [
+    'the description does not hide routing tables',
+    24,
+    { introduces: true },
+    TABLES,
+    'picture over about | node over answers over events',
+  ],
+])('%s', (_, rows, wishes, parts, names) => {
+  const { columns } = arrange({ columns: 80, rows }, wishes, 90, parts);
+  expect(columns.map(({ panels }) => panels.map(({ name }) => name).join(' over ')).join(' | ')).toBe(names);
 });
 
 test('from 80 × 24 on, the picture has at least half of the screen without the tab bar', () => {

@@ -36,6 +36,8 @@ describe('the matrix', () => {
       marks: [0, 1, 2].map((process) => ({ process, at: process, cells: [] })),
       arrows: [{ from: 0, to: 1, words: [] }],
       facts: FACTS,
+      boxes: [0, 1, 2].map((process) => expect.objectContaining({ process })),
+      steps: [],
       now: ['No peer has published an update yet.'],
     });
   });

@@ -35,6 +35,7 @@ describe('the picture', () => {
     const arrow = { from: 5, to: 1, message: { kind: 'ask', area: 'sport' } } as unknown as Arrow;
     expect(sceneOf(harness, { arrows: [arrow] })).toEqual({
       form: 'columns',
+      boxes: expect.any(Array),
       axis: ['clients', 'agents', 'services', 'replicas', 'database'].map((label, at) => ({ label, at })),
       marks: [
         { process: 5, at: 0 },

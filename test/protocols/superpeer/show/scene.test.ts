@@ -26,6 +26,7 @@ test('superpeers stand on an inner circle, each with a fan of its peers', () => 
   const a = [['a', 'sought']];
   expect(sceneAt(SECOND, friends('{ at: 1s, crash: ana }'), { followed })).toEqual({
     form: 'circle',
+    bus: { name: 'full mesh' },
     marks: [
       { process: 2, at: 0, out: 0, shape: 'square' },
       { process: 0, at: 0.25, out: 0.5, shape: 'hub', note: '2 peers', isNamed: true },
@@ -60,7 +61,7 @@ test('superpeers stand on an inner circle, each with a fan of its peers', () => 
           { file: 'z', node: 'zoe', state: 'new' },
         ],
       },
-      { process: 1, size: 0, rows: [] },
+      { process: 1, size: 0, rows: [], lacks: 'a' },
     ],
   });
 });

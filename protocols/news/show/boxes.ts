@@ -1,0 +1,142 @@
+/** The servers as boxes: an agent with its routes, a service with its replicas, a database with its news. */
+import { counted, type SceneBox, type SceneFocus, type SceneStep, type World } from '../../../sim/protocol.ts';
+import { scan } from '../database/tables.ts';
+import { type Message, operationText } from '../messages.ts';
+import type { NewsTypes } from '../types.ts';
+import type { AgentView, NewsView } from './view.ts';
+
+type Rows = NonNullable<SceneBox['rows']>;
+
+const MAX_NEWS = 20;
+
+export function listBoxes(
+  cluster: NewsView,
+  world: World<NewsTypes>,
+  { followed }: SceneFocus<NewsTypes>,
+): readonly SceneBox[] {
+  const { agents, commissions, databases, arbiter } = cluster;
+  const sought = followed !== null && 'area' in followed.operation ? followed.operation.area : null;
+  return [
+    ...agents.map((agent) => ({ process: agent.address, column: 1, rows: listRoutes(agent, cluster, sought, world) })),
+    ...commissions.map(({ address, areas, replicas }) => ({
+      process: address,
+      column: 1,
+      note: areas.length === 0 ? '' : `serves ${areas.join(', ')}`,
+      rows: [],
+      parts: replicas.map((replica) => replica.address),
+    })),
+    ...databases.map(({ address }) => ({ process: address, ...listNews(address, cluster, sought, world) })),
+    ...(arbiter === null ? [] : [{ process: arbiter.address, rows: namePrimary(arbiter.address, world) }]),
+  ];
+}
+
+/** Where the agent sends clients. An agent without a copy of the assignments reads the database's. */
+function listRoutes(
+  { address, differs }: AgentView,
+  { commissions }: NewsView,
+  sought: string | null,
+  world: World<NewsTypes>,
+): Rows {
+  const { state } = world.process(address);
+  if (state.role !== 'agent' || !world.alive(address)) return [];
+  const routes =
+    state.view?.assignments ??
+    commissions.flatMap(({ name, areas }) => areas.map((area) => ({ area, commission: name })));
+  return routes.map(({ area, commission }) => {
+    const tone = Object.hasOwn(differs, area) ? 'wrong' : area === sought ? 'sought' : 'plain';
+    return { words: [[area, tone]], aside: [[commission, tone]], isMarked: tone !== 'plain' };
+  });
+}
+
+/** The latest news of each area, from the tables of this database. */
+function listNews(
+  address: number,
+  { headlines }: NewsView,
+  sought: string | null,
+  world: World<NewsTypes>,
+): Partial<SceneBox> {
+  const { state } = world.process(address);
+  const all = state.role === 'database' ? scan(state.tables.news).sort((a, b) => b.id - a.id) : [];
+  if (all.length === 0) return { rows: [{ words: [['no news', 'quiet']] }] };
+  const rank = (area: string) => Number(area !== sought);
+  const areas = [...new Set(all.map(({ area }) => area))].sort().sort((a, b) => rank(a) - rank(b));
+  const flaws = new Map(headlines.map(({ id, flaw }) => [id, flaw]));
+  const isFlawed = ({ id }: { readonly id: number }) => flaws.get(id) != null;
+  const rows = areas.flatMap((area): Rows => {
+    const own = all.filter((news) => news.area === area);
+    const heading = {
+      words: [
+        [area, area === sought ? 'sought' : 'plain'],
+        [`: ${counted(own.length, 'item')}`, 'quiet'],
+      ],
+      isMarked: area === sought && !own.some(isFlawed),
+    } as const;
+    const items = own
+      .filter((news, index) => isFlawed(news) || index < (area === sought || areas.length === 1 ? MAX_NEWS : 2))
+      .map(({ id, text }): Rows[number] => {
+        const flaw = flaws.get(id);
+        return flaw == null
+          ? { words: [` ${text}`] }
+          : { words: [[text, 'wrong']], aside: [[flaw, 'wrong']], isMarked: true };
+      });
+    return [heading, ...items];
+  });
+  return { rows, more: all.length + areas.length - rows.length };
+}
+
+function namePrimary(address: number, world: World<NewsTypes>): Rows {
+  const { state } = world.process(address);
+  if (state.role !== 'arbiter') return [];
+  const { primary, epoch } = state.configuration;
+  return [{ words: [`primary: ${world.process(primary).name}`] }, { words: [[`epoch ${epoch}`, 'quiet']] }];
+}
+
+export function describeSteps(steps: readonly SceneStep[]): readonly SceneStep[] {
+  return steps.map((step, index) => {
+    const message = step.message as Message;
+    const next = step.fate === 'arrived' ? steps.find(({ from }, at) => at > index && from === step.to) : undefined;
+    const sent = next?.message as Message | undefined;
+    const result =
+      message.kind === 'unavailable' && step.fate === 'arrived'
+        ? step.words[0]
+        : step.isReply || sent === undefined
+          ? undefined
+          : REACTIONS[sent.kind];
+    return { ...step, words: describeMessage(message) ?? step.words, result: step.result ?? result };
+  });
+}
+
+/** What a server has done with a request, by the message that it sent next. */
+const REACTIONS: Readonly<Partial<Record<Message['kind'], string>>> = {
+  offer: 'knows the service',
+  perform: 'picks a replica',
+  transact: 'asks the database',
+  result: 'executed',
+};
+
+/** Shorter than the texts of the log, so that a label fits between two boxes. */
+function describeMessage(message: Message): readonly string[] | undefined {
+  switch (message.kind) {
+    case 'ask':
+      return [`who serves ${message.area}?`, `${message.area}?`];
+    case 'offer':
+      return [`ask ${message.commission}`, message.commission, 'offer'];
+    case 'perform': {
+      const { operation } = message.request;
+      if (operation.kind === 'publish') return [`publish to ${operation.area}`, 'publish'];
+      return [operation.kind === 'read' ? `read ${operation.area}` : operationText(operation), operation.kind];
+    }
+    case 'transact': {
+      const { statement } = message.transaction;
+      const verb = statement.kind.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+      return 'area' in statement ? [`${verb}: ${statement.area}`, verb] : [verb];
+    }
+    case 'answer':
+    case 'result':
+      return message.answer.kind === 'news' ? [counted(message.answer.news.length, 'news item')] : undefined;
+    case 'unavailable':
+      return ['unavailable'];
+    default:
+      return undefined;
+  }
+}

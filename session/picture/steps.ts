@@ -1,0 +1,121 @@
+/** The steps of the followed request: its messages in the order of sending, with their numbers. */
+import type { Arrow, Kinded, OperationRecord, Scene, SceneStep, Simulation } from '../../sim/index.ts';
+import { dropText } from '../../sim/steps/text.ts';
+import type { TracedMessage } from '../view/request-trace.ts';
+import type { Texts } from '../view/texts.ts';
+
+export interface ShownStep extends SceneStep {
+  /** From 1. The copies of a multicast share a number, and so do equal replies to them. */
+  readonly number: number;
+}
+
+/**
+ * A message that the transport has sent again is one step, with the fate of its last copy. The log
+ * does not have a request that waits for its connection or for a paused process.
+ */
+export function listSteps(
+  trace: readonly TracedMessage[],
+  followed: OperationRecord | null,
+  simulation: Simulation,
+  texts: Texts,
+): readonly SceneStep[] {
+  const steps = new Map<string, SceneStep>();
+  const describe = (message: Kinded) => [texts.message(message), message.kind];
+  for (const traced of trace.toSorted((a, b) => a.sentIn - b.sentIn)) {
+    const { from, to, message, kind, event, sequence, cause } = traced;
+    const fate = kind === 'loss' ? 'lost' : event === Infinity ? 'sent' : 'arrived';
+    const [words, result] = [describe(message), describeFailure(traced, simulation.events)];
+    steps.set(`${cause} ${from} ${to} ${words[0]}`, {
+      from,
+      to,
+      message,
+      sequence,
+      fate,
+      words,
+      result,
+      isReply: kind === 'reply',
+    });
+  }
+  if (followed?.endUs !== null) return [...steps.values()];
+  const { world } = simulation;
+  const unsent = simulation.pendingWorkOf(followed.id).flatMap(({ kind, from, to, subject, isUnsent }): SceneStep[] => {
+    if (kind !== 'request' || from === to || to < 0 || to >= world.size) return [];
+    const isPaused = world.process(to).status === 'paused';
+    // The trace of a held request knows its future.
+    const isTraced = trace.some(
+      (each) =>
+        each.from === from && each.to === to && (each.event === Infinity || (isPaused && each.message === subject)),
+    );
+    if (isTraced || !(isUnsent || isPaused)) return [];
+    const obstacle = isPaused
+      ? 'it is paused'
+      : !world.alive(to)
+        ? 'it is down'
+        : !world.reachable(from, to) && 'unreachable';
+    return [
+      {
+        from,
+        to,
+        message: subject,
+        fate: 'sent',
+        words: describe(subject),
+        result: obstacle ? `waits: ${obstacle}` : 'connecting',
+      },
+    ];
+  });
+  return [...steps.values(), ...unsent];
+}
+
+function describeFailure({ failure, dropCause }: TracedMessage, events: number): string | undefined {
+  if (dropCause !== undefined && dropCause !== 'abandoned') return dropText(dropCause);
+  if (failure === undefined || failure.event > events) return dropCause && dropText(dropCause);
+  return failure.reason === 'refused' ? 'refused: it is down' : `no response: ${failure.reason}`;
+}
+
+/** @param traced the steps of a scene that has none of its own. They follow its choice of arrows and words. */
+export function completeSteps(
+  scene: Scene,
+  traced: readonly SceneStep[],
+  arrows: readonly Arrow[],
+): readonly ShownStep[] {
+  // A flood has thousands of messages, and its graph has no list.
+  if (scene.form === 'graph') return [];
+  // A scene may have arrows that are no messages of the followed request.
+  const isOwn = ({ message }: Arrow) => !traced.some((step) => step.message === message);
+  const steps = (scene.steps ?? [...traced, ...(scene.arrows ?? []).filter(isOwn)]).flatMap(
+    (step: SceneStep): ShownStep[] => {
+      const arrow = arrows.find(({ to, message }) => to === step.to && message === step.message);
+      const isDrawn =
+        arrow !== undefined || arrows.some(({ from, to }) => step.isReply && from === step.to && to === step.from);
+      if (scene.steps === undefined && scene.arrows !== undefined && !isDrawn) return [];
+      const words = scene.steps === undefined && arrow?.words.length ? arrow.words : step.words;
+      return [{ ...step, words, number: arrow?.step ?? 0, isWrong: step.isWrong ?? arrow?.isWrong ?? false }];
+    },
+  );
+  return scene.form === 'ring' ? foldReplies(steps) : numberSteps(steps);
+}
+
+function numberSteps(steps: readonly SceneStep[]): readonly ShownStep[] {
+  // The latest steps that fan out from one sender, or are replies to one receiver.
+  let [count, fan] = [0, [] as ShownStep[]];
+  return steps.map((step) => {
+    const isInFan = ({ from, to, isReply }: SceneStep) =>
+      isReply === step.isReply &&
+      (isReply ? from !== step.from && to === step.to : from === step.from && to !== step.to);
+    if (step.message === undefined || !fan.every(isInFan)) fan = [];
+    fan.push({ ...step, number: fan.find(({ words }) => words[0] === step.words[0])?.number ?? ++count });
+    return fan[fan.length - 1];
+  });
+}
+
+/** On a ring, a step has the number of its arrow. A reply that has arrived is the result of its request. */
+function foldReplies(steps: readonly ShownStep[]): readonly ShownStep[] {
+  const folded: ShownStep[] = [];
+  for (const step of steps) {
+    const asked = step.isReply ? folded.findLastIndex(({ from, to }) => from === step.to && to === step.from) : -1;
+    if (asked < 0) folded.push({ ...step, number: step.number || (folded.at(-1)?.number ?? 0) + 1 });
+    else if (step.fate === 'arrived') folded[asked] = { ...folded[asked], result: step.words[0] };
+    else folded.push({ ...step, number: folded[asked].number });
+  }
+  return folded;
+}

@@ -1,0 +1,131 @@
+/** The layout of boxes, for scenes of no particular system. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { listDefaultBoxes } from '../../../../session/picture/scene-parts.ts';
+import type { Message } from '../../../../tui/picture/boxes/arrows.ts';
+import { drawBoxes } from '../../../../tui/picture/boxes/boxes.ts';
+import { ACCENT } from '../../../../tui/screen/style.ts';
+import { markWith, sceneWith, times } from '../../../session/fixtures.ts';
+import { runs } from '../../../support/long.ts';
+import { listFlaws } from './flaws.ts';
+
+/** The servers have the first addresses. */
+function buildNetwork({
+  form = 'lanes',
+  servers = 2,
+  clients = 4,
+  name = 'n',
+  hasBus = true,
+  followed = [] as number[],
+}) {
+  const marks = times(servers + clients, (process) => {
+    const isServer = process < servers;
+    return markWith({
+      process,
+      label: `${name}${process}`,
+      shape: isServer ? 'square' : 'dot',
+      at: form === 'lanes' ? process % servers : isServer ? 1 + (process % 2) : 0,
+      lines: times(process % 4, (line) => [`${name} holds ${line}`]),
+      ...(followed.includes(process) && { tone: 'followed', weight: 2 }),
+    });
+  });
+  const links = times(clients, (i) => ({ from: i % servers, to: servers + i, kind: 'normal' as const }));
+  const scene = sceneWith({
+    form,
+    marks,
+    links,
+    ...(hasBus && { bus: { name: 'multicast group', isMulticast: true } }),
+  });
+  return { ...scene, boxes: listDefaultBoxes(scene) };
+}
+
+const send = (from: number, to: number, parts: Partial<Message> = {}): Message => ({
+  from,
+  to,
+  fate: 'sent',
+  words: ['who has it?'],
+  prefix: '1',
+  progress: 0.5,
+  style: ACCENT,
+  ...parts,
+});
+
+const SMALL = { columns: 80, rows: 12 };
+const anyNetwork = fc.record({
+  form: fc.constantFrom('lanes', 'columns'),
+  servers: fc.oneof(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max: 30 })),
+  clients: fc.oneof(fc.nat(8), fc.nat(200)),
+  name: fc.constantFrom('n', 'superpeer-', 'a-very-long-name-of-a-process-in-rack-', '東京のサーバー', 'é🙂'),
+  hasBus: fc.boolean(),
+});
+const anySize = fc.record({ columns: fc.integer({ min: 20, max: 160 }), rows: fc.integer({ min: 4, max: 18 }) });
+const anyMessage = fc.record({
+  from: fc.nat(12),
+  to: fc.nat(12),
+  fate: fc.constantFrom('sent', 'arrived', 'lost'),
+  progress: fc.constantFrom(0, 0.3, 0.7, 1),
+  words: fc.constantFrom(['ok'], ['who has 東京.txt?', 'query'], ['a long text '.repeat(9)]),
+});
+
+it('no box or label overlaps another, and each arrow is unbroken from its sender to its receiver', () => {
+  let arrows = 0;
+  fc.assert(
+    fc.property(anyNetwork, anySize, fc.array(anyMessage, { maxLength: 6 }), (network, size, given) => {
+      const messages = given.map((each, index) => send(0, 0, { ...each, prefix: String(index + 1) }));
+      const drawn = drawBoxes(
+        buildNetwork({ ...network, followed: given.flatMap(({ from, to }) => [from, to]) }),
+        messages,
+        size,
+      );
+      expect(listFlaws(drawn), drawn.board.surface.plain()).toEqual([]);
+      arrows += drawn.arrows.length;
+    }),
+    { numRuns: runs(150) },
+  );
+  expect(arrows).toBeGreaterThan(runs(150) / 2);
+});
+
+it.each(['lanes', 'columns'])('among 200 nodes in %s, the ends of the message have names, and no box moves', (form) => {
+  const draw = (messages: Message[]) => drawBoxes(buildNetwork({ form, servers: 20, clients: 180 }), messages, SMALL);
+  const [idle, busy] = [[], [send(137, 17)]].map((messages) => draw(messages).board.surface.plain());
+  for (const text of ['● n137', '╭─ n17', 'who', ' more']) expect(busy).toContain(text);
+  const findCorners = (text: string) =>
+    text.split('\n').map((row) => [...row.matchAll(/╭─ /g)].map(({ index }) => index));
+  expect(findCorners(busy)).toEqual(findCorners(idle));
+});
+
+it('the label moves from the sender to the receiver', () => {
+  const [start, middle, end] = [0, 0.5, 1].map((progress) =>
+    drawBoxes(buildNetwork({}), [send(0, 1, { progress })], SMALL)
+      .board.surface.plainRow(0)
+      .indexOf('1 who has it?'),
+  );
+  expect([start > 0, middle > start, end > middle]).toEqual([true, true, true]);
+});
+
+it('a partition has a wall, and a symbol on each node of its smaller side', () => {
+  const cuts = [
+    {
+      sides: [
+        [0, 2],
+        [1, 3, 4, 5],
+      ],
+      oneWay: false,
+      word: 'partition',
+      texts: [],
+    },
+  ];
+  const text = drawBoxes({ ...buildNetwork({}), cuts }, [], SMALL).board.surface.plain();
+  expect(text).toMatch(/╮ +▒ +╭/);
+  expect(text.match(/⊘ n\d/g)).toEqual(['⊘ n0', '⊘ n2']);
+});
+
+it('finds each process in the cell of its name, and none in an empty cell', () => {
+  const { board } = drawBoxes(buildNetwork({}), [], SMALL);
+  const rows = board.surface.plain().split('\n');
+  for (let process = 0; process < 6; process++) {
+    const y = rows.findIndex((row) => row.includes(`n${process}`));
+    expect(board.findProcess({ x: rows[y].indexOf(`n${process}`), y })).toBe(process);
+  }
+  expect(board.findProcess({ x: 0, y: 1 })).toBeNull();
+});

@@ -1,0 +1,182 @@
+/** Draws one box: its frame with the name, and as much of its content as fits. */
+import type { ShownNode } from '../../../session/picture/scene.ts';
+import type { Address } from '../../../sim/index.ts';
+import { firstFitting, fitGroups, spansWidth } from '../../screen/spans.ts';
+import { BAD, bold, FAINT, MUTED, PLAIN, type Span, type Style, WARN } from '../../screen/style.ts';
+import { clip, clipStart, widthOf } from '../../screen/width.ts';
+import { nodeGlyph, nodeStyle, TONE_STYLES, timerBar, toSpans } from '../glyphs.ts';
+import type { Area, Board } from './board.ts';
+import { type Item, type Row, rankNode } from './model.ts';
+
+interface Line {
+  readonly spans: readonly Span[];
+  readonly process?: Address | undefined;
+}
+
+/** Without colours, these tell the tone of a marked row. */
+const MARKERS: Readonly<Record<string, Span>> = {
+  sought: ['▸', WARN],
+  wrong: ['✗', BAD],
+  right: ['+', TONE_STYLES.right],
+};
+
+const MIN_COLUMNS_FOR_MARGIN = 14;
+
+const isDown = ({ state }: ShownNode) => state === 'stopped' || state === 'stale';
+export const styleNode = (node: ShownNode) =>
+  isDown(node) ? BAD : node.tone === 'followed' ? bold(nodeStyle(node)) : nodeStyle(node);
+
+/** `● ana crashed`. Names often differ only in their last characters, so a long one loses its start. */
+export function nameSpans(node: ShownNode, columns: number): readonly Span[] {
+  const glyph = nodeGlyph(node);
+  const name: Span = [`${glyph} ${clipStart(node.label, Math.max(1, columns - 1 - widthOf(glyph)))}`, styleNode(node)];
+  const notes = [
+    node.queue ? `▮${node.queue}` : '',
+    node.state === 'up' ? '' : node.word.split(',')[0],
+    node.note ?? '',
+  ];
+  const spans = [...new Set(notes)].filter(Boolean).map((note): Span => [` ${note}`, isDown(node) ? BAD : MUTED]);
+  return firstFitting([[name, ...spans], [name, ...spans.slice(0, 1)], [name]], columns);
+}
+
+/** @param isDim the followed request does not pass through this box. */
+export function drawBox(item: Item, area: Area, isDim: boolean, board: Board): void {
+  const { x, y, columns, rows } = board.take(area);
+  const { surface, anchors } = board;
+  const { node, parts, merged } = item;
+  const frame = isDown(node) ? BAD : node.state !== 'up' ? WARN : isDim ? FAINT : PLAIN;
+  for (let row = 0; row < rows; row++) {
+    const [left, middle, right] = row === 0 ? '╭─╮' : row === rows - 1 ? '╰─╯' : '│ │';
+    surface.text(x, y + row, left + middle.repeat(columns - 2) + right, frame);
+  }
+  writeTitle(item, area, frame, board);
+  for (const { process } of [...parts, ...merged.flatMap((each) => each.parts)]) anchors.set(process, { area });
+  anchors.set(node.process, parts.length > 0 ? { area, row: y } : { area });
+  const dim = ([text, style]: Span): Span => [text, style === PLAIN && (isDim || isDown(node)) ? MUTED : style];
+  for (const [row, { spans, process }] of listLines(item, columns - 2, rows - 2).entries()) {
+    surface.spans(x + 1, y + 1 + row, spans.map(dim), columns - 2);
+    if (process !== undefined) anchors.set(process, { area, row: y + 1 + row });
+  }
+}
+
+/** A note that does not fit beside the name goes into the lower edge, unless clients are attached there. */
+function writeTitle(
+  { node, note, clients }: Item,
+  { x, y, columns, rows }: Area,
+  frame: Style,
+  { surface }: Board,
+): void {
+  const style = frame === FAINT && node.tone === 'plain' ? MUTED : bold(styleNode(node));
+  const waits = node.waits === undefined ? '' : '○◔◑◕◕'[Math.floor(4 * node.waits)];
+  const symbol =
+    node.state !== 'up' || (node.symbol !== undefined && node.process !== undefined) ? nodeGlyph(node) : '';
+  const name = `${symbol} ${node.label}`.trim();
+  const status = node.state === 'up' ? '' : node.word.split(',')[0];
+  const extra = [node.queue ? `▮${node.queue}` : '', waits, status || note].filter(Boolean).join(' ');
+  const noteStyle = status === '' ? MUTED : frame;
+  const whole: Span[] = [
+    ['─', frame],
+    [` ${name} `, style],
+    [extra && `${extra} `, noteStyle],
+  ];
+  const short = [` ${name} `, symbol + node.label, clipStart(node.label, columns - 2)].map((text): Span[] => [
+    [text, style],
+  ]);
+  const title = firstFitting([whole, whole.slice(0, 2), ...short], columns - 2);
+  surface.spans(x + 1, y, title, columns - 2);
+  if (title !== whole && extra !== '' && clients.length === 0 && columns >= Math.min(18, widthOf(extra) + 5))
+    surface.text(x + 2, y + rows - 1, ` ${clip(extra, columns - 5)} `, noteStyle);
+}
+
+function listLines(item: Item, columns: number, rows: number): readonly Line[] {
+  const { node, timers } = item;
+  if (rows === 0) return [];
+  if (
+    node.state !== 'up' &&
+    item.rows.length + item.parts.length === 0 &&
+    widthOf(node.label + node.word) + 6 > columns
+  )
+    return [{ spans: [[` ${node.word}`, styleNode(node)]] }];
+  const bars = timers.flatMap(({ word, timeLeft }): Span[][] =>
+    timeLeft === undefined || rows < 6 ? [] : [[[`${word} ${timerBar(timeLeft, columns < 22 ? 2 : 4)}`, MUTED]]],
+  );
+  const room = rows - Math.min(1, bars.length);
+  const parts = listParts(item.parts, columns, item.rows.length > 0 ? Math.ceil(room / 2) : room);
+  const lines = [...parts, ...listRows(item, columns, room - parts.length)];
+  if (bars.length === 0) return lines;
+  return [
+    ...Array.from({ length: room }, (_, row) => lines[row] ?? { spans: [] }),
+    { spans: [[' ', PLAIN], ...fitGroups(bars, columns - 1)] },
+  ];
+}
+
+/** A row for each process. Those without one share the last row, as symbols. */
+function listParts(parts: readonly ShownNode[], columns: number, rows: number): readonly Line[] {
+  const toLine = (node: ShownNode): Line => {
+    const margin = widthOf(node.label) + 3 > columns ? '' : ' ';
+    return { spans: [[margin, PLAIN], ...nameSpans(node, columns - margin.length)], process: node.process };
+  };
+  if (parts.length <= rows) return parts.map(toLine);
+  const ranked = parts.toSorted((a, b) => rankNode(b) - rankNode(a));
+  if (rankNode(ranked[rows - 1]) >= (rows === 1 ? 3 : 5)) return ranked.slice(0, rows).map(toLine);
+  const rest = ranked.slice(rows - 1).sort((a, b) => Number(a.state === 'up') - Number(b.state === 'up'));
+  const fitting = 2 * rest.length <= columns ? rest : rest.slice(0, Math.max(0, (columns - 5) >> 1));
+  const symbols = fitting.map((node): Span => [` ${nodeGlyph(node)}`, styleNode(node)]);
+  const total = ` ${rest.length} ${rows === 1 ? 'nodes' : 'more'}`;
+  const count: Span = [
+    fitting === rest ? (2 * rest.length + total.length <= columns ? total : '') : ` +${rest.length - fitting.length}`,
+    MUTED,
+  ];
+  return [...ranked.slice(0, rows - 1).map(toLine), { spans: [...symbols, count] }];
+}
+
+/** The marked rows, and as many others as fit, in their order. The last line counts the rest. */
+function listRows({ rows: all, more }: Item, columns: number, rows: number): readonly Line[] {
+  const tab = Math.max(0, ...all.map(({ words, aside }) => (aside === undefined ? 0 : spansWidth(toSpans(words)))));
+  const format = (wrapsAll: boolean) =>
+    all.map((row) => ({ isMarked: row.isMarked === true, lines: formatRow(row, tab, columns, wrapsAll) }));
+  const fits = (each: ReturnType<typeof format>) => more === 0 && each.flatMap(({ lines }) => lines).length <= rows;
+  const formatted = all.length < rows && fits(format(true)) ? format(true) : format(false);
+  const isWhole = fits(formatted);
+  let room = isWhole || rows <= 2 ? rows : rows - 1;
+  const kept = formatted
+    .toSorted((a, b) => Number(b.isMarked) - Number(a.isMarked))
+    .filter(({ lines }, index) => {
+      room -= lines.length;
+      return room >= 0 || index === 0;
+    });
+  const lines = formatted.filter((row) => kept.includes(row)).flatMap((row) => row.lines);
+  const count: Span[][] = isWhole ? [] : [[[` ${all.length + more - kept.length} more`, MUTED]]];
+  return [...lines, ...count].slice(0, rows).map((spans) => ({ spans }));
+}
+
+/** A long row takes more lines if it is marked, or if all have room. Otherwise it loses its end. */
+function formatRow(
+  { words, aside = [], isMarked }: Row,
+  tab: number,
+  columns: number,
+  wrapsAll: boolean,
+): readonly (readonly Span[])[] {
+  const [first, second] = [toSpans(words), toSpans(aside)];
+  const marker = (isMarked ? MARKERS[words[0]?.[1]] : undefined) ?? [' ', PLAIN];
+  const left =
+    columns < MIN_COLUMNS_FOR_MARGIN && (!isMarked || spansWidth(first) >= columns) ? first : [marker, ...first];
+  if (second.length === 0) return wrapsAll || (isMarked && first.length === 1) ? wrapSpans(left, columns) : [left];
+  const gap = Math.min(tab + (columns > 22 ? 3 : 2), columns - spansWidth(second)) - spansWidth(left);
+  if (gap > 0) return [[...left, [' '.repeat(gap), PLAIN], ...second]];
+  return isMarked || wrapsAll
+    ? [left, [[' '.repeat(Math.max(0, Math.min(2, columns - spansWidth(second)))), PLAIN], ...second]]
+    : [left];
+}
+
+/** Breaks a row between words. Further lines are indented where there is room. */
+function wrapSpans(spans: readonly Span[], columns: number): readonly (readonly Span[])[] {
+  const lines: Span[][] = [[]];
+  for (const [text, style] of spans)
+    for (const word of text.split(/(?= )/)) {
+      const line = lines[lines.length - 1];
+      if (spansWidth(line) + widthOf(word) <= columns || spansWidth(line) <= 1) line.push([word, style]);
+      else lines.push([[widthOf(word) + 2 <= columns ? `  ${word}` : word.trim(), style]]);
+    }
+  return lines;
+}

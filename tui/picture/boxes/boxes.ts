@@ -1,0 +1,159 @@
+/**
+ * A scene as boxes in character cells. A server is a box that contains what it knows, and its
+ * clients are attached below it. Links and arrows are lines at right angles. No system is known here.
+ */
+import { isBlocked } from '../../../session/picture/partitions.ts';
+import type { ShownNode, ShownScene } from '../../../session/picture/scene.ts';
+import { spansWidth } from '../../screen/spans.ts';
+import { BAD, FAINT, MUTED, PLAIN, WARN } from '../../screen/style.ts';
+import type { Size } from '../../screen/surface.ts';
+import { widthOf } from '../../screen/width.ts';
+import { FENCED, toSpans, WALL } from '../glyphs.ts';
+import { type DrawnArrow, drawArrows, type Message } from './arrows.ts';
+import { type Area, Board, joinCorners, LINES } from './board.ts';
+import { drawBox, nameSpans } from './box.ts';
+import { drawClients } from './clients.ts';
+import { buildModel, IN_FLIGHT_WEIGHT, type Item } from './model.ts';
+import { type Placed, placeTiers } from './place.ts';
+import { findPath } from './route.ts';
+
+/** More links would be a maze. */
+const MAX_LINKS = 16;
+const MIN_COLUMNS_FOR_LISTS = 19;
+
+/** A matrix tells more than boxes that are too narrow for their rows. */
+export function isDrawnWithBoxes({ form, boxes }: ShownScene, columns: number): boolean {
+  return boxes !== undefined && (form !== 'matrix' || boxes.length * MIN_COLUMNS_FOR_LISTS <= columns);
+}
+
+export function drawBoxes(
+  scene: ShownScene,
+  messages: readonly Message[],
+  size: Size,
+): { readonly board: Board; readonly arrows: readonly DrawnArrow[] } {
+  const board = new Board(size);
+  const model = buildModel({ ...scene, marks: markNodes(scene, messages) });
+  const hasClients =
+    scene.indexes !== undefined ||
+    model.loose.length > 0 ||
+    model.tiers.flat().some(({ clients }) => clients.length > 0);
+  const tiers = placeTiers(model, size, hasClients);
+  const ends = new Set(messages.flatMap(({ from, to, prefix }) => (prefix === '' ? [] : [from, to])));
+  const isIdle = ({ node, parts }: Item) =>
+    [node, ...parts].every(({ process = -1, weight }) => weight < 3 && !ends.has(process));
+  for (const { item, area } of tiers.flat()) {
+    if (item.isBox)
+      drawBox(item, area, ((ends.size > 0 && scene.form !== 'matrix') || scene.stepsBack) && isIdle(item), board);
+    else drawName({ item, area }, board);
+    if (item.clients.length > 0) drawClients(item.clients, area, size.rows - area.y - area.rows, board);
+  }
+  if (scene.bus !== undefined && tiers.length === 1) drawBus(scene.bus, tiers[0], board);
+  for (const node of model.loose) {
+    const area = writeLoose(node, board);
+    if (area !== null) board.anchors.set(node.process, { area });
+  }
+  drawLinks(scene, messages, board);
+  for (const tier of tiers) drawWalls(tier, scene, tiers.length === 1, board);
+  const arrows = drawArrows(messages, board);
+  // The selected node, and those that an explanation names, must be found by their whole names.
+  for (const node of scene.marks)
+    if (
+      node.weight >= 3 &&
+      !board.surface
+        .plain()
+        .split(/[\s│╭╮─✕✗⊘]/)
+        .includes(node.label.split(' ')[0])
+    )
+      writeLoose(node, board);
+  return { board, arrows };
+}
+
+/** The ends of a step in flight are highlighted. The nodes outside the largest side of a partition get a symbol. */
+function markNodes({ marks, cuts = [] }: ShownScene, messages: readonly Message[]): readonly ShownNode[] {
+  const apart = new Set(
+    cuts.flatMap(({ sides }) =>
+      sides
+        .toSorted((a, b) => a.length - b.length)
+        .slice(0, -1)
+        .flat(),
+    ),
+  );
+  const flying = messages.filter(({ fate, prefix }) => fate === 'sent' && prefix !== '');
+  const ends = flying.length === 1 ? [flying[0].from, flying[0].to] : [];
+  return marks.map((given) => {
+    const { process = -1, weight, tone, state } = given;
+    const node = apart.has(process) ? { ...given, symbol: FENCED } : given;
+    return ends.includes(process)
+      ? { ...node, weight: Math.max(weight, IN_FLIGHT_WEIGHT), tone: state === 'up' ? 'followed' : tone }
+      : node;
+  });
+}
+
+function drawName({ item: { node, parts, rows }, area: room }: Placed, board: Board): void {
+  const name = nameSpans(node, room.columns);
+  const area = board.write(room, spansWidth(name) < room.columns ? [...name, [' ', PLAIN]] : name, room.columns);
+  for (const { process } of [node, ...parts]) board.anchors.set(process, { area });
+  const note = name.length === 1 && node.note ? [{ words: [[node.note, 'quiet']] as const }] : [];
+  for (const [row, { words }] of [...note, ...rows].slice(0, room.rows - 1).entries())
+    board.write({ x: room.x + 2, y: room.y + 1 + row }, toSpans(words), room.columns - 2);
+}
+
+/** In the first free place from the bottom right. */
+function writeLoose(node: ShownNode, board: Board): Area | null {
+  const { surface, sides } = board;
+  const name = nameSpans(node.tone === 'plain' ? { ...node, tone: 'quiet' } : node, surface.columns - 2);
+  const columns = spansWidth(name) + 2;
+  for (let y = surface.rows - 1; y >= 0; y--)
+    for (let x = surface.columns - columns; x >= 0; x--)
+      if (board.hasRoom({ x, y, columns, rows: 1 }, (index) => sides.links[index] + sides.arrows[index] === 0))
+        return board.write({ x: x + 1, y }, name, columns);
+  return null;
+}
+
+/** The name stands at the left end, so the boxes are tapped as far to the right as that needs. */
+function drawBus({ name, isMulticast }: NonNullable<ShownScene['bus']>, tier: readonly Placed[], board: Board): void {
+  const { surface } = board;
+  const [first] = tier;
+  if (first === undefined || first.area.y < 2 || (tier.length === 1 && !isMulticast)) return;
+  const offset = first.area.columns - (first.area.columns > 22 ? 5 : 2);
+  const [y, start] = [first.area.y - 2, first.area.x + offset];
+  const text = widthOf(name) + 1 < start ? name : name.split(' ')[0];
+  const left = Math.max(0, start - widthOf(text) - (start > widthOf(text) + 4 ? 4 : 1));
+  const { columns } = board.write({ x: left, y }, [[`${text} `, isMulticast ? PLAIN : MUTED]], start - left);
+  for (const { area } of tier) {
+    const tap = { x: area.x + offset, y };
+    board.taps.set(area, tap);
+    const path = joinCorners({ x: left + columns - 1, y }, tap, { x: tap.x, y: area.y });
+    board.trace(path, 'links', isMulticast ? LINES.bus : LINES.light, MUTED);
+    if (surface.at(tap.x, area.y) === '─') surface.put(tap.x, area.y, '┴', surface.styleAt(tap.x, area.y));
+  }
+}
+
+/** The links that no bus, arrow or line of a client shows. A box lists its wrong links to other boxes. */
+function drawLinks({ links = [] }: ShownScene, messages: readonly Message[], board: Board): void {
+  const { anchors, taps } = board;
+  const drawn = new Set(messages.map((message) => board.namePair(message)));
+  for (const { from, to, kind } of links) {
+    const [a, b] = [anchors.get(from), anchors.get(to)];
+    if (a === undefined || b === undefined || a.area === b.area || drawn.size >= MAX_LINKS) continue;
+    const isListed = kind === 'wrong' && a.area.rows > 1 && b.area.rows > 1;
+    if (isListed || [a, b].some(({ stalk, area }) => stalk !== undefined || taps.has(area))) continue;
+    const pair = board.namePair({ from, to });
+    if (drawn.has(pair)) continue;
+    drawn.add(pair);
+    const path = findPath({ area: a.area }, { area: b.area }, board, () => true) ?? [];
+    board.trace(path, 'links', kind === 'normal' ? LINES.light : LINES.dashed, kind === 'wrong' ? BAD : FAINT);
+  }
+}
+
+/** Between neighbours in a row that a partition separates. */
+function drawWalls(tier: readonly Placed[], scene: ShownScene, isOnly: boolean, board: Board): void {
+  for (const [index, { item, area }] of tier.slice(1).entries()) {
+    const before = tier[index];
+    const [a, b] = [before.item.node.process ?? -1, item.node.process ?? -1];
+    if (area.y !== before.area.y || !(isBlocked(scene, a, b) || isBlocked(scene, b, a))) continue;
+    const x = (before.area.x + before.area.columns + area.x) >> 1;
+    for (let y = isOnly ? 0 : area.y; y < area.y + area.rows; y++)
+      if (board.isFree(x, y)) board.surface.put(x, y, WALL, WARN);
+  }
+}

@@ -1,0 +1,42 @@
+/** The row below boxes: partitions, what the selected client knows, and the symbols that need words. */
+import { buildLegend } from '../../../session/picture/legend.ts';
+import { listCaptions } from '../../../session/picture/partitions.ts';
+import type { ViewModel } from '../../../session/view/view-model.ts';
+import { ACCENT, BAD, MUTED, type Span, WARN } from '../../screen/style.ts';
+import { widthOf } from '../../screen/width.ts';
+import { FENCED, legendSpan, toSpans } from '../glyphs.ts';
+import { indexLegend } from '../indexes.ts';
+
+export function explainBoxes({ scene, inspected }: ViewModel, columns: number): readonly (readonly Span[])[] {
+  const boxed = new Set<number | undefined>(scene.boxes?.map(({ process }) => process));
+  const caption = listCaptions(scene).find((text) => widthOf(text) + 3 <= columns);
+  const card = inspected === null || boxed.has(inspected.peer.address) ? [] : (scene.card ?? []);
+  // A box that runs has a name, and no symbol.
+  const marks = scene.marks.map((node) => ({
+    ...node,
+    cells: [],
+    word: node.state === 'up' && (boxed.has(node.process) || node.word === node.label) ? '' : node.word,
+  }));
+  const symbols = buildLegend({ form: scene.form, marks }).map(
+    (entry) =>
+      [
+        'node' in entry && entry.node.state === 'stopped' ? (['✕', BAD] as const) : legendSpan(entry),
+        entry.word,
+      ] as const,
+  );
+  for (const word of new Set(
+    scene.links?.flatMap(({ kind, word, to }) => (kind === 'wrong' && boxed.has(to) && word) || []),
+  ))
+    symbols.unshift([['✗', BAD], word]);
+  const hasHolder = scene.indexes?.some(({ rows }) => rows[0]?.state === 'sought');
+  if (hasHolder && !marks.some(({ shape }) => shape === 'diamond')) symbols.unshift([['◆', WARN], 'has the file']);
+  return [
+    ...(caption === undefined ? [] : [[[`${FENCED} ${caption}`, WARN] as const]]),
+    ...card.map(([name, words], index): Span[] => [
+      [index === 0 ? `▸${inspected?.peer.name}: ` : '', ACCENT],
+      [`${name} `, MUTED],
+      ...toSpans(words),
+    ]),
+    ...[...symbols, ...indexLegend(scene.indexes ?? [])].map(([symbol, word]): Span[] => [symbol, [` ${word}`, MUTED]]),
+  ];
+}
