@@ -40,7 +40,7 @@ export const SABOTAGES = {
     fail: () => ({ kind: 'noQuorum' }),
   },
   news: {
-    hunts: ['news-failover', 'news-hardened'],
+    hunts: ['news-one-crash', 'news-hardened'],
     lies: {
       areas: ({ areas }) => ({ areas: [...areas, 'none'] }),
       news: ({ news }) => ({ news: news.map((row) => ({ ...row, text: 'none' })) }),
