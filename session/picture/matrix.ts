@@ -33,7 +33,8 @@ export function matrix({ marks: nodes, axis = [], arrows }: ShownScene, layout: 
         });
   }
   rows.forEach((group, row) => {
-    const [first] = group;
+    // The symbol of a crashed node covers the others of its row, so the name must be its own.
+    const [first] = group.toSorted((a, b) => b.weight - a.weight);
     const y = TOP + cell.y * (row + 0.5) - Number(isTerminal && cell.y === 4);
     for (const node of group.toReversed())
       layout.put(node === first ? node : { ...node, label: '' }, { x: left, y }, heading(0.75), Math.max(1.5, cell.y));

@@ -12,9 +12,9 @@ export function styleStep({ fate, isWrong, isReply }: ShownStep): Style {
   return fate === 'lost' || isWrong ? BAD : isReply ? GOOD : ACCENT;
 }
 
-/** `2 who has a.txt?`. Two numbers in a row would read as one. */
+/** `3. found at ana`. Without the point, the number would read as a count. */
 export const joinLabel = (prefix: string, words: string) =>
-  `${prefix}${prefix && /^\d/.test(words) ? ':' : ''} ${words}`.trim();
+  `${prefix}${words && /\d/.test(prefix) ? '.' : ''} ${words}`.trim();
 
 /** If not all steps fit, the latest stay, and those that are in flight, lost or misleading. */
 export function drawSteps(view: ViewModel, size: Size): Surface {

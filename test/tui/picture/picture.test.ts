@@ -138,3 +138,11 @@ describe('a system of your own', () => {
     ).toEqual(Array(4).fill('holds 7'));
   });
 });
+
+it('names the crashed node in a row of a matrix that stands for several', () => {
+  const matrix = SCENES.matrix(24);
+  const marks = matrix.marks.map(({ process, cells }) =>
+    markWith({ process, cells, ...(process === 1 && { state: 'stopped', weight: 1 }) }),
+  );
+  expect(draw({ ...matrix, marks, arrows: [] }, { columns: 76, rows: 12 }).plain()).toContain('n1 ✕');
+});

@@ -13,7 +13,7 @@ it.each([
     'originals/supernode',
     '6.15s',
     [
-      /multicast group .* 2 who has film.avi\? /,
+      /multicast group .* 2\. who has film.avi\? /,
       /no film.avi .*▸film.avi +node-3/,
       /1 node-1 +→ supernode-1 +who has film.avi\? +not in its index/,
     ],

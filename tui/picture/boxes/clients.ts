@@ -7,6 +7,8 @@ import { type Area, type Board, joinCorners, LINES } from './board.ts';
 import { nameSpans, styleNode } from './box.ts';
 import { type Client, rankNode } from './model.ts';
 
+const MAX_WITH_SYMBOLS = 40;
+
 /** @param rows the room below the box, at least 2. */
 export function drawClients(clients: readonly Client[], box: Area, rows: number, board: Board): void {
   const pitch = Math.floor((box.columns - 1) / clients.length);
@@ -33,7 +35,10 @@ function drawCrowd(clients: readonly Client[], box: Area, rows: number, drop: nu
   const needed = ranked.filter(({ node }) => rankNode(node) >= 3).length;
   const first = Math.max(1, Math.min(drop, rows - needed));
   const room = Math.min(rows - first, Math.max(1, (box.columns - 6) >> 1));
-  const named = clients.length <= room ? clients : ranked.filter(({ node }) => rankNode(node) > 0).slice(0, room);
+  // Among many, a few unusual clients in front of the count would seem to be typical.
+  const isLarge = clients.length > MAX_WITH_SYMBOLS;
+  const named =
+    clients.length <= room ? clients : ranked.filter(({ node }) => rankNode(node) > Number(isLarge)).slice(0, room);
   let x = box.x + (box.columns < 18 ? 1 : 2);
   for (const [index, client] of named.entries()) {
     const y = top + first + named.length - 1 - index;
@@ -50,15 +55,20 @@ function drawCrowd(clients: readonly Client[], box: Area, rows: number, drop: nu
 
 function drawSymbols(clients: readonly Client[], { x, y }: Point, box: Area, board: Board): void {
   const room = box.x + box.columns - x;
-  const count =
-    2 * clients.length <= room ? clients.length : Math.max(0, (room - 2 - String(clients.length).length) >> 1);
+  const beforeCount =
+    clients.length > MAX_WITH_SYMBOLS ? 0 : Math.max(0, (room - 2 - String(clients.length).length) >> 1);
+  const count = 2 * clients.length <= room ? clients.length : beforeCount;
   for (const [index, client] of clients.slice(0, count).entries()) {
     const style = styleNode(client.node);
     const area = board.write({ x: x + 2 * index, y }, [[nodeGlyph(client.node), style === PLAIN ? MUTED : style]], 2);
     attach(client, area, box, board);
   }
   if (count === clients.length) return;
-  const area = board.write({ x: x + 2 * count, y }, [[`+${clients.length - count}`, MUTED]], room - 2 * count);
+  const area = board.write(
+    { x: x + 2 * count, y },
+    [[`+${clients.length - count}${count === 0 && room >= 13 ? ' clients' : ''}`, MUTED]],
+    room - 2 * count,
+  );
   for (const { node } of clients.slice(count)) board.anchors.set(node.process, { area });
 }
 

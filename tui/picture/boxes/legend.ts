@@ -4,7 +4,7 @@ import { listCaptions } from '../../../session/picture/partitions.ts';
 import type { ViewModel } from '../../../session/view/view-model.ts';
 import { ACCENT, BAD, MUTED, type Span, WARN } from '../../screen/style.ts';
 import { widthOf } from '../../screen/width.ts';
-import { FENCED, legendSpan, toSpans } from '../glyphs.ts';
+import { FENCED, legendSpan, timerBar, toSpans } from '../glyphs.ts';
 import { indexLegend } from '../indexes.ts';
 
 export function explainBoxes({ scene, inspected }: ViewModel, columns: number): readonly (readonly Span[])[] {
@@ -30,6 +30,8 @@ export function explainBoxes({ scene, inspected }: ViewModel, columns: number): 
     symbols.unshift([['✗', BAD], word]);
   const hasHolder = scene.indexes?.some(({ rows }) => rows[0]?.state === 'sought');
   if (hasHolder && !marks.some(({ shape }) => shape === 'diamond')) symbols.unshift([['◆', WARN], 'has the file']);
+  if (scene.boxes?.some(({ timers }) => timers?.length)) symbols.push([[timerBar(0.5, 2), MUTED], 'time left']);
+  if (scene.steps?.some(({ fate }) => fate === 'sent')) symbols.push([['━╌▶', ACCENT], 'in flight']);
   return [
     ...(caption === undefined ? [] : [[[`${FENCED} ${caption}`, WARN] as const]]),
     ...card.map(([name, words], index): Span[] => [

@@ -98,7 +98,7 @@ it('the label moves from the sender to the receiver', () => {
   const [start, middle, end] = [0, 0.5, 1].map((progress) =>
     drawBoxes(buildNetwork({}), [send(0, 1, { progress })], SMALL)
       .board.surface.plainRow(0)
-      .indexOf('1 who has it?'),
+      .indexOf('1. who has it?'),
   );
   expect([start > 0, middle > start, end > middle]).toEqual([true, true, true]);
 });
