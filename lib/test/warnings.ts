@@ -5,13 +5,16 @@ import { hasDiedOut, hasNoSuccess } from '../../sim/report/pending.ts';
 import { evaluateExpectations } from '../../sim/report/results.ts';
 import { expectsProgress } from '../../sim/scenario/deadlines.ts';
 
+/** A browser has no `process`. */
+const host = globalThis as { process?: { emitWarning?(text: string, type: string): void } };
+
 const shownFor = memoize((_system: object) => new Set<string>());
 
 /** Prints each warning once for a system, because a test may run it thousands of times. */
 export function warnOnce(warnings: readonly string[], system: object): void {
   const shown = shownFor(system);
   for (const warning of warnings) {
-    if (!shown.has(warning)) process.emitWarning(warning, 'PeerscopeWarning');
+    if (!shown.has(warning)) host.process?.emitWarning?.(warning, 'PeerscopeWarning');
     shown.add(warning);
   }
 }

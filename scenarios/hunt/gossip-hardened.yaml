@@ -7,7 +7,7 @@ variant: hardened
 duration: 14m
 nodes: 6
 config: { listed: 8, t1: 20s, t2: 1s, t3: 1s, t4: 20s, expiry: 2m, maxAge: 1m, allowedLoss: 5%, suspicion: 2m }
-network: { latency: { exponential: 50ms }, loss: 5%, duplicate: 2%, calm: 8m }
+network: { latency: { exponential: 50ms }, loss: 5%, duplicate: 2% }
 workload:
   - addFile: { rate: 3/min, until: 7m }
   - removeFile: { rate: 2/min, until: 7m }
@@ -27,6 +27,7 @@ faults:
   - { at: 6m, degrade: { loss: 30%, duplicate: 10%, latency: { uniform: [0s, 500ms] }, for: 1m } }
 # The age of metadata omits its time in transit, so the protocol assumes that no message is later than `slack` (5s).
 hunt: { late: 2s }
+# There is no calm phase: it would postpone the deadlines until all stale metadata has expired anyway.
 errorBudget: 0%
 expect:
   - version monotonic: always
@@ -39,5 +40,5 @@ expect:
   - restarts heard: stable within 2m of the last fault
   - all up to date: stable by 14m
   - dead suspected: stable within 6m of the last fault
-  - progress: stable within 2m of the last fault
-  - correct results: stable within 2m of the last fault
+  - progress: stable within 2m of the later of 7m and the last fault
+  - correct results: stable within 2m of the later of 7m and the last fault

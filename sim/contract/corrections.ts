@@ -236,6 +236,11 @@ const TABLE = {
     systems: ['supernode', 'superpeer'],
     what: 'The judge does not blame a search for ignoring a change that is not saved yet.',
   },
+  judgesSeeLaterChanges: {
+    since: '0.7.0',
+    systems: ['supernode', 'superpeer'],
+    what: 'The judge does not blame a change for an index that lacks only a later change of the same file.',
+  },
   floodsReachTheirTtl: {
     since: '0.6.0',
     systems: ['superpeer'],

@@ -1,5 +1,5 @@
 /** Whether an outcome was right. */
-import { type Address, type Judgement, NO_PROCESS, type OperationRecord } from '../../../sim/protocol.ts';
+import { type Address, isCorrected, type Judgement, NO_PROCESS, type OperationRecord } from '../../../sim/protocol.ts';
 import { formatNames } from '../../common/incidents.ts';
 import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches.ts';
@@ -87,9 +87,11 @@ export function verdictOn(
     }
     case 'added':
       if (wasRemovedAgain(judgeState, state, outcome)) return { ...CORRECT, formerly: 'lost' };
+      if (isSuperseded(record, outcome.name, world)) return CORRECT;
       return correctIf(isServing(issuer, outcome.id, world), 'lost', `no live supernode knows that ${name} has it`);
     case 'removed': {
       if (wasKept(judgeState, record, state)) return { verdict: 'lost', why: `${name} has not removed it` };
+      if (isSuperseded(record, outcome.name, world)) return CORRECT;
       // Another file of the node may have the same content.
       const isGone = state.role !== 'node' || state.resources.every(({ id }) => id !== outcome.id);
       const isIndexed = isGone && indexedFor(issuer, outcome.id, world).length > 0;
@@ -104,6 +106,16 @@ export function verdictOn(
     case undefined:
       return { verdict: 'failed', why: 'there is no outcome' };
   }
+}
+
+/** Whether a later operation is changing the same file: that one is judged by the index. */
+function isSuperseded(record: OperationRecord<SupernodeTypes>, name: string, world: SupernodeWorld): boolean {
+  if (!isCorrected(world.config, 'judgesSeeLaterChanges')) return false;
+  return world.pending().some(({ id, issuer, operation }) => {
+    if (id <= record.id || issuer !== record.issuer) return false;
+    if (operation.kind === 'addResource') return operation.file.name === name;
+    return operation.kind === 'removeResource' && operation.name === name;
+  });
 }
 
 /** Whether the node has had the file of a removal all the time. */

@@ -88,7 +88,7 @@ export function verdictOn(
     case 'indexed':
       if (!wasApplied(judgeState, record))
         return { verdict: 'lost', why: `${nameOf(issuer, world)} has not made the change` };
-      return verdictOnIndexed(issuer, operation, world);
+      return verdictOnIndexed(issuer, withoutSuperseded(record, world), world);
     case 'resources':
       return verdictOnResources(judgeState, atStart, outcome, startUs, world);
     case 'superpeers': {
@@ -149,6 +149,18 @@ function wasRemovedAgain({ timeline }: JudgeState, peer: Address, name: string, 
   return state.role === 'peer' && !state.resources.includes(name);
 }
 
+/** The change without the resources that a later operation is changing: that one is judged by the index. */
+function withoutSuperseded({ id, issuer, operation }: OperationRecord<SuperpeerTypes>, world: SuperpeerWorld): Change {
+  const pending = isCorrected(world.config, 'judgesSeeLaterChanges') ? world.pending() : [];
+  const changing = pending.flatMap((other) => {
+    if (other.operation.kind === 'upload') return [other.operation.name];
+    const { from, to } = changeBy(other.operation);
+    return other.issuer === issuer && other.id > id ? [from, to] : [];
+  });
+  const { from, to } = changeBy(operation);
+  return { from: changing.includes(from) ? null : from, to: changing.includes(to) ? null : to };
+}
+
 /** Whether the peer has made the change, even if a later one has undone it. */
 function wasApplied(
   { timeline }: JudgeState,
@@ -163,13 +175,13 @@ function wasApplied(
  * The peer's own superpeers must know the change. One that it has left may still have its old
  * registration, after a pause or in a partition: that loses nothing.
  */
-function verdictOnIndexed(issuer: Address, operation: SuperpeerOperation, world: SuperpeerWorld): Judgement {
+function verdictOnIndexed(issuer: Address, change: Change, world: SuperpeerWorld): Judgement {
   const { state } = world.process(issuer);
   const all = findRegistries(issuer, liveSuperpeers(world));
-  const byAll = verdictOnIndexes(all, issuer, operation, world);
+  const byAll = verdictOnIndexes(all, issuer, change, world);
   if (byAll === CORRECT || state.role !== 'peer') return byAll;
   const own = all.filter(([superpeer]) => partnerOf(state, superpeer)?.lost === false);
-  return verdictOnIndexes(own, issuer, operation, world) === CORRECT ? { ...CORRECT, formerly: 'lost' } : byAll;
+  return verdictOnIndexes(own, issuer, change, world) === CORRECT ? { ...CORRECT, formerly: 'lost' } : byAll;
 }
 
 /**
@@ -179,7 +191,7 @@ function verdictOnIndexed(issuer: Address, operation: SuperpeerOperation, world:
 function verdictOnIndexes(
   knowing: ReturnType<typeof liveSuperpeers>,
   issuer: Address,
-  operation: SuperpeerOperation,
+  { from, to }: Change,
   world: SuperpeerWorld,
 ): Judgement {
   const { name, state } = world.process(issuer);
@@ -189,7 +201,6 @@ function verdictOnIndexes(
     resource !== null &&
     own.includes(resource) === isThere &&
     knowing.some(([, superpeer]) => keysOf(superpeer, issuer).includes(resource) !== isThere);
-  const { from, to } = changeBy(operation);
   const unknown = isUnknown(from, false) ? from : isUnknown(to, true) ? to : null;
   return correctIf(
     from === to || unknown === null,
@@ -199,7 +210,9 @@ function verdictOnIndexes(
 }
 
 /** The resource that the peer loses, and the one that it gets; null for none. */
-function changeBy(operation: SuperpeerOperation): { readonly from: string | null; readonly to: string | null } {
+type Change = Readonly<Record<'from' | 'to', string | null>>;
+
+function changeBy(operation: SuperpeerOperation): Change {
   if (operation.kind === 'changeResource') return operation;
   if (operation.kind === 'addResource') return { from: null, to: operation.name };
   return { from: operation.kind === 'removeResource' ? operation.name : null, to: null };

@@ -1,4 +1,4 @@
-/** A judge checks a case, or says that it did not. Version 0.6.0 passed each of these. */
+/** A judge checks a case, or says that it did not. Version 0.6.0 misjudged each of these. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -80,4 +80,17 @@ test.each([...systems.values()])('no statistic of $name has a value without proc
     values.filter(({ name, unit, value }) => isStatistic(name, unit) && value !== null).map(({ name }) => name),
   ).toEqual([]);
   expect(values.filter(({ value }) => value === null)).not.toEqual([]);
+});
+
+test.each([
+  ['superpeer', 'peer-1'],
+  ['supernode', 'node-1'],
+])('the judge of %s accepts changes of one file in quick succession', (name, node) => {
+  const script = Array.from({ length: 60 }, (_, i) => ({
+    at: `${5_000 + 33 * i}ms`,
+    [i % 2 === 0 ? 'addResource' : 'removeResource']: { node, resource: 'x' },
+  }));
+  const network = { latency: { uniform: ['5ms', '80ms'] } };
+  const scenario = { variant: 'hardened', nodes: 2, network, script, expect: [{ 'correct results': 'always' }] };
+  expect(resultsOf(systems.get(name), scenario)).toEqual(['passed', 'failed']);
 });

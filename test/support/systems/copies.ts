@@ -2,7 +2,15 @@
  * Replicas of a counter. Peer 0 sends each new value once, after `delay`, and the last one to arrive
  * wins: loss and reordering leave a replica stale until the next write. `echo` gets the verdict that it asks for.
  */
-import { convergence, defineMachine, defineOperations, defineSystem, settings, z, zDuration } from 'peerscope/protocol';
+import {
+  convergence,
+  defineMachine,
+  defineOperations,
+  defineSystem,
+  settings,
+  z,
+  zDuration,
+} from '../../../lib/protocol.ts';
 
 const peer = defineMachine({
   start: () => ({ value: 0 }),
