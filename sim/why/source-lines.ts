@@ -22,7 +22,7 @@ const VERBS: Partial<Record<EffectSource['kind'], string>> = {
   setTimer: 'sets timer',
 };
 const MAX_STEPS = 6;
-const MAX_PER_STEP = 2;
+const MAX_PER_STEP = 3;
 
 /**
  * A line of text for the first of these steps that have new source lines. A step without effects also gets
@@ -41,21 +41,23 @@ export function* findSourceLines(
   for (const step of steps) {
     if (found.size === MAX_STEPS) return;
     const sources = yield* locateEffects(step, runner);
-    const handler = sources.findLast(({ kind }) => kind === 'handle');
-    const own = sources
-      .filter(({ kind }) => kind !== 'handle')
-      .toSorted(byImportance)
-      .map(formatSource);
-    const effects = own.length > 0 ? own : yield* locateOrigin(step, runner);
-    const texts = [...(handler ? [formatHandler(handler.frames)] : []), ...new Set(effects)];
+    const [main, ...others] = sources.filter(({ kind }) => kind !== 'handle').toSorted(byImportance);
+    const own = [main, others.find(({ kind }) => kind === 'save')].filter((each) => each !== undefined);
+    const effects = own.length > 0 ? own.map(formatSource) : yield* locateOrigin(step, runner);
+    const texts = [...new Set([...selectHandlers(sources).map(formatHandler), ...effects])];
     // A heartbeat and the step that matters often have the same handler.
     const toKey = (text: string) => `${text === texts[0] && hasChanges(step)} ${text}`;
-    const fresh = texts
-      .slice(0, steps.length === 1 ? MAX_PER_STEP + 1 : MAX_PER_STEP)
-      .filter((text) => !seen.has(toKey(text)));
+    const fresh = texts.slice(0, MAX_PER_STEP).filter((text) => !seen.has(toKey(text)));
     for (const text of fresh) seen.add(toKey(text)).add(`false ${text}`);
     if (fresh.length > 0) found.set(step, `code: ${fresh.join('; ')}`);
   }
+}
+
+/** The last callback of a step says most. But several timers, or listeners of one event, are equals. */
+function selectHandlers(sources: readonly EffectSource[]): readonly (readonly string[])[] {
+  const stacks = sources.filter(({ kind }) => kind === 'handle').map(({ frames }) => frames);
+  const names = stacks.map((frames) => parseFrames(frames)[0].name);
+  return stacks.filter((_, index) => names[index] === names.at(-1));
 }
 
 const byImportance = (one: EffectSource, other: EffectSource) =>
