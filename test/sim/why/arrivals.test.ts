@@ -26,7 +26,7 @@ test.each([1, 2, 3, 4])('a random duplicate is a cause, whichever copy is faster
   expect(conditions[1].text).toMatch(/the network delivers a duplicate of "call.*" from relay-1 to relay-0/);
   expect(lines.slice(1)).toEqual([
     'relay-1 → relay-0: call {"hops":0}',
-    'relay-1 → relay-0: call {"hops":0} (duplicate)',
+    'relay-1 → relay-0: call {"hops":0} (duplicate) (breaks the property)',
   ]);
   const { without = { afterEvent: 0, actions: [] } } = conditions[1];
   expect(runToCompletion(runnerFor(plan).rerunWithInjections(without))).toBe('holds');
@@ -56,7 +56,7 @@ test('an aimed duplicate shows where it fires, and both deliveries', () => {
   expect(lines.slice(1).map((line) => line.replace(/ {.*}/, ''))).toEqual([
     'client → relay-1: call',
     'relay-1 → relay-0: call',
-    'relay-1 → relay-0: call (duplicate)',
+    'relay-1 → relay-0: call (duplicate) (breaks the property)',
   ]);
 });
 
