@@ -1,6 +1,6 @@
 /** An operation as a user types it: `find film.avi`, `read sport unread=true`. */
 import { parse } from 'yaml';
-import type { ZodObject } from 'zod';
+import type { System } from '../../sim/index.ts';
 
 type Arguments = Readonly<Record<string, unknown>>;
 
@@ -55,7 +55,11 @@ function parseValue(text: string): unknown {
  * `lookup dog.jpg` a name. A list takes all values that are left, and so does a text at the end.
  * @returns all arguments by name, or what is wrong with them.
  */
-export function nameArguments(schema: ZodObject, named: Arguments, positional: readonly string[]): Arguments | string {
+export function nameArguments(
+  schema: System['operations'][string]['arguments'],
+  named: Arguments,
+  positional: readonly string[],
+): Arguments | string {
   if (positional.length === 0) return named;
   const [word, ...rest] = positional;
   const free = Object.keys(schema.shape).filter((name) => !Object.hasOwn(named, name));

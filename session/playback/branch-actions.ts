@@ -20,6 +20,8 @@ export function explainNoBranches(plan: Plan): string | null {
 }
 
 export function whatIf(context: SessionContext, { action, atLastEvent }: ActionOfKind<'whatIf'>): void {
+  // An older request of the user must not hide that of a scenario's button.
+  if (action.kind === 'operation') context.follower.disown();
   injectByHand(context, action, toScriptEntry(action, context.options.plan.system.operations), atLastEvent);
 }
 

@@ -110,7 +110,7 @@ it.skipIf(!hasTmux)('a session shows the states of the run without a dashboard',
     // Breaks it, on a branch, where it goes on as the run with that crash does.
     at.resize(LARGE);
     at.press('s', node, 'enter', 'x');
-    await shows(LARGE, 'What if, after', `crash ${node}`);
+    await shows(LARGE, 'What if, at', `crash ${node}`);
     at.press('c');
     await shows(LARGE, `branch 1: crash ${node}`);
     const trunk = shownAt(there);

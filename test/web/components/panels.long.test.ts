@@ -204,7 +204,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     const operations = [
       { name: 'ask', description: '', arguments: ['a', 'b', 'c', 'd'].map((name) => ({ name, description: '' })) },
     ];
-    await harness.show(SELECTED, selected({}, { operations }));
+    await harness.show(SELECTED, selected({ accepts: ['ask'] }, { operations }));
     for (const [name, text] of [
       ['a', '5'],
       ['b', '[x, 2]'],
@@ -213,7 +213,16 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       await harness.page.getByPlaceholder(name).fill(text);
     await harness.page.keyboard.press('Enter');
     expect(await harness.calls()).toEqual([
-      ['act', { kind: 'operate', peer: 'greeter-1', operation: 'ask', arguments: { a: 5, b: ['x', 2], c: 'a text' } }],
+      [
+        'act',
+        {
+          kind: 'operate',
+          peer: 'greeter-1',
+          operation: 'ask',
+          arguments: { a: 5, b: ['x', 2], c: 'a text' },
+          plays: true,
+        },
+      ],
     ]);
   });
 
