@@ -54,9 +54,11 @@ test.each(LESSONS)('%s stays the same lesson if its author changes nothing', (na
   const text = String(serializeDraft(JSON.parse(JSON.stringify(draft)), plan));
   const trimmed = (value: Recording) =>
     JSON.parse(JSON.stringify(value, (_, each) => (typeof each === 'string' ? each.trim() : each)));
-  expect(trimmed(readRecording(new TextEncoder().encode(text), name))).toEqual(
-    trimmed({ ...recording, engine: packageJson.version }),
-  );
+  expect(trimmed(readRecording(new TextEncoder().encode(text), name))).toEqual({
+    ...trimmed({ ...recording, engine: packageJson.version }),
+    // A lesson from before 0.7.0 gains the checksum of its results.
+    ended: { observed: expect.any(Object), ...recording.ended },
+  });
 });
 
 test('only the steps of one moment can change places', () => {
