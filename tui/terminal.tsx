@@ -8,7 +8,7 @@ import { createRef, type Ref, useImperativeHandle, useLayoutEffect, useSyncExter
 import type { Session } from '../session/session.ts';
 import { Dashboard, type DashboardProps } from './components/dashboard.tsx';
 import { Controls, type ControlsOptions } from './controls.ts';
-import { MOUSE_OFF, MOUSE_ON } from './keys/mouse.ts';
+import { MOUSE_OFF, MOUSE_ON, parseMouseReports } from './keys/mouse.ts';
 import { keyNames } from './keys/names.ts';
 import type { ScriptStep } from './keys/script.ts';
 import { FrameWriter } from './screen/changed-rows.ts';
@@ -101,6 +101,9 @@ export async function runOnTerminal(
     ink?.unmount();
   };
   const screenProps = { controls, onKey: catchErrors(onKey, abort), onFrame: frames.write, handOver };
+  const onData = (chunk: Buffer | string) => {
+    for (const key of parseMouseReports(String(chunk))) screenProps.onKey(key);
+  };
   const createScreen = () => <Screen {...screenProps} />;
   let ink: Instance | null = null;
   let stopScript = () => {};
@@ -109,6 +112,8 @@ export async function runOnTerminal(
     // picture.
     stdin.setRawMode?.(true);
     ink = render(createScreen(), { ...INK, stdin, stdout });
+    // This sees what Ink reads. `on` would also make the stream flow, and Ink could miss keys.
+    stdin.prependListener('data', onData);
     stdout.on('resize', onResize);
     for (const stream of [stdout, stdin]) stream.on('error', onHangUp);
     for (const [signal, handler] of handlers) process.on(signal, handler);
@@ -125,6 +130,7 @@ export async function runOnTerminal(
   } finally {
     stopScript();
     session.driver.stop();
+    stdin.off('data', onData);
     stdout.off('resize', onResize);
     for (const [signal, handler] of handlers) process.off(signal, handler);
     process.off('exit', onExit);

@@ -1,6 +1,6 @@
 /** Acting by hand in the tour of supernodes: prompts, completion, clicks, and the end of a branch. */
 import { expect, test } from 'vitest';
-import { parseMouseReport } from '../../tui/keys/mouse.ts';
+import { parseMouseReports } from '../../tui/keys/mouse.ts';
 import { parseScript } from '../../tui/keys/script.ts';
 import { keysOf } from '../support/ui/dashboard.ts';
 import { at, finishExplaining } from '../support/ui/open-scenario.ts';
@@ -88,7 +88,7 @@ test('a click selects a node, answers a prompt, goes to a moment, or opens a tab
   const click = (text: string, fromRow = 0) => {
     const rows = screen().split('\n');
     const row = rows.findIndex((each, index) => index >= fromRow && each.includes(text));
-    press(...parseMouseReport(`[<0;${rows[row].indexOf(text) + 1};${row + 1}M`));
+    press(...parseMouseReports(`\u001b[<0;${rows[row].indexOf(text) + 1};${row + 1}M`));
   };
   press(...at('1s'), 'x', 'c');
   click('supernode-2', 3);

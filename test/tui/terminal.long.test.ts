@@ -23,6 +23,15 @@ describe.skipIf(!hasTmux).concurrent('on a terminal', () => {
       await terminal.left(0);
     }));
 
+  it('takes a click of the mouse', () =>
+    onTerminal(`${RING} --paused`, SMALL, async (terminal) => {
+      await terminal.until(/q quit/);
+      terminal.press('\u001b[<0;30;22M');
+      await terminal.until(/\[4 Metrics\]/);
+      terminal.press('q');
+      await terminal.left(0);
+    }));
+
   it.each([
     ['is told to end', 143, 'SIGTERM'],
     ['gets Ctrl-C', 0, null],

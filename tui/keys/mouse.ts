@@ -5,12 +5,15 @@ export const MOUSE_OFF = '\u001b[?1006l\u001b[?1000l';
 
 const WHEEL: Readonly<Record<string, string>> = { 64: 'up', 65: 'down' };
 
-/** The keys of a report of the terminal, without its escape character; null for other input. */
-export function parseMouseReport(input: string): readonly string[] | null {
-  const [, button, column, row, end] = /^\[<(\d+);(-?\d+);(-?\d+)([Mm])$/.exec(input) ?? [];
-  if (button === undefined) return null;
-  const key = button === '0' ? `click ${column} ${row}` : WHEEL[button];
-  return end === 'M' && key !== undefined ? [key] : [];
+/** The keys of the terminal's reports in its raw input. Ink drops these reports. */
+export function parseMouseReports(input: string): readonly string[] {
+  return input
+    .split('\u001b')
+    .slice(1)
+    .flatMap((sequence) => {
+      const [, button, column, row] = /^\[<(\d+);(\d+);(\d+)M/.exec(sequence) ?? [];
+      return button === '0' ? `click ${column} ${row}` : (WHEEL[button] ?? []);
+    });
 }
 
 /** The cell of `click 12 5`, which counts columns and rows from 1; null for another key. */

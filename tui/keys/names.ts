@@ -1,13 +1,10 @@
 import type { Key } from 'ink';
-import { parseMouseReport } from './mouse.ts';
 
 /**
  * The names of the pressed keys. Several arrive together if a key is held down or text is pasted.
  */
 export function keyNames(input: string, key: Key): readonly string[] {
   if (key.eventType === 'release') return [];
-  const mouse = parseMouseReport(input);
-  if (mouse !== null) return mouse;
   const special = specialKey(key);
   if (special !== null) return key.meta && key.return ? ['escape', special] : [special];
   if (key.ctrl && input.length > 0) return [`ctrl+${input}`];

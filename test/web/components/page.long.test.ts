@@ -208,7 +208,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await page.getByPlaceholder('area').fill('sport');
     await page.getByPlaceholder('unread').fill('true');
     await button('Send').click();
-    await reads('.sentence', /^ana: read .*sport.*correct/);
+    await reads('.sentence', /^ana: read the unread news of sport → 1 item/);
     await page.locator('.selected').getByLabel('Close').click();
     await page.locator('.selected').waitFor({ state: 'detached' });
   });
