@@ -67,7 +67,8 @@ function addLegend(copy: SVGSVGElement, width: number, top: number): number {
     const text = document.createElementNS(copy.namespaceURI, 'text');
     group.setAttribute('transform', `translate(${x} ${y})`);
     text.setAttribute('transform', `translate(${LEGEND.symbol} 15)`);
-    text.setAttribute('style', 'fill:var(--text);font-size:14px');
+    text.setAttribute('fill', 'var(--text)');
+    text.setAttribute('font-size', '14');
     text.textContent = entry.lastChild?.textContent ?? '';
     group.append(entry.children[0].cloneNode(true), text);
     copy.append(group);
