@@ -21,6 +21,9 @@ workload:
   - register: { rate: 0.2/s, by: user6 }
   - login: { rate: 0.2/s, by: user6 }
   - logout: { rate: 0.2/s, by: user6 }
+  # Only user1 may change areas, so the rates above give too few such operations after the deadline.
+  - addArea: { rate: 0.4/s, by: user1, from: 2m30s }
+  - deleteArea: { rate: 0.3/s, by: user1, from: 2m30s }
 supervise:
   - { nodes: all, after: 10s }
 faults:

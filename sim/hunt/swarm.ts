@@ -216,17 +216,16 @@ function drawVariation(base: HuntBase, seed: string): RawMap {
   for (const [path, values] of Object.entries(settings.vary ?? {}))
     drawn = withPath(drawn, path.split('.'), random.pick(values));
   const kept = Number(seed) % KEPT_LATENCY_PERIOD === 0 ? keptLatency(drawn) : undefined;
+  const maxLoss = maxProbability('loss', asRawMap(drawn.network), settings);
   drawn = withKey(drawn, 'network', drawNetwork(drawn, settings, random));
   // After the draws, so that the rest of the variation is the same with and without it.
   if (kept !== undefined) drawn = withPath(drawn, ['network', 'latency'], kept);
-  drawn = withKey(drawn, 'workload', drawWorkload(entriesOf(drawn, 'workload'), base, random));
-  if (isCorrected(atVersion(scenario.version), 'huntsDrawBursts'))
-    drawn = withBurst(
-      drawn,
-      base.settlingTimes,
-      readMeanUs(latencyOf(asRawMap(drawn.network))),
-      new Stream(seedOf(seed, 'burst')),
-    );
+  const loads = entriesOf(drawn, 'workload');
+  drawn = withKey(drawn, 'workload', drawWorkload(loads, base, random));
+  if (isCorrected(atVersion(scenario.version), 'huntsDrawBursts')) {
+    const latencyUs = readMeanUs(latencyOf(asRawMap(drawn.network)));
+    drawn = withBurst(drawn, base.settlingTimes, { loads, latencyUs, maxLoss }, new Stream(seedOf(seed, 'burst')));
+  }
   return withFairDeadlines(drawDisturbances(drawn, base, random), base.settlingTimes);
 }
 
