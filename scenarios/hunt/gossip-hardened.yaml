@@ -37,7 +37,7 @@ expect:
   - dead metadata gone: always
   - no flicker: always
   - no stale names: always
-  - restarts heard: stable within 2m of the last fault
+  - restarts heard: stable within 1m of the last fault
   - all up to date: stable by 14m
   - dead suspected: stable within 6m of the last fault
   - progress: stable within 2m of the later of 7m and the last fault
