@@ -1,5 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { availableParallelism, totalmem } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import TestReporter from './scripts/test-reporter.ts';
 
 /** These count what the engine executes, which depends on what ran before in the same process. */
 const ALONE = ['test/sim/engine/cost.long.test.ts', 'test/sim/engine/scalability.long.test.ts'];
@@ -12,7 +14,8 @@ function listTests(mode: string): readonly string[] {
   const files = readdirSync('test', { recursive: true, encoding: 'utf8' })
     .map((name) => `test/${name.replaceAll('\\', '/')}`)
     // The tests of old projects run against the package, and one of them must fail.
-    .filter((file) => /\.test\.tsx?$/.test(file) && !/^test\/compatibility\/old\/.*\/projects\//.test(file));
+    .filter((file) => /\.test\.tsx?$/.test(file) && !/^test\/compatibility\/old\/.*\/projects\//.test(file))
+    .filter((file) => hasFullProducts(mode) || !file.includes('.full.test.'));
   const isLong = (file: string) => file.includes('.long.test.');
   // Such a file runs with `npm test` too, but with fewer cases.
   const hasLongCases = (file: string) => readFileSync(file, 'utf8').includes("/support/long.ts'");
@@ -27,6 +30,12 @@ const envFor = (mode: string) => ({
   PEERSCOPE_RANDOM: mode === 'random' ? '1' : '0',
 });
 
+/** Threads and child processes start from the bundle. `npm test` starts too few to pay for making one. */
+const BUNDLED_MODULES = { '../shell/modules.ts': `${import.meta.dirname}/test/support/cli/bundled-modules.ts` };
+
+/** A worker needs up to 2 GiB. Each worker loads all sources, so more than eight gain little. */
+const WORKERS = Math.min(availableParallelism(), Math.ceil(totalmem() / 2 ** 31), 8);
+
 export default defineConfig(({ mode }) => ({
   // What users of the npm package import. A project in a folder here may have a `tsconfig.json` of its own.
   resolve: {
@@ -38,8 +47,12 @@ export default defineConfig(({ mode }) => ({
   oxc: { jsx: { runtime: 'automatic', development: false } },
   test: {
     watch: false,
-    // Failures and a summary. `--reporter=verbose` lists each test.
-    reporters: ['minimal'],
+    // Progress, failures and a summary. `--reporter=verbose` lists each test. `.ci/run` counts from the JSON file.
+    reporters: [
+      'minimal',
+      ...(process.argv.some((arg) => arg.startsWith('--outputFile.json')) ? ['json'] : []),
+      new TestReporter({ listsSlowest: hasLongTests(mode) }),
+    ],
     pool: 'forks',
     setupFiles: ['test/support/seed.ts'],
     projects: [
@@ -49,6 +62,7 @@ export default defineConfig(({ mode }) => ({
         test: {
           name: 'all',
           env: envFor(mode),
+          alias: hasLongTests(mode) ? BUNDLED_MODULES : {},
           isolate: false,
           include: listTests(mode).filter((file) => !ALONE.includes(file)),
         },
@@ -63,8 +77,7 @@ export default defineConfig(({ mode }) => ({
         },
       },
     ],
-    // The suite is planned for two cores. More workers than that make it no faster.
-    maxWorkers: 2,
+    maxWorkers: WORKERS,
     // Only for what never ends: other programs may keep the machine busy, so no test may depend on its speed.
     testTimeout: 300_000,
     hookTimeout: 300_000,

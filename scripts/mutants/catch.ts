@@ -34,7 +34,8 @@ export async function tryMutant(
   const { status, output } = await runInOrder(copy, files);
   const failed = /FAIL .*?(test\/\S+)/.exec(output)?.[1];
   // A test with a browser, a terminal or a server may fail by chance, so it must fail twice.
-  const isChance = failed?.includes('.long.') && (await runInOrder(copy, [failed])).status === 'passed';
+  const isChance =
+    failed !== undefined && /\.(long|full)\./.test(failed) && (await runInOrder(copy, [failed])).status === 'passed';
   writeFileSync(file, mutant.original);
   if (status === 'passed') return survived;
   if (status === 'time-out') return caught('time-out');

@@ -3,14 +3,14 @@
  * tests catch. It works on copies of the last commit. If you stop it, the same command continues.
  * With a higher `--limit`, it tries the survivors with more tests.
  * `--in tui,web` makes them in other folders, and `--tests test/tui,test/web` runs only those tests.
- * `--short` runs only those of `npm test`.
+ * `--short` runs only those of `npm test`, and `--ci` those of `.ci/run`.
  */
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { tryMutant, type Verdict } from './catch.ts';
-import { copyProject } from './copy.ts';
+import { copyProject, MODE } from './copy.ts';
 import { draw, type Mutant } from './draw.ts';
 import { rankTests, testFiles } from './reach.ts';
 import { FOLDERS, readSources } from './sources.ts';
@@ -31,6 +31,7 @@ const { values, positionals } = parseArgs({
     workers: { type: 'string', default: '2' },
     tests: { type: 'string', default: 'test/' },
     short: { type: 'boolean', default: false },
+    ci: { type: 'boolean', default: false },
   },
 });
 const count = Number(positionals[0] ?? 90);
@@ -38,7 +39,7 @@ const limitMs = 1000 * Number(values.limit);
 
 const root = process.cwd();
 const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).trim();
-const results = `out/mutants/${values.tests.replaceAll('/', '-')}${values.short ? 'short' : ''}`;
+const results = `out/mutants/${values.tests.replaceAll('/', '-')}${MODE}`;
 const folder = `${results}/${commit}`;
 mkdirSync(folder, { recursive: true });
 const log = `${folder}/seed-${values.seed}-${values.in.replaceAll('/', '-')}.jsonl`;

@@ -28,7 +28,7 @@ export const OUTLINE = `(selector, decimals = 0) => {
 /** In `testdata/` beside the running test, in a folder with the name of its file. */
 export function snapshotFile(name: string): string {
   const { testPath = '' } = expect.getState();
-  return join(dirname(testPath), 'testdata', basename(testPath, '.long.test.ts'), `${name}.txt`);
+  return join(dirname(testPath), 'testdata', basename(testPath).split('.')[0], `${name}.txt`);
 }
 
 const POLL_MS = 40;

@@ -1,0 +1,46 @@
+/** A reporter for Vitest: progress in lines that also suit a pipe, and on request the slowest files. */
+import type { Reporter, TestModule } from 'vitest/node';
+
+const PROGRESS_LINES = 20;
+const SLOWEST_FILES = 10;
+
+export default class TestReporter implements Reporter {
+  private total = 0;
+  private ended = 0;
+  private failed = 0;
+  private readonly listsSlowest: boolean;
+
+  constructor({ listsSlowest = false } = {}) {
+    this.listsSlowest = listsSlowest;
+  }
+
+  onTestRunStart(files: readonly unknown[]): void {
+    [this.total, this.ended, this.failed] = [files.length, 0, 0];
+  }
+
+  onTestModuleEnd(file: TestModule): void {
+    this.ended += 1;
+    if (!file.ok()) this.failed += 1;
+    const isDue = this.ended % Math.ceil(this.total / PROGRESS_LINES) === 0;
+    // The slowest files start first, so the first line must not wait for a twentieth of all files.
+    if (this.ended === this.total || !(isDue || this.ended === 1)) return;
+    console.log(`${this.ended} of ${this.total} test files${this.failed > 0 ? `, ${this.failed} failed` : ''}`);
+  }
+
+  onTestRunEnd(files: readonly TestModule[]): void {
+    if (!this.listsSlowest || files.length < 2) return;
+    const totalMs = files.reduce((sum, file) => sum + measureMs(file), 0);
+    console.log('The slowest test files, with their shares of the time:');
+    for (const file of files.toSorted((a, b) => measureMs(b) - measureMs(a)).slice(0, SLOWEST_FILES)) {
+      const seconds = (measureMs(file) / 1000).toFixed(1).padStart(7);
+      const share = ((100 * measureMs(file)) / totalMs).toFixed(1).padStart(5);
+      console.log(`${seconds} s ${share} %  ${file.relativeModuleId}`);
+    }
+  }
+}
+
+/** The time of a file's imports, hooks and tests. */
+function measureMs(file: TestModule): number {
+  const { collectDuration, duration } = file.diagnostic();
+  return collectDuration + duration;
+}
