@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { serve } from '../../cli/site/serve.ts';
-import { executablePath, launch } from '../../scripts/browser.ts';
-import { LOCAL, newTab, site } from '../support/ui/browser.ts';
+import { executablePath } from '../../scripts/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site } from '../support/ui/browser.ts';
 import { parseCsv, RELEASES } from './support.ts';
 
 const at = (file: string) => join(RELEASES, '0.4.0', file);
@@ -20,11 +20,11 @@ describe.skipIf(executablePath === undefined)("students' work of 0.4.0", () => {
 
   beforeAll(async () => {
     server = await serve(await site(), 0);
-    browser = await launch();
+    browser = await sharedBrowser();
     ({ page } = await newTab(browser, {}, LOCAL));
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
 

@@ -4,8 +4,8 @@ import type { AddressInfo } from 'node:net';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { serve } from '../../cli/site/serve.ts';
-import { executablePath, launch } from '../../scripts/browser.ts';
-import { LOCAL, newTab, site, type Tab } from '../support/ui/browser.ts';
+import { executablePath } from '../../scripts/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, type Tab } from '../support/ui/browser.ts';
 import { textOf } from './support.ts';
 
 let server: Server;
@@ -33,10 +33,10 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
   let browser: Browser;
   let tab: Tab;
   beforeAll(async () => {
-    browser = await launch();
+    browser = await sharedBrowser();
     tab = await newTab(browser, {}, LOCAL);
   });
-  afterAll(() => browser?.close());
+  afterAll(closeTabs);
 
   const [shared, small] = ['share', 'small'].map((name) => textOf(`link/${name}.txt`).trim());
 

@@ -7,11 +7,11 @@ import type { TestFunction } from '../../lib/test/runner.ts';
 import { fuzz, simulate } from '../../lib/test.ts';
 import { systems } from '../../protocols/registry.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
-import { executablePath, launch } from '../../scripts/browser.ts';
+import { executablePath } from '../../scripts/browser.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 import { isLong } from '../support/long.ts';
-import { newTab, open } from '../support/ui/browser.ts';
+import { closeTabs, newTab, open, sharedBrowser } from '../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder };
@@ -101,9 +101,9 @@ describe.each([
 describe.skipIf(executablePath === undefined || !isLong)('page', () => {
   let browser: Browser;
   beforeAll(async () => {
-    browser = await launch();
+    browser = await sharedBrowser();
   });
-  afterAll(() => browser?.close());
+  afterAll(closeTabs);
 
   test.each([
     ['hardened', '1 of 1 hold'],

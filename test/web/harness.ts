@@ -6,8 +6,7 @@ import { readdirSync } from 'node:fs';
 import { build } from 'esbuild';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
-import { launch } from '../../scripts/browser.ts';
-import { newTab, type Tab } from '../support/ui/browser.ts';
+import { closeTabs, newTab, sharedBrowser, type Tab } from '../support/ui/browser.ts';
 import { OUTLINE, snapshotFile } from './pinned.ts';
 
 /** These start something when they are loaded. */
@@ -89,7 +88,7 @@ export class Harness {
   ) {
     let browser: Browser;
     beforeAll(async () => {
-      browser = await launch();
+      browser = await sharedBrowser();
       this.tab = await newTab(browser, { permissions: ['clipboard-read', 'clipboard-write'] }, /^/);
       await this.page.context().route(/^https?:/, async (route) => {
         const name = new URL(route.request().url()).pathname.replace(/^.*\//, '');
@@ -109,7 +108,7 @@ export class Harness {
       await this.calls();
       expect(this.problems()).toEqual([]);
     });
-    afterAll(() => browser?.close());
+    afterAll(closeTabs);
   }
 
   /** @param part its module and its name: `components/log Log`. @param isSame the part that is there gets another state. */

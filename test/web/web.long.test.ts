@@ -4,15 +4,17 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { executablePath, launch } from '../../scripts/browser.ts';
+import { executablePath } from '../../scripts/browser.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { scenariosFor } from '../support/shipped.ts';
 import {
+  closeTabs,
   eventOf,
   fingerprintOf,
   newTab,
   open,
   pinned,
+  sharedBrowser,
   soon,
   type Tab,
   written,
@@ -46,10 +48,10 @@ let desktop: Tab;
 
 describe.skipIf(executablePath === undefined)('a run in the browser', () => {
   beforeAll(async () => {
-    browser = await launch();
+    browser = await sharedBrowser();
     desktop = await newTab(browser);
   });
-  afterAll(() => browser?.close());
+  afterAll(closeTabs);
 
   it('explains, steps back and on, plays, crashes a process, and returns', async () => {
     const { page, problems } = desktop;

@@ -13,7 +13,7 @@ import { findOtherVersion, queueName, registerVersion } from '../../../cli/queue
 import { type JournalLine, readJournals } from '../../../cli/study/journal.ts';
 import { loadStudy } from '../../../cli/study/load.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 import { Results } from '../../../sim/study/results.ts';
@@ -22,6 +22,7 @@ import { simProcess } from '../../support/cli/as-process.ts';
 import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { closedPort } from '../../support/closed-port.ts';
 import { eventually } from '../../support/eventually.ts';
+import { closeTabs, sharedBrowser } from '../../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const file = join(folder, 'small.yaml');
@@ -196,7 +197,7 @@ describe('a study', () => {
   });
 
   test.skipIf(executablePath === undefined)('opens a run by a click, and asks nothing of the network', async () => {
-    const browser = await launch();
+    const browser = await sharedBrowser();
     const context = await browser.newContext();
     const problems: string[] = [];
     context.on('console', (message) => problems.push(message.text()));
@@ -208,7 +209,7 @@ describe('a study', () => {
     const [run] = await Promise.all([context.waitForEvent('page'), page.locator('figure a').first().click()]);
     await run.locator('[data-fingerprint][aria-busy=false] #picture').waitFor();
     expect(problems).toEqual([]);
-    await browser.close();
+    await closeTabs();
   });
 
   test('has the numbers for another measure already', async () => {

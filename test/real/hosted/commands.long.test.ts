@@ -4,10 +4,10 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { type Outcome, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { root } from '../../support/repository.ts';
-import { eventOf, fingerprintOf, newTab, open, soon } from '../../support/ui/browser.ts';
+import { closeTabs, eventOf, fingerprintOf, newTab, open, sharedBrowser, soon } from '../../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const at = (name: string) => join(folder, name);
@@ -70,7 +70,7 @@ describe.skipIf(executablePath === undefined)('an HTML file', () => {
     expect(peerscope('page', 'store.yaml', '--out', 'store.html').code).toBe(0);
     const html = readFileSync(at('store.html'), 'utf8');
     expect([html.includes('exclusively'), html.includes(folder)]).toEqual([false, false]);
-    const browser = await launch();
+    const browser = await sharedBrowser();
     try {
       const tab = await newTab(browser);
       const { page } = tab;
@@ -90,7 +90,7 @@ describe.skipIf(executablePath === undefined)('an HTML file', () => {
       await soon(async () => expect(await fingerprintOf(page)).toBe(fingerprint));
       expect(tab.problems).toEqual([]);
     } finally {
-      await browser.close();
+      await closeTabs();
     }
   });
 });

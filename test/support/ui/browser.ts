@@ -6,11 +6,25 @@ import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { vi } from 'vitest';
 import { type Files, siteFiles } from '../../../cli/site/site.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { executablePath } from '../../../scripts/browser.ts';
+import { executablePath, launch } from '../../../scripts/browser.ts';
 import { sim } from '../cli/fake-shell.ts';
 
 if (executablePath === undefined) {
   console.warn('SKIPPED: the page in a browser. These tests need Chromium: apt-get install chromium');
+}
+
+let launched: Promise<Browser> | undefined;
+
+/** One Chromium serves all test files of a worker, and ends with the worker. */
+export function sharedBrowser(): Promise<Browser> {
+  launched ??= launch();
+  return launched;
+}
+
+/** Call it after the tests of a file. Each tab has a context of its own, so no storage remains. */
+export async function closeTabs(): Promise<void> {
+  const contexts = (await launched)?.contexts() ?? [];
+  await Promise.all(contexts.map((context) => context.close()));
 }
 
 let built: Promise<Files> | undefined;

@@ -3,9 +3,18 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { respond } from '../../../cli/site/serve.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { eventOf, fingerprintOf, newTab, open, site, written } from '../../support/ui/browser.ts';
+import {
+  closeTabs,
+  eventOf,
+  fingerprintOf,
+  newTab,
+  open,
+  sharedBrowser,
+  site,
+  written,
+} from '../../support/ui/browser.ts';
 import { Harness } from '../harness.ts';
 import { RUN } from '../states.ts';
 
@@ -15,9 +24,9 @@ const PERMISSIONS = ['clipboard-read', 'clipboard-write'];
 describe.skipIf(executablePath === undefined)('a link', () => {
   let browser: Browser;
   beforeAll(async () => {
-    browser = await launch();
+    browser = await sharedBrowser();
   });
-  afterAll(() => browser?.close());
+  afterAll(closeTabs);
 
   /** The test itself answers every request with the site's files, so the host is only a name. */
   async function siteAt(address: string): Promise<Page> {

@@ -5,9 +5,19 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { eventOf, fingerprintOf, newTab, open, soon, type Tab, written } from '../../support/ui/browser.ts';
+import {
+  closeTabs,
+  eventOf,
+  fingerprintOf,
+  newTab,
+  open,
+  sharedBrowser,
+  soon,
+  type Tab,
+  written,
+} from '../../support/ui/browser.ts';
 import { expectPinned } from '../pinned.ts';
 
 const folder = temporaryFolder();
@@ -16,11 +26,11 @@ let opened: Tab;
 
 describe.skipIf(executablePath === undefined)('a page', () => {
   beforeAll(async () => {
-    browser = await launch();
+    browser = await sharedBrowser();
     opened = await newTab(browser, { permissions: ['clipboard-read', 'clipboard-write'] });
     await open(opened, await written('scenarios/news-unread-twice.yaml', folder));
   });
-  afterAll(() => browser?.close());
+  afterAll(closeTabs);
 
   it('saves the picture as SVG, which has its colours and its size on its own', async () => {
     const file = await saved(opened.page, 'Picture, as SVG');

@@ -5,9 +5,9 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../../cli/site/serve.ts';
 import { runData } from '../../../platform/page/html.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { encodeRun } from '../../../web/link.ts';
-import { eventOf, LOCAL, newTab, site, soon } from '../../support/ui/browser.ts';
+import { closeTabs, eventOf, LOCAL, newTab, sharedBrowser, site, soon } from '../../support/ui/browser.ts';
 import { JOINING } from '../states.ts';
 
 /** One lookup of several hops. */
@@ -26,11 +26,11 @@ function servedPage() {
 
   beforeAll(async () => {
     server = await serve(await site(), 0);
-    browser = await launch();
+    browser = await sharedBrowser();
     ({ page } = await newTab(browser, { reducedMotion: 'reduce' }, LOCAL));
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
 

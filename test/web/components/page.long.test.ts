@@ -2,9 +2,19 @@
 
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { eventOf, newTab, open, soon, type Tab, written, writtenFromText } from '../../support/ui/browser.ts';
+import {
+  closeTabs,
+  eventOf,
+  newTab,
+  open,
+  sharedBrowser,
+  soon,
+  type Tab,
+  written,
+  writtenFromText,
+} from '../../support/ui/browser.ts';
 import { SHOWCASES } from '../../support/ui/scenarios.ts';
 import { expectPinned } from '../pinned.ts';
 import { JOINING } from '../states.ts';
@@ -43,11 +53,11 @@ const painted = async () =>
 
 describe.skipIf(executablePath === undefined)('the page', () => {
   beforeAll(async () => {
-    browser = await launch();
+    browser = await sharedBrowser();
     tab = await newTab(browser, { permissions: ['clipboard-read', 'clipboard-write'] });
     page = tab.page;
   });
-  afterAll(() => browser?.close());
+  afterAll(closeTabs);
 
   describe('of a ring', () => {
     it('shows the selected peer with its fingers', async () => {

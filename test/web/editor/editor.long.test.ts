@@ -5,10 +5,10 @@ import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../../cli/site/serve.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { starterRun } from '../../../web/editor/starter.ts';
 import { decodeRun, encodeRun } from '../../../web/link.ts';
-import { LOCAL, newTab, site, soon } from '../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../support/ui/browser.ts';
 import { expectPinned } from '../pinned.ts';
 
 let browser: Browser;
@@ -42,12 +42,12 @@ async function goToEndOfLine(line: number): Promise<void> {
 describe.skipIf(executablePath === undefined)('the editor', () => {
   beforeAll(async () => {
     server = await serve(await site(), 0);
-    browser = await launch();
+    browser = await sharedBrowser();
     ({ page, problems } = await newTab(browser, {}, LOCAL));
     await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/edit.html`);
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
 

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { serve } from '../../../cli/site/serve.ts';
 import { FAMOUS } from '../../../platform/load/famous.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { createLesson } from '../../../sim/lesson/lesson.ts';
 import { choiceText, listChoices } from '../../../sim/lesson/question.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
@@ -29,7 +29,7 @@ import {
   workText,
   zipOf,
 } from '../../support/sim/homework.ts';
-import { LOCAL, newTab, site, soon } from '../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../support/ui/browser.ts';
 
 const STUDENTS = 300;
 const ENDLESS = 'system: chord\nduration: 3000d\nnodes: 8\n';
@@ -91,11 +91,11 @@ describe.skipIf(executablePath === undefined)('a class of 300', () => {
     const { out } = await simProcess(['replay', '.', '--grades', '../grades.csv'], undefined, '', folder);
     terminal = { out, csv: readFileSync(join(root, 'grades.csv'), 'utf8') };
     server = await serve(await site(), 0);
-    browser = await launch();
+    browser = await sharedBrowser();
     ({ page, problems } = await newTab(browser, {}, LOCAL));
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
 

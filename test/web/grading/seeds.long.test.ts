@@ -7,12 +7,12 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { serve } from '../../../cli/site/serve.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { HOMEWORK, homework, solveByHand } from '../../support/sim/chord-homework.ts';
 import { workText } from '../../support/sim/homework.ts';
-import { LOCAL, newTab, site, soon } from '../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../support/ui/browser.ts';
 
 const submit = (name: string, seed: string, answers: Record<string, string[]>) =>
   [`${name}.recording`, workText(HOMEWORK, name, { seed, answers })] as const;
@@ -35,10 +35,10 @@ describe.skipIf(executablePath === undefined)('typed answers', () => {
 
   beforeAll(async () => {
     server = await serve(await site(), 0);
-    browser = await launch();
+    browser = await sharedBrowser();
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
 

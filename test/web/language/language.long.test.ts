@@ -6,12 +6,23 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../../cli/site/serve.ts';
 import { readTranslationFiles } from '../../../platform/page/languages.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { shippedRuns } from '../../../scripts/languages/texts.ts';
 import type { Choice } from '../../../sim/recording/recording.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { isFull } from '../../support/long.ts';
-import { fingerprintOf, LOCAL, newTab, open, site, soon, written, writtenFromText } from '../../support/ui/browser.ts';
+import {
+  closeTabs,
+  fingerprintOf,
+  LOCAL,
+  newTab,
+  open,
+  sharedBrowser,
+  site,
+  soon,
+  written,
+  writtenFromText,
+} from '../../support/ui/browser.ts';
 import { JOINING } from '../states.ts';
 import { FIRST_LESSON } from './first-lesson.ts';
 
@@ -44,10 +55,10 @@ describe.skipIf(executablePath === undefined)('the language', () => {
   beforeAll(async () => {
     server = await serve(await site(), 0);
     address = `http://localhost:${(server.address() as AddressInfo).port}`;
-    browser = await launch();
+    browser = await sharedBrowser();
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
 

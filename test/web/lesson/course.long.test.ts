@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../../cli/site/serve.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import type { Exercise, SettingValue } from '../../../sim/lesson/course.ts';
 import { initialValues } from '../../../sim/lesson/exercise.ts';
 import type { Lesson } from '../../../sim/lesson/lesson.ts';
@@ -12,7 +12,7 @@ import { type ChoiceView, choiceText, listChoices, presentQuestion } from '../..
 import { LETTERS } from '../../../sim/recording/recording.ts';
 import { isFull } from '../../support/long.ts';
 import { COURSE, lessonNamed, REPAIRS } from '../../support/sim/course.ts';
-import { LOCAL, newTab, site } from '../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site } from '../../support/ui/browser.ts';
 
 interface Reader {
   begin(): Promise<void>;
@@ -119,10 +119,10 @@ describe.skipIf(executablePath === undefined)('the course in a browser', () => {
 
   beforeAll(async () => {
     server = await serve(await site(), 0);
-    browser = await launch();
+    browser = await sharedBrowser();
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
 

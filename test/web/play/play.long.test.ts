@@ -7,12 +7,23 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../../cli/site/serve.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { formatShare } from '../../../sim/base/format.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { isFull } from '../../support/long.ts';
 import { loaded, tried } from '../../support/sim/play.ts';
-import { fingerprintOf, LOCAL, newTab, open, site, soon, type Tab, written } from '../../support/ui/browser.ts';
+import {
+  closeTabs,
+  fingerprintOf,
+  LOCAL,
+  newTab,
+  open,
+  sharedBrowser,
+  site,
+  soon,
+  type Tab,
+  written,
+} from '../../support/ui/browser.ts';
 
 /** A control to move from end to end, and a challenge with the keys that solve it. */
 const PLAYS = [
@@ -60,14 +71,14 @@ describe.skipIf(executablePath === undefined)('play', () => {
   beforeAll(async () => {
     server = await serve(await site(), 0);
     address = `http://localhost:${(server.address() as AddressInfo).port}`;
-    browser = await launch();
+    browser = await sharedBrowser();
     tab = await newTab(browser, { permissions: ['clipboard-read', 'clipboard-write'] }, LOCAL);
     ({ page } = tab);
     page.setDefaultTimeout(120_000);
   });
   afterEach(() => expect(tab.problems).toEqual([]));
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
     rmSync(folder, { recursive: true });
   });

@@ -5,12 +5,12 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { famousBugs } from '../../../cli/site/gallery.ts';
 import { serve } from '../../../cli/site/serve.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../sim/recording/recording.ts';
 import { command } from '../../support/cli/commands.ts';
 import { isFull } from '../../support/long.ts';
-import { LOCAL, newTab, site, soon } from '../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../support/ui/browser.ts';
 
 let browser: Browser;
 let server: Server;
@@ -20,12 +20,12 @@ let problems: readonly string[];
 describe.skipIf(executablePath === undefined)('the gallery', () => {
   beforeAll(async () => {
     server = await serve(await site(), 0);
-    browser = await launch();
+    browser = await sharedBrowser();
     ({ page, problems } = await newTab(browser, { viewport: { width: 1280, height: 800 } }, LOCAL));
     page.setDefaultTimeout(120_000);
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
 

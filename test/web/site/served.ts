@@ -4,8 +4,7 @@ import type { AddressInfo } from 'node:net';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import { serve } from '../../../cli/site/serve.ts';
-import { launch } from '../../../scripts/browser.ts';
-import { LOCAL, newTab, site, type Tab } from '../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, type Tab } from '../../support/ui/browser.ts';
 
 /** The picture of a run that has arrived at its moment. */
 export const PICTURE = '[data-fingerprint][aria-busy=false] #picture';
@@ -22,7 +21,7 @@ export function serveSite(): (path: string, options?: BrowserContextOptions, scr
   let tab: Tab;
   beforeAll(async () => {
     server = await serve(await site(), 0);
-    browser = await launch();
+    browser = await sharedBrowser();
   });
   afterEach(async () => {
     await tab.page.evaluate('localStorage.clear()');
@@ -30,7 +29,7 @@ export function serveSite(): (path: string, options?: BrowserContextOptions, scr
     expect(tab.problems.splice(0)).toEqual([]);
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
   return async (path, options = {}, script = '') => {

@@ -8,10 +8,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../../cli/site/serve.ts';
 import type { Files } from '../../../cli/site/site.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { executablePath, launch } from '../../../scripts/browser.ts';
+import { executablePath } from '../../../scripts/browser.ts';
 import { decodeRun, encodeRun } from '../../../web/link.ts';
 import { COURSE } from '../../support/sim/course.ts';
-import { eventOf, fingerprintOf, LOCAL, newTab, site } from '../../support/ui/browser.ts';
+import { closeTabs, eventOf, fingerprintOf, LOCAL, newTab, sharedBrowser, site } from '../../support/ui/browser.ts';
 import { expectPinned } from '../pinned.ts';
 
 let files: Files;
@@ -44,13 +44,13 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
   beforeAll(async () => {
     server = await serve(files, 0);
     address = `http://localhost:${(server.address() as AddressInfo).port}`;
-    browser = await launch();
+    browser = await sharedBrowser();
     const permissions = ['clipboard-read', 'clipboard-write'];
     ({ page, problems } = await newTab(browser, { permissions, reducedMotion: 'reduce' }, LOCAL));
     page.setDefaultTimeout(120_000);
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
 

@@ -8,11 +8,20 @@ import type { Shell } from '../../../../cli/shell/shell.ts';
 import { ownSite } from '../../../../cli/site/own-site.ts';
 import { serve } from '../../../../cli/site/serve.ts';
 import { systems } from '../../../../protocols/registry.ts';
-import { executablePath, launch } from '../../../../scripts/browser.ts';
+import { executablePath } from '../../../../scripts/browser.ts';
 import { readRecording } from '../../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../../sim/recording/recording.ts';
 import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { fingerprintOf, LOCAL, newTab, open, soon, written } from '../../../support/ui/browser.ts';
+import {
+  closeTabs,
+  fingerprintOf,
+  LOCAL,
+  newTab,
+  open,
+  sharedBrowser,
+  soon,
+  written,
+} from '../../../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const COURSE = 'docs/examples/course';
@@ -46,9 +55,9 @@ async function goTo(page: Page, time: string): Promise<void> {
 describe.skipIf(executablePath === undefined)('an author', () => {
   let browser: Browser;
   beforeAll(async () => {
-    browser = await launch();
+    browser = await sharedBrowser();
   });
-  afterAll(() => browser?.close());
+  afterAll(closeTabs);
 
   it('makes a lesson with two stops in 11 clicks, and its one file opens in another profile', async () => {
     const tab = await newTab(browser);
@@ -89,19 +98,14 @@ describe.skipIf(executablePath === undefined)('an author', () => {
     expect(clicks).toBe(11);
     expect(tab.problems).toEqual([]);
 
-    const other = await launch();
-    try {
-      const student = await newTab(other);
-      await open(student, file);
-      await student.page.getByRole('heading', { name: 'Before the crash' }).waitFor();
-      await soon(async () => expect(await fingerprintOf(student.page)).toBe(first));
-      await student.page.locator('#picture .peer.chosen').waitFor();
-      await student.page.getByRole('button', { name: /No peer/ }).click();
-      await student.page.getByText('Each key has a successor.').first().waitFor();
-      expect(student.problems).toEqual([]);
-    } finally {
-      await other.close();
-    }
+    const student = await newTab(browser);
+    await open(student, file);
+    await student.page.getByRole('heading', { name: 'Before the crash' }).waitFor();
+    await soon(async () => expect(await fingerprintOf(student.page)).toBe(first));
+    await student.page.locator('#picture .peer.chosen').waitFor();
+    await student.page.getByRole('button', { name: /No peer/ }).click();
+    await student.page.getByText('Each key has a successor.').first().waitFor();
+    expect(student.problems).toEqual([]);
     const { code, out } = await sim(['replay', '--lesson', file], { systems });
     expect(code).toBe(0);
     expect(out).toMatch(/Before the crash.*The ring has healed/s);

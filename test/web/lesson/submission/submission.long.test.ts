@@ -7,9 +7,9 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../../../cli/site/serve.ts';
 import { systems } from '../../../../protocols/registry.ts';
-import { executablePath, launch } from '../../../../scripts/browser.ts';
+import { executablePath } from '../../../../scripts/browser.ts';
 import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { LOCAL, newTab, open, site, soon, type Tab } from '../../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, open, sharedBrowser, site, soon, type Tab } from '../../../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const LESSON = 'lessons/02-a-peer-joins.html';
@@ -64,7 +64,7 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
   beforeAll(async () => {
     server = await serve(await site(), 0);
     address = `http://localhost:${(server.address() as AddressInfo).port}`;
-    browser = await launch();
+    browser = await sharedBrowser();
   });
   afterEach(async () => {
     const used = tabs.splice(0);
@@ -72,7 +72,7 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
     expect(used.flatMap(({ problems }) => problems)).toEqual([]);
   });
   afterAll(async () => {
-    await browser?.close();
+    await closeTabs();
     server?.close();
   });
 
