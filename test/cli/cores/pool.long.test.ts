@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Pool } from '../../../cli/cores/pool.ts';
 
-const worker = join(import.meta.dirname, 'echo-worker.ts');
+const worker = join(import.meta.dirname, 'echo-worker.mjs');
 const poolOf = (workers: number) =>
   new Pool<string, string>({ workers, worker, data: null, fatal: (task, message) => `${task}: ${message}` });
 

@@ -2,7 +2,7 @@
 
 import { workerData } from 'node:worker_threads';
 
-export default function echo(task: string): string {
+export default function echo(task) {
   if (task === 'dies') process.exit(1);
   if (task === 'throws') throw new Error('as asked');
   if (task === 'endless') for (;;);
