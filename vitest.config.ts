@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config';
 import TestReporter from './scripts/test-reporter.ts';
 
 /** These count what the engine executes, which depends on what ran before in the same process. */
-const ALONE = ['test/sim/engine/cost.long.test.ts', 'test/sim/engine/scalability.long.test.ts'];
+const ALONE = ['test/sim/engine/cost.full.test.ts', 'test/sim/engine/scalability.full.test.ts'];
 
 /** `test/README.md` explains the modes. */
 const hasFullProducts = (mode: string) => ['all', 'random'].includes(mode);

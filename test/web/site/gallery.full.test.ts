@@ -29,7 +29,7 @@ describe.skipIf(executablePath === undefined)('the gallery', () => {
     server?.close();
   });
 
-  // `test/e2e/examples/gallery.long.test.ts` does the same with each bug, without a browser.
+  // `test/e2e/examples/gallery.full.test.ts` does the same with each bug, without a browser.
   it.each(isFull ? famousBugs() : famousBugs().slice(0, 1))('$name', async ({ name, title, lesson }) => {
     await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/index.html`);
     await page.getByRole('link', { name: /^All \d+ bugs/ }).click();
