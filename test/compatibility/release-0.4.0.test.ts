@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import { isLong } from '../support/long.ts';
 import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
 import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
@@ -47,7 +48,7 @@ describe('a recording', () => {
     expect(await succeed(`replay ${file}`)).toContain(parse(read(file)).ended.fingerprint);
   });
 
-  test('from a key script has the same branch and bookmark', async () => {
+  test.runIf(isLong)('from a key script has the same branch and bookmark', async () => {
     await succeed('scenarios/new-setting-chord.yaml --keys keys/branch.keys --cast a.cast --record a.recording');
     const { moments, ended } = parse(read('recordings/branch.recording'));
     expect(parse(read('a.recording'))).toMatchObject({ moments, ended });
@@ -89,7 +90,7 @@ describe('submissions', () => {
     expect(parseCsv(read('against.csv'))).toMatchObject(expected);
   });
 
-  test('of a shipped lesson get the same grades without --against', async () => {
+  test.runIf(isLong)('of a shipped lesson get the same grades without --against', async () => {
     await succeed('replay sheets --marks shipped.csv');
     const isOfLesson = ({ student }: Readonly<Record<string, string>>) => student !== 'Cleo';
     expect(parseCsv(read('shipped.csv')).filter(isOfLesson)).toMatchObject(expected.filter(isOfLesson));

@@ -14,9 +14,9 @@ export function runs(count: number): number {
   return isFull ? count : Math.ceil(count / 3);
 }
 
-/** Each n-th case in `npm test`, and otherwise all cases. */
+/** All cases in `npm run test:all`, and otherwise each n-th case. */
 export function eachNth<T>(n: number, all: readonly T[]): readonly T[] {
-  return isLong ? all : all.filter((_, index) => index % n === 0);
+  return isFull ? all : all.filter((_, index) => index % n === 0);
 }
 
 /**

@@ -1,5 +1,6 @@
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { isLong } from '../support/long.ts';
 import { decodeRun, encodeRun, LinkTooLargeError } from '../../web/link.ts';
 
 test('a run is decoded as it was encoded, also in several pieces', async () => {
@@ -9,7 +10,7 @@ test('a run is decoded as it was encoded, also in several pieces', async () => {
   await expect(decodeRun(link.slice(0, -40))).rejects.toThrow();
 });
 
-test('a short link that inflates to a gigabyte is refused', async () => {
+test.runIf(isLong)('a short link that inflates to a gigabyte is refused', async () => {
   // Blocks that end with a full flush can be repeated.
   const megabyte = deflateRawSync(Buffer.alloc(1 << 20), { finishFlush: 3 });
   const link = Buffer.concat(Array.from({ length: 1_024 }, () => megabyte)).toString('base64url');

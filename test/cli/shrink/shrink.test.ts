@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { isLong } from '../../support/long.ts';
 import { customGreeters } from '../custom-greeters.ts';
 import { answerTo } from '../sessions.ts';
 import { compareTranscript, copiedFolder } from '../transcript.ts';
@@ -9,7 +10,7 @@ const env = copiedFolder({
   'hunted.yaml': `${FEW}hunt: { faults: [{ crash: any }] }\nexpect: [{ all are up: stable within 1s of the last fault }]\n`,
 });
 
-test('shrink', () => compareTranscript(`${import.meta.dirname}/testdata/shrink.txt`, { env }));
+test.runIf(isLong)('shrink', () => compareTranscript(`${import.meta.dirname}/testdata/shrink.txt`, { env }));
 
 test('a check that gave up is neither a pass nor a failure to shrink', async () => {
   const check = () => ({ message: 'over 9 steps', processes: [], gaveUp: true });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { isLong } from '../../support/long.ts';
 import { runProgram } from '../../../cli/program.ts';
 import { inShell, sim } from '../../support/cli/fake-shell.ts';
 import { greeters } from '../../support/systems/greeters.ts';
@@ -27,7 +28,7 @@ test.each(['why', 'expectations'])('%s', (name) =>
   compareTranscript(`${import.meta.dirname}/testdata/${name}.txt`, { env }),
 );
 
-describe('why', () => {
+describe.runIf(isLong)('why', () => {
   test('takes the name of a rule, and says if it was obeyed', async () => {
     expect(await answerTo("why broken.yaml 'valid effects' --seconds 0", { env })).toMatchInlineSnapshot(`
       "Why was "valid effects" violated at 1s?

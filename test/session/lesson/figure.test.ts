@@ -1,5 +1,6 @@
 /** The figures of a lesson, in a session. In lesson 7 a client retries, and publishes three times. */
 import { expect, test } from 'vitest';
+import { isLong } from '../../support/long.ts';
 import type { SessionAction } from '../../../session/action.ts';
 import { openSession } from '../../../session/session.ts';
 import type { StepFigures } from '../../../sim/lesson/figures.ts';
@@ -103,7 +104,7 @@ test('a sequence diagram has only the kinds of messages that the step names, and
   expect(kinds([])).toContain('banner');
 });
 
-test('an exercise shows its run at the first violation, and then the run of the last attempt', () => {
+test.runIf(isLong)('an exercise shows its run at the first violation, and then the run of the last attempt', () => {
   const { figure, act } = attend(steps.length);
   expect(figure).toMatchObject({ kind: 'exercise', attempt: 0, panes: [{ verdict: { status: 'violated' } }] });
   expect(figure?.panes[0]?.view.sentence).toContain('is violated');

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../support/long.ts';
 import type { SessionAction } from '../../../session/action.ts';
 import type { EventMarker } from '../../../session/playback/event-markers.ts';
 import { type ExplanationView, questionAt, toExplanationView } from '../../../session/view/explainer.ts';
@@ -18,7 +19,7 @@ describe('why', () => {
   const IN_VAIN = 'Why did operation #2 (greet 2, at greeter-0) get the verdict "in vain"?';
   const VIOLATED = 'Why was "all are up" violated at 3s?';
 
-  it('explains the last wrong answer, and holds one that the user chose', () => {
+  it.runIf(isLong)('explains the last wrong answer, and holds one that the user chose', () => {
     expect(asked(GREETINGS, 7, { kind: 'why' }).told).toEqual(['trunk 17 at 4.04 | #2', IN_VAIN]);
     expect(asked(GREETINGS, 4.04, { kind: 'why' }).told).toEqual(['trunk 17 at 4.04 | #2', IN_VAIN]);
     expect(asked(GREETINGS, 4.03, { kind: 'why' }).told).toEqual([

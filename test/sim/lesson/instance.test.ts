@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { isLong } from '../../support/long.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { parseDraftAnswer, toDraftAnswer } from '../../../session/lesson/draft-answer.ts';
 import { gradeAnswers, scoreAnswers } from '../../../sim/lesson/grade-answers.ts';
@@ -23,7 +24,7 @@ const instanceIn = (system: string, answer: TypedAnswer) =>
   createInstance(answer, '1', { system: systems.get(system) as never, engine: HOMEWORK.engine });
 
 describe('the answer of the run', () => {
-  test('is that of the definitions, for each seed', () => {
+  test.runIf(isLong)('is that of the definitions, for each seed', () => {
     for (let seed = 0; seed < 30; seed++)
       expect(grades(`s${seed}`, solveByHand(`s${seed}`)), `s${seed}`).toEqual(Array(3).fill('first try'));
   });

@@ -1,5 +1,6 @@
 /** The figures of a lesson in the dashboard. */
 import { expect, test } from 'vitest';
+import { isLong } from '../../support/long.ts';
 import { codeLines } from '../../../sim/lesson/text-lines.ts';
 import { wrapLessonLine } from '../../../tui/components/lesson-line.ts';
 import { recordingNamed } from '../../support/sim/course.ts';
@@ -33,7 +34,7 @@ test('a sequence diagram has its lanes and arrows', () => {
   expect(openStep(2, 80, 24).screen()).toMatch(/user1.*database.*did not respond.*│─+▶│/s);
 });
 
-test('an exercise has the picture of its run', () => {
+test.runIf(isLong)('an exercise has the picture of its run', () => {
   expect(openStep(7, 80, 24).screen()).toMatch(/as given, seed 1.*user1/s);
 });
 

@@ -2,6 +2,7 @@
 // properties.
 
 import { expect, test } from 'vitest';
+import { isLong } from '../../../support/long.ts';
 import { gossip } from '../../../../protocols/gossip/index.ts';
 import { runPlan } from '../../../support/protocols/runs.ts';
 import { planFrom } from '../../../support/protocols/scenarios.ts';
@@ -18,7 +19,7 @@ function run(head: string, actions: readonly string[], config = `t1: 1000d, ${NO
   return runPlan(gossip, planFrom(gossip, scenario), { watch: [] });
 }
 
-test('a read may miss the last write if the quorums do not overlap', () => {
+test.runIf(isLong)('a read may miss the last write if the quorums do not overlap', () => {
   const actions = [publish(4), publish(2), read('n1', 2)];
   const verdicts = Array.from({ length: 30 }, (_, seed) => run(`nodes: 4, seed: ${seed}`, actions).verdicts());
   expect(verdicts).toContainEqual({ done: 2, stale: 1 });

@@ -1,6 +1,7 @@
 /** The picture of news and its inspector, for states that a test has set. */
 
 import { describe, expect, test } from 'vitest';
+import { isLong } from '../../../support/long.ts';
 import type { Outcome } from '../../../../protocols/news/database/statements.ts';
 import { keysOf } from '../../../../protocols/news/database/tables.ts';
 import { news } from '../../../../protocols/news/index.ts';
@@ -141,7 +142,7 @@ describe('the picture', () => {
 });
 
 describe('the picture', () => {
-  test('shows assignments, replicas and the latest news', () => {
+  test.runIf(isLong)('shows assignments, replicas and the latest news', () => {
     const simulation = new Simulation(
       planOf(news, {
         variant: 'described',

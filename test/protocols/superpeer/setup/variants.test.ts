@@ -265,7 +265,7 @@ const sought: Parts = {
 const unmarked: Parts = { ...sought, traits: { marksSearches: false } };
 
 describe('endless searches: superpeers pass a search on without a mark', () => {
-  test('without the trait they ask each other to the end, and the client hears nothing', () => {
+  test.runIf(isLong)('without the trait they ask each other to the end, and the client hears nothing', () => {
     const lookups = [20, 40].map((seconds) => {
       const { summary } = run({ ...unmarked, durationUs: seconds * SECOND });
       return summary['lookups per search'];

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
-import { isFull } from '../../../support/long.ts';
+import { isFull, isLong } from '../../../support/long.ts';
 import { systems } from '../../../support/systems/echo-system.ts';
 import { wholeScenario, yamlOf } from '../whole-scenario.ts';
 
@@ -177,7 +177,7 @@ describe('an override equals the edit of the text', () => {
   const withoutPlaces = (value: unknown) =>
     JSON.stringify(value, (key, each) => (key === 'place' || key === 'system' ? null : each));
 
-  test('at any place, with any value, right or wrong', () => {
+  test.runIf(isLong)('at any place, with any value, right or wrong', () => {
     const seen = { right: 0, wrong: 0 };
     fc.assert(
       fc.property(fc.constantFrom(...pathsOf(wholeScenario)), fc.constantFrom(...VALUES), (path, value) => {

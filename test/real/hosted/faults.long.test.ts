@@ -10,7 +10,7 @@ import { withRecordedOutputs } from '../../../sim/recording/outputs.ts';
 import { Recorder } from '../../../sim/recording/recorder.ts';
 import { Replay } from '../../../sim/recording/replay.ts';
 import { ROWS, type Row } from '../../protocols/fault-matrix/rows.ts';
-import { isLong } from '../../support/long.ts';
+import { isFull } from '../../support/long.ts';
 import { ledger } from './module/testdata/ledger-system.ts';
 
 const withoutCode = { ...ledger, roles: { n: moduleRole(missingProgram('ledger.ts', 'not here')) } };
@@ -60,7 +60,7 @@ function findNextClientEvent(row: Row): number {
 
 /** `scale` needs a system with groups. `local` needs a shared host, and these runs lose too few packets for the others. */
 const WITHOUT_EFFECT = ['scale', 'local', 'bursts'];
-const rows = Object.keys(ROWS).filter((name, index) => !WITHOUT_EFFECT.includes(name) && (isLong || index % 4 === 0));
+const rows = Object.keys(ROWS).filter((name, index) => !WITHOUT_EFFECT.includes(name) && (isFull || index % 4 === 0));
 
 test.each(rows)('%s', (name) => {
   const row = ROWS[name];

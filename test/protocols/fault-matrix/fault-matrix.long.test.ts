@@ -9,7 +9,7 @@ import { systems } from '../../../protocols/registry.ts';
 import { FAULTS } from '../../../sim/faults/kinds.ts';
 import type { Simulation } from '../../../sim/index.ts';
 import { network } from '../../../sim/scenario/language/network.ts';
-import { isFull, isLong, sample } from '../../support/long.ts';
+import { isFull, sample } from '../../support/long.ts';
 import { FAULTS_END_S, findDamage, findTransfer, simulate, writeScenario } from './cell.ts';
 import { ANYTHING, COLUMNS, type Column, type Limit, MAIN_COLUMNS } from './columns.ts';
 import { FAULT_ROWS, type Hit, NETWORK_ROWS, ROWS } from './rows.ts';
@@ -56,7 +56,7 @@ function withoutExpected(damage: Readonly<Record<string, string>>, limits: reado
 
 const listFaults = ({ faults }: Simulation) => faults.filter(({ isFault }) => isFault);
 
-describe.each(Object.entries(isLong ? COLUMNS : MAIN_COLUMNS))('%s', (name, column) => {
+describe.each(Object.entries(isFull ? COLUMNS : MAIN_COLUMNS))('%s', (name, column) => {
   const { members, servers, limits, unaffected = {} } = column;
   const rows = Object.keys(ROWS).filter((row) => !(row in unaffected));
   let quiet: string | undefined;
@@ -78,7 +78,7 @@ describe.each(Object.entries(isLong ? COLUMNS : MAIN_COLUMNS))('%s', (name, colu
   });
 
   const faults = rows.filter((row) => row in FAULT_ROWS);
-  const limited = isLong && name in MAIN_COLUMNS ? sample(faults, name, Object.keys(MAIN_COLUMNS)) : [];
+  const limited = isFull && name in MAIN_COLUMNS ? sample(faults, name, Object.keys(MAIN_COLUMNS)) : [];
   test.each(limited)('%s, with limited bandwidth', (row) => {
     const aim = findTransfer(name, SEED, SLOW_LINKS);
     const hits = [{ row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24, ...aim }];
@@ -95,7 +95,7 @@ describe.each(Object.entries(isLong ? COLUMNS : MAIN_COLUMNS))('%s', (name, colu
     expect(Object.keys(findDamage(name, example, simulate(name, SEED, example)))).toContain(reports[0]);
   });
 
-  test.runIf(isLong)('overlapping pairs', () => {
+  test.runIf(isFull)('overlapping pairs', () => {
     const hitOf = (rows: readonly string[]) =>
       fc.record({
         row: fc.constantFrom(...rows),

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import type { ChordTypes } from '../../../protocols/chord/types.ts';
 import { MINUTE, type NetworkPlan, planOf, SECOND, Simulation } from '../../../sim/index.ts';
-import { eachNth, isFull, isLong } from '../../support/long.ts';
+import { eachNth, isFull } from '../../support/long.ts';
 import { watching } from '../../support/protocols/runs.ts';
 
 const CHURN_US = 2 * MINUTE;
@@ -83,7 +83,7 @@ test.each(
     duplicate: 0.05,
     requests: { transport, rtoUs: 200_000, retries: 5 },
   };
-  for (const routing of isLong ? ['iterative', 'recursive'] : ['recursive']) {
+  for (const routing of isFull ? ['iterative', 'recursive'] : ['recursive']) {
     const { history, counters } = run(variant, 3, { routing }, ['at least one ring'], variant === 'correct', network);
     expect(counters.dropped).toBeGreaterThan(20);
     const lookups = history.filter(({ operation, startUs }) => operation.kind === 'lookup' && startUs > CHURN_US);

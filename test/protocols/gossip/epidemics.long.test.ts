@@ -6,7 +6,7 @@ import type { JudgeState } from '../../../protocols/gossip/judge/state.ts';
 import { type GossipMessage, MESSAGES } from '../../../protocols/gossip/messages.ts';
 import type { GossipTypes } from '../../../protocols/gossip/types.ts';
 import { planOf, type RunSummary, SECOND, Simulation } from '../../../sim/index.ts';
-import { isLong } from '../../support/long.ts';
+import { isFull } from '../../support/long.ts';
 
 /** One update, made by n0 at time 0. */
 const ONE_UPDATE = { publishers: 1, t1: '1d', t2: '1s', phase: 'together', expiry: 'never', suspicion: 'never' };
@@ -40,7 +40,7 @@ function means(settings: Settings, runs: number, seconds = 120): Readonly<Record
 }
 
 // Demers et al. 1987. The bands are those of the page, widened for the few runs by three standard errors.
-describe.runIf(isLong)('rumor mongering', () => {
+describe.runIf(isFull)('rumor mongering', () => {
   test.each([
     { k: 1, residue: 0.18, traffic: 1.7, last: 16.8 },
     { k: 2, residue: 0.037, traffic: 3.3, last: 16.9 },
@@ -91,7 +91,7 @@ describe.runIf(isLong)('rumor mongering', () => {
 });
 
 // Doerr and Künnemann 2014: between ⌊log2 n⌋ + ln n − 1.116 and ⌈log2 n⌉ + ln n + 2.765 rounds, for n = 1000.
-test.runIf(isLong)('push reaches all in about log2 n + ln n rounds', () => {
+test.runIf(isFull)('push reaches all in about log2 n + ln n rounds', () => {
   const ours = means({ strategy: 'push' }, 10, 40);
   expect(ours.residue).toBe(0);
   expect(ours['rounds to 100%']).toBeGreaterThan(9 + 6.9 - 1.116);
@@ -110,7 +110,7 @@ describe('a peer that learns an update in one round spreads it from the next rou
     let told = 0;
     const simulation: Simulation<GossipTypes> = new Simulation(
       planOf(gossip, {
-        nodes: isLong ? 256 : 64,
+        nodes: isFull ? 256 : 64,
         durationUs: 40 * SECOND,
         settings: { ...ONE_UPDATE, ...settings },
         network: { roundUs: SECOND },
@@ -132,7 +132,7 @@ describe('a peer that learns an update in one round spreads it from the next rou
   });
 });
 
-test.runIf(isLong)('the curve of coverage is an S: slow, steep, slow', () => {
+test.runIf(isFull)('the curve of coverage is an S: slow, steep, slow', () => {
   const { simulation } = epidemic({ strategy: 'push' }, { seconds: 40 });
   const [update] = gossip.view(simulation.world, simulation.judged as JudgeState, { selected: null }).updates;
   const afterUs = (share: number) => update.curve.find((point) => point.share === share)?.afterUs ?? Number.NaN;
@@ -142,7 +142,7 @@ test.runIf(isLong)('the curve of coverage is an S: slow, steep, slow', () => {
   expect(end).toBeGreaterThan(3 * SECOND);
 });
 
-test.runIf(isLong)('twenty thousand peers can share one rumor', () => {
+test.runIf(isFull)('twenty thousand peers can share one rumor', () => {
   const { summary, simulation } = epidemic({ strategy: 'rumor', rumor: { k: 1 } }, { nodes: 20_000, seconds: 60 });
   expect(summary.residue).toBeCloseTo(0.2, 1);
   expect(simulation.events).toBeLessThan(200_000);
@@ -165,7 +165,7 @@ function ignorant(strategy: string, seed: number): readonly number[] {
   });
 }
 
-test.runIf(isLong).each([
+test.runIf(isFull).each([
   ['pull', 'p²', (p: number) => p * p],
   ['push', 'about p e^(p − 1)', (p: number) => p * Math.exp(p - 1)],
 ])('of a share p of ignorant sites, a cycle of %s leaves %s', (strategy, _, left) => {

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatProblems, type LoadResult, loadScenario } from '../../../sim/scenario/load.ts';
-import { isFull, isLong } from '../../support/long.ts';
+import { isFull } from '../../support/long.ts';
 import { systems } from '../../support/systems/echo-system.ts';
 import { wholeScenario, yamlOf } from './whole-scenario.ts';
 
@@ -55,14 +55,14 @@ describe('files that try to use up the memory', () => {
     expect(complaint(PRELUDE + towers.join('\n'))).toBe(tooDeep);
   });
 
-  test.runIf(isLong)('long texts, and many aliases', () => {
+  test.runIf(isFull)('long texts, and many aliases', () => {
     expect(complaint(`# ${'x'.repeat(2_000_000)}`)).toBe(
       'a scenario has at most 1 MiB of text, this one has 2000002 characters',
     );
     expect(complaint(`${PRELUDE}config: [ &a x, ${'*a, '.repeat(150_000)} ]`)).toMatch(/^with its aliases expanded/);
   });
 
-  test.runIf(isLong)('a file just within the bounds is read', () => {
+  test.runIf(isFull)('a file just within the bounds is read', () => {
     const values = Array.from({ length: 20_000 }, (_, i) => `${i}us`).join(', ');
     const loaded = load(`${PRELUDE}network: { latency: { empirical: [ ${values} ] } }`);
     expect(loaded.ok && loaded.plan.network.latency).toMatchObject({ kind: 'empirical', valuesUs: { length: 20_000 } });

@@ -136,7 +136,7 @@ const ELSEWHERE: Readonly<Record<string, string>> = {
     ...Object.keys(sessionOptions).map((key) => [`churn.trace.${key}`, 'test/sim/files/sessions.test.ts']),
   ]),
   'network.transfers': 'for files: test/sim/engine/network/transfers.test.ts',
-  'faults.degrade.bandwidth': 'for files: test/sim/engine/network/random-transfers.test.ts',
+  'faults.degrade.bandwidth': 'for files: test/sim/engine/network/random-transfers.long.test.ts',
   traits: 'the tests of each system',
   participants: 'the tests of each system',
   script: 'operations.test.ts',
