@@ -1,12 +1,13 @@
-/** The command as a process of its own: streams, exit codes, and work that is left over at its end. */
+/** The command as a process of its own: streams, signals, exit codes, and work that is left over at its end. */
 
 import { spawn } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { simProcess } from '../support/cli/as-process.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { writeFiles } from '../support/cli/outside.ts';
+import { eventually } from '../support/eventually.ts';
 import { root } from '../support/repository.ts';
 
 const NODE = [process.execPath, 'scripts/sim.mjs'];
@@ -128,5 +129,29 @@ export const idle = defineSystem({ name: 'idle', roles: { node: defineMachine({ 
       out: '',
       err: expect.stringContaining('\n  in a timer\n'),
     });
+  });
+});
+
+describe('a run', () => {
+  test('prints JSON and nothing else on standard output, progress on standard error, and returns 0', async () => {
+    const { code, out, err } = await run([...NODE, scenario('ring.yaml', '1m'), '--json']);
+    expect(JSON.parse(out)).toMatchObject({ result: 'passed', run: { ending: 'complete', reachedUs: 60_000_000 } });
+    expect(err).toMatch(/^1m of virtual time in [\d.]+ m?s: [\d,]+ events, [\d,]+\/s\n$/);
+    expect(code).toBe(0);
+  });
+
+  test('ends at Ctrl-C with a report and exit code 130', async () => {
+    const trace = join(folder, 'long.ndjson');
+    const command = [...NODE, scenario('long.yaml', '1000h'), '--quiet', '--trace', trace];
+    const { code, signal, out } = await run(command, async (child) => {
+      // Lines in the trace show that the run has begun, and that it listens.
+      await eventually('a trace', () => (statSync(trace, { throwIfNoEntry: false })?.size ?? 0) > 0);
+      child.kill('SIGINT');
+    });
+    expect(code).toBe(130);
+    expect(signal).toBeNull();
+    expect(out).toMatch(/^interrupted at \S+ of 1000h0m/m);
+    expect(out).toContain('ideal ring: always');
+    expect(readFileSync(trace, 'utf8')).toMatch(/\n\{"type":"end",.*"complete":false,.*\}\n$/);
   });
 });

@@ -7,7 +7,6 @@ import { programPath } from '../real/maelstrom/harness.ts';
 import { command } from '../support/cli/commands.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { writeFiles } from '../support/cli/outside.ts';
-import { isFull } from '../support/long.ts';
 
 afterAll(stopProcesses);
 
@@ -48,7 +47,7 @@ const KINDS = [
 
 describe.each([
   // Only the gallery is found in another way without a project.
-  ['a clone', './peerscope', {}, KINDS.filter(([kind]) => isFull || kind === 'the gallery')],
+  ['a clone', './peerscope', {}, KINDS],
   ['a project', 'peerscope', PROJECT, [...KINDS, ["the project's module", 'project.mjs', reportsOf('project.yaml')]]],
 ])('in %s', (_, program, files, kinds) => {
   const folder = join(temporaryFolder(), 'work');

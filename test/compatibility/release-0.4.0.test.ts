@@ -3,10 +3,10 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { isLong } from '../support/long.ts';
 import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
 import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { isLong } from '../support/long.ts';
 import { differences, typesIn } from './compare.ts';
 import { copyOfRelease, parseCsv } from './support.ts';
 

@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { isLong } from '../support/long.ts';
 import { decodeRun, encodeRun, LinkTooLargeError } from '../../web/link.ts';
+import { isLong } from '../support/long.ts';
 
 test('a run is decoded as it was encoded, also in several pieces', async () => {
   const run = { scenario: { file: 'ä.yaml', text: Array.from({ length: 20_000 }, (_, n) => n * n).join(' ') } };

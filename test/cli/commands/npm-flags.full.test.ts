@@ -8,7 +8,6 @@ import { explainSwallowedOptions, listAllOptions } from '../../../cli/commands/n
 import { createProgram } from '../../../cli/program.ts';
 import { processShell } from '../../../cli/shell/shell.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { isFull } from '../../support/long.ts';
 
 const options = listAllOptions(createProgram(processShell(), () => {}));
 
@@ -18,7 +17,7 @@ writeFileSync(join(folder, 'package.json'), JSON.stringify({ scripts: { sim: 'no
 writeFileSync(join(folder, 'told.js'), 'console.log(JSON.stringify([process.argv.slice(2), process.env]))');
 
 // Each option starts npm twice.
-test.each(options.filter((_, index) => isFull || index % 16 === 0))('--$name', ({ name, takesValue }) => {
+test.each(options)('--$name', ({ name, takesValue }) => {
   const typed = ['x.yaml', `--${name}`, ...(takesValue ? ['7'] : [])];
   const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !/^npm_/i.test(key)));
   const run = (args: readonly string[]) => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { isLong } from '../../support/long.ts';
 import { runProgram } from '../../../cli/program.ts';
 import { inShell, sim } from '../../support/cli/fake-shell.ts';
+import { isLong } from '../../support/long.ts';
 import { greeters } from '../../support/systems/greeters.ts';
 import { customGreeters } from '../custom-greeters.ts';
 import { answerTo } from '../sessions.ts';

@@ -7,7 +7,7 @@ import type { AnySystem } from '../../../lib/test/scenario.ts';
 import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { isLong } from '../../support/long.ts';
+import { isFull } from '../../support/long.ts';
 
 /** @param words what a red `fuzz` must say. */
 export function testEntry<P extends ProtocolTypes, Settings>(
@@ -34,7 +34,7 @@ export function testEntry<P extends ProtocolTypes, Settings>(
     expect(simulate(system, scenario.text).finish().simulation.fingerprint).toBe(ended.fingerprint);
   });
 
-  if (!isLong) return;
+  if (!isFull) return;
   fuzz(`fuzz finds the bug of ${entry}`, system, {
     ...variations,
     variant,

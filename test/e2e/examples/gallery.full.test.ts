@@ -6,7 +6,6 @@ import { famousBugs, raftBasics } from '../../../cli/site/gallery.ts';
 import { FAMOUS, famousModules } from '../../../platform/load/famous.ts';
 import { command } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { isFull } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 const names = famousBugs().map(({ name }) => name);
@@ -47,7 +46,7 @@ test('what a hunt has saved finds its system, wherever it lies', async () => {
 });
 
 test('Raft keeps its promises in more storms', async () => {
-  const seeds = isFull ? 1000 : 30;
+  const seeds = 1000;
   const { code, out } = await command([
     'hunt',
     'famous/raft/storm',

@@ -153,9 +153,7 @@ describe.each([
 ])('in a fresh $place', ({ place, command, install }) => {
   const home = join(folder, place);
   const isClone = place === 'clone';
-  // In the sample, each command runs in both places, with different kinds of system.
-  const subjects = isClone ? SUBJECTS : [...SUBJECTS.slice(1), SUBJECTS[0]];
-  // Slow tests run in one place, except in `test:all`: a clone would pack or install for them again.
+  // Except in `test:all`, the clone runs the commands of the README, and the package runs all others.
   const [inClone, inPackage] = [isFull || isClone, isFull || !isClone];
   const handedOn = join(folder, `handed-on-from-${place}`);
   const userOf = ({ scenario, system, flags }: (typeof SUBJECTS)[number]): User => {
@@ -200,11 +198,11 @@ describe.each([
     await type(home, `${command} page ${file} --out out/echo.html ${bin}`);
   });
 
-  describe.each(SUBJECTS)('for $kind', (subject) => {
-    test.each(sample(GROUPS, subject, subjects).flat())('%s', (name) => ROWS[name](userOf(subject)));
+  describe.runIf(inPackage).each(SUBJECTS)('for $kind', (subject) => {
+    test.each(sample(GROUPS, subject, SUBJECTS).flat())('%s', (name) => ROWS[name](userOf(subject)));
   });
 
-  test.runIf(inPackage)(
+  test.runIf(isFull)(
     'a system that needs Node can be hunted and studied, and the web UI says why it cannot run it',
     async () => {
       const user = userOf({ ...SUBJECTS[2], system: 'needs-node', flags: '--systems mine/needs-node.ts' });
@@ -215,12 +213,12 @@ describe.each([
     },
   );
 
-  test('one command takes several famous bugs', async () => {
+  test.runIf(inPackage)('one command takes several famous bugs', async () => {
     const printed = await type(home, `${command} verify famous/paid-twice famous/two-holders --seeds 1`);
     expect(printed).toContain('2 scenarios');
   });
 
-  test('diff --against needs a clone', async () => {
+  test.runIf(inPackage)('diff --against needs a clone', async () => {
     const printed = await type(home, `${command} diff chord-ring --against HEAD`, isClone ? 0 : 2);
     expect(printed).toContain(isClone ? 'identical' : 'needs a clone');
   });
@@ -231,21 +229,18 @@ describe.each([
     expect(read(handedOn, 'package.json')).not.toContain(folder);
   });
 
-  test.runIf(inPackage && redis !== undefined).each(sample(SUBJECTS, place, ['clone', 'package']))(
-    'worker, for $kind',
-    async (subject) => {
-      if (!isClone) await type(home, 'npm install bullmq ioredis');
-      const { run, serve, scenario, out } = userOf(subject);
-      // Other tests use the first databases of this server.
-      const queue = new URL('/15', redis).href;
-      const famous = scenario.startsWith('famous/') ? `--systems ${scenario}` : '';
-      await serve(`worker ${queue} --workers 1 ${famous}`, /Waiting for runs/, () =>
-        run(`study ${scenario} ${STUDY} --out ${out}/queued --queue ${queue}`),
-      );
-      await run(`study ${scenario} ${STUDY} --out ${out}/local`);
-      expect(read(out, 'queued/results.csv')).toBe(read(out, 'local/results.csv'));
-    },
-  );
+  test.runIf(isFull && redis !== undefined).each(SUBJECTS)('worker, for $kind', async (subject) => {
+    if (!isClone) await type(home, 'npm install bullmq ioredis');
+    const { run, serve, scenario, out } = userOf(subject);
+    // Other tests use the first databases of this server.
+    const queue = new URL('/15', redis).href;
+    const famous = scenario.startsWith('famous/') ? `--systems ${scenario}` : '';
+    await serve(`worker ${queue} --workers 1 ${famous}`, /Waiting for runs/, () =>
+      run(`study ${scenario} ${STUDY} --out ${out}/queued --queue ${queue}`),
+    );
+    await run(`study ${scenario} ${STUDY} --out ${out}/local`);
+    expect(read(out, 'queued/results.csv')).toBe(read(out, 'local/results.csv'));
+  });
 
   // One file stands for the suite, which is running already.
   test.runIf(isClone && isFull)('the README: npm test', async () => {
@@ -253,7 +248,7 @@ describe.each([
     expect(await type(home, 'npm test -- test/e2e/repository/tidy')).toMatch(/Tests +\d+ passed/);
   });
 
-  test.runIf(inPackage)('the project from new works in another folder, after its origin was deleted', async () => {
+  test.runIf(isFull)('the project from new works in another folder, after its origin was deleted', async () => {
     rmSync(home, { recursive: true });
     rmSync(join(folder, `peerscope-${packageJson.version}.tgz`), { force: true });
     await type(handedOn, 'git init --quiet && npm install && npm run types');

@@ -9,6 +9,7 @@ import { readTutorial, startNetwork } from '../../cli/live/running-network.ts';
 import { differences, tableIn } from '../../compatibility/compare.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { closedPort } from '../../support/closed-port.ts';
+import { isFull } from '../../support/long.ts';
 import { root } from '../../support/repository.ts';
 import { addCommand, Reader } from './reader.ts';
 import { FINGERPRINT, packInto } from './user.ts';
@@ -72,7 +73,7 @@ function inNewFolder(name: string): Reader {
   return new Reader(join(folder, name));
 }
 
-test('the manual leads from an empty folder to a failing test, its HTML file, and the fix', () => {
+test.runIf(isFull)('the manual leads from an empty folder to a failing test, its HTML file, and the fix', () => {
   const [untilRed, fix] = readFileSync(join(installed, 'build/docs/tutorials/first-protocol.md'), 'utf8').split(
     '## The fix',
   );
@@ -87,7 +88,7 @@ test('the manual leads from an empty folder to a failing test, its HTML file, an
   expect(existsSync(page)).toBe(false);
 });
 
-test('the tutorial for ordinary code leads to a red test, its HTML file, and the fix', () => {
+test.runIf(isFull)('the tutorial for ordinary code leads to a red test, its HTML file, and the fix', () => {
   const [untilRed, fix] = readFileSync(join(installed, 'build/docs/tutorials/first-library.md'), 'utf8').split(
     '## The fix',
   );
@@ -100,7 +101,7 @@ test('the tutorial for ordinary code leads to a red test, its HTML file, and the
   expect(reader.printed).toMatch(/Tests +2 passed/);
 });
 
-test.each([
+test.runIf(isFull).each([
   ['tutorials/first-study', /no difference/],
   ['how-to/test-ordinary-code', /Tests +1 passed/],
   ['how-to/import-data', /links\.csv/],
@@ -198,7 +199,7 @@ test('a system in plain JavaScript gives the same run', () => {
   expect(fingerprint(plain)).toBe(fingerprint(typed));
 });
 
-test('a larger protocol needs nothing but the package', () => {
+test.runIf(isFull)('a larger protocol needs nothing but the package', () => {
   expect(peerscope('new', '../kademlia', '--example', 'kademlia').status).toBe(0);
   const { status, out } = peerscope('../kademlia/partition.yaml', '--systems', '../kademlia/kademlia.ts', '--quiet');
   expect(status).toBe(0);

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { parse } from 'acorn';
 import { simple } from 'acorn-walk';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { isFull } from '../../support/long.ts';
 import { lendPackages, type SmallRepository, smallRepository } from '../../support/repository.ts';
 
 const PROJECT = [
@@ -66,13 +65,13 @@ test('the first command after a change of a source runs the change', async () =>
   expect(bundles()).toHaveLength(3);
 });
 
-test.runIf(isFull)('two first commands at the same moment both work', async () => {
+test('two first commands at the same moment both work', async () => {
   const [one, other] = await Promise.all([sim('--help'), sim('--help')]);
   expect(one).toContain('Peerscope is a');
   expect(other).toBe(one);
 });
 
-test.runIf(isFull)('where no bundle can be written, the sources run', async () => {
+test('where no bundle can be written, the sources run', async () => {
   writeFileSync(join(copy.path, 'dist'), 'a file in the place of the folder');
   expect(await sim('--help')).toContain('Peerscope is a');
 });

@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { isFull } from '../../support/long.ts';
 import { root } from '../../support/repository.ts';
 
 const folder = temporaryFolder();
@@ -50,7 +49,7 @@ test('what cannot be released is refused, and nothing changes', async () => {
   expect((await run(clone, 'git', 'tag', '--list', 'v9*')).stdout).toBe('');
 });
 
-test.runIf(isFull)('a release installs from a web address', async () => {
+test('a release installs from a web address', async () => {
   expect(await release('9.8.7')).toMatchObject({ code: 0, stdout: expect.stringContaining('v9.8.7 is tagged') });
   expect((await run(clone, 'git', 'status', '--porcelain')).stdout).toBe('');
   expect((await run(clone, 'git', 'show', 'v9.8.7:CITATION.cff')).stdout).toContain('version: 9.8.7');

@@ -22,7 +22,7 @@ const PINNED = new URL('./fingerprints.json', import.meta.url).pathname;
 /** A scenario must be short enough for a class. */
 const MAX_EVENTS = 1_000_000;
 /** The longer half has nearly all events. */
-const LONGEST = isLong ? Infinity : 15_000;
+const LONGEST = isLong ? Infinity : 5_000;
 /** With a trace and every rule checked, a longer run takes several times as long. */
 const TRACED_EVENTS = isFull ? 15_000 : 2_000;
 

@@ -1,6 +1,5 @@
 // Every fault meets every system. `rows.ts` has the faults and the features of the network,
-// `columns.ts` what each system promises, and `cell.ts` how one case is run and judged. `npm test`
-// runs each row alone; the long tests add more settings, and overlapping pairs.
+// `columns.ts` what each system promises, and `cell.ts` how one case is run and judged.
 
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -56,7 +55,7 @@ function withoutExpected(damage: Readonly<Record<string, string>>, limits: reado
 
 const listFaults = ({ faults }: Simulation) => faults.filter(({ isFault }) => isFault);
 
-describe.each(Object.entries(isFull ? COLUMNS : MAIN_COLUMNS))('%s', (name, column) => {
+describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
   const { members, servers, limits, unaffected = {} } = column;
   const rows = Object.keys(ROWS).filter((row) => !(row in unaffected));
   let quiet: string | undefined;
@@ -78,7 +77,7 @@ describe.each(Object.entries(isFull ? COLUMNS : MAIN_COLUMNS))('%s', (name, colu
   });
 
   const faults = rows.filter((row) => row in FAULT_ROWS);
-  const limited = isFull && name in MAIN_COLUMNS ? sample(faults, name, Object.keys(MAIN_COLUMNS)) : [];
+  const limited = name in MAIN_COLUMNS ? sample(faults, name, Object.keys(MAIN_COLUMNS)) : [];
   test.each(limited)('%s, with limited bandwidth', (row) => {
     const aim = findTransfer(name, SEED, SLOW_LINKS);
     const hits = [{ row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24, ...aim }];
@@ -95,7 +94,7 @@ describe.each(Object.entries(isFull ? COLUMNS : MAIN_COLUMNS))('%s', (name, colu
     expect(Object.keys(findDamage(name, example, simulate(name, SEED, example)))).toContain(reports[0]);
   });
 
-  test.runIf(isFull)('overlapping pairs', () => {
+  test('overlapping pairs', () => {
     const hitOf = (rows: readonly string[]) =>
       fc.record({
         row: fc.constantFrom(...rows),

@@ -6,7 +6,6 @@ import type { System } from '../../../sim/index.ts';
 import { STATISTICS } from '../../../sim/scenario/language/expect.ts';
 import { scenarioJsonSchema } from '../../../sim/scenario/language/json-schema.ts';
 import type { Requirement } from '../../../sim/scenario/plan.ts';
-import { eachNth } from '../../support/long.ts';
 import { lamp, resultOf } from './lamp.ts';
 
 /** A lamp that meets it and one that breaks it, each with the reason in the report. */
@@ -120,7 +119,7 @@ const SLOW: Readonly<Record<string, string>> = {
   max: '4m',
 };
 
-test.each(eachNth(3, Object.entries(SLOW)))('asks latency: { %s: 0s }', (statistic, latency) => {
+test.each(Object.entries(SLOW))('asks latency: { %s: 0s }', (statistic, latency) => {
   expect(resultOf(steady, `asks latency: { ${statistic}: 0s }`)).toBe('passed: 0us');
   expect(resultOf(slow, `asks latency: { ${statistic}: 0s }`)).toBe(`failed: ${latency}, too much`);
 });

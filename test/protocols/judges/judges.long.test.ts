@@ -3,7 +3,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
-import { eachNth } from '../../support/long.ts';
 import { chordJudges } from './chord.ts';
 import { gossipJudges } from './gossip.ts';
 import { newsJudges } from './news.ts';
@@ -23,12 +22,12 @@ test.each([...systems.values()])('nothing is left out of $name', (system) => {
 });
 
 describe.each(TABLES)('$system.name', (judges) => {
-  const properties = eachNth(3, Object.entries(judges.properties));
+  const properties = Object.entries(judges.properties);
   test.each(properties.map(([name, { by }]) => [name, by]))('%s ← %s', (property) => {
     expect(findingsOf(judges, property)).toEqual([judges.properties[property].finds, null]);
   });
 
-  for (const row of eachNth(3, judges.answers)) {
+  for (const row of judges.answers) {
     test(`${row.asks[0]}: ${verdictOf(row)} ← ${row.by}`, () => {
       expect(verdictsOf(judges, row)).toEqual([row.finds, row.insteadOf ?? 'correct']);
     });

@@ -1,7 +1,6 @@
 /** The correct programs with more seeds, in `test:all`. `MAELSTROM_SEEDS=100` tries that many. */
 import { afterAll, expect, test } from 'vitest';
 import { stopProcesses } from '../../../real/hosted/processes.ts';
-import { isFull } from '../../support/long.ts';
 import { loadProgram, runTest } from './harness.ts';
 import { CORRECT_PROGRAMS } from './programs.ts';
 
@@ -9,7 +8,7 @@ const SEEDS = Number(process.env.MAELSTROM_SEEDS ?? 5);
 
 afterAll(stopProcesses);
 
-test.runIf(isFull).each(CORRECT_PROGRAMS)('%s passes %o with many seeds', { timeout: 600_000 }, (name, options) => {
+test.each(CORRECT_PROGRAMS)('%s passes %o with many seeds', { timeout: 600_000 }, (name, options) => {
   const program = loadProgram(name);
   for (let seed = 1; seed <= SEEDS; seed++) expect(runTest(program, options, seed), `seed ${seed}`).toEqual({});
 });

@@ -1,12 +1,12 @@
 /** The figures of a lesson, in a session. In lesson 7 a client retries, and publishes three times. */
 import { expect, test } from 'vitest';
-import { isLong } from '../../support/long.ts';
 import type { SessionAction } from '../../../session/action.ts';
 import { openSession } from '../../../session/session.ts';
 import type { StepFigures } from '../../../sim/lesson/figures.ts';
 import { pickFigures } from '../../../sim/lesson/figures.ts';
 import { bookmarksOf } from '../../../sim/recording/recording.ts';
 import { loadText } from '../../support/load-text.ts';
+import { isLong } from '../../support/long.ts';
 import { recordingNamed } from '../../support/sim/course.ts';
 import { TestClock } from '../../support/ui/clock.ts';
 import { teaching } from '../../support/ui/memory-disk.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { isLong } from '../../support/long.ts';
 import type { SessionAction } from '../../../session/action.ts';
 import type { EventMarker } from '../../../session/playback/event-markers.ts';
 import { type ExplanationView, questionAt, toExplanationView } from '../../../session/view/explainer.ts';
+import { isLong } from '../../support/long.ts';
 import { crashOf, EXPECTING, GREETINGS, glance, greetings, loaded, open, openWith, QUIET } from '../open.ts';
 
 const step = (direction: 1 | -1) => ({ kind: 'stepRequest', direction }) as const;

@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { afterAll, describe, expect, test } from 'vitest';
-import { isFull } from '../../support/long.ts';
 import { type Work, WorkCounter } from './work-counter.ts';
 
 // Before anything of ours is loaded: what is loaded later is counted branch by branch.
@@ -67,7 +66,7 @@ function reachableBytes(): number {
 }
 
 describe('what stays in memory', () => {
-  test.runIf(isFull)('of a lookup: its numbers in the history', () => {
+  test('of a lookup: its numbers in the history', () => {
     // Enough that other memory, such as compiled code and half-filled buffers, is small beside them.
     const run = chordRun(500);
     run.runUntil(100 * SECOND);

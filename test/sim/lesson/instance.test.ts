@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { isLong } from '../../support/long.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { parseDraftAnswer, toDraftAnswer } from '../../../session/lesson/draft-answer.ts';
 import { gradeAnswers, scoreAnswers } from '../../../sim/lesson/grade-answers.ts';
@@ -14,6 +13,7 @@ import {
 } from '../../../sim/lesson/lesson.ts';
 import { NO_PROGRESS } from '../../../sim/lesson/progress.ts';
 import { parseAnswer, type TypedAnswer } from '../../../sim/lesson/typed-answer.ts';
+import { isLong } from '../../support/long.ts';
 import { HOMEWORK, homework, solveByHand } from '../../support/sim/chord-homework.ts';
 import { draftOf, LIST, lessonWith } from '../../support/sim/small-lessons.ts';
 

@@ -1,12 +1,8 @@
 /** The oracle of shrinking is the known fix, which the shrinker is not told. */
 import { expect, test } from 'vitest';
-import { isFull } from '../../support/long.ts';
 import { fails, findingsOf, KNOWN_BUGS, shrink } from './known-fixes.ts';
 
-/** A built-in system, a lost message and a partition, whose hunts and searches are short. */
-const SAMPLE = ['superpeer', 'paid-twice', 'raft-deaf-server'];
-
-test.each(KNOWN_BUGS.filter(({ name }) => isFull || SAMPLE.includes(name)))(
+test.each(KNOWN_BUGS)(
   'a finding of $name shrinks to a scenario that fails with the bug and passes with the fix',
   { timeout: 600_000 },
   async (bug) => {

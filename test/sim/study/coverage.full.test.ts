@@ -1,6 +1,5 @@
 /** Prints how many of the 95 % intervals cover the truth, for more kinds of studies than the short test has. */
 import { expect, test } from 'vitest';
-import { isFull } from '../../support/long.ts';
 import { coverageOf, fixed, latency, rare, until } from './coverage.ts';
 
 const KINDS = [
@@ -8,7 +7,7 @@ const KINDS = [
   ...[latency(fixed(10)), latency(fixed(50)), latency(until(0.05)), latency(until(0.1)), latency(until(0.15))],
 ];
 
-test.runIf(isFull)('93 to 97 % of the intervals cover the truth', { timeout: 600_000 }, () => {
+test('93 to 97 % of the intervals cover the truth', { timeout: 600_000 }, () => {
   const rows = KINDS.map((kind) => {
     // Ten times 1,000 studies, to see how much such a share varies by chance.
     const shares = Array.from({ length: 10 }, (_, seed) => coverageOf(kind, 1_000, seed + 1));

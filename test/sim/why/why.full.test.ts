@@ -13,7 +13,6 @@ import { toScriptEntry } from '../../../sim/scenario/label.ts';
 import { textContextOf, valueText } from '../../../sim/steps/text.ts';
 import type { Sentence, WhyQuestion } from '../../../sim/why/question.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { isFull } from '../../support/long.ts';
 import { explained, LOCK, planIn, questionIn, systems } from '../../support/sim/why.ts';
 
 const SHIPPED = `chord-churn chord-adjacent-crash chord-broken-invariant chord-come-and-go chord-lonely-newcomer
@@ -23,10 +22,7 @@ const SHIPPED = `chord-churn chord-adjacent-crash chord-broken-invariant chord-c
   superpeer-crash superpeer-endless-search superpeer-partition superpeer-slow-search superpeer-stale`;
 
 const CASES: readonly (readonly [file: string, set?: readonly string[], property?: string])[] = [
-  // The sample has a scenario of each system.
-  ...SHIPPED.split(/\s+/)
-    .filter((_, index) => isFull || index % 4 === 2)
-    .map((name) => [`scenarios/${name}.yaml`] as const),
+  ...SHIPPED.split(/\s+/).map((name) => [`scenarios/${name}.yaml`] as const),
   ['scenarios/gossip-zombie.yaml', [], 'no zombie'],
   ['scenarios/gossip-stale-names.yaml', [], 'no stale names'],
   [LOCK],

@@ -10,7 +10,6 @@ import { executablePath } from '../../../scripts/browser.ts';
 import { shippedRuns } from '../../../scripts/languages/texts.ts';
 import type { Choice } from '../../../sim/recording/recording.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { isFull } from '../../support/long.ts';
 import {
   closeTabs,
   fingerprintOf,
@@ -145,57 +144,54 @@ describe.skipIf(executablePath === undefined)('the language', () => {
     expect(problems).toEqual([]);
   });
 
-  it.each([...readTranslationFiles()].slice(0, isFull ? undefined : 1))(
-    '%s leaves no English in the first lesson',
-    async (code, catalogue) => {
-      const { page, problems } = await newTab(browser, { reducedMotion: 'reduce' }, LOCAL);
-      const wordsIn = (text: string) => text.toLowerCase().match(/[\p{L}.]*\p{L}{2}/gu) ?? [];
-      // English is a word that no translation has, and that is no name.
-      const translations = Object.values(catalogue).flatMap(Object.values);
-      const forms = translations.flatMap((entry) => (typeof entry === 'string' ? entry : Object.values(entry)));
-      const known = new Set(wordsIn(`${forms.join(' ').replace(/\{\w+\}/g, '')} Peerscope chord ${code}`));
-      await page.goto(`${address}/lessons/${FIRST_LESSON}.html?lang=${code}`);
-      const seen = new Set<string>();
-      // The text of the scenario stays English.
-      const look = async () => {
-        for (const text of (await page.evaluate(`(${TEXTS})('.languages > div, pre')`)) as string[]) seen.add(text);
-      };
-      const { stops, exercise } = shippedRuns().find(({ name }) => name.endsWith(FIRST_LESSON))?.lesson ?? {};
-      const inLanguage = (text = '') => String(catalogue.lessons[text] ?? text);
-      // The lesson gives the answer after two wrong choices. So the third choice needs a second round.
-      for (const isRight of [false, true]) {
-        for (const [index, { ask, choices }] of (stops ?? []).entries()) {
-          await goTo(page, index);
-          // The table for screen readers is there when the run stands still.
-          await page.locator('[aria-busy=false] .stage table').waitFor({ state: 'attached' });
+  it.each([...readTranslationFiles()])('%s leaves no English in the first lesson', async (code, catalogue) => {
+    const { page, problems } = await newTab(browser, { reducedMotion: 'reduce' }, LOCAL);
+    const wordsIn = (text: string) => text.toLowerCase().match(/[\p{L}.]*\p{L}{2}/gu) ?? [];
+    // English is a word that no translation has, and that is no name.
+    const translations = Object.values(catalogue).flatMap(Object.values);
+    const forms = translations.flatMap((entry) => (typeof entry === 'string' ? entry : Object.values(entry)));
+    const known = new Set(wordsIn(`${forms.join(' ').replace(/\{\w+\}/g, '')} Peerscope chord ${code}`));
+    await page.goto(`${address}/lessons/${FIRST_LESSON}.html?lang=${code}`);
+    const seen = new Set<string>();
+    // The text of the scenario stays English.
+    const look = async () => {
+      for (const text of (await page.evaluate(`(${TEXTS})('.languages > div, pre')`)) as string[]) seen.add(text);
+    };
+    const { stops, exercise } = shippedRuns().find(({ name }) => name.endsWith(FIRST_LESSON))?.lesson ?? {};
+    const inLanguage = (text = '') => String(catalogue.lessons[text] ?? text);
+    // The lesson gives the answer after two wrong choices. So the third choice needs a second round.
+    for (const isRight of [false, true]) {
+      for (const [index, { ask, choices }] of (stops ?? []).entries()) {
+        await goTo(page, index);
+        // The table for screen readers is there when the run stands still.
+        await page.locator('[aria-busy=false] .stage table').waitFor({ state: 'attached' });
+        await look();
+        for (const choice of (choices ?? []) as readonly Choice[]) {
+          if ((choice.right === true) !== isRight) continue;
+          await page
+            .locator('.guesses')
+            .getByText(String(catalogue.lessons[`${ask} → ${choice.text}`] ?? choice.text ?? choice.peer), {
+              exact: true,
+            })
+            .click();
+          await page.locator('.lesson .feedback', { hasText: inLanguage(choice.because) }).waitFor();
           await look();
-          for (const choice of (choices ?? []) as readonly Choice[]) {
-            if ((choice.right === true) !== isRight) continue;
-            await page
-              .locator('.guesses')
-              .getByText(String(catalogue.lessons[`${ask} → ${choice.text}`] ?? choice.text ?? choice.peer), {
-                exact: true,
-              })
-              .click();
-            await page.locator('.lesson .feedback', { hasText: inLanguage(choice.because) }).waitFor();
-            await look();
-          }
         }
-        await goTo(page, stops?.length ?? 0);
-        if (!isRight) await page.locator('.steps .link').click();
       }
-      for (const [index, peer] of ['3', '11', '20', '45'].entries()) {
-        await page.locator('.values').getByText(peer, { exact: true }).click();
-        await look();
-        await page.locator('.steps .main').click();
-        await page.locator('.tries tbody tr').nth(index).waitFor();
-        await look();
-      }
-      for (const text of [exercise?.hint, exercise?.solved]) expect([...seen]).toContain(inLanguage(text));
-      expect([...seen].filter((text) => /51/.test(text)).length).toBeGreaterThan(1);
-      const isEnglish = (word: string) => !known.has(word) && !word.includes('.');
-      expect([...seen].filter((text) => wordsIn(text).some(isEnglish))).toEqual([]);
-      expect(problems).toEqual([]);
-    },
-  );
+      await goTo(page, stops?.length ?? 0);
+      if (!isRight) await page.locator('.steps .link').click();
+    }
+    for (const [index, peer] of ['3', '11', '20', '45'].entries()) {
+      await page.locator('.values').getByText(peer, { exact: true }).click();
+      await look();
+      await page.locator('.steps .main').click();
+      await page.locator('.tries tbody tr').nth(index).waitFor();
+      await look();
+    }
+    for (const text of [exercise?.hint, exercise?.solved]) expect([...seen]).toContain(inLanguage(text));
+    expect([...seen].filter((text) => /51/.test(text)).length).toBeGreaterThan(1);
+    const isEnglish = (word: string) => !known.has(word) && !word.includes('.');
+    expect([...seen].filter((text) => wordsIn(text).some(isEnglish))).toEqual([]);
+    expect(problems).toEqual([]);
+  });
 });

@@ -1,4 +1,4 @@
-/** A reader takes the course on the site: by keyboard alone (all of it in `test:all`), and by touch on a phone. */
+/** A reader takes the course on the site: by keyboard alone, and by touch on a phone. */
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
@@ -10,7 +10,6 @@ import { initialValues } from '../../../sim/lesson/exercise.ts';
 import type { Lesson } from '../../../sim/lesson/lesson.ts';
 import { type ChoiceView, choiceText, listChoices, presentQuestion } from '../../../sim/lesson/question.ts';
 import { LETTERS } from '../../../sim/recording/recording.ts';
-import { isFull } from '../../support/long.ts';
 import { COURSE, lessonNamed, REPAIRS } from '../../support/sim/course.ts';
 import { closeTabs, LOCAL, newTab, sharedBrowser, site } from '../../support/ui/browser.ts';
 
@@ -127,8 +126,8 @@ describe.skipIf(executablePath === undefined)('the course in a browser', () => {
   });
 
   it.each([
-    ['by keyboard alone', byKeys, {}, isFull ? COURSE : COURSE.slice(0, 2)],
-    ['by touch', byTouch, { viewport: { width: 390, height: 844 }, hasTouch: true }, COURSE.slice(0, isFull ? 2 : 1)],
+    ['by keyboard alone', byKeys, {}, COURSE],
+    ['by touch', byTouch, { viewport: { width: 390, height: 844 }, hasTouch: true }, COURSE.slice(0, 2)],
   ])(
     'leads from the first page through the lessons, %s',
     async (_, readerOf, options, names) => {

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../scripts/browser.ts';
-import { isFull } from '../../support/long.ts';
 import { eventOf, soon } from '../../support/ui/browser.ts';
 import { serveSite } from '../site/served.ts';
 
@@ -52,7 +51,7 @@ describe.skipIf(executablePath === undefined)('Raft to play with', () => {
     [844, 390, true],
   ] as const;
 
-  it.each(isFull ? screens : screens.slice(0, 1))('at %i×%i', async (width, height, hasTouch) => {
+  it.each(screens)('at %i×%i', async (width, height, hasTouch) => {
     const page = await open('famous/raft.html', { viewport: { width, height }, hasTouch, isMobile: hasTouch });
     const { press, notice, choose, goTo, sentence, logs } = player(page, hasTouch);
     const keep = async (name: string) => {

@@ -3,7 +3,6 @@ import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../scripts/browser.ts';
-import { sample } from '../../support/long.ts';
 import { PICTURE, serveSite } from './served.ts';
 
 /** All default rules, and two of WCAG 2.1 and 2.2 that are off by default. */
@@ -62,8 +61,6 @@ const PAGES: readonly (readonly [name: string, path: string, prepare: (page: Pag
   ['a page of the manual', 'docs/systems/chord.html', waitFor('.languages')],
 ];
 
-const PAGE_NAMES = PAGES.map(([name]) => name);
-
 const LOOKS: Readonly<Record<string, (page: Page) => Promise<readonly string[]>>> = {
   light: (page) => findViolations(page, ALL_RULES),
   async dark(page) {
@@ -81,13 +78,12 @@ const LOOKS: Readonly<Record<string, (page: Page) => Promise<readonly string[]>>
 describe.skipIf(executablePath === undefined)('axe-core', () => {
   const open = serveSite();
 
-  it.each(PAGES)('finds nothing in %s', async (name, path, prepare) => {
+  it.each(PAGES)('finds nothing in %s', async (_name, path, prepare) => {
     const page = await open(path, { reducedMotion: 'reduce' });
     await prepare(page);
     // A transition would also let axe-core see the text of one theme on the background of the other.
     expect(await page.evaluate(WITH_TRANSITION)).toEqual([]);
-    for (const [look, audit] of sample(Object.entries(LOOKS), name, PAGE_NAMES))
-      expect.soft(await audit(page), look).toEqual([]);
+    for (const [look, audit] of Object.entries(LOOKS)) expect.soft(await audit(page), look).toEqual([]);
   });
 
   it('would find a button without a name', async () => {

@@ -9,7 +9,6 @@ import { executablePath } from '../../../scripts/browser.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../sim/recording/recording.ts';
 import { command } from '../../support/cli/commands.ts';
-import { isFull } from '../../support/long.ts';
 import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../support/ui/browser.ts';
 
 let browser: Browser;
@@ -30,7 +29,7 @@ describe.skipIf(executablePath === undefined)('the gallery', () => {
   });
 
   // `test/e2e/examples/gallery.full.test.ts` does the same with each bug, without a browser.
-  it.each(isFull ? famousBugs() : famousBugs().slice(0, 1))('$name', async ({ name, title, lesson }) => {
+  it.each(famousBugs())('$name', async ({ name, title, lesson }) => {
     await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/index.html`);
     await page.getByRole('link', { name: /^All \d+ bugs/ }).click();
     await page.locator('.gallery').getByRole('heading', { name: title, exact: true }).click();

@@ -2,8 +2,8 @@
 // properties.
 
 import { expect, test } from 'vitest';
-import { isLong } from '../../../support/long.ts';
 import { gossip } from '../../../../protocols/gossip/index.ts';
+import { isLong } from '../../../support/long.ts';
 import { runPlan } from '../../../support/protocols/runs.ts';
 import { planFrom } from '../../../support/protocols/scenarios.ts';
 import { NO_GOSSIP } from '../cases.ts';

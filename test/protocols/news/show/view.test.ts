@@ -1,13 +1,13 @@
 /** The picture of news and its inspector, for states that a test has set. */
 
 import { describe, expect, test } from 'vitest';
-import { isLong } from '../../../support/long.ts';
 import type { Outcome } from '../../../../protocols/news/database/statements.ts';
 import { keysOf } from '../../../../protocols/news/database/tables.ts';
 import { news } from '../../../../protocols/news/index.ts';
 import type { JudgeState } from '../../../../protocols/news/judge/state.ts';
 import type { NewsTypes } from '../../../../protocols/news/types.ts';
 import { type Arrow, planOf, type SceneFocus, SECOND, Simulation } from '../../../../sim/index.ts';
+import { isLong } from '../../../support/long.ts';
 import { at, crash } from '../../../support/protocols/runs.ts';
 import { focusOn, recordOf } from '../../../support/protocols/stub-world.ts';
 import { ALL, JudgeHarness, PUBLISH, shown, UNREAD } from '../judge/harness.ts';

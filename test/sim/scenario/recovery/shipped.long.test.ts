@@ -52,7 +52,7 @@ const TYPOS = [
   (key: string, i: number) => key.slice(0, i) + key.slice(i + 1, i + 2) + key[i] + key.slice(i + 2),
 ];
 
-const numRuns = isFull ? 400 : isFull ? 150 : 30;
+const numRuns = isFull ? 400 : 30;
 const anyKey = fc.noBias(fc.nat(keys.length - 1)).map((index) => keys[index]);
 
 test('a misspelled key gets its original as a hint', () => {
