@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 
 /** Far more than any machine needs, so that only a condition that never becomes true fails. A test may take longer. */
-const PATIENCE_MS = 120_000;
+export const PATIENCE_MS = 120_000;
 const BETWEEN_LOOKS_MS = 10;
 
 /** Waits until the condition is true. */

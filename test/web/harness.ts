@@ -101,7 +101,6 @@ export class Harness {
         });
       });
       await this.page.goto(address);
-      this.page.setDefaultTimeout(60_000);
     });
     afterEach(async () => {
       this.transcript = '';

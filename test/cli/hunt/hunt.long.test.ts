@@ -11,9 +11,9 @@ import { eventually } from '../../support/eventually.ts';
 import { greeters } from '../../support/systems/greeters.ts';
 import { customGreeters } from '../custom-greeters.ts';
 import { copiedFolder } from '../transcript.ts';
-import { SEEDS } from './scripted-worker.ts';
+import { SEEDS } from './scripted-worker.mjs';
 
-const worker = join(import.meta.dirname, 'scripted-worker.ts');
+const worker = join(import.meta.dirname, 'scripted-worker.mjs');
 const env = copiedFolder({
   'few.yaml':
     'system: greeters\nnodes: 2\nduration: 3s\nfaults: [{ at: 1s, crash: greeter-1 }]\nexpect: [{ all are up: always }]\n',

@@ -90,7 +90,7 @@ test('each option of a run is an output here, or none', async () => {
   );
 });
 
-test.each(printing)('%s and any other output do not lose each other', { timeout: 60_000 }, async (one) => {
+test.each(printing)('%s and any other output do not lose each other', async (one) => {
   const plain = await alone();
   const later = printing.slice(printing.indexOf(one) + 1);
   for (const other of isFull ? later : later.slice(0, 2)) {

@@ -22,6 +22,7 @@ import { simProcess } from '../../support/cli/as-process.ts';
 import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { closedPort } from '../../support/closed-port.ts';
 import { eventually } from '../../support/eventually.ts';
+import { isFull } from '../../support/long.ts';
 import { closeTabs, sharedBrowser } from '../../support/ui/browser.ts';
 
 const folder = temporaryFolder();
@@ -100,7 +101,7 @@ describe('a study', () => {
     expect(readFileSync(join(out, 'report.html'), 'utf8')).toMatch(/The study is incomplete: \d+ are missing\./);
   });
 
-  test.concurrent.each(SERVERS)(
+  test.runIf(isFull).concurrent.each(SERVERS)(
     'in a queue on %s has the same journal, although one of two workers is killed',
     async (name, url) => {
       const out = join(folder, name);
@@ -127,7 +128,7 @@ describe('a study', () => {
   );
 
   // Not beside the test above: its workers would find these runs, and stop.
-  test.each(SERVERS)('in a queue on %s is not for workers with other code', async (_, url) => {
+  test.runIf(isFull).each(SERVERS)('in a queue on %s is not for workers with other code', async (_, url) => {
     await inShell(async (shell) => {
       const server = await QueueServer.connect(url, shell);
       await registerVersion('old', server);
@@ -140,7 +141,7 @@ describe('a study', () => {
     });
   });
 
-  test.each(SERVERS)(
+  test.runIf(isFull).each(SERVERS)(
     'in a queue on %s stores its scenario once, and other workers are free when it was killed',
     async (_, url) => {
       await inShell(async (shell) => {

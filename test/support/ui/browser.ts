@@ -8,6 +8,7 @@ import { type Files, siteFiles } from '../../../cli/site/site.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { executablePath, launch } from '../../../scripts/browser.ts';
 import { sim } from '../cli/fake-shell.ts';
+import { PATIENCE_MS } from '../eventually.ts';
 
 if (executablePath === undefined) {
   console.warn('SKIPPED: the page in a browser. These tests need Chromium: apt-get install chromium');
@@ -67,6 +68,7 @@ export async function newTab(
   near = /^(file|data|blob):/,
 ): Promise<Tab> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options });
+  context.setDefaultTimeout(PATIENCE_MS);
   const page = await context.newPage();
   const problems: string[] = [];
   page.on('pageerror', ({ message }) => problems.push(message));
@@ -95,7 +97,7 @@ export async function open({ page, problems }: Tab, file: string): Promise<void>
 export const LOCAL = /^(data|blob|http:\/\/localhost:\d+\/)/;
 
 /** Waits until a click or a key has had its effect. */
-export const soon = (check: () => Promise<void>) => vi.waitFor(check, { timeout: 120_000, interval: 30 });
+export const soon = (check: () => Promise<void>) => vi.waitFor(check, { timeout: PATIENCE_MS, interval: 30 });
 
 export async function fingerprintOf(page: Page): Promise<string | null> {
   return page.locator('[data-fingerprint]').getAttribute('data-fingerprint');

@@ -106,7 +106,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await served.button('Full screen').click();
     await page.waitForSelector('html:fullscreen');
     // A thirtieth of the screen's height, as the text of a lesson.
-    await expect.poll(size, { timeout: 20_000 }).toBeGreaterThanOrEqual(36);
+    await soon(async () => expect(await size()).toBeGreaterThanOrEqual(36));
     await served.button('Full screen').click();
     await soon(async () => expect(await size()).toBe(usual));
   });

@@ -8,6 +8,7 @@ import { serve } from '../../../cli/site/serve.ts';
 import { executablePath } from '../../../scripts/browser.ts';
 import { starterRun } from '../../../web/editor/starter.ts';
 import { decodeRun, encodeRun } from '../../../web/link.ts';
+import { isFull } from '../../support/long.ts';
 import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../support/ui/browser.ts';
 import { expectPinned } from '../pinned.ts';
 
@@ -168,7 +169,7 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     expect(await page.getByLabel('Seed').inputValue()).toBe('');
   });
 
-  it('shows text or run on a phone, and what changed the scenario from outside', async () => {
+  it.runIf(isFull)('shows text or run on a phone, and what changed the scenario from outside', async () => {
     const run = { ...starterRun, overrides: ['nodes=4', 'duration=90s'] };
     await page.setViewportSize({ width: 390, height: 844 });
     await page.evaluate(`location.hash = '${await encodeRun(run)}'`);

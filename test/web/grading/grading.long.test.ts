@@ -17,6 +17,7 @@ import { recordingText } from '../../../sim/recording/write.ts';
 import { simProcess } from '../../support/cli/as-process.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
+import { isFull } from '../../support/long.ts';
 import { recordingNamed } from '../../support/sim/course.ts';
 import {
   type Contents,
@@ -147,7 +148,7 @@ describe.skipIf(executablePath === undefined)('a class of 300', () => {
     expect(problems).toEqual([]);
   });
 
-  test('in a zip file is graded again when the teacher chooses other lessons', async () => {
+  test.runIf(isFull)('in a zip file is graded again when the teacher chooses other lessons', async () => {
     writeFiles(root, { 'few.zip': zipOf({ a: submissionOf(2) }), 'ring.recording': recordingText(ring) });
     await open();
     await page.locator('#files').setInputFiles(join(root, 'few.zip'));
@@ -157,7 +158,7 @@ describe.skipIf(executablePath === undefined)('a class of 300', () => {
     expect(await savedCsv()).toContain('few.zip/a,Student 002,Ring,');
   });
 
-  test('is graded without the file during which the tab crashed', async () => {
+  test.runIf(isFull)('is graded without the file during which the tab crashed', async () => {
     writeFiles(root, { 'crash/a': endlessExercise(), 'crash/b': submissionOf(2) });
     await open();
     await page.locator('#folder').setInputFiles(join(root, 'crash'));

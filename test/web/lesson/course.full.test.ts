@@ -134,7 +134,6 @@ describe.skipIf(executablePath === undefined)('the course in a browser', () => {
       const { page, problems } = await newTab(browser, options, LOCAL);
       const home = `http://localhost:${(server.address() as AddressInfo).port}/index.html`;
       const reader = readerOf(page);
-      page.setDefaultTimeout(90_000);
       await page.goto(home);
       await reader.begin();
       // The first lesson plays up to its stop by itself, and its text stays in place.

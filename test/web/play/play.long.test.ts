@@ -74,7 +74,6 @@ describe.skipIf(executablePath === undefined)('play', () => {
     browser = await sharedBrowser();
     tab = await newTab(browser, { permissions: ['clipboard-read', 'clipboard-write'] }, LOCAL);
     ({ page } = tab);
-    page.setDefaultTimeout(120_000);
   });
   afterEach(() => expect(tab.problems).toEqual([]));
   afterAll(async () => {
@@ -117,7 +116,7 @@ describe.skipIf(executablePath === undefined)('play', () => {
     },
   );
 
-  it('changes the run by three gestures, and a link keeps them and the controls', async () => {
+  it.runIf(isFull)('changes the run by three gestures, and a link keeps them and the controls', async () => {
     await page.goto(`${address}/scenarios/play/chord.html?set=nodes=8#0:20`);
     await settled(page);
     expect(await slider(page, 'Peers').getAttribute('aria-valuetext')).toBe('8');
@@ -171,10 +170,9 @@ describe.skipIf(executablePath === undefined)('play', () => {
     expect(await slider(page, 'Peers').getAttribute('aria-valuetext')).toBe('8');
   });
 
-  it('works by touch in a single page on a phone, whose address keeps the controls', async () => {
+  it.runIf(isFull)('works by touch in a single page on a phone, whose address keeps the controls', async () => {
     const phone = await newTab(browser, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
     const { page } = phone;
-    page.setDefaultTimeout(120_000);
     await open(phone, await written('scenarios/play/superpeer.yaml', folder));
     await settled(page);
     await slider(page, 'Superpeers').tap({ position: { x: 10, y: 20 } });

@@ -21,7 +21,6 @@ describe.skipIf(executablePath === undefined)('the gallery', () => {
     server = await serve(await site(), 0);
     browser = await sharedBrowser();
     ({ page, problems } = await newTab(browser, { viewport: { width: 1280, height: 800 } }, LOCAL));
-    page.setDefaultTimeout(120_000);
   });
   afterAll(async () => {
     await closeTabs();

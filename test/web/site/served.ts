@@ -37,7 +37,6 @@ export function serveSite(): (path: string, options?: BrowserContextOptions, scr
     tab = tabs.get(key) ?? (await newTab(browser, options, LOCAL));
     if (!tabs.has(key)) await tab.page.addInitScript(script);
     tabs.set(key, tab);
-    tab.page.setDefaultTimeout(120_000);
     await tab.page.setViewportSize(options.viewport ?? { width: 1280, height: 800 });
     await tab.page.goto(`http://localhost:${(server.address() as AddressInfo).port}/${path}`);
     return tab.page;

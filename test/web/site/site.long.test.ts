@@ -47,7 +47,6 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
     browser = await sharedBrowser();
     const permissions = ['clipboard-read', 'clipboard-write'];
     ({ page, problems } = await newTab(browser, { permissions, reducedMotion: 'reduce' }, LOCAL));
-    page.setDefaultTimeout(120_000);
   });
   afterAll(async () => {
     await closeTabs();

@@ -12,6 +12,7 @@ import { executablePath } from '../../../../scripts/browser.ts';
 import { readRecording } from '../../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../../sim/recording/recording.ts';
 import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { isFull } from '../../../support/long.ts';
 import {
   closeTabs,
   fingerprintOf,
@@ -111,54 +112,57 @@ describe.skipIf(executablePath === undefined)('an author', () => {
     expect(out).toMatch(/Before the crash.*The ring has healed/s);
   });
 
-  it('on a phone sees mistakes at their fields, keeps a change over a reload, and tries the lesson', async () => {
-    const tab = await newTab(browser, { viewport: { width: 390, height: 844 }, hasTouch: true });
-    const { page } = tab;
-    await open(tab, await written(`${COURSE}/lookup.yaml`, folder));
-    await goTo(page, '0:20.0');
-    await page.locator('#picture .peer').first().click();
-    await page
-      .getByRole('button', { name: /^Crash/i })
-      .first()
-      .click();
-    await button(page, 'Back to the run without your change').waitFor();
-    await goTo(page, '0:30.0');
-    const changed = await fingerprintOf(page);
-    await page.getByText('File', { exact: true }).click();
-    await button(page, 'Add a step here').click();
-    await form(page);
-    await type(page, 3, '\n', 'Yes', 4, 'No', '\n');
-    await page.getByText('Give the step a title.').waitFor();
-    expect(await page.locator('.field:has([aria-invalid=true])').allInnerTexts()).toEqual([
-      expect.stringMatching(/^Title\s+Give the step a title/),
-      expect.stringMatching(/^Question\s+Choices need a question/),
-      expect.stringMatching(/^Why it is wrong\s+Say why/),
-    ]);
-    await form(page);
-    await type(page, 'Two are gone', 2, 'Does the ring heal?');
-    await page.getByLabel('Why it is wrong').fill('Each peer knows three successors.');
+  it.runIf(isFull)(
+    'on a phone sees mistakes at their fields, keeps a change over a reload, and tries the lesson',
+    async () => {
+      const tab = await newTab(browser, { viewport: { width: 390, height: 844 }, hasTouch: true });
+      const { page } = tab;
+      await open(tab, await written(`${COURSE}/lookup.yaml`, folder));
+      await goTo(page, '0:20.0');
+      await page.locator('#picture .peer').first().click();
+      await page
+        .getByRole('button', { name: /^Crash/i })
+        .first()
+        .click();
+      await button(page, 'Back to the run without your change').waitFor();
+      await goTo(page, '0:30.0');
+      const changed = await fingerprintOf(page);
+      await page.getByText('File', { exact: true }).click();
+      await button(page, 'Add a step here').click();
+      await form(page);
+      await type(page, 3, '\n', 'Yes', 4, 'No', '\n');
+      await page.getByText('Give the step a title.').waitFor();
+      expect(await page.locator('.field:has([aria-invalid=true])').allInnerTexts()).toEqual([
+        expect.stringMatching(/^Title\s+Give the step a title/),
+        expect.stringMatching(/^Question\s+Choices need a question/),
+        expect.stringMatching(/^Why it is wrong\s+Say why/),
+      ]);
+      await form(page);
+      await type(page, 'Two are gone', 2, 'Does the ring heal?');
+      await page.getByLabel('Why it is wrong').fill('Each peer knows three successors.');
 
-    await page.reload();
-    await form(page);
-    await soon(async () => expect(await fingerprintOf(page)).toBe(changed));
-    expect(await page.getByLabel('Question').inputValue()).toBe('Does the ring heal?');
-    await type(page, '\n');
-    await button(page, 'Try the lesson').click();
-    await page.getByRole('heading', { name: 'Two are gone' }).waitFor();
-    await soon(async () => expect(await fingerprintOf(page)).toBe(changed));
-    await button(page, 'Back to the steps').click();
-    await list(page);
+      await page.reload();
+      await form(page);
+      await soon(async () => expect(await fingerprintOf(page)).toBe(changed));
+      expect(await page.getByLabel('Question').inputValue()).toBe('Does the ring heal?');
+      await type(page, '\n');
+      await button(page, 'Try the lesson').click();
+      await page.getByRole('heading', { name: 'Two are gone' }).waitFor();
+      await soon(async () => expect(await fingerprintOf(page)).toBe(changed));
+      await button(page, 'Back to the steps').click();
+      await list(page);
 
-    await button(page, 'Save …').click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
-    await button(page, 'Copy anyway').click();
-    const student = await newTab(browser);
-    await student.page.goto(await page.getByLabel('The link').inputValue());
-    await student.page.getByRole('heading', { name: 'Two are gone' }).waitFor();
-    expect([...tab.problems, ...student.problems]).toEqual([]);
-  });
+      await button(page, 'Save …').click();
+      await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
+      await button(page, 'Copy anyway').click();
+      const student = await newTab(browser);
+      await student.page.goto(await page.getByLabel('The link').inputValue());
+      await student.page.getByRole('heading', { name: 'Two are gone' }).waitFor();
+      expect([...tab.problems, ...student.problems]).toEqual([]);
+    },
+  );
 
-  it("changes a lesson on a folder's site: moves a stop, deletes one, and saves a file", async () => {
+  it.runIf(isFull)("changes a lesson on a folder's site: moves a stop, deletes one, and saves a file", async () => {
     const shell = { env: {} } as Shell;
     const server = await serve((await ownSite(COURSE, shell)).files, 0);
     try {

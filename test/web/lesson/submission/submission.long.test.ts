@@ -9,6 +9,7 @@ import { serve } from '../../../../cli/site/serve.ts';
 import { systems } from '../../../../protocols/registry.ts';
 import { executablePath } from '../../../../scripts/browser.ts';
 import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { isFull } from '../../../support/long.ts';
 import { closeTabs, LOCAL, newTab, open, sharedBrowser, site, soon, type Tab } from '../../../support/ui/browser.ts';
 
 const folder = temporaryFolder();
@@ -80,7 +81,6 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
   async function reader(path: string): Promise<Tab> {
     const tab = await newTab(browser, {}, new RegExp(`${LOCAL.source}|^file:`));
     tabs.push(tab);
-    tab.page.setDefaultTimeout(25_000);
     await tab.page.goto(`${address}/${path}`);
     await tab.page.locator('[data-fingerprint] #picture').waitFor();
     return tab;
@@ -143,31 +143,39 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
     await keep(ben, 'sheet-phone');
   }, 300_000);
 
-  it('a challenge of play, with the values of its controls', async () => {
-    const { page } = await reader('scenarios/play/chord.html');
-    await page.getByLabel('Challenge').selectOption('Survive churn');
-    await page.getByText('Not solved yet.').waitFor();
-    await page.getByRole('slider', { name: 'Replication factor' }).fill('2');
-    await page.getByText('Solved.', { exact: true }).waitFor();
-    await fillIn(page, 'Dan');
-    const file = await save(page, 'Save as an HTML file', 'play');
-    expect((await marks('play')).out).toMatch(/Survive churn\n.*\n {2}Dan +reached +changed +ok\n/);
-    await open(tabs[0], file);
-    await click(page, 'View the submission');
-    await page.getByText('Solved.', { exact: true }).waitFor();
-  }, 300_000);
+  it.runIf(isFull)(
+    'a challenge of play, with the values of its controls',
+    async () => {
+      const { page } = await reader('scenarios/play/chord.html');
+      await page.getByLabel('Challenge').selectOption('Survive churn');
+      await page.getByText('Not solved yet.').waitFor();
+      await page.getByRole('slider', { name: 'Replication factor' }).fill('2');
+      await page.getByText('Solved.', { exact: true }).waitFor();
+      await fillIn(page, 'Dan');
+      const file = await save(page, 'Save as an HTML file', 'play');
+      expect((await marks('play')).out).toMatch(/Survive churn\n.*\n {2}Dan +reached +changed +ok\n/);
+      await open(tabs[0], file);
+      await click(page, 'View the submission');
+      await page.getByText('Solved.', { exact: true }).waitFor();
+    },
+    300_000,
+  );
 
-  it('a "what if" in any run', async () => {
-    const { page } = await reader('scenarios/chord-ring.html#0:20.0');
-    await page.locator('.now strong', { hasText: '0:20.0' }).waitFor();
-    await page.locator('[aria-busy=false] .peer:has(.dot.up) .hit').first().click({ force: true });
-    await page.getByRole('button', { name: /^crash / }).click();
-    await page.getByText('Back to the run without your change').waitFor();
-    await fillIn(page, 'Eva');
-    await keep(page, 'form-run');
-    await save(page, 'Save as a recording', 'changes');
-    const { code, out } = await marks('changes');
-    expect(out).toMatch(/Eva +changed +ok\n.*changed: crash \S+ at 20s/s);
-    expect(code).toBe(0);
-  }, 300_000);
+  it.runIf(isFull)(
+    'a "what if" in any run',
+    async () => {
+      const { page } = await reader('scenarios/chord-ring.html#0:20.0');
+      await page.locator('.now strong', { hasText: '0:20.0' }).waitFor();
+      await page.locator('[aria-busy=false] .peer:has(.dot.up) .hit').first().click({ force: true });
+      await page.getByRole('button', { name: /^crash / }).click();
+      await page.getByText('Back to the run without your change').waitFor();
+      await fillIn(page, 'Eva');
+      await keep(page, 'form-run');
+      await save(page, 'Save as a recording', 'changes');
+      const { code, out } = await marks('changes');
+      expect(out).toMatch(/Eva +changed +ok\n.*changed: crash \S+ at 20s/s);
+      expect(code).toBe(0);
+    },
+    300_000,
+  );
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 export const SEEDS = { fails: 1, dies: 2, diesOnce: 20, undecided: 30, endless: 40 };
 
-export default function hunt(seed: number) {
+export default function hunt(seed) {
   const mark = join(process.env.PEERSCOPE_TEST_FOLDER ?? '', `begun-${seed}`);
   if (seed === SEEDS.dies) process.exit(1);
   if ((seed === SEEDS.diesOnce || seed === SEEDS.endless) && !existsSync(mark)) {
