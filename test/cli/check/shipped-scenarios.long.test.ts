@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { isFull } from '../../support/long.ts';
 import { command } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 
@@ -22,7 +23,7 @@ describe('check', () => {
     };
   };
 
-  test('finds the published counter-example to the original Chord by itself', async () => {
+  test.runIf(isFull)('finds the published counter-example to the original Chord by itself', async () => {
     const { code, ending, violation } = await checked('scenarios/check/chord-paper.yaml');
     expect(code).toBe(1);
     expect(ending).toBe('violated');

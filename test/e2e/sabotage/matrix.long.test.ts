@@ -5,7 +5,7 @@
  */
 import { afterAll, describe, expect, test } from 'vitest';
 import { stopProcesses } from '../../../real/hosted/processes.ts';
-import { isFull } from '../../support/long.ts';
+import { isFull, sample } from '../../support/long.ts';
 import { type Circumstance, COLUMNS } from './columns.ts';
 
 afterAll(stopProcesses);
@@ -143,12 +143,18 @@ const ROWS: Record<string, Circumstance & { readonly cells: Record<Column, Cell>
   },
 };
 
-/** Each live cell takes six seconds of real time, so only `npm run test:all` has all of them. */
-const LIVE_ROWS = ['is correct', 'stops halfway'];
+/** These columns start threads or shrink, so `.ci/run` takes one of them for each row. */
+const SLOW_COLUMNS = ['hunt', 'hunt + progress', 'fuzz + progress', 'study', 'verify'];
+
+function isSelected(row: string, column: Column): boolean {
+  // A live cell takes six seconds of real time.
+  if (column === 'live + progress') return isFull;
+  return !SLOW_COLUMNS.includes(column) || sample(Object.keys(ROWS), column, SLOW_COLUMNS).includes(row);
+}
 
 describe.each(Object.entries(ROWS))('a system that %s', (name, row) => {
   for (const [column, cell] of Object.entries(row.cells) as [Column, Cell][]) {
-    if (typeof cell === 'string' || (column === 'live + progress' && !isFull && !LIVE_ROWS.includes(name))) continue;
+    if (typeof cell === 'string' || !isSelected(name, column)) continue;
     test(column, async () => {
       const { code, text } = await COLUMNS[column](row);
       expect({ code, says: text.replace(/\s+/g, ' ') }).toEqual({
