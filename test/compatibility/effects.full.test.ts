@@ -11,7 +11,6 @@ import { systems } from '../../protocols/registry.ts';
 import { compareEffects } from '../../sim/compare/effects.ts';
 import { Simulation } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { isFull } from '../support/long.ts';
 import { CASE_FACTOR } from '../support/protocols/model-based.ts';
 import { randomScenarios } from './random-scenarios.ts';
 import { COMMITS, FIVE_SYSTEMS, LAST_RELEASE } from './support.ts';
@@ -20,7 +19,7 @@ const against = process.env.PEERSCOPE_AGAINST;
 const newest = against === undefined ? LAST_RELEASE : packageJson.version;
 const VERSIONS = ['0.2.0', '0.4.0', ...Object.keys(COMMITS), newest, newest, newest];
 
-describe.runIf(isFull)(`the effects of each step equal those of ${against ?? LAST_RELEASE}`, () => {
+describe(`the effects of each step equal those of ${against ?? LAST_RELEASE}`, () => {
   let earlier: Revision;
   beforeAll(async () => {
     earlier = await loadRevision(against ?? COMMITS[LAST_RELEASE]);

@@ -10,7 +10,6 @@ import { loadRevision, type Revision } from '../../cli/diff/revision.ts';
 import { systems } from '../../protocols/registry.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
-import { isFull } from '../support/long.ts';
 import { CASE_FACTOR } from '../support/protocols/model-based.ts';
 import { root } from '../support/repository.ts';
 import { randomScenarios } from './random-scenarios.ts';
@@ -72,7 +71,7 @@ function writeLiveScenario(name: string): string {
   });
 }
 
-describe.runIf(isFull).each([...Object.entries(COMMITS), ['today', null]])('the code of %s', (version, commit) => {
+describe.each([...Object.entries(COMMITS), ['today', null]])('the code of %s', (version, commit) => {
   let program = join(root, 'scripts/sim.mjs');
   let earlier: Revision;
   beforeAll(async () => {
