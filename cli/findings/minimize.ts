@@ -1,8 +1,8 @@
 /** Minimizes a failure for a command: with a time limit, a status line, and a file for the result. */
 
-import { stampFinding } from '../../platform/findings/stamp.ts';
 import { existsSync, rmSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { stampFinding } from '../../platform/findings/stamp.ts';
 import { toPortablePath } from '../../platform/load/read.ts';
 import { describeWriteFailure, tryOrExplain } from '../../platform/process/errors.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';

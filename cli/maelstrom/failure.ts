@@ -1,8 +1,8 @@
 /** Saves a failing test as a scenario, shrinks it, and says how to open it. */
 
-import { stampFinding } from '../../platform/findings/stamp.ts';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { stampFinding } from '../../platform/findings/stamp.ts';
 import { nextCommand } from '../../platform/load/code.ts';
 import { describeWriteFailure, tryOrExplain } from '../../platform/process/errors.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';

@@ -26,7 +26,8 @@ export function foundRunWarnings(
 ): readonly string[] {
   const [comment, version = LAST_WITHOUT_COMMENT, seed = plan.seed, found = fingerprint] = FOUND_RUN.exec(text) ?? [];
   if (comment === undefined && !OLD_FINDING.test(text)) return [];
-  const isEdited = seed !== plan.seed || injections.length > 0 || overrides.some((each) => !each.startsWith('version='));
+  const isEdited =
+    seed !== plan.seed || injections.length > 0 || overrides.some((each) => !each.startsWith('version='));
   if (isEdited || plan.live !== undefined || (!finished && breakdown === null)) return [];
   const hasCorrections = atVersion(version).uncorrected?.some((name) => isCorrected(plan, name)) === true;
   const flag = `--set version=${version} runs it without the later corrections.`;

@@ -14,10 +14,10 @@ import { type CodeReport, codeReport, type Invocation } from './code.ts';
 import { type ContractViolationReport, contractViolationReport } from './contract-violation.ts';
 import type { ExpectationOutcome } from './expectation.ts';
 import { type FaultReport, faultsReport } from './faults.ts';
+import { foundRunWarnings } from './found-run.ts';
 import { type MessagesReport, messagesReport } from './messages.ts';
 import { collectStatistics, type ValueReport } from './metrics.ts';
 import type { MeasureReport, OperationsReport } from './operations.ts';
-import { foundRunWarnings } from './found-run.ts';
 import { hasNoSuccess, pendingWarnings } from './pending.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from './results.ts';
 import { buildTranscript, SOME_ANSWERS, type TranscriptChoice, type TranscriptReport } from './transcript.ts';
@@ -133,7 +133,11 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
     breakdown: violation,
     transcript: buildTranscript(simulation, about.transcript ?? SOME_ANSWERS),
     expectations,
-    warnings: [...foundRunWarnings(simulation, about, result === 'failed'), ...collectWarnings(simulation), ...pendingWarnings(operations, simulation.finished)],
+    warnings: [
+      ...foundRunWarnings(simulation, about, result === 'failed'),
+      ...collectWarnings(simulation),
+      ...pendingWarnings(operations, simulation.finished),
+    ],
     ...(simulation.finished && hasNoSuccess(operations) && { noSuccess: true }),
     measuredFromUs: plan.measureFromUs,
     violations,

@@ -136,7 +136,9 @@ export const OPERATIONS: Readonly<Record<string, ChordOperation>> = {
         .describe('Adds the file to the peer’s directory first. Only `files.shared: by upload` needs this.'),
     }),
     ...OF_CLIENTS,
-    fields: ({ ringSize }) => ({ file: z.object({ key: zKeyOnRing(ringSize), name: z.string(), bytes: z.number().min(0).default(0) }) }),
+    fields: ({ ringSize }) => ({
+      file: z.object({ key: zKeyOnRing(ringSize), name: z.string(), bytes: z.number().min(0).default(0) }),
+    }),
     make: makeUpload,
   },
   download: {

@@ -112,7 +112,11 @@ export const OPERATIONS = {
         .describe('Name of the peer whose metadata is forwarded (tellOther). Default: drawn at random.'),
     }),
     step: true,
-    fields: () => ({ activity: zActivity, to: zAddress.nullable().default(null), about: zAddress.nullable().default(null) }),
+    fields: () => ({
+      activity: zActivity,
+      to: zAddress.nullable().default(null),
+      about: zAddress.nullable().default(null),
+    }),
     make({ do: activity, to, about }, draw) {
       if (activity === 'share' && draw.world.config.pushSum.everyUs === null) throw new SetupError(PUSH_SUM_IS_OFF);
       const named = (name: string | undefined) => (name === undefined ? null : resolveAddress(name, draw));

@@ -31,7 +31,10 @@ function clientOperation(
   make: (args: Arguments, draw: Draw) => Operation | null,
   otherFields: Readonly<Record<string, z.ZodType>> = {},
 ): Spec {
-  const fields = () => ({ ...Object.fromEntries(Object.keys(args).map((name) => [name, FIELDS[name]])), ...otherFields });
+  const fields = () => ({
+    ...Object.fromEntries(Object.keys(args).map((name) => [name, FIELDS[name]])),
+    ...otherFields,
+  });
   return { plural, description, arguments: settings(args), issuable: ({ role }) => role === 'client', make, fields };
 }
 

@@ -18,7 +18,8 @@ test.each(FIVE)('each operation that a scenario of %s makes is valid', (name) =>
   const simulation = new Simulation(plan);
   simulation.run();
   expect(simulation.history.length).toBeGreaterThan(50);
-  for (const { operation } of simulation.history) expect(parseOperation(operation, system, plan.config)).toEqual(operation);
+  for (const { operation } of simulation.history)
+    expect(parseOperation(operation, system, plan.config)).toEqual(operation);
 });
 
 test.each([
@@ -55,5 +56,10 @@ test('declared operations are validated by their arguments, as a handler gets th
   expect(() => check(ping, { kind: 'check' })).toThrow('check: peer: ');
   const declared = { for: zDuration, words: z.string().transform((text) => text.split(' ')), note: z.int().default(7) };
   const operations = defineOperations({ wait: { description: '', arguments: declared } });
-  expect(check({ ...ping, operations }, { kind: 'wait', for: 5, words: ['a'] })).toEqual({ kind: 'wait', for: 5, words: ['a'], note: 7 });
+  expect(check({ ...ping, operations }, { kind: 'wait', for: 5, words: ['a'] })).toEqual({
+    kind: 'wait',
+    for: 5,
+    words: ['a'],
+    note: 7,
+  });
 });

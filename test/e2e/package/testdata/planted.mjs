@@ -15,8 +15,12 @@ function withEffects(system, change) {
 
 /** For every fourth key, a lookup returns its own peer. */
 export const chord = withEffects(systems.chord, (effect, { me }) =>
-  effect.kind === 'complete' && effect.value.route.key % 4 === 0 ? { ...effect, value: { ...effect.value, owner: me } } : effect,
+  effect.kind === 'complete' && effect.value.route.key % 4 === 0
+    ? { ...effect, value: { ...effect.value, owner: me } }
+    : effect,
 );
 
 /** No peer sends anything to n1. */
-export const gossip = withEffects(systems.gossip, (effect) => (effect.kind === 'send' && effect.target === 1 ? [] : effect));
+export const gossip = withEffects(systems.gossip, (effect) =>
+  effect.kind === 'send' && effect.target === 1 ? [] : effect,
+);
