@@ -3,9 +3,8 @@
  * branch: it starts where the user injected an action. Runs are deterministic, so a timeline is
  * fully described by its injections.
  */
-
-import { type Action, parseDuration } from '../../sim/index.ts';
-import { durationText } from '../../sim/scenario/language/quantities.ts';
+import type { Action } from '../../sim/index.ts';
+import { durationText, parseDuration } from '../../sim/scenario/language/quantities.ts';
 
 /** A change by the user: a fault, a join or an operation. */
 export interface Injection {

@@ -40,11 +40,11 @@ export const ACCURACY_METRICS: Readonly<Record<string, Metric>> = {
   },
 };
 
-/** The true mean; NaN if no peer is alive. */
+/** The true mean; 0 if no peer is alive. */
 export function trueMean(world: GossipWorld): number {
   const live = liveProcesses(world);
   const total = live.reduce((sum, { boot }) => sum + boot.value, 0);
-  return ratio(total, live.length);
+  return live.length === 0 ? 0 : total / live.length;
 }
 
 /** Relative, or absolute if the mean is 0. */
