@@ -55,7 +55,7 @@ describe('shrink', () => {
         Property: Nobody is missing.
 
       <heading>Counterexample</>
-        1s  crash greeter-1
+        1s  crash greeter-1 (breaks the property)
         1s  all are up: word word word word word word word word
             word word word word word word end
 

@@ -182,6 +182,7 @@ export const NETWORK_ROWS: Readonly<Record<string, Row>> = {
   local: { network: () => ({ local: '5ms' }) },
   loss: { network: () => ({ loss: 0.02 }), fired: hasLosses, isLossy: true },
   bursts: { network: () => ({ bursts: { loss: 0.02, length: 3 } }), fired: hasLosses, isLossy: true },
+  calm: { network: () => ({ loss: 0.02, calm: '30s' }), fired: hasLosses, isLossy: true },
   duplicate: { network: () => ({ duplicate: 0.3 }), fired: ({ counters }) => counters.duplicated > 0 },
   requests: { network: () => ({ requests: { transport: 'udp' } }) },
   bandwidth: { network: () => ({ bandwidth: '2Mbit/s' }) },

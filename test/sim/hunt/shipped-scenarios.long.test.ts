@@ -1,4 +1,5 @@
 /** Hunts of the scenarios that ship. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { indices } from '../../../sim/base/collections.ts';
@@ -58,4 +59,11 @@ test('hardened supernodes remove a live node if heavy loss never ends, but not w
   const fails = (text: string) =>
     runScenario({ ...plainOf(text), workload: [], expect: expected }, { systems }).failures.length > 0;
   expect([text, text.replace(/, calm: \w+/, '')].map(fails)).toEqual([false, true]);
+});
+
+test.each(['150', '179'])('hardened gossip passes seed %s, but not with duplicates later than its slack', (seed) => {
+  const text = readFileSync(new URL('./testdata/late-duplicates.yaml', import.meta.url), 'utf8');
+  const fails = (text: string) =>
+    runScenario(scenarioForSeed(hunted(text), seed, systems), { systems, toTheEnd: true }).failures.length > 0;
+  expect([text, text.replace('hunt: { late: 2s }', '')].map(fails)).toEqual([false, true]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FileRow } from '../../../../sim/lesson/homework/files.ts';
-import { gradesByTask, gradesCsv } from '../../../../sim/lesson/homework/tables.ts';
+import { COLUMNS, gradesByTask, gradesCsv } from '../../../../sim/lesson/homework/tables.ts';
 
 const CHOICES = [
   { letter: 'A', text: 'red', isRight: false },
@@ -45,4 +45,9 @@ test('the CSV file has a byte order mark, a row for each file, and two columns f
     'max.txt,Max,,,,,,,,,,,,,,,too long',
     '',
   ]);
+});
+
+test("a student's answers have one symbol for each question", () => {
+  const answers = ['first try', 'second try', 'wrong', 'none'].map((grade) => answer(grade));
+  expect(COLUMNS.answers(row('Zoe', { answers }))).toBe('1 2 x -');
 });
