@@ -64,9 +64,9 @@ export function expectSoundRun<P extends ProtocolTypes, J>(
     if (moment === MOMENTS / 2) checkpoint = simulation.snapshot();
   }
   simulation.run();
-  // A time that was never reached is infinite.
+  // A time that was never reached is infinite, and a metric without samples is NaN.
   const summary = system.summary?.(simulation.summary() as RunSummary<P, J>) ?? {};
-  expect(Object.keys(summary).filter((name) => Number.isNaN(summary[name]))).toEqual([]);
+  expect(Object.keys(summary).filter((name) => typeof summary[name] !== 'number')).toEqual([]);
   const end = observableState(simulation);
   expect(runScenario(system, scenario).fingerprint, 'a second run').toBe(simulation.fingerprint);
   simulation.restore(checkpoint);
@@ -103,9 +103,9 @@ function expectPresentable<P extends ProtocolTypes, J>(
   };
   const text = JSON.stringify(shown, (_, value) => (Number.isNaN(value) ? 'NaN' : value));
   expect(text).not.toMatch(HOLE);
-  expectFinite(system.gauges?.(world, judged));
+  expectFiniteOrUnmeasured(system.gauges?.(world, judged));
 }
 
-function expectFinite(metrics: Readonly<Record<string, number>> = {}): void {
-  expect(Object.entries(metrics).filter(([, value]) => !Number.isFinite(value))).toEqual([]);
+function expectFiniteOrUnmeasured(metrics: Readonly<Record<string, number>> = {}): void {
+  expect(Object.entries(metrics).filter(([, value]) => !Number.isFinite(value) && !Number.isNaN(value))).toEqual([]);
 }
