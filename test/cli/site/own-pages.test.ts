@@ -69,7 +69,7 @@ describe("a user's folder", () => {
                     ^
       mine/far.yaml:7:28: /in/delays.csv: expected a file in this folder that is not hidden
       mine/lonely.recording:14:11: lesson.next.name: there is no extra.recording beside this lesson
-      mine/old.recording:25:1: the scenario in it cannot be read
+      mine/old.recording:32:1: the scenario in it cannot be read
       scenario:2:11: duration: found "soon", expected a duration greater than 0 in whole microseconds, such as 50ms, 1.5s or 2m
           duration: soon
                     ^

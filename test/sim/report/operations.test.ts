@@ -41,6 +41,7 @@ describe('operations', () => {
       overdueAfterUs: 10_000_000,
       skipped: 0,
       unserved: 1,
+      unservedCauses: [{ cause: "the client's process was down", count: 1 }],
       // The sixth of eleven questions.
       timeToCorrectUs: 70_000,
       firstBadUs: 4_005_000,
