@@ -23,6 +23,7 @@ faults:
   - { at: 3m45s, crash: { nodes: all, restart: after 10s } }
   - { at: 4m, isolate: { nodes: any 2, for: 2m } }
   - { at: 5m, partition: { between: ['0-2', rest], for: 2m } }
+  - { at: 5m30s, crash: { nodes: any, restart: after 5s } }
   - { at: 6m, leave: any }
   - { at: 6m, degrade: { loss: 30%, duplicate: 10%, latency: { uniform: [0s, 500ms] }, for: 1m } }
 # The age of metadata omits its time in transit, so the protocol assumes that no message is later than `slack` (5s).
