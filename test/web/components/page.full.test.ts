@@ -218,7 +218,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await page.getByPlaceholder('area').fill('sport');
     await page.getByPlaceholder('unread').fill('true');
     await button('Send').click();
-    await reads('.sentence', /^ana: read the unread news of sport → 1 item/);
+    await reads('.sentence', /^ana: read the unread news of sport → "The race starts again"/);
     await page.locator('.selected').getByLabel('Close').click();
     await page.locator('.selected').waitFor({ state: 'detached' });
   });
