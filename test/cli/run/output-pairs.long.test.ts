@@ -34,7 +34,8 @@ const PRINTED: Readonly<Record<string, string>> = {
   '--quiet': '',
 };
 /** Options that write nothing. */
-const OTHERS = `--seed --set --strict --until --force --no-tui --speed --paused --at --view --ascii --large --light --keys
+const OTHERS =
+  `--seed --set --strict --until --force --no-tui --speed --paused --at --view --ascii --large --light --keys
   --no-color`.split(/\s+/);
 
 /** Here one output has the other in another form. */

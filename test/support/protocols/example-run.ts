@@ -27,5 +27,7 @@ export function formatExampleRun<P extends ProtocolTypes, J>(system: AnySystem<P
 }
 
 function formatMetrics(metrics: Readonly<Record<string, number>>): string[] {
-  return Object.entries(metrics).map(([name, value]) => `${name} ${Number.isNaN(value) ? 'no value' : formatNumber(value, 3)}`);
+  return Object.entries(metrics).map(
+    ([name, value]) => `${name} ${Number.isNaN(value) ? 'no value' : formatNumber(value, 3)}`,
+  );
 }
