@@ -32,6 +32,8 @@ describe('fuzz', () => {
       'no run decided',
     ],
   ])('is undecided if %s', async (_, system, options, reason) => {
+    // A fault without effect also gets a warning.
+    vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     await expect(fuzzed(system, options)).rejects.toThrow(new RegExp(`undecided: .*${reason}`));
   });
 });
