@@ -66,6 +66,34 @@ export function timingFault(phase: FaultPhase): Fault {
   );
 }
 
+/** A process is paused, or its disk or its links are slow. Nothing is lost. */
+export function slowProcess(phase: FaultPhase): Fault {
+  const head = fc.oneof(
+    fc.constant('pause: {'),
+    fc.constantFrom('disk: { latency: 300ms,', 'degrade: { latency: 300ms,', 'degrade: { bandwidth: 64kbit/s,'),
+  );
+  return timed(
+    phase,
+    fc.tuple(head, anyProcess(phase)),
+    ([head, name], time) => `${head} nodes: ${name}, for: ${time} }`,
+  );
+}
+
+/** Any process crashes, alone or with its host, and restarts. */
+export function anyCrash(phase: FaultPhase): Fault {
+  const crash = fc.tuple(fc.constantFrom('crash', 'crashHost'), anyProcess(phase));
+  return timed(phase, crash, ([kind, name], time) => `${kind}: { nodes: ${name}, restart: after ${time} }`);
+}
+
+/** In half of the cases, all these faults begin together, at the time of the earliest. */
+export function oftenSimultaneous(faults: fc.Arbitrary<string[]>): fc.Arbitrary<string[]> {
+  const start = /(?<=^\{ at: )[\d.]+(?=s,)/;
+  return fc.tuple(faults, fc.noBias(fc.boolean())).map(([entries, isSimultaneous]) => {
+    const firstS = Math.min(...entries.map((entry) => Number(start.exec(entry)![0])));
+    return isSimultaneous ? entries.map((entry) => entry.replace(start, `${firstS}`)) : entries;
+  });
+}
+
 /** At least one fault, and at most `maxLength`. Without bias: fast-check begins with small and extreme values. */
 export function some(fault: Fault, maxLength: number): fc.Arbitrary<string[]> {
   return fc.noBias(fc.array(fault, { minLength: 1, maxLength }));

@@ -2,9 +2,10 @@
 // case, the simulator runs its scenario, and the test compares what clients were told with a model.
 
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, type RunnerTask, test } from 'vitest';
 import { isCollection, isMap, isSeq, parseDocument } from 'yaml';
 import { type OperationRecord, type ProtocolTypes, Simulation } from '../../../sim/index.ts';
+import { listCovered, listRequired } from './coverage.ts';
 import type { AnySystem } from './runs.ts';
 import { planFrom } from './scenarios.ts';
 
@@ -46,7 +47,7 @@ export interface Guarantee<P extends ProtocolTypes, J, Case> {
 export function guarantee<P extends ProtocolTypes, J, Case>(name: string, parts: Guarantee<P, J, Case>): void {
   const { system, cases, scenario, check, sometimes = [] } = parts;
   const numRuns = Math.ceil(parts.numRuns * CASE_FACTOR);
-  test(`${name} (${numRuns} cases)`, { timeout: 300_000 * Math.max(1, CASE_FACTOR) }, () => {
+  test(`${name} (${numRuns} cases)`, { timeout: 300_000 * Math.max(1, CASE_FACTOR) }, ({ task }) => {
     const seen = new Set<string>();
     const property = fc.property(cases, (drawn) => {
       check(observe(system, withVersion(scenario(drawn)), seen), drawn);
@@ -61,8 +62,28 @@ export function guarantee<P extends ProtocolTypes, J, Case>(name: string, parts:
     if (result.failed) throw new Error(fc.defaultReportMessage(result));
     const missing = sometimes.filter((situation) => !seen.has(situation));
     expect(missing, 'situations that no case reached').toEqual([]);
+    task.meta.seen = [...seen];
   });
 }
+
+/**
+ * Defines the last test of a file: the guarantees above have drawn all that `coverage.ts` requires.
+ * @param excluded for each reason, what no case draws.
+ */
+export function coversAllBut<P extends ProtocolTypes, J>(
+  system: AnySystem<P, J>,
+  excluded: Readonly<Record<string, readonly string[]>>,
+): void {
+  test('each setting, role and condition is drawn, or excluded with a reason', ({ task, skip }) => {
+    const others = listTests(task.file).filter((other) => other !== task);
+    skip(CASE_FACTOR < 1 || others.some(({ result }) => result?.state !== 'pass'), 'needs all cases of this file');
+    const seen = new Set(others.flatMap(({ meta }) => meta.seen ?? []));
+    const missing = listRequired(system).filter((name) => !seen.has(name));
+    expect(missing.sort(), 'what no case has drawn').toEqual(Object.values(excluded).flat().sort());
+  });
+}
+
+const listTests = (task: RunnerTask): RunnerTask[] => ('tasks' in task ? task.tasks.flatMap(listTests) : [task]);
 
 function observe<P extends ProtocolTypes, J>(
   system: AnySystem<P, J>,
@@ -70,7 +91,9 @@ function observe<P extends ProtocolTypes, J>(
   seen: Set<string>,
 ): Observed<P> {
   const simulation = new Simulation(planFrom(system, scenario), { gauges: false });
+  const initialSize = simulation.world.size;
   simulation.run();
+  for (const name of listCovered(simulation, initialSize)) seen.add(name);
   const { history, world } = simulation;
   expect(simulation.ended.forgotten, 'operations that the history has dropped').toBe(0);
   return {
