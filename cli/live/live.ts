@@ -190,7 +190,7 @@ function refuseImpossible({ plan, file }: Source): void {
     ({ what, place }) => `${file}${place ? `:${place.line}:${place.column}` : ''}: ${what}`,
   );
   if (lines.length > 0)
-    throw new InputError(`${lines.join('\n')}\n  hint: docs/reference/live.md lists what a live network can do`);
+    throw new InputError(`${lines.join('\n')}\n  hint: docs/how-to/run-live.md lists what a live network can do`);
 }
 
 function createTemporaryFolder(): string {

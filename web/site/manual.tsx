@@ -23,7 +23,7 @@ function Tools({ isOwn }: { readonly isOwn: boolean }) {
 /** A section that has moved elsewhere has a link of its own, with its old anchor as the id. */
 function findNewUrl(page: HTMLAnchorElement): URL {
   const section = document.getElementById(location.hash.slice(1));
-  const url = new URL(section instanceof HTMLAnchorElement ? section.href : page.href + location.hash);
+  const url = new URL(section instanceof HTMLAnchorElement ? section.href : location.hash || page.href, page.href);
   url.search = location.search;
   return url;
 }

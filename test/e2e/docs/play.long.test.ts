@@ -8,7 +8,7 @@ const read = (file: string) => readFileSync(file, 'utf8');
 const scenariosIn = (file: string) => [...read(file).matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, text]) => text);
 
 it('the example of controls has a challenge that its solution solves', () => {
-  const [text] = scenariosIn('docs/how-to/write-challenges.md');
+  const [text] = scenariosIn('docs/how-to/write-lessons.md').filter((each) => each.includes('\nplay:'));
   const [{ goal, solution }] = loaded(text).play.challenges;
   expect([tried(text, [goal]).hasPassed, tried(text, [...solution, goal]).hasPassed]).toEqual([false, true]);
 });

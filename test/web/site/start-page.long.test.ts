@@ -68,5 +68,8 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     // This section is on another page now.
     await page.goto(new URL('docs/hunting.html#what-may-vary', home).href, { waitUntil: 'commit' });
     await page.waitForURL(/docs\/reference\/hunt\.html#the-key-hunt$/);
+    // This page has become a section, so its new URL has a fragment of its own.
+    await page.goto(new URL('docs/reference/sockets.html#tcp', home).href, { waitUntil: 'commit' });
+    await page.waitForURL(/docs\/reference\/hosted-code\.html#tcp$/);
   });
 });
