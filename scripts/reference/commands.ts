@@ -5,6 +5,11 @@ import { createProgram } from '../../cli/program.ts';
 import { createCapturingShell } from '../quoted-outputs.ts';
 import { code, formatTable, formatText, GENERATED, joinBlocks } from './markdown.ts';
 
+interface OptionRow {
+  readonly flags: string;
+  readonly meaning: string;
+}
+
 const INTRODUCTION = `Type \`./peerscope\` in a clone, and \`npx peerscope\` in [your own project](../how-to/install.md). \`--help\` after a command prints
 its section of this page.
 
@@ -17,6 +22,7 @@ runs. The old file stays until the new one is complete.`;
 export function formatCommandsPage(): string {
   const program = createProgram(createCapturingShell([], []), () => {});
   const commands = program.commands.flatMap((command) => [command, ...command.commands]);
+  const shared = findSharedOptions(commands);
   const summaries = commands.map((command) => {
     const name = fullName(command);
     return [`[${code(name)}](#${name.replaceAll(' ', '-')})`, formatText(command.summary())];
@@ -30,8 +36,11 @@ export function formatCommandsPage(): string {
     "A command's section says where it gives a code another meaning.",
     formatTable(['code', 'meaning'], listExitCodes()),
     '## Options of every command',
-    formatOptions(program),
-    ...commands.map(formatCommand),
+    formatOptions(listOptions(program)),
+    '## Shared options',
+    'Each command lists which of these it takes.',
+    formatOptions(shared),
+    ...commands.map((command) => formatCommand(command, shared)),
   )}\n`;
 }
 
@@ -40,30 +49,48 @@ function fullName(command: Command): string {
   return command.parent?.parent ? `${command.parent.name()} ${command.name()}` : command.name();
 }
 
-function formatCommand(command: Command): string {
+function formatCommand(command: Command, shared: readonly OptionRow[]): string {
   const help = command.createHelp();
-  const operands = help.visibleArguments(command).map((each) => [code(each.name()), help.argumentDescription(each)]);
+  const operands = help
+    .visibleArguments(command)
+    .map((each) => `- ${code(each.name())}: ${formatText(help.argumentDescription(each))}`);
+  const options = listOptions(command);
+  const own = options.filter((option) => !shared.some((each) => isSame(each, option)));
+  const others = options.filter((option) => !own.includes(option)).map(({ flags }) => code(flags.split(' ')[0]));
   const [notes, examples = ''] = readTextAfterOptions(command).split(/^Examples?:\n/m);
   return joinBlocks(
     `## ${fullName(command)}`,
     code(help.commandUsage(command)),
     formatText(command.description()),
-    formatTable(
-      ['argument', 'meaning'],
-      operands.map(([name, meaning]) => [name, formatText(meaning)]),
-    ),
-    formatOptions(command),
+    operands.join('\n'),
+    formatOptions(own),
+    others.length === 0 ? '' : `[Shared options](#shared-options): ${others.join(', ')}.`,
     formatText(notes.trim()),
     examples === '' ? '' : `\`\`\`sh\n${examples.replace(/^ +/gm, '').trim()}\n\`\`\``,
   );
 }
 
-function formatOptions(command: Command): string {
+function listOptions(command: Command): readonly OptionRow[] {
   const help = command.createHelp();
-  const rows = help
+  return help
     .visibleOptions(command)
     .filter(({ long }) => long !== '--help')
-    .map((option) => [code(option.flags), formatText(help.optionDescription(option))]);
+    .map((option) => ({ flags: option.flags, meaning: help.optionDescription(option) }));
+}
+
+const isSame = (a: OptionRow, b: OptionRow) => a.flags === b.flags && a.meaning === b.meaning;
+
+/** The options that several commands declare in the same words. A flag gets only one shared meaning. */
+function findSharedOptions(commands: readonly Command[]): readonly OptionRow[] {
+  const all = commands.flatMap(listOptions);
+  return all
+    .filter((option) => all.some((other) => other !== option && isSame(option, other)))
+    .filter((option, _, repeated) => repeated.find(({ flags }) => flags === option.flags) === option)
+    .sort((a, b) => (a.flags < b.flags ? -1 : 1));
+}
+
+function formatOptions(options: readonly OptionRow[]): string {
+  const rows = options.map(({ flags, meaning }) => [code(flags), formatText(meaning)]);
   return formatTable(['option', 'meaning'], rows);
 }
 

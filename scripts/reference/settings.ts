@@ -105,10 +105,21 @@ function formatVariants({ variants, defaultVariant }: System): readonly string[]
 
 function listMemberKeys({ membership }: System): Rows {
   const roles = Object.entries(membership.participants ?? {}).map(([role, keys]) => [`role: ${role}`, keys] as const);
-  return [...roles, ['join', membership.joinArguments] as const].flatMap(([where, keys]) => {
-    const rows = listKeys(toSchema(keys));
-    return (rows.length === 0 ? [['', '', '', 'No keys of its own.']] : rows).map((row) => [code(where), ...row]);
+  const rows = [...roles, ['join', membership.joinArguments] as const].flatMap(([where, keys]) => {
+    const own = listKeys(toSchema(keys));
+    return (own.length === 0 ? [['', '', '', 'No keys of its own.']] : own).map((row) => [code(where), ...row]);
   });
+  return mergeEqualRows(rows);
+}
+
+/** Rows that differ only in their first cell become one row. */
+function mergeEqualRows(rows: Rows): Rows {
+  const merged = new Map<string, readonly string[]>();
+  for (const [first, ...rest] of rows) {
+    const earlier = merged.get(rest.join('|'));
+    merged.set(rest.join('|'), [earlier === undefined ? first : `${earlier[0]}, ${first}`, ...rest]);
+  }
+  return [...merged.values()];
 }
 
 function toSchema(schema: ZodType): Schema {
