@@ -138,8 +138,9 @@ const GROUPS = [...CHAINS, ...Object.keys(ROWS).flatMap((name) => (CHAINS.flat()
 /** These install more in a clone, or take no scenario, so they have tests of their own, after all rows. */
 const LAST = ['maelstrom', 'new', 'worker'];
 
-const [, FIRST_BLOCK] = /^```sh\n([\s\S]*?)\n```/m.exec(read(root, 'README.md')) ?? [];
-const README_COMMANDS = FIRST_BLOCK.split('\n').map((line) => line.replace(/ +#.*/, ''));
+const README_COMMANDS = [...read(root, 'README.md').matchAll(/^```sh\n([^`]*)/gm)]
+  .flatMap(([, block]) => block.split('\n').map((line) => line.replace(/ *#.*/, '')))
+  .filter((line) => line !== '');
 
 async function installPackage(project: string): Promise<void> {
   await packInto(folder);
@@ -171,15 +172,18 @@ describe.each([
     writeFiles(join(home, 'mine'), OWN_FILES);
   }, 600_000);
 
-  test.runIf(inClone).each(README_COMMANDS.filter((line) => line !== 'npm test'))('the README: %s', async (line) => {
-    // Without a terminal, the menu is only printed.
-    if (line === 'npm start') return expect(await type(home, isClone ? line : command)).toContain('chord-churn');
-    const typed = isClone ? line : line.replace(/^(\.\/peerscope|npm run sim|npm run) (scenarios\/)?/, `${command} `);
-    if (!line.endsWith(' web')) return expect(await type(home, typed)).toMatch(/[0-9a-f]{16}|Why /);
-    await whileRunning(home, `${typed} ${isClone ? '-- ' : ''}--port 0`, SERVING, async ([url]) => {
-      expect((await fetch(`${url}/famous/raft-figure-8.html`)).status).toBe(200);
-    });
-  });
+  test.runIf(inClone).each(README_COMMANDS.filter((line) => !/^npm (run )?test/.test(line)))(
+    'the README: %s',
+    async (line) => {
+      // Without a terminal, the menu is only printed.
+      if (line === 'npm start') return expect(await type(home, isClone ? line : command)).toContain('chord-churn');
+      const typed = isClone ? line : line.replace(/^(\.\/peerscope|npm run sim|npm run) (scenarios\/)?/, `${command} `);
+      if (!line.endsWith(' web')) return expect(await type(home, typed)).toMatch(/[0-9a-f]{16}|Why /);
+      await whileRunning(home, `${typed} ${isClone ? '-- ' : ''}--port 0`, SERVING, async ([url]) => {
+        expect((await fetch(`${url}/famous/raft-figure-8.html`)).status).toBe(200);
+      });
+    },
+  );
 
   test('each command of --help has a row', async () => {
     const help = await type(home, `${command} --help`);
