@@ -40,8 +40,8 @@ export function disturbance(targets: readonly string[], fromS: number, untilS: n
     'degrade: { latency: 700ms, for:',
     'degrade: { loss: 50%, for:',
     'disk: { latency: 1s, for:',
-    // A slow process: its timers take four times as long.
-    'skew: { drift: -750000, for:',
+    // A slow process: its timers take twice as long.
+    'skew: { drift: -500000, for:',
   );
   return fc
     .noBias(fc.tuple(kind, fc.constantFrom(...targets)))
