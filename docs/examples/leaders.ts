@@ -79,7 +79,7 @@ export const leaders = defineSystem<LeaderTypes, Elections>({
     'highest term': {
       unit: 'terms',
       description: 'The highest term that a live peer knows.',
-      gauge: ({ world }) => Math.max(0, ...liveProcesses(world).map(({ state }) => state.term)),
+      gauge: ({ world }) => liveProcesses(world).reduce((max, { state }) => Math.max(max, state.term), 0),
     },
     elections: {
       unit: 'elections',
