@@ -13,24 +13,20 @@
  */
 import type { Address } from '../../sim/protocol.ts';
 import { type Item, includes } from './holder-index.ts';
-import { get, remove, set, type Trie } from './trie.ts';
+import { forEach, get, remove, set, type Trie } from './trie.ts';
 
-/** A holder that serves a key now and has done so without a break. */
-export interface ServingPeriod {
-  readonly holder: Address;
-  /** Since when, in virtual time. */
-  readonly sinceUs: number;
-}
+/** For each holder of one key, since when it has been one without a break, in virtual time. */
+type Holders = Trie<number>;
 
 export interface Timeline {
   /** For each source (a location or a holder) all keys that it has ever served. */
   readonly ever: Trie<readonly string[]>;
-  /** For each key the holders that serve it now, the oldest first. */
-  readonly serving: Trie<readonly ServingPeriod[]>;
+  /** For each key the holders that serve it now. */
+  readonly serving: Trie<Holders>;
   /** For each holder, live or dead, the items that it has now and has registered. */
   readonly registered: Trie<readonly Item[]>;
   /** For each key the live holders that have saved it, registered or not. */
-  readonly present: Trie<readonly ServingPeriod[]>;
+  readonly present: Trie<Holders>;
   /** For each holder all its items. */
   readonly items: Trie<readonly Item[]>;
   /** For each holder that may still be saving a change, its earlier items; see `unsaved.ts`. */
@@ -64,16 +60,16 @@ export function setServing(timeline: Timeline, key: string, holder: Address, ser
 }
 
 function withHolder(
-  holders: Trie<readonly ServingPeriod[]>,
+  holders: Trie<Holders>,
   key: string,
   holder: Address,
   isOne: boolean,
   nowUs: number,
-): Trie<readonly ServingPeriod[]> {
-  const now = get(holders, key) ?? [];
-  if (now.some((one) => one.holder === holder) === isOne) return holders;
-  const next = isOne ? [...now, { holder, sinceUs: nowUs }] : now.filter((one) => one.holder !== holder);
-  return next.length === 0 ? remove(holders, key) : set(holders, key, next);
+): Trie<Holders> {
+  const now = get(holders, key) ?? null;
+  if ((get(now, holder) !== undefined) === isOne) return holders;
+  const next = isOne ? set(now, holder, nowUs) : remove(now, holder);
+  return next === null ? remove(holders, key) : set(holders, key, next);
 }
 
 /** The current status of a holder. */
@@ -124,12 +120,22 @@ export function findPresentSince({ present }: Timeline, key: string, sinceUs: nu
   return findHolderSince(present, key, sinceUs);
 }
 
-function findHolderSince(holders: Trie<readonly ServingPeriod[]>, key: string, sinceUs: number): Address | null {
-  for (const one of get(holders, key) ?? []) if (one.sinceUs <= sinceUs) return one.holder;
-  return null;
+/** The oldest holder; of equally old holders, the one with the lowest address. */
+function findHolderSince(holders: Trie<Holders>, key: string, sinceUs: number): Address | null {
+  let oldest = { holder: Infinity, us: sinceUs };
+  forEach(get(holders, key) ?? null, (us, address) => {
+    const holder = Number(address);
+    if (us < oldest.us || (us === oldest.us && holder < oldest.holder)) oldest = { holder, us };
+  });
+  return oldest.holder === Infinity ? null : oldest.holder;
 }
 
 /** Whether the holder had the key before that time, and ever since. */
-export function hasHeldSince(timeline: Timeline, holder: Address, key: string, us: number): boolean {
-  return (get(timeline.present, key) ?? []).some((one) => one.holder === holder && one.sinceUs < us);
+export function hasHeldSince({ present }: Timeline, holder: Address, key: string, us: number): boolean {
+  return (get(get(present, key) ?? null, holder) ?? Infinity) < us;
+}
+
+/** Whether the holder served the key at that time, and ever since. */
+export function hasServedSince({ serving }: Timeline, holder: Address, key: string, us: number): boolean {
+  return (get(get(serving, key) ?? null, holder) ?? Infinity) <= us;
 }

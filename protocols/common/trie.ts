@@ -27,11 +27,13 @@ interface Leaf<V> {
  */
 interface Branch<V> {
   readonly children: readonly Trie<V>[];
+  /** The number of entries in all children. */
+  readonly size: number;
 }
 
 const BITS = 4;
 const WAYS = 16;
-const NO_CHILDREN: readonly null[] = Array.from({ length: WAYS }, () => null);
+const EMPTY_BRANCH: Branch<never> = { children: Array.from({ length: WAYS }, () => null), size: 0 };
 
 /** The value under a key, or undefined. */
 export function get<V>(trie: Trie<V>, key: Key): V | undefined {
@@ -75,13 +77,10 @@ export function entriesOf<V>(trie: Trie<V>): (readonly [Key, V])[] {
   return entries;
 }
 
-/** The number of entries. It takes time for each of them. */
+/** The number of entries. */
 export function sizeOf<V>(trie: Trie<V>): number {
-  let size = 0;
-  forEach(trie, () => {
-    size += 1;
-  });
-  return size;
+  if (trie === null) return 0;
+  return 'children' in trie ? trie.size : trie.entries.length;
 }
 
 /** A map from addresses as a plain record with names, in the order of the addresses. */
@@ -128,7 +127,7 @@ function put<V>(node: Trie<V>, hash: number, shift: number, key: Key, value: V):
   if ('children' in node) {
     const at = slot(hash, shift);
     const child = put(node.children[at], hash, shift + BITS, key, value);
-    return child === node.children[at] ? node : { children: node.children.with(at, child) };
+    return child === node.children[at] ? node : withChild(node, at, child);
   }
   if (node.hash === hash) return putIntoLeaf(node, key, value);
   return put(branchOver(node, shift), hash, shift, key, value);
@@ -151,22 +150,26 @@ function removeFrom<V>(node: Trie<V>, hash: number, shift: number, key: Key): Tr
   }
   const at = slot(hash, shift);
   const child = removeFrom(node.children[at], hash, shift + BITS, key);
-  return child === node.children[at] ? node : branchOrLeaf(node.children.with(at, child));
+  return child === node.children[at] ? node : collapse(withChild(node, at, child));
 }
 
-/** A branch with these children; a leaf or null if that is enough. */
-function branchOrLeaf<V>(children: readonly Trie<V>[]): Trie<V> {
+function withChild<V>({ children, size }: Branch<V>, at: number, child: Trie<V>): Branch<V> {
+  return { children: children.with(at, child), size: size - sizeOf(children[at]) + sizeOf(child) };
+}
+
+/** The branch; a leaf or null if that is enough. */
+function collapse<V>(branch: Branch<V>): Trie<V> {
   let only: Trie<V> = null;
-  for (const child of children) {
+  for (const child of branch.children) {
     if (child === null) continue;
-    if (only !== null || 'children' in child) return { children };
+    if (only !== null || 'children' in child) return branch;
     only = child;
   }
   return only;
 }
 
 function branchOver<V>(leaf: Leaf<V>, shift: number): Branch<V> {
-  return { children: (NO_CHILDREN as readonly Trie<V>[]).with(slot(leaf.hash, shift), leaf) };
+  return withChild(EMPTY_BRANCH, slot(leaf.hash, shift), leaf);
 }
 
 function slot(hash: number, shift: number): number {

@@ -148,7 +148,7 @@ function textToHash(name: string, { participants }: ChordConfig, seed: string): 
 }
 
 /** The hash of the address. If another peer has it, the address gets a suffix. */
-function freeIdentifier(address: string, config: ChordConfig, taken: ReadonlySet<number>): number {
+function freeIdentifier(address: string, config: ChordConfig, taken: { has(id: number): boolean }): number {
   let id = hashToIdentifier(address, config.idBits);
   for (let suffix = 1; taken.has(id); suffix++) id = hashToIdentifier(`${address}#${suffix}`, config.idBits);
   return id;
@@ -228,10 +228,9 @@ function makeNewcomer(world: ChordWorld, args: JoinArguments, random: Random): P
   const { config } = world;
   const defaults = freeName(world);
   const name = String(wanted ?? defaults.name);
-  const taken = new Set<number>();
-  for (let at = 0; at < world.size; at++) taken.add(world.process(at).boot.me.id);
+  const taken = { has: (id: number) => isTaken(world, id) };
   // A full ring takes no newcomer: the search for a free identifier would never end.
-  if (given === undefined && taken.size >= config.ringSize) return null;
+  if (given === undefined && world.size >= config.ringSize) return null;
   const id = given ?? freeIdentifier(address ?? textToHash(name, config, world.seed), config, taken);
   if (id >= config.ringSize)
     throw new SetupError(`join: id ${id} does not fit, idBits allows 0 to ${config.ringSize - 1}`);
@@ -242,6 +241,12 @@ function makeNewcomer(world: ChordWorld, args: JoinArguments, random: Random): P
   const boot: Boot = { ...JOINER, me, bootstraps, directory: makeDirectory(config, name, files) };
   const isNumbered = wanted === undefined && (given !== undefined || config.ids !== null);
   return { role: 'peer', name: isNumbered ? String(id) : name, host, boot };
+}
+
+/** Whether any process, past or present, has the identifier. */
+function isTaken(world: ChordWorld, id: number): boolean {
+  for (let address = world.size - 1; address >= 0; address--) if (world.process(address).boot.me.id === id) return true;
+  return false;
 }
 
 /** The default name of the next process, or the first one behind it that no participant has. */

@@ -84,6 +84,8 @@ export function deploy(
   checkNames([...supernodes, ...nodes]);
   const placements = assignEndpoints([...supernodes, ...nodes]);
   const names = supernodes.map(({ name }) => name);
+  // Nodes with the same home share one list.
+  const orders = names.map((_, home) => supernodesStartingAt(home, names.length));
   const homeOf = (participant: Participant | null, turn: number) =>
     participant?.settings.supernode === undefined
       ? turn % names.length
@@ -92,7 +94,7 @@ export function deploy(
     supernodes: placements.slice(0, names.length),
     nodes: nodes.map(({ participant }, i) => ({
       ...placements[names.length + i],
-      supernodes: supernodesStartingAt(homeOf(participant, i), names.length),
+      supernodes: orders[homeOf(participant, i)],
       files: participant === null ? chosen.filesPerNode : readFiles(participant, catalogueSize(chosen)),
     })),
   };

@@ -5,7 +5,7 @@ import { formatNames } from '../../common/incidents.ts';
 import { findMismatch, type OutcomeTable } from '../../common/outcomes.ts';
 import { findRegistries } from '../../common/registrations.ts';
 import { CORRECT, correctIf, verdictOnUnregistered } from '../../common/searches.ts';
-import { everServed, findPresentSince, findServingSince, hasHeldSince } from '../../common/timeline.ts';
+import { everServed, findPresentSince, findServingSince, hasHeldSince, hasServedSince } from '../../common/timeline.ts';
 import { forEach, get } from '../../common/trie.ts';
 import { isStillOnDisk } from '../../common/unsaved.ts';
 import { nameOf, namesOf } from '../../common/world.ts';
@@ -238,14 +238,10 @@ function verdictOnResources(
   forEach(judgeState.homes, (homes, peer) => {
     if (!homes.includes(superpeer) || !get(atStart.homes, peer)?.includes(superpeer)) return;
     for (const { key } of get(judgeState.timeline.registered, peer) ?? []) {
-      if (!named.has(key) && hasServed(judgeState, key, Number(peer), startUs)) missing.add(key);
+      if (!named.has(key) && hasServedSince(judgeState.timeline, Number(peer), key, startUs)) missing.add(key);
     }
   });
   const isIndexed = [...missing].some((name) => holdersOf(state.index, name).length > 0);
   const why = `its peers had ${formatNames([...missing].sort())} all the time`;
   return correctIf(missing.size === 0, isIndexed ? 'false negative' : 'forgotten', why);
-}
-
-function hasServed(judgeState: JudgeState, name: string, holder: Address, startUs: number): boolean {
-  return (get(judgeState.timeline.serving, name) ?? []).some((one) => one.holder === holder && one.sinceUs <= startUs);
 }

@@ -43,6 +43,15 @@ describe('a timeline', () => {
     },
   );
 
+  property.prop([fc.shuffledSubarray([2, 3, 17, 40, 41], { minLength: 5 })])(
+    'names the oldest holder, and does not depend on the order of simultaneous changes',
+    (holders) => {
+      const serve = (all: number[]) => all.reduce((now, one) => setServing(now, 'a', one, true, 5), EMPTY_TIMELINE);
+      expect(serve(holders)).toEqual(serve([2, 3, 17, 40, 41]));
+      expect(findServingSince(setServing(serve(holders), 'a', 1, true, 6), 'a', 9)).toBe(2);
+    },
+  );
+
   test('never forgets what a place has served', () => {
     const timeline = recordServed(recordServed(EMPTY_TIMELINE, 'here', 'a'), 'here', 'b');
     expect([everServed(timeline, 'here', 'a'), everServed(timeline, 'here', 'c')]).toEqual([true, false]);
