@@ -1,4 +1,6 @@
 /** Plain text in columns. Widths count characters without colour codes. */
+
+import { maxOf } from '../../sim/base/collections.ts';
 import type { Shell, Sink } from '../shell/shell.ts';
 import { type Palette, paletteFor } from '../shell/terminal.ts';
 
@@ -79,7 +81,7 @@ export function table(
   indent: number,
   width: number,
 ): readonly string[] {
-  const widths = aligns.map((_, column) => Math.max(0, ...rows.map((row) => widthOf(row[column] ?? ''))));
+  const widths = aligns.map((_, column) => Math.max(0, maxOf(rows.map((row) => widthOf(row[column] ?? '')))));
   const others = widths.slice(1).reduce((sum, each) => sum + GAP + each, 0);
   const available = width - indent - others;
   // The first column gets the space that the others leave.

@@ -2,6 +2,8 @@
  * The layout of a scene's grid: its share of the picture, which columns are shown and how much of
  * each cell, the headings, and the commit marks.
  */
+
+import { maxOf } from '../../sim/base/collections.ts';
 import type { RichText, SceneGridCell } from '../../sim/index.ts';
 import { clipText, plainText } from './legend.ts';
 import type { ShownGrid, ShownGridRow, ShownScene } from './scene.ts';
@@ -73,13 +75,10 @@ export function placeGrid(grid: ShownGrid, area: Box, layout: SceneLayout): void
   const isStacked = pitch >= MIN_PITCH_FOR_TWO_LINES;
   // The gap after the last column is the right margin.
   const width = area.right - area.left - 1;
-  const names = Math.min(
-    Math.floor((width - 1) / 3),
-    Math.max(...rows.map(({ label }) => viewport.widthOf(label))) + 3,
-  );
+  const names = Math.min(Math.floor((width - 1) / 3), maxOf(rows.map(({ label }) => viewport.widthOf(label))) + 3);
   const columns = chooseColumns(grid, width - names, isStacked, viewport);
   const used = names + columns.reduce((sum, column) => sum + column.width + gap, 0);
-  const notes = Math.max(...rows.map(({ note = [] }) => layout.measure({ words: note })));
+  const notes = maxOf(rows.map(({ note = [] }) => layout.measure({ words: note })));
   const left = area.left + 1 + Math.floor(Math.max(0, Math.min((width - used) / 2, width - used - notes - 1)));
   const top =
     area.top +
@@ -166,7 +165,7 @@ interface Column {
 /** All columns that have cells if they fit, with as much text as possible. */
 function chooseColumns(grid: ShownGrid, width: number, isStacked: boolean, viewport: Viewport): readonly Column[] {
   const { gap } = sizesOf(viewport);
-  const filled = Math.max(0, ...grid.rows.map(({ cells }) => cells.length));
+  const filled = Math.max(0, maxOf(grid.rows.map(({ cells }) => cells.length)));
   const fits = (some: readonly Column[]) => some.reduce((sum, column) => sum + column.width + gap, 0) <= width;
   const isLog = isLogLike(grid);
   // A long log is measured only at its end, since no more can be shown.
@@ -207,7 +206,7 @@ function measureColumns(
     const label = headings?.[index] ?? String(index + 1);
     const cells = rows.map((row) => measureCell(shortenCell(row.cells[index], limit), isStacked, viewport));
     const title = Math.min(viewport.widthOf(label), Math.max(limit, 5));
-    return { index, label, limit, width: Math.max(title, Math.max(minText, ...cells) + padding) };
+    return { index, label, limit, width: Math.max(title, Math.max(minText, maxOf(cells)) + padding) };
   });
   if (!isLogLike(grid)) return columns;
   // An empty column is as wide as it will probably be, so that the grid does not jump.

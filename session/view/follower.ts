@@ -3,6 +3,7 @@
  * there is another one. A request that the user has started stays until the user turns to another.
  */
 
+import { pushAll } from '../../sim/base/collections.ts';
 import type { OperationId, OperationRecord } from '../../sim/index.ts';
 import type { Clock } from '../clock.ts';
 import type { LogEntry } from '../playback/event-log.ts';
@@ -201,7 +202,7 @@ export class Follower {
       const last = player.log.entries.at(-1);
       isOver = player.forward(record.endUs ?? Infinity, 1) === 0;
       const added = player.log.entries.slice(player.log.entries.lastIndexOf(last as LogEntry) + 1);
-      entries.push(...added);
+      pushAll(entries, added);
       isOver ||= added.some(isEnd);
     }
     const trace = traceRequest(record, entries);

@@ -1,4 +1,5 @@
 /** Rows of bars, for both a report and the dashboard. */
+import { maxOf, minOf } from '../../sim/base/collections.ts';
 
 const BARS = '▁▂▃▄▅▆▇█';
 
@@ -6,8 +7,8 @@ const BARS = '▁▂▃▄▅▆▇█';
 export function sparkline(values: readonly number[], columns: number): string {
   const shown = downsample(values, columns);
   const known = shown.filter((value) => !Number.isNaN(value));
-  const min = Math.min(...known);
-  const max = Math.max(...known);
+  const min = minOf(known);
+  const max = maxOf(known);
   return shown
     .map((value) => {
       if (Number.isNaN(value)) return ' ';

@@ -1,4 +1,5 @@
 /** A plain value as a tree of lines, with what changed since another value marked. Similar records are a table. */
+import { maxOf } from '../../sim/base/collections.ts';
 
 export interface TreeLine {
   readonly depth: number;
@@ -93,7 +94,7 @@ type TextRow = Pick<TreeLine, 'name' | 'value'>;
 function alignTable(table: RecordTable | null): readonly TextRow[] {
   if (table === null) return [];
   const all = [['', ...table.columns], ...table.rows.map(({ key, cells }) => [key, ...cells])];
-  const widths = all[0].map((_, column) => Math.max(...all.map((cells) => cells[column].length)));
+  const widths = all[0].map((_, column) => maxOf(all.map((cells) => cells[column].length)));
   return all.map((cells) => {
     const [name, ...rest] = cells.map((cell, column) => cell.padEnd(widths[column]));
     return { name, value: rest.join('  ').trimEnd() };

@@ -9,6 +9,20 @@ export function sumOf<T>(items: readonly T[], numberOf: (item: T) => number): nu
   return items.reduce((sum, item) => sum + numberOf(item), 0);
 }
 
+/** Like `Math.max(...numbers)`, which overflows the stack at about 130,000 numbers. */
+export function maxOf(numbers: readonly number[]): number {
+  return numbers.reduce((max, number) => Math.max(max, number), -Infinity);
+}
+
+export function minOf(numbers: readonly number[]): number {
+  return numbers.reduce((min, number) => Math.min(min, number), Infinity);
+}
+
+/** Like `list.push(...items)`, for any number of items. */
+export function pushAll<T>(list: T[], items: readonly T[]): void {
+  for (const item of items) list.push(item);
+}
+
 /** Like `Map.groupBy`, which Node 20 does not have. */
 export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key): Map<Key, T[]> {
   const groups = new Map<Key, T[]>();

@@ -69,8 +69,12 @@ export function callSystem<T>(part: string, call: () => T): T {
 
 export function wrapSystemError(part: string, error: unknown): Error {
   if (error instanceof SetupError) return error;
-  return new ContractViolationError(ruleViolatedBy(error), `${part} threw: ${errorText(error)}`, false, error);
+  const text = errorText(error);
+  const hint = text.startsWith('Maximum call stack size') ? STACK_HINT : '';
+  return new ContractViolationError(ruleViolatedBy(error), `${part} threw: ${text}${hint}`, false, error);
 }
+
+const STACK_HINT = '. If it spreads a long list, as in Math.max(...list), use reduce or a loop';
 
 /** Checks that the system declares a verdict or gauge that it returned. */
 export function checkDeclared(what: 'verdict' | 'gauge', name: string, known: Readonly<Record<string, unknown>>): void {

@@ -6,7 +6,7 @@
  * property that shows the harm.
  */
 
-import { mapValues } from '../base/collections.ts';
+import { mapValues, pushAll } from '../base/collections.ts';
 import type { EffectList } from '../contract/context.ts';
 import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
@@ -86,7 +86,8 @@ export function mutateSystem(system: System, mutant: Mutant): System {
     const list = ctx as unknown as EffectList<ProtocolTypes>;
     const effects = list.rows.slice(0, list.count);
     const changed = MUTATIONS[mutant.kind].apply(effects, mutant.name, describeInput(input));
-    list.rows.splice(0, list.count, ...changed);
+    list.rows.length = 0;
+    pushAll(list.rows, changed);
     list.count = changed.length;
   };
   const wrap = (machine: Machine<ProtocolTypes>): Machine<ProtocolTypes> => ({

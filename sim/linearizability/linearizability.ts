@@ -66,7 +66,7 @@ export function checkLinearizability<State, Operation, Outcome>(
       return { kind: 'violated', part, ...shortenViolation(model, operations, budget), of: operations.length, steps };
     }
     if (found.kind === 'undecided') undecided ??= { kind: 'undecided', part, steps: found.steps };
-    else order.push(...found.order.map((index) => indices[index]));
+    else for (const index of found.order) order.push(indices[index]);
   }
   return undecided ?? { kind: 'linearizable', order, steps };
 }

@@ -1,6 +1,6 @@
 /** How long the faults of a plan last, and how long they leave the system in peace before a deadline. */
 
-import { leavesOf } from '../base/collections.ts';
+import { leavesOf, maxOf, minOf } from '../base/collections.ts';
 import type { Action, Plan } from '../scenario/plan.ts';
 import { disturbanceEnds } from '../scenario/planning/actions.ts';
 
@@ -54,5 +54,5 @@ export function recoveryTimeUs(plan: Plan, ignored: readonly string[]): number |
   if (deadlinesUs.length === 0) return null;
   const actions = plan.actions.filter(({ action }) => !ignored.includes(action.kind));
   const endsUs = [...disturbanceEnds({ ...plan, actions }), ...plan.churn.map(({ untilUs }) => untilUs)];
-  return Math.min(plan.durationUs, ...deadlinesUs) - Math.max(0, ...endsUs);
+  return Math.min(plan.durationUs, minOf(deadlinesUs)) - Math.max(0, maxOf(endsUs));
 }

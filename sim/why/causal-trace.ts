@@ -4,6 +4,7 @@
  * explanation adds the faulty step, and the steps that changed the processes of the violation.
  */
 
+import { pushAll } from '../base/collections.ts';
 import { isTcpSegment } from '../contract/sockets.ts';
 import { ENGINE_BUG, type Failure } from '../hunt/failure.ts';
 import { type HasTime, unlessOutOfTime } from '../hunt/time-limit.ts';
@@ -119,7 +120,7 @@ export function findTraceSteps(plan: Plan, failure: Failure, hasTime: HasTime): 
   const search = () =>
     [runner.recordRest(), findNecessaryMessages(runner, concerned, fromUs, MAX_TRIED, needed)].map(runToCompletion);
   const isComplete = isEngineBug || unlessOutOfTime(search) !== null;
-  needed.push(...lastStepAbout(concerned, steps));
+  pushAll(needed, lastStepAbout(concerned, steps));
   // A failed request may have made the sender act.
   const failedRequests = needed
     .flatMap(({ step }) => causalChain(step, steps).slice(-2, -1))

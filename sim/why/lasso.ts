@@ -3,7 +3,7 @@
  * never leaves it. The counterexample is the stem. This finds the states at the deadline, and the loop.
  */
 
-import { indices } from '../base/collections.ts';
+import { indices, maxOf } from '../base/collections.ts';
 import { formatFlow, formatFlowWithin } from '../base/flow-style.ts';
 import { formatDuration } from '../base/time.ts';
 import type { Address } from '../contract/protocol-types.ts';
@@ -94,7 +94,7 @@ export function findLoop(patterns: readonly Pattern[], runner: CounterfactualRun
 /** @returns as `claim` what does not happen afterwards; null if the system may only be slow. */
 function findEndOfStem(patterns: readonly Pattern[], runner: CounterfactualRunner, { readFields }: Subject) {
   const isEarly = (us: number) => us <= (1 - MIN_STUCK_SHARE) * (runner.deadlineUs ?? 0);
-  const lastUs = (some: readonly Pattern[]) => Math.max(0, ...some.map(({ steps }) => lastTimeOf(steps)));
+  const lastUs = (some: readonly Pattern[]) => Math.max(0, maxOf(some.map(({ steps }) => lastTimeOf(steps))));
   const changing = patterns.filter(({ fields }) => fields.length > 0);
   const read = changing.filter(({ fields }) => fields.some((field) => readFields.has(field)));
   const rareUs = lastUs(changing.filter(isRare));

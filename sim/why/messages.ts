@@ -1,6 +1,8 @@
 /**
  * The steps that led to a failure: its causal chain, and the messages that are necessary for it.
  */
+
+import { minOf } from '../base/collections.ts';
 import type { Reason } from '../contract/system.ts';
 import type { RecordedPacket } from '../engine/recorded-draws.ts';
 import { actorOf, type Fact, isFiring, type RunStep } from '../steps/recorder.ts';
@@ -157,7 +159,7 @@ export function* findNecessaryMessages(
     if (isItsArrival && link !== null && packet.us >= fromUs && arrivals.size < max) arrivals.set(packet, link);
   }
   function* areNeeded(some: readonly RecordedPacket[]): Pausable<boolean> {
-    const first = Math.min(...some.map(({ event }) => event));
+    const first = minOf(some.map(({ event }) => event));
     return (yield* runner.rerun({ removed: new Set(some) }, first, runner.plan, true)) !== 'fails';
   }
   const kinds = new Map<string, RecordedPacket[]>();

@@ -2,6 +2,7 @@
 
 import { changesBetween, listChildren, tabulate, treeLines } from '../../session/view/state-tree.ts';
 import { type ProcessDetails, shortDuration, type ViewModel } from '../../session/view/view-model.ts';
+import { maxOf } from '../../sim/base/collections.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf, type Ui } from '../model/ui.ts';
 import { ACCENT, BAD, FAINT, GOOD, MESSAGE, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
@@ -136,7 +137,7 @@ function stateRows(ui: Ui, { state, lastStep, incarnation, peer, host }: Process
 
 function timerRows({ timers }: ProcessDetails): readonly InspectorRow[] {
   if (timers.length === 0) return [];
-  const width = Math.min(24, Math.max(...timers.map(({ text }) => text.length)));
+  const width = Math.min(24, maxOf(timers.map(({ text }) => text.length)));
   return [
     title('Timers'),
     ...timers.map(({ text, leftUs }) =>

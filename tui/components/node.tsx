@@ -3,6 +3,7 @@
  * a selection, the routing tables of all nodes of a small ring.
  */
 import { findTable, splitCard } from '../../session/picture/scene-tables.ts';
+import { maxOf } from '../../sim/base/collections.ts';
 import type { Scene } from '../../sim/index.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
@@ -22,7 +23,7 @@ export function NodeCard(props: PanelProps) {
   const { before, after } = splitCard(scene, table);
   const names = Math.min(
     Math.floor(size.columns * 0.45),
-    Math.max(0, ...(scene.card ?? []).map(([name]) => widthOf(name))),
+    Math.max(0, maxOf((scene.card ?? []).map(([name]) => widthOf(name)))),
   );
   const [above, below] = [before, after].map((rows) => drawCard(rows, names, size.columns));
   const own = table === undefined ? [] : drawTable(table, size.rows - above.length - Number(below.length > 0));

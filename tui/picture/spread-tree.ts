@@ -3,6 +3,7 @@
  * to the right of it. Each leaf has a column of its own.
  */
 import type { Texts } from '../../session/view/texts.ts';
+import { maxOf } from '../../sim/base/collections.ts';
 import type { SceneTree } from '../../sim/contract/scene.ts';
 import { ACCENT, MUTED, PLAIN } from '../screen/style.ts';
 import { type Size, Surface } from '../screen/surface.ts';
@@ -12,7 +13,7 @@ const MAX_LEAF_COLUMNS = 14;
 
 const countLeaves = ({ children }: SceneTree): number =>
   children.reduce((sum, child) => sum + countLeaves(child), 0) || 1;
-const countLevels = ({ children }: SceneTree): number => 1 + Math.max(0, ...children.map(countLevels));
+const countLevels = ({ children }: SceneTree): number => 1 + Math.max(0, maxOf(children.map(countLevels)));
 
 export function drawTree(tree: SceneTree, texts: Texts, size: Size): Surface {
   const surface = new Surface(size);

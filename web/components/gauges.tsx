@@ -2,6 +2,7 @@
 
 import { type PointerEvent, useState } from 'react';
 import type { Gauge } from '../../session/view/view-model.ts';
+import { maxOf } from '../../sim/base/collections.ts';
 import { formatValue } from '../../sim/base/format.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
@@ -28,7 +29,7 @@ export function Gauges({ page, outline, act }: GaugesProps) {
       {gauges.map((gauge) => {
         const { name, definition } = gauge;
         const whole = outline?.gauges.find((each) => each.name === name) ?? gauge;
-        const max = Math.max(0, ...[...whole.values, ...gauge.values].filter(Number.isFinite));
+        const max = Math.max(0, maxOf([...whole.values, ...gauge.values].filter(Number.isFinite)));
         const toPoints = ({ timesUs, values }: Gauge) =>
           values
             .flatMap((value, index) =>

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef } from 'react';
 import { parseSpeed } from '../../session/playback/speed.ts';
+import { maxOf } from '../../sim/base/collections.ts';
 import { formatClock } from '../format.ts';
 import { t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';
@@ -121,7 +122,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
     });
   };
   const shown = apart(markers, Math.max(0.035, targetShare));
-  const named = apart(shown, 0.013 * Math.max(0, ...shown.map((marker) => shortTarget(marker).length)));
+  const named = apart(shown, 0.013 * Math.max(0, maxOf(shown.map((marker) => shortTarget(marker).length))));
   // Each label needs an eighth of the track.
   const isFew = apart(wrong, 0.13).length === wrong.length;
   return (
@@ -208,7 +209,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
 function Metric({ outline, durationUs }: { readonly outline: Outline | null; readonly durationUs: number }) {
   const metric = outline?.gauges[0];
   if (metric === undefined) return null;
-  const max = Math.max(1e-9, ...metric.values.filter((value) => Number.isFinite(value)));
+  const max = Math.max(1e-9, maxOf(metric.values.filter((value) => Number.isFinite(value))));
   const points = metric.values.flatMap((value, index) =>
     Number.isFinite(value) ? [`${(1000 * metric.timesUs[index]) / durationUs},${20 - (18 * value) / max}`] : [],
   );

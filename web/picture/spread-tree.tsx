@@ -1,5 +1,6 @@
 /** The tree along which an update has spread, from the top down. Each leaf has a column. */
 import type { Point } from '../../session/picture/scene-layout.ts';
+import { maxOf } from '../../sim/base/collections.ts';
 import type { SceneTree } from '../../sim/index.ts';
 import { t } from '../language/t.ts';
 import { point } from './shapes.tsx';
@@ -36,7 +37,7 @@ export function SpreadTree({
   readonly nameOf: (address: number) => string;
 }) {
   const branches = listBranches(tree);
-  const levels = Math.max(1, ...branches.map(({ level }) => level));
+  const levels = Math.max(1, maxOf(branches.map(({ level }) => level)));
   const pitch = (WIDTH - MARGIN) / (branches[branches.length - 1].column + 1);
   const drop = Math.min(MAX_DROP, MAX_HEIGHT / levels);
   const at = ({ column, level }: Branch): Point => ({ x: MARGIN + pitch * column, y: MARGIN + drop * level });

@@ -1,6 +1,6 @@
 /** How good the estimates of push-sum are, by the values of the live peers. */
 import type { Address, GaugeSample, MetricSpec, RunSummary } from '../../../sim/protocol.ts';
-import { ratio } from '../../common/numbers.ts';
+import { maximum, ratio } from '../../common/numbers.ts';
 import { liveProcesses } from '../../common/world.ts';
 import { estimateOf, hasStopped } from '../extensions/push-sum.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
@@ -87,5 +87,5 @@ function roundsUntilLastStop({ world }: Run): number | undefined {
   if (!hasPushSum(world)) return undefined;
   const parts = liveProcesses(world).flatMap(({ state }) => state.pushSum ?? []);
   const stopped = parts.filter(hasStopped).map(({ rounds }) => rounds);
-  return stopped.length === 0 ? undefined : Math.max(...stopped);
+  return stopped.length === 0 ? undefined : maximum(stopped);
 }

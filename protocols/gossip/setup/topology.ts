@@ -5,6 +5,7 @@
  * peer, which need not know it.
  */
 import { type Address, largestIn, type Random, SetupError } from '../../../sim/protocol.ts';
+import { maximum } from '../../common/numbers.ts';
 
 export const TOPOLOGIES = ['full', 'line', 'ring', 'grid', '3D grid', 'imperfect grid', 'imperfect 3D grid'] as const;
 
@@ -93,7 +94,7 @@ export function measureTopology(
 ): { readonly hops: number; readonly neighbours: number } {
   if (typeof topology !== 'string') {
     // No shortest path is longer than twice the longest one from any peer.
-    return { hops: 2 * eccentricity(topology), neighbours: Math.max(...topology.map((near) => near.length)) };
+    return { hops: 2 * eccentricity(topology), neighbours: maximum(topology.map((near) => near.length)) };
   }
   const dimensions = DIMENSIONS[topology];
   return {
@@ -108,5 +109,5 @@ function eccentricity(neighbours: readonly (readonly Address[])[]): number {
   for (const [peer, distance] of hops) {
     for (const next of neighbours[peer]) if (!hops.has(next)) hops.set(next, distance + 1);
   }
-  return Math.max(...hops.values());
+  return maximum([...hops.values()]);
 }

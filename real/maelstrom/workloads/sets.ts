@@ -3,7 +3,7 @@
  * the names in their messages differ. A read may be stale, but a final read must be complete.
  */
 import { z } from 'zod';
-import { leavesOf } from '../../../sim/base/collections.ts';
+import { leavesOf, maxOf } from '../../../sim/base/collections.ts';
 import { formatDuration, type Kinded, memoize, type RunSummary } from '../../../sim/protocol.ts';
 import { anomalyOf, type Checker, historyRule, isFinalRead, isSettled, nodeOf, okBody } from '../history.ts';
 import { canonicalJson, clip } from '../json.ts';
@@ -43,7 +43,7 @@ function setWorkload(names: Names): Omit<Workload, 'description'> {
         fields: { [names.element]: z.int().describe('The value.') },
         response: {},
         draw: ({ judged, world }) => ({
-          [names.element]: Math.max(...judged.uses) + (followsSource(world.config) ? 0 : 1),
+          [names.element]: maxOf(judged.uses) + (followsSource(world.config) ? 0 : 1),
         }),
       },
       read: plainRead({ [names.elements]: LIST }, 0.5),

@@ -6,6 +6,8 @@
  * no acknowledgement gets through, the transfer is *stalled*: it has no share, and probes the path
  * with exponential backoff. Over UDP nothing is sent again, so a cut destroys the message.
  */
+
+import { minOf } from '../../base/collections.ts';
 import type { Address, Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { TransferProgress } from '../../contract/world.ts';
 import { DATAGRAM, PROBE, REQUEST, TRANSMITTED } from '../event-kind.ts';
@@ -285,7 +287,7 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
       this.setRate(transfer, perSecond, engine.nowUs + Math.ceil((transfer.bits * 1e6) / perSecond));
       this.connectionOf(transfer)?.onProgress(engine, transfer.endUs);
     });
-    const firstUs = Math.min(...moving.map(({ endUs }) => endUs));
+    const firstUs = minOf(moving.map(({ endUs }) => endUs));
     if (this.nextEnd?.timeUs === firstUs) return;
     if (this.nextEnd !== null) engine.queue.remove(this.nextEnd);
     this.nextEnd = firstUs === Infinity ? null : engine.schedule(firstUs - engine.nowUs, TRANSMITTED, -1, -1, 0, null);

@@ -1,5 +1,17 @@
 import { expect, test } from 'vitest';
-import { countEach, firstIndex, groupBy, leavesOf, mapValues, memoize, sumOf } from '../../../sim/base/collections.ts';
+import {
+  countEach,
+  firstIndex,
+  groupBy,
+  indices,
+  leavesOf,
+  mapValues,
+  maxOf,
+  memoize,
+  minOf,
+  pushAll,
+  sumOf,
+} from '../../../sim/base/collections.ts';
 
 test('the helpers for lists keep the order of their input', () => {
   const words = ['to', 'a', 'be', 'a'];
@@ -21,4 +33,11 @@ test('a result is made once for each object', () => {
   const numberOf = memoize(() => ++calls);
   const [one, other] = [{}, {}];
   expect([one, other, one].map(numberOf)).toEqual([1, 2, 1]);
+});
+
+test('extremes and appending work for more items than a call can have arguments', () => {
+  const numbers = [-1];
+  pushAll(numbers, indices(200_000));
+  expect([numbers.length, minOf(numbers), maxOf(numbers)]).toEqual([200_001, -1, 199_999]);
+  expect([maxOf([]), minOf([])]).toEqual([-Infinity, Infinity]);
 });

@@ -1,6 +1,7 @@
 /** What a run says when a system breaks a rule of the contract, and what it keeps from being changed. */
 import { describe, expect, test, vi } from 'vitest';
 import {
+  callSystem,
   errorText,
   formatContractViolation,
   ruleViolatedBy,
@@ -345,4 +346,8 @@ test.each([
 
 test('the text of a violation has the first frame', () => {
   expect(formatContractViolation({ message: 'n1 threw', stack: ['a (b.ts:1:2)', 'c'] })).toBe('n1 threw (a b.ts:1:2)');
+});
+
+test('a gauge that spreads too many numbers is told what to use', () => {
+  expect(() => callSystem('a gauge', () => Math.max(...new Array(1e6).fill(0)))).toThrow(/use reduce/);
 });

@@ -1,4 +1,4 @@
-import { countEach } from '../../../base/collections.ts';
+import { countEach, minOf } from '../../../base/collections.ts';
 
 /** A bandwidth limit that several transfers share: one direction of an access link, or a link. */
 export interface SharedLink {
@@ -19,7 +19,7 @@ export function fairShares(paths: readonly (readonly SharedLink[])[]): readonly 
   for (let open = [...paths.keys()].filter(isOpen); open.length > 0; open = open.filter(isOpen)) {
     const users = countEach(open.flatMap((transfer) => paths[transfer].map(({ name }) => name)));
     const shareOf = (name: string) => Math.max(1, Math.floor((left.get(name) ?? 0) / (users.get(name) ?? 1)));
-    const min = Math.min(...[...users.keys()].map(shareOf));
+    const min = minOf([...users.keys()].map(shareOf));
     // The links with the smallest share are saturated now.
     const full = new Set([...users.keys()].filter((name) => shareOf(name) === min));
     for (const transfer of open) {

@@ -96,3 +96,8 @@ describe('a network', () => {
     ]);
   });
 });
+
+test('a star of 150,000 peers is measured', () => {
+  const leaves = Array.from({ length: 149_999 }, (_, leaf) => leaf + 1);
+  expect(measureTopology([leaves, ...leaves.map(() => [0])], 150_000)).toEqual({ hops: 2, neighbours: 149_999 });
+});
