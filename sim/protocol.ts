@@ -24,3 +24,4 @@ export type { Distribution } from './random/distributions.ts';
 export type { Random } from './random/random.ts';
 export * from './scenario/define-operations.ts';
 export * from './scenario/language/units.ts';
+export { parseSelectorTerm } from './scenario/selector.ts';

@@ -12,7 +12,7 @@ const MEASURES = 2;
 
 /** Who took part, what happened to them, and what clients asked. */
 export function overviewLines(report: Report, { width }: ReportLayout): readonly string[] {
-  const sentences = [participantsText(report), workloadText(report), ...randomFaults(report)];
+  const sentences = [participantsText(report), workloadText(report), ...repeatedFaults(report)];
   return paragraph(sentences.filter((sentence) => sentence !== '').join(' '), 2, width);
 }
 
@@ -60,10 +60,12 @@ function mostFrequent(operations: Report['operations']): Report['operations'] {
 }
 
 /** Faults without a fixed time are not in the transcript. */
-function randomFaults({ faults }: Report): readonly string[] {
-  return faults
-    .filter(({ isRandom, struck }) => isRandom && struck > 0)
-    .map(({ label, struck }) => `At random times: ${label} (${counted(struck, 'time')}).`);
+function repeatedFaults({ faults }: Report): readonly string[] {
+  return faults.flatMap(({ label, isRandom, everyUs, struck }) => {
+    if (struck === 0 || (!isRandom && everyUs === undefined)) return [];
+    const when = everyUs === undefined ? 'At random times' : `Every ${formatBrief(everyUs, 'us')}`;
+    return [`${when}: ${label} (${counted(struck, 'time')}).`];
+  });
 }
 
 /** `a, b and c`. */

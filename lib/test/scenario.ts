@@ -22,6 +22,8 @@ export type FaultEntry = { readonly [Name in FaultName]?: unknown } & {
   readonly at?: Duration;
   /** In place of `at`: at random times, such as `2/min`. */
   readonly rate?: string;
+  /** In place of `at`: regularly, first at `from` or after one period. */
+  readonly every?: Duration;
   readonly from?: Duration;
   readonly until?: Duration;
 };

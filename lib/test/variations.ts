@@ -10,7 +10,7 @@ import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import type { Aim } from '../../sim/scenario/language/hunt.ts';
 import { formatProblems, loadRawScenario, type Problem } from '../../sim/scenario/load.ts';
-import { durationText, type RawMap, readDuration, withKey } from '../../sim/scenario/syntax/raw.ts';
+import { durationText, hasRate, type RawMap, readDuration, withKey } from '../../sim/scenario/syntax/raw.ts';
 import type { ErrorFactory } from './caller.ts';
 import { type Checks, propertyNames } from './checks.ts';
 import type { Names } from './names.ts';
@@ -151,9 +151,7 @@ function buildScenario(system: string, options: Variations<ProtocolTypes, unknow
     ...(nodes === undefined ? {} : { nodes: toRange(nodes)?.[1] }),
     workload,
     // `hunt` draws the times.
-    faults: templates.map(({ 'up to': _, ...fault }: RawMap) =>
-      fault.rate === undefined ? { at: 0, ...fault } : fault,
-    ),
+    faults: templates.map(({ 'up to': _, ...fault }: RawMap) => (hasRate(fault) ? fault : { at: 0, ...fault })),
     expect: [
       ...propertyNames(always).map((name) => ({ [name]: 'always' })),
       ...propertyNames(eventually).map((name) => ({ [name]: deadline(name) })),

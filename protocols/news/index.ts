@@ -78,6 +78,7 @@ const system = defineSystem<NewsTypes, JudgeState, NewsSettings, NewsView>({
     },
   },
   membership,
+  selectors: { primary: ({ state }) => state.role === 'database' && state.duty === 'primary' },
   operations: OPERATIONS,
   judge,
   properties: PROPERTIES,

@@ -168,7 +168,7 @@ export interface Membership<P extends ProtocolTypes> {
   readonly participants?: Readonly<Record<string, ZodObject>>;
   /** The processes at time 0, in order of their addresses. */
   populate(config: P['Config'], setup: PopulateSetup): readonly ProcessSpec<P>[];
-  /** Whether churn applies to this process; the answer must not change. Default: to all. */
+  /** Whether churn applies to this process without naming it; must not change. Default: to all. */
   churns?(process: ProcessView<P>): boolean;
   /** Whether a process has joined; churn rates pick only joined ones. Default: from its start. */
   hasJoined?(process: ProcessView<P>): boolean;
@@ -304,6 +304,8 @@ export interface OperationDraw<P extends ProtocolTypes, J> {
   readonly random: Random;
   /** Draws an item's index in 0 … n − 1 by the workload's `keys`; with Zipf, 0 is most popular. */
   index(n: number): number;
+  /** True if `index` is a rank by popularity. Hash it, if adjacent items would have the same owner. */
+  readonly isRanked?: boolean;
 }
 
 /** Sees every process and judges the outcome of each operation. Its state is an immutable value. */

@@ -43,7 +43,7 @@ export const answers = z
   .transform((answer) => answer === 'unreachable')
   .describe('unreachable: the sender gets an error at once. nothing: packets are lost silently.');
 
-export const nodes = zNodes.describe('Names, addresses, ranges, roles, all, any 3.');
+export const nodes = zNodes.describe('Names, addresses, ranges, roles, groups, regions, all, any 3, any 30% of NAME.');
 
 /**
  * The schema of a fault that affects nodes: a selector alone, or a map with `nodes` and these

@@ -55,6 +55,7 @@ export const sessionOptions = {
       up: column.describe('The column with the start of the session.'),
       down: column.describe('The column with the end of the session.'),
       duration: column.describe('The column with the length of the session, in place of `down`.'),
+      time: column.describe('The column with the time, if each line has one join or leave.'),
     })
     .optional()
     .describe('Columns by their names, or by their numbers from 1.'),

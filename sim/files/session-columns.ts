@@ -41,7 +41,7 @@ export interface SessionTable {
 }
 
 /** Tests a name without its unit and punctuation: `Start Time (ms)` is `starttime`. */
-const named = (pattern: string) => (name: string) =>
+export const named = (pattern: string) => (name: string) =>
   new RegExp(`^(${pattern})$`).test(
     wordsOf(name)
       .filter((word, at) => at === 0 || !parseUnit(word))
@@ -66,6 +66,8 @@ const NAMES = {
   ),
   duration: [named('(session)?(duration|length)')],
 };
+
+export const PARTICIPANT: NameTests = NAMES.participant;
 
 const COLUMNS = '`columns: { participant: …, up: …, down: … }`';
 
@@ -104,14 +106,20 @@ export function findSessions(table: Table, options: SessionOptions, notes: Notes
   return { header, sessions, hasDurations: duration >= 0 };
 }
 
-function splitHeader(table: Table, { header, columns = {} }: SessionOptions): Body {
-  const rows = withoutTitles(table.rows);
-  if (header === false) return { header: undefined, rows };
+/** The table below a header that names the participant and both ends of a session, or null. */
+export function findSessionHeader(table: Table, { columns = {} }: SessionOptions): Body | null {
   const has = (names: readonly string[], role: keyof typeof NAMES) => hasColumn(names, columns[role], NAMES[role]);
-  const known = findHeader(
+  return findHeader(
     table,
     (names) => has(names, 'participant') && has(names, 'up') && (has(names, 'down') || has(names, 'duration')),
   );
+}
+
+function splitHeader(table: Table, options: SessionOptions): Body {
+  const { header } = options;
+  const rows = withoutTitles(table.rows);
+  if (header === false) return { header: undefined, rows };
+  const known = findSessionHeader(table, options);
   if (known !== null) return known;
   if (header === true || table.hasRule) return belowHeader(rows, table);
   // Each session has a time, and each time begins with a digit.

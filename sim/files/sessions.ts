@@ -2,6 +2,7 @@
 import { groupBy } from '../base/collections.ts';
 import { counted } from '../base/format.ts';
 import { parseDuration } from '../scenario/language/quantities.ts';
+import type { TracedProcess } from '../scenario/plan.ts';
 import {
   type DateOrder,
   findDateOrder,
@@ -18,12 +19,13 @@ import { isMissing, NumberParser } from './numbers.ts';
 import type { SessionOptions } from './options.ts';
 import { Notes, type Row, refuse } from './reading.ts';
 import { findSessions, type SessionTable } from './session-columns.ts';
+import { type EventTable, findEvents, readEventKind } from './session-events.ts';
 import { parseTable, type Table } from './table.ts';
 import { findUnit, UNITS_US, type Unit } from './units.ts';
 
 export interface Sessions {
   /** In the order of their first lines. Arrivals and departures alternate. */
-  readonly participants: readonly { readonly name: string; readonly changesUs: readonly number[] }[];
+  readonly participants: readonly TracedProcess[];
   /** For the report: `6 participants with 10 sessions`. */
   readonly form: string;
   readonly warnings: readonly string[];
@@ -33,38 +35,29 @@ export interface Sessions {
 export function parseSessions(text: string, endUs: number, options: SessionOptions = {}): Sessions {
   const notes = new Notes();
   const table = parseTable(text, options, notes);
-  const found = findSessions(table, options, notes);
+  const events = findEvents(table, options);
+  const found = events === null ? findSessions(table, options, notes) : asInstants(events, notes);
   const times = new TimeCells(table, found, options);
-  const sessions = found.sessions.map((cells) => {
-    const { row, name, up, down } = cells;
+  const lines = found.sessions.map(({ row, name, up, down }): Session => {
     if ((row.cells[name] ?? '') === '') refuse({ row, cell: name, expected: 'the name of a participant' });
     const start = times.read(row, up);
     const isOpen = isMissing(row.cells[down] ?? '') || /^inf(inity)?$/i.test(row.cells[down]);
     const end = isOpen ? null : times.read(row, down, found.hasDurations ? start : undefined);
-    return { ...cells, start, end };
+    return { name: row.cells[name], start, end };
   });
   // Dates count from the first one.
-  const isDated = sessions[0]?.start.isDate ?? false;
-  const zeroUs = isDated ? sessions.reduce((least, { start }) => Math.min(least, start.us), sessions[0].start.us) : 0;
-  const toRunUs = ({ us, isDate }: Time, row: Row, cell: number) => {
-    const expected = `${isDated ? 'a date or a UNIX time' : 'a time since the start'}, as in line ${sessions[0].row.line}`;
+  const isDated = lines[0]?.start.isDate ?? false;
+  const zeroUs = isDated ? lines.reduce((least, { start }) => Math.min(least, start.us), lines[0].start.us) : 0;
+  const toRunUs = ({ us, isDate, row, cell }: TimeCell) => {
+    const expected = `${isDated ? 'a date or a UNIX time' : 'a time since the start'}, as in line ${lines[0].start.row.line}`;
     return isDate === isDated ? us - zeroUs : refuse({ row, cell, expected, setting: '`unit`' });
   };
-  const participants = Array.from(
-    groupBy(sessions, ({ row, name }) => row.cells[name]),
-    ([name, own]) => {
-      const changesUs: number[] = [];
-      for (const { row, up, down, start, end } of own.sort((a, b) => a.start.us - b.start.us)) {
-        const upUs = toRunUs(start, row, up);
-        const downUs = end === null ? Math.max(endUs, upUs + 1) : toRunUs(end, row, down);
-        if (upUs < (changesUs.at(-1) ?? 0))
-          refuse({ row, cell: up, expected: `a time after the last session of ${name}` });
-        if (downUs <= upUs) refuse({ row, cell: down, expected: 'a time after the start of the session' });
-        changesUs.push(upUs, downUs);
-      }
-      return { name, changesUs };
-    },
-  );
+  const byParticipant = Array.from(groupBy(lines, ({ name }) => name).values(), (own) => {
+    own.sort((a, b) => a.start.us - b.start.us);
+    return events === null ? own : pairEvents(own, events.event, zeroUs);
+  });
+  const participants = byParticipant.map((own) => listChanges(own, toRunUs, endUs));
+  const sessions = byParticipant.flat();
   warnOfSimilarNames(
     participants.map(({ name }) => name),
     notes,
@@ -79,6 +72,60 @@ export function parseSessions(text: string, endUs: number, options: SessionOptio
     form: notes.after(isDated ? `${summary}, counted from ${formatDate(zeroUs)} (UTC)` : summary),
   };
 }
+
+interface Session {
+  readonly name: string;
+  readonly start: TimeCell;
+  /** Null for an open session. */
+  readonly end: TimeCell | null;
+  readonly endsInCrash?: boolean;
+}
+
+/** Each event as a session without a length, so that its time is read in the same way. */
+function asInstants({ header, rows, name, time }: EventTable, notes: Notes): SessionTable {
+  notes.add('one event on each line');
+  if (header !== undefined) notes.add(`header in line ${header.line}`);
+  return { header, sessions: rows.map((row) => ({ row, name, up: time, down: time })), hasDurations: false };
+}
+
+/** Pairs each join of a participant with the next leave. One that leaves first was up from the start. */
+function pairEvents(instants: readonly Session[], cell: number, zeroUs: number): readonly Session[] {
+  const sessions: Session[] = [];
+  for (const { name, start: time } of instants) {
+    const kind = readEventKind(time.row, cell);
+    const last = sessions.at(-1);
+    if (last !== undefined && (kind === 'join') === (last.end === null)) {
+      const expected = last.end === null ? `a leave, because ${name} is up` : `a join, because ${name} is down`;
+      refuse({ row: time.row, cell, expected: `${expected} since line ${(last.end ?? last.start).row.line}` });
+    }
+    if (kind === 'join') sessions.push({ name, start: time, end: null });
+    else {
+      const start = sessions.pop()?.start ?? { ...time, us: zeroUs };
+      // The first date of a file is the start of the run, and may be that of a leave.
+      const end = time.us === zeroUs ? { ...time, us: zeroUs + 1 } : time;
+      sessions.push({ name, start, end, endsInCrash: kind === 'crash' });
+    }
+  }
+  return sessions;
+}
+
+/** @param sessions of one participant, in order. */
+function listChanges(sessions: readonly Session[], toRunUs: (time: TimeCell) => number, endUs: number): TracedProcess {
+  const [{ name }] = sessions;
+  const changesUs: number[] = [];
+  const crashes: number[] = [];
+  for (const { start, end, endsInCrash } of sessions) {
+    const upUs = toRunUs(start);
+    const downUs = end === null ? Math.max(endUs, upUs + 1) : toRunUs(end);
+    if (upUs < (changesUs.at(-1) ?? 0)) refuse({ ...start, expected: `a time after the last session of ${name}` });
+    if (downUs <= upUs) refuse({ ...end, expected: 'a time after the start of the session' });
+    changesUs.push(upUs, downUs);
+    if (endsInCrash) crashes.push(changesUs.length - 1);
+  }
+  return { name, changesUs, ...(crashes.length > 0 && { crashes }) };
+}
+
+type TimeCell = Time & { readonly row: Row; readonly cell: number };
 
 interface Time {
   readonly us: number;
@@ -116,12 +163,12 @@ class TimeCells {
   }
 
   /** @param after the time at which the duration in this cell begins. */
-  read(row: Row, cell: number, after?: Time): Time {
+  read(row: Row, cell: number, after?: Time): TimeCell {
     const time = this.readNumber(row, cell) ?? this.readText(row, cell);
     if (!Number.isSafeInteger(time.us))
       refuse({ row, cell, expected: 'a time before the year 2255', setting: '`unit`' });
     if (after !== undefined && time.isDate) refuse({ row, cell, expected: 'a duration', setting: '`unit`' });
-    return after === undefined ? time : { us: after.us + time.us, isDate: after.isDate };
+    return { row, cell, us: (after?.us ?? 0) + time.us, isDate: (after ?? time).isDate };
   }
 
   private readNumber(row: Row, cell: number): Time | null {

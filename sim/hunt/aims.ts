@@ -22,6 +22,7 @@ import {
   asRawMap,
   durationText,
   entriesOf,
+  hasRate,
   isRawMap,
   type RawMap,
   readDuration,
@@ -128,7 +129,7 @@ function drawSubject(kinds: readonly string[], random: Random): string | undefin
 function limitWait(entry: RawMap, { untilUs }: AimSettings): RawMap {
   const name = asRawMap(entry.crash).when === undefined ? MESSAGE_FAULTS.find((each) => each in entry) : 'crash';
   if (name === undefined || asRawMap(entry[name]).within !== undefined) return entry;
-  const key = entry.rate === undefined ? 'at' : 'until';
+  const key = hasRate(entry) ? 'until' : 'at';
   const latestUs = readDuration(entry[key]) ?? 0;
   const roomUs = (latestUs - (readDuration(entry.from) ?? 0)) / 2;
   const waitUs = Math.max(0, roundDown(Math.min(untilUs / 10, roomUs)));
@@ -160,6 +161,8 @@ function clusterCrashes(faults: readonly RawMap[], settings: AimSettings, random
 
 /** As many as a variation may have; for a rate, no more than its mean number, rounded up. */
 function maxCrashes(template: RawMap, atUs: number, untilUs: number): number {
+  // Regular crashes never come closer than their period.
+  if (template.every !== undefined) return 0;
   if (template.rate === undefined) return typeof template['up to'] === 'number' ? template['up to'] : 2;
   const [fromUs, endUs] = [readDuration(template.from) ?? 0, readDuration(template.until) ?? untilUs];
   const mean = ((parseRate(String(template.rate)) ?? 0) * (endUs - fromUs)) / SECOND;

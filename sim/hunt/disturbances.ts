@@ -1,11 +1,14 @@
 /** The faults and the churn of a variation: some are left out, the others moved and weakened. */
 import { mapValues, sumOf } from '../base/collections.ts';
+import { MILLISECOND } from '../base/time.ts';
 import type { Random } from '../random/random.ts';
 import { WHEN_KEYS } from '../scenario/language/actions.ts';
 import type { HuntSettings } from '../scenario/language/hunt.ts';
+import { parseAny, selectorText } from '../scenario/selector.ts';
 import {
   durationText,
   entriesOf,
+  hasRate,
   isRawMap,
   type RawMap,
   readDuration,
@@ -52,19 +55,30 @@ export function drawDisturbances(scenario: RawMap, base: FaultLimits, random: Ra
 
 /** A fault with a rate is left out if it cannot end in time. One with a time then begins at once. */
 export function canHappen(template: RawMap, { untilUs }: FaultLimits): boolean {
-  return (
-    template.rate === undefined || faultDurationUs(faultNameOf(template), template[faultNameOf(template)]) < untilUs
-  );
+  const name = faultNameOf(template);
+  const firstUs = template.every === undefined ? 0 : readFirstUs(template);
+  return !hasRate(template) || firstUs + faultDurationUs(name, template[name]) < untilUs;
+}
+
+const readFirstUs = ({ from, every }: RawMap) => readDuration(from ?? every) ?? 0;
+
+/** A regular fault keeps its period, and begins up to one period later. */
+function shiftPhase(entry: RawMap, random: Random): RawMap {
+  const firstUs = readFirstUs(entry);
+  const roomUs = Math.min(readDuration(entry.every) ?? 0, (readDuration(entry.until) ?? 0) - firstUs);
+  return { ...entry, from: durationText(firstUs + Math.floor(random.uniform(0, roomUs) / MILLISECOND) * MILLISECOND) };
 }
 
 function drawFaults(template: RawMap, base: FaultLimits, random: Random): readonly RawMap[] {
   const { untilUs } = base;
   const name = faultNameOf(template);
   const value = template[name];
-  if (template.rate !== undefined) {
+  if (hasRate(template)) {
     const scaled = scaleRates(template, ['rate'], random.pick([0.3, 0.6, 1]));
     const until = clampTime(template.until, Math.max(0, untilUs - faultDurationUs(name, value)));
-    return canHappen(template, base) ? [{ ...withKey(scaled, UP_TO, undefined), until }] : [];
+    if (!canHappen(template, base)) return [];
+    const entry = { ...withKey(scaled, UP_TO, undefined), until };
+    return [template.every === undefined ? entry : shiftPhase(entry, random)];
   }
   const upTo = typeof template[UP_TO] === 'number' ? template[UP_TO] : 2;
   const faults = Array.from({ length: 1 + random.int(upTo) }, () => {
@@ -115,11 +129,11 @@ function weakenField(key: string, value: unknown, random: Random): unknown {
 
 const STRENGTHS = [0.05, 0.2, 0.5, 1];
 
-/** `any 3` becomes `any 1`, `any 2` or `any 3`. Other selectors stay. */
+/** `any 3` becomes `any 1`, `any 2` or `any 3`, and a share may shrink. Other selectors stay. */
 function weakenSelector(selector: unknown, random: Random): unknown {
-  if (typeof selector !== 'string') return selector;
-  const many = /^any (\d+)$/.exec(selector);
-  return many === null ? selector : `any ${1 + random.int(Number(many[1]))}`;
+  const term = parseAny(selector);
+  if (term === null || selector === 'any' || term.count < 1) return selector;
+  return selectorText([{ ...term, count: Math.min(term.count, 1 + random.int(Math.ceil(term.count))) }]);
 }
 
 function drawChurn(entry: RawMap, { untilUs }: FaultLimits, random: Random): RawMap {

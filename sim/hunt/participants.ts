@@ -2,6 +2,7 @@
 
 import { leavesOf } from '../base/collections.ts';
 import type { Random } from '../random/random.ts';
+import { nameIn } from '../scenario/selector.ts';
 import { asRawMap, isRawMap, type RawMap } from '../scenario/syntax/raw.ts';
 
 /**
@@ -41,5 +42,5 @@ function highestNamedMember(group: string, words: ReadonlySet<string>): number {
 }
 
 function leafTexts(value: unknown): readonly string[] {
-  return leavesOf(value).map(String);
+  return leavesOf(value).map(nameIn);
 }

@@ -135,7 +135,10 @@ function aimSettings(scenario: RawMap, settings: HuntSettings, system: System, u
   return {
     allowed: AIMS.filter((each) => (aim === 'all' || aim.includes(each)) && hasTargets(each)),
     messages: Object.keys(system.messages ?? {}),
-    selectors: Object.keys(system.selectors ?? {}),
+    selectors:
+      system.isBuiltIn && !isCorrected(atVersion(scenario.version), 'huntsAimAtPrimary')
+        ? []
+        : Object.keys(system.selectors ?? {}),
     crashes: faults.filter(({ crash }) => crash !== undefined),
     untilUs,
     lateUs: settings.late ?? defaultLateUs(untilUs),

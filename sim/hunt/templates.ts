@@ -3,7 +3,7 @@
 import { type Problem, Problems } from '../scenario/errors/problem.ts';
 import { type LoadOptions, loadRawScenario } from '../scenario/load.ts';
 import { withOverrides } from '../scenario/syntax/overrides.ts';
-import { type RawMap, withKey } from '../scenario/syntax/raw.ts';
+import { hasRate, type RawMap, withKey } from '../scenario/syntax/raw.ts';
 import { treeFromYaml } from '../scenario/syntax/yaml.ts';
 import type { HuntBase } from './swarm.ts';
 
@@ -14,9 +14,7 @@ export function validateFaultTemplates(
   { file, systems, overrides = [] }: LoadOptions,
 ): readonly Problem[] {
   const { faults = [], nodes } = settings;
-  const timed = faults.map(
-    ({ 'up to': _, ...fault }): RawMap => (fault.rate === undefined ? { at: 0, ...fault } : fault),
-  );
+  const timed = faults.map(({ 'up to': _, ...fault }): RawMap => (hasRate(fault) ? fault : { at: 0, ...fault }));
   const largest = nodes === undefined ? scenario : withKey(scenario, 'nodes', nodes[1]);
   const loaded = timed.length === 0 ? null : loadRawScenario(withKey(largest, 'faults', timed), { file, systems });
   const problems = new Problems(file);

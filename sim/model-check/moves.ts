@@ -68,8 +68,7 @@ export function enabledMoves(at: ModelState, model: Model): readonly Move[] {
   }
   const world = new ModelWorld(at, model.plan, model.nowUs);
   for (const act of left.actions)
-    for (const on of listTargets(model.actions[act].action, world, model.plan.system))
-      moves.push({ kind: 'act', act, on });
+    for (const on of listTargets(model.actions[act].action, world, model.plan)) moves.push({ kind: 'act', act, on });
   messages.forEach((each, message) => {
     if (left.losses > 0 && canBeLost(each, at, model)) moves.push({ kind: 'lose', message });
     if (left.duplicates > 0 && canBeDuplicated(each, at, model)) moves.push({ kind: 'duplicate', message });

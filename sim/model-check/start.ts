@@ -1,5 +1,6 @@
 /** Makes the first states of a search from a scenario: its state at time 0, or at a later time. */
 
+import { indices, sumOf } from '../base/collections.ts';
 import { formatDuration } from '../base/time.ts';
 import { propertiesOf } from '../contract/progress.ts';
 import { checkProperty } from '../contract/violation.ts';
@@ -9,7 +10,8 @@ import type { Random } from '../random/random.ts';
 import { Streams } from '../random/streams.ts';
 import { actionLabel } from '../scenario/label.ts';
 import { MAX_JOINS } from '../scenario/language/bounds.ts';
-import type { Plan } from '../scenario/plan.ts';
+import type { Action, Plan } from '../scenario/plan.ts';
+import type { AnyTerm } from '../scenario/selector.ts';
 import { CheckError } from './check-error.ts';
 import { enumerateChoices, type Outcomes } from './choices.ts';
 import { KnownSteps } from './known-steps.ts';
@@ -67,7 +69,7 @@ export const EXPLORED = [
 function collectActions(plan: Plan, afterUs: number): readonly ModelAction[] {
   if (plan.churn.length > 0 || plan.faultRates.length > 0 || plan.workload.length > 0) {
     throw new CheckError(
-      'churn, workload and rates cannot be explored: write each fault and operation in faults and script instead',
+      'churn, workload, rates and `every` cannot be explored: write each fault and operation in faults and script instead',
     );
   }
   return plan.actions
@@ -77,28 +79,27 @@ function collectActions(plan: Plan, afterUs: number): readonly ModelAction[] {
         throw new CheckError(`"${label}" cannot be explored; these can: ${EXPLORED.join(', ')} and steps`);
       if ('moment' in action)
         throw new CheckError(`"${label}" cannot be explored: without \`when\`, the crash is tried between all steps`);
-      const many = multiplicity(action);
+      const parts = splitAction(action);
+      const many = sumOf(parts, ({ times }) => times);
       if (many > MAX_JOINS)
         throw new CheckError(`"${label}" cannot be explored: at most ${MAX_JOINS} processes are possible`);
-      return Array.from(
-        { length: many },
-        (): ModelAction => ({ ...(many === 1 ? { label, action } : singleAction(action)), place }),
+      if (many <= 1) return [{ label, action, place }];
+      return parts.flatMap(({ single, times }) =>
+        indices(times).map(() => ({ label: actionLabel(single), action: single, place })),
       );
     });
 }
 
-/** Two joins are two separate actions, and so are two crashes of `any 2`. */
-function multiplicity(action: ModelAction['action']): number {
-  if (action.kind === 'join') return action.count;
-  const who = 'who' in action ? action.who : [];
-  if (who.some(({ kind }) => kind !== 'any')) return 1;
-  return who.reduce((sum, term) => sum + (term.kind === 'any' ? term.count : 0), 0) || 1;
-}
-
-function singleAction(action: ModelAction['action']): Omit<ModelAction, 'place'> {
-  const one =
-    action.kind === 'join' ? { ...action, count: 1 } : { ...action, who: [{ kind: 'any' as const, count: 1 }] };
-  return { action: one as ModelAction['action'], label: actionLabel(one as ModelAction['action']) };
+/**
+ * Two joins are two separate actions, and so are two crashes of `any 2`. A share stays one action,
+ * because its number depends on the state. @returns nothing for an action that stays whole.
+ */
+function splitAction(action: Action): readonly { readonly single: Action; readonly times: number }[] {
+  if (action.kind === 'join') return [{ single: { ...action, count: 1 }, times: action.count }];
+  if (!('who' in action)) return [];
+  const { who } = action;
+  if (!who.every((term): term is AnyTerm => term.kind === 'any' && !term.isPercent)) return [];
+  return who.map((term) => ({ single: { ...action, who: [{ ...term, count: 1 }] }, times: term.count }));
 }
 
 const EMPTY_STATE: Omit<ModelState, 'left'> = {

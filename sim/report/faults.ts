@@ -12,6 +12,8 @@ export interface FaultReport {
   readonly isFault: boolean;
   /** Whether it happened at random times, by a rate, and not at a fixed one. */
   readonly isRandom: boolean;
+  /** The period of a fault with `every`. */
+  readonly everyUs?: number;
   readonly struck: number;
   /** The number of processes, hosts or messages that it changed, or operations that it began. */
   readonly changed: number;
@@ -22,15 +24,26 @@ export interface FaultReport {
 export function faultsReport(simulation: Simulation): readonly FaultReport[] {
   return simulation.faults.map((tally, index) => {
     const { label, line, isFault, struck, changed } = tally;
-    const isRandom = rateAt(simulation.plan, index) !== undefined;
+    const rate = rateAt(simulation.plan, index);
+    const isRandom = rate !== undefined && rate.everyUs === undefined;
     const nothingBecause = changed > 0 ? null : explainNoChange(tally, index, simulation);
-    return { label, line, isFault, isRandom, struck, changed, nothingBecause };
+    return {
+      label,
+      line,
+      isFault,
+      isRandom,
+      ...(rate?.everyUs && { everyUs: rate.everyUs }),
+      struck,
+      changed,
+      nothingBecause,
+    };
   });
 }
 
 function explainNoChange(tally: FaultTally, index: number, { plan, nowUs, finished }: Simulation): string {
   if (tally.struck > 0) return tally.why ?? 'it changed nothing';
   const rate = rateAt(plan, index);
+  if (rate?.everyUs !== undefined) return `it was first due at ${formatDuration(rate.fromUs)}, after the end`;
   if (rate !== undefined) return `with a rate of ${formatNumber(rate.perSecond)}/s, it never happened in this run`;
   // A manual injection fires at once, so this is an action of the plan.
   const timed = plan.actions[index];

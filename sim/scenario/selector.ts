@@ -4,21 +4,32 @@
 export type Selector = readonly SelectorTerm[];
 
 export type SelectorTerm =
-  /**
-   * A process or a host of that name, or all processes of that role or of the system's selector, or
-   * (if it is all digits) the process with that address, in this order.
-   */
-  | { readonly kind: 'name'; readonly name: string }
-  /** Addresses from … to, inclusive. */
-  | { readonly kind: 'range'; readonly from: number; readonly to: number }
+  | NamedTerm
+  | AnyTerm
   | { readonly kind: 'all' }
   /** All processes that are not in the other sides: `partition: { between: [ '0-9', rest ] }`. */
   | { readonly kind: 'rest' }
-  /**
-   * That many live processes, chosen at random when the fault happens. Issuers, links, regions and
-   * supervision choose them once, at the start of the run.
-   */
-  | { readonly kind: 'any'; readonly count: number };
+  /** Only in the engine: what an `any` has drawn. */
+  | { readonly kind: 'drawn'; readonly addresses: ReadonlySet<number> };
+
+type NamedTerm =
+  /** The first of: a process, a host, an address, a selector of the system, a role, a group, a region. */
+  | { readonly kind: 'name'; readonly name: string }
+  /** Addresses from … to, inclusive. */
+  | { readonly kind: 'range'; readonly from: number; readonly to: number };
+
+/**
+ * Live processes, chosen at random when the fault happens. Issuers, the network, churn and
+ * supervision choose them once, at the start of the run.
+ */
+export interface AnyTerm {
+  readonly kind: 'any';
+  /** A number of processes, or with `isPercent` a percentage of the candidates. */
+  readonly count: number;
+  readonly isPercent?: true;
+  /** The candidates. Default: all. */
+  readonly of?: NamedTerm;
+}
 
 export const ALL: Selector = [{ kind: 'all' }];
 
@@ -26,11 +37,48 @@ export function hasRest(selector: Selector): boolean {
   return selector.some((term) => term.kind === 'rest');
 }
 
-/** For a text that asks for a share of the processes, or for random ones of a role. */
-export function selectorHint(text: string): string | null {
-  return /^(?:any|one|some|\d+) .*[a-z]|^(?:random|half)|%/.test(text)
-    ? 'no selector takes a percentage, or random processes of one role; write "any 3" for three of all live processes, or list their names'
-    : null;
+const NAME = /^(?!(?:all|any|rest) )[\p{L}\p{N}_][\p{L}\p{M}\p{N}_.:-]*(?: [\p{L}\p{M}\p{N}_.:-]+)*$/u;
+const ANY = /^any(?: +(?:(\d{1,9})|(\d{1,3}(?:\.\d{1,6})?) ?%))?(?: +of +(?!any )(\S.*))?$/;
+
+/** Parses one term of a selector, or returns null. A number may be the name of a process. */
+export function parseSelectorTerm(text: string): SelectorTerm | null {
+  if (text === 'all' || text === 'rest') return { kind: text };
+  const range = /^(\d{1,9}) *- *(\d{1,9})$/.exec(text);
+  if (range !== null) {
+    const [from, to] = [Number(range[1]), Number(range[2])];
+    return from <= to ? { kind: 'range', from, to } : null;
+  }
+  return parseAny(text) ?? (NAME.test(text) ? { kind: 'name', name: text } : null);
+}
+
+/** `any`, `any 3`, `any 30%`, `any 2 of superpeer`; null for every other value. */
+export function parseAny(value: unknown): AnyTerm | null {
+  const parts = typeof value === 'string' ? ANY.exec(value) : null;
+  if (parts === null) return null;
+  const [, count = '1', percent, pool = 'all'] = parts;
+  if (count === '0' || Number(percent) > 100) return null;
+  const term: AnyTerm = { kind: 'any', count: Number(percent ?? count), ...(percent && { isPercent: true }) };
+  const of = parseSelectorTerm(pool);
+  if (of?.kind === 'all') return term;
+  return of?.kind === 'name' || of?.kind === 'range' ? { ...term, of } : null;
+}
+
+const AMOUNTS: Readonly<Record<string, string>> = { one: '1', two: '2', three: '3', half: '50%' };
+const NEARLY_ANY =
+  /^(?:(?:any|some|random) )*(?:([\d.]+ ?%?|one|two|three|half)(?: |$))?(?:(?:random|of|in|from|the) )*(.*)$/;
+
+/**
+ * For a text that asks for random processes in other words, such as `30% of the peers`.
+ * @param findPool the name that a word means; null if it means none.
+ */
+export function selectorHint(text: string, findPool = (word: string): string | null => word): string | null {
+  if (!/^(?:any|one|two|three|some) |^\d+ .*[a-z]|^(?:random|half)|%/.test(text)) return null;
+  const [, amount = '1', word = ''] = NEARLY_ANY.exec(text) ?? [];
+  const pool = /^(?:nodes?|process(?:es)?|random|)$/.test(word) ? 'all' : findPool(word);
+  const meant = pool === null ? null : parseAny(`any ${AMOUNTS[amount] ?? amount} of ${pool}`);
+  return meant === null
+    ? 'write "any 3", "any 30%" (at most 100%), or "any 2 of NAME" with one role, group, region, host or range'
+    : `did you mean "${termText(meant)}"?`;
 }
 
 /** `0-9, n12, any 3`. */
@@ -50,8 +98,14 @@ function termText(term: SelectorTerm): string {
     case 'range':
       return `${term.from}-${term.to}`;
     case 'any':
-      return `any ${term.count}`;
+      return `any ${term.count}${term.isPercent ? '%' : ''}${term.of ? ` of ${termText(term.of)}` : ''}`;
     default:
       return term.kind;
   }
+}
+
+/** The name in a value of a scenario: `riders` for both `riders` and `any 2 of riders`. */
+export function nameIn(value: unknown): string {
+  const pool = parseAny(value)?.of;
+  return pool === undefined ? String(value) : termText(pool);
 }

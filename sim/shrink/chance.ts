@@ -5,7 +5,7 @@ import type { Plan } from '../scenario/plan.ts';
 import { asRawMap, entriesOf, hasRate, isDistribution, isRawMap, type RawMap } from '../scenario/syntax/raw.ts';
 import { findDrawingOperations } from './materialize.ts';
 import { hasRandom, hasRandomPackets } from './packets.ts';
-import { listRandomTargets } from './targets.ts';
+import { hasRandomTarget, listRandomTargets } from './targets.ts';
 
 /** The number of rates and probabilities, which do not say when something happens. */
 export function countRates(scenario: RawMap): number {
@@ -25,7 +25,8 @@ export function describeChance(scenario: RawMap, plan: Plan): readonly string[] 
   const kindOf = (entry: RawMap) => Object.keys(entry).find((key) => !TIMING_KEYS.includes(key));
   const texts = [
     ...entriesOf(scenario, 'churn').map(() => 'churn'),
-    ...listFaultRates(scenario).map((entry) => `the rate of ${kindOf(entry)}`),
+    ...listFaultRates(scenario).map((entry) => entry.rate !== undefined && `the rate of ${kindOf(entry)}`),
+    ...listFaultRates(scenario).map((entry) => hasRandomTarget(asSingle(entry)) && `the target of ${kindOf(entry)}`),
     ...plan.workload.map(({ operation }) => `the workload of ${operation}`),
     ...listRandomTargets(scenario).map((entry) => `the target of ${kindOf(entry)}`),
     ...findDrawingOperations(plan).map((name) => `the values that ${name} draws and does not get as arguments`),
@@ -37,4 +38,7 @@ export function describeChance(scenario: RawMap, plan: Plan): readonly string[] 
   return [...new Set(texts.filter((text) => text !== false))];
 }
 
-const TIMING_KEYS = ['at', 'rate', 'from', 'until'];
+/** A fault with `every`, as one with a time. */
+const asSingle = ({ every, from: _from, until: _until, ...action }: RawMap): RawMap => ({ at: every, ...action });
+
+const TIMING_KEYS = ['at', 'rate', 'every', 'from', 'until'];

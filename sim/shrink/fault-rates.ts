@@ -1,4 +1,4 @@
-/** Replaces faults that have a `rate:` with the single faults that a run drew. */
+/** Replaces faults that have a `rate` or `every` with the single faults that a run drew. */
 
 import type { System } from '../contract/system.ts';
 import { RecordedDraws } from '../engine/recorded-draws.ts';

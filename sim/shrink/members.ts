@@ -4,6 +4,7 @@ import { leavesOf } from '../base/collections.ts';
 import { SetupError, type System } from '../contract/system.ts';
 import { planFromRaw, ScenarioError } from '../hunt/run.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
+import { nameIn } from '../scenario/selector.ts';
 import { entriesOf, isRawMap, type RawMap, withEntries, withKey, withKeys } from '../scenario/syntax/raw.ts';
 import type { FailingScenario } from './candidate.ts';
 import {
@@ -113,5 +114,5 @@ export function withoutMembers(scenario: RawMap, gone: ReadonlySet<string>): Raw
 
 /** Whether an entry names one of the removed members. */
 function isAbout({ at: _, ...rest }: RawMap, gone: ReadonlySet<string>): boolean {
-  return leavesOf(rest).some((value) => gone.has(String(value)));
+  return leavesOf(rest).some((value) => gone.has(nameIn(value)));
 }

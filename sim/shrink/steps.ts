@@ -13,6 +13,7 @@ import { planFromRaw } from '../hunt/run.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
 import { parseRate } from '../scenario/language/quantities.ts';
 import { loadRawScenario } from '../scenario/load.ts';
+import { parseAny, selectorText } from '../scenario/selector.ts';
 import {
   asRawMap,
   durationText,
@@ -243,8 +244,7 @@ function* weakenings(entry: RawMap): Generator<RawMap> {
     // Under other keys, a number is a name or an address.
     if (key === 'join' && typeof value === 'number')
       for (const fewer of smallerThan(value, 1)) yield { ...entry, [key]: fewer };
-    const many = typeof value === 'string' ? /^any (\d+)$/.exec(value) : null;
-    if (many !== null) for (const fewer of smallerThan(Number(many[1]), 1)) yield { ...entry, [key]: `any ${fewer}` };
+    for (const fewer of smallerDraws(value)) yield { ...entry, [key]: fewer };
     if (!isRawMap(value)) continue;
     const keys = Object.keys(value);
     if (keys.every((part) => part === 'nodes')) yield { ...entry, [key]: value.nodes };
@@ -267,6 +267,13 @@ function* weakenings(entry: RawMap): Generator<RawMap> {
         for (const inner of weakenings({ nodes: value.nodes })) yield { ...entry, [key]: { ...value, ...inner } };
     }
   }
+}
+
+/** `any 3 of peer` with a smaller number, or `any 30%` with a smaller share. */
+function* smallerDraws(value: unknown): Generator<string> {
+  const term = parseAny(value);
+  if (term === null) return;
+  for (const count of smallerThan(Math.ceil(term.count), 1)) yield selectorText([{ ...term, count }]);
 }
 
 /** A crash without its aim: when it is forced, and when it is armed. */

@@ -12,12 +12,12 @@ import { type HasTime, runWithin } from '../hunt/time-limit.ts';
 import { toScriptEntry } from '../scenario/label.ts';
 import type { AddressSet } from '../scenario/names/address-set.ts';
 import type { Action, Selector } from '../scenario/plan.ts';
-import { selectorEntry } from '../scenario/selector.ts';
+import { parseAny, selectorEntry } from '../scenario/selector.ts';
 import { asRawMap, entriesOf, type RawMap, readDuration, withEntries } from '../scenario/syntax/raw.ts';
 import { type StepReader, StepRecorder } from '../steps/recorder.ts';
 import type { FailingScenario } from './candidate.ts';
 
-const isAny = (value: unknown) => typeof value === 'string' && /(^|,\s*)any( \d+)?\s*(,|$)/.test(value);
+const isAny = (value: unknown) => parseAny(value) !== null;
 
 /** Whether an entry of `faults` or `script` chooses a process at random. An operation does so by default. */
 export function hasRandomTarget({ at, ...action }: RawMap): boolean {

@@ -36,7 +36,8 @@ function makeLookup(args: Arguments, draw: Draw): Operation {
   if (args.expect !== undefined && !draw.world.config.keepsPaths)
     throw new SetupError('lookup: `expect` compares the route, so it needs `paths: true`');
   const { idBits, ringSize } = draw.world.config;
-  const { name, items } = args as { name?: string; items?: number };
+  // Popular keys must not be adjacent, or one peer would own them all.
+  const { name, items = draw.isRanked ? ringSize : undefined } = args as { name?: string; items?: number };
   const key = givenKey(args, draw);
   if (key !== undefined) return { kind: 'lookup', key: checkKey('lookup', key, ringSize) };
   if (name !== undefined) return { kind: 'lookup', key: hashToIdentifier(name, idBits), name };
@@ -114,7 +115,7 @@ export const OPERATIONS: Readonly<Record<string, ChordOperation>> = {
         .min(1)
         .optional()
         .describe(
-          'Draws one of this many names by the workload’s `keys` (use it with Zipf: adjacent keys would all have the same owner).',
+          'Draws one of this many names by the workload’s `keys`. Default with Zipf: as many as there are identifiers.',
         ),
       expect: zIdentifiers.describe('The expected route: identifiers from the initiator to the owner.'),
     }),

@@ -9,6 +9,7 @@ import type { ActionDetail } from '../../scenario/label.ts';
 import { contains } from '../../scenario/names/address-set.ts';
 import { ACTION_END, FORCE } from '../event-kind.ts';
 import { EnginePart, type SnapshotOf } from '../part.ts';
+import { matchesState } from '../processes/matching.ts';
 
 /** An aim with the index of its fault's tally, and the last time at which it may fire. */
 type Armed<Aim> = Aim & { readonly fault: number; readonly untilUs: number };
@@ -84,9 +85,9 @@ export class AimedFaults<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** The system's selectors that select the process now, if a crash waits for them to change. */
   selectorsOf(address: Address): readonly string[] {
-    const { members, processes } = this.engine;
+    const { members, processes, plan } = this.engine;
     if (!this.crashes.some((each) => each.address === address && each.moment.point === 'became')) return [];
-    return Object.keys(members.selectors).filter((name) => members.isOneOf(processes[address], name));
+    return Object.keys(plan.system.selectors ?? {}).filter((name) => matchesState(processes[address], name, members));
   }
 
   /** @param selectedBefore what `selectorsOf` returned before the step. */

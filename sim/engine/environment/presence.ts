@@ -2,7 +2,7 @@
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import { SetupError } from '../../contract/system.ts';
 import { meanUs, residualUs } from '../../random/equilibrium.ts';
-import type { ChurnPlan, SessionsPlan } from '../../scenario/plan.ts';
+import type { ChurnPlan, SessionsPlan, TracedProcess } from '../../scenario/plan.ts';
 import type { Engine } from '../engine.ts';
 import type { ProcessRecord } from '../processes/process-record.ts';
 
@@ -23,8 +23,8 @@ export function drawAbsentInEquilibrium<P extends ProtocolTypes>(
   return new Map(away.slice(0, max).map(({ address }) => [address, residualUs(downtime, streams.churn)]));
 }
 
-/** The times of arrivals and departures, alternating, by address. */
-export type SessionChanges = ReadonlyMap<Address, readonly number[]>;
+/** The participants of a trace, by address. */
+export type SessionChanges = ReadonlyMap<Address, TracedProcess>;
 
 /**
  * Maps the participants of a session trace to processes: by name if the trace has their names,
@@ -32,7 +32,7 @@ export type SessionChanges = ReadonlyMap<Address, readonly number[]>;
  * @throws SetupError if only some of its names are those of processes.
  */
 export function resolveSessionTrace<P extends ProtocolTypes>(
-  { trace, place }: ChurnPlan,
+  { who, trace, place }: ChurnPlan,
   members: readonly ProcessRecord<P>[],
   engine: Engine<P>,
 ): SessionChanges {
@@ -40,12 +40,14 @@ export function resolveSessionTrace<P extends ProtocolTypes>(
   const { file, processes } = trace;
   const unknown = processes.filter(({ name }) => engine.members.named(name) === undefined);
   if (unknown.length === processes.length) {
-    return new Map(members.slice(0, processes.length).map(({ address }, i) => [address, processes[i].changesUs]));
+    return new Map(members.slice(0, processes.length).map(({ address }, i) => [address, processes[i]]));
   }
   if (unknown.length > 0) {
     const error = new SetupError(`${file} names processes of this run, but also "${unknown[0].name}", which is none`);
     error.place = place;
     throw error;
   }
-  return new Map(processes.map(({ name, changesUs }) => [engine.members.named(name)?.address ?? -1, changesUs]));
+  const selected = new Set(members.map(({ name }) => name));
+  const traced = processes.filter(({ name }) => who === undefined || selected.has(name));
+  return new Map(traced.map((each) => [engine.members.named(each.name)?.address ?? -1, each]));
 }

@@ -1,14 +1,15 @@
 import type { Machine } from '../../contract/machine.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
-import type { ProcessSpec, Selectors } from '../../contract/system.ts';
-import type { ProcessView } from '../../contract/world.ts';
+import type { ProcessSpec } from '../../contract/system.ts';
 import { unusedName } from '../../scenario/names/unused-name.ts';
-import { ContractViolationError, callSystem } from '../contract-violation.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { ContractViolationError } from '../contract-violation.ts';
 import type { SnapshotOf } from '../part.ts';
+import type { Population } from './matching.ts';
 import { Host, ProcessRecord, ProcessTable } from './process-record.ts';
 
 /** All processes, past and present, and their hosts. */
-export class Members<P extends ProtocolTypes = ProtocolTypes> {
+export class Members<P extends ProtocolTypes = ProtocolTypes> implements Population {
   readonly processes: ProcessRecord<P>[] = [];
   readonly table = new ProcessTable<P>();
   readonly hosts = new Map<string, Host>();
@@ -22,9 +23,11 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
   private skewed = false;
   /** The total up time of processes that have ended. */
   private endedUpUs = 0;
+  /** See `originOf`. A record's entry never changes, so checkpoints need no copy. */
+  private readonly origins = new WeakMap<ProcessRecord<P>, ProcessRecord<P>>();
 
-  /** Those of the system. */
-  selectors: Selectors<P> = {};
+  plan!: Plan;
+  placement: Population['placement'] = null;
   /** The roles that faults do not touch; see `Role.isExternal`. */
   externalRoles: readonly string[] = [];
 
@@ -32,13 +35,17 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
     return this.externalRoles.length > 0 && this.externalRoles.includes(this.processes[address].role);
   }
 
-  /**
-   * Whether the process has this role, or is live and chosen by the system's selector of this name.
-   */
-  isOneOf(process: ProcessView<P>, name: string): boolean {
-    if (!Object.hasOwn(this.selectors, name)) return process.role === name;
-    const selects = this.selectors[name];
-    return this.processes[process.address].live && callSystem(`the selector ${name}`, () => selects(process));
+  isLive(address: Address): boolean {
+    return this.processes[address].live;
+  }
+
+  originOf(address: Address): ProcessRecord<P> {
+    return this.origins.get(this.processes[address]) ?? this.processes[address];
+  }
+
+  /** The newcomer takes the other's place in groups, regions and draws. */
+  recordReplacement(newcomer: ProcessRecord<P>, replaced: ProcessRecord<P>): void {
+    this.origins.set(newcomer, this.originOf(replaced.address));
   }
 
   /** Creates a process without starting it. */
@@ -135,6 +142,7 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> {
       live: this.live.slice(),
       selfExited: this.selfExited.slice(),
       endedUpUs: this.endedUpUs,
+      placement: this.placement,
     };
   }
 

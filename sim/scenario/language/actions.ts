@@ -6,7 +6,7 @@ import { expecting } from '../errors/expectation.ts';
 import { MAX_GROUP, MAX_JOINS } from './bounds.ts';
 import { zNodes } from './selectors.ts';
 import { expectingKind, withoutClashes } from './shapes.ts';
-import { settings, zDuration, zRate } from './units.ts';
+import { settings, zDuration, zPeriod, zRate } from './units.ts';
 
 const scale = z
   .record(z.string(), z.int().min(0).max(MAX_GROUP))
@@ -77,8 +77,11 @@ const whenShape = {
 
 const rateShape = {
   rate: zRate.optional().describe('At random times (Poisson) with this rate, in place of `at`.'),
-  from: zDuration.optional().describe('When the rate begins; default: the start of the run.'),
-  until: zDuration.optional().describe('When the rate ends; default: the end of the run.'),
+  every: zPeriod
+    .optional()
+    .describe('Regularly with this period, in place of `at`: first at `from`, or after one period.'),
+  from: zDuration.optional().describe('When `rate` or `every` begins; default: the start of the run.'),
+  until: zDuration.optional().describe('When `rate` or `every` ends; default: the end of the run.'),
 };
 
 /** The keys of an entry that set the time, not the action. */

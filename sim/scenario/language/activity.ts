@@ -5,7 +5,7 @@ import { sessionOptions } from '../../files/options.ts';
 import { expecting } from '../errors/expectation.ts';
 import { zNodes } from './selectors.ts';
 import { oneOrMore, withoutClashes } from './shapes.ts';
-import { settings, zDistribution, zDuration, zPeriod, zProbability, zRate } from './units.ts';
+import { settings, zDistribution, zDuration, zPeriod, zProbability, zRate, zSelector } from './units.ts';
 
 const from = zDuration.optional().meta({ id: 'from', description: 'Start; default: the start of the run.' });
 const until = zDuration.optional().meta({ id: 'until', description: 'End; default: the end of the run.' });
@@ -38,6 +38,11 @@ const trace = z
   .transform((given) => (typeof given === 'string' ? { file: given, crashes: 0 } : given));
 
 const churnEntry = settings({
+  nodes: zSelector
+    .optional()
+    .describe(
+      'The processes that this entry applies to; `rest` is those of no other entry. Default: all ordinary ones.',
+    ),
   joins: zRate.prefault(0).describe('Rate of joins, for all processes together.'),
   leaves: zRate.prefault(0).describe('Rate of leaves, for all processes together.'),
   crashes: zRate.prefault(0).describe('Rate of crashes without restart, for all processes together.'),
@@ -47,11 +52,11 @@ const churnEntry = settings({
   trace: trace
     .optional()
     .describe(
-      'A churn trace: a file with one session per line (participant, up, down). The path is relative to the scenario.',
+      'A churn trace: a file with one session per line (participant, up, down), or one join or leave. The path is relative to the scenario.',
     ),
   from,
   until,
-  keep: z.int().min(0).default(1).describe('Leaves and crashes stop at this number of live processes.'),
+  keep: z.int().min(0).default(1).describe('Leaves and crashes stop at this number of live processes of this entry.'),
   guard: z.boolean().default(false).describe('Never stop a process if the protocol assumes that it cannot fail now.'),
 }).meta({ id: 'churn' });
 

@@ -16,6 +16,7 @@ import type { Distribution } from '../../random/distributions.ts';
 import { expectation, expecting, refuse } from '../errors/expectation.ts';
 import { didYouMean } from '../errors/problem.ts';
 import type { Selector, SelectorTerm } from '../selector.ts';
+import { parseSelectorTerm } from '../selector.ts';
 import * as quantity from './quantities.ts';
 import { range } from './shapes.ts';
 
@@ -238,8 +239,7 @@ function distributionFrom(kinds: z.output<typeof distributionObject>): Distribut
 
 /** The valid selectors, for messages. */
 export const SELECTOR_EXPECTED =
-  "the name of a process, host or role, an address (7), a range ('0-9'), all, rest, any or any 3, or a list of these";
-const NAME = /^(?!(?:all|any|rest) )[\p{L}\p{N}_][\p{L}\p{M}\p{N}_.:-]*(?: [\p{L}\p{M}\p{N}_.:-]+)*$/u;
+  "the name of a process, host, role, group or region, an address (7), a range ('0-9'), all, rest, any 3, any 30%, any 2 of NAME, or a list of these";
 
 /** The valid names, for messages. */
 export const NAME_EXPECTED =
@@ -254,19 +254,6 @@ const selectorTerm = z
   .union([z.string(), z.int().min(0)], expecting(SELECTOR_EXPECTED))
   .transform((value, ctx): SelectorTerm => parseSelectorTerm(String(value)) ?? refuse(ctx, SELECTOR_EXPECTED));
 
-/** Parses one term of a selector, or returns null. A number may be the name of a process. */
-export function parseSelectorTerm(text: string): SelectorTerm | null {
-  if (text === 'all' || text === 'rest') return { kind: text };
-  const any = /^any(?: +(\d{1,9}))?$/.exec(text);
-  if (any !== null) return any[1] === '0' ? null : { kind: 'any', count: Number(any[1] ?? 1) };
-  const range = /^(\d{1,9}) *- *(\d{1,9})$/.exec(text);
-  if (range !== null) {
-    const [from, to] = [Number(range[1]), Number(range[2])];
-    return from <= to ? { kind: 'range', from, to } : null;
-  }
-  return NAME.test(text) ? { kind: 'name', name: text } : null;
-}
-
 /** A selector: one term, or a list of terms for their union. */
 export const zSelector = z
   .union(
@@ -277,7 +264,7 @@ export const zSelector = z
   .meta({
     id: 'selector',
     description: `Processes: ${SELECTOR_EXPECTED}.`,
-    examples: ['n1', 7, '0-9', 'all', 'rest', 'any 3', ['n1', '4-6']],
+    examples: ['n1', 7, '0-9', 'all', 'rest', 'any 3', 'any 30%', 'any 2 of 0-9', ['n1', '4-6']],
   });
 
 /** The sides of a partition or link: at least two selectors. */

@@ -6,11 +6,10 @@
  */
 
 import type { ScenarioSettings } from '../language/scenario.ts';
-import { parseSelectorTerm } from '../language/units.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
 import { timedEntries, toActions } from '../planning/actions.ts';
 import type { ScenarioDraft } from '../planning/draft.ts';
-import { selectorText } from '../selector.ts';
+import { parseSelectorTerm, selectorText } from '../selector.ts';
 import { type Path, sourceOf } from '../syntax/tree.ts';
 import { argumentTexts, DryRun, type ValidationError } from './dry-run.ts';
 import { tryInitialProcesses } from './initial-processes.ts';
@@ -28,6 +27,7 @@ export function checkNames(plan: Plan, settings: ScenarioSettings, draft: Scenar
     if (isPartial && names.hasUsualForm(selectorText([term]))) continue;
     if (!names.canMatch(term)) refuseTerm(term, path, names, draft);
     else if (names.dependsOnState(term) && isChosenOnce(path, plan)) refuseState(term, path, draft);
+    else if (path[1] === 'regions' && names.isRegion(term)) refuseRegion(term, path, draft);
   }
   const dryRun = new DryRun(plan, initialProcesses, names);
   const errors = requests.map(({ action }) => dryRun.validate(action));
@@ -41,7 +41,7 @@ export function checkNames(plan: Plan, settings: ScenarioSettings, draft: Scenar
 
 // --- Selectors ---
 
-const SECTIONS = ['network', 'workload', 'faults', 'script', 'supervise', 'play'] as const;
+const SECTIONS = ['network', 'churn', 'workload', 'faults', 'script', 'supervise', 'play'] as const;
 
 interface TermUse {
   readonly term: SelectorTerm;
@@ -79,17 +79,24 @@ function refuseTerm(term: SelectorTerm, path: Path, names: ProcessNames, { root,
 }
 
 /** These sections evaluate a selector only when a process starts or has ended. */
-function isChosenOnce([section, index]: Path, { workload }: Plan): boolean {
-  if (section !== 'workload') return section === 'network' || section === 'supervise';
+function isChosenOnce(path: Path, { workload }: Plan): boolean {
+  const [section, index] = path;
+  if (section !== 'workload') return section === 'network' || section === 'churn' || section === 'supervise';
   // A single entry has no index.
-  return workload[Number(index) || 0].perNode;
+  return path.at(-1) === 'of' || workload[Number(index) || 0].perNode;
 }
 
 function refuseState(term: SelectorTerm, path: Path, { root, problems }: ScenarioDraft): void {
   const text = selectorText([term]);
   const place = locateWord(root, path, text);
-  const hint = `"${text}" changes during the run; it works in faults, in the script, and in \`by\` without \`per: node\``;
+  const hint = `"${text}" changes during the run; it works in faults, in the script, and in \`by\` without \`any\` and \`per: node\``;
   problems.at(place.source, place.path, `"${text}"`, 'processes that are known at the start', hint);
+}
+
+function refuseRegion(term: SelectorTerm, path: Path, { root, problems }: ScenarioDraft): void {
+  const text = selectorText([term]);
+  const place = locateWord(root, path, text);
+  problems.at(place.source, place.path, `the region "${text}"`, 'processes, because `placement` defines the regions');
 }
 
 // --- Arguments ---

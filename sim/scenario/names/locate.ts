@@ -1,3 +1,4 @@
+import { nameIn } from '../selector.ts';
 import { type Path, type Tree, treeAt, type ValueSource } from '../syntax/tree.ts';
 
 interface WordLocation {
@@ -24,7 +25,7 @@ function* findOccurrences(word: string, tree: Tree, path: Path): Generator<WordL
       if (key === word) yield { path: [...path, key], source: keySource };
       yield* findOccurrences(word, below, [...path, key]);
     }
-  } else if (withoutSpaces(String(tree.value)) === withoutSpaces(word)) yield { path, source: tree.source };
+  } else if (withoutSpaces(nameIn(tree.value)) === withoutSpaces(word)) yield { path, source: tree.source };
 }
 
 /** A range may be written with spaces: `0 - 9`. */

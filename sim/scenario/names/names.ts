@@ -15,8 +15,10 @@ export class ProcessNames {
   /** The names of processes, by address. */
   readonly processes: readonly string[];
   private readonly addresses = new Map<string, number>();
-  /** Hosts and roles. */
+  private readonly hostsAndRoles = new Set<string>();
+  /** The groups of participants. */
   private readonly groups = new Set<string>();
+  private readonly regions: readonly string[];
   /** At most this many processes join later. */
   private readonly newcomers: number;
   /** Whether some of them get a name with the next number. */
@@ -27,6 +29,8 @@ export class ProcessNames {
 
   constructor(plan: Plan, initialProcesses: readonly ProcessSpec[]) {
     this.plan = plan;
+    this.regions = plan.network.regions?.names ?? [];
+    for (const { name, entry } of plan.participants) if (entry !== name) this.groups.add(entry);
     this.newcomers = countNewcomers(plan, () => true);
     this.areNumbered = countNewcomers(plan, (action) => action.arguments.name === undefined) > 0;
     this.given = new Set([...plan.actions, ...plan.faultRates].flatMap(({ action }) => namesGivenBy(action)));
@@ -34,8 +38,8 @@ export class ProcessNames {
     this.processes = initialProcesses.map(({ role, name, host }, address) => {
       const own = name ?? unusedName(role, address, others);
       this.addresses.set(own, address);
-      this.groups.add(role);
-      if (host !== null) this.groups.add(host);
+      this.hostsAndRoles.add(role);
+      if (host !== null) this.hostsAndRoles.add(host);
       return own;
     });
   }
@@ -46,19 +50,26 @@ export class ProcessNames {
 
   /** Whether it is a selector of the system, which reads states. */
   dependsOnState(term: SelectorTerm): boolean {
-    if (term.kind !== 'name' || this.addresses.has(term.name) || this.groups.has(term.name)) return false;
+    if (term.kind !== 'name' || this.addresses.has(term.name) || this.hostsAndRoles.has(term.name)) return false;
     return Object.hasOwn(this.plan.system.selectors ?? {}, term.name);
   }
 
   /** Whether the selector can ever find a process. */
   canMatch(term: SelectorTerm): boolean {
-    const end = this.processes.length + this.newcomers;
-    if (term.kind === 'range') return term.from < end;
+    if (term.kind === 'range') return term.from < this.processes.length + this.newcomers;
     if (term.kind !== 'name' || this.dependsOnState(term)) return true;
-    const { name } = term;
-    return (
-      this.addresses.has(name) || this.groups.has(name) || (isNumber(name) && Number(name) < end) || this.canJoin(name)
-    );
+    return this.isKnown(term.name) || this.isRegion(term) || this.canJoin(term.name);
+  }
+
+  /** Whether the term names a region, and nothing that comes before a region. */
+  isRegion(term: SelectorTerm): boolean {
+    if (term.kind !== 'name' || !this.regions.includes(term.name)) return false;
+    return !this.isKnown(term.name) && !this.given.has(term.name);
+  }
+
+  private isKnown(name: string): boolean {
+    const isAddress = isNumber(name) && Number(name) < this.processes.length + this.newcomers;
+    return isAddress || this.addresses.has(name) || this.hostsAndRoles.has(name) || this.groups.has(name);
   }
 
   /**
@@ -97,13 +108,17 @@ export class ProcessNames {
       ?.slice(1)
       .map((end) => this.addressOf(end));
     if (ends !== undefined) return ends.includes(undefined) ? null : `did you mean "${ends.join('-')}"?`;
+    const sets = [...this.hostsAndRoles, ...this.groups, ...this.regions];
     const meant = nearestName(name, [
       ...this.processes,
       // A role selects all of its processes, which `first superpeer` does not mean.
-      ...[...this.groups].filter((group) => /\d/.test(group) || name.length <= group.length + 1),
+      ...sets.filter((group) => /\d/.test(group) || name.length <= group.length + 1),
       ...Object.keys(this.plan.system.selectors ?? {}),
     ]);
-    return selectorHint(name) ?? (meant === null ? null : `did you mean "${meant}"?`);
+    return (
+      selectorHint(name, (word) => (sets.includes(word) ? word : nearestName(word, sets))) ??
+      (meant === null ? null : `did you mean "${meant}"?`)
+    );
   }
 
   /** Whether it differs from the name or address of a process only in its numbers. */
@@ -111,16 +126,19 @@ export class ProcessNames {
     return /^[\d-]+$/.test(name) || this.processes.some((own) => withoutNumbers(own) === withoutNumbers(name));
   }
 
-  /** The names of all processes and roles, in one line. */
+  /** The names of all processes, roles, groups and regions, in one line. */
   describe(): string {
     const series = [...groupBy(this.processes, (name) => name.replace(/\d+$/, '')).values()];
     const texts = series.map((names) => (names.length > 2 ? `${names[0]} to ${names.at(-1)}` : names.join(', ')));
     const shown = texts.length > MAX_SERIES ? [...texts.slice(0, MAX_SERIES), '…'] : texts;
     const roles = Object.keys(this.plan.system.roles).filter(
-      (role) => this.groups.has(role) && !this.addresses.has(role),
+      (role) => this.hostsAndRoles.has(role) && !this.addresses.has(role),
     );
-    const byRole = roles.length === 0 ? '' : `, and a role (${roles.join(', ')}) all of its processes`;
-    return `the processes are ${shown.join(', ')}; "any 2" selects two at random${byRole}`;
+    const kinds = Object.entries({ role: roles, group: [...this.groups], region: this.regions })
+      .filter(([, names]) => names.length > 0)
+      .map(([kind, names]) => `a ${kind} (${names.join(', ')})`);
+    const bySet = kinds.length === 0 ? '' : `, and ${kinds.join(' or ')} all of its processes`;
+    return `the processes are ${shown.join(', ')}; "any 2" selects two at random${bySet}`;
   }
 }
 

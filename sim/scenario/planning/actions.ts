@@ -1,3 +1,4 @@
+import { formatDuration, SECOND } from '../../base/time.ts';
 import type { System } from '../../contract/system.ts';
 import { isFault } from '../../faults/kinds.ts';
 import { WHEN_KEYS } from '../language/actions.ts';
@@ -11,6 +12,7 @@ export interface ActionSettings extends Readonly<Record<string, unknown>> {
   readonly at?: number | undefined;
   readonly 'after-event'?: number | undefined;
   readonly rate?: number | undefined;
+  readonly every?: number | undefined;
   readonly from?: number | undefined;
   readonly until?: number | undefined;
   readonly join?: JoinSettings | undefined;
@@ -36,29 +38,49 @@ export function planActions(entry: ActionSettings, path: Path, system: System, d
   const place = draft.locate(path);
   const described = toActions(entry, path, system, draft).map((action) => ({ action, place }));
   for (const { action } of described) checkAim(action, [...path, action.kind], system, draft);
-  const given = (['at', 'after-event', 'rate'] as const).filter((key) => entry[key] !== undefined);
-  if (given.length === 0 || (given.length > 1 && given.includes('rate'))) {
+  const given = (['at', 'after-event', 'rate', 'every'] as const).filter((key) => entry[key] !== undefined);
+  const repeats = given.includes('rate') || given.includes('every');
+  if (given.length === 0 || (given.length > 1 && repeats)) {
     const found = given.length === 0 ? `${kindOf(entry)} without a time` : given.join(' and ');
-    draft.problems.value(path, found, `exactly one of: at, after-event${path[0] === 'script' ? '' : ', rate'}`);
+    const hint = found === 'at and every' ? '`from` is the first time of `every`' : null;
+    draft.problems.value(
+      path,
+      found,
+      `exactly one of: at, after-event${path[0] === 'script' ? '' : ', rate, every'}`,
+      hint,
+    );
   }
   for (const key of ['from', 'until'] as const) {
-    if (entry[key] !== undefined && entry.rate === undefined)
+    if (entry[key] !== undefined && !repeats)
       draft.contradiction(
         [...path, key],
-        `no \`${key}\` without a \`rate\``,
+        `no \`${key}\` without a \`rate\` or \`every\``,
         '`at` starts a fault, and its own `for` or `restart` ends it: partition: { between: [ 0, rest ], for: 10s }',
       );
   }
-  if (entry.rate !== undefined) {
-    const window = draft.window(path, entry.from, entry.until);
-    const perSecond = entry.rate;
-    return { actions: [], faultRates: described.map((fault) => ({ perSecond, ...window, ...fault })) };
+  if (repeats) {
+    const times = planRepetition(entry, path, draft);
+    return { actions: [], faultRates: described.map((fault) => ({ ...times, ...fault })) };
   }
   const afterEvent = entry['after-event'] ?? null;
   const atUs = entry.at ?? 0;
   // A user can inject an action at the very end of a run.
   if (afterEvent === null || atUs > draft.durationUs) draft.instant([...path, 'at'], atUs);
   return { actions: described.map((action) => ({ atUs, afterEvent, ...action })), faultRates: [] };
+}
+
+function planRepetition({ rate = 0, every: everyUs, from, until }: ActionSettings, path: Path, draft: ScenarioDraft) {
+  const window = draft.window(path, from, until);
+  if (everyUs === undefined) return { perSecond: rate, ...window };
+  if (from === undefined && everyUs >= window.untilUs)
+    draft.contradiction(
+      [...path, 'every'],
+      `a period below ${formatDuration(window.untilUs)}, or a first time in \`from\``,
+    );
+  const fromUs = from ?? everyUs;
+  // The end is excluded: no system could recover from a fault in the last instant of the run.
+  const untilUs = fromUs + Math.floor((window.untilUs - 1 - fromUs) / everyUs) * everyUs;
+  return { perSecond: SECOND / everyUs, everyUs, fromUs, untilUs };
 }
 
 /** An aimed fault that waits for an unknown kind of message or selector would test nothing. */

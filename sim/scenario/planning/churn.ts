@@ -1,4 +1,5 @@
 import { formatDuration } from '../../base/time.ts';
+import { isCorrected } from '../../contract/corrections.ts';
 import { meanUs } from '../../random/equilibrium.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { ChurnPlan, TracePlan } from '../plan.ts';
@@ -10,13 +11,18 @@ type ChurnSettings = Exclude<ScenarioSettings['churn'], readonly unknown[]>;
 const KINDS = ['joins', 'leaves', 'crashes', 'sessions', 'trace'];
 
 export function churnPlan(settings: ChurnSettings, path: Path, draft: ScenarioDraft): ChurnPlan {
-  const { sessions, trace } = settings;
+  const { nodes, sessions, trace } = settings;
   if (!KINDS.some((key) => draft.has([...path, key]))) {
     draft.contradiction(path, `at least one of: ${KINDS.join(', ')}`);
   }
   if (sessions?.equilibrium === true) checkEquilibrium(settings, path, draft);
+  if (nodes !== undefined && settings.joins > 0) {
+    const hint = 'write `joins` in an entry of its own, or use `sessions`';
+    draft.contradiction([...path, 'joins'], 'no `joins` with `nodes`, which selects among existing processes', hint);
+  }
   const traced = trace && tracePlan(trace, [...path, 'trace'], draft);
   return {
+    ...(nodes && { who: nodes }),
     joinsPerSecond: settings.joins,
     leavesPerSecond: settings.leaves,
     crashesPerSecond: settings.crashes,
@@ -43,7 +49,8 @@ function checkEquilibrium({ sessions, from = 0 }: ChurnSettings, path: Path, dra
 function tracePlan(settings: NonNullable<ChurnSettings['trace']>, path: Path, draft: ScenarioDraft): TracePlan {
   const { file, crashes, ...options } = settings;
   const { activeUntilUs: durationUs, files } = draft;
-  const sessions = files.read(path, file, (text, { parseSessions }) => parseSessions(text, durationUs, options));
+  const openEndUs = isCorrected(draft.version, 'openSessionsLast') ? draft.durationUs + 1 : durationUs;
+  const sessions = files.read(path, file, (text, { parseSessions }) => parseSessions(text, openEndUs, options));
   const processes = sessions?.participants ?? [];
   if (processes.length > 0 && processes.every(({ changesUs }) => changesUs[0] >= durationUs))
     draft.contradiction(path, `sessions before the end of the run, which is ${formatDuration(durationUs)}`);

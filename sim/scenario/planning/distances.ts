@@ -1,7 +1,7 @@
 import type { Delays } from '../../files/delays.ts';
 import type { NetworkSettings } from '../language/network.ts';
-import { parseSelectorTerm } from '../language/units.ts';
 import type { MatrixPlan, NetworkPlan, PlanePlan } from '../plan.ts';
+import { parseSelectorTerm } from '../selector.ts';
 import type { ScenarioDraft } from './draft.ts';
 
 export function distancesPlan(network: NetworkSettings, draft: ScenarioDraft): NetworkPlan['distances'] {

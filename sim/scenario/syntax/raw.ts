@@ -122,7 +122,7 @@ function inFlow(path: readonly unknown[]): boolean {
   return !hasLines || nodes.some((each) => each === top.value);
 }
 
-/** Whether a fault happens at random times. */
+/** Whether a fault repeats, at random times or regularly. */
 export function hasRate(entry: RawMap): boolean {
-  return entry.rate !== undefined;
+  return entry.rate !== undefined || entry.every !== undefined;
 }

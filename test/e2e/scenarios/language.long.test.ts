@@ -72,6 +72,8 @@ const SCENARIOS: readonly Json[] = [
   { workload: { lookup: { rate: '5/s', count: 9 } } },
   { workload: { lookup: { every: '1s', per: 'node', keys: { zipf: 1.1 } } } },
   { faults: { rate: '1/s', from: '1s', until: '5s', crash: 'any' } },
+  { faults: { every: '2s', crash: 'any 20%' } },
+  { churn: { nodes: 'any 2', crashes: '2/s' } },
   { faults: { 'after-event': 100, crash: 'n1' } },
   { faults: { at, crash: { nodes: 'n1', restart: 'after 1s' } } },
   { system: 'news', faults: { at, crash: { nodes: 'database', guard: true } } },

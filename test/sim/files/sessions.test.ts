@@ -92,3 +92,27 @@ test.each([
 test('names that differ only in case stay two, with a warning', () => {
   expect(parseSessions('ana,0,1\nANA,2,3', SECOND).warnings).toEqual([expect.stringContaining('"ana" and "ANA"')]);
 });
+
+describe('one event on each line', () => {
+  test.each<[string, string, SessionOptions?]>([
+    ['0,a,join\n5,b,join\n60,a,leave', 'a 0 60, b 5 100'],
+    ['a DOWN 1m\na UP 0\na UP 70', 'a 0 60 70 100'],
+    ['event,node,time (ms),note\njoin,7,1000,x\nleave,7,2000,y', '7 1 2'],
+    ['# time peer event\n9 7 leave', '7 0 9'],
+    ['7,1,join', '7 1 100', { columns: { time: 2 } }],
+    ['2026-12-24 10:00,a,join\n2026-12-24 10:01,b,leave', 'a 0 100, b 0 60'],
+    ['peer,up,down,reason\na,0,60,leave', 'a 0 60'],
+  ])('%j is %s', (text, changes, options) => {
+    expect(read(text, options)).toBe(changes);
+  });
+
+  test.each([
+    ['7,1,join', /line 1.*columns/],
+    ['0,a,join\n5,a,join', /line 2.*a is up since line 1/],
+    ['1,a,leave\n5,a,crash', /line 2.*a is down since line 1/],
+    ['0,a,join\n5,a,sleep', /line 2: sleep.*join, leave or crash/],
+    ['0,a,join\nsoon,a,leave', /line 2: soon/],
+  ])('%j is refused', (text, error) => {
+    expect(read(text)).toMatch(error);
+  });
+});

@@ -108,3 +108,18 @@ testTranscripts('test/sim/hunt/testdata/swarm', (text) => (question) => {
   const parts = indices(Number(seeds)).map((seed) => inLine(partOf(scenarioForSeed(base, String(seed), toys))));
   return [...countEach(parts)].map(([part, count]) => `${count} × ${part}`);
 });
+
+test('variations shift a regular fault, keep its period, and weaken a share within its set', () => {
+  const scenario = scenarioWith(`nodes: 6, duration: 10m, hunt: { until: 5m },
+    faults: [ { every: 1m, crash: { nodes: any, restart: after 10s } }, { at: 1m, leave: any 50% of 0-3 } ]`);
+  const plans = variationsOf(scenario, 25).map((each) => planFromRaw(each, systems));
+  const regular = plans.flatMap(({ faultRates }) => faultRates);
+  expect(new Set(regular.map(({ everyUs }) => everyUs))).toEqual(new Set([60 * SECOND]));
+  expect(new Set(regular.map(({ fromUs }) => fromUs)).size).toBeGreaterThan(5);
+  expect(Math.max(...plans.flatMap(disturbanceEnds))).toBeLessThanOrEqual(300 * SECOND);
+  const shares = plans.flatMap(({ actions }) =>
+    actions.map(({ label }) => Number(/any (\d+)% of 0-3/.exec(label)?.[1])),
+  );
+  expect(Math.max(...shares)).toBeLessThanOrEqual(50);
+  expect(Math.min(...shares)).toBeLessThan(25);
+});

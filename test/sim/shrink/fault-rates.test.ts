@@ -31,10 +31,11 @@ test.each([
   'degrade: { nodes: any, latency: 3s, for: 900ms }',
   'skew: { nodes: any, drift: 400000, for: 2s }',
   'disk: { nodes: greeter-1, latency: 1s, for: 1s }',
+  'partition: { between: [ any 50%, any 1 of 0-2 ], for: 900ms }',
   'join: 1',
 ])('the single faults of %s have the same effects, and name their processes', (fault) => {
   const scenario = scenarioWith(
-    `faults: [ { rate: 1/s, ${fault} }, { rate: 0.5/s, isolate: { nodes: any, for: 1s } } ]`,
+    `faults: [ { rate: 1/s, ${fault} }, { rate: 0.5/s, isolate: { nodes: any, for: 1s } }, { every: 2100ms, isolate: { nodes: any 25%, for: 1s } } ]`,
   );
   const failing = { scenario, failure: { us: 6 * SECOND } as Failure, events: 0, cost: 0 };
   const all = [...explicitFaults(failing, systems, () => true)].at(-1) as RawMap;

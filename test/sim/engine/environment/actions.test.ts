@@ -1,5 +1,7 @@
 /** Joins, scaling, scripted operations, and faults by rate. */
+
 import { expect, test } from 'vitest';
+import { simulate } from '../../../../lib/test.ts';
 import { type OperationDraw, type ProcessView, type ProtocolTypes, Simulation } from '../../../../sim/index.ts';
 import {
   at,
@@ -14,6 +16,7 @@ import {
 } from '../../../support/engine/scripted-runs.ts';
 import { alarm, scripted, tell } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
+import { copies } from '../../../support/systems/copies.ts';
 
 const scale = (ms: number, group: string, size: number) =>
   ({ atUs: ms * MS, action: { kind: 'scale', group, size } }) as const;
@@ -108,4 +111,26 @@ test('an operation is no fault, and starts no deadline', () => {
     faults: [{ changed: 1, isFault: false }],
     lastDisturbanceUs: null,
   });
+});
+
+const crashRegularly = (times: object) =>
+  simulate(copies, { nodes: 5, duration: '9s', faults: [{ ...times, crash: 'any' }] });
+
+test.each([
+  [{ every: '3s' }, [3, 6]],
+  [{ every: '4s', from: 0 }, [0, 4, 8]],
+  [{ every: '2s', from: '1s', until: '5s' }, [1, 3]],
+])('a fault with %j happens at the seconds %j of nine', (times, seconds) => {
+  const down = crashRegularly(times)
+    .finish()
+    .nodes.filter(({ status }) => status === 'down');
+  expect(down.map(({ stoppedAtUs }) => stoppedAtUs / 1e6).sort()).toEqual(seconds);
+});
+
+test.each([
+  [{ every: '9s' }, 'a period below 9s'],
+  [{ every: '1s', at: '2s' }, '`from` is the first time'],
+  [{ every: '1s', rate: '1/s' }, 'exactly one of'],
+])('a fault with %j is refused', (times, error) => {
+  expect(() => crashRegularly(times)).toThrow(error);
 });

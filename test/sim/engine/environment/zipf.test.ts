@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { simulate } from '../../../../lib/test.ts';
+import { chord } from '../../../../protocols/chord/index.ts';
 import { Zipf } from '../../../../sim/engine/environment/zipf.ts';
 import { type OperationDraw, type ProtocolTypes, Simulation } from '../../../../sim/index.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
@@ -81,4 +83,16 @@ test('each workload draws with its own exponent, for the given number of items',
   new Simulation(planFor({ system: { operations: { do: { ...scripted.operations.do, make } } }, workload })).run();
   expect(drawn).toHaveLength(12);
   expect(drawn).toEqual(expected);
+});
+
+test.each([
+  ['', 0.4, 0.6],
+  ['version: 0.7.0', 0.8, 1],
+])('with "%s", the first half of a Chord ring gets from %d to %d of the lookups', (version, min, max) => {
+  const workload = 'workload: { lookup: { rate: 400/s, keys: { zipf: 0.8 } } }';
+  const run = simulate(chord, `system: chord\nnodes: 2\nduration: 1s\nconfig: { idBits: 20 }\n${workload}\n${version}`);
+  const { operations } = run.finish();
+  const share = operations.filter(({ operation }) => operation.key < 1 << 19).length / operations.length;
+  expect(share).toBeGreaterThan(min);
+  expect(share).toBeLessThan(max);
 });

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { raft } from '../../../../docs/examples/famous/raft/raft.ts';
 import { simulate } from '../../../../lib/test.ts';
+import { news } from '../../../../protocols/news/index.ts';
 import { indices } from '../../../../sim/base/collections.ts';
 import type { Engine } from '../../../../sim/engine/engine.ts';
 import { drawAny, matches, resolve, resolveSides } from '../../../../sim/engine/processes/selection.ts';
@@ -57,7 +58,8 @@ test('`any` draws live processes, without repeating one', () => {
   expect(new Set(drawn.flat())).toEqual(new Set([0, 1, 2, 3, 4]));
   expect(resolve(any(9), population, random())).toEqual([0, 1, 2, 3, 4]);
   // For the whole run, also those that are down now.
-  expect(drawAny(any(9), population, random())).toHaveLength(6);
+  const forRun = drawAny(any(9), population, random());
+  expect(processes.filter((process) => matches(process, forRun, population))).toHaveLength(6);
   expect(drawAny(who('all', 3), population, random())).toEqual(who('all', 3));
 });
 
@@ -80,6 +82,16 @@ test('a fault finds the process whose state says so, at its own time', () => {
   expect(down.map(({ state, stoppedAtUs }) => `${state.role} ${stoppedAtUs}`).sort()).toEqual([
     'leader 1000000',
     'leader 2000000',
+  ]);
+});
+
+test('the primary of news is the standby after a failover', () => {
+  const faults = 'faults: { every: 20s, from: 1s, crash: primary }';
+  const { nodes } = simulate(news, `system: news\nvariant: hardened\nduration: 22s\nconfig: { standby: true }\n${faults}`).finish();
+  const down = nodes.filter(({ status }) => status === 'down');
+  expect(down.map(({ role, stoppedAtUs }) => `${role} ${stoppedAtUs}`)).toEqual([
+    'database 1000000',
+    'database 21000000',
   ]);
 });
 

@@ -1,7 +1,7 @@
 import { mistakesIn } from '../expect-problems.ts';
 
 const SELECTOR =
-  "the name of a process, host or role, an address (7), a range ('0-9'), all, rest, any or any 3, or a list of these";
+  "the name of a process, host, role, group or region, an address (7), a range ('0-9'), all, rest, any 3, any 30%, any 2 of NAME, or a list of these";
 
 mistakesIn('faults', [
   [
@@ -22,12 +22,12 @@ mistakesIn('faults', [
   [
     'a fault without a time',
     'faults: [ { crash: 3 } ]',
-    '4:11 faults.0: found crash without a time, expected exactly one of: at, after-event, rate',
+    '4:11 faults.0: found crash without a time, expected exactly one of: at, after-event, rate, every',
   ],
   [
     'a fault with two times',
     'faults: [ { at: 1m, rate: 1/min, crash: 3 } ]',
-    '4:11 faults.0: found at and rate, expected exactly one of: at, after-event, rate',
+    '4:11 faults.0: found at and rate, expected exactly one of: at, after-event, rate, every',
   ],
   [
     'a fault after the end',
@@ -37,7 +37,7 @@ mistakesIn('faults', [
   [
     'a window without a rate',
     'faults: [ { at: 1m, until: 2m, crash: 3 } ]',
-    '4:28 faults.0.until: found "2m", expected no `until` without a `rate` (… its own `for` …)',
+    '4:28 faults.0.until: found "2m", expected no `until` without a `rate` or `every` (… its own `for` …)',
   ],
   [
     'a rate that ends before it begins',
@@ -52,7 +52,7 @@ mistakesIn('faults', [
   [
     'a crash of no process',
     'faults: [ { at: 1m, crash: { restart: after 3s } } ]',
-    '4:28 faults.0.crash.nodes: found nothing, expected the name of a process, host or role, …',
+    '4:28 faults.0.crash.nodes: found nothing, expected the name of a process, host, role, …',
   ],
   [
     'a crash of the rest',
@@ -203,7 +203,7 @@ mistakesIn('the script', [
   [
     'a step without a node',
     'script: [ { at: 1m, step: { do: forget } } ]',
-    '4:27 script.0.step.node: found nothing, expected the name of a process, host or role, …',
+    '4:27 script.0.step.node: found nothing, expected the name of a process, host, role, …',
   ],
   [
     'a step with an unknown argument',

@@ -149,7 +149,7 @@ describe('what is refused', () => {
     expect(read(zDuration, true)).toBe('! expected a duration in whole microseconds, such as 50ms, 1.5s, 2m or 0');
     expect(read(zRate, [])).toBe('! expected a rate such as 5/s, 0.2/min or 1/20m');
     expect(read(zDistribution, true)).toMatch(/^! expected a duration, or one of constant, uniform,/);
-    expect(read(zSelector, {})).toMatch(/^! expected the name of a process, host or role/);
+    expect(read(zSelector, {})).toMatch(/^! expected the name of a process, host, role/);
   });
 });
 

@@ -51,7 +51,7 @@ describe('a selector of the system', () => {
   const EACH = '{ visit: { rate: 1/s, per: node, by: leader } }';
   const ALL = '{ visit: { rate: 1/s, by: leader } }';
   const refused = (path: string) =>
-    `${path}: found "leader", expected processes that are known at the start ("leader" changes during the run; it works in faults, in the script, and in \`by\` without \`per: node\`)`;
+    `${path}: found "leader", expected processes that are known at the start ("leader" changes during the run; it works in faults, in the script, and in \`by\` without \`any\` and \`per: node\`)`;
 
   test.each([
     ['faults: { at: 1s, crash: leader }', 'ok'],

@@ -118,6 +118,10 @@ describe('churn, supervision and workload', () => {
 
 test('a trace has no crashes unless they are given', () => {
   const trace = (given: string) => planned(`churn: { trace: ${given} }\ndata: { a: "x,1,NA" }`).churn[0].trace;
-  expect(trace('a')).toEqual({ file: 'a', crashes: 0, processes: [{ name: 'x', changesUs: [SECOND, 10 * MINUTE] }] });
+  expect(trace('a')).toEqual({
+    file: 'a',
+    crashes: 0,
+    processes: [{ name: 'x', changesUs: [SECOND, 10 * MINUTE + 1] }],
+  });
   expect(trace('{ file: a, crashes: 50% }')?.crashes).toBe(0.5);
 });

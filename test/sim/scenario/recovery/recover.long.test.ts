@@ -76,14 +76,15 @@ test.each([
   expect(hintsOf(system, `nodes: 8\n${guess}`)).toEqual([expect.stringMatching(`^similar.*${keys}`)]);
 });
 
-test.each(['random superpeer', 'any superpeer', 'any 8 peer', '10%', '{ nodes: [ any peer ] }'])(
-  'crash: %s gets the nearest selector that exists',
-  (selector) => {
-    expect(hintsOf('superpeer', `faults: { at: 5s, crash: ${selector} }`)).toEqual([
-      expect.stringMatching(/^no selector .*"any 3"/),
-    ]);
-  },
-);
+test.each([
+  ['random superpeer', 'any 1 of superpeer'],
+  ['any superpeer', 'any 1 of superpeer'],
+  ['any 8 peer', 'any 8 of peer'],
+  ['10%', 'any 10%'],
+  ['{ nodes: [ any peer ] }', 'any 1 of peer'],
+])('crash: %s gets the nearest selector that exists', (selector, meant) => {
+  expect(hintsOf('superpeer', `faults: { at: 5s, crash: ${selector} }`)).toEqual([`"${meant}"`]);
+});
 
 test.each([
   ['superpeer', "expect: { success ratio: '>= 90%', dark peers: 0 }", '[ { success ratio: … }, { dark peers: 0 } ]'],

@@ -1,0 +1,107 @@
+/**
+ * Draws `any` in the sides of one entry, such as a partition or a placement. The draws are disjoint
+ * from each other, and from the processes that the entry names.
+ */
+import type { Address } from '../../contract/protocol-types.ts';
+import type { Random } from '../../random/random.ts';
+import { type AnyTerm, hasRest, type Selector, selectorText } from '../../scenario/selector.ts';
+import { listMatches, matchesTerm, type Population } from './matching.ts';
+
+export interface DrawScope {
+  readonly population: Population;
+  /** The processes that a term may draw, before its `of` narrows them. */
+  eligible(term: AnyTerm): readonly Address[];
+  /** Whether the draws leave a process for `rest`, as they do for each side with `any`. */
+  readonly sparesRest?: boolean;
+}
+
+/** One `any` of an entry. */
+export interface Draw {
+  /** The index of its side. */
+  readonly side: number;
+  readonly candidates: readonly Address[];
+  /** The number that the term asks for. There may be fewer candidates. */
+  readonly count: number;
+}
+
+/** The sides, with each `any` replaced by its draw. */
+export function drawDisjoint(sides: readonly Selector[], scope: DrawScope, random: Random): Selector[] {
+  const draws = listDraws(sides, scope);
+  const rest = scope.sparesRest ? sides.findIndex(hasRest) : -1;
+  const spared = rest < 0 ? [] : [{ side: rest, candidates: listUnnamed(sides, scope), count: 1 }];
+  const result = sides.map((side) => side.filter(({ kind }) => kind !== 'any'));
+  const taken = new Set<Address>();
+  for (const [index, draw] of draws.entries()) {
+    const isEmpty = (side: number) => side !== draw.side && result[side].every(({ kind }) => kind === 'rest');
+    const waiting = [...draws.slice(index + 1), ...spared].filter(({ side, count }) => count > 0 && isEmpty(side));
+    const addresses = new Set(sample(without(draw.candidates, taken), limitCount(draw, waiting, taken), random));
+    for (const address of addresses) taken.add(address);
+    result[draw.side].push({ kind: 'drawn', addresses });
+  }
+  return result;
+}
+
+/** Fewest candidates first, so that `any 3` does not take what `any 2 of superpeer` needs. */
+export function listDraws(sides: readonly Selector[], { population, eligible }: DrawScope): readonly Draw[] {
+  const terms = sides.flatMap((each, side) => each.flatMap((term) => (term.kind === 'any' ? [{ term, side }] : [])));
+  if (terms.length === 0) return [];
+  const named = collectNamed(sides, population);
+  const percents = new Map<string, number>();
+  const draws = terms.map(({ term, side }): Draw => {
+    const { of } = term;
+    const all = eligible(term);
+    const pool = of ? all.filter((address) => matchesTerm(population.processes[address], of, population)) : all;
+    const unnamed = without(pool, named);
+    // `from: any, to: peer` names every candidate, and still has a sender.
+    const candidates = unnamed.length > 0 ? unnamed : pool;
+    return { side, candidates, count: term.isPercent ? countShare(term, pool.length, percents) : term.count };
+  });
+  return draws.sort((a, b) => a.candidates.length - b.candidates.length);
+}
+
+/**
+ * Rounds the running total of a pool's shares, so that shares of 100% in all leave no process out.
+ * @param percents the totals so far, by pool; updated.
+ */
+function countShare({ count: percent, of }: AnyTerm, size: number, percents: Map<string, number>): number {
+  const pool = of ? selectorText([of]) : '';
+  const before = percents.get(pool) ?? 0;
+  percents.set(pool, before + percent);
+  const count = Math.round(((before + percent) * size) / 100) - Math.round((before * size) / 100);
+  return percent === 0 ? 0 : Math.max(1, count);
+}
+
+/** With too few processes, a draw leaves one for each side that has none yet. */
+function limitCount(draw: Draw, waiting: readonly Draw[], taken: ReadonlySet<Address>): number {
+  if (waiting.length === 0) return draw.count;
+  const free = new Set([draw, ...waiting].flatMap(({ candidates }) => without(candidates, taken)));
+  return Math.min(draw.count, Math.max(1, free.size - new Set(waiting.map(({ side }) => side)).size));
+}
+
+function collectNamed(sides: readonly Selector[], population: Population): ReadonlySet<Address> {
+  return new Set(sides.flat().flatMap((term) => (term.kind === 'all' ? [] : listMatches(term, population))));
+}
+
+/** The candidates for `rest`, which also has the processes that are down. */
+function listUnnamed(sides: readonly Selector[], { population }: DrawScope): readonly Address[] {
+  const { processes, plan } = population;
+  const internal = processes.filter(({ role }) => !plan.system.roles[role].isExternal).map(({ address }) => address);
+  return without(internal, collectNamed(sides, population));
+}
+
+function without(addresses: readonly Address[], excluded: ReadonlySet<Address>): readonly Address[] {
+  return excluded.size === 0 ? addresses : addresses.filter((address) => !excluded.has(address));
+}
+
+/** Draws `count` items with equal probability, without a copy of the list. */
+export function sample<T>(items: readonly T[], count: number, random: Random): T[] {
+  // The shuffle of Fisher and Yates, stopped early. `moved` holds the items that changed places.
+  const moved = new Map<number, T>();
+  const dealt: T[] = [];
+  for (let last = items.length - 1; last >= 0 && dealt.length < count; last--) {
+    const place = random.int(last + 1);
+    dealt.push(moved.get(place) ?? items[place]);
+    moved.set(place, moved.get(last) ?? items[last]);
+  }
+  return dealt;
+}
