@@ -249,7 +249,7 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
     const sent = this.findFirst(
       (each) => each.kind === kind && each.target === target && each.peer === peer && isSame(each.payload, payload),
     );
-    if (sent === undefined) this.engine.counters.countSent((payload as Kinded).kind);
+    if (sent === undefined) this.engine.counters.countSent(peer, payload as Kinded);
     else this.engine.queue.remove(sent);
     return sent ?? null;
   }

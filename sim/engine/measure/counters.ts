@@ -1,5 +1,7 @@
+import type { Address, Kinded } from '../../contract/protocol-types.ts';
 import { hashText } from '../fingerprint.ts';
 import type { SnapshotOf } from '../part.ts';
+import type { Traffic } from './traffic.ts';
 
 /** Why a message did not reach a process: a count for each reason. */
 const NO_DROPS = {
@@ -41,8 +43,12 @@ export class Counters {
   delivered = 0;
   dropped = 0;
   retransmitted = 0;
-  /** Bytes sent on links or access links with a bandwidth, including lost and repeated messages. */
+  /** With `countsBytes`: the bytes sent between hosts, including lost and repeated messages. */
   bytes = 0;
+  /** Sizes take time to compute, so only a bandwidth or a metric of bytes turns this on. */
+  countsBytes = false;
+  /** Null unless the scenario names a traffic metric. */
+  traffic: Traffic | null = null;
   /** One transfer can stall several times. An aborted transfer is also a dropped message. */
   readonly transfers = { started: 0, stalls: 0, aborted: 0 };
   readonly droppedBy: Record<DropReason, number> = { ...NO_DROPS };
@@ -72,9 +78,15 @@ export class Counters {
     return tally;
   }
 
-  countSent(kind: string): void {
+  countSent(from: Address, message: Kinded): void {
     this.sent++;
-    this.tally(kind).sent++;
+    this.tally(message.kind).sent++;
+    this.traffic?.count('sent', from, message);
+  }
+
+  countDelivered(to: Address, message: Kinded): void {
+    this.delivered++;
+    this.traffic?.count('received', to, message);
   }
 
   drop(reason: DropReason): void {
@@ -96,11 +108,13 @@ export class Counters {
       transfers: { ...this.transfers },
       droppedBy: { ...this.droppedBy },
       sentByKind: this.sentByKind(),
+      traffic: this.traffic?.snapshot() ?? {},
     };
   }
 
   restore(state: SnapshotOf<Counters>): void {
     [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes] = state.totals;
+    this.traffic?.restore(state.traffic);
     Object.assign(this.transfers, state.transfers);
     Object.assign(this.droppedBy, state.droppedBy);
     for (const tally of this.tallies) tally.sent = state.sentByKind[tally.kind] ?? 0;

@@ -1,6 +1,5 @@
 import { SECOND } from '../../base/time.ts';
 import type { FailureReason } from '../../contract/input.ts';
-import { bytesOf } from '../../contract/messages.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
 import { ACCEPT, CONNECT, DATAGRAM, FAILURE, REPLY, REQUEST, RETRANSMIT, STRAY } from '../event-kind.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
@@ -67,8 +66,7 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
     }
     const link = network.link(from, to);
     const { loss } = link;
-    const bytes = message !== null && network.limitsBandwidth(link) ? bytesOf(engine.plan.system.messages, message) : 0;
-    engine.counters.bytes += bytes;
+    const bytes = message === null ? 0 : transport.countBytes(link, message);
     const links =
       transfers.takes(bytes) && engine.sockets.find(id) === null ? network.bottlenecks(link, from, to) : null;
     const queuedBytes = links === null ? bytes : 0;

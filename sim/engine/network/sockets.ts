@@ -55,7 +55,7 @@ export class Sockets<P extends ProtocolTypes> extends EnginePart<P> {
 
   private write(connection: SocketConnection, end: SocketEnd, segment: TcpSegment): void {
     end.hasSentFin ||= segment.kind === 'tcp-fin';
-    this.engine.counters.countSent(segment.kind);
+    this.engine.counters.countSent(end.address, segment);
     this.engine.connections.write(connection, end.isClient ? REQUEST : REPLY, segment);
   }
 
@@ -90,7 +90,7 @@ export class Sockets<P extends ProtocolTypes> extends EnginePart<P> {
       machines.arrive(receiver.address, { kind: 'datagram', from: sender.address, message: segment, group: null });
       return;
     }
-    counters.delivered++;
+    counters.countDelivered(receiver.address, segment);
     if (kind === 'tcp-syn') this.accept(connection, receiver);
     else if (receiver.status === 'absent' || kind === 'tcp-data') this.reset(connection, receiver);
   }
