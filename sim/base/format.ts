@@ -14,8 +14,9 @@ export function formatNumber(value: number, digits = 4): string {
 /** `99.7%`, with more decimals if it would otherwise be rounded to `100%` or `0%`. */
 export function formatShare(ratio: number, decimals = 3): string {
   const percent = ratio * 100;
+  if (Math.abs(percent) < 1e-4) return `${formatNumber(percent, 2)}%`;
   const text = trimZeros(percent.toFixed(decimals));
-  if ((text === '100' && ratio < 1) || (text === '0' && ratio > 0)) {
+  if ((text === '100' && ratio < 1) || Number(text) === 0) {
     return decimals < 12 ? formatShare(ratio, decimals + 2) : `${percent}%`;
   }
   return `${groupThousands(text)}%`;

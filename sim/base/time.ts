@@ -12,6 +12,7 @@ export const HOUR = 60 * MINUTE;
 /** Formats a duration for people: `50ms`, `1.5s`, `3m20s`, `1h0m5s`. */
 export function formatDuration(us: number): string {
   if (us < 0) return `-${formatDuration(-us)}`;
+  if (us < 0.1) return `${Number(us.toPrecision(2))}us`;
   if (us < MILLISECOND) return `${Number.isInteger(us) ? us : us.toFixed(1)}us`;
   if (us < SECOND) return `${formatThousandths(us / MILLISECOND)}ms`;
   if (us < MINUTE) return `${formatThousandths(us / SECOND)}s`;

@@ -50,11 +50,17 @@ export function scaleFor(unit: string, estimates: readonly (Estimate | null)[]):
   const found = estimates.filter((estimate) => estimate !== null);
   const isMedian = found.some(({ unended }) => unended > 0);
   const values = found.map((estimate) => Math.abs(displayEstimate(estimate, { isMedian }).value));
-  return { ...unitFor(unit, Math.max(0, ...values.filter(Number.isFinite))), isMedian };
+  return {
+    ...unitFor(
+      unit,
+      values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0),
+    ),
+    isMedian,
+  };
 }
 
 /** @param largest the largest value that will be shown. */
-function unitFor(unit: string, largest: number): Pick<Scale, 'unit' | 'factor'> {
+export function unitFor(unit: string, largest: number): Pick<Scale, 'unit' | 'factor'> {
   if (unit === 'ratio') return { unit: '%', factor: 100 };
   if (unit !== 'us') return { unit: unit.startsWith('1/') ? `per ${unit.slice(2)}` : unit, factor: 1 };
   if (largest < 1_000) return { unit: 'us', factor: 1 };
@@ -85,15 +91,15 @@ export function intervalText(estimate: Estimate | null, scale: Scale): string {
   if (low === high || high - low < 1e-12 * Math.abs(value * factor))
     return `${valueOrNever(value * factor)} in each run`;
   if (isMedian || unit === '%') return bracketText(value * factor, low, high);
-  const decimals = decimalsOf((high - low) / 2);
-  return `${(value * factor).toFixed(decimals)} ± ${((high - low) / 2).toFixed(decimals)}`;
+  const halfWidth = (high - low) / 2;
+  return `${formatToWidth(value * factor, halfWidth)} ± ${formatToWidth(halfWidth, halfWidth)}`;
 }
 
 function bracketText(...numbers: readonly [value: number, low: number, high: number]): string {
   const finite = numbers.filter(Number.isFinite);
-  const decimals = decimalsOf(Math.max(...finite) - Math.min(...finite));
+  const width = Math.max(...finite) - Math.min(...finite);
   const [value, low, high] = numbers.map((number) =>
-    number === 0 || !Number.isFinite(number) ? valueOrNever(number) : number.toFixed(decimals),
+    number === 0 || !Number.isFinite(number) ? valueOrNever(number) : formatToWidth(number, width),
   );
   return `${value} [${low}, ${high}]`;
 }
@@ -103,11 +109,16 @@ function valueOrNever(value: number): string {
   return Number.isFinite(value) ? formatNumber(value) : 'never';
 }
 
-/** The number of decimals with which a width has two digits. */
-function decimalsOf(width: number): number {
+const MAX_DECIMALS = 6;
+
+/** The value up to the second digit of its interval's width: `612.3`, or `3.52e-8` if it is small. */
+function formatToWidth(value: number, width: number): string {
+  if (width === 0 && Math.abs(value) < 1) return formatNumber(value);
   let decimals = 0;
-  for (let rest = width; rest > 0 && rest < 9.95 && decimals < 6; rest *= 10) decimals++;
-  return decimals;
+  for (let rest = width; rest > 0 && rest < 9.95; rest *= 10) decimals++;
+  if (decimals <= MAX_DECIMALS || Math.abs(value) >= 1e-3) return value.toFixed(decimals);
+  const exponent = Number(value.toExponential().split('e')[1]);
+  return value === 0 ? '0' : value.toExponential(Math.max(0, decimals + exponent));
 }
 
 /** `lookups latency mean (ms)`, or `convergence time (s), median`. */

@@ -42,7 +42,7 @@ describe('numbers for people', () => {
     [12.5, '1,250%'],
     [1.0000001, '100%'],
     [0.9999987654, '99.99988%'],
-    [1.2e-15, '0.0000000000001%'],
+    [1.2e-15, '1.2e-13%'],
     [1e-16, '1e-14%'],
   ])('the share %d is %s: what only comes near to all or nothing is not shown as that', (ratio, text) => {
     expect(formatShare(ratio)).toBe(text);
@@ -95,4 +95,12 @@ test.each([
 ])('the title %s of runs/ring.yaml is shown as %s', (title, sentence, short) => {
   expect(formatTitle({ title, file: 'runs/ring.yaml' })).toBe(sentence);
   expect(headline({ title, file: 'runs/ring.yaml' })).toBe(short);
+});
+
+test.each([
+  [3.5e-8, 'us', '3.5e-8us'],
+  [3.512345e-20, 'ratio', '3.5e-18%'],
+  [-3.5e-10, 'ratio', '-3.5e-8%'],
+])('%d in %s is not rounded to zero', (value, unit, text) => {
+  expect(formatValue(value, unit)).toBe(text);
 });

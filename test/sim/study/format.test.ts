@@ -38,7 +38,7 @@ describe('results as text', () => {
     [9.94, '0.0 ± 9.9'],
     [0.123, '0.00 ± 0.12'],
     [0.000012, '0.000000 ± 0.000012'],
-    [0.0000012, '0.000000 ± 0.000001'],
+    [0.0000012, '0 ± 1.2e-6'],
   ])('a half-width of %d is "%s"', (half, text) => {
     expect(intervalText(estimateWith({ mean: 0, low: -half, high: half }), PLAIN)).toBe(text);
   });
@@ -79,4 +79,14 @@ test('a single run is shown without an interval, and an end that is infinite is 
   const single = computeEstimate(ofValues([3]));
   expect(single && finiteValues(displayEstimate(single, { isMedian: false }))).toEqual([3]);
   expect(finiteValues({ value: 2, interval: [1, Infinity] })).toEqual([2, 1]);
+});
+
+test.each([
+  ['', 3.52e-8, 2.1e-9, '3.52e-8 ± 2.1e-9'],
+  ['', -4e-200, 1.5e-200, '-4.0e-200 ± 1.5e-200'],
+  ['', 50.5, 2.5e-7, '50.50000000 ± 2.5e-7'],
+  ['ratio', 3.5e-10, 1e-10, '3.5e-8 [2.5e-8, 4.5e-8]'],
+])('a small number in "%s" keeps its digits: %d ± %d', (unit, mean, half, text) => {
+  const estimate = estimateWith({ mean, low: mean - half, high: mean + half });
+  expect(intervalText(estimate, scaleFor(unit, [estimate]))).toBe(text);
 });
