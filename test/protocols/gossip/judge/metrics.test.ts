@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { simulate } from '../../../../lib/test.ts';
+import { liveProcesses } from '../../../../protocols/common/world.ts';
 import { gossip } from '../../../../protocols/gossip/index.ts';
 import { ACCURACY_METRICS } from '../../../../protocols/gossip/judge/accuracy.ts';
 import type { JudgeState } from '../../../../protocols/gossip/judge/state.ts';
@@ -37,6 +39,7 @@ describe('the numbers', () => {
     const numbers = gossip.summary?.(runOf(new JudgeFixture())) ?? {};
     expect(Object.keys(numbers).filter((name) => /%|read/.test(name))).toEqual([
       'reached 50%',
+      'reached 90%',
       'reached 99%',
       'reached 100%',
     ]);
@@ -65,7 +68,14 @@ describe('the numbers', () => {
         't_ave in rounds': 2,
         't_last in rounds': 3,
       },
-      ...{ 'reached 50%': 0.5, 'time to 50%': 2 * SECOND, 'rounds to 50%': 1, ...never(99), ...never(100) },
+      ...{
+        'reached 50%': 0.5,
+        'time to 50%': 2 * SECOND,
+        'rounds to 50%': 1,
+        ...never(90),
+        ...never(99),
+        ...never(100),
+      },
       ...{ 'traffic per site': 1.5, 'entry messages': 12, 'redundant messages': 6, redundancy: 0.6 },
       ...{ 'send rate': 10, 'messages per read': 1.5, flickers: 0, detections: 0, 'mean detection time': NaN },
       ...{ 'shortest detection time': NaN, 'longest detection time': NaN },
@@ -125,8 +135,9 @@ describe('metrics', () => {
     const other = run(gossip, {
       nodes: 4,
       durationUs: MINUTE,
-      settings: { pushSum: { every: '1s', stop: 'arrivals' } },
+      settings: { t1: '5s', pushSum: { every: '1s', stop: 'arrivals' } },
       actions: script([
+        [10, operation('addFile', 'n1', { file: 'new.txt' })],
         [30, operation('estimate', 'n1')],
         [40, operation('filesOf', 'n1', { quorum: 2 })],
       ]),
@@ -202,4 +213,20 @@ describe('metrics', () => {
       'traffic per site': 3 / 16,
     });
   });
+});
+
+test('the spread of one update is that of its file in the stores, while all peers publish', () => {
+  const added = { at: '2s', addFile: { node: 3, file: 'new.txt' } };
+  const traced = simulate(gossip, { nodes: 10, duration: '15s', config: { t1: '1s', t2: '300ms' }, script: added });
+  const { simulation } = traced;
+  const firstUs = new Map<number, number>();
+  while (simulation.step() && !firstUs.has(10)) {
+    const holders = liveProcesses(simulation.world).filter(({ state }) =>
+      [state.own, ...state.store.map(({ metadata }) => metadata)].some(({ files }) => files.includes('new.txt')),
+    ).length;
+    if (firstUs.has(holders)) continue;
+    firstUs.set(holders, simulation.nowUs);
+    expect(traced.metric('last update coverage')).toBe(holders === 0 ? null : holders / 10);
+  }
+  expect(traced.metric('last update time to 90%')).toBe(firstUs.get(9) - firstUs.get(1));
 });
