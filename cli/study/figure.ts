@@ -1,11 +1,13 @@
 /**
- * A plot of one measure as SVG, by Observable Plot: each cell is a point with its interval. How it looks
- * is up to the caller: `report.ts` shows it on a page, `plot-file.ts` writes it for a paper.
+ * A plot of one measure as SVG, by Observable Plot: each cell is a point with its interval, or a curve
+ * with its band. How it looks is up to the caller: `report.ts` shows it on a page,
+ * `plot-file.ts` writes it for a paper.
  */
 import * as Plot from '@observablehq/plot';
 import { parseHTML } from 'linkedom';
 import { escapeText } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
+import { type Curve, type CurveRow, isCurve } from '../../sim/study/curves.ts';
 import type { Factor, Level } from '../../sim/study/factors.ts';
 import { displayEstimate, heading, intervalText, numberText, withUnit } from '../../sim/study/format.ts';
 import type { Panel, PanelRow } from '../../sim/study/panels.ts';
@@ -13,6 +15,8 @@ import type { Panel, PanelRow } from '../../sim/study/panels.ts';
 /** NaN stands for a missing value, which Plot leaves out. */
 interface Point {
   readonly x: number | string;
+  /** Of a histogram's bar. */
+  readonly edges: CurveRow['edges'];
   readonly value: number;
   /** Whether the median is a time that never ended (censored). */
   readonly isEndless: boolean;
@@ -50,21 +54,27 @@ export interface Series {
 
 /** Intervals at the same x value are drawn this many pixels apart. */
 const SERIES_OFFSET = 7;
-/** From this ratio on, an axis is logarithmic. */
-const LOG_AXIS_RATIO = 20;
+const LINK = { title: 'title', href: 'href', target: '_blank' } as const;
 
 /** @param links the URL of a run for each cell; none for a plot without links. */
 export function renderFigure(panel: Panel, style: PlotStyle, links: readonly string[] = []): string {
   const { name, scale, factors, rows } = panel;
   const factor = factors[panel.x] as Factor | undefined;
   const isSampled = factor?.levels.length === 0;
-  const across = horizontalAxis(rows, panel.x, isSampled);
-  const all = rows.flatMap((row) => toPoint(row, panel, across.type === 'point', links[row.cell]));
-  const axis = verticalAxis(all, panel.isLogarithmic);
+  const curve = isCurve(panel) ? panel : null;
+  const across = curve === null ? horizontalAxis(panel, isSampled) : curveAxis(curve);
+  const all = rows
+    .flatMap((row) => toPoint(row, panel, across.type === 'point', links[row.cell]))
+    .filter(({ x }) => across.type !== 'log' || Number(x) > 0);
+  const axis = verticalAxis(all, panel.isLogarithmic, curve !== null && curve.form !== 'over time');
   const series = groupSeries(
     all.map((point) => clampToAxis(point, axis)),
     style,
   );
+  const marks = series.flatMap((each, index) => {
+    if (curve === null) return seriesMarks(each, isSampled);
+    return curve.form === 'histogram' ? barMarks(each, index, series.length, axis) : bandMarks(each, curve.form);
+  });
   const { document } = parseHTML('<html><body></body></html>');
   const svg = Plot.plot({
     document,
@@ -75,8 +85,8 @@ export function renderFigure(panel: Panel, style: PlotStyle, links: readonly str
       ...across,
       ...style.x,
     },
-    y: { label: heading(name, scale), grid: true, ...axis, ...style.y },
-    marks: [...series.flatMap((each) => seriesMarks(each, isSampled)), ...style.legend(series)],
+    y: { label: heading(curve?.axes.y.name ?? name, scale), grid: true, ...axis, ...style.y },
+    marks: [...marks, ...style.legend(series)],
   });
   const element = svg as unknown as SvgElement;
   // A content security policy would refuse Plot's own styles, and an SVG editor does not need them.
@@ -112,7 +122,7 @@ function seriesMarks({ points, colour: stroke, symbol, dx }: Series, isSampled: 
     Plot.dot(points, { x: 'x', y: 'published', stroke, r: 8, symbol: 'diamond', dx, title: 'title' }),
     Plot.dot(points, {
       ...{ x: 'x', y: 'value', fill: stroke, symbol, r: 5, dx },
-      ...{ title: 'title', href: 'href', target: '_blank' },
+      ...LINK,
     }),
     Plot.text(
       points.filter(({ isEndless }) => isEndless),
@@ -121,11 +131,53 @@ function seriesMarks({ points, colour: stroke, symbol, dx }: Series, isSampled: 
   ];
 }
 
+/** About this many points of a curve have a symbol, with a tooltip and a link. */
+const MARKED_POINTS = 20;
+
+function bandMarks({ points, colour, symbol }: Series, form: Curve['form']): readonly Plot.Markish[] {
+  const curve = form === 'cdf' ? 'step-after' : 'linear';
+  const isIsolated = (index: number) => [-1, 1].every((side) => !Number.isFinite(points[index + side]?.value));
+  const marked = points.filter(
+    (_, index) => index % Math.ceil(points.length / MARKED_POINTS) === 0 || isIsolated(index),
+  );
+  return [
+    Plot.areaY(points, { x: 'x', y1: 'low', y2: 'high', curve, fill: colour, fillOpacity: 0.2 }),
+    Plot.line(points, { x: 'x', y: 'value', curve, stroke: colour, strokeWidth: 2 }),
+    Plot.dot(marked, { x: 'x', y: 'value', fill: colour, symbol, r: 3, ...LINK }),
+  ];
+}
+
+/** The bars of all `count` series share the width of each bin. */
+function barMarks(
+  { points, colour }: Series,
+  index: number,
+  count: number,
+  axis: VerticalAxis,
+): readonly Plot.Markish[] {
+  const across =
+    (part: number) =>
+    ({ edges: [from, to] = [0, 0] }: Point) =>
+      from + (to - from) * (0.05 + (0.9 * (index + part)) / count);
+  return [
+    Plot.rect(points, {
+      x1: across(0),
+      x2: across(1),
+      y1: axis.domain[0],
+      y2: 'value',
+      fill: colour,
+      fillOpacity: 0.6,
+      ...LINK,
+    }),
+    Plot.ruleX(points, { x: across(0.5), y1: 'low', y2: 'high', stroke: colour, strokeWidth: 2 }),
+  ];
+}
+
 /** `churn low`. */
-export function seriesName({ levels }: PanelRow, { factors, x, lines }: Panel): string {
+export function seriesName({ levels }: PanelRow, panel: Panel): string {
+  const { factors, x, lines } = panel;
   // Sampled factors have a different value in each cell, so only the point's title shows them.
   const shown = levels.flatMap(({ label }, index) =>
-    index === x || factors[index].levels.length === 0 ? [] : [{ index, label }],
+    index === x || (factors[index].levels.length === 0 && !isCurve(panel)) ? [] : [{ index, label }],
   );
   return [
     ...shown.filter(({ index }) => index === lines).map(({ label, index }) => `${factors[index].name} ${label}`),
@@ -134,16 +186,24 @@ export function seriesName({ levels }: PanelRow, { factors, x, lines }: Panel): 
 }
 
 /** @param hasWords the horizontal axis is categorical, so numeric levels go by their labels too. */
-function toPoint(row: PanelRow, panel: Panel, hasWords: boolean, href: string | undefined): readonly Point[] {
+function toPoint(
+  row: PanelRow & Pick<CurveRow, 'edges'>,
+  panel: Panel,
+  hasWords: boolean,
+  href: string | undefined,
+): readonly Point[] {
   const { result, levels, estimate, published } = row;
   const { scale } = panel;
-  if (estimate === null) return [];
-  const { value, interval } = displayEstimate(estimate, scale);
+  // A curve has a gap where no run has a value.
+  if (estimate === null && !isCurve(panel)) return [];
+  const { value, interval } =
+    estimate === null ? { value: Number.NaN, interval: null } : displayEstimate(estimate, scale);
   const [low, high] = interval ?? [value, value];
   const level = levels[panel.x] as Level | undefined;
   return [
     {
       x: (hasWords ? level?.label : level?.number) ?? '',
+      edges: row.edges,
       value: value * scale.factor,
       isEndless: value === Number.POSITIVE_INFINITY,
       low: low * scale.factor,
@@ -151,7 +211,7 @@ function toPoint(row: PanelRow, panel: Panel, hasWords: boolean, href: string | 
       published: published === null ? Number.NaN : published.value * scale.factor,
       series: seriesName(row, panel),
       title: [
-        `${result.cell.name}: ${intervalText(estimate, scale)} (${counted(estimate.all, 'run')})`,
+        `${result.cell.name}${isCurve(panel) ? `, at ${level?.label}` : ''}: ${intervalText(estimate, scale)} (${counted(estimate?.all ?? 0, 'run')})`,
         ...(published === null ? [] : [`published ${numberText(published.value, scale)}`]),
       ].join(', '),
       href,
@@ -164,27 +224,41 @@ interface VerticalAxis extends Plot.ScaleOptions {
 }
 
 /** From the least to the greatest of all that is shown. */
-function verticalAxis(points: readonly Point[], isLogarithmic: boolean): VerticalAxis {
+function verticalAxis(points: readonly Point[], isLogarithmic: boolean, startsAtZero: boolean): VerticalAxis {
   const numbers = points
     .flatMap(({ value, low, high, published }) => [value, low, high, published])
-    .filter(Number.isFinite);
+    .filter(Number.isFinite)
+    .sort((a, b) => a - b);
   if (numbers.length === 0) return { type: 'linear', domain: [0, 1] };
-  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
+  const [min, max] = [numbers[0], numbers[numbers.length - 1]];
   if (isLogarithmic && max > 0) {
-    const minPositive = Math.min(...numbers.filter((number) => number > 0));
+    const minPositive = numbers.find((number) => number > 0) ?? max;
     return logarithmicAxis(min > 0 ? min : minPositive / 2, max);
   }
   // Values that are all alike would look the same on an axis from 0.
-  return { type: 'linear', domain: [min < max / 2 ? Math.min(0, min) : min, max], nice: true };
+  const from = startsAtZero || min < max / 2 ? Math.min(0, min) : min;
+  return { type: 'linear', domain: [from, max], nice: true, ...formatSmallTicks(Math.max(-min, max)) };
 }
+
+/** Plot writes ticks without an exponent, and those of small numbers would not fit the margin. */
+function formatSmallTicks(largest: number): Pick<Plot.ScaleOptions, 'tickFormat'> {
+  return largest < 1e-3 ? { tickFormat: formatTick } : {};
+}
+
+function formatTick(tick: number): string {
+  return tick !== 0 && Math.abs(tick) < 1e-3 ? Number(tick.toPrecision(12)).toExponential() : formatNumber(tick);
+}
+
+const MAX_TICKS = 12;
 
 /** With ticks at 1, 2, 5, 10, …; over a wide range, only at powers of ten. */
 function logarithmicAxis(min: number, max: number): VerticalAxis {
   const digits = max / min < 2000 ? [1, 2, 5] : [1];
-  const powers = Array.from({ length: 30 }, (_, index) => index - 15);
+  const powers = Array.from({ length: 600 }, (_, index) => index - 300);
   const marks = powers.flatMap((power) => digits.map((digit) => Number(`${digit}e${power}`)));
-  const ticks = marks.filter((mark) => mark >= min && mark <= max);
-  return { type: 'log', domain: [min, max], ticks, tickFormat: (mark: number) => formatNumber(mark) };
+  const within = marks.filter((mark) => mark >= min && mark <= max);
+  const ticks = within.filter((_, index) => index % Math.ceil(within.length / MAX_TICKS) === 0);
+  return { type: 'log', domain: [min, max], ticks: ticks.length < 2 ? [min, max] : ticks, tickFormat: formatTick };
 }
 
 /** An interval may go beyond the axis: up to a time that never ended, or on a logarithmic one down to 0. */
@@ -198,17 +272,42 @@ function clampToAxis(point: Point, { domain: [min, max] }: VerticalAxis): Point 
   };
 }
 
+function curveAxis({ rows, x, isXLogarithmic }: Curve): Plot.ScaleOptions {
+  const numbers = rows.flatMap(({ levels, edges }) => edges ?? levels[x].number ?? []).sort((a, b) => a - b);
+  const minPositive = numbers.find((number) => number > 0);
+  const max = numbers[numbers.length - 1];
+  if (isXLogarithmic && minPositive !== undefined) return logarithmicAxis(minPositive, max);
+  const wholeBins = rows.every(({ levels, edges }) => edges !== undefined && edges[0] !== levels[x].number);
+  const ticks = wholeBins &&
+    max - numbers[0] <= MAX_TICKS && {
+      ticks: [...new Set(rows.map(({ levels }) => levels[x].number))],
+      tickFormat: formatTick,
+    };
+  return { type: 'linear', ...formatSmallTicks(Math.max(-numbers[0], max)), ...ticks };
+}
+
 /** A numeric axis if all levels are numbers, else a categorical one. */
-function horizontalAxis(rows: readonly PanelRow[], factor: number, isSampled: boolean): Plot.ScaleOptions {
-  if (isSampled) return { type: 'linear' };
+function horizontalAxis({ rows, x: factor, isXLogarithmic }: Panel, isSampled: boolean): Plot.ScaleOptions {
   const levels = [...new Set(rows.flatMap(({ levels }) => levels[factor] ?? []))];
   const numbers = levels.flatMap(({ number }) => number ?? []);
+  const type = isXLogarithmic && numbers.every((number) => number > 0) ? 'log' : 'linear';
+  if (isSampled) return { type };
   if (numbers.length === 0 || numbers.length < levels.length)
     return { type: 'point', domain: levels.length === 0 ? [''] : levels.map(({ label }) => label) };
-  const isWide = Math.min(...numbers) > 0 && Math.max(...numbers) / Math.min(...numbers) >= LOG_AXIS_RATIO;
   const labels = new Map(levels.map(({ number, label }) => [number, label]));
   return {
-    type: isWide ? 'log' : 'linear',
-    ...(levels.length > 12 ? {} : { ticks: numbers, tickFormat: (number: number) => labels.get(number) }),
+    type,
+    ...(levels.length > MAX_TICKS
+      ? {}
+      : { ticks: type === 'log' ? numbers : spaceTicks(numbers), tickFormat: (number: number) => labels.get(number) }),
   };
+}
+
+/** Leaves out the ticks of a linear axis whose labels would overlap. */
+function spaceTicks(numbers: readonly number[]): readonly number[] {
+  const [first, ...rest] = numbers.toSorted((a, b) => a - b);
+  const gap = (Math.max(...numbers) - first) / 20;
+  const ticks = [first];
+  for (const number of rest) if (number - ticks[ticks.length - 1] >= gap) ticks.push(number);
+  return ticks;
 }

@@ -9,6 +9,7 @@ import { escapeHtml, renderDocument, renderHtmlFile, runData } from '../../platf
 import { InputError } from '../../platform/process/errors.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { csvText } from '../../sim/report/csv.ts';
+import { buildCurves } from '../../sim/study/curves.ts';
 import { toObservation } from '../../sim/study/measures.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
 import type { CellResult, Results } from '../../sim/study/results.ts';
@@ -21,7 +22,7 @@ import type { Shell } from '../shell/shell.ts';
 import type { LoadedStudy } from './load.ts';
 import { plotFile, plotName } from './plot-file.ts';
 import { reportHtml } from './report.ts';
-import { differenceRows, estimateRows, runsParquet } from './tables.ts';
+import { curveRows, differenceRows, estimateRows, runsParquet } from './tables.ts';
 
 export interface FinishedStudy extends LoadedStudy {
   readonly results: Results;
@@ -44,11 +45,13 @@ export function writeStudy(folder: string, { plain, source }: LoadedStudy, { env
 export async function writeResults(folder: string, finished: FinishedStudy, shell: Shell): Promise<void> {
   const { results, code } = finished;
   const links = await Promise.all(results.cells().map((cell) => linkTo(cell, finished)));
+  const curves = buildCurves(results);
   const files = {
     'results.csv': csvText(estimateRows(results)),
     'differences.csv': csvText(differenceRows(results)),
+    ...(curves.length > 0 && { 'curves.csv': csvText(curveRows(curves)) }),
     'runs.parquet': runsParquet(results),
-    ...Object.fromEntries(buildPanels(results).map((panel) => [plotName(panel), plotFile(panel)])),
+    ...Object.fromEntries([...curves, ...buildPanels(results)].map((panel) => [plotName(panel), plotFile(panel)])),
     'CITATION.cff': citation(finished),
     'run.html': await renderRunViewer(shell),
     'report.html': reportHtml({ results, links, code, style: await loadAsset('./web/page.css') }),

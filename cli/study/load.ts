@@ -82,7 +82,14 @@ function withOptions(root: Tree, { vary = [], set = [], measure, repeat }: Study
     put('vary', '--vary', Object.fromEntries(vary.map((text) => parseAssignment('--vary', text, parseLevels))));
   if (set.length > 0)
     put('set', '--set', Object.fromEntries(set.map((text) => parseAssignment('--set', text, parseValue))));
-  if (measure !== undefined) put('measure', '--measure', measure);
+  if (measure !== undefined) {
+    const written = entries.get('measure')?.tree;
+    put(
+      'measure',
+      '--measure',
+      written?.kind === 'map' ? { ...(toRawValue(written) as object), metrics: measure } : measure,
+    );
+  }
   if (repeat !== undefined) put('repeat', '--repeat', parseValue('--repeat', repeat));
   return mapTree(root.source, entries);
 }

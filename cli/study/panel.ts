@@ -1,5 +1,8 @@
 /** A table of intervals for a terminal, which are also drawn on one axis. */
+
+import { groupBy } from '../../sim/base/collections.ts';
 import { isWithin } from '../../sim/study/comparison.ts';
+import type { Curve } from '../../sim/study/curves.ts';
 import {
   displayEstimate,
   finiteValues,
@@ -33,6 +36,27 @@ export function panelLines({ name, scale, factors, rows }: Panel, palette: Palet
     index === 0 ? line : [...line, drawInterval(rows[index - 1], scale, axis)],
   );
   return [palette.heading(heading(name, scale)), ...table(drawn, aligns, 2, width)];
+}
+
+/** The rows that a terminal shows of each cell. A histogram has few bins, and needs them all. */
+const MAX_ROWS = { 'over time': 30, cdf: 10, histogram: Infinity };
+
+export function curveLines(curve: Curve, palette: Palette, width: number): readonly string[] {
+  if (curve.rows.length === 0)
+    return [palette.heading(curve.name), '  No run has values for single operations or processes.'];
+  const rows = [...groupBy(curve.rows, ({ cell }) => cell).values()].flatMap((all) => {
+    const step = Math.ceil((all.length - 1) / MAX_ROWS[curve.form]) || 1;
+    return all.filter((_, index) => index % step === 0 || index === all.length - 1);
+  });
+  const note = `  ${rows.length} of ${curve.rows.length} points; curves.csv has all.`;
+  const factors =
+    curve.form === 'over time'
+      ? curve.factors
+      : curve.factors.with(curve.x, { ...curve.factors[curve.x], name: 'value' });
+  return [
+    ...panelLines({ ...curve, factors, rows }, palette, width),
+    ...(rows.length < curve.rows.length ? [palette.dim(note)] : []),
+  ];
 }
 
 /** Runs, means, published values, and the axis. */

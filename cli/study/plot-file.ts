@@ -30,7 +30,7 @@ export function plotFile(panel: Panel): string {
 }
 
 function paperStyle(panel: Panel): PlotStyle {
-  const legendWidth = Math.max(...panel.rows.map((row) => seriesName(row, panel).length)) * CHARACTER;
+  const legendWidth = panel.rows.reduce((most, row) => Math.max(most, seriesName(row, panel).length), 0) * CHARACTER;
   const title = { labelAnchor: 'center', labelArrow: 'none' } as const;
   const caption = panel.scale.isMedian
     ? 'medians with 95 % confidence intervals; ∞: it did not end'
@@ -52,7 +52,7 @@ function paperStyle(panel: Panel): PlotStyle {
   };
 }
 
-function legendEntry({ name, colour, symbol }: Series, index: number): readonly Plot.Markish[] {
+export function legendEntry({ name, colour, symbol }: Series, index: number): readonly Plot.Markish[] {
   const position = { frameAnchor: 'top-right', dy: index * LINE + 8 } as const;
   return [
     Plot.dot([name], { ...position, dx: 24, r: 5, symbol, fill: colour }),

@@ -3,6 +3,7 @@ import * as Plot from '@observablehq/plot';
 import packageJson from '../../package.json' with { type: 'json' };
 import { cspHash, escapeHtml, renderDocument } from '../../platform/page/html.ts';
 import { compareWithPublished } from '../../sim/study/comparison.ts';
+import { buildCurves, isCurve } from '../../sim/study/curves.ts';
 import { bandText, chooseScales, heading, intervalText, numberText, type Scale } from '../../sim/study/format.ts';
 import { buildPanels, type Panel } from '../../sim/study/panels.ts';
 import type { CellDifference, Results } from '../../sim/study/results.ts';
@@ -10,6 +11,7 @@ import type { Estimate } from '../../sim/study/statistics.ts';
 import { verdictText } from './comparison.ts';
 import { type PlotStyle, renderFigure } from './figure.ts';
 import { runsText } from './panel.ts';
+import { legendEntry } from './plot-file.ts';
 import { methodText } from './text.ts';
 
 export interface ReportData {
@@ -53,10 +55,8 @@ export function reportHtml({ results, links, code, style }: ReportData): string 
     body: `<h1>${escapeHtml(study.question)}</h1>
 <p>${escapeHtml(methodText(results))}</p>
 ${study.source === null ? '' : `<p>Compared with: ${escapeHtml(study.source)}</p>`}
-<p>Each dot is a cell (one combination of settings). Click it to open its median run.</p>
-${buildPanels(results)
-  .map((panel) => figure(panel, links))
-  .join('\n')}
+<p>Each dot belongs to a cell (one combination of settings). Click it to open its median run.</p>
+${[...buildCurves(results), ...buildPanels(results)].map((panel) => figure(panel, links)).join('\n')}
 ${comparisonHtml(results, scales)}
 <h2>All cells</h2>
 ${cellTable(results, scales, links)}
@@ -83,6 +83,13 @@ const PLOT_STYLE: PlotStyle = {
     }),
 };
 
+/** Curves often end at the same value, where their names would overlap. */
+const CURVE_STYLE: PlotStyle = {
+  ...PLOT_STYLE,
+  options: { ...PLOT_STYLE.options, marginRight: 190 },
+  legend: (series) => series.filter(({ name }) => name !== '').flatMap(legendEntry),
+};
+
 function figure(panel: Panel, links: readonly string[]): string {
   const isCompared = panel.rows.some(({ published }) => published !== null);
   const legend = isCompared
@@ -90,7 +97,7 @@ function figure(panel: Panel, links: readonly string[]): string {
     : '';
   return `<h2>${escapeHtml(panel.name)}</h2>
 <p>${escapeHtml(panel.description)}</p>
-<figure>${renderFigure(panel, PLOT_STYLE, links)}${legend}</figure>`;
+<figure>${renderFigure(panel, isCurve(panel) ? CURVE_STYLE : PLOT_STYLE, links)}${legend}</figure>`;
 }
 
 /** Each published value beside ours. */

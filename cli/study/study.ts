@@ -2,6 +2,7 @@
 
 import { findCode, nextCommand } from '../../platform/load/code.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
+import { buildCurves } from '../../sim/study/curves.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { RunResult } from '../../sim/study/run.ts';
 import type { StudyOptions } from '../commands/studies.ts';
@@ -75,5 +76,12 @@ function toJson(results: Results) {
     measures: measures.map(({ name, unit }, index) => ({ name, unit, ...estimates[index] })),
   }));
   const warnings = listWarnings(results);
-  return { question, cells, ...(warnings.length > 0 && { warnings }) };
+  const curves = buildCurves(results).map(({ measure, form, axes, rows }) => ({
+    measure: measure.name,
+    curve: form,
+    unitOfX: axes.x.unit,
+    unit: axes.y.unit,
+    points: rows.map(({ result, x, estimate }) => ({ cell: result.cell.name, x, ...estimate })),
+  }));
+  return { question, cells, ...(curves.length > 0 && { curves }), ...(warnings.length > 0 && { warnings }) };
 }

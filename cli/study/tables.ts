@@ -1,6 +1,7 @@
 /** The results of a study as tables for other programs. */
 import { type ColumnSource, parquetWriteBuffer } from 'hyparquet-writer';
 import { compareWithPublished, isWithin } from '../../sim/study/comparison.ts';
+import type { Curve } from '../../sim/study/curves.ts';
 import { toObservation } from '../../sim/study/measures.ts';
 import type { PublishedValue } from '../../sim/study/published.ts';
 import type { CellDifference, Results } from '../../sim/study/results.ts';
@@ -45,6 +46,20 @@ export function differenceRows(results: Results): readonly CsvRow[] {
     ]);
   const head = [...factors.map(({ name }) => name), 'factor', 'instead of', 'measure', 'unit', ...INTERVAL];
   return [head, ...factors.flatMap((_, factor) => results.differences(factor).flatMap(toRows))];
+}
+
+/** One row for each point of a series, a histogram or a CDF. @param curves at least one. */
+export function curveRows(curves: readonly Curve[]): readonly CsvRow[] {
+  const rows = curves.flatMap(({ measure, form, axes, rows }) =>
+    rows.map(({ result, x, estimate }) => [
+      ...result.cell.levels.map(({ label }) => label),
+      ...[measure.name, form, x, axes.x.unit, axes.y.unit],
+      ...intervalCells(estimate),
+      ...spreadCells(estimate),
+    ]),
+  );
+  const factors = curves[0].factors.slice(0, -1).map(({ name }) => name);
+  return [[...factors, 'measure', 'curve', 'x', 'unit of x', 'unit', ...INTERVAL, ...SPREAD], ...rows];
 }
 
 const INTERVAL = ['runs', 'mean', 'low (95 %)', 'high (95 %)'];

@@ -3,13 +3,14 @@
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { refusalWarning } from '../../sim/report/warnings.ts';
+import { buildCurves } from '../../sim/study/curves.ts';
 import type { RunMeasures } from '../../sim/study/measures.ts';
 import { buildPanels } from '../../sim/study/panels.ts';
 import type { CellResult, Results } from '../../sim/study/results.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { paragraph } from '../text/layout.ts';
 import { comparisonLines } from './comparison.ts';
-import { panelLines } from './panel.ts';
+import { curveLines, panelLines } from './panel.ts';
 
 /** All lines of the result. */
 export function resultLines(results: Results, palette: Palette, width: number): readonly string[] {
@@ -18,6 +19,7 @@ export function resultLines(results: Results, palette: Palette, width: number): 
     ...paragraph(question, 0, width).map(palette.heading),
     ...paragraph(methodText(results), 2, width).map(palette.dim),
     ...buildPanels(results).flatMap((panel) => ['', ...panelLines(panel, palette, width)]),
+    ...buildCurves(results).flatMap((curve) => ['', ...curveLines(curve, palette, width)]),
     ...comparisonLines(results, palette, width),
     ...brokenLines(results.cells(), palette, width),
   ];
@@ -28,8 +30,10 @@ export function methodText(results: Results): string {
   const { study } = results;
   const { atLeast, atMost } = study.repeat;
   const runs = atLeast === atMost ? counted(atLeast, 'run') : `${atLeast} to ${counted(atMost, 'run')}`;
-  const [{ measuredFromUs }] = study.cells;
+  const [{ measuredFromUs, measuredUntilUs }] = study.cells;
   const warmUp = measuredFromUs === 0 ? '' : ` The warm-up of ${formatDuration(measuredFromUs)} does not count.`;
+  const hasOneEnd = measuredUntilUs < Infinity && study.cells.every((cell) => cell.measuredUntilUs === measuredUntilUs);
+  const end = hasOneEnd ? ` The measured time ends at ${formatDuration(measuredUntilUs)}.` : '';
   const what =
     study.factors.length === 0
       ? runs
@@ -38,7 +42,7 @@ export function methodText(results: Results): string {
   const missing = results.missing().length;
   const verb = missing === 1 ? 'is' : 'are';
   const soFar = missing === 0 ? '' : ` The study is incomplete: ${formatNumber(missing)} ${verb} missing.`;
-  return [`${what}.${means}${warmUp}${soFar}`, ...listWarnings(results)].join(' ');
+  return [`${what}.${means}${warmUp}${end}${soFar}`, ...listWarnings(results)].join(' ');
 }
 
 /** What makes the numbers doubtful, in sentences. */

@@ -53,7 +53,8 @@ export async function verifyStudy(file: string, sample: number, shell: Shell): P
 /** Another version may count and judge the same events differently. */
 function isSame(line: JournalLine, again: RunResult | undefined, code: string): boolean {
   if (line.fingerprint !== again?.fingerprint) return false;
-  return line.code !== code || JSON.stringify(line.values) === JSON.stringify(again.values);
+  const numbers = ({ values, series, distributions }: RunResult) => JSON.stringify([values, series, distributions]);
+  return line.code !== code || numbers(line) === numbers(again);
 }
 
 function findResultsFolder(file: string, env: Shell['env']): string {

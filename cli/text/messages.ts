@@ -27,7 +27,7 @@ export function messageLines({ messages }: Report, { width }: ReportLayout): rea
     `${formatNumber(dropped)} dropped`,
     ...countIfAny(inFlight, 'still in flight'),
     ...countIfAny(retransmitted, 'retransmissions'),
-    ...countIfAny(bytes, 'bytes'),
+    ...countIfAny(bytes ?? 0, 'bytes'),
   ];
   const reasons = Object.entries(messages.droppedBy).flatMap(([why, count]) => countIfAny(count, REASONS[why] ?? why));
   return [

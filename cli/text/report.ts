@@ -15,7 +15,7 @@ import { distributionLines, operationLines } from './operations.ts';
 import { countIfAny } from './quantities.ts';
 import { numberLines, overviewLines, verdictCountLines } from './summary.ts';
 import { transcriptLines } from './transcript.ts';
-import { valueLines } from './values.ts';
+import { describeMeasuredTime, valueLines } from './values.ts';
 import { contractViolationLines, violationLines } from './violations.ts';
 
 export function reportText(original: Report, layout: ReportLayout): string {
@@ -85,15 +85,14 @@ function earlyEnd({ ending, reachedUs, durationUs }: Report['run']): readonly st
   return [`${how} at ${formatDuration(reachedUs)} of ${formatDuration(durationUs)}`];
 }
 
-function runLines({ run, measuredFromUs }: Report, { width }: ReportLayout): readonly string[] {
-  const { processes } = run;
+function runLines(report: Report, { width }: ReportLayout): readonly string[] {
+  const { processes } = report.run;
+  const when = describeMeasuredTime(report);
   const states = (['up', 'paused', 'down', 'gone'] as const).flatMap((status) => countIfAny(processes[status], status));
   const created = counted(processes.created, 'process', 'processes');
   return [
     ...paragraph(`${created}; at the end ${states.join(', ')}`, 2, width),
-    ...(measuredFromUs === 0
-      ? []
-      : paragraph(`operations, rates and gauges are measured from ${formatDuration(measuredFromUs)} on`, 2, width)),
+    ...(when === null ? [] : paragraph(`operations, rates and gauges are measured ${when}`, 2, width)),
   ];
 }
 

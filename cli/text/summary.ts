@@ -116,6 +116,7 @@ export function numberLines(report: Report, { width }: ReportLayout): readonly s
   return [
     ...(transcript.leftOut === 0 ? [] : averageLines(report, width)),
     ...headlineLines(report, width),
+    ...perNodeLines(report, width),
     ...paragraph(`${size}; fingerprint ${run.fingerprint}`, 2, width),
   ];
 }
@@ -129,6 +130,16 @@ function headlineLines({ values }: Report, width: number): readonly string[] {
   );
 }
 
+/** `messages sent per node: mean 120, p50 98, p99 410, max 530`. */
+function perNodeLines({ measures }: Report, width: number): readonly string[] {
+  return measures.flatMap(({ name, unit, perNode, distribution }) => {
+    const parts = (['mean', 'p50', 'p99', 'max'] as const).map(
+      (each) => `${each} ${formatBrief(distribution[each], unit)}`,
+    );
+    return perNode ? hangingIndent(`${name}: `, parts.join(', '), 2, width) : [];
+  });
+}
+
 /** The latencies, and what the judge measured. */
 function averageLines({ operations, measures }: Report, width: number): readonly string[] {
   const latencies = mostFrequent(operations).flatMap(({ plural, latency, correctLatency }) => {
@@ -137,7 +148,7 @@ function averageLines({ operations, measures }: Report, width: number): readonly
     return [`${plural} ${all}${correct === '' || correct === all ? '' : ` (correct ones ${correct})`}`];
   });
   const means = measures
-    .filter(({ distribution }) => distribution.mean !== 0)
+    .filter(({ distribution, perNode }) => !perNode && distribution.mean !== 0)
     .slice(0, MEASURES)
     .map(({ name, unit, distribution: { mean } }) => {
       return `${name} ${formatBrief(mean, unit)}${unitSuffix(name, unit).replace(/[()]/g, '')}`;

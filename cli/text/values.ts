@@ -4,15 +4,24 @@ import type { Report } from '../../sim/report/report.ts';
 import { definitionLines, type ReportLayout, table } from './layout.ts';
 import { formatBrief, valueAndUnit } from './quantities.ts';
 
+/** `from 1m on`, `from 1m until 2m`; null if the whole run is measured. */
+export function describeMeasuredTime({ measuredFromUs, measuredUntilUs }: Report): string | null {
+  const from = measuredFromUs === 0 ? '' : `from ${formatDuration(measuredFromUs)} `;
+  if (measuredUntilUs !== undefined) return `${from}until ${formatDuration(measuredUntilUs)}`;
+  return from === '' ? null : `${from}on`;
+}
+
 /** Numbers of the whole run, numbers of the measured time, then the gauges. */
-export function valueLines({ values, measuredFromUs }: Report, layout: ReportLayout): readonly string[] {
+export function valueLines(report: Report, layout: ReportLayout): readonly string[] {
+  const { values } = report;
   const summary = values.filter(({ kind }) => kind === 'summary');
   const gauges = values.filter(({ kind }) => kind === 'gauge');
-  const from = `from ${formatDuration(measuredFromUs)} on`;
+  const when = describeMeasuredTime(report);
+  const isOfWholeRun = ({ fromUs, untilUs }: ValueReport) => fromUs === 0 && untilUs === undefined;
   const groups = [
-    { title: 'of the whole run', members: summary.filter(({ fromUs }) => fromUs === 0) },
-    { title: from, members: summary.filter(({ fromUs }) => fromUs > 0) },
-    { title: measuredFromUs === 0 ? 'gauges' : `gauges, sampled ${from}`, members: gauges },
+    { title: 'of the whole run', members: summary.filter(isOfWholeRun) },
+    { title: when, members: summary.filter((each) => !isOfWholeRun(each)) },
+    { title: when === null ? 'gauges' : `gauges, sampled ${when}`, members: gauges },
   ].filter(({ members }) => members.length > 0);
   const indent = groups.length > 1 ? 4 : 2;
   return groups.flatMap(({ title, members }) => [

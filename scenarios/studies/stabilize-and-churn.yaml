@@ -16,4 +16,4 @@ vary:
     high: { churn.joins: 0.2/s, churn.leaves: 0, churn.crashes: 0.2/s }
 repeat: { until: 5%, at least: 10, at most: 20 }
 measure: [lookups latency mean, lookups wrong, timeouts]
-plot: { x: period, y: timeouts, lines: churn }
+plot: { x: period, y: timeouts, lines: churn, scale: { x: log } }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Machine } from './machine.ts';
-import type { MetricDefinition, RunSummary } from './metrics.ts';
+import type { MetricDefinition, PerNodeMetric, RunSummary } from './metrics.ts';
 import { acceptAll } from './no-judge.ts';
 import type { ProtocolTypes } from './protocol-types.ts';
 import type { Judge, Membership, OperationSpec, Property, Role, System } from './system.ts';
@@ -34,7 +34,7 @@ export interface SystemParts<P extends ProtocolTypes, J, Settings, View>
  * judge's verdicts give. A formula returns undefined if the run has no such metric, and NaN if it has no
  * samples.
  */
-export interface MetricSpec<P extends ProtocolTypes, J> extends MetricDefinition {
+export interface MetricSpec<P extends ProtocolTypes, J> extends MetricDefinition, Partial<PerNodeMetric<P, J>> {
   /** Its current value. It is sampled during the run, for a time series. */
   gauge?(sample: GaugeSample<P, J>): number | undefined;
   /** Its value for the whole run. A time that did not end is `Infinity`. */
@@ -112,22 +112,25 @@ function roleOf(name: string, role: Machine<ProtocolTypes> | Role): Role {
   return 'machine' in role ? role : { description: name, machine: role };
 }
 
-/** Splits the entries of `metrics` into what the engine reads: definitions and two functions. */
+/** Splits the entries of `metrics` into what the engine reads: definitions and formulas. */
 function compileMetrics<P extends ProtocolTypes, J>(
-  parts: Pick<SystemParts<P, J, unknown, unknown>, 'metrics' | 'gauges' | 'summary'>,
-): Pick<System<P, J>, 'metrics' | 'gauges' | 'summary'> {
+  parts: Pick<SystemParts<P, J, unknown, unknown>, 'metrics' | 'gauges' | 'summary' | 'perNode'>,
+): Pick<System<P, J>, 'metrics' | 'gauges' | 'summary' | 'perNode'> {
   const metrics: Record<string, MetricDefinition> = {};
   const gauges = new Map<string, Formula<GaugeSample<P, J>>>();
   const summaries = new Map<string, Formula<RunSummary<P, J>>>();
-  for (const [name, { gauge, summary, ...definition }] of Object.entries(parts.metrics ?? {})) {
+  const ofNodes = { ...parts.perNode };
+  for (const [name, { gauge, summary, perNode, ...definition }] of Object.entries(parts.metrics ?? {})) {
     // Definitions are sent to workers, so they must not contain functions.
     metrics[name] = definition;
     if (typeof gauge === 'function') gauges.set(name, gauge);
     if (typeof summary === 'function') summaries.set(name, summary);
+    if (typeof perNode === 'function') ofNodes[name] = { perNode };
   }
   // Each call makes a new argument for its formulas, so `memoize` never returns an old result.
   return {
     metrics,
+    ...(Object.keys(ofNodes).length > 0 && { perNode: ofNodes }),
     ...(gauges.size > 0 && {
       gauges: (world, judgeState) => ({
         ...parts.gauges?.(world, judgeState),

@@ -1,6 +1,6 @@
 /** What a system says about its metrics, and what it gets to compute them. */
 import type { ProtocolTypes } from './protocol-types.ts';
-import type { World } from './world.ts';
+import type { ProcessView, World } from './world.ts';
 
 /** The unit and the meaning of a number in the report. */
 export interface MetricDefinition {
@@ -50,6 +50,12 @@ export interface RunSummary<P extends ProtocolTypes, J> {
   readonly lastDisturbanceUs: number | null;
   /** The sum of the up times of all processes, in virtual time. */
   readonly processUpUs: number;
+}
+
+/** A metric with a value for each process, which reports show as a distribution. */
+export interface PerNodeMetric<P extends ProtocolTypes, J> {
+  /** The value of a live process at the end of the measured time; undefined leaves the process out. */
+  perNode(process: ProcessView<P>, sample: Pick<RunSummary<P, J>, 'world' | 'judged'>): number | undefined;
 }
 
 /** A metric that the engine counts for each process, if the scenario names the metric. */

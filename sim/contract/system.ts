@@ -5,7 +5,7 @@ import type { Describe, ViewFocus } from './describe.ts';
 import type { Effect } from './effect.ts';
 import type { Machine } from './machine.ts';
 import type { MessageTable } from './messages.ts';
-import type { MetricDefinition, RunSummary } from './metrics.ts';
+import type { MetricDefinition, PerNodeMetric, RunSummary } from './metrics.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
 import type { Scene, SceneFocus } from './scene.ts';
 import type { Violation } from './violation.ts';
@@ -54,6 +54,8 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   gauges?(world: World<P>, judgeState: J): Readonly<Record<string, number>>;
   /** Numbers for the report, about the whole run. A time that did not end is `Infinity`. */
   summary?(run: RunSummary<P, J>): Readonly<Record<string, number>>;
+  /** The formulas of the metrics that have a value for each live process. */
+  readonly perNode?: Readonly<Record<string, PerNodeMetric<P, J>>>;
   /** Purpose, size and text of each message. Default: 100 bytes, shown as JSON. */
   readonly messages?: MessageTable<P['Message']>;
   /** Whether this datagram bypasses the network and its faults, as if it stayed on one host. */

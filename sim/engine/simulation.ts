@@ -4,7 +4,7 @@ import type { RunSummary } from '../contract/metrics.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationRecord, World } from '../contract/world.ts';
 import { withCoolDown } from '../scenario/cool-down.ts';
-import type { Plan, TimedAction } from '../scenario/plan.ts';
+import type { Plan, TimedAction, TimeWindow } from '../scenario/plan.ts';
 import { type Checkpoint, restoreCheckpoint, takeCheckpoint } from './checkpoint.ts';
 import { type ContractViolation, formatContractViolation } from './contract-violation.ts';
 import { Engine, type SimulationOptions } from './engine.ts';
@@ -12,9 +12,10 @@ import type { FaultTally } from './environment/actions.ts';
 import type { ChurnTally } from './environment/churn.ts';
 import type { UnservedCount } from './environment/unserved.ts';
 import type { Counters } from './measure/counters.ts';
-import type { History } from './measure/history.ts';
+import type { EndedOperations, History } from './measure/history.ts';
 import type { PropertyMonitor } from './measure/monitors.ts';
 import type { Series } from './measure/series.ts';
+import type { WindowReading } from './measure/windows.ts';
 import type { ShortTimeout } from './network/short-timeouts.ts';
 import { listPendingWork, type PendingWork } from './pending-work.ts';
 import type { PendingTimer } from './processes/timers.ts';
@@ -127,7 +128,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   get unservedByCause(): readonly UnservedCount[] {
-    return this.engine.environment.unserved;
+    return this.engine.environment.countUnserved();
   }
 
   get watches(): readonly PropertyMonitor[] {
@@ -275,7 +276,18 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
 
   /** The summary of the run so far. */
   summary(): RunSummary<P, unknown> {
-    return this.engine.measurements.summary();
+    return this.engine.measurements.windows.summary();
+  }
+
+  /** The requests that began in one of the plan's windows; by default in the measured time. */
+  requestsIn(window?: TimeWindow): { readonly ended: EndedOperations; readonly unserved: readonly UnservedCount[] } {
+    const { history, environment } = this.engine;
+    return { ended: history.endedIn(window), unserved: environment.countUnserved(window) };
+  }
+
+  /** The other metrics of that window. None after a contract violation. */
+  readWindow(window?: TimeWindow): WindowReading {
+    return this.engine.measurements.windows.read(window);
   }
 
   snapshot(): Checkpoint {

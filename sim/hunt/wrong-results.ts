@@ -14,16 +14,15 @@ export function findIgnoredResult({ plan, history, world }: Simulation): string 
 /** Whether the run has more wrong results than a bound such as `lookups correct: 100%` allows. */
 export function hasTooManyWrongResults(simulation: Simulation): boolean {
   const { system, expect } = simulation.plan;
-  if (!simulation.finished || expect.every(({ requirement }) => requirement.kind !== 'bounds')) return false;
-  const statistics = collectStatistics(simulation);
-  const affected = statistics.operations.filter(({ verdicts }) =>
-    verdicts.some(({ verdict }) => isWrongResult(system, verdict)),
-  );
-  return expect.some(({ subject: { name }, requirement }) => {
+  return expect.some(({ subject: { name }, requirement, window }) => {
+    if (!simulation.finished || requirement.kind !== 'bounds') return false;
+    const statistics = collectStatistics(simulation, window);
+    const affected = statistics.operations.filter(({ verdicts }) =>
+      verdicts.some(({ verdict }) => isWrongResult(system, verdict)),
+    );
     const { value } = lookUpMetric(statistics, name, null);
-    if (requirement.kind !== 'bounds' || value === null) return false;
     return Object.entries(system.judge.verdicts).some(([verdict, { good }]) => {
-      if (!affected.some(({ plural }) => name === `${plural} ${verdict}`)) return false;
+      if (value === null || !affected.some(({ plural }) => name === `${plural} ${verdict}`)) return false;
       return good ? value < (requirement.min ?? 0) : isWrongResult(system, verdict) && value > (requirement.max ?? 1);
     });
   });

@@ -26,10 +26,14 @@ function latencyNamed(name: string, distribution: DistributionReport | null): re
   return distribution === null || distribution.max === 0 ? [] : [{ name, unit: 'us', distribution }];
 }
 
-/** Rows for a CSV file, one for each bin. */
+/** Rows for a CSV file, one for each bin. `cdf` is the share of the values up to the bin's end. */
 export function histogramRows(report: Report): CsvTable {
-  const rows = listDistributions(report).flatMap(({ name, unit, distribution: { histogram } }) =>
-    binsOf(histogram).map(({ from, to, count }) => [name, unit, from, to, count]),
-  );
-  return [['name', 'unit', 'from', 'to', 'count'], ...rows];
+  const rows = listDistributions(report).flatMap(({ name, unit, distribution }) => {
+    let cumulative = 0;
+    return binsOf(distribution.histogram).map(({ from, to, count }) => {
+      cumulative += count;
+      return [name, unit, from, to, count, cumulative / distribution.count];
+    });
+  });
+  return [['name', 'unit', 'from', 'to', 'count', 'cdf'], ...rows];
 }

@@ -9,11 +9,11 @@ export interface Histogram {
 const MAX_BINS = 20;
 
 /** @param sorted at least one value. */
-export function buildHistogram(sorted: Float64Array): Histogram {
+export function buildHistogram(sorted: Float64Array, maxBins = MAX_BINS): Histogram {
   const min = sorted[0];
   const max = sorted[sorted.length - 1];
   // The difference of the largest numbers would be infinite.
-  const narrowest = max / (MAX_BINS - 1) - min / (MAX_BINS - 1);
+  const narrowest = max / (maxBins - 1) - min / (maxBins - 1);
   // Also if they differ only by rounding errors.
   if (narrowest <= 1e-10 * Math.max(-min, max)) return { from: min, width: 0, counts: [sorted.length] };
   // Integer values, such as hops, get bins of at least 1, so that no empty bins appear between

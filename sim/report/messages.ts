@@ -11,8 +11,8 @@ export interface MessagesReport {
   readonly inFlight: number;
   /** Segments of connections that were sent again. */
   readonly retransmitted: number;
-  /** Counted only on links with a bandwidth; else 0. */
-  readonly bytes: number;
+  /** Null unless the network has a bandwidth, or the scenario names a metric of bytes per node. */
+  readonly bytes: number | null;
   /** Large messages on links with a bandwidth. Missing if there were none. */
   readonly transfers?: { readonly started: number; readonly stalls: number; readonly aborted: number };
   readonly droppedBy: Readonly<Record<DropReason, number>>;
@@ -20,7 +20,8 @@ export interface MessagesReport {
 }
 
 export function messagesReport({ counters }: Simulation): MessagesReport {
-  const { sent, duplicated, delivered, dropped, inFlight, retransmitted, bytes } = counters;
+  const { sent, duplicated, delivered, dropped, inFlight, retransmitted } = counters;
+  const bytes = counters.countsBytes ? counters.bytes : null;
   const byKind = { droppedBy: { ...counters.droppedBy }, sentByKind: counters.sentByKind() };
   const transfers = counters.transfers.started > 0 && { transfers: { ...counters.transfers } };
   return { sent, duplicated, delivered, dropped, inFlight, retransmitted, bytes, ...transfers, ...byKind };

@@ -1,5 +1,6 @@
 /** The numbers at the end of a run, and the values of all metrics for bounds. */
 
+import { firstIndex } from '../base/collections.ts';
 import { ENGINE_VERDICTS } from '../contract/engine-verdicts.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import {
@@ -11,7 +12,8 @@ import {
   PENDING,
   TIME_TO_CORRECT,
 } from '../scenario/language/expect.ts';
-import type { Statistic } from '../scenario/plan.ts';
+import { measuredTime } from '../scenario/measured.ts';
+import type { Statistic, TimeWindow } from '../scenario/plan.ts';
 import { type DistributionReport, summarizeDistribution } from './distribution.ts';
 import type { MetricValue } from './expectation.ts';
 import {
@@ -20,6 +22,7 @@ import {
   measuresReport,
   type OperationsReport,
   operationsReport,
+  perNodeReport,
 } from './operations.ts';
 
 export interface ValueReport {
@@ -36,6 +39,8 @@ export interface ValueReport {
   readonly description: string;
   /** Start of the time that it measures. */
   readonly fromUs: number;
+  /** The end of that time, unless it is the end of the run. */
+  readonly untilUs?: number;
   /** For a convergence time: the property that must become permanently true. */
   readonly property?: string;
   /** There if it is a main result of this run. */
@@ -48,14 +53,16 @@ export interface ValueReport {
  * The numbers of the summary, then the gauges that it does not have. Empty after a contract
  * violation.
  */
-export function valuesReport(simulation: Simulation): readonly ValueReport[] {
-  const { plan, world, judged, breakdown } = simulation;
-  if (breakdown !== null) return [];
+export function valuesReport(
+  simulation: Simulation,
+  window = measuredTime(simulation.plan),
+  { summary, gauges } = simulation.readWindow(),
+): readonly ValueReport[] {
+  const { plan } = simulation;
   const { system } = plan;
-  const summary = system.summary?.(simulation.summary()) ?? {};
-  const gauges = system.gauges?.(world, judged) ?? {};
   const value = (kind: ValueReport['kind'], name: string, number: number): ValueReport => {
-    const readings = readingsOf(name, simulation);
+    const readings = readingsOf(name, simulation, window);
+    const isOfWholeRun = kind === 'summary' && system.metrics[name]?.wholeRun;
     const watches = system.metrics[name]?.watches;
     return {
       name,
@@ -63,7 +70,8 @@ export function valuesReport(simulation: Simulation): readonly ValueReport[] {
       value: Number.isFinite(number) ? number : null,
       ...(number === Number.POSITIVE_INFINITY ? { unended: true } : {}),
       ...describeMetric(system, name),
-      fromUs: kind === 'summary' && system.metrics[name]?.wholeRun ? 0 : plan.measureFromUs,
+      fromUs: isOfWholeRun ? 0 : window.fromUs,
+      ...(!isOfWholeRun && window.untilUs < Infinity && { untilUs: window.untilUs }),
       ...(watches === undefined ? {} : { property: watches }),
       ...(system.metrics[name]?.isHeadline?.(plan.config) === true ? { headline: true } : {}),
       ...(readings === null ? {} : { readings }),
@@ -77,12 +85,11 @@ export function valuesReport(simulation: Simulation): readonly ValueReport[] {
   ];
 }
 
-/** The readings of a gauge after the warm-up; null if there are none. */
-function readingsOf(name: string, { series, plan }: Simulation): DistributionReport | null {
+/** The samples of a gauge in a window; null if there are none. */
+function readingsOf(name: string, { series }: Simulation, { fromUs, untilUs }: TimeWindow): DistributionReport | null {
+  const find = (us: number) => firstIndex(series.timesUs.length, (index) => series.timesUs[index] >= us);
   const values = series.values.get(name) ?? [];
-  return summarizeDistribution(
-    values.filter((value, index) => series.timesUs[index] >= plan.measureFromUs && Number.isFinite(value)),
-  );
+  return summarizeDistribution(values.slice(find(fromUs), find(untilUs)).filter(Number.isFinite));
 }
 
 /** The parts of the report that metrics come from. */
@@ -96,13 +103,18 @@ export interface RunStatistics {
   readonly measured: { readonly fromUs: number; readonly untilUs: number };
 }
 
-export function collectStatistics(simulation: Simulation): RunStatistics {
+/** @param window one of the plan's windows; without one, the measured time. */
+export function collectStatistics(simulation: Simulation, window?: TimeWindow): RunStatistics {
+  const { plan, nowUs } = simulation;
+  const { fromUs, untilUs } = window ?? measuredTime(plan);
+  const { ended } = simulation.requestsIn(window);
+  const reading = simulation.readWindow(window);
   return {
-    verdicts: new Set([...Object.keys(simulation.plan.system.judge.verdicts), ...Object.keys(ENGINE_VERDICTS)]),
-    operations: operationsReport(simulation),
-    measures: measuresReport(simulation),
-    values: valuesReport(simulation),
-    measured: { fromUs: simulation.plan.measureFromUs, untilUs: simulation.nowUs },
+    verdicts: new Set([...Object.keys(plan.system.judge.verdicts), ...Object.keys(ENGINE_VERDICTS)]),
+    operations: operationsReport(simulation, window),
+    measures: [...measuresReport({ plan, ended }), ...perNodeReport(plan.system, reading)],
+    values: valuesReport(simulation, { fromUs, untilUs }, reading),
+    measured: { fromUs, untilUs: Math.min(untilUs, nowUs) },
   };
 }
 

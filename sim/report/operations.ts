@@ -1,15 +1,20 @@
 /** The results of the clients' operations, by kind. */
 
-import { groupBy } from '../base/collections.ts';
+import { groupBy, sumOf } from '../base/collections.ts';
 import { isCorrected } from '../contract/corrections.ts';
 import { ENGINE_VERDICTS, OVERDUE, UNSERVED } from '../contract/engine-verdicts.ts';
+import { listTrafficMetrics } from '../contract/metrics.ts';
 import { isUnjudged, NOT_JUDGED, NOT_JUDGED_MEANING } from '../contract/no-judge.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import { type Column, concatValues, countValues } from '../engine/measure/columns.ts';
+import type { EndedOperations } from '../engine/measure/history.ts';
+import type { WindowReading } from '../engine/measure/windows.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { overdueAfterUs } from '../scenario/deadlines.ts';
+import { isInWindow, measuredTime } from '../scenario/measured.ts';
+import type { TimeWindow } from '../scenario/plan.ts';
 import { type DistributionReport, summarizeDistribution } from './distribution.ts';
 
 /** Counts only operations that began in the measured time. */
@@ -68,48 +73,60 @@ export function verdictName({ verdict, judged }: Pick<VerdictReport, 'verdict' |
   return judged === false ? NOT_JUDGED : verdict;
 }
 
-/** A measure of the judge over the operations. */
+/** A measure of the judge over the operations, or a metric over the processes. */
 export interface MeasureReport {
   readonly name: string;
   /** The name for people, if it differs. */
   readonly label?: string;
   readonly unit: string;
   readonly description: string;
+  /** There if each value belongs to a process. */
+  readonly perNode?: true;
   readonly distribution: DistributionReport;
 }
 
 /** All operations of the system, in its order, including unused ones. */
-export function operationsReport(simulation: Simulation): readonly OperationsReport[] {
-  const { plan, ended, world } = simulation;
+export function operationsReport(simulation: Simulation, window?: TimeWindow): readonly OperationsReport[] {
+  const { plan, world } = simulation;
+  const { ended, unserved } = simulation.requestsIn(window);
   const pending = world.pending();
+  const requests = { ended, unserved, pending, window: window ?? measuredTime(plan) };
   const names = new Set([
     ...Object.keys(plan.system.operations).filter((name) => plan.system.operations[name].step !== true),
     ...[...ended.latencies.all, ...ended.warmUp.all].map(({ operation }) => operation),
     ...pending.map(({ operation }) => (operation as Kinded).kind),
   ]);
-  return [...names].map((name) => reportOn(name, simulation, pending));
+  return [...names].map((name) => reportOn(name, simulation, requests));
 }
 
-function reportOn(operation: string, simulation: Simulation, allPending: readonly OperationRecord[]): OperationsReport {
+interface Requests extends ReturnType<Simulation['requestsIn']> {
+  readonly window: TimeWindow;
+  /** Also those that began outside the window. */
+  readonly pending: readonly OperationRecord[];
+}
+
+function reportOn(operation: string, simulation: Simulation, requests: Requests): OperationsReport {
   const { plan, skipped, nowUs } = simulation;
   const isOfThese = (column: Column) => column.operation === operation;
-  const ended = simulation.ended.latencies.all.filter(isOfThese);
-  const endedOfWarmUp = simulation.ended.warmUp.all.filter(isOfThese);
-  const pending = allPending.filter((record) => (record.operation as Kinded).kind === operation);
-  const agesUs = pending.filter(({ startUs }) => startUs >= plan.measureFromUs).map(({ startUs }) => nowUs - startUs);
+  const ended = requests.ended.latencies.all.filter(isOfThese);
+  const endedOfWarmUp = requests.ended.warmUp.all.filter(isOfThese);
+  const pending = requests.pending.filter((record) => (record.operation as Kinded).kind === operation);
+  const agesUs = pending
+    .filter(({ startUs }) => isInWindow(startUs, requests.window))
+    .map(({ startUs }) => nowUs - startUs);
   const measured = agesUs.length;
   const boundUs = isCorrected(plan, 'pendingOperationsCount') ? overdueAfterUs(plan, operation) : Infinity;
   const overdue = agesUs.filter((ageUs) => ageUs > boundUs).length;
   const completed = ended.filter(({ name }) => name !== 'aborted');
   const correct = concatValues(completed.filter(({ name }) => verdictNamed(plan.system, name).good));
   const correctLatency = summarizeDistribution(correct);
-  const unserved = simulation.unserved[operation] ?? 0;
-  const unservedCauses = simulation.unservedByCause
+  const unservedCauses = requests.unserved
     .filter((each) => each.operation === operation)
     .map(({ cause, count }) => ({ cause, count }));
+  const unserved = sumOf(unservedCauses, ({ count }) => count);
   const begun = countValues(ended) + measured;
   const warmUp = {
-    begun: countValues(endedOfWarmUp) + pending.length - measured,
+    begun: countValues(endedOfWarmUp) + pending.filter(({ startUs }) => startUs < requests.window.fromUs).length,
     bad: countValues(endedOfWarmUp.filter(({ name }) => isBad(name, plan.system))),
   };
   return {
@@ -128,7 +145,7 @@ function reportOn(operation: string, simulation: Simulation, allPending: readonl
       correct.length === countValues(completed) ? correctLatency : summarizeDistribution(concatValues(completed)),
     correctLatency,
     timeToCorrectUs: correct[Math.ceil((begun + unserved) / 2) - 1] ?? null,
-    firstBadUs: simulation.ended.firstBadUs[operation] ?? null,
+    firstBadUs: requests.ended.firstBadUs[operation] ?? null,
     ...(warmUp.begun === 0 ? {} : { warmUp }),
   };
 }
@@ -154,7 +171,13 @@ function countVerdicts(
 }
 
 /** The distributions of the judge's measures, over all kinds of operations. */
-export function measuresReport({ plan, ended }: Simulation): readonly MeasureReport[] {
+export function measuresReport({
+  plan,
+  ended,
+}: {
+  readonly plan: Simulation['plan'];
+  readonly ended: EndedOperations;
+}): readonly MeasureReport[] {
   const order = Object.keys(plan.system.metrics);
   return [...groupBy(ended.measures.all, ({ name }) => name)]
     .sort(([a], [b]) => order.indexOf(a) - order.indexOf(b))
@@ -164,11 +187,19 @@ export function measuresReport({ plan, ended }: Simulation): readonly MeasureRep
     });
 }
 
+/** The distributions over the processes. */
+export function perNodeReport(system: System, { perNode }: WindowReading): readonly MeasureReport[] {
+  return Object.entries(perNode).flatMap(([name, values]) => {
+    const distribution = summarizeDistribution(values, name);
+    return distribution === null ? [] : { name, ...describeMetric(system, name), perNode: true, distribution };
+  });
+}
+
 export function describeMetric(
   { metrics }: System,
   name: string,
 ): Pick<MeasureReport, 'label' | 'unit' | 'description'> {
-  const { label, unit = '', description = '' } = metrics[name] ?? {};
+  const { label, unit = '', description = '' } = metrics[name] ?? new Map(listTrafficMetrics(metrics)).get(name) ?? {};
   return { ...(label !== undefined && { label }), unit, description };
 }
 

@@ -10,7 +10,8 @@ import type { Kinded } from '../contract/protocol-types.ts';
 import { concatValues } from '../engine/measure/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { CORRECT_LATENCY } from '../scenario/language/expect.ts';
-import type { Statistic } from '../scenario/plan.ts';
+import { isInWindow, measuredTime } from '../scenario/measured.ts';
+import type { Statistic, TimeWindow } from '../scenario/plan.ts';
 import { type DistributionReport, summarizeDistribution } from './distribution.ts';
 import type { MetricValue } from './expectation.ts';
 import type { OperationsReport } from './operations.ts';
@@ -20,19 +21,23 @@ import type { OperationsReport } from './operations.ts';
  * counts with its age. Null if the metric is no latency, or if no operation has waited that long.
  */
 export function latencyWithPending(
-  { plan, world, ended, nowUs }: Simulation,
+  simulation: Simulation,
   { operation, plural, oldestPendingUs = 0 }: OperationsReport,
   { name, statistic, maxUs }: { readonly name: string; readonly statistic: Statistic; readonly maxUs: number },
+  window?: TimeWindow,
 ): MetricValue | null {
+  const { plan, world, nowUs } = simulation;
   const isOfCorrect = name === `${plural} ${CORRECT_LATENCY}`;
   const isLatency = (isOfCorrect || name === `${plural} latency`) && statistic !== 'count' && statistic !== 'deviation';
   if (!isLatency || oldestPendingUs <= maxUs) return null;
   const agesUs = world
     .pending()
-    .filter((record) => (record.operation as Kinded).kind === operation && record.startUs >= plan.measureFromUs)
+    .filter((record) => (record.operation as Kinded).kind === operation)
+    .filter(({ startUs }) => isInWindow(startUs, window ?? measuredTime(plan)))
     .map(({ startUs }) => nowUs - startUs)
     .filter((ageUs) => ageUs > maxUs);
   const counts = (verdict: string) => (isOfCorrect ? plan.system.judge.verdicts[verdict]?.good : verdict !== 'aborted');
+  const { ended } = simulation.requestsIn(window);
   const columns = ended.latencies.all.filter((column) => column.operation === operation && counts(column.name));
   const distribution = summarizeDistribution([...concatValues(columns), ...agesUs]) as DistributionReport;
   return { value: distribution[statistic], unit: 'us', remark: `with ${formatNumber(agesUs.length)} still pending` };

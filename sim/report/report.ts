@@ -3,12 +3,12 @@
  * scenario and seed give the same report. The command prints it as text, or as JSON with `--json`.
  */
 
-import { mapValues } from '../base/collections.ts';
 import { sha256Hex } from '../base/hash.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessStatus } from '../contract/world.ts';
 import type { ChurnTally } from '../engine/environment/churn.ts';
 import type { Simulation } from '../engine/simulation.ts';
+import { measuredTime } from '../scenario/measured.ts';
 import type { ReadFile } from '../scenario/plan.ts';
 import { type CodeReport, codeReport, type Invocation } from './code.ts';
 import { type ContractViolationReport, contractViolationReport } from './contract-violation.ts';
@@ -20,6 +20,7 @@ import { collectStatistics, type ValueReport } from './metrics.ts';
 import type { MeasureReport, OperationsReport } from './operations.ts';
 import { hasNoSuccess, pendingWarnings } from './pending.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from './results.ts';
+import { type SeriesReport, seriesReport } from './series.ts';
 import { buildTranscript, SOME_ANSWERS, type TranscriptChoice, type TranscriptReport } from './transcript.ts';
 import { isBugAbsent, type ViolationReport, violationsReport, whyCommand } from './violations.ts';
 import { collectWarnings } from './warnings.ts';
@@ -44,6 +45,8 @@ export interface Report {
   readonly noSuccess?: true;
   /** The end of the warm-up. Operations, measures, rates and gauges count from here on. */
   readonly measuredFromUs: number;
+  /** There if the scenario sets the end of the measured time. */
+  readonly measuredUntilUs?: number;
   readonly violations: readonly ViolationReport[];
   /** Set if the scenario expects violations and none occurred, as after a fix. */
   readonly bugAbsent?: true;
@@ -96,13 +99,6 @@ export interface RunReport {
 
 export type RunEnding = 'complete' | 'broken' | 'stopped' | 'interrupted';
 
-export interface SeriesReport {
-  readonly periodUs: number;
-  readonly timesUs: readonly number[];
-  /** By name; null where there was no value. */
-  readonly values: Readonly<Record<string, readonly (number | null)[]>>;
-}
-
 /** Facts about a run that the simulation does not have. */
 export interface RunMetadata extends Invocation {
   readonly title: string;
@@ -121,6 +117,7 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
   const statistics = collectStatistics(simulation);
   const { operations, measures, values } = statistics;
   const expectations = evaluateExpectations(simulation, statistics);
+  const { fromUs, untilUs } = measuredTime(plan);
   const origin = { ...about, seed: plan.seed };
   const violation = contractViolationReport(simulation, origin);
   const violations = violationsReport(simulation, expectations, origin);
@@ -139,7 +136,8 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
       ...pendingWarnings(operations, simulation.finished),
     ],
     ...(simulation.finished && hasNoSuccess(operations) && { noSuccess: true }),
-    measuredFromUs: plan.measureFromUs,
+    measuredFromUs: fromUs,
+    ...(untilUs < Infinity && { measuredUntilUs: untilUs }),
     violations,
     ...(violation === null && isBugAbsent(simulation, expectations) ? { bugAbsent: true } : {}),
     why: whyCommand(simulation, violations, origin),
@@ -151,7 +149,7 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
     messages: messagesReport(simulation),
     churn: simulation.churn.map((tally) => ({ ...tally })),
     faults: faultsReport(simulation),
-    series: seriesReport(simulation),
+    series: seriesReport(simulation, statistics),
   };
 }
 
@@ -199,11 +197,4 @@ function runReport(simulation: Simulation, about: RunMetadata): RunReport {
 /** Whether the scenario has a workload of this operation: then the report shows it even with 0. */
 function isAskedFor({ operation }: OperationsReport, { plan }: Simulation): boolean {
   return plan.workload.some((workload) => workload.operation === operation);
-}
-
-function seriesReport({ series }: Simulation): SeriesReport {
-  const values = mapValues(Object.fromEntries(series.values), (column) =>
-    column.map((value) => (Number.isFinite(value) ? value : null)),
-  );
-  return { periodUs: series.periodUs, timesUs: series.timesUs.slice(), values };
 }

@@ -1,10 +1,10 @@
 import { formatDuration } from '../base/time.ts';
 import { isCorrected } from '../contract/corrections.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import type { Statistic } from '../scenario/plan.ts';
+import type { MetricQuery, Statistic, TimeWindow } from '../scenario/plan.ts';
 import { describeLimit, isBetweenChecks } from './coverage.ts';
 import { type Evaluation, type ExpectationOutcome, evaluate, type MetricValue } from './expectation.ts';
-import { lookUpMetric, type RunStatistics } from './metrics.ts';
+import { collectStatistics, lookUpMetric, type RunStatistics } from './metrics.ts';
 import { latencyWithPending } from './pending.ts';
 import { whyItCouldNotFail } from './vacuity.ts';
 
@@ -22,7 +22,7 @@ const UNSEEN = {
   finding: 'it was not checked in that interval; "check: event" checks after each event',
 } as const;
 
-export function evaluateExpectations(simulation: Simulation, statistics: RunStatistics): readonly ExpectationResult[] {
+export function evaluateExpectations(simulation: Simulation, measured: RunStatistics): readonly ExpectationResult[] {
   const { plan, nowUs, finished, lastDisturbanceUs, workloadEndUs, watches } = simulation;
   const evidence = {
     nowUs,
@@ -30,11 +30,15 @@ export function evaluateExpectations(simulation: Simulation, statistics: RunStat
     lastDisturbanceUs,
     workloadEndUs,
     watch: (name: string) => watches.find((monitor) => monitor.name === name),
-    metric: (name: string, statistic: Statistic | null, max: number | null) =>
-      measureForBound(simulation, statistics, name, statistic, max),
   };
   return plan.expect.map((expectation) => {
-    const seen = evaluate(expectation, evidence);
+    const { window } = expectation;
+    const statistics = window === undefined ? measured : collectStatistics(simulation, window);
+    const metric = (name: string, statistic: Statistic | null, max: number | null) =>
+      measureForBound(simulation, statistics, { name, statistic }, max, window);
+    // `--until` may end the run before the window does.
+    const isCut = window !== undefined && nowUs < (window.untilUs < Infinity ? window.untilUs : window.fromUs + 1);
+    const seen = evaluate(expectation, { ...evidence, metric, finished: finished && !isCut });
     const evaluation =
       seen.result === 'passed' && isBetweenChecks(expectation, simulation) ? { ...seen, ...UNSEEN } : seen;
     const isDone = finished && evaluation.result !== 'failed';
@@ -48,14 +52,14 @@ export function evaluateExpectations(simulation: Simulation, statistics: RunStat
 function measureForBound(
   simulation: Simulation,
   statistics: RunStatistics,
-  name: string,
-  statistic: Statistic | null,
+  { name, statistic }: MetricQuery,
   max: number | null,
+  window: TimeWindow | undefined,
 ): MetricValue {
   const { plan } = simulation;
   if (statistic !== null && max !== null && isCorrected(plan, 'pendingOperationsCount')) {
     for (const operations of statistics.operations) {
-      const latency = latencyWithPending(simulation, operations, { name, statistic, maxUs: max });
+      const latency = latencyWithPending(simulation, operations, { name, statistic, maxUs: max }, window);
       if (latency !== null) return latency;
     }
   }

@@ -3,7 +3,7 @@
  */
 import type { Simulation } from '../engine/simulation.ts';
 import type { CsvTable } from './csv.ts';
-import type { SeriesReport } from './report.ts';
+import type { SeriesReport } from './series.ts';
 import { buildTranscript } from './transcript.ts';
 
 const REQUESTS = [

@@ -5,7 +5,6 @@ import { isUnjudged } from '../contract/no-judge.ts';
 import type { Kinded, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
-import { countValues } from '../engine/measure/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { describeResponse, nameOf, textContextOf, valueText } from '../steps/text.ts';
 
@@ -71,9 +70,8 @@ export function buildTranscript<P extends ProtocolTypes>(
   simulation: Simulation<P>,
   { answers, only }: TranscriptChoice,
 ): TranscriptReport {
-  const { history, ended, world } = simulation;
+  const { history, begun: total, world } = simulation;
   const { system } = simulation.plan;
-  const total = countValues([...ended.latencies.all, ...ended.warmUp.all]) + world.pending().length;
   const asked = history.filter(({ issuer }) => only.length === 0 || only.includes(world.process(issuer).name));
   const chosen = chooseFrom(asked, answers, total, system);
   const actions = only.length > 0 || answers === 'wrong' || answers === 'none' ? [] : actionLines(simulation);

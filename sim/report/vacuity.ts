@@ -16,7 +16,7 @@ import type { PropertyRequirement } from './requirement.ts';
 export function whyItCouldNotFail(
   { subject, requirement }: Expectation,
   evaluation: Evaluation,
-  { plan, watches }: Simulation,
+  { plan, watches, history }: Simulation,
   statistics: RunStatistics,
 ): string | null {
   if (requirement.kind === 'bounds') {
@@ -28,7 +28,9 @@ export function whyItCouldNotFail(
   }
   const monitor = watches.find(({ name }) => name === subject.name);
   if (monitor === undefined || monitor.untested !== undefined || !FORBIDS.has(requirement.kind)) return null;
-  const hasAnswers = statistics.operations.some(({ completed, warmUp }) => completed > 0 || warmUp !== undefined);
+  const hasAnswers =
+    statistics.operations.some(({ completed, warmUp }) => completed > 0 || warmUp !== undefined) ||
+    history.some(({ status }) => status === 'completed');
   const isAboutAnswers = plan.system.properties[subject.name]?.aboutAnswers === true;
   return isAboutAnswers && !hasAnswers ? 'no operation completed' : whyUntouched(requirement, monitor);
 }

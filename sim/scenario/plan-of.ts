@@ -41,6 +41,7 @@ export interface PlanParts extends Versioned {
   readonly strict?: boolean;
   readonly sampleUs?: number;
   readonly measureFromUs?: number;
+  readonly measure?: Plan['measure'];
   readonly overdue?: Plan['overdue'];
   readonly errorBudget?: Plan['errorBudget'];
 }
@@ -82,7 +83,7 @@ export function setupOf({ defaultVariant }: Pick<System, 'defaultVariant'>, part
   };
 }
 
-function limitsBandwidth({ bandwidth, access, links, roundUs }: NetworkPlan): boolean {
+export function limitsBandwidth({ bandwidth, access, links, roundUs }: NetworkPlan): boolean {
   const hasLimit = bandwidth !== null || access.length > 0 || links.some((link) => link.bandwidth !== undefined);
   return hasLimit && roundUs === null;
 }
@@ -120,6 +121,7 @@ export function completePlan<P extends ProtocolTypes>(
     strict: parts.strict ?? false,
     sampleUs: parts.sampleUs ?? defaultSampleUs(durationUs, nodes ?? participants.length),
     measureFromUs: parts.measureFromUs ?? 0,
+    ...(parts.measure !== undefined && { measure: parts.measure }),
     ...(parts.overdue !== undefined && { overdue: parts.overdue }),
     ...(parts.errorBudget !== undefined && { errorBudget: parts.errorBudget }),
     ...(parts.uncorrected && { uncorrected: parts.uncorrected }),

@@ -1,10 +1,14 @@
 /** The schema of study files. `factors.ts` reads the content of `vary:`. */
 import { z } from 'zod';
 import { expecting } from '../scenario/errors/expectation.ts';
+import { measure } from '../scenario/language/measures.ts';
 import { settings, zDuration, zProbability } from '../scenario/language/units.ts';
 
 const count = (min: number) => z.int().min(min).max(100_000);
-const names = z.union([z.string(), z.array(z.string()).min(1)], expecting('a measure, or a list of them'));
+const names = z
+  .union([z.string(), z.array(z.string()).min(1)])
+  .transform((metrics): z.output<typeof measure> => ({ metrics }));
+const axisScale = z.enum(['linear', 'log'], expecting('linear or log'));
 const edits = z.record(z.string(), z.unknown(), expecting('settings of the scenario, such as { nodes: 64 }'));
 
 const REPEAT_EXPECTED = 'a number of runs, or { until: 5%, at least: 10, at most: 50 }';
@@ -66,18 +70,27 @@ export const studySchema = settings({
   'warm-up': zDuration
     .optional()
     .describe("The warm-up, which is not measured; default: the scenario's `measure: { from }`."),
-  measure: names
-    .transform((value) => (typeof value === 'string' ? [value] : value))
-    .optional()
+  measure: z
+    .union([names, measure], expecting('a measure, a list of them, or { metrics, from, until, every }'))
+    .prefault({})
     .describe('Metrics of the report; default: latency and correct results of the workload.'),
   plot: settings({
     x: z.string().optional().describe('The factor on the horizontal axis; default: the first.'),
     y: z.string().optional().describe('The measure on the vertical axis; default: the first.'),
     lines: z.string().optional().describe('The factor with a line for each level; default: the second.'),
     scale: z
-      .enum(['linear', 'log'], expecting('linear or log'))
-      .default('linear')
-      .describe('The scale of the vertical axes.'),
+      .union(
+        [
+          axisScale.transform((y) => ({ x: 'linear' as const, y })),
+          settings({
+            x: axisScale.default('linear').describe('The scale of the horizontal axes.'),
+            y: axisScale.default('linear').describe('The scale of the vertical axes.'),
+          }),
+        ],
+        expecting('linear, log, or a scale for each axis, such as { x: log, y: linear }'),
+      )
+      .prefault('linear')
+      .describe('The scale of the vertical axes, or of each axis.'),
   }).prefault({}),
 });
 

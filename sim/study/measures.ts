@@ -3,7 +3,9 @@ import type { Simulation } from '../engine/simulation.ts';
 import { collectStatistics } from '../report/metrics.ts';
 import { hasDiedOut, hasNoSuccess } from '../report/pending.ts';
 import { evaluateExpectations, measureMetric, overallOutcome } from '../report/results.ts';
+import { measurePeriods, type SeriesValues } from '../report/series.ts';
 import { EXPECTATIONS_MET, type Measure, measureQueries } from '../scenario/language/measures.ts';
+import { collectLatencies, collectMeasures, countFrequencies, type Frequencies } from './frequencies.ts';
 import { computeShares, missingShare, parseShareName } from './shares.ts';
 import type { RunObservation } from './statistics.ts';
 
@@ -23,6 +25,10 @@ export type RunValues = Readonly<Record<string, number>>;
 
 export interface RunMeasures {
   readonly values: RunValues;
+  /** With `measure.every`: the metrics of `measure.metrics` at each time of the series. */
+  readonly series?: SeriesValues;
+  /** The distributions that `measure.metrics` names without a statistic. */
+  readonly distributions?: Readonly<Record<string, Frequencies>>;
   /** The measures whose time had not ended when the run did. Left out if there are none. */
   readonly unended?: readonly string[];
   /** There if no expectation failed, but one was undecided. The run has not met them. */
@@ -56,8 +62,10 @@ export function measureRun(simulation: Simulation, isExpected: boolean): RunMeas
   const overdueUs = statistics.operations.flatMap(({ overdue, oldestPendingUs = 0 }) =>
     overdue ? oldestPendingUs : [],
   );
+  const measures = collectMeasures(simulation);
   return {
-    values: { ...values, ...computeShares(simulation) },
+    values: { ...values, ...computeShares(measures) },
+    ...measureCurves(simulation, measures),
     ...(unended.length === 0 ? {} : { unended }),
     ...(outcome === 'undecided' && { undecided: true }),
     ...(overdueUs.length > 0 && { oldestOverdueUs: Math.max(...overdueUs) }),
@@ -65,6 +73,21 @@ export function measureRun(simulation: Simulation, isExpected: boolean): RunMeas
     ...(hasDiedOut(simulation) && { diedOut: true }),
     ...(isExpected && simulation.plan.expect.length === 0 && { expectsNothing: true }),
     ...(simulation.refusedApis.length > 0 && { refusedApis: simulation.refusedApis }),
+  };
+}
+
+function measureCurves(
+  simulation: Simulation,
+  measures: ReadonlyMap<string, Float64Array>,
+): Pick<RunMeasures, 'series' | 'distributions'> {
+  const { periods = [], metrics = [] } = simulation.plan.measure ?? {};
+  const distributions = metrics
+    .filter(({ statistic }) => statistic === null)
+    .map(({ name }) => [name, countFrequencies(measures.get(name) ?? collectLatencies(simulation, name))] as const)
+    .filter(([, frequencies]) => frequencies.length > 0);
+  return {
+    ...(periods.length > 0 && { series: measurePeriods(simulation, periods, metrics) }),
+    ...(distributions.length > 0 && { distributions: Object.fromEntries(distributions) }),
   };
 }
 

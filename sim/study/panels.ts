@@ -20,6 +20,7 @@ export interface Panel {
   readonly lines: number | null;
   /** Whether its vertical axis is logarithmic. */
   readonly isLogarithmic: boolean;
+  readonly isXLogarithmic: boolean;
   readonly rows: readonly PanelRow[];
 }
 
@@ -62,8 +63,8 @@ function buildPanel(name: string, indices: readonly number[], results: Results):
   );
   const estimates = rows.map(({ estimate }) => estimate);
   const scale = scaleFor(unit, estimates);
-  const { x, lines, isLogarithmic } = plot;
-  const panel = { name, description, scale, factors, x, lines, isLogarithmic, rows };
+  const { x, lines, isLogarithmic, isXLogarithmic } = plot;
+  const panel = { name, description, scale, factors, x, lines, isLogarithmic, isXLogarithmic, rows };
   if (values.length === 0) return panel;
   const [{ of }] = shares;
   const value: Factor = { name: of, levels: values, unit: '', levelAt: () => values[0] };

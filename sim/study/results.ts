@@ -87,7 +87,7 @@ export class Results {
     });
   }
 
-  private method(measure: Measure): Method {
+  method(measure: Pick<Measure, 'unit'>): Method {
     return { isShare: measure.unit === 'ratio', isSequential: this.study.repeat.within !== null };
   }
 

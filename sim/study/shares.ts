@@ -3,18 +3,15 @@
  * share of the lookups whose path has the length 5.
  */
 
-import { countEach, groupBy } from '../base/collections.ts';
-import { concatValues } from '../engine/measure/columns.ts';
-import type { Simulation } from '../engine/simulation.ts';
+import { countEach } from '../base/collections.ts';
 
 const SHARE = /^(.+) = (\d+)$/;
 /** With more different values, a share says little, and the journal would grow. */
 const MAX_VALUES = 40;
 
-export function computeShares({ ended }: Simulation): Readonly<Record<string, number>> {
+export function computeShares(measures: ReadonlyMap<string, Float64Array>): Readonly<Record<string, number>> {
   const shares: Record<string, number> = {};
-  for (const [name, columns] of groupBy(ended.measures.all, (column) => column.name)) {
-    const numbers = concatValues(columns);
+  for (const [name, numbers] of measures) {
     const counts = countEach(numbers);
     if (counts.size > MAX_VALUES || ![...counts.keys()].every(Number.isInteger)) continue;
     for (const [number, count] of counts) shares[`${name} = ${number}`] = count / numbers.length;
@@ -34,8 +31,8 @@ export function parseShareName(name: string): Share | null {
   return of === undefined ? null : { of, value: Number(value) };
 }
 
-/** Zero if the run has other values; null if it has none. */
+/** Zero if the run has the shares of other values; null if it has none. */
 export function missingShare(values: Readonly<Record<string, number>>, name: string): number | null {
   const share = parseShareName(name);
-  return share !== null && `${share.of} mean` in values ? 0 : null;
+  return share !== null && Object.keys(values).some((key) => key.startsWith(`${share.of} = `)) ? 0 : null;
 }

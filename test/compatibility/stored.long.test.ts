@@ -21,6 +21,8 @@ describe('a scenario', () => {
     const old = JSON.parse(textOf(`scenarios/${name}.report.json`));
     // This run has no operations, so its availability is no longer 100%, but has no value.
     if (name === 'news') old.series.values.availability.fill(null);
+    // Bytes that were not counted are no longer 0, but have no value.
+    if (old.messages.bytes === 0) old.messages.bytes = null;
     // Programs that read reports look at `format` first.
     if (report.format === old.format) expect(differences(typesIn(old), typesIn(report))).toEqual([]);
     else expect(report.format).toBeGreaterThan(old.format);

@@ -18,3 +18,4 @@ vary:
     just joined: { config.start: staggered, config.joinEvery: 100ms, config.maintenance: 'on' }
 repeat: 5
 measure: [path length mean, path length p99, lookups correct]
+plot: { scale: { x: log } }

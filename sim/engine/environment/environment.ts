@@ -1,6 +1,6 @@
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
 import { SetupError } from '../../contract/system.ts';
-import type { SourceLocation } from '../../scenario/plan.ts';
+import type { SourceLocation, TimeWindow } from '../../scenario/plan.ts';
 import { ACTION, FAULT_RATE, WORKLOAD } from '../event-kind.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
 import type { SnapshotOf } from '../part.ts';
@@ -25,8 +25,8 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
   readonly workloads: Workloads<P> = new Workloads(this.engine);
 
   /** Requests of the workload that no process accepted, by operation. */
-  get unserved(): readonly UnservedCount[] {
-    return this.workloads.unserved.total(this.workloads.issuers);
+  countUnserved(window?: TimeWindow): readonly UnservedCount[] {
+    return this.workloads.unserved.total(this.workloads.issuers, window);
   }
 
   begin(): void {

@@ -1,6 +1,9 @@
+import { firstIndex } from '../../base/collections.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { OperationSpec } from '../../contract/system.ts';
-import type { Selector, WorkloadPlan } from '../../scenario/plan.ts';
+import { isInWindow, measuredTime } from '../../scenario/measured.ts';
+import type { Selector, TimeWindow, WorkloadPlan } from '../../scenario/plan.ts';
+import { AppendLog } from '../measure/append-log.ts';
 import type { SnapshotOf } from '../part.ts';
 import { EnginePart } from '../part.ts';
 import { CLOSED, ProcessCursor, type ProcessRecord } from '../processes/process-record.ts';
@@ -28,7 +31,10 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
   private readonly plan = this.engine.plan;
   private readonly random = this.engine.streams.named('unserved');
   private readonly cursor = new ProcessCursor(this.engine.table);
+  private readonly measured = measuredTime(this.plan);
   private counts: readonly UnservedCount[] = [];
+  /** Each request with its time, if the plan has windows. */
+  private readonly log = new AppendLog<{ readonly atUs: number; readonly request: UnservedCount }>();
 
   /**
    * Called when a process accepts a request of this workload. Counts the unserved ones before it.
@@ -80,8 +86,10 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   add(operation: string, process: ProcessRecord<P> | undefined): void {
-    if (this.engine.nowUs < this.plan.measureFromUs) return;
-    this.counts = addCount(this.counts, { operation, cause: this.findCause(operation, process), count: 1 });
+    const { nowUs, history } = this.engine;
+    const request = { operation, cause: this.findCause(operation, process), count: 1 };
+    if (history.log !== null) this.log.push({ atUs: nowUs, request });
+    if (isInWindow(nowUs, this.measured)) this.counts = addCount(this.counts, request);
   }
 
   private findCause(operation: string, process: ProcessRecord<P> | undefined): string {
@@ -93,32 +101,47 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
     return `the client's process ${process.status === 'gone' ? 'had left' : 'was down'}`;
   }
 
-  total(selectors: readonly Selector[]): readonly UnservedCount[] {
+  /** @param window one of the plan's windows; without one, the measured time. */
+  total(selectors: readonly Selector[], window?: TimeWindow): readonly UnservedCount[] {
+    const refused = window === undefined ? this.counts : this.countLogged(window);
     return this.plan.workload.reduce((counts, workload, index) => {
-      const count = workload.perNode ? this.countForSelfExited(workload, selectors[index]) : 0;
+      const count = workload.perNode ? this.countForSelfExited(workload, selectors[index], window) : 0;
       return count === 0 ? counts : addCount(counts, { operation: workload.operation, cause: EXITED, count });
-    }, this.counts);
+    }, refused);
+  }
+
+  private countLogged({ fromUs, untilUs }: TimeWindow): readonly UnservedCount[] {
+    const { items } = this.log;
+    const find = (us: number) => firstIndex(items.length, (index) => items[index].atUs >= us);
+    return items
+      .slice(find(fromUs), find(untilUs))
+      .map(({ request }) => request)
+      .reduce(addCount, []);
   }
 
   /** The requests that the clients of self-exited processes would have made since the exit. */
-  private countForSelfExited(workload: WorkloadPlan, issuers: Selector): number {
+  private countForSelfExited(workload: WorkloadPlan, issuers: Selector, window?: TimeWindow): number {
     const { members, processes, nowUs } = this.engine;
     const { arrivals, fromUs, untilUs, operation } = workload;
     const { users } = this.plan.system.operations[operation];
     const everyUs = arrivals.kind === 'rate' ? 1e6 / arrivals.perSecond : arrivals.us;
+    const part = window ?? this.measured;
+    const countUntil = (sinceUs: number, endUs: number) =>
+      Math.max(0, Math.floor((Math.min(nowUs, untilUs, endUs) - sinceUs) / everyUs));
     return members.selfExited
       .map((address) => processes[address])
       .filter((process) => users?.(process) && matches(process, issuers, this.engine.members))
-      .map(({ stoppedAtUs }) => Math.max(stoppedAtUs ?? 0, fromUs, this.plan.measureFromUs))
-      .reduce((count, sinceUs) => count + Math.max(0, Math.floor((Math.min(nowUs, untilUs) - sinceUs) / everyUs)), 0);
+      .map(({ stoppedAtUs }) => Math.max(stoppedAtUs ?? 0, fromUs, Math.min(part.fromUs, this.measured.fromUs)))
+      .reduce((count, sinceUs) => count + countUntil(sinceUs, part.untilUs) - countUntil(sinceUs, part.fromUs), 0);
   }
 
   snapshot() {
-    return { counts: this.counts, random: this.random.snapshot() };
+    return { counts: this.counts, log: this.log.snapshot(), random: this.random.snapshot() };
   }
 
-  restore({ counts, random }: SnapshotOf<Unserved<P>>): void {
+  restore({ counts, log, random }: SnapshotOf<Unserved<P>>): void {
     this.counts = counts;
+    this.log.restore(log);
     this.random.restore(random);
   }
 }

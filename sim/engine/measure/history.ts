@@ -1,16 +1,21 @@
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { Judge } from '../../contract/system.ts';
 import type { Judgement, OperationRecord, World } from '../../contract/world.ts';
+import type { TimeWindow } from '../../scenario/plan.ts';
 import { wrapSystemError } from '../contract-violation.ts';
 import type { SnapshotOf } from '../part.ts';
 import { AppendLog } from './append-log.ts';
 import { Columns, countValues } from './columns.ts';
 import { IdMap } from './id-map.ts';
+import type { LoggedOperation, OperationLog } from './operation-log.ts';
 
 export interface EndedRecord<P extends ProtocolTypes> extends OperationRecord<P> {
   readonly endUs: number;
   readonly judgement: Judgement;
 }
+
+/** The numbers of the ended operations that began in some window. */
+export type EndedOperations = Pick<History<ProtocolTypes>, 'latencies' | 'warmUp' | 'measures' | 'firstBadUs'>;
 
 const KEEP_FIRST = 100_000;
 const SAMPLE = 100;
@@ -43,6 +48,10 @@ export class History<P extends ProtocolTypes> {
    * Counts of verdicts that earlier versions assigned differently, keyed as `correct → unserved`.
    */
   corrected: Readonly<Record<string, number>> = {};
+  /** Operations that begin at this time or later are not measured. */
+  measureUntilUs = Infinity;
+  /** Null unless the plan has windows. */
+  log: OperationLog | null = null;
   private readonly judge: Judge<P, unknown>;
   private readonly measureFromUs: number;
   private readonly keepFirst: number;
@@ -152,9 +161,24 @@ export class History<P extends ProtocolTypes> {
     return this.end({ id, issuer, operation, startUs, endUs, status, outcome, judgement, startSequence, scripted });
   }
 
-  /** Adds a number to the judge's measures. */
+  /** Adds a number to the judge's measures of the operation that has just ended. */
   measure({ operation, startUs }: OperationRecord<P>, name: string, value: number): void {
-    if (startUs >= this.measureFromUs) this.measures.push((operation as Kinded).kind, name, value);
+    if (this.isMeasured(startUs)) this.measures.push((operation as Kinded).kind, name, value);
+    const logged = this.log?.items.at(-1);
+    if (logged !== undefined) logged.measures = { ...logged.measures, [name]: value };
+  }
+
+  /** The numbers of some entries of the log, as if no other operation had been measured. */
+  tally(logged: readonly LoggedOperation[]): EndedOperations & Pick<History<P>, 'countEnded'> {
+    const part = new History(this.judge);
+    for (const { kind, verdict, startUs, endUs, measures } of logged)
+      part.count(kind, verdict, startUs, endUs, measures);
+    return part;
+  }
+
+  /** @param window one of the plan's windows; without one, the measured time. */
+  endedIn(window?: TimeWindow): EndedOperations {
+    return window === undefined ? this : this.tally(this.log?.listBegunIn(window) ?? []);
   }
 
   /** Aborts the pending operations of a process that ended. */
@@ -181,14 +205,21 @@ export class History<P extends ProtocolTypes> {
     this.sorted = null;
     if (this.isRead || record.scripted || this.isKept(id, verdict)) this.kept.push(record);
     else this.forgotten++;
-    const isMeasured = startUs >= this.measureFromUs;
-    (isMeasured ? this.latencies : this.warmUp).push(kind, verdict, endUs - startUs);
-    if (isMeasured && this.firstBadUs[kind] === undefined && this.isBad(verdict))
-      this.firstBadUs = { ...this.firstBadUs, [kind]: endUs };
-    if (isMeasured && measures !== undefined) {
-      for (const name in measures) this.measures.push(kind, name, measures[name]);
-    }
+    this.log?.push({ kind, verdict, startUs, endUs, measures });
+    if (this.isMeasured(startUs)) this.count(kind, verdict, startUs, endUs, measures);
+    else if (startUs < this.measureFromUs) this.warmUp.push(kind, verdict, endUs - startUs);
     return record;
+  }
+
+  private isMeasured(startUs: number): boolean {
+    return startUs >= this.measureFromUs && startUs < this.measureUntilUs;
+  }
+
+  private count(kind: string, verdict: string, startUs: number, endUs: number, measures: Judgement['measures']): void {
+    this.latencies.push(kind, verdict, endUs - startUs);
+    if (this.firstBadUs[kind] === undefined && this.isBad(verdict))
+      this.firstBadUs = { ...this.firstBadUs, [kind]: endUs };
+    if (measures !== undefined) for (const name in measures) this.measures.push(kind, name, measures[name]);
   }
 
   /** Depends only on the operation, so a rewound run keeps the same records. */
@@ -207,6 +238,7 @@ export class History<P extends ProtocolTypes> {
       skipped: { ...this.skipped },
       running: this.running.values(),
       kept: this.kept.snapshot(),
+      log: this.log?.snapshot() ?? [],
       forgotten: this.forgotten,
       latencies: this.latencies.snapshot(),
       warmUp: this.warmUp.snapshot(),
@@ -222,6 +254,7 @@ export class History<P extends ProtocolTypes> {
     this.skipped = { ...saved.skipped };
     this.running.replace(saved.running);
     this.kept.restore(saved.kept);
+    this.log?.restore(saved.log);
     this.forgotten = saved.forgotten;
     this.latencies.restore(saved.latencies);
     this.warmUp.restore(saved.warmUp);

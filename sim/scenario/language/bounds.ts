@@ -21,6 +21,9 @@ export const MAX_GROUP = 100_000;
 /** Samples in a run, or periodic checks of properties. */
 export const MAX_SAMPLES = 100_000;
 
+/** Periods of a time series at exact times. */
+export const MAX_PERIODS = 10_000;
+
 /** Whether a text has more than the allowed length, before or after `data:`. */
 export function isTooLong(text: string): boolean {
   if (text.length <= MAX_TEXT_LENGTH) return false;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ENGINE_VERDICTS, OVERDUE } from '../../contract/engine-verdicts.ts';
-import type { MetricDefinition } from '../../contract/metrics.ts';
+import { listTrafficMetrics, type MetricDefinition } from '../../contract/metrics.ts';
 import { propertiesOf } from '../../contract/progress.ts';
 import type { System } from '../../contract/system.ts';
 import { expectation, expecting } from '../errors/expectation.ts';
@@ -10,7 +10,13 @@ import { REQUIREMENT_EXPECTED, type RequirementSettings, requirement } from './r
 import { range } from './shapes.ts';
 import { settings, zDuration, zRate, zSize } from './units.ts';
 
-export interface BoundsSettings {
+/** In microseconds. */
+export interface WindowSettings {
+  readonly from?: number | undefined;
+  readonly until?: number | undefined;
+}
+
+export interface BoundsSettings extends WindowSettings {
   readonly min: number | null;
   readonly max: number | null;
 }
@@ -96,8 +102,16 @@ interface DerivedMetric extends MetricDefinition {
   readonly shareOf?: string;
 }
 
-/** Metrics that every system has: `lookups`, `lookups correct`, `lookups latency`. */
+/** Metrics that every system has: those of its operations, and the traffic of its processes. */
 export function derivedMetrics(system: System): readonly (readonly [string, DerivedMetric])[] {
+  const traffic = listTrafficMetrics(system.metrics).map(
+    ([name, { unit, description }]) => [name, { unit, description, distribution: true }] as const,
+  );
+  return [...listOperationMetrics(system), ...traffic];
+}
+
+/** `lookups`, `lookups correct`, `lookups latency`. */
+function listOperationMetrics(system: System): readonly (readonly [string, DerivedMetric])[] {
   const own = system.judge.verdicts;
   const verdicts = { ...own, ...ENGINE_VERDICTS, ...own };
   return Object.values(system.operations)
@@ -149,6 +163,20 @@ function perUnit<T>(name: string, make: (unit: string) => z.ZodType<T>): (unit: 
   };
 }
 
+const WINDOW = {
+  from: zDuration.optional().describe('The start of the window that counts; default: that of the measured time.'),
+  until: zDuration.optional().describe('The end of the window that counts; default: that of the measured time.'),
+};
+
+/** The entries of a map of bounds or statistics, without `from` and `until`. */
+export function entriesWithoutWindow<T>(map: Readonly<Record<string, T>>): [string, T][] {
+  return Object.entries(map).filter(([key]) => !Object.hasOwn(WINDOW, key));
+}
+
+function pickWindow({ from, until }: WindowSettings): WindowSettings {
+  return { ...(from !== undefined && { from }), ...(until !== undefined && { until }) };
+}
+
 /** A value, or bounds for it. */
 const boundsSchema = perUnit('bounds', (unit) => {
   const value = zValueIn(unit);
@@ -157,12 +185,14 @@ const boundsSchema = perUnit('bounds', (unit) => {
     'at most': value.optional().describe('The largest value that passes.'),
     between: range(value, 'values').optional().describe('The smallest and the largest value that pass.'),
     exactly: value.optional().describe('The only value that passes.'),
+    ...WINDOW,
   })
-    .refine((bounds) => isOneForm(Object.keys(bounds)), expecting(BOUNDS_EXPECTED))
+    .refine((bounds) => isOneForm(entriesWithoutWindow(bounds).map(([key]) => key)), expecting(BOUNDS_EXPECTED))
     .transform(
       (bounds): BoundsSettings => ({
         min: bounds['at least'] ?? bounds.between?.[0] ?? bounds.exactly ?? null,
         max: bounds['at most'] ?? bounds.between?.[1] ?? bounds.exactly ?? null,
+        ...pickWindow(bounds),
       }),
     )
     .refine(
@@ -187,15 +217,19 @@ const distributionBounds = perUnit('statistics', (unit) => {
     return [name, bounds.optional().describe(description)] as const;
   });
   return z
-    .strictObject(Object.fromEntries(statistics), {
-      error: (issue) => (issue.code === 'invalid_type' ? expectation(DISTRIBUTION_EXPECTED) : undefined),
-    })
-    .refine((parts) => Object.keys(parts).length > 0, expecting(DISTRIBUTION_EXPECTED))
+    .strictObject(
+      { ...Object.fromEntries(statistics), ...WINDOW },
+      {
+        error: (issue) => (issue.code === 'invalid_type' ? expectation(DISTRIBUTION_EXPECTED) : undefined),
+      },
+    )
+    .refine((parts) => entriesWithoutWindow(parts).length > 0, expecting(DISTRIBUTION_EXPECTED))
     .transform(
       (parts): MetricSettings => ({
-        parts: Object.entries(parts).flatMap(([statistic, bounds]) =>
-          bounds === undefined ? [] : [{ statistic: statistic as Statistic, bounds }],
-        ),
+        parts: entriesWithoutWindow<unknown>(parts).map(([statistic, bounds]) => ({
+          statistic: statistic as Statistic,
+          bounds: { ...pickWindow(parts), ...(bounds as BoundsSettings) },
+        })),
       }),
     );
 });

@@ -1,8 +1,22 @@
-/** The measures that a study, or `play:` in a scenario, can name. They have the report's names. */
+/** The measures that a study, `measure:` or `play:` can name. They have the report's names. */
+
+import { z } from 'zod';
 import type { MetricDefinition } from '../../contract/metrics.ts';
 import type { System } from '../../contract/system.ts';
-import type { Statistic } from '../plan.ts';
+import type { MetricQuery, Statistic } from '../plan.ts';
 import { derivedMetrics, STATISTICS } from './expect.ts';
+import { oneOrMore } from './shapes.ts';
+import { settings, zDuration, zPeriod } from './units.ts';
+
+/** The key `measure` of a scenario. A study accepts the same map. */
+export const measure = settings({
+  from: zDuration.optional().describe('The end of the warm-up; default: the start of the run.'),
+  until: zDuration.optional().describe('The end of the measured time; default: the end of the run.'),
+  every: zPeriod.optional().describe('The period of a time series at exact times; default: none.'),
+  metrics: oneOrMore(z.string(), 'a metric')
+    .optional()
+    .describe('Further metrics, such as `bytes sent per node`, or `lookups latency p99` for the time series.'),
+});
 
 export interface Measure extends MetricDefinition {
   /** `lookups wrong`, or with a statistic of the values within one run: `lookups latency p99`. */
@@ -11,6 +25,8 @@ export interface Measure extends MetricDefinition {
   readonly key?: string;
   /** For a share: the measure that says of how many. */
   readonly shareOf?: string;
+  /** The metric and statistic behind the name. Missing if the measure is no metric. */
+  readonly query?: MetricQuery;
 }
 
 /** Whether a run meets the scenario's expectations. The other measures do without them. */
@@ -30,10 +46,12 @@ export function availableMeasures(system: System): ReadonlyMap<string, Measure> 
     measures.set(key, { ...measure, name: key });
   };
   for (const { statistic, ...metric } of measureQueries(system)) {
-    add(metric, '');
-    if (statistic === null) continue;
+    add({ ...metric, query: { name: metric.name, statistic: null } }, '');
+    // A metric may be named like a statistic of another one: `keys per peer p99`.
+    if (statistic === null || Object.hasOwn(system.metrics, `${metric.name} ${statistic}`)) continue;
     const unit = statistic === 'count' ? '' : metric.unit;
-    add({ ...metric, unit, description: `${metric.description} ${STATISTICS[statistic]}` }, ` ${statistic}`);
+    const description = `${metric.description} ${STATISTICS[statistic]}`;
+    add({ ...metric, unit, description, query: { name: metric.name, statistic } }, ` ${statistic}`);
   }
   return measures;
 }
@@ -54,4 +72,9 @@ export function measureQueries(system: System): readonly MeasureQuery[] {
       ...(isDistribution === false ? [] : statistics.map((statistic) => ({ ...metric, name, statistic }))),
     ];
   });
+}
+
+/** `lookups latency p99`: the name under which a run stores a number. */
+export function formatQuery({ name, statistic }: MetricQuery): string {
+  return statistic === null ? name : `${name} ${statistic}`;
 }

@@ -6,6 +6,7 @@ import { churn, supervise, workloadEntry } from './activity.ts';
 import { MAX_NODES } from './bounds.ts';
 import { expectEntry } from './expect.ts';
 import { hunt } from './hunt.ts';
+import { measure } from './measures.ts';
 import { network } from './network.ts';
 import { type ParticipantsSettings, participants } from './participants.ts';
 import { play } from './play.ts';
@@ -91,11 +92,7 @@ export function scenarioSchema(system: System) {
       .describe(
         'Gauges are sampled once in each period of this length, at a random time; default: 200 samples per run.',
       ),
-    measure: settings({
-      from: zDuration.prefault(0).describe('The end of the warm-up; default: the start of the run.'),
-    })
-      .prefault({})
-      .describe('When the measurement of gauges, rates, latencies and measures begins.'),
+    measure: measure.prefault({}).describe('When the run is measured, and which further metrics it has.'),
   }).meta({ description: `A scenario of ${system.name}: ${system.title}` });
 }
 

@@ -13,6 +13,7 @@ import { disturbanceEnds, planActions, timedEntries } from './actions.ts';
 import { churnPlan } from './churn.ts';
 import type { ScenarioDraft } from './draft.ts';
 import { checkBuiltInProperties, planExpectations, requiredExpectations } from './expect.ts';
+import { planMeasure, planWindow } from './measure.ts';
 import { networkPlan } from './network.ts';
 import { expandParticipants } from './participants.ts';
 
@@ -42,7 +43,8 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     .entries('workload', settings.workload as readonly LoadByOperation[] | LoadByOperation)
     .map(({ entry, path }) => workloadPlan(entry, path, draft));
   const workloadEndUs = plannedWorkloadEndUs({ workload, actions, durationUs: draft.durationUs });
-  const planned = { lastDisturbanceUs: lastFaultUs, workloadEndUs };
+  const measured = planWindow(settings.measure, ['measure'], draft);
+  const planned = { lastDisturbanceUs: lastFaultUs, workloadEndUs, measured };
   const entries = draft.entries('expect', settings.expect);
   checkBuiltInProperties(entries, system, draft);
   const expected = entries.flatMap(({ entry, path }) => planExpectations(entry, path, planned, system, draft));
@@ -61,7 +63,8 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     check: settings.check,
     strict: settings.strict,
     ...(settings.sample === undefined ? {} : { sampleUs: settings.sample }),
-    measureFromUs: draft.instant(['measure', 'from'], settings.measure.from),
+    measureFromUs: measured.fromUs,
+    measure: planMeasure(settings, measured, system, draft),
   });
   return settings['cool-down'] ? { ...plan, coolDownUs: settings['cool-down'] } : plan;
 }

@@ -12,7 +12,12 @@ import { eventually } from '../../support/eventually.ts';
 import { ownGreeters } from '../own-greeters.ts';
 import { copiedFolder } from '../transcript.ts';
 
-const STUDY = 'study: Do more greeters answer better?\nscenario: greet.yaml\nvary: { nodes: [3, 4] }\nrepeat: 2\n';
+const STUDY = `study: Do more greeters answer better?
+scenario: greet.yaml
+vary: { nodes: [3, 4] }
+repeat: 2
+measure: { every: 2s, metrics: messages sent per node cdf }
+`;
 const env = copiedFolder({ ...ownGreeters, 'few.yaml': STUDY });
 const setting: Setting = { env, systems: new Map() };
 const folder = temporaryFolder();

@@ -136,3 +136,14 @@ describe('a plot as a file', () => {
 test('a plot shows control characters as text, because XML cannot have them', () => {
   expect(plotFile(panelOf([[1, 2, 3]], { name: 'a\u001bb' }))).toContain('a\\u001bb');
 });
+
+test.each([
+  ['', 1 / 11],
+  ['plot: { scale: log }', 1 / 11],
+  ['plot: { scale: { x: log } }', 1 / 2],
+])('with "%s", 20 is at %d of the way from 2 to 200', (plot, share) => {
+  const study = `vary: { nodes: [2, 20, 200] }\nrepeat: 1\nmeasure: members\n${plot}`;
+  const svg = plotFile(buildPanels(resultsOf(study, () => ({ values: { members: 1 } })))[0]);
+  const [first, second, third] = Array.from(svg.matchAll(/ cx="([\d.]+)"/g), ([, x]) => Number(x));
+  expect((second - first) / (third - first)).toBeCloseTo(share);
+});

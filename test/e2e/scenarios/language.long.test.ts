@@ -31,6 +31,7 @@ const SCENARIOS: readonly Json[] = [
   { variant: 'correct' },
   { version: '0.3.0', churn: { leaves: '20/s', keep: 3 } },
   { sample: '3s', measure: { from: '2s' } },
+  { measure: { until: '4s', every: '1s', metrics: 'bytes sent per node' } },
   { faults: { at, crash: 'n1' }, expect: { 'ideal ring': 'violated' }, check: '3s' },
   { network: { latency: '20ms', local: '1ms' }, config: { virtualNodes: 2 } },
   { network: { plane: { side: '50ms', at: { n0: [0, '1s'] } } } },

@@ -77,12 +77,12 @@ test('the table has a row for each bin of each distribution', () => {
     histogramRows(clerksReport(script(ask('1s', '1us'), ask('1s', '2us'), ask('1s', '2us')))).map(String),
   ).toMatchInlineSnapshot(`
     [
-      "name,unit,from,to,count",
-      "asks latency,us,1,2,1",
-      "asks latency,us,2,3,2",
-      "visits,,1,1,3",
-      "wait,us,1,2,1",
-      "wait,us,2,3,2",
+      "name,unit,from,to,count,cdf",
+      "asks latency,us,1,2,1,0.3333333333333333",
+      "asks latency,us,2,3,2,1",
+      "visits,,1,1,3,1",
+      "wait,us,1,2,1,0.3333333333333333",
+      "wait,us,2,3,2,1",
     ]
   `);
 });

@@ -30,7 +30,7 @@ mistakesIn('expectations', [
   [
     'a mistyped bound',
     'expect:\n  - pings correct: { at leats: 99% }',
-    '5:22 expect.0.pings correct.at leats: found unknown key "at leats", expected one of: at least, at most, between, exactly (did you mean "at least"?)',
+    '5:22 expect.0.pings correct.at leats: found unknown key "at leats", expected one of: at least, at most, between, exactly, from, until (did you mean "at least"?)',
   ],
   [
     'bounds of nothing',
@@ -55,12 +55,12 @@ mistakesIn('expectations', [
   [
     'a distribution without a statistic',
     'expect:\n  - pings latency: { at most: 2s }',
-    '5:22 expect.0.pings latency.at most: found unknown key "at most", expected one of: mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count',
+    '5:22 expect.0.pings latency.at most: found unknown key "at most", expected one of: mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count, from, until',
   ],
   [
     'a single value as a distribution',
     'expect:\n  - pings correct: { mean: { at least: 99% } }',
-    '5:22 expect.0.pings correct.mean: found unknown key "mean", expected one of: at least, at most, between, exactly',
+    '5:22 expect.0.pings correct.mean: found unknown key "mean", expected one of: at least, at most, between, exactly, from, until',
   ],
   [
     'a duration without a unit in a bound',
@@ -70,7 +70,7 @@ mistakesIn('expectations', [
   [
     'a statistic that does not exist',
     'expect:\n  - round trip: { p97: { at most: 2s } }',
-    '5:19 expect.0.round trip.p97: found unknown key "p97", expected one of: at least, at most, between, exactly, mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count',
+    '5:19 expect.0.round trip.p97: found unknown key "p97", expected one of: at least, at most, between, exactly, from, until, mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count',
   ],
   [
     'a count that is a duration',

@@ -1,0 +1,73 @@
+/** Metrics over time: at the exact times of `measure.every`, or else the samples of the gauges. */
+import { mapValues } from '../base/collections.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import { formatQuery } from '../scenario/language/measures.ts';
+import type { MetricQuery, TimeWindow } from '../scenario/plan.ts';
+import { collectStatistics, lookUpMetric, type RunStatistics } from './metrics.ts';
+
+/** By name; null where there was no value. */
+export type SeriesValues = Readonly<Record<string, readonly (number | null)[]>>;
+
+export interface SeriesReport {
+  readonly periodUs: number;
+  readonly timesUs: readonly number[];
+  readonly values: SeriesValues;
+}
+
+/** @param statistics of the measured time. They decide which columns a series at exact times has. */
+export function seriesReport(simulation: Simulation, statistics: RunStatistics): SeriesReport {
+  const { series, plan, nowUs } = simulation;
+  if (plan.measure === undefined || plan.measure.periods.length === 0) {
+    const values = mapValues(Object.fromEntries(series.values), (column) =>
+      column.map((value) => (Number.isFinite(value) ? value : null)),
+    );
+    return { periodUs: series.periodUs, timesUs: series.timesUs.slice(), values };
+  }
+  const { periods, metrics } = plan.measure;
+  const ended = periods.filter(({ untilUs }) => untilUs <= nowUs);
+  const counts = ended.map((period) => simulation.readWindow(period).counts);
+  return {
+    periodUs: periods[1].untilUs - periods[1].fromUs,
+    timesUs: ended.map(({ untilUs }) => untilUs),
+    values: {
+      ...mapValues(counts[0] ?? {}, (_, name) => counts.map((each) => each[name])),
+      ...measurePeriods(simulation, ended, [...listDefaultColumns(statistics), ...metrics]),
+    },
+  };
+}
+
+function listDefaultColumns({ operations, measures, values }: RunStatistics): readonly MetricQuery[] {
+  const used = operations.filter(({ begun, unserved }) => begun + unserved > 0);
+  return [
+    ...values.map(({ name }) => name),
+    ...used.flatMap(({ plural, verdicts }) => [
+      plural,
+      ...verdicts.map(({ verdict }) => `${plural} ${verdict}`),
+      `${plural} latency`,
+    ]),
+    ...measures.flatMap(({ name, perNode }) => (perNode ? [] : name)),
+  ].map((name) => ({ name, statistic: null }));
+}
+
+/** A column for each query, with a value for each period. */
+export function measurePeriods(
+  simulation: Simulation,
+  periods: readonly TimeWindow[],
+  queries: readonly MetricQuery[],
+): SeriesValues {
+  const rows = periods.map((period) => {
+    const statistics = collectStatistics(simulation, period);
+    // The first point has only the state at that instant. A count of 0 would look like a measurement.
+    const isInstant = period.fromUs === period.untilUs;
+    return queries.map((query) => readValue(isInstant ? { ...statistics, operations: [] } : statistics, query));
+  });
+  return Object.fromEntries(queries.map((query, column) => [formatQuery(query), rows.map((row) => row[column])]));
+}
+
+/** A distribution without a statistic means its mean. */
+function readValue(statistics: RunStatistics, { name, statistic }: MetricQuery): number | null {
+  const { value, isUnended } = lookUpMetric(statistics, name, statistic);
+  if (isUnended === true) return null;
+  const isScalar = statistic !== null || statistics.values.some((each) => each.name === name);
+  return value ?? (isScalar ? null : lookUpMetric(statistics, name, 'mean').value);
+}

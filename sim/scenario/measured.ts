@@ -1,0 +1,29 @@
+/** What a plan measures, and when. */
+import { listTrafficMetrics } from '../contract/metrics.ts';
+import type { Plan, TimeWindow } from './plan.ts';
+
+type MeasuredPlan = Pick<Plan, 'measureFromUs' | 'measure' | 'expect'>;
+
+/** The window that the report covers. */
+export function measuredTime({ measureFromUs, measure }: MeasuredPlan): TimeWindow {
+  return { fromUs: measureFromUs, untilUs: measure?.untilUs ?? Infinity };
+}
+
+/** The other windows: the periods of the time series, and the windows of expectations. */
+export function listWindows({ measure, expect }: MeasuredPlan): readonly TimeWindow[] {
+  return [...(measure?.periods ?? []), ...expect.flatMap(({ window }) => window ?? [])];
+}
+
+export function isInWindow(us: number, { fromUs, untilUs }: TimeWindow): boolean {
+  return us >= fromUs && us < untilUs;
+}
+
+/** Whether the scenario names the metric in `measure` or in `expect`. */
+export function asksForMetric({ measure, expect }: MeasuredPlan, metric: string): boolean {
+  return [...(measure?.metrics ?? []), ...expect.map(({ subject }) => subject)].some(({ name }) => name === metric);
+}
+
+/** The traffic metrics that the run must count. */
+export function listAskedTraffic(plan: MeasuredPlan & { readonly system: Pick<Plan['system'], 'metrics'> }) {
+  return listTrafficMetrics(plan.system.metrics).filter(([name]) => asksForMetric(plan, name));
+}
