@@ -191,7 +191,8 @@ function tableParts(value: object): readonly Part[] | null {
 
 function isTable(value: object): value is TableLeaf | TableBranch {
   const keys = Object.keys(value);
-  if (keys.length === 1 && 'children' in value) return Array.isArray(value.children) && value.children.length === 16;
+  if ('children' in value && keys.every((key) => key === 'children' || key === 'size'))
+    return Array.isArray(value.children) && value.children.length === 16;
   return keys.length === 2 && 'hash' in value && 'entries' in value && Array.isArray(value.entries);
 }
 
