@@ -14,7 +14,13 @@ export function allProcesses<P extends ProtocolTypes>(world: World<P>): readonly
 
 /** The processes that are up or paused, by address. */
 export function liveProcesses<P extends ProtocolTypes>(world: World<P>): readonly ProcessView<P>[] {
-  return allProcesses(world).filter(({ address }) => world.alive(address));
+  // Gauges call this for each sample. An array that grows would leave twice its size as garbage.
+  const live = new Array<ProcessView<P>>(world.size);
+  let count = 0;
+  for (let address = 0; address < live.length; address++)
+    if (world.alive(address)) live[count++] = world.process(address);
+  live.length = count;
+  return live;
 }
 
 /** The smallest number that is more than half: any two groups of this size share a member. */

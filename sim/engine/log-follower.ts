@@ -8,7 +8,6 @@
  */
 import type { Input } from '../contract/input.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../contract/protocol-types.ts';
-import { Stream } from '../random/stream.ts';
 import { actionLabel } from '../scenario/label.ts';
 import { type LiveCommand, type LiveEntry, type LiveLog, type LoggedStep, requesterOf } from '../scenario/live-log.ts';
 import type { Action } from '../scenario/plan.ts';
@@ -176,7 +175,7 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
   private start(entry: EntryOf<'start'>, process: ProcessRecord<P>): void {
     if (process.live) this.fail(`${process.name} is running already`);
     process.durable = copyAsJson(process.durable ?? null);
-    process.stream = new Stream(entry.seed);
+    this.engine.table.streamOf(process.address).seed(entry.seed);
     this.engine.lifecycle.startAgain(process, process.boot);
     this.engine.recordDisturbance();
     this.compareEffects(process, entry);

@@ -17,7 +17,7 @@ export class Streams {
   readonly faults: Stream;
   readonly samples: Stream;
   private readonly seed: string;
-  private readonly processes: StreamFamily;
+  readonly processes: StreamFamily;
 
   constructor(seed: string) {
     this.seed = seed;
@@ -64,11 +64,16 @@ export class StreamFamily {
     this.low = base.getUint32(4);
   }
 
-  /** A new stream. Mixed instead of hashed by SHA-256: there may be millions. */
+  /** A new stream. */
   stream(number: number): Stream {
+    return new Stream(this.seedOf(number));
+  }
+
+  /** Mixed instead of hashed by SHA-256: there may be millions. */
+  seedOf(number: number): number {
     const low = scramble(this.low ^ scramble(number + 1));
     const high = scramble(this.high ^ scramble(low + number));
-    return new Stream((high >>> 11) * 0x1_0000_0000 + low);
+    return (high >>> 11) * 0x1_0000_0000 + low;
   }
 }
 

@@ -44,8 +44,8 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
     const { engine } = this;
     const { network, transport, transfers, aimedFaults } = engine;
     const isAimedAt = aimedFaults.hasMessageFaults;
-    if (network.uniformDelayUs >= 0 && engine.draws === null && !isAimedAt && !transport.isLocal(from, to)) {
-      engine.schedule(network.uniformDelayUs, stage, to, from, id, payload);
+    if (network.isUniform && engine.draws === null && !isAimedAt && !transport.isLocal(from, to)) {
+      engine.schedulePooled(network.uniformDelayUs(), stage, to, from, id, payload);
       return true;
     }
     const message = typeof payload === 'string' ? null : payload;

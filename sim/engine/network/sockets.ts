@@ -98,7 +98,7 @@ export class Sockets<P extends ProtocolTypes> extends EnginePart<P> {
   private accept(connection: SocketConnection, server: SocketEnd): void {
     const { connections, transport } = this.engine;
     const { to, toPort } = connection.syn.$route;
-    if ([ANY_IP, to].some((ip) => transport.datagrams.isMember(server.address, listenerGroup(ip, toPort)))) {
+    if ([ANY_IP, to].some((ip) => transport.datagrams.groups.isMember(server.address, listenerGroup(ip, toPort)))) {
       connections.table.accept(connection);
       server.status = 'open';
       this.write(connection, server, connection.createSegment('tcp-syn-ack', server));

@@ -1,13 +1,12 @@
-import type { Effect } from '../../contract/effect.ts';
-import type { Input } from '../../contract/input.ts';
 import type { Machine } from '../../contract/machine.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { ProcessStatus, ProcessView } from '../../contract/world.ts';
 import type { DiskFault } from '../../faults/disk-model.ts';
-import type { Stream } from '../../random/stream.ts';
+import { STREAM_WORDS, Stream } from '../../random/stream.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
 import type { ReadSet } from '../measure/read-set.ts';
 import type { SnapshotOf } from '../part.ts';
+import type { HeldInputs } from './held-inputs.ts';
 
 /** An active fault of a process or host. See `environment/active-faults.ts`. */
 export interface ListedFault {
@@ -62,19 +61,7 @@ export class Host {
   }
 }
 
-/** A waiting input. A timer's id allows it to be cancelled. */
-export interface HeldInput<P extends ProtocolTypes> {
-  readonly input: Input<P> | RestOfStep<P>;
-  readonly timerId: number;
-}
-
-/** The effects that come after a write to a slow disk. */
-export interface RestOfStep<P extends ProtocolTypes> {
-  readonly kind: 'rest';
-  readonly effects: readonly Effect<P>[];
-  /** See `Machines.confirmedState`. */
-  readonly confirmedState: P['State'];
-}
+const UNSEEDED = { a: 0, b: 0, c: 0, d: 0 };
 
 /** The process is not live and receives nothing. */
 export const CLOSED = 0;
@@ -91,6 +78,9 @@ export class ProcessTable<P extends ProtocolTypes> {
   readonly records: ProcessRecord<P>[] = [];
   readonly states: P['State'][] = [];
   readonly machines: Machine<P>[] = [];
+  /** The state of each random stream. Zeros before its first draw: many processes never draw. */
+  private streams = new Int32Array(64 * STREAM_WORDS);
+  private readonly stream = new Stream(0);
   /** CLOSED, OPEN or HOLDING. */
   gates = new Uint8Array(64);
   /** How many times each process was started. */
@@ -100,6 +90,8 @@ export class ProcessTable<P extends ProtocolTypes> {
   firstAccepted = new Int32Array(64);
   /** While a property is traced: notes what it reads of the states. */
   readSet: ReadSet | null = null;
+  /** Keeps the compiler from removing the reads of `prefetch`. */
+  prefetched = 0;
 
   add(record: ProcessRecord<P>): void {
     const { address, machine } = record;
@@ -107,16 +99,42 @@ export class ProcessTable<P extends ProtocolTypes> {
     this.records[address] = record;
     this.states[address] = null;
     this.machines[address] = machine;
+    this.streamOf(address).restore(UNSEEDED);
     this.gates[address] = CLOSED;
     this.incarnations[address] = 0;
     this.firstOpened[address] = -1;
     this.firstAccepted[address] = -1;
   }
 
+  /** The random stream of a process. Valid until the next call. */
+  streamOf(address: Address): Stream {
+    this.stream.moveTo(this.streams, address * STREAM_WORDS);
+    return this.stream;
+  }
+
+  /**
+   * Reads what these events will need into the processor's cache. In this short loop the cache
+   * misses overlap; the event loop would wait for each in turn. `typeof` reads an object's header.
+   */
+  prefetch(events: readonly ScheduledEvent[]): void {
+    const { states, streams, machines, gates } = this;
+    let count = 0;
+    for (let i = 0; i < events.length; i++) {
+      const { target, payload } = events[i];
+      if (target < 0 || target >= states.length) continue;
+      if (typeof payload === 'object') count++;
+      if (typeof states[target] === 'object') count++;
+      count += streams[target * STREAM_WORDS] & 1;
+      if (typeof machines[target] === 'object') count += gates[target];
+    }
+    this.prefetched = count;
+  }
+
   private grow(): void {
     const gates = new Uint8Array(2 * this.gates.length);
     gates.set(this.gates);
     this.gates = gates;
+    this.streams = doubleCapacity(this.streams);
     this.incarnations = doubleCapacity(this.incarnations);
     this.firstOpened = doubleCapacity(this.firstOpened);
     this.firstAccepted = doubleCapacity(this.firstAccepted);
@@ -134,7 +152,7 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
   readonly address: Address;
   private readonly table: ProcessTable<P>;
   private index = -1;
-  private waiting: HeldInput<P>[] | null = null;
+  private waiting: HeldInputs<P> | null = null;
   readonly hostRecord: Host;
   status: ProcessStatus = 'down';
   durable: P['Durable'] | null = null;
@@ -149,8 +167,6 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
   stoppedAtUs: number | null = null;
   /** Whether the environment has asked it to leave. */
   isLeaving = false;
-  /** Created at the first draw: most processes of a large run never draw. */
-  stream: Stream | null = null;
   readonly machine: Machine<P>;
   readonly role: string;
   readonly name: string;
@@ -209,11 +225,11 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
    * Inputs that wait because of a pause or a slow disk. Null if none can wait; not null during a
    * pause.
    */
-  get held(): HeldInput<P>[] | null {
+  get held(): HeldInputs<P> | null {
     return this.waiting;
   }
 
-  set held(held: HeldInput<P>[] | null) {
+  set held(held: HeldInputs<P> | null) {
     this.waiting = held;
     this.setGate();
   }
@@ -231,18 +247,13 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
     return this.table.gates[this.address] !== CLOSED;
   }
 
-  forgetHeldTimer(kind: string, id: number): void {
-    const isOther = ({ input, timerId }: HeldInput<P>) =>
-      input.kind !== 'timer' || timerId !== id || input.timer.kind !== kind;
-    this.waiting &&= this.waiting.filter(isOther);
-  }
-
   snapshot() {
-    const { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex, stream } = this;
+    const { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex } = this;
+    const stream = this.table.streamOf(this.address);
     return {
-      fields: { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex, stream },
-      stream: stream?.snapshot() ?? null,
-      held: this.held?.slice() ?? null,
+      fields: { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex },
+      stream: stream.isSeeded ? stream.snapshot() : null,
+      held: this.held?.copy() ?? null,
       faults: this.faults,
       disk: this.disk,
       write: this.write,
@@ -253,8 +264,8 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
     // On another branch, this address may have belonged to another process.
     this.table.add(this);
     Object.assign(this, fields, { faults, disk, write });
-    this.held = held?.slice() ?? null;
-    if (stream !== null) this.stream?.restore(stream);
+    this.held = held?.copy() ?? null;
+    if (stream !== null) this.table.streamOf(this.address).restore(stream);
   }
 }
 

@@ -133,7 +133,7 @@ test('each of many newcomers has its own requests', () => {
 });
 
 /** Links between events, and room that is shared with later numbers. */
-const LAYOUT = new Set(['lane', 'previous', 'next', 'heapIndex', 'nextTimer', 'column', 'chunks']);
+const LAYOUT = new Set(['container', 'previous', 'next', 'containerIndex', 'column', 'chunks']);
 
 function contentOf(checkpoint: Checkpoint): Readonly<Record<string, string>> {
   const plain = (key: string, value: unknown) => {

@@ -21,7 +21,11 @@ class SortedArray {
 
 /** The real queue and its dumb twin, driven side by side. */
 class Pair {
-  readonly queue = new EventQueue();
+  /** How many events have passed through the timing wheel. */
+  prefetched = 0;
+  readonly queue = new EventQueue((events) => {
+    this.prefetched += events.length;
+  });
   readonly twin = new SortedArray();
   nowUs = 0;
   private scheduled = 0;
@@ -152,6 +156,33 @@ describe('the event queue and a sorted array', () => {
       }),
       { numRuns: runs(cases) },
     );
+  });
+
+  test('agree in a timing wheel: with ties, at the edges of ticks and of its span, and from checkpoints', () => {
+    const startUs = fc.constantFrom(0, 2 ** 31 - 4096, 2 ** 32 - 4096, 2 ** 45);
+    let prefetched = 0;
+    fc.assert(
+      fc.property(fc.nat(), startUs, (seed, nowUs) => {
+        const pair = Object.assign(new Pair(), { nowUs });
+        const random = new Stream(seed);
+        // Distant events keep the queue large.
+        for (let i = 0; i < 300; i++) pair.schedule(1e12 + i);
+        for (let step = 0; step < 400; step++) {
+          const near = pair.twin.events.length - 300;
+          const draw = random.int(100);
+          const edgeUs = random.pick([0, 0, 2 ** 22, 2 ** 23]) + 1024 * (1 + random.int(5)) - (pair.nowUs % 1024);
+          if (draw < 50 || near === 0) pair.schedule(edgeUs - random.int(2));
+          else if (draw < 88) pair.next();
+          else if (draw < 97) pair.cancel(300 + random.int(near));
+          else if (draw < 99) pair.save();
+          else pair.restore(random.int(10));
+        }
+        pair.compare();
+        prefetched += pair.prefetched;
+      }),
+      { numRuns: runs(40) },
+    );
+    expect(prefetched).toBeGreaterThan(100);
   });
 
   test('agree if the frequent delays change, and there are more delays than lanes', () => {

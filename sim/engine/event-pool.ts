@@ -1,0 +1,32 @@
+import type { Mutable } from '../contract/context.ts';
+import { ScheduledEvent } from './event-queue.ts';
+
+/** Bounds the memory that stays after a burst of events. */
+const MAX_SPARE = 4096;
+
+/**
+ * Reuses the objects of events. In a large run an event outlives the young generation, and copying
+ * and collecting it costs more than handling it.
+ *
+ * The pool is the one owner of an event with `isPooled`, and lends it until it is handled or
+ * cancelled. No reference to the event may be used after that. `EventQueue.snapshot` takes the
+ * pending events from the pool for good, so a checkpoint may keep them.
+ */
+export class EventPool {
+  private readonly spare: ScheduledEvent[] = [];
+
+  /** An event whose data the caller must overwrite. */
+  take(): Mutable<ScheduledEvent> {
+    const event = this.spare.pop() ?? new ScheduledEvent(0, 0, 0, 0, 0, 0, null, 0, 0);
+    event.isPooled = true;
+    return event;
+  }
+
+  /** Takes back an event that has left the queue, if the pool owns it. */
+  release(event: Mutable<ScheduledEvent>): void {
+    if (!event.isPooled) return;
+    event.isPooled = false;
+    event.payload = null;
+    if (this.spare.length < MAX_SPARE) this.spare.push(event);
+  }
+}

@@ -1,0 +1,80 @@
+import type { Effect } from '../../contract/effect.ts';
+import type { Input } from '../../contract/input.ts';
+import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+
+/** The effects that come after a write to a slow disk. */
+export interface RestOfStep<P extends ProtocolTypes> {
+  readonly kind: 'rest';
+  readonly effects: readonly Effect<P>[];
+  /** See `Machines.confirmedState`. */
+  readonly confirmedState: P['State'];
+}
+
+type Held<P extends ProtocolTypes> = Input<P> | RestOfStep<P>;
+
+/**
+ * The inputs that wait for a paused process or for its slow disk, in order. The backlog of a server
+ * can be long, so no change reads all of it.
+ */
+export class HeldInputs<P extends ProtocolTypes> {
+  /** By position, from `head` to before `tail`. A cancelled timer leaves a gap, but not at `head`. */
+  private readonly entries = new Map<number, { readonly input: Held<P>; readonly timerId: number }>();
+  /** The positions of the timers, by kind and id. */
+  private readonly timers = new Map<string, number>();
+  private head = 0;
+  private tail = 0;
+
+  get first(): Held<P> | undefined {
+    return this.entries.get(this.head)?.input;
+  }
+
+  get isEmpty(): boolean {
+    return this.entries.size === 0;
+  }
+
+  push(input: Held<P>, timerId: number): void {
+    if (input.kind === 'timer') this.timers.set(toKey(input.timer.kind, timerId), this.tail);
+    this.entries.set(this.tail++, { input, timerId });
+  }
+
+  unshift(input: RestOfStep<P>): void {
+    this.entries.set(--this.head, { input, timerId: -1 });
+  }
+
+  shift(): Held<P> | undefined {
+    const { first } = this;
+    this.remove(this.head);
+    return first;
+  }
+
+  /** An id of NaN matches no timer. */
+  cancelTimer(kind: string, id: number): void {
+    const position = this.timers.get(toKey(kind, id));
+    if (position !== undefined && this.entries.get(position)?.timerId === id) this.remove(position);
+  }
+
+  private remove(position: number): void {
+    const entry = this.entries.get(position);
+    if (entry?.input.kind === 'timer') this.timers.delete(toKey(entry.input.timer.kind, entry.timerId));
+    this.entries.delete(position);
+    while (this.head < this.tail && !this.entries.has(this.head)) this.head++;
+  }
+
+  list(): Held<P>[] {
+    return this.inOrder().map(({ input }) => input);
+  }
+
+  copy(): HeldInputs<P> {
+    const copy = new HeldInputs<P>();
+    for (const { input, timerId } of this.inOrder()) copy.push(input, timerId);
+    return copy;
+  }
+
+  private inOrder() {
+    return [...this.entries].sort(([a], [b]) => a - b).map(([, entry]) => entry);
+  }
+}
+
+function toKey(kind: string, id: number): string {
+  return `${id} ${kind}`;
+}

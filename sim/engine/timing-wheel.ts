@@ -1,0 +1,104 @@
+import type { EventHeap } from './event-heap.ts';
+import type { Prefetch, ScheduledEvent } from './event-queue.ts';
+
+const TICK_US = 2048;
+/** A power of two. The wheel spans about eight seconds. */
+const BUCKETS = 4096;
+/** A sort key has 32 bits: the time within the tick, and then the index in the bucket. */
+const MAX_BUCKET = 0x1_0000_0000 / TICK_US;
+
+/**
+ * A timing wheel (Varghese and Lauck 1987). An event waits in the bucket of its tick, and a bucket
+ * is sorted when its tick is due. So the order is exact, and only events in the processor's cache
+ * are compared. An event that does not fit goes to the queue's heap.
+ */
+export class TimingWheel {
+  private tick = 0;
+  /** The events of `tick`, latest first. A removed one leaves a null, but never at the end. */
+  private readonly due: (ScheduledEvent | null)[] = [];
+  /** The events of later ticks, unordered, by tick modulo `BUCKETS`. */
+  private readonly buckets = new Array<ScheduledEvent[] | null>(BUCKETS).fill(null);
+  /** How many events the buckets have. */
+  private waiting = 0;
+  /** Scratch space for `sort`. */
+  private keys = new Uint32Array(0);
+  private readonly heap: EventHeap;
+  private readonly prefetch: Prefetch;
+
+  constructor(heap: EventHeap, prefetch: Prefetch) {
+    this.heap = heap;
+    this.prefetch = prefetch;
+  }
+
+  /** The first event of the current tick. */
+  get first(): ScheduledEvent | null {
+    return this.due.length === 0 ? null : this.due[this.due.length - 1];
+  }
+
+  add(event: ScheduledEvent): void {
+    // An empty wheel does not turn, so it catches up here.
+    if (this.waiting === 0) this.tick = Math.max(this.tick, toTick(event.bornUs));
+    const tick = toTick(event.timeUs);
+    const slot = tick & (BUCKETS - 1);
+    if (tick <= this.tick || tick > this.tick + BUCKETS || this.buckets[slot]?.length === MAX_BUCKET) {
+      this.heap.push(event);
+      return;
+    }
+    this.buckets[slot] ??= [];
+    event.container = this;
+    event.containerIndex = this.buckets[slot].push(event) - 1;
+    this.waiting++;
+  }
+
+  remove(event: ScheduledEvent): void {
+    const { due } = this;
+    const tick = toTick(event.timeUs);
+    if (tick <= this.tick) {
+      due[event.containerIndex] = null;
+      while (due.length > 0 && due[due.length - 1] === null) due.pop();
+      return;
+    }
+    const bucket = this.buckets[tick & (BUCKETS - 1)] as ScheduledEvent[];
+    const last = bucket[bucket.length - 1];
+    bucket[event.containerIndex] = last;
+    last.containerIndex = event.containerIndex;
+    bucket.pop();
+    this.waiting--;
+  }
+
+  /** Turns to the next tick that has events, but not beyond the tick of `limitUs`. */
+  turn(limitUs: number): void {
+    while (this.due.length === 0 && this.waiting > 0 && this.tick < toTick(limitUs)) {
+      const slot = ++this.tick & (BUCKETS - 1);
+      const bucket = this.buckets[slot];
+      if (bucket === null) continue;
+      this.buckets[slot] = null;
+      this.waiting -= bucket.length;
+      this.sort(bucket);
+      this.prefetch(bucket);
+    }
+  }
+
+  /** Fills `due`. Sorting numbers is several times faster than sorting with a comparator. */
+  private sort(bucket: readonly ScheduledEvent[]): void {
+    if (this.keys.length < bucket.length) this.keys = new Uint32Array(2 * bucket.length);
+    const { keys, due } = this;
+    for (let i = 0; i < bucket.length; i++) keys[i] = (bucket[i].timeUs & (TICK_US - 1)) * MAX_BUCKET + i;
+    if (bucket.length > 1) keys.subarray(0, bucket.length).sort();
+    for (let i = bucket.length - 1; i >= 0; i--) {
+      const event = bucket[keys[i] & (MAX_BUCKET - 1)];
+      // After a removal or a restore, events of one time may be in a bucket in another order.
+      if (this.first?.isBefore(event)) this.heap.push(event);
+      else event.containerIndex = due.push(event) - 1;
+    }
+  }
+
+  forEach(visit: (event: ScheduledEvent) => void): void {
+    for (const event of this.due) if (event !== null) visit(event);
+    for (const bucket of this.buckets) if (bucket !== null) for (const event of bucket) visit(event);
+  }
+}
+
+function toTick(timeUs: number): number {
+  return Math.floor(timeUs / TICK_US);
+}
