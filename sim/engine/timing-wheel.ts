@@ -1,5 +1,5 @@
 import type { EventHeap } from './event-heap.ts';
-import type { Prefetch, ScheduledEvent } from './event-queue.ts';
+import type { ScheduledEvent } from './event-queue.ts';
 
 const TICK_US = 2048;
 /** A power of two. The wheel spans about eight seconds. */
@@ -19,15 +19,13 @@ export class TimingWheel {
   /** The events of later ticks, unordered, by tick modulo `BUCKETS`. */
   private readonly buckets = new Array<ScheduledEvent[] | null>(BUCKETS).fill(null);
   /** How many events the buckets have. */
-  private waiting = 0;
+  waiting = 0;
   /** Scratch space for `sort`. */
   private keys = new Uint32Array(0);
   private readonly heap: EventHeap;
-  private readonly prefetch: Prefetch;
 
-  constructor(heap: EventHeap, prefetch: Prefetch) {
+  constructor(heap: EventHeap) {
     this.heap = heap;
-    this.prefetch = prefetch;
   }
 
   /** The first event of the current tick. */
@@ -75,7 +73,6 @@ export class TimingWheel {
       this.buckets[slot] = null;
       this.waiting -= bucket.length;
       this.sort(bucket);
-      this.prefetch(bucket);
     }
   }
 
@@ -84,7 +81,7 @@ export class TimingWheel {
     if (this.keys.length < bucket.length) this.keys = new Uint32Array(2 * bucket.length);
     const { keys, due } = this;
     for (let i = 0; i < bucket.length; i++) keys[i] = (bucket[i].timeUs & (TICK_US - 1)) * MAX_BUCKET + i;
-    if (bucket.length > 1) keys.subarray(0, bucket.length).sort();
+    sortFirst(keys, bucket.length);
     for (let i = bucket.length - 1; i >= 0; i--) {
       const event = bucket[keys[i] & (MAX_BUCKET - 1)];
       // After a removal or a restore, events of one time may be in a bucket in another order.
@@ -96,6 +93,20 @@ export class TimingWheel {
   forEach(visit: (event: ScheduledEvent) => void): void {
     for (const event of this.due) if (event !== null) visit(event);
     for (const bucket of this.buckets) if (bucket !== null) for (const event of bucket) visit(event);
+  }
+}
+
+/** For a few keys, an insertion sort is faster than a call of the built-in sort. */
+function sortFirst(keys: Uint32Array, count: number): void {
+  if (count > 32) {
+    keys.subarray(0, count).sort();
+    return;
+  }
+  for (let i = 1; i < count; i++) {
+    const key = keys[i];
+    let at = i;
+    for (; at > 0 && keys[at - 1] > key; at--) keys[at] = keys[at - 1];
+    keys[at] = key;
   }
 }
 

@@ -32,7 +32,7 @@ test.each([
   ['reused', EventPool.prototype.release],
   ['poisoned', poison],
 ])('a run and its checkpoints are the same if released events are %s', (_, release) => {
-  const isPooling = vi.spyOn(EventQueue.prototype, 'isScattered');
+  const isPooling = vi.spyOn(EventQueue.prototype, 'isWheelBusy');
   const take = vi.spyOn(EventPool.prototype, 'take');
   vi.spyOn(EventPool.prototype, 'release').mockImplementation(release);
   fc.assert(

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
 import { DATAGRAM } from '../../../sim/engine/event-kind.ts';
 import { EventQueue, ScheduledEvent } from '../../../sim/engine/event-queue.ts';
+import { TimingWheel } from '../../../sim/engine/timing-wheel.ts';
 import { Stream } from '../../../sim/random/stream.ts';
 import { runs } from '../../support/long.ts';
 
@@ -22,10 +23,8 @@ class SortedArray {
 /** The real queue and its dumb twin, driven side by side. */
 class Pair {
   /** How many events have passed through the timing wheel. */
-  prefetched = 0;
-  readonly queue = new EventQueue((events) => {
-    this.prefetched += events.length;
-  });
+  fromWheel = 0;
+  readonly queue = new EventQueue();
   readonly twin = new SortedArray();
   nowUs = 0;
   private scheduled = 0;
@@ -48,6 +47,7 @@ class Pair {
     expect(this.queue.first()).toBe(first);
     if (first === null) return;
     this.nowUs = first.timeUs;
+    if (first.container instanceof TimingWheel) this.fromWheel++;
     this.queue.remove(first);
     this.twin.remove(first);
   }
@@ -160,7 +160,7 @@ describe('the event queue and a sorted array', () => {
 
   test('agree in a timing wheel: with ties, at the edges of ticks and of its span, and from checkpoints', () => {
     const startUs = fc.constantFrom(0, 2 ** 31 - 4096, 2 ** 32 - 4096, 2 ** 45);
-    let prefetched = 0;
+    let fromWheel = 0;
     fc.assert(
       fc.property(fc.nat(), startUs, (seed, nowUs) => {
         const pair = Object.assign(new Pair(), { nowUs });
@@ -178,11 +178,19 @@ describe('the event queue and a sorted array', () => {
           else pair.restore(random.int(10));
         }
         pair.compare();
-        prefetched += pair.prefetched;
+        fromWheel += pair.fromWheel;
       }),
       { numRuns: runs(40) },
     );
-    expect(prefetched).toBeGreaterThan(100);
+    expect(fromWheel).toBeGreaterThan(100);
+  });
+
+  test.each([20, 200])('agree with %i events in one millisecond, which the wheel sorts itself', (count) => {
+    const pair = new Pair();
+    for (let i = 0; i < 300; i++) pair.schedule(1e12 + i);
+    for (const us of new Stream(1).shuffle(indices(1000)).slice(0, count)) pair.schedule(1e6 + us);
+    for (let i = 0; i < count; i++) pair.next();
+    expect(pair.fromWheel).toBe(count);
   });
 
   test('agree if the frequent delays change, and there are more delays than lanes', () => {
