@@ -18,7 +18,7 @@ export function collectWarnings(simulation: Simulation): readonly string[] {
     ...simulation.refusedApis.map(refusalWarning),
     ...(hasDiedOut(simulation) ? ['No process was running at the end, so requests were unserved.'] : []),
     ...shortTimeouts(simulation),
-    ...unusedSessions(simulation.plan),
+    ...unusedSessions(simulation),
     ...fileWarnings(simulation.plan),
     ...partialHistory(simulation),
     ...(simulation.finished ? missingFieldWarnings(simulation) : []),
@@ -72,12 +72,13 @@ function fileWarnings({ files = [] }: Plan): readonly string[] {
 }
 
 /** Warns about parts of a session trace that this run cannot use. */
-function unusedSessions(plan: Plan): readonly string[] {
+function unusedSessions({ plan, churn }: Simulation): readonly string[] {
   const nodes = plan.nodes ?? plan.participants.length;
-  return plan.churn.flatMap(({ trace }) => {
+  return plan.churn.flatMap(({ trace }, entry) => {
     if (trace === null) return [];
     const { file, processes } = trace;
-    const surplus = nodes === 0 ? [] : processes.slice(nodes).map(({ name }) => name);
+    const { traced } = churn[entry];
+    const surplus = nodes === 0 || traced !== undefined ? [] : processes.slice(nodes).map(({ name }) => name);
     const late = processes.flatMap(({ name, changesUs }) => {
       const us = changesUs.find((change, index) => index % 2 === 0 && change >= plan.durationUs);
       return us === undefined ? [] : [`${name} at ${formatDuration(us)}`];
@@ -89,6 +90,9 @@ function unusedSessions(plan: Plan): readonly string[] {
         : [
             `${file} has ${all}, and this run only ${counted(nodes, 'node')}. No node acts as ${abbreviateNames(surplus)}.`,
           ]),
+      ...(traced === undefined || traced === processes.length
+        ? []
+        : [`${file} has ${all}, but \`nodes\` has processes for only ${traced}.`]),
       ...(late.length === 0
         ? []
         : [`Some sessions in ${file} begin after the end of this run: ${abbreviateNames(late)}.`]),

@@ -11,6 +11,8 @@ export interface DrawScope {
   readonly population: Population;
   /** The processes that a term may draw, before its `of` narrows them. */
   eligible(term: AnyTerm): readonly Address[];
+  /** To draw hosts: the one process that stands for all on this one's host. */
+  readonly representative?: (address: Address) => Address;
   /** Whether the draws leave a process for `rest`, as they do for each side with `any`. */
   readonly sparesRest?: boolean;
 }
@@ -42,15 +44,18 @@ export function drawDisjoint(sides: readonly Selector[], scope: DrawScope, rando
 }
 
 /** Fewest candidates first, so that `any 3` does not take what `any 2 of superpeer` needs. */
-export function listDraws(sides: readonly Selector[], { population, eligible }: DrawScope): readonly Draw[] {
+export function listDraws(sides: readonly Selector[], scope: DrawScope): readonly Draw[] {
+  const { population, eligible, representative } = scope;
   const terms = sides.flatMap((each, side) => each.flatMap((term) => (term.kind === 'any' ? [{ term, side }] : [])));
   if (terms.length === 0) return [];
-  const named = collectNamed(sides, population);
+  const merge = (addresses: readonly Address[]) =>
+    representative ? [...new Set(addresses.map(representative))] : addresses;
+  const named = new Set(merge(listNamed(sides, population)));
   const percents = new Map<string, number>();
   const draws = terms.map(({ term, side }): Draw => {
     const { of } = term;
     const all = eligible(term);
-    const pool = of ? all.filter((address) => matchesTerm(population.processes[address], of, population)) : all;
+    const pool = merge(of ? all.filter((address) => matchesTerm(population.processes[address], of, population)) : all);
     const unnamed = without(pool, named);
     // `from: any, to: peer` names every candidate, and still has a sender.
     const candidates = unnamed.length > 0 ? unnamed : pool;
@@ -74,19 +79,21 @@ function countShare({ count: percent, of }: AnyTerm, size: number, percents: Map
 /** With too few processes, a draw leaves one for each side that has none yet. */
 function limitCount(draw: Draw, waiting: readonly Draw[], taken: ReadonlySet<Address>): number {
   if (waiting.length === 0) return draw.count;
-  const free = new Set([draw, ...waiting].flatMap(({ candidates }) => without(candidates, taken)));
-  return Math.min(draw.count, Math.max(1, free.size - new Set(waiting.map(({ side }) => side)).size));
+  const own = new Set(without(draw.candidates, taken));
+  const rivals = waiting.filter(({ candidates }) => candidates.some((address) => own.has(address)));
+  const free = new Set([draw, ...rivals].flatMap(({ candidates }) => without(candidates, taken)));
+  return Math.min(draw.count, Math.max(1, free.size - new Set(rivals.map(({ side }) => side)).size));
 }
 
-function collectNamed(sides: readonly Selector[], population: Population): ReadonlySet<Address> {
-  return new Set(sides.flat().flatMap((term) => (term.kind === 'all' ? [] : listMatches(term, population))));
+function listNamed(sides: readonly Selector[], population: Population): readonly Address[] {
+  return sides.flat().flatMap((term) => (term.kind === 'all' ? [] : listMatches(term, population)));
 }
 
 /** The candidates for `rest`, which also has the processes that are down. */
 function listUnnamed(sides: readonly Selector[], { population }: DrawScope): readonly Address[] {
   const { processes, plan } = population;
   const internal = processes.filter(({ role }) => !plan.system.roles[role].isExternal).map(({ address }) => address);
-  return without(internal, collectNamed(sides, population));
+  return without(internal, new Set(listNamed(sides, population)));
 }
 
 function without(addresses: readonly Address[], excluded: ReadonlySet<Address>): readonly Address[] {

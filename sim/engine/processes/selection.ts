@@ -38,6 +38,17 @@ export function resolveSides(
   });
 }
 
+/** For a fault of hosts: replaces `any 2` by processes on two different hosts. */
+export function drawHosts(selector: Selector, members: Members, random: Random): Selector {
+  const isSingle =
+    selector.length === 1 && selector.every((term) => term.kind === 'any' && term.count === 1 && !term.isPercent);
+  if (isSingle || !isCorrected(members.plan, 'drawsAreDisjoint')) return selector;
+  const eligible = () => withoutExternal(members.live, members);
+  const representative = (address: Address) =>
+    withoutExternal(members.processes[address].hostRecord.processes, members)[0];
+  return drawDisjoint([selector], { population: members, eligible, representative }, random)[0];
+}
+
 /** Whether the term includes future processes. */
 export function isOpenEnded({ kind }: Selector[number]): boolean {
   return kind === 'all' || kind === 'rest';

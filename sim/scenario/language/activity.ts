@@ -56,7 +56,11 @@ const churnEntry = settings({
     ),
   from,
   until,
-  keep: z.int().min(0).default(1).describe('Leaves and crashes stop at this number of live processes of this entry.'),
+  keep: z
+    .int()
+    .min(0)
+    .optional()
+    .describe('Leaves and crashes stop at this number of live processes of this entry. Default: 1, or 0 with `nodes`.'),
   guard: z.boolean().default(false).describe('Never stop a process if the protocol assumes that it cannot fail now.'),
 }).meta({ id: 'churn' });
 

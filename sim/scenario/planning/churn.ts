@@ -29,7 +29,8 @@ export function churnPlan(settings: ChurnSettings, path: Path, draft: ScenarioDr
     sessions: sessions ?? null,
     trace: traced ?? null,
     ...draft.window(path, settings.from, settings.until),
-    keep: settings.keep,
+    // A class of one process would never churn with a minimum of 1.
+    keep: settings.keep ?? (nodes === undefined ? 1 : 0),
     guard: settings.guard,
     place: draft.locate(path),
   };

@@ -73,6 +73,11 @@ describe('of measured sessions', () => {
     warnings(`${who}\nchurn: { trace: a.csv }\ndata: { a.csv: ${JSON.stringify(rows.join('\n'))} }`);
   const ROWS = ['x,0,5', 'y,0,5', 'z,0,5'];
 
+  test('a class that is smaller than its trace', () => {
+    const lines = `nodes: 5\nchurn: { nodes: any 2, trace: a }\ndata: { a: ${JSON.stringify(ROWS.join('\n'))} }`;
+    expect(warnings(lines)).toEqual([expect.stringMatching(/3 participants.* only 2/)]);
+  });
+
   test.each([
     ['nodes: 3', []],
     ['nodes: 2', ['a.csv has 3 participants, and this run only 2 nodes. No node acts as z.']],

@@ -9,7 +9,7 @@ function run(lines: string, system = 'greeters') {
   return simulation;
 }
 
-const sessions = (length: string, more = '') => `keep: 0, sessions: { length: ${length}, crashes: 100%, ${more} }`;
+const sessions = (length: string, more = '') => `sessions: { length: ${length}, crashes: 100%, ${more} }`;
 const countCrashes = ({ churn }: Simulation) => churn.map(({ crashes }) => crashes);
 const CLASSES = `nodes: 10\nchurn: [ { nodes: any 30%, ${sessions('3s')} }, { nodes: rest, ${sessions('4s')} } ]`;
 
@@ -29,7 +29,7 @@ test('the classes survive a checkpoint', () => {
 });
 
 test('rates and `keep` apply within the class', () => {
-  const { world } = run("nodes: 6\nchurn: { nodes: '0-3', crashes: 10/s }");
+  const { world } = run("nodes: 6\nchurn: { nodes: '0-3', crashes: 10/s, keep: 1 }");
   expect(indices(6).filter((address) => world.alive(address))).toEqual([expect.any(Number), 4, 5]);
 });
 

@@ -79,6 +79,7 @@ test.each([
   [['any 7', 'any 3 of superpeer'], '7 3'],
   [['any 33%', 'any 33%', 'any 34%'], '3 4 3'],
   [['any 10', 'any 10'], '9 1'],
+  [['any 3 of lab', 'any 3 of superpeer', 'any of 8-11'], '2 3 1'],
   [['any 0%', 'rest'], '0 12'],
   [['any 2', 'all'], '2 12'],
   [['any of superpeer', 'superpeer'], '1 3'],
@@ -120,4 +121,12 @@ test.each([
 test('regions have the shares of their placement', () => {
   const placed = run(`nodes: 20\nnetwork: { ${regions('us: any 30%, eu: any 70%')} }`, 'greeters');
   expect(select(['us', 'eu'], 1, placed).map(({ length }) => length)).toEqual([6, 14]);
+});
+
+test.each(['any 2', 'any 100%', '[ a-2, any ]'])('crashHost: %s crashes both hosts of eight processes', (nodes) => {
+  const participants = 'participants: { a: { count: 7, host: lab }, b: {} }';
+  for (const seed of indices(3)) {
+    const { members } = run(`seed: ${seed}\n${participants}\nfaults: { at: 0, crashHost: ${nodes} }`, 'gossip');
+    expect(members.live).toEqual([]);
+  }
 });

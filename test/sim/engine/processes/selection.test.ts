@@ -87,7 +87,10 @@ test('a fault finds the process whose state says so, at its own time', () => {
 
 test('the primary of news is the standby after a failover', () => {
   const faults = 'faults: { every: 20s, from: 1s, crash: primary }';
-  const { nodes } = simulate(news, `system: news\nvariant: hardened\nduration: 22s\nconfig: { standby: true }\n${faults}`).finish();
+  const { nodes } = simulate(
+    news,
+    `system: news\nvariant: hardened\nduration: 22s\nconfig: { standby: true }\n${faults}`,
+  ).finish();
   const down = nodes.filter(({ status }) => status === 'down');
   expect(down.map(({ role, stoppedAtUs }) => `${role} ${stoppedAtUs}`)).toEqual([
     'database 1000000',
