@@ -59,7 +59,9 @@ function resolveSelector(selector: Selector, population: Population): Choices {
       return listSubsets(free, Math.min(count, free.length)).map((drawn) => [...chosen, ...drawn]);
     });
   }
-  return choices.map((chosen) => [...new Set(chosen)].sort((a, b) => a - b));
+  // The engine never lets one draw starve another needlessly.
+  const most = choices.reduce((max, { length }) => Math.max(max, length), 0);
+  return choices.filter(({ length }) => length === most).map((chosen) => [...new Set(chosen)].sort((a, b) => a - b));
 }
 
 function toPopulation(world: World, plan: Plan): Population {

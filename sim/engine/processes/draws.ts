@@ -2,6 +2,7 @@
  * Draws `any` in the sides of one entry, such as a partition or a placement. The draws are disjoint
  * from each other, and from the processes that the entry names.
  */
+import { sumOf } from '../../base/collections.ts';
 import type { Address } from '../../contract/protocol-types.ts';
 import type { Random } from '../../random/random.ts';
 import { type AnyTerm, hasRest, type Selector, selectorText } from '../../scenario/selector.ts';
@@ -26,21 +27,66 @@ export interface Draw {
   readonly count: number;
 }
 
+type FilledDraw = Draw & { readonly addresses: Set<Address> };
+
 /** The sides, with each `any` replaced by its draw. */
 export function drawDisjoint(sides: readonly Selector[], scope: DrawScope, random: Random): Selector[] {
-  const draws = listDraws(sides, scope);
-  const rest = scope.sparesRest ? sides.findIndex(hasRest) : -1;
-  const spared = rest < 0 ? [] : [{ side: rest, candidates: listUnnamed(sides, scope), count: 1 }];
-  const result = sides.map((side) => side.filter(({ kind }) => kind !== 'any'));
-  const taken = new Set<Address>();
-  for (const [index, draw] of draws.entries()) {
-    const isEmpty = (side: number) => side !== draw.side && result[side].every(({ kind }) => kind === 'rest');
-    const waiting = [...draws.slice(index + 1), ...spared].filter(({ side, count }) => count > 0 && isEmpty(side));
-    const addresses = new Set(sample(without(draw.candidates, taken), limitCount(draw, waiting, taken), random));
-    for (const address of addresses) taken.add(address);
-    result[draw.side].push({ kind: 'drawn', addresses });
+  const draws = listDraws(sides, scope).map((draw): FilledDraw => ({ ...draw, addresses: new Set() }));
+  for (const draw of draws) while (extend(draw, draw.count - draw.addresses.size, draws, new Set(), random) > 0);
+  const drawsOf = (index: number) => draws.filter(({ side }) => side === index);
+  // With too few processes, an empty side gets one from another side.
+  for (const draw of draws) {
+    if (draw.count === 0 || drawsOf(draw.side).some(({ addresses }) => addresses.size > 0)) continue;
+    for (const address of releaseOne(draw.candidates, draws)) draw.addresses.add(address);
   }
-  return result;
+  if (scope.sparesRest && sides.some(hasRest)) {
+    const unnamed = listUnnamed(sides, scope);
+    if (listFree(unnamed, draws).length === 0) releaseOne(unnamed, draws);
+  }
+  return sides.map((side, index) => [
+    ...side.filter(({ kind }) => kind !== 'any'),
+    ...drawsOf(index).map(({ addresses }) => ({ kind: 'drawn' as const, addresses })),
+  ]);
+}
+
+/**
+ * Adds up to `count` processes to a draw, and returns how many. If its candidates are all taken, it
+ * takes them from a draw that can get others instead: an augmenting path, as in bipartite matching.
+ */
+function extend(
+  draw: FilledDraw,
+  count: number,
+  all: readonly FilledDraw[],
+  visited: Set<Draw>,
+  random: Random,
+): number {
+  if (count === 0 || visited.has(draw)) return 0;
+  visited.add(draw);
+  let added = sample(listFree(draw.candidates, all), count, random);
+  for (const other of all) {
+    if (added.length > 0) break;
+    const wanted = draw.candidates.filter((address) => other.addresses.has(address));
+    added = sample(wanted, extend(other, Math.min(count, wanted.length), all, visited, random), random);
+    for (const address of added) other.addresses.delete(address);
+  }
+  for (const address of added) draw.addresses.add(address);
+  return added.length;
+}
+
+function listFree(candidates: readonly Address[], draws: readonly FilledDraw[]): readonly Address[] {
+  return draws.reduce((free, { addresses }) => without(free, addresses), candidates);
+}
+
+/** Removes one of the candidates from a side that has drawn several processes, if there is one. */
+function releaseOne(candidates: readonly Address[], draws: readonly FilledDraw[]): readonly Address[] {
+  const wanted = new Set(candidates);
+  for (const { side, addresses } of draws.toReversed()) {
+    const address = [...addresses].findLast((each) => wanted.has(each));
+    if (address === undefined || sumOf(draws, (each) => (each.side === side ? each.addresses.size : 0)) < 2) continue;
+    addresses.delete(address);
+    return [address];
+  }
+  return [];
 }
 
 /** Fewest candidates first, so that `any 3` does not take what `any 2 of superpeer` needs. */
@@ -74,15 +120,6 @@ function countShare({ count: percent, of }: AnyTerm, size: number, percents: Map
   percents.set(pool, before + percent);
   const count = Math.round(((before + percent) * size) / 100) - Math.round((before * size) / 100);
   return percent === 0 ? 0 : Math.max(1, count);
-}
-
-/** With too few processes, a draw leaves one for each side that has none yet. */
-function limitCount(draw: Draw, waiting: readonly Draw[], taken: ReadonlySet<Address>): number {
-  if (waiting.length === 0) return draw.count;
-  const own = new Set(without(draw.candidates, taken));
-  const rivals = waiting.filter(({ candidates }) => candidates.some((address) => own.has(address)));
-  const free = new Set([draw, ...rivals].flatMap(({ candidates }) => without(candidates, taken)));
-  return Math.min(draw.count, Math.max(1, free.size - new Set(rivals.map(({ side }) => side)).size));
 }
 
 function listNamed(sides: readonly Selector[], population: Population): readonly Address[] {

@@ -1,7 +1,7 @@
 /** Selectors against a plain model of sets, and in each place of a scenario that has them. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { indices } from '../../../../sim/base/collections.ts';
+import { indices, sumOf } from '../../../../sim/base/collections.ts';
 import type { Engine } from '../../../../sim/engine/engine.ts';
 import { resolve, resolveSides } from '../../../../sim/engine/processes/selection.ts';
 import { Simulation } from '../../../../sim/index.ts';
@@ -57,8 +57,13 @@ test('draws are live members of their sets, disjoint, and complete if there are 
       expect([...named, ...rest, ...drawn.flat()].sort((a, b) => a - b)).toEqual(SETS.all);
       for (const [i, [count]] of draws.entries()) {
         expect(minus(drawn[i], candidates[i])).toEqual([]);
-        expect(drawn[i].length).toBe(Math.min(count, drawn[i].length + minus(candidates[i], drawn.flat()).length));
+        expect(drawn[i].length).toBeLessThanOrEqual(count);
       }
+      // By Hall's theorem, the only shortage is that of the subset of draws that lacks most candidates.
+      const subsets = indices(8).map((bits) => indices(draws.length).filter((i) => (bits >> i) & 1));
+      const demand = (subset: number[]) => sumOf(subset, (i) => draws[i][0]);
+      const shortages = subsets.map((subset) => demand(subset) - new Set(subset.flatMap((i) => candidates[i])).size);
+      expect(drawn.flat()).toHaveLength(demand(indices(draws.length)) - Math.max(...shortages));
     }),
     { numRuns: 300 },
   );
@@ -92,16 +97,20 @@ test.each([
     ).toBe(sizes);
 });
 
-test.each([['eu'], ['any 50% of riders'], ['any of eu', 'any of superpeer', 'hubs-2']].map((terms) => [terms]))(
-  'the model checker tries exactly the draws that the engine can make of %j',
-  (terms) => {
-    const who = zSelector.parse(terms);
-    const random = new Streams('1').faults;
-    const drawn = indices(200).map(() => resolve(who, engine.members, random).join());
-    const tried = listTargets({ kind: 'crash', who, restartAfterUs: null, guard: false }, engine.world, engine.plan);
-    expect(new Set(tried.map(String))).toEqual(new Set(drawn));
-  },
-);
+test.each(
+  [
+    ['eu'],
+    ['any 50% of riders'],
+    ['any 2 of superpeer', 'any 4 of eu'],
+    ['any of eu', 'any of superpeer', 'hubs-2'],
+  ].map((terms) => [terms]),
+)('the model checker tries exactly the draws that the engine can make of %j', (terms) => {
+  const who = zSelector.parse(terms);
+  const random = new Streams('1').faults;
+  const drawn = indices(200).map(() => resolve(who, engine.members, random).join());
+  const tried = listTargets({ kind: 'crash', who, restartAfterUs: null, guard: false }, engine.world, engine.plan);
+  expect(new Set(tried.map(String))).toEqual(new Set(drawn));
+});
 
 const listPairs = (size: number) => indices(size).flatMap((a) => indices(a).map((b) => [a, b]));
 
