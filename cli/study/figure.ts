@@ -63,8 +63,14 @@ export function renderFigure(panel: Panel, style: PlotStyle, links: readonly str
   const isSampled = factor?.levels.length === 0;
   const curve = isCurve(panel) ? panel : null;
   const across = curve === null ? horizontalAxis(panel, isSampled) : curveAxis(curve);
+  const isRange = showsRange(panel);
   const all = rows
-    .flatMap((row) => toPoint(row, panel, across.type === 'point', links[row.cell]))
+    .flatMap((row) => {
+      const points = toPoint(row, panel, across.type === 'point', links[row.cell]);
+      const { estimate } = row;
+      if (!isRange || estimate === null) return points;
+      return points.map((point) => ({ ...point, low: estimate.min * scale.factor, high: estimate.max * scale.factor }));
+    })
     .filter(({ x }) => across.type !== 'log' || Number(x) > 0);
   const axis = verticalAxis(all, panel.isLogarithmic, curve !== null && curve.form !== 'over time');
   const series = groupSeries(
@@ -96,6 +102,17 @@ export function renderFigure(panel: Panel, style: PlotStyle, links: readonly str
   // Names come from the user's file, and XML has no way to write most control characters.
   return escapeText(element.outerHTML.replace(/<style>[^<]*<\/style>/, ''));
 }
+
+/**
+ * Whether a band is the range of the runs. A confidence interval of positive values may reach below
+ * 0, and on a logarithmic axis its band would then fill the plot.
+ */
+export function showsRange(panel: Panel): boolean {
+  const reachesZero = ({ estimate }: PanelRow) => estimate?.low != null && estimate.low <= 0 && estimate.min > 0;
+  return isCurve(panel) && panel.isLogarithmic && panel.rows.some(reachesZero);
+}
+
+export const RANGE_CAPTION = 'means, with a band from the least to the greatest run';
 
 /** The part of `SVGElement` that linkedom implements. */
 interface SvgElement {

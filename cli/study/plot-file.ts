@@ -4,7 +4,7 @@
  */
 import * as Plot from '@observablehq/plot';
 import type { Panel } from '../../sim/study/panels.ts';
-import { type PlotStyle, renderFigure, type Series, seriesName } from './figure.ts';
+import { type PlotStyle, RANGE_CAPTION, renderFigure, type Series, seriesName, showsRange } from './figure.ts';
 
 /** The colours of Okabe and Ito, which almost everybody can tell apart. */
 const COLOURS = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9'];
@@ -46,7 +46,11 @@ function paperStyle(panel: Panel): PlotStyle {
     colours: COLOURS,
     symbols: SYMBOLS,
     legend: (series) => [
-      Plot.text([caption], { frameAnchor: 'top-left', textAnchor: 'start', dy: -24 }),
+      Plot.text([showsRange(panel) ? RANGE_CAPTION : caption], {
+        frameAnchor: 'top-left',
+        textAnchor: 'start',
+        dy: -24,
+      }),
       ...series.filter(({ name }) => name !== '').flatMap(legendEntry),
     ],
   };

@@ -9,7 +9,7 @@ import { buildPanels, type Panel } from '../../sim/study/panels.ts';
 import type { CellDifference, Results } from '../../sim/study/results.ts';
 import type { Estimate } from '../../sim/study/statistics.ts';
 import { verdictText } from './comparison.ts';
-import { type PlotStyle, renderFigure } from './figure.ts';
+import { type PlotStyle, RANGE_CAPTION, renderFigure, showsRange } from './figure.ts';
 import { runsText } from './panel.ts';
 import { legendEntry } from './plot-file.ts';
 import { methodText } from './text.ts';
@@ -92,12 +92,13 @@ const CURVE_STYLE: PlotStyle = {
 
 function figure(panel: Panel, links: readonly string[]): string {
   const isCompared = panel.rows.some(({ published }) => published !== null);
+  const band = showsRange(panel) ? `<figcaption>${RANGE_CAPTION}</figcaption>` : '';
   const legend = isCompared
     ? '<figcaption>● here, with its 95 % confidence interval &nbsp; ◇ published</figcaption>'
     : '';
   return `<h2>${escapeHtml(panel.name)}</h2>
 <p>${escapeHtml(panel.description)}</p>
-<figure>${renderFigure(panel, isCurve(panel) ? CURVE_STYLE : PLOT_STYLE, links)}${legend}</figure>`;
+<figure>${renderFigure(panel, isCurve(panel) ? CURVE_STYLE : PLOT_STYLE, links)}${legend}${band}</figure>`;
 }
 
 /** Each published value beside ours. */

@@ -4,6 +4,7 @@ import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { renderFigure, type Series } from '../../../cli/study/figure.ts';
 import { panelLines, runsText } from '../../../cli/study/panel.ts';
 import { plotFile, plotName } from '../../../cli/study/plot-file.ts';
+import { buildCurves } from '../../../sim/study/curves.ts';
 import { buildPanels, type Panel } from '../../../sim/study/panels.ts';
 import type { Estimate } from '../../../sim/study/statistics.ts';
 import { type Numbers, resultsOf } from '../../support/sim/study-results.ts';
@@ -146,4 +147,21 @@ test.each([
   const svg = plotFile(buildPanels(resultsOf(study, () => ({ values: { members: 1 } })))[0]);
   const [first, second, third] = Array.from(svg.matchAll(/ cx="([\d.]+)"/g), ([, x]) => Number(x));
   expect((second - first) / (third - first)).toBeCloseTo(share);
+});
+
+test.each([
+  ['log', [1, 10, 100], true],
+  ['log', [99, 100, 101], false],
+  ['linear', [1, 10, 100], false],
+])('on a %s axis, the band of %j is their range: %s', (scale, values, isRange) => {
+  const study = `repeat: 3\nmeasure: { metrics: members, every: 10m }\nplot: { scale: ${scale} }`;
+  const [curve] = buildCurves(
+    resultsOf(study, (_, seed) => ({ values: {}, series: { members: [1, values[seed - 1]] } })),
+  );
+  const legend = ([{ points }]: readonly Series[]) => {
+    expect(points[1].low === values[0] && points[1].high === values[2]).toBe(isRange);
+    return [];
+  };
+  renderFigure(curve, { attributes: {}, options: {}, x: {}, y: {}, colours: ['red'], symbols: ['circle'], legend });
+  expect(plotFile(curve).includes('confidence intervals')).toBe(!isRange);
 });
