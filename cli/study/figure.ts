@@ -263,7 +263,9 @@ function formatSmallTicks(largest: number): Pick<Plot.ScaleOptions, 'tickFormat'
 }
 
 function formatTick(tick: number): string {
-  return tick !== 0 && Math.abs(tick) < 1e-3 ? Number(tick.toPrecision(12)).toExponential() : formatNumber(tick);
+  return tick !== 0 && (Math.abs(tick) < 1e-3 || tick >= 1e15)
+    ? Number(tick.toPrecision(12)).toExponential()
+    : formatNumber(tick);
 }
 
 const MAX_TICKS = 12;

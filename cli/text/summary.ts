@@ -4,6 +4,7 @@ import { type VerdictReport, verdictName } from '../../sim/report/operations.ts'
 import type { Report } from '../../sim/report/report.ts';
 import { hangingIndent, paragraph, type ReportLayout, table } from './layout.ts';
 import { countIfAny, formatBrief, unitSuffix } from './quantities.ts';
+import { describeMeasuredTime } from './values.ts';
 
 /** Kinds of operations to name; the others are added up. */
 const KINDS = 3;
@@ -114,6 +115,7 @@ export function numberLines(report: Report, { width }: ReportLayout): readonly s
   const lost = dropped === 0 ? '' : ` (${formatNumber(dropped)} lost)`;
   const size = `${counted(run.events, 'event')}, ${counted(sent, 'message')}${lost}`;
   return [
+    ...(report.measuredUntilUs === undefined ? [] : [`  measured ${describeMeasuredTime(report)}`]),
     ...(transcript.leftOut === 0 ? [] : averageLines(report, width)),
     ...headlineLines(report, width),
     ...perNodeLines(report, width),

@@ -6,14 +6,17 @@
 import { CORRECT_RESULTS } from '../../sim/contract/correct-results.ts';
 import type { OperationRecord, Plan } from '../../sim/index.ts';
 import { expectsProperty } from '../../sim/scenario/deadlines.ts';
+import { isInWindow } from '../../sim/scenario/measured.ts';
 
 /** Whether an expectation allows a share of results with this verdict, and does not demand any. */
-export function toleratesResult({ system, expect }: Plan, { operation, judgement }: OperationRecord): boolean {
+export function toleratesResult({ system, expect }: Plan, { operation, judgement, startUs }: OperationRecord): boolean {
   // The violation of that property marks the result that counts.
   if (expectsProperty({ expect }, CORRECT_RESULTS)) return true;
   const metric = `${system.operations[operation.kind]?.plural} ${judgement?.verdict}`;
-  const bounds = expect.flatMap(({ subject, requirement }) =>
-    subject.kind === 'metric' && subject.name === metric && requirement.kind === 'bounds' ? [requirement] : [],
-  );
+  const bounds = expect
+    .filter(({ window }) => window === undefined || isInWindow(startUs, window))
+    .flatMap(({ subject, requirement }) =>
+      subject.kind === 'metric' && subject.name === metric && requirement.kind === 'bounds' ? [requirement] : [],
+    );
   return bounds.length > 0 && bounds.every(({ min, max }) => (min ?? 0) === 0 && (max ?? 0) > 0);
 }

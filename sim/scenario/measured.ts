@@ -1,5 +1,5 @@
 /** What a plan measures, and when. */
-import { listTrafficMetrics } from '../contract/metrics.ts';
+import { listTrafficMetrics } from '../contract/traffic-metrics.ts';
 import type { Plan, TimeWindow } from './plan.ts';
 
 type MeasuredPlan = Pick<Plan, 'measureFromUs' | 'measure' | 'expect'>;

@@ -2,7 +2,7 @@
 import { stringify } from 'yaml';
 import { escapeLine } from '../base/escape.ts';
 import { counted, formatNumber } from '../base/format.ts';
-import { listTrafficMetrics } from '../contract/metrics.ts';
+import { listTrafficMetrics } from '../contract/traffic-metrics.ts';
 import { addIssues } from '../scenario/errors/issues.ts';
 import type { Problem, Problems } from '../scenario/errors/problem.ts';
 import { availableMeasures, EXPECTATIONS_MET, formatQuery, type Measure } from '../scenario/language/measures.ts';

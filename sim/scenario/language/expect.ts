@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { ENGINE_VERDICTS, OVERDUE } from '../../contract/engine-verdicts.ts';
-import { listTrafficMetrics, type MetricDefinition } from '../../contract/metrics.ts';
+import type { MetricDefinition } from '../../contract/metrics.ts';
 import { propertiesOf } from '../../contract/progress.ts';
 import type { System } from '../../contract/system.ts';
+import { listTrafficMetrics } from '../../contract/traffic-metrics.ts';
 import { expectation, expecting } from '../errors/expectation.ts';
 import type { Statistic } from '../plan.ts';
 import { parsePercentage } from './quantities.ts';

@@ -68,6 +68,11 @@ describe.skipIf(!hasRedis)('with a queue on Redis', () => {
       err: `Waiting for runs at ${name}, with 1 thread. Press Ctrl-C to stop.\n4 runs for ${name}\n`,
     });
     expect(readFileSync(journalIn('queued'), 'utf8').split('\n')).toHaveLength(5);
+    await sim(['study', 'few.yaml', '--workers', '1', '--out', 'local'], setting);
+    for (const table of ['results.csv', 'curves.csv', 'journal.ndjson']) {
+      const [queued, local] = ['queued', 'local'].map((out) => readFileSync(join(env.INIT_CWD, out, table), 'utf8'));
+      expect(queued).toBe(local);
+    }
     const old = server.queue(queueName('old'));
     await registerVersion('old', server);
     await old.add('run', '');

@@ -71,7 +71,8 @@ describe('the vertical axis', () => {
     [[1, 2_000], '1 10 100 1,000'],
     [[0, 2, 10], '1 2 5 10'],
     [[0.2, 0.5], '0.2 0.5'],
-    [[1e14, 1e15], '100,000,000,000,000 200,000,000,000,000 500,000,000,000,000'],
+    [[1e14, 1e15], '100,000,000,000,000 200,000,000,000,000 500,000,000,000,000 1e+15'],
+    [[1e-24, 1e-20], '1e-24 1e-23 1e-22 1e-21 1e-20'],
   ])('from %j, if it is logarithmic, has %s', (values, labels) => {
     expect(labelsOf({ ...panelOf(values), isLogarithmic: true }, 'y')).toBe(labels);
   });
@@ -92,19 +93,21 @@ describe('the vertical axis', () => {
 
 describe('the horizontal axis', () => {
   /** Where the second of three marks is, from 0 to 1. */
-  const middleOf = (xs: readonly (number | string)[]) => {
-    const [first, second, third] = ticksOf(panelOf([1, 2, 3], xs), 'x').map(([, place]) => place);
+  const middleOf = (xs: readonly (number | string)[], isXLogarithmic: boolean) => {
+    const [first, second, third] = ticksOf({ ...panelOf([1, 2, 3], xs), isXLogarithmic }, 'x').map(
+      ([, place]) => place,
+    );
     return Number(((second - first) / (third - first)).toFixed(1));
   };
 
   test.each([
-    [[1, 4, 19], 0.2],
-    [[1, 4, 20], 0.5],
-    [[0.5, 2, 10], 0.5],
-    [[0, 4, 20], 0.2],
-    [[1, 'off', 19], 0.5],
-  ])('for %j has its second level at %d', (xs, place) => {
-    expect(middleOf(xs)).toBe(place);
+    [[1, 4, 20], false, 0.2],
+    [[1, 4, 20], true, 0.5],
+    [[0.5, 2, 10], true, 0.5],
+    [[0, 4, 20], true, 0.2],
+    [[1, 'off', 19], true, 0.5],
+  ])('for %j, logarithmic: %s, has its second level at %d', (xs, isLogarithmic, place) => {
+    expect(middleOf(xs, isLogarithmic)).toBe(place);
   });
 
   test('names up to twelve levels', () => {
