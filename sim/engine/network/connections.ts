@@ -174,6 +174,7 @@ export class Connections<P extends ProtocolTypes> extends EnginePart<P> {
     const { transfers, transport, sockets } = this.engine;
     const hasCrashed = status === 'down' || !hostRecord.up;
     transfers.abortProcess(address, hasCrashed);
+    if (hasCrashed) transport.sendQueues.onCrash(process);
     for (const own of this.table.openedBy(address)) {
       if (own instanceof SocketConnection) sockets.onProcessEnd(own, process);
       else this.close(own);

@@ -77,11 +77,13 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
     const leftUs = isOnItsWay ? pathUs : 0;
     const delayUs = leftUs + network.delayUs(link, from, to, queuedBytes, engine.nowUs + leftUs);
     if (!isOnItsWay || (!isFlow && (transport.isLost(loss) || (isAimedAt && aimedFaults.drops(from, to, message))))) {
+      transport.sendQueues.add(link, from, to, queuedBytes);
       this.retry(isOnItsWay ? 'lost' : pathUs, id, from, to, { stage, payload, attempt }, engine.nowUs);
       return false;
     }
     const lateUs = isAimedAt && message !== null ? aimedFaults.fireAtMessage('delay', from, to, message) : 0;
     const packet = engine.schedule((engine.draws?.delayUs(delayUs) ?? delayUs) + lateUs, stage, to, from, id, payload);
+    transport.sendQueues.add(link, from, to, queuedBytes, packet.sequence);
     engine.natFilter.sent(packet, attempt, links !== null);
     if (queuedBytes > PACKET_BYTES) engine.connections.table.get(id)?.onProgress(engine, packet.timeUs - lateUs);
     return links === null || transfers.begin(packet, bytes, links);

@@ -9,7 +9,7 @@ import type { PathModel } from './model.ts';
  */
 export class AccessLinks implements PathModel {
   private readonly plan: readonly AccessPlan[];
-  private readonly up = new Direction();
+  readonly up = new Direction();
   private readonly down = new Direction();
 
   constructor(plan: readonly AccessPlan[]) {
@@ -56,7 +56,8 @@ export class AccessLinks implements PathModel {
 class Direction {
   /** Bits per second by host; null for no limit. */
   bandwidth: (number | null)[] = [];
-  private freeAtUs: number[] = [];
+  /** By host: when its queue is empty. */
+  freeAtUs: number[] = [];
 
   /** When the packet has passed the link. */
   passUs(host: number, bytes: number, nowUs: number): number {

@@ -93,6 +93,16 @@ export class Path {
     return this.distances?.send(this.hosts.of(from), this.hosts.of(to)) ?? 0;
   }
 
+  /** When the last packet of this sender's host leaves its access link. */
+  queuedUntilUs(from: Address): number {
+    return this.accessLinks?.up.freeAtUs[this.hosts.of(from)] ?? 0;
+  }
+
+  shortenQueue(from: Address, untilUs: number): void {
+    if (this.accessLinks !== null && this.queuedUntilUs(from) > untilUs)
+      this.accessLinks.up.freeAtUs[this.hosts.of(from)] = untilUs;
+  }
+
   /** When a packet has passed the access link of its receiver, which it reaches now. */
   receivedUs(to: Address, bytes: number, nowUs: number): number {
     return this.accessLinks?.receivedUs(this.hosts.of(to), bytes, nowUs) ?? nowUs;
