@@ -124,13 +124,15 @@ const steps = defineMachine<ChordTypes>({
   onRequest: (state, input, ctx) =>
     isMember(state) ? onMemberRequest(state, input, ctx) : reply(state, input.id, { kind: 'notMember' }, ctx),
 
-  onReply: (state, { tag, message }, ctx) => onResponse(state, tag, message as Response, ctx),
+  onReply(state, { tag, from, message }, ctx) {
+    if (message.kind === 'notMember') recovery.rememberRestarted(state, from, ctx);
+    return onResponse(state, tag, message as Response, ctx);
+  },
 
   onFailure(state, { tag, to, reason }, ctx) {
     if (reason === 'refused' || reason === 'reset') return onResponse(state, tag, { kind: 'gone' }, ctx);
     if (DECIDES_DEATH.has(tag.kind)) ctx.note({ kind: 'takenForDead', at: to });
-    const silent = state.successors.find(({ address }) => address === to);
-    if (silent !== undefined) recovery.scheduleReunion(silent, 0, ctx);
+    recovery.rememberSuccessor(state, to, ctx);
     return onResponse(state, tag, { kind: 'noAnswer' }, ctx);
   },
 
@@ -139,7 +141,11 @@ const steps = defineMachine<ChordTypes>({
       case 'join':
         return isMember(state) ? recovery.tryRejoin(state, timer.attempt, ctx) : join(state, timer.attempt, ctx);
       case 'reunite':
-        return recovery.tryReunion(state, timer, ctx);
+        return (ctx.config.traits.rejoinsWhenIsolated ? recovery.tryReunion : correct.reviseSuspicion)(
+          state,
+          timer,
+          ctx,
+        );
       case 'lookupTimeout':
         return recursive.onLookupTimeout(state, timer.lookup, ctx);
       case 'transferred':

@@ -9,6 +9,7 @@ export const PING = { kind: 'ping' } as const;
 export const PONG = { kind: 'pong' } as const;
 export const GET_NEIGHBOURS = { kind: 'getNeighbours' } as const;
 const ACKNOWLEDGED = { kind: 'acknowledged' } as const;
+const MOVES_FILES: ReadonlySet<Request['kind']> = new Set(['store', 'fetch', 'takeKeys']);
 
 /**
  * Sends a request. The tag comes back with the response, and has all that the peer needs to
@@ -22,8 +23,9 @@ export function ask(
   ctx: ChordContext,
   waitUs?: number,
 ): PeerState {
-  const { rpcTimeoutUs, filesUseLinks } = ctx.config;
-  ctx.request(to.address, message, tag, waitUs ?? rpcTimeoutUs, filesUseLinks ? 'idle' : 'total');
+  const { rpcTimeoutUs, filesUseLinks, expectsSlowLinks } = ctx.config;
+  const isIdle = expectsSlowLinks || (filesUseLinks && MOVES_FILES.has(message.kind));
+  ctx.request(to.address, message, tag, waitUs ?? rpcTimeoutUs, isIdle ? 'idle' : 'total');
   return state;
 }
 

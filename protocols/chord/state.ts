@@ -46,7 +46,8 @@ export type DeferredGoal =
   | { readonly kind: 'join'; readonly attempt: number }
   | { readonly kind: 'upload'; readonly operation: OperationId; readonly file: SharedFile }
   | { readonly kind: 'publish'; readonly file: SharedFile }
-  | { readonly kind: 'download'; readonly operation: OperationId; readonly name: string }
+  /** @property tried the holders that have failed, if the lookup is for further replicas. */
+  | { readonly kind: 'download'; readonly operation: OperationId; readonly name: string; readonly tried?: AvoidList }
   /** Whether copies that this peer is not responsible for are still where they belong. */
   | { readonly kind: 'copies' }
   /** The successor of this peer's identifier in the ring of a peer that had timed out. */

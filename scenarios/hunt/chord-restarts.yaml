@@ -13,7 +13,7 @@ workload:
   # These uploads come after the deadline, so their results count.
   - upload: { rate: 0.5/s, from: 2m30s, until: 2m50s }
 faults: { at: 15s, crash: { nodes: all, restart: after 5s } }
-# Aimed or repeated crashes would be a rolling restart, in which a peer can lose all its bootstrap peers.
+# Aimed or repeated crashes would be a rolling restart, in which all holders of a file can crash.
 hunt: { aim: [], faults: [ { up to: 1, crash: { nodes: all, restart: after 5s } } ] }
 errorBudget: 0%
 expect:

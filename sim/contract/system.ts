@@ -112,7 +112,7 @@ export interface ConfigureSetup extends Versioned {
    * if it has no `participants:`.
    */
   readonly participants: readonly Participant[];
-  /** Whether some link has a bandwidth, so that large messages need longer timeouts. */
+  /** Whether some link has or will get a bandwidth, so that large messages need longer timeouts. */
   readonly limitsBandwidth?: boolean;
 }
 

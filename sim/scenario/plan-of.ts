@@ -1,7 +1,7 @@
 /** Assembles every plan: those of programs, and those that the loader makes from a scenario. */
 
 import { MINUTE } from '../base/time.ts';
-import type { Versioned } from '../contract/corrections.ts';
+import { isCorrected, type Versioned } from '../contract/corrections.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ConfigureSetup, Participant, System, Traits } from '../contract/system.ts';
 import { actionLabel } from './label.ts';
@@ -78,7 +78,7 @@ export function setupOf({ defaultVariant }: Pick<System, 'defaultVariant'>, part
     variant: parts.variant ?? defaultVariant,
     nodes: parts.nodes ?? null,
     participants: parts.participants ?? [],
-    limitsBandwidth: limitsBandwidth({ ...QUIET_NETWORK, ...parts.network }),
+    limitsBandwidth: limitsBandwidth({ ...QUIET_NETWORK, ...parts.network }) || degradesBandwidth(parts),
     ...(parts.uncorrected && { uncorrected: parts.uncorrected }),
   };
 }
@@ -86,6 +86,14 @@ export function setupOf({ defaultVariant }: Pick<System, 'defaultVariant'>, part
 export function limitsBandwidth({ bandwidth, access, links, roundUs }: NetworkPlan): boolean {
   const hasLimit = bandwidth !== null || access.length > 0 || links.some((link) => link.bandwidth !== undefined);
   return hasLimit && roundUs === null;
+}
+
+/** A fault that was injected by hand does not count: its replay must begin as the run itself did. */
+function degradesBandwidth(parts: PlanParts): boolean {
+  const { actions = [], faultRates = [] } = parts;
+  const planned = [...actions.filter(({ afterEvent = null }) => afterEvent === null), ...faultRates];
+  const hasLimit = planned.some(({ action }) => action.kind === 'degrade' && action.bandwidth !== undefined);
+  return hasLimit && isCorrected(parts, 'degradeLimitsFiles');
 }
 
 /** Fills in the defaults of all parts that are missing. */

@@ -9,19 +9,22 @@
  *
  * A query and its update are one atomic step: a peer that waits for an answer delays the queries of
  * others. Two peers could wait for each other for ever. So a time-out ends the step, and a ping,
- * which is never delayed, decides whether the successor is dead.
+ * which is never delayed, decides whether the successor is dead. The peer then backs off for a
+ * random time, or the same queries would meet again in each round.
  */
 
 import { NO_PROCESS, type OfKind, type RequestId } from '../../../sim/protocol.ts';
 import { between, clockwise } from '../identifiers.ts';
 import { listLeaveNotices } from '../maintenance/leave.ts';
+import { backOff } from '../maintenance/routines.ts';
 import type { Tag } from '../messages.ts';
 import { ask, emitNote, GET_NEIGHBOURS, PING } from '../sending.ts';
 import * as paper from '../stabilization.ts';
 import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
 import { followHead, isHead, withPredecessor } from '../tables.ts';
-import type { ChordContext, Deviation, Response, ResponseHandlers, Rules } from '../types.ts';
+import type { ChordContext, Deviation, Response, ResponseHandlers, Rules, Timer } from '../types.ts';
 import { mayEndEarly } from './list-resolution.ts';
+import { scheduleReunion } from './recovery.ts';
 import { stabilizeOnce } from './single-steps.ts';
 
 // Join
@@ -74,32 +77,57 @@ function onStabilizeResponse(
   base: Rules,
 ): PeerState {
   const { head, round } = tag;
-  const { adoptsUnchecked, delaysQueries } = ctx.config.traits;
+  const { adoptsUnchecked } = ctx.config.traits;
   if (!isHead(state, head)) return endStep(state, ctx);
   if (answer.kind !== 'neighbours') {
     const free = endStep(state, ctx);
-    if (delaysQueries && answer.kind === 'noAnswer') return ask(free, head, PING, { kind: 'probe', head }, ctx);
-    return stabilize(ctx.config.rules.dropHead(free, ctx), ctx, round);
+    if (!mayBeDelayed(answer, ctx)) return stabilize(ctx.config.rules.dropHead(free, ctx), ctx, round);
+    ask(free, head, PING, { kind: 'probe', head }, ctx);
+    backOff(ctx);
+    return free;
   }
   if (adoptsUnchecked) return endStep(base.onStabilizeResponse(state, tag, answer, ctx), ctx);
   const candidate = answer.predecessor;
   const updated = endStep(followHead(state, head, answer.successors, ctx), ctx);
   if (candidate !== null && between(state.me.id, candidate.id, head.id)) {
-    return beginStep(ask(updated, candidate, GET_NEIGHBOURS, { kind: 'adopt', head, candidate }, ctx), ctx);
+    return askCandidate(updated, head, candidate, ctx);
   }
   return samePeer(candidate, state.me) ? updated : paper.notifySuccessor(updated, ctx);
 }
 
+function askCandidate(state: PeerState, head: Peer, candidate: Peer, ctx: ChordContext): PeerState {
+  return beginStep(ask(state, candidate, GET_NEIGHBOURS, { kind: 'adopt', head, candidate }, ctx), ctx);
+}
+
 const onCandidateResponse: ResponseHandlers['adopt'] = (state, { head, candidate }, answer, ctx) => {
+  if (mayBeDelayed(answer, ctx)) backOff(ctx);
   const isTaken = answer.kind === 'neighbours' && isHead(state, head);
   const updated = isTaken ? followHead(state, candidate, answer.successors, ctx) : state;
   return paper.notifySuccessor(endStep(updated, ctx), ctx);
 };
 
-const onHeadProbed: ResponseHandlers['probe'] = (state, { head }, answer, ctx) =>
-  answer.kind === 'pong' || state.busy || !isHead(state, head)
-    ? state
-    : stabilize(ctx.config.rules.dropHead(state, ctx), ctx);
+const onHeadProbed: ResponseHandlers['probe'] = (state, { head }, answer, ctx) => {
+  if (answer.kind === 'pong' || state.busy || !isHead(state, head)) return state;
+  if (answer.kind === 'noAnswer' && !ctx.config.traits.rejoinsWhenIsolated) scheduleReunion(head, 0, ctx);
+  return stabilize(ctx.config.rules.dropHead(state, ctx), ctx);
+};
+
+/**
+ * Beyond the proof, which has no false suspicions: a successor that was dropped for a timeout is a
+ * candidate again later. Otherwise a few seconds of congestion would dissolve the ring for ever.
+ */
+export function reviseSuspicion(state: PeerState, timer: OfKind<Timer, 'reunite'>, ctx: ChordContext): PeerState {
+  const { silent, attempt } = timer;
+  const [head] = state.successors;
+  if (head === undefined || (isKnown(head) && !between(state.me.id, silent.id, head.id))) return state;
+  if (state.busy) {
+    const waitUs = ctx.random.sampleUs({ kind: 'exponential', meanUs: ctx.config.rpcTimeoutUs });
+    ctx.setTimer(timer, waitUs, silent.address);
+    return state;
+  }
+  scheduleReunion(silent, attempt + 1, ctx);
+  return askCandidate(state, head, silent, ctx);
+}
 
 // Atomic steps
 
@@ -109,6 +137,11 @@ function beginStep(state: PeerState, ctx: ChordContext): PeerState {
 
 export function delayQuery(state: PeerState, id: RequestId): PeerState {
   return { ...state, deferred: [...state.deferred, id] };
+}
+
+/** A query that has timed out may have waited for the step of a live peer. */
+function mayBeDelayed(answer: Response, ctx: ChordContext): boolean {
+  return answer.kind === 'noAnswer' && ctx.config.traits.delaysQueries;
 }
 
 /** The delayed queries see the state after the update. */

@@ -10,7 +10,7 @@
  * the rings.
  */
 
-import type { OfKind } from '../../../sim/protocol.ts';
+import type { Address, OfKind } from '../../../sim/protocol.ts';
 import { versioned } from '../../common/versioned.ts';
 import { between } from '../identifiers.ts';
 import * as legacy from '../legacy/ring.ts';
@@ -43,6 +43,7 @@ function rejoin(state: PeerState, ctx: ChordContext): PeerState {
   // The peer that created the ring has no peer to ask.
   if (bootstraps.length === 0) return setSuccessors(state, [state.me], ctx);
   ctx.note({ kind: 'rejoining' });
+  rememberBootstraps(state, ctx);
   // It begins with any bootstrap peer, and with either of the two ways of `chooseSuccessors`.
   ctx.setTimer({ kind: 'join', attempt: ctx.random.int(2 * bootstraps.length) }, ctx.config.joinRetryUs);
   return state;
@@ -58,7 +59,9 @@ export const onRejoinResult: GoalHandlers['join'] = (state, found, ctx) => {
   const { attempt } = found.goal;
   const behind = chooseSuccessors(state, found, attempt);
   if (behind.length === 0) return rejoinLater(state, attempt, ctx);
-  return found.owner === null ? checkBootstrap(state, behind, attempt, ctx) : setSuccessors(state, behind, ctx);
+  return found.owner === null
+    ? checkBootstrap(state, behind, attempt, ctx)
+    : checkSuccessor(state, behind, attempt, ctx);
 };
 
 /** The lookup has failed, so the only choice is the bootstrap peer, which may be dead. */
@@ -67,6 +70,9 @@ const checkBootstrap = versioned(
     ask(state, bootstrap, PING, { kind: 'checkBootstrap', bootstrap, attempt }, ctx),
   legacy.checkBootstrap,
 );
+
+/** The result may be a dead peer, which the predecessor has copied from this peer's own list. */
+const checkSuccessor = versioned(checkBootstrap, legacy.checkSuccessor);
 
 export const onBootstrapChecked: ResponseHandlers['checkBootstrap'] = (state, { bootstrap, attempt }, answer, ctx) => {
   if (!isAlone(state)) return state;
@@ -99,6 +105,20 @@ function chooseSuccessors({ me, bootstraps }: PeerState, found: LookupResult, at
 
 /** The pauses double: with 10s, the last attempt is 42 minutes after the first time-out. */
 const ATTEMPTS = 8;
+
+/** Schedules a reunion if the peer that has failed is in the successor list. */
+export function rememberSuccessor({ successors }: PeerState, failed: Address, ctx: ChordContext): void {
+  const silent = successors.find(({ address }) => address === failed);
+  if (silent !== undefined && ctx.config.traits.rejoinsWhenIsolated) scheduleReunion(silent, 0, ctx);
+}
+
+/** In a rolling restart, a successor that is joining again may end up in another ring. */
+export const rememberRestarted = versioned(rememberSuccessor, legacy.rememberRestarted);
+
+/** Isolated peers may find each other, and close a ring that their other bootstrap peers are not in. */
+const rememberBootstraps = versioned(({ me, bootstraps }: PeerState, ctx: ChordContext): void => {
+  for (const peer of bootstraps) if (isOther(me, peer)) scheduleReunion(peer, 1, ctx);
+}, legacy.rememberRestarted);
 
 export function scheduleReunion(silent: Peer, attempt: number, ctx: ChordContext): void {
   const { reuniteUs } = ctx.config;

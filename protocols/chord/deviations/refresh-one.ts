@@ -10,7 +10,7 @@ import { ask, GET_NEIGHBOURS } from '../sending.ts';
 import { findFinger, notifySuccessor } from '../stabilization.ts';
 import { isKnown, isOther, NONE, type Peer, type PeerState, samePeer } from '../state.ts';
 import { firstFreeFinger, followHead, isHead, setSuccessors } from '../tables.ts';
-import type { ChordContext, Deviation, ResponseHandlers } from '../types.ts';
+import type { ChordContext, Deviation, Response, ResponseHandlers } from '../types.ts';
 
 export const singleRefresh: Deviation = (base) => ({
   onStabilizeResponse(state, tag, answer, ctx) {
@@ -44,6 +44,7 @@ export function refreshOne(state: PeerState, cursor: number, ctx: ChordContext):
 export const onEntry: ResponseHandlers['entry'] = (state, { of }, answer, ctx) => {
   const { me, successors } = state;
   const length = ctx.config.successors;
+  if (isEntryDelayed(answer, ctx)) return state;
   if (answer.kind !== 'neighbours') return ctx.config.rules.dropEntry(state, of.address, ctx);
   const at = successors.findIndex((peer) => samePeer(peer, of));
   const next = answer.successors[0];
@@ -54,6 +55,13 @@ export const onEntry: ResponseHandlers['entry'] = (state, { of }, answer, ctx) =
   const behind = isEnd ? NONE : successors.slice(at + 1).filter((peer) => follows(next, peer, me, ctx));
   return setSuccessors(state, [...successors.slice(0, at + 1), next, ...behind].slice(0, length), ctx);
 };
+
+/** In `correct`, a live peer may delay a query beyond its timeout. Its `stabilize` removes dead entries. */
+const isEntryDelayed = versioned(
+  (answer: Response, { config: { traits } }: ChordContext) =>
+    answer.kind === 'noAnswer' && traits.delaysQueries && !traits.adoptsUnchecked,
+  legacy.isEntryDelayed,
+);
 
 /** In a ring that is smaller than the list, the last entry is the peer itself. */
 const follows = versioned(

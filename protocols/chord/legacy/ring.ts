@@ -6,7 +6,7 @@ import { setFinger } from '../stabilization.ts';
 import { type AvoidList, isOther, type Peer, type PeerState } from '../state.ts';
 import { replicaRequest, sendStore } from '../storage/transfers.ts';
 import { replaceFinger, setSuccessors } from '../tables.ts';
-import type { ChordContext, Rules } from '../types.ts';
+import type { ChordContext, ChordWorld, Rules } from '../types.ts';
 
 /** A dead successor that was twice in the list left the low fingers empty. */
 export const dropHead = before('keepsLowFingers', (state: PeerState, ctx: ChordContext, today: Rules['dropHead']) => {
@@ -41,6 +41,9 @@ export const checkBootstrap = before(
   (state: PeerState, behind: readonly Peer[], _attempt: number, ctx: ChordContext) => setSuccessors(state, behind, ctx),
 );
 
+/** It also adopted the result of its lookup without a ping. */
+export const checkSuccessor = before('rejoinChecksSuccessor', checkBootstrap.old);
+
 /** A leaver tried only its successors, and sent its files as ordinary replicas. */
 export const handOver = before(
   'leavesKeepFiles',
@@ -54,3 +57,19 @@ export const handOver = before(
     return ctx.config.rules.announceLeave(state, ctx);
   },
 );
+
+/** Peers of `correct` that had blocked each other kept their periods: a livelock. */
+export const backOff = before('blockedStepsBackOff', () => {});
+export const isEntryDelayed = before('blockedStepsBackOff', () => false);
+
+// A restarted peer joined through a peer that was not a member either, and might be waiting for it.
+export const isRejoining = before('restartsFindRing', () => false);
+export const findCreator = before('restartsFindRing', (world: ChordWorld) => {
+  const [first] = Array.from({ length: world.size }, (_, address) => world.process(address))
+    .filter(({ status }) => status === 'up')
+    .sort((a, b) => a.startedAtUs - b.startedAtUs || a.address - b.address);
+  return first === undefined ? [] : [first.boot.me];
+});
+
+/** The rings that a rolling restart had left stayed apart. */
+export const rememberRestarted = before('restartsFindRing', () => {});

@@ -2,7 +2,7 @@
 
 import type { Address } from '../../../sim/protocol.ts';
 import { before } from '../../common/versioned.ts';
-import type { SharedFile } from '../state.ts';
+import type { Peer, SharedFile } from '../state.ts';
 import type { ChordContext } from '../types.ts';
 
 /** Uploads and downloads took a key beyond the ring. */
@@ -26,3 +26,9 @@ export const isBulk = before('chordTransfersRunOnce', () => false);
 export const refusesFiles = before('leavesKeepFiles', () => false);
 export const findLateRefusal = before('leavesKeepFiles', () => null);
 export const mayConfirm = before('leavesKeepFiles', () => true);
+
+/** A download tried only the replicas in the list that its lookup had returned. */
+export const hasMoreReplicas = before('downloadsTryAllReplicas', () => false);
+
+/** Repair went on behind padding with the peer's own identifier. */
+export const hasOwnId = before('repairEndsAtPadding', (peer: Peer, me: Peer) => peer.address === me.address);

@@ -15,9 +15,11 @@ import {
   zSize,
 } from '../../../sim/protocol.ts';
 import { readTraits } from '../../common/traits.ts';
+import { versioned } from '../../common/versioned.ts';
 import { MAX_ID_BITS, MIN_ID_BITS, ringSize } from '../identifiers.ts';
+import * as legacy from '../legacy/config.ts';
 import { checkParticipants, checkPointers, namedPeers } from './participants.ts';
-import { VARIANTS } from './variants.ts';
+import { type ChordTraits, VARIANTS } from './variants.ts';
 
 /** A period: `5s`, or a distribution from which each wait is drawn, or `off`. */
 const zRound = z.union([z.literal('off'), zDistribution], {
@@ -113,7 +115,7 @@ export const chordSettings = settings({
     .enum(['drop', 'keep'])
     .default('drop')
     .describe(
-      "What an iterative lookup does with a peer that timed out: drop it from the initiator's tables, notify the peer that returned it, or change no table.",
+      'What an iterative lookup does with a peer that timed out. With drop, the peer that chose it as the next hop removes it from its tables; with keep, no table changes.',
     ),
   lookupTimeout: zPeriod.prefault('3s').describe('Timeout of a recursive lookup.'),
   lookupRetries: z
@@ -131,7 +133,9 @@ export const chordSettings = settings({
     .describe("Only for old scenarios: with false, files ignore the bandwidth of the network's links."),
   transferTimeout: zPeriod
     .prefault('30s')
-    .describe('Timeout of a file transfer that makes no progress, if there is a `bandwidth` here or in the network.'),
+    .describe(
+      'Timeout of a file transfer that makes no progress, if there is a `bandwidth` here, in the network or in a fault.',
+    ),
   start: z
     .enum(['ideal', 'staggered', 'manual'])
     .default('ideal')
@@ -218,7 +222,7 @@ export function configure(given: ChordSettings, overridden: Traits, setup: Confi
     rpcTimeoutUs: given.rpcTimeout,
     joinRetryUs: given.joinRetry,
     /** Null: rings stay apart. */
-    reuniteUs: given.reunite === 'off' || !traits.rejoinsWhenIsolated ? null : given.reunite,
+    reuniteUs: given.reunite === 'off' || !retriesSuspects(traits, setup) ? null : given.reunite,
     recursive: given.routing === 'recursive',
     answersFromSuccessor: given.answerFrom === 'successor',
     routeBy: given.routeBy,
@@ -231,8 +235,10 @@ export function configure(given: ChordSettings, overridden: Traits, setup: Confi
     keepsPaths: given.paths,
     /** Bits a second, or null for no limit. */
     bandwidth: given.bandwidth ?? null,
-    /** False too if no link has a limit: then files take no longer than other messages. */
-    filesUseLinks: given.filesUseLinks && setup.limitsBandwidth === true,
+    /** Whether a message is as large as the files that it carries. */
+    filesUseLinks: sendsContents(given.filesUseLinks, setup),
+    /** Whether the scenario limits a link. Otherwise files have the timeouts of other messages. */
+    expectsSlowLinks: given.filesUseLinks && setup.limitsBandwidth === true,
     transferTimeoutUs: given.transferTimeout,
     start: given.start,
     joinEveryUs: given.joinEvery,
@@ -250,6 +256,13 @@ export function configure(given: ChordSettings, overridden: Traits, setup: Confi
     uncorrected: setup.uncorrected ?? [],
   };
 }
+
+const retriesSuspects = versioned(
+  (traits: ChordTraits, _setup: ConfigureSetup) => traits.rejoinsWhenIsolated || traits.delaysQueries,
+  legacy.retriesSuspects,
+);
+
+const sendsContents = versioned((isOn: boolean, _setup: ConfigureSetup) => isOn, legacy.sendsContents);
 
 function round(period: 'off' | Distribution): Distribution | null {
   return period === 'off' ? null : period;

@@ -17,6 +17,7 @@ import { zFiles } from '../../common/participants.ts';
 import { versioned } from '../../common/versioned.ts';
 import { hashToIdentifier } from '../identifiers.ts';
 import { extendedList, findPrincipals, isLiveMember, liveMembers } from '../judge/ground-truth.ts';
+import * as legacyRing from '../legacy/ring.ts';
 import * as legacy from '../legacy/storage.ts';
 import { type Directory, EMPTY_DIRECTORY, isMember, NONE, type Peer, type SharedFile } from '../state.ts';
 import { byKey } from '../storage/files.ts';
@@ -263,9 +264,16 @@ function makeRestartBoot(
   via: Via,
   random: Random,
 ): Boot {
-  const through = via ?? world.config.participants[name]?.via ?? undefined;
+  const own = world.config.participants[name]?.via ?? undefined;
+  const through = via ?? (own !== undefined && isRejoining(own, world) ? undefined : own);
   return { ...JOINER, me, directory, bootstraps: bootstrapsFor(world, through, random) };
 }
+
+/** A bootstrap peer that has restarted too may be waiting for the very peer that asks it. */
+const isRejoining = versioned((name: string, world: ChordWorld): boolean => {
+  const peer = world.named(name);
+  return peer !== undefined && peer.incarnation > 1 && world.alive(peer.address) && !isMember(peer.state);
+}, legacyRing.isRejoining);
 
 /** Live members for a joiner to begin with: the one that is named, or random ones. */
 function bootstrapsFor(world: ChordWorld, via: Via, random: Random): readonly Peer[] {
@@ -280,17 +288,20 @@ function bootstrapsFor(world: ChordWorld, via: Via, random: Random): readonly Pe
   const bootstraps: Peer[] = [];
   for (let n = 0; n < BOOTSTRAPS; n++) {
     const process = randomMember(world, random);
-    if (process === null) return firstStarted(world);
+    if (process === null) return findCreator(world);
     bootstraps.push(process.boot.me);
   }
   return bootstraps;
 }
 
-/** Without a live member, the first peer that started is about to create a ring. */
-function firstStarted(world: ChordWorld): readonly Peer[] {
-  const [first] = runningProcesses(world).sort((a, b) => a.startedAtUs - b.startedAtUs || a.address - b.address);
-  return first === undefined ? [] : [first.boot.me];
-}
+/** No member is running: a paused one, or a peer that is about to create a ring. Without any, the joiner creates it. */
+const findCreator = versioned((world: ChordWorld): readonly Peer[] => {
+  const creator = listProcesses(world).find(
+    ({ address, state, boot }) =>
+      world.alive(address) && (isMember(state) || (boot.joinAfterUs !== null && boot.bootstraps.length === 0)),
+  );
+  return creator === undefined ? [] : [creator.boot.me];
+}, legacyRing.findCreator);
 
 /** Draws until it meets a live member. It lists all members only if they are rare, or for `check`. */
 function randomMember(world: ChordWorld, random: Random): Process | null {
@@ -299,13 +310,12 @@ function randomMember(world: ChordWorld, random: Random): Process | null {
     const process = world.process(random.int(world.size));
     if (process.status === 'up' && isMember(process.state)) return process;
   }
-  const members = runningProcesses(world).filter(({ state }) => isMember(state));
+  const members = listProcesses(world).filter(({ status, state }) => status === 'up' && isMember(state));
   return members.length === 0 ? null : random.pick(members);
 }
 
-function runningProcesses(world: ChordWorld): Process[] {
-  const all = Array.from({ length: world.size }, (_, address) => world.process(address));
-  return all.filter(({ status }) => status === 'up');
+function listProcesses(world: ChordWorld): Process[] {
+  return Array.from({ length: world.size }, (_, address) => world.process(address));
 }
 
 // Failures

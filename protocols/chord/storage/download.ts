@@ -2,18 +2,38 @@
 
 import { saveAndConfirm } from '../../common/disk.ts';
 import { complete } from '../../common/replies.ts';
-import { toRoute } from '../lookup.ts';
+import { versioned } from '../../common/versioned.ts';
+import * as legacy from '../legacy/storage.ts';
+import { newLookup, toRoute } from '../lookup.ts';
 import type { FetchLookup, FetchProgress, Tag } from '../messages.ts';
 import { ask, reply } from '../sending.ts';
-import { isKnown, isOther, NONE, type Peer, type PeerState, type SharedFile, samePeer } from '../state.ts';
+import {
+  type AvoidList,
+  isKnown,
+  isOther,
+  NONE,
+  type Peer,
+  type PeerState,
+  type SharedFile,
+  samePeer,
+} from '../state.ts';
 import type { ChordContext, GoalHandlers, Requests, ResponseHandlers } from '../types.ts';
 import { fileIn, holds, withFiles } from './files.ts';
 import { shareHost } from './placement.ts';
 import { peerBefore, REDIRECTS, refusesFiles } from './storage.ts';
 import { replyTimeoutUs, replyWithFiles } from './transfers.ts';
 
-export const onOwnerFound: GoalHandlers['download'] = (state, found, ctx) =>
-  fetchFrom(state, found.owner, { found, tried: NONE, redirects: REDIRECTS, silent: found.owner === null }, ctx);
+export const onOwnerFound: GoalHandlers['download'] = (state, found, ctx) => {
+  const { owner, goal } = found;
+  const tried: AvoidList = goal.tried ?? NONE;
+  const from = owner === null || tried.includes(owner.address) ? null : owner;
+  return fetchFrom(state, from, { found, tried, redirects: REDIRECTS, silent: from === null || tried.length > 0 }, ctx);
+};
+
+/** The list that the lookup has returned may end before the last replica. */
+const hasMoreReplicas = versioned(({ found, tried, silent }: FetchProgress, { config }: ChordContext) => {
+  return silent && tried.length > (found.goal.tried?.length ?? 0) && tried.length < config.replicas;
+}, legacy.hasMoreReplicas);
 
 /**
  * Fetches the file from this peer, or from those that follow. @param from null: there is no other
@@ -24,6 +44,8 @@ function fetchFrom(state: PeerState, from: Peer | null, fetching: FetchProgress,
   const { key, goal } = found;
   const { name, operation } = goal;
   if (from === null) {
+    if (hasMoreReplicas(fetching, ctx))
+      return ctx.config.rules.findSuccessor(state, newLookup({ ...goal, tried }, key, [...found.avoid, ...tried]), ctx);
     ctx.complete(operation, { kind: silent ? 'notFetched' : 'noSuchFile', name, route: toRoute(found, ctx.config) });
     return state;
   }

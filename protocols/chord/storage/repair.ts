@@ -7,8 +7,10 @@
  * but only when the owner has the file. So no key is dropped without that confirmation.
  */
 
+import { versioned } from '../../common/versioned.ts';
 import { mayEndEarly } from '../deviations/list-resolution.ts';
 import { arcLength, between, betweenOrLast } from '../identifiers.ts';
+import * as legacy from '../legacy/storage.ts';
 import { newLookup } from '../lookup.ts';
 import { ask, reply } from '../sending.ts';
 import { isKnown, isResponsible, NONE, type Peer, type PeerState, type SharedFile, samePeer } from '../state.ts';
@@ -66,7 +68,7 @@ export const onOwnerFound: GoalHandlers['copies'] = (state, found, ctx) => {
   const isPartial = mayEndEarly(ctx.config);
   let before = isPartial ? found.key - 1 : predecessor.id;
   for (const peer of candidates.slice(candidates.findIndex((one) => samePeer(one, owner)))) {
-    if (peer.address === me.address || (isPartial && between(before, me.id, peer.id))) return state;
+    if (hasOwnId(peer, me, ctx) || (isPartial && between(before, me.id, peer.id))) return state;
     const foreign = copies.filter(({ key }) => betweenOrLast(before, key, peer.id));
     if (isKnown(peer)) compareWith(state, peer, foreign, true, ctx);
     before = peer.id;
@@ -74,6 +76,9 @@ export const onOwnerFound: GoalHandlers['copies'] = (state, found, ctx) => {
   const remaining = isPartial ? copies.filter(({ key }) => key !== found.key && between(before, key, me.id)) : NONE;
   return findFurthestOwner(state, remaining, ctx);
 };
+
+/** The peer itself, or padding in its place. */
+const hasOwnId = versioned((peer: Peer, me: Peer, _ctx: ChordContext) => peer.id === me.id, legacy.hasOwnId);
 
 export const requests = {
   compare(state, { id, from, message }, ctx) {

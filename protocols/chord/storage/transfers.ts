@@ -21,7 +21,7 @@ export function withTransfers(state: PeerState, changes: Partial<Transfers>): Pe
 
 /** Whether a transfer of this size may take longer than the timeout of a small message. */
 export const isBulk = versioned((bytes: number, config: ChordConfig) => {
-  return config.filesUseLinks || transferUs(bytes, config.bandwidth) > config.rpcTimeoutUs;
+  return config.expectsSlowLinks || transferUs(bytes, config.bandwidth) > config.rpcTimeoutUs;
 }, legacy.isBulk);
 
 function contentBytesOf(message: Store | Transfer): number {
@@ -43,7 +43,7 @@ export function replicaRequest(files: readonly SharedFile[], copies: number, fir
 
 /** The timeout for one copy of these files: a round trip and a transfer. */
 export function copyTimeoutUs(files: readonly SharedFile[], config: ChordConfig): number {
-  const roundTripUs = config.filesUseLinks ? config.transferTimeoutUs : config.rpcTimeoutUs;
+  const roundTripUs = config.expectsSlowLinks ? config.transferTimeoutUs : config.rpcTimeoutUs;
   return roundTripUs + transferUs(totalBytes(files), config.bandwidth);
 }
 
@@ -78,7 +78,7 @@ export function isOnItsWay({ transfers }: PeerState, file: SharedFile, { address
 
 /** How long a peer waits for a reply with files. @param bytes their size, if it is known. */
 export function replyTimeoutUs(config: ChordConfig, bytes = 0): number {
-  if (config.bandwidth === null && !config.filesUseLinks) return config.rpcTimeoutUs;
+  if (config.bandwidth === null && !config.expectsSlowLinks) return config.rpcTimeoutUs;
   return config.transferTimeoutUs + transferUs(bytes, config.bandwidth);
 }
 

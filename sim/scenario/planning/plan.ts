@@ -37,6 +37,8 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     nodes: settings.nodes ?? null,
     participants: expandParticipants(settings.participants ?? {}, draft),
     network: networkPlan(settings.network, draft),
+    actions,
+    faultRates,
   };
   const configuration = buildConfiguration(system, settings, setup, draft);
   const workload = draft
@@ -54,8 +56,6 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     durationUs: draft.durationUs,
     churn,
     workload,
-    actions,
-    faultRates,
     supervise: [settings.supervise].flat().map(({ nodes, after }) => ({ who: nodes, afterUs: after })),
     expect: [...expected, ...requiredExpectations(system, expected, draft)],
     overdue: settings.overdue,

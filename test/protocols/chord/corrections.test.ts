@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { blankState } from '../../../protocols/chord/state.ts';
+import { onOwnerFound } from '../../../protocols/chord/storage/repair.ts';
 import { withSuccessors } from '../../../protocols/chord/tables.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { loadText } from '../../support/load-text.ts';
@@ -120,4 +121,60 @@ test('repair on slow links sends less than the 120 MB that the ring holds', () =
     network: { access: { up: 1Mbit/s } }, faults: { at: 20s, crash: n1 }, expect: { keys in place: stable by 15m } }`);
   expect(watches[0].holds).toBe(true);
   expect(counters.bytes).toBeLessThan(120e6);
+});
+
+const rollingRestart = (order: number[], everyMs: number, downMs: number) =>
+  `nodes: ${order.length}, faults: [${order.map((n, i) => `{ at: ${20_000 + i * everyMs}ms, crashHost: { nodes: n${n}, restart: after ${downMs}ms } }`)}]`;
+
+test.each([
+  [
+    'seven peers join `correct` at once',
+    `variant: correct, config: { idBits: 8, ids: [ 10, 20, 30, 40, 50, 60, 70, 80, 90, 250 ] }, network: { latency: 80ms },
+     script: [${[110, 130, 150, 170, 190, 210, 230].map((id) => `{ at: 1s, join: { id: ${id}, via: 10 } }`)}]`,
+  ],
+  [
+    'each ping of a dead host ends in the next step of `correct`',
+    'variant: correct, nodes: 4, config: { successors: 2, stabilize: 1s }, faults: { at: 5s, crashHost: n1 }',
+  ],
+  [
+    'all links of `correct` are congested',
+    'variant: correct, nodes: 9, faults: { at: 5s, degrade: { latency: 200ms, for: 15s } }',
+  ],
+  ['all peers restart within 30 ms', rollingRestart([0, 1, 2], 10, 1)],
+  [
+    'isolated peers find each other in a rolling restart',
+    `seed: 48, ${rollingRestart([6, 5, 4, 3, 2, 1, 0], 215, 204)}`,
+  ],
+  [
+    'a peer restarts before a dead host',
+    `seed: 208, config: { idBits: 6, ids: [ 4, 63, 55, 13 ], successors: 4, rpcTimeout: 2s }, network: { latency: 52ms },
+     script: [ { at: 10158ms, crashHost: '63' }, { at: 10181ms, crash: '55' }, { at: 10181ms, join: { name: 55, via: 4 } } ]`,
+  ],
+])('%s: all live peers form an ideal ring, unlike in version 0.7.0', (_, scenario) => {
+  const isIdeal = (version: string) => {
+    const { plan, world, judged } = run(`{ ${version} system: chord, duration: 150s, ${scenario} }`);
+    const processes = Array.from({ length: world.size }, (_, address) => world.process(address));
+    const haveJoined = processes.every(({ state }) => state.phase === 'member');
+    return haveJoined && plan.system.properties['ideal pointers'].check(world, judged) === null;
+  };
+  expect(isIdeal('')).toBe(true);
+  expect(isIdeal('version: 0.7.0,')).toBe(false);
+});
+
+test("repair ends at padding that has the peer's own identifier", () => {
+  const { config } = loadText(
+    '{ system: chord, variant: correct, duration: 1s, config: { idBits: 6, resolve: list } }',
+  ).plan;
+  const [me, owner, padding] = [
+    { id: 36, address: 0 },
+    { id: 35, address: 1 },
+    { id: 36, address: -1 },
+  ];
+  const store = [9, 21].map((key) => ({ key, name: `f${key}`, bytes: 1 }));
+  const state = { ...blankState({ me, bootstraps: [] }), predecessor: owner, successors: [owner, padding], store };
+  const found = { key: 9, owner, predecessor: me, candidates: state.successors };
+  const countLookups = (uncorrected: string[]) =>
+    onOwnerFound(state, found, { config: { ...config, uncorrected }, request() {} }).ended.length;
+  expect(countLookups([])).toBe(0);
+  expect(countLookups(['repairEndsAtPadding'])).toBe(1);
 });

@@ -13,13 +13,13 @@ faults:
   - { at: 1m, pause: { nodes: 0, for: 5s } }
   - { at: 1m2s, pause: { nodes: 32, for: 5s } }`;
 
-function runs(successors: number, faults: string) {
+function runs(successors: number, faults: string, reunite = '10s') {
   return eachNth(2, ['1', '2', '3', '4']).map((seed) => {
     const text = `
 system: chord
 variant: correct
 duration: 3m
-config: { idBits: 8, ids: [0, 32, 64, 96, 128, 160, 192, 224], successors: ${successors} }
+config: { idBits: 8, ids: [0, 32, 64, 96, 128, 160, 192, 224], successors: ${successors}, reunite: ${reunite} }
 expect: { valid ring: always }${faults}`;
     const loaded = loadScenario(text, { file: 'pauses', systems, overrides: [`seed=${seed}`] });
     if (!loaded.ok) throw new Error(formatProblems(loaded.problems, text));
@@ -32,11 +32,15 @@ expect: { valid ring: always }${faults}`;
 }
 
 describe('the corrected protocol', () => {
-  test('loses its ring for good when live peers are taken for dead, and the report counts them', () => {
-    for (const { keepsRing, takenForDead } of runs(2, PAUSES)) {
+  test('without `reunite`, loses its ring for good when live peers are taken for dead, and the report counts them', () => {
+    for (const { keepsRing, takenForDead } of runs(2, PAUSES, 'off')) {
       expect(keepsRing).toBe(false);
       expect(takenForDead).toBeGreaterThan(0);
     }
+  });
+
+  test('gets its ring back by default', () => {
+    for (const { keepsRing } of runs(2, PAUSES)) expect(keepsRing).toBe(true);
   });
 
   test('keeps it with a longer successor list, though live peers are taken for dead', () => {

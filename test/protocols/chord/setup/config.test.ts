@@ -28,7 +28,7 @@ test.each<[Parts, object]>([
       reuniteUs: null,
     },
   ],
-  [{ variant: 'correct' }, { stabilize: every(5), checkPredecessor: null, ping: null, reuniteUs: null }],
+  [{ variant: 'correct' }, { stabilize: every(5), checkPredecessor: null, ping: null, reuniteUs: 10_000_000 }],
   [{ settings: { successors: 1 } }, { replicas: 2 }],
   [
     { settings: { maintenance: 'off', repair: 'off', reunite: 'off' } },

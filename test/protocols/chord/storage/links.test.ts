@@ -25,6 +25,9 @@ describe.each([
   'network: { access: { up: 8Mbit/s, down: 8Mbit/s } }',
   'network: { bandwidth: 8Mbit/s }',
   'network: { links: [ { between: [all, all], bandwidth: 8Mbit/s } ] }',
+  'faults: { at: 1s, degrade: { bandwidth: 8Mbit/s } }',
+  'faults: { rate: 10/s, until: 1s, degrade: { bandwidth: 8Mbit/s } }',
+  'faults: { after-event: 5, degrade: { bandwidth: 8Mbit/s } }',
 ])('with %s', (network) => {
   test('an upload and a download of 5 MB take 5 s each', () => {
     const taken = { verdict: 'correct', seconds: 5 };
@@ -36,8 +39,14 @@ describe.each([
   });
 });
 
-test('each copy is one more transfer', () => {
-  expect(run('network: { bandwidth: 8Mbit/s }', 3).upload).toEqual({ verdict: 'correct', seconds: 15 });
+const DEGRADED = 'faults: { at: 1s, degrade: { bandwidth: 8Mbit/s } }';
+
+test('version 0.7.0 ignores a degraded bandwidth', () => {
+  expect(run(`${DEGRADED}\nversion: 0.7.0`).download.seconds).toBe(0);
+});
+
+test.each(['network: { bandwidth: 8Mbit/s }', DEGRADED])('with %s, each copy is one more transfer', (limit) => {
+  expect(run(limit, 3).upload).toEqual({ verdict: 'correct', seconds: 15 });
 });
 
 test('so is the hand-over to a newcomer, but not a message that only names the file', () => {
