@@ -5,6 +5,7 @@
 // remove peers, rounds and steps from a failing case, and the rest is still a valid scenario.
 
 import fc from 'fast-check';
+import { gapMs, latency, settingsOrDefaults } from '../../support/protocols/conditions.ts';
 
 export const ID_BITS = 6;
 const anyId = fc.noBias(fc.nat((1 << ID_BITS) - 1));
@@ -13,7 +14,10 @@ const anyId = fc.noBias(fc.nat((1 << ID_BITS) - 1));
 export const ROUND = { changesAt: 10, inspectionAt: 110, length: 120 };
 
 /** An upload waits `replicas` × `transferTimeout` for a silent owner, which must end long before the inspection. */
-const TIMES = { rpcTimeout: '2s', transferTimeout: '5s', repair: '15s' };
+const TIMES = { transferTimeout: '5s', repair: '15s' };
+
+/** A request over TCP takes four latencies, which must fit into the default timeout of 500 ms. */
+export const anyLatency = latency(115);
 
 const RARE_OPTIONS = [
   { routing: 'recursive' },
@@ -25,9 +29,12 @@ const RARE_OPTIONS = [
   { tellOldPredecessor: true },
   { copyFingers: false },
   { verify: true },
+  { routeBy: 'fingers' },
+  { rpcTimeout: '2s', lookupTimeout: '5s', lookupRetries: 1 },
+  { fixFingers: '4s', checkPredecessor: '4s', ping: '4s', joinRetry: '1s', reunite: '5s' },
 ];
 
-export const anyOptions = fc.subarray(RARE_OPTIONS).map((options) => Object.assign({}, ...options));
+export const anyOptions = settingsOrDefaults(...RARE_OPTIONS).map((options) => Object.assign({}, ...options));
 
 /** Where the bandwidth is limited. */
 export const LIMITS = {
@@ -35,9 +42,10 @@ export const LIMITS = {
   access: { config: {}, network: { access: { up: '1Mbit/s' } } },
   links: { config: {}, network: { bandwidth: '1Mbit/s' } },
   transfers: { config: { bandwidth: '1Mbit/s' }, network: {} },
+  fault: { config: {}, network: {}, faults: ['{ at: 0s, degrade: { bandwidth: 1Mbit/s } }'] },
 };
 
-type Change = 'join' | 'leave' | 'crash' | 'restart';
+type Change = 'join' | 'leave' | 'crash' | 'crashHost' | 'restart';
 
 interface Step {
   readonly kind: Change | 'upload';
@@ -55,6 +63,8 @@ interface Sizes {
 export interface Assumptions {
   readonly variant: string;
   readonly steps: readonly Step['kind'][];
+  /** Settings that the guarantee needs. */
+  readonly config?: object;
   /** How many changes of the membership a round may have. */
   maxChanges(sizes: Sizes): number;
 }
@@ -73,7 +83,7 @@ export function anyRing(
 ): fc.Arbitrary<RingCase> {
   const { variant, steps } = assumptions;
   const minLength = variant === 'correct' ? 5 : 2;
-  const anyStep = fc.record({ kind: fc.constantFrom(...steps), afterMs: fc.nat(300), pick: anyId });
+  const anyStep = fc.record({ kind: fc.constantFrom(...steps), afterMs: gapMs(300), pick: anyId });
   const anyCase = fc.record({
     seed: fc.nat(999),
     ids: fc.uniqueArray(anyId, { minLength, maxLength: 8 }),
@@ -81,20 +91,21 @@ export function anyRing(
     successors: fc.integer({ min: 3, max: 4 }),
     replicas: fc.integer({ min: 1, max: variant === 'described' ? 1 : 3 }),
     options: anyOptions,
+    latency: anyLatency,
     limit: fc.constantFrom(...Object.values(LIMITS)),
     rounds: fc.array(fc.array(anyStep, { minLength: 1, maxLength: 6 }), { minLength: 1, maxLength: 2 }),
     // `$2` stands for the third peer, whatever its identifier is.
     faults: anyFaults(['$0', '$1', '$2', '$3']),
   });
-  return fc.noBias(anyCase).map(({ seed, ids, keys, options, limit, rounds, faults, ...drawn }) => {
+  return fc.noBias(anyCase).map(({ seed, ids, keys, options, latency, limit, rounds, faults, ...drawn }) => {
     const sizes = variant === 'described' ? { successors: 1, replicas: 1 } : drawn;
     const script = new Script(ids, keys, variant === 'correct' ? sizes.successors + 1 : 1);
     const members = rounds.map((round, index) => script.addRound(index, round, assumptions.maxChanges(sizes)));
-    const config = { idBits: ID_BITS, ids, ...sizes, ...TIMES, ...options, ...limit.config };
-    const network = { latency: { uniform: ['5ms', '50ms'] }, ...limit.network };
+    const config = { idBits: ID_BITS, ids, ...sizes, ...TIMES, ...options, ...limit.config, ...assumptions.config };
+    const network = { latency, ...limit.network };
     const named = faults.map((fault) => fault.replace(/\$(\d)/g, (_, index) => `'${ids[index % ids.length]}'`));
     const scenario = `variant: ${variant}, seed: ${seed}, duration: ${rounds.length * ROUND.length}s,
-      config: ${toYaml(config)}, network: ${toYaml(network)}, faults: [${named}], script: [${script.entries}]`;
+      config: ${toYaml(config)}, network: ${toYaml(network)}, faults: [${[...(limit.faults ?? []), ...named]}], script: [${script.entries}]`;
     return { ...sizes, scenario, initialMembers: ids, members };
   });
 }
@@ -107,6 +118,7 @@ class Script {
   /** The first peer always stays: newcomers need a live bootstrap peer. */
   private readonly bootstrap: number;
   private readonly known: Set<number>;
+  private readonly deadHosts = new Set<number>();
   private readonly keys: readonly number[];
   private readonly minMembers: number;
   private members: number[];
@@ -142,11 +154,12 @@ class Script {
   private change(kind: Change, pick: number, changed: number[]): void {
     const settled = this.members.filter((id) => !changed.includes(id));
     const id = kind === 'join' ? pick : settled[pick % settled.length];
-    if (changed.includes(id) || id === this.bootstrap) return;
+    if (this.deadHosts.has(id) || changed.includes(id) || id === this.bootstrap) return;
     if (kind === 'join' ? this.members.includes(id) : settled.length <= this.minMembers) return;
     changed.push(id);
+    if (kind === 'crashHost') this.deadHosts.add(id);
     if (kind !== 'join') {
-      this.add(`${kind === 'leave' ? 'leave' : 'crash'}: '${id}'`);
+      this.add(`${kind === 'restart' ? 'crash' : kind}: '${id}'`);
       this.members = this.members.filter((member) => member !== id);
     }
     if (kind === 'join' || kind === 'restart') {

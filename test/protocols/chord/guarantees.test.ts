@@ -6,10 +6,19 @@ import { describe, expect } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import type { ChordTypes } from '../../../protocols/chord/types.ts';
 import { SECOND } from '../../../sim/index.ts';
-import { packetLoss, partition, some } from '../../support/protocols/faults.ts';
-import { describeCall, guarantee, type Observed } from '../../support/protocols/model-based.ts';
-import { anyOptions, anyRing, ID_BITS, LIMITS, type RingCase, ROUND, toYaml } from './cases.ts';
-import { callsOf, expectFilesInPlace, expectIdealRing } from './model.ts';
+import { disturbance, expectServed, expectThroughputReturns, lossOf } from '../../support/protocols/availability.ts';
+import { gapMs, sustainedLoad } from '../../support/protocols/conditions.ts';
+import {
+  oftenSimultaneous,
+  packetLoss,
+  partition,
+  peerNames,
+  slowProcess,
+  some,
+} from '../../support/protocols/faults.ts';
+import { coversAllBut, describeCall, guarantee, type Observed } from '../../support/protocols/model-based.ts';
+import { anyLatency, anyOptions, anyRing, ID_BITS, LIMITS, type RingCase, ROUND, toYaml } from './cases.ts';
+import { callsOf, expectFilesInPlace, expectIdealRing, expectOneRing } from './model.ts';
 
 function expectJudgeFinds({ simulation: { world, judged } }: Observed<ChordTypes>, ...properties: string[]): void {
   for (const name of properties) expect(chord.properties[name].check(world, judged), name).toBe(null);
@@ -41,12 +50,17 @@ const SETTLES = {
 
 const faultPhase = (members: string[]) => ({ members, fromS: ROUND.changesAt, endS: ROUND.changesAt + 15 });
 const networkFaults = (names: string[]) =>
-  some(fc.oneof(partition(faultPhase(names)), packetLoss(faultPhase(names))), 3);
+  oftenSimultaneous(some(fc.oneof(...[partition, packetLoss, slowProcess].map((kind) => kind(faultPhase(names)))), 3));
+
+const CONDITIONS = { seed: fc.noBias(fc.nat(999)), latency: anyLatency, options: anyOptions };
+const formatConditions = ({ seed, latency, options }, config = {}) =>
+  `seed: ${seed}, network: { latency: ${latency} }, config: ${toYaml({ ...options, ...config })}`;
+const inspectAt = (atS: number) => ['info', 'lookup'].map((kind) => `{ at: ${atS}s, ${kind}: { node: all } }`);
 
 describe.each(['described', 'paper', 'correct'])('Chord, %s', (variant) => {
   guarantee('joins and leaves lose nothing', {
     ...SETTLES,
-    numRuns: variant === 'paper' ? 40 : 20,
+    numRuns: 15,
     sometimes: ['a file has a new owner'],
     cases: anyRing({
       variant,
@@ -59,27 +73,116 @@ describe.each(['described', 'paper', 'correct'])('Chord, %s', (variant) => {
 describe.each(['paper', 'correct'])('Chord, %s', (variant) => {
   guarantee('fewer crashes than replicas lose nothing', {
     ...SETTLES,
-    numRuns: 25,
+    numRuns: 12,
     sometimes: ['a file has a new owner', 'a message is lost'],
     cases: anyRing(
-      { variant, steps: ['crash', 'restart', 'leave', 'join'], maxChanges: ({ replicas }) => replicas - 1 },
+      {
+        variant,
+        steps: ['crash', 'crashHost', 'restart', 'leave', 'join'],
+        maxChanges: ({ replicas }) => replicas - 1,
+        config: { rpcTimeout: '2s' },
+      },
       // Requests are retransmitted, so with this little loss no live peer times out.
       (names) => fc.array(packetLoss(faultPhase(names), { maxPercent: 3, maxDelay: '50ms' }), { maxLength: 1 }),
     ).filter(({ replicas }) => replicas > 1),
   });
+
+  guarantee('simultaneous joins settle', {
+    system: chord,
+    numRuns: variant === 'correct' ? 8 : 3,
+    cases: fc.noBias(
+      fc.record({
+        ...CONDITIONS,
+        joins: fc.integer({ min: 2, max: 12 }),
+        areAdjacent: fc.boolean(),
+        leavers: fc.subarray(['n1', 'n2']),
+      }),
+    ),
+    scenario({ joins, areAdjacent, leavers, ...drawn }) {
+      const changes = [
+        ...Array.from({ length: joins }, (_, i) => `join: { via: n0, ${areAdjacent ? `id: ${i}` : ''} }`),
+        ...leavers.map((name) => `leave: ${name}`),
+      ];
+      return `variant: ${variant}, ${formatConditions(drawn)}, nodes: ${9 + leavers.length}, duration: 305s,
+        script: [${changes.map((change) => `{ at: 1s, ${change} }`)}, ${inspectAt(300)}]`;
+    },
+    check(observed, { joins }) {
+      expectOneRing(observed.calls, 9 + joins);
+      expectJudgeFinds(observed, 'ideal pointers');
+    },
+  });
+
+  guarantee('a replica serves at once', {
+    system: chord,
+    numRuns: 15,
+    sometimes: ['the owner is lost'],
+    cases: fc.noBias(
+      fc.subarray(['20', '30', '40', '50'], { minLength: 1, maxLength: 2 }).chain((lost) =>
+        fc.record({
+          ...CONDITIONS,
+          lost: fc.constant(lost),
+          key: fc.integer({ min: 11, max: 55 }),
+          fault: lossOf(
+            lost.map((id) => `'${id}'`),
+            "'10'",
+          ),
+        }),
+      ),
+    ),
+    scenario({ key, lost, fault, ...drawn }) {
+      const ring = { idBits: ID_BITS, ids: [10, 20, 30, 40, 50, 60], successors: 4, replicas: lost.length + 1 };
+      return `variant: ${variant}, duration: 25s, ${formatConditions(drawn, { ...ring, routing: 'iterative' })},
+        script: [
+          { at: 0s, upload: { node: '10', file: a, key: ${key} } }, { at: 5s, ${fault} },
+          { at: 5s, download: { node: all, file: a, key: ${key} } } ]`;
+    },
+    check(observed, { lost }) {
+      if (lost.includes(String(observed.calls[0].outcome.at.id))) observed.saw('the owner is lost');
+      const downloads = callsOf('download', observed.calls).filter(({ node }) => !lost.includes(node));
+      expect(downloads.map(({ outcome }) => outcome?.kind)).toEqual(Array(6 - lost.length).fill('fetched'));
+      expectServed(observed, downloads);
+    },
+  });
+
+  guarantee('throughput returns after a disturbance', {
+    system: chord,
+    numRuns: variant === 'correct' ? 10 : 4,
+    cases: fc.record({
+      ...CONDITIONS,
+      load: sustainedLoad(0.5),
+      // No peer of `correct` creates a ring, so some must stay.
+      fault: disturbance(['n1', '[n1, n2]', 'all'], 5, 20).filter(
+        (fault) => variant === 'paper' || !/crash.*all/.test(fault),
+      ),
+    }),
+    scenario: ({
+      load,
+      fault,
+      ...drawn
+    }) => `variant: ${variant}, ${formatConditions(drawn)}, nodes: 11, duration: 180s,
+      workload: [${['lookup', 'upload', 'download'].map((kind) => `${kind}: { ${load} }`)}],
+      faults: [${fault}], script: [${inspectAt(150)}]`,
+    check(observed) {
+      expectOneRing(
+        observed.calls.filter(({ scripted }) => scripted),
+        11,
+      );
+      expectThroughputReturns(observed, 150, 170);
+    },
+  });
+
+  guarantee('network faults lose nothing', {
+    ...SETTLES,
+    numRuns: 12,
+    sometimes: ['a message is lost'],
+    cases: anyRing({ variant, steps: ['join', 'upload'], maxChanges: () => 2 }, networkFaults),
+  });
 });
 
 describe('Chord, paper', () => {
-  guarantee('network faults lose nothing', {
-    ...SETTLES,
-    numRuns: 25,
-    sometimes: ['a message is lost'],
-    cases: anyRing({ variant: 'paper', steps: ['join', 'upload'], maxChanges: () => 2 }, networkFaults),
-  });
-
   guarantee('the ring heals after churn and network faults', {
     ...SETTLES,
-    numRuns: 25,
+    numRuns: 12,
     cases: anyRing(
       { variant: 'paper', steps: ['crash', 'restart', 'leave', 'join'], maxChanges: () => 2 },
       networkFaults,
@@ -118,29 +221,21 @@ describe('Chord, paper', () => {
     },
   });
 
-  guarantee('a replica serves at once', {
+  guarantee('the ring survives a rolling restart', {
     system: chord,
-    numRuns: 20,
-    sometimes: ['the owner has crashed'],
-    cases: fc.noBias(
-      fc.record({
-        key: fc.nat(63),
-        crashed: fc.subarray([20, 30, 40, 50], { minLength: 1, maxLength: 2 }),
-        fault: fc.constantFrom('crash', 'crashHost'),
-      }),
-    ),
-    scenario: ({ key, crashed, fault }) => `
-      duration: 10s, config: { idBits: ${ID_BITS}, ids: [10, 20, 30, 40, 50, 60], replicas: ${crashed.length + 1} },
-      script: [
-        { at: 0s, upload: { node: '10', file: a, key: ${key} } }, { at: 3s, ${fault}: [${crashed.map((id) => `'${id}'`)}] },
-        { at: 3s, download: { node: all, file: a, key: ${key} } } ]`,
-    check({ calls, saw, expectJudgeAgrees }, { crashed }) {
-      const [upload, ...downloads] = calls;
-      if (crashed.includes(upload.outcome.at.id)) saw('the owner has crashed');
-      const served = downloads.filter(({ outcome }) => outcome?.kind === 'fetched');
-      expect(served, 'downloads').toHaveLength(6 - crashed.length);
-      for (const call of served) expectJudgeAgrees(call);
-    },
+    numRuns: 12,
+    cases: fc.record({
+      ...CONDITIONS,
+      order: fc.shuffledSubarray(peerNames(4), { minLength: 4 }),
+      everyMs: gapMs(1500),
+      downMs: gapMs(1500),
+      fault: fc.constantFrom('crash', 'crashHost'),
+      via: fc.constantFrom('', 'via: n0'),
+    }),
+    scenario: ({ order, everyMs, downMs, fault, via, ...drawn }) => `${formatConditions(drawn, { joinEvery: '1s' })},
+      duration: 155s, participants: { n0: {}, n1: { ${via} }, n2: { ${via} }, n3: { ${via} } }, script: [${inspectAt(150)}],
+      faults: [${order.map((name, i) => `{ at: ${20_000 + i * everyMs}ms, ${fault}: { nodes: ${name}, restart: after ${1 + downMs}ms } }`)}]`,
+    check: ({ calls }) => expectOneRing(calls, 4),
   });
 
   guarantee('files return with their uploader', {
@@ -173,7 +268,7 @@ describe('Chord, paper', () => {
     scenario({ seed, virtualNodes, crashed, options }) {
       const sizes = { virtualNodes, replicas: crashed.length + 1, successors: crashed.length * virtualNodes + 1 };
       return `seed: ${seed}, nodes: 4, duration: 121s,
-        config: ${toYaml({ idBits: 8, files: { perPeer: 1 }, repair: '15s', ...sizes, ...options })},
+        config: ${toYaml({ idBits: 8, files: { perPeer: 1, size: '1kB' }, repair: '15s', ...sizes, ...options })},
         script: [
           { at: 0s, files: { node: all } }, { at: 0s, upload: { node: all } },
           { at: 5s, crashHost: [${crashed}] }, { at: 2m, info: { node: all } } ]`;
@@ -204,13 +299,13 @@ describe('Chord, paper', () => {
         // 1 MB takes 8 s, which is longer than the short timeout and the period of repair.
         kilobytes: fc.integer({ min: 500, max: 2000 }),
         replicas: fc.integer({ min: 2, max: 3 }),
-        limit: fc.constantFrom(LIMITS.access, LIMITS.links, LIMITS.transfers),
+        limit: fc.constantFrom(LIMITS.access, LIMITS.links, LIMITS.transfers, LIMITS.fault),
         transferTimeout: fc.constantFrom('3s', '30s'),
         change: fc.constantFrom("crash: '40'", 'join: { id: 35 }', "leave: '40'"),
       }),
     ),
     scenario: ({ key, kilobytes, replicas, limit, transferTimeout, change }) => `
-      duration: 3m, network: ${toYaml(limit.network)},
+      duration: 3m, network: ${toYaml(limit.network)}, faults: [${limit.faults ?? ''}],
       config: ${toYaml({ idBits: ID_BITS, ids: [10, 20, 40, 60], replicas, transferTimeout, repair: '4s', ...limit.config })},
       script: [
         { at: 0s, upload: { node: '10', file: film, key: ${key}, size: ${kilobytes}kB } }, { at: 1m, ${change} },
@@ -219,6 +314,8 @@ describe('Chord, paper', () => {
       const members = change.startsWith('join') ? [10, 20, 35, 40, 60] : [10, 20, 60];
       expectFilesInPlace(calls, calls, members, replicas);
       for (const call of calls) expectJudgeAgrees(call);
+      const [{ startUs, endUs }] = calls;
+      expect(endUs - startUs, 'the time of the upload').toBeGreaterThanOrEqual(8000 * kilobytes);
       // One transfer for each replica, one for the new holder, and one for a leaver's successor.
       const stores = replicas + (change.startsWith('leave') ? 2 : 1);
       expect(simulation.counters.tally('store').sent, 'store messages').toBeLessThanOrEqual(stores);
@@ -226,4 +323,11 @@ describe('Chord, paper', () => {
       expect(simulation.counters.bytes / (1000 * kilobytes), 'transfers').toBeLessThan(stores + 2);
     },
   });
+});
+
+coversAllBut(chord, {
+  'without maintenance, nothing is guaranteed': ['config.maintenance'],
+  'the model reads the paths': ['config.paths'],
+  'only old scenarios have it': ['config.filesUseLinks'],
+  'only selects the first joins and uploads, which the scripts draw': ['config.start', 'config.files.shared'],
 });

@@ -45,6 +45,20 @@ export function expectIdealRing(calls: Calls, members: readonly number[], listLe
   }
 }
 
+/** For rings with hashed identifiers: all peers report their true neighbours, and lookups are correct. */
+export function expectOneRing(calls: Calls, size: number): void {
+  const infos = callsOf('info', calls);
+  const members = infos.map(({ outcome }) => outcome?.me.id).sort((a, b) => a - b);
+  expect(members, 'members').toHaveLength(size);
+  for (const call of infos) {
+    const { me, successors, predecessor } = call.outcome;
+    const others = clockwiseFrom(me.id + 1, members);
+    expect([successors[0]?.id, predecessor?.id], describeCall(call)).toEqual([others[0], others.at(-2)]);
+  }
+  for (const call of callsOf('lookup', calls))
+    expect(call.outcome?.owner?.id, describeCall(call)).toBe(clockwiseFrom(call.operation.key, members)[0]);
+}
+
 /**
  * The sizes that a download may return. An acknowledged upload replaces the uploads that were
  * acknowledged before it began. An upload without an acknowledgement may take effect at any time.

@@ -2,22 +2,28 @@
 
 import fc from 'fast-check';
 import { SECOND } from '../../../sim/index.ts';
-import { packetLoss, partition, peerNames } from '../../support/protocols/faults.ts';
+import { latency } from '../../support/protocols/conditions.ts';
+import { oftenSimultaneous, packetLoss, partition, peerNames } from '../../support/protocols/faults.ts';
 import { FILES, initialFile, type Outage } from './model.ts';
 
 /** Faults and changes of folders have ended at this second. */
 export const QUIET_S = 20;
 
 export const variant = fc.constantFrom('hardened', 'hardened', 'described');
-export const network = fc.constantFrom(
-  '{ latency: 10ms }',
-  '{ latency: { uniform: [1ms, 100ms] }, duplicate: 10% }',
-  '{ latency: 10ms, bandwidth: 64kbit/s }',
-);
+export const network = fc
+  .tuple(latency(100), fc.constantFrom('', 'duplicate: 10%', 'bandwidth: 64kbit/s'))
+  .map(([latency, more]) => `{ latency: ${latency}, ${more} }`);
 
 const rumor = fc
-  .tuple(fc.constantFrom('push', 'pull', 'push-pull'), fc.constantFrom('feedback', 'blind', 'heard'))
-  .map(([direction, response]) => `rumor, rumor: { direction: ${direction}, response: ${response}, k: 2 }`);
+  .tuple(
+    fc.constantFrom('push', 'pull', 'push-pull'),
+    fc.constantFrom('feedback', 'blind', 'heard'),
+    fc.constantFrom('counter', 'coin'),
+  )
+  .map(
+    ([direction, response, stop]) =>
+      `rumor, rumor: { direction: ${direction}, response: ${response}, stop: ${stop}, k: 2 }`,
+  );
 const strategy = fc.oneof({ arbitrary: fc.constantFrom('described', 'push', 'pull', 'push-pull'), weight: 2 }, rumor);
 
 /** A second in the first half of the faulty phase, or a duration that fits behind it. */
@@ -50,18 +56,24 @@ export function gossipCases({ stops, stalls }: Assumptions) {
           6,
           change.map(([atS, verb, n, file]) => `{ at: ${atS}.71s, ${verb}File: { node: n${n}, file: ${file} } }`),
         ),
-        faults: upTo(
-          3,
-          fc.oneof(
-            packetLoss(phase, { maxDelay: '200ms' }),
-            partition(phase),
-            timedFault(peer.map((n) => `disk: { writes: refused, nodes: n${n},`)),
+        faults: oftenSimultaneous(
+          upTo(
+            3,
+            fc.oneof(
+              packetLoss(phase, { maxDelay: '200ms' }),
+              partition(phase),
+              timedFault(peer.map((n) => `disk: { writes: refused, nodes: n${n},`)),
+              timedFault(peer.map((n) => `degrade: { bandwidth: 64kbit/s, nodes: n${n},`)),
+            ),
           ),
         ),
         stalls: upTo(stalls ? 1 : 0, timedFault(stall)),
-        restarts: upTo(stops ? 2 : 0, fc.record({ peer, atS: seconds, forS: seconds })),
+        restarts: upTo(
+          stops ? 2 : 0,
+          fc.record({ peer, atS: seconds, forS: seconds, kind: fc.constantFrom('crash', 'crashHost') }),
+        ),
         // The peer n0 is at an end of the line, so the others stay connected.
-        departure: stops ? fc.constantFrom(null, 'crash', 'leave') : fc.constant(null),
+        departure: stops ? fc.constantFrom(null, 'crash', 'crashHost', 'leave') : fc.constant(null),
         joinAtS: fc.option(seconds, { freq: 2 }),
       }),
     );
@@ -98,7 +110,9 @@ export function formatCase(drawn: GossipCase, config: string): string {
   const script = [
     ...drawn.faults,
     ...drawn.stalls,
-    ...restarts.map(({ peer, atS, forS }) => `{ at: ${atS}.25s, crash: { nodes: n${peer}, restart: after ${forS}s } }`),
+    ...restarts.map(
+      ({ peer, atS, forS, kind }) => `{ at: ${atS}.25s, ${kind}: { nodes: n${peer}, restart: after ${forS}s } }`,
+    ),
     ...(departure === null ? [] : [`{ at: ${DEPARTURE_S}.25s, ${departure}: n0 }`]),
     ...(joinAtS === null ? [] : [`{ at: ${joinAtS}.25s, join: { files: [${initialFile(size)}] } }`]),
     ...drawn.changes,

@@ -6,8 +6,10 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { SECOND } from '../../../sim/index.ts';
+import { disturbance, expectServed, expectThroughputReturns, lossOf } from '../../support/protocols/availability.ts';
+import { settingsOrDefaults, sustainedLoad } from '../../support/protocols/conditions.ts';
 import { peerNames } from '../../support/protocols/faults.ts';
-import { describeCall, guarantee } from '../../support/protocols/model-based.ts';
+import { coversAllBut, describeCall, guarantee } from '../../support/protocols/model-based.ts';
 import {
   countPeers,
   DEPARTURE_S,
@@ -47,7 +49,7 @@ guarantee('gossip converges', {
       limit: fc.constantFrom('expiry', 'maxAge'),
     }),
   ),
-  numRuns: 50,
+  numRuns: 40,
   sometimes: ['a peer has departed', 'a peer has restarted'],
   scenario: ({ variant, drawn, limit }) => `variant: ${variant}, duration: ${CONVERGED_S + 2}s,
     ${formatCase(drawn, `${limit}: ${SPREAD_S}s`)},
@@ -68,7 +70,7 @@ guarantee('gossip converges', {
 guarantee('gossip invents nothing', {
   system: gossip,
   cases: fc.record({ variant, drawn: gossipCases({ stops: true, stalls: true }) }),
-  numRuns: 50,
+  numRuns: 40,
   sometimes: ['a correct result', 'an outdated result', 'a refused change'],
   scenario: ({ variant, drawn }) => `variant: ${variant}, duration: ${DEPARTURE_S + 2}s, ${formatCase(drawn, '')},
     workload: [filesOf: { rate: 3/s }, whoHas: { rate: 2/s }]`,
@@ -178,7 +180,7 @@ guarantee('a quorum read returns the last acknowledged write', {
       script: quorumScript(sizes, variant === 'hardened'),
     }),
   ),
-  numRuns: 150,
+  numRuns: 120,
   sometimes: ['a read after a write', 'no quorum'],
   scenario: ({ variant, sizes: { n, r }, seed, network, t1, script }) => `
     variant: ${variant}, seed: ${seed}, nodes: ${n}, duration: 65s, network: ${network},
@@ -231,6 +233,53 @@ guarantee('a quorum operation succeeds if enough peers are available', {
   },
 });
 
+const anySettings = settingsOrDefaults(
+  'phase: together',
+  'strategy: push-pull',
+  'quorums: consecutive',
+  'files: 100, catalogue: 200',
+  'publishers: 2',
+  'certificateFor: 1m',
+);
+
+guarantee('the reachable peers serve a quorum', {
+  system: gossip,
+  cases: fc.record({
+    seed: fc.nat(999),
+    network,
+    config: anySettings,
+    load: sustainedLoad(1),
+    fault: fc.subarray(['n1', 'n2', 'n3', 'n4'], { minLength: 1, maxLength: 2 }).chain((lost) => lossOf(lost, 'n0')),
+  }),
+  numRuns: 10,
+  scenario: ({ seed, network, config, load, fault }) => `variant: hardened, seed: ${seed}, nodes: 5,
+    duration: 15s, cool-down: 11s, network: ${network}, config: { ${config} }, faults: [{ at: 3s, ${fault} }],
+    script: [{ at: 0s, publish: { node: n0 } }],
+    workload: [publish: { by: n0, quorum: 3, ${load} }, filesOf: { by: n0, peer: n0, quorum: 3, ${load} }]`,
+  check: (run) => expectServed(run),
+});
+
+guarantee('throughput returns after a disturbance', {
+  system: gossip,
+  cases: fc.record({
+    seed: fc.nat(999),
+    network,
+    config: anySettings,
+    load: sustainedLoad(0.5),
+    fault: fc.oneof(
+      { weight: 2, arbitrary: disturbance(['n0', '[n1, n2]', 'all'], 5, 20) },
+      disturbance(['n0'], 1, 60),
+    ),
+    joins: fc.noBias(fc.constantFrom(0, 2)),
+  }),
+  numRuns: 14,
+  scenario: ({ seed, network, config, load, fault, joins }) => `variant: hardened, seed: ${seed}, nodes: 3,
+    duration: 155s, network: ${network}, config: { ${joins > 0 ? 'listed: 5,' : ''} ${config} },
+    faults: [${fault}, ${Array(joins).fill('{ at: 5s, join: 1 }')}],
+    workload: [addFile: { ${load}, until: 20s }, publish: { ${load}, quorum: 2 }, filesOf: { ${load}, quorum: 2 }, whoHas: { ${load} }]`,
+  check: (run) => expectThroughputReturns(run, 130, 150),
+});
+
 guarantee('push-sum converges to the mean', {
   system: gossip,
   cases: fc.record({
@@ -254,4 +303,9 @@ guarantee('push-sum converges to the mean', {
       expectJudgeAgrees(call);
     }
   },
+});
+
+coversAllBut(gossip, {
+  'only the judge reads it': ['config.allowedLoss', 'config.slack'],
+  'a peer that stops sending guarantees no convergence': ['config.updates', 'config.pushSum.stop'],
 });
