@@ -3,6 +3,7 @@ import type { Judge } from '../../contract/system.ts';
 import type { Judgement, OperationRecord, World } from '../../contract/world.ts';
 import type { TimeWindow } from '../../scenario/plan.ts';
 import { wrapSystemError } from '../contract-violation.ts';
+import { addTo, removeFrom } from '../multimap.ts';
 import type { SnapshotOf } from '../part.ts';
 import { AppendLog } from './append-log.ts';
 import { Columns, countValues } from './columns.ts';
@@ -56,6 +57,8 @@ export class History<P extends ProtocolTypes> {
   private readonly measureFromUs: number;
   private readonly keepFirst: number;
   private readonly running = new IdMap<Running<P>>();
+  /** The pending operations of each process, in order. Null until a process ends, and after a restore. */
+  private byIssuer: Map<Address, Set<OperationId>> | null = null;
   /** In order of their ends. */
   private readonly kept = new AppendLog<EndedRecord<P>>();
   /** A cache of `records`. */
@@ -115,6 +118,7 @@ export class History<P extends ProtocolTypes> {
       scripted,
     };
     this.running.add({ id: record.id, record, judged: judgeState });
+    if (this.byIssuer !== null) addTo(this.byIssuer, issuer, record.id);
     this.sorted = null;
     return record;
   }
@@ -183,7 +187,11 @@ export class History<P extends ProtocolTypes> {
 
   /** Aborts the pending operations of a process that ended. */
   abort(issuer: Address, endUs: number): EndedRecord<P>[] {
-    const own = this.running.values(({ record }) => record.issuer === issuer);
+    if (this.byIssuer === null) {
+      this.byIssuer = new Map();
+      for (const record of this.pending()) addTo(this.byIssuer, record.issuer, record.id);
+    }
+    const own = [...(this.byIssuer.get(issuer) ?? [])].map((id) => this.running.get(id) as Running<P>);
     return own.map(({ record }) => this.end({ ...record, endUs, status: 'aborted', judgement: ABORTED }));
   }
 
@@ -202,6 +210,7 @@ export class History<P extends ProtocolTypes> {
       this.corrected = { ...this.corrected, [change]: (this.corrected[change] ?? 0) + 1 };
     }
     this.running.delete(id);
+    if (this.byIssuer !== null) removeFrom(this.byIssuer, record.issuer, id);
     this.sorted = null;
     if (this.isRead || record.scripted || this.isKept(id, verdict)) this.kept.push(record);
     else this.forgotten++;
@@ -253,6 +262,7 @@ export class History<P extends ProtocolTypes> {
     this.steps = saved.steps;
     this.skipped = { ...saved.skipped };
     this.running.replace(saved.running);
+    this.byIssuer = null;
     this.kept.restore(saved.kept);
     this.log?.restore(saved.log);
     this.forgotten = saved.forgotten;

@@ -28,12 +28,9 @@ export class IdMap<T extends { readonly id: number }> {
   }
 
   /** In order of ids. */
-  values(wanted: (item: T) => boolean = () => true): T[] {
-    const recent = this.ring.filter((item): item is T => item !== null && wanted(item));
-    return [...this.older.values()]
-      .filter(wanted)
-      .concat(recent)
-      .sort((a, b) => a.id - b.id);
+  values(): T[] {
+    const recent = this.ring.filter((item) => item !== null);
+    return [...this.older.values(), ...recent].sort((a, b) => a.id - b.id);
   }
 
   replace(items: readonly T[], length = this.ring.length): void {

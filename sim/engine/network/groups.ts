@@ -1,9 +1,9 @@
 import type { Address } from '../../contract/protocol-types.ts';
+import { addTo, removeFrom } from '../multimap.ts';
 import type { SnapshotOf } from '../part.ts';
 
 /** The members of multicast groups. Joining and leaving take constant time. */
 export class Groups {
-  /** Neither map has an empty set. */
   private readonly members = new Map<string, Set<Address>>();
   private readonly joined = new Map<Address, Set<string>>();
   /** The results of `list`, until the group changes. Checkpoints share them. */
@@ -51,13 +51,4 @@ export class Groups {
       this.lists.set(group, list);
     }
   }
-}
-
-function addTo<Key, Item>(sets: Map<Key, Set<Item>>, key: Key, item: Item): void {
-  sets.set(key, (sets.get(key) ?? new Set<Item>()).add(item));
-}
-
-function removeFrom<Key, Item>(sets: Map<Key, Set<Item>>, key: Key, item: Item): void {
-  const set = sets.get(key);
-  if (set?.delete(item) && set.size === 0) sets.delete(key);
 }

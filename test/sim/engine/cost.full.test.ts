@@ -14,6 +14,7 @@ const counter = new WorkCounter();
 const { pholdRun } = await import('./loads/phold.ts');
 const { chordRun } = await import('./loads/chord.ts');
 const { ringRun } = await import('./loads/timers.ts');
+const { EFFECT_LOADS, effectRun } = await import('./loads/effects.ts');
 const { SECOND } = await import('../../../sim/index.ts');
 const { systems } = await import('../../../protocols/registry.ts');
 const { problemsOf, run } = await import('../../e2e/scenarios/sweep.ts');
@@ -53,6 +54,15 @@ test.each(Object.keys(LOADS))('%s: with ten times the nodes, an event costs more
   expect(Math.min(few.stretches, few.bytes)).toBeGreaterThan(EVENTS);
   expect(many.stretches / few.stretches, many.most.join('; ')).toBeLessThan(Math.log2(2_000) / Math.log2(200));
   expect(many.bytes / few.bytes).toBeLessThan(1.25);
+});
+
+test.each(Object.entries(EFFECT_LOADS))('%s: ten times as many cost about ten times as much', (_, load) => {
+  const [few, many] = [300, 3_000].map((nodes) => {
+    const run = effectRun(load, nodes);
+    return counter.count(() => run.run());
+  });
+  expect(many.stretches / few.stretches, many.most.join('; ')).toBeLessThan(15);
+  expect(many.bytes / few.bytes).toBeLessThan(20);
 });
 
 /** Bytes that are reachable: the heap after a full collection, and array buffers. */

@@ -88,7 +88,6 @@ test('a map by id has what a Map has, however long its items stay', () => {
       }
       expect(all.map((_, id) => ours.get(id))).toEqual(all.map((_, id) => plain.get(id)));
       expect(ours.values()).toEqual([...plain.values()]);
-      expect(ours.values(({ id }) => id % 2 === 0)).toEqual([...plain.values()].filter(({ id }) => id % 2 === 0));
       ours.replace([{ id: 1 }, { id: 65_537 }]);
       expect(ours.values()).toEqual([{ id: 1 }, { id: 65_537 }]);
     }),
