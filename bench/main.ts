@@ -1,8 +1,8 @@
 /** `npm run bench`: the time and memory of whole commands, alone or in turn with another revision. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { cpus, loadavg, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { InvalidArgumentError, Option, program } from '@commander-js/extra-typings';
 import { type Contender, describeDifferentWork, measureInTurn } from './compare.ts';
 import { measureGrowth } from './growth.ts';
@@ -24,6 +24,7 @@ const command = program
   .description('Measures whole commands with the Node on the PATH. Exit code 1 if a command fails.')
   .argument('[rows...]', 'the rows to measure; default: those without a star')
   .option('--against <revision>', 'compare with this git revision, in turn', parseRevision)
+  .option('--peersim <folder>', 'compare phold and average with PeerSim 1.0.5, whose jars are here', parseJars)
   .option('--pairs <n>', 'how often each side is measured', parseCount, 5)
   .option('--cores <list>', 'the cores that a command may use: 1, or 0,1', '0')
   .addOption(
@@ -32,7 +33,7 @@ const command = program
   .addHelpText('after', ['', 'Rows:', ...CHOICES.map(describeRow)].join('\n'))
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : WRONG_INPUT))
   .parse();
-const { against, pairs, cores, start } = command.opts();
+const { against, peersim, pairs, cores, start } = command.opts();
 const rows = command.args.length === 0 ? ROWS.filter(({ onRequest }) => !onRequest) : command.args.map(findRow);
 checkTools();
 
@@ -51,7 +52,7 @@ for (const row of rows) {
   }
 }
 
-async function measureRow({ measure, warmUp = [], baseline }: Row): Promise<readonly string[]> {
+async function measureRow({ measure, warmUp = [], baseline, inPeerSim }: Row): Promise<readonly string[]> {
   for (const installation of installations) await withSetup(installation, (setup) => measure(setup, warmUp));
   const contenders = installations.map(
     (installation): Contender => ({
@@ -59,12 +60,18 @@ async function measureRow({ measure, warmUp = [], baseline }: Row): Promise<read
       measure: () => withSetup(installation, (setup) => measure(setup, [])),
     }),
   );
-  if (baseline !== undefined)
+  if (peersim !== undefined && inPeerSim !== undefined)
+    contenders.push({
+      name: 'PeerSim',
+      measure: () => withSetup(installations[0], (setup) => inPeerSim(peersim, setup)),
+    });
+  else if (baseline !== undefined)
     contenders.push({ name: baseline.name, measure: () => withSetup(installations[0], baseline.measure) });
   const all = await measureInTurn(contenders, pairs);
   const difference = describeDifferentWork(all.slice(0, installations.length));
   const work = difference === null ? `work: ${all[0].samples[0].work}` : `NOT THE SAME WORK. ${difference}`;
-  return [...formatTable(all), `  ${work}`];
+  const others = all.slice(installations.length).map(({ name, samples }) => `  ${name}: ${samples[0].work}`);
+  return [...formatTable(all), `  ${work}`, ...others];
 }
 
 async function printGrowth(installation: Installation): Promise<void> {
@@ -81,7 +88,7 @@ async function withSetup(installation: Installation, measure: (setup: Setup) => 
 }
 
 function describeRow({ name, description, onRequest }: (typeof CHOICES)[number]): string {
-  return `  ${`${name}${onRequest ? ' *' : ''}`.padEnd(14)}${description}`;
+  return `  ${`${name}${onRequest ? ' *' : ''}`.padEnd(16)}${description}`;
 }
 
 function findRow(name: string): (typeof CHOICES)[number] {
@@ -95,6 +102,15 @@ function parseRevision(revision: string): string {
   const commit = findCommit(revision);
   if (commit === null) throw new InvalidArgumentError('Expected a revision of this repository.');
   return commit;
+}
+
+function parseJars(path: string): string {
+  const folder = resolve(process.env.INIT_CWD ?? '.', path);
+  const files = statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(folder) : [];
+  if (!['peersim', 'jep', 'djep'].every((name) => files.some((file) => file.startsWith(name) && file.endsWith('.jar'))))
+    throw new InvalidArgumentError('Expected a folder with peersim-1.0.5.jar, jep-2.3.0.jar and djep-1.0.0.jar.');
+  if (spawnSync('javac', ['-version']).status !== 0) throw new InvalidArgumentError('PeerSim needs a JDK on the PATH.');
+  return folder;
 }
 
 function parseCount(text: string): number {

@@ -29,6 +29,7 @@ export interface Setup {
 export interface Measured {
   readonly metrics: Sample['metrics'];
   readonly stdout: string;
+  readonly code: number;
   /** When each part of the standard output arrived. */
   readonly chunks: readonly { readonly ms: number; readonly text: string }[];
 }
@@ -51,7 +52,7 @@ export async function measureCommand(args: readonly string[], setup: Setup, onTe
   if (!RESULT_CODES.includes(code) || stdout === '')
     throw new Error(`${command.join(' ')} ended with exit code ${code}\n${(stderr || stdout).slice(-500)}`);
   const [user, system, wall, kib] = readFileSync(usage, 'utf8').split(' ').map(Number);
-  return { metrics: { 'processor s': user + system, 'wall s': wall, MiB: kib / 1024 }, stdout, chunks };
+  return { metrics: { 'processor s': user + system, 'wall s': wall, MiB: kib / 1024 }, stdout, code, chunks };
 }
 
 function wrapInTerminal(command: readonly string[]): readonly string[] {

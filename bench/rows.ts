@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildSync } from 'esbuild';
+import { MODELS, measurePeerSim, measureScript } from './baselines.ts';
 import { ROOT } from './installation.ts';
 import { measureCommand, type Sample, type Setup } from './measure.ts';
 
@@ -20,6 +20,8 @@ export interface Row {
   readonly warmUp?: readonly string[];
   /** A simpler program that does comparable work. */
   readonly baseline?: { readonly name: string; readonly measure: (setup: Setup) => Promise<Sample> };
+  /** Takes the place of the baseline if the jars of PeerSim are given. */
+  readonly inPeerSim?: (jars: string, setup: Setup) => Promise<Sample>;
 }
 
 const toPath = (name: string) => join(ROOT, 'bench/scenarios', name);
@@ -43,10 +45,14 @@ export const ROWS: readonly Row[] = [
     description: 'chord-large.yaml, 10,000 nodes',
     measure: run(LARGE),
     warmUp: SHRUNK,
-    baseline: { name: 'plain loop', measure: measurePlainLoop },
+    baseline: { name: 'plain loop', measure: (setup) => measureScript('plain-chord.ts', [], setup) },
   },
+  createModelRow('phold', 10_000, 300),
+  createModelRow('average', 10_000, 100),
   ...(
     [
+      createModelRow('phold', 100_000, 30),
+      createModelRow('average', 100_000, 10),
       {
         name: 'million',
         description: 'chord-large.yaml, a million nodes for 5 s',
@@ -173,12 +179,20 @@ function sweep(args: readonly string[], warmUp: readonly string[]): Pick<Row, 'm
   return { measure, warmUp };
 }
 
-async function measurePlainLoop(setup: Setup): Promise<Sample> {
-  const outfile = join(setup.scratch, 'plain-chord.mjs');
-  buildSync({ entryPoints: [join(ROOT, 'bench/plain-chord.ts')], outfile, format: 'esm' });
-  const installation = { ...setup.installation, command: ['node'] };
-  const { metrics, stdout } = await measureCommand([outfile], { ...setup, installation });
-  return { metrics, work: stdout.trim() };
+/** About 3 million events, with different random numbers on each side. */
+function createModelRow(model: string, nodes: number, seconds: number): Row {
+  const size = toOverrides([`nodes=${nodes}`, `duration=${seconds}s`]);
+  return {
+    name: `${model}-${nodes / 1000}k`,
+    description: `models/${model}.yaml, ${nodes.toLocaleString('en')} nodes for ${seconds} s`,
+    measure: run(join(MODELS, `${model}.yaml`), '--systems', join(MODELS, 'models.ts'), ...size),
+    warmUp: SHRUNK,
+    baseline: {
+      name: 'bare loop',
+      measure: (setup) => measureScript('bare-loop.ts', [model, `${nodes}`, `${seconds}`], setup),
+    },
+    inPeerSim: (jars, setup) => measurePeerSim(jars, model, [`NODES=${nodes}`, `SECONDS=${seconds}`], setup),
+  };
 }
 
 /** Each frame begins with this escape sequence (`tui/screen/changed-rows.ts`). */
