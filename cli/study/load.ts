@@ -20,7 +20,7 @@ import {
   type ValueSource,
 } from '../../sim/scenario/syntax/tree.ts';
 import { treeFromYaml } from '../../sim/scenario/syntax/yaml.ts';
-import { buildStudy, parseStudySettings, type Study } from '../../sim/study/study.ts';
+import { buildStudy, parseStudySettings, type Study, toOverride } from '../../sim/study/study.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import type { Shell } from '../shell/shell.ts';
 
@@ -54,7 +54,10 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
   if (root === null || settings === null) throw stop();
   const nextToStudy = join(dirname(file), settings.scenario);
   const isPath = !isScenario && existsSync(resolveUserPath(nextToStudy, shell.env));
-  const source = await loadSource(isPath ? nextToStudy : settings.scenario, {}, shell);
+  // With another system, the measures are that system's, and the file alone may not be valid for it.
+  const set =
+    'system' in settings.set ? Object.entries(settings.set).map(([path, value]) => toOverride({ path, value })) : [];
+  const source = await loadSource(isPath ? nextToStudy : settings.scenario, { set }, shell);
   const study = buildStudy(settings, { ...source, checkSize: fitsInMemory }, problems);
   if (study === null) throw stop();
   return { study, source, plain: toRawValue(root) as LoadedStudy['plain'] };

@@ -17,7 +17,11 @@ import type { Palette } from '../shell/terminal.ts';
 import { type Align, table, widthOf } from '../text/layout.ts';
 
 /** The mean of each cell with its interval, and what is published. */
-export function panelLines({ name, scale, factors, rows }: Panel, palette: Palette, width: number): readonly string[] {
+export function panelLines(
+  { name, scale, factors, rows, isLogarithmic }: Panel,
+  palette: Palette,
+  width: number,
+): readonly string[] {
   const isCompared = rows.some(({ published }) => published !== null);
   const aligns = [...factors.map((): Align => 'left'), ...LAST_COLUMNS.slice(isCompared ? 0 : 1)];
   const head = [...factors.map((factor) => factor.name), 'runs', ...(isCompared ? ['', 'published'] : [])];
@@ -30,8 +34,15 @@ export function panelLines({ name, scale, factors, rows }: Panel, palette: Palet
   const lines = [head.map(palette.dim), ...texts];
   const used = Math.max(...table(lines, aligns, 2, width).map(widthOf));
   const axisWidth = Math.max(10, Math.min(60, width - used - 2));
-  const ends = rows.flatMap((row) => axisValues(row, scale));
-  const axis = { low: Math.min(...ends), high: Math.max(...ends), width: axisWidth };
+  const place = isLogarithmic ? (value: number) => Math.log(Math.max(0, value)) : (value: number) => value;
+  const ends = rows.flatMap((row) => axisValues(row, scale).map(place)).filter(Number.isFinite);
+  // The left end of a logarithmic axis is kept free for 0.
+  const axis = {
+    low: Math.min(...ends) - (isLogarithmic ? Math.LN2 : 0),
+    high: Math.max(...ends),
+    width: axisWidth,
+    place,
+  };
   const drawn = lines.map((line, index) =>
     index === 0 ? line : [...line, drawInterval(rows[index - 1], scale, axis)],
   );
@@ -39,7 +50,7 @@ export function panelLines({ name, scale, factors, rows }: Panel, palette: Palet
 }
 
 /** The rows that a terminal shows of each cell. A histogram has few bins, and needs them all. */
-const MAX_ROWS = { 'over time': 30, cdf: 10, histogram: Infinity };
+const MAX_ROWS = { 'over time': 15, cdf: 10, histogram: Infinity };
 
 export function curveLines(curve: Curve, palette: Palette, width: number): readonly string[] {
   if (curve.rows.length === 0)
@@ -84,16 +95,18 @@ function axisValues({ estimate, published }: PanelRow, scale: Scale): readonly n
 }
 
 interface Axis {
+  /** Maps a value to the scale of `low` and `high`. */
+  readonly place: (value: number) => number;
   readonly low: number;
   readonly high: number;
   readonly width: number;
 }
 
 /** `  ├──●─○┤`: our value with its interval, and the published one. */
-function drawInterval({ estimate, published }: PanelRow, scale: Scale, { low, high, width }: Axis): string {
+function drawInterval({ estimate, published }: PanelRow, scale: Scale, { place, low, high, width }: Axis): string {
   // A time that never ended is beyond the axis.
   const columnOf = (value: number) =>
-    value > high ? width : Math.round(((value - low) / (high - low || 1)) * (width - 1));
+    place(value) > high ? width : Math.round((Math.max(0, place(value) - low) / (high - low || 1)) * (width - 1));
   const marks = Array.from({ length: width }, () => ' ');
   const shown = estimate === null ? null : displayEstimate(estimate, scale);
   if (shown?.interval != null) {

@@ -10,10 +10,13 @@ import type { Expectation, Requirement, Statistic } from '../scenario/plan.ts';
 type Bounds = Extract<Requirement, { kind: 'bounds' }>;
 
 /** `The maximum path length must be 0.` */
-export function goalSentence({ subject, requirement }: Expectation, system: System): string {
+export function goalSentence({ subject, requirement, window }: Expectation, system: System): string {
   if (requirement.kind !== 'bounds') return propertyGoal(`"${subject.name}"`, requirement);
   const { noun, unit } = describeMetric(subject, system);
-  return `The ${noun} must be ${formatBounds(requirement, unit)}.`;
+  const { fromUs = 0, untilUs = Infinity } = window ?? {};
+  const from = fromUs > 0 ? ` from ${formatDuration(fromUs)}` : '';
+  const until = untilUs < Infinity ? ` until ${formatDuration(untilUs)}` : '';
+  return `The ${noun}${from}${until} must be ${formatBounds(requirement, unit)}.`;
 }
 
 /** Continues "With seed 1, …": `the maximum path length is 3 hops; the goal is 0.` */

@@ -181,7 +181,7 @@ function askForMetrics(measures: readonly Measure[]): Edit {
   return { path: 'measure.metrics', value: [...new Set(names)].sort(), at: ['measure'] };
 }
 
-function toOverride({ path, value }: Edit): string {
+export function toOverride({ path, value }: Pick<Edit, 'path' | 'value'>): string {
   const text = typeof value === 'string' ? stringify(value, { lineWidth: 0 }).trim() : JSON.stringify(value);
   return `${path}=${text}`;
 }

@@ -165,3 +165,18 @@ test.each([
   renderFigure(curve, { attributes: {}, options: {}, x: {}, y: {}, colours: ['red'], symbols: ['circle'], legend });
   expect(plotFile(curve).includes('confidence intervals')).toBe(!isRange);
 });
+
+test('a table has a logarithmic axis if its plot has one', () => {
+  const panel = panelOf(
+    [
+      [0, 1, 2],
+      [5, 10, 20],
+      [50, 100, 200],
+    ],
+    { isLogarithmic: true },
+  );
+  const [first, second, third] = panelLines(panel, palette, 80)
+    .slice(2)
+    .map((line) => line.indexOf('●'));
+  expect((second - first) / (third - first)).toBeCloseTo(0.5, 1);
+});

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { defaultFolder } from '../../../cli/study/folder.ts';
 import { loadStudy } from '../../../cli/study/load.ts';
+import { systems } from '../../../protocols/registry.ts';
 import { inShell, type Setting, temporaryFolder } from '../../support/cli/fake-shell.ts';
 
 const env = { npm_lifecycle_event: 'sim', INIT_CWD: temporaryFolder() };
@@ -31,6 +32,13 @@ write('greet.yml', GREET);
 write('more/greet.yml', `${GREET}nodes: 2\n`);
 
 describe('a study', () => {
+  test('that sets another system has the measures of that system', async () => {
+    write('ring.yaml', 'system: chord\nduration: 2s\nnodes: 4\n');
+    const request = { file: 'ring.yaml', set: ['system=gossip'], measure: ['residue'] };
+    const { study } = await withShell((shell) => loadStudy(request, shell), { systems });
+    expect(study.measures).toMatchObject([{ name: 'residue', unit: 'ratio' }]);
+  });
+
   test('may be saved as UTF-16', async () => {
     write('wide.yaml', Buffer.from('\ufeffstudy: ¿Por qué?\r\nscenario: greet.yml\r\n', 'utf16le'));
     expect((await loaded({ file: 'wide.yaml' })).plain).toEqual({ study: '¿Por qué?', scenario: 'greet.yml' });

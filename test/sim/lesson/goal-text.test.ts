@@ -21,6 +21,7 @@ test.each([
   ['lookups correct: { at least: 95% }', 'The share of correct lookups must be at least 95%.'],
   ['lookups: { between: [2, 4] }', 'The number of lookups must be between 2 and 4.'],
   ['lookups latency: { p90: { at most: 750ms } }', 'The p90 latency of lookups must be at most 750ms.'],
+  ['lookups: { at least: 2, from: 1s, until: 5s }', 'The number of lookups from 1s until 5s must be at least 2.'],
   ['ideal ring: always', 'The invariant "ideal ring" must hold.'],
   ['ideal ring: never', 'The property "ideal ring" must never hold.'],
   ['ideal ring: violated', 'The property "ideal ring" must be violated.'],

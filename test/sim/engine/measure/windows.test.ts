@@ -23,7 +23,8 @@ const RING = {
   duration: '20s',
   nodes: 8,
   config: { idBits: 10, successors: 4, stabilize: '8s', verify: false },
-  // Lookups begin exactly at the ends of the windows.
+  // These lookups begin exactly at the ends of windows.
+  script: ['4s', '4s', '6s', '7s'].map((at) => ({ at, lookup: { node: 'n0', key: 500 } })),
   workload: { lookup: { every: '250ms', until: '12s' } },
   faults: { at: '4s', crash: ['n1', 'n2', 'n3'] },
 };
