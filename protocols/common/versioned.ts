@@ -3,7 +3,7 @@
  * function is defined as `versioned(today, legacy.name)`, and its old form is in a `legacy` file.
  * To understand a protocol, read the first argument and ignore the second.
  */
-import { isCorrected, type Versioned } from '../../sim/protocol.ts';
+import { isCorrected, type Traits, type Versioned } from '../../sim/protocol.ts';
 
 export interface Legacy<Old> {
   readonly correction: Parameters<typeof isCorrected>[1];
@@ -35,4 +35,14 @@ export function versioned<F extends AnyFunction>(today: F, legacy: NoInfer<Legac
     return isCorrected('config' in last ? last.config : last, correction) ? today(...args) : old(...args, today);
   };
   return choose as F;
+}
+
+/** Turns off the traits that came with corrections after the scenario's version. */
+export function withoutLaterTraits<T extends Traits>(
+  traits: T,
+  corrections: Readonly<Record<string, Parameters<typeof isCorrected>[1]>>,
+  setup: Versioned,
+): T {
+  const later = Object.keys(corrections).filter((name) => !isCorrected(setup, corrections[name]));
+  return { ...traits, ...Object.fromEntries(later.map((name) => [name, false])) };
 }

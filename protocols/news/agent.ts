@@ -15,6 +15,7 @@
  */
 import { byMessage, defineMachine, type OfKind, type RequestHandlers } from '../../sim/protocol.ts';
 import { reply } from '../common/replies.ts';
+import { versioned } from '../common/versioned.ts';
 import {
   isAreaOperation,
   type Overview,
@@ -23,7 +24,9 @@ import {
   type StatementResult,
 } from './database/statements.ts';
 import { type CallResult, call, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
+import * as legacy from './legacy.ts';
 import { type AgentRequest, type Message, NOT_EXECUTED, unavailable } from './messages.ts';
+import { endLookup, isWindowFull } from './overload.ts';
 import type { AgentBoot, AgentState } from './state.ts';
 import type { ActiveRequest, AgentContext, AgentTypes, Purpose } from './types.ts';
 
@@ -33,7 +36,7 @@ function start(boot: AgentBoot, _durable: null, ctx: AgentContext): AgentState {
 }
 
 const REQUESTS: RequestHandlers<AgentTypes, AgentRequest> = {
-  ask: (state, { id, message: { area, avoid } }, ctx) => locate(state, { kind: 'locate', id, area, avoid }, ctx),
+  ask: (state, { id, message: { kind: _, ...wanted } }, ctx) => locate(state, { kind: 'locate', id, ...wanted }, ctx),
   perform: (state, { id, message: { request } }, ctx) => {
     if (isAreaOperation(request.operation)) return reply(state, id, NOT_EXECUTED, ctx);
     serve(state, { id, request, step: 0, kept: null }, ctx);
@@ -69,8 +72,9 @@ export const agent = defineMachine<AgentTypes>({
 
 /** Executes a statement of the agent itself, not of a user. */
 function callFor(state: AgentState, statement: Statement, purpose: Purpose, ctx: AgentContext): AgentState {
-  call(state, { statement, key: null, operation: null }, purpose, ctx);
-  return state;
+  const isCounted = purpose.kind === 'locate' && ctx.config.traits.shedsLoad;
+  call(state, { statement, key: null, operation: null }, isCounted ? { ...purpose, sentUs: ctx.nowUs } : purpose, ctx);
+  return isCounted ? { ...state, window: { ...state.window, open: (state.window?.open ?? 0) + 1 } } : state;
 }
 
 function onCallResult(
@@ -79,8 +83,12 @@ function onCallResult(
   { primary, result }: CallResult,
   ctx: AgentContext,
 ): AgentState {
-  const state = before.primary === primary ? before : { ...before, primary };
+  let state = before.primary === primary ? before : { ...before, primary };
   if (result === null) return state;
+  if (purpose.kind === 'locate' && purpose.sentUs !== undefined) {
+    const isLost = result.kind === 'unavailable' && result.cause === 'noDatabase';
+    state = { ...state, window: endLookup(state.window!, isLost ? null : ctx.nowUs - purpose.sentUs, ctx) };
+  }
   if (result.kind !== 'unavailable') return onStatementResult(state, purpose, result, ctx);
   // A client or a service may wait for the answer. For all else the next round tries again.
   if (purpose.kind === 'serve') ctx.reply(purpose.serving.id, result);
@@ -121,10 +129,15 @@ function onStatementResult(
 
 type Locate = OfKind<Purpose, 'locate'>;
 
+function listFailed({ failed, avoid }: Locate): readonly string[] {
+  return failed ?? (avoid === null ? [] : [avoid]);
+}
+
 function locate(state: AgentState, purpose: Locate, ctx: AgentContext): AgentState {
   const { area, avoid } = purpose;
   const known = ctx.config.traits.comparesAndSets || state.view === null ? null : servedBy(state.view, area);
-  if (known !== null && known.name !== avoid) return offer(state, purpose, known, ctx);
+  if (known !== null && !listFailed(purpose).includes(known.name)) return offer(state, purpose, known, ctx);
+  if (isWindowFull(state.window)) return reply(state, purpose.id, unavailable(false, 'noDatabase', ctx.config), ctx);
   // The client could not reach this service: check it now, not in the next round.
   const suspect = state.view?.commissions.filter(({ name }) => name === avoid) ?? [];
   const next = check(state, suspect, ctx);
@@ -133,14 +146,19 @@ function locate(state: AgentState, purpose: Locate, ctx: AgentContext): AgentSta
 
 /** The database has answered which service serves the area: offer it, or assign one first. */
 function onLocated(state: AgentState, purpose: Locate, answer: StatementResult, ctx: AgentContext): AgentState {
-  const { id, area, avoid } = purpose;
+  const { id, area } = purpose;
+  const failed = listFailed(purpose);
   if (answer.kind !== 'located') return reply(state, id, { kind: 'answer', answer }, ctx);
   const { commission, candidates } = answer;
   if (commission?.alive === true) {
-    const other = commission.name === avoid ? candidates.find(({ name }) => name !== avoid) : undefined;
+    const other = failed.includes(commission.name) ? chooseFallback(candidates, failed, state, ctx) : undefined;
     return offer(state, purpose, other ?? commission, ctx);
   }
-  if (candidates.length === 0) return reply(state, id, unavailable(false, 'noService', ctx.config), ctx);
+  if (candidates.length === 0) {
+    const suspect = chooseFallback(candidates, failed, state, ctx);
+    if (suspect !== undefined) return offer(state, purpose, suspect, ctx);
+    return reply(state, id, unavailable(false, 'noService', ctx.config), ctx);
+  }
   const to = chooseService(candidates, state.view, ctx);
   if (ctx.config.traits.comparesAndSets) {
     const expected = commission?.name ?? null;
@@ -149,6 +167,20 @@ function onLocated(state: AgentState, purpose: Locate, answer: StatementResult, 
   callFor(state, { kind: 'assign', area, commission: to.name }, { kind: 'assign', area }, ctx);
   return offer(withAssignment(state, area, to), purpose, to, ctx);
 }
+
+/**
+ * A live service that the client has not tried. Otherwise the agent fails open and offers a
+ * suspected one, which the client may reach although an agent does not. Then the live ones take turns.
+ */
+const chooseFallback = versioned(
+  (live: readonly ServiceRow[], failed: readonly string[], { view }: AgentState, ctx: AgentContext) => {
+    const isUntried = ({ name }: ServiceRow) => !failed.includes(name);
+    if (!ctx.config.traits.goesBackToAgent) return live.find(isUntried);
+    const byLastFailure = (a: ServiceRow, b: ServiceRow) => failed.lastIndexOf(a.name) - failed.lastIndexOf(b.name);
+    return live.find(isUntried) ?? view?.commissions.find(isUntried) ?? live.toSorted(byLastFailure).at(0);
+  },
+  legacy.chooseFallback,
+);
 
 /** Sends the client to this service, with `healthAtRequest` only after a health check. */
 function offer(state: AgentState, { id, area, avoid }: Locate, commission: ServiceRow, ctx: AgentContext): AgentState {

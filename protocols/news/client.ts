@@ -13,18 +13,22 @@
 
 import { type Address, defineMachine, type OperationId } from '../../sim/protocol.ts';
 import { trySave } from '../common/disk.ts';
+import { versioned } from '../common/versioned.ts';
 import { isAreaOperation, type Operation, type Outcome, type StatementResult } from './database/statements.ts';
 import { tryNextAgent } from './gateway.ts';
+import * as legacy from './legacy.ts';
 import { mayBeExecuted, type Unavailable, unavailable } from './messages.ts';
-import type { ClientBoot, ClientDurable, ClientState } from './state.ts';
-import type { Attempt, ClientContext, ClientTag, ClientTypes } from './types.ts';
+import { drawRetryDelayUs } from './overload.ts';
+import { cursorOf, toDurable, usesCursors, withCursor } from './read-cursor.ts';
+import type { Attempt, ClientBoot, ClientDurable, ClientState, ReadResult } from './state.ts';
+import type { ClientContext, ClientTag, ClientTypes } from './types.ts';
 
 /** The id for operations of the client itself: its login or registration. */
 export const OWN: OperationId = -1;
 
 function start({ opening, ...boot }: ClientBoot, durable: ClientDurable | null, ctx: ClientContext): ClientState {
-  const incarnation = (durable?.incarnation ?? 0) + 1;
-  const unsaved = trySave({ incarnation }, ctx) ? {} : { isUnsaved: true };
+  const disk = { ...durable, incarnation: (durable?.incarnation ?? 0) + 1 };
+  const unsaved = trySave(disk, ctx) ? {} : { isUnsaved: true };
   // Spreads the clients over the agents.
   const agent = ctx.self % boot.agents.length;
   const state: ClientState = {
@@ -32,7 +36,7 @@ function start({ opening, ...boot }: ClientBoot, durable: ClientDurable | null, 
     ...unsaved,
     token: null,
     agent,
-    incarnation,
+    ...disk,
     nextNumber: 1,
     open: [],
     ended: 0,
@@ -43,10 +47,13 @@ function start({ opening, ...boot }: ClientBoot, durable: ClientDurable | null, 
 
 export const client = defineMachine<ClientTypes>({
   start,
-  onFailure: (state, { to, tag, reason }, ctx) =>
-    tryAgain(state, tag, to, unavailable(tag.kind === 'perform' && mayBeExecuted(reason), undefined, ctx.config), ctx),
   onTimer: (state, { timer }, ctx) => ask(state, timer.attempt, ctx),
   onOperation: (state, input, ctx) => begin(state, input.id, input.operation, ctx),
+
+  onFailure(state, { to, tag, reason }, ctx) {
+    const isUnsure = tag.kind === 'poll' || (tag.kind === 'perform' && mayBeExecuted(reason));
+    return tryAgain(state, tag, to, unavailable(isUnsure, undefined, ctx.config), ctx);
+  },
 
   onReply(state, { from, message, tag }, ctx) {
     const { attempt } = tag;
@@ -60,6 +67,9 @@ export const client = defineMachine<ClientTypes>({
           return ask(state, { ...attempt, offer: attempt.avoid }, ctx);
         }
         return onResult(state, attempt, message.answer, from, ctx);
+      case 'working':
+        ctx.request(from, { ...message, kind: 'poll' }, { kind: 'poll', attempt }, ctx.config.clientTimeoutUs, 'idle');
+        return state;
       case 'unavailable':
         return tryAgain(state, tag, from, message, ctx);
       default:
@@ -81,14 +91,19 @@ function begin(state: ClientState, id: OperationId, operation: Operation, ctx: C
 function ask(state: ClientState, attempt: Attempt, ctx: ClientContext): ClientState {
   if (state.isUnsaved === true && ctx.config.traits.idempotencyKeys) {
     // After a restart it would use the same keys again, and get the answers to other requests.
-    if (!ctx.save({ incarnation: state.incarnation }))
+    if (!ctx.save(toDurable(state)))
       return tryAgain(state, { kind: 'ask', attempt }, ctx.self, unavailable(false, 'clientDiskFull', ctx.config), ctx);
     return ask({ ...state, isUnsaved: false }, attempt, ctx);
   }
-  const { operation, offer, avoid } = attempt;
+  const { operation, offer, avoid, failed } = attempt;
   const agent = state.agents[state.agent];
   if (isAreaOperation(operation) && offer === null) {
-    const message = { kind: 'ask', area: operation.area, avoid: avoid?.commission ?? null } as const;
+    const message = {
+      kind: 'ask',
+      area: operation.area,
+      avoid: avoid?.commission ?? null,
+      ...(failed && { failed }),
+    } as const;
     ctx.request(agent, message, { kind: 'ask', attempt }, ctx.config.clientTimeoutUs);
   } else perform(state, attempt, offer?.node ?? agent, ctx);
   return state;
@@ -99,7 +114,8 @@ function perform(state: ClientState, attempt: Attempt, to: Address, ctx: ClientC
   const { id, operation, number } = attempt;
   const { traits, clientTimeoutUs } = ctx.config;
   const key = traits.idempotencyKeys ? { client: ctx.self, incarnation, number, below: open[0] } : null;
-  const request = { session: { user, token }, operation, key, id };
+  const cursor = operation.kind === 'read' && usesCursors(traits) && { cursor: cursorOf(state, operation.area) };
+  const request = { session: { user, token }, operation, key, id, ...cursor };
   ctx.request(to, { kind: 'perform', request }, { kind: 'perform', attempt }, clientTimeoutUs, 'idle');
 }
 
@@ -126,13 +142,18 @@ function tryAgain(
       { ...failure, kind: 'failed', at, executed: unsure ? 'unknown' : 'no', retries, by: null },
       ctx,
     );
+    if (unsure && operation.kind === 'read' && usesCursors(traits)) return beginEpoch(ended, operation.area, ctx);
     return id === OWN ? begin(ended, OWN, operation, ctx) : ended;
   }
-  const back = traits.goesBackToAgent ? { offer: null, avoid: offer ?? attempt.avoid } : {};
+  const back = traits.goesBackToAgent ? leaveService(attempt, ctx) : {};
   const again = { ...attempt, unsure, retries: retries + 1, ...back };
-  ctx.setTimer({ kind: 'retry', attempt: again }, retryAfterUs, attempt.number);
+  ctx.setTimer({ kind: 'retry', attempt: again }, drawRetryDelayUs(attempt, ctx), attempt.number);
   return state;
 }
+
+const leaveService = versioned(({ offer, failed = [] }: Attempt, _ctx: ClientContext): Partial<Attempt> => {
+  return offer === null ? {} : { offer: null, avoid: offer, failed: [...failed, offer.commission] };
+}, legacy.leaveService);
 
 function onResult(
   state: ClientState,
@@ -153,7 +174,7 @@ function onResult(
       return end(isOut ? { ...state, token: null } : state, attempt, { kind: 'done', ...answered }, ctx);
     }
     case 'news':
-      return end(state, attempt, { kind: 'news', news: answer.news, ...answered }, ctx);
+      return onNews(state, { attempt, answer, by }, ctx);
     case 'areas':
     case 'published':
       return end(state, attempt, { ...answer, ...answered }, ctx);
@@ -177,4 +198,36 @@ function end(state: ClientState, { id, number }: Attempt, outcome: Outcome, ctx:
     ctx.note({ kind: 'ended', id, outcome });
   }
   return { ...state, open: state.open.filter((other) => other !== number), ended: state.ended + 1 };
+}
+
+// --- Reads, by the rules in `read-cursor.ts` ---
+
+function onNews(state: ClientState, result: ReadResult, ctx: ClientContext): ClientState {
+  const { attempt, answer, by } = result;
+  const outcome: Outcome = { kind: 'news', news: answer.news, retries: attempt.retries, by };
+  if (answer.after === undefined || attempt.operation.kind !== 'read') return end(state, attempt, outcome, ctx);
+  const { area } = attempt.operation;
+  const { epoch, received } = cursorOf(state, area);
+  if (answer.after.epoch !== epoch) return readAgain(state, attempt, ctx);
+  if (answer.after.received > received) return { ...state, early: [...(state.early ?? []), result] };
+  if (answer.markUpTo === null) return end(state, attempt, outcome, ctx);
+  const advanced = withCursor(state, area, { received: Math.max(received, answer.markUpTo) });
+  if (ctx.save(toDurable(advanced))) return resumeEarly(end(advanced, attempt, outcome, ctx), ctx);
+  return tryAgain(state, { kind: 'perform', attempt }, by, unavailable(true, 'clientDiskFull', ctx.config), ctx);
+}
+
+function beginEpoch(state: ClientState, area: string, ctx: ClientContext): ClientState {
+  return resumeEarly(withCursor(state, area, { epoch: cursorOf(state, area).epoch + 1 }), ctx);
+}
+
+/** A cursor has changed, so the results that wait may be due, or obsolete. */
+function resumeEarly({ early = [], ...state }: ClientState, ctx: ClientContext): ClientState {
+  return early.reduce<ClientState>((now, result) => onNews(now, result, ctx), state);
+}
+
+/** The read needs a new key: for the old key, the database would repeat the obsolete result. */
+function readAgain(state: ClientState, attempt: Attempt, ctx: ClientContext): ClientState {
+  const number = state.nextNumber;
+  const open = [...state.open.filter((other) => other !== attempt.number), number];
+  return ask({ ...state, open, nextNumber: number + 1 }, { ...attempt, number, retries: attempt.retries + 1 }, ctx);
 }

@@ -46,7 +46,7 @@ export function continueServing(
 
 /** The statements of a user's operation, in their order. */
 function planStatements({ request, kept }: ActiveRequest, traits: NewsTraits): readonly Statement[] {
-  const { operation, session } = request;
+  const { operation, session, cursor } = request;
   const { user } = session;
   const { kind } = operation;
   if (kind === 'register' || kind === 'login') return [{ kind, user }];
@@ -58,6 +58,7 @@ function planStatements({ request, kept }: ActiveRequest, traits: NewsTraits): r
     const upTo = kept?.kind === 'news' ? kept.markUpTo : null;
     return upTo === null ? [select] : [select, { kind: 'markRead', user, area, upTo }];
   }
+  if (operation.kind === 'read' && cursor !== undefined) return [{ ...operation, session, cursor }];
   if (traits.foreignKeys) return [{ ...operation, session }];
   switch (operation.kind) {
     case 'publish':

@@ -14,10 +14,10 @@ import {
   type RequestHandlers,
   type Versioned,
 } from '../../sim/protocol.ts';
-import { reply } from '../common/replies.ts';
 import { versioned } from '../common/versioned.ts';
 import * as legacy from './legacy.ts';
 import { type GatewayRequest, mayBeExecuted } from './messages.ts';
+import { onPoll, onProgressTimer, respond, watchProgress } from './progress.ts';
 import type { ClientState, GatewayBoot, GatewayState } from './state.ts';
 import type { Forward, GatewayContext, GatewayTypes, NewsTypes } from './types.ts';
 
@@ -34,32 +34,47 @@ const REQUESTS: RequestHandlers<GatewayTypes, GatewayRequest> = {
     ctx.reply(id, { kind: 'withdrawn' });
     return withoutReplica(state, from);
   },
-  perform: (state, { id, message }, ctx) => forward(state, firstTry(state, id, message), ctx),
+  perform: (state, { id, message }, ctx) => {
+    watchProgress(state, id, ctx);
+    return forward(state, firstTry(state, id, message), ctx);
+  },
+  poll: (state, { id, message }, ctx) => onPoll(state, id, message.ticket, ctx),
   checkHealth: (state, { id, message }, ctx) => forward(state, firstTry(state, id, message), ctx),
 };
 
 export const gateway = defineMachine<GatewayTypes>({
   start,
   onRequest: byMessage(REQUESTS),
-  onTimer: (state, _input, ctx) => (state.registered ? state : register(state, ctx)),
+
+  onTimer(state, { timer }, ctx) {
+    if (timer.kind === 'progress') return onProgressTimer(state, timer.id, ctx);
+    return state.registered ? state : register(state, ctx);
+  },
 
   onReply(state, { from, message, tag }, ctx) {
     if (tag.kind === 'register') {
       return message.kind === 'registered' ? { ...state, registered: true } : tryNextAgent(state, from, ctx);
     }
+    if (message.kind === 'working') {
+      ctx.request(from, { ...message, kind: 'poll' }, { ...tag, kind: 'poll' }, ctx.config.gatewayTimeoutUs, 'idle');
+      return state;
+    }
     const next = { ...state, forwarding: state.forwarding - 1 };
     // This replica did not execute the request, but an earlier one may have.
     const isUnsure = message.kind === 'unavailable' && tag.unsure;
-    return reply(next, tag.id, isUnsure ? { ...message, executed: 'unknown' } : message, ctx);
+    return respond(next, tag.id, isUnsure ? { ...message, executed: 'unknown' } : message, ctx);
   },
 
   onFailure(state, input, ctx) {
     const { to, reason, tag } = input;
     if (tag.kind === 'register') return tryNextAgent(state, to, ctx);
     const without = withoutReplica({ ...state, forwarding: state.forwarding - 1 }, to);
-    const isUnsure = mayBeExecuted(reason);
+    const isUnsure = tag.kind === 'poll' || mayBeExecuted(reason);
     const isRepeatable = tag.message.kind === 'checkHealth' || tag.message.request.key !== null;
-    const next = { ...tag, unsure: tag.unsure || isUnsure };
+    // The retry budget: after a timeout the gateway tries one more replica. Then the client retries.
+    const isLimited = reason === 'timeout' && tag.message.kind === 'perform' && ctx.config.traits.backsOff;
+    const left = isLimited ? Math.min(tag.left, 1) : tag.left;
+    const next: Forward = { ...tag, kind: 'forward', left, unsure: tag.unsure || isUnsure };
     return !isUnsure || isRepeatable ? forward(without, next, ctx) : refuse(without, next, ctx);
   },
 });
@@ -101,7 +116,7 @@ function forward(state: GatewayState, tag: Forward, ctx: GatewayContext): Gatewa
 }
 
 function refuse(state: GatewayState, { id, unsure }: Forward, ctx: GatewayContext): GatewayState {
-  return reply(state, id, { kind: 'unavailable', executed: unsure ? 'unknown' : 'no' }, ctx);
+  return respond(state, id, { kind: 'unavailable', executed: unsure ? 'unknown' : 'no' }, ctx);
 }
 
 function withoutReplica(state: GatewayState, replica: Address): GatewayState {

@@ -1,5 +1,7 @@
 /** The bugs of earlier versions. Only runs of those versions use them. */
 import { before } from '../common/versioned.ts';
+import type { ServiceRow } from './database/statements.ts';
+import type { Attempt } from './state.ts';
 
 const unchanged = <State>(state: State) => state;
 
@@ -20,3 +22,18 @@ export const usesAgent = before('agentsChangeOnce', () => true);
 export const unavailable = before('failuresNameCause', (isUnsure: boolean) => {
   return { kind: 'unavailable', executed: isUnsure ? 'unknown' : 'no' } as const;
 });
+
+// A client named only the last service that had failed, so it alternated between two services.
+export const leaveService = before('agentsOfferAnyService', ({ offer, avoid }: Attempt) => {
+  return { offer: null, avoid: offer ?? avoid };
+});
+export const chooseFallback = before(
+  'agentsOfferAnyService',
+  (live: readonly ServiceRow[], failed: readonly string[]) => live.find(({ name }) => !failed.includes(name)),
+);
+
+/** On a slow link, a small snapshot timed out again and again. */
+export const catchUpTimeoutUs = before(
+  'smallSnapshotsArrive',
+  (config: { shipTimeoutUs: number }) => config.shipTimeoutUs,
+);

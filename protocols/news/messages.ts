@@ -15,6 +15,7 @@ import { versioned } from '../common/versioned.ts';
 import type { LogEntry, Position } from './database/log.ts';
 import type {
   Cause,
+  Cursor,
   NewsRow,
   Operation,
   Outcome,
@@ -30,8 +31,8 @@ import * as legacy from './legacy.ts';
 // --- Requests, by the role that answers them ---
 
 export type AgentRequest =
-  /** A client asks which service serves the area. It got no answer from the service `avoid`. */
-  | { readonly kind: 'ask'; readonly area: string; readonly avoid: string | null }
+  /** A client asks which service serves the area. The services `failed` have failed it, `avoid` last. */
+  | { readonly kind: 'ask'; readonly area: string; readonly avoid: string | null; readonly failed?: readonly string[] }
   | Perform
   | { readonly kind: 'registerCommission'; readonly name: string };
 
@@ -41,7 +42,10 @@ export type GatewayRequest =
   | { readonly kind: 'enrol' }
   | { readonly kind: 'withdraw' };
 
-export type NodeRequest = Perform | { readonly kind: 'checkHealth' };
+export type NodeRequest =
+  | Perform
+  | { readonly kind: 'checkHealth' }
+  | { readonly kind: 'poll'; readonly ticket: string };
 
 export type DatabaseRequest =
   | { readonly kind: 'transact'; readonly transaction: Transaction }
@@ -69,6 +73,8 @@ export interface UserRequest {
   readonly operation: Operation;
   readonly key: RequestKey | null;
   readonly id: OperationId;
+  /** Only for a read with the trait `acknowledgesReads`. */
+  readonly cursor?: Cursor;
 }
 
 /** The primary sends log entries to its standby. */
@@ -102,6 +108,8 @@ export type Reply =
   | { readonly kind: 'offer'; readonly commission: string; readonly node: Address }
   | { readonly kind: 'answer'; readonly answer: StatementResult }
   | Unavailable
+  /** The response is not ready: the caller polls with this ticket. */
+  | { readonly kind: 'working'; readonly ticket: string }
   | { readonly kind: 'enrolled' }
   | { readonly kind: 'withdrawn' }
   | { readonly kind: 'registered' }
@@ -161,6 +169,8 @@ export const MESSAGES: MessageTable<Message> = {
     text: ({ request }) => `${request.session.user}: ${operationText(request.operation)}`,
   },
   answer: { purpose: 'operations', ...WITH_ANSWER },
+  working: { purpose: 'operations', bytes: ENVELOPE, text: () => 'still working' },
+  poll: { purpose: 'operations', bytes: ENVELOPE, text: () => 'is the response ready?' },
   unavailable: {
     purpose: 'operations',
     bytes: ENVELOPE,

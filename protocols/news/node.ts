@@ -10,6 +10,8 @@ import { reply } from '../common/replies.ts';
 import { isAreaOperation } from './database/statements.ts';
 import { type CallResult, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
 import { type Message, NOT_EXECUTED, type NodeRequest, type UserRequest, unavailable } from './messages.ts';
+import { splitExpired, withDeadline } from './overload.ts';
+import { onPoll, onProgressTimer, respond, watchProgress } from './progress.ts';
 import type { NodeBoot, NodeState } from './state.ts';
 import type { ActiveRequest, NodeContext, NodeTypes } from './types.ts';
 
@@ -20,13 +22,18 @@ function start(boot: NodeBoot, _durable: null, ctx: NodeContext): NodeState {
 
 const REQUESTS: RequestHandlers<NodeTypes, NodeRequest> = {
   perform: (state, { id, message }, ctx) => enqueue(state, id, message.request, ctx),
+  poll: (state, { id, message }, ctx) => leaveIfIdle(onPoll(state, id, message.ticket, ctx), ctx),
   checkHealth: (state, { id }, ctx) => reply(state, id, { kind: 'healthy' }, ctx),
 };
 
 export const node = defineMachine<NodeTypes>({
   start,
   onRequest: byMessage(REQUESTS),
-  onTimer: (state, { timer }, ctx) => (timer.kind === 'enrol' ? enrol(state, ctx) : work(state, ctx)),
+
+  onTimer(state, { timer }, ctx) {
+    if (timer.kind === 'progress') return leaveIfIdle(onProgressTimer(state, timer.id, ctx), ctx);
+    return timer.kind === 'enrol' ? enrol(state, ctx) : work(state, ctx);
+  },
 
   onReply(state, { from, message, tag }, ctx) {
     if (tag.kind === 'withdraw') return leaveIfIdle({ ...state, leaving: true }, ctx);
@@ -58,16 +65,23 @@ function enqueue(state: NodeState, id: RequestId, request: UserRequest, ctx: Nod
   if (!isAreaOperation(request.operation)) return reply(state, id, NOT_EXECUTED, ctx);
   if (isFull) return reply(state, id, unavailable(false, 'overload', ctx.config), ctx);
   if (state.queue.length === 0) ctx.setTimer({ kind: 'work' }, ctx.config.workUs);
-  return { ...state, queue: [...state.queue, { id, request }], requests: state.requests + 1 };
+  watchProgress(state, id, ctx);
+  const queued = withDeadline({ id, request }, ctx.config.gatewayTimeoutUs, ctx);
+  return { ...state, queue: [...state.queue, queued], requests: state.requests + 1 };
 }
 
 /** The first request in the queue has been processed here, and goes to the database. */
 function work(state: NodeState, ctx: NodeContext): NodeState {
-  const [first, ...queue] = state.queue;
+  const [first, ...rest] = state.queue;
   if (first === undefined) return state;
+  const { queue, expired } = splitExpired(rest, ctx);
   if (queue.length > 0) ctx.setTimer({ kind: 'work' }, ctx.config.workUs);
-  serve(state, { ...first, step: 0, kept: null }, ctx);
-  return { ...state, queue, atDatabase: state.atDatabase + 1 };
+  serve(state, { id: first.id, request: first.request, step: 0, kept: null }, ctx);
+  const shed = expired.reduce(
+    (now, { id }) => respond(now, id, unavailable(false, 'overload', ctx.config), ctx),
+    state,
+  );
+  return { ...shed, queue, atDatabase: state.atDatabase + 1 };
 }
 
 function onCallResult(
@@ -84,11 +98,10 @@ function onCallResult(
 }
 
 function finish(state: NodeState, id: RequestId, message: Message, ctx: NodeContext): NodeState {
-  ctx.reply(id, message);
-  return leaveIfIdle({ ...state, atDatabase: state.atDatabase - 1 }, ctx);
+  return leaveIfIdle({ ...respond(state, id, message, ctx), atDatabase: state.atDatabase - 1 }, ctx);
 }
 
 function leaveIfIdle(state: NodeState, ctx: NodeContext): NodeState {
-  if (state.leaving && state.queue.length === 0 && state.atDatabase === 0) ctx.exit();
+  if (state.leaving && state.queue.length === 0 && state.atDatabase === 0 && !state.slow?.length) ctx.exit();
   return state;
 }

@@ -2,11 +2,11 @@
  * The data of each of the six roles: what it gets at its start (boot), what survives a crash
  * (durable), and its state.
  */
-import type { Address, RequestId } from '../../sim/protocol.ts';
+import type { Address, OfKind, OperationId, RequestId } from '../../sim/protocol.ts';
 import type { Log, Position } from './database/log.ts';
-import type { Overview, StatementResult, Transaction } from './database/statements.ts';
-import type { Tables } from './database/tables.ts';
-import type { Configuration, UserRequest } from './messages.ts';
+import type { Cursor, Operation, Overview, StatementResult, Transaction } from './database/statements.ts';
+import type { Table, Tables } from './database/tables.ts';
+import type { Configuration, Message, UserRequest } from './messages.ts';
 
 export type State = ClientState | GatewayState | NodeState | AgentState | DatabaseState | ArbiterState;
 
@@ -21,14 +21,15 @@ export interface ClientBoot {
 /** The incarnation distinguishes requests from before and after a crash. */
 export interface ClientDurable {
   readonly incarnation: number;
+  /** By area; see `read-cursor.ts`. */
+  readonly cursors?: Table<Cursor>;
 }
 
-export interface ClientState extends Omit<ClientBoot, 'opening'> {
+export interface ClientState extends Omit<ClientBoot, 'opening'>, ClientDurable {
   /** Null while not logged in. */
   readonly token: number | null;
   /** Index of the agent that it asks. */
   readonly agent: number;
-  readonly incarnation: number;
   /** True while a full disk keeps it from saving its incarnation. */
   readonly isUnsaved?: boolean;
   readonly nextNumber: number;
@@ -36,6 +37,56 @@ export interface ClientState extends Omit<ClientBoot, 'opening'> {
   readonly open: readonly number[];
   /** How many operations have ended here. */
   readonly ended: number;
+  /** Results that have overtaken a result with earlier news. Their requests are still open. */
+  readonly early?: readonly ReadResult[];
+}
+
+/** An operation that a client tries. */
+export interface Attempt {
+  readonly id: OperationId;
+  readonly operation: Operation;
+  /** The request's number among the client's. */
+  readonly number: number;
+  readonly sinceUs: number;
+  readonly retries: number;
+  /** The service that the agent offered. */
+  readonly offer: Offer | null;
+  /** The service that did not answer. The agent offers another one. */
+  readonly avoid: Offer | null;
+  /** The names of all services that have failed, in that order. */
+  readonly failed?: readonly string[];
+  /** Whether an earlier try may have been executed. */
+  readonly unsure: boolean;
+  /** The session token when it began. */
+  readonly token: number | null;
+}
+
+interface Offer {
+  readonly commission: string;
+  readonly node: Address;
+}
+
+export interface ReadResult {
+  readonly attempt: Attempt;
+  readonly answer: OfKind<StatementResult, 'news'>;
+  readonly by: Address;
+}
+
+/** A request to which a gateway or replica has replied `working`; see `progress.ts`. */
+export interface SlowRequest {
+  readonly id: RequestId;
+  /** Names the request in polls. Unlike `id`, it is not reused after a restart. */
+  readonly ticket: string;
+  /** The poll that waits for the response, or null between two polls. */
+  readonly waiting: RequestId | null;
+  readonly response: Message | null;
+}
+
+/** A request in the queue of a replica or database. */
+export interface Queued {
+  readonly id: RequestId;
+  /** The server must begin the request by then. Only with the trait `shedsLoad`. */
+  readonly deadlineUs?: number;
 }
 
 export interface GatewayBoot {
@@ -55,6 +106,7 @@ export interface GatewayState extends GatewayBoot {
   readonly turn: number;
   /** Number of requests that a replica has not answered yet. */
   readonly forwarding: number;
+  readonly slow?: readonly SlowRequest[];
 }
 
 export interface NodeBoot {
@@ -68,12 +120,13 @@ export interface NodeState extends NodeBoot {
   /** The last known primary database. */
   readonly primary: Address;
   /** Waiting requests; the node processes the first one. */
-  readonly queue: readonly { readonly id: RequestId; readonly request: UserRequest }[];
+  readonly queue: readonly (Queued & { readonly request: UserRequest })[];
   /** Number of requests that wait for the database. */
   readonly atDatabase: number;
   /** Number of requests accepted since the start. */
   readonly requests: number;
   readonly leaving: boolean;
+  readonly slow?: readonly SlowRequest[];
 }
 
 export interface AgentBoot {
@@ -88,6 +141,14 @@ export interface AgentState extends AgentBoot {
   readonly view: Overview | null;
   /** Services with a health check in flight. */
   readonly checking: readonly string[];
+  readonly window?: LookupWindow;
+}
+
+/** An agent's lookups at the database; see `overload.ts`. */
+export interface LookupWindow {
+  readonly open: number;
+  /** There is none until a lookup has failed. */
+  readonly limit?: number;
 }
 
 export interface DatabaseBoot {
@@ -120,7 +181,7 @@ export interface DatabaseState extends Omit<DatabaseBoot, 'seed'> {
   /** Number of the last log entry in `committed`; −1 while a primary does not know it. */
   readonly committedUpTo: number;
   /** Waiting transactions; the first one is executed next. */
-  readonly queue: readonly { readonly id: RequestId; readonly transaction: Transaction }[];
+  readonly queue: readonly (Queued & { readonly transaction: Transaction })[];
   /** Executed transactions whose answers wait until the standby has logged them too. */
   readonly executed: readonly { readonly id: RequestId; readonly answer: StatementResult }[];
   /** Number of transactions answered since the start. */

@@ -1,5 +1,5 @@
 /** The types of each role, apart from its messages and its state: timers, tags and notes. */
-import type { Address, Context, OfKind, OperationId, ProtocolTypes, RequestId, World } from '../../sim/protocol.ts';
+import type { Context, OfKind, OperationId, ProtocolTypes, RequestId, World } from '../../sim/protocol.ts';
 import type { Operation, Outcome, ServiceRow, StatementResult, Transaction } from './database/statements.ts';
 import type { Tables } from './database/tables.ts';
 import type { Configuration, Message, UserRequest } from './messages.ts';
@@ -9,6 +9,7 @@ import type {
   AgentState,
   ArbiterBoot,
   ArbiterState,
+  Attempt,
   ClientBoot,
   ClientDurable,
   ClientState,
@@ -69,30 +70,7 @@ export interface ClientTypes extends Common {
 }
 export type ClientContext = Context<ClientTypes>;
 
-/** An operation that a client tries. */
-export interface Attempt {
-  readonly id: OperationId;
-  readonly operation: Operation;
-  /** The request's number among the client's. */
-  readonly number: number;
-  readonly sinceUs: number;
-  readonly retries: number;
-  /** The service that the agent offered. */
-  readonly offer: Offer | null;
-  /** The service that did not answer. The agent offers another one. */
-  readonly avoid: Offer | null;
-  /** Whether an earlier try may have been executed. */
-  readonly unsure: boolean;
-  /** The session token when it began. */
-  readonly token: number | null;
-}
-
-interface Offer {
-  readonly commission: string;
-  readonly node: Address;
-}
-
-export type ClientTag = { readonly kind: 'ask' | 'perform'; readonly attempt: Attempt };
+export type ClientTag = { readonly kind: 'ask' | 'perform' | 'poll'; readonly attempt: Attempt };
 
 // --- Gateway: the public address of a service ---
 
@@ -100,14 +78,16 @@ export interface GatewayTypes extends Common {
   Boot: GatewayBoot;
   Durable: null;
   State: GatewayState;
-  Timer: { readonly kind: 'register' };
+  Timer: { readonly kind: 'register' } | ProgressTimer;
   Tag: { readonly kind: 'register' } | Forward;
 }
 export type GatewayContext = Context<GatewayTypes>;
 
-/** A forwarded request. */
+type ProgressTimer = { readonly kind: 'progress'; readonly id: RequestId };
+
+/** A forwarded request, or a poll for its response. */
 export interface Forward {
-  readonly kind: 'forward';
+  readonly kind: 'forward' | 'poll';
   readonly id: RequestId;
   readonly message: OfKind<Message, 'perform' | 'checkHealth'>;
   /** How many more replicas the gateway may try. */
@@ -121,7 +101,7 @@ export interface NodeTypes extends Common {
   Boot: NodeBoot;
   Durable: null;
   State: NodeState;
-  Timer: { readonly kind: 'enrol' | 'work' };
+  Timer: { readonly kind: 'enrol' | 'work' } | ProgressTimer;
   Tag: { readonly kind: 'enrol' | 'withdraw' } | CallTag;
 }
 export type NodeContext = Context<NodeTypes>;
@@ -144,7 +124,10 @@ export type Purpose =
   | { readonly kind: 'refresh' | 'setAlive' }
   | { readonly kind: 'assign'; readonly area: string }
   | { readonly kind: 'register'; readonly id: RequestId }
-  | { readonly kind: 'locate'; readonly id: RequestId; readonly area: string; readonly avoid: string | null };
+  | ({ readonly kind: 'locate'; readonly id: RequestId; readonly sentUs?: number } & Omit<
+      OfKind<Message, 'ask'>,
+      'kind'
+    >);
 
 export type CallTag = Purpose & { readonly call: Call };
 

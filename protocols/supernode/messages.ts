@@ -108,15 +108,17 @@ export const MESSAGES: MessageTable<Message> = {
  *     22  not found  <supernode_name>;22;<hash_id>
  *
  * A 21 has no id in the original, so answers may cross. The hardened variant adds it at the end.
+ * It also adds to a 20 the number of dead locations that the search has met, if there are any.
  */
 export type Wire =
-  | { readonly code: 20; readonly name: string; readonly id: string }
+  | { readonly code: 20; readonly name: string; readonly id: string; readonly dead?: number }
   /** `id` is null in the original's format. */
   | { readonly code: 21; readonly name: string; readonly location: string; readonly id: string | null }
   | { readonly code: 22; readonly name: string; readonly id: string };
 
 /** The text of a datagram. No field may contain `;` or a control character. */
 export function encode(wire: Wire): string {
+  if (wire.code === 20 && wire.dead) return `${wire.name};20;${wire.id};${wire.dead}`;
   if (wire.code !== 21) return `${wire.name};${wire.code};${wire.id}`;
   return wire.id === null ? `${wire.name};21;${wire.location}` : `${wire.name};21;${wire.location};${wire.id}`;
 }
@@ -130,6 +132,9 @@ export function decode(text: string, echoesId: boolean): Wire | null {
     if (fields.length !== (echoesId ? 4 : 3)) return null;
     if (!echoesId) return { code: 21, name, location: third, id: null };
     return ID.test(fourth) ? { code: 21, name, location: third, id: fourth } : null;
+  }
+  if (code === '20' && fields.length === 4 && ID.test(third) && /^[1-9]\d{0,8}$/.test(fourth)) {
+    return { code: 20, name, id: third, dead: Number(fourth) };
   }
   if (fields.length !== 3 || !ID.test(third)) return null;
   if (code === '20') return { code: 20, name, id: third };

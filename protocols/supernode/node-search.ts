@@ -11,7 +11,7 @@ import { formatLocation, resolveLocation } from './locations.ts';
 import type { Message } from './messages.ts';
 import { homeOf, nextHome, register } from './node-registration.ts';
 import { hashContent } from './resources.ts';
-import { completeSearch, resultSource } from './search-result.ts';
+import { completeSearch, resultSource, usesAllLocations } from './search-result.ts';
 import { type SupernodeConfig, searchAnswerTimeoutUs } from './setup/config.ts';
 import type { NodeState, PendingSearch, SearchResult } from './state.ts';
 import type { SupernodeContext } from './types.ts';
@@ -124,9 +124,10 @@ export function onFetchEnded(
 function tryNext(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): NodeState {
   const { directory, requestTimeoutUs } = ctx.config;
   if (pending.candidates.length === 0) {
-    const again =
-      missingIds(pending).length > 0 && pending.failedTries > 0 && pending.asked < maxRequests(state, ctx.config);
-    return again ? ask(state, pending, ctx) : finishSearch(state, pending, ctx);
+    // A request that excludes further locations makes progress, so it does not count.
+    const asked = usesAllLocations(ctx) && ctx.config.traits.answersEchoId ? pending.asked - 1 : pending.asked;
+    const again = missingIds(pending).length > 0 && pending.failedTries > 0 && asked < maxRequests(state, ctx.config);
+    return again ? ask(state, { ...pending, asked }, ctx) : finishSearch(state, pending, ctx);
   }
   const resolved = resolveLocation(pending.candidates[0].location, directory);
   // The node has no such file any more, or it would have found it at once.
@@ -151,7 +152,7 @@ function ask(state: NodeState, pending: PendingSearch, ctx: SupernodeContext): N
   return state;
 }
 
-/** Enough to ask every supernode once, and to ask again after a few dead locations. */
+/** Enough to ask every supernode once, and a few times again. */
 function maxRequests(state: NodeState, config: SupernodeConfig): number {
   return state.supernodes.length + config.locationTries;
 }

@@ -1,4 +1,6 @@
 /** The answer to a client's search, from a node or directly from a supernode. */
+import { versioned } from '../common/versioned.ts';
+import * as legacy from './legacy.ts';
 import type { IndexResult } from './messages.ts';
 import type { PendingSearch, SearchResult } from './state.ts';
 import type { SupernodeContext } from './types.ts';
@@ -18,3 +20,9 @@ export function completeSearch(
 export function resultSource(answers: readonly IndexResult[]): IndexResult['via'] {
   return answers.some((one) => one.via === 'group') ? 'group' : 'index';
 }
+
+/** Whether searches begin with a random location, and go on until none is left. */
+export const usesAllLocations = versioned(
+  (ctx: SupernodeContext) => ctx.config.traits.verifiesLocations,
+  legacy.usesAllLocations,
+);

@@ -11,7 +11,7 @@ import { holdersOf } from '../common/holder-index.ts';
 import { reply } from '../common/replies.ts';
 import { has } from '../common/trie.ts';
 import { decode, encode, type Wire } from './messages.ts';
-import { completeSearch, resultSource } from './search-result.ts';
+import { completeSearch, resultSource, usesAllLocations } from './search-result.ts';
 import { othersInGroup } from './setup/config.ts';
 import type { Requester, Search, SearchPart, SupernodeState } from './state.ts';
 import type { Incoming, SupernodeContext } from './types.ts';
@@ -43,7 +43,7 @@ export function search(
 ): SupernodeState {
   const alone = othersInGroup(ctx.config) === 0;
   const parts = ids.map((id): SearchPart => {
-    const locations = locationsOf(state, id).filter((location) => !except.includes(location));
+    const locations = locationsOf(state, id, ctx).filter((location) => !except.includes(location));
     const settled = locations.length > 0 || alone;
     return { id, answer: settled ? { id, locations, via: 'index' } : null, denials: [] };
   });
@@ -68,7 +68,8 @@ export function searchDeadline(state: SupernodeState, number: number, ctx: Super
 
 function sendQueries(state: SupernodeState, search: Search, ctx: SupernodeContext): SupernodeState {
   const { number, parts, tries } = search;
-  for (const { id, answer } of parts) if (answer === null) multicast({ code: 20, name: state.name, id }, ctx);
+  const dead = usesAllLocations(ctx) ? search.except.length : 0;
+  for (const { id, answer } of parts) if (answer === null) multicast({ code: 20, name: state.name, id, dead }, ctx);
   ctx.setTimer({ kind: 'searchDeadline', search: number }, ctx.config.searchTimeoutUs, number);
   return withSearch(state, { ...search, tries: tries + 1 });
 }
@@ -90,7 +91,7 @@ export function receiveWire(state: SupernodeState, text: string, ctx: SupernodeC
   if (wire.name === state.name) return { ...state, loopbacks: state.loopbacks + 1 };
   switch (wire.code) {
     case 20:
-      return answerQuery(state, wire.id, ctx);
+      return answerQuery(state, wire, ctx);
     case 21:
       return onFound(state, wire, ctx);
     case 22:
@@ -98,11 +99,11 @@ export function receiveWire(state: SupernodeState, text: string, ctx: SupernodeC
   }
 }
 
-/** 20: another supernode asks for an id. */
-function answerQuery(state: SupernodeState, id: string, ctx: SupernodeContext): SupernodeState {
+/** 20: another supernode asks for an id. It gets more locations than it knows to be dead. */
+function answerQuery(state: SupernodeState, { id, dead = 0 }: WireOf<20>, ctx: SupernodeContext): SupernodeState {
   const { name } = state;
   const { traits, locationTries } = ctx.config;
-  const locations = locationsOf(state, id).slice(0, traits.verifiesLocations ? locationTries : 1);
+  const locations = locationsOf(state, id, ctx).slice(0, traits.verifiesLocations ? locationTries + dead : 1);
   if (locations.length === 0) multicast({ code: 22, name, id }, ctx);
   for (const location of locations) multicast({ code: 21, name, location, id: traits.answersEchoId ? id : null }, ctx);
   return state;
@@ -168,7 +169,8 @@ function withSearch(state: SupernodeState, search: Search): SupernodeState {
   return { ...state, searches: state.searches.map((one) => (one.number === search.number ? search : one)) };
 }
 
-/** Locations of the supernode's own nodes, the oldest registration first. */
-function locationsOf(state: SupernodeState, id: string): readonly string[] {
-  return holdersOf(state.index, id).map(({ item }) => item.location);
+/** Locations of the supernode's own nodes: in a random order, or the oldest registration first. */
+function locationsOf(state: SupernodeState, id: string, ctx: SupernodeContext): readonly string[] {
+  const locations = holdersOf(state.index, id).map(({ item }) => item.location);
+  return locations.length > 1 && usesAllLocations(ctx) ? ctx.random.shuffle(locations) : locations;
 }

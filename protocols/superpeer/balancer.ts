@@ -5,7 +5,7 @@
  */
 import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
 import { reply } from '../common/replies.ts';
-import type { Datagram, ToBalancer } from './messages.ts';
+import type { Goodbye, ToBalancer } from './messages.ts';
 import { groupOf, membersOf, type SuperpeerConfig } from './setup/config.ts';
 import type { BalancerState } from './state.ts';
 import {
@@ -24,7 +24,7 @@ function start(_boot: BalancerBoot, _durable: unknown, ctx: SuperpeerContext): B
   return { role: 'balancer', others, next: 0, handed: 0 };
 }
 
-const DATAGRAMS: DatagramHandlers<BalancerRole, Datagram> = {
+const DATAGRAMS: DatagramHandlers<BalancerRole, Goodbye> = {
   goodbye: (state, { from }, ctx) => dropSuperpeer(state, from, ctx),
 };
 

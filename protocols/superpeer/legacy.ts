@@ -36,3 +36,6 @@ export const detoursMatter = before('floodsReachTheirTtl', () => false);
 
 /** A superpeer lacked the links of its partner. */
 export const listOwnGroup = before('partnersShareLinks', (superpeer: Address) => [superpeer]);
+
+/** A peer registered blindly with one superpeer after the other, and never with one that joined later. */
+export const probesFirst = before('orphansProbe', () => false);

@@ -1,5 +1,5 @@
 /**
- * What the processes send each other: requests and replies, and one datagram. Requests are grouped
+ * What the processes send each other: requests and replies, and datagrams. Requests are grouped
  * by the role that answers them, so that the compiler finds a missing handler.
  */
 import type { Address, MessageTable, NameOf } from '../../sim/protocol.ts';
@@ -7,8 +7,13 @@ import { formatNames } from '../common/incidents.ts';
 
 export type Message = Datagram | Request | Reply;
 
+export type Datagram = Goodbye | Probe | Available;
+
 /** The sender is leaving. */
-export type Datagram = { readonly kind: 'goodbye' };
+export type Goodbye = { readonly kind: 'goodbye' };
+/** A peer looks for a reachable superpeer, and a superpeer responds. */
+export type Probe = { readonly kind: 'probe' };
+export type Available = { readonly kind: 'available' };
 
 export type Request = ToBalancer | ToSuperpeer | ToPeer;
 
@@ -24,7 +29,7 @@ export type ToSuperpeer =
   | ({ readonly kind: 'register' } & PeerRegistration)
   | { readonly kind: 'unregister' }
   | { readonly kind: 'keepAlive' }
-  | { readonly kind: 'search'; readonly name: string }
+  | ({ readonly kind: 'search' } & Wanted)
   | { readonly kind: 'upload'; readonly name: string; readonly bytes: number }
   /** The response to an upload is overdue. */
   | { readonly kind: 'pollUpload'; readonly name: string }
@@ -35,7 +40,7 @@ export type ToSuperpeer =
    * Asks for a holder. If `ttl` is more than 1, the receiver asks its neighbours too. Without the
    * trait `marksSearches` the query is null, and the receiver always asks them.
    */
-  | { readonly kind: 'lookup'; readonly name: string; readonly ttl: number; readonly query: Query | null }
+  | ({ readonly kind: 'lookup'; readonly ttl: number; readonly query: Query | null } & Wanted)
   | { readonly kind: 'copyIndex' }
   | Ping;
 
@@ -58,8 +63,7 @@ export type Reply =
   | { readonly kind: 'stillHere' }
   /** The peer is not registered: the superpeer has restarted, or has removed it as dead. */
   | { readonly kind: 'unknownPeer' }
-  /** Answers a search or a lookup: this peer has the resource, says the index of `superpeer`. */
-  | { readonly kind: 'hit'; readonly peer: Address; readonly superpeer: Address }
+  | Hit
   /** Not found; `incomplete` if not all superpeers have answered. */
   | { readonly kind: 'miss'; readonly incomplete: boolean }
   | UploadStatus
@@ -78,6 +82,21 @@ export type Reply =
   /** The file itself, with its size. */
   | { readonly kind: 'file'; readonly name: string; readonly bytes: number }
   | { readonly kind: 'noSuchFile' };
+
+export interface Wanted {
+  readonly name: string;
+  /** Only for a download with the trait `spreadsTransfers`: asks for a random holder other than these. */
+  readonly except?: readonly Address[];
+}
+
+/** Answers a search or a lookup: this peer has the resource, says the index of `superpeer`. */
+export interface Hit {
+  readonly kind: 'hit';
+  readonly peer: Address;
+  readonly superpeer: Address;
+  /** For a random holder: the number of holders from which it was drawn. */
+  readonly among?: number;
+}
 
 export type UploadStatus =
   | { readonly kind: 'storing' }
@@ -117,6 +136,8 @@ const NAME = 32;
 export const MESSAGES: MessageTable<Message> = {
   goodbye: { purpose: 'liveness', bytes: HEAD },
 
+  probe: { purpose: 'registration', bytes: HEAD, text: () => 'is a superpeer there?' },
+  available: { purpose: 'registration', bytes: HEAD, text: () => 'you can register here' },
   assign: { purpose: 'registration', bytes: HEAD, text: () => 'I need a superpeer' },
   assigned: {
     purpose: 'registration',

@@ -16,9 +16,10 @@ import type { Address, DatagramInput, FailureReason } from '../../sim/protocol.t
 import { trySave } from '../common/disk.ts';
 import { reply } from '../common/replies.ts';
 import { versioned } from '../common/versioned.ts';
+import { probesFirst, sendProbes } from './discovery.ts';
 import * as legacy from './legacy.ts';
 import type { Message } from './messages.ts';
-import { evictionBoundUs, groupCount, membersOf } from './setup/config.ts';
+import { evictionBoundUs, groupCount, groupOf, membersOf } from './setup/config.ts';
 import type { Partner, PeerState } from './state.ts';
 import type { Incoming, PeerTag, SuperpeerContext, SuperpeerTypes } from './types.ts';
 
@@ -33,6 +34,26 @@ export function seek(state: PeerState, ctx: SuperpeerContext): PeerState {
   return homeless;
 }
 
+/** If its last superpeers never registered the peer, the balancer may assign unreachable ones again. */
+export function seekAgain(state: PeerState, ctx: SuperpeerContext): PeerState {
+  const wasMisled = state.partners.length > 0 && !state.wasRegistered;
+  return probesFirst(ctx) && (wasMisled || ctx.config.balancer === null) ? probe(state, ctx) : seek(state, ctx);
+}
+
+function probe(state: PeerState, ctx: SuperpeerContext): PeerState {
+  return waitToSeek(sendProbes({ ...state, partners: [], wasRegistered: false }, ctx), ctx.config.retryEveryUs, ctx);
+}
+
+/** A superpeer has responded to a probe. A peer with partners has a home, or waits until that expires. */
+export function onAvailable(
+  state: PeerState,
+  { from }: DatagramInput<SuperpeerTypes>,
+  ctx: SuperpeerContext,
+): PeerState {
+  if (state.partners.length > 0 || state.phase === 'leaving') return state;
+  return moveTo(state, membersOf(ctx.config, groupOf(ctx.config, from)), ctx);
+}
+
 export function onAssigned(state: PeerState, answer: Message, ctx: SuperpeerContext): PeerState {
   if (answer.kind !== 'assigned') return onAssignmentFailed(state, ctx);
   return state.phase === 'seeking' ? moveTo(state, answer.superpeers, ctx) : state;
@@ -43,6 +64,7 @@ export function onAssigned(state: PeerState, answer: Message, ctx: SuperpeerCont
  */
 export function onAssignmentFailed(state: PeerState, ctx: SuperpeerContext): PeerState {
   if (state.phase !== 'seeking') return state;
+  if (probesFirst(ctx)) return probe(state, ctx);
   return ctx.config.traits.rehomes ? takeFromList(state, ctx) : waitToSeek(state, ctx.config.retryEveryUs, ctx);
 }
 
@@ -239,7 +261,7 @@ function becomeOrphan(state: PeerState, ctx: SuperpeerContext): PeerState {
   // The assigned superpeer was dead already: the balancer needs some time to notice that too.
   const pauseUs = state.wasRegistered ? 0 : ctx.config.retryEveryUs;
   const delayUs = Math.max(pauseUs, waitingTimeUs(state, ctx));
-  return delayUs > 0 ? waitToSeek(state, delayUs, ctx) : seek(state, ctx);
+  return delayUs > 0 ? waitToSeek(state, delayUs, ctx) : seekAgain(state, ctx);
 }
 
 /** How long a partner may still have the peer registered. */

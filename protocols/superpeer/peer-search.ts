@@ -1,6 +1,7 @@
 /**
  * A client's search or download at a peer. The peer asks its superpeer. With two partners they take
- * turns, and the peer asks the other one if the first fails.
+ * turns, and the peer asks the other one if the first fails. If a holder does not send the file,
+ * the peer searches for another one (trait `spreadsTransfers`).
  */
 import type { Address, FailureReason, OfKind, OperationId } from '../../sim/protocol.ts';
 import { complete, fail } from '../common/replies.ts';
@@ -20,17 +21,18 @@ export function search(
   ctx: SuperpeerContext,
 ): PeerState {
   const pending: PendingSearch = { operation, name, download: kind === 'download', tried: [] };
-  return ask(state, pending, 'it has no superpeer', ctx);
+  const wantsAny = pending.download && ctx.config.traits.spreadsTransfers;
+  return ask(state, wantsAny ? { ...pending, except: [] } : pending, 'it has no superpeer', ctx);
 }
 
 /** Asks a partner that this search has not asked yet. */
 function ask(state: PeerState, pending: PendingSearch, otherwise: string, ctx: SuperpeerContext): PeerState {
-  const { operation, name, tried } = pending;
+  const { operation, name, tried, except } = pending;
   const untried = livePartners(state).filter((partner) => !tried.includes(partner.superpeer));
   if (untried.length === 0 || tried.length >= TRIES) return fail(state, operation, otherwise, ctx);
   const { superpeer, epoch } = untried[state.answered % untried.length];
   const tag = { kind: 'search', pending: { ...pending, tried: [...tried, superpeer] }, epoch } as const;
-  ctx.request(superpeer, { kind: 'search', name }, tag, searchAnswerTimeoutUs(ctx.config));
+  ctx.request(superpeer, { kind: 'search', name, ...(except && { except }) }, tag, searchAnswerTimeoutUs(ctx.config));
   return state;
 }
 
@@ -47,17 +49,30 @@ export function onSearchFailed(
 
 export function onSearchReply(
   state: PeerState,
-  { operation, name, download }: PendingSearch,
+  pending: PendingSearch,
   from: Address,
   answer: Message,
   ctx: SuperpeerContext,
 ): PeerState {
+  const { operation, name, download, except, failure } = pending;
+  if (failure !== undefined && answer.kind !== 'hit') return fail(onPartnerReply(state, from), operation, failure, ctx);
   const incomplete = answer.kind === 'miss' && answer.incomplete;
   const peer = answer.kind === 'hit' ? answer.peer : null;
   ctx.note({ kind: 'answered', operation, name, peer, incomplete });
   const next = { ...onPartnerReply(state, from), answered: state.answered + 1 };
   if (answer.kind !== 'hit') return complete(next, operation, { kind: 'notFound', incomplete }, ctx);
   if (!download) return complete(next, operation, { ...answer, kind: 'found' }, ctx);
-  ctx.request(answer.peer, { kind: 'fetch', name }, { kind: 'fetch', operation }, ctx.config.transferTimeoutUs, 'idle');
+  const retry = except && { retry: { ...pending, tried: [], except: [...except, answer.peer] } };
+  const tag = { kind: 'fetch', operation, ...retry } as const;
+  ctx.request(answer.peer, { kind: 'fetch', name }, tag, ctx.config.transferTimeoutUs, 'idle');
   return next;
+}
+
+export function onFetchFailed(
+  state: PeerState,
+  { operation, retry }: OfKind<PeerTag, 'fetch'>,
+  failure: string,
+  ctx: SuperpeerContext,
+): PeerState {
+  return retry === undefined ? fail(state, operation, failure, ctx) : ask(state, { ...retry, failure }, failure, ctx);
 }

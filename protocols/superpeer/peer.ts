@@ -19,7 +19,7 @@ import { DISK_FULL } from '../common/disk.ts';
 import { complete, fail, reply } from '../common/replies.ts';
 import { versioned } from '../common/versioned.ts';
 import * as legacy from './legacy.ts';
-import type { Datagram, Message, ToPeer, ToSuperpeer } from './messages.ts';
+import type { Available, Goodbye, Message, ToPeer, ToSuperpeer } from './messages.ts';
 import {
   becomeRegistered,
   confirmCopy,
@@ -27,6 +27,7 @@ import {
   livePartners,
   onAssigned,
   onAssignmentFailed,
+  onAvailable,
   onGoodbye,
   onKeepAliveReply,
   onPartnerFailure,
@@ -36,9 +37,10 @@ import {
   returnTo,
   save,
   seek,
+  seekAgain,
   withPartner,
 } from './peer-registration.ts';
-import { onSearchFailed, onSearchReply, search } from './peer-search.ts';
+import { onFetchFailed, onSearchFailed, onSearchReply, search } from './peer-search.ts';
 import { onUploadFailed, onUploadReply, pollUpload, upload } from './peer-upload.ts';
 import { membersOf } from './setup/config.ts';
 import type { PeerState } from './state.ts';
@@ -74,7 +76,7 @@ function start(boot: PeerBoot, durable: PeerDisk | null, ctx: SuperpeerContext):
 /** A full disk does no harm here: only a change makes a new version, and that saves `starts` too. */
 const saveAtStart = versioned((data: PeerRole['Durable'], ctx: SuperpeerContext) => ctx.save(data), legacy.saveAtStart);
 
-const DATAGRAMS: DatagramHandlers<PeerRole, Datagram> = { goodbye: onGoodbye };
+const DATAGRAMS: DatagramHandlers<PeerRole, Goodbye | Available> = { goodbye: onGoodbye, available: onAvailable };
 
 const REQUESTS: RequestHandlers<PeerRole, ToPeer> = { ping, confirmCopy, fetch, store };
 
@@ -99,7 +101,7 @@ export const peer = defineMachine<PeerRole>({
         return onSearchReply(state, tag.pending, from, message, ctx);
       case 'fetch':
         if (message.kind === 'file') return complete(state, tag.operation, { kind: 'downloaded', from }, ctx);
-        return fail(state, tag.operation, 'the peer that was found does not have it', ctx);
+        return onFetchFailed(state, tag, 'the peer that was found does not have it', ctx);
       case 'upload':
       case 'pollUpload':
         return onUploadReply(state, tag.pending, message, ctx);
@@ -123,7 +125,7 @@ export const peer = defineMachine<PeerRole>({
       case 'search':
         return onSearchFailed(state, tag, to, reason, ctx);
       case 'fetch':
-        return fail(state, tag.operation, `the peer that was found did not send it: ${reason}`, ctx);
+        return onFetchFailed(state, tag, `the peer that was found did not send it: ${reason}`, ctx);
       case 'upload':
       case 'pollUpload':
         return onUploadFailed(state, tag, reason, ctx);
@@ -139,7 +141,7 @@ export const peer = defineMachine<PeerRole>({
       case 'keepAlive':
         return keepAlive(state, ctx);
       case 'seek':
-        return state.phase === 'waiting' ? seek(state, ctx) : state;
+        return state.phase === 'waiting' ? seekAgain(state, ctx) : state;
       case 'pollUpload':
         return pollUpload(state, timer.pending, ctx);
       case 'transferred':

@@ -3,7 +3,7 @@ import type { Address, OperationId, RequestId } from '../../sim/protocol.ts';
 import type { Item } from '../common/holder-index.ts';
 import type { Registry } from '../common/registrations.ts';
 import type { Trie } from '../common/trie.ts';
-import type { Query, UploadStatus } from './messages.ts';
+import type { Hit, Query, UploadStatus, Wanted } from './messages.ts';
 
 export type State = PeerState | SuperpeerState | BalancerState;
 
@@ -75,6 +75,8 @@ export interface SuperpeerState extends Registry<Item>, Watcher {
   readonly ready: boolean;
   /** By uploading peer and file name: the status of the last such upload. */
   readonly uploads: Trie<UploadStatus>;
+  /** The storing peer of each upload in progress (trait `spreadsTransfers`). */
+  readonly storing?: readonly Address[];
 
   // Searches.
   readonly searches: readonly Search[];
@@ -92,11 +94,12 @@ export interface SuperpeerState extends Registry<Item>, Watcher {
 }
 
 /** A search for which it asks other superpeers. */
-export interface Search {
+export interface Search extends Wanted {
   readonly number: number;
   /** The request that waits for the answer. */
   readonly request: RequestId;
-  readonly name: string;
+  /** The holder that it has drawn from the hits so far. */
+  readonly drawn?: Hit;
   readonly query: Query;
   /** Sent with each lookup; see `ToSuperpeer`. */
   readonly ttl: number;

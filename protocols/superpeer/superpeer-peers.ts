@@ -69,26 +69,33 @@ function dropPeer(state: SuperpeerState, peer: Address, why: 'removed' | 'releas
 
 /**
  * Stores a file on the peer with the fewest files; on the uploading peer only if there is no other.
+ * With the trait `spreadsTransfers`, peers with fewer uploads in progress come first.
  */
 export function upload(
   state: SuperpeerState,
   { id, from, message: { name } }: Incoming<'upload'>,
   ctx: SuperpeerContext,
 ): SuperpeerState {
-  const { fileBytes, transferTimeoutUs } = ctx.config;
+  return store(state, { request: id, uploader: from, name }, 'it has no peer to store it on', ctx);
+}
+
+/** @param reason why the upload fails if no peer is left. */
+function store(state: SuperpeerState, started: Upload, reason: string, ctx: SuperpeerContext): SuperpeerState {
+  const { fileBytes, transferTimeoutUs, traits } = ctx.config;
+  const { name, uploader, except = [] } = started;
   const holders = holdersOf(state.index, name).map((held) => held.holder);
-  const peer = chooseStoringPeer(state, from, holders);
-  const started = { request: id, uploader: from, name };
+  const peer = chooseStoringPeer(state, uploader, [...holders, ...except]);
   if (peer !== undefined) {
     const tag = { kind: 'store', ...started, peer } as const;
     ctx.request(peer, { kind: 'store', name, bytes: fileBytes }, tag, transferTimeoutUs, 'idle');
-    return setStatus(state, started, { kind: 'storing' }, ctx);
+    const next = traits.spreadsTransfers ? { ...state, storing: [...(state.storing ?? []), peer] } : state;
+    return setStatus(next, started, { kind: 'storing' }, ctx);
   }
   if (holders.length > 0) return setStatus(state, started, { kind: 'uploaded', peer: holders[0] }, ctx);
-  return setStatus(state, started, { kind: 'uploadFailed', reason: 'it has no peer to store it on' }, ctx);
+  return setStatus(state, started, { kind: 'uploadFailed', reason }, ctx);
 }
 
-type Upload = Pick<OfKind<SuperpeerTag, 'store'>, 'request' | 'uploader' | 'name'>;
+type Upload = Pick<OfKind<SuperpeerTag, 'store'>, 'request' | 'uploader' | 'name' | 'except'>;
 
 /** Responds if the upload has ended. The request may have timed out, so the status is kept too. */
 function setStatus(
@@ -116,18 +123,26 @@ export function pollUpload(
 
 export function onStoreFailed(
   state: SuperpeerState,
-  tag: Upload,
+  tag: OfKind<SuperpeerTag, 'store'>,
   reason: string,
   ctx: SuperpeerContext,
 ): SuperpeerState {
-  return setStatus(state, tag, { kind: 'uploadFailed', reason: `the peer did not store it: ${reason}` }, ctx);
+  const failure = `the peer did not store it: ${reason}`;
+  if (!ctx.config.traits.spreadsTransfers) return setStatus(state, tag, { kind: 'uploadFailed', reason: failure }, ctx);
+  return store(endStoring(state, tag.peer), { ...tag, except: [...(tag.except ?? []), tag.peer] }, failure, ctx);
 }
 
-function chooseStoringPeer(state: SuperpeerState, uploader: Address, holders: readonly Address[]): Address | undefined {
-  const lacking = addressesIn(state.registrations).filter((peer) => !holders.includes(peer));
+function endStoring(state: SuperpeerState, peer: Address): SuperpeerState {
+  const { storing } = state;
+  return storing === undefined ? state : { ...state, storing: storing.toSpliced(storing.indexOf(peer), 1) };
+}
+
+function chooseStoringPeer(state: SuperpeerState, uploader: Address, except: readonly Address[]): Address | undefined {
+  const lacking = addressesIn(state.registrations).filter((peer) => !except.includes(peer));
   const others = lacking.filter((peer) => peer !== uploader);
   const count = (peer: Address) => itemsOf(state.index, peer)!.length;
-  return (others.length > 0 ? others : lacking).toSorted((a, b) => count(a) - count(b))[0];
+  const load = (peer: Address) => state.storing?.filter((one) => one === peer).length ?? 0;
+  return (others.length > 0 ? others : lacking).toSorted((a, b) => load(a) - load(b) || count(a) - count(b))[0];
 }
 
 /** A peer has stored a file: updates the index at once, if the peer is still registered here. */
@@ -140,7 +155,7 @@ export function onStored(
   if (answer.kind === 'uploadFailed') return onStoreFailed(state, tag, answer.reason, ctx);
   if (answer.kind !== 'stored') return state;
   const { peer } = tag;
-  const ended = setStatus(state, tag, { kind: 'uploaded', peer }, ctx);
+  const ended = setStatus(endStoring(state, peer), tag, { kind: 'uploaded', peer }, ctx);
   const known = get(state.registrations, peer);
   if (known === undefined) return ended;
   return keepExpiry(registerPeer(ended, peer, { ...answer, name: known.name }, ctx), state, peer, ctx);

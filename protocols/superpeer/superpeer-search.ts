@@ -4,6 +4,9 @@
  * asks one. It asks the other if the first does not answer, or, with the trait `marksIncomplete`,
  * if the first has no hit.
  *
+ * A search for a download (trait `spreadsTransfers`) does not end at the first hit. Its origin asks
+ * all neighbours, and draws one of their holders and its own, each with the same probability.
+ *
  * With a `ttl` of more than 1 the search is a flood: each superpeer forwards a query once, to all
  * neighbours except the one that it came from, and answers later copies with "not found". On a
  * connected graph with E edges and N superpeers a search that finds nothing costs exactly 2E − N +
@@ -19,7 +22,7 @@ import { holdersOf } from '../common/holder-index.ts';
 import { reply } from '../common/replies.ts';
 import { versioned } from '../common/versioned.ts';
 import * as legacy from './legacy.ts';
-import type { Message, Query, Reply } from './messages.ts';
+import type { Hit, Message, Query, Reply, Wanted } from './messages.ts';
 import { deadlineUs, groupOf, lookupTimeoutUs, MAX_SEARCH_US, type SuperpeerConfig } from './setup/config.ts';
 import type { Search, SuperpeerState, Target } from './state.ts';
 import { activeSuperpeers } from './superpeer-liveness.ts';
@@ -34,33 +37,32 @@ const MAX_WAITING = 32;
 /** A search of a peer, or of a superpeer that does not mark it. */
 export function search(
   state: SuperpeerState,
-  { id, message: { name } }: Pick<Incoming<'search' | 'lookup'>, 'id' | 'message'>,
+  { id, message }: Pick<Incoming<'search' | 'lookup'>, 'id' | 'message'>,
   ctx: SuperpeerContext,
 ): SuperpeerState {
   const number = state.lastSearch + 1;
   const counted = { ...state, lastSearch: number, handled: state.handled + 1 };
-  const [held] = holdersOf(state.index, name);
-  if (held !== undefined) return reply(counted, id, { kind: 'hit', peer: held.holder, superpeer: ctx.self }, ctx);
+  const hit = findHolder(state, message, ctx);
+  if (hit !== null && !drawsHolder(message, ctx)) return reply(counted, id, hit, ctx);
   const query: Query = { origin: ctx.self, startedAtUs: state.startedAtUs, number };
-  const started = { number, request: id, name, query, ttl: ctx.config.ttl };
+  const started = { number, request: id, ...toWanted(message), query, ttl: ctx.config.ttl, ...(hit && { drawn: hit }) };
   return askOthers(remember(counted, query, ctx.config.ttl, ctx), started, null, ctx);
 }
 
 /** A lookup of another superpeer. */
 export function lookup(state: SuperpeerState, input: Incoming<'lookup'>, ctx: SuperpeerContext): SuperpeerState {
   const { id, from, message } = input;
-  const { name, ttl, query } = message;
+  const { ttl, query } = message;
   if (query === null) return search(state, input, ctx);
   const counted = countLookup(state, query);
   if (isDuplicate(state, query, ttl, ctx.config)) return reply(counted, id, { kind: 'miss', incomplete: false }, ctx);
-  const [held] = holdersOf(state.index, name);
-  if (held !== undefined) {
-    return reply(remember(counted, query, 0, ctx), id, { kind: 'hit', peer: held.holder, superpeer: ctx.self }, ctx);
-  }
+  const hit = findHolder(state, message, ctx);
+  if (hit !== null) return reply(remember(counted, query, 0, ctx), id, hit, ctx);
   const seen = remember(counted, query, ttl, ctx);
   if (ttl > 1) {
     const number = seen.lastSearch + 1;
-    return askOthers({ ...seen, lastSearch: number }, { number, request: id, name, query, ttl: ttl - 1 }, from, ctx);
+    const started = { number, request: id, ...toWanted(message), query, ttl: ttl - 1 };
+    return askOthers({ ...seen, lastSearch: number }, started, from, ctx);
   }
   const incomplete = ctx.config.traits.marksIncomplete && (!state.ready || mayBeIncomplete(state, from, ctx.config));
   return reply(seen, id, { kind: 'miss', incomplete }, ctx);
@@ -71,9 +73,36 @@ function mayBeIncomplete(state: SuperpeerState, from: Address, config: Superpeer
   return config.shape !== 'mesh' && state.others.some((other) => other.superpeer !== from);
 }
 
+// --- Choosing a holder ---
+
+function findHolder(state: SuperpeerState, { name, except }: Wanted, ctx: SuperpeerContext): Hit | null {
+  const all = holdersOf(state.index, name);
+  const holders = except === undefined ? all : all.filter(({ holder }) => !except.includes(holder));
+  if (holders.length === 0) return null;
+  const hit: Hit = { kind: 'hit', peer: holders[0].holder, superpeer: ctx.self };
+  return except === undefined ? hit : { ...hit, peer: ctx.random.pick(holders).holder, among: holders.length };
+}
+
+/** An unmarked search must end at the first hit, or it would never end. */
+function drawsHolder({ except }: Wanted, ctx: SuperpeerContext): boolean {
+  return except !== undefined && ctx.config.traits.marksSearches;
+}
+
+/** Weighted reservoir sampling. */
+function withHit(search: Search, hit: Hit, ctx: SuperpeerContext): Search {
+  if (search.drawn === undefined) return { ...search, drawn: hit };
+  const weight = hit.among ?? 1;
+  const among = weight + (search.drawn.among ?? 1);
+  return { ...search, drawn: { ...(ctx.random.int(among) < weight ? hit : search.drawn), among } };
+}
+
+function toWanted({ name, except }: Wanted): Wanted {
+  return except === undefined ? { name } : { name, except };
+}
+
 // --- Asking others ---
 
-type NewSearch = Pick<Search, 'number' | 'request' | 'name' | 'query' | 'ttl'>;
+type NewSearch = Omit<Search, 'asked' | 'left' | 'incomplete'>;
 
 function askOthers(
   state: SuperpeerState,
@@ -134,13 +163,14 @@ function askNext(state: SuperpeerState, search: Search, ctx: SuperpeerContext): 
   return withSearch(state, { ...search, asked: [...asked, ...turn], left: left.slice(turn.length) });
 }
 
-function ask({ number, name, ttl, query }: Search, to: Address, ctx: SuperpeerContext): void {
+function ask(search: Search, to: Address, ctx: SuperpeerContext): void {
+  const { number, ttl, query } = search;
   const tag = { kind: 'lookup', search: number } as const;
   if (ctx.config.traits.marksSearches) {
-    ctx.request(to, { kind: 'lookup', name, ttl, query }, tag, lookupTimeoutUs(ctx.config, ttl));
+    ctx.request(to, { kind: 'lookup', ...toWanted(search), ttl, query }, tag, lookupTimeoutUs(ctx.config, ttl));
   } else {
     // It cannot know how many others will be asked, so it waits for any time.
-    ctx.request(to, { kind: 'lookup', name, ttl: 1, query: null }, tag, MAX_SEARCH_US);
+    ctx.request(to, { kind: 'lookup', ...toWanted(search), ttl: 1, query: null }, tag, MAX_SEARCH_US);
   }
 }
 
@@ -159,11 +189,12 @@ export function onLookupEnded(
   if (search === undefined) return state;
   if (answer?.kind === 'hit') {
     ctx.note({ kind: 'foundElsewhere', name: search.name, peer: answer.peer });
-    return end(state, search, answer, ctx);
+    if (!drawsHolder(search, ctx) || search.query.origin !== ctx.self) return end(state, search, answer, ctx);
   }
   const target = search.asked.find((one) => one.members[0] === other);
   if (target === undefined) return state;
   const asked = search.asked.filter((one) => one !== target);
+  if (answer?.kind === 'hit') return askNext(state, withHit({ ...search, asked }, answer, ctx), ctx);
   const members = target.members.slice(1);
   const incomplete = search.incomplete || answer === null || (answer.kind === 'miss' && answer.incomplete);
   if (members.length === 0 || (answer !== null && !ctx.config.traits.marksIncomplete)) {
@@ -182,12 +213,12 @@ export function searchDeadline(state: SuperpeerState, number: number, ctx: Super
 
 function end(
   state: SuperpeerState,
-  { number, request }: Search,
+  { number, request, drawn }: Search,
   answer: OfKind<Reply, 'hit' | 'miss'>,
   ctx: SuperpeerContext,
 ): SuperpeerState {
   ctx.cancelTimer('searchDeadline', number);
-  ctx.reply(request, answer);
+  ctx.reply(request, drawn ?? answer);
   return { ...state, searches: state.searches.filter((one) => one.number !== number) };
 }
 

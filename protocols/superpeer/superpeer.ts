@@ -11,7 +11,8 @@ import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers }
 import { EMPTY_REGISTRY, unregister } from '../common/registrations.ts';
 import { reply } from '../common/replies.ts';
 import { addressesIn, has, sizeOf } from '../common/trie.ts';
-import type { Datagram, ToSuperpeer } from './messages.ts';
+import { listenForProbes } from './discovery.ts';
+import type { Goodbye, Probe, ToSuperpeer } from './messages.ts';
 import { groupOf, joinedLater, membersOf } from './setup/config.ts';
 import type { SuperpeerState } from './state.ts';
 import {
@@ -43,6 +44,7 @@ function start(boot: SuperpeerBoot, _durable: unknown, ctx: SuperpeerContext): S
   const partner = membersOf(config, groupOf(config, self)).find((member) => member !== self);
   // The others must hear soon of a superpeer that joins later.
   ctx.setTimer({ kind: 'ping' }, joinedLater(config, self) ? 1 : config.pingEveryUs);
+  listenForProbes(ctx);
   if (config.traits.pingsPeers) ctx.setTimer({ kind: 'pingPeers' }, config.peerPingEveryUs);
   if (partner !== undefined) {
     ctx.request(partner, { kind: 'copyIndex' }, { kind: 'copyIndex' }, config.requestTimeoutUs, 'idle');
@@ -64,7 +66,11 @@ function start(boot: SuperpeerBoot, _durable: unknown, ctx: SuperpeerContext): S
   };
 }
 
-const DATAGRAMS: DatagramHandlers<SuperpeerRole, Datagram> = {
+const DATAGRAMS: DatagramHandlers<SuperpeerRole, Goodbye | Probe> = {
+  probe(state, { from }, ctx) {
+    ctx.send(from, { kind: 'available' });
+    return state;
+  },
   goodbye: (state, { from }, ctx) => dropSuperpeer(state, from, ctx),
 };
 

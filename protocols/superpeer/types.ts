@@ -8,7 +8,7 @@ import type {
   RequestId,
   RequestInput,
 } from '../../sim/protocol.ts';
-import type { CopiedRegistration, IndexEntry, Message, Request } from './messages.ts';
+import type { CopiedRegistration, IndexEntry, Message, Request, Wanted } from './messages.ts';
 import type { SuperpeerConfig } from './setup/config.ts';
 import type { BalancerState, PeerState, State, SuperpeerState } from './state.ts';
 
@@ -162,7 +162,8 @@ export type PeerTag =
   | { readonly kind: 'keepAlive'; readonly epoch: number }
   | { readonly kind: 'unregister' }
   | { readonly kind: 'search'; readonly pending: PendingSearch; readonly epoch: number }
-  | { readonly kind: 'fetch'; readonly operation: OperationId }
+  /** `retry` is the search that follows if the holder fails (trait `spreadsTransfers`). */
+  | { readonly kind: 'fetch'; readonly operation: OperationId; readonly retry?: PendingSearch }
   | { readonly kind: 'upload' | 'pollUpload'; readonly pending: PendingUpload; readonly epoch: number }
   | { readonly kind: 'ask'; readonly operation: OperationId; readonly epoch: number };
 
@@ -179,16 +180,19 @@ export type SuperpeerTag =
       readonly uploader: Address;
       readonly name: string;
       readonly peer: Address;
+      /** The peers that have failed to store the file. */
+      readonly except?: readonly Address[];
     };
 
 /** A client's search at a peer. The tags of its requests carry it. */
-export interface PendingSearch {
+export interface PendingSearch extends Wanted {
   readonly operation: OperationId;
-  readonly name: string;
   /** Whether the peer downloads the file when it is found. */
   readonly download: boolean;
   /** Superpeers that the peer has asked. */
   readonly tried: readonly Address[];
+  /** Why the last holder did not send the file. */
+  readonly failure?: string;
 }
 
 /** A client's upload at a peer. */

@@ -10,6 +10,7 @@ import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '
 import { trySave } from '../../common/disk.ts';
 import { reply } from '../../common/replies.ts';
 import type { DatabaseRequest } from '../messages.ts';
+import { splitExpired, withDeadline } from '../overload.ts';
 import type { DatabaseBoot, DatabaseDurable, DatabaseState } from '../state.ts';
 import type { DatabaseContext, DatabaseTypes } from '../types.ts';
 import { append, endOf, newLog, replay } from './log.ts';
@@ -104,7 +105,9 @@ function onTransact(
   if (duty !== 'primary') return reply(state, id, { kind: 'notPrimary', primary: other }, ctx);
   if (queue.length >= ctx.config.queueLimit) return reply(state, id, { kind: 'busy' }, ctx);
   if (queue.length === 0) ctx.setTimer({ kind: 'execute' }, ctx.config.transactionUs);
-  return { ...state, queue: [...queue, { id, transaction }] };
+  // An operation begins with `locate`. That expires first, so that the operations in progress finish.
+  const timeoutUs = ctx.config.databaseTimeoutUs / (transaction.statement.kind === 'locate' ? 2 : 1);
+  return { ...state, queue: [...queue, withDeadline({ id, transaction }, timeoutUs, ctx)] };
 }
 
 /** Executes and logs the first transaction. With a standby the answer may have to wait. */
@@ -131,7 +134,9 @@ function executeNext(before: DatabaseState, ctx: DatabaseContext): DatabaseState
 }
 
 /** Continues with the rest of the queue. */
-function withQueue(state: DatabaseState, queue: DatabaseState['queue'], ctx: DatabaseContext): DatabaseState {
+function withQueue(state: DatabaseState, rest: DatabaseState['queue'], ctx: DatabaseContext): DatabaseState {
+  const { queue, expired } = splitExpired(rest, ctx);
+  for (const { id } of expired) ctx.reply(id, { kind: 'busy' });
   if (queue.length > 0) ctx.setTimer({ kind: 'execute' }, ctx.config.transactionUs);
   return { ...state, queue };
 }

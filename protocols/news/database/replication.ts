@@ -35,6 +35,7 @@ import { reply } from '../../common/replies.ts';
 import { versioned } from '../../common/versioned.ts';
 import * as legacy from '../legacy.ts';
 import type { Configuration, Message, Ship } from '../messages.ts';
+import type { NewsConfig } from '../setup/config.ts';
 import type { DatabaseState, Replication } from '../state.ts';
 import type { DatabaseContext, ShipTag } from '../types.ts';
 import { append, endOf, entriesAfter, executeAll, type Log, replay, samePosition } from './log.ts';
@@ -104,12 +105,15 @@ function shipIfIdle(state: DatabaseState, ctx: DatabaseContext): DatabaseState {
     follower,
     { kind: 'ship', configuration, term, confirmed: committedUpTo, ...news, ...(handsOver && { handsOver }) },
     { kind: 'ship', count: executed.length, tables, upTo: endOf(log).number, term, required },
-    ctx.config.shipTimeoutUs,
+    required ? ctx.config.shipTimeoutUs : catchUpTimeoutUs(ctx.config),
     // A snapshot may take much longer than a heartbeat.
     'idle',
   );
   return withReplication(state, { shipping: true });
 }
+
+/** A small snapshot is one packet, whose progress no timeout sees. No client waits for it. */
+const catchUpTimeoutUs = versioned((config: NewsConfig) => config.takeoverAfterUs, legacy.catchUpTimeoutUs);
 
 export function onShipped(
   before: DatabaseState,

@@ -50,6 +50,15 @@ export interface MarkRow {
   readonly area: string;
   readonly user: string;
   readonly upTo: number;
+  /** The client's latest cursor. Without one, all marked news count as received. */
+  readonly cursor?: Cursor;
+}
+
+/** A client's position in an area; see `read-cursor.ts`. */
+export interface Cursor {
+  readonly epoch: number;
+  /** The user has received the news up to this id. */
+  readonly received: number;
 }
 
 /** The answers to a client's requests, as long as the client may repeat them. */
@@ -136,7 +145,13 @@ export type Statement =
   | { readonly kind: 'logout' | 'listAreas' | 'listSubscriptions'; readonly session: Session }
   | { readonly kind: 'addArea' | 'deleteArea'; readonly session: Session; readonly area: string }
   | { readonly kind: 'subscribe' | 'unsubscribe'; readonly session: Session; readonly area: string }
-  | { readonly kind: 'read'; readonly session: Session; readonly area: string; readonly unread: boolean }
+  | {
+      readonly kind: 'read';
+      readonly session: Session;
+      readonly area: string;
+      readonly unread: boolean;
+      readonly cursor?: Cursor;
+    }
   | { readonly kind: 'publish'; readonly session: Session; readonly area: string; readonly text: string }
   | { readonly kind: 'deleteNews'; readonly session: Session; readonly area: string; readonly id: number }
   // Parts of operations, for the described variant (the reading in two steps, and the orphaned
@@ -170,7 +185,13 @@ export type StatementResult =
   | { readonly kind: 'done' }
   | { readonly kind: 'loggedIn'; readonly token: number }
   | { readonly kind: 'areas'; readonly areas: readonly string[] }
-  | { readonly kind: 'news'; readonly news: readonly NewsRow[]; readonly markUpTo: number | null }
+  /** The client may deliver the news when its cursor has reached `after`, in that epoch. */
+  | {
+      readonly kind: 'news';
+      readonly news: readonly NewsRow[];
+      readonly markUpTo: number | null;
+      readonly after?: Cursor;
+    }
   | { readonly kind: 'published'; readonly id: number }
   | { readonly kind: 'refused'; readonly reason: Refusal }
   /** The request is outdated: its client no longer waits for the answer. It is not executed. */

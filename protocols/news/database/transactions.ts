@@ -9,6 +9,7 @@
 import type { OfKind } from '../../../sim/protocol.ts';
 import type { NewsConfig } from '../setup/config.ts';
 import type {
+  Cursor,
   Refusal,
   RequestKey,
   RequestsRow,
@@ -173,6 +174,7 @@ function perform(tables: Tables, statement: Statement, atUs: number, config: New
     case 'selectNews':
       return { tables, answer: select(tables, statement, config) };
     case 'read': {
+      if (statement.cursor !== undefined) return readWithCursor(tables, statement, statement.cursor, config);
       const answer = select(tables, statement, config);
       return { tables: markRead(tables, statement.area, statement.session.user, answer.markUpTo ?? 0), answer };
     }
@@ -263,8 +265,8 @@ function select(
   tables: Tables,
   { area, unread, session }: OfKind<Statement, 'read' | 'selectNews'>,
   config: NewsConfig,
+  mark = readUpTo(tables, area, session.user),
 ): OfKind<StatementResult, 'news'> {
-  const mark = readUpTo(tables, area, session.user);
   const limit = config.readLimit ?? Number.POSITIVE_INFINITY;
   const found = unread ? newsAfter(tables, area, mark) : newsOf(tables, area);
   const from = unread ? 0 : Math.max(0, found.length - limit);
@@ -272,6 +274,26 @@ function select(
   const last = news.at(-1)?.id ?? 0;
   const marks = last > mark && (from === 0 || found[from - 1].id <= mark);
   return { kind: 'news', news, markUpTo: marks ? last : null };
+}
+
+/** A read by the rules in `read-cursor.ts`. */
+function readWithCursor(
+  tables: Tables,
+  read: OfKind<Statement, 'read'>,
+  cursor: Cursor,
+  config: NewsConfig,
+): Execution {
+  const { area } = read;
+  const { user } = read.session;
+  const { epoch } = cursor;
+  const sent = readUpTo(tables, area, user);
+  const known = get(tables.marks, memberKey(area, user))?.cursor ?? { epoch: 0, received: sent };
+  const received = Math.max(known.received, Math.min(cursor.received, sent));
+  const mark = epoch === known.epoch ? sent : received;
+  const answer = { ...select(tables, read, config, mark), after: { epoch, received: mark > received ? mark : 0 } };
+  if (epoch < known.epoch) return { tables, answer };
+  const row = { area, user, upTo: answer.markUpTo ?? mark, cursor: { epoch, received } };
+  return { tables: { ...tables, marks: put(tables.marks, memberKey(area, user), row) }, answer };
 }
 
 function markRead(tables: Tables, area: string, user: string, upTo: number): Tables {

@@ -31,4 +31,16 @@ export const flaws: Flaws = {
     sentence: 'The standby database is not promoted when the primary fails.',
     breaks: ['failed', 'no operation fails needlessly'],
   },
+  shedsLoad: {
+    sentence: 'Servers execute requests that their clients have abandoned, so retries keep the queues full.',
+    breaks: ['failed', 'no operation fails needlessly'],
+  },
+  reportsProgress: {
+    sentence: 'A request times out although the service still works on it.',
+    breaks: ['failed', 'no operation fails needlessly'],
+  },
+  acknowledgesReads: {
+    sentence: 'News counts as read before the client has acknowledged it.',
+    breaks: ['lost', 'no unread news is lost'],
+  },
 };

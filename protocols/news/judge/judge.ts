@@ -14,6 +14,7 @@ import { endOf } from '../database/log.ts';
 import type { NewsRow, Outcome } from '../database/statements.ts';
 import { get, keysOf, memberKey, put, readUpTo, remove, scan } from '../database/tables.ts';
 import { failureText, operationText } from '../messages.ts';
+import { cursorOf, usesCursors } from '../read-cursor.ts';
 import type { ClientState, DatabaseState, State } from '../state.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';
 import { initialRecord, recordEnd } from './area-history.ts';
@@ -29,7 +30,7 @@ import {
   tick,
   withAnomaly,
 } from './state.ts';
-import { findRedelivery, isFull, type Rating, rate, VERDICTS } from './verdicts.ts';
+import { findRedelivery, isFull, listConcurrentReadings, type Rating, rate, VERDICTS } from './verdicts.ts';
 
 export const judge: Judge<NewsTypes, JudgeState> = { init, observe, watches, verdict, verdicts: VERDICTS };
 
@@ -105,7 +106,8 @@ function onEnded(before: JudgeState, id: OperationId, outcome: Outcome, world: N
   const rating = rate(before, open, outcome, world.config);
   let judgeState = countOutcome(withoutOpen(before, open, world), outcome, world.nowUs);
   judgeState = recordAnomaly(judgeState, open, outcome, rating);
-  judgeState = recordOutcome(judgeState, open, outcome, world);
+  judgeState = recordOutcome(withoutDoubt(judgeState, open, outcome), open, outcome, world);
+  if (outcome.kind === 'failed' && mustHaveNoEffect(open, world)) return judgeState;
   const isSuspicious = !VERDICTS[rating.verdict].good && rating.verdict !== 'failed';
   return recordEnd(judgeState, open, outcome, isSuspicious, world.config.readLimit);
 }
@@ -115,7 +117,8 @@ function onStopped(before: JudgeState, address: Address, world: NewsWorld): Judg
   return scan(before.open)
     .filter(({ issuer }) => issuer === address)
     .reduce((judgeState, open) => {
-      const next = withUncertain(withoutOpen(judgeState, open, world), open);
+      const next = withUncertain(withoutOpen(judgeState, open, world), open, world);
+      if (mustHaveNoEffect(open, world) && !hasSavedUndelivered(next, open, world)) return next;
       return recordEnd(next, open, null, false, world.config.readLimit);
     }, before);
 }
@@ -125,10 +128,45 @@ function withoutOpen(judgeState: JudgeState, { id }: OpenOperation, world: NewsW
 }
 
 /** A reading without an answer may have marked news as read. */
-function withUncertain(judgeState: JudgeState, { id, operation, user }: OpenOperation): JudgeState {
+function withUncertain(judgeState: JudgeState, open: OpenOperation, world: NewsWorld): JudgeState {
+  const { id, operation, user, tables } = open;
   if (operation.kind !== 'read') return judgeState;
   const key = memberKey(operation.area, user);
-  return { ...judgeState, uncertain: put(judgeState.uncertain, key, [...(get(judgeState.uncertain, key) ?? []), id]) };
+  const uncertain = put(judgeState.uncertain, key, [...(get(judgeState.uncertain, key) ?? []), id]);
+  if (!isCorrected(world.config, 'unreadNewsReturns')) return { ...judgeState, uncertain };
+  const mark = Math.min(readUpTo(tables, operation.area, user), get(judgeState.doubtfulAfter, key) ?? Infinity);
+  return {
+    ...judgeState,
+    uncertain,
+    doubtfulAfter: put(judgeState.doubtfulAfter, key, findCursor(open, world) ?? mark),
+  };
+}
+
+/** The rating of this reading has checked what earlier ones may have lost. */
+function withoutDoubt(judgeState: JudgeState, open: OpenOperation, outcome: Outcome): JudgeState {
+  const { operation, user } = open;
+  if (operation.kind !== 'read' || !operation.unread || outcome.kind !== 'news') return judgeState;
+  if (listConcurrentReadings(judgeState, open, operation.area).length > 0) return judgeState;
+  return { ...judgeState, doubtfulAfter: remove(judgeState.doubtfulAfter, memberKey(operation.area, user)) };
+}
+
+/** An acknowledged reading without a result is not in its area's history. */
+function mustHaveNoEffect({ operation }: OpenOperation, world: NewsWorld): boolean {
+  return operation.kind === 'read' && usesCursors(world.config.traits);
+}
+
+/** The id up to which the client of this reading has received news; null if it keeps no cursor. */
+function findCursor({ issuer, operation }: OpenOperation, world: NewsWorld): number | null {
+  if (operation.kind !== 'read' || !usesCursors(world.config.traits)) return null;
+  return cursorOf(world.process(issuer).state as ClientState, operation.area).received;
+}
+
+/** Whether the client has stopped between moving its cursor and delivering the news. */
+function hasSavedUndelivered(judgeState: JudgeState, open: OpenOperation, world: NewsWorld): boolean {
+  const { operation, user } = open;
+  const given = 'area' in operation ? get(judgeState.deliveries, memberKey(operation.area, user)) : undefined;
+  const delivered = given === undefined ? [] : [...given.all, ...given.unread].map(({ last }) => last);
+  return (findCursor(open, world) ?? 0) > Math.max(0, ...delivered);
 }
 
 /** Records what is wrong with the outcome. */
@@ -161,14 +199,14 @@ function recordOutcome(judgeState: JudgeState, open: OpenOperation, outcome: Out
   if (outcome.kind === 'published') {
     return { ...judgeState, acknowledged: put(judgeState.acknowledged, numberKey(outcome.id), id) };
   }
-  if (outcome.kind === 'failed') return outcome.executed === 'no' ? judgeState : withUncertain(judgeState, open);
+  if (outcome.kind === 'failed') return outcome.executed === 'no' ? judgeState : withUncertain(judgeState, open, world);
   if (operation.kind !== 'read' || outcome.kind !== 'news') return judgeState;
   const { readLimit } = world.config;
   const checksAll = isCorrected(world.config, 'judgesSkipNoCase');
   const last = outcome.news.at(-1);
   if (last === undefined || (readLimit !== null && !checksAll)) return judgeState;
   // A reading of only the newest news leaves them unread, if older ones are unread too.
-  const isMarked = readUpTo(judgeState.tables, operation.area, user) >= last.id;
+  const isMarked = (findCursor(open, world) ?? readUpTo(judgeState.tables, operation.area, user)) >= last.id;
   if (!operation.unread && isFull(outcome.news, readLimit) && !isMarked) return judgeState;
   const key = memberKey(operation.area, user);
   const given = get(judgeState.deliveries, key) ?? { floor: 0, unread: [], all: [] };

@@ -132,6 +132,8 @@ export const EMPTY_JUDGE_STATE = {
   deliveries: EMPTY_TABLE as Table<Deliveries>,
   /** By area and user: the readings that ended without a result, and may still mark news as read. */
   uncertain: EMPTY_TABLE as Table<readonly OperationId[]>,
+  /** By area and user: such a reading may have lost the news after this id. The next one must show them. */
+  doubtfulAfter: EMPTY_TABLE as Table<number>,
   areas: EMPTY_TABLE as Table<AreaRecord>,
   // Which processes are up.
   services: {} as Readonly<Record<string, ServiceStatus>>,

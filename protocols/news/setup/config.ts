@@ -8,8 +8,9 @@ import {
   zPeriod,
 } from '../../../sim/protocol.ts';
 import { readTraits } from '../../common/traits.ts';
+import { withoutLaterTraits } from '../../common/versioned.ts';
 import { DEPLOYMENT_SETTINGS, planDeployment } from './participants.ts';
-import { VARIANTS } from './variants.ts';
+import { LATER_TRAITS, VARIANTS } from './variants.ts';
 
 /** What a scenario's `config:` may say. */
 export const newsSettings = settings({
@@ -35,8 +36,10 @@ export const newsSettings = settings({
   clientTimeout: zPeriod.prefault('3s').describe('Timeout of a client’s request to an agent or a service.'),
   gatewayTimeout: zPeriod.prefault('2s').describe('Timeout of a gateway’s request to a replica.'),
   databaseTimeout: zPeriod.prefault('1s').describe('Timeout of a request to the database.'),
-  retryAfter: zPeriod.prefault('500ms').describe('Delay before a client retries.'),
-  giveUpAfter: zPeriod.prefault('15s').describe('Deadline of an operation, including all retries.'),
+  retryAfter: zPeriod
+    .prefault('500ms')
+    .describe('Delay before a client retries. With the trait backsOff it is random, and grows to four times this.'),
+  giveUpAfter: zPeriod.prefault('15s').describe('Deadline of an operation: a client starts no retry after it.'),
 
   workTime: zPeriod.prefault('2ms').describe('Processing time of one request at a node, which handles one at a time.'),
   transactionTime: zPeriod
@@ -79,7 +82,7 @@ export type NewsConfig = Readonly<ReturnType<typeof configure>>;
 
 /** @throws SetupError when settings contradict each other. */
 export function configure(set: NewsSettings, given: Traits, setup: ConfigureSetup) {
-  const traits = readTraits(VARIANTS.described.traits, given);
+  const traits = withoutLaterTraits(readTraits(VARIANTS.described.traits, given), LATER_TRAITS, setup);
   if (set.healthTimeout > set.healthEvery) {
     throw new SetupError(
       `healthTimeout: ${formatDuration(set.healthTimeout)} is longer than healthEvery (${formatDuration(set.healthEvery)}), so checks of one node would overlap`,

@@ -40,6 +40,23 @@ const DESCRIBED = {
    * fail-over) it only keeps a copy.
    */
   promotesStandby: false,
+  /**
+   * Replicas and the database reject requests that have waited too long. Without this (flaw 7, the
+   * retry storm) they execute abandoned requests, whose retries keep the queues full for ever.
+   */
+  shedsLoad: false,
+  /** Clients retry with exponential backoff and jitter, and gateways have a retry budget (flaw 7). */
+  backsOff: false,
+  /**
+   * A service tells its caller that it still works on a request. Without this a read times out
+   * while its result crosses a slow link behind the gateway.
+   */
+  reportsProgress: false,
+  /**
+   * News stays unread unless the client has received it. Without this (flaw 4) a client that gives
+   * up or crashes loses the news. It needs `marksWhileReading` and `idempotencyKeys`.
+   */
+  acknowledgesReads: false,
 };
 
 export type NewsTraits = Readonly<typeof DESCRIBED>;
@@ -47,12 +64,12 @@ export type NewsTraits = Readonly<typeof DESCRIBED>;
 export const VARIANTS = {
   described: {
     description:
-      'As described, with six design flaws: dead nodes, duplicate publications, lost updates, non-atomic reads, orphaned news, no failover.',
+      'As described, with seven design flaws: dead nodes, duplicate publications, lost updates, non-atomic reads, orphaned news, no failover, retry storms.',
     traits: DESCRIBED,
   },
   hardened: {
     description:
-      'Clients fail over to other agents and services, requests have idempotency keys, the database decides assignments, and a standby can take over.',
+      'Clients fail over to other agents and services, requests have idempotency keys, the database decides assignments, servers shed load, and a standby can take over.',
     traits: {
       goesBackToAgent: true,
       idempotencyKeys: true,
@@ -61,6 +78,18 @@ export const VARIANTS = {
       foreignKeys: true,
       triesOtherAgents: true,
       promotesStandby: true,
+      shedsLoad: true,
+      backsOff: true,
+      reportsProgress: true,
+      acknowledgesReads: true,
     } satisfies NewsTraits,
   },
 } satisfies Record<string, Variant>;
+
+/** The corrections that added traits. */
+export const LATER_TRAITS = {
+  shedsLoad: 'newsSurvivesLoad',
+  backsOff: 'newsSurvivesLoad',
+  reportsProgress: 'newsSurvivesLoad',
+  acknowledgesReads: 'unreadNewsReturns',
+} as const;

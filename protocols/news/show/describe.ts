@@ -25,6 +25,10 @@ export const describe: Describe<NewsTypes> = {
     'queue',
     'atDatabase',
     'forwarding',
+    'slow',
+    'window',
+    'early',
+    'cursors',
     'durable',
     'tables',
     'committed',
@@ -33,6 +37,7 @@ export const describe: Describe<NewsTypes> = {
     retry: ({ attempt }) => `retry: ${operationText(attempt.operation)}`,
     register: 'register the service',
     enrol: 'enrol again',
+    progress: 'report the progress of a slow request',
     work: 'process a request',
     health: 'check the health of all services',
     execute: 'execute the next transaction',
@@ -64,7 +69,8 @@ function summarizeState(state: State, nameOf: NameOf = byAddress): Readonly<Reco
   switch (state.role) {
     case 'client': {
       const { role: _, agents, agent, ...rest } = state;
-      return { ...rest, agent: nameOf(agents[agent]), agents: agents.map(nameOf) };
+      const cursors = state.cursors && { cursors: byKey(state.cursors) };
+      return { ...rest, ...cursors, agent: nameOf(agents[agent]), agents: agents.map(nameOf) };
     }
     case 'gateway': {
       const { role: _, agents, agent, replicas, ...rest } = state;
@@ -112,11 +118,12 @@ function databaseState(state: DatabaseState, nameOf: NameOf): unknown {
   return { duty, latestNews, ...readableTables(state.tables, nameOf), ...rest, durable: { ...state.durable, log } };
 }
 
+function byKey(table: Table<unknown>, rename = (key: string) => key): object {
+  const rows = scan(table);
+  return Object.fromEntries(keysOf(table).map((key, index) => [rename(key), rows[index]]));
+}
+
 function readableTables({ news, requests, nextNewsId, nextToken, ...others }: Tables, nameOf: NameOf): object {
-  const byKey = (table: Table<unknown>, rename = (key: string) => key) => {
-    const rows = scan(table);
-    return Object.fromEntries(keysOf(table).map((key, index) => [rename(key), rows[index]]));
-  };
   return {
     news: Object.fromEntries(scan(news).map((row) => [row.id, row])),
     ...Object.fromEntries(Object.entries(others).map(([name, table]) => [name, byKey(table)])),

@@ -69,7 +69,7 @@ export const supernodeSettings = settings({
     .min(1)
     .default(5)
     .describe(
-      'The maximum number of locations per resource that a supernode sends to the group. Also the number of retries of a search after dead locations (trait verifiesLocations).',
+      'The number of locations per resource that a supernode sends to the group, plus one for each dead location that the search has met (trait verifiesLocations).',
     ),
 });
 

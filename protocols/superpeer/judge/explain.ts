@@ -27,6 +27,10 @@ export const flaws: Flaws = {
     sentence: 'A superpeer queries the others sequentially, and waits for the timeout of each dead one.',
     breaks: ['failed'],
   },
+  spreadsTransfers: {
+    sentence: 'A download or upload tries only one peer, and always the same.',
+    breaks: ['failed'],
+  },
   marksSearches: {
     sentence: 'A forwarded search is not marked as forwarded, so it loops between the superpeers.',
     breaks: ['failed', 'false negative', 'no false negative'],

@@ -14,8 +14,9 @@ import {
 } from '../../../sim/protocol.ts';
 import { filesNamedBy, filterByRole } from '../../common/participants.ts';
 import { readTraits } from '../../common/traits.ts';
+import { withoutLaterTraits } from '../../common/versioned.ts';
 import { checkParticipants } from './participants.ts';
-import { VARIANTS } from './variants.ts';
+import { LATER_TRAITS, VARIANTS } from './variants.ts';
 
 const SHAPES = ['mesh', 'ring', 'line', 'star', 'tree', 'grid', 'random'] as const;
 
@@ -151,7 +152,7 @@ export function configure(
   { nodes, participants, uncorrected = [] }: ConfigureSetup,
 ) {
   const { topology, forward } = chosen;
-  const traits = readTraits(VARIANTS.described.traits, overridden);
+  const traits = withoutLaterTraits(readTraits(VARIANTS.described.traits, overridden), LATER_TRAITS, { uncorrected });
   const drawable =
     typeof chosen.catalogue === 'number'
       ? Array.from({ length: chosen.catalogue }, (_, i) => `file-${i + 1}`)

@@ -37,6 +37,11 @@ const DESCRIBED = {
    * partition or a crash. (Not a flaw of the original.)
    */
   waitsOutRegistration: false,
+  /**
+   * A download uses a random holder, concurrent uploads go to different peers, and both try another
+   * peer after a failure. Without this one peer gets all transfers, even if it fails them.
+   */
+  spreadsTransfers: false,
 };
 
 export type SuperpeerTraits = Readonly<typeof DESCRIBED>;
@@ -59,6 +64,10 @@ export const VARIANTS = {
       marksSearches: true,
       ordersRegistrations: true,
       waitsOutRegistration: true,
+      spreadsTransfers: true,
     } satisfies SuperpeerTraits,
   },
 } satisfies Record<string, Variant>;
+
+/** The corrections that added traits. */
+export const LATER_TRAITS = { spreadsTransfers: 'transfersUseAllPeers' } as const;

@@ -243,7 +243,7 @@ const SETTINGS: Readonly<Record<string, Settings>> = {
     needs: {
       forgottenAfter: { duration: '30s', traits: { failsOver: false }, workload: [] },
       retryEvery: { faults: { at: '4s', crash: { nodes: 'supernode', restart: 'after 6s' } } },
-      locationTries: { config: { catalogue: 5, filesPerNode: 4 }, faults: { at: '4s', crash: '3-8' } },
+      locationTries: { nodes: 12, config: { catalogue: 12, filesPerNode: 2 } },
     },
   },
   superpeer: {

@@ -2,7 +2,15 @@
 // that share three files, and a script of operations, churn and faults.
 
 import fc from 'fast-check';
-import { packetLoss, partition, serverCrash, timingFault } from '../../support/protocols/faults.ts';
+import { latency } from '../../support/protocols/conditions.ts';
+import {
+  anyCrash,
+  oftenSimultaneous,
+  packetLoss,
+  partition,
+  slowProcess,
+  timingFault,
+} from '../../support/protocols/faults.ts';
 
 export const MEMBERS = ['ana', 'bob', 'eva', 'leo'];
 /** Few names, so that operations often meet on one file. */
@@ -53,9 +61,13 @@ export const membersWith = (filesOf: (member: Member) => readonly string[]) =>
 export const network = fc
   .tuple(
     fc.noShrink(between(1, 9999)),
-    anyOf('latency: { uniform: [1ms, 60ms] }', 'duplicate: 20%', 'bandwidth: 50Mbit/s', 'requests: { transport: udp }'),
+    fc.oneof(
+      fc.constant([]),
+      latency(60).map((value) => [`latency: ${value}`]),
+    ),
+    anyOf('duplicate: 20%', 'bandwidth: 50Mbit/s', 'requests: { transport: udp }'),
   )
-  .map(([seed, settings]) => `seed: ${seed}, network: { ${settings} }`);
+  .map(([seed, ...settings]) => `seed: ${seed}, network: { ${settings.flat()} }`);
 
 // --- Steps ---
 
@@ -117,10 +129,11 @@ export const FAULTS_END_S = 20;
 /** Members join, leave, crash and restart, and their disks are slow or full. */
 export const churn = during(1, FAULTS_END_S - 4, fc.oneof(crash, crash, join, leave, badDisk), 4);
 
-/** Servers restart, and all processes suffer loss, partitions, pauses and wrong clocks. */
+/** Servers restart, and all processes suffer loss, partitions, pauses, slowness and wrong clocks. */
 export function faults(servers: readonly string[]): fc.Arbitrary<string[]> {
   const phase = { members: MEMBERS, servers, endS: FAULTS_END_S };
-  return listOf(fc.oneof(serverCrash(phase), partition(phase), packetLoss(phase), timingFault(phase)), 6);
+  const kinds = [partition, packetLoss, timingFault, slowProcess].map((kind) => kind(phase));
+  return oftenSimultaneous(listOf(fc.oneof(anyCrash({ ...phase, members: [] }), ...kinds), 6));
 }
 
 /**
@@ -163,3 +176,10 @@ export const formatScript = (script: readonly TimedStep[]) =>
 /** The run goes on for this long after the last step. */
 export const formatDuration = (script: readonly TimedStep[], afterS: number) =>
   `duration: ${Math.ceil(Math.max(FAULTS_END_S / 2, ...script.map(({ atS }) => atS))) + afterS}s`;
+
+/** The names of a participant with a `count`. */
+export const numbered = (name: string, count: number) => Array.from({ length: count }, (_, i) => `${name}-${i + 1}`);
+
+/** How often the most frequent value occurs. */
+export const countMostFrequent = <T>(values: readonly T[]) =>
+  Math.max(...values.map((value) => values.filter((other) => other === value).length));

@@ -122,7 +122,7 @@ export const newsJudges: Judges = {
           ask(10.5, 'user1', 'publish', sport),
         ],
       },
-      finds: '14.835s: user1 published "news 1" once, but sport got it 2 times',
+      finds: '16.38s: user1 published "news 1" once, but sport got it 2 times',
     },
     'only its author removes news': {
       by: 'a database that keeps only three news',
@@ -228,7 +228,7 @@ export const newsJudges: Judges = {
         actions: [...commissionDies, ...[1, 2, 3, 4].map((user) => ask(11, `user${user}`, 'publish'))],
       },
       finds:
-        '14.621s: user4 asked to publish "news 4" to politics: no node responded, although an agent, a service and a database were up (4 such cases, this is the last)',
+        '14.997s: user1 asked to publish "news 1" to politics: no node responded, although an agent, a service and a database were up (4 such cases, this is the last)',
     },
     'one database acknowledges': {
       by: 'a standby that takes over without the arbiter',
@@ -344,6 +344,7 @@ export const newsJudges: Judges = {
       asks: ['publish', 'user1', sport],
       by: 'a database that answers no request',
       machines: { database: ignoring(database, ({ kind }) => kind === 'request') },
+      parts: { settings: { giveUpAfter: '10s' } },
       finds: 'failed',
     },
     {

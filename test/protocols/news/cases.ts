@@ -1,7 +1,15 @@
 // Generates small news clusters, their users' operations, and faults.
 
 import fc from 'fast-check';
-import { packetLoss, partition, serverCrash, timingFault } from '../../support/protocols/faults.ts';
+import { latency, settingsOrDefaults } from '../../support/protocols/conditions.ts';
+import {
+  anyCrash,
+  oftenSimultaneous,
+  packetLoss,
+  partition,
+  slowProcess,
+  timingFault,
+} from '../../support/protocols/faults.ts';
 import { USERS } from './model.ts';
 
 /** Clients have logged in at this second. */
@@ -15,23 +23,26 @@ export const upTo = <T>(maxLength: number, item: fc.Arbitrary<T>) =>
 
 export const cluster = fc.record({
   seed: fc.nat(999),
-  network: fc.constantFrom(
-    '{ latency: 5ms }',
-    '{ latency: { uniform: [1ms, 40ms] } }',
-    '{ latency: 5ms, bandwidth: 256kbit/s }',
+  network: fc.oneof(
+    latency(30).map((value) => `{ latency: ${value} }`),
+    fc.constantFrom('{ latency: { uniform: [1ms, 40ms] } }', '{ latency: 5ms, bandwidth: 256kbit/s }'),
   ),
   replicas: fc.constantFrom(1, 2),
-  compactAfter: fc.constantFrom(64, 1),
-  healthAtRequest: fc.boolean(),
+  settings: settingsOrDefaults(
+    ...['compactAfter: 1', 'healthAtRequest: true', 'loginRegisters: true', 'queueLimit: 5', 'retryAfter: 200ms'],
+    'healthEvery: 3s, healthTimeout: 800ms, enrolEvery: 1500ms',
+    'clientTimeout: 2s, gatewayTimeout: 1500ms, databaseTimeout: 700ms',
+    'shipTimeout: 400ms, takeoverAfter: 1500ms',
+  ),
 });
 
 type Cluster = typeof cluster extends fc.Arbitrary<infer Drawn> ? Drawn : never;
 
 /** Two agents and two services. @param config further settings. */
-export function formatCluster({ seed, network, replicas, compactAfter, healthAtRequest }: Cluster, config: string) {
+export function formatCluster({ seed, network, replicas, settings }: Cluster, config: string) {
   return `seed: ${seed}, network: ${network},
     config: { users: ${USERS.length}, areas: [art, sport], agents: 2, shipEvery: 500ms, replicas: ${replicas},
-      compactAfter: ${compactAfter}, healthAtRequest: ${healthAtRequest}, ${config} }`;
+      ${[...settings, config]} }`;
 }
 
 // --- Operations ---
@@ -111,7 +122,7 @@ export function transientFaults(hasStandby: boolean) {
     const arbitrary = fc
       .tuple(second, other, fc.constantFrom(...servers))
       .map(([atS, head, name]) => `{ at: ${atS}s, ${head}, nodes: ${name} } }`);
-    return fc.oneof(serverCrash(phase), packetLoss(phase), partition(phase), timingFault(phase), {
+    return fc.oneof(anyCrash(phase), slowProcess(phase), packetLoss(phase), partition(phase), timingFault(phase), {
       arbitrary,
       weight: 4,
     });
@@ -119,9 +130,10 @@ export function transientFaults(hasStandby: boolean) {
   const scaling = fc
     .tuple(second, fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 3 }))
     .map(([atS, service, size]) => `{ at: ${atS}s, scale: { commission${service}: ${size} } }`);
-  return fc
+  const all = fc
     .tuple(upTo(4, faultsOf([...storage, 'user1'])), upTo(3, faultsOf([...storage, ...STATELESS])), upTo(1, scaling))
     .map((lists) => lists.flat());
+  return oftenSimultaneous(all);
 }
 
 /** Outages of the databases and the arbiter, each long enough for a failover. They may overlap. */

@@ -42,3 +42,14 @@ test.each([
 ])('a failure after %j names its cause', (faults, config, cause) => {
   expect(resultsAfter(faults, config)).toEqual([expect.stringMatching(cause)]);
 });
+
+test('a standby catches up and takes over although its snapshot, one packet, takes longer than a timeout', () => {
+  const faults = [
+    restart('standby', '3s'),
+    'degrade: { between: [database, standby], bandwidth: 8kbit/s }',
+    fullDisk('database'),
+  ];
+  const config = `${PAIR}, areas: 1, services: 1, shipEvery: 500ms`;
+  expect(resultsAfter(faults, config)).toEqual(['published']);
+  expect(resultsAfter(faults, config, 'version: 0.7.0,')).not.toEqual(['published']);
+});

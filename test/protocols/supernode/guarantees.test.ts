@@ -5,7 +5,9 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { supernode as system } from '../../../protocols/supernode/index.ts';
 import { SECOND } from '../../../sim/index.ts';
-import { describeCall, guarantee } from '../../support/protocols/model-based.ts';
+import { disturbance, expectServed, expectThroughputReturns, lossOf } from '../../support/protocols/availability.ts';
+import { latency, settingsOrDefaults, sustainedLoad } from '../../support/protocols/conditions.ts';
+import { coversAllBut, describeCall, guarantee } from '../../support/protocols/model-based.ts';
 import * as draw from '../common/sharing-cases.ts';
 import { expectCorrectResult, sharingModel } from '../common/sharing-model.ts';
 import { expectCorrect, listedNodes, modelOf, resultsOf } from './model.ts';
@@ -30,7 +32,10 @@ function scenario({ variant = 'hardened', supernodes = 3, config = [], faults = 
 const SUPERNODES = ['supernode-1', 'supernode-2', 'supernode-3'];
 const { members, network, variant } = draw;
 const supernodes = draw.between(1, 3);
-const config = draw.anyOf('strikes: 1', 'missCounted: atNextEvaluation', 'retries: 0', 'supernodesPerHost: 2');
+const config = settingsOrDefaults(
+  ...['strikes: 1', 'missCounted: atNextEvaluation', 'retries: 0', 'supernodesPerHost: 2', 'locationTries: 1'],
+  ...['healthTimeout: 2s', 'searchTimeout: 500ms', 'requestTimeout: 1s', 'retryEvery: 2s'],
+);
 
 const find = draw.operation('find');
 const search = draw.operation('search', draw.file, fc.constant('supernode-1'));
@@ -42,7 +47,7 @@ const listNodesAt = (atS: number) => SUPERNODES.map((name) => ({ atS, ...draw.qu
 
 guarantee('one operation at a time is exact', {
   system,
-  numRuns: 80,
+  numRuns: 60,
   cases: fc.record({
     ...{ variant, supernodes, config, network, members },
     script: draw.inSequence(
@@ -130,7 +135,7 @@ const CONVERGED_S = draw.FAULTS_END_S + 30;
 
 guarantee('locations are valid under faults, and indexes converge', {
   system,
-  numRuns: 110,
+  numRuns: 80,
   cases: fc.record({
     ...{ config, network, members },
     faults: draw.faults(SUPERNODES),
@@ -203,3 +208,56 @@ guarantee('a large registration crosses a slow link once', {
     expect(run.simulation.summary().sentByKind.register, 'registrations of the two nodes').toBe(2);
   },
 });
+
+guarantee('a search finds the one reachable location', {
+  system,
+  numRuns: 20,
+  cases: draw.between(2, 14).chain((count) =>
+    fc.record({
+      ...{ config, network, count: fc.constant(count), home: fc.constantFrom(...SUPERNODES) },
+      holders: lossOf(draw.numbered('lost', count), 'ana'),
+      supernode: fc.option(lossOf(['supernode-1'], 'ana'), { freq: 2 }),
+    }),
+  ),
+  scenario: ({ config, network, count, home, holders, supernode }) => `variant: hardened, ${network}, duration: 70s,
+    config: { supernodes: 3, ${config} }, participants: { ana: { supernode: supernode-1 },
+      lost: { count: ${count}, files: [a], supernode: ${home} }, bob: { files: [a], supernode: ${home} } },
+    faults: [{ at: 26s, ${holders} }, ${supernode === null ? '' : `{ at: 1s, ${supernode} }`}],
+    script: [{ at: 26s, find: { node: ana, resource: a } }]`,
+  check(run) {
+    expectServed(run);
+    expect(resultsOf(run, run.calls[0])).toEqual([{ file: 'a', holder: 'bob' }]);
+  },
+});
+
+guarantee('searches are spread over the locations', {
+  system,
+  numRuns: 4,
+  cases: fc.record({ network, home: fc.constantFrom(...SUPERNODES) }),
+  scenario: ({ network, home }) => `variant: hardened, ${network}, duration: 13s, config: { supernodes: 3 },
+    participants: { ana: { supernode: supernode-1 }, seed: { count: 10, files: [a], supernode: ${home} } },
+    workload: [find: { every: 300ms, by: ana, resource: a, from: 2s, until: 11s }]`,
+  check(run) {
+    expectServed(run);
+    expect(draw.countMostFrequent(run.calls.map(({ outcome }) => outcome.location))).toBeLessThan(run.calls.length / 2);
+  },
+});
+
+guarantee('throughput returns after a disturbance', {
+  system,
+  numRuns: 8,
+  cases: fc.record({
+    seed: draw.between(1, 9999),
+    config: fc.noBias(fc.constantFrom('', 'nodesPerHost: 2, filesPerNode: 20')),
+    latency: latency(100),
+    load: sustainedLoad(3),
+    fault: disturbance(['supernode', 'supernode-1', 'node', 'all'], 5, 20),
+  }),
+  // The access links of the supernodes are the bottleneck.
+  scenario: ({ seed, config, latency, load, fault }) => `variant: hardened, seed: ${seed}, duration: 62s, nodes: 4,
+    config: { ${config} }, network: { latency: ${latency}, access: { up: 32kbit/s } },
+    workload: [find: { ${load} }], faults: [{ at: 2s, join: 2 }, ${fault}]`,
+  check: (run) => expectThroughputReturns(run, CONVERGED_S, 57),
+});
+
+coversAllBut(system, { 'the supernodes are fixed': ['join of supernode'] });

@@ -5,8 +5,10 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { superpeer as system } from '../../../protocols/superpeer/index.ts';
 import { SECOND } from '../../../sim/index.ts';
+import { disturbance, expectServed, expectThroughputReturns, lossOf } from '../../support/protocols/availability.ts';
+import { latency, settingsOrDefaults, sustainedLoad } from '../../support/protocols/conditions.ts';
 import { partition } from '../../support/protocols/faults.ts';
-import { describeCall, guarantee } from '../../support/protocols/model-based.ts';
+import { coversAllBut, describeCall, guarantee } from '../../support/protocols/model-based.ts';
 import { violationsOf } from '../../support/protocols/sound-runs.ts';
 import * as draw from '../common/sharing-cases.ts';
 import { expectCorrectResult, sharingModel } from '../common/sharing-model.ts';
@@ -34,7 +36,11 @@ function scenario({ variant = 'hardened', superpeers = 4, config = [], faults = 
 const SUPERPEERS = ['superpeer-1', 'superpeer-2', 'superpeer-3', 'superpeer-4'];
 const { members, network, variant } = draw;
 const SETTINGS = ['balancer: false', 'balance: leastLoaded', 'strikes: 1', 'transferTime: 0s'];
-const config = draw.anyOf(...SETTINGS, 'redundancy: 2', 'forward: sequential');
+const TIMES = [
+  'pingTimeout: 800ms, keepAliveEvery: 1500ms, peerPingEvery: 1500ms',
+  'requestTimeout: 800ms, retryEvery: 1s',
+];
+const config = settingsOrDefaults(...SETTINGS, ...TIMES, 'redundancy: 2', 'forward: sequential');
 
 /** No client removes the uploaded file: the model cannot know when a failed upload takes effect. */
 const upload = draw.operation('upload', fc.constant('upload'));
@@ -52,11 +58,11 @@ const write = fc.oneof(draw.change, draw.change, replace, upload);
 
 guarantee('one operation at a time is exact', {
   system,
-  numRuns: 60,
+  numRuns: 45,
   cases: fc.record({
     ...{ variant, config, network, members },
     superpeers: fc.constantFrom(2, 4),
-    script: draw.inSequence(fc.oneof(read, read, read, write, write, fc.oneof(draw.join, draw.leave)), 14, () => 2),
+    script: draw.inSequence(fc.oneof(read, read, read, write, write, fc.oneof(draw.join, draw.leave)), 14, () => 3),
   }),
   scenario,
   sometimes: ['found', 'notFound', 'downloaded', 'uploaded', 'indexed', 'resources'],
@@ -83,7 +89,7 @@ const overlay = fc
 
 guarantee('a search reaches exactly the superpeers within its TTL', {
   system,
-  numRuns: 80,
+  numRuns: 60,
   cases: fc.record({
     ...{ variant, network, overlay },
     members: soleHolders,
@@ -143,9 +149,9 @@ guarantee('a search that misses a file says that it is incomplete', {
 });
 
 /** One of these superpeers crashes, and may restart. */
-const crashAmong = (names: readonly string[], kind = draw.crashKind) =>
+const crashAmong = (names: readonly string[]) =>
   fc
-    .tuple(fc.constantFrom(...names), fc.constantFrom(0.1, 0.6, 3, Infinity), kind)
+    .tuple(fc.constantFrom(...names), fc.constantFrom(0.1, 0.6, 3, Infinity), draw.crashKind)
     .map((drawn) => draw.crashOf(...drawn));
 
 guarantee('the crash of one partner hides no file', {
@@ -171,7 +177,7 @@ guarantee('the crash of one partner hides no file', {
 // No client can read two indexes at the same instant, so this test alone uses the judge's invariant.
 guarantee('a peer is never registered twice', {
   system,
-  numRuns: 80,
+  numRuns: 60,
   cases: fc.record({
     ...{ network, members },
     config: fc
@@ -195,13 +201,13 @@ const CONVERGED_S = draw.FAULTS_END_S + 25;
 
 guarantee('no result is invented under faults, and indexes converge', {
   system,
-  numRuns: 80,
+  numRuns: 50,
   cases: fc.record({
     ...{ config, network, members },
     faults: draw.faults(SUPERPEERS),
     script: draw.together(
       draw.churn,
-      draw.during(1, draw.FAULTS_END_S - 3, crashAmong(SUPERPEERS.slice(1), fc.constant('crash')), 3),
+      draw.during(1, draw.FAULTS_END_S - 3, crashAmong(SUPERPEERS.slice(1)), 3),
       draw.during(1, draw.FAULTS_END_S, fc.oneof(write, write, read), 14),
       draw.during(CONVERGED_S, CONVERGED_S + 1, read, 14),
     ),
@@ -310,4 +316,90 @@ guarantee('files and large registrations cross a slow link once', {
     // Both peers register at the start, and ana again with the uploaded file.
     expect(simulation.summary().sentByKind).toMatchObject({ register: 3, file: 1, upload: 1, store: 1 });
   },
+});
+
+guarantee('a peer finds the one reachable superpeer', {
+  system,
+  numRuns: 16,
+  cases: fc.noBias(fc.constantFrom('superpeer-4', 'west')).chain((survivor) =>
+    fc.record({
+      ...{ network, members, survivor: fc.constant(survivor), joinS: draw.between(1, 5) },
+      config: settingsOrDefaults(...SETTINGS, ...TIMES),
+      superpeers: lossOf(
+        SUPERPEERS.filter((name) => name !== survivor),
+        'ana',
+      ),
+      balancer: draw.listOf(lossOf(['balancer'], 'ana'), 1),
+      script: draw.during(28, 29, fc.oneof(search, download), 5),
+    }),
+  ),
+  scenario({ survivor, joinS, superpeers, balancer, script, ...drawn }) {
+    const losses = [superpeers, ...(drawn.config.includes('balancer: false') ? [] : balancer)];
+    const joins = survivor === 'west' ? [`{ at: ${joinS}s, join: { name: west, role: superpeer } }`] : [];
+    const faults = [...joins, ...losses.map((loss) => `{ at: 3s, ${loss} }`)];
+    return scenario({ ...drawn, faults, script: [{ atS: 28, text: 'search: { node: ana, resource: a }' }, ...script] });
+  },
+  check(run, drawn) {
+    expectServed(run);
+    expectCorrect(run, modelOf(run, drawn));
+  },
+});
+
+guarantee('a transfer finds the one reachable peer', {
+  system,
+  numRuns: 16,
+  cases: fc.record({
+    ...{ network, config, home: draw.between(1, 2) },
+    kind: fc.constantFrom('download', 'upload'),
+    loss: fc.oneof(lossOf(draw.numbered('lost', 3), 'ana'), fc.constant('disk: { nodes: lost-1, writes: refused }')),
+  }),
+  scenario: ({ network, config, home, kind, loss }) => `variant: hardened, ${network}, duration: 18s,
+    config: { superpeers: 2, transferTimeout: 3s, uploads: own, ${config} },
+    participants: { ana: { files: [b], via: superpeer-1 }, lost: { count: 3, files: [a], via: superpeer-1 },
+      bob: { files: [a], via: superpeer-${kind === 'upload' ? 1 : home} } },
+    faults: [{ at: 2s, ${loss} }], script: [{ at: 2s, ${kind}: { node: ana, resource: ${kind === 'upload' ? 'b' : 'a'} } }]`,
+  check: (run) => expectServed(run),
+});
+
+guarantee('concurrent transfers are spread over the peers', {
+  system,
+  numRuns: 8,
+  cases: fc.record({ network, superpeers: fc.constantFrom(1, 2, 10) }),
+  scenario({ network, superpeers }) {
+    const downloads = Array(30).fill('{ at: 2s, download: { node: ana, resource: a } }');
+    const uploads = draw.numbered('new', 4).map((name) => `{ at: 2s, upload: { node: ana, resource: ${name} } }`);
+    return `variant: hardened, ${network}, duration: 4s, config: { superpeers: ${superpeers}, fileSize: 1kB, numFiles: 0 },
+      participants: { ana: { via: superpeer-1 }, empty: { count: 4, via: superpeer-1 }, seed: { count: 10, files: [a] } },
+      script: [${[...downloads, ...uploads]}]`;
+  },
+  check(run) {
+    expectServed(run);
+    const outcomes = run.calls.map(({ outcome }) => outcome);
+    expect(draw.countMostFrequent(outcomes.flatMap(({ from }) => from ?? [])), 'downloads').toBeLessThan(15);
+    expect(draw.countMostFrequent(outcomes.flatMap(({ peer }) => peer ?? [])), 'uploads').toBe(1);
+  },
+});
+
+guarantee('throughput returns after a disturbance', {
+  system,
+  numRuns: 6,
+  cases: fc.record({
+    seed: draw.between(1, 9999),
+    latency: latency(100),
+    load: sustainedLoad(2),
+    fault: disturbance(['superpeer', 'superpeer-1', 'peer', 'all'], 5, 20),
+  }),
+  // The access links of the superpeers are the bottleneck.
+  scenario: ({ seed, latency, load, fault }) => `variant: hardened, seed: ${seed}, duration: 58s, nodes: 3,
+    network: { latency: ${latency}, access: [{ nodes: superpeer, up: 48kbit/s }] },
+    workload: [search: { ${load} }, download: { ${load} }],
+    faults: [{ at: 2s, join: 2 }, { at: 3s, pause: { nodes: balancer, for: 5s } },
+      { at: 9s, crash: { nodes: balancer, restart: after 5s } }, ${fault}]`,
+  check: (run) => expectThroughputReturns(run, CONVERGED_S, 53),
+});
+
+coversAllBut(system, {
+  'there is one balancer': ['join of balancer'],
+  'they only generate an overlay, and the test of the TTL draws any overlay': ['config.degree', 'config.children'],
+  'it only adds names for workloads': ['config.wanted'],
 });

@@ -70,6 +70,7 @@ const COMMAND =
 const MAX_DELIVERIES = 10_000;
 
 const LARGEST = {
+  shuffle: (items) => [...items],
   double: () => 0.5,
   int: (count) => count - 1,
   sampleUs: (time) => (time.kind === 'constant' ? time.us : 9_000_000),

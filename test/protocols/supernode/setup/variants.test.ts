@@ -170,8 +170,15 @@ describe('a dead location: a crashed node stays in the index for two evaluations
   });
 
   test('hardened: a dead node is removed earlier after such a report', () => {
-    const quiet = run({ ...deadHolder, variant: 'hardened', actions: deadHolder.actions?.slice(0, 1) ?? [] });
-    const reported = run({ ...deadHolder, variant: 'hardened' });
+    // With a second location, the search might not try the dead one.
+    const participants = nodesWith({ 'node-1': ['wanted.txt'], 'node-2': [] });
+    const quiet = run({
+      ...deadHolder,
+      variant: 'hardened',
+      participants,
+      actions: deadHolder.actions?.slice(0, 1) ?? [],
+    });
+    const reported = run({ ...deadHolder, variant: 'hardened', participants });
     expect(quiet.summary['detection time mean']).toBe(20 * SECOND + SECOND - 10.5 * SECOND);
     expect(reported.summary['detection time mean']).toBeLessThan(quiet.summary['detection time mean']);
   });

@@ -1,0 +1,52 @@
+/**
+ * The remedies for a retry storm. Once a queue delays requests beyond their timeout, a server works
+ * only for callers that have gone, and their retries keep the queue full after the cause has ended:
+ * a metastable failure.
+ *
+ * So a server rejects requests that have waited too long (trait `shedsLoad`), by its own clock,
+ * since the caller's clock may differ. A client waits longer after each failure (trait `backsOff`).
+ *
+ * The database cannot see a queue on its link. So agents, where operations begin, also limit their
+ * concurrent lookups, as TCP's congestion window limits segments (trait `shedsLoad`).
+ */
+import type { MachineEnvironment } from '../../sim/protocol.ts';
+import type { Attempt, LookupWindow, Queued } from './state.ts';
+import type { NewsTypes } from './types.ts';
+
+type Environment = MachineEnvironment<NewsTypes>;
+
+/** The request may wait for half of its caller's timeout. Its execution and the network need the rest. */
+export function withDeadline<Q extends Queued>(request: Q, timeoutUs: number, ctx: Environment): Q {
+  return ctx.config.traits.shedsLoad ? { ...request, deadlineUs: ctx.nowUs + Math.ceil(timeoutUs / 2) } : request;
+}
+
+export function splitExpired<Q extends Queued>(queue: readonly Q[], { config, nowUs }: Environment) {
+  const isExpired = ({ deadlineUs = Infinity }: Q) => deadlineUs < nowUs;
+  const expired = config.traits.shedsLoad ? queue.filter(isExpired) : [];
+  return { expired, queue: expired.length === 0 ? queue : queue.filter((request) => !isExpired(request)) };
+}
+
+const MIN_WINDOW = 4;
+
+export function isWindowFull(window: LookupWindow | undefined): boolean {
+  return window?.limit !== undefined && window.open >= window.limit;
+}
+
+/**
+ * A lookup without a response halves the window. Quick responses widen it by a quarter in each round
+ * trip, and slow ones hardly at all. @param tookUs null without a response.
+ */
+export function endLookup({ open, limit }: LookupWindow, tookUs: number | null, ctx: Environment): LookupWindow {
+  if (tookUs === null) return { open: open - 1, limit: Math.max(MIN_WINDOW, Math.min(open, limit ?? open) / 2) };
+  if (limit === undefined) return { open: open - 1 };
+  return { open: open - 1, limit: limit + (tookUs < ctx.config.databaseTimeoutUs / 2 ? 1 : 1 / limit) / 4 };
+}
+
+const MAX_DOUBLINGS = 2;
+
+/** Exponential backoff with jitter. The last retry is at the operation's deadline. */
+export function drawRetryDelayUs({ retries, sinceUs }: Attempt, { config, nowUs, random }: Environment): number {
+  if (!config.traits.backsOff) return config.retryAfterUs;
+  const maxUs = config.retryAfterUs * (1 << Math.min(retries, MAX_DOUBLINGS));
+  return Math.min(Math.ceil(random.uniform(maxUs / 2, maxUs)), sinceUs + config.giveUpAfterUs - nowUs);
+}
