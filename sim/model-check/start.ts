@@ -148,9 +148,9 @@ function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelSt
   simulation.runUntil(afterUs - 1);
   const { members, transport, connections, judgeState } = simulation.snapshot();
   const hadRestart = plan.actions.some(({ action, atUs }) => atUs < afterUs && hasRestart(action));
-  const processes = members.processes.map(({ record, state }, address): ModelProcess => {
+  const processes = members.processes.map((record, address): ModelProcess => {
     const { name, role, host } = simulation.world.process(address);
-    const { status, incarnation, durable, boot } = state.fields;
+    const { status, incarnation, durable, boot } = record;
     const timers = simulation.timersOf(address).map(({ timer, id }) => ({ timer, id }));
     timers.sort(compareTimers);
     const restarts = status === 'down' && (hadRestart || isSupervised(address, simulation.world, plan));

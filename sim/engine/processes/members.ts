@@ -1,3 +1,4 @@
+import { pushAll } from '../../base/collections.ts';
 import type { Machine } from '../../contract/machine.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { ProcessSpec } from '../../contract/system.ts';
@@ -23,6 +24,9 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> implements Populat
   private skewed = false;
   /** The total up time of processes that have ended. */
   private endedUpUs = 0;
+  /** Those of the last checkpoint. */
+  private savedRecords: readonly SnapshotOf<ProcessRecord<P>>[] = [];
+  private savedHosts: readonly SnapshotOf<Host>[] = [];
   /** See `originOf`. A record's entry never changes, so checkpoints need no copy. */
   private readonly origins = new WeakMap<ProcessRecord<P>, ProcessRecord<P>>();
 
@@ -132,13 +136,18 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> implements Populat
     return this.skewed ? this.processes[address].hostRecord.realUs(localUs) : localUs;
   }
 
+  /** Few records and hosts change between two checkpoints, so these share the others' snapshots. */
   snapshot() {
+    const hosts = [...this.hosts.values()];
+    this.savedRecords = snapshotChanged(this.processes, this.savedRecords);
+    this.savedHosts = snapshotChanged(hosts, this.savedHosts);
     return {
-      processes: this.processes.map((record) => ({
-        record,
-        state: record.snapshot(),
-      })),
-      hosts: [...this.hosts.values()].map((host) => ({ host, state: { ...host } })),
+      processes: this.processes.slice(),
+      savedRecords: this.savedRecords,
+      table: this.table.snapshot(this.processes.length),
+      hosts,
+      savedHosts: this.savedHosts,
+      skewed: this.skewed,
       live: this.live.slice(),
       selfExited: this.selfExited.slice(),
       endedUpUs: this.endedUpUs,
@@ -147,24 +156,42 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> implements Populat
   }
 
   restore(saved: SnapshotOf<Members<P>>): void {
-    this.processes.length = 0;
-    this.names.clear();
-    for (const { record, state } of saved.processes) {
-      record.restore(state);
-      this.processes.push(record);
-      this.names.set(record.name, record.address);
+    const { processes, names, hosts, table } = this;
+    // On another branch, the later addresses belong to other processes.
+    for (const { name } of processes.splice(countCommon(processes, saved.processes))) names.delete(name);
+    for (const record of saved.processes.slice(processes.length)) {
+      table.add(record);
+      processes.push(record);
+      names.set(record.name, record.address);
     }
-    this.hosts.clear();
-    this.skewed = false;
-    for (const { host, state } of saved.hosts) {
-      Object.assign(host, state);
-      this.skewed ||= host.skewed;
-      this.hosts.set(host.name, host);
-    }
+    processes.forEach((record, address) => {
+      if (!record.matches(saved.savedRecords[address])) record.restore(saved.savedRecords[address]);
+    });
+    table.restore(saved.table);
+    const hostsNow = [...hosts.values()];
+    for (const { name } of hostsNow.slice(countCommon(hostsNow, saved.hosts))) hosts.delete(name);
+    for (const host of saved.hosts.slice(hosts.size)) hosts.set(host.name, host);
+    saved.hosts.forEach((host, index) => {
+      if (!host.matches(saved.savedHosts[index])) Object.assign(host, saved.savedHosts[index]);
+    });
+    this.skewed = saved.skewed;
     this.live.length = 0;
-    for (const address of saved.live) this.live.push(address);
+    pushAll(this.live, saved.live);
     this.selfExited.length = 0;
-    this.selfExited.push(...saved.selfExited);
+    pushAll(this.selfExited, saved.selfExited);
     this.endedUpUs = saved.endedUpUs;
   }
+}
+
+function snapshotChanged<Saved>(
+  items: readonly { snapshot(): Saved; matches(saved: Saved): boolean }[],
+  earlier: readonly Saved[],
+): readonly Saved[] {
+  return items.map((item, i) => (i < earlier.length && item.matches(earlier[i]) ? earlier[i] : item.snapshot()));
+}
+
+/** The length of the common beginning of two lists. */
+function countCommon<T>(one: readonly T[], other: readonly T[]): number {
+  const index = one.findIndex((item, i) => item !== other[i]);
+  return index < 0 ? one.length : index;
 }

@@ -59,6 +59,25 @@ export class Host {
     this.rate = rate;
     this.jumpedUs += this.localUs(nowUs) - beforeUs;
   }
+
+  snapshot() {
+    const { processes, faults, up, skewed, anchorUs, anchorLocalUs, rate, jumpedUs } = this;
+    return { processes, faults, up, skewed, anchorUs, anchorLocalUs, rate, jumpedUs };
+  }
+
+  /** Whether a snapshot would equal this one. */
+  matches(saved: SnapshotOf<Host>): boolean {
+    return (
+      this.processes === saved.processes &&
+      this.faults === saved.faults &&
+      this.up === saved.up &&
+      this.skewed === saved.skewed &&
+      this.anchorUs === saved.anchorUs &&
+      this.anchorLocalUs === saved.anchorLocalUs &&
+      this.rate === saved.rate &&
+      this.jumpedUs === saved.jumpedUs
+    );
+  }
 }
 
 const UNSEEDED = { a: 0, b: 0, c: 0, d: 0 };
@@ -90,8 +109,6 @@ export class ProcessTable<P extends ProtocolTypes> {
   firstAccepted = new Int32Array(64);
   /** While a property is traced: notes what it reads of the states. */
   readSet: ReadSet | null = null;
-  /** Keeps the compiler from removing the reads of `prefetch`. */
-  prefetched = 0;
 
   add(record: ProcessRecord<P>): void {
     const { address, machine } = record;
@@ -112,22 +129,21 @@ export class ProcessTable<P extends ProtocolTypes> {
     return this.stream;
   }
 
-  /**
-   * Reads what these events will need into the processor's cache. In this short loop the cache
-   * misses overlap; the event loop would wait for each in turn. `typeof` reads an object's header.
-   */
-  prefetch(events: readonly ScheduledEvent[]): void {
-    const { states, streams, machines, gates } = this;
-    let count = 0;
-    for (let i = 0; i < events.length; i++) {
-      const { target, payload } = events[i];
-      if (target < 0 || target >= states.length) continue;
-      if (typeof payload === 'object') count++;
-      if (typeof states[target] === 'object') count++;
-      count += streams[target * STREAM_WORDS] & 1;
-      if (typeof machines[target] === 'object') count += gates[target];
-    }
-    this.prefetched = count;
+  /** The columns of the first `size` processes. The request table saves its own two. */
+  snapshot(size: number) {
+    return {
+      states: this.states.slice(0, size),
+      streams: this.streams.slice(0, size * STREAM_WORDS),
+      gates: this.gates.slice(0, size),
+      incarnations: this.incarnations.slice(0, size),
+    };
+  }
+
+  restore({ states, streams, gates, incarnations }: ReturnType<ProcessTable<P>['snapshot']>): void {
+    for (let address = 0; address < states.length; address++) this.states[address] = states[address];
+    this.streams.set(streams);
+    this.gates.set(gates);
+    this.incarnations.set(incarnations);
   }
 
   private grow(): void {
@@ -247,25 +263,32 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
     return this.table.gates[this.address] !== CLOSED;
   }
 
+  /** Without what the table has. */
   snapshot() {
-    const { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex } = this;
-    const stream = this.table.streamOf(this.address);
-    return {
-      fields: { status, incarnation, state, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex },
-      stream: stream.isSeeded ? stream.snapshot() : null,
-      held: this.held?.copy() ?? null,
-      faults: this.faults,
-      disk: this.disk,
-      write: this.write,
-    };
+    const { status, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex, faults, disk, write } = this;
+    const held = this.held?.copy() ?? null;
+    return { status, durable, boot, startedAtUs, stoppedAtUs, isLeaving, liveIndex, faults, disk, write, held };
   }
 
-  restore({ fields, stream, held, faults, disk, write }: SnapshotOf<ProcessRecord<P>>): void {
-    // On another branch, this address may have belonged to another process.
-    this.table.add(this);
-    Object.assign(this, fields, { faults, disk, write });
-    this.held = held?.copy() ?? null;
-    if (stream !== null) this.table.streamOf(this.address).restore(stream);
+  /** Whether a snapshot would equal this one. Never if inputs wait, because those are copied. */
+  matches(saved: SnapshotOf<ProcessRecord<P>>): boolean {
+    return (
+      this.status === saved.status &&
+      this.durable === saved.durable &&
+      this.boot === saved.boot &&
+      this.startedAtUs === saved.startedAtUs &&
+      this.stoppedAtUs === saved.stoppedAtUs &&
+      this.isLeaving === saved.isLeaving &&
+      this.liveIndex === saved.liveIndex &&
+      this.faults === saved.faults &&
+      this.disk === saved.disk &&
+      this.write === saved.write &&
+      this.held === saved.held
+    );
+  }
+
+  restore(saved: SnapshotOf<ProcessRecord<P>>): void {
+    Object.assign(this, saved, { held: saved.held?.copy() ?? null });
   }
 }
 

@@ -261,3 +261,14 @@ describe('after a visit to another branch', () => {
     expect(run.watches[0]).toMatchObject({ holds: false, sinceUs: 10 * MS, checks: 2 });
   });
 });
+
+test('a checkpoint shares what has not changed, and notices a change of any field', () => {
+  const simulation = fresh(fc.sample(anyParts, 1)[0]);
+  const [first, second] = [simulation.snapshot().members, simulation.snapshot().members];
+  expect(second.savedRecords[0]).toBe(first.savedRecords[0]);
+  expect(second.savedHosts[0]).toBe(first.savedHosts[0]);
+  for (const item of [first.processes[0], first.hosts[0]]) {
+    const saved = item.snapshot();
+    expect(Object.keys(saved).filter((field) => item.matches({ ...saved, [field]: 'other' }))).toEqual([]);
+  }
+});

@@ -20,7 +20,7 @@ export function observableState<P extends ProtocolTypes>(run: Simulation<P>) {
       const reaches = addresses.filter((to) => world.reachable(address, to));
       return { name, role, host, status, incarnation, state, boot, startedAtUs, stoppedAtUs, reaches, ...waiting };
     }),
-    streams: [streams, members.processes.map(({ state }) => state.stream)],
+    streams: [streams, [...members.table.streams]],
     future: queue
       .toSorted((a, b) => a.sequence - b.sequence)
       .map(({ timeUs, sequence, kind, target, peer, extra, cause, bornUs, payload }) => {
