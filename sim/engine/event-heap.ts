@@ -23,6 +23,14 @@ export class EventHeap {
     else this.sink(last, event.containerIndex);
   }
 
+  /** Visits the events up to a time, in the subtree of `index`. */
+  forEach(visit: (event: ScheduledEvent) => void, untilUs: number, index = 0): void {
+    if (index >= this.events.length || this.events[index].timeUs > untilUs) return;
+    visit(this.events[index]);
+    this.forEach(visit, untilUs, 2 * index + 1);
+    this.forEach(visit, untilUs, 2 * index + 2);
+  }
+
   clear(): void {
     this.events.length = 0;
   }

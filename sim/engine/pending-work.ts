@@ -2,6 +2,7 @@
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { Engine } from './engine.ts';
 import { isMessage, TIMEOUT, TIMER } from './event-kind.ts';
+import type { ScheduledEvent } from './event-queue.ts';
 
 export interface PendingWork {
   /** A request is open until its reply arrives, or until its timeout. */
@@ -21,11 +22,14 @@ export interface PendingWork {
 export function listPendingWork<P extends ProtocolTypes>(
   { queue, transport }: Engine<P>,
   id: OperationId,
+  only?: 'request',
 ): readonly PendingWork[] {
-  const events = queue
-    .inOrder()
-    .filter(({ operation }) => operation === id)
-    .sort((a, b) => a.sequence - b.sequence);
+  const events: ScheduledEvent[] = [];
+  const visit = (event: ScheduledEvent) => {
+    if (event.operation === id && (only === undefined || event.kind === TIMEOUT)) events.push(event);
+  };
+  queue.forEach(visit, only && [TIMEOUT]);
+  events.sort((a, b) => a.sequence - b.sequence);
   return events.flatMap((event): PendingWork[] => {
     const { kind, target, peer, extra, timeUs: dueUs } = event;
     const subject = event.payload as Kinded;

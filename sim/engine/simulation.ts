@@ -2,7 +2,7 @@ import type { Effect } from '../contract/effect.ts';
 import type { Output } from '../contract/hosting.ts';
 import type { RunSummary } from '../contract/metrics.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
-import type { OperationRecord, World } from '../contract/world.ts';
+import type { InFlight, OperationRecord, ProcessStatus, World } from '../contract/world.ts';
 import { withCoolDown } from '../scenario/cool-down.ts';
 import type { Plan, TimedAction, TimeWindow } from '../scenario/plan.ts';
 import { type Checkpoint, restoreCheckpoint, takeCheckpoint } from './checkpoint.ts';
@@ -18,8 +18,10 @@ import type { Series } from './measure/series.ts';
 import type { WindowReading } from './measure/windows.ts';
 import type { ShortTimeout } from './network/short-timeouts.ts';
 import { listPendingWork, type PendingWork } from './pending-work.ts';
+import { OPEN } from './processes/process-record.ts';
 import type { PendingTimer } from './processes/timers.ts';
 import type { RecordedDraws } from './recorded-draws.ts';
+import type { FlightFilter } from './simulated-world.ts';
 
 /**
  * An error of the engine, or a contract violation in `Simulation.run`, with its position in the
@@ -208,8 +210,18 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   /** The open requests, messages in flight and timers that an operation has caused. */
-  pendingWorkOf(operation: OperationId): readonly PendingWork[] {
-    return listPendingWork(this.engine, operation);
+  pendingWorkOf(operation: OperationId, only?: 'request'): readonly PendingWork[] {
+    return listPendingWork(this.engine, operation, only);
+  }
+
+  /** For a pass over all processes: it reads no record of one that is up. */
+  statusOf(address: Address): ProcessStatus {
+    return this.engine.table.gates[address] === OPEN ? 'up' : this.world.process(address).status;
+  }
+
+  /** A part of `world.inFlight()`: its first `count` messages, and the wanted ones. Only these are sorted. */
+  findInFlight(isWanted: FlightFilter, count = 0): readonly InFlight<P>[] {
+    return this.engine.world.findInFlight(isWanted, count);
   }
 
   /** Counts messages in the network, and those that wait for a paused process or a connection. */

@@ -90,9 +90,11 @@ export class TimingWheel {
     }
   }
 
-  forEach(visit: (event: ScheduledEvent) => void): void {
+  /** Visits the events up to the tick of `untilUs`. */
+  forEach(visit: (event: ScheduledEvent) => void, untilUs: number): void {
     for (const event of this.due) if (event !== null) visit(event);
-    for (const bucket of this.buckets) if (bucket !== null) for (const event of bucket) visit(event);
+    const last = Math.min(this.tick + BUCKETS, toTick(untilUs));
+    for (let tick = this.tick + 1; tick <= last; tick++) this.buckets[tick & (BUCKETS - 1)]?.forEach(visit);
   }
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
-import { DATAGRAM } from '../../../sim/engine/event-kind.ts';
+import { DATAGRAM, TIMER } from '../../../sim/engine/event-kind.ts';
 import { EventQueue, ScheduledEvent } from '../../../sim/engine/event-queue.ts';
 import { TimingWheel } from '../../../sim/engine/timing-wheel.ts';
 import { Stream } from '../../../sim/random/stream.ts';
@@ -277,4 +277,18 @@ test('a removed event keeps no others in memory', () => {
   for (const event of events) queue.add(event);
   queue.remove(events[2]);
   expect(events[2]).toMatchObject({ previous: null, next: null });
+});
+
+test('a visit of one kind finds all its events, and few of the later ones', () => {
+  const queue = new EventQueue();
+  // Timers in a lane, the wheel and the heap; every tenth event is a datagram.
+  for (const i of indices(3000)) {
+    const [kind, spanUs] = i % 10 === 0 ? [DATAGRAM, 200_000] : [TIMER, 20_000_000];
+    const timeUs = i % 3 === 0 ? spanUs : (i * 104_729) % spanUs;
+    queue.add(new ScheduledEvent(timeUs, i, kind, 0, -1, 0, null, -1, 0));
+  }
+  const kinds: number[] = [];
+  queue.forEach(({ kind }) => void kinds.push(kind), [DATAGRAM]);
+  expect(kinds.filter((kind) => kind === DATAGRAM)).toHaveLength(300);
+  expect(kinds.length).toBeLessThan(400);
 });
