@@ -183,23 +183,31 @@ export class Controls {
     const { ui, state } = this.getSnapshot();
     const { view } = state;
     const { size } = ui;
-    const { form, marks: nodes } = view.scene;
-    const onRing =
-      form === 'ring'
-        ? nodes.flatMap(({ process, state }) => (state === 'stopped' || state === 'gone' ? [] : (process ?? [])))
-        : [];
     return {
       view,
-      order: [...new Set([...onRing, ...view.peers.map(({ address }) => address)])],
+      get order() {
+        return listInOrder(view);
+      },
       panels: focusOrder(size, ui),
       page: Math.max(1, Math.floor(size.rows / 3)),
-      pathAtCursor: pathAtCursor(ui, view),
+      get pathAtCursor() {
+        return pathAtCursor(ui, view);
+      },
       isSeeking: session.player.isSeeking || state.searching,
       colours: this.options.colours,
       findClicked: (x, y) => findClicked(ui, state, x, y),
       recordingName: () => session.recordings?.freeName(view.about.file) ?? '',
     };
   }
+}
+
+/** The order in which keys select nodes: around the ring, and then by address. */
+function listInOrder({ scene: { form, marks }, peers }: SessionState['view']): readonly number[] {
+  const running = form === 'ring' ? marks.filter(({ state }) => state !== 'stopped' && state !== 'gone') : [];
+  const onRing = new Set(running.flatMap(({ process }) => process ?? []));
+  const order = [...onRing];
+  for (let address = 0; address < peers.length; address++) if (!onRing.has(address)) order.push(address);
+  return order;
 }
 
 function mergeUi(screen: Screen, { pace, selected, lesson, figure, explanation }: SessionState): Ui {

@@ -6,12 +6,16 @@ import { findChoice } from '../view/what-if-menu.ts';
 /** The most likely one is first: the last client for an operation, and the responder for a fault. */
 export function listNodesFor(key: string, view: ViewModel): readonly Peer[] {
   const { peers, suggestions } = view;
-  const isPossible = ({ address }: Peer) => {
-    const choice = findChoice(key, { selected: address, marked: [], message: null }, view);
+  // Whether a choice has an obstacle depends only on the node's status.
+  const choices = new Map<Peer['status'], ReturnType<typeof findChoice>>();
+  const isPossible = ({ address, status }: Peer) => {
+    if (!choices.has(status))
+      choices.set(status, findChoice(key, { selected: address, marked: [], message: null }, view));
+    const choice = choices.get(status);
     return choice?.obstacle === null && (choice.does !== 'operate' || suggestions.listAccepted(address).length > 0);
   };
-  const likely = key === 'o' ? findNamed(suggestions.listIssuers(), view) : listResponders(view);
-  return [...new Set([...likely, ...peers])].filter(isPossible);
+  const likely = new Set(key === 'o' ? findNamed(suggestions.listIssuers(), view) : listResponders(view));
+  return [...likely].concat(peers.filter((peer) => !likely.has(peer))).filter(isPossible);
 }
 
 /** The nodes that the followed request's result names, and then those that the request reached last. */
@@ -26,6 +30,6 @@ function listResponders(view: ViewModel): readonly Peer[] {
   );
 }
 
-function findNamed(names: readonly string[], { peers }: ViewModel): readonly Peer[] {
-  return names.flatMap((name) => peers.find((peer) => peer.name === name) ?? []);
+function findNamed(names: readonly string[], { peers, suggestions }: ViewModel): readonly Peer[] {
+  return names.flatMap((name) => peers[suggestions.findAddress(name) ?? -1] ?? []);
 }

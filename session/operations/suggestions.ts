@@ -33,6 +33,10 @@ export class Suggestions {
     this.simulation = simulation;
   }
 
+  findAddress(name: string): Address | undefined {
+    return this.simulation.world.named(name)?.address;
+  }
+
   /** The operations that a process accepts now. */
   listAccepted(address: Address): readonly string[] {
     const { world, plan } = this.simulation;

@@ -62,11 +62,7 @@ function leaveGapsForTexts(layout: SceneLayout): SceneLayout['lines'] {
         : ['normal', 'route'].includes(stroke.kind)
           ? wide
           : tight,
-    ).map((part) => ({
-      ...stroke,
-      curve: part.curve,
-      isEnd: part.isEnd && stroke.isContinued !== true,
-    })),
+    ).map((part) => ({ isEnd: part.isEnd && stroke.isContinued !== true, ...stroke, curve: part.curve })),
   );
 }
 

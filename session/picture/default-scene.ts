@@ -49,9 +49,9 @@ export function buildDefaultScene(
   );
   const { order, links } = (plan.system.view(world, judged, { ...focus, legs }) ?? {}) as Partial<CircleView>;
   const isSmall = world.size <= MAX_ROWS;
-  const shown = new Set(focus.shown.map(({ address }) => address));
+  const shown = new Set((focus.sample ?? focus.shown).map(({ address }) => address));
   const sorted = Array.isArray(order)
-    ? [...new Set([...order, ...shown])].filter((address) => shown.has(address))
+    ? [...new Set([...order.filter((address) => shown.has(address)), ...shown])]
     : null;
   const marks = sorted?.map((process, index) => ({ process, at: index / sorted.length }));
   const fieldsOf = (process: Address) => {

@@ -139,6 +139,6 @@ function freely(points: readonly Point[], whole: Box): readonly Position[] {
   return points.map((point) => {
     const at = scale(point, area);
     const far = distance(at, middle);
-    return { ...at, space, side: far < 1 ? UP : { x: (at.x - middle.x) / far, y: (at.y - middle.y) / far } };
+    return { x: at.x, y: at.y, space, side: far < 1 ? UP : { x: (at.x - middle.x) / far, y: (at.y - middle.y) / far } };
   });
 }

@@ -1,17 +1,12 @@
 /**
  * Finds the shape of a graph, and positions for its nodes: a tree is drawn as a tree, a grid as a
- * grid, and any other graph by a force layout. d3 seeds its own random numbers, so the same graph
- * always gets the same positions.
+ * grid, and any other graph by a force layout.
  */
 // @ts-expect-error: the package has no types.
-import { forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
-// @ts-expect-error: the package has no types.
 import { hierarchy, tree } from 'd3-hierarchy';
-import { boundingBox } from './collisions.ts';
-import { heading, type Point } from './scene-layout.ts';
-
-/** The indexes of two nodes, the smaller one first. */
-export type Edge = readonly [number, number];
+import { indices } from '../../sim/base/collections.ts';
+import { type Edge, layOutByForces, normalize } from './force-layout.ts';
+import type { Point } from './scene-layout.ts';
 
 /** `points` are by index, with both coordinates from 0 to 1. */
 export type GraphShape =
@@ -26,21 +21,46 @@ export type GraphShape =
 
 type Neighbours = readonly (readonly number[])[];
 
-/** The steps of the force layout, times the nodes: a large graph gets fewer steps. */
-const FORCE_BUDGET = 40_000;
-const MAX_FORCE_STEPS = 300;
+/** A larger graph keeps its positions when its links change, unless the run has jumped. */
+const MAX_LAID_OUT_ANEW = 48;
+/** In a run that stands still, a graph with this share of the last edges is the same one, changed. */
+const MIN_SHARED = 0.8;
 
-/** Each frame of a run has the same graph, and a force layout is slow. */
-let last: { readonly key: string; readonly shape: GraphShape } | null = null;
+/** Most frames of a run have the same graph, and a force layout is slow. */
+let last: { readonly ids: readonly number[]; readonly edges: readonly Edge[]; readonly shape: GraphShape } | null =
+  null;
+/** Of the last force layout, by the ids of the nodes. */
+let positions: ReadonlyMap<number, Point> = new Map();
 
-/** @param edges each only once. */
-export function findShape(size: number, edges: readonly Edge[]): GraphShape {
-  const key = `${size} ${edges.join(' ')}`;
-  if (last?.key !== key) last = { key, shape: classify(size, edges) };
+/**
+ * @param edges each only once.
+ * @param ids what identifies each node from frame to frame.
+ */
+export function findShape(size: number, edges: readonly Edge[], ids = indices(size), isMoving = false): GraphShape {
+  const isAsBefore = ([a, b]: Edge, index: number) => last?.edges[index][0] === a && last.edges[index][1] === b;
+  if (last?.ids.length !== size || last.edges.length !== edges.length || !edges.every(isAsBefore))
+    last = { ids, edges, shape: classify(size, edges) ?? placeFreely(ids, edges, isMoving) };
   return last.shape;
 }
 
-function classify(size: number, edges: readonly Edge[]): GraphShape {
+function placeFreely(ids: readonly number[], edges: readonly Edge[], isMoving: boolean): GraphShape {
+  const earlier = ids.map((id) => positions.get(id));
+  const continues =
+    ids.length > MAX_LAID_OUT_ANEW &&
+    last?.shape.kind === 'other' &&
+    (isMoving ? earlier.filter(Boolean).length / ids.length : shareOfLastEdges(ids, edges)) >= MIN_SHARED;
+  const points = layOutByForces(ids.length, edges, continues ? earlier : undefined);
+  positions = new Map(ids.map((id, index) => [id, points[index]]));
+  return { kind: 'other', points: normalize(points) };
+}
+
+function shareOfLastEdges(ids: readonly number[], edges: readonly Edge[]): number {
+  const known = new Set(last?.edges.map(([a, b]) => `${last?.ids[a]} ${last?.ids[b]}`));
+  return edges.filter(([a, b]) => known.has(`${ids[a]} ${ids[b]}`)).length / Math.max(known.size, edges.length);
+}
+
+/** Null if the graph has no regular shape. */
+function classify(size: number, edges: readonly Edge[]): GraphShape | null {
   if (edges.length === 0) return { kind: 'set' };
   const neighbours = Array.from({ length: size }, (): number[] => []);
   for (const [a, b] of edges) {
@@ -54,7 +74,7 @@ function classify(size: number, edges: readonly Edge[]): GraphShape {
   }
   // A grid may have one more link for each node, as a torus or a small world has.
   const columns = edges.length > 3 * size ? undefined : neighbours[0].find((next) => hasGrid(neighbours, next));
-  return columns === undefined ? { kind: 'other', points: layOutByForces(size, edges) } : { kind: 'grid', columns };
+  return columns === undefined ? null : { kind: 'grid', columns };
 }
 
 function hasGrid(neighbours: Neighbours, columns: number): boolean {
@@ -82,25 +102,4 @@ function layOutTree(children: ReadonlyMap<number, readonly number[]>): GraphShap
   const nodes: TreeNode[] = root.descendants();
   const points = nodes.sort((a, b) => a.data - b.data).map(({ x, y }) => ({ x, y }));
   return { kind: 'tree', points, leaves: root.leaves().length };
-}
-
-/** The nodes start on a circle, so that a ring with a few chords stays untangled. */
-function layOutByForces(size: number, edges: readonly Edge[]): readonly Point[] {
-  const radius = 20 * Math.sqrt(size);
-  const nodes = Array.from({ length: size }, (_, index) => {
-    const { x, y } = heading(index / size);
-    return { x: radius * x, y: radius * y };
-  });
-  const steps = Math.min(MAX_FORCE_STEPS, Math.ceil(FORCE_BUDGET / size));
-  forceSimulation(nodes)
-    .stop()
-    .alphaDecay(7 / Math.max(14, steps))
-    .force('link', forceLink(edges.map(([source, target]) => ({ source, target }))))
-    .force('charge', forceManyBody().strength(-150))
-    // These two keep the parts of a disconnected graph together.
-    .force('x', forceX().strength(0.04))
-    .force('y', forceY().strength(0.04))
-    .tick(steps);
-  const { left, right, top, bottom } = boundingBox(nodes);
-  return nodes.map(({ x, y }) => ({ x: (x - left) / (right - left || 1), y: (y - top) / (bottom - top || 1) }));
 }

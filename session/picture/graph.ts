@@ -4,8 +4,9 @@
  */
 import type { Address, Arrow, SceneSet } from '../../sim/index.ts';
 import { drawCurves, splitForCurves } from './curves.ts';
+import type { Edge } from './force-layout.ts';
 import { fitShape, isOnCircle, type Position } from './graph-positions.ts';
-import { type Edge, findShape } from './graph-shapes.ts';
+import { findShape } from './graph-shapes.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
 import {
   between,
@@ -37,7 +38,8 @@ export function graph(scene: ShownScene, layout: SceneLayout): readonly Arrow[] 
   const [area, chart] = curves === undefined ? [whole, null] : splitForCurves(whole, isTerminal);
   const nodes = marks.filter(({ beside }) => beside === undefined);
   const edges = listEdges(nodes, scene);
-  const shape = findShape(nodes.length, edges);
+  const ids = nodes.map(({ process }, index) => process ?? -1 - index);
+  const shape = findShape(nodes.length, edges, ids, scene.isMoving);
   const positions = fitShape(shape, nodes.length, area, isTerminal);
   const centre = isOnCircle(shape, nodes.length)
     ? { x: (area.left + area.right) / 2, y: (area.top + area.bottom) / 2 }
@@ -45,13 +47,12 @@ export function graph(scene: ShownScene, layout: SceneLayout): readonly Arrow[] 
   if (centre !== null) layout.bend = (a, b) => between(between(a, b, 0.5), centre, 0.4);
   const bandWidth = Math.min(BAND_WIDTH, 0.95 * (positions[0]?.space ?? 0));
   if (sets.length > 0 && !isTerminal) layout.halo = Math.max(0, bandWidth / 2 - MAX_RADIUS);
-  const put = (node: ShownNode, { side, space, ...at }: Position) =>
-    layout.put(adapt(node, space, marks.length), at, side, space);
+  const put = (node: ShownNode, at: Position) => layout.put(adapt(node, at.space, marks.length), at, at.side, at.space);
   for (const [index, node] of nodes.entries()) put(node, positions[index]);
   for (const [process, attached] of groupAttached(marks)) {
     const index = nodes.findIndex((node) => node.process === process);
     const host = positions[index] ?? { x: width - 1, y: 7, side: heading(0.375), space: 12 };
-    const neighbours = edges.flatMap(([a, b]) => (a === index ? positions[b] : b === index ? positions[a] : []));
+    const neighbours = edges.filter((edge) => edge.includes(index)).map(([a, b]) => positions[a === index ? b : a]);
     const fan = fanOut(host, findFreeTurn(host, neighbours), attached.length, layout.viewport);
     for (const [place, node] of attached.entries()) put(node, fan[place]);
   }
@@ -66,10 +67,11 @@ function listEdges(nodes: readonly ShownNode[], { links = [] }: ShownScene): rea
   const indexes = new Map(nodes.map(({ process }, index) => [process, index]));
   const edges = new Map<number, Edge>();
   for (const { from, to, kind } of links) {
-    const [a, b] = [indexes.get(from) ?? -1, indexes.get(to) ?? -1].sort((x, y) => x - y);
+    const [one, other] = [indexes.get(from) ?? -1, indexes.get(to) ?? -1];
+    const [a, b] = [Math.min(one, other), Math.max(one, other)];
     if (a >= 0 && a !== b && kind !== 'known') edges.set(a * nodes.length + b, [a, b]);
   }
-  return [...edges].sort(([a], [b]) => a - b).map(([, edge]) => edge);
+  return [...edges.values()].sort((a, b) => a[0] - b[0] || a[1] - b[1]);
 }
 
 function groupAttached(marks: readonly ShownNode[]): ReadonlyMap<Address, readonly ShownNode[]> {
@@ -113,12 +115,12 @@ export function hasLabelInGraph({ node, space }: PlacedNode, { nodes, viewport }
 
 function adapt(node: ShownNode, space: number, count: number): ShownNode {
   const isImportant = node.weight > 2 || node.isNamed === true;
-  return {
-    ...node,
+  // A spread that adds a field is slow, and a graph may have thousands of nodes.
+  return Object.assign({}, node, {
     label: isImportant ? node.label : (node.shortLabel ?? node.label),
     weight: !isImportant && count > MAX_NAMED && node.weight === 2 ? 0 : node.weight,
     least: Math.max(node.least ?? 0, Math.min(MAX_RADIUS, 0.25 * space), Math.min(1, 0.38 * space)),
-  };
+  });
 }
 
 /**

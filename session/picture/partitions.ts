@@ -36,7 +36,9 @@ export function isBlocked({ cuts = [] }: ShownScene, from: Address, to: Address)
 
 export function drawPartitions({ cuts = [], form }: ShownScene, layout: SceneLayout): void {
   for (const cut of cuts) {
-    const sides = cut.sides.map((side) => side.flatMap((process) => layout.findNode(process) ?? []));
+    const sides = cut.sides.map((side) =>
+      side.map((process) => layout.findNode(process)).filter((placed) => placed !== undefined),
+    );
     const walls = cut.oneWay || form === 'plot' ? null : findWalls(sides, wallBounds(form, layout), layout);
     const links = countLinks(cut, sides);
     if (walls !== null) layout.strokes.push(...walls.map((curve) => ({ curve, kind: 'wall' as const })));

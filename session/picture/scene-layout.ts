@@ -279,13 +279,17 @@ function coveredCells({ left, right, top, bottom }: Box): readonly number[] {
   return keys;
 }
 
+const mix = (a: number, b: number, share: number) => a + (b - a) * share;
 export const between = (a: Point, b: Point, share: number): Point => ({
-  x: a.x + (b.x - a.x) * share,
-  y: a.y + (b.y - a.y) * share,
+  x: mix(a.x, b.x, share),
+  y: mix(a.y, b.y, share),
 });
 export const distance = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y);
 export const straight = (a: Point, b: Point): Curve => [a, between(a, b, 0.5), b];
-export const along = ([a, b, c]: Curve, share: number) => between(between(a, b, share), between(b, c, share), share);
+export const along = (curve: Curve, share: number): Point => ({
+  x: mix(mix(curve[0].x, curve[1].x, share), mix(curve[1].x, curve[2].x, share), share),
+  y: mix(mix(curve[0].y, curve[1].y, share), mix(curve[1].y, curve[2].y, share), share),
+});
 /** The direction of a share of a turn, clockwise from the top. */
 export const heading = (turn: number): Point => ({ x: Math.sin(2 * Math.PI * turn), y: -Math.cos(2 * Math.PI * turn) });
 

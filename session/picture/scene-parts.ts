@@ -1,4 +1,6 @@
 /** Completes a scene with what only the simulator knows: partitions, timers, messages and names. */
+
+import { sumOf } from '../../sim/base/collections.ts';
 import {
   type Address,
   counted,
@@ -50,31 +52,34 @@ const MAX_NAMES_IN_CAPTION = 8;
 /** The partitions that separate processes which are running, or will be after a restart. */
 export function listCuts(simulation: Simulation): readonly ShownCut[] {
   const { world } = simulation;
+  const isPresent = (address: Address) => world.alive(address) || world.process(address).status !== 'gone';
   return simulation.partitions().flatMap(({ sides: all, oneWay }) => {
-    const sides = all.map((side) => side.filter((address) => world.process(address).status !== 'gone'));
-    const hosts = new Set(sides.flat().map((address) => world.process(address).host));
-    // Messages within one host do not use the network.
-    if (sides.filter(({ length }) => length > 0).length < 2 || hosts.size < 2 || (oneWay && sides[0].length === 0))
-      return [];
+    const sides = all.map((side) => side.filter(isPresent));
     const used = sides.filter(({ length }) => length > 0);
+    const isElsewhere = (address: Address) => world.process(address).host !== world.process(used[0][0]).host;
+    // Messages within one host do not use the network.
+    if (used.length < 2 || !used.some((side) => side.some(isElsewhere)) || (oneWay && sides[0].length === 0)) return [];
     return { sides: used, oneWay, ...describeCut(used, oneWay, world) };
   });
 }
+
+const countMembers = (sides: ShownCut['sides']) => sumOf(sides, ({ length }) => length);
 
 function describeCut(sides: readonly (readonly Address[])[], oneWay: boolean, world: World) {
   const describe = (word: string, groups: typeof sides, separator: string) => {
     const names = () => groups.map((group) => group.map((address) => world.process(address).name).join(', '));
     const counts = groups.map(({ length }) => counted(length, 'node'));
-    const choices = groups.flat().length > MAX_NAMES_IN_CAPTION ? [counts] : [names(), counts];
+    const choices = countMembers(groups) > MAX_NAMES_IN_CAPTION ? [counts] : [names(), counts];
     return { word, texts: choices.map((parts) => parts.join(separator)) };
   };
-  if (oneWay) return describe('blocked one way', [sides[0], sides.slice(1).flat()], ' → ');
-  const members = new Set(sides.flat());
-  const isComplete = liveProcesses(world).every(({ address }) => members.has(address));
+  if (oneWay)
+    return describe('blocked one way', [sides[0], sides.slice(1).reduce((all, side) => all.concat(side))], ' → ');
+  const countLive = (side: readonly Address[]) => sumOf(side, (address) => Number(world.alive(address)));
+  const isComplete = () => sumOf(sides, countLive) === liveProcesses(world).length;
   const [largest, ...smaller] = sides.toSorted((a, b) => b.length - a.length);
-  if (isComplete && largest.length > 1 && smaller.every(({ length }) => length === 1))
+  if (largest.length > 1 && smaller.every(({ length }) => length === 1) && isComplete())
     return describe('isolated', [smaller.flat()], '');
-  return describe(members.size === 2 ? 'link down' : 'partition', sides, ' | ');
+  return describe(countMembers(sides) === 2 ? 'link down' : 'partition', sides, ' | ');
 }
 
 /** The share of its time that a node's timer has left; undefined if it does not run. */

@@ -12,11 +12,13 @@ import type {
   SceneNode,
   SceneTone,
   Simulation,
+  World,
 } from '../../sim/index.ts';
 import { selectCurrentArrows, type TracedMessage, toArrows } from '../view/request-trace.ts';
 import type { Texts } from '../view/texts.ts';
 import { buildDefaultScene, type LastStep } from './default-scene.ts';
 import { clipText, plainText, toneOf } from './legend.ts';
+import { describeSample, limitLinks, limitNodes, sampleProcesses } from './sample.ts';
 import {
   completeBoxes,
   completeGrid,
@@ -69,6 +71,10 @@ export interface ShownScene extends Scene {
   readonly hasRoute?: boolean;
   /** A request is held or something is explained, so all else is faded. */
   readonly stepsBack: boolean;
+  /** Only some of the nodes are drawn. The first of the facts says how many. */
+  readonly isSample?: boolean;
+  /** For a graph: the run plays or seeks, so the layout continues that of the last frame. */
+  readonly isMoving?: boolean | undefined;
 }
 
 export interface SceneOptions extends Pick<SceneFocus, 'selected' | 'followed' | 'isHeld' | 'answers'> {
@@ -82,6 +88,7 @@ export interface SceneOptions extends Pick<SceneFocus, 'selected' | 'followed' |
   /** Arrows go when their request is quiet for longer, unless it is held or explained. */
   readonly arrowsForUs?: number;
   readonly lastStep?: LastStep | undefined;
+  readonly isMoving?: boolean;
 }
 
 const MAX_NODES_WITH_STATUS_NOTE = 12;
@@ -102,7 +109,10 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
     world.alive(address) ||
     named.has(address) ||
     (stoppedAtUs !== null && world.nowUs - stoppedAtUs < recentUs);
-  const shown = Array.from({ length: world.size }, (_, address) => world.process(address)).filter(isShown);
+  const shown = listShown(world, isShown);
+  // The default scene shows what the last step has changed.
+  const stepped = plan.system.scene === undefined && options.lastStep ? [options.lastStep.process] : [];
+  const sample = sampleProcesses(world, shown.length, [...named, ...stepped])?.filter(isShown);
   const focus = {
     ...options,
     selected: named.has(selected ?? -1) ? selected : null,
@@ -110,8 +120,10 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
     steps,
     named,
     shown,
+    sample,
   };
-  const scene = plan.system.scene?.(world, judged, focus) ?? buildDefaultScene(simulation, focus, options, texts);
+  const whole = plan.system.scene?.(world, judged, focus) ?? buildDefaultScene(simulation, focus, options, texts);
+  const scene = sample === undefined ? whole : limitNodes(whole, sample, named);
   const sentence = followed === null || scene.now !== undefined ? null : describeOperation(followed, isWrong, texts);
   const {
     arrows: allArrows = sent,
@@ -147,8 +159,12 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
     if (given.timer !== undefined) node.timeLeft = findTimeLeft(given, simulation);
     return [saysStatus && (node.state === 'paused' || node.state === 'stopped') ? addStatus(node) : node];
   });
+  // Boxes draw few links, but need all of them to find their clients.
+  const drawn = boxes === undefined ? limitLinks(scene, selected) : scene;
   return {
-    ...scene,
+    ...drawn,
+    ...(sample && noteSample(drawn, nodes, shown.length)),
+    ...(isGraph && { isMoving: options.isMoving }),
     marks: nodes,
     arrows,
     steps: completeSteps(scene, steps, allArrows),
@@ -163,6 +179,23 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
     hasRoute: scene.detail === undefined && detail.length > 0,
     card: scene.card?.filter(([, words]) => words.length > 0),
   };
+}
+
+/** The live processes, and the stopped ones that are accepted. */
+function listShown(world: World, isShown: (process: ProcessView) => boolean): readonly ProcessView[] {
+  const shown = new Array<ProcessView>(world.size);
+  let count = 0;
+  for (let address = 0; address < shown.length; address++) {
+    const process = world.process(address);
+    if (world.alive(address) || isShown(process)) shown[count++] = process;
+  }
+  shown.length = count;
+  return shown;
+}
+
+function noteSample({ facts = [] }: Scene, nodes: readonly ShownNode[], total: number) {
+  const drawn = nodes.filter(({ process }) => process !== undefined).length;
+  return drawn >= total ? {} : { isSample: true, facts: [describeSample(drawn, total, 'nodes'), ...facts] };
 }
 
 const STATUS = {
@@ -223,11 +256,14 @@ function describeOperation(
  */
 function describeRoute(arrows: readonly Arrow[], texts: Texts): RichText {
   const parts: { readonly from: Address; readonly text: string; readonly isBad: boolean; times: number }[] = [];
+  // The indexes of the parts of the latest sender, by their texts.
+  const latest = new Map<string, number>();
   for (const { from, to, fate, isWrong } of arrows) {
     const text = texts.name(to) + { sent: ' …', lost: ' (lost)', arrived: isWrong ? ' ✗' : '' }[fate];
-    const latest = parts.slice(parts.findLastIndex((part) => part.from !== from) + 1);
-    const same = latest.find((part) => part.text === text);
-    if (same === undefined) parts.push({ from, text, isBad: isWrong || fate === 'lost', times: 1 });
+    if (parts.at(-1)?.from !== from) latest.clear();
+    const same = parts[latest.get(text) ?? parts.length];
+    if (same === undefined)
+      latest.set(text, parts.push({ from, text, isBad: isWrong || fate === 'lost', times: 1 }) - 1);
     else same.times++;
   }
   return parts.flatMap(

@@ -38,8 +38,9 @@ export function listSteps(
   }
   if (followed?.endUs !== null) return [...steps.values()];
   const { world } = simulation;
-  const unsent = simulation.pendingWorkOf(followed.id).flatMap(({ kind, from, to, subject, isUnsent }): SceneStep[] => {
-    if (kind !== 'request' || from === to || to < 0 || to >= world.size) return [];
+  const requests = simulation.pendingWorkOf(followed.id, 'request');
+  const unsent = requests.flatMap(({ from, to, subject, isUnsent }): SceneStep[] => {
+    if (from === to || to < 0 || to >= world.size) return [];
     const isPaused = world.process(to).status === 'paused';
     // The trace of a held request knows its future.
     const isTraced = trace.some(

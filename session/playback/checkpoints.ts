@@ -14,6 +14,8 @@ const FIRST_INTERVAL_MS = 25;
 /** Checkpoints may cost 1/30 of the working time, unless they would be too far apart. */
 const WORK_PER_COST = 30;
 const MAX_COST_INTERVAL_MS = 200;
+/** Even then, they cost at most a tenth. */
+const MIN_WORK_PER_COST = 10;
 
 export class Checkpoints {
   /** Spread over the whole timeline. */
@@ -39,7 +41,7 @@ export class Checkpoints {
     this.sinceMadeMs += workedMs;
     this.sinceKeptMs += workedMs;
     const longest = Math.min(Math.max(MAX_COST_INTERVAL_MS, this.intervalMs), WORK_PER_COST * this.costMs);
-    return this.sinceMadeMs >= Math.max(FIRST_INTERVAL_MS, longest);
+    return this.sinceMadeMs >= Math.max(FIRST_INTERVAL_MS, longest, MIN_WORK_PER_COST * this.costMs);
   }
 
   /** @param costMs how long it took to make the checkpoint. */

@@ -6,8 +6,8 @@ export type Load = 'idle' | 'playing' | 'saturated';
 const FRAME_MS = 66;
 /** At full speed, drawing should take only this share of the time… */
 const TARGET_SHARE = 0.01;
-/** …but below eight frames a second the screen seems to stall… */
-const FLUENT_FRAME_MS = 120;
+/** …but below ten frames a second the screen seems to stall… */
+const FLUENT_FRAME_MS = 90;
 /** …unless these would take more than this share. */
 const MAX_SHARE = 0.25;
 const MAX_FRAME_MS = 400;

@@ -156,15 +156,20 @@ export class Player extends Runner {
 
   /**
    * Takes a checkpoint each time the distance to a target in the past is halved. This makes the
-   * next steps back cheap.
+   * next steps back cheap. In a large run a checkpoint costs more than thousands of events, so
+   * there is only one, close to the target.
    */
   private approachWithCheckpoints(distance: number, { event, timeUs }: SeekTarget): void {
     if (distance < 64) return;
     const end = event ?? this.simulation.events + distance;
-    for (let rest = end - this.simulation.events; rest > 32; rest = end - this.simulation.events) {
+    const isLarge = this.simulation.world.size > MAX_FULLY_LOGGED;
+    const near = isLarge ? MAX_FULLY_LOGGED : 32;
+    for (let rest = end - this.simulation.events; rest > near; rest = end - this.simulation.events) {
+      const count = rest >> 1;
       if (event !== null) this.muteLogIfFarFrom(event);
-      if (this.forward(timeUs ?? Infinity, rest >> 1) < rest >> 1 || this.simulation.events > end) break;
-      this.state.checkpoints.keepRecent(this.simulation.snapshot());
+      if (this.forward(timeUs ?? Infinity, count) < count || this.simulation.events > end) break;
+      if (!isLarge || end - this.simulation.events <= near)
+        this.state.checkpoints.keepRecent(this.simulation.snapshot());
     }
     if (event !== null && this.simulation.events > event) this.correctOvershoot(event);
   }

@@ -174,8 +174,7 @@ export class Follower {
   messagesSoFar(record: OperationRecord, maySeek: boolean): readonly TracedMessage[] {
     const { log, simulation } = this.player;
     if (maySeek && record.endUs !== null && !(log.entries[0]?.timeUs < record.startUs)) this.trace(record);
-    const flying = record.endUs === null ? simulation.world.inFlight() : [];
-    if (this.traced === null || !this.isTraced(record)) return traceRequest(record, log.entries, flying);
+    if (this.traced === null || !this.isTraced(record)) return traceRequest(record, log.entries, simulation);
     return this.traced.messages.flatMap((sent) => {
       if (sent.event <= simulation.events) return sent;
       return sent.sentIn <= simulation.events && sent.kind !== 'loss'

@@ -2,7 +2,7 @@
  * The messages of one request. They come from the log, so each arrow of a picture is a message of
  * the run.
  */
-import type { Address, Arrow, InFlight, Kinded, OperationRecord } from '../../sim/index.ts';
+import type { Address, Arrow, Kinded, OperationRecord, Simulation } from '../../sim/index.ts';
 import type { LogEntry } from '../playback/event-log.ts';
 
 export interface TracedMessage {
@@ -33,7 +33,7 @@ const isMessage = ({ kind }: LogEntry) => kind === 'message' || kind === 'reques
 export function traceRequest(
   record: OperationRecord,
   log: readonly LogEntry[],
-  flying: readonly InFlight[] = [],
+  network?: Pick<Simulation, 'findInFlight'>,
 ): readonly TracedMessage[] {
   const end = log.findLastIndex(({ kind, operation }) => kind === 'outcome' && operation === record.id);
   const entries = log.slice(
@@ -68,7 +68,8 @@ export function traceRequest(
     const failed = arrived.findLastIndex((each) => each.from === process && each.to === peer && each.event <= event);
     if (failed >= 0) arrived[failed] = { ...arrived[failed], failure: { reason, event } };
   }
-  const onTheWay = (record.endUs === null ? flying : [])
+  const flying = record.endUs === null ? network?.findInFlight(({ cause }) => isOwn(cause, record.issuer)) : [];
+  const onTheWay = (flying ?? [])
     .filter(({ cause, from }) => isOwn(cause, from))
     .map(({ from, to, message, transport, sequence, cause }): TracedMessage => {
       const kind = transport === 'datagram' ? 'message' : transport;

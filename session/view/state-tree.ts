@@ -1,5 +1,5 @@
 /** A plain value as a tree of lines, with what changed since another value marked. Similar records are a table. */
-import { maxOf } from '../../sim/base/collections.ts';
+import { maxOf, memoize } from '../../sim/base/collections.ts';
 
 export interface TreeLine {
   readonly depth: number;
@@ -122,7 +122,8 @@ export function changesBetween(before: unknown, after: unknown, limit = 12): rea
       changes.push(describeResize(a, b, path));
       return;
     }
-    const keys = new Set([...partsA, ...partsB].map(([key]) => key));
+    const differs = ([key]: Part) => findChild(a, key) !== findChild(b, key);
+    const keys = new Set([...partsA.filter(differs), ...partsB.filter(differs)].map(([key]) => key));
     for (const key of keys) visit(findChild(a, key), findChild(b, key), path === '' ? key : `${path}.${key}`);
   };
   visit(before, after, '');
@@ -152,15 +153,17 @@ type Part = readonly [key: string, value: unknown];
 /** The parts of a list, a record or a map; null for any other value. */
 export function listChildren(value: unknown): readonly Part[] | null {
   if (typeof value !== 'object' || value === null) return null;
-  if (Array.isArray(value)) return value.map((part, index) => [String(index), part] as const);
-  return tableParts(value) ?? Object.entries(value);
+  const parts = longParts.get(value) ?? (isTable(value) ? [...readTable(value)] : Object.entries(value));
+  if (parts.length > MAX_CHILDREN) longParts.set(value, parts);
+  return parts;
 }
+
+/** States are immutable, and a frame asks for the same parts several times. */
+const longParts = new WeakMap<object, readonly Part[]>();
 
 function findChild(value: unknown, key: string): unknown {
   if (typeof value !== 'object' || value === null) return undefined;
-  const table = tableParts(value);
-  if (table !== null) return table.find(([name]) => name === key)?.[1];
-  return (value as Readonly<Record<string, unknown>>)[key];
+  return isTable(value) ? readTable(value).get(key) : (value as Readonly<Record<string, unknown>>)[key];
 }
 
 /** A large map in a state is a hash trie. The tree shows its entries, and not its nodes. */
@@ -173,23 +176,14 @@ interface TableBranch {
   readonly children: readonly (TableLeaf | TableBranch | null)[];
 }
 
-const tableCache = new WeakMap<object, readonly Part[] | null>();
-
-/** The entries of such a map, by key; null if the value is no such map. */
-function tableParts(value: object): readonly Part[] | null {
-  let parts = tableCache.get(value);
-  if (parts === undefined) {
-    parts = isTable(value)
-      ? tableEntries(value)
-          .sort(byKey)
-          .map(([key, part]) => [String(key), part] as const)
-      : null;
-    tableCache.set(value, parts);
-  }
-  return parts;
-}
+/** The entries of such a map, sorted by key. */
+const readTable = memoize((table: TableLeaf | TableBranch) => {
+  const entries = tableEntries(table).sort(byKey);
+  return new Map(entries.map(([key, part]) => [String(key), part]));
+});
 
 function isTable(value: object): value is TableLeaf | TableBranch {
+  if (!('children' in value || 'hash' in value)) return false;
   const keys = Object.keys(value);
   if ('children' in value && keys.every((key) => key === 'children' || key === 'size'))
     return Array.isArray(value.children) && value.children.length === 16;

@@ -5,7 +5,10 @@ import { OVERDUE, UNSERVED } from '../../sim/contract/engine-verdicts.ts';
 import type { Simulation } from '../../sim/index.ts';
 import { collectStatistics, type RunStatistics } from '../../sim/report/metrics.ts';
 import type { Clock } from '../clock.ts';
+import { MAX_NODES } from '../picture/sample.ts';
 import type { Player } from '../playback/player.ts';
+
+type WindowReading = ReturnType<Simulation['readWindow']>;
 
 /** The metrics of the report, at one event of the run. */
 export interface Statistics extends RunStatistics {
@@ -13,8 +16,8 @@ export interface Statistics extends RunStatistics {
   readonly event: number;
 }
 
-export function computeStatistics(simulation: Simulation): Statistics {
-  return { event: simulation.events, ...collectStatistics(simulation) };
+export function computeStatistics(simulation: Simulation, reading = simulation.readWindow()): Statistics {
+  return { event: simulation.events, ...collectStatistics(simulation, undefined, reading) };
 }
 
 export interface AnswerCounts {
@@ -61,11 +64,12 @@ export class StatisticsCache {
   private costMs = 0;
   /** Whether the run was seeking, and whether it had a wrong result, when they were computed. */
   private phase = '';
+  private gauges: { readonly event: number; readonly era: string; readonly reading: WindowReading } | null = null;
 
   constructor(player: Player, clock: Clock) {
     this.player = player;
     this.clock = clock;
-    this.statistics = computeStatistics(player.simulation);
+    this.statistics = computeStatistics(player.simulation, this.readGauges());
     this.timeline = player.timeline;
     this.injections = player.position.injections;
   }
@@ -84,12 +88,25 @@ export class StatisticsCache {
     const phase = `${this.player.isSeeking} ${this.player.log.markers.wrongResults(position.event).length > 0}`;
     if (isMoving && phase === this.phase && now - this.atMs < Math.max(REFRESH_MS, this.costMs / REFRESH_SHARE))
       return this.statistics;
-    this.statistics = computeStatistics(simulation);
+    this.statistics = computeStatistics(simulation, this.readGauges());
     this.timeline = timeline;
     this.injections = position.injections;
     this.phase = phase;
     this.atMs = now;
     this.costMs = this.clock.now() - now;
     return this.statistics;
+  }
+
+  /**
+   * Gauges read every process. In a large network, their values stand for as many events as it has
+   * processes, but not beyond a sample of the gauges, an injection or the end.
+   */
+  private readGauges(): WindowReading {
+    const { simulation, timeline, position, isAtEnd } = this.player;
+    const { size } = simulation.world;
+    const era = `${timeline.id} ${position.injections} ${simulation.series.timesUs.length} ${isAtEnd}`;
+    if (size <= MAX_NODES || this.gauges?.era !== era || Math.abs(position.event - this.gauges.event) > size)
+      this.gauges = { event: position.event, era, reading: simulation.readWindow() };
+    return this.gauges.reading;
   }
 }

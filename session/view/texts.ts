@@ -10,6 +10,8 @@ export class Texts {
   readonly system: System;
   readonly world: World;
   private readonly cache = new WeakMap<LogEntry, string>();
+  /** Each frame asks for the selected node's state and the one before. A server's may be huge. */
+  private lastStates: readonly { readonly state: unknown; readonly readable: unknown }[] = [];
 
   constructor(system: System, world: World) {
     this.system = system;
@@ -104,7 +106,12 @@ export class Texts {
   }
 
   state(state: unknown): unknown {
-    return readableState(state, this);
+    const known = this.lastStates.find((each) => each.state === state) ?? {
+      state,
+      readable: readableState(state, this),
+    };
+    this.lastStates = [known, ...this.lastStates.filter((each) => each !== known).slice(0, 1)];
+    return known.readable;
   }
 
   /** The few fields of a state that the system finds most important, or else all. */

@@ -112,6 +112,7 @@ function build({ player, follower, texts, options }: Sources, inputs: ViewInputs
     arrowsForUs: ARROW_VISIBLE_US * Math.max(1, speedFactor ?? 1),
     trace: followed === null ? traceExplanation(explainedSteps) : follower.messagesSoFar(followed, !isBusy),
     isOwn: inputs.isOwn,
+    isMoving: isBusy,
     canProlong: canProlong({ player, options }),
     held: follower.heldText(texts),
     listedUpTo: heldAt ?? simulation.events,

@@ -7,10 +7,8 @@ import {
   type Kinded,
   type MetricDefinition,
   type OperationRecord,
-  type ProcessStatus,
   type RichText,
   type Simulation,
-  type World,
 } from '../../sim/index.ts';
 import type { Scenario } from '../../sim/scenario/load.ts';
 import type { Play } from '../../sim/scenario/play.ts';
@@ -24,8 +22,11 @@ import type { EventMarker } from '../playback/event-markers.ts';
 import type { Player } from '../playback/player.ts';
 import type { Timeline } from '../playback/timeline.ts';
 import { type ExpectationStatus, listExpectationStatuses } from './expectations.ts';
+import { describePeer, listPeers, type Peer } from './peers.ts';
 import type { Statistics } from './statistics.ts';
 import type { Texts } from './texts.ts';
+
+export type { Peer };
 
 export interface ViewModel {
   readonly about: RunInfo;
@@ -89,6 +90,8 @@ export interface RunInfo {
   readonly durationUs: number;
   /** The end of the warm-up. */
   readonly measuredFromUs: number;
+  /** Infinity or missing if the measured time ends with the run. */
+  readonly measuredUntilUs?: number | undefined;
 }
 
 export interface TimelineInfo {
@@ -96,14 +99,6 @@ export interface TimelineInfo {
   readonly parent: string | null;
   readonly frontier: number;
   readonly isCurrent: boolean;
-}
-
-/** What every picture shows of a process. */
-export interface Peer {
-  readonly address: Address;
-  readonly name: string;
-  readonly role: string;
-  readonly status: ProcessStatus;
 }
 
 export interface Flight {
@@ -143,6 +138,7 @@ export interface Gauge {
 
 export interface Counts {
   readonly live: number;
+  readonly down: number;
   readonly sent: number;
   readonly lost: number;
   readonly flying: number;
@@ -186,7 +182,7 @@ export function buildViewModel(
   const { world, plan } = simulation;
   // A copy, because the log changes.
   const entries = log.entries.slice();
-  const peers = Array.from({ length: world.size }, (_, address) => describePeer(world, address));
+  const { peers, live, down } = listPeers(simulation);
   const { followed, trace, held, isOwn, canProlong } = focus;
   const answers = log.markers.answers(focus.listedUpTo, MAX_ANSWERS, held === null ? simulation.nowUs : Infinity);
   // An answer that lies ahead may name processes that do not exist yet.
@@ -206,6 +202,7 @@ export function buildViewModel(
       seed: plan.seed,
       durationUs: player.limitUs,
       measuredFromUs: plan.measureFromUs,
+      measuredUntilUs: plan.measure?.untilUs,
     },
     nowUs: simulation.nowUs,
     events: simulation.events,
@@ -221,7 +218,7 @@ export function buildViewModel(
       isCurrent: each === timeline,
     })),
     peers,
-    flights: collectFlights(world, texts, new Set(trace.map(({ sequence }) => sequence))),
+    flights: collectFlights(simulation, texts, new Set(trace.map(({ sequence }) => sequence))),
     losses: collectLosses(entries, simulation.nowUs, simulation.events, focus.lossesForUs, texts),
     scene,
     answers,
@@ -237,7 +234,8 @@ export function buildViewModel(
     statistics,
     gauges: collectGauges(simulation),
     counts: {
-      live: peers.filter(({ address }) => world.alive(address)).length,
+      live,
+      down,
       sent: simulation.counters.sent,
       lost: simulation.counters.dropped,
       flying: simulation.counters.inFlight,
@@ -290,19 +288,13 @@ const RATES = [
   ['operations begun', 'operations', "Clients' operations begun in a second of virtual time."],
 ] as const;
 
-function describePeer(world: World, address: Address): Peer {
-  const { name, role, status } = world.process(address);
-  return { address, name, role, status };
-}
-
-function collectFlights(world: World, texts: Texts, followed: ReadonlySet<number>): Flight[] {
-  const flying = world.inFlight();
-  return flying
-    .filter(({ sequence }, index) => index < MAX_FLIGHTS || followed.has(sequence))
+function collectFlights(simulation: Simulation, texts: Texts, followed: ReadonlySet<number>): Flight[] {
+  return simulation
+    .findInFlight(({ sequence }) => followed.size > 0 && followed.has(sequence), MAX_FLIGHTS)
     .map((sent) => {
       const { sequence, transport, from, to, sentAtUs, arrivesAtUs, message, transfer } = sent;
       const durationUs = arrivesAtUs - sentAtUs;
-      const elapsed = durationUs === 0 ? 1 : (world.nowUs - sentAtUs) / durationUs;
+      const elapsed = durationUs === 0 ? 1 : (simulation.nowUs - sentAtUs) / durationUs;
       return {
         sequence,
         transport,
@@ -351,13 +343,18 @@ function inspect(player: Player, address: Address, texts: Texts): ProcessDetails
   const { simulation, log } = player;
   const { world } = simulation;
   const process = world.process(address);
+  const { state } = process;
   const entry = log.entries.findLast((candidate) => candidate.step !== null && candidate.process === address);
   return {
-    peer: describePeer(world, address),
+    peer: describePeer(process),
     host: process.host,
     incarnation: process.incarnation,
-    state: texts.state(process.state),
-    lastStep: entry?.step ? { entry, before: texts.state(entry.step.before) } : null,
+    get state() {
+      return texts.state(state);
+    },
+    get lastStep() {
+      return entry?.step ? { entry, before: texts.state(entry.step.before) } : null;
+    },
     timers: simulation.timersOf(address).map(({ timer, id, firesAtUs }) => ({
       text: id === 0 ? texts.timer(timer) : `${texts.timer(timer)} (${id})`,
       leftUs: Math.max(0, firesAtUs - simulation.nowUs),

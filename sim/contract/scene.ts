@@ -340,6 +340,11 @@ export interface SceneFocus<P extends ProtocolTypes = ProtocolTypes> {
    * of others are omitted, unless they are `stale` or have a box.
    */
   readonly shown: readonly ProcessView<P>[];
+  /**
+   * Only if `shown` has thousands: the few hundred of them that are drawn. A scene that reads
+   * `sample ?? shown` costs the same in a network of any size.
+   */
+  readonly sample?: readonly ProcessView<P>[] | undefined;
 }
 
 /**
@@ -348,12 +353,12 @@ export interface SceneFocus<P extends ProtocolTypes = ProtocolTypes> {
 export function circle<P extends ProtocolTypes>(
   markOf: (process: ProcessView<P>, world: World<P>) => Partial<SceneNode> = () => ({}),
 ): (world: World<P>, judgeState: unknown, focus: SceneFocus<P>) => Scene {
-  return (world, _judged, { shown }) => ({
+  return (world, _judged, { shown, sample }) => ({
     form: 'circle',
-    marks: shown.map((process, index) => ({
+    marks: (sample ?? shown).map((process, index) => ({
       process: process.address,
-      // In a small system, processes keep their positions when one stops.
-      at: world.size <= 12 ? process.address / world.size : index / shown.length,
+      // In a small system and in a sample, processes keep their positions when one stops.
+      at: world.size <= 12 || sample ? process.address / world.size : index / shown.length,
       ...markOf(process, world),
     })),
   });

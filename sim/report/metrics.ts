@@ -104,11 +104,14 @@ export interface RunStatistics {
 }
 
 /** @param window one of the plan's windows; without one, the measured time. */
-export function collectStatistics(simulation: Simulation, window?: TimeWindow): RunStatistics {
+export function collectStatistics(
+  simulation: Simulation,
+  window?: TimeWindow,
+  reading = simulation.readWindow(window),
+): RunStatistics {
   const { plan, nowUs } = simulation;
   const { fromUs, untilUs } = window ?? measuredTime(plan);
   const { ended } = simulation.requestsIn(window);
-  const reading = simulation.readWindow(window);
   return {
     verdicts: new Set([...Object.keys(plan.system.judge.verdicts), ...Object.keys(ENGINE_VERDICTS)]),
     operations: operationsReport(simulation, window),

@@ -73,8 +73,11 @@ function completionLines(prompt: Prompt, view: ViewModel, columns: number): read
   const { head, words } = listCompletions(prompt, view);
   if (words.length === 0) return [];
   const current = words.indexOf(prompt.text.slice(head.length));
-  const spans = words.map((word, index): Span => [`  ${word}`, index === current ? bold(ACCENT) : MUTED]);
-  return [spansWidth(spans.slice(0, current + 1)) < columns ? spans : spans.slice(current)];
+  const spansFrom = (first: number) =>
+    words
+      .slice(first, first + columns)
+      .map((word, index): Span => [`  ${word}`, first + index === current ? bold(ACCENT) : MUTED]);
+  return [spansFrom(spansWidth(spansFrom(0).slice(0, current + 1)) < columns ? 0 : current)];
 }
 
 /** The text with the cursor in it; of a long text, the part around the cursor. */

@@ -37,9 +37,11 @@ export function Metrics(props: PanelProps) {
 function metricLines({ about, statistics, gauges, counts }: ViewModel, columns: number): readonly Spans[] {
   const width = Math.min(22, Math.max(12, Math.floor(columns * 0.42)));
   const asked = statistics.operations.filter(({ begun, skipped }) => begun + skipped > 0);
+  const { measuredFromUs, measuredUntilUs = Infinity } = about;
+  const until = measuredUntilUs < Infinity ? `until ${formatDuration(measuredUntilUs)}` : 'on';
   return [
-    ...(about.measuredFromUs > 0
-      ? [[[`measured from ${formatDuration(about.measuredFromUs)} on`, FAINT]] satisfies Spans]
+    ...(measuredFromUs > 0 || measuredUntilUs < Infinity
+      ? [[[`measured from ${formatDuration(measuredFromUs)} ${until}`, FAINT]] satisfies Spans]
       : []),
     ...asked.map((each) => [...labelSpans(each.plural, String(each.begun), width), ...verdictSpans(each)]),
     ...statistics.measures.map((each) => [...labelSpans(each.name, '', width), ...measureSpans(each)]),

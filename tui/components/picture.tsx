@@ -43,14 +43,14 @@ function listFacts(view: ViewModel, columns: number): readonly (readonly Span[])
 const isWrong = (spans: readonly Span[]) => spans.some(([, style]) => style === BAD);
 
 /** Boxes take the room of the requests and the events, and leave out other traffic. So these are counted. */
-function summarizeRun({ scene, counts, peers, statistics }: ViewModel): readonly (readonly Span[])[] {
+function summarizeRun({ scene, counts, statistics }: ViewModel): readonly (readonly Span[])[] {
   const { right, wrong, unserved, overdue } = countAnswers(statistics);
   const failed = wrong + unserved + overdue;
-  const down = peers.filter(({ status }) => status === 'down').length;
+  const { down } = counts;
   const others = counts.flying - (scene.steps ?? []).filter(({ fate }) => fate === 'sent').length;
   const facts = scene.form === 'matrix' ? [] : (scene.facts ?? []).map(toSpans);
   const groups: (readonly Span[])[] = [
-    [[`${counts.live} up`, MUTED]],
+    scene.isSample ? (facts.shift() ?? []) : [[`${counts.live} up`, MUTED]],
     down === 0 ? [] : [[`${down} down`, BAD]],
     ...facts.filter(isWrong),
     failed === 0 ? [] : [[`${counted(failed, 'request')} failed`, BAD]],

@@ -40,7 +40,8 @@ function submitNode(ui: Ui, prompt: Prompt, view: ViewModel): Transition {
   const findPeer = (wanted: string) => view.peers.find(({ name }) => name === wanted);
   const peer = findPeer(input) ?? (words.length === 1 ? findPeer(words[0]) : undefined);
   if (peer === undefined) {
-    const error = words.length === 0 ? `there is no node "${input}"` : `which one? ${words.join(', ')}`;
+    const error =
+      words.length === 0 ? `there is no node "${input}"` : `which one? ${words.slice(0, ui.size.columns).join(', ')}`;
     return showPrompt(ui, { ...prompt, error });
   }
   if (listNodesFor(choice, view).includes(peer)) return choose(ui, choice, view, peer.address, plays);

@@ -139,10 +139,11 @@ function drawDots({ viewport, ring, lines, nodes: placedNodes }: SceneLayout): C
   }
   for (const { curve, kind, tone } of lines)
     if (kind !== 'wall')
-      trace(distance(curve[0], curve[1]) + distance(curve[1], curve[2]), (share) => along(curve, share), {
-        ...STROKES[kind],
-        ...(tone && { style: TONE_STYLES[tone] }),
-      });
+      trace(
+        distance(curve[0], curve[1]) + distance(curve[1], curve[2]),
+        (share) => along(curve, share),
+        tone === undefined ? STROKES[kind] : { ...STROKES[kind], style: TONE_STYLES[tone] },
+      );
   for (const { x, y, size, node } of placedNodes)
     if (size < 0.5)
       for (const row of [2 * y, 2 * y + 1]) canvas.line(2 * x, row, 2 * x + 1, row, TONE_STYLES[node.tone], NODE_RANK);

@@ -141,6 +141,7 @@ export function ScreenReaderTable({ page }: { readonly page: PageState }) {
       ?.push(
         `${title}: ${rows.map(({ cells, note = [] }) => `${cells.slice(1).join(' → ')} ${plainText(note)}`.trim()).join('; ')}`,
       );
+  const listed = page.scene.isSample ? page.peers.filter(({ address }) => words.has(address)) : page.peers;
   const partitions = cuts.map(({ word, texts }) => `${word}: ${texts[0]}`);
   return (
     <table className="unseen">
@@ -154,7 +155,7 @@ export function ScreenReaderTable({ page }: { readonly page: PageState }) {
         </tr>
       </thead>
       <tbody>
-        {page.peers.map(({ address, name, role, status }) => (
+        {listed.map(({ address, name, role, status }) => (
           <tr key={address}>
             <th>{name}</th>
             <td>{tRun(role)}</td>

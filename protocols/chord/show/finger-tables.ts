@@ -38,7 +38,8 @@ export function drawFingerTables(
   if (showsAllTables) for (const { address } of route.slice(0, -1)) if (world.alive(address)) owners.add(address);
   if (focus.selected !== null) owners.add(focus.selected);
   if (owners.size === 0) return showsAllTables ? { tables: [], showsAllTables } : {};
-  const latest = findLatestChanges(timeline);
+  // To undo a change copies the list of members, and a large ring has many changes in a second.
+  const latest = findLatestChanges(focus.sample ? { ...timeline, changes: null } : timeline);
   const tables = [...owners].map((process): SceneTable => {
     const rows = buildRows(process, world, latest, key);
     const hop = route.findLastIndex(({ address }, i) => address === process && i + 1 < route.length);

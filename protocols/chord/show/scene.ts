@@ -17,7 +17,7 @@ import type { JudgeState } from '../judge/state.ts';
 import type { ChordTypes } from '../types.ts';
 import { describeChanges, drawFingerTables, TITLE } from './finger-tables.ts';
 import { describeRoute, describeStep } from './route.ts';
-import { type ChordView, type PeerView, type PointerView, type SelectedView, view } from './view.ts';
+import { type PeerView, type PointerView, type RingView, type SelectedView, viewRing } from './view.ts';
 
 type Focus = SceneFocus<ChordTypes>;
 
@@ -25,7 +25,7 @@ type Focus = SceneFocus<ChordTypes>;
 const MAX_FOR_ALL_KEYS = 32;
 
 export function scene(world: World<ChordTypes>, judgeState: JudgeState, focus: Focus): Scene {
-  const ring = view(world, judgeState, focus);
+  const ring = viewRing(world, judgeState, focus, focus.sample);
   const { ringSize, peers, members, selected } = ring;
   const byAddress = new Map(peers.map((peer) => [peer.address, peer]));
   const { outcome = null } = focus.followed ?? {};
@@ -36,7 +36,7 @@ export function scene(world: World<ChordTypes>, judgeState: JudgeState, focus: F
     ? findLatestChanges(judgeState.timeline).changes.map(({ peer }) => peer.address)
     : [];
   const gone = causes.filter((address) => !focus.shown.some((process) => process.address === address));
-  const marks = [...focus.shown, ...[...new Set(gone)].map((address) => world.process(address))].map(
+  const marks = [...(focus.sample ?? focus.shown), ...[...new Set(gone)].map((address) => world.process(address))].map(
     ({ address, name, boot: { me } }): SceneNode => {
       const [state, word] = peerStyle(byAddress.get(address));
       const isNamed = (outcome?.kind === 'found' && outcome.owner.address === address) || causes.includes(address);
@@ -70,7 +70,7 @@ export function scene(world: World<ChordTypes>, judgeState: JudgeState, focus: F
     places: { count: ringSize, join: 'id', ask: ['lookup', 'key'] },
     marks: [...marks.sort((a, b) => a.at - b.at), ...keys.map(keyMark)],
     links: [...fingerLinks(world, focus), ...wrong],
-    facts: ringFacts(ring, wrong.length),
+    facts: focus.sample ? sampleFacts(ring, wrong.length) : ringFacts(ring, wrong.length),
     card: selected === null ? undefined : buildCard(selected, world),
     ...tables,
     ...(outcome?.kind === 'fingerChanges' && describeChanges(outcome.changes, world)),
@@ -92,7 +92,7 @@ function fingerLinks(world: World<ChordTypes>, { selected: from }: Focus): reado
   return [...known].map((to) => ({ from, to, kind: 'known', word: 'finger' }));
 }
 
-function ringFacts({ members, rings, peers }: ChordView, wrong: number): readonly RichText[] {
+function ringFacts({ members, rings, peers }: RingView, wrong: number): readonly RichText[] {
   const crashed = peers.filter(({ status }) => status === 'down').length;
   return [
     [counted(members, 'member')],
@@ -100,6 +100,10 @@ function ringFacts({ members, rings, peers }: ChordView, wrong: number): readonl
     wrong === 0 ? [] : [[counted(wrong, 'wrong successor'), 'wrong']],
     crashed === 0 ? [] : [[`${crashed} crashed`, 'quiet']],
   ];
+}
+
+function sampleFacts({ members }: RingView, wrong: number): readonly RichText[] {
+  return [wrong === 0 ? [] : [[`${wrong} of them with a wrong successor`, 'wrong']], [counted(members, 'member')]];
 }
 
 function drawLookup(key: number, world: World<ChordTypes>, focus: Focus): Partial<Scene> {
@@ -151,12 +155,14 @@ function lookupTable(world: World<ChordTypes>, { answers }: Focus) {
 }
 
 function buildCard(
-  { id, predecessor, successors, fingers, files, downloaded }: SelectedView,
+  { address, id, predecessor, successors, fingers, files, downloaded }: SelectedView,
   world: World<ChordTypes>,
 ): Scene['card'] {
-  // Those that have left too: a pointer can still name them.
-  const all = Array.from({ length: world.size }, (_, address) => world.process(address));
-  const nameOf = (to: PointerView) => all.findLast(({ boot }) => boot.me.id === to.id)?.name ?? String(to.id);
+  const { state } = world.process(address);
+  const nameOf = (to: PointerView) => {
+    const peer = [state.predecessor, ...state.successors].find((each) => each?.id === to.id);
+    return peer && peer.address >= 0 && peer.address < world.size ? world.process(peer.address).name : String(to.id);
+  };
   const named = (to: PointerView | null = null): RichText => {
     if (to === null) return ['–'];
     return to.state === 'right'

@@ -1,8 +1,16 @@
 /** The view model of the ring: plain data, without colours or coordinates. */
-import type { Address, OperationId, ProcessStatus, ViewFocus } from '../../../sim/protocol.ts';
+import {
+  type Address,
+  allProcesses,
+  type OperationId,
+  type ProcessStatus,
+  type SceneFocus,
+  type ViewFocus,
+} from '../../../sim/protocol.ts';
 import { countBelow, fingerStart, successorIndex } from '../identifiers.ts';
-import { captureRing, findRings, type Ring } from '../judge/ground-truth.ts';
+import { captureRing, findRings } from '../judge/ground-truth.ts';
 import type { JudgeState } from '../judge/state.ts';
+import { isListed, type MembershipTimeline } from '../judge/timeline.ts';
 import { toPath } from '../lookup.ts';
 import { isResponsible, type Peer, type PeerState, type SharedFile } from '../state.ts';
 import type { ChordWorld, Route } from '../types.ts';
@@ -101,21 +109,35 @@ export interface FileView {
 const MAX_KEYS = 32;
 
 export function view(world: ChordWorld, judgeState: JudgeState, focus: ViewFocus): ChordView {
-  const ring = captureRing(world, judgeState.timeline.members);
-  const { rings } = findRings(ring);
-  const onRing = new Set(rings.flat().map(({ address }) => address));
-  const peers: PeerView[] = [];
-  for (let address = 0; address < world.size; address++) {
-    if (world.process(address).status !== 'gone') peers.push(peerView(ring, address, onRing.has(address)));
-  }
+  const { selected, followed, ...ring } = viewRing(world, judgeState, focus);
+  return { ...ring, lookups: lookupsIn(world), selected, followed };
+}
+
+export type RingView = Omit<ChordView, 'lookups'>;
+
+/** The members, as the judge knows them. */
+type Ring = MembershipTimeline & { readonly world: ChordWorld };
+
+/** @param sample only these are read. That cannot tell the rings, so `rings` is NaN. */
+export function viewRing(
+  world: ChordWorld,
+  { timeline }: JudgeState,
+  focus: ViewFocus,
+  sample?: SceneFocus['sample'],
+): RingView {
+  const ring = { ...timeline, world };
+  const rings = sample ? undefined : findRings(captureRing(world, timeline.members)).rings;
+  const onRing = rings && new Set(rings.flat().map(({ address }) => address));
+  const peers = (sample ?? allProcesses(world))
+    .filter(({ status }) => status !== 'gone')
+    .map(({ address }) => peerView(ring, address, onRing?.has(address) ?? true));
   const { idBits, ringSize } = world.config;
   return {
     idBits,
     ringSize,
     members: ring.members.length,
-    rings: rings.length,
+    rings: rings?.length ?? Number.NaN,
     peers: peers.sort((a, b) => a.id - b.id),
-    lookups: lookupsIn(world),
     selected: focus.selected === null ? null : selectedView(ring, focus.selected),
     followed: followedLookup(world, focus),
   };
@@ -124,7 +146,7 @@ export function view(world: ChordWorld, judgeState: JudgeState, focus: ViewFocus
 function peerView(ring: Ring, address: Address, onRing: boolean): PeerView {
   const { name, status, state, boot } = ring.world.process(address);
   const { me } = boot;
-  const before = ring.before[address];
+  const before = memberBefore(ring, me);
   const isMember = before !== undefined;
   const { phase, store, successors, predecessor } = state;
   return {
@@ -142,9 +164,14 @@ function peerView(ring: Ring, address: Address, onRing: boolean): PeerView {
 }
 
 /** @param right the peer that the membership says. */
-function pointer({ before }: Ring, to: Peer, right: Peer): PointerView {
-  if (before[to.address] === undefined) return { id: to.id, state: 'broken' };
+function pointer(ring: Ring, to: Peer, right: Peer): PointerView {
+  if (!isListed(ring, to)) return { id: to.id, state: 'broken' };
   return { id: to.id, state: to.address === right.address ? 'right' : 'stale' };
+}
+
+/** Undefined if the peer is no member. */
+function memberBefore(ring: Ring, peer: Peer): Peer | undefined {
+  return isListed(ring, peer) ? ring.members.at(countBelow(ring.members, peer.id) - 1) : undefined;
 }
 
 /** The next member behind a peer; `offset` skips that many further members. */
@@ -194,7 +221,7 @@ function selectedView(ring: Ring, address: Address): SelectedView {
     address,
     name,
     id: me.id,
-    predecessor: predecessor === null ? null : pointer(ring, predecessor, ring.before[address] ?? me),
+    predecessor: predecessor === null ? null : pointer(ring, predecessor, memberBefore(ring, me) ?? me),
     successors: successors.map((peer, offset) => pointer(ring, peer, memberAfter(ring, me, offset))),
     fingers: fingers.map((peer, index) => {
       const start = fingerStart(me.id, index, ringSize);

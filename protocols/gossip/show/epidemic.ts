@@ -56,8 +56,16 @@ export function isDrawnAsEpidemic({ strategy, topology, publishers }: GossipConf
   return strategy === 'rumor' || topology !== 'full' || (publishers === 1 && strategy !== 'described');
 }
 
-/** @param origin of the followed update; undefined before the first one. */
-export function drawEpidemic(origin: Address | undefined, world: GossipWorld, judgeState: JudgeState): Scene {
+/**
+ * @param origin of the followed update; undefined before the first one.
+ * @param isLarge the facts then count only the peers that are drawn.
+ */
+export function drawEpidemic(
+  origin: Address | undefined,
+  world: GossipWorld,
+  judgeState: JudgeState,
+  isLarge = false,
+): Scene {
   const peers = Array.from({ length: Math.min(world.size, MAX_DRAWN_PEERS) }, (_, peer) => world.process(peer));
   const links = listLinks(peers);
   const made = origin === undefined ? undefined : get(judgeState.origins, origin)?.made;
@@ -65,9 +73,10 @@ export function drawEpidemic(origin: Address | undefined, world: GossipWorld, ju
     const marks = peers.map(({ address }) => ({ process: address, at: 0, ...STAGES.susceptible }));
     return { form: 'graph', marks, links, now: ['No peer has published an update yet.'] };
   }
-  const { metadata, madeAtUs } = at(made, made.length - 1);
+  const { metadata, madeAtUs, reached } = at(made, made.length - 1);
   const isRumor = world.config.strategy === 'rumor';
-  const courses = liveProcesses(world).map(({ address: peer, state }): Course => {
+  const live = isLarge ? peers.filter(({ address }) => world.alive(address)) : liveProcesses(world);
+  const courses = live.map(({ address: peer, state }): Course => {
     const held = peer === origin ? { metadata: state.own, adoptedAtUs: madeAtUs } : find(state.store, origin);
     if (held === undefined || !isSame(held.metadata, metadata))
       return { peer, infectedUs: Infinity, removedUs: Infinity };
@@ -99,8 +108,10 @@ export function drawEpidemic(origin: Address | undefined, world: GossipWorld, ju
       [`${SYMBOLS[stage]} `, STAGES[stage].highlight],
       [`${counts[stage]} ${stage}`, STAGES[stage].highlight],
     ]),
-    now: describeSpread(counts, courses.length, origin, world),
-    detail: peers.length < world.size ? [`The picture shows ${peers.length} of ${world.size} peers.`] : [],
+    now: isLarge
+      ? describeReach(reached, judgeState.live, origin, world)
+      : describeSpread(counts, courses.length, origin, world),
+    detail: peers.length < world.size && !isLarge ? [`The picture shows ${peers.length} of ${world.size} peers.`] : [],
     curves: plotStages(
       courses.filter(({ peer }) => peer < MAX_DRAWN_PEERS),
       shownStages,
@@ -139,7 +150,10 @@ function describeSpread(counts: Record<Stage, number>, live: number, origin: Add
     const percent = `${Number(((100 * counts.susceptible) / live).toFixed(1))}%`;
     return [`The rumor has missed ${counts.susceptible} of ${live} peers: a residue of `, [percent, 'sought'], '.'];
   }
-  const reached = live - counts.susceptible;
+  return describeReach(live - counts.susceptible, live, origin, world);
+}
+
+function describeReach(reached: number, live: number, origin: Address, world: GossipWorld): RichText {
   const who = `${reached} of ${counted(live, 'peer')} ${reached === 1 ? 'has' : 'have'} the latest update of `;
   return [who, [world.process(origin).name, 'followed'], world.alive(origin) ? '.' : ', which has stopped.'];
 }

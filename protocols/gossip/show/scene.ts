@@ -29,7 +29,7 @@ type Gossip = World<GossipTypes>;
 type Focus = SceneFocus<GossipTypes>;
 
 export function scene(world: Gossip, judgeState: JudgeState, focus: Focus): Scene {
-  if (focus.shown.some(({ state }) => state.pushSum !== null)) return drawEstimates(world, focus);
+  if ((focus.sample ?? focus.shown).some(({ state }) => state.pushSum !== null)) return drawEstimates(world, focus);
   if (isDrawnAsQuorums(world, focus)) return drawQuorums(world, focus);
   const { followed, selected, named } = focus;
   // A workload has many queries. Only those with a wrong result change the followed column, so that
@@ -38,14 +38,15 @@ export function scene(world: Gossip, judgeState: JudgeState, focus: Focus): Scen
     followed !== null &&
     (focus.isHeld || followed.scripted || ['missing', 'ghost'].includes(followed.judgement?.verdict ?? ''));
   const asked = isTelling ? findRelevantOrigin(followed, world) : undefined;
-  const known = viewWith(world, judgeState, selected ?? 0, asked === undefined ? [...named] : [...named, asked]);
+  const more = asked === undefined ? [...named] : [...named, asked];
+  const known = viewWith(world, judgeState, selected ?? 0, more, focus.sample ? [] : world.inFlight());
   const update = chooseUpdate(known, [selected, asked]);
   const peer = known.peers.find(({ address }) => address === selected);
   return {
     ...(isDrawnAsEpidemic(world.config)
-      ? drawEpidemic(update?.origin, world, judgeState)
+      ? drawEpidemic(update?.origin, world, judgeState, focus.sample !== undefined)
       : {
-          ...drawMatrix(known, update, world, judgeState),
+          ...drawMatrix(known, update, world, judgeState, focus),
           ...drawLists(known, update, world, judgeState, isTelling ? focus : { ...focus, followed: null }),
         }),
     arrows: focus.arrows.map((arrow) => ({ ...arrow, words: [] })),
@@ -55,7 +56,13 @@ export function scene(world: Gossip, judgeState: JudgeState, focus: Focus): Scen
   };
 }
 
-function drawMatrix(known: GossipView, update: UpdateView | undefined, world: Gossip, judgeState: JudgeState): Scene {
+function drawMatrix(
+  known: GossipView,
+  update: UpdateView | undefined,
+  world: Gossip,
+  judgeState: JudgeState,
+  { sample }: Focus,
+): Scene {
   const { rows, cells } = known.matrix;
   // A dead peer keeps its column as long as another one remembers it.
   const columns = known.updates
@@ -84,7 +91,7 @@ function drawMatrix(known: GossipView, update: UpdateView | undefined, world: Go
     facts: [
       [['↓ peer', 'quiet']],
       [['→ its version of each origin', 'quiet']],
-      rows.length < world.size ? [`${rows.length} of ${world.size} peers`] : [],
+      rows.length < world.size && !sample ? [`${rows.length} of ${world.size} peers`] : [],
     ],
     ...(update === undefined ? { now: ['No peer has published an update yet.'] } : drawSpread(update, world)),
     tree: update && buildSpreadTree(update.origin, judgeState),
@@ -109,8 +116,8 @@ function findRelevantOrigin(
   const has = (peer: Address) =>
     world.alive(peer) && 'file' in operation && world.process(peer).state.folder.includes(operation.file);
   if (judgement?.verdict === 'ghost') return used.find((peer) => !has(peer));
-  const holders = Array.from({ length: world.size }, (_, peer) => peer).filter(has);
-  return holders.find((peer) => !used.includes(peer)) ?? holders[0];
+  for (let peer = 0; peer < world.size; peer++) if (has(peer) && !used.includes(peer)) return peer;
+  return used.toSorted((a, b) => a - b).find(has);
 }
 
 /**
@@ -155,16 +162,16 @@ function knowledgeText(asker: Address, origin: Address, { matrix, updates }: Gos
   return `${who} has version ${cell.version} of ${name}, but the latest is ${updates[column].version}.`;
 }
 
-function drawEstimates(world: Gossip, { shown }: Focus): Scene {
+function drawEstimates(world: Gossip, { shown, sample }: Focus): Scene {
   const mean = trueMean(world);
-  const peers = shown.flatMap(({ address, state }) =>
+  const peers = (sample ?? shown).flatMap(({ address, state }) =>
     state.pushSum === null ? [] : { address, value: estimateOf(state.pushSum) },
   );
   const reach = peers.reduce((largest, { value }) => Math.max(largest, Math.abs(value - mean)), Math.abs(mean) || 1);
   const live = peers.filter(({ address }) => world.alive(address));
   const close = live.filter(({ value }) => relativeError(value, mean) < 0.01).length;
   const now: RichText = [
-    `${close} of ${counted(live.length, 'peer')} know the `,
+    `${close} of ${counted(live.length, sample ? 'drawn peer' : 'peer')} know the `,
     ['mean', 'followed'],
     ' to within 1 %.',
   ];

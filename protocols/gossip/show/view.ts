@@ -1,11 +1,11 @@
 /** The view model: known versions, how an update spreads, and messages. */
 import type { Address, ProcessView, ViewFocus } from '../../../sim/protocol.ts';
-import { addressesIn, get } from '../../common/trie.ts';
+import { addressesIn, get, has, sizeOf } from '../../common/trie.ts';
 import { find } from '../by-origin.ts';
 import { EMPTY_HISTORY, findVersionIndex, MILESTONES, type OriginHistory } from '../judge/ground-truth.ts';
 import { ageBoundUs } from '../judge/properties.ts';
 import { at } from '../judge/sequence.ts';
-import type { JudgeState } from '../judge/state.ts';
+import { type JudgeState, MAX_DRAWN_PEERS } from '../judge/state.ts';
 import { carriedIn, type GossipMessage } from '../messages.ts';
 import { UNPUBLISHED, versionText } from '../metadata.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
@@ -91,11 +91,12 @@ export function viewWith(
   judgeState: JudgeState,
   around: Address,
   more: readonly Address[],
+  flying = world.inFlight(),
 ): GossipView {
   const sorted = (...peers: readonly Address[]) => [...new Set(peers)].sort((a, b) => a - b);
   const shown = sorted(...windowAround(world.size, around), ...more);
   const origins = sorted(
-    ...publishedAround(judgeState, around),
+    ...publishedAround(judgeState, around, world.size),
     ...more.filter((peer) => get(judgeState.origins, peer)),
   );
   const truths = origins.map((origin) => get(judgeState.origins, origin) ?? EMPTY_HISTORY);
@@ -105,7 +106,7 @@ export function viewWith(
     peers: shown.map((address) => peerView(world.process(address))),
     matrix: { rows: shown, columns: origins, cells },
     updates: origins.map((origin) => updateView(world, judgeState, origin)),
-    talk: world.inFlight().map(({ from, to, message }) => ({ from, to, versions: versionsIn(message) })),
+    talk: flying.map(({ from, to, message }) => ({ from, to, versions: versionsIn(message) })),
   };
 }
 
@@ -116,8 +117,16 @@ function windowAround(size: number, focus: number): readonly number[] {
   return Array.from({ length }, (_, i) => first + i);
 }
 
-function publishedAround(judgeState: JudgeState, focus: Address): readonly Address[] {
-  const published = addressesIn(judgeState.origins);
+function publishedAround({ origins }: JudgeState, focus: Address, size: number): readonly Address[] {
+  const walk = (from: Address, step: 1 | -1) => {
+    const found: Address[] = [];
+    for (let peer = from; peer >= 0 && peer < size && found.length < MAX_MATRIX_SIDE; peer += step)
+      if (has(origins, peer)) found.push(peer);
+    return found;
+  };
+  // Few publishers are quicker to list than to find.
+  const isFew = sizeOf(origins) <= MAX_DRAWN_PEERS;
+  const published = isFew ? addressesIn(origins) : [...walk(focus - 1, -1).reverse(), ...walk(focus, 1)];
   const index = published.findIndex((address) => address >= focus);
   return windowAround(published.length, index < 0 ? published.length : index).map((i) => published[i]);
 }

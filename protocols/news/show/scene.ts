@@ -13,7 +13,7 @@ import type { JudgeState } from '../judge/state.ts';
 import type { Message } from '../messages.ts';
 import type { NewsTypes } from '../types.ts';
 import { describeSteps, listBoxes } from './boxes.ts';
-import { type NewsView, type ServiceView, view } from './view.ts';
+import { type NewsView, type ServiceView, viewCluster } from './view.ts';
 
 const COLUMNS = ['clients', 'agents', 'services', 'replicas', 'database'];
 const MAX_DUPLICATES = 3;
@@ -26,7 +26,7 @@ const UNUSED = { state: 'apart', word: 'not in use' } as const;
 const DUTIES = { primary: 'primary', standby: 'standby', asking: 'looks for the primary' };
 
 export function scene(world: World<NewsTypes>, judgeState: JudgeState, focus: SceneFocus<NewsTypes>): Scene {
-  const service = view(world, judgeState);
+  const service = viewCluster(world, judgeState, focus.sample && new Set(focus.sample.map(({ address }) => address)));
   const { clients, agents, commissions, databases, arbiter, unserved } = service;
   const replicas = commissions.flatMap((each) => each.replicas);
   const isSmall = replicas.length <= MAX_KEPT_REPLICAS;

@@ -66,6 +66,11 @@ export interface Headline extends Pick<NewsRow, 'id' | 'area' | 'author' | 'text
 const MAX_HEADLINES = 60;
 
 export function view(world: World<NewsTypes>, judgeState: JudgeState): NewsView {
+  return viewCluster(world, judgeState);
+}
+
+/** @param only the clients to read. Default: all. */
+export function viewCluster(world: World<NewsTypes>, judgeState: JudgeState, only?: ReadonlySet<Address>): NewsView {
   const { tables } = judgeState;
   const clients: ClientView[] = [];
   const agents: AgentView[] = [];
@@ -73,6 +78,7 @@ export function view(world: World<NewsTypes>, judgeState: JudgeState): NewsView 
   const commissions: (ServiceView & { readonly replicas: ReplicaView[] })[] = [];
   let arbiter: PartView | null = null;
   for (let address = 0; address < world.size; address++) {
+    if (only?.has(address) === false && world.process(address).role === 'client') continue;
     const { name, status, state } = world.process(address);
     const part = { address, name, status };
     if (status === 'gone') continue;

@@ -3,6 +3,7 @@
  * followed search.
  */
 import {
+  type Address,
   type Arrow,
   counted,
   type RichText,
@@ -13,19 +14,23 @@ import {
   type SceneStep,
 } from '../../../sim/protocol.ts';
 import { chooseIndexes, tabulateIndex } from '../../common/index-table.ts';
-import { nameOf } from '../../common/world.ts';
+import { addressesIn } from '../../common/trie.ts';
+import { allAddresses, nameOf } from '../../common/world.ts';
 import { resourceName, type SupernodeWorld, servesNow } from '../judge/ground-truth.ts';
 import type { JudgeState } from '../judge/state.ts';
-import { parseLocation } from '../locations.ts';
+import { parseLocation, resolve } from '../locations.ts';
 import { decode, type Message, type Wire } from '../messages.ts';
+import { homeOf } from '../node-registration.ts';
 import type { SupernodeState } from '../state.ts';
 import type { SupernodeTypes } from '../types.ts';
-import { type SupernodePicture, type SupernodeView, view } from './view.ts';
+import { type GroupView, type SupernodePicture, viewGroup } from './view.ts';
 
 type Focus = SceneFocus<SupernodeTypes>;
 
+const [MAX_LANES, MAX_NODES_IN_LANE] = [8, 60];
+
 export function scene(world: SupernodeWorld, judgeState: JudgeState, focus: Focus): Scene {
-  const group = view(world, judgeState, focus);
+  const group = viewGroup(world, judgeState, focus, focus.sample && chooseLanes(world, focus));
   const { operation = {} } = focus.followed ?? {};
   const sought = 'name' in operation ? String(operation.name) : null;
   const marks: SceneNode[] = [];
@@ -43,21 +48,45 @@ export function scene(world: SupernodeWorld, judgeState: JudgeState, focus: Focu
     for (const { address } of group.nodes.filter(({ supernode }) => supernode === home))
       marks.push({ process: address, at, ...nodeStyle(known.get(address)) });
   });
-  const arrows = focus.arrows.flatMap((arrow) => labelArrow(arrow, focus, group, world));
+  const drawn = new Set(marks.map(({ process }) => process));
+  const isDrawn = ({ from, to }: SceneStep) => !focus.sample || (drawn.has(from) && drawn.has(to));
+  const arrows = focus.arrows.filter(isDrawn).flatMap((arrow, _, all) => labelArrow(arrow, all, world));
   return {
     form: 'lanes',
     marks,
     links,
     arrows,
-    steps: focus.steps && describeSteps(focus.steps, arrows, group, world),
+    steps: focus.steps && describeSteps(focus.steps.filter(isDrawn), arrows, world),
     bus: { name: 'multicast group', isMulticast: true },
-    now: sought === null ? undefined : describeSearch(sought, focus, group, world),
+    now: sought === null ? undefined : describeSearch(sought, focus, world),
     card: buildCard(group, world),
     indexes: listIndexes(group, sought, focus, world),
   };
 }
 
-function listIndexes({ supernodes }: SupernodeView, sought: string | null, focus: Focus, world: SupernodeWorld) {
+/**
+ * A part of a large network: the supernodes that the viewer looks at and the first ones, each with
+ * its nodes. A multicast reaches all supernodes, so only its sender counts.
+ */
+function chooseLanes(
+  world: SupernodeWorld,
+  { selected, followed, arrows, named, sample = [] }: Focus,
+): readonly Address[] {
+  const laneOf = (address: Address) => {
+    const { state } = world.process(address);
+    return state.role === 'node' ? homeOf(state) : address;
+  };
+  const wanted = [selected ?? [], followed?.issuer ?? [], arrows.map(({ from }) => from), [...named]].flat();
+  const first = allAddresses({ size: Math.min(MAX_LANES, world.config.supernodes.length) });
+  const lanes = [...new Set([...wanted.map(laneOf), ...first])].slice(0, MAX_LANES);
+  const registered = lanes.flatMap((lane) =>
+    addressesIn((world.process(lane).state as SupernodeState).registrations).slice(0, MAX_NODES_IN_LANE),
+  );
+  const others = sample.map(({ address }) => address).filter((address) => lanes.includes(laneOf(address)));
+  return [...new Set([...lanes, ...registered, ...others])].sort((a, b) => a - b);
+}
+
+function listIndexes({ supernodes }: GroupView, sought: string | null, focus: Focus, world: SupernodeWorld) {
   const live = supernodes.map(({ address }) => address).filter((address) => world.alive(address));
   const knowing = supernodes.filter(({ index }) => index.some(({ name }) => name === sought));
   return chooseIndexes(live, focus, (address) => knowing.some((each) => each.address === address)).map((address) =>
@@ -98,14 +127,14 @@ function holders({ locations }: IndexEntry, world: SupernodeWorld): RichText {
 const fileIn = (location: string) => parseLocation(location)?.fileName ?? location;
 
 /** The whole group receives a response, but it is drawn only to the supernode that sent the query. */
-function labelArrow(arrow: Arrow, { arrows }: Focus, group: SupernodeView, world: SupernodeWorld): readonly Arrow[] {
+function labelArrow(arrow: Arrow, arrows: readonly Arrow[], world: SupernodeWorld): readonly Arrow[] {
   const wireOf = (message: Message) =>
     message.kind === 'wire' ? decode(message.text, world.config.traits.answersEchoId) : null;
   const wire = wireOf(arrow.message as Message);
   if (wire === null) return [{ ...arrow, words: [] }];
   const hasAsked = arrows.some(({ from, message }) => from === arrow.to && wireOf(message as Message)?.code === 20);
   return wire.code === 20 || hasAsked || arrow.isWrong
-    ? [{ ...arrow, words: describeWire(wire, arrow.isWrong, group, world) }]
+    ? [{ ...arrow, words: describeWire(wire, arrow.isWrong, world) }]
     : [];
 }
 
@@ -113,7 +142,6 @@ function labelArrow(arrow: Arrow, { arrows }: Focus, group: SupernodeView, world
 function describeSteps(
   steps: readonly SceneStep[],
   arrows: readonly Arrow[],
-  group: SupernodeView,
   world: SupernodeWorld,
 ): readonly SceneStep[] {
   const codeOf = (message: Message | undefined) =>
@@ -128,45 +156,40 @@ function describeSteps(
       codeOf(sent) === 21 ||
       (sent?.kind === 'searched' && sent.answers[0]?.via === 'index' && sent.answers[0].locations.length > 0);
     const result = isHit ? 'in its index' : sent?.kind === 'wire' ? 'not in its index' : step.result;
-    if (message.kind !== 'wire')
-      return { ...step, result, words: describeRequest(message, group, world) ?? step.words };
+    if (message.kind !== 'wire') return { ...step, result, words: describeRequest(message, world) ?? step.words };
     const arrow = arrows.find((each) => each.message === message && each.to === step.to);
     return arrow === undefined ? [] : { ...step, result, words: arrow.words, isReply: !isQuery };
   });
 }
 
-function describeRequest(message: Message, group: SupernodeView, world: SupernodeWorld): readonly string[] | undefined {
+function describeRequest(message: Message, world: SupernodeWorld): readonly string[] | undefined {
   if (message.kind === 'search')
     return [`who has ${message.ids.map((id) => resourceName(id, world)).join(', ')}?`, 'search'];
   if (message.kind !== 'searched') return undefined;
   const results = message.answers.map(({ locations: [first] }) =>
-    first === undefined ? 'not found' : `found at ${holderOf(first, group)}`,
+    first === undefined ? 'not found' : `found at ${holderOf(first, world)}`,
   );
   return [results.join(', '), 'result'];
 }
 
 /** From long to short. A response that misled says which file it is really about. */
-function describeWire(wire: Wire, isWrong: boolean, group: SupernodeView, world: SupernodeWorld): readonly string[] {
+function describeWire(wire: Wire, isWrong: boolean, world: SupernodeWorld): readonly string[] {
   if (wire.code === 22) return ['not found', 'no'];
   if (wire.code === 20) {
     const file = resourceName(wire.id, world);
     return [`who has ${file}?`, `${file}?`, 'query'];
   }
-  const [file, holder] = [fileIn(wire.location), holderOf(wire.location, group)];
+  const [file, holder] = [fileIn(wire.location), holderOf(wire.location, world)];
   return isWrong ? [`found ${file} at ${holder}`, `found ${file}`, 'found'] : [`found at ${holder}`, 'found'];
 }
 
-function holderOf(location: string, { nodes }: SupernodeView): string {
+function holderOf(location: string, world: SupernodeWorld): string {
   const [, , endpoint] = location.split('/');
-  return nodes.find((node) => node.endpoint === endpoint)?.name ?? endpoint;
+  const address = resolve(world.config.directory, endpoint);
+  return address === null || address >= world.size ? endpoint : nameOf(address, world);
 }
 
-function describeSearch(
-  name: string,
-  { followed }: Focus,
-  group: SupernodeView,
-  world: SupernodeWorld,
-): RichText | undefined {
+function describeSearch(name: string, { followed }: Focus, world: SupernodeWorld): RichText | undefined {
   if (followed?.operation.kind !== 'find') return undefined;
   const { issuer, outcome, judgement } = followed;
   const [client, sought] = [
@@ -175,12 +198,12 @@ function describeSearch(
   ] as const;
   if (judgement === null) return [client, ' searches for ', sought, '.'];
   if (outcome?.kind !== 'found') return undefined;
-  const holder = holderOf(outcome.location, group);
+  const holder = holderOf(outcome.location, world);
   if (judgement.verdict === 'correct') return [client, ' found ', sought, ` at ${holder}.`];
   return [client, ' got a ', ['wrong', 'wrong'], ' result for ', sought, `: ${fileIn(outcome.location)} at ${holder}.`];
 }
 
-function buildCard({ supernodes, nodes }: SupernodeView, world: SupernodeWorld): Scene['card'] {
+function buildCard({ supernodes, nodes }: GroupView, world: SupernodeWorld): Scene['card'] {
   const node = nodes.find(({ selected }) => selected);
   if (node !== undefined)
     return [

@@ -2,7 +2,7 @@
 import type { Address, InFlight, ViewFocus } from '../../../sim/protocol.ts';
 import { holdersOf, itemsOf } from '../../common/holder-index.ts';
 import { addressesIn, get } from '../../common/trie.ts';
-import type { ProcessPicture } from '../../common/world.ts';
+import { allAddresses, type ProcessPicture } from '../../common/world.ts';
 import { type SupernodeWorld, servesNow } from '../judge/ground-truth.ts';
 import type { JudgeState } from '../judge/state.ts';
 import { decode, type Wire } from '../messages.ts';
@@ -64,6 +64,19 @@ export interface SearchPicture {
 }
 
 export function view(world: SupernodeWorld, judgeState: JudgeState, focus: ViewFocus): SupernodeView {
+  const travelling = world.inFlight().flatMap((flight) => drawDatagram(flight, world));
+  return { ...viewGroup(world, judgeState, focus), travelling };
+}
+
+export type GroupView = Omit<SupernodeView, 'travelling'>;
+
+/** @param addresses the processes to read, in ascending order. */
+export function viewGroup(
+  world: SupernodeWorld,
+  judgeState: JudgeState,
+  focus: ViewFocus,
+  addresses: readonly Address[] = allAddresses(world),
+): GroupView {
   const names = new Map(world.config.catalogue.map((resource) => [resource.id, resource.name]));
   const nameOf = (id: string) => names.get(id) ?? id.slice(0, 8);
   const leftOf = (supernode: Address, id: string) => {
@@ -77,7 +90,7 @@ export function view(world: SupernodeWorld, judgeState: JudgeState, focus: ViewF
   const supernodes: SupernodePicture[] = [];
   const nodes: NodePicture[] = [];
   const searches: SearchPicture[] = [];
-  for (let address = 0; address < world.size; address++) {
+  for (const address of addresses) {
     const { name, status, state } = world.process(address);
     const who = { address, name, status, selected: focus.selected === address };
     if (state.role === 'supernode') {
@@ -87,12 +100,7 @@ export function view(world: SupernodeWorld, judgeState: JudgeState, focus: ViewF
       nodes.push({ ...who, endpoint: state.endpoint, supernode: homeOf(state) });
     }
   }
-  return {
-    supernodes,
-    nodes,
-    travelling: world.inFlight().flatMap((flight) => drawDatagram(flight, world)),
-    searches,
-  };
+  return { supernodes, nodes, searches };
 }
 
 function drawSupernode(state: SupernodeState, world: SupernodeWorld, nameOf: (id: string) => string) {

@@ -30,7 +30,7 @@ export interface Flood {
 }
 
 /** A larger graph takes too long to lay out. */
-const MAX_SUPERPEERS = 2000;
+export const MAX_SUPERPEERS = 2000;
 /** More superpeers are labelled with their numbers. */
 const MAX_FULL_NAMES = 6;
 

@@ -4,13 +4,13 @@
  */
 import { counted, type Scene, type SceneFocus, type SceneLink, type SceneNode } from '../../../sim/protocol.ts';
 import { chooseIndexes, tabulateIndex } from '../../common/index-table.ts';
-import { get } from '../../common/trie.ts';
-import { namesOf } from '../../common/world.ts';
+import { get, sizeOf } from '../../common/trie.ts';
+import { allAddresses, namesOf } from '../../common/world.ts';
 import { type SuperpeerWorld, servesNow } from '../judge/ground-truth.ts';
 import type { JudgeState } from '../judge/state.ts';
 import type { SuperpeerState } from '../state.ts';
 import type { SuperpeerTypes } from '../types.ts';
-import { drawAsGraph, isDrawnAsGraph } from './flood.ts';
+import { drawAsGraph, isDrawnAsGraph, MAX_SUPERPEERS } from './flood.ts';
 import { describeSteps } from './steps.ts';
 import { type PeerPicture, type SuperpeerView, view } from './view.ts';
 
@@ -22,9 +22,15 @@ const NORMAL = { kind: 'normal' } as const;
 const REPLIES: Readonly<Record<string, readonly string[]>> = { hit: ['hit'], miss: ['miss'] };
 
 export function scene(world: SuperpeerWorld, judgeState: JudgeState, focus: SceneFocus<SuperpeerTypes>): Scene {
-  const known = view(world, judgeState, focus);
+  const known = view(world, judgeState, focus, focus.sample && addServers(focus.sample, world));
   const mesh = drawMesh(known, judgeState, world, focus);
   return isDrawnAsGraph(world.config) ? drawAsGraph(mesh, known, world, focus) : mesh;
+}
+
+/** The addresses of a sample, and of the superpeers and the balancer unless they are too many. */
+function addServers(sample: SceneFocus['shown'], { config }: SuperpeerWorld): readonly number[] {
+  const servers = allAddresses({ size: config.superpeers <= MAX_SUPERPEERS ? config.superpeers + 1 : 1 });
+  return [...new Set([...servers, ...sample.map(({ address }) => address)])].sort((a, b) => a - b);
 }
 
 function drawMesh(
@@ -38,13 +44,14 @@ function drawMesh(
   const sought = 'name' in operation ? String(operation.name) : '';
   const registered = new Set(superpeers.flatMap(({ address, peers }) => (world.alive(address) ? peers : [])));
   const victims = judgeState.victims.filter((address) => world.process(address).status === 'gone');
-  const shown = new Set([...registered, ...victims, ...focus.shown.map(({ address }) => address)]);
+  const shown = new Set([...registered, ...victims, ...(focus.sample ?? focus.shown).map(({ address }) => address)]);
   const peers = mesh.peers.filter(({ address }) => shown.has(address));
   const marks: SceneNode[] = balancer === null ? [] : [{ process: balancer.address, at: 0, out: 0, shape: 'square' }];
   const links: SceneLink[] = [];
-  superpeers.forEach(({ address: from, others, peers: own }, index) => {
+  superpeers.forEach(({ address: from, others }, index) => {
     const at = (index + 0.5) / superpeers.length;
-    const note = world.alive(from) ? counted(own.length, 'peer') : '';
+    const { registrations } = world.process(from).state as SuperpeerState;
+    const note = world.alive(from) ? counted(sizeOf(registrations), 'peer') : '';
     marks.push({ process: from, at, out: 0.5, shape: 'hub', note, isNamed: superpeers.length <= 4 });
     for (const { superpeer: to, active } of world.alive(from) ? others : []) {
       if (active !== world.alive(to)) links.push({ from, to, ...STALE });
@@ -69,7 +76,7 @@ function drawMesh(
         for (const home of peer.superpeers) links.push({ from: home, to, ...kind });
     });
   });
-  const orphans = marks.filter(({ state }) => state === 'apart').length;
+  const orphans = focus.sample ? judgeState.orphans.length : marks.filter(({ state }) => state === 'apart').length;
   return {
     form: 'circle',
     marks,
@@ -78,7 +85,7 @@ function drawMesh(
     steps: focus.steps && describeSteps(focus.steps, world),
     ...(world.config.shape === 'mesh' && { bus: { name: 'full mesh' } }),
     facts: [
-      [counted(peers.filter(({ address }) => world.alive(address)).length, 'peer')],
+      focus.sample ? [] : [counted(peers.filter(({ address }) => world.alive(address)).length, 'peer')],
       orphans === 0 ? [] : [[counted(orphans, 'orphan'), 'wrong']],
       dark === 0 ? [] : [[`${dark} shut down`, 'wrong']],
     ],

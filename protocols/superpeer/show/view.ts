@@ -1,7 +1,7 @@
 /** The view model: superpeers with their peers, an index, and searches. */
 import type { Address, ViewFocus } from '../../../sim/protocol.ts';
-import { addressesIn, entriesOf } from '../../common/trie.ts';
-import type { ProcessPicture } from '../../common/world.ts';
+import { addressesIn, entriesOf, has, sizeOf } from '../../common/trie.ts';
+import { allAddresses, type ProcessPicture } from '../../common/world.ts';
 import { type SuperpeerWorld, servesNow } from '../judge/ground-truth.ts';
 import type { JudgeState } from '../judge/state.ts';
 import { groupOf } from '../setup/config.ts';
@@ -43,12 +43,21 @@ export interface IndexPicture {
   }[];
 }
 
-export function view(world: SuperpeerWorld, judgeState: JudgeState, focus: ViewFocus): SuperpeerView {
+/** In a part of the network, an index names only this many holders of each resource. */
+const MAX_HOLDERS = 12;
+
+/** @param only the processes of a part of the network, in ascending order. */
+export function view(
+  world: SuperpeerWorld,
+  judgeState: JudgeState,
+  focus: ViewFocus,
+  only?: readonly Address[],
+): SuperpeerView {
   const superpeers: SuperpeerPicture[] = [];
   const peers: PeerPicture[] = [];
   let balancer: ProcessPicture | null = null;
   const orphans = new Set(judgeState.orphans.map(({ peer }) => peer));
-  for (let address = 0; address < world.size; address++) {
+  for (const address of only ?? allAddresses(world)) {
     const { name, status, state } = world.process(address);
     const who = { address, name, status, selected: focus.selected === address };
     switch (state.role) {
@@ -58,7 +67,10 @@ export function view(world: SuperpeerWorld, judgeState: JudgeState, focus: ViewF
           ...who,
           group: groupOf(world.config, address),
           others,
-          peers: addressesIn(state.registrations),
+          peers:
+            only && only.length < sizeOf(state.registrations)
+              ? only.filter((peer) => has(state.registrations, peer))
+              : addressesIn(state.registrations),
         });
         break;
       }
@@ -79,18 +91,18 @@ export function view(world: SuperpeerWorld, judgeState: JudgeState, focus: ViewF
     superpeers,
     balancer,
     peers,
-    index: selectedIndex(world, focus),
+    index: selectedIndex(world, focus, only ? MAX_HOLDERS : Infinity),
     dark: judgeState.dark.count,
   };
 }
 
-function selectedIndex(world: SuperpeerWorld, focus: ViewFocus): IndexPicture | null {
+function selectedIndex(world: SuperpeerWorld, focus: ViewFocus, holders: number): IndexPicture | null {
   if (focus.selected === null) return null;
   const { address, name, state } = world.process(focus.selected);
   if (state.role !== 'superpeer') return null;
   const entries = entriesOf(state.index.byKey).map(([key, held]) => ({
     resource: String(key),
-    peers: held.map(({ holder }) => ({
+    peers: held.slice(0, holders).map(({ holder }) => ({
       address: holder,
       name: world.process(holder).name,
       serves: servesNow(holder, String(key), world),

@@ -4,6 +4,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { arrangeScene } from '../../../session/picture/arrange.ts';
 import { findShape } from '../../../session/picture/graph-shapes.ts';
+import { distance } from '../../../session/picture/scene-layout.ts';
 import { arrowWith, markWith, sceneWith, times } from '../fixtures.ts';
 
 const WEB = { width: 56, height: 62, isTerminal: false, widthOf: ({ length }: string) => length };
@@ -83,4 +84,15 @@ test.each([WEB, TERMINAL])('400 nodes have places of their own, above their char
   const [, , top] = strokes.find(({ kind }) => kind === 'series').curve;
   expect(new Set(nodes.map(({ x, y }) => `${x} ${y}`)).size).toBe(400);
   expect(Math.max(...nodes.map(({ y }) => y))).toBeLessThan(top.y);
+});
+
+test('a large graph moves a little when its links change, and gets its own layout after a jump', () => {
+  const withChords = (step: number): Edges => times(120, (i) => [i % 60, (i + (i < 60 ? step : 2 * step)) % 60]);
+  const place = (step: number, isMoving: boolean) => arrange(60, withChords(step), WEB, { isMoving }).nodes;
+  const [own, before, moved] = [place(7, false), place(13, false), place(7, true)];
+  const meanShift = (nodes: typeof own) => nodes.reduce((sum, node, i) => sum + distance(node, before[i]), 0) / 60;
+  expect(meanShift(moved)).toBeGreaterThan(0);
+  expect(meanShift(moved)).toBeLessThan(meanShift(own) / 4);
+  place(13, true);
+  expect(place(7, false)).toEqual(own);
 });

@@ -135,10 +135,12 @@ describe('the trail of a request', () => {
       flight(22, 10, 1, 'datagram'),
       flight(23, 4, 0, 'request'),
     ];
-    const trace = traceRequest(OPEN, [QUESTION, FIRST], flying).slice(1);
+    const trace = traceRequest(OPEN, [QUESTION, FIRST], { findInFlight: (isWanted) => flying.filter(isWanted) }).slice(
+      1,
+    );
     expect(told(trace)).toEqual(['message 20 of 10 in 110', 'reply 21 of 11 in 111']);
     expect(trace.map(({ event }) => event)).toEqual([Infinity, Infinity]);
-    expect(traceRequest(ENDED, [QUESTION], flying)).toEqual([]);
+    expect(traceRequest(ENDED, [QUESTION], { findInFlight: (isWanted) => flying.filter(isWanted) })).toEqual([]);
   });
 });
 

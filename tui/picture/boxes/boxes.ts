@@ -70,12 +70,13 @@ export function drawBoxes(
 
 /** The ends of a step in flight are highlighted. The nodes outside the largest side of a partition get a symbol. */
 function markNodes({ marks, cuts = [] }: ShownScene, messages: readonly Message[]): readonly ShownNode[] {
+  const drawn = new Set(marks.map(({ process }) => process));
   const apart = new Set(
     cuts.flatMap(({ sides }) =>
       sides
         .toSorted((a, b) => a.length - b.length)
         .slice(0, -1)
-        .flat(),
+        .flatMap((side) => side.filter((process) => drawn.has(process))),
     ),
   );
   const flying = messages.filter(({ fate, prefix }) => fate === 'sent' && prefix !== '');
