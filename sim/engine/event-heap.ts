@@ -1,4 +1,4 @@
-import type { ScheduledEvent } from './event-queue.ts';
+import type { ScheduledEvent } from './scheduled-event.ts';
 
 /** A binary heap. Each event knows its index, so any event can be removed. */
 export class EventHeap {

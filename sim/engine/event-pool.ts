@@ -1,5 +1,8 @@
 import type { Mutable } from '../contract/context.ts';
-import { ScheduledEvent } from './event-queue.ts';
+import { ScheduledEvent } from './scheduled-event.ts';
+
+/** The last argument of `Engine.schedule`. */
+export const REUSABLE = true;
 
 /** Bounds the memory that stays after a burst of events. */
 const MAX_SPARE = 4096;
@@ -15,9 +18,28 @@ const MAX_SPARE = 4096;
 export class EventPool {
   private readonly spare: ScheduledEvent[] = [];
 
-  /** An event whose data the caller must overwrite. */
-  take(): Mutable<ScheduledEvent> {
-    const event = this.spare.pop() ?? new ScheduledEvent(0, 0, 0, 0, 0, 0, null, 0, 0);
+  /** Like the constructor of `ScheduledEvent`. */
+  take(
+    timeUs: number,
+    sequence: number,
+    kind: number,
+    target: number,
+    peer: number,
+    extra: number,
+    payload: unknown,
+    cause: number,
+    bornUs: number,
+  ): ScheduledEvent {
+    const event: Mutable<ScheduledEvent> = this.spare.pop() ?? new ScheduledEvent(0, 0, 0, 0, 0, 0, null, 0, 0);
+    event.timeUs = timeUs;
+    event.sequence = sequence;
+    event.kind = kind;
+    event.target = target;
+    event.peer = peer;
+    event.extra = extra;
+    event.payload = payload;
+    event.cause = cause;
+    event.bornUs = bornUs;
     event.isPooled = true;
     return event;
   }

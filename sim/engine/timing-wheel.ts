@@ -1,5 +1,5 @@
 import type { EventHeap } from './event-heap.ts';
-import type { ScheduledEvent } from './event-queue.ts';
+import type { ScheduledEvent } from './scheduled-event.ts';
 
 const TICK_US = 2048;
 /** A power of two. The wheel spans about eight seconds. */
@@ -18,8 +18,8 @@ export class TimingWheel {
   private readonly due: (ScheduledEvent | null)[] = [];
   /** The events of later ticks, unordered, by tick modulo `BUCKETS`. */
   private readonly buckets = new Array<ScheduledEvent[] | null>(BUCKETS).fill(null);
-  /** How many events the buckets have. */
-  waiting = 0;
+  /** How many events the buckets and `due` have. */
+  size = 0;
   /** Scratch space for `sort`. */
   private keys = new Uint32Array(0);
   private readonly heap: EventHeap;
@@ -29,13 +29,13 @@ export class TimingWheel {
   }
 
   /** The first event of the current tick. */
-  get first(): ScheduledEvent | null {
+  private get first(): ScheduledEvent | null {
     return this.due.length === 0 ? null : this.due[this.due.length - 1];
   }
 
   add(event: ScheduledEvent): void {
     // An empty wheel does not turn, so it catches up here.
-    if (this.waiting === 0) this.tick = Math.max(this.tick, toTick(event.bornUs));
+    if (this.size === 0) this.tick = Math.max(this.tick, toTick(event.bornUs));
     const tick = toTick(event.timeUs);
     const slot = tick & (BUCKETS - 1);
     if (tick <= this.tick || tick > this.tick + BUCKETS || this.buckets[slot]?.length === MAX_BUCKET) {
@@ -45,11 +45,12 @@ export class TimingWheel {
     this.buckets[slot] ??= [];
     event.container = this;
     event.containerIndex = this.buckets[slot].push(event) - 1;
-    this.waiting++;
+    this.size++;
   }
 
   remove(event: ScheduledEvent): void {
     const { due } = this;
+    this.size--;
     const tick = toTick(event.timeUs);
     if (tick <= this.tick) {
       due[event.containerIndex] = null;
@@ -61,17 +62,22 @@ export class TimingWheel {
     bucket[event.containerIndex] = last;
     last.containerIndex = event.containerIndex;
     bucket.pop();
-    this.waiting--;
+  }
+
+  /** The first event of a wheel that is not empty, or `other` if that is earlier. */
+  firstOr(other: ScheduledEvent | null): ScheduledEvent | null {
+    if (this.due.length === 0) this.turn(other === null ? Infinity : other.timeUs);
+    const { first } = this;
+    return first === null || other?.isBefore(first) ? other : first;
   }
 
   /** Turns to the next tick that has events, but not beyond the tick of `limitUs`. */
-  turn(limitUs: number): void {
-    while (this.due.length === 0 && this.waiting > 0 && this.tick < toTick(limitUs)) {
+  private turn(limitUs: number): void {
+    while (this.due.length === 0 && this.tick < toTick(limitUs)) {
       const slot = ++this.tick & (BUCKETS - 1);
       const bucket = this.buckets[slot];
       if (bucket === null) continue;
       this.buckets[slot] = null;
-      this.waiting -= bucket.length;
       this.sort(bucket);
     }
   }
@@ -85,8 +91,10 @@ export class TimingWheel {
     for (let i = bucket.length - 1; i >= 0; i--) {
       const event = bucket[keys[i] & (MAX_BUCKET - 1)];
       // After a removal or a restore, events of one time may be in a bucket in another order.
-      if (this.first?.isBefore(event)) this.heap.push(event);
-      else event.containerIndex = due.push(event) - 1;
+      if (this.first?.isBefore(event)) {
+        this.size--;
+        this.heap.push(event);
+      } else event.containerIndex = due.push(event) - 1;
     }
   }
 

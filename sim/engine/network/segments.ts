@@ -2,6 +2,7 @@ import { SECOND } from '../../base/time.ts';
 import type { FailureReason } from '../../contract/input.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
 import { ACCEPT, CONNECT, DATAGRAM, FAILURE, REPLY, REQUEST, RETRANSMIT, STRAY } from '../event-kind.ts';
+import { REUSABLE } from '../event-pool.ts';
 import type { ScheduledEvent } from '../event-queue.ts';
 import type { DropReason } from '../measure/counters.ts';
 import { EnginePart, type SnapshotOf } from '../part.ts';
@@ -45,7 +46,7 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
     const { network, transport, transfers, aimedFaults } = engine;
     const isAimedAt = aimedFaults.hasMessageFaults;
     if (network.isUniform && engine.draws === null && !isAimedAt && !transport.isLocal(from, to)) {
-      engine.schedulePooled(network.uniformDelayUs(), stage, to, from, id, payload);
+      engine.schedule(network.uniformDelayUs(), stage, to, from, id, payload, REUSABLE);
       return true;
     }
     const message = typeof payload === 'string' ? null : payload;
@@ -82,7 +83,9 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
       return false;
     }
     const lateUs = isAimedAt && message !== null ? aimedFaults.fireAtMessage('delay', from, to, message) : 0;
-    const packet = engine.schedule((engine.draws?.delayUs(delayUs) ?? delayUs) + lateUs, stage, to, from, id, payload);
+    const usualUs = engine.draws?.delayUs(delayUs) ?? delayUs;
+    // A transfer keeps its event.
+    const packet = engine.schedule(usualUs + lateUs, stage, to, from, id, payload, links === null);
     transport.sendQueues.add(link, from, to, queuedBytes, packet.sequence);
     engine.natFilter.sent(packet, attempt, links !== null);
     if (queuedBytes > PACKET_BYTES) engine.connections.table.get(id)?.onProgress(engine, packet.timeUs - lateUs);

@@ -49,10 +49,11 @@ test.each([
 
 test('a released event is reused once, and does not keep its payload in memory', () => {
   const pool = new EventPool();
-  const event = Object.assign(pool.take(), { payload: { kind: 'ping' } });
+  const take = () => pool.take(5, 0, 1, 0, 1, 0, { kind: 'ping' }, -1, 0);
+  const event = take();
   pool.release(event);
   pool.release(event);
   expect(event.payload).toBeNull();
-  expect(pool.take()).toBe(event);
-  expect(pool.take()).not.toBe(event);
+  expect(take()).toBe(event);
+  expect(take()).not.toBe(event);
 });
