@@ -50,6 +50,8 @@ const FOREIGN = new Set([
   '--max-writes-per-key',
   'ring.ts',
   'BlockList',
+  'nextCycle',
+  'processEvent',
   'out/dht/system.ts',
   'out/libp2p/system.ts',
 ]);

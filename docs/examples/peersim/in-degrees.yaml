@@ -1,0 +1,5 @@
+study: How are the in-degrees of Cyclon distributed?
+scenario: overlay.yaml
+set: { system: cyclon, duration: 100s }
+repeat: 3
+measure: [in-degree histogram]

@@ -1,0 +1,3 @@
+export { averaging } from './averaging.ts';
+export { cyclon } from './cyclon.ts';
+export { layered } from './layered.ts';
