@@ -125,13 +125,13 @@ test.each([
   expect([written, ...links].filter((file) => !existsSync(join(reader.folder, file)))).toEqual([]);
 });
 
-test('the tests of lookup correctness and convergence pass, and fail with planted bugs', () => {
+test('the tests of lookup correctness and convergence pass, and fail with mutants', () => {
   const { folder: own } = inNewFolder('properties');
   const tests = readFileSync(join(installed, 'build/docs/examples/properties.test.ts'), 'utf8');
   writeFileSync(join(own, 'vitest.config.mjs'), 'export default { test: { testTimeout: 0 } };');
   writeFileSync(join(own, 'green.test.ts'), tests);
-  writeFileSync(join(own, 'red.test.ts'), tests.replace('peerscope/systems', './planted.mjs'));
-  cpSync(join(import.meta.dirname, 'testdata/planted.mjs'), join(own, 'planted.mjs'));
+  writeFileSync(join(own, 'red.test.ts'), tests.replace('peerscope/systems', './mutants.mjs'));
+  cpSync(join(import.meta.dirname, 'testdata/mutants.mjs'), join(own, 'mutants.mjs'));
   const { out } = run(
     process.execPath,
     join(root, 'node_modules/vitest/vitest.mjs'),
