@@ -92,7 +92,9 @@ export function timetableEntries(system: System) {
   const faults = faultShape(system);
   const step = stepSchema(system);
   const operations = operationShape(system);
-  withoutClashes(operations, [...Object.keys(faults), ...WHEN_KEYS, 'step'], system.name, 'an operation');
+  // Only faults repeat, so an operation may be called `every`.
+  const timeKeys = WHEN_KEYS.filter((key) => key !== 'every');
+  withoutClashes(operations, [...Object.keys(faults), ...timeKeys, 'step'], system.name, 'an operation');
   const actions = { ...faults, ...(step && { step }), ...operations };
   return {
     fault: entrySchema(`${system.name}-fault`, { ...whenShape, ...rateShape }, faults),

@@ -38,7 +38,7 @@ export function planActions(entry: ActionSettings, path: Path, system: System, d
   const place = draft.locate(path);
   const described = toActions(entry, path, system, draft).map((action) => ({ action, place }));
   for (const { action } of described) checkAim(action, [...path, action.kind], system, draft);
-  const given = (['at', 'after-event', 'rate', 'every'] as const).filter((key) => entry[key] !== undefined);
+  const given = (['at', 'after-event', 'rate', 'every'] as const).filter((key) => typeof entry[key] === 'number');
   const repeats = given.includes('rate') || given.includes('every');
   if (given.length === 0 || (given.length > 1 && repeats)) {
     const found = given.length === 0 ? `${kindOf(entry)} without a time` : given.join(' and ');
@@ -101,8 +101,9 @@ export function checkAim(
   else check('when', 'message', subject, messages);
 }
 
+/** An entry has exactly one action. So beside no other, `every` is an operation. */
 function kindOf(entry: ActionSettings): string {
-  return Object.keys(entry).find((key) => !WHEN_KEYS.includes(key)) ?? '';
+  return Object.keys(entry).find((key) => !WHEN_KEYS.includes(key)) ?? 'every';
 }
 
 export function toActions(entry: ActionSettings, path: Path, system: System, draft: ScenarioDraft): readonly Action[] {

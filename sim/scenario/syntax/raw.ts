@@ -122,7 +122,7 @@ function inFlow(path: readonly unknown[]): boolean {
   return !hasLines || nodes.some((each) => each === top.value);
 }
 
-/** Whether a fault repeats, at random times or regularly. */
+/** Whether a fault repeats, at random times or regularly. With a map, `every` is an operation. */
 export function hasRate(entry: RawMap): boolean {
-  return entry.rate !== undefined || entry.every !== undefined;
+  return entry.rate !== undefined || (entry.every !== undefined && typeof entry.every !== 'object');
 }

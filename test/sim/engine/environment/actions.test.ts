@@ -134,3 +134,11 @@ test.each([
 ])('a fault with %j is refused', (times, error) => {
   expect(() => crashRegularly(times)).toThrow(error);
 });
+
+test('an operation may be called "every", beside a fault with a period', () => {
+  const system = { ...copies, operations: { every: copies.operations.echo } };
+  const script = [{ at: '1s', every: { reply: 'wrong' } }];
+  const run = simulate(system, { nodes: 5, duration: '9s', script, faults: [{ every: '4s', crash: 'any' }] }).finish();
+  expect(run.operations).toMatchObject([{ outcome: { kind: 'wrong' } }]);
+  expect(run.nodes.filter(({ status }) => status === 'down')).toHaveLength(2);
+});
