@@ -15,7 +15,7 @@ import {
 import { parseHost, zEndpoint } from '../../common/endpoints.ts';
 import { zFiles } from '../../common/participants.ts';
 import { versioned } from '../../common/versioned.ts';
-import { hashToIdentifier } from '../identifiers.ts';
+import { countBelow, hashToIdentifier } from '../identifiers.ts';
 import { extendedList, findPrincipals, isLiveMember, liveMembers } from '../judge/ground-truth.ts';
 import * as legacyRing from '../legacy/ring.ts';
 import * as legacy from '../legacy/storage.ts';
@@ -244,10 +244,29 @@ function makeNewcomer(world: ChordWorld, args: JoinArguments, random: Random): P
   return { role: 'peer', name: isNumbered ? String(id) : name, host, boot };
 }
 
-/** Whether any process, past or present, has the identifier. */
+/**
+ * Whether any process, past or present, has the identifier. The first members are sorted, so only
+ * the others are read, which mostly have the last addresses.
+ */
 function isTaken(world: ChordWorld, id: number): boolean {
-  for (let address = world.size - 1; address >= 0; address--) if (world.process(address).boot.me.id === id) return true;
-  return false;
+  const first = findFirstMembers(world);
+  const isOfFirst = (each: number) => first[countBelow(first, each)]?.id === each;
+  for (let address = world.size - 1, others = world.size - first.length; others > 0 && address >= 0; address--) {
+    const { boot, incarnation } = world.process(address);
+    if (boot.me.id === id) return true;
+    // After a restart, a first member has the boot of a joiner.
+    if (boot.members === null && (incarnation === 1 || !isOfFirst(boot.me.id))) others--;
+  }
+  return isOfFirst(id);
+}
+
+/** Empty if all of them have restarted. */
+function findFirstMembers(world: ChordWorld): readonly Peer[] {
+  for (let address = 0; address < world.size; address++) {
+    const { members } = world.process(address).boot;
+    if (members !== null) return members;
+  }
+  return NONE;
 }
 
 /** The default name of the next process, or the first one behind it that no participant has. */

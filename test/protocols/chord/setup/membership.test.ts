@@ -1,11 +1,12 @@
 // Which peers a run starts with, and which of them count as members.
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { hashToIdentifier } from '../../../../protocols/chord/identifiers.ts';
 import { chord } from '../../../../protocols/chord/index.ts';
 import { planOf, SECOND, Simulation } from '../../../../sim/index.ts';
 import type { Participant } from '../../../../sim/protocol.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
+import { loadText } from '../../../support/load-text.ts';
 import type { Parts } from '../../../support/protocols/runs.ts';
 import { sections } from '../../../support/protocols/words.ts';
 import { formatProcess, p } from '../peers.ts';
@@ -201,4 +202,23 @@ describe('the guard lets a peer fail', () => {
     expect(mayFail(10, { ...answer(40, 10, -11), peers: { 40: DOWN } })).toBe(true);
     expect(mayFail(10, { ...answer(10, 40, -41), peers: { 40: DOWN } })).toBe(true);
   });
+});
+
+test('a newcomer gets no identifier of a first member, restarted or not, or of a joiner', () => {
+  const { plan } = loadText(`system: chord
+duration: 5s
+config: { idBits: 3 }
+participants: { a: { id: 6 }, b: { id: 1, via: a }, c: { id: 3 }, d: { id: 4 } }
+faults: [ { at: 1s, crash: d }, { at: 2s, restart: d }, { at: 3s, join: { id: 7 } } ]`);
+  const simulation = new Simulation(plan);
+  simulation.run();
+  const isFree = (id: number) => chord.membership.join(simulation.world, { id }, new Stream(1)) !== null;
+  expect([0, 1, 2, 3, 4, 5, 6, 7].filter(isFree)).toEqual([0, 2, 5]);
+});
+
+test('a join reads few processes of a large ring', () => {
+  const { world } = started(300, {});
+  const reads = vi.spyOn(world, 'process');
+  chord.membership.join(world, {}, new Stream(1));
+  expect(reads.mock.calls.length).toBeLessThan(30);
 });
