@@ -1,7 +1,6 @@
 /** The bugs of earlier versions. Only runs of those versions use them. */
 import { before } from '../common/versioned.ts';
 import type { ServiceRow } from './database/statements.ts';
-import type { Attempt } from './state.ts';
 
 const unchanged = <State>(state: State) => state;
 
@@ -24,9 +23,12 @@ export const unavailable = before('failuresNameCause', (isUnsure: boolean) => {
 });
 
 // A client named only the last service that had failed, so it alternated between two services.
-export const leaveService = before('agentsOfferAnyService', ({ offer, avoid }: Attempt) => {
-  return { offer: null, avoid: offer ?? avoid };
-});
+export const leaveService = before(
+  'agentsOfferAnyService',
+  <Offer>({ offer, avoid }: { offer: Offer; avoid: Offer }) => {
+    return { offer: null, avoid: offer ?? avoid };
+  },
+);
 export const chooseFallback = before(
   'agentsOfferAnyService',
   (live: readonly ServiceRow[], failed: readonly string[]) => live.find(({ name }) => !failed.includes(name)),
