@@ -12,7 +12,7 @@ import { coversAllBut, describeCall, guarantee } from '../../support/protocols/m
 import { violationsOf } from '../../support/protocols/sound-runs.ts';
 import * as draw from '../common/sharing-cases.ts';
 import { expectCorrectResult, sharingModel } from '../common/sharing-model.ts';
-import { expectCorrect, modelOf, resultOf, withinHops } from './model.ts';
+import { expectCorrect, modelOf, modelUnderFaults, resultOf, withinHops } from './model.ts';
 
 interface Case extends draw.SharingCase {
   readonly network: string;
@@ -215,13 +215,14 @@ guarantee('no result is invented under faults, and indexes converge', {
   scenario: (drawn) => scenario({ ...drawn, durationS: CONVERGED_S + 5 }),
   sometimes: ['a fault hid a file', 'found', 'notFound'],
   check(run, drawn) {
-    const model = modelOf(run, drawn);
+    const model = modelUnderFaults(run, drawn);
     for (const call of run.calls) {
       const result = resultOf(run, call);
       if (typeof result === 'string') {
         // An index may be stale, so a search may name any earlier holder. A download may not.
         const period = call.operation.kind === 'search' ? { ...call, startUs: 0 } : call;
         expectCorrectResult(result, model.holders(call.operation.name, period), describeCall(call));
+        expect(call.judgement?.verdict, describeCall(call)).not.toBe('wrong');
       } else if (result === null && model.holders(call.operation.name, call).certain.length > 0) {
         run.saw('a fault hid a file');
         run.expectJudgeAgrees(call, false);

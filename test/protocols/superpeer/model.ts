@@ -14,6 +14,14 @@ export function modelOf(run: Run, drawn: SharingCase): SharingModel {
   return sharingModel(drawn, changes);
 }
 
+/** Under faults an upload is stored at least once: a lost response may hide a further copy. */
+export function modelUnderFaults(run: Run, drawn: SharingCase): SharingModel {
+  const withCopies = run.calls.flatMap((call) =>
+    call.outcome?.kind === 'uploaded' ? [call, { ...call, outcome: null }] : [call],
+  );
+  return modelOf({ ...run, calls: withCopies }, drawn);
+}
+
 function changesBy(run: Run, { node, operation, outcome, startUs, endUs }: SuperpeerCall): Change[] {
   const isAcknowledged = outcome !== null && outcome.kind !== 'failed';
   const change = (file: string, adds: boolean, member: string | null = node) => ({
