@@ -10,7 +10,7 @@ import type { Parts } from '../../support/protocols/runs.ts';
 import { files, p, type Tables, withTables } from './peers.ts';
 
 type Process = ProcessView<ChordTypes>;
-export type GivenPeer = Tables & Partial<Pick<Process, 'status' | 'name' | 'host' | 'startedAtUs' | 'stoppedAtUs'>>;
+export type GivenPeer = Tables & Partial<Pick<Process, 'status' | 'name' | 'host' | 'startedAtUs' | 'stoppedAtUs'>> & { via?: readonly number[] };
 
 export interface Moment extends Pick<Parts, 'variant' | 'settings'> {
   /** What differs from the ideal ring of all identifiers. */
@@ -38,9 +38,10 @@ export function worldOf(ids: readonly number[], moment: Moment = {}): { world: C
         : { ...common, me: p(address), members, index, placed: files(...placed) };
     const ideal: PeerState = index < 0 ? blankState(boot) : firstMember(blankState(boot), boot, members, config);
     const { status = index < 0 ? 'gone' : 'up', name = String(address), host = name, ...rest } = peers[address] ?? {};
-    const { startedAtUs = 0, stoppedAtUs = null, ...tables } = rest;
+    const { startedAtUs = 0, stoppedAtUs = null, via = [], ...tables } = rest;
     const state = withTables(ideal, tables);
-    return { address, name, role: 'peer', host, status, incarnation: 1, state, boot, startedAtUs, stoppedAtUs };
+    const own = { ...boot, bootstraps: via.map(p) };
+    return { address, name, role: 'peer', host, status, incarnation: 1, state, boot: own, startedAtUs, stoppedAtUs };
   });
   const world: ChordWorld = {
     nowUs: NOW_US,

@@ -73,10 +73,11 @@ describe('a newcomer', () => {
     expect(firstAfter(10_000)).toBe(4);
   });
 
-  test('without a member, joins through the peer that started first, if there is one', () => {
-    const joining = (startedAtUs: number) => ({ phase: 'joining', startedAtUs }) as const;
-    expect(via({}, { peers: { 1: joining(9), 2: joining(5), 4: joining(5) } })).toEqual([2]);
-    expect(via({}, { peers: { 1: joining(1), 2: joining(5), 4: joining(5) } })).toEqual([1]);
+  test('without a running member, joins through a paused one or the creator of a ring, and never through a joiner', () => {
+    const joining = (...via: number[]) => ({ phase: 'joining', via }) as const;
+    expect(via({}, { peers: { 1: joining(2), 2: joining(), 4: joining(2) } })).toEqual([2]);
+    expect(via({}, { peers: { 1: joining(4), 2: DOWN, 4: { status: 'paused' } } })).toEqual([4]);
+    expect(via({}, { peers: { 1: joining(2), 2: joining(1), 4: DOWN } })).toEqual([]);
     expect(via({}, { peers: { 1: DOWN, 2: DOWN, 4: DOWN } })).toEqual([]);
   });
 
