@@ -10,7 +10,8 @@ import type { Parts } from '../../support/protocols/runs.ts';
 import { files, p, type Tables, withTables } from './peers.ts';
 
 type Process = ProcessView<ChordTypes>;
-export type GivenPeer = Tables & Partial<Pick<Process, 'status' | 'name' | 'host' | 'startedAtUs' | 'stoppedAtUs'>> & { via?: readonly number[] };
+export type GivenPeer = Tables &
+  Partial<Pick<Process, 'status' | 'name' | 'host' | 'startedAtUs' | 'stoppedAtUs'>> & { via?: readonly number[] };
 
 export interface Moment extends Pick<Parts, 'variant' | 'settings'> {
   /** What differs from the ideal ring of all identifiers. */
