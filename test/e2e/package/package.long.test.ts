@@ -217,7 +217,9 @@ test('old programs compile, and print the same', () => {
     ['simulation.ts', 'simulation.expected.txt'],
   ]) {
     const { out } = run(process.execPath, '--import', tsx, join(folder, 'old', name));
-    expect(differences(tableIn(readFileSync(join(program, expected), 'utf8')), tableIn(out))).toEqual([]);
+    // Bytes that were not counted are no longer 0, but have no value.
+    const old = readFileSync(join(program, expected), 'utf8').replace(/^(simulate .*"bytes":)0/m, '$1null');
+    expect(differences(tableIn(old), tableIn(out))).toEqual([]);
   }
 });
 
