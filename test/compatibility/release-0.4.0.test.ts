@@ -114,7 +114,7 @@ describe('an output keeps its form', () => {
 
   test('the report', async () => {
     const old = JSON.parse(read('outputs/play.report.json'));
-    const now = JSON.parse(await succeed('scenarios/play.yaml --json'));
+    const now = JSON.parse(await succeed('scenarios/play.yaml --set version=0.4.0 --json'));
     expectKeys(old, now, [old.format, now.format]);
   });
 

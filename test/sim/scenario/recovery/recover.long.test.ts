@@ -70,7 +70,7 @@ test.each([
   ['chord', 'expect: { mean hops: { at most: 5 } }', '"mean" in expect.path length'],
   ['supernode', 'files: 50', '"catalogue" in config'],
   ['supernode', 'peer: 20', '"nodesPerHost" in config'],
-  ['gossip', 'expect: { messages per node: { at most: 9 } }', '"traffic per site"'],
+  ['gossip', 'expect: { messages per node: { at most: 9 } }', '"messages sent per node"'],
   ['superpeer', 'expect: { messages: { at most: 9 } }', '"messages per search"'],
 ])('a key that is only similar is a candidate, not a correction: %s, %s', (system, guess, keys) => {
   expect(hintsOf(system, `nodes: 8\n${guess}`)).toEqual([expect.stringMatching(`^similar.*${keys}`)]);
