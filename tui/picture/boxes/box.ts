@@ -84,6 +84,9 @@ function writeTitle(
   ]);
   const title = firstFitting([whole, whole.slice(0, 2), ...short], columns - 2);
   surface.spans(x + 1, y, title, columns - 2);
+  // In a narrow box, the mark of the selection takes the corner.
+  if (node.label.startsWith('▸') && widthOf(node.label) > columns - 2)
+    surface.text(x, y, `▸${clipStart(node.label.slice(1), columns - 2)}`, style);
   if (title !== whole && extra !== '' && clients.length === 0 && columns >= Math.min(18, widthOf(extra) + 5))
     surface.text(x + 2, y + rows - 1, ` ${clip(extra, columns - 5)} `, noteStyle);
 }
