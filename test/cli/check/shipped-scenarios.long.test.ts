@@ -85,6 +85,6 @@ describe('check', () => {
   test('says what cannot be explored', async () => {
     const { code, err } = await command(['check', 'scenarios/chord-churn.yaml']);
     expect(code).toBe(2);
-    expect(err).toMatch(/rates cannot be explored/);
+    expect(err).toMatch(/churn.* cannot be explored/);
   });
 });
