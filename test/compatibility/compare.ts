@@ -21,6 +21,9 @@ export function tableIn(text: string): Readonly<Record<string, unknown>> {
   return Object.fromEntries(lines.map((line) => [line.split(' ')[0], JSON.parse(line.slice(line.indexOf(' ')))]));
 }
 
+/** An old program's output as it is today: bytes that were not counted have no value. */
+export const withoutUncountedBytes = (text: string) => text.replace(/^(simulate .*"bytes":)0/m, '$1null');
+
 /** Each path in a value with its type: `operations.[].latency number`. The entries of a list share a path. */
 export function typesIn(value: unknown, path = ''): readonly string[] {
   if (!isObject(value)) return [`${path} ${value === null ? 'null' : typeof value}`];

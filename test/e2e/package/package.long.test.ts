@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { beforeAll, expect, test } from 'vitest';
 import { readTutorial, startNetwork } from '../../cli/live/running-network.ts';
-import { differences, tableIn } from '../../compatibility/compare.ts';
+import { differences, tableIn, withoutUncountedBytes } from '../../compatibility/compare.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { closedPort } from '../../support/closed-port.ts';
 import { isFull } from '../../support/long.ts';
@@ -217,8 +217,7 @@ test('old programs compile, and print the same', () => {
     ['simulation.ts', 'simulation.expected.txt'],
   ]) {
     const { out } = run(process.execPath, '--import', tsx, join(folder, 'old', name));
-    // Bytes that were not counted are no longer 0, but have no value.
-    const old = readFileSync(join(program, expected), 'utf8').replace(/^(simulate .*"bytes":)0/m, '$1null');
+    const old = withoutUncountedBytes(readFileSync(join(program, expected), 'utf8'));
     expect(differences(tableIn(old), tableIn(out))).toEqual([]);
   }
 });
