@@ -15,7 +15,8 @@ vary:
     0.30: { churn.joins: 0.3/s, churn.leaves: 0.3/s }
     0.35: { churn.joins: 0.35/s, churn.leaves: 0.35/s }
     0.40: { churn.joins: 0.4/s, churn.leaves: 0.4/s }
-repeat: 5
+# Incorrect lookups are rare: with fewer runs, their confidence intervals are wider than their bands.
+repeat: 20
 published:
   - [rate, path length, within, timeouts, within,         "incorrect lookups per 10,000", within]
   - [0.05, 3.90,        0.25,   0.05,      [0.035, 0.06],  0,                              [0, 1]]
