@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { pack } from '../cli/new/pack.ts';
 
 /** Files that name the version, besides npm's own. */
-const FILES = ['CITATION.cff', 'docs/how-to/install.md', 'docs/reference/report.md'];
+const FILES = ['CITATION.cff', 'docs/how-to/install.md', 'docs/examples/report.json'];
 
 const version = process.argv[2] ?? '';
 const tag = `v${version}`;

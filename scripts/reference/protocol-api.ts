@@ -1,5 +1,6 @@
-/** The text of `docs/reference/protocol-api.md`: each export of `peerscope/protocol` with the first sentence of its comment. */
+/** The text of `docs/reference/protocol-api.md`: the exports of `peerscope/protocol`, each value with the first sentence of its comment. */
 import { exportsOf } from '../package-reference.mjs';
+import { code, formatTable, joinBlocks } from './markdown.ts';
 
 /** By the file that declares an export. The first group that fits has it. */
 const GROUPS: readonly (readonly [title: string, files: RegExp])[] = [
@@ -44,21 +45,22 @@ const HEAD = `# The protocol API
 
 All that \`peerscope/protocol\` exports. Most protocols need only \`defineMachine\`, \`defineSystem\` and \`ProtocolTypes\`: see
 [Write a protocol](../how-to/write-a-protocol.md) and [the contract](contract.md).
-In each group, functions and constants come before types. Your editor shows the whole comment of each name, and so does
+Your editor shows the whole comment of each name, and so does
 \`build/docs/api/\` in [the package](../how-to/install.md).
 
-<!-- Made from the comments in the code, by: npm test -- test/e2e/docs/protocol-api.test.ts -u -->
-`;
+<!-- Made from the comments in the code, by: npm test -- test/e2e/docs/protocol-api.test.ts -u -->`;
 
 export function pageOf(entries: readonly Entry[]): string {
-  const sections = GROUPS.flatMap(([title]) => {
-    const rows = entries
-      .filter(({ group }) => group === title)
-      .map(
-        ({ name, isType, sentence }) =>
-          `| ${isType ? 'type ' : ''}\`${name}\` | ${sentence.replaceAll('|', '\\|')} |\n`,
-      );
-    return rows.length === 0 ? [] : [`## ${title}\n\n| name | what it is |\n| --- | --- |\n${rows.join('')}`];
+  const sections = GROUPS.map(([title]) => {
+    const members = entries.filter(({ group }) => group === title);
+    if (members.length === 0) return '';
+    const values = members.filter(({ isType }) => !isType).map(({ name, sentence }) => [code(name), sentence]);
+    const types = members.filter(({ isType }) => isType).map(({ name }) => code(name));
+    return joinBlocks(
+      `## ${title}`,
+      formatTable(['name', 'what it is'], values),
+      types.length === 0 ? '' : `Types: ${types.join(', ')}.`,
+    );
   });
-  return [HEAD, ...sections].join('\n');
+  return `${joinBlocks(HEAD, ...sections)}\n`;
 }

@@ -77,11 +77,14 @@ function formatSystem(system: System): string {
       'Metrics',
       formatTable(
         ['metric', 'unit', 'meaning'],
-        Object.entries(metrics).map(([key, { label, unit, description }]) => [
-          label === undefined ? code(key) : `${code(label)} (in JSON: ${code(key)})`,
-          unit,
-          formatText(description),
-        ]),
+        mergeEqualRows(
+          Object.entries(metrics).map(([key, { label, unit, description }]) => [
+            label === undefined ? code(key) : `${code(label)} (in JSON: ${code(key)})`,
+            unit,
+            // Metrics such as `time to 50%` and `time to 90%` share a row.
+            formatText(key.endsWith('%') ? description.replace(/\d+ %/, 'this share') : description),
+          ]),
+        ),
       ),
     ),
   );
@@ -99,7 +102,7 @@ function formatVariants({ variants, defaultVariant }: System): readonly string[]
   ]);
   return [
     formatTable(['variant', 'meaning'], descriptions),
-    formatTable(['trait', ...all.map(([name]) => code(name))], traits),
+    formatTable(['traits', ...all.map(([name]) => code(name))], mergeEqualRows(traits)),
   ];
 }
 

@@ -58,7 +58,7 @@ test('a diagram is valid for the parser of Mermaid', async () => {
 
 test('the diagram in the documentation is what the command writes', async () => {
   const file = join(folder, 'join.mmd');
-  const part = ['--from', '10s', '--until', '11s', '--mermaid', file];
+  const part = ['--from', '10s', '--until', '10.5s', '--mermaid', file];
   await sim(['export', join(root, 'scenarios/originals/chord.yaml'), ...part], { systems });
   expect(readFileSync(join(root, 'docs/how-to/export.md'), 'utf8')).toContain(
     `\`\`\`mermaid\n${written('join.mmd')}\`\`\``,

@@ -41,7 +41,6 @@ const FOREIGN = new Set([
   'beforeExit',
   'rejectionHandled',
   '--answers',
-  '--workdir',
   '--verbose',
   '--no-turbo-inlining',
   '--heap-prof',

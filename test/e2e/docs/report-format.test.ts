@@ -6,10 +6,8 @@ import { expect, it } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { sim } from '../../support/cli/fake-shell.ts';
 
-const PAGE = new URL('../../../docs/reference/report.md', import.meta.url).pathname;
-const page = readFileSync(PAGE, 'utf8');
-const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(page) ?? [];
-const EXAMPLE = /```json\n([\s\S]*?)```/;
+const page = readFileSync('docs/reference/report.md', 'utf8');
+const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(readFileSync('docs/reference/trace.md', 'utf8')) ?? [];
 /** Their keys are names of roles, messages and gauges, or belong to the system. */
 const TABLES = ['roles', 'sentByKind', 'droppedBy', 'state'];
 
@@ -43,7 +41,7 @@ function keysIn(value: unknown, key = ''): readonly string[] {
 
 it('shows the report of its example', async () => {
   const example = JSON.stringify(abridged(await reportOn(scenario)), null, 2);
-  await expect(page.replace(EXAMPLE, () => `\`\`\`json\n${example}\n\`\`\``)).toMatchFileSnapshot(PAGE);
+  await expect(`${example}\n`).toMatchFileSnapshot('../../../docs/examples/report.json');
 });
 
 it('explains every key', async () => {

@@ -53,11 +53,10 @@ describe('docs/reference/scenario.md', () => {
     expect(told(whole(text))).toBe('no problem');
   });
 
-  test('the mistakes give the messages on the page', () => {
+  test('the mistake gives the message on the page', () => {
     const wrong = blocks.findIndex(({ language }) => language === 'yaml wrong');
-    const [{ text }, first, misnamed, second] = blocks.slice(wrong);
-    expect(`${told(text)}\n`).toBe(first.text);
-    expect(`${told(misnamed.text)}\n`).toBe(second.text);
+    const [{ text }, message] = blocks.slice(wrong);
+    expect(`${told(text)}\n`).toBe(message.text);
   });
 
   test('the overrides that it shows apply to the first example', () => {

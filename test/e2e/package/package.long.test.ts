@@ -104,7 +104,7 @@ test.runIf(isFull)('the tutorial for ordinary code leads to a red test, its HTML
 test.runIf(isFull).each([
   ['tutorials/first-study', /no difference/],
   ['how-to/test-ordinary-code', /Tests +1 passed/],
-  ['how-to/import-data', /links\.csv/],
+  ['reference/data-files', /links\.csv/],
 ])('a reader can follow %s', (page, printed) => {
   const reader = inNewFolder(basename(page));
   reader.follow(readFileSync(join(installed, `build/docs/${page}.md`), 'utf8'));
