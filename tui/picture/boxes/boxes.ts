@@ -20,24 +20,43 @@ import { findPath } from './route.ts';
 /** More links would be a maze. */
 const MAX_LINKS = 16;
 const MIN_COLUMNS_FOR_LISTS = 19;
+const MAX_SPARE_ROWS = 3;
 
 /** A matrix tells more than boxes that are too narrow for their rows. */
 export function isDrawnWithBoxes({ form, boxes }: ShownScene, columns: number): boolean {
   return boxes !== undefined && (form !== 'matrix' || boxes.length * MIN_COLUMNS_FOR_LISTS <= columns);
 }
 
-export function drawBoxes(
-  scene: ShownScene,
-  messages: readonly Message[],
-  size: Size,
-): { readonly board: Board; readonly arrows: readonly DrawnArrow[] } {
+interface Drawing {
+  readonly board: Board;
+  readonly arrows: readonly DrawnArrow[];
+}
+
+/** In an explanation, the boxes give up rows if its nodes cannot be named otherwise. */
+export function drawBoxes(scene: ShownScene, messages: readonly Message[], size: Size): Drawing {
+  const usual = drawScene(scene, messages, size, 0);
+  const unnamed = scene.stepsBack ? listUnnamed(scene, usual.board).length : 0;
+  if (unnamed === 0 || unnamed > MAX_SPARE_ROWS) return usual;
+  const lower = drawScene(scene, messages, size, unnamed);
+  return listUnnamed(scene, lower.board).length === 0 ? lower : usual;
+}
+
+/** The selected node, and those that an explanation names, must be found by their whole names. */
+function listUnnamed({ marks }: ShownScene, { surface }: Board): readonly ShownNode[] {
+  const important = marks.filter(({ weight }) => weight >= 3);
+  const words = important.length === 0 ? [] : surface.plain().split(/[\s│╭╮─✕✗⊘]/);
+  return important.filter(({ label }) => !words.includes(label.split(' ')[0]));
+}
+
+/** @param spareRows how many rows at the bottom have no boxes. */
+function drawScene(scene: ShownScene, messages: readonly Message[], size: Size, spareRows: number): Drawing {
   const board = new Board(size);
   const model = buildModel({ ...scene, marks: markNodes(scene, messages) });
   const hasClients =
     scene.indexes !== undefined ||
     model.loose.length > 0 ||
     model.tiers.flat().some(({ clients }) => clients.length > 0);
-  const tiers = placeTiers(model, size, hasClients);
+  const tiers = placeTiers(model, { ...size, rows: size.rows - spareRows }, hasClients);
   const ends = new Set(messages.flatMap(({ from, to, prefix }) => (prefix === '' ? [] : [from, to])));
   const isIdle = ({ node, parts }: Item) =>
     [node, ...parts].every(({ process = -1, weight }) => weight < 3 && !ends.has(process));
@@ -55,16 +74,7 @@ export function drawBoxes(
   drawLinks(scene, messages, board);
   for (const tier of tiers) drawWalls(tier, scene, tiers.length === 1, board);
   const arrows = drawArrows(messages, board);
-  // The selected node, and those that an explanation names, must be found by their whole names.
-  for (const node of scene.marks)
-    if (
-      node.weight >= 3 &&
-      !board.surface
-        .plain()
-        .split(/[\s│╭╮─✕✗⊘]/)
-        .includes(node.label.split(' ')[0])
-    )
-      writeLoose(node, board);
+  for (const node of listUnnamed(scene, board)) writeLoose(node, board);
   return { board, arrows };
 }
 
