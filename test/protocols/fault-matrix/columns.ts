@@ -145,6 +145,12 @@ const gossip: Column = {
       rows: [/^(pause|resume)/, SILENCES],
       reports: ['no stale names', 'no zombie', 'dead metadata gone', 'outdated'],
     },
+    {
+      name: 'A short `suspicion` behind a NAT',
+      // The NAT alone is the cause, but so rarely that only the many runs of pairs meet it.
+      rows: [/^nat/, /./],
+      reports: ['no false suspicion'],
+    },
   ],
 };
 
