@@ -87,7 +87,7 @@ function* listVacancies(parent: Schema, tree: Tree | undefined, above: Path, add
       yield* listVacancies(child, tree && childOf(tree, key), [...above, key], 0);
   }
   const short = tree && shortFormKey(parent, tree);
-  if (tree !== undefined && tree.kind !== 'map' && short === null) return;
+  if (tree !== undefined && tree.kind !== 'map' && short === null && toRawValue(tree) !== null) return;
   // A new map in a new map would switch on a feature that nobody asked for.
   const maxAdded = above[0] === 'expect' && written.length > 0 ? 1 : 2;
   for (const [key, schema] of fieldsOf(parent, tree)) {
@@ -183,6 +183,11 @@ function requiredScore(vacancy: Vacancy, root: Tree, from: Path): number | null 
   // The descriptions of sections and faults all have the same common words.
   const isGeneral = path.length === 1 ? path[0] !== 'config' : path[0] === 'faults';
   if (isBeside(path, from)) return isGeneral ? CLOSE : LIKELY;
+  // `from` and `until` of a fault bound its rate, not the fault.
+  const isWindow = ['from', 'until'].includes(String(path.at(-1)));
+  if (isWindow && treeAt(root, path.with(-1, 'at')) !== undefined) return null;
+  // `nodes` in another section is a number of processes, but in `churn` it would be a selector.
+  if (path[0] === 'churn' && path.at(-1) === 'nodes' && from[0] !== 'churn') return null;
   const entry = from.length > 1 ? entryPath(root, from) : null;
   if (entry !== null && startsWith(path, entry)) return requiredInEntry(vacancy, root, from, entry);
   if (entry !== null) return path.length === 1 ? SAME : null;
@@ -196,9 +201,6 @@ function requiredScore(vacancy: Vacancy, root: Tree, from: Path): number | null 
 function requiredInEntry({ path, added, parent }: Vacancy, root: Tree, from: Path, entry: Path): number | null {
   const isOfEntry = (each: Path) => each.length === entry.length + 1;
   const others = listKeys(treeAt(withoutTree(root, from), entry)).map(([key]) => key);
-  // `from` and `until` of a fault bound its rate, not the fault.
-  const isWindow = isOfEntry(path) && ['from', 'until'].includes(String(path.at(-1)));
-  if (isWindow && others.includes('at')) return null;
   if (added !== 2) return added === 1 ? CLOSE : null;
   if (!isOfEntry(path.slice(0, -1))) return MISSPELT;
   // A new action or metric must take all other keys of the entry: `{ at: 5s, loss: 1%, for: 2s }`.

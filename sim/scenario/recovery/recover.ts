@@ -80,8 +80,12 @@ function diagnose(issue: Issue, schema: Schema, root: Tree): Diagnosis {
     const cause: Issue = { code: 'custom', path: [...entry], message: expectation(whole.expected) };
     return { issue: cause, root, candidates: [], correction: { root: whole.root, values: whole.entries } };
   }
-  const candidates = findCandidates(issue, schema, root);
   const value = treeAt(root, issue.path);
+  // An empty key has probably lost the next line to a wrong indentation, so its name is right.
+  const isEmpty = value?.kind === 'scalar' ? value.value === null : value?.size === 1;
+  const indented = isEmpty ? resolveConflict(issue, schema, root) : null;
+  if (indented !== null) return indented;
+  const candidates = findCandidates(issue, schema, root);
   // Words in a description are too little evidence for an unknown key.
   const isGuess = isUnknownKey(issue) && candidates[0]?.score < CLOSE;
   if (value !== undefined && !isGuess && isCertain(candidates, value))
