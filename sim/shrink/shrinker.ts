@@ -64,6 +64,8 @@ export class Shrinker {
   private readonly sameBug: SameBug;
   private readonly settlingTimes: readonly SettlingTime[];
   private readonly hostsCode: boolean;
+  /** The other variants that accept the original. One may be the fix, so they must accept a smaller scenario too. */
+  private readonly variants: readonly string[];
 
   constructor(failing: FailingScenario, options: ShrinkerOptions) {
     this.best = failing;
@@ -74,6 +76,9 @@ export class Shrinker {
     this.sameBug = new SameBug(failing, plan, { ...options, withDeadlines: (changed) => this.withDeadlines(changed) });
     this.hostsCode = listHostedCode(plan.system).length > 0;
     this.options = options;
+    this.variants = Object.keys(plan.system.variants).filter(
+      (variant) => variant !== plan.variant && this.accepts(variant, this.original),
+    );
   }
 
   /**
@@ -149,12 +154,13 @@ export class Shrinker {
       const text = JSON.stringify(candidate);
       if (this.known.has(text)) continue;
       this.known.add(text);
-      isAllowed ??= this.allowsFaults(scenario);
+      isAllowed ??= this.allowsFaults(scenario) && this.variants.every((variant) => this.accepts(variant, scenario));
       if (!isAllowed) return null;
       this.runs++;
       const failing = reproduce(candidate, this.best.failure, this.options, this.best.cost);
       if (failing === 'wrong') return null;
       if (failing !== null && failing.cost < this.best.cost && this.isNoWorse(failing)) return failing;
+
       if (!this.options.hasTime()) return null;
     }
     return null;
@@ -167,6 +173,10 @@ export class Shrinker {
   private allowsFaults(scenario: RawMap): boolean {
     const loaded = loadRawScenario(scenario, { file: 'scenario', systems: this.options.systems });
     return loaded.ok && this.limits.allowsFaults(loaded.plan);
+  }
+
+  private accepts(variant: string, scenario: RawMap): boolean {
+    return loadRawScenario({ ...scenario, variant }, { file: 'scenario', systems: this.options.systems }).ok;
   }
 
   private isNoWorse(failing: FailingScenario): boolean {

@@ -27,6 +27,18 @@ test.each([500, 12_000])('the shrinker stops soon after %i inputs, also in the m
   expect(runScenario(best.scenario, { systems: SYSTEMS }).failures).toMatchObject([{ key: failing.failure.key }]);
 });
 
+test('a shrunk scenario still runs with the variant that has the fix', async () => {
+  // The variant `correct` needs successors + 1 members at the start.
+  const scenario = plainOf(`{ system: chord, duration: 3s, config: { successors: 2, ids: [ 9, 201, 32 ] },
+    faults: [ { at: 0s, crash: 201 }, { at: 0s, join: { id: 142, via: [ 32 ] } }, { at: 1s, crash: 32 } ],
+    expect: { valid ring: always } }`);
+  const options = { systems: SYSTEMS, hasTime: () => true };
+  const failing = firstFailure(scenario, options)!;
+  const best = await new Shrinker(failing, options).run();
+  expect(best.cost).toBeLessThan(failing.cost);
+  expect(() => runScenario({ ...best.scenario, variant: 'correct' }, options)).not.toThrow();
+});
+
 test.each([
   ['more values', {}, { nodes: 3 }],
   ['more digits', { duration: '1s' }, { duration: '1.25s' }],
