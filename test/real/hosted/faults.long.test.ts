@@ -27,6 +27,8 @@ const target = {
 
 function planOf(row: Row, system = ledger) {
   const network = JSON.parse(JSON.stringify({ latency: '20ms', ...row.network?.(target) }));
+  // These runs are shorter than those of the matrix.
+  if ('calm' in network) network.calm = `${target.untilS}s`;
   const scenario = {
     ...{ system: 'ledger', nodes: 3, duration: '6s', strict: true, network, data: row.data ?? {} },
     faults: row.faults?.(target) ?? [],
