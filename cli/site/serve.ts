@@ -53,5 +53,6 @@ export function respond(url: string, files: Files): HttpResponse {
 
 /** The path in a request, or null if it cannot be read, such as `/100%`. */
 function parsePath(url: string): string | null {
+  // biome-ignore lint/plugin: an HTTP URL
   return orNull(() => decodeURIComponent(new URL(url, 'http://localhost').pathname).slice(1));
 }

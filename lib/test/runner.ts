@@ -1,6 +1,5 @@
-/** The test runner in use: Vitest, or else Node's own. */
-import { relative } from 'node:path';
 import { importExternal } from '../../platform/process/import-external.ts';
+import { portableRelative } from '../../platform/process/paths.ts';
 
 /** `test`, `test.only` or `test.skip` of Vitest or `node:test`. */
 export type TestFunction = (
@@ -17,5 +16,5 @@ export function findTestFile(context: unknown): string | null {
   const { task, filePath } = context as { task?: { file: { filepath: string } }; filePath?: string };
   // Node 20 does not tell, but runs each file as a program of its own.
   const file = task?.file.filepath ?? filePath ?? process.argv[1];
-  return file === undefined ? null : relative('.', file);
+  return file === undefined ? null : portableRelative('.', file);
 }

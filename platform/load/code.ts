@@ -5,10 +5,11 @@
  */
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { type Code, formatCommand } from '../../sim/report/code.ts';
 import { InputError, orNull } from '../process/errors.ts';
+import { portableRelative } from '../process/paths.ts';
 import { commandName, type Env, resolveUserPath } from '../process/user.ts';
 import type { LoadContext } from './context.ts';
 import { FAMOUS, famousModuleFor, findFamousCode, findFamousScenario, galleryCode } from './famous.ts';
@@ -82,7 +83,7 @@ export function findProjectCode(env: Env, folder = '.', untrusted: string | null
   const named = peerscope?.systems;
   if (named === undefined) return null;
   const path = requireFile(resolve(dirname(file), named), `${file}: peerscope.systems: ${named}`);
-  return { kind: 'module', path, name: relative(resolveUserPath('.', env), path) };
+  return { kind: 'module', path, name: portableRelative(resolveUserPath('.', env), path) };
 }
 
 /** The file in this folder, or in the nearest one above it. */

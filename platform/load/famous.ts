@@ -4,10 +4,11 @@
  */
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { basename, join } from 'node:path';
 import type { Code } from '../../sim/report/code.ts';
 import { orNull } from '../process/errors.ts';
 import { PROJECT } from '../process/installation.ts';
+import { portableRelative } from '../process/paths.ts';
 
 export const FAMOUS = join(PROJECT, 'docs/examples/famous');
 
@@ -28,7 +29,7 @@ export function findFamousScenario(name: string): string | undefined {
 }
 
 export function galleryCode(path: string): Code {
-  return { kind: 'gallery', path, name: `famous/${relative(FAMOUS, path).replaceAll('\\', '/')}` };
+  return { kind: 'gallery', path, name: `famous/${portableRelative(FAMOUS, path)}` };
 }
 
 /** For `--systems`: the name of a module (`famous/raft/raft.ts`) or of a scenario (`famous/paid-twice`). */

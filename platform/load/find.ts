@@ -1,8 +1,9 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { nearestFew } from '../../sim/scenario/errors/nearest.ts';
 import { InputError } from '../process/errors.ts';
 import { PROJECT } from '../process/installation.ts';
+import { portableRelative } from '../process/paths.ts';
 import { type Env, resolveUserPath } from '../process/user.ts';
 import { famousScenarios, findFamousScenario } from './famous.ts';
 
@@ -34,7 +35,7 @@ export function resolveLesson(name: string, env: Env): string {
 
 /** A file in the folder of scenarios, as the user would write it. */
 export function shippedScenarioPath(file: string, env: Env): string {
-  return relative(resolveUserPath('.', env), resolve(FOLDER, file));
+  return portableRelative(resolveUserPath('.', env), resolve(FOLDER, file));
 }
 
 /** The most similar names, for a hint. */

@@ -4,6 +4,7 @@ import { decodeText } from '../../sim/files/text.ts';
 import { nearest } from '../../sim/scenario/errors/nearest.ts';
 import { isTooLong, MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/language/bounds.ts';
 import { describeError, InputError, orNull, tryOrExplain } from '../process/errors.ts';
+import { portableRelative } from '../process/paths.ts';
 import { commandName, type Env, resolveUserPath } from '../process/user.ts';
 import { similarNames } from './find.ts';
 
@@ -56,7 +57,7 @@ export function isInside(path: string, folder: string): boolean {
  */
 export function toPortablePath(file: string, env: Env): string {
   const [path, folder] = [file, '.'].map((each) => resolveUserPath(each, env));
-  return isInside(path, folder) ? relative(folder, path) : basename(path);
+  return isInside(path, folder) ? portableRelative(folder, path) : basename(path);
 }
 
 /** A scenario's text, or a file of keys. @throws like `readBytes`. */

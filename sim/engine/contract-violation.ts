@@ -162,10 +162,26 @@ function parseStack({ stack = '' }: Error): readonly Frame[] {
 
 /**
  * Parses a stack frame of V8 (`at name (location)`, `at location`), SpiderMonkey or JavaScriptCore.
+ * A location may contain parentheses, as in `peerscope (1)`.
  */
 function parseFrame(line: string): readonly Frame[] {
-  const found = /^\s+at (?:async )?(?:(.*) \()?(.*?:\d+:\d+)\)?$/.exec(line) ?? /^([^@\s]*)@(.*:\d+:\d+)$/.exec(line);
-  return found === null
-    ? []
-    : [{ name: (found[1] ?? '').replace(/^Object\./, ''), location: found[2].replace(/^file:\/\//, '') }];
+  const found =
+    /^\s+at (?:async )?(.*?) \((.*:\d+:\d+)\)$/.exec(line) ??
+    /^\s+at (?:async )?()(.*:\d+:\d+)$/.exec(line) ??
+    /^([^@\s]*)@(.*:\d+:\d+)$/.exec(line);
+  return found === null ? [] : [{ name: found[1].replace(/^Object\./, ''), location: toPath(found[2]) }];
+}
+
+/**
+ * One spelling for a file URL and a path, on every platform: `C:/my work/a.ts`. This code also runs
+ * in browsers, which have no `fileURLToPath`.
+ */
+function toPath(location: string): string {
+  const [, host, path] = /^file:\/\/([^/]*)(?:\/(?=[a-z]:))?(.*)/i.exec(location) ?? [];
+  if (path === undefined) return location.replaceAll('\\', '/');
+  try {
+    return (host && `//${host}`) + decodeURIComponent(path);
+  } catch {
+    return location;
+  }
 }

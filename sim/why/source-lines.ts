@@ -124,8 +124,9 @@ function parseFrames(frames: readonly string[]): readonly Frame[] {
   return frames
     .filter((frame) => !/https?:|node_modules/.test(frame))
     .flatMap((frame) => {
-      const [, file, line] = /([^\s/\\(]+\.[cm]?[jt]s)(?:\?[^:]*)?:(\d+)(?::\d+)?\)?$/.exec(frame) ?? [];
-      const [, name = ''] = /^(?:\s*at )?([^<]+?)(?: \[as \w+\])? \(/.exec(frame) ?? [];
-      return file === undefined ? [] : { name, file, line };
+      const text = frame.replace(/^\s*at /, '');
+      const [, name = '', location = text] = /^(.+?)(?: \[as \w+\])? \((.*)\)$/.exec(text) ?? [];
+      const [, file, line] = /([^/\\]+\.[cm]?[jt]s)(?:\?[^:]*)?:(\d+)(?::\d+)?$/.exec(location) ?? [];
+      return file === undefined ? [] : { name: name.includes('<') ? '' : name, file, line };
     });
 }

@@ -5,6 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
+import { splitWords } from '../../scripts/quoted-outputs.ts';
 import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 import { isLong } from '../support/long.ts';
 import { differences, typesIn } from './compare.ts';
@@ -16,7 +17,7 @@ const readPacked = (file: string) => gunzipSync(readFileSync(join(folder, file))
 
 /** Runs a command that must succeed, and returns what it prints. */
 async function succeed(line: string, env: Readonly<Record<string, string>> = {}): Promise<string> {
-  const { code, out, err } = await sim(line.split(' '), { systems, env: { INIT_CWD: folder, ...env } });
+  const { code, out, err } = await sim(splitWords(line), { systems, env: { INIT_CWD: folder, ...env } });
   expect(code, `${line}\n${err}`).toBe(0);
   return out;
 }
@@ -75,8 +76,8 @@ describe('a lesson', () => {
     const state = join(folder, name.replaceAll(' ', '-'));
     mkdirSync(join(state, 'peerscope'), { recursive: true });
     cpSync(join(folder, 'lesson/progress-lessons.json'), join(state, 'peerscope/lessons.json'));
-    await succeed(`replay ${lesson} --hand-in ${state}/a.recording --name A`, { XDG_STATE_HOME: state });
-    await succeed(`replay ${state} --against ${lesson} --marks ${state}.csv`);
+    await succeed(`replay '${lesson}' --hand-in '${state}/a.recording' --name A`, { XDG_STATE_HOME: state });
+    await succeed(`replay '${state}' --against '${lesson}' --marks '${state}.csv'`);
     const grades = parseCsv(readFileSync(`${state}.csv`, 'utf8'));
     expect(grades[0]).toMatchObject({ 'first try': '1', none: '4', tries: '2', goal: 'reached' });
   });

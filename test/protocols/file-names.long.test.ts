@@ -20,6 +20,7 @@ const SYSTEMS = {
     add: ['addResource', 'resource'],
     get: ['find', 'resource'],
     // The URL parser of Node reads the location, which has crossed the multicast group.
+    // biome-ignore lint/plugin: an HTTP URL
     isFound: ({ location }, name) => decodeURIComponent(new URL(location).pathname) === `/files/${name}`,
   },
   chord: {

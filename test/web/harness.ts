@@ -91,6 +91,7 @@ export class Harness {
       browser = await sharedBrowser();
       this.tab = await newTab(browser, { permissions: ['clipboard-read', 'clipboard-write'] }, /^/);
       await this.page.context().route(/^https?:/, async (route) => {
+        // biome-ignore lint/plugin: an HTTP URL
         const name = new URL(route.request().url()).pathname.replace(/^.*\//, '');
         const html = `<!doctype html><html lang="en" ${attributes}><meta charset="utf-8"><style>${STYLE}</style><div id="root"></div><script src="/harness.js"></script>`;
         if (SCRIPTS[name] === undefined) return route.fulfill({ contentType: 'text/html', body: html });

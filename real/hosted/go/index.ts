@@ -58,6 +58,6 @@ function explainExit(exit: Exit, log: readonly string[]): Exit {
   const start = log.findLastIndex((line) => /^(panic|fatal error): /.test(line));
   if (start < 0) return crash;
   const report = log.slice(start);
-  const [, location] = /^main\..*\n\t\S*?([^/\s]+\.go:\d+)/m.exec(report.join('\n')) ?? [];
+  const [, location] = /^main\..*\n\t.*?([^/\n]+\.go:\d+)/m.exec(report.join('\n')) ?? [];
   return { ...crash, message: location === undefined ? report[0] : `${report[0]} (${location})` };
 }

@@ -22,7 +22,7 @@ export function refuseNativeAddons(process: Process, program: string): Process {
 /** Many packages try an addon, and fall back to JavaScript. So only the stack of a crash counts. */
 function findNeededAddon({ exit, refused = [] }: Output): string | null {
   if (exit?.kind !== 'crash') return null;
-  const files = Array.from(exit.message.matchAll(/^ {4}at (?:.* \()?(.+):\d+\)?$/gm), ([, file]) => file);
+  const files = Array.from(exit.message.matchAll(/^ {4}at (?:.*? \((?=.*\)$))?(.+):\d+\)?$/gm), ([, file]) => file);
   const packages = files.map((file) => /^node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? '');
   if (files[0]?.endsWith('.node')) return files[0];
   if (LOADER.test(packages[0])) return `of ${packages.find((name) => !LOADER.test(name)) || 'its own'}`;

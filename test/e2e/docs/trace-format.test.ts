@@ -1,6 +1,7 @@
 /** The page on the trace format: its example is what the command writes, and its tables leave nothing out. */
 
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { systems } from '../../../protocols/registry.ts';
@@ -43,7 +44,7 @@ describe('docs/reference/trace.md', () => {
 
   it('shows the trace of its scenario; `npm run fingerprints` updates it', async () => {
     const fresh = page.replace(EXAMPLE, () => `\`\`\`json\n${traceOf(scenario).join('\n')}\n\`\`\``);
-    await expect(fresh).toMatchFileSnapshot(PAGE.pathname);
+    await expect(fresh).toMatchFileSnapshot(fileURLToPath(PAGE));
   });
 
   it('explains every key and word of the format', () => {

@@ -6,6 +6,7 @@
 
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
@@ -268,7 +269,7 @@ test.runIf(isFull)('the package installs from a git URL, and brings zod', async 
   const [source, project] = [join(folder, 'git-source'), join(folder, 'git-project')];
   await cloneInto(source);
   writeFiles(project, { 'package.json': '{}', 'main.mjs': "import 'peerscope/protocol';\nimport 'zod';" });
-  await type(project, `npm install --save-dev --allow-git=root git+file://${source}`);
+  await type(project, `npm install --save-dev --allow-git=root "git+${pathToFileURL(source)}"`);
   await type(project, 'node main.mjs');
   expect(await type(project, 'npx peerscope chord-ring')).toMatch(FINGERPRINT);
   expect(existsSync(join(project, 'node_modules/peerscope/sim'))).toBe(false);

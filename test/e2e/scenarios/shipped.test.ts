@@ -18,7 +18,7 @@ import { testFixes } from './fixes.ts';
 import { testFlawTables } from './flaw-tables.ts';
 import { startRunner } from './runner.ts';
 
-const PINNED = new URL('./fingerprints.json', import.meta.url).pathname;
+const PINNED = `${import.meta.dirname}/fingerprints.json`;
 /** A scenario must be short enough for a class. */
 const MAX_EVENTS = 1_000_000;
 /** The longer half has nearly all events. */

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { bundleOwnSystems } from '../../../platform/page/own-script.ts';
 import { resolve } from '../../../platform/typescript/hooks.ts';
@@ -83,7 +84,7 @@ test("a page has each of a user's modules once, also those of packages", async (
     'tsconfig.json': '{}',
   });
   expect(await runInPage(join(folder, 'code/main.js'), { index: { x: 3 } })).toEqual({ all: [1, 2, 3] });
-  expect(resolveTypeScriptImport('b', `file://${folder}/main.js`)).toBeNull();
+  expect(resolveTypeScriptImport('b', pathToFileURL(`${folder}/main.js`).href)).toBeNull();
   const context = { conditions: [], importAttributes: {}, parentURL: undefined };
   expect(resolve('peerscope', context, (url) => ({ url }))).toEqual({
     url: expect.stringMatching(/\/lib\/index\.ts$/),

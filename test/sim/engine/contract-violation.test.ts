@@ -1,4 +1,6 @@
 /** What a run says when a system breaks a rule of the contract, and what it keeps from being changed. */
+
+import { pathToFileURL } from 'node:url';
 import { describe, expect, test, vi } from 'vitest';
 import {
   callSystem,
@@ -314,7 +316,7 @@ test.each([
     [
       '    at Object.onTimer (~/protocols/chord/peer.ts:88:13)',
       '    at ~/protocols/chord/ring.ts:7:1',
-      '    at async step (file://~/sim/engine/steps.ts:5:5)',
+      `    at async step (${pathToFileURL('sim/engine/steps.ts')}:5:5)`,
       '    at Map.forEach (<anonymous>)',
       '    at node:internal/timers:1:2',
       '    at Simulation.run (~/sim/engine/simulation.ts:5:5)',
@@ -328,6 +330,20 @@ test.each([
     ['onTimer (protocols/a.ts:8:1)', 'protocols/b.ts:9:2'],
   ],
   ['a system elsewhere', ['    at start (/home/ana/own.ts:1:2)'], ['start (/home/ana/own.ts:1:2)']],
+  [
+    'a folder with a space, an accent and parentheses',
+    ['    at start (file:///a%C3%B1o%202/own%20(1)/a.ts:1:2)', '    at /año 2/own (1)/100%.ts:3:4'],
+    ['start (/año 2/own (1)/a.ts:1:2)', '/año 2/own (1)/100%.ts:3:4'],
+  ],
+  [
+    'Windows',
+    [
+      '    at file:///C:/my%20work/a.ts:1:2',
+      '    at start (C:\\own (1)\\a.ts:3:4)',
+      '    at file://server/ana/a.ts:5:6',
+    ],
+    ['C:/my work/a.ts:1:2', 'start (C:/own (1)/a.ts:3:4)', '//server/ana/a.ts:5:6'],
+  ],
   ['nothing', [], []],
 ])('the frames of %s', (_, lines, frames) => {
   expect(systemFrames(thrown(...lines))).toEqual(frames);

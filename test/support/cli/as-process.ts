@@ -1,8 +1,7 @@
 /** The command as a process of its own, as a user starts it. Its threads start sooner than from the sources. */
 import { type ChildProcess, spawn } from 'node:child_process';
+import { root } from '../repository.ts';
 import type { Outcome } from './fake-shell.ts';
-
-const ROOT = new URL('../../..', import.meta.url).pathname;
 
 export async function simProcess(
   args: readonly string[],
@@ -16,7 +15,7 @@ export async function simProcess(
     NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} ${nodeOptions}`,
     ...(folder && { PEERSCOPE_COMMAND: 'peerscope', INIT_CWD: folder }),
   };
-  const child = spawn(process.execPath, ['scripts/sim.mjs', ...args], { cwd: ROOT, env });
+  const child = spawn(process.execPath, ['scripts/sim.mjs', ...args], { cwd: root, env });
   const [out, err]: [string[], string[]] = [[], []];
   child.stdout.setEncoding('utf8').on('data', (text: string) => out.push(text));
   child.stderr.setEncoding('utf8').on('data', (text: string) => err.push(text));

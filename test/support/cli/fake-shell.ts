@@ -9,7 +9,7 @@ import type { EndSignal, Shell, Sink } from '../../../cli/shell/shell.ts';
 import type { System } from '../../../sim/index.ts';
 import { systems } from '../systems/greeters.ts';
 
-export const FOLDER = new URL('./scenarios', import.meta.url).pathname;
+export const FOLDER = join(import.meta.dirname, 'scenarios');
 
 /** A folder for the tests of one file, which goes with the last of them. */
 export function temporaryFolder(): string {

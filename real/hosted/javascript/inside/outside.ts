@@ -38,3 +38,10 @@ export function real<Name extends keyof RealModules>(name: Name): RealModules[Na
   realModules[name] ??= outside.getBuiltin(name) as RealModules[Name];
   return realModules[name] as RealModules[Name];
 }
+
+/** The absolute path for a path or file URL of the program, which sees POSIX paths on every host. */
+export function resolveFile(file: unknown): string {
+  const text = String(file);
+  const path = text.startsWith('file:') ? real('url').fileURLToPath(text, { windows: false }) : text;
+  return real('path').posix.resolve(FOLDER, path);
+}

@@ -28,7 +28,7 @@ function formatFrame(site: NodeJS.CallSite): string {
 export function listFrames(error: Error): readonly string[] {
   return String(error.stack)
     .split('\n')
-    .filter((line) => fileNames.has(/^ {4}at (?:.* \()?(.+?):\d+(?::\d+)?\)?$/.exec(line)?.[1] ?? ''))
+    .filter((line) => fileNames.has(/^ {4}at (?:.*? \((?=.*\)$))?(.+?):\d+(?::\d+)?\)?$/.exec(line)?.[1] ?? ''))
     .map((line) => line.replace(/(:\d+):\d+(\)?)$/, '$1$2'));
 }
 

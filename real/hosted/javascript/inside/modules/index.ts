@@ -159,7 +159,8 @@ class Module extends ModuleRecord {
       this.getters = getters;
       return this.syntax?.imports.map((entry) => bindImport(this, entry));
     };
-    const meta = { url: `file://${filename}`, filename, dirname, main: index === 0 };
+    const url = real('url').pathToFileURL(filename, { windows: false }).href;
+    const meta = { url, filename, dirname, main: index === 0 };
     return outside.instantiate(index)(module.exports, require, module, filename, dirname, importAsync, meta, link);
   }
 }

@@ -1,7 +1,7 @@
 /** The module `fs` has stdin, stdout and stderr, and no files but the `.wasm` files of the bundle. */
 import { setImmediate } from '../event-loop.ts';
 import { write } from '../output.ts';
-import { type AnyFunction, FOLDER, outside, real } from '../outside.ts';
+import { type AnyFunction, FOLDER, outside, real, resolveFile } from '../outside.ts';
 import { refuse, withRefusals } from '../refusals.ts';
 import { Buffer } from './buffer.ts';
 import { getOutput, getStdin, readBlocking, readLater } from './stdio.ts';
@@ -51,7 +51,7 @@ function readFileSync(file: File | URL): Uint8Array {
   if (toDescriptor(file as File) === 0)
     refuse('fs.readFileSync(0)', 'it waits for the end of stdin, which never comes; read lines with readline');
   const { resolve } = real('path').posix;
-  const path = resolve(FOLDER, String(file).replace(/^file:\/\//, ''));
+  const path = resolveFile(file);
   for (const { name, assets } of outside.files)
     for (const [asset, bytes] of Object.entries(assets))
       if (resolve(FOLDER, name, '..', asset) === path) return Buffer.from(bytes);

@@ -3,7 +3,7 @@
 import { performance } from '../clock.ts';
 import { borrow, borrowAll, borrowClass } from '../clone.ts';
 import { timerFunctions } from '../event-loop.ts';
-import { FOLDER, outside, real } from '../outside.ts';
+import { FOLDER, outside, real, resolveFile } from '../outside.ts';
 import { withRefusals } from '../refusals.ts';
 import { SOCKET_MODULES } from '../sockets/index.ts';
 import { listInterfaces } from '../sockets/network.ts';
@@ -125,9 +125,9 @@ function refuseModule(specifier: string): object {
 const requires = new Map<string, unknown>();
 
 export function registerRequire(filename: string, require: unknown): void {
-  requires.set(filename, require);
+  requires.set(resolveFile(filename), require);
 }
 
 function createRequire(from: string | URL): unknown {
-  return requires.get(String(from).replace(/^file:\/\//, '')) ?? requireBuiltin;
+  return requires.get(resolveFile(from)) ?? requireBuiltin;
 }
