@@ -29,7 +29,7 @@ test('each command takes the same arguments and flags', async () => {
   });
 });
 
-test.each(['0.4.0', '0.5.0', '0.6.0'])('each command takes the options of version %s', async (version) => {
+test.each(['0.4.0', '0.5.0', '0.6.0', '0.8.0'])('each command takes the options of version %s', async (version) => {
   await inShell(async (shell) => {
     const now = commandsIn(createProgram(shell, () => {}));
     // Lines such as `run: --seed <seed>` and `hidden, old: run|replay --script <file>`.

@@ -18,7 +18,7 @@ const withOtherMessages = (system) =>
   });
 
 describe.each([
-  ...['0.5.0', '0.6.0'].flatMap((version) => FIVE_SYSTEMS.map((name) => [`${version}/live/${name}`, name])),
+  ...['0.5.0', '0.6.0', '0.8.0'].flatMap((version) => FIVE_SYSTEMS.map((name) => [`${version}/live/${name}`, name])),
   ['0.5.0/live/chord-repair', 'chord'],
 ])('%s', (log, name) => {
   test('replays after a change of the fields of states, tags and timers', async () => {
