@@ -1,6 +1,7 @@
 /** Scenarios as objects, with types from the system where it has them. */
 import type { FaultAction } from '../../sim/faults/kinds.ts';
 import type { ProtocolTypes, System, Traits } from '../../sim/protocol.ts';
+import type { ScenarioSettings } from '../../sim/scenario/language/scenario.ts';
 import { formatProblems, loadRawScenario, loadScenario } from '../../sim/scenario/load.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
 import type { Names, PropertyName, VariantName } from './names.ts';
@@ -20,6 +21,8 @@ type FaultName = FaultAction['kind'] | 'join' | 'scale';
 /** `{ at: '10s', crash: 'any 2' }`. */
 export type FaultEntry = { readonly [Name in FaultName]?: unknown } & {
   readonly at?: Duration;
+  /** Right after the event with this number. */
+  readonly 'after-event'?: number;
   /** In place of `at`: at random times, such as `2/min`. */
   readonly rate?: string;
   /** In place of `at`: regularly, first at `from` or after one period. */
@@ -46,8 +49,12 @@ export interface Network {
   readonly [key: string]: unknown;
 }
 
+/** Each key of the schema, which checks the values. */
+type SchemaKeys = { readonly [Key in keyof ScenarioSettings]?: unknown };
+
 /** The same keys as in a scenario file, which `docs/reference/scenario.md` describes. */
-export interface Scenario<P extends ProtocolTypes = ProtocolTypes, Settings = unknown, N extends Names = Names> {
+export interface Scenario<P extends ProtocolTypes = ProtocolTypes, Settings = unknown, N extends Names = Names>
+  extends SchemaKeys {
   /** The number of processes at the start. */
   readonly nodes?: number;
   /** Processes with names, in place of `nodes`. */
@@ -61,8 +68,6 @@ export interface Scenario<P extends ProtocolTypes = ProtocolTypes, Settings = un
   readonly traits?: Traits;
   readonly config?: SettingsOf<Settings>;
   readonly network?: Network;
-  readonly churn?: unknown;
-  readonly supervise?: unknown;
   /** Operations with their rates: `{ lookup: { rate: '2/s' } }`. */
   readonly workload?: readonly { readonly [Name in OperationName<P>]?: Readonly<Record<string, unknown>> }[];
   readonly faults?: readonly FaultEntry[];

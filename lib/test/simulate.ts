@@ -37,9 +37,14 @@ export function simulate<P extends ProtocolTypes, Settings, N extends Names = Na
   system: AnySystem<P, Settings> & Named<N>,
   scenario: Scenario<P, Settings, N> | string = {},
 ): Run<P, PropertyName<N>> {
-  return new Run(
-    new Simulation(loadPlan(system, scenario, errorAtCallSite(simulate)), { keepFirst: Infinity, freeze: true }),
-  );
+  const plan = loadPlan(system, scenario, errorAtCallSite(simulate));
+  const countsBytes = isCorrected(plan, 'simulateCountsBytes');
+  return new Run(new Simulation(plan, { keepFirst: Infinity, freeze: true, countsBytes }));
+}
+
+interface CountedMessages extends MessagesReport {
+  /** Between hosts. With an earlier `version` and no bandwidth, this is that version's 0 or null. */
+  readonly bytes: number;
 }
 
 /**
@@ -125,13 +130,13 @@ export class Run<P extends ProtocolTypes = ProtocolTypes, Property extends strin
   }
 
   /** How many messages were sent, lost and delivered, and how many of each kind. */
-  get messages(): MessagesReport {
-    return messagesReport(this.simulation);
+  get messages(): CountedMessages {
+    return messagesReport(this.simulation) as CountedMessages;
   }
 
   /** Everything that the command prints with `--json`; see `docs/reference/report.md`. */
-  get report(): Report {
-    return reportOf(this.simulation, { title: 'test', file: 'test', overrides: [] });
+  get report(): Report & { readonly messages: CountedMessages } {
+    return { ...reportOf(this.simulation, { title: 'test', file: 'test', overrides: [] }), messages: this.messages };
   }
 
   /** Why the first property in `expect` has failed, or '' if none has. For the message of an assertion. */

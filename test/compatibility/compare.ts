@@ -21,8 +21,8 @@ export function tableIn(text: string): Readonly<Record<string, unknown>> {
   return Object.fromEntries(lines.map((line) => [line.split(' ')[0], JSON.parse(line.slice(line.indexOf(' ')))]));
 }
 
-/** An old program's output as it is today: bytes that were not counted have no value. */
-export const withoutUncountedBytes = (text: string) => text.replace(/^(simulate .*"bytes":)0/m, '$1null');
+/** An old program's output as it is today: `simulate` counts its 32 messages of 100 bytes. */
+export const withCountedBytes = (text: string) => text.replace(/(?<=^simulate .*"bytes":)0/m, '3200');
 
 /** Each path in a value with its type: `operations.[].latency number`. The entries of a list share a path. */
 export function typesIn(value: unknown, path = ''): readonly string[] {

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { differences, tableIn, withoutUncountedBytes } from './compare.ts';
+import { differences, tableIn, withCountedBytes } from './compare.ts';
 import { OLD, runIn, textOf } from './support.ts';
 
 const project = join(OLD, 'program');
@@ -14,7 +14,7 @@ test.each(['values.mjs', 'simulation.ts'])('%s prints what it printed', async (n
   await import(join(project, name));
   const printed = print.mock.calls.map((words) => words.join(' ')).join('\n');
   const old = textOf('program', name.replace(/\.\w+$/, '.expected.txt'));
-  expect(differences(tableIn(withoutUncountedBytes(old)), tableIn(printed))).toEqual([]);
+  expect(differences(tableIn(withCountedBytes(old)), tableIn(printed))).toEqual([]);
 });
 
 test('a new project of that version runs', async () => {

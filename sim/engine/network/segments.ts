@@ -1,4 +1,5 @@
 import { SECOND } from '../../base/time.ts';
+import { isCorrected } from '../../contract/corrections.ts';
 import type { FailureReason } from '../../contract/input.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
 import { ACCEPT, CONNECT, DATAGRAM, FAILURE, REPLY, REQUEST, RETRANSMIT, STRAY } from '../event-kind.ts';
@@ -46,6 +47,13 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
     const { network, transport, transfers, aimedFaults } = engine;
     const isAimedAt = aimedFaults.hasMessageFaults;
     if (network.isUniform && engine.draws === null && !isAimedAt && !transport.isLocal(from, to)) {
+      if (
+        engine.counters.countsBytes &&
+        payload !== null &&
+        typeof payload !== 'string' &&
+        isCorrected(engine.plan, 'requestBytesCount')
+      )
+        transport.countBytes(network.link(from, to), payload);
       engine.schedule(network.uniformDelayUs(), stage, to, from, id, payload, REUSABLE);
       return true;
     }

@@ -5,8 +5,10 @@ import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync
 import { basename, join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { beforeAll, expect, test } from 'vitest';
+import { chord } from '../../../lib/systems.ts';
+import { scenarioSchema } from '../../../sim/scenario/language/scenario.ts';
 import { readTutorial, startNetwork } from '../../cli/live/running-network.ts';
-import { differences, tableIn, withoutUncountedBytes } from '../../compatibility/compare.ts';
+import { differences, tableIn, withCountedBytes } from '../../compatibility/compare.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { closedPort } from '../../support/closed-port.ts';
 import { isFull } from '../../support/long.ts';
@@ -217,7 +219,7 @@ test('old programs compile, and print the same', () => {
     ['simulation.ts', 'simulation.expected.txt'],
   ]) {
     const { out } = run(process.execPath, '--import', tsx, join(folder, 'old', name));
-    const old = withoutUncountedBytes(readFileSync(join(program, expected), 'utf8'));
+    const old = withCountedBytes(readFileSync(join(program, expected), 'utf8'));
     expect(differences(tableIn(old), tableIn(out))).toEqual([]);
   }
 });
@@ -227,6 +229,8 @@ test.each([
   ['0.5.0', 'hosted'],
   ['0.6.0', 'sockets'],
   ['0.6.0', 'program'],
+  ['0.8.0', 'own'],
+  ['0.8.0', 'program'],
 ])('the code of version %s in %s/ compiles, and each export still has a type', (version, system) => {
   const [release, old] = [join(root, 'test/compatibility/old', version), join(folder, `old-${version}-${system}`)];
   cpSync(join(release, system), old, { recursive: true });
@@ -237,6 +241,23 @@ test.each([
   for (const [index, [entry, { values, types }]] of entries.entries())
     writeFileSync(join(old, `exports-${index}.ts`), `export type { ${[...values, ...types]} } from '${entry}';`);
   const compiled = run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', old);
+  expect(compiled).toMatchObject({ status: 0, out: '' });
+});
+
+test('`simulate` takes each key of a scenario and no other, and its bytes are a number', () => {
+  const program = join(folder, 'keys');
+  for (const name of ['package.json', 'tsconfig.json']) cpSync(join(project, name), join(program, name));
+  writeFileSync(
+    join(program, 'keys.ts'),
+    `import { chord } from 'peerscope/systems';
+    import { type Scenario, simulate } from 'peerscope/test';
+    export const keys: (keyof Scenario)[] = ${JSON.stringify(Object.keys(scenarioSchema(chord).shape))};
+    const run = simulate(chord, { measure: { from: '10s' }, version: '0.6.0', 'cool-down': '1s', strict: true });
+    export const kilobytes = [run.messages.bytes / 1000, run.report.messages.bytes / 1000];
+    // @ts-expect-error
+    simulate(chord, { node: 4 });`,
+  );
+  const compiled = run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', program);
   expect(compiled).toMatchObject({ status: 0, out: '' });
 });
 

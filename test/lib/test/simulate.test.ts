@@ -55,3 +55,13 @@ test('a test gets the same sentences, and none while nothing has failed', () => 
   expect(run.runUntil('30s').why()).toBe('');
   expect(run.finish().why().split('\n')).toContain(CAUSE);
 });
+
+test('bytes are counted without a bandwidth, and the run stays the same', () => {
+  const [today, ...earlier] = [undefined, '0.8.0', '0.7.0'].map((version) =>
+    simulate(ping, { nodes: 3, duration: '5s', network: { latency: { exponential: '5ms' } }, version }).finish(),
+  );
+  expect(today.messages.sent).toBeGreaterThan(0);
+  expect(today.messages.bytes).toBe(100 * today.messages.sent);
+  expect(earlier.map(({ messages }) => messages.bytes)).toEqual([null, 0]);
+  expect(today.simulation.fingerprint).toBe(earlier[0].simulation.fingerprint);
+});
