@@ -58,7 +58,7 @@ export function createCapturingShell(out: string[], err: string[]): Shell {
   };
 }
 
-/** Words as a shell splits them, with single quotes. */
+/** Words as a shell splits them, with single or double quotes. */
 export function splitWords(line: string): readonly string[] {
-  return [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
+  return [...line.matchAll(/(['"])(.*?)\1|(\S+)/gs)].map(([, , quoted, plain]) => quoted ?? plain);
 }

@@ -39,7 +39,7 @@ export function examples(env: Shell['env'], ...lines: readonly string[]): string
   const commands = lines.map((line) => {
     // npm would print two lines of its own into the file.
     const isSilent = command === NPM && line.includes(' > ');
-    return `  ${isSilent ? 'npm run --silent sim --' : command} ${line}\n`;
+    return `  ${isSilent ? NPM.replace(' sim', ' --silent sim') : command} ${line}\n`;
   });
   return `\nExample${lines.length === 1 ? '' : 's'}:\n${commands.join('')}`;
 }

@@ -15,11 +15,7 @@ export const whyCommand = (add: AddCommand) =>
       'Root-cause analysis by counterfactual replay. Runs a scenario up to a result or a violation, and replays it with one change at a time. Prints the bug, a counterexample with what each step changed, and the events that are necessary for the failure.',
     notes:
       'Exit codes: 0 explained, 1 the run cannot be replayed, so no cause can be found, 2 invalid input or nothing to explain.',
-    examples: [
-      'why chord-churn          # the first wrong result or violation',
-      'why chord-churn 515      # operation #515 of the report',
-      'why gossip-zombie "no zombie"     # why this property was violated',
-    ],
+    examples: ['why chord-churn', 'why chord-churn 515', 'why gossip-zombie "no zombie"'],
   })
     .argument('<scenario>', 'a scenario file or a recording')
     .argument('[what]', 'the number of an operation, or the name of a property; default: the first failure')

@@ -5,9 +5,9 @@ import { examples } from './command.ts';
 
 /** They name shipped scenarios, so they work in any folder. */
 const EXAMPLES = [
-  'list                      # the shipped scenarios and lessons',
-  'chord-churn               # run one, in the dashboard',
-  'why chord-churn           # explain its first wrong result',
+  'list',
+  'chord-churn',
+  'why chord-churn',
   'chord-ring --seed 7 --record ring.recording',
   'replay ring.recording',
 ];

@@ -3,8 +3,10 @@
  * sets `npm_config_seed` in the environment. Without a message the run would have a wrong seed.
  */
 
+import { sep } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { isInProject, isStartedByNpm } from '../../platform/process/user.ts';
+import { isInProject, isStartedByNpm, NPM, NPM_PROGRAM } from '../../platform/process/user.ts';
+import { shellQuote } from '../../sim/base/escape.ts';
 
 /** An option of a command, as the command declares it. */
 export interface Option {
@@ -54,15 +56,15 @@ export function explainSwallowedOptions(
     const values = reached.has(name) ? [] : readNpmValues(name, env);
     return values.map((value) => ({
       option: `--${name}`,
-      value: value === 'true' ? null : value,
+      value: value === 'true' ? null : shellQuote(value),
       takesValue,
     }));
   });
   if (isQuiet(env) && !reached.has('quiet')) taken.push({ option: '--quiet', value: null, takesValue: false });
   if (taken.length === 0) return null;
   const commands = isInProject(env)
-    ? [`npm ${env.npm_lifecycle_event === 'start' ? 'start' : 'run sim'} -- ${formatOptions(taken, '…')}`]
-    : ['npm run sim --', './peerscope'].map((start) => `${start} ${reconstructCommand(args, taken)}`);
+    ? [`${NPM_PROGRAM} ${env.npm_lifecycle_event === 'start' ? 'start' : 'run sim'} -- ${formatOptions(taken, '…')}`]
+    : [NPM, `.${sep}peerscope`].map((start) => `${start} ${reconstructCommand(args, taken)}`);
   const names = [...new Set(taken.map(({ option }) => option))].join(' and ');
   return [
     `npm took ${names} as its own option, so the simulator did not get it.`,
@@ -98,9 +100,9 @@ function reconstructCommand(args: readonly string[], taken: readonly SwallowedOp
   const leftOver = args.filter((arg) => arg !== scenario);
   const missingValue = taken.filter(({ takesValue, value }) => takesValue && value === null);
   const isClear = missingValue.length === 1 && leftOver.length === 1;
-  const options = formatOptions(taken, isClear ? leftOver[0] : '…');
+  const options = formatOptions(taken, isClear ? shellQuote(leftOver[0]) : '…');
   const rest = missingValue.length === 0 ? leftOver : [];
-  return [...(scenario === undefined ? [] : [scenario]), ...rest, options].join(' ');
+  return [...(scenario === undefined ? [] : [scenario]), ...rest].map(shellQuote).concat(options).join(' ');
 }
 
 function formatOptions(taken: readonly SwallowedOption[], missing: string): string {

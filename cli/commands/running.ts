@@ -95,7 +95,7 @@ Exit codes: 0 the run matches the recording, 2 the file is not a complete record
     examples: [
       'chord-churn --record churn.recording',
       'replay churn.recording',
-      'replay homework                      # grades a folder or a zip file of submissions',
+      'replay homework',
       'replay lesson.recording --submit ana.recording --name Ana',
       'replay --lesson lessons/01-a-key-finds-its-peer',
     ],

@@ -14,8 +14,8 @@ export const studyCommand = (add: AddCommand) =>
       'Exit codes: 0 all runs finished, 1 a contract violation, or a result outside the tolerance of its published value, 2 the study is invalid, 130 interrupted.',
     examples: [
       'study studies/stabilize-and-churn',
-      'study chord-churn --vary nodes=16,64,256 --repeat 20',
-      "study chord-churn --vary config.successors=2,4,8 --measure 'lookups wrong'",
+      'study chord-churn --vary "nodes=16,64,256" --repeat 20',
+      'study chord-churn --vary "config.successors=2,4,8" --measure "lookups wrong"',
     ],
   })
     .argument('<file>', 'a study (YAML), or a scenario to vary or to repeat')

@@ -5,7 +5,7 @@ import { listFolder } from '../../platform/load/read.ts';
 import { loadRecording } from '../../platform/load/read-recording.ts';
 import { orNull } from '../../platform/process/errors.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
-import { escapeLine } from '../../sim/base/escape.ts';
+import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { arrangeCourse, type LessonDetails } from '../../sim/lesson/course.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
@@ -63,7 +63,7 @@ export function lessonLines(
   const hasBoth = course.length > 0 && extras.length > 0;
   return [
     palette.heading('Lessons'),
-    palette.dim(`  ${program} replay --lesson ${escapeLine(next.file)}`),
+    palette.dim(`  ${program} replay --lesson ${escapeLine(shellQuote(next.file))}`),
     ...(hasBoth ? [...lines(course), '', palette.heading('Extra lessons'), ...lines(extras)] : lines(all)),
     '',
   ];

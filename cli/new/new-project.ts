@@ -10,6 +10,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { describeError, InputError } from '../../platform/process/errors.ts';
 import { isClone, PROJECT } from '../../platform/process/installation.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
+import { shellQuote } from '../../sim/base/escape.ts';
 import type { NewOptions } from '../commands/tools.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -62,7 +63,9 @@ export async function newProject(named: string, options: NewOptions, shell: Shel
     const template = await chooseTemplate(options, shell);
     if (isClone) shell.err.write('Packing Peerscope for the project. The first time, this can take a minute.\n');
     writeAllOrNothing(folder, createFiles(basename(folder), template));
-    shell.out.write(`${named} has ${template.contents}. Next:\n  cd ${named}\n  npm install\n  npm start\n`);
+    shell.out.write(
+      `${named} has ${template.contents}. Next:\n  cd ${shellQuote(named)}\n  npm install\n  npm start\n`,
+    );
     return EXIT.ok;
   } catch (error) {
     throw error instanceof InputError ? error : new InputError(`${named}: ${describeError(error)}`);

@@ -1,7 +1,7 @@
 /** Formats the result of a replay. */
 import packageJson from '../../package.json' with { type: 'json' };
 import type { LoadedRecording } from '../../platform/load/recording.ts';
-import { escapeLine, escapeText } from '../../sim/base/escape.ts';
+import { escapeLine, escapeText, shellQuote } from '../../sim/base/escape.ts';
 import { counted, formatNumber, formatTitle } from '../../sim/base/format.ts';
 import { formatDuration, type Plan } from '../../sim/index.ts';
 import { explainRecordedOnly } from '../../sim/recording/outputs.ts';
@@ -42,7 +42,7 @@ export function replaySummaryLines(
     `recorded by ${engine}`,
     `${simulation.plan.system.name} ${simulation.plan.variant}`,
     `seed ${simulation.plan.seed}`,
-    ...edits.map((override) => `--set ${override}`),
+    ...edits.map((override) => `--set ${shellQuote(override)}`),
     counted(injectionsOf(recording).length, 'injection'),
     counted(bookmarksOf(recording).length, 'bookmark'),
     ended.how,

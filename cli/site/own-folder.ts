@@ -3,6 +3,7 @@ import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { describeError, InputError, orNull } from '../../platform/process/errors.ts';
 import { commandName, resolveUserPath } from '../../platform/process/user.ts';
+import { shellQuote } from '../../sim/base/escape.ts';
 import type { Shell } from '../shell/shell.ts';
 
 export interface OwnFolder {
@@ -30,7 +31,9 @@ export function ownFolder(folder: string, env: Shell['env']): OwnFolder {
     if (code === 'ENOTDIR')
       throw new InputError(`${folder}: it is not a folder\n  hint: for one file, use ${commandName(env)} page`);
     if (code !== 'ENOENT') throw new InputError(`${folder}: ${describeError(error)}`);
-    throw new InputError(`${folder}: there is no such folder\n  hint: ${commandName(env)} new ${folder} --for course`);
+    throw new InputError(
+      `${folder}: there is no such folder\n  hint: ${commandName(env)} new ${shellQuote(folder)} --for course`,
+    );
   }
 }
 

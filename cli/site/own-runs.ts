@@ -5,6 +5,7 @@ import { findStudyQuestion, readText } from '../../platform/load/read.ts';
 import { readRecordingBytes } from '../../platform/load/read-recording.ts';
 import { InputError } from '../../platform/process/errors.ts';
 import { commandName } from '../../platform/process/user.ts';
+import { shellQuote } from '../../sim/base/escape.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import type { System } from '../../sim/index.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
@@ -73,7 +74,7 @@ function loadRecordingFile(name: string, { folder, env, errors }: SiteContext, s
     if (!(error instanceof RecordingError) || !['cut', 'changed'].includes(error.kind)) throw error;
     // It was edited by hand. If it has an error, this throws it with its line.
     readRecording(bytes, file, { draft: true });
-    throw new InputError(`${error.message}\n  hint: ${commandName(env)} replay --rewrite ${file}`);
+    throw new InputError(`${error.message}\n  hint: ${commandName(env)} replay --rewrite ${shellQuote(file)}`);
   }
 }
 

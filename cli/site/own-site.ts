@@ -8,7 +8,7 @@ import { InputError } from '../../platform/process/errors.ts';
 import { PROJECT } from '../../platform/process/installation.ts';
 import { commandName, resolveUserPath } from '../../platform/process/user.ts';
 import { systems as builtIn } from '../../protocols/registry.ts';
-import { escapeLine } from '../../sim/base/escape.ts';
+import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { type AssignedScenario, createAssignments } from '../../sim/lesson/assignments.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import type { OwnContents } from '../../web/site/contents.ts';
@@ -34,7 +34,7 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
   const start = folder.names.find((name) => isStartPage(name) && name.endsWith('.md'));
   if (start === undefined && !folder.names.some(isRun)) {
     const what = 'it has no lesson (.recording), no scenario (.yaml) and no README.md';
-    throw new InputError(`${named}: ${what}\n  hint: ${commandName(env)} new ${named} --for course`);
+    throw new InputError(`${named}: ${what}\n  hint: ${commandName(env)} new ${shellQuote(named)} --for course`);
   }
   const own = shell.givenCode?.() ?? findProjectCode(env, named) ?? findCode(shell);
   // The folder may be a stranger's, and the module runs with the user's rights.

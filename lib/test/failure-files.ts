@@ -11,6 +11,7 @@ import { loadSource } from '../../platform/load/load.ts';
 import { withOwnSystems } from '../../platform/load/own-systems.ts';
 import { PROCESS_PACE } from '../../platform/process/pace.ts';
 import { commandName } from '../../platform/process/user.ts';
+import { shellQuote } from '../../sim/base/escape.ts';
 import { findSystemModule } from './system-module.ts';
 
 const FOLDER = '__failures__';
@@ -42,14 +43,14 @@ export class FailureFiles {
     mkdirSync(this.folder, { recursive: true });
     writeFileSync(this.scenario, scenario);
     const module = this.testFile === null ? null : findSystemModule(this.testFile, system);
-    const command = (...args: readonly string[]) => [commandName(process.env), ...args.map(quote)].join(' ');
+    const command = (...args: readonly string[]) => [commandName(process.env), ...args.map(shellQuote)].join(' ');
     // Without the option, the command knows its own systems, and those in `package.json`.
     for (const systems of new Set([module ?? undefined, undefined])) {
       const html = await renderScenario(this.scenario, systems).catch(() => null);
       if (html === null) continue;
       writeFileSync(this.page, html);
       return [
-        `To open it in a browser: ${OPENERS[process.platform] ?? 'xdg-open'} ${quote(this.page)}`,
+        `To open it in a browser: ${OPENERS[process.platform] ?? 'xdg-open'} ${shellQuote(this.page)}`,
         `To see it in the terminal: ${command(this.scenario, ...(systems ? ['--systems', systems] : []))}`,
       ];
     }
@@ -67,8 +68,6 @@ export class FailureFiles {
     if (readdirSync(this.folder).length === 0) rmdirSync(this.folder);
   }
 }
-
-const quote = (word: string) => (/^[\p{L}\p{N}_./\\:-]+$/u.test(word) ? word : `"${word}"`);
 
 /** The gallery is not searched: a system of the same name there is not the one that was tested. */
 async function renderScenario(file: string, systems: string | undefined): Promise<string> {

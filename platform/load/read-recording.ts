@@ -1,3 +1,4 @@
+import { shellQuote } from '../../sim/base/escape.ts';
 import { explainUnreadable } from '../../sim/base/formats.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import { MAX_RECORDING_BYTES } from '../../sim/lesson/homework/files.ts';
@@ -42,7 +43,7 @@ export function loadRecording(file: string, env: Env, options: ReadOptions = {})
     return readRecording(extractRecording(bytes, file) ?? bytes, file, options);
   } catch (error) {
     if (!(error instanceof RecordingError)) throw error;
-    const hint = `\n  hint: if you changed it on purpose, run ${commandName(env)} replay --rewrite ${file}`;
+    const hint = `\n  hint: if you changed it on purpose, run ${commandName(env)} replay --rewrite ${shellQuote(file)}`;
     throw new InputError(error.kind === 'changed' ? error.message + hint : error.message);
   }
 }

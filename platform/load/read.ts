@@ -1,5 +1,6 @@
 import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { shellQuote } from '../../sim/base/escape.ts';
 import { decodeText } from '../../sim/files/text.ts';
 import { nearest } from '../../sim/scenario/errors/nearest.ts';
 import { isTooLong, MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/language/bounds.ts';
@@ -78,7 +79,7 @@ export function readScenario(file: string, env: Env, commands: readonly string[]
       code === 'ENOENT'
         ? missingFileHint(file, path, commands, env)
         : code === 'EISDIR'
-          ? `${commandName(env)} list ${file}`
+          ? `${commandName(env)} list ${shellQuote(file)}`
           : null;
     throw new InputError(`${file}: ${describeError(error)}${hint === null ? '' : `\n  hint: ${hint}`}`);
   }

@@ -1,5 +1,6 @@
 /** How the user has started Peerscope: from which folder, and with which words. */
 import { resolve } from 'node:path';
+import { shellQuote } from '../../sim/base/escape.ts';
 import { isClone } from './installation.ts';
 
 /** Environment variables. */
@@ -21,7 +22,9 @@ export function resolveUserPath(path: string, env: Env): string {
   return resolve((isMoved ? env.INIT_CWD : undefined) ?? '.', path);
 }
 
-export const NPM = 'npm run sim --';
+/** PowerShell would start `npm.ps1`, which loses the `--` in npm 10. */
+export const NPM_PROGRAM = process.platform === 'win32' ? 'npm.cmd' : 'npm';
+export const NPM = `${NPM_PROGRAM} run sim --`;
 
 /**
  * What each message that proposes a command begins it with: `npm run sim --` or `./peerscope` in a clone,
@@ -30,5 +33,6 @@ export const NPM = 'npm run sim --';
 export function commandName({ PEERSCOPE_COMMAND: command, npm_lifecycle_event: script }: Env): string {
   if (!isClone) return script === undefined ? 'peerscope' : 'npx peerscope';
   if (command === undefined) return NPM;
-  return command.includes(' ') ? `"${command}"` : command;
+  // PowerShell does not run a quoted path, so `.\peerscope` stays bare.
+  return /^[\p{L}\w:./\\-]+$/u.test(command) ? command : shellQuote(command);
 }

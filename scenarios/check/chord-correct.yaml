@@ -1,6 +1,6 @@
 # Shows: the corrected Chord keeps its ring and its invariant, in every interleaving of three members, a joiner and a
 #   crash.
-# Look at: npm run sim -- check scenarios/check/chord-correct.yaml
+# Look at: ./peerscope check scenarios/check/chord-correct.yaml
 # Expect: no violation in any state within the bounds. Only crashes that the proof allows can happen (guard).
 system: chord
 variant: correct

@@ -1,5 +1,5 @@
 # Shows: model checking finds a published counterexample, in which the original Chord loses its ring.
-# Look at: npm run sim -- check scenarios/check/chord-paper.yaml
+# Look at: ./peerscope check scenarios/check/chord-paper.yaml
 # Expect: "at least one ring" is violated. A member replaces its successor by that peer's predecessor. But that one is
 #   dead, and the member has no other successor.
 system: chord

@@ -1,5 +1,5 @@
 # Shows: crossed responses, found by model checking: one of two concurrent searches gets the response to the other.
-# Look at: npm run sim -- check scenarios/check/supernode-crossed.yaml --after 2s --rounds 0
+# Look at: ./peerscope check scenarios/check/supernode-crossed.yaml --after 2s --rounds 0
 # Expect: "no wrong location" is violated. With --set variant=hardened nothing is violated; limit that search with
 #   --depth 10.
 system: supernode

@@ -1,5 +1,5 @@
 # Shows: the hardened supernode never mixes up the responses to two searches, in any interleaving of their messages.
-# Look at: npm run sim -- check scenarios/check/supernode-hardened.yaml --after 2s --rounds 0, and with --losses 1 or
+# Look at: ./peerscope check scenarios/check/supernode-hardened.yaml --after 2s --rounds 0, and with --losses 1 or
 #   --duplicates 1
 # Expect: all states are covered, and nothing is violated. With --set variant=described, "no wrong location" is violated
 #   after 7 moves.

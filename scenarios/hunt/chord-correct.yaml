@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds nothing in the corrected Chord: it keeps its invariant and becomes
 #   ideal again, as proved.
-# Look at: npm run sim -- hunt scenarios/hunt/chord-correct.yaml --seeds 200
+# Look at: ./peerscope hunt scenarios/hunt/chord-correct.yaml --seeds 200
 # Expect: nothing is found, because only failures that the proof allows can happen (guard). No peer leaves: a leaving
 #   peer notifies its neighbours first, and is gone some time after the guard allowed it. No peer is paused: the proof
 #   assumes perfect failure detection.

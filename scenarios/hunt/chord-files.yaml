@@ -1,5 +1,5 @@
 # Shows: a hunt (fuzzing with random faults) finds no lost file in Chord with uploads, virtual nodes and slow links.
-# Look at: npm run sim -- hunt scenarios/hunt/chord-files.yaml --seeds 200
+# Look at: ./peerscope hunt scenarios/hunt/chord-files.yaml --seeds 200
 # Expect: nothing is found. Peers join and leave while clients upload files. No peer crashes: a hunt would also
 #   crash all holders of a file.
 system: chord

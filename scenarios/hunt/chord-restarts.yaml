@@ -1,5 +1,5 @@
 # Shows: a hunt (fuzzing with random faults) finds nothing in Chord when all peers crash and restart.
-# Look at: npm run sim -- hunt scenarios/hunt/chord-restarts.yaml --seeds 200
+# Look at: ./peerscope hunt scenarios/hunt/chord-restarts.yaml --seeds 200
 # Expect: nothing is found. Each file returns with the peer that uploaded it.
 system: chord
 variant: paper

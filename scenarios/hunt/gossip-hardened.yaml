@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds nothing in hardened gossip, with crashes, restarts, partitions, loss
 #   and reordering.
-# Look at: npm run sim -- hunt scenarios/hunt/gossip-hardened.yaml
+# Look at: ./peerscope hunt scenarios/hunt/gossip-hardened.yaml
 # Expect: nothing is found. No peer is paused, because a paused peer cannot forget expired entries, in any protocol.
 system: gossip
 variant: hardened

@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds nothing in hardened gossip with quorums and anti-entropy, on slow
 #   links, with restarts, partitions and full disks.
-# Look at: npm run sim -- hunt scenarios/hunt/gossip-quorums.yaml
+# Look at: ./peerscope hunt scenarios/hunt/gossip-quorums.yaml
 # Expect: nothing is found. Every crashed peer restarts, because a quorum needs three of the five.
 system: gossip
 variant: hardened

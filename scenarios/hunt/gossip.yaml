@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds the design flaws of gossip as described: it keeps dead peers alive,
 #   ignores restarts, and flickers.
-# Look at: npm run sim -- hunt scenarios/hunt/gossip.yaml --seeds 200
+# Look at: ./peerscope hunt scenarios/hunt/gossip.yaml --seeds 200
 # Expect: zombies, mute restarts, flickering, stale names.
 system: gossip
 variant: described

@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds nothing in the hardened news service, with crashes, isolations,
 #   pauses, slow links, loss and a full disk.
-# Look at: npm run sim -- hunt scenarios/hunt/news-hardened.yaml
+# Look at: ./peerscope hunt scenarios/hunt/news-hardened.yaml
 # Expect: nothing is found.
 system: news
 variant: hardened

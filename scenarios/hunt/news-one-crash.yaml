@@ -1,5 +1,5 @@
 # Shows: a hunt (fuzzing with random faults) finds nothing in the hardened news service when one process crashes for good.
-# Look at: npm run sim -- hunt scenarios/hunt/news-one-crash.yaml --seeds 200
+# Look at: ./peerscope hunt scenarios/hunt/news-one-crash.yaml --seeds 200
 # Expect: nothing is found, and every operation succeeds. Each server has one spare, so only one may crash.
 system: news
 variant: hardened

@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds that the news service as described publishes twice, loses updates and
 #   leaves orphaned news.
-# Look at: npm run sim -- hunt scenarios/hunt/news.yaml --seeds 200
+# Look at: ./peerscope hunt scenarios/hunt/news.yaml --seeds 200
 # Expect: duplicate publications, histories that are not linearizable, unread news that is delivered twice or lost,
 #   areas at two nodes.
 system: news

@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds no wrong location in the hardened supernodes, with crashes,
 #   partitions, loss and churn.
-# Look at: npm run sim -- hunt scenarios/hunt/supernode-hardened.yaml --seeds 50
+# Look at: ./peerscope hunt scenarios/hunt/supernode-hardened.yaml --seeds 50
 # Expect: nothing is found. Without the calm phase, two lost health checks in a row would sometimes remove a live node.
 system: supernode
 variant: hardened

@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) of hardened supernodes on links so slow that a registration takes longer
 #   than the timeout of a request, with shared hosts and slow disks.
-# Look at: npm run sim -- hunt scenarios/hunt/supernode-slow-links.yaml --seeds 200
+# Look at: ./peerscope hunt scenarios/hunt/supernode-slow-links.yaml --seeds 200
 # Expect: nothing is found.
 system: supernode
 variant: hardened

@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds that supernodes as described send clients to wrong locations, and
 #   forget their nodes forever.
-# Look at: npm run sim -- hunt scenarios/hunt/supernode.yaml --seeds 200
+# Look at: ./peerscope hunt scenarios/hunt/supernode.yaml --seeds 200
 # Expect: crossed responses (no wrong location), nodes that are registered nowhere, indexes that stay wrong, false
 #   negatives.
 system: supernode

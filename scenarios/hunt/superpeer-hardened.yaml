@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds nothing in the hardened superpeers, with crashes, partitions, pauses,
 #   loss and churn.
-# Look at: npm run sim -- hunt scenarios/hunt/superpeer-hardened.yaml --seeds 50
+# Look at: ./peerscope hunt scenarios/hunt/superpeer-hardened.yaml --seeds 50
 # Expect: nothing is found.
 system: superpeer
 variant: hardened

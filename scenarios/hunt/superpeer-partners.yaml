@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) of the optional parts of hardened superpeers: partners, floods with a TTL,
 #   uploads and slow links.
-# Look at: npm run sim -- hunt scenarios/hunt/superpeer-partners.yaml --seeds 200
+# Look at: ./peerscope hunt scenarios/hunt/superpeer-partners.yaml --seeds 200
 # Expect: nothing is found. There are no pauses, since "registered once" does not tolerate them.
 system: superpeer
 variant: hardened

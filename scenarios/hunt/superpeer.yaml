@@ -1,6 +1,6 @@
 # Shows: a hunt (fuzzing with random faults) finds that superpeers as described leave orphaned peers, and keep the
 #   entries of dead ones.
-# Look at: npm run sim -- hunt scenarios/hunt/superpeer.yaml --seeds 200
+# Look at: ./peerscope hunt scenarios/hunt/superpeer.yaml --seeds 200
 # Expect: peers that shut down, indexes that stay wrong, false negatives.
 system: superpeer
 variant: described

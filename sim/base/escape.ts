@@ -27,7 +27,12 @@ function escapeValue(data: unknown): unknown {
   return Object.fromEntries(Object.entries(data).map(([key, value]) => [escapeLine(key), escapeValue(value)]));
 }
 
-/** For a POSIX shell. */
+/**
+ * One argument for bash, zsh, cmd.exe and PowerShell, which have only double quotes in common. Text
+ * that a shell would expand inside them is quoted for a POSIX shell. PowerShell reads a bare comma
+ * as a list and a leading `@` as a variable, and zsh a leading `=` as a command's path.
+ */
 export function shellQuote(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+  if (/^(?![@=])[\w@%+=:./-]+$/.test(text)) return text;
+  return /["$`!]|\\(\\|\n|$)/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`;
 }

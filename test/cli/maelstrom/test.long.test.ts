@@ -169,7 +169,7 @@ describe('a failure', () => {
     const { code, out } = await maelstrom('unique-ids', '-w unique-ids --node-count 2 --out found', 'counts alone');
     expect(code).toBe(1);
     expect(unwrap(out)).toMatch(/returned an id that n\d had returned before/);
-    expect(out).toContain(`why ${SMALL} --bin ${BIN[1]} --bin-arg='counts alone'`);
+    expect(out).toContain(`why ${SMALL} --bin ${BIN[1]} --bin-arg="counts alone"`);
     const small = readFileSync(join(folder, SMALL), 'utf8');
     expect(small.match(/generate: /g)).toHaveLength(2);
     expect(small).not.toMatch(/\.cjs|counts alone/);
@@ -178,7 +178,7 @@ describe('a failure', () => {
   test('fails again with the same program, and passes with a fixed one', async () => {
     expect(await run(SMALL, ...BIN)).toMatchObject({
       code: 1,
-      out: expect.stringContaining("--bin-arg='counts alone'"),
+      out: expect.stringContaining('--bin-arg="counts alone"'),
     });
     expect((await run(SMALL, ...BIN.slice(0, 2))).code).toBe(0);
   });

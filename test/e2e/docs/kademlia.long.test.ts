@@ -16,7 +16,7 @@ test('the page on Kademlia quotes the code word for word', () => {
 
 test('the page quotes what its two runs of the partition print', async () => {
   const page = readFileSync('docs/tutorials/kademlia.md', 'utf8');
-  const runs = [...page.matchAll(/^npx peerscope (partition\.yaml.*?)(?: +# fails)?\n```\n\n```text\n([^`]+)```/gm)];
+  const runs = [...page.matchAll(/^npx peerscope (partition\.yaml.*?)\n```\n\n```text\n([^`]+)```/gm)];
   expect(runs).toHaveLength(2);
   for (const [, args, quoted] of runs) {
     const env = { INIT_CWD: resolve('docs/examples/kademlia') };

@@ -79,7 +79,7 @@ function hasLink(link: string, page: string): boolean {
 
 async function missingIn(text: string, page: string): Promise<readonly string[]> {
   const quoted = all(text.replace(/^```[\s\S]*?^```/gm, ''), /`([^`]+)`/g);
-  const commands = [...quoted, ...all(text, /^```sh\n([\s\S]*?)^```/gm).flatMap((block) => block.split('\n'))];
+  const commands = [...quoted, ...all(text, /^```sh.*\n([\s\S]*?)^```/gm).flatMap((block) => block.split('\n'))];
   // A worked change makes its file.
   const files = [...FILES, ...all(text, /^```tsx? (\S+)/gm)];
   const paths = commands.flatMap((each) => each.split(/\s+/)).filter(isPath);

@@ -15,7 +15,7 @@ const runs = all(
   /\.\/peerscope (?:diff |study |why )?(?!out\/|bench\/)(\S+)(.* --(?:set|vary) [^`#\n]*)/g,
 ).flatMap(([, scenario, options]) => {
   const set = all(options, /--(?:set|systems) \S+/g).map(([option]) => option);
-  const levels = all(options, /--vary (\S+)=(\S+)/g).flatMap(([, path, values]) =>
+  const levels = all(options, /--vary "?(\S+)=([^\s"]+)/g).flatMap(([, path, values]) =>
     values.split(',').map((value) => ['--set', `${path}=${value}`]),
   );
   return (levels.length === 0 ? [[]] : levels).map((level) => [scenario, ...set, ...level].join(' '));

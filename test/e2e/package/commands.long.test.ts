@@ -140,7 +140,7 @@ const GROUPS = [...CHAINS, ...Object.keys(ROWS).flatMap((name) => (CHAINS.flat()
 const LAST = ['maelstrom', 'new', 'worker'];
 
 const README_COMMANDS = [...read(root, 'README.md').matchAll(/^```sh\n([^`]*)/gm)]
-  .flatMap(([, block]) => block.split('\n').map((line) => line.replace(/ *#.*/, '')))
+  .flatMap(([, block]) => block.split('\n'))
   .filter((line) => line !== '');
 
 async function installPackage(project: string): Promise<void> {

@@ -26,21 +26,21 @@ export class Reader {
   follow(page: string): void {
     for (const [, kind, name, text] of page.matchAll(/^```(\w+) ?(\S*)\n([\s\S]*?)^```/gm)) {
       const file = join(this.folder, name);
-      if (kind === 'sh') for (const line of text.trimEnd().split('\n')) this.type(line);
+      if (kind === 'sh') for (const line of text.trimEnd().split('\n')) this.type(line, name === 'fails');
       else if (kind === 'text') expect(this.printed).toContain(text);
       else if (kind === 'diff') writeFileSync(file, changed(readFileSync(file, 'utf8'), text));
       else writeFileSync(file, text);
     }
   }
 
-  /** A command must succeed, unless its comment says that it fails. */
-  type(line: string): void {
+  /** A command must succeed, unless its block is marked `sh fails`. */
+  type(line: string, fails = false): void {
     if (line.startsWith('cd ')) this.folder = join(this.folder, line.slice(3));
     else if (line === 'npm install') this.install();
     else {
       const { status, stdout, stderr } = spawnSync(line, { cwd: this.folder, shell: true, encoding: 'utf8', env });
       this.printed = stripVTControlCharacters(stdout + stderr).replace(/page: (open|explorer)/, 'page: xdg-open');
-      expect(status, `${line}\n${this.printed}`).toBe(line.endsWith('# fails') ? 1 : 0);
+      expect(status, `${line}\n${this.printed}`).toBe(fails ? 1 : 0);
     }
   }
 

@@ -18,7 +18,7 @@ const rows = ['chord', 'gossip', 'news', 'supernode', 'superpeer'].flatMap((syst
 });
 
 /** The edits that come with the scenario: `--set variant=correct`. */
-const givenIn = (text: string) => [...text.matchAll(/`--set '?(.+?)'?`/g)].map(([, edit]) => edit);
+const givenIn = (text: string) => [...text.matchAll(/`--set "?(.+?)"?`/g)].map(([, edit]) => edit);
 
 /** `ageTravels` and `adoptsUnchecked=false` are traits; `config.rpcTimeout=3s` is any other edit. */
 const curesIn = (text: string) =>

@@ -1,5 +1,7 @@
+import { execFileSync } from 'node:child_process';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { escapeDeep, escapeLine, escapeText } from '../../../sim/base/escape.ts';
+import { escapeDeep, escapeLine, escapeText, shellQuote } from '../../../sim/base/escape.ts';
 
 test('control characters become escapes, in texts and in keys', () => {
   expect(escapeLine('a\n\t\u001b\u202e')).toBe('a\\u000a\\u0009\\u001b\\u202e');
@@ -7,4 +9,15 @@ test('control characters become escapes, in texts and in keys', () => {
   expect(escapeDeep({ 'a\n': ['b\n\r', null, 5, { c: true }] })).toEqual({
     'a\\u000a': ['b\n\\u000d', null, 5, { c: true }],
   });
+});
+
+test.each(['my ring.yaml', "Ana's", 'año', 'a&b', 'expect=[]', 'nodes=1,2', '@a', '=a', '#5', 'C:\\a (1)\\b', ''])(
+  '%j gets the double quotes that cmd.exe needs',
+  (text) => expect(shellQuote(text)).toBe(`"${text}"`),
+);
+
+test.skipIf(process.platform === 'win32')('sh reads a quoted argument back', () => {
+  const texts = fc.sample(fc.string({ unit: fc.constantFrom(...'a ñ\'"\\$`!#*~%\n'), maxLength: 5 }), 500);
+  const printed = execFileSync('/bin/sh', ['-c', `printf '%s|' ${texts.map(shellQuote).join(' ')}`]);
+  expect(String(printed).split('|').slice(0, -1)).toEqual(texts);
 });

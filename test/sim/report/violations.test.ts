@@ -96,7 +96,7 @@ describe('the command that explains', () => {
 
   test('has an exact time, and quotes for the shell', () => {
     expect(commandTo(1_000_001, { file: "it's.yaml", seed: 'a b', overrides: ['x=1'], systemsOption: 'a$b' })).toBe(
-      "peerscope 'it'\\''s.yaml' --seed 'a b' --set x=1 --systems 'a$b' --until 1.000001s",
+      `peerscope "it's.yaml" --seed "a b" --set x=1 --systems 'a$b' --until 1.000001s`,
     );
   });
 });
