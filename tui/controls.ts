@@ -56,6 +56,8 @@ export class Controls {
   private readonly options: ControlsOptions;
   private readonly openedMs: number;
   private screen: Screen;
+  /** The colours that suit the terminal. The user may have switched to others. */
+  private ownColours: Colours;
   private last: Snapshot & { readonly screen: Screen };
   private readonly listeners = new Set<() => void>();
   /** The branches that are saved in a file. Extending a branch makes a new `Timeline` object. */
@@ -65,6 +67,7 @@ export class Controls {
 
   constructor(options: ControlsOptions) {
     this.options = options;
+    this.ownColours = options.colours;
     this.openedMs = options.clock.now();
     this.session = new Session(options);
     const state = this.session.getSnapshot();
@@ -133,6 +136,13 @@ export class Controls {
     this.session.act({ kind: 'pause' });
   }
 
+  /** The terminal has reported its background. One that can do that has 256 colours. */
+  setBackground(background: 'dark' | 'light'): void {
+    if (this.screen.colours === this.ownColours) this.screen = { ...this.screen, colours: background };
+    this.ownColours = background;
+    this.session.driver.redraw();
+  }
+
   resize(size: Size): void {
     this.dispatch({ type: 'resized', size });
   }
@@ -194,7 +204,7 @@ export class Controls {
         return pathAtCursor(ui, view);
       },
       isSeeking: session.player.isSeeking || state.searching,
-      colours: this.options.colours,
+      colours: this.ownColours,
       findClicked: (x, y) => findClicked(ui, state, x, y),
       recordingName: () => session.recordings?.freeName(view.about.file) ?? '',
     };

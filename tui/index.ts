@@ -88,10 +88,12 @@ export async function dashboard(options: DashboardOptions): Promise<DashboardRes
   }
   const size = terminalSize(terminal);
   const files = captureFileAccess(options);
-  const colours = detectColours(options);
+  const colours = detectColours(options, 'neutral');
+  // A script may quit before the reply arrives, which would then appear at the shell's prompt.
+  const asksBackground = (colours === 'neutral' || colours === '16') && settings.steps === null;
   const { session, ending, keys } = await runOnTerminal(
     { ...screenOptions({ ...options, ...files.now }, settings), size, colours, clock: wallClock },
-    settings,
+    { ...settings, asksBackground },
     terminal,
   );
   const result = finishSession(session, ending);
@@ -218,12 +220,14 @@ function terminalSize({ stdout }: Terminal): Size {
   return { columns: stdout.columns ?? 80, rows: stdout.rows ?? 24 };
 }
 
-function detectColours({ terminal, colour, flags }: DashboardOptions): Colours {
+/** @param fallback for 256 colours without `--light`. */
+function detectColours({ terminal, colour, flags }: DashboardOptions, fallback: Colours): Colours {
   if (!colour) return 'none';
   const { stdout, env } = terminal;
   const depth = stdout.isTTY === true ? (stdout.getColorDepth?.(env) ?? 4) : 8;
-  if (depth < 8) return depth >= 4 ? '16' : 'none';
-  return flags.light === true ? 'light' : 'dark';
+  if (depth < 4) return 'none';
+  if (flags.light === true) return 'light';
+  return depth < 8 ? '16' : fallback;
 }
 
 /** Plays the session by the clock of the cast, and passes on its frames. */
@@ -236,7 +240,7 @@ function writeCast(
 ): Session {
   const started: readonly ScriptStep[] = settings.atUs === null ? [] : [{ kind: 'at', timeUs: settings.atUs }];
   const cast = castLines({
-    screen: { ...screenOptions(options, settings), size, colours: detectColours(options) },
+    screen: { ...screenOptions(options, settings), size, colours: detectColours(options, 'dark') },
     steps: [...started, ...steps],
     title: options.scenario.title,
   });

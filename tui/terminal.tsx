@@ -10,6 +10,7 @@ import { Dashboard, type DashboardProps } from './components/dashboard.tsx';
 import { Controls, type ControlsOptions } from './controls.ts';
 import { MOUSE_OFF, MOUSE_ON, parseMouseReports } from './keys/mouse.ts';
 import { keyNames } from './keys/names.ts';
+import { ASK_BACKGROUND, parseBackground, withoutReports } from './keys/reports.ts';
 import type { ScriptStep } from './keys/script.ts';
 import { FrameWriter } from './screen/changed-rows.ts';
 import type { Size } from './screen/surface.ts';
@@ -35,6 +36,8 @@ export interface TerminalResult {
 interface Start {
   readonly atUs: number | null;
   readonly steps: readonly ScriptStep[] | null;
+  /** Whether the colours follow the terminal's background. Nothing waits for its reply. */
+  readonly asksBackground?: boolean;
 }
 
 const SIGNALS: readonly Exclude<Ending, 'quit'>[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
@@ -101,8 +104,10 @@ export async function runOnTerminal(
     ink?.unmount();
   };
   const screenProps = { controls, onKey: catchErrors(onKey, abort), onFrame: frames.write, handOver };
-  const onData = (chunk: Buffer | string) => {
-    for (const key of parseMouseReports(String(chunk))) screenProps.onKey(key);
+  const onReport = (report: string) => {
+    const background = parseBackground(report);
+    if (background !== null && start.asksBackground) controls.setBackground(background);
+    for (const key of parseMouseReports(report)) onKey(key);
   };
   const createScreen = () => <Screen {...screenProps} />;
   let ink: Instance | null = null;
@@ -111,9 +116,8 @@ export async function runOnTerminal(
     // Ink does this after its first frame. A key that comes earlier would be written into the
     // picture.
     stdin.setRawMode?.(true);
-    ink = render(createScreen(), { ...INK, stdin, stdout });
-    // This sees what Ink reads. `on` would also make the stream flow, and Ink could miss keys.
-    stdin.prependListener('data', onData);
+    if (start.asksBackground) stdout.write(ASK_BACKGROUND);
+    ink = render(createScreen(), { ...INK, stdin: withoutReports(stdin, catchErrors(onReport, abort)), stdout });
     stdout.on('resize', onResize);
     for (const stream of [stdout, stdin]) stream.on('error', onHangUp);
     for (const [signal, handler] of handlers) process.on(signal, handler);
@@ -130,7 +134,6 @@ export async function runOnTerminal(
   } finally {
     stopScript();
     session.driver.stop();
-    stdin.off('data', onData);
     stdout.off('resize', onResize);
     for (const [signal, handler] of handlers) process.off(signal, handler);
     process.off('exit', onExit);

@@ -2,7 +2,7 @@
 import { Option } from '@commander-js/extra-typings';
 import { ANSWERS } from '../../sim/report/transcript.ts';
 import type { AddCommand, OptionsOf } from './command.ts';
-import { collect, FORCE, NO_COLOR, SEED, SET } from './options.ts';
+import { ASCII, collect, FORCE, LARGE, LIGHT, NO_COLOR, SEED, SET, VIEW } from './options.ts';
 
 export type LiveOptions = OptionsOf<typeof liveCommand>;
 export const liveCommand = (add: AddCommand) =>
@@ -32,6 +32,10 @@ export const liveCommand = (add: AddCommand) =>
     .option(...SEED)
     .option(...SET)
     .addOption(new Option('--dashboard', 'watch the network in the dashboard').conflicts('json'))
+    .option(...VIEW)
+    .option(...ASCII)
+    .option(...LARGE)
+    .option(...LIGHT)
     .option('--json', 'print the report as JSON, and all else to standard error')
     .addOption(new Option('--results <which>', 'which results of client operations to print').choices(ANSWERS))
     .option('--details', 'print all tables: metrics, distributions, messages, faults')

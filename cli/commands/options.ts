@@ -16,6 +16,12 @@ export const AS_JSON = ['--json', 'print the result as JSON, and nothing else'] 
 export const QUIET = ['--quiet', 'show no progress'] as const;
 export const NO_COLOR = ['--no-color', 'no colours'] as const;
 
+// The display options of every command that opens the dashboard.
+export const VIEW = ['--view <panel>', 'dashboard: the panel to maximize'] as const;
+export const ASCII = ['--ascii', 'dashboard: draw with ASCII only, for fonts without Braille'] as const;
+export const LARGE = ['--large', 'dashboard: projector mode, with high contrast and only the topology view'] as const;
+export const LIGHT = ['--light', 'dashboard: colours for a light background, if it is not detected'] as const;
+
 /**
  * An option whose former name still works, but is not in the help. Some old names clash with npm's:
  * without a `--` before them, npm silently drops `--only`, and takes `--script` for its shell.

@@ -2,7 +2,7 @@
 import { Option } from '@commander-js/extra-typings';
 import { ANSWERS } from '../../sim/report/transcript.ts';
 import type { AddCommand, OptionsOf } from './command.ts';
-import { AS_JSON, collect, FORCE, NO_COLOR, QUIET, renamedOption, SEED } from './options.ts';
+import { AS_JSON, ASCII, collect, FORCE, LARGE, LIGHT, NO_COLOR, QUIET, renamedOption, SEED, VIEW } from './options.ts';
 
 const NO_TUI = ['--no-tui', 'do not open the dashboard, even on a terminal'] as const;
 const SPEED = [
@@ -11,7 +11,6 @@ const SPEED = [
 ] as const;
 const PAUSED = ['--paused', 'dashboard: start paused'] as const;
 const AT = ['--at <time>', 'dashboard: start paused at this virtual time'] as const;
-const VIEW = ['--view <panel>', 'dashboard: the panel to maximize'] as const;
 const keys = () =>
   renamedOption(
     '--script',
@@ -76,9 +75,9 @@ export const runCommand = (add: AddCommand) =>
     .option(...PAUSED)
     .option(...AT)
     .option(...VIEW)
-    .option('--ascii', 'dashboard: draw with ASCII characters only')
-    .option('--large', 'dashboard: projector mode, with high contrast and only the topology view')
-    .option('--light', 'dashboard: colours for a light background')
+    .option(...ASCII)
+    .option(...LARGE)
+    .option(...LIGHT)
     .addOption(keys())
     .option('--cast <file>', 'dashboard: write the session as an asciicast, paced by virtual time')
     .option('--no-color', 'no colours (NO_COLOR in the environment does the same)');
@@ -125,7 +124,8 @@ Exit codes: 0 the run matches the recording, 2 the file is not a complete record
     .option(...PAUSED)
     .option(...AT)
     .option(...VIEW)
-    .option('--ascii', 'dashboard: draw with ASCII characters only')
-    .option('--large', 'dashboard: projector mode, with high contrast and only the topology view')
+    .option(...ASCII)
+    .option(...LARGE)
+    .option(...LIGHT)
     .addOption(keys())
     .option(...NO_COLOR);

@@ -154,9 +154,10 @@ class LiveRun {
     const { portable, overrides, seed, plan } = this.source;
     const origin = { scenario: portable, seed: plan.seed, overrides };
     const shown = { plan: this.network.simulation.plan, scenario: this.source, edits: { overrides, seed }, origin };
+    const { color, view, ascii, large, light } = this.options;
     await showDashboard(
       { ...shown, replay: null },
-      { tui: true, color: this.options.color, speed: String(this.speed) },
+      { tui: true, color, view, ascii, large, light, speed: String(this.speed) },
       this.shell,
     );
   }

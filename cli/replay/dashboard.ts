@@ -21,8 +21,8 @@ export async function replayInDashboard(
   const { seed, overrides } = recording;
   const origin = { scenario: recording.scenario, seed, overrides };
   const edits = { overrides, seed: seed ?? undefined };
-  // A lesson from the menu comes with the options of `run`, and `replay` does not have these two.
-  const { cast, light, ...own }: RunOptions = options;
+  // A lesson from the menu comes with the options of `run`, and `replay` does not have this one.
+  const { cast, ...own }: RunOptions = options;
   const result = await showDashboard(
     { plan, scenario, edits, origin, replay: { file, recording, ...loaded } },
     own,

@@ -176,6 +176,7 @@ it('the cursor of the answers stops at the last one', () => {
 
 it.each([
   ['light', ['dark', 'none', 'light']],
+  ['neutral', ['dark', 'light', 'none']],
   ['16', ['none', '16', 'none']],
   ['none', ['none', 'none', 'none']],
 ] as const)('a terminal with the colours %s has these in turn', (colours, others) => {

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { type DashboardFlags, type DashboardOptions, dashboard, frameText } from '../../tui/index.ts';
+import { eventually } from '../support/eventually.ts';
 import { loadText } from '../support/load-text.ts';
 import { diskWith } from '../support/ui/memory-disk.ts';
 import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
@@ -69,7 +70,8 @@ describe('a session', () => {
   }
 
   it.each([
-    [8, false, true, '38;5;75'],
+    [8, false, true, '38;5;32'],
+    [4, true, true, '38;5;26'],
     [8, true, true, '38;5;26'],
     [4, false, true, '94'],
     [1, false, true, undefined],
@@ -79,7 +81,22 @@ describe('a session', () => {
       { colour, flags: { paused: true, light, ...keys('q') } },
       fakeTerminal({ getColorDepth: () => bits }),
     );
-    expect(/\[(38;5;75|38;5;26|94)m/.exec(output())?.[1]).toBe(accent);
+    expect(/\[(38;5;32|38;5;75|38;5;26|94)m/.exec(output())?.[1]).toBe(accent);
+  });
+
+  it.each([
+    ['ffff/ffff/ffff', '38;5;26m'],
+    ['1e/1e/1e', '38;5;75m'],
+  ])('draws before the terminal reports the background %s, and then has the accent %s', async (rgb, accent) => {
+    const screen = fakeTerminal({ getColorDepth: () => 8 });
+    const over = shown({ flags: { paused: true } }, screen);
+    await eventually('the first frame', () => screen.text().includes('quit'));
+    expect(screen.output()).toContain('\u001b]11;?');
+    expect(screen.output()).not.toContain(accent);
+    screen.stdin.write(`\u001b]11;rgb:${rgb}\u0007`);
+    await eventually('the new colours', () => screen.output().includes(accent));
+    screen.stdin.write('q');
+    await over;
   });
 
   it('reads keys itself before it draws, so that the terminal echoes none into the picture', async () => {

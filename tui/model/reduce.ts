@@ -232,10 +232,10 @@ function chooseQuestion(ui: Ui, view: ViewModel): Command {
   return 'meaning' in pinned ? { kind: 'why', property: pinned.label } : { kind: 'why' };
 }
 
-/** In turn: the terminal's background, the other one, no colours. Sixteen colours fit both. */
+/** In turn: the terminal's own colours, those for other backgrounds, and none. */
 function nextColours(now: Colours, own: Colours): Colours {
-  const order: readonly Colours[] =
-    own === 'dark' ? ['dark', 'light', 'none'] : own === 'light' ? ['light', 'dark', 'none'] : [own, 'none'];
+  const others = own === '16' || own === 'none' ? [] : (['dark', 'light'] as const);
+  const order = [...new Set<Colours>([own, ...others, 'none'])];
   return order[(order.indexOf(now) + 1) % order.length];
 }
 

@@ -2,10 +2,10 @@
 import type { Style, Tone } from './style.ts';
 
 /**
- * `none` is what `NO_COLOR` asks for. `16` uses the terminal's own palette. The other two have 256
- * colours, for a dark and for a light background.
+ * `none` is what `NO_COLOR` asks for. `16` uses the terminal's own palette. The others have 256
+ * colours, for a dark, a light and an unknown background.
  */
-export type Colours = 'none' | '16' | 'dark' | 'light';
+export type Colours = 'none' | '16' | 'dark' | 'light' | 'neutral';
 
 export interface Theme {
   readonly colours: Colours;
@@ -35,13 +35,26 @@ const DARK: Readonly<Record<Tone, string>> = {
 const LIGHT: Readonly<Record<Tone, string>> = {
   plain: '',
   muted: '38;5;240',
-  faint: '38;5;247',
+  faint: '38;5;245',
   accent: '38;5;26',
   good: '38;5;29',
   warn: '38;5;130',
   bad: '38;5;124',
   info: '38;5;24',
   message: '38;5;94',
+};
+
+/** Of medium luminance, so that they can be read on black and on white. */
+const NEUTRAL: Readonly<Record<Tone, string>> = {
+  plain: '',
+  muted: '38;5;244',
+  faint: '38;5;242',
+  accent: '38;5;32',
+  good: '38;5;29',
+  warn: '38;5;166',
+  bad: '38;5;197',
+  info: '38;5;67',
+  message: '38;5;136',
 };
 
 const COLOURS_16: Readonly<Record<Tone, string>> = {
@@ -53,7 +66,7 @@ const COLOURS_16: Readonly<Record<Tone, string>> = {
   warn: '33',
   bad: '91',
   info: '36',
-  message: '93',
+  message: '95',
 };
 
 const PALETTES: Readonly<Record<Colours, Readonly<Record<Tone, string>> | null>> = {
@@ -61,6 +74,7 @@ const PALETTES: Readonly<Record<Colours, Readonly<Record<Tone, string>> | null>>
   '16': COLOURS_16,
   dark: DARK,
   light: LIGHT,
+  neutral: NEUTRAL,
 };
 
 const themes = new Map<string, Theme>();
