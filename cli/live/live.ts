@@ -154,12 +154,9 @@ class LiveRun {
     const { portable, overrides, seed, plan } = this.source;
     const origin = { scenario: portable, seed: plan.seed, overrides };
     const shown = { plan: this.network.simulation.plan, scenario: this.source, edits: { overrides, seed }, origin };
-    const { color, view, ascii, large, light } = this.options;
-    await showDashboard(
-      { ...shown, replay: null },
-      { tui: true, color, view, ascii, large, light, speed: String(this.speed) },
-      this.shell,
-    );
+    // The network writes the recording.
+    const { record, ...options } = this.options;
+    await showDashboard({ ...shown, replay: null }, { ...options, tui: true, speed: String(this.speed) }, this.shell);
   }
 
   private readonly warn = (process: ProcessView, text: string): void => {

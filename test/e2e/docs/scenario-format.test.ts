@@ -61,7 +61,7 @@ describe('docs/reference/scenario.md', () => {
 
   test('the overrides that it shows apply to the first example', () => {
     const shown = blocks.find(({ text }) => text.startsWith('--set'))?.text ?? '';
-    const overrides = [...shown.matchAll(/--set (?:'([^']+)'|(\S+))/g)].map(([, quoted, bare]) => quoted ?? bare);
+    const overrides = [...shown.matchAll(/--set (?:"([^"]+)"|(\S+))/g)].map(([, quoted, bare]) => quoted ?? bare);
     expect(overrides).toHaveLength(6);
     const loaded = loadScenario(examples[0].text, { file: 'a.yaml', systems, overrides });
     expect(loaded.ok ? 'ok' : formatProblems(loaded.problems)).toBe('ok');
