@@ -1,6 +1,6 @@
 # Shows: design flaw 3, the flicker: the entry of the dead n3 expires at one peer, is learned again from another, and
 #   expires again.
-# Look at: the column of n3 from 3 min on: cells disappear and come back. The log shows "expired" and "learned" in turn.
+# Look at: who has the list of n3 from 3 min on: it goes and comes back. The log shows "expired" and "learned" in turn.
 # Expect: as described, expired entries come back. With `--set variant=hardened` a death certificate (tombstone) blocks
 #   them, the log says so, and the expectation fails.
 title: A dead peer comes back

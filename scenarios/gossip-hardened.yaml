@@ -1,5 +1,5 @@
 # Shows: the hardened variant has none of the four design flaws, under network faults and crashes.
-# Look at: the columns of the peers that crash: they grow old and disappear together. Restarted peers are known again at
+# Look at: the lists of the peers that crash: all others drop them at the same time. Restarted peers are known again at
 #   once.
 # Expect: no property is ever violated, and after the last fault all peers converge again.
 title: All four design flaws fixed

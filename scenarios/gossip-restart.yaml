@@ -1,6 +1,6 @@
 # Shows: design flaw 2, the mute restart: n3 restarts after half a minute, counts from -1 again, and the others ignore
 #   it as outdated.
-# Look at: the column of n3 after 10 min. Its new versions reach all peers and change nothing. After another ten minutes
+# Look at: the update of n3 after 10 min. Its new versions reach all peers and change nothing. After another ten minutes
 #   they have reached the number that n3 had before the crash. Until then, searches do not find the new files of n3.
 # Expect: as described, the others do not notice the restart within the convergence bound, and suspect n3; in the end
 #   they accept its versions. With `--set variant=hardened` the incarnation number ranks above the version, and the

@@ -1,8 +1,8 @@
 # Shows: the metadata of every peer reaches all others, each time in an S-curve, by activities 2 and 3 alone.
-# Look at: the matrix: it fills in the first minute, and then it is never more than a few versions behind. The curve of
-#   the newest update: slow, steep, slow. The redundant messages: they are most of all messages.
+# Look at: one update of n0: who has it, and from whom. Select another peer to follow its update. The curve of
+#   the update: slow, steep, slow. The redundant messages: they are most of all messages.
 # Expect: every peer has all updates that are older than the convergence bound. When users stop making changes, every
-#   peer knows all folders. Queries begin when the matrix has filled; a few miss a change that is still spreading.
+#   peer knows all folders. Queries begin after the first minute; a few miss a change that is still spreading.
 title: Everyone hears of everything
 system: gossip
 variant: described

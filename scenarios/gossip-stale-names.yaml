@@ -1,6 +1,6 @@
 # Shows: design flaw 4, stale names: n3 is partitioned for four minutes, and still returns the names of files that are
 #   gone.
-# Look at: the row of n3 in the matrix, whose squares become dots while all others stay full, and the verdicts of its
+# Look at: n3, which lacks the update that all others have (select it to see its old lists), and the verdicts of its
 #   results.
 # Expect: as described, results become as stale as the partition is long. With `--set variant=hardened` each result
 #   shows its age, none is older than two minutes, and the expectations on the flaw fail.

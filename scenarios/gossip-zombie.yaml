@@ -1,6 +1,6 @@
 # Shows: design flaw 1, the zombie: n3 dies, and the others keep its metadata alive forever by forwarding it to each
 #   other.
-# Look at: the column of n3 in the matrix after two minutes. It grows old but never disappears, although entries that
+# Look at: who has the list of n3 after two minutes. It grows old but never disappears, although entries that
 #   are not refreshed should expire after five minutes. Each peer that forwards the old version refreshes its arrival
 #   time.
 # Expect: as described, the metadata of the dead peer outlives its expiry and the convergence bound, and queries return

@@ -7,8 +7,10 @@ import { drawCurves, splitForCurves } from './curves.ts';
 import type { Edge } from './force-layout.ts';
 import { fitShape, isOnCircle, type Position } from './graph-positions.ts';
 import { findShape } from './graph-shapes.ts';
+import { isRoster, placeRoster } from './roster.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
 import {
+  type Box,
   between,
   type Curve,
   distance,
@@ -32,10 +34,19 @@ const [BAND_WIDTH, BAND_STEP] = [5.6, 1.5];
 
 export function graph(scene: ShownScene, layout: SceneLayout): readonly Arrow[] {
   const { width, height, isTerminal } = layout.viewport;
-  const { marks, curves, sets = [] } = scene;
+  const { curves } = scene;
   // The first row is for the facts.
   const whole = { left: 1, right: width - 1, top: isTerminal ? 2 : 3, bottom: height };
   const [area, chart] = curves === undefined ? [whole, null] : splitForCurves(whole, isTerminal);
+  if (isTerminal && isRoster(scene)) placeRoster(scene, area, layout);
+  else placeNodes(scene, area, layout);
+  if (curves !== undefined && chart !== null) drawCurves(curves, chart, layout);
+  return [];
+}
+
+function placeNodes(scene: ShownScene, area: Box, layout: SceneLayout): void {
+  const { width, isTerminal } = layout.viewport;
+  const { marks, sets = [] } = scene;
   const nodes = marks.filter(({ beside }) => beside === undefined);
   const edges = listEdges(nodes, scene);
   const ids = nodes.map(({ process }, index) => process ?? -1 - index);
@@ -58,8 +69,6 @@ export function graph(scene: ShownScene, layout: SceneLayout): readonly Arrow[] 
   }
   for (const [index, set] of sets.entries())
     drawSet(set, bandWidth * (1 - (index * BAND_STEP) / BAND_WIDTH), centre, layout);
-  if (curves !== undefined && chart !== null) drawCurves(curves, chart, layout);
-  return [];
 }
 
 /** Links of the kind `known` come and go, so they must not move the nodes. */
@@ -143,7 +152,15 @@ function drawSet({ members, tone }: SceneSet, width: number, centre: Point | nul
 }
 
 /** An arrow takes the place of its link. Arrows in both directions stand side by side. */
-export function drawGraphLines({ links = [], arrows }: ShownScene, layout: SceneLayout): void {
+export function drawGraphLines(scene: ShownScene, layout: SceneLayout): void {
+  const { arrows, steps = [] } = scene;
+  const all = [
+    ...(scene.links ?? []).map((link) => (link.isNew ? { ...link, kind: 'arrived' as const } : link)),
+    ...steps.flatMap(({ from, to, fate }) => (fate === 'sent' ? { from, to, kind: fate } : [])),
+  ];
+  // A roster has its links in words, and more than one arrow would hide its names.
+  const links =
+    layout.viewport.isTerminal && isRoster(scene) ? all.filter(({ kind }) => kind !== 'known').slice(-1) : all;
   const latest = new Map(arrows.map((arrow) => [`${arrow.from} ${arrow.to}`, arrow]));
   const hasArrow = (from: Address, to: Address) => latest.get(`${from} ${to}`)?.fate === 'arrived';
   for (const { from, to, kind } of links) {

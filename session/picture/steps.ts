@@ -78,9 +78,9 @@ export function completeSteps(
   scene: Scene,
   traced: readonly SceneStep[],
   arrows: readonly Arrow[],
-): readonly ShownStep[] {
-  // A flood has thousands of messages, and its graph has no list.
-  if (scene.form === 'graph') return [];
+): readonly ShownStep[] | undefined {
+  // A flood has thousands of messages, so a graph lists only steps of its own.
+  if (scene.form === 'graph') return scene.steps && numberSteps(scene.steps);
   // A scene may have arrows that are no messages of the followed request.
   const isOwn = ({ message }: Arrow) => !traced.some((step) => step.message === message);
   const steps = (scene.steps ?? [...traced, ...(scene.arrows ?? []).filter(isOwn)]).flatMap(

@@ -36,7 +36,7 @@ export interface Scene {
   readonly places?: ScenePlaces;
   /** Default: those of the focus. With `[]`, the picture follows no request. */
   readonly arrows?: readonly Arrow[];
-  /** The dashboard lists these below boxes and rings. Default: those of the focus. */
+  /** The UIs list these. Default: those of the focus; none in a graph. */
   readonly steps?: readonly SceneStep[] | undefined;
   /** What the boxes of the dashboard contain. Default: the index or the `lines` of each server. */
   readonly boxes?: readonly SceneBox[] | undefined;
@@ -272,6 +272,8 @@ export interface SceneLink {
   readonly from: Address;
   readonly to: Address;
   readonly kind: 'normal' | 'known' | 'wrong';
+  /** In a graph: it has just been made, and is drawn as a bold arrow. */
+  readonly isNew?: boolean;
   /** For the legend. */
   readonly word?: string;
 }

@@ -1,6 +1,7 @@
 /** Paints the layout of a scene with characters and Braille dots. */
 
 import { placeFlights } from '../../session/picture/messages.ts';
+import { isRoster } from '../../session/picture/roster.ts';
 import {
   along,
   type Curve,
@@ -11,7 +12,7 @@ import {
   type SceneLayout,
 } from '../../session/picture/scene-layout.ts';
 import type { ShownStep } from '../../session/picture/steps.ts';
-import type { ViewModel } from '../../session/view/view-model.ts';
+import type { Flight, ViewModel } from '../../session/view/view-model.ts';
 import { Canvas } from '../screen/canvas.ts';
 import { ACCENT, BAD, bold, FAINT, inverted, MESSAGE, MUTED, type Style, WARN } from '../screen/style.ts';
 import { Surface } from '../screen/surface.ts';
@@ -46,7 +47,11 @@ const MAX_NODES_FOR_BRIGHT_MESSAGES = 20;
 /** @param message the selected one. */
 export function paint(layout: SceneLayout, view: ViewModel, message: number | null): Surface {
   const { losses, held, scene, nowUs } = view;
-  const flights = placeFlights(view.flights, scene, nowUs, layout);
+  // Between the nodes of a roster, other messages would be a smudge.
+  const isQuiet = isRoster(scene);
+  const isShown = ({ sequence }: Flight) =>
+    sequence === message || scene.steps?.some((step) => step.sequence === sequence);
+  const flights = placeFlights(isQuiet ? view.flights.filter(isShown) : view.flights, scene, nowUs, layout);
   const surface = new Surface({ columns: layout.viewport.width, rows: layout.viewport.height / 2 });
   const put = ({ x, y }: Point, glyph: string, style: Style) => surface.put(x, Math.floor(y / 2), glyph, style);
   const write = (text: PlacedText, spans = toSpans(text.words)) =>
@@ -70,7 +75,7 @@ export function paint(layout: SceneLayout, view: ViewModel, message: number | nu
     if (labelled !== undefined && (held === null || flight.isFollowed)) {
       put(placed, arrowhead(placed.direction, labelled.isReply), bold(style));
       if (label !== null) write(label, [[labelled.label, style]]);
-    } else if (flight.isFollowed) put(placed, '•', bold(style));
+    } else if (flight.isFollowed || isQuiet) put(placed, '•', bold(style));
   }
   for (const { curve, kind } of layout.strokes) {
     const [, from, to] = curve;
@@ -78,7 +83,7 @@ export function paint(layout: SceneLayout, view: ViewModel, message: number | nu
     else if (kind !== 'wall' && ['arrived', 'response', 'misleading', 'one-way', 'duplicate'].includes(kind))
       put(to, arrowhead({ x: to.x - from.x, y: to.y - from.y }, kind === 'duplicate'), STROKES[kind].style);
   }
-  for (const loss of held === null ? losses : [])
+  for (const loss of held === null && !isQuiet ? losses : [])
     drawAlong(loss, loss.isOnTheWay ? 0.5 : 0.85, (at) => put(at, '×', bold(WARN)));
   // Important nodes are painted last, and so on top. Processes cover keys.
   for (const placed of layout.nodes.toSorted(
@@ -93,7 +98,9 @@ export function paint(layout: SceneLayout, view: ViewModel, message: number | nu
     if (node.waits !== undefined) put({ x: x - 1, y }, '○◔◑◕◕'[Math.floor(4 * node.waits)], WARN);
   }
   for (const text of layout.texts) write(text);
-  for (const step of scene.form === 'ring' ? (scene.steps ?? []).filter(({ fate }) => fate === 'sent').slice(-2) : []) {
+  for (const step of scene.form === 'ring' || isQuiet
+    ? (scene.steps ?? []).filter(({ fate }) => fate === 'sent').slice(-2)
+    : []) {
     const at = flights.find(({ flight }) => flight.sequence === step.sequence) ?? layout.findNode(step.from);
     if (at !== undefined) labelStep(step, { x: Math.floor(at.x), y: Math.floor(at.y / 2) }, surface);
   }

@@ -7,6 +7,7 @@ import { arrangeScene } from '../../session/picture/arrange.ts';
 import { distanceToBox } from '../../session/picture/collisions.ts';
 import { buildLegend, plainText } from '../../session/picture/legend.ts';
 import { listCaptions } from '../../session/picture/partitions.ts';
+import { isGraphWithSteps, isRoster } from '../../session/picture/roster.ts';
 import type { ShownNode } from '../../session/picture/scene.ts';
 import { distance, type Point, type SceneLayout } from '../../session/picture/scene-layout.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
@@ -64,6 +65,10 @@ function divideRows({ scene }: ViewModel, ui: Ui, { columns, rows }: Size): { sc
     );
     return { scene: own, steps: room - own };
   }
+  if (isGraphWithSteps(scene) && !isTold && rows >= 16) {
+    const steps = Math.min(6, Math.floor(rows / 5));
+    return { scene: room - steps, steps };
+  }
   if (scene.form !== 'ring' || rows < 16) return { scene: room, steps: 0 };
   const steps = isTold || scene.grid !== undefined ? 0 : Math.min(6, Math.floor(rows / 5.5));
   // A ring under churn has many symbols, so its legend can have a second row.
@@ -105,7 +110,8 @@ function headSteps(view: ViewModel, ui: Ui, columns: number): readonly Span[] {
   const { scene, followed, texts } = view;
   const title: Span = ['Steps', STRONG];
   const hasOwn = scene.detail.length > 0 && (!scene.hasRoute || scene.route !== undefined);
-  if (scene.form === 'ring' && scene.cuts?.length) return ruleSpans(detailSpans(view, ui, columns - 1), columns);
+  if (!isDrawnWithBoxes(scene, columns) && scene.cuts?.length)
+    return ruleSpans(detailSpans(view, ui, columns - 1), columns);
   const hasRequest = followed !== null && scene.steps?.every(({ message }) => message !== undefined);
   const text: readonly Span[] = hasOwn
     ? toSpans(scene.detail)
@@ -237,17 +243,22 @@ function drawSpread({ scene: { tree, curve, list = [] }, texts }: ViewModel, siz
 
 function legendGroups(
   { scene, flights, losses, held }: ViewModel,
-  { fenced, lines }: SceneLayout,
+  { fenced, lines, texts }: SceneLayout,
   hasSupplement: boolean,
 ): readonly (readonly Span[])[] {
+  const hasTraffic = held === null && !isRoster(scene);
   const symbols = [
     ...(lines.some(({ kind }) => kind === 'wall') ? [[[WALL, WARN], 'partition'] as const] : []),
     ...(fenced.size > 0 ? [[[FENCED, WARN], 'partitioned'] as const] : []),
-    ...buildLegend(scene).map((entry) => [legendSpan(entry), entry.word] as const),
+    ...buildLegend(scene).map((entry) =>
+      'link' in entry && texts.some(({ words }) => plainText(words).includes(' ←'))
+        ? ([['←', MUTED], 'got it from'] as const)
+        : ([legendSpan(entry), entry.word] as const),
+    ),
     ...(hasSupplement ? indexLegend(scene.indexes ?? []) : []),
     ...(scene.arrows.length > 0 && scene.form !== 'graph' ? [[['1▶', ACCENT], 'step of the request'] as const] : []),
-    ...(flights.length > 0 && held === null ? [[[scene.messages?.length ? '▶' : '⠂', MUTED], 'message'] as const] : []),
-    ...(losses.length > 0 && held === null ? [[['×', WARN], 'lost message'] as const] : []),
+    ...(flights.length > 0 && hasTraffic ? [[[scene.messages?.length ? '▶' : '⠂', MUTED], 'message'] as const] : []),
+    ...(losses.length > 0 && hasTraffic ? [[['×', WARN], 'lost message'] as const] : []),
   ];
   return symbols.map(([symbol, word]) => [symbol, [` ${word}`, MUTED]]);
 }

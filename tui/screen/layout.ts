@@ -3,6 +3,7 @@
  * asks for another panel. A panel that would be too narrow beside it is stacked below it.
  */
 import { hiddenParts } from '../../session/lesson/progress.ts';
+import { isGraphWithSteps } from '../../session/picture/roster.ts';
 import { listHighlights } from '../../session/view/highlights.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
@@ -92,7 +93,8 @@ function arrangeColumns(size: Size, ui: LayoutInputs, view: Content): readonly C
   const introduction = ui.introduces && main === 'picture' && !ui.large ? arrangeIntroduction(size, ui, view) : null;
   if (introduction !== null) return introduction;
   const side = sidePanels(rows, ui, view);
-  if (main === 'picture' && isDrawnWithBoxes(view.scene, columns) && (ui.selected === null || columns < 110))
+  const isWide = isDrawnWithBoxes(view.scene, columns) || isGraphWithSteps(view.scene);
+  if (main === 'picture' && isWide && (ui.selected === null || columns < 110))
     return [stackBelowBoxes(size, ui, asked, ui.large ? [] : side)];
   if (ui.large || side.length === 0 || columns < (main === 'picture' ? COLUMNS_FOR_SIDE : 110)) {
     const below = asked.length === 0 && main === 'picture' && rows >= 22 && !ui.large ? side.slice(0, 1) : asked;

@@ -1,5 +1,6 @@
 /** Renders a scene's layout as SVG. */
 
+import { isRoster } from '../../session/picture/roster.ts';
 import { heading, type PlacedNode, type Point } from '../../session/picture/scene-layout.ts';
 import { tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
@@ -41,22 +42,25 @@ export function Picture(props: PictureProps) {
     add(`cells ${cell.kind} is-${cell.tone}`, cellPath(cell.kind, pixel(cell), cell.size * unit));
   for (const placed of layout.fenced) add('fence', disc(pixel(placed), layout.outerRadius(placed) * unit + 4));
   for (const placed of placedNodes) if (placed.size < TINY) add(`crowd is-${placed.node.tone}`, disc(pixel(placed), 1));
+  const lines = layout.lines.map(({ curve, kind, isEnd, tone, width: band }, index) => {
+    const [from, towards, to] = curve.map(pixel);
+    const path = `M${point(from)}Q${point(towards)} ${point(to)}${kind === 'lost' && isEnd ? cross(to, 6) : ''}`;
+    return (
+      <path
+        key={index}
+        className={`stroke ${kind}${tone === undefined ? '' : ` is-${tone}`}`}
+        style={band === undefined ? undefined : { strokeWidth: band * unit }}
+        d={path}
+        markerEnd={isEnd ? HEADS[kind] : undefined}
+      />
+    );
+  });
+  // The few arrows of a spreading update would vanish behind the nodes that they pass.
+  const hasLinesOnTop = isRoster(props.page.scene);
   return (
     <g fontSize={1.72 * unit} className={props.page.scene.arrows.length > 8 ? 'busy' : undefined}>
       <Band view={view} />
-      {layout.lines.map(({ curve, kind, isEnd, tone, width: band }, index) => {
-        const [from, towards, to] = curve.map(pixel);
-        const path = `M${point(from)}Q${point(towards)} ${point(to)}${kind === 'lost' && isEnd ? cross(to, 6) : ''}`;
-        return (
-          <path
-            key={index}
-            className={`stroke ${kind}${tone === undefined ? '' : ` is-${tone}`}`}
-            style={band === undefined ? undefined : { strokeWidth: band * unit }}
-            d={path}
-            markerEnd={isEnd ? HEADS[kind] : undefined}
-          />
-        );
-      })}
+      {!hasLinesOnTop && lines}
       {[...paths].map(([name, path]) => (
         <path key={name} className={name} d={path} />
       ))}
@@ -85,6 +89,7 @@ export function Picture(props: PictureProps) {
               </g>
             ),
         )}
+      {hasLinesOnTop && <g pointerEvents="none">{lines}</g>}
       <Grid view={view} />
       {layout.tables.map((placed) => (
         <TableBesideNode key={placed.table.process} placed={placed} view={view} />

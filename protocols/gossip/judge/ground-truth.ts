@@ -43,19 +43,25 @@ export interface OriginHistory {
   readonly firstOfLife: number;
   /** Index of the first version with the present file names. */
   readonly firstWithNames: number;
-  /** For the picture: how the latest version reached its first `MAX_DELIVERIES` peers. */
-  readonly lastDelivery?: Delivery;
+  /** For the picture: the index of the traced version, and how it has spread. See `trace.ts`. */
+  readonly traced: number;
+  readonly lastDelivery?: Delivery | undefined;
 }
 
 export interface Delivery {
   readonly from: Address;
   readonly to: Address;
+  readonly atUs: number;
   readonly previous: Delivery | undefined;
 }
 
-const MAX_DELIVERIES = 63;
-
-export const EMPTY_HISTORY: OriginHistory = { made: EMPTY_SEQUENCE, ownIndex: -1, firstOfLife: 0, firstWithNames: 0 };
+export const EMPTY_HISTORY: OriginHistory = {
+  made: EMPTY_SEQUENCE,
+  ownIndex: -1,
+  firstOfLife: 0,
+  firstWithNames: 0,
+  traced: 0,
+};
 
 /**
  * Index of the version that a peer holds, or −1 if its origin never made it. The same object is
@@ -103,13 +109,6 @@ export function moveHolder(
   return { ...truth, made };
 }
 
-/** Records from whom a peer got the version with this index, if it is the latest one. */
-export function recordDelivery(truth: OriginHistory, index: number, from: Address, to: Address): OriginHistory {
-  const { made, ownIndex, firstOfLife, firstWithNames, lastDelivery: previous } = truth;
-  if (index < 0 || index !== made.length - 1 || at(made, index).reached > MAX_DELIVERIES + 1) return truth;
-  return { made, ownIndex, firstOfLife, firstWithNames, lastDelivery: { from, to, previous } };
-}
-
 /** The origin has made a new version. */
 export function addVersion(
   truth: OriginHistory,
@@ -136,6 +135,8 @@ export function addVersion(
     firstOfLife: before?.life === life ? truth.firstOfLife : to,
     firstWithNames:
       before !== undefined && sameNames(before.metadata.files, metadata.files) ? truth.firstWithNames : to,
+    traced: truth.traced,
+    lastDelivery: truth.lastDelivery,
   };
   return moveHolder(appended, {
     from: truth.ownIndex,

@@ -16,16 +16,10 @@ import { isNewer, type Metadata, type Stamp, UNPUBLISHED } from '../metadata.ts'
 import type { PeerState, StoreEntry, Suspicion } from '../state.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
 import { describeVersion } from './explain.ts';
-import {
-  addVersion,
-  EMPTY_HISTORY,
-  findVersionIndex,
-  moveHolder,
-  recordDelivery,
-  refreshMilestones,
-} from './ground-truth.ts';
+import { addVersion, EMPTY_HISTORY, findVersionIndex, moveHolder, refreshMilestones } from './ground-truth.ts';
 import { at } from './sequence.ts';
 import { EMPTY_JUDGE_STATE, type JudgeState, MAX_DRAWN_PEERS, type Violations } from './state.ts';
+import { advanceTrace, recordDelivery } from './trace.ts';
 import { VERDICTS, verdict } from './verdicts.ts';
 
 export const judge: Judge<GossipTypes, JudgeState> = {
@@ -146,7 +140,7 @@ function trackOwnVersion(judgeState: JudgeState, address: Address, { own }: Peer
     origins: set(
       judgeState.origins,
       address,
-      addVersion(truth, own, life, { nowUs: world.nowUs, live: judgeState.live }),
+      advanceTrace(addVersion(truth, own, life, { nowUs: world.nowUs, live: judgeState.live }), world),
     ),
   };
 }
@@ -218,7 +212,8 @@ function trackEntry(
   }
   const { startedAtUs } = world.process(holder);
   const moved = moveHolder(truth, { from, to, nowUs: world.nowUs, live: next.live, startedAtUs, known: dropped });
-  const delivered = sender === undefined ? moved : recordDelivery(moved, to, sender, holder);
+  const isDelivery = sender !== undefined && from < truth.traced && to >= truth.traced;
+  const delivered = isDelivery ? recordDelivery(moved, sender, holder, world) : moved;
   next = moved === truth ? next : { ...next, origins: set(next.origins, origin, delivered) };
   if (to >= from || from <= dropped) return next;
   return { ...next, dropped: set(next.dropped, holder, set(get(next.dropped, holder) ?? null, origin, from)) };

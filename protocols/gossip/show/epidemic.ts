@@ -12,7 +12,6 @@ import {
   type SceneCurves,
   type SceneLink,
   type SceneNode,
-  type SceneTree,
   SECOND,
 } from '../../../sim/protocol.ts';
 import { get } from '../../common/trie.ts';
@@ -21,9 +20,7 @@ import { find } from '../by-origin.ts';
 import { at } from '../judge/sequence.ts';
 import { type JudgeState, MAX_DRAWN_PEERS } from '../judge/state.ts';
 import { isSame } from '../metadata.ts';
-import type { GossipConfig } from '../setup/config.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
-import { buildSpreadTree } from './spread-tree.ts';
 
 const STAGES = {
   susceptible: { word: 'susceptible', highlight: 'sought', isHollow: true },
@@ -43,18 +40,11 @@ interface Course {
   readonly removedUs: number;
 }
 
-/** Among more peers, the arrows of the infections would hide each other. */
-const MAX_WITH_ARROWS = 24;
 /** Among more peers, the origin's label has no room. */
-const MAX_WITH_NAME = 100;
-const CURVE_STEPS = 60;
+export const MAX_WITH_NAME = 100;
+export const CURVE_STEPS = 60;
 /** The time axis has room for at least this many rounds. */
-const MIN_ROUNDS = 5;
-
-/** Otherwise many updates spread among all peers at once, which a matrix shows better. */
-export function isDrawnAsEpidemic({ strategy, topology, publishers }: GossipConfig): boolean {
-  return strategy === 'rumor' || topology !== 'full' || (publishers === 1 && strategy !== 'described');
-}
+export const MIN_ROUNDS = 5;
 
 /**
  * @param origin of the followed update; undefined before the first one.
@@ -91,7 +81,6 @@ export function drawEpidemic(
     ? ['susceptible', 'infective', 'removed']
     : ['susceptible', 'infective'];
   const counts = countStages(courses, world.nowUs);
-  const tree = peers.length <= MAX_WITH_ARROWS ? buildSpreadTree(origin, judgeState) : undefined;
   return {
     form: 'graph',
     marks: peers.map(({ address }) => {
@@ -103,7 +92,7 @@ export function drawEpidemic(
         ...(stage && STAGES[stage]),
       };
     }),
-    links: [...links, ...(tree === undefined ? [] : listInfections(tree))],
+    links,
     facts: shownStages.map((stage) => [
       [`${SYMBOLS[stage]} `, STAGES[stage].highlight],
       [`${counts[stage]} ${stage}`, STAGES[stage].highlight],
@@ -111,7 +100,7 @@ export function drawEpidemic(
     now: isLarge
       ? describeReach(reached, judgeState.live, origin, world)
       : describeSpread(counts, courses.length, origin, world),
-    detail: peers.length < world.size && !isLarge ? [`The picture shows ${peers.length} of ${world.size} peers.`] : [],
+    detail: [],
     curves: plotStages(
       courses.filter(({ peer }) => peer < MAX_DRAWN_PEERS),
       shownStages,
@@ -136,13 +125,6 @@ function listLinks(peers: readonly ProcessView<GossipTypes>[]): readonly SceneLi
   return peers.flatMap(({ address: from, boot }) =>
     (boot.neighbours ?? []).flatMap((to): SceneLink[] => (isListed(from, to) ? [] : [{ from, to, kind: 'normal' }])),
   );
-}
-
-function listInfections({ process: from, children }: SceneTree): readonly SceneLink[] {
-  return children.flatMap((child): SceneLink[] => [
-    { from, to: child.process, kind: 'known', word: 'infection' },
-    ...listInfections(child),
-  ]);
 }
 
 function describeSpread(counts: Record<Stage, number>, live: number, origin: Address, world: GossipWorld): RichText {

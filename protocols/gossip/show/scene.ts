@@ -1,7 +1,7 @@
 /**
- * A matrix of the versions that each peer holds, and how one update spreads, as a curve and as a
- * tree. Push-sum shows the estimates and their mean. `epidemic.ts` and `quorums.ts` have the other
- * pictures.
+ * Chooses the picture, and the update that it follows. A few peers have a matrix of the versions that
+ * each holds, with the curve and the tree of that update. Push-sum shows the estimates and their
+ * mean. `spread.ts`, `epidemic.ts` and `quorums.ts` have the other pictures.
  */
 import {
   type Address,
@@ -15,14 +15,19 @@ import {
   SECOND,
   type World,
 } from '../../../sim/protocol.ts';
+import { get } from '../../common/trie.ts';
+import { liveProcesses } from '../../common/world.ts';
 import { estimateOf } from '../extensions/push-sum.ts';
 import { relativeError, trueMean } from '../judge/accuracy.ts';
 import type { JudgeState } from '../judge/state.ts';
+import { choosePicture } from '../judge/trace.ts';
 import type { GossipTypes } from '../types.ts';
-import { drawEpidemic, isDrawnAsEpidemic, roundUp } from './epidemic.ts';
-import { drawLists } from './lists.ts';
+import { drawEpidemic, roundUp } from './epidemic.ts';
+import { drawLists, listHeld } from './lists.ts';
 import { drawQuorums, isDrawnAsQuorums } from './quorums.ts';
+import { drawSpread } from './spread.ts';
 import { buildSpreadTree } from './spread-tree.ts';
+import { addDeliveries } from './steps.ts';
 import { type Cell, type GossipView, type UpdateView, viewWith } from './view.ts';
 
 type Gossip = World<GossipTypes>;
@@ -32,37 +37,63 @@ export function scene(world: Gossip, judgeState: JudgeState, focus: Focus): Scen
   if ((focus.sample ?? focus.shown).some(({ state }) => state.pushSum !== null)) return drawEstimates(world, focus);
   if (isDrawnAsQuorums(world, focus)) return drawQuorums(world, focus);
   const { followed, selected, named } = focus;
-  // A workload has many queries. Only those with a wrong result change the followed column, so that
-  // the curve has time to grow.
-  const isTelling =
-    followed !== null &&
-    (focus.isHeld || followed.scripted || ['missing', 'ghost'].includes(followed.judgement?.verdict ?? ''));
+  const picture = choosePicture(world);
+  const isTelling = followed !== null && (focus.isHeld || choosesUpdate(followed, world));
   const asked = isTelling ? findRelevantOrigin(followed, world) : undefined;
   const more = asked === undefined ? [...named] : [...named, asked];
-  const known = viewWith(world, judgeState, selected ?? 0, more, focus.sample ? [] : world.inFlight());
-  const update = chooseUpdate(known, [selected, asked]);
+  const known = viewWith(world, judgeState, selected ?? 0, more, picture === 'lists' ? world.inFlight() : []);
+  const update = chooseUpdate(known, [selected, asked, picture === 'spread' && findFailedOrigin(known, world)]);
   const peer = known.peers.find(({ address }) => address === selected);
+  // Once a change of files is published, the headline says how far it has spread.
+  const isChange = followed?.operation.kind === 'addFile' || followed?.operation.kind === 'removeFile';
+  const isSpreading = isChange && picture !== 'lists' && !focus.isHeld && (update?.madeAtUs ?? 0) > followed.startUs;
   return {
-    ...(isDrawnAsEpidemic(world.config)
-      ? drawEpidemic(update?.origin, world, judgeState, focus.sample !== undefined)
-      : {
-          ...drawMatrix(known, update, world, judgeState, focus),
-          ...drawLists(known, update, world, judgeState, isTelling ? focus : { ...focus, followed: null }),
-        }),
     arrows: focus.arrows.map((arrow) => ({ ...arrow, words: [] })),
-    card: peer?.folder.map((file) => [file, [peer.published.includes(file) ? 'published' : 'not published yet']]),
-    ...(isTelling && { now: undefined }),
+    ...drawUpdate(known, update, world, judgeState, isTelling ? focus : { ...focus, followed: null }),
+    card: peer && [
+      ...peer.folder.map(
+        (file) => [file, [peer.published.includes(file) ? 'published' : 'not published yet']] as const,
+      ),
+      ...(picture === 'epidemic' ? [] : listHeld(peer.address, known, world)),
+    ],
+    ...(isTelling && !isSpreading && { now: undefined }),
     ...(isTelling && asked !== undefined && { detail: [knowledgeText(followed.issuer, asked, known, world)] }),
   };
 }
 
-function drawMatrix(
+/**
+ * A workload has many queries, and the curve needs time to grow. So only a wrong result changes the
+ * followed update, and among many publishers not even that. A peer that has stopped since the
+ * request takes over when it is suspected.
+ */
+function choosesUpdate({ scripted, judgement, startUs }: OperationRecord<GossipTypes>, world: Gossip): boolean {
+  if (choosePicture(world) !== 'spread') return scripted || ['missing', 'ghost'].includes(judgement?.verdict ?? '');
+  const hasStoppedSince = ({ origin }: { origin: Address }) => (world.process(origin).stoppedAtUs ?? 0) > startUs;
+  return scripted && !liveProcesses(world).some(({ state }) => state.suspects.some(hasStoppedSince));
+}
+
+function drawUpdate(
   known: GossipView,
   update: UpdateView | undefined,
   world: Gossip,
   judgeState: JudgeState,
-  { sample }: Focus,
+  focus: Focus,
 ): Scene {
+  const truth = update && get(judgeState.origins, update.origin);
+  const picture = choosePicture(world);
+  if (picture === 'lists')
+    return { ...drawMatrix(known, update, world, judgeState), ...drawLists(known, update, world, truth, focus) };
+  const isLarge = focus.sample !== undefined;
+  const graph =
+    picture === 'spread'
+      ? drawSpread(truth, judgeState.live, world)
+      : drawEpidemic(update?.origin, world, judgeState, isLarge);
+  if (graph.marks.length < world.size && !isLarge)
+    return { ...graph, detail: [`The picture shows ${graph.marks.length} of ${world.size} peers.`] };
+  return addDeliveries(graph, truth, focus.followed, world);
+}
+
+function drawMatrix(known: GossipView, update: UpdateView | undefined, world: Gossip, judgeState: JudgeState): Scene {
   const { rows, cells } = known.matrix;
   // A dead peer keeps its column as long as another one remembers it.
   const columns = known.updates
@@ -88,12 +119,8 @@ function drawMatrix(
         cells: columns.map((each) => toSceneCell(cells[at][each.index], world.alive(each.origin), isComing(each))),
       };
     }),
-    facts: [
-      [['↓ peer', 'quiet']],
-      [['→ its version of each origin', 'quiet']],
-      rows.length < world.size && !sample ? [`${rows.length} of ${world.size} peers`] : [],
-    ],
-    ...(update === undefined ? { now: ['No peer has published an update yet.'] } : drawSpread(update, world)),
+    facts: [[['↓ peer', 'quiet']], [['→ its version of each origin', 'quiet']]],
+    ...(update === undefined ? { now: ['No peer has published an update yet.'] } : drawCurve(update, world)),
     tree: update && buildSpreadTree(update.origin, judgeState),
   };
 }
@@ -120,6 +147,15 @@ function findRelevantOrigin(
   return used.toSorted((a, b) => a - b).find(has);
 }
 
+/** A live origin that a peer suspects, or else the last one to stop of those that a peer remembers. */
+function findFailedOrigin({ matrix: { columns, cells } }: GossipView, world: Gossip): Address | undefined {
+  const failed = columns.filter((origin, column) =>
+    cells.some(({ [column]: cell }) => cell.kind === 'held' && (cell.suspected || !world.alive(origin))),
+  );
+  const stoppedAtUs = (origin: Address) => world.process(origin).stoppedAtUs ?? 0;
+  return failed.find((origin) => world.alive(origin)) ?? failed.sort((a, b) => stoppedAtUs(b) - stoppedAtUs(a))[0];
+}
+
 /**
  * The update to follow: a selected one, or one of which most peers hold an old version: a zombie,
  * or a restarted peer that they ignore.
@@ -131,7 +167,7 @@ function chooseUpdate({ updates, matrix }: GossipView, wanted: readonly unknown[
   return wanted.flatMap((peer) => updates.filter(({ origin }) => origin === peer))[0] ?? troubled ?? updates[0];
 }
 
-function drawSpread({ origin, name, reached, live, madeAtUs, curve }: UpdateView, world: Gossip): Partial<Scene> {
+function drawCurve({ origin, name, reached, live, madeAtUs, curve }: UpdateView, world: Gossip): Partial<Scene> {
   const nowUs = world.nowUs - madeAtUs;
   const [halfUs, allUs] = [0.5, 1].map((least) => curve.find(({ share }) => share >= least)?.afterUs);
   const time = (us: number | undefined) => (us === undefined ? 'not yet' : `${(us / SECOND).toFixed(1)}s`);

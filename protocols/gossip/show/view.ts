@@ -131,7 +131,7 @@ function publishedAround({ origins }: JudgeState, focus: Address, size: number):
   return windowAround(published.length, index < 0 ? published.length : index).map((i) => published[i]);
 }
 
-function makeCell(world: GossipWorld, row: Address, origin: Address, truth: OriginHistory): Cell {
+export function makeCell(world: GossipWorld, row: Address, origin: Address, truth: OriginHistory): Cell {
   if (!world.alive(row)) return { kind: 'down' };
   const { state } = world.process(row);
   if (row === origin) {

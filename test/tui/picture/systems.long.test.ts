@@ -27,10 +27,10 @@ it.each([
   ['news-double-publish', ['!'], null, /✗news \d+ +published twice/],
   ['news-two-agents', ['!'], null, /stale route/],
   ['news-orphaned', ['!'], null, /✗/],
-  ['gossip-spread', at('8s'), null, /↓ peer · → its version of each origin/],
-  ['gossip-spread', at('8s'), null, /Spread tree.*Update of/s],
+  ['gossip-spread', at('8s'), null, /20 of 24 peers have update v0 of n0.*● n1 ←n21.*○ n5.*Steps.*n17 +→ n9 /s],
   ['originals/gossip', at('55s'), null, /X +scans its folder.*X → Z.*→ W/s],
-  ['gossip-zombie', at('10m30s'), 'n1', /should have expired/],
+  ['gossip-zombie', at('10m30s'), null, /should have expired/],
+  ['gossip-zombie', at('10m30s'), 'n1', /n3 +v3 overdue/],
   ['gossip-push-sum', at('3s'), null, /mean 7.5/],
   ['docs/examples/kademlia/partition.yaml', at('20s'), 'peer-1', /in a bucket/],
   ['docs/examples/lock/lock.yaml', ['!'], null, /peer-2/],
@@ -90,17 +90,33 @@ describe('a picture', () => {
   });
 
   it('has an open dot where news is on its way to a peer that lacks it', () => {
-    const run = openScenario('gossip-spread');
+    const run = openScenario('system: gossip\nnodes: 6\nduration: 1m');
     const isComing = () => run.view().scene.marks.some(({ cells }) => cells?.some(({ kind }) => kind === 'coming'));
     run.stepUntil(isComing);
     expect(run.view().flights.length).toBeGreaterThan(0);
-    expect(run.picture({ columns: 110, rows: 44 }).plain()).toMatch(/n\d+ +●.*○.*○ in flight/s);
+    expect(run.picture({ columns: 80, rows: 44 }).plain()).toMatch(/n\d+ +●.*○.*○ in flight/s);
   });
 
-  it('has a row for each of eight gossiping peers beside a lesson on a small screen', () => {
+  it('names each of eight gossiping peers beside a lesson on a small screen', () => {
     const run = openScenario('system: gossip\nnodes: 8\nduration: 1m');
     run.press(...at('40s'));
-    expect(run.picture({ columns: 39, rows: 19 }).plain().match(/n\d ●/g)).toHaveLength(8);
+    expect(
+      run
+        .picture({ columns: 39, rows: 19 })
+        .plain()
+        .match(/[■●◉○] n\d/g),
+    ).toHaveLength(8);
+  });
+
+  it.each([8, 24, 60, 200])('has a symbol for each of %i gossiping peers at 80x24', (nodes) => {
+    const run = openScenario(
+      `system: gossip\nnodes: ${nodes}\nduration: 1m\nconfig: { t1: 2s, t2: 500ms, publishers: 2 }`,
+    );
+    run.press(...at('5s'));
+    run.dashboard.resize({ columns: 80, rows: 24 });
+    const [, reached, picture] = /(\d+) of \d+ peers(.*)Steps/s.exec(run.screen());
+    expect(picture.match(/[■●◉]/g)).toHaveLength(Number(reached));
+    expect(picture.match(/[■●◉○]/g)).toHaveLength(nodes);
   });
 
   it('goes through the peers of a ring by identifier', () => {

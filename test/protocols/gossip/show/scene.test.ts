@@ -26,7 +26,7 @@ function sending(fixture: JudgeFixture, origin: number, ...receivers: number[]):
 }
 
 describe('the matrix', () => {
-  const FACTS = [[['↓ peer', 'quiet']], [['→ its version of each origin', 'quiet']], []];
+  const FACTS = [[['↓ peer', 'quiet']], [['→ its version of each origin', 'quiet']]];
 
   test('is empty before the first version', () => {
     const arrow = { from: 0, to: 1, words: ['read'] } as unknown as Arrow;
@@ -73,10 +73,10 @@ describe('the matrix', () => {
   });
 
   test('rounds the share of each step up to whole peers', () => {
-    const fixture = new JudgeFixture({}, { nodes: 100 }).publish(0);
-    for (let peer = 1; peer < 100; peer++) fixture.tell(0, peer);
+    const fixture = new JudgeFixture({}, { nodes: 5 }).publish(0);
+    for (let peer = 1; peer < 5; peer++) fixture.tell(0, peer);
     expect(sceneOf(fixture).curve?.steps.map(({ count }) => count)).toEqual([
-      1, 2, 5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70, 75, 80, 85, 90, 95, 99, 100,
+      1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 3, 3, 3, 3, 4, 4, 4, 4, 5, 5, 5, 5, 5,
     ]);
   });
 
@@ -101,23 +101,16 @@ describe('the matrix', () => {
   });
 
   test('says how old each entry is, and what is on its way', () => {
-    const fixture = new JudgeFixture({}, { nodes: 7 }).publish(0).tell(0, 1).publish(0).tell(0, 2);
+    const fixture = new JudgeFixture({}, { nodes: 6 }).publish(0).tell(0, 1).publish(0).tell(0, 2);
     sending(fixture, 0, 1);
-    fixture.publish(0).tell(0, 3, 4).suspect(4, 0).stop(6);
-    const known = ['newest v2', 'older v0', 'behind v1', 'newest v2', 'suspected v2', 'unknown', 'unknown'];
+    fixture.publish(0).tell(0, 3, 4).suspect(4, 0);
+    const known = ['newest v2', 'older v0', 'behind v1', 'newest v2', 'suspected v2', 'unknown'];
     expect(columnOf(fixture)).toEqual(known);
     sending(fixture.publish(5).publish(5).publish(5), 5, 1, 2);
     expect(columnOf(fixture)).toEqual(known);
-    sending(fixture, 0, 1, 2, 3, 5, 6);
-    expect(columnOf(fixture)).toEqual([
-      'newest v2',
-      'coming v0',
-      'coming v1',
-      'newest v2',
-      'suspected v2',
-      'coming',
-      'unknown',
-    ]);
+    sending(fixture, 0, 1, 2, 3, 5);
+    expect(columnOf(fixture)).toEqual(['newest v2', 'coming v0', 'coming v1', 'newest v2', 'suspected v2', 'coming']);
+    expect(columnOf(fixture.stop(5))[5]).toBe('unknown');
   });
 
   test('marks an entry that should have been deleted, and not a right suspicion', () => {
@@ -155,7 +148,7 @@ describe('the matrix', () => {
     expect(followedIn(new JudgeFixture().publish(0).publish(1).tell(1, 0, 2).at(1000))).toBe('n1');
   });
 
-  test('has 64 rows and columns around the selected peer, and those that are named', () => {
+  test('has 64 rows and columns around the selected peer in the view, and a request leads to any other origin', () => {
     const fixture = new JudgeFixture({}, { nodes: 100 });
     for (let peer = 0; peer < 90; peer++) fixture.publish(peer);
     const ends = (selected: number | null) => {
@@ -163,12 +156,8 @@ describe('the matrix', () => {
       return [rows, columns].map((each) => `${each[0]}-${each.at(-1)}`).join(' ');
     };
     expect([null, 40, 89, 95].map(ends)).toEqual(['0-63 0-63', '8-71 8-71', '36-99 26-89', '36-99 26-89']);
-    const { marks, axis, facts } = sceneOf(fixture, { named: new Set([95, 80, 3]) });
-    expect(marks.slice(63).map(({ process }) => process)).toEqual([63, 80, 95]);
-    expect(axis?.at(-1)?.label).toBe('n80');
-    expect(facts?.[2]).toEqual(['66 of 100 peers']);
     const followed = recordOf<GossipTypes>(0, { kind: 'filesOf', origin: 85, quorum: 1 }, null);
-    expect(followedIn(fixture, { followed, isHeld: true })).toBe('n85');
+    expect(sceneOf(fixture, { followed, isHeld: true }).marks[85].word).toBe('origin');
   });
 });
 
