@@ -35,7 +35,7 @@ export function isBlocked({ cuts = [] }: ShownScene, from: Address, to: Address)
 }
 
 export function drawPartitions({ cuts = [], form }: ShownScene, layout: SceneLayout): void {
-  for (const cut of cuts) {
+  for (const cut of cuts.filter(({ sides }) => sides.length > 0)) {
     const sides = cut.sides.map((side) =>
       side.map((process) => layout.findNode(process)).filter((placed) => placed !== undefined),
     );
@@ -162,7 +162,11 @@ export function listCaptions({ cuts = [] }: ShownScene): readonly string[] {
       const texts = cuts.filter(({ word }) => word === kind).map(({ texts }) => texts.at(length));
       return `${kind}: ${texts.join('; ')}`;
     });
-  return cuts.length === 0 ? [] : [describe(0), describe(-1), kinds].map((parts) => parts.join(' · '));
+  const captions = cuts.length === 0 ? [] : [describe(0), describe(-1), kinds].map((parts) => parts.join(' · '));
+  const [long, short] = cuts.find(({ exceptions }) => exceptions !== undefined)?.exceptions ?? [];
+  return long === undefined
+    ? captions
+    : [`${captions[0]}, ${long}`, ...captions.map((caption) => `${caption}, ${short}`)];
 }
 
 /** Writes the caption into a corner that is free. */

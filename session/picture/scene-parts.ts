@@ -45,6 +45,8 @@ export interface ShownCut {
   /** Its kind, and who is affected: with names, and shorter. */
   readonly word: string;
   readonly texts: readonly string[];
+  /** If processes on different sides share a host: with names, and shorter. */
+  readonly exceptions?: readonly string[] | undefined;
 }
 
 const MAX_NAMES_IN_CAPTION = 8;
@@ -56,11 +58,34 @@ export function listCuts(simulation: Simulation): readonly ShownCut[] {
   return simulation.partitions().flatMap(({ sides: all, oneWay }) => {
     const sides = all.map((side) => side.filter(isPresent));
     const used = sides.filter(({ length }) => length > 0);
+    if (used.length < 2 || (oneWay && sides[0].length === 0)) return [];
+    const exceptions = describeSharedHost(used, oneWay, world);
     const isElsewhere = (address: Address) => world.process(address).host !== world.process(used[0][0]).host;
-    // Messages within one host do not use the network.
-    if (used.length < 2 || !used.some((side) => side.some(isElsewhere)) || (oneWay && sides[0].length === 0)) return [];
-    return { sides: used, oneWay, ...describeCut(used, oneWay, world) };
+    // A cut within one host separates nothing, so it has only a caption.
+    const separates = used.some((side) => side.some(isElsewhere));
+    return {
+      sides: separates ? used : [],
+      oneWay,
+      ...describeCut(used, oneWay, world),
+      ...(exceptions && { exceptions }),
+    };
   });
+}
+
+/** Messages within one host do not use the network. The texts name the first two processes that this connects. */
+function describeSharedHost(sides: ShownCut['sides'], oneWay: boolean, world: World): ShownCut['exceptions'] {
+  const senders = new Map<string, string>();
+  for (const [index, side] of sides.entries()) {
+    const live = side.filter((address) => world.alive(address)).map((address) => world.process(address));
+    const receiver = live.find(({ host }) => senders.has(host));
+    if (receiver !== undefined)
+      return [
+        `but ${senders.get(receiver.host)} reaches ${receiver.name} on the same host`,
+        'except within a shared host',
+      ];
+    if (index === 0 || !oneWay) for (const { host, name } of live) senders.set(host, name);
+  }
+  return undefined;
 }
 
 const countMembers = (sides: ShownCut['sides']) => sumOf(sides, ({ length }) => length);

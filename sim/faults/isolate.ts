@@ -6,7 +6,10 @@ import { answers, duration, forText, nodeFaultEntry, zNodeFault } from './parts.
 export const isolate = defineFault({
   schema: zNodeFault({ for: duration, answers })
     .transform(({ who, for: forUs, answers }) => ({ who, answers, forUs }))
-    .meta({ id: 'isolate', description: 'No message reaches or leaves these nodes, not even between them.' }),
+    .meta({
+      id: 'isolate',
+      description: 'No message reaches or leaves these nodes, not even between them, except within a shared host.',
+    }),
   label: ({ who, forUs }) => `isolate ${selectorText(who)}${forText(forUs)}`,
   entry: ({ who, answers, forUs }) =>
     nodeFaultEntry(who, { for: forUs && durationText(forUs), answers: answers && 'unreachable' }),

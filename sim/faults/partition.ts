@@ -29,7 +29,7 @@ export const partition = defineFault({
       const sides: readonly Selector[] = between;
       return { sides, oneWay, answers, forUs };
     })
-    .meta({ id: 'partition', description: 'No message passes between the sides.' }),
+    .meta({ id: 'partition', description: 'No message passes between the sides, except within a shared host.' }),
   label: ({ sides, oneWay, forUs }) =>
     `partition ${sides.map(selectorText).join(oneWay ? ' towards ' : ' from ')}${forText(forUs)}`,
   entry({ sides, oneWay, answers, forUs }) {

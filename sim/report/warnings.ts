@@ -19,6 +19,7 @@ export function collectWarnings(simulation: Simulation): readonly string[] {
     ...(hasDiedOut(simulation) ? ['No process was running at the end, so requests were unserved.'] : []),
     ...shortTimeouts(simulation),
     ...unusedSessions(simulation),
+    ...sharedHostWarnings(simulation),
     ...fileWarnings(simulation.plan),
     ...partialHistory(simulation),
     ...(simulation.finished ? missingFieldWarnings(simulation) : []),
@@ -60,6 +61,15 @@ function notJoinedWarnings({ plan, world, nowUs }: Simulation): readonly string[
     const names = processes.map(({ name }) => name);
     return `${formatNumber(names.length)} of ${counted(sizes.get(role) ?? 0, role)} could not join: ${abbreviateNames(names)}.`;
   });
+}
+
+function sharedHostWarnings({ faults, world }: Simulation): readonly string[] {
+  const warnings = faults.flatMap(({ label, spared }) => {
+    if (spared === undefined) return [];
+    const [from, to] = spared.map((address) => world.process(address));
+    return `"${label}" does not block messages within a shared host: ${from.name} still reached ${to.name} on ${from.host}. To separate them, give each its own host.`;
+  });
+  return [...new Set(warnings)];
 }
 
 function abbreviateNames(names: readonly string[]): string {

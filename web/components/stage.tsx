@@ -10,6 +10,7 @@ import {
   useState,
 } from 'react';
 import { plainText } from '../../session/picture/legend.ts';
+import { listCaptions } from '../../session/picture/partitions.ts';
 import type { SceneGrid, SceneGridRow } from '../../sim/index.ts';
 import { t, tRun } from '../language/t.ts';
 import { isOpenChoice } from '../lesson/question.tsx';
@@ -112,7 +113,7 @@ export function Stage({ state, page, act }: StageProps) {
 
 /** The picture as a table, for screen readers. */
 export function ScreenReaderTable({ page }: { readonly page: PageState }) {
-  const { marks, links = [], axis = [], grid, cuts = [] } = page.scene;
+  const { marks, links = [], axis = [], grid } = page.scene;
   const words = new Map(
     marks.map(({ process, word, note, lines = [], cells = [], queue }) => {
       const newest = cells.flatMap(({ kind }, column) =>
@@ -142,7 +143,7 @@ export function ScreenReaderTable({ page }: { readonly page: PageState }) {
         `${title}: ${rows.map(({ cells, note = [] }) => `${cells.slice(1).join(' → ')} ${plainText(note)}`.trim()).join('; ')}`,
       );
   const listed = page.scene.isSample ? page.peers.filter(({ address }) => words.has(address)) : page.peers;
-  const partitions = cuts.map(({ word, texts }) => `${word}: ${texts[0]}`);
+  const partitions = listCaptions(page.scene).slice(0, 1);
   return (
     <table className="unseen">
       <caption>{[page.sentence, ...partitions].join('. ')}</caption>

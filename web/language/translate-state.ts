@@ -42,6 +42,7 @@ export function translateScene(scene: ShownScene): ShownScene {
       cuts: cuts.map((cut) => ({
         ...cut,
         word: tRun(cut.word),
+        exceptions: cut.exceptions?.map(tRun),
         texts: cut.texts.map((text) => text.replace(/\d+ nodes?/g, tRun)),
       })),
     }),

@@ -63,6 +63,7 @@ export class Segments<P extends ProtocolTypes> extends EnginePart<P> {
       return false;
     }
     if (transport.isLocal(from, to)) {
+      transport.noteLocal(from, to);
       engine.schedule(network.localDelayUs(), stage, to, from, id, payload);
       return true;
     }

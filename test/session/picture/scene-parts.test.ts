@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { listCaptions } from '../../../session/picture/partitions.ts';
 import { circle, type SceneTimer, type System } from '../../../sim/index.ts';
+import { collectWarnings } from '../../../sim/report/warnings.ts';
 import { loadText, SYSTEMS } from '../../support/load-text.ts';
 import { at, openScenario } from '../../support/ui/open-scenario.ts';
 
@@ -28,6 +29,31 @@ describe('partitions', () => {
       run.press(...at(time));
       expect(run.view().scene.cuts).toEqual([]);
     }
+  });
+});
+
+describe('a cut through a shared host', () => {
+  const open = (fault: string) => {
+    const run = openScenario(
+      `system: gossip\nduration: 1m\nconfig: { t1: 1s, t2: 1s }\nparticipants: { a: { host: h }, b: { host: h }, c: {} }\nfaults: [ { at: 1s, ${fault} } ]`,
+    );
+    run.press(...at('30s'));
+    return run;
+  };
+
+  it.each([
+    ['isolate: a', true],
+    ['isolate: [ a, b ]', true],
+    ['partition: [ a, b ]', true],
+    ['partition: { between: [ a, rest ], one-way: true }', true],
+    ['partition: { between: [ c, a, b ], one-way: true }', false],
+    ['isolate: c', false],
+  ])('%s: the picture and the report name the host: %s', (fault, isSpared) => {
+    const run = open(fault);
+    const { simulation } = run.session.player;
+    expect(run.picture().plain().includes('but a reaches b on the same host')).toBe(isSpared);
+    expect(/host/.test(run.picture({ columns: 50, rows: 18 }).plain())).toBe(isSpared);
+    expect(/shared host: [ab] still reached [ab] on h\./.test(collectWarnings(simulation).join())).toBe(isSpared);
   });
 });
 
