@@ -94,7 +94,12 @@ function arrangeNodes(scene: ShownScene, viewport: Viewport, zoom: number): Scen
 }
 
 /** A still picture must tell where each labelled message comes from, and where it goes. */
-function drawRoutes({ messages = [] }: ShownScene, layout: SceneLayout): void {
+function drawRoutes({ messages: own = [], steps = [] }: ShownScene, layout: SceneLayout): void {
+  // A step without a message has no arrow.
+  const messages = [
+    ...own,
+    ...steps.filter(({ fate, message }) => fate === 'sent' && message === undefined && !layout.viewport.isTerminal),
+  ];
   const pairs = new Map(messages.map(({ from, to }) => [`${Math.min(from, to)} ${Math.max(from, to)}`, { from, to }]));
   for (const { from, to } of pairs.size > MAX_ARROWS ? [] : pairs.values()) {
     const curve = layout.routeBetweenEdges(from, to);

@@ -265,6 +265,8 @@ export interface SceneNode {
 export interface SceneCell {
   readonly kind: 'unknown' | 'older' | 'behind' | 'newest' | 'coming' | 'overdue' | 'suspected';
   readonly text?: string;
+  /** What it stands for, line by line. The web UI writes these below it, where there is room. */
+  readonly lines?: readonly RichText[];
 }
 
 /** A line between two processes in the picture, or a loop from one to itself. */

@@ -53,6 +53,31 @@ describe.skipIf(executablePath === undefined)('a run in the browser', () => {
   });
   afterAll(closeTabs);
 
+  it('on a projector, has a filled-in form in sight after a click, and then the steps', async () => {
+    const tab = await newTab(browser);
+    const { page } = tab;
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await open(tab, await written('superpeer', folder), '#0:08.0');
+    const isInSight = (selector: string) =>
+      page.locator(selector).evaluate((element) => {
+        const { x, y, width, height } = element.getBoundingClientRect();
+        return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+      });
+    await page.locator('#picture [aria-label^=bob]').click({ force: true });
+    expect(await isInSight('.ask button')).toBe(true);
+    expect(await page.locator('.ask input').first().inputValue()).toBe('foto.jpg');
+    await page.locator('.ask button').click();
+    await page.locator('.step-list li.arrived', { hasText: 'superpeer-1 → bob: found at ana' }).waitFor();
+    expect(await page.locator('.step-list b').allTextContents()).toEqual([
+      'bob → superpeer-1:',
+      'superpeer-1 → superpeer-2:',
+      'superpeer-2 → superpeer-1:',
+      'superpeer-1 → bob:',
+    ]);
+    expect(await isInSight('.step-list li:last-child')).toBe(true);
+    await page.close();
+  });
+
   it('explains, steps back and on, plays, crashes a process, and returns', async () => {
     const { page, problems } = desktop;
     await open(desktop, await writtenFromText(JOINING, folder));

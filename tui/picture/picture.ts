@@ -143,7 +143,7 @@ function detailSpans(view: ViewModel, ui: Ui, columns: number): readonly Span[] 
   const route: readonly Span[] = [[isTight ? '' : title, MUTED], ...toSpans(detail)];
   const captions = listCaptions(view.scene);
   if (captions.length === 0) return route;
-  const room = arrows.length > 0 ? Math.max(columns / 2, columns - 2 - widthOf(plainText(detail))) : columns;
+  const room = arrows.length > 0 ? Math.max(columns / 2, columns - 2 - widthOf(plainText(detail))) : columns - 2;
   return [[`${captions.find((caption) => widthOf(caption) <= room) ?? captions.at(-1)}  `, WARN], ...route];
 }
 

@@ -12,6 +12,9 @@ interface InspectorProps {
   readonly act: Act;
 }
 
+/** The column may be scrolled when the user clicks on a process. */
+const reveal = (section: HTMLElement | null) => void section?.parentElement?.scrollTo(0, 0);
+
 export function Inspector({ page, act }: InspectorProps) {
   const { inspected, whatIf } = page;
   if (inspected === null)
@@ -19,7 +22,7 @@ export function Inspector({ page, act }: InspectorProps) {
   const { peer, timers, waitsFor } = inspected;
   const possible = whatIf.filter(({ obstacle, does }) => obstacle === null && typeof does === 'object').slice(0, 5);
   return (
-    <section className="selected">
+    <section className="selected" key={peer.address} ref={reveal}>
       <h2>
         {peer.name}
         <small>
@@ -34,6 +37,7 @@ export function Inspector({ page, act }: InspectorProps) {
           ×
         </button>
       </h2>
+      <OperationForm page={page} act={act} />
       <div className="whatif">
         <span>{t('What if')}</span>
         {possible.map(({ text, does }) => (
@@ -62,19 +66,20 @@ export function Inspector({ page, act }: InspectorProps) {
           })}
         </p>
       )}
-      <OperationForm page={page} act={act} />
     </section>
   );
 }
 
-/** Starts a client operation at the selected process. */
+/** Starts a client operation at the selected process. It is filled in with the session's proposal. */
 function OperationForm({ page, act }: InspectorProps) {
   const { inspected } = page;
   const [chosen, setName] = useState('');
   const operations = page.operations.filter((each) => inspected?.accepts.includes(each.name));
-  const operation = operations.find((each) => each.name === chosen) ?? operations.at(0);
+  const operation =
+    operations.find((each) => each.name === (chosen || inspected?.proposal?.operation)) ?? operations.at(0);
   if (inspected === null || operation === undefined || inspected.peer.status !== 'up') return null;
   const { name } = operation;
+  const proposed = inspected.proposal?.operation === name ? inspected.proposal.arguments : {};
   const ask = (event: SyntheticEvent<HTMLFormElement>) => {
     event.preventDefault();
     const given = [...new FormData(event.currentTarget)].filter(([, text]) => text !== '');
@@ -94,6 +99,8 @@ function OperationForm({ page, act }: InspectorProps) {
         <Fragment key={`${name} ${argument.name}`}>
           <input
             name={argument.name}
+            aria-label={argument.name}
+            defaultValue={formatArgument(proposed[argument.name])}
             placeholder={argument.name}
             title={argument.description}
             list={`values-${argument.name}`}
@@ -108,6 +115,10 @@ function OperationForm({ page, act }: InspectorProps) {
       <button type="submit">{t('Send')}</button>
     </form>
   );
+}
+
+function formatArgument(value: unknown = ''): string {
+  return typeof value === 'string' && parseArgument(value) === value ? value : JSON.stringify(value);
 }
 
 /** As in a scenario: `5` is a number, `[a, b]` a list, and the rest is text. */

@@ -1,7 +1,10 @@
 /** The messages in flight. They move in every frame, so they are drawn on a canvas. */
 import { useEffect, useRef } from 'react';
+import { plainText } from '../../session/picture/legend.ts';
 import { MESSAGE_RADIUS, type PlacedFlight, placeFlights } from '../../session/picture/messages.ts';
-import { along, distance, type Point } from '../../session/picture/scene-layout.ts';
+import { along, distance, type PlacedText, type Point } from '../../session/picture/scene-layout.ts';
+import { placeStepLabels } from '../../session/picture/step-labels.ts';
+import { tRun } from '../language/t.ts';
 import { cross, groupColour } from '../picture/shapes.tsx';
 import type { PictureView } from '../picture/viewport.ts';
 import type { RemoteState } from '../remote.ts';
@@ -90,15 +93,18 @@ function drawMessages(
   const [followed, other, lost, ground] = ['--accent', '--message', '--bad', '--ground'].map((name) =>
     style.getPropertyValue(name),
   );
-  for (const placed of positionMessages(page, nowUs, view)) {
+  const messages = positionMessages(page, nowUs, view);
+  const steps = page.scene.steps?.filter(({ fate }) => fate === 'sent') ?? [];
+  for (const placed of messages) {
     const { flight, position, message } = placed;
-    context.fillStyle = flight.isFollowed ? followed : other;
+    const isFollowed = flight.isFollowed || steps.some(({ sequence }) => sequence === flight.sequence);
+    context.fillStyle = isFollowed ? followed : other;
     if (message !== undefined) {
       drawLabelledMessage(context, placed, view, style);
       continue;
     }
     context.beginPath();
-    context.arc(position.x, position.y, flight.isFollowed ? 7 : 3, 0, 2 * Math.PI);
+    context.arc(position.x, position.y, isFollowed ? 7 : 3, 0, 2 * Math.PI);
     context.fill();
   }
   for (const { from, to, isOnTheWay } of page.losses) {
@@ -109,6 +115,28 @@ function drawMessages(
     Object.assign(context, { strokeStyle: ground, lineWidth: 6, lineCap: 'round' }).stroke(path);
     Object.assign(context, { strokeStyle: lost, lineWidth: 2 }).stroke(path);
   }
+  for (const label of placeStepLabels(steps, messages, view.layout, tRun)) drawStepLabel(context, label, view, style);
+}
+
+function drawStepLabel(
+  context: CanvasRenderingContext2D,
+  label: PlacedText,
+  { unit, pixel, layout }: PictureView,
+  style: CSSStyleDeclaration,
+): void {
+  const [{ x, y }, text] = [pixel(label), plainText(label.words)];
+  context.font = `600 ${1.6 * unit}px ${style.fontFamily}`;
+  const width = Math.min(context.measureText(text).width, layout.measure(label) * unit);
+  Object.assign(context, {
+    fillStyle: style.getPropertyValue('--accent'),
+    textAlign: 'center',
+    textBaseline: 'middle',
+  });
+  context.beginPath();
+  context.roundRect(x - width / 2 - 0.6 * unit, y - 1.2 * unit, width + 1.2 * unit, 2.4 * unit, 6);
+  context.fill();
+  context.fillStyle = style.getPropertyValue('--ground');
+  context.fillText(text, x, y, width);
 }
 
 /** A drop that points to the receiver; hollow for a reply. */

@@ -11,6 +11,7 @@ import { Figure } from '../lesson/figure.tsx';
 import { Lesson } from '../lesson/lesson.tsx';
 import { Aside } from '../picture/aside.tsx';
 import { Legend } from '../picture/shapes.tsx';
+import { StepList } from '../picture/step-list.tsx';
 import { PlayPanel, usePlay } from '../play/panel.tsx';
 import type { Act, RemoteSession, RemoteState } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
@@ -75,9 +76,10 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
               <StatusPanel
                 page={page}
                 act={act}
+                hasSteps={!isNarrow && !isEmbedded}
                 introduces={!state.hasActed && !isEmbedded && !(isNarrow && play !== null)}
               />
-              {!hasOneColumn && !isEmbedded && <Inspector page={page} act={act} />}
+              {!hasOneColumn && !isEmbedded && page.inspected === null && <Inspector page={page} act={act} />}
             </div>
           )
         )}
@@ -87,9 +89,9 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
           <div className="right">
             <AuthorPanel page={page} />
             {play !== null && <PlayPanel store={play} />}
-            {hasOneColumn && page.inspected !== null ? (
-              <Inspector page={page} act={act} />
-            ) : (
+            {isNarrow && <StepList page={page} />}
+            {page.inspected !== null && <Inspector page={page} act={act} />}
+            {!(hasOneColumn && page.inspected !== null) && (
               <SidePanel page={page} outline={outline} act={act} onFilter={session.setFilter} />
             )}
             {isNarrow && (

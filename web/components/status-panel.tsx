@@ -1,11 +1,11 @@
 /** The current event in a sentence, the followed request, and the scenario's description. */
-import { useEffect, useRef } from 'react';
 import { plainText } from '../../session/picture/legend.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { t, tRun } from '../language/t.ts';
 import { Markup } from '../lesson/markup.tsx';
 import { Aside } from '../picture/aside.tsx';
 import { StyledText } from '../picture/shapes.tsx';
+import { StepList } from '../picture/step-list.tsx';
 import { PlayButtons } from '../play/buttons.tsx';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
@@ -15,28 +15,22 @@ interface StatusPanelProps {
   readonly act: Act;
   /** The user has done nothing yet. */
   readonly introduces: boolean;
+  /** A narrow window has the steps in its other panel. */
+  readonly hasSteps: boolean;
 }
 
 /** A sentence with more characters gets a smaller font. */
 const LONG_SENTENCE = 52;
 
-export function StatusPanel({ page, act, introduces }: StatusPanelProps) {
+export function StatusPanel({ page, act, introduces, hasSteps }: StatusPanelProps) {
   const { scene, about, held, isOwn, nowUs } = page;
   const isNew = scene.now.length === 0 || (nowUs === 0 && !isOwn);
   const { length } = isNew ? about.title : plainText(scene.now);
-  const heading = useRef<HTMLHeadingElement>(null);
-  const ownId = isOwn ? page.followedId : undefined;
-  // The form that starts an operation is far below the sentence with its result.
-  useEffect(() => {
-    if (ownId !== undefined) heading.current?.scrollIntoView({ block: 'nearest' });
-  }, [ownId]);
+  // The steps say all that a plain route says.
+  const hasDetail = !(scene.hasRoute && scene.route === undefined && scene.steps?.length);
   return (
     <section>
-      <h1
-        ref={heading}
-        className={length > LONG_SENTENCE ? 'sentence long' : 'sentence'}
-        aria-live={page.playing ? 'off' : 'polite'}
-      >
+      <h1 className={length > LONG_SENTENCE ? 'sentence long' : 'sentence'} aria-live={page.playing ? 'off' : 'polite'}>
         {isNew ? about.title : <StyledText words={scene.now} />}
       </h1>
       <PlayButtons page={page} act={act} />
@@ -67,6 +61,12 @@ export function StatusPanel({ page, act, introduces }: StatusPanelProps) {
           <p role="status">{held}</p>
         </nav>
       )}
+      {!isNew && hasDetail && (
+        <p className="hint detail">
+          <StyledText words={scene.detail} />
+        </p>
+      )}
+      {hasSteps && <StepList page={page} />}
       {about.parts.length > 0 && (
         <details className="about" open={introduces}>
           <summary>{t('About this scenario')}</summary>
@@ -77,11 +77,7 @@ export function StatusPanel({ page, act, introduces }: StatusPanelProps) {
           ))}
         </details>
       )}
-      {!isNew && (
-        <p className="hint detail">
-          <StyledText words={scene.detail} />
-        </p>
-      )}
+
       {!isNew && <Aside scene={scene} peers={page.peers} />}
     </section>
   );

@@ -32,6 +32,9 @@ export function translateScene(scene: ShownScene): ShownScene {
       label: node.process === undefined ? tRun(node.label) : node.label,
       ...(node.note && { note: tRun(node.note) }),
       ...(node.status && { status: tRun(node.status) }),
+      ...(node.cells && {
+        cells: node.cells.map((cell) => ({ ...cell, ...(cell.lines && { lines: cell.lines.map(translateRichText) }) })),
+      }),
       ...(node.lines && { lines: node.lines.map(translateRichText) }),
     })),
     arrows: arrows.map((arrow) => ({ ...arrow, words: arrow.words.map(tRun) })),

@@ -33,7 +33,8 @@ export function layOutView(page: PageState, frame: ZoomState): PictureView {
   const { width, height, scale, left, top } = frame;
   // A lesson and a full screen are read from a distance, and a few nodes can be drawn large.
   const isFar = lesson !== null || document.fullscreenElement != null;
-  const hasColumns = scene.form === 'lanes' || (scene.form === 'columns' && scene.axis !== undefined);
+  const hasColumns =
+    scene.form === 'lanes' || scene.form === 'matrix' || (scene.form === 'columns' && scene.axis !== undefined);
   const isSmall = scene.marks.length <= 6 && scene.grid === undefined && !hasColumns;
   const letters = (scene.form === 'ring' && scene.grid === undefined) || isSmall ? 48 : 62;
   const hasTables = scene.showsAllTables === true && lesson === null && page.explanation === null;
@@ -52,7 +53,14 @@ export function layOutView(page: PageState, frame: ZoomState): PictureView {
     isTerminal: false,
     widthOf: ({ length }: string) => length,
   };
-  const whole = { ...scene, marks, showsAllTables: hasTables };
+  // Replies are steps without an arrow, so an arrow takes its number from the list of steps.
+  const arrows = scene.arrows.map((arrow) => {
+    const listed = scene.steps?.find(
+      ({ from, to, message }) => from === arrow.from && to === arrow.to && message === arrow.message,
+    );
+    return listed === undefined || lesson !== null ? arrow : { ...arrow, step: listed.number };
+  });
+  const whole = { ...scene, marks, arrows, showsAllTables: hasTables };
   // Outside a lesson the user clicks on nodes, so they always stay.
   const layout = arrangeScene(lesson === null ? whole : simplifyIfLow(whole, viewport), viewport, scale);
   if (lesson !== null && scene.grid !== undefined) writeKey(page, layout);

@@ -3,6 +3,7 @@
  * same session state that the dashboard shows.
  */
 
+import { nameArguments, parseOperation } from '../../session/operations/arguments.ts';
 import { type EntryKind, isLostInTransit, type LogEntry } from '../../session/playback/event-log.ts';
 import type { EventMarker } from '../../session/playback/event-markers.ts';
 import type { SessionState } from '../../session/state.ts';
@@ -68,6 +69,7 @@ export function toPageState(state: SessionState, filter: string) {
       ...inspected,
       lastStep: null,
       accepts: suggestions.listAccepted(inspected.peer.address),
+      proposal: proposeOperation(inspected.peer.address, view),
       /** Values for the arguments of operations, by their names. They take too long for each frame. */
       values: pace.playing ? {} : listArgumentValues(inspected.peer.address, view),
       waitsFor: inspected.waits.map(({ to, text }) => `${texts.name(to)}: ${text}`),
@@ -90,6 +92,17 @@ export function toPageState(state: SessionState, filter: string) {
     lesson: state.lesson && toLessonView(state.lesson),
     figure: state.figure && toFigureView(state.figure),
   };
+}
+
+/** The line that the dashboard proposes, with its arguments by name. */
+function proposeOperation(address: number, { suggestions, texts }: ViewModel) {
+  const typed = parseOperation(suggestions.proposeOperation(address));
+  if (typeof typed === 'string') return null;
+  const schema = texts.system.operations[typed.operation]?.arguments;
+  // What a script expects at one process would be wrong at another.
+  const { expect: _, ...given } = typed.arguments;
+  const named = schema && nameArguments(schema, given, typed.positional);
+  return typeof named === 'object' ? { operation: typed.operation, arguments: named } : null;
 }
 
 function listArgumentValues(

@@ -54,6 +54,20 @@ export function listHeld(holder: Address, { matrix }: GossipView, world: GossipW
   });
 }
 
+/** For a cell of the matrix: one file in each line. What differs from the origin's folder comes first. */
+export function listFiles(holder: Address, origin: Address, world: GossipWorld): readonly RichText[] {
+  const { own, folder } = world.process(origin).state;
+  const files = holder === origin ? own.files : find(world.process(holder).state.store, origin)?.metadata.files;
+  if (files === undefined || !world.alive(holder)) return [];
+  const present = world.alive(origin) ? folder : [];
+  const lacking = present.filter((file) => !files.includes(file));
+  return [
+    ...lacking.map((file): RichText => [holder === origin ? [`+${file}`, 'right'] : [`lacks ${file}`, 'sought']]),
+    ...files.filter((file) => !present.includes(file)).map((file): RichText => [[`✕ ${file}`, 'wrong']]),
+    ...files.filter((file) => present.includes(file)).map((file): RichText => [[file, 'plain']]),
+  ];
+}
+
 function describeStatus({ overdue, suspected, behind }: Extract<Cell, { kind: 'held' }>): RichText[number] {
   return overdue ? [' overdue', 'wrong'] : [suspected ? ' suspected' : behind > 0 ? ' outdated' : '', 'sought'];
 }

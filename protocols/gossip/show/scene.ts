@@ -23,7 +23,7 @@ import type { JudgeState } from '../judge/state.ts';
 import { choosePicture } from '../judge/trace.ts';
 import type { GossipTypes } from '../types.ts';
 import { drawEpidemic, roundUp } from './epidemic.ts';
-import { drawLists, listHeld } from './lists.ts';
+import { drawLists, listFiles, listHeld } from './lists.ts';
 import { drawQuorums, isDrawnAsQuorums } from './quorums.ts';
 import { drawSpread } from './spread.ts';
 import { buildSpreadTree } from './spread-tree.ts';
@@ -116,7 +116,10 @@ function drawMatrix(known: GossipView, update: UpdateView | undefined, world: Go
       return {
         process,
         at,
-        cells: columns.map((each) => toSceneCell(cells[at][each.index], world.alive(each.origin), isComing(each))),
+        cells: columns.map((each) => ({
+          ...toSceneCell(cells[at][each.index], world.alive(each.origin), isComing(each)),
+          lines: listFiles(process, each.origin, world),
+        })),
       };
     }),
     facts: [[['↓ peer', 'quiet']], [['→ its version of each origin', 'quiet']]],

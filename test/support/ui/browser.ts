@@ -87,9 +87,9 @@ export async function newTab(
   return { page, problems };
 }
 
-export async function open({ page, problems }: Tab, file: string): Promise<void> {
+export async function open({ page, problems }: Tab, file: string, hash = ''): Promise<void> {
   problems.length = 0;
-  await page.goto(pathToFileURL(file).href);
+  await page.goto(pathToFileURL(file).href + hash);
   await page.locator('[data-fingerprint][aria-busy=false] #picture').waitFor();
 }
 

@@ -17,7 +17,7 @@ const followedIn = (fixture: JudgeFixture, some: Focus = {}) =>
   sceneOf(fixture, some).axis?.find((one) => one.isFollowed)?.label;
 /** The cells of the first column. */
 const columnOf = (fixture: JudgeFixture) =>
-  sceneOf(fixture).marks.map(({ cells = [] }) => Object.values(cells[0]).join(' '));
+  sceneOf(fixture).marks.map(({ cells = [] }) => `${cells[0].kind} ${cells[0].text ?? ''}`.trim());
 
 function sending(fixture: JudgeFixture, origin: number, ...receivers: number[]): void {
   const message = { kind: 'metadata', carried: { metadata: fixture.stateOf(origin).own, ageUs: null } };
@@ -111,6 +111,12 @@ describe('the matrix', () => {
     sending(fixture, 0, 1, 2, 3, 5);
     expect(columnOf(fixture)).toEqual(['newest v2', 'coming v0', 'coming v1', 'newest v2', 'suspected v2', 'coming']);
     expect(columnOf(fixture.stop(5))[5]).toBe('unknown');
+  });
+
+  test('lists the files of each copy, with those that it lacks and those that are gone', () => {
+    const fixture = new JudgeFixture().publish(0, ['a', 'b']).tell(0, 1).publish(0, ['a', 'c']);
+    const lists = sceneOf(fixture).marks.map(({ cells }) => cells[0].lines.map(([[text]]) => text));
+    expect(lists).toEqual([['a', 'c'], ['lacks c', '✕ b', 'a'], []]);
   });
 
   test('marks an entry that should have been deleted, and not a right suspicion', () => {
