@@ -91,6 +91,15 @@ describe.skipIf(executablePath === undefined)('a link', () => {
     expect(await (await handedOn(page)).title()).toContain('ring of eight peers');
   });
 
+  it('is shown and selected on a site without HTTPS, which has no clipboard', async () => {
+    const page = await siteAt('http://course.example/scenarios/chord-ring.html');
+    await page.getByText('Share', { exact: true }).click();
+    await click(page, 'Copy link to this moment');
+    const link = await page.getByLabel('The link').inputValue();
+    expect(link).toContain('http://course.example/run.html#');
+    expect(await page.evaluate('String(getSelection())')).toBe(link);
+  });
+
   it('to a web host is copied at once, and names the language', async () => {
     const page = await siteAt('https://course.example/scenarios/chord-ring.html?lang=es');
     await page.getByText('Compartir', { exact: true }).click();
