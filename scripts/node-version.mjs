@@ -5,7 +5,7 @@ const [major, minor] = process.versions.node.split('.').map(Number);
 
 if (major < 20 || (major === 20 && minor < 20)) {
   console.error(`Peerscope needs Node 20.20 or newer, and this is Node ${process.versions.node}.`);
-  console.error('  hint: https://nodejs.org/en/download has current versions for each platform');
+  console.error('  hint: we recommend Node 24, from https://nodejs.org/en/download');
   // Earlier releases of Node 20 are not tested, but have what most commands need.
   if (major < 20) process.exit(2);
 }

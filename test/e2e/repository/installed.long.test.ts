@@ -123,6 +123,21 @@ test('under Yarn, pnpm or Bun, the install is still done by npm', () => {
 });
 
 test.each([
+  ['.modules.yaml', 'ci'],
+  ['.package-lock.json', 'install'],
+])('node_modules with %s gets npm %s', (file, command) => {
+  const { path, remove } = smallRepository(['scripts'], {
+    'package-lock.json': JSON.stringify({ packages: { 'node_modules/a': a } }),
+    [`node_modules/${file}`]: '{ "packages": {} }',
+    'npm.mjs': "console.error('npm', process.argv[2]);",
+  });
+  const env = { ...process.env, npm_execpath: join(path, 'npm.mjs') };
+  const { stderr } = spawnSync(process.execPath, ['scripts/ensure-installed.mjs'], { cwd: path, env });
+  remove();
+  expect(String(stderr)).toContain(`npm ${command}\n`);
+});
+
+test.each([
   ['18.20.5', 2, true],
   ['20.11.0', 0, true],
   ['20.20.0', 0, false],
