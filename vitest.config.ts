@@ -77,7 +77,8 @@ export default defineConfig(({ mode }) => ({
         },
       },
     ],
-    maxWorkers: WORKERS,
+    // The projects inherit this value, and theirs would take precedence over the command line.
+    ...(process.argv.some((arg) => /^--max-?workers/i.test(arg)) ? {} : { maxWorkers: WORKERS }),
     // Only for what never ends: other programs may keep the machine busy, so no test may depend on its speed.
     testTimeout: 300_000,
     hookTimeout: 300_000,

@@ -10,9 +10,7 @@ const statuses = readReport(process.argv[2]).flatMap(({ status, assertionResults
   return status === 'failed' && !own.includes('failed') ? [...own, 'failed'] : own;
 });
 const [passed, failed] = ['passed', 'failed'].map((wanted) => statuses.filter((status) => status === wanted).length);
-const skipped = statuses.length - passed - failed;
 
-if (skipped > 0) console.log(`Skipped: ${skipped}. \`npm run test:all\` runs all tests.`);
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
 

@@ -1,4 +1,4 @@
-/** A reporter for Vitest: progress in lines that also suit a pipe, and on request the slowest files. */
+/** A reporter for Vitest: progress in lines that also suit a pipe, why tests were skipped, and on request the slowest files. */
 import type { Reporter, TestModule } from 'vitest/node';
 
 const PROGRESS_LINES = 20;
@@ -28,6 +28,7 @@ export default class TestReporter implements Reporter {
   }
 
   onTestRunEnd(files: readonly TestModule[]): void {
+    explainSkipped(files);
     if (!this.listsSlowest || files.length < 2) return;
     const totalMs = files.reduce((sum, file) => sum + measureMs(file), 0);
     console.log('The slowest test files, with their shares of the time:');
@@ -37,6 +38,17 @@ export default class TestReporter implements Reporter {
       console.log(`${seconds} s ${share} %  ${file.relativeModuleId}`);
     }
   }
+}
+
+/** A test that calls `needs` (`test/support/needs.ts`) has a note with what it lacks. */
+function explainSkipped(files: readonly TestModule[]): void {
+  const results = files.flatMap((file) => [...file.children.allTests()].map((test) => test.result()));
+  const notes = results.filter((result) => result.state === 'skipped').map(({ note }) => note);
+  const reasons = [...new Set(notes.sort())].map((note) => {
+    const count = notes.filter((each) => each === note).length;
+    return `${count} ${note ?? 'left to "npm run test:all", filtered out, or named above'}`;
+  });
+  if (reasons.length > 0) console.log(`Skipped tests: ${reasons.join('; ')}.`);
 }
 
 /** The time of a file's imports, hooks and tests. */

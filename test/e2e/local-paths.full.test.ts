@@ -55,7 +55,7 @@ test.each(
 )('%s', async (line, folder) => {
   writeFiles(folder, { 'package.json': '{}' });
   const codes = line.includes('invalid') ? 2 : [0, 1];
-  await type(folder, `${join(root, 'peerscope')} ${line.replaceAll('~', home)}`, codes);
+  await type(folder, `"${join(root, 'peerscope')}" ${line.replaceAll('~', home)}`, codes);
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
     (name) => name !== 'package.json' && statSync(join(folder, name)).isFile(),
   );

@@ -27,16 +27,17 @@ export function lendPackages({ path }: SmallRepository): void {
   symlinkSync(join(root, 'node_modules'), join(path, 'node_modules'), 'junction');
 }
 
+const TOOLS = { biome: '@biomejs/biome/bin/biome', tsc: 'typescript/bin/tsc' };
+
 /** Runs one of this repository's tools in the small one, and gives what it printed. */
 export function run(
-  name: string,
+  name: keyof typeof TOOLS,
   args: readonly string[],
   { path }: SmallRepository,
 ): { stdout: string; stderr: string } {
-  return spawnSync(join(root, 'node_modules', '.bin', name), args, {
+  return spawnSync(process.execPath, [join(root, 'node_modules', TOOLS[name]), ...args], {
     cwd: path,
     encoding: 'utf8',
     maxBuffer: 64 * 1024 * 1024,
-    shell: process.platform === 'win32',
   });
 }

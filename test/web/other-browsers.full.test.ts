@@ -42,7 +42,7 @@ test.for([
 
   // The page takes its host for a public one. Nothing is fetched from there.
   await browser.evaluate(
-    `window.eval("void Object.defineProperty(URL.prototype, 'hostname', { get: () => 'course.example' })")`,
+    `void Object.defineProperty(URL.prototype, 'hostname', { get: () => 'course.example' })`,
   );
   // The result is shown only for a moment.
   await browser.evaluate(`new MutationObserver(() => {

@@ -3,9 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadRevision } from '../../../cli/diff/revision.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { needs } from '../../support/needs.ts';
 import { commitAll } from './support.ts';
 
 test('a commit must be there, and build', async () => {
+  needs('git');
   const folder = temporaryFolder();
   await expect(loadRevision('HEAD', folder)).rejects.toThrow(
     `--against needs earlier versions, but ${folder} is not a git repository`,

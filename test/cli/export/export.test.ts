@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
+import { needs } from '../../support/needs.ts';
 import { plainDraft, recordDraft } from '../../support/sim/homework.ts';
 import { greeter, greeters } from '../../support/systems/greeters.ts';
 import { customGreeters } from '../custom-greeters.ts';
@@ -45,7 +46,8 @@ describe('export', () => {
     expect({ code, ...seen }).toEqual({ code: 2, inputs: 0 });
   });
 
-  test.skipIf(!existsSync('/dev/full'))('fails if a file is incomplete', async () => {
+  test('fails if a file is incomplete', async () => {
+    needs('/dev/full');
     expect(await answerTo('export few.yaml --shiviz /dev/full', { env })).toBe(
       '! --shiviz: /dev/full is incomplete: no space left on the device\n[exit 2]',
     );

@@ -15,6 +15,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { sim } from '../../support/cli/fake-shell.ts';
+import { needs } from '../../support/needs.ts';
 import { compareTranscript, copiedFolder } from '../transcript.ts';
 
 const SCENARIO = 'system: greeters\nnodes: 2\nduration: 3s\nexpect: [{ all are up: always }]\n';
@@ -105,7 +106,8 @@ describe('an output', () => {
 });
 
 describe('a full disk', () => {
-  it.skipIf(!existsSync('/dev/full'))('from the first byte still gives a report', async () => {
+  it('from the first byte still gives a report', async () => {
+    needs('/dev/full');
     const { code, out } = await run('few.yaml', '--quiet', '--trace', '/dev/full');
     expect(code).toBe(2);
     expect(out).toMatch(/\n\n\/dev\/full is incomplete: no space left on the device\.\n/);

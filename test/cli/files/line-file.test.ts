@@ -1,19 +1,11 @@
-import fs, {
-  closeSync,
-  existsSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import fs, { closeSync, openSync, readdirSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { LineFile } from '../../../cli/files/line-file.ts';
 import { resolveTarget } from '../../../cli/files/outputs.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { failing, messageOf, replace, writeFiles } from '../../support/cli/outside.ts';
+import { needs } from '../../support/needs.ts';
 
 const root = realpathSync(temporaryFolder());
 let folder = '';
@@ -170,7 +162,8 @@ describe('a file of lines', () => {
     );
   });
 
-  test.skipIf(!existsSync('/dev/full'))('on a full device says so', () => {
+  test('on a full device says so', () => {
+    needs('/dev/full');
     expect(written('/dev/full', ['head', 'one']).incomplete(never)).toEqual({
       ...{ file: '/dev/full', why: 'no space left on the device', reached: null, toReplace: null },
     });

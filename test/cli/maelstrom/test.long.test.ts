@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { stopProcesses } from '../../../real/hosted/processes.ts';
+import { shellQuote } from '../../../sim/base/escape.ts';
 import { programPath } from '../../real/maelstrom/harness.ts';
 import { command } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
@@ -169,7 +170,7 @@ describe('a failure', () => {
     const { code, out } = await maelstrom('unique-ids', '-w unique-ids --node-count 2 --out found', 'counts alone');
     expect(code).toBe(1);
     expect(unwrap(out)).toMatch(/returned an id that n\d had returned before/);
-    expect(out).toContain(`why ${SMALL} --bin ${BIN[1]} --bin-arg="counts alone"`);
+    expect(out).toContain(`why ${SMALL} --bin ${shellQuote(BIN[1])} --bin-arg="counts alone"`);
     const small = readFileSync(join(folder, SMALL), 'utf8');
     expect(small.match(/generate: /g)).toHaveLength(2);
     expect(small).not.toMatch(/\.cjs|counts alone/);

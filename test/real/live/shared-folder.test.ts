@@ -7,6 +7,7 @@ import { originalOf } from '../../../real/live/originals.ts';
 import { SharedFolder } from '../../../real/live/shared-folder.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
+import { needs } from '../../support/needs.ts';
 
 const home = temporaryFolder();
 const added = (content: string) => `addResource a.txt urn:sha256:${createHash('sha256').update(content).digest('hex')}`;
@@ -73,7 +74,8 @@ test('the files beyond the limit are named', async () => {
   expect((await share('many', 'chord').changes())[0]).toBe('does not share "2000": a folder has at most 1,000 files');
 });
 
-test.runIf(process.platform === 'linux')('a name in another encoding is reported', async () => {
+test('a name in another encoding is reported', async () => {
+  needs('Linux');
   mkdirSync(join(home, 'latin'));
   writeFileSync(Buffer.concat([Buffer.from(join(home, 'latin/a')), Buffer.of(0xf1)]), '');
   expect(await share('latin').changes()).toEqual(['does not share "a\ufffd": a name must be UTF-8']);

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { escapeDeep, escapeLine, escapeText, shellQuote } from '../../../sim/base/escape.ts';
+import { needs } from '../../support/needs.ts';
 
 test('control characters become escapes, in texts and in keys', () => {
   expect(escapeLine('a\n\t\u001b\u202e')).toBe('a\\u000a\\u0009\\u001b\\u202e');
@@ -16,7 +17,8 @@ test.each(['my ring.yaml', "Ana's", 'año', 'a&b', 'expect=[]', 'nodes=1,2', '@a
   (text) => expect(shellQuote(text)).toBe(`"${text}"`),
 );
 
-test.skipIf(process.platform === 'win32')('sh reads a quoted argument back', () => {
+test('sh reads a quoted argument back', () => {
+  needs('a POSIX system');
   const texts = fc.sample(fc.string({ unit: fc.constantFrom(...'a ñ\'"\\$`!#*~%\n'), maxLength: 5 }), 500);
   const printed = execFileSync('/bin/sh', ['-c', `printf '%s|' ${texts.map(shellQuote).join(' ')}`]);
   expect(String(printed).split('|').slice(0, -1)).toEqual(texts);

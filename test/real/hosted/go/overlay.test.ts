@@ -6,7 +6,8 @@ import { hasGo, writeProject } from '../../../support/languages.ts';
 
 const toolchain = hasGo() ? findToolchain('.') : null;
 
-test.skipIf(toolchain?.minor !== 26)('the overlay replaces both Read and Write of Go 1.26', () => {
+test('the overlay replaces both Read and Write of Go 1.26', ({ skip }) => {
+  skip(toolchain?.minor !== 26, 'for lack of Go 1.26');
   const [, path] = writeOverlay(toolchain!, writeProject({}));
   const files = Object.values<string>(JSON.parse(readFileSync(path, 'utf8')).Replace);
   const text = files.map((file) => readFileSync(file, 'utf8')).join();

@@ -1,8 +1,9 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { findInterpreter } from '../../../../real/hosted/python/interpreter.ts';
 import { setEnv, writeProject } from '../../../support/languages.ts';
+import { needs } from '../../../support/needs.ts';
 
 /** Makes these the only commands. Each says that it is the given version, as a shim would. */
 function install(versions: Readonly<Record<string, string>>): string {
@@ -14,7 +15,9 @@ function install(versions: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-describe.skipIf(process.platform === 'win32')('the interpreter', () => {
+describe('the interpreter', () => {
+  beforeEach(() => needs('a POSIX system'));
+
   const all = { python: '2 7', python3: '3 11', 'python3.13': '3 13' };
 
   test.each([

@@ -2,11 +2,13 @@ import { tmpdir } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
 import { createRealTimeProgram } from '../../../../real/hosted/real-time/index.ts';
 import { eventually } from '../../../support/eventually.ts';
+import { needs } from '../../../support/needs.ts';
 
-test.skipIf(process.platform === 'win32').each([
+test.each([
   ['without input', null],
   ['with input', 'more'],
 ])('a step at the time of a poll, %s, gets the output and asks for a later poll', async (_, input) => {
+  needs('a POSIX system');
   const node = createRealTimeProgram('cat', { words: ['cat'], cwd: tmpdir() }).start({ name: 'n0', seed: 0 });
   onTestFinished(() => node.stop());
   let output = node.step(0, 'first');
@@ -18,7 +20,8 @@ test.skipIf(process.platform === 'win32').each([
   });
 });
 
-test.skipIf(process.platform === 'win32')('a process gets its second line only after its first output', async () => {
+test('a process gets its second line only after its first output', async () => {
+  needs('a POSIX system');
   // The program reports each chunk that it reads, and starts long after both lines were given.
   const script = "process.stdin.on('data', (chunk) => console.log(JSON.stringify(String(chunk))))";
   const program = createRealTimeProgram('chunks', { words: [process.execPath, '-e', script], cwd: tmpdir() });
@@ -35,7 +38,8 @@ test.skipIf(process.platform === 'win32')('a process gets its second line only a
   expect(read).toEqual(['init\n', 'gossip\n']);
 });
 
-test.skipIf(process.platform === 'win32')('a crash is seen although a child process holds the pipes', async () => {
+test('a crash is seen although a child process holds the pipes', async () => {
+  needs('a POSIX system');
   const words = ['sh', '-c', 'sleep 1000 & echo a bug >&2; exit 3'];
   const node = createRealTimeProgram('parent', { words, cwd: tmpdir() }).start({ name: 'n0', seed: 0 });
   onTestFinished(() => node.stop());
