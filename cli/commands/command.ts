@@ -4,7 +4,7 @@
  * from here.
  */
 import type { Command, CommandUnknownOpts } from '@commander-js/extra-typings';
-import { commandName, NPM } from '../../platform/process/user.ts';
+import { commandName } from '../../platform/process/user.ts';
 import type { Shell } from '../shell/shell.ts';
 
 interface CommandHelp {
@@ -38,8 +38,8 @@ export function examples(env: Shell['env'], ...lines: readonly string[]): string
   const command = commandName(env);
   const commands = lines.map((line) => {
     // npm would print two lines of its own into the file.
-    const isSilent = command === NPM && line.includes(' > ');
-    return `  ${isSilent ? NPM.replace(' sim', ' --silent sim') : command} ${line}\n`;
+    const isSilent = line.includes(' > ');
+    return `  ${isSilent ? command.replace(/ sim --$/, ' --silent$&') : command} ${line}\n`;
   });
   return `\nExample${lines.length === 1 ? '' : 's'}:\n${commands.join('')}`;
 }

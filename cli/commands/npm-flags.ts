@@ -3,9 +3,8 @@
  * sets `npm_config_seed` in the environment. Without a message the run would have a wrong seed.
  */
 
-import { sep } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { isInProject, isStartedByNpm, NPM, NPM_PROGRAM } from '../../platform/process/user.ts';
+import { isInProject, isStartedByNpm, isWindows, npmName } from '../../platform/process/user.ts';
 import { shellQuote } from '../../sim/base/escape.ts';
 
 /** An option of a command, as the command declares it. */
@@ -63,8 +62,10 @@ export function explainSwallowedOptions(
   if (isQuiet(env) && !reached.has('quiet')) taken.push({ option: '--quiet', value: null, takesValue: false });
   if (taken.length === 0) return null;
   const commands = isInProject(env)
-    ? [`${NPM_PROGRAM} ${env.npm_lifecycle_event === 'start' ? 'start' : 'run sim'} -- ${formatOptions(taken, '…')}`]
-    : [NPM, `.${sep}peerscope`].map((start) => `${start} ${reconstructCommand(args, taken)}`);
+    ? [`${npmName(env)} ${env.npm_lifecycle_event === 'start' ? 'start' : 'run sim'} -- ${formatOptions(taken, '…')}`]
+    : [`${npmName(env)} run sim --`, isWindows(env) ? '.\\peerscope' : './peerscope'].map(
+        (start) => `${start} ${reconstructCommand(args, taken)}`,
+      );
   const names = [...new Set(taken.map(({ option }) => option))].join(' and ');
   return [
     `npm took ${names} as its own option, so the simulator did not get it.`,

@@ -22,17 +22,19 @@ export function resolveUserPath(path: string, env: Env): string {
   return resolve((isMoved ? env.INIT_CWD : undefined) ?? '.', path);
 }
 
-/** PowerShell would start `npm.ps1`, which loses the `--` in npm 10. */
-export const NPM_PROGRAM = process.platform === 'win32' ? 'npm.cmd' : 'npm';
-export const NPM = `${NPM_PROGRAM} run sim --`;
+export const isWindows = (env: Env): boolean => env.OS === 'Windows_NT';
+
+/** For `npm`, PowerShell would start `npm.ps1`, which loses the `--` in npm 10. */
+export const npmName = (env: Env): string => (isWindows(env) ? 'npm.cmd' : 'npm');
 
 /**
  * What each message that proposes a command begins it with: `npm run sim --` or `./peerscope` in a clone,
  * `peerscope` or `npx peerscope` with the npm package.
  */
-export function commandName({ PEERSCOPE_COMMAND: command, npm_lifecycle_event: script }: Env): string {
+export function commandName(env: Env): string {
+  const { PEERSCOPE_COMMAND: command, npm_lifecycle_event: script } = env;
   if (!isClone) return script === undefined ? 'peerscope' : 'npx peerscope';
-  if (command === undefined) return NPM;
+  if (command === undefined) return `${npmName(env)} run sim --`;
   // PowerShell does not run a quoted path, so `.\peerscope` stays bare.
   return /^[\p{L}\w:./\\-]+$/u.test(command) ? command : shellQuote(command);
 }

@@ -41,9 +41,7 @@ test.for([
   expect.soft(await browser.evaluate(SHOWS_CAPTION)).toEqual([false]);
 
   // The page takes its host for a public one. Nothing is fetched from there.
-  await browser.evaluate(
-    `void Object.defineProperty(URL.prototype, 'hostname', { get: () => 'course.example' })`,
-  );
+  await browser.evaluate(`void Object.defineProperty(URL.prototype, 'hostname', { get: () => 'course.example' })`);
   // The result is shown only for a moment.
   await browser.evaluate(`new MutationObserver(() => {
     document.body.dataset.result ||= /Copied|Not copied/.exec($('#root').textContent) ?? '';

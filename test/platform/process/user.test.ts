@@ -4,6 +4,9 @@ import { sim } from '../../support/cli/fake-shell.ts';
 
 test.each([
   ['npm run sim --', {}],
+  ['npm.cmd run sim --', { OS: 'Windows_NT' }],
+  ['.\\peerscope', { PEERSCOPE_COMMAND: '.\\peerscope' }],
+  ['"../copy(1)/peerscope"', { PEERSCOPE_COMMAND: '../copy(1)/peerscope' }],
   ['./peerscope', { PEERSCOPE_COMMAND: './peerscope' }],
   ['"/my files/peerscope"', { PEERSCOPE_COMMAND: '/my files/peerscope' }],
 ])('messages and help say %s', async (command, env) => {

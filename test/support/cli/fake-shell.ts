@@ -1,5 +1,5 @@
 /** The command in this process: its output in strings, a clock that ticks when it is looked at, the greeters as its systems. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -13,7 +13,8 @@ export const FOLDER = join(import.meta.dirname, 'scenarios');
 
 /** A folder for the tests of one file, which goes with the last of them. */
 export function temporaryFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));
+  // On macOS, the path has a symbolic link.
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'peerscope-')));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
