@@ -1,7 +1,8 @@
 /** Expands `*` and `?` in the names of files, since the shells of Windows leave that to the program. */
 import { existsSync, readdirSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { sep } from 'node:path';
 import { orNull } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import type { Shell } from '../shell/shell.ts';
 
@@ -16,7 +17,7 @@ export function expandWildcards(pattern: string, env: Shell['env']): readonly st
       : [part];
   let paths = [start];
   for (const part of rest.split('/'))
-    paths = paths.flatMap((path) => namesIn(path, part).map((name) => join(path, name)));
+    paths = paths.flatMap((path) => namesIn(path, part).map((name) => portableJoin(path, name)));
   const matches = paths.filter(exists);
   return matches.length === 0 ? [pattern] : matches;
 }

@@ -3,10 +3,10 @@
  * result of a seed.
  */
 import { mkdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import { listFolder } from '../../platform/load/read.ts';
 import { describeError, InputError, orNull } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
 import { Journal, readJournal, toJsonLine } from '../cores/journal.ts';
@@ -34,7 +34,7 @@ export function createJournal(folder: string, header: JournalHeader, env: Shell[
   try {
     mkdirSync(path, { recursive: true });
     const name = writeNew(path, 'journal', '.ndjson', toJsonLine(completeHeader(header)));
-    return { journal: new Journal(join(folder, name), env), earlier: [] };
+    return { journal: new Journal(portableJoin(folder, name), env), earlier: [] };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const why = code === 'EEXIST' || code === 'ENOTDIR' ? 'it is not a folder' : describeError(error);
@@ -49,7 +49,7 @@ export function createJournal(folder: string, header: JournalHeader, env: Shell[
 export function resumeJournal(folder: string, header: JournalHeader, env: Shell['env']): OpenJournal {
   let reason = `${folder}: there is no journal to resume`;
   for (const [index, name] of newestFirst(resolveUserPath(folder, env)).entries()) {
-    const file = join(folder, name);
+    const file = portableJoin(folder, name);
     const lines = readJournal(file, env);
     // Older journals have no code hash. The hunt then relies on repeating one of their runs.
     const different = differences(
@@ -67,7 +67,7 @@ function completeHeader(header: JournalHeader): JournalHeader {
 }
 
 function newestFirst(path: string): readonly string[] {
-  const age = (name: string) => -statSync(join(path, name)).mtimeMs;
+  const age = (name: string) => -statSync(portableJoin(path, name)).mtimeMs;
   return orNull(() => listFolder(path, NAME).toSorted((a, b) => age(a) - age(b))) ?? [];
 }
 

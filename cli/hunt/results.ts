@@ -1,8 +1,8 @@
 /** The results of a hunt on the disk: its journal, and a scenario for each kind of failure. */
 
-import { join } from 'node:path';
 import { stampFinding } from '../../platform/findings/stamp.ts';
 import { describeError, InputError } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import {
   type Counterexample,
@@ -82,7 +82,7 @@ export class HuntResults {
       const origin = `Found: by a hunt of ${file}, with seed ${result.seed}.`;
       const text = stampFinding(counterexampleYaml(scenario, failure, origin), systems);
       const name = `${counterexampleName(system, failure)}${suffix}`;
-      const path = this.write(() => join(out, writeNew(resolveUserPath(out, env), name, '.yaml', text)));
+      const path = this.write(() => portableJoin(out, writeNew(resolveUserPath(out, env), name, '.yaml', text)));
       this.files.set(failure.key, path);
       if (path !== null) onFound(failure, result.seed, path);
       this.diagnoses.set(failure.key, diagnoseSeed(base, { firstSeed: result.seed, failure }, systems));

@@ -1,10 +1,11 @@
 /** Runs a lesson and the lessons that follow it, in the dashboard or in line mode. */
 
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { nextCommand } from '../../platform/load/code.ts';
 import { type LoadedRecording, loadPlayableRecording } from '../../platform/load/recording.ts';
 import { InputError } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { createLesson, type Lesson, type LessonState, withStudentSeed } from '../../sim/lesson/lesson.ts';
@@ -43,7 +44,9 @@ export async function runCourse(recorded: LoadedRecording, options: ReplayOption
 
 /** It is in the same folder, unless each lesson has a folder of its own, as in the gallery. */
 function findNextLesson(current: string, name: string, { env }: Shell): string {
-  const paths = ['.', join('..', name)].map((folder) => join(dirname(current), folder, `${name}.recording`));
+  const paths = ['.', portableJoin('..', name)].map((folder) =>
+    portableJoin(dirname(current), folder, `${name}.recording`),
+  );
   return paths.find((path) => existsSync(resolveUserPath(path, env))) ?? paths[0];
 }
 

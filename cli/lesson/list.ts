@@ -1,9 +1,10 @@
 /** Lists the lessons in a folder: one line for each, and the command that starts the next one. */
 
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import { listFolder } from '../../platform/load/read.ts';
 import { loadRecording } from '../../platform/load/read-recording.ts';
 import { orNull } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
@@ -26,9 +27,9 @@ export interface ListedLesson {
 
 /** @param dir the parent of the folder `lessons`. */
 export function listLessons(dir: string, env: Shell['env']): readonly ListedLesson[] {
-  const folder = join(dir, 'lessons');
+  const folder = portableJoin(dir, 'lessons');
   return listFolder(resolveUserPath(folder, env), /\.recording$/).flatMap((name) => {
-    const file = join(folder, name);
+    const file = portableJoin(folder, name);
     const recording = orNull(() => loadRecording(file, env));
     if (recording === null) return [];
     const lesson = createLesson(recording, '');

@@ -1,10 +1,10 @@
 /** The scenarios in a directory, and what each one shows. */
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { withDataFiles } from '../../platform/load/data-files.ts';
 import { shippedScenarioPath } from '../../platform/load/find.ts';
 import { findStudyQuestion, isFolder, readTextAt } from '../../platform/load/read.ts';
 import { describeError, describeWriteFailure, InputError } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { commandName, resolveUserPath } from '../../platform/process/user.ts';
 import { escapeDeep } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
@@ -52,7 +52,7 @@ function findScenarios(dir: string, env: Shell['env']): readonly string[] {
   try {
     return readdirSync(resolveUserPath(dir, env), { withFileTypes: true, recursive: true })
       .filter((entry) => entry.isFile() && /\.ya?ml$/.test(entry.name))
-      .map((entry) => join(dir, entry.parentPath.slice(resolveUserPath(dir, env).length), entry.name))
+      .map((entry) => portableJoin(dir, entry.parentPath.slice(resolveUserPath(dir, env).length), entry.name))
       .sort();
   } catch (error) {
     const isFile = (error as NodeJS.ErrnoException).code === 'ENOTDIR';

@@ -1,11 +1,12 @@
 /** What the menu lists. Each description fits into a row of 80 columns. */
 
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import { parse } from 'yaml';
 import { famousScenarios } from '../../platform/load/famous.ts';
 import { shippedScenarioPath } from '../../platform/load/find.ts';
 import { readTextAt } from '../../platform/load/read.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { type ListedLesson, listLessons, orderLessons } from '../lesson/list.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -88,7 +89,7 @@ export async function buildMenu({ env, systems }: Shell): Promise<MenuPage> {
 function buildTextbookPage(env: Shell['env']): MenuPage {
   const folder = resolveUserPath(shippedScenarioPath('textbook', env), env);
   const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith('.yaml')) : [];
-  const items = files.sort().map((file) => readItem(basename(file, '.yaml'), join(folder, file), env));
+  const items = files.sort().map((file) => readItem(basename(file, '.yaml'), portableJoin(folder, file), env));
   return createPage("Each of these scenarios expects the book's answer.", { 'Textbook exercises': items });
 }
 

@@ -1,10 +1,10 @@
 /** Saves a failing test as a scenario, shrinks it, and says how to open it. */
 
 import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { stampFinding } from '../../platform/findings/stamp.ts';
 import { nextCommand } from '../../platform/load/code.ts';
 import { describeWriteFailure, tryOrExplain } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { SERVES_REQUESTS } from '../../real/maelstrom/judge.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
@@ -36,7 +36,7 @@ export async function saveScenario(scenario: RawMap, run: SeedRun, workload: str
     mkdirSync(resolveUserPath(folder, env), { recursive: true });
     return writeNew(resolveUserPath(folder, env), name, '.yaml', text);
   };
-  return join(folder, tryOrExplain(`--out ${folder}`, write, describeWriteFailure));
+  return portableJoin(folder, tryOrExplain(`--out ${folder}`, write, describeWriteFailure));
 }
 
 const NOT_SHRUNK: readonly string[] = ['answers init', SERVES_REQUESTS];

@@ -2,6 +2,7 @@
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { describeError, InputError, orNull } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { commandName, resolveUserPath } from '../../platform/process/user.ts';
 import { shellQuote } from '../../sim/base/escape.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -24,7 +25,7 @@ export function ownFolder(folder: string, env: Shell['env']): OwnFolder {
     const names = listPublicFiles(realpathSync(resolveUserPath(folder, env)), '');
     return {
       names: names.sort(new Intl.Collator('en', { numeric: true }).compare),
-      pathOf: (name) => join(folder, name),
+      pathOf: (name) => portableJoin(folder, name),
     };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;

@@ -1,12 +1,13 @@
 /** The folder of a study: all that someone else needs to read, check and repeat it. */
 
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import { stringify } from 'yaml';
 import packageJson from '../../package.json' with { type: 'json' };
 import { findCode } from '../../platform/load/code.ts';
 import { bundle, loadAsset } from '../../platform/page/bundle.ts';
 import { escapeHtml, renderDocument, renderHtmlFile, runData } from '../../platform/page/html.ts';
 import { InputError } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { csvText } from '../../sim/report/csv.ts';
 import { buildCurves } from '../../sim/study/curves.ts';
@@ -71,7 +72,7 @@ async function renderRunViewer(shell: Shell): Promise<string> {
 
 function write(folder: string, files: Readonly<Record<string, string | Uint8Array>>, env: Shell['env']): void {
   for (const [name, content] of Object.entries(files)) {
-    const file = join(folder, name);
+    const file = portableJoin(folder, name);
     tryWrite(file, () => writeAtomically(resolveUserPath(file, env), content));
   }
 }

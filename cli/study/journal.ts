@@ -4,8 +4,8 @@
  * another study, or from older code, does no harm.
  */
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { explainUnreadable, FORMATS } from '../../sim/base/formats.ts';
 import type { RunResult } from '../../sim/study/run.ts';
@@ -56,10 +56,10 @@ export function readJournals(folders: readonly string[], env: Shell['env']): rea
 
 function listJournals(folder: string, env: Shell['env']): readonly string[] {
   const names = tryOrExplain(folder, () => readdirSync(resolveUserPath(folder, env))).sort();
-  return names.filter((name) => JOURNALS.test(name)).map((name) => join(folder, name));
+  return names.filter((name) => JOURNALS.test(name)).map((name) => portableJoin(folder, name));
 }
 
 /** Creates the folder if it is missing. @throws InputError if that is not possible. */
 export function studyJournal(folder: string, env: Shell['env'], name = JOURNAL): Journal<JournalLine> {
-  return new Journal(join(folder, name), env);
+  return new Journal(portableJoin(folder, name), env);
 }

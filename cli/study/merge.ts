@@ -1,8 +1,8 @@
 /** `study merge`: joins the journals of shards, and writes the results if no run is missing. */
 
-import { join } from 'node:path';
 import { findCode, nextCommand } from '../../platform/load/code.ts';
 import { InputError } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { counted } from '../../sim/base/format.ts';
 import { Results } from '../../sim/study/results.ts';
 import type { MergeOptions } from '../commands/studies.ts';
@@ -25,7 +25,7 @@ export async function mergeStudy(
   shell: Shell,
 ): Promise<ExitCode> {
   const [loaded, code] = await Promise.all([
-    loadStudy({ file: join(folders[0], STUDY) }, shell),
+    loadStudy({ file: portableJoin(folders[0], STUDY) }, shell),
     codeHash(findCode(shell)),
   ]);
   const found = readJournals(folders, shell.env);
@@ -46,7 +46,7 @@ export async function mergeStudy(
     `${counted(missing, 'run')} ${missing === 1 ? 'is' : 'are'} missing:`,
     ...missingLines(results).map((line) => `  ${line}`),
     ...(others === 0 ? [] : [`Not counted: ${counted(others, 'run')} of other code. All hosts need the same version.`]),
-    `This runs what is missing: ${nextCommand(shell, 'study', join(out, STUDY), '--out', out)}`,
+    `This runs what is missing: ${nextCommand(shell, 'study', portableJoin(out, STUDY), '--out', out)}`,
   ]);
   return EXIT.incomplete;
 }

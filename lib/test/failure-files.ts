@@ -10,6 +10,7 @@ import { loadBuiltInSystems } from '../../platform/load/context.ts';
 import { loadSource } from '../../platform/load/load.ts';
 import { withOwnSystems } from '../../platform/load/own-systems.ts';
 import { PROCESS_PACE } from '../../platform/process/pace.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { commandName } from '../../platform/process/user.ts';
 import { shellQuote } from '../../sim/base/escape.ts';
 import { findSystemModule } from './system-module.ts';
@@ -33,7 +34,8 @@ export class FailureFiles {
       .replace(/^-|-$/g, '');
     this.testFile = file;
     this.folder = join(file === null ? '.' : dirname(file), FOLDER);
-    this.scenario = join(this.folder, `${name}.yaml`);
+    this.scenario = portableJoin(this.folder, `${name}.yaml`);
+    // Windows' Explorer opens only a path with backslashes.
     this.page = join(this.folder, `${name}.html`);
   }
 

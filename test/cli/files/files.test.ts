@@ -68,6 +68,7 @@ describe('a file that already exists', () => {
 
 describe('an output', () => {
   it('is refused if another one has the same file, by any name', async () => {
+    needs('symbolic links');
     symlinkSync(at('new'), at('link'));
     linkSync(at('old'), at('hard'));
     const pairs = [
@@ -86,6 +87,7 @@ describe('an output', () => {
   });
 
   it('never replaces an input file, even with --force', async () => {
+    needs('symbolic links');
     symlinkSync(at('few.yaml'), at('link'));
     for (const args of [
       ['--trace', 'link'],

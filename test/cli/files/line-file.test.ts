@@ -67,6 +67,7 @@ describe('a file of lines on a disk that fails', () => {
   });
 
   test('is never cut if the shell has opened it', () => {
+    needs('a POSIX system');
     const descriptor = fs.openSync(at('old'), 'a');
     const file = fileAt(`/dev/fd/${descriptor}`, 'head');
     fillAfter(2);
@@ -148,6 +149,7 @@ describe('a file of lines', () => {
   });
 
   test('may be open already, and then has other content too', () => {
+    needs('a POSIX system');
     writeFileSync(at('open'), 'before\n');
     const descriptor = openSync(at('open'), 'a');
     written(`/dev/fd/${descriptor}`, ['head']);

@@ -6,6 +6,7 @@ import { Outputs, parseDescriptor, resolveTarget } from '../../../cli/files/outp
 import { writeTo } from '../../../cli/files/write.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { messageOf, withShell, writeFiles } from '../../support/cli/outside.ts';
+import { needs } from '../../support/needs.ts';
 import { answering } from '../answering.ts';
 
 const root = realpathSync(temporaryFolder());
@@ -19,6 +20,7 @@ const contents = () => Object.fromEntries(readdirSync(folder).map((name) => [nam
 
 describe('the place of an output', () => {
   test('may be an open file', () => {
+    needs('a POSIX system');
     const paths = ['/dev/stdout', '/dev/stderr', '/dev/fd/12', '/dev/null', '/dev/fd/x'];
     expect(paths.map(parseDescriptor)).toEqual([1, 2, 12, null, null]);
     const descriptor = fs.openSync(at('old'), 'a');
@@ -30,6 +32,7 @@ describe('the place of an output', () => {
   });
 
   test('is where its links lead', () => {
+    needs('symbolic links');
     mkdirSync(at('real'));
     symlinkSync('real', at('link'));
     symlinkSync('link/new', at('loose'));
@@ -48,6 +51,7 @@ describe('the place of an output', () => {
   });
 
   test('may be a device twice, and an earlier file of the same kind', async () => {
+    needs('a POSIX system');
     await withShell(async (shell) => {
       const outputs = new Outputs({ 'the input': at('old'), 'no input': undefined }, {}, shell);
       for (const kind of ['trace', 'table']) await outputs.reserve('--out', '/dev/null', kind);

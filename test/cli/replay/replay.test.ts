@@ -6,6 +6,7 @@ import { recordingText } from '../../../sim/recording/write.ts';
 import { type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { CRASH, SCENARIO } from '../../support/cli/small-course.ts';
+import { needs } from '../../support/needs.ts';
 import { plainDraft, recordDraft, submissionText, withScenario } from '../../support/sim/homework.ts';
 import { greeters } from '../../support/systems/greeters.ts';
 import { customGreeters } from '../custom-greeters.ts';
@@ -90,6 +91,7 @@ describe('--record', () => {
   });
 
   test('writes the target of a link, and touches no other file', async () => {
+    needs('symbolic links');
     writeFiles(folder, { 'linked/real.recording': 'old', 'linked/real.recording.part': 'mine' });
     symlinkSync('real.recording', join(folder, 'linked/link.recording'));
     await run('patience.yaml --quiet --force --record linked/link.recording');
@@ -105,6 +107,7 @@ describe('--record', () => {
     ['.', 'it is not a file'],
     ['/dev/null', 'it is not a file'],
   ])('refuses %s before the run', async (target, reason) => {
+    if (target === '/dev/null') needs('a POSIX system');
     expect(await run(`patience.yaml --quiet --record ${target}`)).toEqual({
       code: 2,
       out: '',

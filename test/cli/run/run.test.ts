@@ -219,7 +219,7 @@ describe('with a small scenario', () => {
     [['--json'], true],
     [['--details'], true],
     [['--definitions'], true],
-    [['--gauges', '/dev/null'], true],
+    [['--gauges', 'read-gauges.csv'], true],
     [['--results', 'all'], false],
   ])('a run with %j reads its gauges on the way: %s', async (options, isRead) => {
     const gauges = vi.fn(() => ({ farewells: 0 }));

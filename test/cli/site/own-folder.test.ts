@@ -5,6 +5,7 @@ import { ownFolder } from '../../../cli/site/own-folder.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { failing, messageOf, replace, writeFiles } from '../../support/cli/outside.ts';
 import { draft, writeCourse } from '../../support/cli/small-course.ts';
+import { needs } from '../../support/needs.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder, PEERSCOPE_COMMAND: 'ps' };
@@ -12,6 +13,7 @@ await writeCourse(folder, { 'lessons/plain': draft('title: No stops', '  []\n') 
 
 describe("a user's folder", () => {
   test('has its files as people number them, and links to them', () => {
+    needs('symbolic links');
     writeFiles(join(folder, 'weeks'), { '10.md': '', '2.md': '', 'more/a': '' });
     const links = { 'to-file': '2.md', 'to-folder': 'more', 'to-nothing': 'none' };
     for (const [name, target] of Object.entries(links)) symlinkSync(target, join(folder, 'weeks', name));

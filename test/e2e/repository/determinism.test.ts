@@ -101,7 +101,8 @@ describe('the determinism bans', () => {
     if (!stdout.startsWith('{')) throw new Error(`the lint did not run: ${stderr}`);
     for (const { category, message, location } of JSON.parse(stdout).diagnostics as Diagnostic[]) {
       if (!bans.has(category)) continue;
-      messages.set(location.path, `${messages.get(location.path) ?? ''}${message}\n`);
+      const path = location.path.replaceAll('\\', '/');
+      messages.set(path, `${messages.get(path) ?? ''}${message}\n`);
     }
   });
   afterAll(() => repository.remove());

@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { listDataFiles, withDataFiles } from '../../../platform/load/data-files.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
+import { needs } from '../../support/needs.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder };
@@ -18,7 +19,6 @@ writeFiles(folder, {
   'in/above.yaml': JSON.stringify(onMatrix('../delays.txt'), null, 2),
   'in/linked.yaml': JSON.stringify(onMatrix('link.txt')),
 });
-symlinkSync(join(folder, 'delays.txt'), join(folder, 'in/link.txt'));
 
 test.each([
   ['network: { matrix: { file: a.csv } }', ['a.csv']],
@@ -44,6 +44,10 @@ test.each([
   ['above', /read from \.\.\/delays\.txt, outside/],
   ['linked', /read from \.\.\/delays\.txt, outside/],
 ])('the report of a scenario in JSON says where its file is: %s', async (name, form) => {
+  if (name === 'linked') {
+    needs('symbolic links');
+    symlinkSync(join(folder, 'delays.txt'), join(folder, 'in/link.txt'));
+  }
   const { code, out } = await sim([`in/${name}.yaml`, '--json'], { env });
   expect(code).toBe(0);
   expect(JSON.parse(out).scenario.files[0].form).toMatch(form);

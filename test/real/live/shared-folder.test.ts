@@ -32,6 +32,7 @@ function share(name: string, system = 'supernode') {
 }
 
 test('a participant learns of each change of a regular file once, and of nothing outside the folder', async () => {
+  needs('symbolic links');
   writeFiles(home, { secret: 's', 'shared/a.txt': 'one', 'shared/.hidden': '', 'shared/inner/b.txt': '' });
   symlinkSync(join(home, 'secret'), join(home, 'shared/link'));
   const { participant, changes } = share('shared');
