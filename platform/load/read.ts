@@ -1,11 +1,11 @@
 import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { basename, dirname, isAbsolute, relative, sep } from 'node:path';
 import { shellQuote } from '../../sim/base/escape.ts';
 import { decodeText } from '../../sim/files/text.ts';
 import { nearest } from '../../sim/scenario/errors/nearest.ts';
 import { isTooLong, MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../sim/scenario/language/bounds.ts';
 import { describeError, InputError, orNull, tryOrExplain } from '../process/errors.ts';
-import { portableRelative } from '../process/paths.ts';
+import { portableJoin, portableRelative } from '../process/paths.ts';
 import { commandName, type Env, resolveUserPath } from '../process/user.ts';
 import { similarNames } from './find.ts';
 
@@ -89,7 +89,7 @@ function missingFileHint(file: string, path: string, commands: readonly string[]
   const command = file.includes('/') || file.includes('.') ? null : nearest(file, commands);
   if (command !== null) return `did you mean the command "${command}"?`;
   const neighbour = nearest(basename(path), listFolder(dirname(path), /\.ya?ml$/));
-  if (neighbour !== null) return `did you mean ${join(dirname(file), neighbour)}?`;
+  if (neighbour !== null) return `did you mean ${portableJoin(dirname(file), neighbour)}?`;
   const similar = similarNames(file);
   if (similar.length > 0) return `did you mean ${similar.join(', ')}?`;
   return `${commandName(env)} list shows the scenarios`;

@@ -1,7 +1,7 @@
 /** What only the system can refuse, and what no machine could take: each is told soon, at its place in the file, by every command. */
 
 import { existsSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
@@ -18,7 +18,7 @@ function written(name: string, text: string | Buffer): string {
 /** The first line of what is told, without the folder. */
 async function told(args: readonly string[]): Promise<string> {
   const { code, err } = await sim([...args, ...(args[0] === 'replay' ? [] : ['--quiet'])], { systems });
-  return `${code} ${err.split('\n')[0].replace(`${folder}/`, '')}`;
+  return `${code} ${err.split('\n')[0].replace(folder + sep, '')}`;
 }
 
 describe('errors from a system have a place in the scenario', () => {

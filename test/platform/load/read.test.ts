@@ -18,6 +18,7 @@ import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { failing, messageOf, replace, writeFiles } from '../../support/cli/outside.ts';
 import { SAVED } from '../../support/data-files.ts';
 import { isLong } from '../../support/long.ts';
+import { needs } from '../../support/needs.ts';
 
 const root = realpathSync(temporaryFolder());
 const MIB = 1_048_576;
@@ -68,12 +69,17 @@ describe('reading', () => {
   test('proposes a command only for a plain word', () => {
     const messageFor = (name: string) =>
       messageOf(() => readScenario(name, { PEERSCOPE_COMMAND: 'ps', INIT_CWD: folder }, ['verify']));
-    expect(['verifi', 'verify.', 'verify/', 'old/below'].map(messageFor)).toEqual([
+    expect(['verifi', 'verify.', 'verify/'].map(messageFor)).toEqual([
       'verifi: there is no such file\n  hint: did you mean the command "verify"?',
       'verify.: there is no such file\n  hint: ps list shows the scenarios',
       'verify/: there is no such file\n  hint: ps list shows the scenarios',
-      'old/below: there is no such file',
     ]);
+  });
+
+  test('has no hint for a path below a file', () => {
+    needs('a POSIX system');
+    const env = { PEERSCOPE_COMMAND: 'ps', INIT_CWD: folder };
+    expect(messageOf(() => readScenario('old/below', env, ['verify']))).toBe('old/below: there is no such file');
   });
 });
 
