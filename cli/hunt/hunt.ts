@@ -129,7 +129,7 @@ function runUntil<T>(
     clearTimeout(limit);
     return pool.close();
   };
-  const limit = setTimeout(close, Math.min(untilMs - shell.nowMs(), MAX_TIMER_MS));
+  const limit = setTimeout(close, Math.min(Math.max(0, untilMs - shell.nowMs()), MAX_TIMER_MS));
   return withAbortSignal(shell, work, close).finally(close);
 }
 
