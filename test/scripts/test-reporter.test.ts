@@ -2,10 +2,16 @@ import { expect, test, vi } from 'vitest';
 import TestReporter from '../../scripts/test-reporter.ts';
 
 /** What the reporter prints for files of these durations, a fifth of which is spent on imports. */
-function report(seconds: readonly number[], options = {}, failing = -1): readonly string[] {
+function report(
+  seconds: readonly number[],
+  options = {},
+  failing = -1,
+  results: readonly object[] = [],
+): readonly string[] {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {});
   const files = seconds.map((each, index) => ({
     relativeModuleId: `file-${index}`,
+    children: { allTests: () => results.map((result) => ({ result: () => result })) },
     ok: () => index !== failing,
     diagnostic: () => ({ collectDuration: 200 * each, duration: 800 * each }),
   }));
@@ -27,4 +33,9 @@ test('the ten slowest files are listed with their shares of all files', () => {
   const rows = report([...new Array(20).fill(1), 10, 20], { listsSlowest: true }).filter((line) => line.includes('%'));
   expect(rows).toHaveLength(10);
   expect(rows.slice(0, 3)).toEqual(['20.0 s 40.0 % file-21', '10.0 s 20.0 % file-20', '1.0 s 2.0 % file-0']);
+});
+
+test('one line counts the skipped tests by reason', () => {
+  const results = [{ state: 'skipped' }, { state: 'passed' }, { state: 'skipped', note: 'for lack of git' }];
+  expect(report([1, 1], {}, -1, results).at(-1)).toMatch(/^Skipped tests: 2 for lack of git; 2 .*test:all/);
 });

@@ -1,6 +1,6 @@
 /** `export`: each file follows the rules of the tool that reads it. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
@@ -37,7 +37,7 @@ const written = (name: string) => readFileSync(join(folder, name), 'utf8');
 async function exported(...args: string[]): Promise<string> {
   const { code, out, err } = await sim(['export', scenario, '--force', ...args], { systems });
   expect({ code, out }).toEqual({ code: 0, out: '' });
-  return err.replaceAll(`${folder}/`, '');
+  return err.replaceAll(folder + sep, '');
 }
 
 beforeAll(async () => {

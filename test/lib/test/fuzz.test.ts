@@ -1,11 +1,12 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { ping } from '../../../docs/examples/ping.ts';
 import { type RegisterTypes, register } from '../../../docs/examples/register.ts';
 import type { TestFunction } from '../../../lib/test/runner.ts';
 import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
+import { portableRelative } from '../../../platform/process/paths.ts';
 import { readMeanUs } from '../../../sim/scenario/syntax/raw.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { isLong } from '../../support/long.ts';
@@ -15,7 +16,7 @@ const folder = temporaryFolder();
 // The file of the tests below. It imports only the register.
 writeFileSync(
   join(folder, 'some.test.ts'),
-  `import { register } from '${relative(folder, 'docs/examples/register.ts')}';`,
+  `import { register } from '${portableRelative(folder, 'docs/examples/register.ts')}';`,
 );
 
 /** Runs a test as a runner would, and returns the message of its failure; null if it passes. */
@@ -52,7 +53,7 @@ describe.runIf(isLong)('a register that accepts half of the replicas', () => {
     const [, quoted] = /```text\n([\s\S]*?)\n```/.exec(page) ?? [];
     // The page is for users of the npm package.
     const theirs = message
-      .replaceAll(relative('.', folder), 'test')
+      .replaceAll(portableRelative('.', folder), 'test')
       .replace('npm run sim --', 'npx peerscope')
       .replace('docs/examples/', '')
       .replace(/page: \S+/, 'page: xdg-open');
