@@ -25,8 +25,8 @@ import {
 } from './database/statements.ts';
 import { type CallResult, call, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
 import * as legacy from './legacy.ts';
+import * as legacyWindow from './legacy-window.ts';
 import { type AgentRequest, type Message, NOT_EXECUTED, unavailable } from './messages.ts';
-import { endLookup, isWindowFull } from './overload.ts';
 import type { AgentBoot, AgentState } from './state.ts';
 import type { ActiveRequest, AgentContext, AgentTypes, Purpose } from './types.ts';
 
@@ -71,31 +71,24 @@ export const agent = defineMachine<AgentTypes>({
 // --- Calls of the database ---
 
 /** Executes a statement of the agent itself, not of a user. */
-function callFor(state: AgentState, statement: Statement, purpose: Purpose, ctx: AgentContext): AgentState {
-  const isCounted = purpose.kind === 'locate' && ctx.config.traits.shedsLoad;
-  call(state, { statement, key: null, operation: null }, isCounted ? { ...purpose, sentUs: ctx.nowUs } : purpose, ctx);
-  return isCounted ? { ...state, window: { ...state.window, open: (state.window?.open ?? 0) + 1 } } : state;
-}
-
-function onCallResult(
-  before: AgentState,
-  purpose: Purpose,
-  { primary, result }: CallResult,
-  ctx: AgentContext,
-): AgentState {
-  let state = before.primary === primary ? before : { ...before, primary };
-  if (result === null) return state;
-  if (purpose.kind === 'locate' && purpose.sentUs !== undefined) {
-    const isLost = result.kind === 'unavailable' && result.cause === 'noDatabase';
-    state = { ...state, window: endLookup(state.window!, isLost ? null : ctx.nowUs - purpose.sentUs, ctx) };
-  }
-  if (result.kind !== 'unavailable') return onStatementResult(state, purpose, result, ctx);
-  // A client or a service may wait for the answer. For all else the next round tries again.
-  if (purpose.kind === 'serve') ctx.reply(purpose.serving.id, result);
-  if (purpose.kind === 'register') ctx.reply(purpose.id, result);
-  if (purpose.kind === 'locate') ctx.reply(purpose.id, { ...result, executed: 'no' });
+const callFor = versioned((state: AgentState, statement: Statement, purpose: Purpose, ctx: AgentContext) => {
+  call(state, { statement, key: null, operation: null }, purpose, ctx);
   return state;
-}
+}, legacyWindow.callFor);
+
+const onCallResult = versioned(
+  (before: AgentState, purpose: Purpose, { primary, result }: CallResult, ctx: AgentContext): AgentState => {
+    const state = before.primary === primary ? before : { ...before, primary };
+    if (result === null) return state;
+    if (result.kind !== 'unavailable') return onStatementResult(state, purpose, result, ctx);
+    // A client or a service may wait for the answer. For all else the next round tries again.
+    if (purpose.kind === 'serve') ctx.reply(purpose.serving.id, result);
+    if (purpose.kind === 'register') ctx.reply(purpose.id, result);
+    if (purpose.kind === 'locate') ctx.reply(purpose.id, { ...result, executed: 'no' });
+    return state;
+  },
+  legacyWindow.onCallResult,
+);
 
 function onStatementResult(
   state: AgentState,
@@ -137,7 +130,8 @@ function locate(state: AgentState, purpose: Locate, ctx: AgentContext): AgentSta
   const { area, avoid } = purpose;
   const known = ctx.config.traits.comparesAndSets || state.view === null ? null : servedBy(state.view, area);
   if (known !== null && !listFailed(purpose).includes(known.name)) return offer(state, purpose, known, ctx);
-  if (isWindowFull(state.window)) return reply(state, purpose.id, unavailable(false, 'noDatabase', ctx.config), ctx);
+  if (legacyWindow.isWindowFull(state.window))
+    return reply(state, purpose.id, unavailable(false, 'noDatabase', ctx.config), ctx);
   // The client could not reach this service: check it now, not in the next round.
   const suspect = state.view?.commissions.filter(({ name }) => name === avoid) ?? [];
   const next = check(state, suspect, ctx);

@@ -5,12 +5,10 @@
  *
  * So a server rejects requests that have waited too long (trait `shedsLoad`), by its own clock,
  * since the caller's clock may differ. A client waits longer after each failure (trait `backsOff`).
- *
- * The database cannot see a queue on its link. So agents, where operations begin, also limit their
- * concurrent lookups, as TCP's congestion window limits segments (trait `shedsLoad`).
+ * Neither helps against a queue on a saturated link, which no server can see.
  */
 import type { MachineEnvironment } from '../../sim/protocol.ts';
-import type { Attempt, LookupWindow, Queued } from './state.ts';
+import type { Attempt, Queued } from './state.ts';
 import type { NewsTypes } from './types.ts';
 
 type Environment = MachineEnvironment<NewsTypes>;
@@ -24,22 +22,6 @@ export function splitExpired<Q extends Queued>(queue: readonly Q[], { config, no
   const isExpired = ({ deadlineUs = Infinity }: Q) => deadlineUs < nowUs;
   const expired = config.traits.shedsLoad ? queue.filter(isExpired) : [];
   return { expired, queue: expired.length === 0 ? queue : queue.filter((request) => !isExpired(request)) };
-}
-
-const MIN_WINDOW = 4;
-
-export function isWindowFull(window: LookupWindow | undefined): boolean {
-  return window?.limit !== undefined && window.open >= window.limit;
-}
-
-/**
- * A lookup without a response halves the window. Quick responses widen it by a quarter in each round
- * trip, and slow ones hardly at all. @param tookUs null without a response.
- */
-export function endLookup({ open, limit }: LookupWindow, tookUs: number | null, ctx: Environment): LookupWindow {
-  if (tookUs === null) return { open: open - 1, limit: Math.max(MIN_WINDOW, Math.min(open, limit ?? open) / 2) };
-  if (limit === undefined) return { open: open - 1 };
-  return { open: open - 1, limit: limit + (tookUs < ctx.config.databaseTimeoutUs / 2 ? 1 : 1 / limit) / 4 };
 }
 
 const MAX_DOUBLINGS = 2;

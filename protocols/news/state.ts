@@ -144,7 +144,7 @@ export interface AgentState extends AgentBoot {
   readonly window?: LookupWindow;
 }
 
-/** An agent's lookups at the database; see `overload.ts`. */
+/** An agent's lookups at the database, only in runs of version 0.8.0; see `legacy-window.ts`. */
 export interface LookupWindow {
   readonly open: number;
   /** There is none until a lookup has failed. */

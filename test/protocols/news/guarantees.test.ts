@@ -276,12 +276,11 @@ guarantee('throughput returns after a disturbance', {
     fc.record({
       seed: fc.nat(999),
       latency: latency(20),
-      // The replicas, the database or its link (null) can serve 6 operations per second.
+      // The replicas or the database can serve 6 operations per second.
       bottleneck: fc.constantFrom(
         'services: 1, workTime: 500ms',
         'replicas: 1, workTime: 333ms',
         'transactionTime: 80ms',
-        null,
       ),
       load: sustainedLoad(4),
       kind: fc.constantFrom('read', 'publish'),
@@ -290,8 +289,8 @@ guarantee('throughput returns after a disturbance', {
   ),
   numRuns: 8,
   scenario: ({ seed, latency, bottleneck, load, kind, fault }) => `variant: hardened, seed: ${seed}, duration: 68s,
-    network: { latency: ${latency}, ${bottleneck === null ? 'access: [{ nodes: database, up: 16kbit/s }]' : ''} },
-    config: { users: 4, subscriptions: 4, ${bottleneck ?? ''} },
+    network: { latency: ${latency} },
+    config: { users: 4, subscriptions: 4, ${bottleneck} },
     workload: [${kind}: { ${load}, from: 2s }], faults: [${fault}]`,
   check: (run) => expectThroughputReturns(run, 48, 53),
 });

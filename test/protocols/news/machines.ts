@@ -108,8 +108,6 @@ function watch(state: State): object {
       return {
         primary: state.primary,
         checking: state.checking,
-        lookups: state.window?.open,
-        window: state.window?.limit,
         view: assignments ? Object.fromEntries(assignments) : null,
       };
     }
