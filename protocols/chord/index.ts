@@ -20,10 +20,11 @@ import { judge } from './judge/judge.ts';
 import { METRICS, REPORT_ORDER } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
 import type { JudgeState } from './judge/state.ts';
+import { warnings } from './judge/warnings.ts';
 import { MESSAGES } from './messages.ts';
 import { peer } from './peer.ts';
 import { withRules } from './rules.ts';
-import { type ChordSettings, chordSettings, configure } from './setup/config.ts';
+import { type ChordSettings, chordSettings, configure, timeouts } from './setup/config.ts';
 import { membership } from './setup/membership.ts';
 import { OPERATIONS } from './setup/operations.ts';
 import { VARIANTS } from './setup/variants.ts';
@@ -37,6 +38,8 @@ const system = defineSystem<ChordTypes, JudgeState, ChordSettings, ChordView>({
   isBuiltIn: true,
   title: 'Chord: a distributed hash table (DHT) for files, on a ring',
   settings: chordSettings,
+  timeouts,
+  warnings,
   margins: ['successors', 'replicas'],
   variants: VARIANTS,
   defaultVariant: 'paper',

@@ -21,6 +21,7 @@ import { judge } from './judge/judge.ts';
 import { METRICS, REPORT_ORDER } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
 import type { JudgeState } from './judge/state.ts';
+import { warnings } from './judge/warnings.ts';
 import { MESSAGES } from './messages.ts';
 import { peer } from './peer.ts';
 import { configure, type GossipSettings, gossipSettings } from './setup/config.ts';
@@ -51,6 +52,7 @@ const system = defineSystem<GossipTypes, JudgeState, GossipSettings, GossipView>
   messages: MESSAGES,
   describe,
   explain,
+  warnings,
   flaws,
   corrections: correctionsOf('gossip'),
   scene,

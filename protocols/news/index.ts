@@ -38,7 +38,7 @@ import { PROPERTIES } from './judge/properties.ts';
 import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
 import { node } from './node.ts';
-import { configure, type NewsSettings, newsSettings } from './setup/config.ts';
+import { configure, type NewsSettings, newsSettings, timeouts } from './setup/config.ts';
 import { membership } from './setup/membership.ts';
 import { OPERATIONS } from './setup/operations.ts';
 import { VARIANTS } from './setup/variants.ts';
@@ -52,6 +52,7 @@ const system = defineSystem<NewsTypes, JudgeState, NewsSettings, NewsView>({
   isBuiltIn: true,
   title: 'A replicated news cluster with one database',
   settings: newsSettings,
+  timeouts,
   margins: ['replicas'],
   variants: VARIANTS,
   defaultVariant: 'described',

@@ -21,7 +21,7 @@ import { PROPERTIES } from './judge/properties.ts';
 import type { JudgeState } from './judge/state.ts';
 import { MESSAGES } from './messages.ts';
 import { node } from './node.ts';
-import { configure, type SupernodeSettings, supernodeSettings } from './setup/config.ts';
+import { configure, type SupernodeSettings, supernodeSettings, timeouts } from './setup/config.ts';
 import { membership } from './setup/membership.ts';
 import { OPERATIONS } from './setup/operations.ts';
 import { VARIANTS } from './setup/variants.ts';
@@ -36,6 +36,7 @@ export const supernode = defineSystem<SupernodeTypes, JudgeState, SupernodeSetti
   isBuiltIn: true,
   title: 'Supernodes with multicast search',
   settings: supernodeSettings,
+  timeouts,
   margins: ['strikes', 'retries', 'locationTries'],
   variants: VARIANTS,
   defaultVariant: 'described',

@@ -23,9 +23,10 @@ import { judge } from './judge/judge.ts';
 import { METRICS, REPORT_ORDER } from './judge/metrics.ts';
 import { PROPERTIES } from './judge/properties.ts';
 import type { JudgeState } from './judge/state.ts';
+import { warnings } from './judge/warnings.ts';
 import { MESSAGES } from './messages.ts';
 import { peer } from './peer.ts';
-import { configure, type SuperpeerSettings, superpeerSettings } from './setup/config.ts';
+import { configure, type SuperpeerSettings, superpeerSettings, timeouts } from './setup/config.ts';
 import { membership } from './setup/membership.ts';
 import { OPERATIONS } from './setup/operations.ts';
 import { VARIANTS } from './setup/variants.ts';
@@ -40,6 +41,8 @@ const system = defineSystem<SuperpeerTypes, JudgeState, SuperpeerSettings, Super
   isBuiltIn: true,
   title: 'A superpeer network with a balancer',
   settings: superpeerSettings,
+  timeouts,
+  warnings,
   margins: ['redundancy', 'strikes'],
   variants: VARIANTS,
   defaultVariant: 'described',

@@ -4,6 +4,7 @@ import { sumOf } from '../../sim/base/collections.ts';
 import { OVERDUE, UNSERVED } from '../../sim/contract/engine-verdicts.ts';
 import type { Simulation } from '../../sim/index.ts';
 import { collectStatistics, type RunStatistics } from '../../sim/report/metrics.ts';
+import { tuningWarnings } from '../../sim/report/tuning/tuning.ts';
 import type { Clock } from '../clock.ts';
 import { MAX_NODES } from '../picture/sample.ts';
 import type { Player } from '../playback/player.ts';
@@ -14,10 +15,13 @@ type WindowReading = ReturnType<Simulation['readWindow']>;
 export interface Statistics extends RunStatistics {
   /** The number of events at which they were computed. */
   readonly event: number;
+  /** About settings that do not suit the run. */
+  readonly warnings: readonly string[];
 }
 
 export function computeStatistics(simulation: Simulation, reading = simulation.readWindow()): Statistics {
-  return { event: simulation.events, ...collectStatistics(simulation, undefined, reading) };
+  const statistics = collectStatistics(simulation, undefined, reading);
+  return { event: simulation.events, ...statistics, warnings: tuningWarnings(simulation, statistics.operations) };
 }
 
 export interface AnswerCounts {

@@ -121,5 +121,9 @@ function build({ player, follower, texts, options }: Sources, inputs: ViewInputs
   if (lesson === null) return view;
   const viewer = findViewer(lesson, simulation.world);
   const shown = concealAnswer(view, hiddenParts(lesson), simulation, viewer);
-  return { ...shown, scene: withLessonTable(shown.scene, viewer, viewer === null ? '' : texts.name(viewer)) };
+  return {
+    ...shown,
+    warnings: [],
+    scene: withLessonTable(shown.scene, viewer, viewer === null ? '' : texts.name(viewer)),
+  };
 }

@@ -65,6 +65,8 @@ export interface ViewModel {
   /** The first wrong result and the latest ones up to now, in order. */
   readonly wrongResults: readonly EventMarker[];
   readonly expectations: readonly ExpectationStatus[];
+  /** About settings that do not suit the run. A lesson has none: they would give its answers away. */
+  readonly warnings: readonly string[];
   readonly statistics: Statistics;
   readonly gauges: readonly Gauge[];
   readonly counts: Counts;
@@ -231,6 +233,7 @@ export function buildViewModel(
     bookmarks,
     wrongResults: log.markers.wrongResults(simulation.events).filter(({ timeUs }) => timeUs <= simulation.nowUs),
     expectations: listExpectationStatuses(simulation, statistics),
+    warnings: statistics.warnings,
     statistics,
     gauges: collectGauges(simulation),
     counts: {

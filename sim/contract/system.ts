@@ -29,6 +29,17 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
    * `shrink` simplifies the other settings. Without this list, it changes none.
    */
   readonly margins?: readonly string[];
+  /**
+   * The settings that must grow with the time of a request, each with the number of sequential
+   * requests that it must cover. A warning about timeouts then advises values that fit together.
+   * Default: it names a setting that has the name and the value of the timeout.
+   */
+  timeouts?(config: P['Config']): Readonly<Record<string, number>>;
+  /**
+   * Sentences about settings that do not suit the run so far, each with its remedy. Must be fast.
+   * Warnings about links and timeouts take precedence.
+   */
+  warnings?(run: RunSummary<P, J>): readonly string[];
   readonly variants: Readonly<Record<string, Variant>>;
   readonly defaultVariant: string;
   /**

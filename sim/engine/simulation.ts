@@ -16,7 +16,9 @@ import type { EndedOperations, History } from './measure/history.ts';
 import type { PropertyMonitor } from './measure/monitors.ts';
 import type { Series } from './measure/series.ts';
 import type { WindowReading } from './measure/windows.ts';
+import type { SaturatedLink } from './network/path/saturation.ts';
 import type { ShortTimeout } from './network/short-timeouts.ts';
+import type { SpuriousTimeout } from './network/spurious-timeouts.ts';
 import { listPendingWork, type PendingWork } from './pending-work.ts';
 import { OPEN } from './processes/process-record.ts';
 import type { PendingTimer } from './processes/timers.ts';
@@ -77,6 +79,16 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   /** Timeouts that were shorter than the round trips that they covered, by kind of request. */
   get shortTimeouts(): readonly ShortTimeout[] {
     return this.engine.transport.shortTimeouts.all;
+  }
+
+  /** Timeouts that no fault explains, by kind of request. */
+  get spuriousTimeouts(): readonly SpuriousTimeout[] {
+    return this.engine.transport.spuriousTimeouts.all;
+  }
+
+  /** The links that have stayed saturated at some time. */
+  get saturatedLinks(): readonly SaturatedLink[] {
+    return this.engine.network.path.saturation.all;
   }
 
   /** The APIs that hosted code has called, and that a simulation does not have. */

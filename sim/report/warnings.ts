@@ -1,23 +1,22 @@
-import { countEach, groupBy, indices, sumOf } from '../base/collections.ts';
+import { countEach, groupBy, indices } from '../base/collections.ts';
 import { counted, formatNumber } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { missingFieldWarnings } from './missing-fields.ts';
 import { hasDiedOut } from './pending.ts';
+import { tuningWarnings } from './tuning/tuning.ts';
 
 const NAMES_SHOWN = 5;
 /** A process that started less than this share of the run ago may still be about to join. */
 const MIN_AGE_SHARE = 0.1;
-/** The fraction of a kind of request that must time out: with a random latency, some always do. */
-const MIN_TIMED_OUT_SHARE = 0.1;
 
 export function collectWarnings(simulation: Simulation): readonly string[] {
   return [
     ...notJoinedWarnings(simulation),
     ...simulation.refusedApis.map(refusalWarning),
     ...(hasDiedOut(simulation) ? ['No process was running at the end, so requests were unserved.'] : []),
-    ...shortTimeouts(simulation),
+    ...tuningWarnings(simulation),
     ...unusedSessions(simulation),
     ...sharedHostWarnings(simulation),
     ...fileWarnings(simulation.plan),
@@ -107,19 +106,5 @@ function unusedSessions({ plan, churn }: Simulation): readonly string[] {
         ? []
         : [`Some sessions in ${file} begin after the end of this run: ${abbreviateNames(late)}.`]),
     ];
-  });
-}
-
-/** Warns about timeouts that are shorter than the round trips that they cover. */
-function shortTimeouts({ shortTimeouts: all, counters }: Simulation): readonly string[] {
-  const sent = counters.sentByKind();
-  const bad = all.filter(({ message, count }) => count >= MIN_TIMED_OUT_SHARE * (sent[message] ?? 0));
-  // Most systems have one timeout for several kinds of requests.
-  const alike = groupBy(bad, (one) => `${formatDuration(one.timeoutUs)} ${formatDuration(one.roundTripsUs)}`);
-  return Array.from(alike.values(), (same) => {
-    const [{ timeoutUs, roundTripsUs }] = same;
-    const count = sumOf(same, (one) => one.count);
-    const kinds = same.map(({ message }) => message).join(', ');
-    return `The timeout of ${kinds} (${formatDuration(timeoutUs)}) is shorter than the round trips that it covers (${formatDuration(roundTripsUs)}): ${counted(count, 'request')} could not get a response in time.`;
   });
 }

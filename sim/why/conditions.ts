@@ -79,11 +79,12 @@ function packetText(
   return `${what} from ${nameOf(from, context)} to ${nameOf(to, context)}`;
 }
 
-/** @param count see `failsByItself`. */
-export function noCauseSentence(count: number | null): Sentence {
+/** @param count see `failsByItself`. @param isWarned whether a warning names the cause. */
+export function noCauseSentence(count: number | null, isWarned = false): Sentence {
   if (count === null)
     return sentence('No single fault, operation or lost, duplicated or late message was found to be necessary');
   const needs = 'No fault, message loss or other operation is necessary';
+  if (isWarned) return sentence(needs);
   if (count < DELAY_SEEDS.length) return sentence(`${needs}. It is a race condition: it depends on the message delays`);
   return sentence(`${needs}. It occurs with all ${count + 1} sets of message delays that were tried`);
 }

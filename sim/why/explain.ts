@@ -34,6 +34,7 @@ import { openingSentences, sentence } from './sentences.ts';
 import { findSourceLines } from './source-lines.ts';
 import { findExceptions, StepDetails, type Subject } from './step-details.ts';
 import { validateRun } from './validate.ts';
+import { findWarnings } from './warnings.ts';
 
 /** The middle of a longer causal chain is omitted. */
 const MAX_CHAIN_LENGTH = 12;
@@ -97,6 +98,7 @@ function* analyze(findings: Findings, runner: CounterfactualRunner, plan: Plan):
   const concerned =
     runner.deadlineUs === null ? first : yield* describeMissedDeadline(findings, runner, runner.deadlineUs);
   findings.isProvisional = false;
+  findings.warnings = (yield* findWarnings(runner)).map((text) => sentence(`Warning: ${text}`));
   const { subject, followed, details } = concerned;
   const patterns = findPatterns(runner, details, runner.isSmall ? indices(runner.context.world.size) : followed);
   if (runner.deadlineUs !== null) findings.loop = findLoop(patterns, runner, subject);
@@ -207,7 +209,7 @@ function* searchCounterfactuals(
   findings.steps.push(...search.neededFaults);
   findings.late = yield* findLateCause(runner, involved);
   if (search.causes.length === 0 && findings.late === null)
-    findings.remarks.push(noCauseSentence(yield* search.failsByItself()));
+    findings.remarks.push(noCauseSentence(yield* search.failsByItself(), findings.warnings.length > 0));
   if (runner.fromUs > 0) {
     const searched = `Only about the last ${counted(MAX_RECORDED_EVENTS, 'event')} were analyzed`;
     findings.remarks.push(sentence(`${searched}, from ${formatDuration(runner.fromUs)} on, and no trait was tried`));

@@ -61,6 +61,8 @@ export class Findings {
   late: LateMessage | null = null;
   /** About the search itself. They follow the conditions. */
   readonly remarks: Sentence[] = [];
+  /** About settings that do not suit the run. */
+  warnings: readonly Sentence[] = [];
   ending: Pick<Explanation, 'isInvalid' | 'stoppedBy'> = {};
   private readonly runner: CounterfactualRunner;
 
@@ -72,7 +74,7 @@ export class Findings {
   get count(): number {
     const { opening, states, causes, remarks, fix, faultyStep, late, loop, isProvisional } = this;
     const single = [fix, faultyStep, late, loop, !isProvisional].filter(Boolean);
-    return opening.length + states.length + causes.size + remarks.length + single.length;
+    return opening.length + states.length + causes.size + remarks.length + this.warnings.length + single.length;
   }
 
   toExplanation(isFinal: boolean): Explanation {
@@ -81,7 +83,7 @@ export class Findings {
     const { steps: found, lateArrivals } = this.collectSteps();
     const steps = isFinal ? inOrder(withPartitions(this.addNotableSteps(found), this.runner)) : found;
     const time = timeFormatFor(steps.map(({ step }) => step.event.timeUs));
-    const conditions = [...this.conditions(time), ...this.remarks];
+    const conditions = [...this.conditions(time), ...this.remarks, ...this.warnings];
     return {
       question: this.question,
       sentences: [...this.summary(time), ...conditions.map((each) => ({ ...each, isCondition: true as const }))],

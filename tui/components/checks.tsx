@@ -1,11 +1,11 @@
-/** The expectations of the scenario: summed up in one row, and in full in a panel. */
+/** The expectations of the scenario, and warnings: summed up in one row, and in full in a panel. */
 import { showsOtherRun } from '../../session/lesson/figure.ts';
 import type { ExpectationStatus } from '../../session/view/expectations.ts';
-import { formatNumber } from '../../sim/base/format.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { fitGroups, spansWidth } from '../screen/spans.ts';
-import { BAD, FAINT, GOOD, MUTED, PLAIN, type Span, STRONG } from '../screen/style.ts';
+import { BAD, FAINT, GOOD, MUTED, PLAIN, type Span, STRONG, WARN } from '../screen/style.ts';
 import { wrap } from '../screen/width.ts';
 import { keySpans, Panel, type PanelProps, ScrollView } from './panel.tsx';
 import { RATING_SYMBOLS } from './symbols.ts';
@@ -32,6 +32,8 @@ export function ChecksSummary({ ui, view, size }: PanelProps) {
   const counts = groups.map(({ symbol: [glyph, style], word, own }): Span[] => [
     [`${glyph} ${own.length} ${word(own.length)}${style === GOOD && !view.finished ? ' so far' : ''}`, style],
   ]);
+  if (view.warnings.length > 0)
+    counts.unshift([[`! ${counted(view.warnings.length, 'warning')} (${keyLabel('show checks')})`, WARN]]);
   const [worst] = groups;
   const isViolated = worst?.rating === 'wrong' || worst?.rating === 'shown';
   // Otherwise a green count beside a red result would look like a contradiction.
@@ -40,7 +42,7 @@ export function ChecksSummary({ ui, view, size }: PanelProps) {
   const name: Span[] = remark === '' ? [] : [[`(${remark})`, MUTED]];
   const isInLesson = ui.lesson !== null;
   const right: Span[] = isInLesson ? [] : [[`seed ${view.about.seed}  event #${formatNumber(view.events)} `, FAINT]];
-  if (worst === undefined)
+  if (counts.length === 0)
     return (
       <SplitRow
         columns={size.columns}
@@ -49,7 +51,7 @@ export function ChecksSummary({ ui, view, size }: PanelProps) {
       />
     );
   const left = fitGroups([[[' Checks', STRONG]], ...counts], size.columns);
-  const hint = isInLesson ? [] : keySpans([[keyLabel('show checks'), 'list']]).slice(1);
+  const hint = isInLesson || view.warnings.length > 0 ? [] : keySpans([[keyLabel('show checks'), 'list']]).slice(1);
   // The number of the event matters only to a user who steps.
   const position = ui.pace.playing && remark !== '' ? [] : right;
   const room = size.columns - spansWidth(position) - 1;
@@ -63,7 +65,10 @@ export function ChecksSummary({ ui, view, size }: PanelProps) {
 
 export function Checks(props: PanelProps) {
   const { ui, view, size } = props;
-  const lines = groupChecks(view.expectations).flatMap(({ symbol: [glyph, style], own }) =>
+  const warnings = view.warnings.flatMap((text) =>
+    wrap(text, size.columns - 3).map((line, row): Span[] => [[`${row === 0 ? '!' : ' '} ${line}`, WARN]]),
+  );
+  const checks = groupChecks(view.expectations).flatMap(({ symbol: [glyph, style], own }) =>
     own.flatMap(({ text, note, rating }) => [
       ...wrap(text, size.columns - 3).map((line, row): Span[] => [
         [row === 0 ? `${glyph} ` : '  ', style],
@@ -72,6 +77,7 @@ export function Checks(props: PanelProps) {
       ...(note === '' ? [] : wrap(note, size.columns - 5).map((line): Span[] => [[`    ${line}`, MUTED]])),
     ]),
   );
+  const lines = [...warnings, ...checks];
   return (
     <Panel
       {...props}

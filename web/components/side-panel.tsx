@@ -147,15 +147,24 @@ function expectationSymbol(rating: ExpectationStatus['rating']): keyof typeof SY
 }
 
 export function Expectations({ page, act }: SidePanelProps) {
-  const { expectations } = page;
-  if (expectations.length === 0) return null;
+  const { expectations, warnings } = page;
+  if (expectations.length + warnings.length === 0) return null;
   const held = expectations.filter(({ rating }) => rating === 'right' || rating === 'shown').length;
   return (
     <section className="expected">
       <h2>
-        {t('Checks')} <small>{t('{n} of {all} hold so far', { n: held, all: expectations.length })}</small>
+        {t('Checks')}{' '}
+        {expectations.length > 0 && (
+          <small>{t('{n} of {all} hold so far', { n: held, all: expectations.length })}</small>
+        )}
       </h2>
       <ul>
+        {warnings.map((text) => (
+          <li key={text} className="shown" lang="en">
+            <b>!</b>
+            <span>{text}</span>
+          </li>
+        ))}
         {expectations.map(({ text, rating, note, property }) => (
           <li key={text} className={expectationSymbol(rating)}>
             <b>{SYMBOLS[expectationSymbol(rating)]}</b>

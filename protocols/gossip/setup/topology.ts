@@ -94,7 +94,7 @@ export function measureTopology(
 ): { readonly hops: number; readonly neighbours: number } {
   if (typeof topology !== 'string') {
     // No shortest path is longer than twice the longest one from any peer.
-    return { hops: 2 * eccentricity(topology), neighbours: maximum(topology.map((near) => near.length)) };
+    return { hops: 2 * maximum(listDistances(topology)), neighbours: maximum(topology.map((near) => near.length)) };
   }
   const dimensions = DIMENSIONS[topology];
   return {
@@ -103,11 +103,15 @@ export function measureTopology(
   };
 }
 
-/** Hops from the first peer to the last one that it reaches. */
-function eccentricity(neighbours: readonly (readonly Address[])[]): number {
+export function isConnected(topology: Topology): boolean {
+  return typeof topology === 'string' || listDistances(topology).length === topology.length;
+}
+
+/** Hops from the first peer to each one that it reaches. */
+function listDistances(neighbours: readonly (readonly Address[])[]): number[] {
   const hops = new Map<Address, number>([[0, 0]]);
   for (const [peer, distance] of hops) {
     for (const next of neighbours[peer]) if (!hops.has(next)) hops.set(next, distance + 1);
   }
-  return maximum([...hops.values()]);
+  return [...hops.values()];
 }

@@ -118,3 +118,20 @@ export function configure(set: NewsSettings, given: Traits, setup: ConfigureSetu
     uncorrected: setup.uncorrected ?? [],
   };
 }
+
+/** How many sequential requests each setting must cover. Warnings take their advice from this. */
+export function timeouts({ databases }: NewsConfig): Record<string, number> {
+  const standby = databases.length > 1;
+  // A commit contains a request to the standby. An agent or a replica calls the database up to twice.
+  const call = standby ? 2 : 1;
+  return {
+    databaseTimeout: call,
+    gatewayTimeout: 2 * call,
+    clientTimeout: 2 * call + 2,
+    giveUpAfter: 4 * call + 4,
+    // A gateway forwards a health check to a replica.
+    healthTimeout: 2,
+    healthEvery: 2,
+    ...(standby && { shipTimeout: 1, takeoverAfter: 3 }),
+  };
+}

@@ -154,3 +154,8 @@ export function detectionBoundUs(config: SupernodeConfig): number {
   const failedUs = config.missCountedAtNextEvaluation ? config.healthEveryUs : config.healthTimeoutUs;
   return config.strikes * config.healthEveryUs + failedUs;
 }
+
+/** How many sequential requests each setting must cover. Warnings take their advice from this. */
+export function timeouts(): Record<string, number> {
+  return { healthTimeout: 1, healthEvery: 1.5, forgottenAfter: 4, searchTimeout: 0.5, requestTimeout: 1 };
+}

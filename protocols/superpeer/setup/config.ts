@@ -314,3 +314,16 @@ export function rehomingBoundUs(config: SuperpeerConfig): number {
   const triesUs = (groupCount(config) + 2) * (config.requestTimeoutUs + config.retryEveryUs);
   return noticedUs + deadAtMost * waitedUs + balancerNoticedUs + triesUs;
 }
+
+/** How many sequential requests each setting must cover. Warnings take their advice from this. */
+export function timeouts(config: SuperpeerConfig): Record<string, number> {
+  return {
+    requestTimeout: 1,
+    pingTimeout: 1,
+    keepAliveEvery: 1.5,
+    peerPingEvery: 1.5,
+    searchTimeout: 1,
+    searchDeadline: config.ttl * sequentialWaits(config),
+    transferTimeout: 1,
+  };
+}

@@ -17,6 +17,7 @@ import { EnginePart, type SnapshotOf } from '../part.ts';
 import type { Connection } from './connection.ts';
 import { fairShares, type SharedLink } from './path/fair-shares.ts';
 import { ReceivedPacket } from './path/received.ts';
+import { LONG_WAIT_US } from './path/saturation.ts';
 
 /** A larger message needs several Ethernet frames, so other packets can pass between them. */
 export const PACKET_BYTES = 1500;
@@ -68,6 +69,7 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
     if (links.length === 0) return true;
     this.collectFinished();
     const transfer = this.add(packet, bytes, links);
+    this.measureBacklog(transfer);
     const connection = this.connectionOf(transfer);
     if (connection !== null) connection.hasTransfers = true;
     const hasReceiver =
@@ -311,6 +313,18 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   // --- Measuring ---
+
+  /** What the other transfers have left to send is the queue of a link. */
+  private measureBacklog(transfer: Transfer): void {
+    const { network, nowUs } = this.engine;
+    for (const link of transfer.links) {
+      let bits = 0;
+      for (const other of this.current)
+        if (other.perSecond > 0 && other.links.some(({ name }) => name === link.name)) bits += other.bits;
+      const waitUs = (bits * 1e6) / link.bitsPerSecond;
+      if (waitUs >= LONG_WAIT_US) network.path.saturation.add(link, transfer.bytes, waitUs, nowUs);
+    }
+  }
 
   /** Corrects the counter, which got the whole size of the message when the transfer began. */
   protected countBytes(transfer: Transfer): void {

@@ -51,6 +51,8 @@ describe('every scenario holds what it promises', () => {
     expect(idle.map(({ label, line, nothingBecause }) => `${file}:${line}: ${label}: ${nothingBecause}`)).toEqual([]);
     // Nor has an expectation that nothing could break.
     expect(report.expectations.filter(({ couldNotFail }) => couldNotFail !== null)).toEqual([]);
+    // Only the scenario about overload has settings that do not suit it.
+    expect(report.warnings.some((text) => /Try |timed out/.test(text))).toBe(file.endsWith('/news-retry-storm.yaml'));
     // Its head says what it shows.
     expect(report.scenario.title).not.toBe(file);
     // The report finds an operation's plural by its kind.

@@ -2,6 +2,7 @@ import type { AccessPlan, Selector } from '../../../scenario/plan.ts';
 import type { SnapshotOf } from '../../part.ts';
 import type { SharedLink } from './fair-shares.ts';
 import type { PathModel } from './model.ts';
+import { LONG_WAIT_US, type Saturation } from './saturation.ts';
 
 /**
  * The access link between a host and the Internet, which all its connections share. Packets wait in
@@ -9,11 +10,13 @@ import type { PathModel } from './model.ts';
  */
 export class AccessLinks implements PathModel {
   private readonly plan: readonly AccessPlan[];
-  readonly up = new Direction();
-  private readonly down = new Direction();
+  readonly up: Direction;
+  private readonly down: Direction;
 
-  constructor(plan: readonly AccessPlan[]) {
+  constructor(plan: readonly AccessPlan[], saturation: Saturation) {
     this.plan = plan;
+    this.up = new Direction('up', saturation);
+    this.down = new Direction('down', saturation);
   }
 
   place(host: number, isIn: (who: Selector) => boolean): void {
@@ -58,12 +61,21 @@ class Direction {
   bandwidth: (number | null)[] = [];
   /** By host: when its queue is empty. */
   freeAtUs: number[] = [];
+  private readonly name: string;
+  private readonly saturation: Saturation;
+
+  constructor(name: string, saturation: Saturation) {
+    this.name = name;
+    this.saturation = saturation;
+  }
 
   /** When the packet has passed the link. */
   passUs(host: number, bytes: number, nowUs: number): number {
     const bandwidth = this.bandwidth[host];
     if (bandwidth === null) return nowUs;
     const startsUs = Math.max(nowUs, this.freeAtUs[host] ?? 0);
+    if (startsUs - nowUs >= LONG_WAIT_US)
+      this.saturation.add({ name: `${this.name} ${host}`, bitsPerSecond: bandwidth }, bytes, startsUs - nowUs, nowUs);
     this.freeAtUs[host] = startsUs + transmissionUs(bytes, bandwidth);
     return this.freeAtUs[host];
   }

@@ -14,11 +14,13 @@ import type { SharedLink } from './fair-shares.ts';
 import { HostNumbers } from './hosts.ts';
 import type { PathModel } from './model.ts';
 import { Nat } from './nat.ts';
+import { Saturation } from './saturation.ts';
 
 /** The path of a packet through all models that the scenario enables. Most runs have none. */
 export class Path {
   /** Null if no host has a limit. */
   readonly accessLinks: AccessLinks | null;
+  readonly saturation = new Saturation();
   /** The streams that packets draw from. */
   readonly randoms: Stream[];
   /** Whether the calm phase has begun; see `NetworkPlan.calmUs`. */
@@ -44,7 +46,8 @@ export class Path {
         : new Plane({ ...part, at: part.at.map(withDrawn) }, streams.family('places'));
     const models: PathModel[] = [];
     // In lock-step rounds messages take no time.
-    this.accessLinks = access.length === 0 || roundUs !== null ? null : new AccessLinks(access.map(withDrawn));
+    this.accessLinks =
+      access.length === 0 || roundUs !== null ? null : new AccessLinks(access.map(withDrawn), this.saturation);
     if (this.accessLinks !== null) models.push(this.accessLinks);
     this.nat = nat && new Nat(withDrawn(nat), streams.family('nat'), natDecidesAtSending);
     if (this.nat !== null) models.push(this.nat);
@@ -116,13 +119,15 @@ export class Path {
   snapshot() {
     return {
       isCalm: this.isCalm,
+      saturation: this.saturation.snapshot(),
       hosts: this.hosts.snapshot(),
       models: this.models.map((model) => model.snapshot?.()),
     };
   }
 
-  restore({ isCalm, hosts, models }: SnapshotOf<Path>): void {
+  restore({ isCalm, saturation, hosts, models }: SnapshotOf<Path>): void {
     this.isCalm = isCalm;
+    this.saturation.restore(saturation);
     this.hosts.restore(hosts);
     for (const [index, model] of this.models.entries()) model.restore?.(models[index]);
   }

@@ -1,0 +1,90 @@
+/**
+ * Counts spurious timeouts: those that no fault explains, since the receiver was up and reachable.
+ * Only a timeout or a late response comes here, so other requests cost nothing.
+ */
+import type { Address, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
+import { REQUEST } from '../event-kind.ts';
+import { EnginePart, type SnapshotOf } from '../part.ts';
+import type { PendingRequest } from './request.ts';
+import type { ShortTimeout } from './short-timeouts.ts';
+
+/** The spurious timeouts of one kind of request. `roundTripsUs` and `loss` are of the worst path. */
+export interface SpuriousTimeout extends ShortTimeout {
+  readonly loss: number;
+  /** How many had reached their receiver, which had not responded yet. */
+  readonly held: number;
+  /** The longest time from a held request to its late response; 0 if none came. */
+  readonly responseUs: number;
+}
+
+/** Late responses are measured for the first held requests of each kind. */
+const MAX_WATCHED = 16;
+const NONE = { count: 0, held: 0, roundTripsUs: 0, loss: 0, responseUs: 0 };
+
+export class SpuriousTimeouts<P extends ProtocolTypes> extends EnginePart<P> {
+  private found = new Map<string, SpuriousTimeout>();
+  private watched = new Map<RequestId, { readonly kind: string; readonly sentUs: number }>();
+  /** By process: when a fault last made one of its own requests time out. */
+  private hinderedUs = new Map<Address, number>();
+
+  get all(): readonly SpuriousTimeout[] {
+    return [...this.found.values()];
+  }
+
+  onTimeout(request: PendingRequest, sentUs: number, roundTripsUs: number): void {
+    const { network, transport, nowUs } = this.engine;
+    const { id, from, to, server, messages } = request;
+    const loss = transport.isLocal(from, to) ? 0 : Math.max(network.meanLoss(from, to), network.meanLoss(to, from));
+    const hasArrived = server !== 'listening' && !messages.some(({ stage }) => stage === REQUEST);
+    if (loss >= 1 || this.mayBeFault(request, sentUs, hasArrived)) {
+      if (this.engine.table.firstAccepted[from] >= 0) this.hinderedUs.set(from, nowUs);
+      return;
+    }
+    const { kind } = request.message;
+    const before = this.found.get(kind) ?? NONE;
+    const isHeld = hasArrived && server === 'open';
+    if (isHeld && before.held < MAX_WATCHED) this.watched.set(id, { kind, sentUs });
+    this.found.set(kind, {
+      message: kind,
+      count: before.count + 1,
+      timeoutUs: request.idleUs || nowUs - sentUs,
+      roundTripsUs: Math.max(before.roundTripsUs, roundTripsUs),
+      loss: Math.max(before.loss, loss),
+      held: before.held + Number(isHeld),
+      responseUs: before.responseUs,
+    });
+  }
+
+  private mayBeFault({ from, to }: PendingRequest, sentUs: number, hasArrived: boolean): boolean {
+    const { processes, network, aimedFaults, plan } = this.engine;
+    const { status, faults, startedAtUs } = processes[to];
+    if (status !== 'up' || faults.length > 0 || startedAtUs > sentUs || this.isDisturbedSince(sentUs)) return true;
+    if (aimedFaults.hasMessageFaults || network.isFaulty(from, to) || network.isFaulty(to, from)) return true;
+    // The receiver may have waited for a dead process. A NAT may have kept the request out.
+    return hasArrived ? (this.hinderedUs.get(to) ?? -1) >= sentUs : plan.network.nat !== null;
+  }
+
+  private isDisturbedSince(us: number): boolean {
+    return (this.engine.lastDisturbanceUs ?? -1) >= us;
+  }
+
+  onLateReply(id: RequestId): void {
+    const request = this.watched.get(id);
+    if (request === undefined) return;
+    this.watched.delete(id);
+    if (this.isDisturbedSince(request.sentUs)) return;
+    const before = this.found.get(request.kind) as SpuriousTimeout;
+    const responseUs = Math.max(before.responseUs, this.engine.nowUs - request.sentUs);
+    this.found.set(request.kind, { ...before, responseUs });
+  }
+
+  snapshot() {
+    return { found: [...this.found], watched: [...this.watched], hinderedUs: [...this.hinderedUs] };
+  }
+
+  restore({ found, watched, hinderedUs }: SnapshotOf<SpuriousTimeouts<P>>): void {
+    this.found = new Map(found);
+    this.watched = new Map(watched);
+    this.hinderedUs = new Map(hinderedUs);
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * Warns about requests that time out although their receiver is up. Timeouts depend on each other,
+ * so the warnings share one remedy, which ends the last of them.
+ */
+import { groupBy, maxOf, sumOf } from '../../base/collections.ts';
+import { counted, formatNumber } from '../../base/format.ts';
+import { formatDuration } from '../../base/time.ts';
+import { formatAdvice, roundUp } from '../../contract/advice.ts';
+import type { ShortTimeout } from '../../engine/network/short-timeouts.ts';
+import type { SpuriousTimeout } from '../../engine/network/spurious-timeouts.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+import type { NetworkPlan, Plan } from '../../scenario/plan.ts';
+
+/**
+ * The share of a kind of request that must time out: with loss or a random latency, some always do.
+ * It is lower if results were bad, and lowest if no fault can explain those.
+ */
+const MIN_SHARE = { short: 0.1, harmless: 0.5, harmful: 0.2, withoutFaults: 0.02 };
+const MIN_COUNT = 3;
+/** The advised timeout is this much longer than the estimated time of a request. */
+const MARGIN = 1.5;
+/** The share of segments that may need more retransmissions than the advised timeout covers. */
+const RISK = 0.0005;
+
+export function timeoutWarnings(
+  simulation: Simulation,
+  spurious: readonly SpuriousTimeout[],
+  isHarmed: boolean,
+): string[] {
+  const { plan, counters, shortTimeouts, lastDisturbanceUs } = simulation;
+  const sent = counters.sentByKind();
+  const short = shortTimeouts.filter(({ message, count }) => count >= MIN_SHARE.short * (sent[message] ?? 0));
+  const minShare = MIN_SHARE[isHarmed ? (lastDisturbanceUs === null ? 'withoutFaults' : 'harmful') : 'harmless'];
+  const isShort = ({ message }: ShortTimeout) => short.some((each) => each.message === message);
+  const others = spurious.filter((each) => !isShort(each) && each.count > minShare * sent[each.message]);
+  // One timeout may be chance, unless the late response shows that it was not.
+  const isEvident =
+    sumOf(others, ({ count }) => count) >= MIN_COUNT ||
+    others.some((each) => each.responseUs > 0 && each.count === sent[each.message]);
+  const frequent = isEvident ? others : [];
+  const warnings = [...describeShort(short), ...(isEvident ? [describeFrequent(frequent, sent, plan.network)] : [])];
+  const advice = advise([...spurious.filter(isShort), ...frequent], plan, isEvident);
+  return advice === null ? warnings : warnings.with(-1, `${warnings.at(-1)} ${advice}`);
+}
+
+function describeShort(short: readonly ShortTimeout[]): string[] {
+  // Most systems have one timeout for several kinds of requests.
+  const alike = groupBy(short, (one) => `${formatDuration(one.timeoutUs)} ${formatDuration(one.roundTripsUs)}`);
+  return Array.from(alike.values(), (same) => {
+    const [{ timeoutUs, roundTripsUs }] = same;
+    const count = sumOf(same, (one) => one.count);
+    const kinds = same.map(({ message }) => message).join(', ');
+    return `The timeout of ${kinds} (${formatDuration(timeoutUs)}) is shorter than the round trips that it covers (${formatDuration(roundTripsUs)}): ${counted(count, 'request')} could not get a response in time.`;
+  });
+}
+
+function describeFrequent(
+  all: readonly SpuriousTimeout[],
+  sent: Readonly<Record<string, number>>,
+  network: NetworkPlan,
+): string {
+  const [worst, ...others] = all.toSorted((a, b) => b.count - a.count);
+  const { message, count, timeoutUs } = worst;
+  const also = others.length === 0 ? '' : ` (also ${others.map((each) => each.message).join(', ')})`;
+  return `${formatNumber(count)} of ${counted(sent[message], `${message} request`)} timed out after ${formatDuration(timeoutUs)} although the receiver was up${also}. ${describeCause(worst, network)}`;
+}
+
+function describeCause(timeouts: SpuriousTimeout, network: NetworkPlan): string {
+  const { roundTripsUs, responseUs, loss } = timeouts;
+  if (isUnanswered(timeouts)) return 'The receiver got them, but sent no response.';
+  if (isMostlyHeld(timeouts))
+    return `It responded after up to ${formatDuration(responseUs)}: it waits for nested requests, or is overloaded and needs less load.`;
+  if (isLostOverUdp(timeouts, network)) return 'Over UDP, a lost packet is not retransmitted.';
+  const rest = loss > 0 ? 'retransmissions or nested requests' : 'nested requests, queues or variations of latency';
+  return `The round trips (${formatDuration(roundTripsUs)}) leave too little time for ${rest}.`;
+}
+
+const isMostlyHeld = ({ held, count }: SpuriousTimeout) => 2 * held > count;
+const isUnanswered = (timeouts: SpuriousTimeout) => isMostlyHeld(timeouts) && timeouts.responseUs === 0;
+
+function isLostOverUdp(timeouts: SpuriousTimeout, { requests }: NetworkPlan): boolean {
+  const { loss, timeoutUs, roundTripsUs } = timeouts;
+  return requests.transport === 'udp' && loss > 0 && timeoutUs > roundTripsUs && !isMostlyHeld(timeouts);
+}
+
+// --- The remedy ---
+
+/** @param needsValue false if the warnings already say how long a request takes. */
+function advise(all: readonly SpuriousTimeout[], plan: Plan, needsValue: boolean): string | null {
+  const { network } = plan;
+  const late = all.filter((each) => !isUnanswered(each));
+  if (late.length === 0) return null;
+  if (late.some((each) => isLostOverUdp(each, network))) return adviseTcp(late, plan);
+  const edits = lengthenTimeouts(late, plan);
+  if (edits.length > 0) return formatAdvice(Object.fromEntries(edits));
+  const neededUs = maxOf(late.map((each) => Math.max(networkTimeUs(each, network), observedTimeUs(each))));
+  return needsValue ? `Try a timeout of ${formatDuration(roundUp(neededUs))}.` : null;
+}
+
+/** TCP needs longer timeouts, for its handshake and its retransmissions. */
+function adviseTcp(late: readonly SpuriousTimeout[], plan: Plan): string {
+  const requests = { ...plan.network.requests, transport: 'tcp' } as const;
+  const withHandshake = late.map((each) => ({ ...each, roundTripsUs: 2 * each.roundTripsUs }));
+  const edits = lengthenTimeouts(withHandshake, { ...plan, network: { ...plan.network, requests } });
+  return formatAdvice({ 'network.requests.transport': 'tcp', ...Object.fromEntries(edits) });
+}
+
+/** Estimates the time of one request, and gives each setting its multiple of that. */
+function lengthenTimeouts(late: readonly SpuriousTimeout[], plan: Plan): (readonly [string, string])[] {
+  const settings = (plan.made?.settings ?? {}) as Readonly<Record<string, number>>;
+  const multiples = Object.entries(plan.system.timeouts?.(plan.config) ?? guessTimeouts(settings, late, plan));
+  const timesUs = late.map((each) => {
+    const own = multiples.filter(([name]) => settings[name] === each.timeoutUs).map(([, multiple]) => multiple);
+    return Math.max(networkTimeUs(each, plan.network), own.length === 0 ? 0 : observedTimeUs(each) / maxOf(own));
+  });
+  const requestUs = roundUp(maxOf(timesUs));
+  return multiples
+    .filter(([name, multiple]) => settings[name] < multiple * requestUs)
+    .map(([name, multiple]) => [`config.${name}`, formatDuration(multiple * requestUs)]);
+}
+
+/** For a system without `timeouts`: the durations that have the name and the value of a timeout. */
+function guessTimeouts(
+  settings: Readonly<Record<string, number>>,
+  late: readonly SpuriousTimeout[],
+  { system }: Plan,
+): Record<string, number> {
+  const names = Object.keys(settings).filter(
+    (name) =>
+      /timeout|deadline|wait|patience/i.test(name) &&
+      late.some(({ timeoutUs }) => timeoutUs === settings[name]) &&
+      !system.settings.safeParse({ [name]: '1s' }).error?.issues.some(({ path }) => path[0] === name),
+  );
+  return Object.fromEntries(names.map((name) => [name, 1]));
+}
+
+/** What a request needs if its receiver responds at once. TCP doubles its wait after each loss. */
+function networkTimeUs({ roundTripsUs, loss }: SpuriousTimeout, { requests }: NetworkPlan): number {
+  const retries = requests.transport === 'tcp' ? requests.retries : 0;
+  let backoffUs = 0;
+  for (let i = 0, risk = loss; i < retries && risk > RISK; i++, risk *= loss) backoffUs += backoffUs + requests.rtoUs;
+  return MARGIN * roundTripsUs + backoffUs;
+}
+
+function observedTimeUs({ timeoutUs, responseUs }: SpuriousTimeout): number {
+  return MARGIN * Math.max(timeoutUs, responseUs);
+}
