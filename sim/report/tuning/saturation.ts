@@ -13,7 +13,9 @@ const HEADROOM = 10;
 
 /** @param isHarmed whether results were bad. If not, a link that has recovered is no problem. */
 export function saturationWarnings({ saturatedLinks, plan, world, nowUs }: Simulation, isHarmed: boolean): string[] {
-  const links = saturatedLinks.filter(({ freeAtUs }) => isHarmed || freeAtUs > nowUs);
+  const links = saturatedLinks.filter(
+    ({ fromUs, busyUs, freeAtUs }) => isHarmed || (freeAtUs > nowUs && busyUs >= nowUs - fromUs),
+  );
   const seconds = (us: number) => formatDuration(Math.round(us / SECOND) * SECOND);
   return [...groupBy(links, (link) => findSetting(link, plan.network))].map(([setting, same]) => {
     const [{ name, bitsPerSecond, fromUs, freeAtUs, maxWaitUs }] = same.sort((a, b) => b.maxWaitUs - a.maxWaitUs);

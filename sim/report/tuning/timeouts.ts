@@ -59,7 +59,10 @@ function describeFrequent(
   sent: Readonly<Record<string, number>>,
   network: NetworkPlan,
 ): string {
-  const [worst, ...others] = all.toSorted((a, b) => b.count - a.count);
+  // A receiver may be silent because its own request has timed out.
+  const [worst, ...others] = all.toSorted(
+    (a, b) => Number(isUnanswered(a)) - Number(isUnanswered(b)) || b.count - a.count,
+  );
   const { message, count, timeoutUs } = worst;
   const also = others.length === 0 ? '' : ` (also ${others.map((each) => each.message).join(', ')})`;
   return `${formatNumber(count)} of ${counted(sent[message], `${message} request`)} timed out after ${formatDuration(timeoutUs)} although the receiver was up${also}. ${describeCause(worst, network)}`;
@@ -86,10 +89,9 @@ function isLostOverUdp(timeouts: SpuriousTimeout, { requests }: NetworkPlan): bo
 // --- The remedy ---
 
 /** @param needsValue false if the warnings already say how long a request takes. */
-function advise(all: readonly SpuriousTimeout[], plan: Plan, needsValue: boolean): string | null {
+function advise(late: readonly SpuriousTimeout[], plan: Plan, needsValue: boolean): string | null {
   const { network } = plan;
-  const late = all.filter((each) => !isUnanswered(each));
-  if (late.length === 0) return null;
+  if (late.every(isUnanswered)) return null;
   if (late.some((each) => isLostOverUdp(each, network))) return adviseTcp(late, plan);
   const edits = lengthenTimeouts(late, plan);
   if (edits.length > 0) return formatAdvice(Object.fromEntries(edits));
@@ -131,14 +133,18 @@ function guessTimeouts(
       late.some(({ timeoutUs }) => timeoutUs === settings[name]) &&
       !system.settings.safeParse({ [name]: '1s' }).error?.issues.some(({ path }) => path[0] === name),
   );
-  return Object.fromEntries(names.map((name) => [name, 1]));
+  // A request that its receiver held may contain one with a shorter timeout.
+  const isOuter = (us: number) =>
+    late.some(({ timeoutUs, held }) => timeoutUs === us && held > 0) && names.some((name) => settings[name] < us);
+  return Object.fromEntries(names.map((name) => [name, isOuter(settings[name]) ? 2 : 1]));
 }
 
 /** What a request needs if its receiver responds at once. TCP doubles its wait after each loss. */
 function networkTimeUs({ roundTripsUs, loss }: SpuriousTimeout, { requests }: NetworkPlan): number {
   const retries = requests.transport === 'tcp' ? requests.retries : 0;
   let backoffUs = 0;
-  for (let i = 0, risk = loss; i < retries && risk > RISK; i++, risk *= loss) backoffUs += backoffUs + requests.rtoUs;
+  for (let i = 0, risk = loss; i < retries && risk > RISK; i++, risk *= loss)
+    backoffUs = 2 * backoffUs + requests.rtoUs;
   return MARGIN * roundTripsUs + backoffUs;
 }
 

@@ -1,6 +1,6 @@
 // Two rules for the models of all hardened variants:
 // 1. If a reachable process can serve a request, the request is served.
-// 2. Below capacity, throughput returns after a disturbance: there is no metastable failure.
+// 2. Below capacity, throughput returns after a disturbance, unless retries saturate a link.
 
 import fc from 'fast-check';
 import { expect } from 'vitest';

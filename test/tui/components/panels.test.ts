@@ -80,6 +80,13 @@ test('checks are summed up in one row, and listed in a panel, the failed ones fi
   });
 });
 
+test('a warning is counted in the row of checks even without expectations, and listed in the panel', () => {
+  const warned = { expectations: [], warnings: ['A link is saturated.'] };
+  const props = { ui, view: { ...view, ...warned }, size: { columns: 80, rows: 24 } };
+  expect(unstyled(renderPart(ChecksSummary, props, 80))).toContain('! 1 warning (e)');
+  expect(panel('checks', 50, 8, {}, warned)).toContain('! A link is saturated.');
+});
+
 test('the footer has as many keys as fit', async () => {
   const footer = (columns: number, own: Partial<Ui> = {}, now: Partial<ViewModel> = {}) =>
     renderPart(Footer, { ui: { ...ui, ...own }, view: { ...view, ...now }, size: { columns, rows: 24 } }, columns);

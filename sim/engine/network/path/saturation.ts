@@ -3,7 +3,7 @@ import { MILLISECOND, SECOND } from '../../../base/time.ts';
 import type { SnapshotOf } from '../../part.ts';
 import type { SharedLink } from './fair-shares.ts';
 
-/** A period in which a link was nearly always busy with messages that had to wait. */
+/** A period in which a link was mostly busy with messages that had to wait. */
 export interface SaturatedLink extends SharedLink {
   /** When the first and the last of these messages were sent. */
   readonly fromUs: number;
@@ -15,12 +15,12 @@ export interface SaturatedLink extends SharedLink {
   readonly freeAtUs: number;
 }
 
-export const LONG_WAIT_US = 100 * MILLISECOND;
-const MIN_UTILIZATION = 0.9;
+export const LONG_WAIT_US = 250 * MILLISECOND;
+/** Below 1, since the queue of an overloaded link oscillates: handshakes wait in it too, and time out. */
+const MIN_UTILIZATION = 0.7;
 const MAX_GAP_US = 5 * SECOND;
 /** Anything less is a burst. */
 const MIN_PERIOD_US = 10 * SECOND;
-const MIN_PEAK_WAIT_US = 500 * MILLISECOND;
 
 export class Saturation {
   private current = new Map<string, SaturatedLink>();
@@ -38,19 +38,21 @@ export class Saturation {
       last?.bitsPerSecond === bitsPerSecond &&
       nowUs <= last.freeAtUs + MAX_GAP_US &&
       last.busyUs >= MIN_UTILIZATION * (nowUs - last.fromUs);
-    const before = continues ? last : { fromUs: nowUs, busyUs: waitUs, maxWaitUs: 0 };
+    const before = continues ? last : { fromUs: nowUs, busyUs: 0, maxWaitUs: 0, freeAtUs: nowUs };
+    // The head of the queue has not waited, so it is not counted yet.
+    const headUs = Math.max(0, nowUs + waitUs - Math.max(nowUs, before.freeAtUs));
     const ownUs = (8 * bytes * SECOND) / bitsPerSecond;
     const period = {
       name,
       bitsPerSecond,
       fromUs: before.fromUs,
       untilUs: nowUs,
-      busyUs: before.busyUs + ownUs,
+      busyUs: before.busyUs + headUs + ownUs,
       maxWaitUs: Math.max(before.maxWaitUs, waitUs),
       freeAtUs: nowUs + waitUs + ownUs,
     };
     this.current.set(name, period);
-    if (nowUs - period.fromUs >= MIN_PERIOD_US && period.maxWaitUs >= MIN_PEAK_WAIT_US) this.lasting.set(name, period);
+    if (nowUs - period.fromUs >= MIN_PERIOD_US) this.lasting.set(name, period);
   }
 
   snapshot() {

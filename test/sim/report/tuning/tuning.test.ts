@@ -1,0 +1,128 @@
+/** Warnings about timeouts and links for a system that declares nothing: their advice must work. */
+import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
+import { eventBudget } from '../../../../sim/hunt/time-limit.ts';
+import { Simulation } from '../../../../sim/index.ts';
+import { defineMachine, defineSystem, settings, zDuration } from '../../../../sim/protocol.ts';
+import { tuningWarnings } from '../../../../sim/report/tuning/tuning.ts';
+import { explain } from '../../../../sim/why/explain.ts';
+import { runToCompletion } from '../../../../sim/why/question.ts';
+import { runWith } from '../../../support/protocols/advice.ts';
+
+/** A client's request to a proxy contains the proxy's request to a server. */
+const proxied = defineSystem({
+  name: 'proxied',
+  settings: settings({
+    outerTimeout: zDuration.prefault('1s'),
+    innerTimeout: zDuration.prefault('900ms'),
+    period: zDuration.prefault('1s'),
+    bytes: z.int().default(100),
+    isSilent: z.boolean().default(false),
+  }),
+  roles: {
+    node: defineMachine({
+      start: () => null,
+      onOperation: (_, { id }, ctx) => ctx.request(1, { kind: 'outer' }, id, ctx.config.outerTimeout) ?? null,
+      onRequest(state, { id }, ctx) {
+        if (ctx.self === 1) ctx.request(2, { kind: 'inner' }, id, ctx.config.innerTimeout);
+        else if (!ctx.config.isSilent) ctx.reply(id, { kind: 'data', bytes: ctx.config.bytes });
+        return state;
+      },
+      onReply(state, { tag, message }, ctx) {
+        if (ctx.self === 1) ctx.reply(tag, message);
+        else ctx.complete(tag, { kind: 'correct' });
+        return state;
+      },
+      onFailure(state, { tag }, ctx) {
+        if (ctx.self === 0) ctx.complete(tag, { kind: 'wrong' });
+        return state;
+      },
+    }),
+  },
+  messages: Object.fromEntries(
+    ['outer', 'inner', 'data'].map((kind) => [kind, { purpose: 'all', bytes: ({ bytes = 10 }) => bytes }]),
+  ),
+  operations: { get: { description: 'A request.', arguments: settings({}), make: () => ({ kind: 'get' }) } },
+  judge: { verdict: (_now, _atStart, { outcome }) => ({ verdict: outcome.kind }) },
+});
+
+const run = (lines: string, overrides: readonly string[] = []) =>
+  runWith(
+    `{ system: proxied, duration: 40s, participants: { client: {}, proxy: {}, server: {} },
+      workload: { get: { every: 250ms, by: client } }, ${lines} }`,
+    overrides,
+    new Map([['proxied', proxied]]),
+  );
+
+const NESTED = 'network: { latency: 200ms }';
+const SATURATED = 'network: { access: { nodes: server, up: 1kbit/s } }';
+
+describe('a warning names the cause, and its advice works', () => {
+  test.each([
+    [NESTED, /outer requests timed out after 1s.*up to 1.4s.*nested.* Try --set config.outerTimeout=\w+\.$/],
+    ['network: { latency: 130ms }', /outer requests timed out.*nested/],
+    ['network: { latency: 100ms, loss: 10% }', /retransmissions|nested/],
+    ['network: { loss: 10%, requests: { transport: udp } }', /transport=tcp/],
+    [SATURATED, /^The uplink of server \(1kbit\/s\) was saturated/],
+    ['network: { access: [{ up: 1Mbit/s }, { nodes: client, down: 1kbit/s }] }', /downlink of client/],
+    ['network: { bandwidth: 1kbit/s }', /link from server to proxy/],
+    ['network: { links: [{ between: [client, proxy], bandwidth: 1kbit/s }] }', /link from proxy to client/],
+    ['config: { bytes: 100000 }, network: { access: { nodes: server, up: 1Mbit/s } }', /uplink of server/],
+  ])('%s', (lines, cause) => {
+    const { good, warnings, advice } = run(lines);
+    expect(good).toBeLessThan(0.9);
+    expect(warnings).toEqual([expect.stringMatching(cause)]);
+    const advised = run(lines, advice);
+    expect(advised.good).toBeGreaterThan(0.97);
+    expect(advised.warnings).toEqual([]);
+  });
+});
+
+test.each([
+  'faults: { at: 1s, crashHost: server }',
+  'faults: { at: 1s, pause: server }',
+  'faults: { at: 1s, isolate: proxy }',
+  'faults: { at: 1s, degrade: { loss: 60% } }',
+  'network: { loss: 100% }',
+  'network: { nat: { nodes: proxy } }',
+  // The link is 80 % utilized, and the burst after the pause drains.
+  'network: { access: { nodes: server, up: 4kbit/s } }, faults: { at: 5s, pause: { nodes: server, for: 1s } }',
+])('no setting is blamed for %s', (lines) => {
+  const { good, warnings } = run(lines);
+  expect(good).toBeLessThan(1);
+  expect(warnings).toEqual([]);
+});
+
+test('no timeout is advised for a receiver that never responds', () => {
+  expect(run('config: { isSilent: true }').warnings).toEqual([expect.stringMatching(/sent no response\.$/)]);
+});
+
+test('the fault that limits a link is named', () => {
+  expect(run('faults: { at: 1s, degrade: { bandwidth: 1kbit/s } }').warnings).toEqual([
+    expect.stringContaining('`degrade`'),
+  ]);
+});
+
+describe.each([NESTED, SATURATED])('the warning about %s', (lines) => {
+  test('follows a rewind', () => {
+    const { simulation, warnings } = run(lines);
+    const again = new Simulation(simulation.plan);
+    const start = again.snapshot();
+    again.run();
+    again.restore(start);
+    expect(tuningWarnings(again)).toEqual([]);
+    again.run();
+    expect(tuningWarnings(again)).toEqual(warnings);
+  });
+
+  test('explains even the first failure, which is no race condition', () => {
+    const { simulation, warnings } = run(lines);
+    const [record] = simulation.history;
+    const question = { kind: 'answer', record, event: simulation.events, us: record.endUs } as const;
+    const texts = runToCompletion(explain(simulation.plan, question, eventBudget(300_000))).sentences.map(
+      ({ text }) => text,
+    );
+    expect(texts).toContain(`Warning: ${warnings[0]}`);
+    expect(texts.join()).not.toContain('race');
+  });
+});
