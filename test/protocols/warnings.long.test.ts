@@ -22,6 +22,10 @@ test.each([
     /lookupRetries/,
   ],
   [
+    'system: chord, duration: 20s, nodes: 8, network: { access: { up: 8kbit/s } }, workload: { lookup: { rate: 30/s } }',
+    /uplink of .* is so slow/,
+  ],
+  [
     `system: superpeer, variant: hardened, duration: 30s, config: { forward: sequential },
       network: { latency: 200ms }, workload: { search: { rate: 10/s, from: 10s } }`,
     /searchDeadline/,

@@ -5,12 +5,15 @@
 import type { Address, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
 import { REQUEST } from '../event-kind.ts';
 import { EnginePart, type SnapshotOf } from '../part.ts';
+import type { SharedLink } from './path/fair-shares.ts';
 import type { PendingRequest } from './request.ts';
 import type { ShortTimeout } from './short-timeouts.ts';
 
 /** The spurious timeouts of one kind of request. `roundTripsUs` and `loss` are of the worst path. */
 export interface SpuriousTimeout extends ShortTimeout {
   readonly loss: number;
+  /** The slowest link on their paths, if any has a bandwidth. */
+  readonly bottleneck: SharedLink | undefined;
   /** How many had reached their receiver, which had not responded yet. */
   readonly held: number;
   /** The longest time from a held request to its late response; 0 if none came. */
@@ -19,7 +22,7 @@ export interface SpuriousTimeout extends ShortTimeout {
 
 /** Late responses are measured for the first held requests of each kind. */
 const MAX_WATCHED = 16;
-const NONE = { count: 0, held: 0, roundTripsUs: 0, loss: 0, responseUs: 0 };
+const NONE = { count: 0, held: 0, roundTripsUs: 0, loss: 0, responseUs: 0, bottleneck: undefined };
 
 export class SpuriousTimeouts<P extends ProtocolTypes> extends EnginePart<P> {
   private found = new Map<string, SpuriousTimeout>();
@@ -50,9 +53,19 @@ export class SpuriousTimeouts<P extends ProtocolTypes> extends EnginePart<P> {
       timeoutUs: request.idleUs || nowUs - sentUs,
       roundTripsUs: Math.max(before.roundTripsUs, roundTripsUs),
       loss: Math.max(before.loss, loss),
+      bottleneck: this.findBottleneck(request, before.bottleneck),
       held: before.held + Number(isHeld),
       responseUs: before.responseUs,
     });
+  }
+
+  private findBottleneck({ from, to }: PendingRequest, slowest: SharedLink | undefined): SharedLink | undefined {
+    const { network, transport, counters } = this.engine;
+    if (!counters.countsBytes || transport.isLocal(from, to)) return slowest;
+    const between = (a: Address, b: Address) => network.bottlenecks(network.link(a, b, false), a, b);
+    for (const link of [...between(from, to), ...between(to, from)])
+      if (link.bitsPerSecond < (slowest?.bitsPerSecond ?? Infinity)) slowest = link;
+    return slowest;
   }
 
   private mayBeFault({ from, to }: PendingRequest, sentUs: number, hasArrived: boolean): boolean {

@@ -4,12 +4,16 @@ import { counted } from '../../base/format.ts';
 import { formatDuration, SECOND } from '../../base/time.ts';
 import { formatAdvice, roundUp } from '../../contract/advice.ts';
 import type { World } from '../../contract/world.ts';
-import type { SaturatedLink } from '../../engine/network/path/saturation.ts';
+import type { SharedLink } from '../../engine/network/path/fair-shares.ts';
+import type { SpuriousTimeout } from '../../engine/network/spurious-timeouts.ts';
+import { PACKET_BYTES } from '../../engine/network/transfers.ts';
 import type { Simulation } from '../../engine/simulation.ts';
 import type { NetworkPlan } from '../../scenario/plan.ts';
 
 /** Requests that time out in the handshake hide a part of the load, so the advice is generous. */
 const HEADROOM = 10;
+/** A link should carry this many full packets within a timeout. */
+const BURST_PACKETS = 2;
 
 /** @param isHarmed whether results were bad. If not, a link that has recovered is no problem. */
 export function saturationWarnings({ saturatedLinks, plan, world, nowUs }: Simulation, isHarmed: boolean): string[] {
@@ -31,8 +35,24 @@ export function saturationWarnings({ saturatedLinks, plan, world, nowUs }: Simul
   });
 }
 
+/**
+ * On a very slow link, one burst makes requests time out. A system may then fall apart before the
+ * link has been saturated for long.
+ */
+export function slowLinkWarnings(timeouts: readonly SpuriousTimeout[], { plan, world }: Simulation): string[] {
+  for (const { bottleneck, timeoutUs } of timeouts) {
+    const needed = (BURST_PACKETS * PACKET_BYTES * 8 * SECOND) / timeoutUs;
+    if (bottleneck === undefined || bottleneck.bitsPerSecond >= needed) continue;
+    const setting = findSetting(bottleneck, plan.network) as string;
+    return [
+      `The ${describeLink(bottleneck.name, world)} (${formatBandwidth(bottleneck.bitsPerSecond)}) is so slow that a short queue outlasts a timeout of ${formatDuration(timeoutUs)}. ${formatAdvice({ [setting]: formatBandwidth(roundUp(HEADROOM * needed)) })}`,
+    ];
+  }
+  return [];
+}
+
 /** The path of its bandwidth in the scenario; null if a fault has set it. */
-function findSetting({ name, bitsPerSecond }: SaturatedLink, { access, links, bandwidth }: NetworkPlan): string | null {
+function findSetting({ name, bitsPerSecond }: SharedLink, { access, links, bandwidth }: NetworkPlan): string | null {
   const [direction] = name.split(' ');
   if (direction === 'up' || direction === 'down')
     return `network.access.${access.findLastIndex((each) => each[direction] === bitsPerSecond)}.${direction}`;

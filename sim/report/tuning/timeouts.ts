@@ -10,6 +10,7 @@ import type { ShortTimeout } from '../../engine/network/short-timeouts.ts';
 import type { SpuriousTimeout } from '../../engine/network/spurious-timeouts.ts';
 import type { Simulation } from '../../engine/simulation.ts';
 import type { NetworkPlan, Plan } from '../../scenario/plan.ts';
+import { slowLinkWarnings } from './saturation.ts';
 
 /**
  * The share of a kind of request that must time out: with loss or a random latency, some always do.
@@ -38,7 +39,11 @@ export function timeoutWarnings(
     sumOf(others, ({ count }) => count) >= MIN_COUNT ||
     others.some((each) => each.responseUs > 0 && each.count === sent[each.message]);
   const frequent = isEvident ? others : [];
-  const warnings = [...describeShort(short), ...(isEvident ? [describeFrequent(frequent, sent, plan.network)] : [])];
+  const warnings = [
+    ...slowLinkWarnings(frequent, simulation),
+    ...describeShort(short),
+    ...(isEvident ? [describeFrequent(frequent, sent, plan.network)] : []),
+  ];
   const advice = advise([...spurious.filter(isShort), ...frequent], plan, isEvident);
   return advice === null ? warnings : warnings.with(-1, `${warnings.at(-1)} ${advice}`);
 }
