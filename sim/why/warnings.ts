@@ -12,9 +12,9 @@ const MAX_EVENTS = 200_000;
  * again, and beyond that failure.
  */
 export function* findWarnings({ run, plan }: CounterfactualRunner): Pausable<readonly string[]> {
-  const soFar = tuningWarnings(run);
-  const mayWarn = run.spuriousTimeouts.length > 0 || run.counters.countsBytes || plan.system.warnings !== undefined;
-  if (!mayWarn || run.events > MAX_EVENTS / 2 || run.breakdown !== null) return soFar;
+  const isUnexplained = plan.system.warnings !== undefined && run.lastDisturbanceUs === null;
+  const mayWarn = run.spuriousTimeouts.length > 0 || run.counters.countsBytes || isUnexplained;
+  if (!mayWarn || run.events > MAX_EVENTS / 2 || run.breakdown !== null) return tuningWarnings(run);
   const whole = new Simulation({ ...plan, expect: [] }, { gauges: false });
   while (whole.events < MAX_EVENTS && whole.runUntil(plan.durationUs, SLICE) === SLICE) yield;
   return tuningWarnings(whole);

@@ -14,9 +14,10 @@ import { slowLinkWarnings } from './saturation.ts';
 
 /**
  * The share of a kind of request that must time out: with loss or a random latency, some always do.
+ * It is below half, since a forwarded request counts twice, and only the outer one times out.
  * It is lower if results were bad, and lowest if no fault can explain those.
  */
-const MIN_SHARE = { short: 0.1, harmless: 0.5, harmful: 0.2, withoutFaults: 0.02 };
+const MIN_SHARE = { short: 0.1, harmless: 0.4, harmful: 0.2, withoutFaults: 0.02 };
 const MIN_COUNT = 3;
 /** The advised timeout is this much longer than the estimated time of a request. */
 const MARGIN = 1.5;

@@ -85,8 +85,8 @@ test.each([
   'faults: { at: 1s, degrade: { loss: 60% } }',
   'network: { loss: 100% }',
   'network: { nat: { nodes: proxy } }',
-  // The link is 80 % utilized, and the burst after the pause drains.
-  'network: { access: { nodes: server, up: 4kbit/s } }, faults: { at: 5s, pause: { nodes: server, for: 1s } }',
+  // The link is 64 % utilized, and the burst after the pause drains.
+  'network: { access: { nodes: server, up: 5kbit/s } }, faults: { at: 5s, pause: { nodes: server, for: 1s } }',
 ])('no setting is blamed for %s', (lines) => {
   const { good, warnings } = run(lines);
   expect(good).toBeLessThan(1);
