@@ -2,13 +2,14 @@
  * `npm run bench:bugs`: how many known bugs of Raft does `hunt famous/raft/storm` find? Each bug is
  * put into a copy of the gallery's Raft, and hunted on one thread for a limited processor time.
  *
- *     npm run bench:bugs -- [--seconds 60] [--from SEED] [--end-to-end] [--checkout FOLDER] [NAME…]
+ *     npm run bench:bugs -- [--seconds 60] [--seeds N] [--from SEED] [--end-to-end] [--checkout FOLDER] [NAME…]
  *
  * `--end-to-end` checks only Raft's guarantees, and not the invariants from which they follow. It
  * counts only the bugs with a witness: a script that shows that they can violate a guarantee.
+ * `--seeds` also limits the seeds, so that a comparison does not depend on the speed of the host.
  * `--checkout` measures another version: its command, its Raft, and its `storm`.
  */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -20,6 +21,7 @@ const { values: options, positionals: names } = parseArgs({
   allowPositionals: true,
   options: {
     seconds: { type: 'string', default: '60' },
+    seeds: { type: 'string', default: '1000000' },
     from: { type: 'string', default: '1' },
     'end-to-end': { type: 'boolean', default: false },
     checkout: { type: 'string', default: '.' },
@@ -39,15 +41,17 @@ function hunt(bug: RaftBug, folder: string): { seconds: number; results: readonl
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   const stopwatch = ['--import', new URL('stopwatch.mjs', import.meta.url).href];
   const files = [join(folder, 'storm.yaml'), '--systems', join(folder, 'raft.ts'), '--out', out];
-  const seeds = ['--from', options.from, '--seeds', '1000000', '--workers', '1', '--quiet'];
+  const seeds = ['--from', options.from, '--seeds', options.seeds, '--workers', '1', '--quiet'];
   const env = { ...process.env, RAFT_BUGS_FINDINGS: out, RAFT_BUGS_SECONDS: options.seconds };
-  const printed = execFileSync(process.execPath, [...stopwatch, command, 'hunt', ...files, ...edits, ...seeds], {
+  // A hunt that reaches its last seed ends by itself, with exit code 1 after a finding.
+  const { stdout: printed } = spawnSync(process.execPath, [...stopwatch, command, 'hunt', ...files, ...edits, ...seeds], {
     cwd: checkout,
     env,
     encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
   });
   const [, ...lines] = readFileSync(join(out, 'journal.ndjson'), 'utf8').trim().split('\n');
-  return { seconds: Number(printed), results: lines.map((line) => JSON.parse(line)) };
+  return { seconds: Number(printed.trim().split('\n').at(-1)), results: lines.map((line) => JSON.parse(line)) };
 }
 
 /** Prints the bug's line. @returns whether it was found. */

@@ -7,13 +7,17 @@ import { isMainThread } from 'node:worker_threads';
 
 const { RAFT_BUGS_FINDINGS: folder = '', RAFT_BUGS_SECONDS: limit } = process.env;
 
-function check() {
+function usedSeconds() {
   const { user, system } = process.cpuUsage();
-  const seconds = (user + system) / 1e6;
-  const hasFinding = existsSync(folder) && readdirSync(folder).some((name) => name.endsWith('.yaml'));
-  if (!hasFinding && seconds < Number(limit)) return;
-  writeSync(1, `${seconds}\n`);
-  process.exit(0);
+  return (user + system) / 1e6;
 }
 
-if (isMainThread) setInterval(check, 100).unref();
+function check() {
+  const hasFinding = existsSync(folder) && readdirSync(folder).some((name) => name.endsWith('.yaml'));
+  if (hasFinding || usedSeconds() >= Number(limit)) process.exit(0);
+}
+
+if (isMainThread) {
+  setInterval(check, 100).unref();
+  process.on('exit', () => writeSync(1, `${usedSeconds()}\n`));
+}
