@@ -1,6 +1,8 @@
 /** The lines of a hunt's report about what its runs have reached, and what could reach more. */
+
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
+import { stopsProcess } from '../../sim/faults/kinds.ts';
 import { type Category, type Coverage, listNames } from '../../sim/hunt/coverage.ts';
 import type { HuntBase } from '../../sim/hunt/swarm.ts';
 import type { Aim } from '../../sim/scenario/language/hunt.ts';
@@ -47,5 +49,13 @@ export function aimAdviceLines(
   const missing = useful.flatMap(([aim, text, applies]) => (applies && !aims.allowed.includes(aim) ? [text] : []));
   if (settings.aim !== undefined || missing.length === 0) return [];
   const advice = `Not tried: ${missing.join(', ')}. To add them, write \`aim: all\` under \`hunt:\`.`;
+  return paragraph(advice, 2, width).map(palette.dim);
+}
+
+/** The host of a crashed process refuses connections at once, so requests to it never time out. */
+export function silenceAdviceLines(faults: readonly string[], { palette, width }: Layout): readonly string[] {
+  if (!faults.some(stopsProcess) || faults.includes('crashHost')) return [];
+  const advice =
+    'Not tried: `crashHost`, after which nothing responds. After a `crash`, connections are refused at once.';
   return paragraph(advice, 2, width).map(palette.dim);
 }

@@ -22,7 +22,7 @@ import { barLine } from '../shell/progress.ts';
 import { printLines, printResult, type Shell } from '../shell/shell.ts';
 import { codeLines } from '../text/code.ts';
 import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
-import { aimAdviceLines, gapLines, sometimesLines } from './coverage.ts';
+import { aimAdviceLines, gapLines, silenceAdviceLines, sometimesLines } from './coverage.ts';
 import { caughtText, type MutantResult, mutantLines } from './mutants.ts';
 import type { HuntResults, SavedCounterexample } from './results.ts';
 
@@ -125,6 +125,7 @@ export function print(
     ...unused.flatMap(warn),
     ...sometimesLines(coverage, seeds, layout),
     ...(showsGaps ? [...gapLines(coverage, layout), ...aimAdviceLines(base, coverage, layout)] : []),
+    ...(showsGaps ? silenceAdviceLines(varied.faults, layout) : []),
     ...(saved.length > 0 || seeds === 0 ? [] : weaknessLines(couldFail, varied, info, width).map(palette.warning)),
     ...(seeds === count || hasStopped ? [] : [palette.dim('  The same command with --resume continues from here.')]),
     ...mutantLines(mutants ?? [], layout),

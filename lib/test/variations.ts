@@ -69,6 +69,7 @@ export interface Variations<P extends ProtocolTypes, Settings, N extends Names =
 /** The faults that have a name of their own. */
 const NAMED_FAULTS = {
   crash: { crash: 'any' },
+  crashHost: { crashHost: 'any' },
   restart: { crash: { nodes: 'any', restart: 'after 5s' } },
   leave: { leave: 'any' },
   join: { join: 1 },

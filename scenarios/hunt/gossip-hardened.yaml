@@ -28,7 +28,7 @@ faults:
   - { at: 6m, leave: any }
   - { at: 6m, degrade: { loss: 30%, duplicate: 10%, latency: { uniform: [0s, 500ms] }, for: 1m } }
 # The age of metadata omits its time in transit, so the protocol assumes that no message is later than `slack` (5s).
-hunt: { late: 2s }
+hunt: { up to: 2, late: 2s }
 # There is no calm phase: it would postpone the deadlines until all stale metadata has expired anyway.
 errorBudget: 0%
 expect:

@@ -17,7 +17,7 @@ faults:
   - { at: 45s, crash: { nodes: all, restart: after 10s } }
   - { at: 1m, disk: { nodes: any, writes: refused, for: 30s } }
   - { at: 1m30s, partition: { between: ['0-1', rest], for: 30s } }
-hunt: { late: 2s }
+hunt: { up to: 2, late: 2s }
 errorBudget: 0%
 expect:
   - version monotonic: always

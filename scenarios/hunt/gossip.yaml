@@ -15,3 +15,4 @@ faults:
   - { at: 2m, crash: any }
   - { at: 3m, crash: { nodes: any, restart: after 30s } }
   - { at: 4m, isolate: { nodes: any, for: 2m } }
+hunt: { up to: 2 }

@@ -34,6 +34,7 @@ faults:
   - { at: 60s, pause: { nodes: any, for: 10s } }
   - { at: 80s, disk: { nodes: standby, writes: refused, for: 10s } }
   - { at: 95s, crash: { nodes: all, restart: after 5s } }
+hunt: { up to: 2 }
 errorBudget: 0%
 expect:
   - no acknowledged publish is lost: always

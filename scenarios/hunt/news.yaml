@@ -19,3 +19,4 @@ faults:
   - { at: 30s, crash: { nodes: any, restart: after 10s } }
   - { at: 40s, degrade: { latency: { exponential: 1s }, for: 30s } }
   - { at: 50s, isolate: { nodes: any, for: 10s } }
+hunt: { up to: 2 }

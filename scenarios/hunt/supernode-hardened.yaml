@@ -32,6 +32,7 @@ faults:
   - { at: 60s, degrade: { latency: { uniform: [0s, 500ms] }, loss: 10%, duplicate: 5%, for: 20s } }
   - { at: 90s, crash: { nodes: all, restart: after 5s } }
   - { at: 100s, crash: supernode-2 }
+hunt: { up to: 2 }
 errorBudget: 0%
 expect:
   - no wrong location: always

@@ -19,6 +19,7 @@ faults:
   - { at: 20s, partition: { between: ['0-1', rest], for: 20s } }
   - { at: 20s, disk: { nodes: node, latency: 2s, for: 20s } }
 hunt:
+  up to: 2
   until: 40s
   vary: { config.nodesPerHost: [1, 2], config.missCounted: [onFailure, atNextEvaluation] }
 overdue: 1m

@@ -15,3 +15,4 @@ workload:
 faults:
   - { at: 30s, crash: { nodes: any 2, restart: after 20s } }
   - { at: 40s, partition: { between: ['0-1', rest], for: 20s } }
+hunt: { up to: 2 }

@@ -28,6 +28,7 @@ faults:
   - { at: 60s, pause: { nodes: any, for: 10s } }
   - { at: 90s, crash: { nodes: all, restart: after 5s } }
   - { at: 100s, crash: superpeer-2 }
+hunt: { up to: 2 }
 errorBudget: 0%
 overdue: { download: 30s }
 expect:

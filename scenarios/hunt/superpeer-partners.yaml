@@ -20,6 +20,7 @@ faults:
   - { at: 20s, crash: { nodes: any 2, restart: after 5s } }
   - { at: 30s, isolate: { nodes: any 2, for: 10s } }
 hunt:
+  up to: 2
   until: 40s
   vary:
     config.topology: [ring, line, mesh]

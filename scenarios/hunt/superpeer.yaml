@@ -14,3 +14,4 @@ workload:
 faults:
   - { at: 30s, crash: { nodes: any, restart: after 10s } }
   - { at: 40s, partition: { between: ['0-2', rest], for: 10s } }
+hunt: { up to: 2 }

@@ -1,6 +1,6 @@
 import { selectorText } from '../scenario/selector.ts';
 import { defineFault } from './fault.ts';
-import { nodeFaultEntry, restartDelay, restartEntry, restartText, zNodeFault } from './parts.ts';
+import { nodeFaultEntry, restartDelay, restartEntry, restartText, UNTIL_RESTART, zNodeFault } from './parts.ts';
 
 export const crashHost = defineFault({
   schema: zNodeFault({ restart: restartDelay })
@@ -8,6 +8,9 @@ export const crashHost = defineFault({
     .meta({ id: 'crashHost', description: 'Hosts crash with all their processes; nothing answers there.' }),
   label: ({ who, restartAfterUs }) => `crash host ${selectorText(who)}${restartText(restartAfterUs)}`,
   entry: ({ who, restartAfterUs }) => nodeFaultEntry(who, { restart: restartEntry(restartAfterUs) }),
+  duration: UNTIL_RESTART,
+  endedBy: 'restartHost',
+  outage: 'down',
   inject: ({ who, restartAfterUs }, run) =>
     run.eachHost(
       who,

@@ -4,7 +4,16 @@ import { durationText } from '../scenario/language/quantities.ts';
 import { selectorText } from '../scenario/selector.ts';
 import { defineFault } from './fault.ts';
 import { momentEntry, nextMomentText, zMoment } from './moment.ts';
-import { guard, nodeFaultEntry, restartDelay, restartEntry, restartText, within, zNodeFault } from './parts.ts';
+import {
+  guard,
+  nodeFaultEntry,
+  restartDelay,
+  restartEntry,
+  restartText,
+  UNTIL_RESTART,
+  within,
+  zNodeFault,
+} from './parts.ts';
 
 const when = zMoment
   .optional()
@@ -36,6 +45,11 @@ export const crash = defineFault({
       restart: restartEntry(restartAfterUs),
       guard,
     }),
+  duration: UNTIL_RESTART,
+  waitUs: ({ withinUs }) => withinUs,
+  endedBy: 'restart',
+  outage: 'down',
+  stopsProcess: true,
   inject({ who, moment, nth = 1, withinUs = null, force = false, restartAfterUs, guard }, run) {
     if (moment === undefined)
       return run.eachProcess(who, (process) => {
@@ -45,7 +59,7 @@ export const crash = defineFault({
       });
     return run.eachProcess(who, ({ address }) => {
       run.aim(
-        { effect: 'crash', address, moment, nth, restartAfterUs, guard, force },
+        { effect: 'crash', kind: 'crash', address, moment, nth, restartAfterUs, guard, force },
         withinUs,
         'its moment did not come',
       );

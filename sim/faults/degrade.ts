@@ -5,7 +5,7 @@ import { ends, resolveEnds } from '../scenario/language/selectors.ts';
 import { settings, zBandwidth, zDistribution, zProbability } from '../scenario/language/units.ts';
 import { ALL, selectorEntry, selectorText } from '../scenario/selector.ts';
 import { defineFault } from './fault.ts';
-import { duration, forText, nodes, withoutDefaults } from './parts.ts';
+import { duration, FOR, forText, nodes, withoutDefaults } from './parts.ts';
 
 const links = settings({
   nodes: nodes.optional().describe('All links of these nodes, in both directions.'),
@@ -44,6 +44,9 @@ export const degrade = defineFault({
       ...withoutDefaults({ latency, loss, duplicate, for: forUs && durationText(forUs) }),
     };
   },
+  duration: FOR,
+  endedBy: 'heal',
+  outage: 'degraded',
   inject({ from, to, forUs, ...degradation }, run) {
     const [senders, receivers] = run.sides([from, to]);
     return run.degrade({ ...degradation, from: senders, to: receivers }, forUs, 'no message used these links');

@@ -6,7 +6,7 @@ import { settings, zPeriod } from '../scenario/language/units.ts';
 import { selectorText } from '../scenario/selector.ts';
 import { combineDiskFaults } from './disk-model.ts';
 import { defineFault } from './fault.ts';
-import { forText, nodeFaultEntry, nodes, processDuration } from './parts.ts';
+import { FOR, forText, nodeFaultEntry, nodes, processDuration } from './parts.ts';
 
 const entry = settings({
   nodes,
@@ -34,6 +34,7 @@ export const disk = defineFault({
   },
   entry: ({ who, writes, latencyUs, forUs }) =>
     nodeFaultEntry(who, { writes, latency: latencyUs && durationText(latencyUs), for: forUs && durationText(forUs) }),
+  duration: FOR,
   inject: ({ who, forUs }, run) => run.eachProcess(who, (process) => run.start(process, forUs)),
   lasting: {
     on: 'process',

@@ -1,7 +1,7 @@
 /**
  * The definition of a fault. Each kind is one object: what a scenario may write, its text for
- * people, and its effect on the run. The loader, the engine, reports, `shrink` and `check` use this
- * object, so adding a fault changes none of them.
+ * people, and its effect on the run. The loader, the engine, reports, `hunt`, `shrink` and `check`
+ * use this object, so adding a fault changes none of them.
  */
 import type { z } from 'zod';
 import type { Address } from '../contract/protocol-types.ts';
@@ -22,6 +22,16 @@ export interface Fault<Args> {
   entry(args: Args): unknown;
   /** Applies the fault. Returns how many processes, hosts or messages it changed at once. */
   inject(args: Args, run: FaultRun): number;
+  /** Where it says how long it lasts. Without this, it is over at once, or cannot end by itself. */
+  readonly duration?: FaultDuration;
+  /** For a fault that can wait for a moment or a message: its `within`. */
+  waitUs?(args: Args): number | null | undefined;
+  /** The kind of entry that ends it. */
+  readonly endedBy?: string;
+  /** Its class of outage. `shrink` never makes the longest outage of a class longer. */
+  readonly outage?: 'down' | 'paused' | 'cut' | 'degraded';
+  /** It stops single processes without notice: supervisors restart them, and hunts aim it as a crash. */
+  readonly stopsProcess?: true;
   /** For a fault that `FaultRun.start` starts. */
   readonly lasting?: Lasting<Args>;
   /** Its effect on one process in `check`. Without this, `check` does not support it. */
@@ -30,6 +40,14 @@ export interface Fault<Args> {
   readonly members?: 'go' | 'return';
   /** Keys that `shrink` must not remove: without them the fault would be stronger. */
   readonly keeps?: readonly string[];
+}
+
+export interface FaultDuration {
+  /** In the entry, and the text before its value. */
+  readonly key: string;
+  readonly prefix: string;
+  /** In the arguments: microseconds, or null if it does not end by itself. */
+  readonly field: string;
 }
 
 /** A kind of fault that lasts on a process or a host, and how several of them compose. */
@@ -110,6 +128,8 @@ export interface ProcessControl {
 /** A crash that waits for a moment of its process. */
 export interface CrashAim {
   readonly effect: 'crash';
+  /** The kind of fault that then starts. */
+  readonly kind: string;
   readonly address: Address;
   readonly moment: Moment;
   /** It fires at the nth such moment from now. */

@@ -1,7 +1,7 @@
 import { durationText } from '../scenario/language/quantities.ts';
 import { selectorText } from '../scenario/selector.ts';
 import { defineFault } from './fault.ts';
-import { answers, duration, forText, nodeFaultEntry, zNodeFault } from './parts.ts';
+import { answers, duration, FOR, forText, nodeFaultEntry, zNodeFault } from './parts.ts';
 
 export const isolate = defineFault({
   schema: zNodeFault({ for: duration, answers })
@@ -13,6 +13,9 @@ export const isolate = defineFault({
   label: ({ who, forUs }) => `isolate ${selectorText(who)}${forText(forUs)}`,
   entry: ({ who, answers, forUs }) =>
     nodeFaultEntry(who, { for: forUs && durationText(forUs), answers: answers && 'unreachable' }),
+  duration: FOR,
+  endedBy: 'heal',
+  outage: 'cut',
   inject({ who, answers, forUs }, run) {
     const [inside, outside] = run.sides([who, [{ kind: 'rest' }]]);
     if (inside.addresses.size === 0) return Number(run.noChange('no process matches'));

@@ -17,3 +17,23 @@ export const FAULTS: Readonly<Record<string, Fault<unknown>>> = Object.fromEntri
 export function isFault(action: { readonly kind: string }): action is FaultAction {
   return Object.hasOwn(FAULTS, action.kind);
 }
+
+/** Whether this kind of action ends faults, as `heal` does. */
+export function endsFaults(kind: string): boolean {
+  return Object.values(FAULTS).some(({ endedBy }) => endedBy === kind);
+}
+
+export function stopsProcess(kind: string): boolean {
+  return FAULTS[kind]?.stopsProcess === true;
+}
+
+/** How long a fault lasts; null if it does not end by itself. */
+export function ownDurationUs(action: { readonly kind: string }): number | null {
+  const field = FAULTS[action.kind]?.duration?.field;
+  return field === undefined ? null : Reflect.get(action, field);
+}
+
+/** How long an action may wait for its moment and then lasts. A part without a limit counts as 0. */
+export function timeToEndUs(action: { readonly kind: string }): number {
+  return (FAULTS[action.kind]?.waitUs?.(action) ?? 0) + (ownDurationUs(action) ?? 0);
+}

@@ -6,6 +6,7 @@ export const leave = defineFault({
   schema: zNodeFault({ guard }).meta({ id: 'leave', description: 'Processes leave in good order.' }),
   label: ({ who }) => `leave ${selectorText(who)}`,
   entry: ({ who, guard }) => nodeFaultEntry(who, { guard }),
+  endedBy: 'restart',
   inject: ({ who, guard }, run) =>
     run.eachProcess(who, (process) => {
       if (guard && !run.mayFail(process)) return run.noChange(`the failure guard protects ${process.name}`);

@@ -44,6 +44,8 @@ function defineMessageFault(effect: MessageAim['effect'], description: string) {
         by: effect !== 'drop' && durationText(byUs),
         within: withinUs && durationText(withinUs),
       }),
+    ...(effect !== 'drop' && { duration: { key: 'by', prefix: '', field: 'byUs' } }),
+    waitUs: ({ withinUs }) => withinUs,
     inject({ message, from, to, nth = 1, byUs, withinUs }, run) {
       const [senders, receivers] = run.sides([from, to]);
       const aim = { effect, message, from: senders, to: receivers, nth, byUs };

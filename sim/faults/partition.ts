@@ -4,7 +4,7 @@ import { durationText } from '../scenario/language/quantities.ts';
 import { settings, zSelectors } from '../scenario/language/units.ts';
 import { hasRest, type Selector, selectorEntry, selectorText } from '../scenario/selector.ts';
 import { defineFault } from './fault.ts';
-import { answers, duration, forText, withoutDefaults } from './parts.ts';
+import { answers, duration, FOR, forText, withoutDefaults } from './parts.ts';
 
 const parts = {
   for: duration,
@@ -41,6 +41,9 @@ export const partition = defineFault({
     const between = sides.map(selectorEntry);
     return Object.keys(rest).length === 0 ? between : { between, ...rest };
   },
+  duration: FOR,
+  endedBy: 'heal',
+  outage: 'cut',
   inject({ sides: selectors, oneWay, answers, forUs }, run) {
     const sides = run.sides(selectors, true);
     const empty = sides.findIndex(({ addresses, newcomers }) => addresses.size === 0 && !newcomers);

@@ -6,6 +6,10 @@ import { durationText } from '../scenario/language/quantities.ts';
 import { refuseRest, zNodes } from '../scenario/language/selectors.ts';
 import { parseDuration, SELECTOR_EXPECTED, settings, zPeriod, zSelector } from '../scenario/language/units.ts';
 import { type Selector, selectorEntry } from '../scenario/selector.ts';
+import type { FaultDuration } from './fault.ts';
+
+export const FOR: FaultDuration = { key: 'for', prefix: '', field: 'forUs' };
+export const UNTIL_RESTART: FaultDuration = { key: 'restart', prefix: 'after ', field: 'restartAfterUs' };
 
 /** `for: 20s`; null without it. */
 export const duration = zPeriod

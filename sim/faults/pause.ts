@@ -1,7 +1,7 @@
 import { durationText } from '../scenario/language/quantities.ts';
 import { selectorText } from '../scenario/selector.ts';
 import { defineFault } from './fault.ts';
-import { duration, forText, nodeFaultEntry, zNodeFault } from './parts.ts';
+import { duration, FOR, forText, nodeFaultEntry, zNodeFault } from './parts.ts';
 
 export const pause = defineFault({
   schema: zNodeFault({ for: duration.describe('How long it lasts. Default: until a resume or the end of the run.') })
@@ -9,6 +9,9 @@ export const pause = defineFault({
     .meta({ id: 'pause', description: 'Processes stop, as after SIGSTOP; messages to them wait.' }),
   label: ({ who, forUs }) => `pause ${selectorText(who)}${forText(forUs)}`,
   entry: ({ who, forUs }) => nodeFaultEntry(who, { for: forUs && durationText(forUs) }),
+  duration: FOR,
+  endedBy: 'resume',
+  outage: 'paused',
   inject: ({ who, forUs }, run) =>
     run.eachProcess(who, (process) => {
       if (!process.live) return run.noChange(`${process.name} was not running`);

@@ -5,7 +5,7 @@ import { durationText } from '../scenario/language/quantities.ts';
 import { settings, zSignedDuration } from '../scenario/language/units.ts';
 import { selectorEntry, selectorText } from '../scenario/selector.ts';
 import { type ActiveFault, defineFault } from './fault.ts';
-import { forText, nodes, processDuration, withoutDefaults } from './parts.ts';
+import { FOR, forText, nodes, processDuration, withoutDefaults } from './parts.ts';
 
 /** Also for the sum of overlapping drifts, so that a clock never stops. */
 const MAX_DRIFT_PPM = 500_000;
@@ -38,6 +38,7 @@ export const skew = defineFault({
     nodes: selectorEntry(who),
     ...withoutDefaults({ by: durationText(offsetUs), drift: driftPpm, for: forUs && durationText(forUs) }),
   }),
+  duration: FOR,
   inject: ({ who, forUs }, run) => run.eachHost(who, (process) => run.start(process, forUs)),
   lasting: {
     on: 'host',

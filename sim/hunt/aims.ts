@@ -13,8 +13,10 @@
  * A crash whose moment does not come happens at the time that it had without its aim.
  * No fault ends later than `hunt.until` because of its aim.
  */
+
 import { indices } from '../base/collections.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../base/time.ts';
+import { FAULTS, stopsProcess } from '../faults/kinds.ts';
 import type { Random } from '../random/random.ts';
 import type { Aim } from '../scenario/language/hunt.ts';
 import { parseRate } from '../scenario/language/quantities.ts';
@@ -23,11 +25,11 @@ import {
   durationText,
   entriesOf,
   hasRate,
-  isRawMap,
   type RawMap,
   readDuration,
   withKey,
 } from '../scenario/syntax/raw.ts';
+import { faultNameOf, partsOf, readOwnDurationUs, UP_TO, withDuration, withParts } from './fault-entries.ts';
 
 /** What a hunt may aim, and at what. */
 export interface AimSettings {
@@ -35,7 +37,7 @@ export interface AimSettings {
   /** The system's kinds of messages, if it lists them, and its selectors. */
   readonly messages: readonly string[];
   readonly selectors: readonly string[];
-  /** The entries with a `crash` that the scenario allows, as written. */
+  /** The templates of the faults that stop a process. */
   readonly crashes: readonly RawMap[];
   /** When all faults have ended. */
   readonly untilUs: number;
@@ -57,7 +59,7 @@ export function impliedAims(faults: readonly RawMap[], hasDuplicates: boolean): 
   const has = (...names: string[]) => faults.some((fault) => names.some((name) => name in fault));
   const degradeDuplicates = faults.some(({ degrade }) => asRawMap(degrade).duplicate !== undefined);
   return [
-    ...(has('crash') ? (['crash'] as const) : []),
+    ...(faults.some(isCrash) ? (['crash'] as const) : []),
     ...(hasDuplicates || degradeDuplicates ? (['duplicate'] as const) : []),
     ...(has('partition', 'isolate') ? (['one-way'] as const) : []),
   ];
@@ -88,22 +90,20 @@ export function withAims(scenario: RawMap, settings: AimSettings, random: Random
 
 // --- Crashes ---
 
+export const isCrash = (entry: RawMap) => stopsProcess(faultNameOf(entry));
+
 function aimCrash(entry: RawMap, settings: AimSettings, random: Random): RawMap {
-  if (entry.crash === undefined) return entry;
-  let crash = longForm(entry.crash, 'nodes');
-  if (crash.when === undefined && random.chance(0.7)) {
+  if (!isCrash(entry)) return entry;
+  let aimed = withParts(entry, {});
+  if (FAULTS[faultNameOf(entry)].waitUs !== undefined && partsOf(entry).when === undefined && random.chance(0.7)) {
     // The next moment is nearly always the first of a series, so some crashes wait for a later one.
     const nth = random.pick([undefined, undefined, 2, 2, 3, 4]);
-    crash = withKey(
-      { ...crash, when: drawMoment(settings, random), ...(settings.forcesCrashes && { force: true }) },
-      'nth',
-      nth,
-    );
+    const when = drawMoment(settings, random);
+    aimed = withParts(aimed, { when, ...(settings.forcesCrashes && { force: true }), ...(nth && { nth }) });
   }
-  const restartUs = restartUsOf(crash);
-  if (restartUs !== null && random.chance(0.5))
-    crash = { ...crash, restart: `after ${durationText(Math.min(restartUs, (1 + random.int(5)) * MILLISECOND))}` };
-  return { ...entry, crash };
+  const restartUs = readOwnDurationUs(entry);
+  if (restartUs === null || !random.chance(0.5)) return aimed;
+  return withDuration(aimed, Math.min(restartUs, (1 + random.int(5)) * MILLISECOND));
 }
 
 function drawMoment({ messages, selectors }: AimSettings, random: Random): string {
@@ -127,14 +127,15 @@ function drawSubject(kinds: readonly string[], random: Random): string | undefin
 
 /** Arms an aimed fault earlier, and lets it wait only for that long. */
 function limitWait(entry: RawMap, { untilUs }: AimSettings): RawMap {
-  const name = asRawMap(entry.crash).when === undefined ? MESSAGE_FAULTS.find((each) => each in entry) : 'crash';
-  if (name === undefined || asRawMap(entry[name]).within !== undefined) return entry;
+  const { waitUs: canWait, duration } = FAULTS[faultNameOf(entry)] ?? {};
+  const { when, within } = partsOf(entry);
+  const waits = isCrash(entry) ? when !== undefined : canWait !== undefined && duration !== undefined;
+  if (!waits || within !== undefined) return entry;
   const key = hasRate(entry) ? 'until' : 'at';
   const latestUs = readDuration(entry[key]) ?? 0;
   const roomUs = (latestUs - (readDuration(entry.from) ?? 0)) / 2;
   const waitUs = Math.max(0, roundDown(Math.min(untilUs / 10, roomUs)));
-  const fault = { ...asRawMap(entry[name]), within: durationText(Math.max(1, waitUs)) };
-  return { ...entry, [key]: durationText(latestUs - waitUs), [name]: fault };
+  return withParts({ ...entry, [key]: durationText(latestUs - waitUs) }, { within: durationText(Math.max(1, waitUs)) });
 }
 
 /**
@@ -145,37 +146,32 @@ function clusterCrashes(faults: readonly RawMap[], settings: AimSettings, random
   const { crashes, untilUs } = settings;
   const spreadUs = untilUs * random.pick([0.01, 0.05, 0.15]);
   const waitUs = roundDown(untilUs / 10);
-  const latestUs = untilUs - spreadUs - waitUs - Math.max(...crashes.map(({ crash }) => restartUsOf(crash) ?? 0));
+  const latestUs = untilUs - spreadUs - waitUs - Math.max(...crashes.map((crash) => readOwnDurationUs(crash) ?? 0));
   if (latestUs < 0) return faults;
   const startUs = random.uniform(latestUs / 20, latestUs);
   const cluster = crashes.flatMap((template) => {
     const max = maxCrashes(template, startUs, untilUs);
     return indices(max === 0 ? 0 : 1 + random.int(max)).map(() => {
       const at = durationText(roundDown(startUs + random.uniform(0, spreadUs)));
-      const crash = asRawMap(aimCrash(template, settings, random).crash);
-      return { at, crash: crash.when === undefined ? crash : { ...crash, within: durationText(waitUs) } };
+      const name = faultNameOf(template);
+      const crash = aimCrash({ at, [name]: template[name] }, settings, random);
+      return partsOf(crash).when === undefined ? crash : withParts(crash, { within: durationText(waitUs) });
     });
   });
-  return [...faults.filter(({ at, crash }) => at === undefined || crash === undefined), ...cluster];
+  return [...faults.filter((fault) => fault.at === undefined || !isCrash(fault)), ...cluster];
 }
 
 /** As many as a variation may have; for a rate, no more than its mean number, rounded up. */
 function maxCrashes(template: RawMap, atUs: number, untilUs: number): number {
   // Regular crashes never come closer than their period.
   if (template.every !== undefined) return 0;
-  if (template.rate === undefined) return typeof template['up to'] === 'number' ? template['up to'] : 2;
+  if (template.rate === undefined) return template[UP_TO] as number;
   const [fromUs, endUs] = [readDuration(template.from) ?? 0, readDuration(template.until) ?? untilUs];
   const mean = ((parseRate(String(template.rate)) ?? 0) * (endUs - fromUs)) / SECOND;
   return atUs < fromUs || atUs > endUs ? 0 : Math.min(2, Math.ceil(mean));
 }
 
-function restartUsOf(crash: unknown): number | null {
-  return readDuration(String(asRawMap(crash).restart).replace(/^after +/, ''));
-}
-
 // --- Messages, partitions and disks ---
-
-export const MESSAGE_FAULTS = ['delayMessage', 'duplicateMessage'];
 
 function drawLateMessages(name: string, { messages, untilUs, lateUs }: AimSettings, random: Random): readonly RawMap[] {
   return indices(1 + random.int(2)).map(() => {
@@ -189,7 +185,7 @@ function drawLateMessages(name: string, { messages, untilUs, lateUs }: AimSettin
 function cutOneWay(entry: RawMap, random: Random): RawMap {
   const { isolate, partition, ...time } = entry;
   if ((isolate ?? partition) === undefined) return entry;
-  const { nodes, ...cut } = isolate === undefined ? longForm(partition, 'between') : longForm(isolate, 'nodes');
+  const { nodes, ...cut } = partsOf(entry);
   const sides = (cut.between ?? [nodes, 'rest']) as readonly unknown[];
   if (cut['one-way'] === true || !Array.isArray(sides) || sides.length !== 2) return entry;
   return { ...time, partition: { ...cut, between: random.chance(0.5) ? sides : sides.toReversed(), 'one-way': true } };
@@ -198,11 +194,6 @@ function cutOneWay(entry: RawMap, random: Random): RawMap {
 function drawSlowDisk({ latencyUs, untilUs }: AimSettings, random: Random): RawMap {
   const latency = durationText(Math.max(MILLISECOND, roundDown(latencyUs * random.pick([0.1, 0.5, 2]))));
   return { at: 0, disk: { nodes: random.pick(['any', 'all']), latency, for: durationText(untilUs) } };
-}
-
-/** `crash: n1` becomes `{ nodes: n1 }`. */
-function longForm(fault: unknown, key: string): RawMap {
-  return isRawMap(fault) ? fault : { [key]: fault };
 }
 
 const rateText = (perSecond: number) => `${Number(perSecond.toPrecision(2))}/s`;

@@ -1,16 +1,18 @@
 /** The scenario as written: a hunt runs it beside its variations, and `shrink` begins with it. */
 
 import { type HuntSettings, hunt } from '../scenario/language/hunt.ts';
+import { toNormalForm } from '../scenario/normal-form.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { disturbanceEnds } from '../scenario/planning/actions.ts';
-import { durationText, type RawMap, withEntries, withKey } from '../scenario/syntax/raw.ts';
+import { asRawMap, durationText, entriesOf, type RawMap, withEntries, withKey } from '../scenario/syntax/raw.ts';
 
 /**
- * The scenario without what only a hunt uses. If all faults are under `hunt:`, the deadlines after
+ * The normal form without what only a hunt uses. If all faults are under `hunt:`, the deadlines after
  * the last fault go with them: a plain run has no fault to count from.
  * @param plan the plan of the same scenario.
  */
-export function scenarioAsWritten(scenario: RawMap, plan: Plan): RawMap {
+export function scenarioAsWritten(written: RawMap, plan: Plan): RawMap {
+  const scenario = toNormalForm(written, plan);
   const plain = withKey(scenario, 'hunt', shrinkRanges(hunt.parse(scenario.hunt ?? {})));
   if (!hasOnlyHuntFaults(scenario, plan)) return plain;
   const countsFromFault = (text: unknown) => typeof text === 'string' && /last\s+fault\s*$/.test(text);
@@ -19,7 +21,7 @@ export function scenarioAsWritten(scenario: RawMap, plan: Plan): RawMap {
 
 /** Whether there are faults under `hunt:`, and a plain run has neither faults nor churn. */
 export function hasOnlyHuntFaults(scenario: RawMap, plan: Plan): boolean {
-  const { faults = [] } = hunt.parse(scenario.hunt ?? {});
+  const faults = entriesOf(asRawMap(scenario.hunt), 'faults');
   return faults.length > 0 && disturbanceEnds(plan).length + plan.churn.length === 0;
 }
 

@@ -146,7 +146,5 @@ export function isOutput(effect: Effect): boolean {
 
 /** A crash with `force` does not show that its moment has come. */
 function describeFault(action: Action): string {
-  return action.kind === 'crash' && action.moment && !action.force
-    ? `crash (when: ${action.moment.point})`
-    : action.kind;
+  return 'moment' in action && action.moment && !action.force ? `crash (when: ${action.moment.point})` : action.kind;
 }

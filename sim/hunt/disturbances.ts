@@ -1,8 +1,8 @@
 /** The faults and the churn of a variation: some are left out, the others moved and weakened. */
-import { mapValues, sumOf } from '../base/collections.ts';
 import { MILLISECOND } from '../base/time.ts';
+import { isCorrected } from '../contract/corrections.ts';
+import { FAULTS } from '../faults/kinds.ts';
 import type { Random } from '../random/random.ts';
-import { WHEN_KEYS } from '../scenario/language/actions.ts';
 import type { HuntSettings } from '../scenario/language/hunt.ts';
 import { parseAny, selectorText } from '../scenario/selector.ts';
 import {
@@ -16,7 +16,8 @@ import {
   withKey,
   withKeys,
 } from '../scenario/syntax/raw.ts';
-import { MESSAGE_FAULTS } from './aims.ts';
+import { atVersion } from '../scenario/version.ts';
+import { faultNameOf, readOwnDurationUs, readTimeToEndUs, UP_TO, withDuration, withParts } from './fault-entries.ts';
 import { clampTime, roundProbability, roundToMilliseconds, scaleDuration, scaleRates } from './quantities.ts';
 
 /** The parts of `HuntBase` that limit faults. */
@@ -26,27 +27,27 @@ interface FaultLimits {
   readonly untilUs: number;
 }
 
-const UP_TO = 'up to';
-const WHEN = [...WHEN_KEYS, UP_TO];
-
-/** The faults that a seed may have. Their times are drawn. */
+/** The faults that a seed may have, with how often each may happen. Their times are drawn. */
 export function faultTemplates({ scenario, settings }: Omit<FaultLimits, 'untilUs'>): readonly RawMap[] {
-  return settings.faults ?? entriesOf(scenario, 'faults');
+  return (settings.faults ?? entriesOf(scenario, 'faults')).map((entry) => {
+    const isOnce = (entry.at ?? entry['after-event']) !== undefined && keepsOutages(scenario);
+    return typeof entry[UP_TO] === 'number' ? entry : { ...entry, [UP_TO]: settings[UP_TO] ?? (isOnce ? 1 : 2) };
+  });
 }
 
-/** The name of the fault in an entry. */
-export function faultNameOf(entry: RawMap): string {
-  return Object.keys(entry).filter((key) => !WHEN.includes(key))[0];
-}
+const keepsOutages = ({ version }: RawMap) => isCorrected(atVersion(version), 'huntsKeepOutages');
 
-export function drawDisturbances(scenario: RawMap, base: FaultLimits, random: Random): RawMap {
+/** @param isFullStrength whether the faults that have a time are only moved, and not weakened. */
+export function drawDisturbances(scenario: RawMap, base: FaultLimits, isFullStrength: boolean, random: Random): RawMap {
   const templates = faultTemplates({ ...base, scenario });
   const churns = entriesOf(scenario, 'churn');
   const all = [...templates, ...churns];
   // At least one fault or churn entry stays: deadlines may count from the last fault.
   const sure = all.length === 0 ? -1 : random.int(all.length);
   const isOn = all.map((_, index) => !random.chance(0.4) || index === sure);
-  const faults = templates.flatMap((template, index) => (isOn[index] ? drawFaults(template, base, random) : []));
+  const faults = templates.flatMap((template, index) =>
+    isOn[index] ? drawFaults(template, base, isFullStrength, random) : [],
+  );
   const churn = churns
     .filter((_, index) => isOn[templates.length + index])
     .map((entry) => drawChurn(entry, base, random));
@@ -55,9 +56,8 @@ export function drawDisturbances(scenario: RawMap, base: FaultLimits, random: Ra
 
 /** A fault with a rate is left out if it cannot end in time. One with a time then begins at once. */
 export function canHappen(template: RawMap, { untilUs }: FaultLimits): boolean {
-  const name = faultNameOf(template);
   const firstUs = template.every === undefined ? 0 : readFirstUs(template);
-  return !hasRate(template) || firstUs + faultDurationUs(name, template[name]) < untilUs;
+  return !hasRate(template) || firstUs + readTimeToEndUs(template) < untilUs;
 }
 
 const readFirstUs = ({ from, every }: RawMap) => readDuration(from ?? every) ?? 0;
@@ -69,44 +69,48 @@ function shiftPhase(entry: RawMap, random: Random): RawMap {
   return { ...entry, from: durationText(firstUs + Math.floor(random.uniform(0, roomUs) / MILLISECOND) * MILLISECOND) };
 }
 
-function drawFaults(template: RawMap, base: FaultLimits, random: Random): readonly RawMap[] {
+function drawFaults(template: RawMap, base: FaultLimits, isFullStrength: boolean, random: Random): readonly RawMap[] {
   const { untilUs } = base;
-  const name = faultNameOf(template);
-  const value = template[name];
   if (hasRate(template)) {
     const scaled = scaleRates(template, ['rate'], random.pick([0.3, 0.6, 1]));
-    const until = clampTime(template.until, Math.max(0, untilUs - faultDurationUs(name, value)));
+    const until = clampTime(template.until, Math.max(0, untilUs - readTimeToEndUs(template)));
     if (!canHappen(template, base)) return [];
     const entry = { ...withKey(scaled, UP_TO, undefined), until };
     return [template.every === undefined ? entry : shiftPhase(entry, random)];
   }
-  const upTo = typeof template[UP_TO] === 'number' ? template[UP_TO] : 2;
-  const faults = Array.from({ length: 1 + random.int(upTo) }, () => {
-    const weaker = weakenFault(name, value, random);
-    const latestUs = Math.max(0, untilUs - faultDurationUs(name, weaker));
-    return { atUs: roundToMilliseconds(random.uniform(latestUs / 20, latestUs)), fault: weaker };
+  const name = faultNameOf(template);
+  const written = { [name]: template[name] };
+  const faults = Array.from({ length: 1 + random.int(template[UP_TO] as number) }, () => {
+    // It is drawn in any case, so that the rest of the variation does not depend on the strength.
+    const weaker = weakenFault(written, keepsOutages(base.scenario), random);
+    const fault = isFullStrength ? written : weaker;
+    const latestUs = Math.max(0, untilUs - readTimeToEndUs(fault));
+    return { atUs: roundToMilliseconds(random.uniform(latestUs / 20, latestUs)), fault };
   });
-  return faults.sort((a, b) => a.atUs - b.atUs).map(({ atUs, fault }) => ({ at: durationText(atUs), [name]: fault }));
+  return faults.sort((a, b) => a.atUs - b.atUs).map(({ atUs, fault }) => ({ at: durationText(atUs), ...fault }));
 }
 
-/** How long a fault waits for its moment and then lasts; 0 if it does not end by itself. */
-function faultDurationUs(name: string, fault: unknown): number {
-  if (!isRawMap(fault)) return 0;
-  const lengths = ['within', 'for', 'restart', ...(MESSAGE_FAULTS.includes(name) ? ['by'] : [])];
-  return sumOf(lengths, (key) => readDuration(withoutAfter(fault[key])) ?? 0);
-}
-
-function withoutAfter(value: unknown): unknown {
-  return typeof value === 'string' ? value.replace(/^after +/, '') : value;
-}
-
-/** The fault as written, or weaker: fewer nodes, a shorter time, less loss. */
-function weakenFault(name: string, fault: unknown, random: Random): unknown {
+/**
+ * The fault as written, or weaker: fewer nodes, a shorter time, less loss.
+ * @param isExact false before 0.9.0: the order of the keys mattered, and rounding could add time.
+ */
+function weakenFault(entry: RawMap, isExact: boolean, random: Random): RawMap {
+  const [[name, fault]] = Object.entries(entry);
   // In other faults, a number is a name or an address.
-  if (name === 'join' && typeof fault === 'number' && fault > 1) return 1 + random.int(fault);
-  if (!isRawMap(fault)) return weakenSelector(fault, random);
-  return mapValues(fault, (value, key) => weakenField(key, value, random));
+  if (name === 'join' && typeof fault === 'number' && fault > 1) return { join: 1 + random.int(fault) };
+  if (!isRawMap(fault)) return { [name]: weakenSelector(fault, random) };
+  const durationKey = FAULTS[name]?.duration?.key ?? '';
+  const keys = isExact ? [...new Set([...WEAKENED, durationKey])].filter((key) => key in fault) : Object.keys(fault);
+  return keys.reduce((weaker, key) => {
+    if (key !== durationKey) return withParts(weaker, { [key]: weakenField(key, fault[key], random) });
+    const us = readOwnDurationUs(entry) ?? 0;
+    const scaledUs = readDuration(scaleDuration(durationText(us), random.pick(STRENGTHS))) ?? 0;
+    return withDuration(weaker, isExact ? Math.min(us, scaledUs) : scaledUs);
+  }, entry);
 }
+
+/** The keys that `weakenField` changes, in the order of their draws. */
+const WEAKENED = ['nodes', 'count', 'loss', 'duplicate', 'by'];
 
 function weakenField(key: string, value: unknown, random: Random): unknown {
   switch (key) {
@@ -114,11 +118,8 @@ function weakenField(key: string, value: unknown, random: Random): unknown {
       return weakenSelector(value, random);
     case 'count':
       return typeof value === 'number' ? 1 + random.int(value) : value;
-    case 'for':
     case 'by':
       return scaleDuration(value, random.pick(STRENGTHS));
-    case 'restart':
-      return `after ${String(scaleDuration(withoutAfter(value), random.pick(STRENGTHS)))}`;
     case 'loss':
     case 'duplicate':
       return roundProbability(readProbability(value) * random.pick(STRENGTHS));

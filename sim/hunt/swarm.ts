@@ -2,7 +2,8 @@
  * `hunt` runs a scenario with many seeds, varies it at random for each, and keeps the first failure
  * of each kind.
  *
- * This file makes the scenario of one seed; read it first. `disturbances.ts` draws its faults,
+ * This file makes the scenario of one seed; read it first. `ends.ts` gives each fault its own end,
+ * `disturbances.ts` draws the faults,
  * `aims.ts` aims them, `burst.ts` adds operations, `participants.ts` and `prune.ts` decide who takes part,
  * `run.ts` runs the scenario, `failure.ts` finds its failures and their kinds, `coverage.ts` what it
  * reached, and `counterexamples.ts` counts the failures and writes each one as a scenario.
@@ -25,6 +26,7 @@ import type { Random } from '../random/random.ts';
 import { Stream } from '../random/stream.ts';
 import { seedOf } from '../random/streams.ts';
 import { AIMS, type Aim, type HuntSettings, hunt } from '../scenario/language/hunt.ts';
+import { toNormalForm } from '../scenario/normal-form.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { disturbanceEnds } from '../scenario/planning/actions.ts';
 import {
@@ -40,10 +42,11 @@ import {
   withPath,
 } from '../scenario/syntax/raw.ts';
 import { atVersion } from '../scenario/version.ts';
-import { type AimSettings, defaultLateUs, impliedAims, withAims } from './aims.ts';
+import { type AimSettings, defaultLateUs, impliedAims, isCrash, withAims } from './aims.ts';
 import { hasOnlyHuntFaults, scenarioAsWritten, shrinkRanges } from './as-written.ts';
 import { withBurst } from './burst.ts';
 import { drawDisturbances, faultTemplates } from './disturbances.ts';
+import { foldEnds, foldTemplateEnds } from './ends.ts';
 import { boundedEndUs, findSettlingTimes, type SettlingTime, withFairDeadlines } from './fair-deadlines.ts';
 import { withFewerParticipants } from './participants.ts';
 import { pruneDanglingEntries } from './prune.ts';
@@ -52,8 +55,10 @@ import { planFromRaw } from './run.ts';
 
 /** A scenario to vary. */
 export interface HuntBase {
-  /** The scenario as in YAML, without `hunt:` and seed, and with expectations. */
+  /** The scenario in normal form, without `hunt:` and seed, and with expectations. */
   readonly scenario: RawMap;
+  /** Further faults, which each variation has as written. */
+  readonly pinned: readonly RawMap[];
   readonly settings: HuntSettings;
   readonly durationUs: number;
   /** When faults and churn end. */
@@ -73,12 +78,14 @@ const AS_WRITTEN_PERIOD = 8;
 const KEPT_LATENCY_PERIOD = 4;
 
 /** @param plan the plan of the same scenario. */
-export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
-  const { hunt: written, seed: _, ...rest } = scenario;
-  const settings = hunt.parse(written ?? {});
+export function createHuntBase(written: RawMap, plan: Plan): HuntBase {
+  const normal = toNormalForm(written, plan);
+  const given = hunt.parse(normal.hunt ?? {});
   const { durationUs } = plan;
   const { calmUs } = plan.network;
-  const untilUs = settings.until ?? calmUs ?? Math.max(0, durationUs - quietTimeUs(plan));
+  const untilUs = given.until ?? calmUs ?? Math.max(0, durationUs - quietTimeUs(plan));
+  const { scenario, pinned, settings } = withOwnEnds(normal, given, plan, untilUs);
+  const { hunt: _hunt, seed: _seed, ...rest } = scenario;
   // Faults under `hunt:` have no written times, and may last until `untilUs`.
   const endsUs = [...disturbanceEnds(plan), ...plan.churn.map((each) => each.untilUs)];
   const lastDisturbanceUs = Math.max(settings.faults === undefined ? 0 : untilUs, calmUs ?? 0, ...endsUs);
@@ -90,12 +97,13 @@ export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
     ({ subject }) => subject.kind === 'property' && !plan.system.properties[subject.name]?.isRequired,
   );
   const complete = expects ? rest : withExpectations(rest, plan.system);
-  const asWritten = hasOldDraws(scenario) ? null : scenarioAsWritten(scenario, plan);
+  const asWritten = hasOldDraws(scenario) ? null : scenarioAsWritten(written, plan);
   const repeatsAsWritten = asWritten !== null && !hasOnlyHuntFaults(scenario, plan);
   const aims = aimSettings(scenario, settings, plan.system, untilUs);
   // A late client operation must not make a final property false.
   return {
     scenario: complete,
+    pinned,
     settings,
     durationUs,
     untilUs,
@@ -105,6 +113,17 @@ export function createHuntBase(scenario: RawMap, plan: Plan): HuntBase {
     aims,
     settlingTimes: findSettlingTimes(scenario, plan, origins),
   };
+}
+
+/** Gives each fault that a variation may draw its own end. */
+function withOwnEnds(scenario: RawMap, settings: HuntSettings, plan: Plan, untilUs: number) {
+  if (!isCorrected(plan, 'huntsKeepOutages')) return { scenario, settings, pinned: [] };
+  const fold = (faults: unknown) => [...foldTemplateEnds(entriesOf({ faults }, 'faults'), plan, untilUs / 2)];
+  const { faults, vary } = settings;
+  if (faults !== undefined) return { scenario, settings: { ...settings, faults: fold(faults) }, pinned: [] };
+  const folded = foldEnds(scenario, plan);
+  if (vary?.faults === undefined) return { ...folded, settings };
+  return { ...folded, settings: { ...settings, vary: { ...vary, faults: vary.faults.map(fold) } }, pinned: [] };
 }
 
 /** The time without faults that the deadlines need at the end of a run. */
@@ -139,7 +158,7 @@ function aimSettings(scenario: RawMap, settings: HuntSettings, system: System, u
       system.isBuiltIn && !isCorrected(atVersion(scenario.version), 'huntsAimAtPrimary')
         ? []
         : Object.keys(system.selectors ?? {}),
-    crashes: faults.filter(({ crash }) => crash !== undefined),
+    crashes: faults.filter(isCrash),
     untilUs,
     lateUs: settings.late ?? defaultLateUs(untilUs),
     latencyUs: latencyRange(scenario, settings)?.[1] ?? readMeanUs(DEFAULT_LATENCY),
@@ -189,7 +208,8 @@ function drawScenario(
   if (base.asWritten !== null && runsAsWritten(base, Number(seed)))
     return { scenario: seed === '0' ? base.asWritten : withKey(base.asWritten, 'seed', seed) };
   const withRanges = (scenario: RawMap) => withKey(scenario, 'hunt', shrinkRanges(base.settings));
-  const varied = withAims(drawVariation(base, seed), base.aims, new Stream(seedOf(seed, 'aims')));
+  const aimed = withAims(drawVariation(base, seed), base.aims, new Stream(seedOf(seed, 'aims')));
+  const varied = withKey(aimed, 'faults', [...entriesOf(aimed, 'faults'), ...base.pinned]);
   const smaller = withFewerParticipants(varied, new Stream(seedOf(seed, 'participants')));
   // The system may need all participants, and the rest of the scenario all nodes.
   const complete = withKey(varied, 'nodes', nodesWithin(base));
@@ -229,7 +249,9 @@ function drawVariation(base: HuntBase, seed: string): RawMap {
     const latencyUs = readMeanUs(latencyOf(asRawMap(drawn.network)));
     drawn = withBurst(drawn, base.settlingTimes, { loads, latencyUs, maxLoss }, new Stream(seedOf(seed, 'burst')));
   }
-  return withFairDeadlines(drawDisturbances(drawn, base, random), base.settlingTimes);
+  // A weakened fault is often shorter than any timeout. So the seeds 2, 6, 10, … weaken none.
+  const isFullStrength = Number(seed) % 4 === 2 && isCorrected(atVersion(scenario.version), 'huntsUseFullStrength');
+  return withFairDeadlines(drawDisturbances(drawn, base, isFullStrength, random), base.settlingTimes);
 }
 
 // --- Network ---

@@ -1,5 +1,6 @@
 /** What a hunt varies from seed to seed, for its report. */
 
+import { endsFaults } from '../faults/kinds.ts';
 import { indices } from '../base/collections.ts';
 import { SECOND } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
@@ -7,7 +8,8 @@ import { Stream } from '../random/stream.ts';
 import type { Aim } from '../scenario/language/hunt.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { asRawMap, durationText, entriesOf, isRawMap, type RawMap } from '../scenario/syntax/raw.ts';
-import { canHappen, faultNameOf, faultTemplates } from './disturbances.ts';
+import { canHappen, faultTemplates } from './disturbances.ts';
+import { faultNameOf } from './fault-entries.ts';
 import { withFewerParticipants } from './participants.ts';
 import { type HuntBase, keptLatency, latencyRange, maxProbability } from './swarm.ts';
 
@@ -49,7 +51,7 @@ export function summarizeVariation(base: HuntBase): VariationSummary {
     workload: variedOperations(entriesOf(scenario, 'workload')),
     settings: settings.vary ?? {},
     churn: entriesOf(scenario, 'churn').length > 0,
-    faults: faultNames(faultTemplates(base).filter((template) => canHappen(template, base))),
+    faults: faultNames([...faultTemplates(base).filter((template) => canHappen(template, base)), ...base.pinned]),
     aims: base.aims.allowed,
   };
 }
@@ -73,6 +75,11 @@ export function describeUnused(base: HuntBase, { expect }: Plan): readonly strin
       (list) => `Not checked, because a hunt ignores metrics: ${list}.`,
     ),
     ...note(faultNames(replaced), (list) => `In the variations, \`hunt.faults\` replaces \`faults\` (${list}).`),
+    ...note(
+      faultNames(base.pinned).filter((name) => !endsFaults(name)),
+      (list) =>
+        `Not varied, because another entry ends them: ${list}. To vary a fault, give it its own \`for\` or \`restart\`.`,
+    ),
     ...note(
       faultNames(tooLong),
       (list) => `No variation has ${list} at a rate: it cannot end by ${durationText(untilUs)} (\`hunt.until\`).`,
@@ -105,6 +112,8 @@ export function suggestFaults({ untilUs }: HuntBase, { membership }: System): re
   return [
     'faults:',
     `  - { up to: 3, crash: { nodes: any, restart: after ${time}${guard} } }`,
+    // A host has no failure guard.
+    ...(guard === '' ? [`  - { up to: 1, crashHost: { nodes: any, restart: after ${time} } }`] : []),
     `  - { up to: 2, isolate: { nodes: any, for: ${time} } }`,
   ];
 }

@@ -1,6 +1,6 @@
 /** Actions as text for people, and as entries of a scenario. */
 import type { System } from '../contract/system.ts';
-import { FAULTS } from '../faults/kinds.ts';
+import { endsFaults, FAULTS } from '../faults/kinds.ts';
 import type { Action } from './plan.ts';
 import { selectorEntry, selectorText } from './selector.ts';
 
@@ -25,7 +25,7 @@ export function actionDetail(action: Action): ActionDetail {
 
 /** Whether the action adds a process or ends a fault. */
 export function isRecovery({ kind }: ActionDetail): boolean {
-  return kind === 'join' || kind === 'restart' || kind === 'restartHost' || kind === 'heal' || kind === 'resume';
+  return kind === 'join' || endsFaults(kind);
 }
 
 /** `partition 0-9 from rest for 20s`. */

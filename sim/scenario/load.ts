@@ -6,6 +6,7 @@
  * the parts against each other (`planning/`). Each step reports all its problems. If the schema
  * rejects the text of a scenario, the later steps check what error recovery makes of it (`recovery/`).
  */
+
 import type { z } from 'zod';
 import { memoize, sumOf } from '../base/collections.ts';
 import { formatDuration } from '../base/time.ts';
@@ -30,6 +31,7 @@ import { checkRest, isSetupValid, type ValidRest } from './recovery/rest.ts';
 import { findSystem, guessSystem, withSystem } from './recovery/system.ts';
 import { parseHeader } from './syntax/header.ts';
 import { withOverrides } from './syntax/overrides.ts';
+import type { RawMap } from './syntax/raw.ts';
 import { parseLeniently } from './syntax/spelling.ts';
 import {
   type MapTree,
@@ -122,6 +124,11 @@ export function parseRawScenario(text: string, options: Pick<LoadOptions, 'file'
   return root !== null && problems.none
     ? { ok: true as const, scenario: toRawValue(root) }
     : { ok: false as const, problems: problems.sorted() };
+}
+
+/** A raw scenario with the values that the loader understands in it: `"0.3"` is 0.3, and `ALL` is `all`. */
+export function respellScenario(scenario: RawMap, system: System): RawMap {
+  return toRawValue(parseLeniently(schemaOf(system), withoutEmpty(treeFromRaw(scenario) as MapTree)).tree) as RawMap;
 }
 
 /** @param addresses of the nodes of the scenario's graph, if they are known already. */

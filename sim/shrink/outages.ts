@@ -1,37 +1,27 @@
 /** How long the faults of a plan last, and how long they leave the system in peace before a deadline. */
 
 import { leavesOf, maxOf, minOf } from '../base/collections.ts';
+import { FAULTS, ownDurationUs } from '../faults/kinds.ts';
 import type { Action, Plan } from '../scenario/plan.ts';
 import { disturbanceEnds } from '../scenario/planning/actions.ts';
-
-/** For each fault that another entry can end: its class of outage, and the entries that end it. */
-const OUTAGES: Readonly<Record<string, { readonly outage: string; readonly endedBy: readonly string[] }>> = {
-  crash: { outage: 'down', endedBy: ['restart'] },
-  crashHost: { outage: 'down', endedBy: ['restartHost'] },
-  pause: { outage: 'paused', endedBy: ['resume'] },
-  partition: { outage: 'cut', endedBy: ['heal'] },
-  isolate: { outage: 'cut', endedBy: ['heal'] },
-  degrade: { outage: 'degraded', endedBy: ['heal'] },
-};
 
 /** The longest outage of each class. One that nothing ends lasts until `endUs`. */
 export function longestOutages({ actions, faultRates, churn }: Plan, endUs: number): ReadonlyMap<string, number> {
   const longest = new Map(churn.length > 0 ? [['down', Infinity]] : []);
   const rated = faultRates.map(({ action, fromUs }) => ({ action, atUs: fromUs }));
   for (const { action, atUs } of [...actions, ...rated]) {
-    if (!Object.hasOwn(OUTAGES, action.kind)) continue;
-    const { outage, endedBy } = OUTAGES[action.kind];
+    const { outage, endedBy } = FAULTS[action.kind] ?? {};
+    if (outage === undefined) continue;
     const ends = actions.filter(
-      (each) => endedBy.includes(each.action.kind) && each.atUs >= atUs && mayShareTarget(action, each.action),
+      (each) => each.action.kind === endedBy && each.atUs >= atUs && mayShareTarget(action, each.action),
     );
-    const us = Math.min(ownDurationUs(action), ...[endUs, ...ends.map((each) => each.atUs)].map((end) => end - atUs));
+    const us = Math.min(
+      ownDurationUs(action) ?? Infinity,
+      ...[endUs, ...ends.map((each) => each.atUs)].map((end) => end - atUs),
+    );
     longest.set(outage, Math.max(us, longest.get(outage) ?? 0));
   }
   return longest;
-}
-
-function ownDurationUs(action: Action): number {
-  return ('forUs' in action ? action.forUs : 'restartAfterUs' in action ? action.restartAfterUs : null) ?? Infinity;
 }
 
 /** False only if both name their processes, and these differ. */

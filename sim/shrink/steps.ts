@@ -7,7 +7,7 @@ import { mapValues } from '../base/collections.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../base/time.ts';
 import { findDifferences } from '../compare/differences.ts';
 import type { System } from '../contract/system.ts';
-import { FAULTS } from '../faults/kinds.ts';
+import { FAULTS, stopsProcess } from '../faults/kinds.ts';
 import { isNoisyAt } from '../hunt/missed-deadline.ts';
 import { planFromRaw } from '../hunt/run.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
@@ -249,10 +249,12 @@ function* weakenings(entry: RawMap): Generator<RawMap> {
     const keys = Object.keys(value);
     if (keys.every((part) => part === 'nodes')) yield { ...entry, [key]: value.nodes };
     // A plain crash is easier to read than an aimed one.
-    if (key === 'crash' && value.when !== undefined) yield* plainCrashes(entry, value);
+    if (stopsProcess(key) && value.when !== undefined) yield* plainCrashes(entry, key, value);
+    const { keeps = [], duration } = FAULTS[key] ?? {};
     for (const part of keys) {
       // The first key of a join names the process.
-      const isKept = KEPT_PARTS.has(part) || FAULTS[key]?.keeps?.includes(part) || (key === 'join' && part === keys[0]);
+      const isKept =
+        KEPT_PARTS.has(part) || [...keeps, duration?.key].includes(part) || (key === 'join' && part === keys[0]);
       if (!isKept) yield { ...entry, [key]: withKey(value, part, undefined) };
       if (part === 'latency' && isRawMap(value[part])) {
         for (const latency of ['2s', '1s', '500ms', '200ms', '100ms'])
@@ -277,16 +279,16 @@ function* smallerDraws(value: unknown): Generator<string> {
 }
 
 /** A crash without its aim: when it is forced, and when it is armed. */
-function* plainCrashes(entry: RawMap, aimed: RawMap): Generator<RawMap> {
+function* plainCrashes(entry: RawMap, name: string, aimed: RawMap): Generator<RawMap> {
   const crash = withKeys(aimed, { when: undefined, nth: undefined, within: undefined, force: undefined });
   const atUs = readDuration(entry.at);
   if (aimed.force === true && atUs !== null)
-    yield { at: durationText(atUs + (readDuration(aimed.within) ?? 0)), crash };
-  yield { ...entry, crash };
+    yield { at: durationText(atUs + (readDuration(aimed.within) ?? 0)), [name]: crash };
+  yield { ...entry, [name]: crash };
 }
 
 /** Without these parts a fault would be worse than in the original, and perhaps not tolerable. */
-const KEPT_PARTS = new Set(['nodes', 'for', 'restart', 'guard', 'answers']);
+const KEPT_PARTS = new Set(['nodes', 'guard', 'answers']);
 
 // --- Times ---
 

@@ -1,7 +1,7 @@
 import { isCorrected } from '../../contract/corrections.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { ActiveFault, Lasting } from '../../faults/fault.ts';
-import { FAULTS } from '../../faults/kinds.ts';
+import { FAULTS, stopsProcess } from '../../faults/kinds.ts';
 import type { Selector } from '../../scenario/plan.ts';
 import { ACTION_END, RESTART } from '../event-kind.ts';
 import { EnginePart } from '../part.ts';
@@ -29,7 +29,7 @@ export class ActiveFaults<P extends ProtocolTypes> extends EnginePart<P> {
     if (this.supervised.length === 0 || !isCorrected(plan, 'supervisesFirstStart')) return;
     // These processes crashed in their first `start`, before they had a supervisor.
     for (const process of members.processes.filter(({ status }) => status === 'down')) {
-      this.clear('crash', process);
+      this.clear('restart', process);
       this.start({ kind: 'crash' }, process, null);
     }
   }
@@ -42,12 +42,12 @@ export class ActiveFaults<P extends ProtocolTypes> extends EnginePart<P> {
     const started = { args, sinceUs: engine.nowUs };
     const hasChanged = this.apply(kind, process, [...earlier, started]);
     // A crash ends with the first restart: that of a service manager, or its own.
-    const delaysUs = [kind === 'crash' ? this.supervisorDelayUs(process) : null, forUs].filter((us) => us !== null);
+    const delaysUs = [stopsProcess(kind) ? this.supervisorDelayUs(process) : null, forUs].filter((us) => us !== null);
     const fault = { ...started, untilUs: engine.nowUs + Math.min(...delaysUs) };
     const extendsEffect = this.composes && earlier.every(({ untilUs }) => untilUs < fault.untilUs);
     if (!hasChanged && !extendsEffect) return false;
     this.replace(kind, process, [...earlier, fault]);
-    const [event, extra] = kind === 'crash' ? [RESTART, process.incarnation] : [ACTION_END, 0];
+    const [event, extra] = stopsProcess(kind) ? [RESTART, process.incarnation] : [ACTION_END, 0];
     for (const us of delaysUs) engine.schedule(us, event, process.address, -1, extra, fault);
     return true;
   }
@@ -59,17 +59,19 @@ export class ActiveFaults<P extends ProtocolTypes> extends EnginePart<P> {
     if (!active.includes(fault)) return false;
     const others = active.filter((each) => each !== fault);
     this.replace(kind, process, others);
+    if (stopsProcess(kind) && this.isCrashed(process)) return false;
     return this.apply(kind, process, others);
   }
 
-  /** Forgets all faults of this kind, whose effect something else has ended. */
-  clear(kind: string, process: ProcessRecord<P>): void {
-    if (targetOf(kind, process).faults.length > 0) this.replace(kind, process, []);
+  /** Forgets the faults that this kind of action ends, since their effect is over. */
+  clear(end: 'restart' | 'resume' | 'restartHost', process: ProcessRecord<P>): void {
+    const target = end === 'restartHost' ? process.hostRecord : process;
+    if (target.faults.length > 0) target.faults = target.faults.filter(({ args }) => FAULTS[args.kind].endedBy !== end);
   }
 
   /** Whether a crash of its own keeps the process down, even if its host is up. */
   isCrashed(process: ProcessRecord): boolean {
-    return this.composes && this.of('crash', process).length > 0;
+    return this.composes && process.faults.some(({ args }) => stopsProcess(args.kind));
   }
 
   private of(kind: string, process: ProcessRecord): readonly ListedFault[] {

@@ -111,9 +111,9 @@ export class AimedFaults<P extends ProtocolTypes> extends EnginePart<P> {
     const { processes, lifecycle, activeFaults } = this.engine;
     const process = processes[aim.address];
     lifecycle.crash(process, losesWrite);
-    activeFaults.start({ kind: 'crash' }, process, aim.restartAfterUs);
-    const label = `crash ${process.name} ${when}${restartText(aim.restartAfterUs)}`;
-    this.recordFiring(aim, label, { kind: 'crash', target: process.name });
+    activeFaults.start({ kind: aim.kind }, process, aim.restartAfterUs);
+    const label = `${aim.kind} ${process.name} ${when}${restartText(aim.restartAfterUs)}`;
+    this.recordFiring(aim, label, { kind: aim.kind as ActionDetail['kind'], target: process.name });
   }
 
   // --- Messages ---

@@ -35,6 +35,12 @@ export const hunt = settings({
     )
     .optional()
     .describe("Faults that may happen at any time, as written or weaker; default: the scenario's."),
+  'up to': z
+    .int()
+    .min(1)
+    .max(MAX_JOINS)
+    .optional()
+    .describe('How often each fault without a rate may happen. Default: once if it has a time, and otherwise twice.'),
   aim: z
     .union([z.literal('all'), z.array(z.enum(AIMS))], expecting(`all, or a list of: ${AIMS.join(', ')}`))
     .optional()

@@ -1,6 +1,6 @@
 import { formatDuration, SECOND } from '../../base/time.ts';
 import type { System } from '../../contract/system.ts';
-import { isFault } from '../../faults/kinds.ts';
+import { isFault, timeToEndUs } from '../../faults/kinds.ts';
 import { WHEN_KEYS } from '../language/actions.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, FaultRate, Selector, TimedAction } from '../plan.ts';
@@ -95,7 +95,7 @@ export function checkAim(
       problems.unknown([...path, key], what, name, Object.keys(known));
   };
   if ('byUs' in action) check('message', 'message', action.message, messages);
-  if (action.kind !== 'crash' || action.moment === undefined) return;
+  if (!('moment' in action) || action.moment === undefined) return;
   const { point, subject } = action.moment;
   if (point === 'became') check('when', 'selector', subject, selectors);
   else check('when', 'message', subject, messages);
@@ -138,14 +138,7 @@ export function disturbanceEnds({ actions, faultRates }: PlannedActions): readon
   return [
     ...actions
       .filter((timed) => timed.action.kind !== 'operation' && timed.afterEvent === null)
-      .map((timed) => timed.atUs + actionDurationUs(timed.action)),
-    ...faultRates.filter((rate) => rate.perSecond > 0).map((rate) => rate.untilUs + actionDurationUs(rate.action)),
+      .map((timed) => timed.atUs + timeToEndUs(timed.action)),
+    ...faultRates.filter((rate) => rate.perSecond > 0).map((rate) => rate.untilUs + timeToEndUs(rate.action)),
   ];
-}
-
-function actionDurationUs(action: Action): number {
-  if ('forUs' in action) return action.forUs ?? 0;
-  const waitUs = 'withinUs' in action ? (action.withinUs ?? 0) : 0;
-  if ('byUs' in action) return waitUs + action.byUs;
-  return 'restartAfterUs' in action ? waitUs + (action.restartAfterUs ?? 0) : 0;
 }

@@ -7,7 +7,7 @@ import { createHuntBase, scenarioForSeed } from '../../../sim/hunt/swarm.ts';
 import { suggestFaults, summarizeVariation } from '../../../sim/hunt/variation-summary.ts';
 import { SECOND } from '../../../sim/index.ts';
 import { disturbanceEnds } from '../../../sim/scenario/planning/actions.ts';
-import { asRawMap, entriesOf, type RawMap, readDuration } from '../../../sim/scenario/syntax/raw.ts';
+import { asRawMap, entriesOf, type RawMap, readDuration, readProbability } from '../../../sim/scenario/syntax/raw.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { greeters, systems } from '../../support/systems/greeters.ts';
 import { systems as index } from '../../support/systems/index-system.ts';
@@ -41,7 +41,7 @@ describe('the variations', () => {
       expect(each.nodes).toBeOneOf([3, 4, 5, 6, 7, 8, 9]);
       expect(asRawMap(each.network).loss).toBeLessThanOrEqual(0.1);
       for (const degrade of entriesOf(each, 'faults').flatMap((fault) => (fault.degrade as RawMap) ?? [])) {
-        expect(degrade.loss).toBeLessThanOrEqual(0.5);
+        expect(readProbability(degrade.loss)).toBeLessThanOrEqual(0.5);
         expect(readDuration(degrade.for)).toBeLessThanOrEqual(60 * SECOND);
       }
     }
