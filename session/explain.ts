@@ -5,6 +5,7 @@ import { propertiesOf } from '../sim/contract/progress.ts';
 import { allLimits, type Control, type HasTime, OutOfTime, withLimit } from '../sim/hunt/time-limit.ts';
 import { CONTRACT_RULES, formatDuration, MINUTE, type Plan } from '../sim/index.ts';
 import { collectStatistics } from '../sim/report/metrics.ts';
+import { findMissedBound } from '../sim/report/missed-bound.ts';
 import { expectsViolation } from '../sim/report/requirement.ts';
 import { type ExpectationResult, evaluateExpectations } from '../sim/report/results.ts';
 import { didYouMean } from '../sim/scenario/errors/problem.ts';
@@ -87,6 +88,14 @@ async function resolveQuestion(given: Plan, what: string | undefined, turn: Turn
     0,
     given.expect.length,
   );
+  const missed =
+    what === undefined && findFailedProperty(player) === undefined && findMissedBound(results, player.simulation);
+  if (missed) {
+    const { bound, operation } = missed;
+    if (operation === null) return describeUnmet(bound, given);
+    const more = [`This operation counts against "${bound.text}", which failed: ${bound.brief}.`];
+    return { plan, question: await findOperation(plan, operation.id, turn), more };
+  }
   if (marker === null) {
     const concerned = results.filter(({ subject }) => subject === (what ?? subject));
     const unmet = concerned.find(({ result }) => result === 'failed' && what === undefined);
@@ -108,10 +117,17 @@ async function resolveQuestion(given: Plan, what: string | undefined, turn: Turn
   return { plan, question, more: describeAftermath(marker, after, results) };
 }
 
-/** A failure takes precedence over a violation that the scenario expects. */
+/** A failed property takes precedence over a wrong result, and that over a violation that the scenario expects. */
 async function findFirstProblem(player: Player, turn: Turn): Promise<EventMarker | null> {
   const { failed, any } = await findFirstFailure(player, turn);
-  return failed ?? any;
+  if (player.simulation.plan.expect.length > 0) while (player.forward(Infinity, STEP) > 0) await turn();
+  const property = findFailedProperty(player);
+  // A wrong result is more specific than the violation that it causes.
+  return property === undefined || property.event === failed?.event ? (failed ?? any) : property;
+}
+
+function findFailedProperty({ log }: Player): EventMarker | undefined {
+  return log.markers.chapters.find((marker) => 'meaning' in marker && marker.meaning === 'wrong');
 }
 
 function checkProperty(name: string, { system }: Plan): void {

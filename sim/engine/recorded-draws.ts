@@ -196,13 +196,14 @@ export class RecordedDraws {
 
   /**
    * Records a choice of the current scenario event, or returns the recorded one. The caller draws
-   * in any case, so that its later draws do not shift.
+   * in any case, so that its later draws do not shift. If there was nothing to choose, such as no
+   * process for a request, the new choice counts: the intervention may have removed the reason.
    */
   choice<T>(name: string, chosen: T): T {
     this.chosen.set(name, (this.chosen.get(name) ?? 0) + 1);
     const key = `${name} ${this.chosen.get(name)}`;
     if (this.intervention === null) this.currentAction?.choices.set(key, chosen);
-    return this.currentAction?.choices.has(key) ? (this.currentAction.choices.get(key) as T) : chosen;
+    return (this.currentAction?.choices.get(key) as T | undefined) ?? chosen;
   }
 
   /** The action of the current scenario event, shortened if the intervention says so. */

@@ -140,7 +140,7 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
     ...(untilUs < Infinity && { measuredUntilUs: untilUs }),
     violations,
     ...(violation === null && isBugAbsent(simulation, expectations) ? { bugAbsent: true } : {}),
-    why: whyCommand(simulation, violations, origin),
+    why: whyCommand(simulation, expectations, violations, origin),
     operations: operations.filter(
       (entry) => entry.begun > 0 || entry.warmUp !== undefined || isAskedFor(entry, simulation),
     ),

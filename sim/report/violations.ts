@@ -5,6 +5,7 @@ import type { Simulation } from '../engine/simulation.ts';
 import { durationText } from '../scenario/language/quantities.ts';
 import { readableState, textContextOf } from '../steps/text.ts';
 import { formatCommand, type Invocation, setOptions } from './code.ts';
+import { findMissedBound } from './missed-bound.ts';
 import { expectsViolation, falseIntervals } from './requirement.ts';
 import type { ExpectationResult } from './results.ts';
 
@@ -105,16 +106,21 @@ export function commandTo(timeUs: number | null, origin: RunArguments): string {
 }
 
 /**
- * The command that explains a failed property, or else the first wrong result, or else an expected
- * violation.
+ * The command that explains a failed property, or else a missed bound, the first wrong result, or an
+ * expected violation.
  */
 export function whyCommand(
-  { history, plan, injections }: Simulation,
+  simulation: Simulation,
+  results: readonly ExpectationResult[],
   violations: readonly ViolationReport[],
   origin: RunArguments,
 ): string | null {
+  const { history, plan, injections } = simulation;
+  const missed = findMissedBound(results, simulation);
   const wrong = history.find(({ judgement }) => plan.system.judge.verdicts[judgement?.verdict ?? '']?.good === false);
-  const what = violations.find(({ isFailure }) => isFailure)?.property ?? wrong?.id ?? violations.at(0)?.property;
+  const what =
+    violations.find(({ isFailure }) => isFailure)?.property ??
+    (missed === null ? (wrong?.id ?? violations.at(0)?.property) : missed.operation?.id);
   // The scenario does not have the manual injections.
   if (what === undefined || injections.length > 0) return null;
   return `${commandTo(null, { ...origin, program: `${origin.program ?? 'peerscope'} why` })} ${shellQuote(String(what))}`;

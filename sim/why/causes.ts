@@ -191,7 +191,7 @@ export class CauseSearch {
 
   /**
    * For how many delay seeds the run fails without any candidate; null if it does not with the
-   * recorded delays.
+   * recorded delays, or if the scenario does not fail without its faults.
    */
   *failsByItself(): Pausable<number | null> {
     const { fromUs, plan, idleFaults } = this.runner;
@@ -201,6 +201,7 @@ export class CauseSearch {
       isLossless: true,
     };
     if (!stillFails(yield* this.runner.rerun(nothing, 0))) return null;
+    if (!stillFails(yield* this.runner.rerunWithoutFaults())) return null;
     let count = 0;
     for (const seed of DELAY_SEEDS)
       if (stillFails(yield* this.runner.rerun({ ...nothing, delays: { fromUs, seed } }, 0))) count++;

@@ -8,7 +8,7 @@ import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { findFirings } from './firings.ts';
 import { DELAY_SEEDS, processesOf, type Sentence } from './question.ts';
 import { counterfactualText, sentence, sentenceAbout } from './sentences.ts';
-import { MAX_NAMED, stepText } from './step-text.ts';
+import { MAX_NAMED, shortenText, stepText } from './step-text.ts';
 import type { FormatTime } from './times.ts';
 
 /** Introduces the list of this many necessary events. */
@@ -75,7 +75,7 @@ function packetText(
   { from, to, message }: Pick<LateMessage['packet'], 'from' | 'to' | 'message'>,
   context: TextContext,
 ) {
-  const what = message === null ? 'a TCP control packet' : `"${valueText('message', message, context)}"`;
+  const what = message === null ? 'a TCP control packet' : `"${shortenText(valueText('message', message, context))}"`;
   return `${what} from ${nameOf(from, context)} to ${nameOf(to, context)}`;
 }
 

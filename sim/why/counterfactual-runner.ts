@@ -222,6 +222,14 @@ export class CounterfactualRunner {
     });
   }
 
+  /** The scenario without its faults and churn, as a user would run it: no recorded choice keeps their effects. */
+  *rerunWithoutFaults(): Pausable<RerunOutcome> {
+    const { actions: all, faultRates, churn } = this.plan;
+    const actions = all.filter(({ action }) => action.kind === 'operation');
+    if (actions.length === all.length && faultRates.length + churn.length === 0) return 'fails';
+    return yield* this.play(() => this.start({ ...this.plan, actions, faultRates: [], churn: [] }, null));
+  }
+
   /** A counterfactual run in which the state machines get this configuration from that step on. */
   *rerunWithConfig(config: Plan['config'], from: RunStep): Pausable<RerunOutcome> {
     try {

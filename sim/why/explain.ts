@@ -3,13 +3,15 @@
  * the run with one change. With it, `fixes.ts` finds the traits that prevent the failure,
  * `faulty-step.ts` the step in which they do so, `causes.ts` and `arrivals.ts` the necessary events,
  * and `messages.ts` the steps in between. A re-run has confirmed each of these findings.
- * If there is no fix, `notable-steps.ts` guesses the steps that matter; `lasso.ts` describes a
- * missed deadline. `validate.ts` first checks that re-runs can be trusted, and `findings.ts` writes the explanation.
+ * If there is no fix, `origins.ts` and `notable-steps.ts` guess the steps that matter; `lasso.ts`
+ * describes a missed deadline.
+ * `validate.ts` first checks that re-runs can be trusted, and `findings.ts` writes the explanation.
  */
 
 import { indices } from '../base/collections.ts';
 import { counted } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';
+import { CORRECT_RESULTS, isWrongResult } from '../contract/correct-results.ts';
 import type { Address } from '../contract/protocol-types.ts';
 import { type HasTime, OutOfTime } from '../hunt/time-limit.ts';
 import { explainRecordedOnly } from '../recording/outputs.ts';
@@ -23,10 +25,11 @@ import { CounterfactualRunner, MAX_RECORDED_EVENTS } from './counterfactual-runn
 import { findFaultyStep } from './faulty-step.ts';
 import { Findings } from './findings.ts';
 import { findFix, withTraits } from './fixes.ts';
-import { findItem } from './item.ts';
+import { findItem, followItem } from './item.ts';
 import { describeStates, findLoop } from './lasso.ts';
 import { causalChain, findNecessaryMessages, relevantMessages, toExplainedSteps } from './messages.ts';
 import { rankSteps, sortBySuspicion } from './notable-steps.ts';
+import { findOrigins } from './origins.ts';
 import { findPatterns } from './patterns.ts';
 import { type ExplainedStep, type Explanation, type Pausable, processesOf, type WhyQuestion } from './question.ts';
 import { findReadFields } from './read-fields.ts';
@@ -108,6 +111,7 @@ function* analyze(findings: Findings, runner: CounterfactualRunner, plan: Plan):
   if (!(findings.hasReason && plan.system.isBuiltIn))
     findings.rankSteps = (shown) => rankSteps(shown, patterns, subject.item, runner);
   yield* searchCounterfactuals(findings, runner, plan, concerned);
+  if (findings.faultyStep === null && findings.rankSteps !== null) showOrigins(findings, runner, subject);
   if (findings.faultyStep === null && !plan.system.isBuiltIn) findings.breakingStep = findBreakingStep(runner);
   const decisive = findings.faultyStep
     ? [findings.faultyStep]
@@ -116,6 +120,22 @@ function* analyze(findings: Findings, runner: CounterfactualRunner, plan: Plan):
         ...sortBySuspicion(findings.toExplanation(true).steps, patterns, findings.loop),
       ];
   yield* findSourceLines([...new Set(decisive.map(({ step }) => step))], runner, details, findings.sourceLines);
+}
+
+/** The origins of a wrong result take the place of the steps that are only likely to matter. */
+function showOrigins(findings: Findings, runner: CounterfactualRunner, { item }: Subject): void {
+  const { question, plan, stepsBeforeFailure } = runner;
+  const isWrong =
+    question.kind === 'answer'
+      ? isWrongResult(plan.system, question.record.judgement?.verdict)
+      : question.kind === 'property' && question.name === CORRECT_RESULTS;
+  const origins = isWrong ? findOrigins(causalChain(lastStep(runner), stepsBeforeFailure), runner) : [];
+  if (origins.length === 0) return;
+  findings.changingSteps = [];
+  findings.rankSteps = () => ({
+    essential: toExplainedSteps([...origins, ...followItem(item, runner).flat()]),
+    optional: [],
+  });
 }
 
 /** Null if the property never held, or if a check between two events found it false. */

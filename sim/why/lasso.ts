@@ -32,7 +32,7 @@ const MAX_FIELD_CHARACTERS = 60;
 const MAX_LOOP_STEPS = 4;
 /** The loop shows the most frequent patterns. A retry is rarer than a heartbeat, but tells more. */
 const NEW_PATTERN_WEIGHT = 10;
-/** A shorter part of the time before the deadline is no evidence that the run is stuck. */
+/** A shorter part of the time before the deadline is no evidence of a loop. */
 const MIN_STUCK_SHARE = 0.1;
 
 /**
@@ -83,9 +83,10 @@ export function findLoop(patterns: readonly Pattern[], runner: CounterfactualRun
   const after = `After ${formatDuration(end.us)}`;
   const marked = 'steps marked "loop" repeat until the deadline';
   const silence = later.every(({ isTimer }) => isTimer) ? ', and no message arrives' : '';
-  const stuck = `Stuck: ${after}, ${end.claim}${silence}${repeated.length > 0 ? `. The ${marked}` : ''}`;
+  // Only a longer run can tell whether the system is stuck or slow: see `diagnoseDeadline`.
+  const quiet = `From ${formatDuration(end.us)} to the deadline, ${end.claim}${silence}${repeated.length > 0 ? `. The ${marked}` : ''}`;
   return {
-    sentence: sentence(end.claim === null ? `${after}, the ${marked}` : stuck),
+    sentence: sentence(end.claim === null ? `${after}, the ${marked}` : quiet),
     fromUs: end.us,
     steps: new Map(repeated.slice(0, MAX_LOOP_STEPS).map(({ steps }) => [steps[0], steps.length])),
   };

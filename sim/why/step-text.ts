@@ -6,9 +6,19 @@ import { type ExplainedStep, processesOf } from './question.ts';
 /** A fault that affects more processes is shown without their names. */
 export const MAX_NAMED = 8;
 
+const MAX_CHARACTERS = 200;
+const KEPT_END = 50;
+
+/** Omits the middle of a long message: the end of its line says what became of it. */
+export function shortenText(text: string): string {
+  const characters = [...text];
+  if (characters.length <= MAX_CHARACTERS) return text;
+  return `${characters.slice(0, MAX_CHARACTERS - 2 * KEPT_END).join('')} … ${characters.slice(-KEPT_END).join('')}`;
+}
+
 /** With the processes that the label of a fault does not name: `crash any 2 (n3, n7)`. */
 export function stepText({ step, fact }: ExplainedStep, context: TextContext): string {
-  const text = factText(fact, context);
+  const text = shortenText(factText(fact, context));
   if (step.event.kind === 'restart' && fact.what === 'event' && fact.event.kind === 'start')
     return `${nameOf(fact.event.process, context)} restarts`;
   if (fact.what !== 'fault') return text;

@@ -43,7 +43,9 @@ test('the stem has the dropped item, and the change of a field that the property
 });
 
 test('the heartbeats are one loop, and take no other room', () => {
-  expect(texts).toContainEqual(expect.stringMatching(/^Stuck: .*no field that the property reads changes/));
+  expect(texts).toContainEqual(
+    expect.stringMatching(/^From .* to the deadline, no field that the property reads changes/),
+  );
   // Ten in each second, for about 24 seconds.
   expect(trace).toMatch(/node-2 → node-0: alive \(loop: 2[345]\d times\)/);
   expect(trace.match(/: alive/g)?.length).toBeLessThan(6);

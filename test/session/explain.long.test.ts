@@ -1,0 +1,65 @@
+/** `why` explains what failed, and does not deny its cause. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { explain } from '../../lib/explore/explore.ts';
+import { chord, superpeer } from '../../lib/systems.ts';
+import { simulate } from '../../lib/test.ts';
+import { SECOND } from '../../sim/index.ts';
+import { runs } from '../support/long.ts';
+
+/** The joins cause wrong results too, which nothing forbids. */
+const RING = {
+  ...{ nodes: 10, duration: '90s', config: { stabilize: '10s' }, workload: [{ lookup: { rate: '2/s' } }] },
+  faults: [
+    { at: '10s', join: 5 },
+    { at: '70s', crash: 'any 30%' },
+  ],
+};
+
+test.each([
+  { 'lookups correct': { 'at least': '99%', from: '70s' } },
+  { 'lookups stale': { 'at most': '1%', from: '70s' } },
+])('the report and `why` choose the same operation in the window of %j', async (bound) => {
+  const scenario = { ...RING, expect: [bound] };
+  const run = simulate(chord, scenario).finish();
+  const id = Number(run.report.why?.split(' ').at(-1));
+  expect(run.operations.find((each) => each.id === id)?.startUs).toBeGreaterThanOrEqual(70 * SECOND);
+  expect((await explain(chord, scenario, { events: 0 })).question).toContain(`#${id} `);
+});
+
+test.each([
+  ['ideal ring', 'stable within 1s of the last fault'],
+  ['lookups', { 'at most': 1 }],
+])('a failed expectation of "%s" comes before an earlier wrong result', async (name, requirement) => {
+  const { question } = await explain(chord, { ...RING, expect: [{ [name]: requirement }] }, { events: 0 });
+  expect(question).toContain(`"${name}`);
+});
+
+const STAR = {
+  ...{ nodes: 3, duration: '80s', config: { superpeers: 1 }, workload: [{ search: { rate: '1/s', from: '2s' } }] },
+  expect: [{ progress: 'stable after 40s' }],
+};
+
+test('a crash is necessary, although later requests had no process to go to', async () => {
+  const { conditions } = await explain(superpeer, { ...STAR, faults: [{ at: '10s', crash: 'superpeer-1' }] });
+  expect(conditions).toContain('At 10s: crash superpeer-1.');
+});
+
+test('"no fault is necessary" only if the scenario also fails without its faults', async () => {
+  const fault = fc
+    .tuple(
+      fc.integer({ min: 0, max: 20 }),
+      fc.constantFrom('crash', 'crashHost', 'isolate', 'pause', 'leave'),
+      fc.constantFrom('superpeer-1', 'any 2', 'all'),
+    )
+    .map(([seconds, kind, who]) => ({ at: `${seconds}s`, [kind]: who }));
+  const fails = (scenario: object) => simulate(superpeer, scenario).finish().report.result === 'failed';
+  await fc.assert(
+    fc.asyncProperty(fc.array(fault, { minLength: 1, maxLength: 2 }), fc.nat(), async (faults, seed) => {
+      fc.pre(fails({ ...STAR, seed, faults }) && !fails({ ...STAR, seed }));
+      const { conditions } = await explain(superpeer, { ...STAR, seed, faults });
+      expect(conditions.join(' ')).not.toContain('No fault');
+    }),
+    { numRuns: runs(9) },
+  );
+});
