@@ -44,12 +44,16 @@ function hunt(bug: RaftBug, folder: string): { seconds: number; results: readonl
   const seeds = ['--from', options.from, '--seeds', options.seeds, '--workers', '1', '--quiet'];
   const env = { ...process.env, RAFT_BUGS_FINDINGS: out, RAFT_BUGS_SECONDS: options.seconds };
   // A hunt that reaches its last seed ends by itself, with exit code 1 after a finding.
-  const { stdout: printed } = spawnSync(process.execPath, [...stopwatch, command, 'hunt', ...files, ...edits, ...seeds], {
-    cwd: checkout,
-    env,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+  const { stdout: printed } = spawnSync(
+    process.execPath,
+    [...stopwatch, command, 'hunt', ...files, ...edits, ...seeds],
+    {
+      cwd: checkout,
+      env,
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'inherit'],
+    },
+  );
   const [, ...lines] = readFileSync(join(out, 'journal.ndjson'), 'utf8').trim().split('\n');
   return { seconds: Number(printed.trim().split('\n').at(-1)), results: lines.map((line) => JSON.parse(line)) };
 }

@@ -31,7 +31,7 @@ export function stoppedLine(file: string, { simulation }: Replay): string {
 
 export function replaySummaryLines(
   { recording, scenario }: LoadedRecording,
-  { simulation }: Replay,
+  { simulation, uncomparedKeys }: Replay,
   { color }: ReplayOptions,
   shell: Shell,
 ): readonly string[] {
@@ -57,6 +57,7 @@ export function replaySummaryLines(
   );
   const played = `${counted(simulation.events, 'event')} to ${formatDuration(simulation.nowUs)}, fingerprint ${simulation.fingerprint}, ${counted(checks, 'check')}`;
   const incomplete = `The recording is incomplete: its command was killed, failed, or could not write more. Up to its end the replay matches: ${played}.`;
+  const uncompared = `Not compared, because no recorded result has them: ${escapeLine(uncomparedKeys.join(', '))}. If these are data and not new fields, the results differ.`;
   return [
     palette.heading(escapeText(formatTitle(scenario))),
     ...hangingIndent('', escapeLine(parts.join(', ')), 0, width),
@@ -67,6 +68,7 @@ export function replaySummaryLines(
     ...(ended.how === 'unfinished'
       ? hangingIndent('', incomplete, 0, width).map(palette.warning)
       : [palette.good(`The same run: ${played}.`)]),
+    ...(uncomparedKeys.length === 0 ? [] : hangingIndent('', uncompared, 0, width).map(palette.warning)),
     ...(ended.observed === undefined ? hangingIndent('', describeOldChecks(recording), 0, width) : []),
     ...(recording.live === undefined ? [] : hangingIndent('', describeLog(simulation.uncomparedSteps), 0, width)),
     ...(recording.outputs === undefined ? [] : hangingIndent('', describeOutputs(simulation.plan), 0, width)),

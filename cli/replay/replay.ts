@@ -81,7 +81,7 @@ async function verifyReplay(recorded: LoadedRecording, options: ReplayOptions, s
   return reportDivergence(file, played, shell);
 }
 
-function replayJson({ file, recording }: LoadedRecording, { simulation, divergence }: Replay): unknown {
+function replayJson({ file, recording }: LoadedRecording, { simulation, divergence, uncomparedKeys }: Replay): unknown {
   return {
     file,
     same: divergence === null,
@@ -92,6 +92,7 @@ function replayJson({ file, recording }: LoadedRecording, { simulation, divergen
     recordedBy: recording.engine,
     playedBy: packageJson.version,
     compared: listCompared(recording),
+    ...(uncomparedKeys.length > 0 && { uncomparedKeys }),
     ...(simulation.uncomparedSteps > 0 && { uncomparedSteps: simulation.uncomparedSteps }),
     divergence,
   };

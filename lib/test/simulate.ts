@@ -1,6 +1,7 @@
 import { indices } from '../../sim/base/collections.ts';
 import { isCorrected } from '../../sim/contract/corrections.ts';
 import { propertiesOf } from '../../sim/contract/progress.ts';
+import { describeTooShort, findExpiryUs } from '../../sim/contract/time-limit.ts';
 import { checkPropertyFully } from '../../sim/contract/violation.ts';
 import { formatContractViolation } from '../../sim/engine/contract-violation.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
@@ -47,6 +48,8 @@ interface CountedMessages extends MessagesReport {
   readonly bytes: number;
 }
 
+const UNSTARTED = 'the run is still at time 0: call finish() or runUntil()';
+
 /**
  * A run inside a test. It throws on a contract violation, for example if a state machine throws.
  */
@@ -92,6 +95,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes, Property extends strin
 
   /** The clients' operations, with outcomes and verdicts, in the order of their starts. */
   get operations(): readonly OperationRecord<P>[] {
+    this.warnIfUnstarted();
     return this.simulation.history;
   }
 
@@ -107,24 +111,33 @@ export class Run<P extends ProtocolTypes = ProtocolTypes, Property extends strin
     if (found !== null) return found.gaveUp === true ? `undecided: ${found.message}` : found.message;
     const untested = properties[property].whyUntested?.(world, judged) ?? null;
     if (untested !== null && isCorrected(plan, 'skippedChecksAreUndecided')) return `undecided: ${untested}`;
+    const { timeLimit } = properties[property];
+    const expiryUs = timeLimit && isCorrected(plan, 'timeLimitsMustFit') ? findExpiryUs(timeLimit, world, judged) : -1;
+    if (expiryUs >= plan.durationUs) return `undecided: ${describeTooShort(expiryUs, 'run')}`;
+    this.warnIfUnstarted();
     warnOnce(this.simulation.refusedApis.map(refusalWarning), plan.system);
     if (this.simulation.finished) warnOnce(missingFieldWarnings(this.simulation, [property]), plan.system);
     return null;
   }
 
-  /** The entries of `expect:` that have failed, with the reasons. At the end, also undecided ones. */
+  /** The entries of `expect:` that have failed, with the reasons. At the start and the end, also undecided ones. */
   get failures(): readonly string[] {
     const { finished, plan } = this.simulation;
     warnOnce(this.simulation.refusedApis.map(refusalWarning), plan.system);
     if (finished) warnOnce(missingFieldWarnings(this.simulation), plan.system);
     return this.report.expectations.flatMap(({ text, result, finding }) => {
       if (result === 'failed') return `${text}: ${finding}`;
-      return result === 'undecided' && finished ? `${text}: undecided: ${finding}` : [];
+      if (result === 'passed') return [];
+      if (finished) return `${text}: undecided: ${finding}`;
+      if (!this.hasRun && isCorrected(plan, 'unstartedRunsAreUndecided')) return `${text}: undecided: ${UNSTARTED}`;
+      warnOnce([`"${text}" is undecided, and "failures" omits it until the run has ended: call finish()`], plan.system);
+      return [];
     });
   }
 
   /** A metric of the report: `metric('lookups latency', 'p99')`. Null if there is no value. */
   metric(name: string, statistic: Statistic | null = null): number | null {
+    this.warnIfUnstarted();
     const key = metricKey(this.simulation.plan.system, name);
     return lookUpMetric(collectStatistics(this.simulation), key, statistic).value;
   }
@@ -147,6 +160,14 @@ export class Run<P extends ProtocolTypes = ProtocolTypes, Property extends strin
     const plan = planWithInjections(run);
     const lines = firstLinesOf(explainFailure(plan, failure, eventBudget(3_000_000)).sentences);
     return [...lines, diagnoseDeadline(plan, failure)?.text ?? []].flat().join('\n');
+  }
+
+  private get hasRun(): boolean {
+    return this.simulation.nowUs > 0;
+  }
+
+  private warnIfUnstarted(): void {
+    if (!this.hasRun) warnOnce([`A result was read, but ${UNSTARTED}`], this.simulation.plan.system);
   }
 
   private checkRules(entry: Parameters<typeof errorAtCallSite>[0]): this {

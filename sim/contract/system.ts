@@ -8,6 +8,7 @@ import type { MessageTable } from './messages.ts';
 import type { MetricDefinition, PerNodeMetric, RunSummary } from './metrics.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
 import type { Scene, SceneFocus } from './scene.ts';
+import type { TimeLimit } from './time-limit.ts';
 import type { Violation } from './violation.ts';
 import type { Judgement, Observation, OperationRecord, ProcessView, World } from './world.ts';
 
@@ -385,6 +386,8 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
   readonly aboutAnswers?: true;
   /** Why `check` has nothing to test, such as a setting that is off; else null. It is then undecided. */
   whyUntested?(world: World<P>, judgeState: J): string | null;
+  /** For a check that allows some time, such as for a failover. A run that ends before is undecided. */
+  readonly timeLimit?: TimeLimit<P, J>;
   /** It must always hold, unless the scenario's `expect` says something else about it. */
   readonly isRequired?: true;
   /** Why it is false now. Default: the message of the violation. */

@@ -63,7 +63,7 @@ export class ObservedChecker {
   difference: ObservedDifference | null = null;
   private readonly recorded: Observed;
   private readonly simulation: Simulation;
-  private readonly results: ResultChecksum;
+  readonly results: ResultChecksum;
   /** The number of results that are known to be the same, and the first ones after them. */
   private agreed = 0;
   private since: OperationRecord[] = [];

@@ -57,6 +57,11 @@ export class Replay {
     this.verifyStep();
   }
 
+  /** Keys of results that the recording lacks: new fields, or new entries of a map. */
+  get uncomparedKeys(): readonly string[] {
+    return [...(this.observed?.results.uncomparedKeys ?? [])];
+  }
+
   /** Whether it has reached the end of the recording, or differs from it. */
   get finished(): boolean {
     return this.over || this.divergence !== null;

@@ -21,6 +21,8 @@ const MAX_PATHS = 200;
 export class ResultChecksum {
   /** The number of results so far. */
   count = 0;
+  /** The first keys that a replay has not compared, because the recording has not seen them. */
+  readonly uncomparedKeys = new Set<string>();
   private readonly hash = new Fingerprint();
   private readonly names: Map<string, Set<string>>;
   private readonly isRecording: boolean;
@@ -71,6 +73,8 @@ export class ResultChecksum {
     if (names.has(key)) return key;
     if (names.has(ANY_KEY)) return ANY_KEY;
     const isField = FIELD_NAME.test(key);
+    if (!this.isRecording && isField && this.uncomparedKeys.size < MAX_FIELDS_PER_PATH)
+      this.uncomparedKeys.add(`${path}.${key}`);
     if (!this.isRecording) return isField ? null : ANY_KEY;
     const name = isField && names.size < MAX_FIELDS_PER_PATH && this.names.size < MAX_PATHS ? key : ANY_KEY;
     this.names.set(path, names.add(name));

@@ -6,6 +6,7 @@
 
 import { formatNumber, formatValue } from '../base/format.ts';
 import { formatDuration as at } from '../base/time.ts';
+import { describeTooShort } from '../contract/time-limit.ts';
 import type { PropertyMonitor } from '../engine/measure/monitors.ts';
 import type { Deadline } from '../scenario/deadlines.ts';
 import type { Expectation, Requirement, Statistic } from '../scenario/plan.ts';
@@ -23,6 +24,7 @@ import {
   type PropertyRequirement,
   type RequirementStatus,
   type RunSoFar,
+  restsOnTimeLimit,
 } from './requirement.ts';
 
 export type ExpectationOutcome = 'passed' | 'failed' | 'undecided';
@@ -93,9 +95,11 @@ function assess({ subject, requirement }: Expectation, evidence: Evidence): Asse
     const { timeUs, message } = monitor.gaveUp;
     return { standing: 'open', brief: 'its check gave up', finding: `its check gave up at ${at(timeUs)}: ${message}` };
   }
-  if (decision.status === 'open' && monitor.untested !== undefined && (monitor.holds || evidence.finished)) {
+  const isEarly = restsOnTimeLimit(requirement, monitor, evidence);
+  const { untested = isEarly ? describeTooShort(monitor.expiryUs ?? 0, 'expectation') : undefined } = monitor;
+  if (decision.status === 'open' && untested !== undefined && (monitor.holds || evidence.finished)) {
     const brief = evidence.finished ? 'not checked' : 'not checked yet';
-    return { standing: 'open', brief, finding: `${brief}: ${monitor.untested}` };
+    return { standing: 'open', brief, finding: `${brief}: ${untested}` };
   }
   return 'withinUs' in requirement
     ? assessDeadline(requirement, decision, monitor, evidence)

@@ -32,7 +32,19 @@ export function decide(requirement: PropertyRequirement, monitor: PropertyMonito
   const isPassing = decision.status === 'met' || decision.status === 'holding';
   if (monitor.untested !== undefined && isPassing && !expectsViolation(requirement.kind))
     return { status: 'open', atUs: null };
+  if (isPassing && restsOnTimeLimit(requirement, monitor, run)) return { status: 'open', atUs: null };
   return monitor.gaveUp === null || wasSeen(requirement.kind, decision) ? decision : { status: 'open', atUs: null };
+}
+
+/** Whether the property meets the requirement only in the time in which its own limit keeps it true. */
+export function restsOnTimeLimit(requirement: PropertyRequirement, monitor: PropertyMonitor, run: RunSoFar): boolean {
+  const { expiryUs, firstBreak, trueIntervals } = monitor;
+  if (expiryUs === undefined) return false;
+  if (requirement.kind === 'always') return requirement.untilUs <= expiryUs;
+  if ((requirement.kind !== 'eventually' && requirement.kind !== 'sometimes') || firstBreak === null) return false;
+  const findUs = (some: readonly Interval[]) =>
+    decideAsSeen(requirement, { ...monitor, trueIntervals: some }, run).atUs;
+  return (findUs(trueIntervals) ?? Infinity) <= expiryUs && findUs(trueIntervals.slice(1)) === null;
 }
 
 /** Whether an observed state decided it. Otherwise, a check that gave up may have missed one. */

@@ -13,7 +13,6 @@ import { forEach, get } from '../../common/trie.ts';
 import { liveProcesses, nameOf, violation } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
 import { isUsable } from '../queries.ts';
-import type { GossipConfig } from '../setup/config.ts';
 import type { PeerState, StoreEntry } from '../state.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
 import { TOLERANCE, trueMean, worstEstimate } from './accuracy.ts';
@@ -28,6 +27,14 @@ import {
 import { NEVER, OriginSearch } from './origin-search.ts';
 import { at } from './sequence.ts';
 import type { JudgeState } from './state.ts';
+import {
+  ageBoundUs,
+  deletionBoundUs,
+  findFirstSpreadUs,
+  findUnheardRestartUs,
+  suspicionBoundUs,
+  waitingSince,
+} from './time-limits.ts';
 
 type GossipProperty = Property<GossipTypes, JudgeState>;
 
@@ -41,11 +48,6 @@ const storeTouched = (before: PeerState | null, after: PeerState) =>
 
 const suspicionsTouched = (before: PeerState | null, after: PeerState) =>
   before?.suspects !== after.suspects || before.store !== after.store;
-
-/** Metadata of this age has expired and was deleted everywhere. Null if nothing expires. */
-export function ageBoundUs({ expiryUs, t4Us, slackUs }: GossipConfig): number | null {
-  return expiryUs === null ? null : expiryUs + t4Us + slackUs;
-}
 
 /** Adds an explanation to a check whose violation names a holder and an origin. */
 function withExplanation(check: GossipProperty['check']): Pick<GossipProperty, 'check' | 'explain'> {
@@ -85,12 +87,14 @@ export const PROPERTIES = {
       'of peers, the periods and the setting `allowedLoss`. (Metadata that expires before new versions arrive violates this.)',
     source: 'bounded liveness: convergence within a bound that follows from n, t2, t3 and the loss',
     ...withExplanation(checkConvergence),
+    timeLimit: { us: ({ config }) => config.spreadBoundUs, sinceUs: findFirstSpreadUs },
     touchedBy: storeTouched,
   },
   'dead metadata gone': {
     description: "No peer holds a dead peer's metadata longer after its death than it takes to spread and to expire.",
     source: 'invariant of the protocol: expiry; the described variant violates it (the zombie)',
     ...withExplanation(checkDead),
+    timeLimit: { us: ({ config }) => deletionBoundUs(config), sinceUs: waitingSince(checkDead) },
     whyUntested: withoutExpiry,
     touchedBy: storeTouched,
   },
@@ -98,6 +102,7 @@ export const PROPERTIES = {
     description: 'No peer holds metadata that is older than `expiry` and one period of activity 4.',
     source: 'the zombie: any receipt of the same version refreshes an entry',
     ...withExplanation((world, judgeState) => checkAge(world, judgeState, ageBoundUs(world.config))),
+    timeLimit: { us: ({ config }) => ageBoundUs(config) ?? 0 },
     whyUntested: withoutExpiry,
     touchedBy: storeTouched,
   },
@@ -107,6 +112,7 @@ export const PROPERTIES = {
     source:
       'the mute restart: a peer that restarts counts its versions from the beginning, and the others ignore them as outdated',
     ...withExplanation(checkRestarts),
+    timeLimit: { us: ({ config }) => config.spreadBoundUs, sinceUs: findUnheardRestartUs },
     touchedBy: storeTouched,
   },
   'no flicker': {
@@ -120,6 +126,7 @@ export const PROPERTIES = {
       'Bounded staleness: no live peer uses metadata older than `maxAge` in its results (if clocks are accurate).',
     source: 'stale names: a peer behind a partition keeps serving stale metadata',
     ...withExplanation(checkStaleNames),
+    timeLimit: { us: ({ config }) => config.maxAgeUs + config.slackUs },
     touchedBy: storeTouched,
   },
   'means accurate': {
@@ -150,6 +157,7 @@ export const PROPERTIES = {
       'A live peer that knows a dead peer suspects it, at the latest after the time `suspicion` and the time limit of "convergence".',
     source: 'completeness of a failure detector (Chandra and Toueg 1996, section 3)',
     check: checkSuspicions,
+    timeLimit: { us: ({ config }) => suspicionBoundUs(config), sinceUs: waitingSince(checkSuspicions) },
     whyUntested: withoutDetector,
     touchedBy: suspicionsTouched,
   },
@@ -222,12 +230,15 @@ function lacksVersion(
   });
 }
 
-function checkDead(world: GossipWorld, judgeState: JudgeState): Violation | null {
-  const { expiryUs, t4Us, spreadBoundUs } = world.config;
-  if (expiryUs === null) return null;
+function checkDead(
+  world: GossipWorld,
+  judgeState: JudgeState,
+  boundUs = deletionBoundUs(world.config),
+): Violation | null {
+  if (world.config.expiryUs === null) return null;
   return firstDead(judgeState, (dead, endedAtUs) => {
     const { made } = get(judgeState.origins, dead) ?? EMPTY_HISTORY;
-    const isOverdue = world.nowUs - endedAtUs > expiryUs + t4Us + spreadBoundUs;
+    const isOverdue = world.nowUs - endedAtUs > boundUs;
     if (!isOverdue || made.length === 0 || at(made, 0).reached === 0) return null;
     const what = () => `died ${ago(world, endedAtUs)}`;
     return findHolder(world, dead, () => true, what);
@@ -280,10 +291,13 @@ function checkRestarts(world: GossipWorld, judgeState: JudgeState): Violation | 
   });
 }
 
-function checkSuspicions(world: GossipWorld, judgeState: JudgeState): Violation | null {
-  const { suspicionUs, spreadBoundUs } = world.config;
-  if (suspicionUs === null) return null;
-  const endedBeforeUs = world.nowUs - suspicionUs - spreadBoundUs;
+function checkSuspicions(
+  world: GossipWorld,
+  judgeState: JudgeState,
+  boundUs = suspicionBoundUs(world.config),
+): Violation | null {
+  if (world.config.suspicionUs === null) return null;
+  const endedBeforeUs = world.nowUs - boundUs;
   return firstDead(judgeState, (dead, endedAtUs) => {
     const trusts = (holder: PeerState, origin: Address) => origin === dead && !isSuspected(holder, origin);
     return endedAtUs > endedBeforeUs ? null : findWrongSuspicion(world, trusts, endedBeforeUs);

@@ -83,6 +83,11 @@ export const PROPERTIES = {
       'The time counts from the last start or stop of a process.',
     source: 'Invariants',
     check: checkFailoverTime,
+    timeLimit: {
+      us: ({ config }) => failoverBoundUs(config),
+      sinceUs: (_world, { failovers: { broken, durationsUs } }) =>
+        durationsUs.length > 0 ? undefined : Object.values(broken).find(({ hadNode }) => hadNode)?.dueFromUs,
+    },
     touchedBy: touchesJudge,
   },
   'no operation fails needlessly': forbidAnomaly(

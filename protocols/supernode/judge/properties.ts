@@ -50,6 +50,10 @@ export const PROPERTIES = {
       'It may be late if it was paused, or if its clock is slow.',
     source: 'failure detection: two evaluations plus a timeout',
     check: checkDetection,
+    timeLimit: {
+      us: ({ config }) => detectionBoundUs(config),
+      sinceUs: (_, { detection, ghosts }) => (detection.count > 0 ? undefined : ghosts.at(0)?.sinceUs),
+    },
   },
   'live nodes kept': {
     description: 'No live node is ever removed as dead. Without loss and faults this is always true.',

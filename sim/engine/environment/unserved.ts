@@ -1,4 +1,5 @@
-import { firstIndex } from '../../base/collections.ts';
+import { firstIndex, sumOf } from '../../base/collections.ts';
+import { isCorrected } from '../../contract/corrections.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { OperationSpec } from '../../contract/system.ts';
 import { isInWindow, measuredTime } from '../../scenario/measured.ts';
@@ -56,7 +57,7 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
   noneTakes(workload: WorkloadPlan, issuers: Selector, asked: ProcessRecord<P> | null): boolean {
     const spec = this.plan.system.operations[workload.operation];
     if (!(asked === null ? this.hasUsers(spec, issuers) : spec.users?.(asked))) return false;
-    this.add(workload.operation, asked ?? this.findClient(spec, issuers));
+    this.count(workload.operation, asked ?? this.findClient(spec, issuers));
     this.engine.measurements.progress?.onUnserved(workload.operation, this.mayBeStoppedByFaults(issuers));
     return true;
   }
@@ -85,7 +86,24 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
     );
   }
 
-  add(operation: string, process: ProcessRecord<P> | undefined): void {
+  /** This process cannot accept a request. If a fault has stopped it, that is no lack of progress. */
+  add(operation: string, process: ProcessRecord<P>): void {
+    const { members, measurements } = this.engine;
+    this.count(operation, process);
+    if (measurements.progress === null || !isCorrected(this.plan, 'progressCountsUnserved')) return;
+    const { users } = this.plan.system.operations[operation];
+    if (process.live ? users?.(process) : members.selfExited.includes(process.address))
+      measurements.progress.onUnserved(operation, false);
+  }
+
+  /** The requests that never began, because a workload for each process ended when its process exited. */
+  countNeverIssued(operation: string, selectors: readonly Selector[], window: TimeWindow): number {
+    return sumOf([...this.plan.workload.entries()], ([index, load]) =>
+      load.perNode && load.operation === operation ? this.countForSelfExited(load, selectors[index], window) : 0,
+    );
+  }
+
+  private count(operation: string, process: ProcessRecord<P> | undefined): void {
     const { nowUs, history } = this.engine;
     const request = { operation, cause: this.findCause(operation, process), count: 1 };
     if (history.log !== null) this.log.push({ atUs: nowUs, request });

@@ -9,8 +9,10 @@
  * that began in the **window**, the time in which the scenario expects progress. Each fault moves
  * a window that counts from the last fault, and the counts then start again.
  */
+
 import { counted } from '../../base/format.ts';
 import { formatDuration } from '../../base/time.ts';
+import { isCorrected } from '../../contract/corrections.ts';
 import { UNSERVED } from '../../contract/engine-verdicts.ts';
 import { PROGRESS } from '../../contract/progress.ts';
 import type { Address, Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
@@ -97,14 +99,26 @@ export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** The budget is rounded up, so that one failure among a few operations exceeds only 0%. */
   private checkErrorBudget(): Violation | null {
-    const { errorBudget } = this.engine.plan;
-    for (const [kind, { ended, failed, last }] of Object.entries(this.window.tallies)) {
+    const { errorBudget, workload } = this.engine.plan;
+    const { tallies } = this.window;
+    for (const kind of new Set([...Object.keys(tallies), ...workload.map(({ operation }) => operation)])) {
       const share = typeof errorBudget === 'number' ? errorBudget : errorBudget?.[kind];
-      if (share === undefined || last === null || (failed - 1) / ended < share) continue;
+      const missing = this.countNeverIssued(kind);
+      const [ended, failed] = [tallies[kind]?.ended, tallies[kind]?.failed].map((count = 0) => count + missing);
+      if (share === undefined || failed === 0 || (failed - 1) / ended < share) continue;
+      const { verdict = UNSERVED, processes = [] } = tallies[kind]?.last ?? {};
       const excess = `${kind} exceeds its error budget (${failed} of ${ended} failed)`;
-      return { message: `${excess}: the last verdict is "${last.verdict}"`, processes: last.processes };
+      return { message: `${excess}: the last verdict is "${verdict}"`, processes };
     }
     return null;
+  }
+
+  private countNeverIssued(kind: string): number {
+    const { plan, environment } = this.engine;
+    if (!isCorrected(plan, 'progressCountsUnserved')) return 0;
+    const { unserved, issuers } = environment.workloads;
+    const untilUs = this.requirement.kind === 'always' ? this.requirement.untilUs : Infinity;
+    return unserved.countNeverIssued(kind, issuers, { fromUs: this.window.fromUs, untilUs });
   }
 
   /** Why the run so far is no evidence of progress, even without a violation; null if it is. */
@@ -136,7 +150,7 @@ export class Progress<P extends ProtocolTypes> extends EnginePart<P> {
     if (status === 'completed') this.count(kindOf(record), startUs, judgement.verdict, [issuer]);
   }
 
-  /** No process could accept a request. Faults excuse that only if they came before the window. */
+  /** A request was not accepted. Faults excuse that only if they came before the window. */
   onUnserved(kind: string, mayBeStoppedByFaults: boolean): void {
     if (!mayBeStoppedByFaults || this.window.hasSuccess) this.count(kind, this.engine.nowUs, UNSERVED, []);
   }

@@ -39,9 +39,16 @@ describe('fuzz', () => {
 });
 
 describe('a single run', () => {
-  test('lists an undecided expectation among its failures, but not before its end', () => {
+  test('does not look like a pass before it has run', () => {
+    expect(simulate(holding, ALWAYS).failures).toEqual([expect.stringContaining('call finish()')]);
+  });
+
+  test('lists an undecided expectation among its failures at its end, and warns of it before', () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     const run = simulate(givingUp, ALWAYS);
     expect(run.runUntil('5s').failures).toEqual([]);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('call finish()'), 'PeerscopeWarning');
+    warn.mockRestore();
     expect(run.finish().failures).toEqual([expect.stringMatching(/^fine: always: undecided: /)]);
   });
 

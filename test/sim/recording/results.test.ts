@@ -49,3 +49,8 @@ test('any results equal themselves, although the list of fields grows while they
 test('a large map does not make a large list of fields', () => {
   expect(JSON.stringify(hashAll([mapOf(5_000)]).fields).length).toBeLessThan(500);
 });
+
+test('a replay names the keys that it did not compare', () => {
+  const { fields } = hashAll([{ entries: { apples: 1 } }]);
+  expect([...hashAll([{ entries: { apples: 1, pears: 2 } }], fields).uncomparedKeys]).toEqual(['get.ok.entries.pears']);
+});

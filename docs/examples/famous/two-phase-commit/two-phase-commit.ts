@@ -44,6 +44,7 @@ export const twoPhaseCommit = defineSystem<CommitTypes>({
             ? `has kept its account locked since ${formatDuration(lock.sinceUs)}: it is prepared, and knows no decision`
             : null,
         ),
+      timeLimit: { us: () => MAX_LOCK_US },
     },
     'same decision': {
       description: 'Atomicity: no transfer commits in one place and aborts in another.',

@@ -1,6 +1,9 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { supernode, superpeer } from '../../../../lib/systems.ts';
 import { simulate } from '../../../../lib/test.ts';
 import { SECOND } from '../../../../sim/base/time.ts';
+import { runs } from '../../../support/long.ts';
 import { copies } from '../../../support/systems/copies.ts';
 import { saboteurs } from '../../../support/systems/saboteurs.ts';
 
@@ -92,4 +95,33 @@ test.each([
 ])('if a quarter of the operations fail, the error budget %j has %s', (errorBudget, result) => {
   const workload = [{ echo: { every: '1s' } }, { echo: { every: '3s', reply: 'failed' } }];
   expect(start({ workload, ...(errorBudget && { errorBudget }) }, copies).finish().report.result).toBe(result);
+});
+
+test.each([{}, { per: 'node' }])('requests for peers that shut themselves down exceed the error budget: %o', (per) => {
+  const scenario = {
+    ...{ variant: 'described', nodes: 4, duration: '80s', config: { superpeers: 2 }, errorBudget: 0 },
+    workload: [{ search: { rate: '1/s', from: '5s', ...per } }],
+    faults: [{ at: '10s', crash: 'superpeer-1' }],
+    expect: [{ progress: 'stable within 45s of the last fault' }],
+  };
+  expect(simulate(superpeer, scenario).finish().failures).toEqual([expect.stringContaining('"unserved"')]);
+  expect(simulate(superpeer, { ...scenario, version: '0.8.0' }).finish().failures).toEqual([]);
+});
+
+test('with a budget of 0%, progress does not pass if lost messages made a request fail', () => {
+  const systems = fc.constantFrom([superpeer, 'search'], [supernode, 'find']);
+  const cases = fc.record({ seed: fc.nat(), variant: fc.constantFrom('described', 'hardened') });
+  const cuts = fc.record({ nodes: fc.constantFrom('all', 'any'), loss: fc.constant(1) });
+  fc.assert(
+    fc.property(systems, cases, cuts, ([system, operation], drawn, degrade) => {
+      const workload = [{ [operation]: { rate: '1/s', from: '2s' } }];
+      const scenario = { ...drawn, nodes: 3, duration: '20s', workload, faults: [{ at: 0, degrade }], errorBudget: 0 };
+      const { operations, result } = start(scenario, system).finish().report;
+      const hasFailed = operations.some(({ verdicts }) =>
+        verdicts.some(({ verdict }) => /unserved|failed/.test(verdict)),
+      );
+      expect(hasFailed && result).not.toBe('passed');
+    }),
+    { numRuns: runs(24) },
+  );
 });

@@ -1,0 +1,63 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { gossip, news, supernode, superpeer } from '../../../lib/systems.ts';
+import { simulate } from '../../../lib/test.ts';
+import { runs } from '../../support/long.ts';
+
+const resultOf = (system, scenario: object) =>
+  simulate(system, { nodes: 3, ...scenario }).finish().report.expectations[0];
+
+test('with all messages lost, gossip never converges', () => {
+  const cases = fc.record({
+    nodes: fc.integer({ min: 2, max: 4 }),
+    seed: fc.nat(),
+    variant: fc.constantFrom('described', 'hardened'),
+    duration: fc.integer({ min: 30, max: 200 }).map((seconds) => `${seconds}s`),
+    config: fc.record({ t1: fc.constant('5s'), t2: fc.constantFrom('1s', '5s'), t3: fc.constant('1s') }),
+  });
+  const deadlines = [
+    'stable within 10s of quiescence',
+    'eventually within 10s of quiescence',
+    'always from 10s until 12s',
+  ];
+  const expected = [...deadlines, 'always'].flatMap((text) => [{ convergence: text }, { 'all up to date': text }]);
+  const silent = { network: { loss: 1 }, workload: [{ addFile: { every: '2s', until: '10s' } }], expect: expected };
+  fc.assert(
+    fc.property(cases, (drawn) => {
+      const { expectations } = simulate(gossip, { ...drawn, ...silent }).finish().report;
+      expect(expectations.filter(({ result }) => result === 'passed')).toEqual([]);
+    }),
+    { numRuns: runs(24) },
+  );
+});
+
+test.each([
+  ...['convergence', 'dead metadata gone', 'no zombie', 'restarts heard', 'no stale names', 'dead suspected'].map(
+    (name) => [name, gossip],
+  ),
+  ['crashed nodes removed in time', supernode],
+  ['re-homed in time', superpeer],
+  ['areas fail over in time', news],
+])('"%s" is undecided in a short run, and names the remedy', (name, system) => {
+  const scenario = { variant: 'hardened', duration: '1s', expect: [{ [name]: 'always' }] };
+  expect(resultOf(system, scenario)).toMatchObject({
+    result: 'undecided',
+    finding: expect.stringContaining('"duration"'),
+  });
+  expect(
+    simulate(system, { nodes: 3, ...scenario })
+      .finish()
+      .violation(name),
+  ).toMatch(/^undecided/);
+  expect(resultOf(system, { ...scenario, version: '0.8.0' }).result).toBe('passed');
+});
+
+test.each([
+  ['10s', 'passed'],
+  ['119s', 'undecided'],
+])('the limit counts from the crash: at %s of 2m, the result is %s', (at, result) => {
+  const faults = [{ at, crash: 'any 1 of node' }];
+  expect(
+    resultOf(supernode, { duration: '2m', faults, expect: [{ 'crashed nodes removed in time': 'always' }] }).result,
+  ).toBe(result);
+});
