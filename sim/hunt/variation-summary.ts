@@ -1,9 +1,9 @@
 /** What a hunt varies from seed to seed, for its report. */
 
-import { endsFaults } from '../faults/kinds.ts';
 import { indices } from '../base/collections.ts';
 import { SECOND } from '../base/time.ts';
 import type { System } from '../contract/system.ts';
+import { endsFaults } from '../faults/kinds.ts';
 import { Stream } from '../random/stream.ts';
 import type { Aim } from '../scenario/language/hunt.ts';
 import type { Plan } from '../scenario/plan.ts';
