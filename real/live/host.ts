@@ -191,7 +191,7 @@ export class Host implements Receiver {
       this.give({ kind: 'timer', timer }, id ? { timerId: id } : {});
     };
     this.cancelTimer(timer.kind, id);
-    this.timers.set(`${id} ${timer.kind}`, setTimeout(fire, this.toMs(Math.max(0, dueUs - nowUs()))));
+    this.timers.set(`${id} ${timer.kind}`, setTimeout(fire, this.toMs(dueUs - nowUs())));
   }
 
   private cancelTimer(kind: string, id: number): void {
