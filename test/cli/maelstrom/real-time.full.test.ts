@@ -3,6 +3,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { splitWords } from '../../../scripts/quoted-outputs.ts';
 import { programPath } from '../../real/maelstrom/harness.ts';
 import { command } from '../../support/cli/commands.ts';
 import { eventually } from '../../support/eventually.ts';
@@ -10,7 +11,7 @@ import { hasGo, hasPython, writeProject } from '../../support/languages.ts';
 import { root } from '../../support/repository.ts';
 
 const example = (name: string) => join(root, 'docs/examples/maelstrom', name);
-const run = (folder: string, line: string) => command(line.split(' '), { env: { INIT_CWD: folder } });
+const run = (folder: string, line: string) => command(splitWords(line), { env: { INIT_CWD: folder } });
 
 /** A node for unique-ids. @param id the JSON of an id. @param before runs before each response. */
 const shellNode = (id: string, before = '') => `#!/bin/sh
@@ -65,7 +66,7 @@ test.each(
     ['Go', hasGo(), example('broadcast.go'), '-w broadcast --node-count 2 --rate 0 --time-limit 1'],
   ].filter(([, isInstalled]) => isInstalled),
 )('--real-time runs source code in %s', async (_, __, bin, options) => {
-  expect(await testProgram(writeProject({}), `--real-time --bin ${bin} ${options}`)).toMatchObject({
+  expect(await testProgram(writeProject({}), `--real-time --bin "${bin}" ${options}`)).toMatchObject({
     valid: true,
     repeatable: false,
   });

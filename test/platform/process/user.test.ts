@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { resolveUserPath } from '../../../platform/process/user.ts';
 import { sim } from '../../support/cli/fake-shell.ts';
@@ -26,5 +27,5 @@ test.each([
   [{ INIT_CWD: '/user', PEERSCOPE_COMMAND: './peerscope' }, 'a', '/user/a'],
   [{ INIT_CWD: '/user', npm_lifecycle_event: 'sim' }, '/b', '/b'],
 ])('with %o, the path %s is %s', (env, path, expected) => {
-  expect(resolveUserPath(path, env)).toBe(expected);
+  expect(resolveUserPath(path, env)).toBe(resolve(expected));
 });
