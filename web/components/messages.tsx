@@ -94,7 +94,8 @@ function drawMessages(
     style.getPropertyValue(name),
   );
   const messages = positionMessages(page, nowUs, view);
-  const steps = page.scene.steps?.filter(({ fate }) => fate === 'sent') ?? [];
+  // In a lesson, the words could give away an answer.
+  const steps = page.scene.steps?.filter(({ fate }) => fate === 'sent' && page.lesson === null) ?? [];
   for (const placed of messages) {
     const { flight, position, message } = placed;
     const isFollowed = flight.isFollowed || steps.some(({ sequence }) => sequence === flight.sequence);
@@ -128,7 +129,7 @@ function drawStepLabel(
   context.font = `600 ${1.6 * unit}px ${style.fontFamily}`;
   const width = Math.min(context.measureText(text).width, layout.measure(label) * unit);
   Object.assign(context, {
-    fillStyle: style.getPropertyValue('--accent'),
+    fillStyle: style.getPropertyValue('--text'),
     textAlign: 'center',
     textBaseline: 'middle',
   });

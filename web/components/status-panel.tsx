@@ -26,8 +26,6 @@ export function StatusPanel({ page, act, introduces, hasSteps }: StatusPanelProp
   const { scene, about, held, isOwn, nowUs } = page;
   const isNew = scene.now.length === 0 || (nowUs === 0 && !isOwn);
   const { length } = isNew ? about.title : plainText(scene.now);
-  // The steps say all that a plain route says.
-  const hasDetail = !(scene.hasRoute && scene.route === undefined && scene.steps?.length);
   return (
     <section>
       <h1 className={length > LONG_SENTENCE ? 'sentence long' : 'sentence'} aria-live={page.playing ? 'off' : 'polite'}>
@@ -61,7 +59,7 @@ export function StatusPanel({ page, act, introduces, hasSteps }: StatusPanelProp
           <p role="status">{held}</p>
         </nav>
       )}
-      {!isNew && hasDetail && (
+      {!isNew && (
         <p className="hint detail">
           <StyledText words={scene.detail} />
         </p>

@@ -110,7 +110,10 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
     return Math.round(Math.min(1, Math.max(0, (clientX - left) / width)) * durationUs);
   };
   const goTo = (timeUs: number) => act({ kind: 'goTo', timeUs });
-  const markers = (outline?.markers ?? page.markers).filter(({ kind }) => kind === 'fault' || kind === 'bookmark');
+  // The outline is that of the run without the user's faults.
+  const own = outline === null || page.injections.length > 0 ? page.markers : [];
+  const ahead = outline?.markers.filter(({ us }) => us > (own.at(-1)?.us ?? -1)) ?? [];
+  const markers = [...own, ...ahead].filter(({ kind }) => kind === 'fault' || kind === 'bookmark');
   const wrong = outline?.wrong ?? [];
   // Markers that would overlap are left out; the first one stays.
   const apart = <T extends { readonly us: number }>(marks: readonly T[], least: number) => {

@@ -2,8 +2,9 @@
 import { arrangeScene } from '../../session/picture/arrange.ts';
 import { crossesBox } from '../../session/picture/collisions.ts';
 import { simplifyIfLow } from '../../session/picture/grid.ts';
+import type { ShownScene } from '../../session/picture/scene.ts';
 import type { PlacedText, Point, SceneLayout } from '../../session/picture/scene-layout.ts';
-import type { RichText } from '../../sim/index.ts';
+import type { Arrow, RichText } from '../../sim/index.ts';
 import { tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
 
@@ -53,14 +54,12 @@ export function layOutView(page: PageState, frame: ZoomState): PictureView {
     isTerminal: false,
     widthOf: ({ length }: string) => length,
   };
-  // Replies are steps without an arrow, so an arrow takes its number from the list of steps.
-  const arrows = scene.arrows.map((arrow) => {
-    const listed = scene.steps?.find(
-      ({ from, to, message }) => from === arrow.from && to === arrow.to && message === arrow.message,
-    );
-    return listed === undefined || lesson !== null ? arrow : { ...arrow, step: listed.number };
-  });
-  const whole = { ...scene, marks, arrows, showsAllTables: hasTables };
+  const whole = {
+    ...scene,
+    marks,
+    arrows: lesson === null ? matchSteps(scene) : scene.arrows,
+    showsAllTables: hasTables,
+  };
   // Outside a lesson the user clicks on nodes, so they always stay.
   const layout = arrangeScene(lesson === null ? whole : simplifyIfLow(whole, viewport), viewport, scale);
   if (lesson !== null && scene.grid !== undefined) writeKey(page, layout);
@@ -70,6 +69,21 @@ export function layOutView(page: PageState, frame: ZoomState): PictureView {
     unit,
     pixel: ({ x, y }) => ({ x: x * unit + left + MARGIN * scale, y: y * unit + top + MARGIN * scale }),
   };
+}
+
+/**
+ * Replies are steps without an arrow, so an arrow takes its number from the list of steps. While its
+ * message is in flight, that carries the words.
+ */
+function matchSteps({ arrows, steps = [] }: ShownScene): readonly Arrow[] {
+  return arrows.map((arrow) => {
+    const listed = steps.find(
+      ({ from, to, message }) => from === arrow.from && to === arrow.to && message === arrow.message,
+    );
+    if (listed === undefined) return arrow;
+    const isMoving = listed.fate === 'sent' && listed.sequence !== undefined;
+    return { ...arrow, step: listed.number, words: isMoving ? [] : arrow.words };
+  });
 }
 
 /** A lesson has no legend, so timers and losses are explained in a corner that is free. */
