@@ -78,7 +78,9 @@ describe('docs/reference/scenario.md', () => {
       for (const [below, value] of Object.entries(part)) collect(value, below);
     };
     collect(definitions, '');
-    const words = new Set([...page.matchAll(/\bat least\b|\bat most\b|[\w-]+(?:\.\d+)?/g)].map(([word]) => word));
+    const words = new Set(
+      [...page.matchAll(/\bat least\b|\bat most\b|\bup to\b|[\w-]+(?:\.\d+)?/g)].map(([word]) => word),
+    );
     expect(keys.size).toBeGreaterThan(70);
     expect([...keys].filter((key) => !words.has(key))).toEqual([]);
   });
