@@ -52,7 +52,7 @@ const SIM_LAYERS = [
   },
   {
     name: 'output',
-    folders: ['steps', 'report', 'trace', 'export'],
+    folders: ['steps', 'report', 'trace', 'tools/export'],
     reason: 'These describe a single run, in the same way whether it is live, replayed or part of a search.',
   },
   {
@@ -63,7 +63,7 @@ const SIM_LAYERS = [
   },
   {
     name: 'exploration',
-    folders: ['hunt', 'shrink', 'why', 'compare', 'model-check', 'study'],
+    folders: ['tools'],
     reason: 'The entry points are for code outside sim/, and would hide which layer an import comes from.',
   },
 ];

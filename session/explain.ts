@@ -2,7 +2,6 @@
 
 import { capitalize } from '../sim/base/format.ts';
 import { propertiesOf } from '../sim/contract/progress.ts';
-import { allLimits, type Control, type HasTime, OutOfTime, withLimit } from '../sim/hunt/time-limit.ts';
 import { CONTRACT_RULES, formatDuration, MINUTE, type Plan } from '../sim/index.ts';
 import { collectStatistics } from '../sim/report/metrics.ts';
 import { findMissedBound } from '../sim/report/missed-bound.ts';
@@ -10,9 +9,10 @@ import { expectsViolation } from '../sim/report/requirement.ts';
 import { type ExpectationResult, evaluateExpectations } from '../sim/report/results.ts';
 import { didYouMean } from '../sim/scenario/errors/problem.ts';
 import { toScriptEntry } from '../sim/scenario/label.ts';
-import { explain } from '../sim/why/explain.ts';
-import { type Explanation, type Sentence, splitSentences, type WhyQuestion } from '../sim/why/question.ts';
-import { sentence } from '../sim/why/sentences.ts';
+import { allLimits, type Control, type HasTime, OutOfTime, withLimit } from '../sim/tools/hunt/time-limit.ts';
+import { explain } from '../sim/tools/why/explain.ts';
+import { type Explanation, type Sentence, splitSentences, type WhyQuestion } from '../sim/tools/why/question.ts';
+import { sentence } from '../sim/tools/why/sentences.ts';
 import type { EventMarker, PropertyMarker } from './playback/event-markers.ts';
 import { findFirstFailure, findFirstViolation } from './playback/first-failure.ts';
 import { Player } from './playback/player.ts';

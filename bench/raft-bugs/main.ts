@@ -14,7 +14,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
+import type { SeedResult } from '../../sim/tools/hunt/counterexamples.ts';
 import { applyBug, RAFT_BUGS, type RaftBug, readWitness } from './bugs.ts';
 
 const { values: options, positionals: names } = parseArgs({

@@ -13,7 +13,13 @@ import { listHostedCode } from '../../sim/contract/hosting.ts';
 import type { Code } from '../../sim/report/code.ts';
 import { writeAtomically } from '../files/write.ts';
 
-const USED = ['sim/study/run', 'sim/hunt/swarm', 'sim/hunt/run', 'protocols/registry', 'real/maelstrom/systems'];
+const USED = [
+  'sim/tools/study/run',
+  'sim/tools/hunt/swarm',
+  'sim/tools/hunt/run',
+  'protocols/registry',
+  'real/maelstrom/systems',
+];
 
 let made: Promise<string> | undefined;
 

@@ -3,7 +3,7 @@
 import { escapeText } from '../../sim/base/escape.ts';
 import { formatFlow } from '../../sim/base/flow-style.ts';
 import { counted } from '../../sim/base/format.ts';
-import type { Difference } from '../../sim/compare/differences.ts';
+import type { Difference } from '../../sim/tools/compare/differences.ts';
 import type { Shell } from '../shell/shell.ts';
 import { type Layout, layoutFor, widthOf, wrapText } from '../text/layout.ts';
 

@@ -5,8 +5,6 @@ import { InputError } from '../../platform/process/errors.ts';
 import { isClone } from '../../platform/process/installation.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
-import { findDifferences } from '../../sim/compare/differences.ts';
-import { Lockstep, type Side } from '../../sim/compare/lockstep.ts';
 import { formatContractViolation, formatDuration } from '../../sim/index.ts';
 import {
   datedEventText,
@@ -16,6 +14,8 @@ import {
   type TextContext,
   textContextOf,
 } from '../../sim/steps/text.ts';
+import { findDifferences } from '../../sim/tools/compare/differences.ts';
+import { Lockstep, type Side } from '../../sim/tools/compare/lockstep.ts';
 import type { DiffOptions } from '../commands/comparing.ts';
 import { playAll, withRunErrors } from '../run/drive.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';

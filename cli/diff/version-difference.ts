@@ -2,10 +2,6 @@
 
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
-import { type Difference, findDifferences } from '../../sim/compare/differences.ts';
-import { findEffectDifferences } from '../../sim/compare/effects.ts';
-import type { Lockstep, Side } from '../../sim/compare/lockstep.ts';
-import type { ProcessActivity, StateComparison } from '../../sim/compare/states.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { Report } from '../../sim/report/report.ts';
 import {
@@ -16,6 +12,10 @@ import {
   type TextContext,
   textContextOf,
 } from '../../sim/steps/text.ts';
+import { type Difference, findDifferences } from '../../sim/tools/compare/differences.ts';
+import { findEffectDifferences } from '../../sim/tools/compare/effects.ts';
+import type { Lockstep, Side } from '../../sim/tools/compare/lockstep.ts';
+import type { ProcessActivity, StateComparison } from '../../sim/tools/compare/states.ts';
 import type { Shell } from '../shell/shell.ts';
 import { columnLayout, leafLines, pairs, sideBySide } from './columns.ts';
 

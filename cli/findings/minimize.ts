@@ -8,10 +8,10 @@ import { describeWriteFailure, tryOrExplain } from '../../platform/process/error
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
-import { eventBudget, withLimit } from '../../sim/hunt/time-limit.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { entriesOf } from '../../sim/scenario/syntax/raw.ts';
-import type { FailingScenario } from '../../sim/shrink/candidate.ts';
+import { eventBudget, withLimit } from '../../sim/tools/hunt/time-limit.ts';
+import type { FailingScenario } from '../../sim/tools/shrink/candidate.ts';
 import {
   caveatTexts,
   type Minimized,
@@ -19,9 +19,9 @@ import {
   minimize,
   minimizedYaml,
   shrinkageText,
-} from '../../sim/shrink/minimize.ts';
-import { toStepTexts } from '../../sim/why/causal-trace.ts';
-import { traceTitle } from '../../sim/why/trace-text.ts';
+} from '../../sim/tools/shrink/minimize.ts';
+import { toStepTexts } from '../../sim/tools/why/causal-trace.ts';
+import { traceTitle } from '../../sim/tools/why/trace-text.ts';
 import { type OutputTarget, resolveTarget } from '../files/outputs.ts';
 import { createTempFile, writeTo } from '../files/write.ts';
 import { type EndSignal, type Shell, withAbortSignal } from '../shell/shell.ts';

@@ -8,7 +8,7 @@ import { listFolder } from '../../platform/load/read.ts';
 import { describeError, InputError, orNull } from '../../platform/process/errors.ts';
 import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
-import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
+import type { SeedResult } from '../../sim/tools/hunt/counterexamples.ts';
 import { Journal, readJournal, toJsonLine } from '../cores/journal.ts';
 import { writeNew } from '../files/write.ts';
 import type { Shell } from '../shell/shell.ts';

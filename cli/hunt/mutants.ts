@@ -4,7 +4,7 @@
  */
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
-import { describeMutant, type Mutant } from '../../sim/hunt/mutants.ts';
+import { describeMutant, type Mutant } from '../../sim/tools/hunt/mutants.ts';
 import { hangingIndent, type Layout, paragraph } from '../text/layout.ts';
 
 export interface MutantTask {

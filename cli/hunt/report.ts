@@ -3,20 +3,20 @@
 import { nextCommand } from '../../platform/load/code.ts';
 import { escapeDeep, escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
-import type { HuntTally } from '../../sim/hunt/counterexamples.ts';
-import { withDeclaredKinds } from '../../sim/hunt/coverage.ts';
-import type { SearchVerdict } from '../../sim/hunt/search.ts';
-import type { HuntBase } from '../../sim/hunt/swarm.ts';
+import { formatDuration, type Plan } from '../../sim/index.ts';
+import { type Code, codeReport } from '../../sim/report/code.ts';
+import { expectsProgress } from '../../sim/scenario/deadlines.ts';
+import { durationText } from '../../sim/scenario/syntax/raw.ts';
+import type { HuntTally } from '../../sim/tools/hunt/counterexamples.ts';
+import { withDeclaredKinds } from '../../sim/tools/hunt/coverage.ts';
+import type { SearchVerdict } from '../../sim/tools/hunt/search.ts';
+import type { HuntBase } from '../../sim/tools/hunt/swarm.ts';
 import {
   describeUnused,
   suggestFaults,
   summarizeVariation,
   type VariationSummary,
-} from '../../sim/hunt/variation-summary.ts';
-import { formatDuration, type Plan } from '../../sim/index.ts';
-import { type Code, codeReport } from '../../sim/report/code.ts';
-import { expectsProgress } from '../../sim/scenario/deadlines.ts';
-import { durationText } from '../../sim/scenario/syntax/raw.ts';
+} from '../../sim/tools/hunt/variation-summary.ts';
 import type { HuntOptions } from '../commands/failures.ts';
 import { barLine } from '../shell/progress.ts';
 import { printLines, printResult, type Shell } from '../shell/shell.ts';

@@ -4,19 +4,19 @@ import { stampFinding } from '../../platform/findings/stamp.ts';
 import { describeError, InputError } from '../../platform/process/errors.ts';
 import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
+import type { System } from '../../sim/index.ts';
 import {
   type Counterexample,
   counterexampleName,
   counterexampleYaml,
   HuntTally,
   type SeedResult,
-} from '../../sim/hunt/counterexamples.ts';
-import type { Failure } from '../../sim/hunt/failure.ts';
-import type { Diagnosis } from '../../sim/hunt/missed-deadline.ts';
-import type { CountedRun } from '../../sim/hunt/search.ts';
-import { diagnoseSeed } from '../../sim/hunt/seed.ts';
-import { type HuntBase, runsAsWritten, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import type { System } from '../../sim/index.ts';
+} from '../../sim/tools/hunt/counterexamples.ts';
+import type { Failure } from '../../sim/tools/hunt/failure.ts';
+import type { Diagnosis } from '../../sim/tools/hunt/missed-deadline.ts';
+import type { CountedRun } from '../../sim/tools/hunt/search.ts';
+import { diagnoseSeed } from '../../sim/tools/hunt/seed.ts';
+import { type HuntBase, runsAsWritten, scenarioForSeed } from '../../sim/tools/hunt/swarm.ts';
 import { writeNew } from '../files/write.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { OpenJournal } from './journal.ts';

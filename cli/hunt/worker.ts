@@ -4,10 +4,10 @@ import { workerData } from 'node:worker_threads';
 import { addOwnSystems } from '../../platform/load/own-systems.ts';
 import { systems as known } from '../../protocols/registry.ts';
 import { keepProgramError } from '../../sim/contract/hosting.ts';
-import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
-import { runMutant, runSeed } from '../../sim/hunt/seed.ts';
-import type { HuntBase } from '../../sim/hunt/swarm.ts';
 import type { Code } from '../../sim/report/code.ts';
+import type { SeedResult } from '../../sim/tools/hunt/counterexamples.ts';
+import { runMutant, runSeed } from '../../sim/tools/hunt/seed.ts';
+import type { HuntBase } from '../../sim/tools/hunt/swarm.ts';
 import type { MutantRun, MutantTask } from './mutants.ts';
 
 export interface WorkerData {

@@ -8,12 +8,12 @@ import { buildScenario, type TestOptions } from '../../real/maelstrom/scenario.t
 import { maelstromSystems } from '../../real/maelstrom/systems.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
-import type { SeedResult } from '../../sim/hunt/counterexamples.ts';
-import { planFromRaw } from '../../sim/hunt/run.ts';
-import { search } from '../../sim/hunt/search.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import type { Code } from '../../sim/report/code.ts';
 import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
+import type { SeedResult } from '../../sim/tools/hunt/counterexamples.ts';
+import { planFromRaw } from '../../sim/tools/hunt/run.ts';
+import { search } from '../../sim/tools/hunt/search.ts';
 import type { MaelstromOptions } from '../commands/maelstrom.ts';
 import { parseInteger } from '../commands/options.ts';
 import { minimumLines, minimumToJson } from '../findings/minimize.ts';

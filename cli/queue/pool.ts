@@ -3,7 +3,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { QueueEvents } from 'bullmq';
 import { findCode, nextCommand } from '../../platform/load/code.ts';
-import type { RunResult, RunTask } from '../../sim/study/run.ts';
+import type { RunResult, RunTask } from '../../sim/tools/study/run.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { RunPool } from '../study/runs.ts';
 import { hashText, ScenarioStore } from './scenario-store.ts';

@@ -5,7 +5,7 @@ import type { Job } from 'bullmq';
 import { findCode } from '../../platform/load/code.ts';
 import { InputError } from '../../platform/process/errors.ts';
 import { counted } from '../../sim/base/format.ts';
-import { abortedResult } from '../../sim/study/run.ts';
+import { abortedResult } from '../../sim/tools/study/run.ts';
 import type { WorkerOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';

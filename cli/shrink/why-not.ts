@@ -1,9 +1,9 @@
 import type { Source } from '../../platform/load/load.ts';
-import { type HasTime, runWithin } from '../../sim/hunt/time-limit.ts';
 import { Simulation } from '../../sim/index.ts';
 import { formatCommand, setOptions } from '../../sim/report/code.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { evaluateExpectations } from '../../sim/report/results.ts';
+import { type HasTime, runWithin } from '../../sim/tools/hunt/time-limit.ts';
 
 /** Why there is nothing to shrink, although an expectation may have failed. @throws OutOfTime */
 export function explainNoFailure(source: Source, property: string | undefined, hasTime: HasTime): string {

@@ -1,7 +1,7 @@
 /** Compares a study's results with published values. */
-import { type Comparison, compareWithPublished } from '../../sim/study/comparison.ts';
-import { bandText, chooseScales, intervalText, numberText, type Scale } from '../../sim/study/format.ts';
-import type { Results } from '../../sim/study/results.ts';
+import { type Comparison, compareWithPublished } from '../../sim/tools/study/comparison.ts';
+import { bandText, chooseScales, intervalText, numberText, type Scale } from '../../sim/tools/study/format.ts';
+import type { Results } from '../../sim/tools/study/results.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { hangingIndent, paragraph } from '../text/layout.ts';
 

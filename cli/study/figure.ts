@@ -7,10 +7,10 @@ import * as Plot from '@observablehq/plot';
 import { parseHTML } from 'linkedom';
 import { escapeText } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
-import { type Curve, type CurveRow, isCurve } from '../../sim/study/curves.ts';
-import type { Factor, Level } from '../../sim/study/factors.ts';
-import { displayEstimate, heading, intervalText, numberText, withUnit } from '../../sim/study/format.ts';
-import type { Panel, PanelRow } from '../../sim/study/panels.ts';
+import { type Curve, type CurveRow, isCurve } from '../../sim/tools/study/curves.ts';
+import type { Factor, Level } from '../../sim/tools/study/factors.ts';
+import { displayEstimate, heading, intervalText, numberText, withUnit } from '../../sim/tools/study/format.ts';
+import type { Panel, PanelRow } from '../../sim/tools/study/panels.ts';
 
 /** NaN stands for a missing value, which Plot leaves out. */
 interface Point {

@@ -1,7 +1,7 @@
 /** The end of a study, after its last run or after a merge of its shards. */
 import { escapeLine } from '../../sim/base/escape.ts';
-import { compareWithPublished } from '../../sim/study/comparison.ts';
-import type { Results } from '../../sim/study/results.ts';
+import { compareWithPublished } from '../../sim/tools/study/comparison.ts';
+import type { Results } from '../../sim/tools/study/results.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { type FinishedStudy, writeResults } from './folder.ts';

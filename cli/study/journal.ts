@@ -8,7 +8,7 @@ import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
 import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { explainUnreadable, FORMATS } from '../../sim/base/formats.ts';
-import type { RunResult } from '../../sim/study/run.ts';
+import type { RunResult } from '../../sim/tools/study/run.ts';
 import { Journal, readJournal } from '../cores/journal.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { Shard } from './shard.ts';

@@ -20,7 +20,7 @@ import {
   type ValueSource,
 } from '../../sim/scenario/syntax/tree.ts';
 import { treeFromYaml } from '../../sim/scenario/syntax/yaml.ts';
-import { buildStudy, parseStudySettings, type Study, toOverride } from '../../sim/study/study.ts';
+import { buildStudy, parseStudySettings, type Study, toOverride } from '../../sim/tools/study/study.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import type { Shell } from '../shell/shell.ts';
 

@@ -4,7 +4,7 @@ import { findCode, nextCommand } from '../../platform/load/code.ts';
 import { InputError } from '../../platform/process/errors.ts';
 import { portableJoin } from '../../platform/process/paths.ts';
 import { counted } from '../../sim/base/format.ts';
-import { Results } from '../../sim/study/results.ts';
+import { Results } from '../../sim/tools/study/results.ts';
 import type { MergeOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';

@@ -1,8 +1,8 @@
 /** A table of intervals for a terminal, which are also drawn on one axis. */
 
 import { groupBy } from '../../sim/base/collections.ts';
-import { isWithin } from '../../sim/study/comparison.ts';
-import type { Curve } from '../../sim/study/curves.ts';
+import { isWithin } from '../../sim/tools/study/comparison.ts';
+import type { Curve } from '../../sim/tools/study/curves.ts';
 import {
   displayEstimate,
   finiteValues,
@@ -10,9 +10,9 @@ import {
   intervalText,
   numberText,
   type Scale,
-} from '../../sim/study/format.ts';
-import type { Panel, PanelRow } from '../../sim/study/panels.ts';
-import type { Estimate } from '../../sim/study/statistics.ts';
+} from '../../sim/tools/study/format.ts';
+import type { Panel, PanelRow } from '../../sim/tools/study/panels.ts';
+import type { Estimate } from '../../sim/tools/study/statistics.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { type Align, table, widthOf } from '../text/layout.ts';
 

@@ -3,7 +3,7 @@
  * Its series also differ in shape, for colour-blind readers.
  */
 import * as Plot from '@observablehq/plot';
-import type { Panel } from '../../sim/study/panels.ts';
+import type { Panel } from '../../sim/tools/study/panels.ts';
 import { type PlotStyle, RANGE_CAPTION, renderFigure, type Series, seriesName, showsRange } from './figure.ts';
 
 /** The colours of Okabe and Ito, which almost everybody can tell apart. */

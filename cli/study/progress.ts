@@ -1,7 +1,7 @@
 /** Progress of a study: on a terminal the plot so far, elsewhere a line from time to time. */
 import { counted } from '../../sim/base/format.ts';
-import { buildPanels } from '../../sim/study/panels.ts';
-import type { Results } from '../../sim/study/results.ts';
+import { buildPanels } from '../../sim/tools/study/panels.ts';
+import type { Results } from '../../sim/tools/study/results.ts';
 import { barLine, timeLeft } from '../shell/progress.ts';
 import type { Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';

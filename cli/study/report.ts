@@ -2,12 +2,12 @@
 import * as Plot from '@observablehq/plot';
 import packageJson from '../../package.json' with { type: 'json' };
 import { cspHash, escapeHtml, renderDocument } from '../../platform/page/html.ts';
-import { compareWithPublished } from '../../sim/study/comparison.ts';
-import { buildCurves, isCurve } from '../../sim/study/curves.ts';
-import { bandText, chooseScales, heading, intervalText, numberText, type Scale } from '../../sim/study/format.ts';
-import { buildPanels, type Panel } from '../../sim/study/panels.ts';
-import type { CellDifference, Results } from '../../sim/study/results.ts';
-import type { Estimate } from '../../sim/study/statistics.ts';
+import { compareWithPublished } from '../../sim/tools/study/comparison.ts';
+import { buildCurves, isCurve } from '../../sim/tools/study/curves.ts';
+import { bandText, chooseScales, heading, intervalText, numberText, type Scale } from '../../sim/tools/study/format.ts';
+import { buildPanels, type Panel } from '../../sim/tools/study/panels.ts';
+import type { CellDifference, Results } from '../../sim/tools/study/results.ts';
+import type { Estimate } from '../../sim/tools/study/statistics.ts';
 import { verdictText } from './comparison.ts';
 import { type PlotStyle, RANGE_CAPTION, renderFigure, showsRange } from './figure.ts';
 import { runsText } from './panel.ts';

@@ -1,7 +1,7 @@
 /** Executes the missing runs of a study, in threads or through a queue. */
 
 import { findCode } from '../../platform/load/code.ts';
-import { abortedResult, type RunResult, type RunTask } from '../../sim/study/run.ts';
+import { abortedResult, type RunResult, type RunTask } from '../../sim/tools/study/run.ts';
 import { Pool, withPool } from '../cores/pool.ts';
 import { STUDY_WORKER } from '../shell/modules.ts';
 import type { EndSignal, Shell } from '../shell/shell.ts';

@@ -1,8 +1,8 @@
 /** `--shard 3/10`: one of ten parts of a study, for hosts that share nothing. */
 
 import { invalidOption } from '../../platform/process/errors.ts';
-import type { Results } from '../../sim/study/results.ts';
-import type { RunTask } from '../../sim/study/run.ts';
+import type { Results } from '../../sim/tools/study/results.ts';
+import type { RunTask } from '../../sim/tools/study/run.ts';
 
 export interface Shard {
   readonly part: number;

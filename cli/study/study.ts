@@ -2,9 +2,9 @@
 
 import { findCode, nextCommand } from '../../platform/load/code.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
-import { buildCurves } from '../../sim/study/curves.ts';
-import { Results } from '../../sim/study/results.ts';
-import type { RunResult } from '../../sim/study/run.ts';
+import { buildCurves } from '../../sim/tools/study/curves.ts';
+import { Results } from '../../sim/tools/study/results.ts';
+import type { RunResult } from '../../sim/tools/study/run.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';

@@ -1,11 +1,11 @@
 /** The results of a study as tables for other programs. */
 import { type ColumnSource, parquetWriteBuffer } from 'hyparquet-writer';
-import { compareWithPublished, isWithin } from '../../sim/study/comparison.ts';
-import type { Curve } from '../../sim/study/curves.ts';
-import { toObservation } from '../../sim/study/measures.ts';
-import type { PublishedValue } from '../../sim/study/published.ts';
-import type { CellDifference, Results } from '../../sim/study/results.ts';
-import type { Estimate } from '../../sim/study/statistics.ts';
+import { compareWithPublished, isWithin } from '../../sim/tools/study/comparison.ts';
+import type { Curve } from '../../sim/tools/study/curves.ts';
+import { toObservation } from '../../sim/tools/study/measures.ts';
+import type { PublishedValue } from '../../sim/tools/study/published.ts';
+import type { CellDifference, Results } from '../../sim/tools/study/results.ts';
+import type { Estimate } from '../../sim/tools/study/statistics.ts';
 
 type CsvRow = readonly (string | number | null)[];
 

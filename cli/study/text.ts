@@ -3,10 +3,10 @@
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { refusalWarning } from '../../sim/report/warnings.ts';
-import { buildCurves } from '../../sim/study/curves.ts';
-import type { RunMeasures } from '../../sim/study/measures.ts';
-import { buildPanels } from '../../sim/study/panels.ts';
-import type { CellResult, Results } from '../../sim/study/results.ts';
+import { buildCurves } from '../../sim/tools/study/curves.ts';
+import type { RunMeasures } from '../../sim/tools/study/measures.ts';
+import { buildPanels } from '../../sim/tools/study/panels.ts';
+import type { CellResult, Results } from '../../sim/tools/study/results.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { paragraph } from '../text/layout.ts';
 import { comparisonLines } from './comparison.ts';

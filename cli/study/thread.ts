@@ -5,7 +5,7 @@ import { addOwnSystems } from '../../platform/load/own-systems.ts';
 import { systems } from '../../protocols/registry.ts';
 import { keepProgramError } from '../../sim/contract/hosting.ts';
 import type { Code } from '../../sim/report/code.ts';
-import { executeTask, PlanCache, type RunResult, type RunTask } from '../../sim/study/run.ts';
+import { executeTask, PlanCache, type RunResult, type RunTask } from '../../sim/tools/study/run.ts';
 
 export interface WorkerData {
   readonly code: Code | null;

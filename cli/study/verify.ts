@@ -11,7 +11,7 @@ import { isFolder, readText } from '../../platform/load/read.ts';
 import { InputError } from '../../platform/process/errors.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { counted } from '../../sim/base/format.ts';
-import { createTask, hashOfScenario, type RunResult } from '../../sim/study/run.ts';
+import { createTask, hashOfScenario, type RunResult } from '../../sim/tools/study/run.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';

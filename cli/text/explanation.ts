@@ -1,8 +1,8 @@
 /** The sections of an explanation, as `why` and `shrink` print them. */
 
 import { escapeLine } from '../../sim/base/escape.ts';
-import type { StepText } from '../../sim/why/question.ts';
-import { toTraceRows } from '../../sim/why/trace-text.ts';
+import type { StepText } from '../../sim/tools/why/question.ts';
+import { toTraceRows } from '../../sim/tools/why/trace-text.ts';
 import { hangingIndent, type Layout, paragraph } from './layout.ts';
 
 /** A sentence that is wrapped continues with a deeper indent, so that each one stands out. */

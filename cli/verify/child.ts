@@ -3,8 +3,8 @@
 import { addOwnSystems } from '../../platform/load/own-systems.ts';
 import { onOutOfMemory } from '../../platform/process/memory.ts';
 import { systems as known } from '../../protocols/registry.ts';
-import { digestRun, type RunDigest } from '../../sim/compare/run-digest.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
+import { digestRun, type RunDigest } from '../../sim/tools/compare/run-digest.ts';
 import { EXIT } from '../shell/exit-code.ts';
 
 export interface TrackRequest {

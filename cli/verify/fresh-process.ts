@@ -1,8 +1,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { InternalError } from '../../platform/process/errors.ts';
 import { outOfMemory } from '../../platform/process/memory.ts';
-import type { RunDigest } from '../../sim/compare/run-digest.ts';
 import type { Code } from '../../sim/report/code.ts';
+import type { RunDigest } from '../../sim/tools/compare/run-digest.ts';
 import { EXIT } from '../shell/exit-code.ts';
 import { MODULE_OPTIONS, VERIFY_CHILD } from '../shell/modules.ts';
 import type { TrackRequest, TrackResponse } from './child.ts';

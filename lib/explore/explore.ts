@@ -2,23 +2,27 @@
 
 import { stampFinding } from '../../platform/findings/stamp.ts';
 import { explainRun, explanationToJson } from '../../session/explain.ts';
-import { scenarioAsWritten } from '../../sim/hunt/as-written.ts';
-import { counterexampleYaml } from '../../sim/hunt/counterexamples.ts';
-import { ScenarioError } from '../../sim/hunt/run.ts';
-import { search as searchSeeds } from '../../sim/hunt/search.ts';
-import { diagnoseSeed, runVariation } from '../../sim/hunt/seed.ts';
-import { createHuntBase, scenarioForSeed } from '../../sim/hunt/swarm.ts';
-import { validateFaultTemplates } from '../../sim/hunt/templates.ts';
-import { type Control, eventBudget } from '../../sim/hunt/time-limit.ts';
-import { describeUnused } from '../../sim/hunt/variation-summary.ts';
-import { type CheckBounds, type CheckProgress, modelCheck as checkPlan } from '../../sim/model-check/model-check.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
 import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
-import { minimizedYaml, minimize as minimizeFailure } from '../../sim/shrink/minimize.ts';
-import { firstFailure } from '../../sim/shrink/shrinker.ts';
+import { scenarioAsWritten } from '../../sim/tools/hunt/as-written.ts';
+import { counterexampleYaml } from '../../sim/tools/hunt/counterexamples.ts';
+import { ScenarioError } from '../../sim/tools/hunt/run.ts';
+import { search as searchSeeds } from '../../sim/tools/hunt/search.ts';
+import { diagnoseSeed, runVariation } from '../../sim/tools/hunt/seed.ts';
+import { createHuntBase, scenarioForSeed } from '../../sim/tools/hunt/swarm.ts';
+import { validateFaultTemplates } from '../../sim/tools/hunt/templates.ts';
+import { type Control, eventBudget } from '../../sim/tools/hunt/time-limit.ts';
+import { describeUnused } from '../../sim/tools/hunt/variation-summary.ts';
+import {
+  type CheckBounds,
+  type CheckProgress,
+  modelCheck as checkPlan,
+} from '../../sim/tools/model-check/model-check.ts';
+import { minimizedYaml, minimize as minimizeFailure } from '../../sim/tools/shrink/minimize.ts';
+import { firstFailure } from '../../sim/tools/shrink/shrinker.ts';
 import type { Named, Names } from '../test/names.ts';
 import { type AnySystem, loadPlan, type Scenario, systemsWith } from '../test/scenario.ts';
 import { warnOnce } from '../test/warnings.ts';

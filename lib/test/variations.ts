@@ -2,15 +2,15 @@
 
 import { MINUTE, SECOND } from '../../sim/base/time.ts';
 import { PROGRESS } from '../../sim/contract/progress.ts';
-import { boundedEndUs } from '../../sim/hunt/fair-deadlines.ts';
-import type { Remedies } from '../../sim/hunt/missed-deadline.ts';
-import { createHuntBase, type HuntBase } from '../../sim/hunt/swarm.ts';
-import { describeUnused } from '../../sim/hunt/variation-summary.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import type { Aim } from '../../sim/scenario/language/hunt.ts';
 import { formatProblems, loadRawScenario, type Problem } from '../../sim/scenario/load.ts';
 import { durationText, hasRate, type RawMap, readDuration, withKey } from '../../sim/scenario/syntax/raw.ts';
+import { boundedEndUs } from '../../sim/tools/hunt/fair-deadlines.ts';
+import type { Remedies } from '../../sim/tools/hunt/missed-deadline.ts';
+import { createHuntBase, type HuntBase } from '../../sim/tools/hunt/swarm.ts';
+import { describeUnused } from '../../sim/tools/hunt/variation-summary.ts';
 import type { ErrorFactory } from './caller.ts';
 import { type Checks, propertyNames } from './checks.ts';
 import type { Names } from './names.ts';

@@ -2,10 +2,10 @@
 import packageJson from '../../package.json' with { type: 'json' };
 import { ProgramError } from '../../sim/contract/hosting.ts';
 import type { System } from '../../sim/contract/system.ts';
-import { runPlan, ScenarioError } from '../../sim/hunt/run.ts';
-import { type HasTime, OutOfTime } from '../../sim/hunt/time-limit.ts';
 import { withFoundRun } from '../../sim/report/found-run.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
+import { runPlan, ScenarioError } from '../../sim/tools/hunt/run.ts';
+import { type HasTime, OutOfTime } from '../../sim/tools/hunt/time-limit.ts';
 
 type Systems = ReadonlyMap<string, System>;
 

@@ -1,9 +1,10 @@
 /**
  * For `hunt` and `shrink`, which vary a scenario as raw data. Errors keep their source locations.
  */
-import { runPlan, ScenarioError } from '../../sim/hunt/run.ts';
+
 import { formatProblems, parseRawScenario } from '../../sim/scenario/load.ts';
 import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
+import { runPlan, ScenarioError } from '../../sim/tools/hunt/run.ts';
 import { InputError } from '../process/errors.ts';
 import type { Source } from './load.ts';
 

@@ -1,9 +1,9 @@
 /** The run in a file that may be a scenario or a recording. */
 
-import { type MakePlayable, playableFromPlan, playableFromRecording } from '../../sim/compare/lockstep.ts';
 import type { Plan } from '../../sim/index.ts';
 import { Replay } from '../../sim/recording/replay.ts';
-import { planWithInjections } from '../../sim/why/question.ts';
+import { type MakePlayable, playableFromPlan, playableFromRecording } from '../../sim/tools/compare/lockstep.ts';
+import { planWithInjections } from '../../sim/tools/why/question.ts';
 import { InputError } from '../process/errors.ts';
 import { nextCommand } from './code.ts';
 import type { LoadContext } from './context.ts';

@@ -7,7 +7,7 @@ import { goalSentence, resultValue } from '../../sim/lesson/goal-text.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from '../../sim/report/results.ts';
 import { availableMeasures } from '../../sim/scenario/language/measures.ts';
-import { measureRun, measureValue } from '../../sim/study/measures.ts';
+import { measureRun, measureValue } from '../../sim/tools/study/measures.ts';
 import type { Injection } from '../playback/timeline.ts';
 import { countAnswers } from '../view/statistics.ts';
 

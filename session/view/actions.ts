@@ -1,6 +1,6 @@
 /** The actions that choose what the view shows: the followed request, and "why?". */
 import type { OperationId } from '../../sim/index.ts';
-import type { WhyQuestion } from '../../sim/why/question.ts';
+import type { WhyQuestion } from '../../sim/tools/why/question.ts';
 import type { ActionOfKind } from '../action.ts';
 import type { SessionContext } from '../context.ts';
 import { isOfProperty } from '../playback/event-markers.ts';

@@ -3,9 +3,9 @@
  * reads it.
  */
 
-import { eventBudget, type HasTime } from '../../sim/hunt/time-limit.ts';
 import type { Address, OperationRecord, Plan } from '../../sim/index.ts';
-import { explain } from '../../sim/why/explain.ts';
+import { eventBudget, type HasTime } from '../../sim/tools/hunt/time-limit.ts';
+import { explain } from '../../sim/tools/why/explain.ts';
 import {
   type Explanation as Found,
   planWithInjections,
@@ -14,8 +14,8 @@ import {
   type Sentence,
   type StepText,
   type WhyQuestion,
-} from '../../sim/why/question.ts';
-import { openingSentences } from '../../sim/why/sentences.ts';
+} from '../../sim/tools/why/question.ts';
+import { openingSentences } from '../../sim/tools/why/sentences.ts';
 import type { Driver } from '../playback/driver.ts';
 import { createEntry, type LogEntry } from '../playback/event-log.ts';
 import type { EventMarker } from '../playback/event-markers.ts';

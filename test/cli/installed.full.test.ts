@@ -200,9 +200,9 @@ describe('the package', () => {
 
 describe('the hash of the code', () => {
   const sources = (run: string) => ({
-    'sim/study/run.ts': run,
-    'sim/hunt/swarm.ts': '',
-    'sim/hunt/run.ts': '',
+    'sim/tools/study/run.ts': run,
+    'sim/tools/hunt/swarm.ts': '',
+    'sim/tools/hunt/run.ts': '',
     'protocols/registry.ts': '',
     'real/maelstrom/systems.ts': '',
   });

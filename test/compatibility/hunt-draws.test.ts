@@ -1,8 +1,8 @@
 /** With `version: 0.4.0`, each seed of a hunt gives the run that this version wrote into its journal. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runScenario } from '../../sim/hunt/run.ts';
-import { scenarioForSeed } from '../../sim/hunt/swarm.ts';
+import { runScenario } from '../../sim/tools/hunt/run.ts';
+import { scenarioForSeed } from '../../sim/tools/hunt/swarm.ts';
 import { hunted, systems } from '../support/cli/commands.ts';
 import { isLong } from '../support/long.ts';
 

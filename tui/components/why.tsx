@@ -2,8 +2,8 @@
 import { Box } from 'ink';
 import type { ExplanationView } from '../../session/view/explainer.ts';
 import { busiestProcesses } from '../../session/view/space-time.ts';
-import { splitSentences } from '../../sim/why/question.ts';
-import { type TraceRow, toTraceRows, traceTitle } from '../../sim/why/trace-text.ts';
+import { splitSentences } from '../../sim/tools/why/question.ts';
+import { type TraceRow, toTraceRows, traceTitle } from '../../sim/tools/why/trace-text.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { ACCENT, BAD, bold, MUTED, PLAIN, STRONG, type Style } from '../screen/style.ts';

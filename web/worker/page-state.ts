@@ -19,7 +19,7 @@ import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import { hasJudge, isUnjudged, NOT_JUDGED, NOT_JUDGED_MEANING } from '../../sim/contract/no-judge.ts';
 import type { OperationRecord } from '../../sim/index.ts';
 import { isRecovery } from '../../sim/scenario/label.ts';
-import { splitSentences } from '../../sim/why/question.ts';
+import { splitSentences } from '../../sim/tools/why/question.ts';
 import { toFigureView } from './figure-view.ts';
 import { toLessonView } from './lesson-view.ts';
 

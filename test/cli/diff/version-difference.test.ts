@@ -4,10 +4,10 @@ import {
   summarizeReport,
   versionDifferenceLines,
 } from '../../../cli/diff/version-difference.ts';
-import { type MakeRun, StateComparison } from '../../../sim/compare/states.ts';
-import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { Simulation } from '../../../sim/index.ts';
 import type { Report } from '../../../sim/report/report.ts';
+import { type MakeRun, StateComparison } from '../../../sim/tools/compare/states.ts';
+import { planFromRaw } from '../../../sim/tools/hunt/run.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
 import { greeters } from '../../support/systems/greeters.ts';
 import { greetersWith } from './support.ts';

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'vitest';
 import { createJournal } from '../../../cli/hunt/journal.ts';
-import { runSeed } from '../../../sim/hunt/seed.ts';
-import { createHuntBase } from '../../../sim/hunt/swarm.ts';
 import { formatProblems, loadScenario, parseRawScenario } from '../../../sim/scenario/load.ts';
 import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
+import { runSeed } from '../../../sim/tools/hunt/seed.ts';
+import { createHuntBase } from '../../../sim/tools/hunt/swarm.ts';
 import { systems } from '../../support/systems/greeters.ts';
 import { compareTranscript, copiedFolder } from '../transcript.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { print, progressText } from '../../../cli/hunt/report.ts';
 import type { HuntResults } from '../../../cli/hunt/results.ts';
-import type { SeedResult } from '../../../sim/hunt/counterexamples.ts';
-import { judgeSearch } from '../../../sim/hunt/search.ts';
-import { createHuntBase } from '../../../sim/hunt/swarm.ts';
 import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
+import type { SeedResult } from '../../../sim/tools/hunt/counterexamples.ts';
+import { judgeSearch } from '../../../sim/tools/hunt/search.ts';
+import { createHuntBase } from '../../../sim/tools/hunt/swarm.ts';
 import { withColourNames } from '../../support/cli/colours.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { withShell } from '../../support/cli/outside.ts';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { vi } from 'vitest';
 import { createJournal } from '../../../cli/hunt/journal.ts';
 import { HuntResults, type HuntResultsOptions } from '../../../cli/hunt/results.ts';
-import type { SeedResult } from '../../../sim/hunt/counterexamples.ts';
-import { planFromRaw } from '../../../sim/hunt/run.ts';
-import { createHuntBase } from '../../../sim/hunt/swarm.ts';
+import type { SeedResult } from '../../../sim/tools/hunt/counterexamples.ts';
+import { planFromRaw } from '../../../sim/tools/hunt/run.ts';
+import { createHuntBase } from '../../../sim/tools/hunt/swarm.ts';
 import { systems } from '../../support/systems/greeters.ts';
 
 export const SCENARIO = { system: 'greeters', duration: '10s', nodes: 3 };

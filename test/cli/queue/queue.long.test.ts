@@ -9,7 +9,7 @@ import { QueueServer } from '../../../cli/queue/server.ts';
 import { findOtherVersion, queueName, registerVersion } from '../../../cli/queue/versions.ts';
 import { worker } from '../../../cli/queue/worker.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
-import { abortedResult, createTask, type RunResult } from '../../../sim/study/run.ts';
+import { abortedResult, createTask, type RunResult } from '../../../sim/tools/study/run.ts';
 import { inShell, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { replace, withShell } from '../../support/cli/outside.ts';
 import { closedPort } from '../../support/closed-port.ts';

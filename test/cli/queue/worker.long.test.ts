@@ -8,7 +8,7 @@ import { hashText, ScenarioStore } from '../../../cli/queue/scenario-store.ts';
 import { QueueServer } from '../../../cli/queue/server.ts';
 import { queueName } from '../../../cli/queue/versions.ts';
 import { worker } from '../../../cli/queue/worker.ts';
-import { createTask } from '../../../sim/study/run.ts';
+import { createTask } from '../../../sim/tools/study/run.ts';
 import { inShell, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { withShell } from '../../support/cli/outside.ts';
 import { closedPort } from '../../support/closed-port.ts';

@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { counterexampleYaml } from '../../../sim/hunt/counterexamples.ts';
-import { runScenario } from '../../../sim/hunt/run.ts';
-import { scenarioForSeed } from '../../../sim/hunt/swarm.ts';
 import { entriesOf, type RawMap } from '../../../sim/scenario/syntax/raw.ts';
+import { counterexampleYaml } from '../../../sim/tools/hunt/counterexamples.ts';
+import { runScenario } from '../../../sim/tools/hunt/run.ts';
+import { scenarioForSeed } from '../../../sim/tools/hunt/swarm.ts';
 import { command, hunted, plainOf, scenario, systems } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 

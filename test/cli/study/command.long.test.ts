@@ -16,7 +16,7 @@ import { systems } from '../../../protocols/registry.ts';
 import { executablePath } from '../../../scripts/browser.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
-import { Results } from '../../../sim/study/results.ts';
+import { Results } from '../../../sim/tools/study/results.ts';
 import { decodeRun } from '../../../web/link.ts';
 import { simProcess } from '../../support/cli/as-process.ts';
 import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';

@@ -6,11 +6,11 @@ import { reportHtml } from '../../../cli/study/report.ts';
 import { estimateRows } from '../../../cli/study/tables.ts';
 import { resultLines } from '../../../cli/study/text.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { Results } from '../../../sim/study/results.ts';
-import { executeTask, PlanCache } from '../../../sim/study/run.ts';
+import { Results } from '../../../sim/tools/study/results.ts';
+import { executeTask, PlanCache } from '../../../sim/tools/study/run.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
 import { SCENARIO, studyWith } from '../../support/sim/studies.ts';
-import { resultsOf } from '../../support/sim/study-results.ts';
+import { resultsOf } from '../../support/sim/tools/study-results.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
 

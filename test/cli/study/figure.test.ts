@@ -4,10 +4,10 @@ import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { renderFigure, type Series } from '../../../cli/study/figure.ts';
 import { panelLines, runsText } from '../../../cli/study/panel.ts';
 import { plotFile, plotName } from '../../../cli/study/plot-file.ts';
-import { buildCurves } from '../../../sim/study/curves.ts';
-import { buildPanels, type Panel } from '../../../sim/study/panels.ts';
-import type { Estimate } from '../../../sim/study/statistics.ts';
-import { type Numbers, resultsOf } from '../../support/sim/study-results.ts';
+import { buildCurves } from '../../../sim/tools/study/curves.ts';
+import { buildPanels, type Panel } from '../../../sim/tools/study/panels.ts';
+import type { Estimate } from '../../../sim/tools/study/statistics.ts';
+import { type Numbers, resultsOf } from '../../support/sim/tools/study-results.ts';
 
 const [USUAL] = buildPanels(
   resultsOf('vary: { nodes: [8] }\nrepeat: 1\nmeasure: time-outs', () => ({ values: { 'time-outs': 1 } })),

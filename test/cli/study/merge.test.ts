@@ -5,7 +5,7 @@ import { codeHash } from '../../../cli/cores/code-hash.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import type { JournalLine } from '../../../cli/study/journal.ts';
 import { loadStudy } from '../../../cli/study/load.ts';
-import { Results } from '../../../sim/study/results.ts';
+import { Results } from '../../../sim/tools/study/results.ts';
 import { inShell, type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { isLong } from '../../support/long.ts';
 

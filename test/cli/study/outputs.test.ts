@@ -14,9 +14,9 @@ import { differenceRows, estimateRows, runColumns } from '../../../cli/study/tab
 import { resultLines } from '../../../cli/study/text.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { csvText } from '../../../sim/report/csv.ts';
-import { buildPanels } from '../../../sim/study/panels.ts';
+import { buildPanels } from '../../../sim/tools/study/panels.ts';
 import { withColourNames } from '../../support/cli/colours.ts';
-import { type NumbersOf, resultsOf } from '../../support/sim/study-results.ts';
+import { type NumbersOf, resultsOf } from '../../support/sim/tools/study-results.ts';
 
 const OUTPUTS = join(import.meta.dirname, 'testdata/outputs');
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };

@@ -6,8 +6,8 @@ import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { panelLines } from '../../../cli/study/panel.ts';
 import { studyProgress } from '../../../cli/study/progress.ts';
 import { wholeStudy } from '../../../cli/study/shard.ts';
-import { buildPanels } from '../../../sim/study/panels.ts';
-import { Results } from '../../../sim/study/results.ts';
+import { buildPanels } from '../../../sim/tools/study/panels.ts';
+import { Results } from '../../../sim/tools/study/results.ts';
 import { LiveText } from '../../../tui/live-text.tsx';
 import { studyWith } from '../../support/sim/studies.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { RepeatedRunError, runMissing } from '../../../cli/study/runs.ts';
-import type { RunTask } from '../../../sim/study/run.ts';
+import type { RunTask } from '../../../sim/tools/study/run.ts';
 import { inShell, type Setting, temporaryFolder } from '../../support/cli/fake-shell.ts';
 
 const env = { npm_lifecycle_event: 'sim', INIT_CWD: temporaryFolder() };

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { journalName } from '../../../cli/study/journal.ts';
 import { parseShard, selectShare, wholeStudy } from '../../../cli/study/shard.ts';
-import { Results } from '../../../sim/study/results.ts';
-import type { RunTask } from '../../../sim/study/run.ts';
+import { Results } from '../../../sim/tools/study/results.ts';
+import type { RunTask } from '../../../sim/tools/study/run.ts';
 import { studyWith } from '../../support/sim/studies.ts';
 
 describe('shards', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { eventWithOrigin } from '../../../cli/text/event-origin.ts';
-import { eventsBetween } from '../../../sim/compare/run-digest.ts';
 import { textContextOf } from '../../../sim/steps/text.ts';
+import { eventsBetween } from '../../../sim/tools/compare/run-digest.ts';
 import { GOSSIP, planFrom } from '../../support/sim/recordings.ts';
 
 test('an event is scheduled by the scenario, or by an event with any number', () => {

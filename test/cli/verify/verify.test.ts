@@ -1,9 +1,9 @@
 /** `verify` with a stub for the fresh process. `verify.long.test.ts` starts real ones. */
 import { describe, expect, test } from 'vitest';
 import type { TrackRequest } from '../../../cli/verify/child.ts';
-import { digestRun, type RunDigest } from '../../../sim/compare/run-digest.ts';
 import type { System } from '../../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
+import { digestRun, type RunDigest } from '../../../sim/tools/compare/run-digest.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { systems as usual } from '../../support/systems/greeters.ts';

@@ -5,8 +5,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { FreshProcess } from '../../../cli/verify/fresh-process.ts';
-import { Lockstep, playableFromPlan } from '../../../sim/compare/lockstep.ts';
-import { firstDifference } from '../../../sim/compare/run-digest.ts';
+import { Lockstep, playableFromPlan } from '../../../sim/tools/compare/lockstep.ts';
+import { firstDifference } from '../../../sim/tools/compare/run-digest.ts';
 import { eachNth, isFull } from '../../support/long.ts';
 import { planFrom } from '../../support/sim/recordings.ts';
 

@@ -121,8 +121,8 @@ const SCENARIOS: readonly Json[] = [
 const ELSEWHERE: Readonly<Record<string, string>> = {
   play: 'test/sim/scenario/play.test.ts',
   'faults.disk': 'test/sim/faults/disk.test.ts',
-  'faults.deliver': 'test/sim/why',
-  'faults.skip': 'test/sim/why',
+  'faults.deliver': 'test/sim/tools/why',
+  'faults.skip': 'test/sim/tools/why',
   ...Object.fromEntries(
     ['crash.when', 'crash.nth', 'crash.within', 'delayMessage', 'dropMessage', 'duplicateMessage'].map((key) => [
       `faults.${key}`,
@@ -137,7 +137,7 @@ const ELSEWHERE: Readonly<Record<string, string>> = {
   title: 'only the report shows it',
   overdue: 'it changes only verdicts: test/sim/report/pending.test.ts',
   strict: 'the run is the same, with more checks: test/cli/contract-violations.test.ts',
-  hunt: 'for another command: test/sim/hunt',
+  hunt: 'for another command: test/sim/tools/hunt',
   config: 'settings.test.ts',
   ...Object.fromEntries([
     ...Object.keys(delayOptions).map((key) => [`network.matrix.${key}`, 'test/sim/files/delays.test.ts']),

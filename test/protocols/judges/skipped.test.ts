@@ -6,7 +6,7 @@ import { search } from '../../../lib/index.ts';
 import { gossip, news } from '../../../lib/systems.ts';
 import { simulate } from '../../../lib/test.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { mutateSystem } from '../../../sim/hunt/mutants.ts';
+import { mutateSystem } from '../../../sim/tools/hunt/mutants.ts';
 
 /** Today, and in version 0.6.0. */
 const resultsOf = (system, scenario: object) =>

@@ -3,12 +3,12 @@
 import { expect, test } from 'vitest';
 import { moduleRole } from '../../../real/hosted/module/role.ts';
 import { missingProgram } from '../../../real/hosted/program.ts';
-import { findFailures } from '../../../sim/hunt/failure.ts';
-import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { SECOND, Simulation } from '../../../sim/index.ts';
 import { withRecordedOutputs } from '../../../sim/recording/outputs.ts';
 import { Recorder } from '../../../sim/recording/recorder.ts';
 import { Replay } from '../../../sim/recording/replay.ts';
+import { findFailures } from '../../../sim/tools/hunt/failure.ts';
+import { planFromRaw } from '../../../sim/tools/hunt/run.ts';
 import { ROWS, type Row } from '../../protocols/fault-matrix/rows.ts';
 import { isFull } from '../../support/long.ts';
 import { ledger } from './module/testdata/ledger-system.ts';

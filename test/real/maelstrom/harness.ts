@@ -4,10 +4,10 @@ import { loadScript } from '../../../real/hosted/javascript/index.ts';
 import type { Program } from '../../../real/hosted/program.ts';
 import { buildScenario, type TestOptions } from '../../../real/maelstrom/scenario.ts';
 import { maelstromSystems } from '../../../real/maelstrom/systems.ts';
-import { findFailures } from '../../../sim/hunt/failure.ts';
-import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { SECOND, Simulation } from '../../../sim/index.ts';
 import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
+import { findFailures } from '../../../sim/tools/hunt/failure.ts';
+import { planFromRaw } from '../../../sim/tools/hunt/run.ts';
 
 export const programPath = (name: string) => fileURLToPath(new URL(`./testdata/${name}.cjs`, import.meta.url));
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { buildTopology, TOPOLOGY_NAMES } from '../../../real/maelstrom/topology.ts';
 import { indices } from '../../../sim/base/collections.ts';
 import { SECOND } from '../../../sim/index.ts';
-import { Limits } from '../../../sim/shrink/limits.ts';
+import { Limits } from '../../../sim/tools/shrink/limits.ts';
 import { createRun, ok, scriptedProgram } from './harness.ts';
 
 const idle = scriptedProgram((m) => [ok(m, { messages: [] })]);

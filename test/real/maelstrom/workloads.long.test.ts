@@ -3,9 +3,9 @@ import { afterAll, expect, test } from 'vitest';
 import { stopProcesses } from '../../../real/hosted/processes.ts';
 import { missingProgram } from '../../../real/hosted/program.ts';
 import { maelstromSystems } from '../../../real/maelstrom/systems.ts';
-import { findFailures } from '../../../sim/hunt/failure.ts';
 import { SECOND } from '../../../sim/index.ts';
 import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
+import { findFailures } from '../../../sim/tools/hunt/failure.ts';
 import { createRun, loadProgram, type Options, ok, runTest, scriptedProgram } from './harness.ts';
 import { CORRECT_PROGRAMS } from './programs.ts';
 

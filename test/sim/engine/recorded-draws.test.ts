@@ -30,7 +30,7 @@ import {
 } from '../../support/engine/scripted-runs.ts';
 import { ask, echo, scripted, tell } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
-import { planIn } from '../../support/sim/why.ts';
+import { planIn } from '../../support/sim/tools/why.ts';
 
 const ping = { kind: 'ping' };
 
@@ -304,7 +304,7 @@ function played(plan: Plan, tape: RecordedDraws | null, otherwise?: Intervention
   return run;
 }
 
-const lossy = planIn('test/sim/why/testdata/scenarios/ping.yaml', ['network.latency={ exponential: 20ms }']);
+const lossy = planIn('test/sim/tools/why/testdata/scenarios/ping.yaml', ['network.latency={ exponential: 20ms }']);
 const latencies = ({ history }: Simulation) => history.map(({ startUs, endUs }) => (endUs ?? startUs) - startUs);
 
 test('without one operation the later ones take another time, but not with recorded draws', () => {
@@ -324,7 +324,7 @@ test('without one operation the later ones take another time, but not with recor
 });
 
 test('an intervention can end all losses, remove a packet, and change delays from a time on', () => {
-  const [plan, tape] = [planIn('test/sim/why/testdata/scenarios/ping.yaml'), new RecordedDraws()];
+  const [plan, tape] = [planIn('test/sim/tools/why/testdata/scenarios/ping.yaml'), new RecordedDraws()];
   played(plan, tape);
   expect(played(plan, tape, { removed: new Set(tape.packets.slice(0, 1)) }).counters.droppedBy.removed).toBe(1);
   const run = played(plan, tape, { isLossless: true, delays: { fromUs: 30 * SECOND, seed: 1 } });

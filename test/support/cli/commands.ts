@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { systems } from '../../../protocols/registry.ts';
-import { planFromRaw } from '../../../sim/hunt/run.ts';
-import { createHuntBase, type HuntBase } from '../../../sim/hunt/swarm.ts';
 import type { Plan } from '../../../sim/index.ts';
 import { parseRawScenario } from '../../../sim/scenario/load.ts';
 import type { RawMap } from '../../../sim/scenario/syntax/raw.ts';
+import { planFromRaw } from '../../../sim/tools/hunt/run.ts';
+import { createHuntBase, type HuntBase } from '../../../sim/tools/hunt/swarm.ts';
 import { type Setting, sim } from './fake-shell.ts';
 
 export { systems };

@@ -3,10 +3,10 @@
 import { Player } from '../../../session/playback/player.ts';
 import { type ExplanationView, questionAt, toExplanationView } from '../../../session/view/explainer.ts';
 import { Texts } from '../../../session/view/texts.ts';
-import { eventBudget } from '../../../sim/hunt/time-limit.ts';
 import { type Plan, type ProtocolTypes, planOf, type Simulation } from '../../../sim/index.ts';
-import { explain } from '../../../sim/why/explain.ts';
-import { runToCompletion } from '../../../sim/why/question.ts';
+import { eventBudget } from '../../../sim/tools/hunt/time-limit.ts';
+import { explain } from '../../../sim/tools/why/explain.ts';
+import { runToCompletion } from '../../../sim/tools/why/question.ts';
 import { type AnySystem, type Parts, watching } from './runs.ts';
 
 /** A run, and the properties whose last violation is explained. */

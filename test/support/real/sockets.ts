@@ -1,8 +1,8 @@
 /** Simulates nodes that run a few lines of code with sockets. */
 import { hosted } from '../../../lib/hosted.ts';
 import { defineSystem, settings, z } from '../../../lib/protocol.ts';
-import { planFromRaw } from '../../../sim/hunt/run.ts';
 import { Simulation } from '../../../sim/index.ts';
+import { planFromRaw } from '../../../sim/tools/hunt/run.ts';
 
 const system = defineSystem({
   name: 'sockets',

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { planFromRaw } from '../../../../sim/hunt/run.ts';
 import { Simulation } from '../../../../sim/index.ts';
+import { planFromRaw } from '../../../../sim/tools/hunt/run.ts';
 import { planSockets } from '../../../support/real/sockets.ts';
-import { explained } from '../../../support/sim/why.ts';
+import { explained } from '../../../support/sim/tools/why.ts';
 import { ledger } from './testdata/ledger-system.ts';
 
 test('why names the lines at which async code sends a request and saves', () => {

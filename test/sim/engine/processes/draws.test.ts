@@ -5,9 +5,9 @@ import { indices, sumOf } from '../../../../sim/base/collections.ts';
 import type { Engine } from '../../../../sim/engine/engine.ts';
 import { resolve, resolveSides } from '../../../../sim/engine/processes/selection.ts';
 import { Simulation } from '../../../../sim/index.ts';
-import { listTargets } from '../../../../sim/model-check/targets.ts';
 import { Streams } from '../../../../sim/random/streams.ts';
 import { zSelector } from '../../../../sim/scenario/language/units.ts';
+import { listTargets } from '../../../../sim/tools/model-check/targets.ts';
 import { loadText } from '../../../support/load-text.ts';
 
 function run(lines: string, system = 'superpeer') {

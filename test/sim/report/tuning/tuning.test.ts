@@ -1,12 +1,12 @@
 /** Warnings about timeouts and links for a system that declares nothing: their advice must work. */
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { eventBudget } from '../../../../sim/hunt/time-limit.ts';
 import { Simulation } from '../../../../sim/index.ts';
 import { defineMachine, defineSystem, settings, zDuration } from '../../../../sim/protocol.ts';
 import { tuningWarnings } from '../../../../sim/report/tuning/tuning.ts';
-import { explain } from '../../../../sim/why/explain.ts';
-import { runToCompletion } from '../../../../sim/why/question.ts';
+import { eventBudget } from '../../../../sim/tools/hunt/time-limit.ts';
+import { explain } from '../../../../sim/tools/why/explain.ts';
+import { runToCompletion } from '../../../../sim/tools/why/question.ts';
 import { runWith } from '../../../support/protocols/advice.ts';
 
 /** A client's request to a proxy contains the proxy's request to a server. */

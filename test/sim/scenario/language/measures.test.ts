@@ -3,7 +3,7 @@ import { Simulation } from '../../../../sim/index.ts';
 import { collectStatistics } from '../../../../sim/report/metrics.ts';
 import { evaluateExpectations } from '../../../../sim/report/results.ts';
 import { availableMeasures } from '../../../../sim/scenario/language/measures.ts';
-import { measureRun, shareNamed, toObservation } from '../../../../sim/study/measures.ts';
+import { measureRun, shareNamed, toObservation } from '../../../../sim/tools/study/measures.ts';
 import { loadText } from '../../../support/load-text.ts';
 
 function run(expectations = '[]') {

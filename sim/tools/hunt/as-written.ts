@@ -1,0 +1,39 @@
+/** The scenario as written: a hunt runs it beside its variations, and `shrink` begins with it. */
+
+import { type HuntSettings, hunt } from '../../scenario/language/hunt.ts';
+import { toNormalForm } from '../../scenario/normal-form.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { disturbanceEnds } from '../../scenario/planning/actions.ts';
+import { asRawMap, durationText, entriesOf, type RawMap, withEntries, withKey } from '../../scenario/syntax/raw.ts';
+
+/**
+ * The normal form without what only a hunt uses. If all faults are under `hunt:`, the deadlines after
+ * the last fault go with them: a plain run has no fault to count from.
+ * @param plan the plan of the same scenario.
+ */
+export function scenarioAsWritten(written: RawMap, plan: Plan): RawMap {
+  const scenario = toNormalForm(written, plan);
+  const plain = withKey(scenario, 'hunt', shrinkRanges(hunt.parse(scenario.hunt ?? {})));
+  if (!hasOnlyHuntFaults(scenario, plan)) return plain;
+  const countsFromFault = (text: unknown) => typeof text === 'string' && /last\s+fault\s*$/.test(text);
+  return withEntries(plain, ['expect'], (entry) => (Object.values(entry).some(countsFromFault) ? null : entry));
+}
+
+/** Whether there are faults under `hunt:`, and a plain run has neither faults nor churn. */
+export function hasOnlyHuntFaults(scenario: RawMap, plan: Plan): boolean {
+  const faults = entriesOf(asRawMap(scenario.hunt), 'faults');
+  return faults.length > 0 && disturbanceEnds(plan).length + plan.churn.length === 0;
+}
+
+/**
+ * The ranges of `hunt:` that also hold for smaller scenarios. A single value may become smaller, as
+ * in a scenario.
+ */
+export function shrinkRanges({ nodes, latency }: HuntSettings): RawMap | undefined {
+  const isRange = (range: readonly [number, number] | undefined) => range !== undefined && range[0] < range[1];
+  const ranges = {
+    ...(isRange(nodes) ? { nodes } : {}),
+    ...(isRange(latency) ? { latency: latency?.map(durationText) } : {}),
+  };
+  return Object.keys(ranges).length === 0 ? undefined : ranges;
+}

@@ -1,0 +1,167 @@
+/** Counts the failures of a hunt by key. The order of the seeds does not change the result. */
+
+import { counted } from '../../base/format.ts';
+import { CORRECT_RESULTS } from '../../contract/correct-results.ts';
+import type { System } from '../../contract/system.ts';
+import { CONTRACT_RULES } from '../../engine/contract-violation.ts';
+import { refusalWarning } from '../../report/warnings.ts';
+import { asRawMap, entriesOf, type RawMap, scenarioYaml, withKey } from '../../scenario/syntax/raw.ts';
+import { type Coverage, CoverageTally, listNames } from './coverage.ts';
+import type { Failure, Undecided } from './failure.ts';
+
+/** The result of one seed. */
+export interface SeedResult {
+  readonly seed: number;
+  readonly failures: readonly Failure[];
+  readonly events: number;
+  readonly cutShort: boolean;
+  /** The fingerprint of the run; empty if it threw. */
+  readonly fingerprint: string;
+  /** Whether a property could have failed. Old journals do not say. */
+  readonly couldFail?: boolean;
+  /** See `RunOutcome`. */
+  readonly undecided?: readonly Undecided[];
+  readonly periodic?: true;
+  readonly refusedApis?: readonly string[];
+  /** Old journals have none. */
+  readonly coverage?: Coverage;
+  /** For each expectation of a property: why the run did not decide it, or null. */
+  readonly open?: Readonly<Record<string, string | null>>;
+  /** The first wrong result, if no expectation is about results. */
+  readonly wrongResult?: string;
+}
+
+/** The runs that left a property undecided, with the message of the first. */
+export interface UndecidedRuns extends Undecided {
+  readonly firstSeed: number;
+  readonly times: number;
+}
+
+export interface Counterexample {
+  readonly key: string;
+  /** The failure with the first seed. */
+  readonly failure: Failure;
+  readonly firstSeed: number;
+  readonly times: number;
+}
+
+export class HuntTally {
+  seeds = 0;
+  events = 0;
+  cutShort = 0;
+  /** Runs in which a property could have failed. */
+  couldFail = 0;
+  periodic = 0;
+  readonly coverage = new CoverageTally();
+  private readonly refusedApis = new Set<string>();
+  private wrongResults: { readonly runs: number; readonly seed: number; readonly text: string } | null = null;
+  private readonly byKey = new Map<string, Counterexample>();
+  private readonly byProperty = new Map<string, UndecidedRuns>();
+  private readonly open = new Map<string, string | null>();
+
+  add(run: SeedResult): void {
+    const { seed, failures, events, cutShort, couldFail = true, undecided = [], periodic, coverage, open = {} } = run;
+    for (const [key, why] of Object.entries(open)) if (why === null || !this.open.has(key)) this.open.set(key, why);
+    this.coverage.add(coverage ?? {});
+    for (const api of run.refusedApis ?? []) this.refusedApis.add(api);
+    this.seeds++;
+    this.events += events;
+    if (cutShort) this.cutShort++;
+    if (couldFail) this.couldFail++;
+    if (periodic) this.periodic++;
+    if (run.wrongResult !== undefined) {
+      const known = this.wrongResults;
+      const first = known === null || seed < known.seed ? { seed, text: run.wrongResult } : known;
+      this.wrongResults = { ...first, runs: (known?.runs ?? 0) + 1 };
+    }
+    for (const failure of failures) {
+      const known = this.byKey.get(failure.key);
+      const first =
+        known === undefined || seed < known.firstSeed ? { key: failure.key, failure, firstSeed: seed } : known;
+      this.byKey.set(failure.key, { ...first, times: (known?.times ?? 0) + 1 });
+    }
+    for (const each of undecided) {
+      const known = this.byProperty.get(each.property);
+      const first = known === undefined || seed < known.firstSeed ? { ...each, firstSeed: seed } : known;
+      this.byProperty.set(each.property, { ...first, times: (known?.times ?? 0) + 1 });
+    }
+  }
+
+  /** Some runs draw no fault, and so have no deadline. That is harmless if other runs have one. */
+  get neverDecided(): readonly string[] {
+    return [...this.open.values()].filter((why) => why !== null);
+  }
+
+  /** What the runs have not tested, even if they passed. */
+  get warnings(): readonly string[] {
+    const warnings = [...this.refusedApis].sort().map(refusalWarning);
+    // A run with a failure ends early, and the failure matters more.
+    if (this.byKey.size > 0) return warnings;
+    if (this.wrongResults !== null) {
+      const { runs, seed, text } = this.wrongResults;
+      warnings.push(
+        `${counted(runs, 'run')} had wrong results, and nothing expects "${CORRECT_RESULTS}". With seed ${seed}, ${text}.`,
+      );
+    }
+    const idle = listNames(this.coverage.toCoverage(), 'faults', false);
+    return idle.length === 0 ? warnings : [...warnings, `Faults that never changed anything: ${idle.join(', ')}.`];
+  }
+
+  /** Sorted by property. */
+  get undecided(): readonly UndecidedRuns[] {
+    return [...this.byProperty.values()].sort((a, b) => (a.property < b.property ? -1 : 1));
+  }
+
+  /** Sorted by first seed. */
+  get counterexamples(): readonly Counterexample[] {
+    return [...this.byKey.values()].sort((a, b) => a.firstSeed - b.firstSeed || (a.key < b.key ? -1 : 1));
+  }
+
+  get times(): number {
+    return this.counterexamples.reduce((sum, finding) => sum + finding.times, 0);
+  }
+}
+
+/**
+ * The scenario with only the expectation that failed. A contract violation needs no expectation.
+ */
+export function onlyFailing(scenario: RawMap, { property }: Pick<Failure, 'property'>): RawMap {
+  // Some rules are checked only with `strict`.
+  if (Object.hasOwn(CONTRACT_RULES, property)) return withKey(scenario, 'strict', true);
+  const expected = entriesOf(scenario, 'expect').filter((entry) => Object.hasOwn(entry, property));
+  if (expected.length > 0) return withKey(scenario, 'expect', expected);
+  if (property !== CORRECT_RESULTS) return scenario;
+  // It stands for a bound on verdicts, which does not count the warm-up.
+  const { from } = asRawMap(scenario.measure);
+  return withKey(scenario, 'expect', [{ [property]: from ? `always from ${from}` : 'always' }]);
+}
+
+/** @param origin a sentence that says how it was found. */
+export function counterexampleYaml(scenario: RawMap, failure: Failure, origin: string): string {
+  const { property, message } = failure;
+  const lines = wrapComment(`Shows: ${property} fails: ${message.split('\n')[0]}`);
+  return scenarioYaml(onlyFailing(scenario, failure), [...lines, ...wrapComment(origin), 'Expect: it fails.']);
+}
+
+/** The file name of a counterexample: `gossip-no-zombie`. */
+export function counterexampleName(system: Pick<System, 'name'>, { property }: Failure): string {
+  return `${system.name}-${property}`
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/-$/, '');
+}
+
+const WIDTH = 116;
+
+/** Lines of a comment, indented after the first. */
+function wrapComment(text: string): readonly string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of text.split(/\s+/)) {
+    if (line !== '' && line.length + 1 + word.length > WIDTH) {
+      lines.push(line);
+      line = `  ${word}`;
+    } else line = line === '' ? word : `${line} ${word}`;
+  }
+  return [...lines, line];
+}

@@ -1,0 +1,205 @@
+/**
+ * The failures of a run, and whether two runs failed in the same way. A contract violation counts
+ * as a failed property with the name of the rule.
+ *
+ * A **key** is the failed property and its message without names, numbers and repetitions. Two runs
+ * with the same key probably show the same bug. A hunt keeps the first run for each key, and the
+ * shrinker preserves the key.
+ */
+
+import { leavesOf } from '../../base/collections.ts';
+import type { OperationRecord, World } from '../../contract/world.ts';
+import { type ContractViolation, errorText, formatContractViolation } from '../../engine/contract-violation.ts';
+import { type PropertyMonitor, violationAt } from '../../engine/measure/monitors.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+import { decide, expectsViolation, isDecidedAtTheEnd } from '../../report/requirement.ts';
+import { type Deadline, deadlineWindow } from '../../scenario/deadlines.ts';
+import type { Expectation } from '../../scenario/plan.ts';
+
+export interface Failure {
+  readonly key: string;
+  readonly property: string;
+  readonly message: string;
+  /** The expectation that failed, as the scenario writes it. */
+  readonly text: string;
+  /** When it was first seen; for a liveness failure, the end of the run. */
+  readonly us: number;
+  readonly event: number;
+  /** When the property became false for the last time. */
+  readonly sinceUs: number;
+  /** Whether it was seen when it happened (safety), or only at the end (liveness). */
+  readonly kind: 'safety' | 'liveness';
+  /** The `kind` of the violation, if the property gave it one. */
+  readonly violationKind?: string;
+}
+
+/** The property that fails when the engine throws: a bug in Peerscope, not in the system. */
+export const ENGINE_BUG = 'no defect';
+
+/**
+ * The contract violation, if any, and the failed expectations of properties so far. Metrics are
+ * ignored.
+ */
+export function findFailures(simulation: Simulation): readonly Failure[] {
+  const found = new Map<string, Failure>();
+  const { breakdown } = simulation;
+  if (breakdown !== null) found.set(breakdown.rule, contractFailure(breakdown, simulation));
+  for (const expectation of simulation.plan.expect) {
+    const failure = checkExpectation(expectation, simulation);
+    if (failure !== null && !found.has(failure.property)) found.set(failure.property, failure);
+  }
+  return [...found.values()];
+}
+
+/**
+ * Whether any expectation could fail in this run. If not, a hunt finds only contract violations.
+ */
+export function couldFail(simulation: Simulation): boolean {
+  return simulation.plan.expect.some((expectation) => testableRequirement(expectation, simulation) !== null);
+}
+
+/** A property whose check gave up, so that the run neither passed nor failed. */
+export interface Undecided {
+  readonly property: string;
+  /** Why it gave up; this names the bound. */
+  readonly message: string;
+}
+
+/** The expected properties whose checks gave up before they had seen a failure. */
+export function findUndecided(simulation: Simulation): readonly Undecided[] {
+  const isOpen = (name: string, monitor: PropertyMonitor) =>
+    simulation.plan.expect.some(
+      ({ subject, requirement }) =>
+        subject.name === name &&
+        requirement.kind !== 'bounds' &&
+        requirement.kind !== 'sometimes' &&
+        decide(requirement, monitor, simulation).status === 'open',
+    );
+  return simulation.watches.flatMap((monitor) => {
+    const { name, gaveUp } = monitor;
+    return gaveUp !== null && isOpen(name, monitor) ? [{ property: name, message: gaveUp.message }] : [];
+  });
+}
+
+/** Null if the expectation cannot fail in this run. */
+function testableRequirement({ subject, requirement }: Expectation, simulation: Simulation) {
+  const monitor = simulation.watches.find(({ name }) => name === subject.name);
+  // A `sometimes` that never came true is a weakness of the scenario, not a bug of the system.
+  if (
+    requirement.kind === 'bounds' ||
+    requirement.kind === 'sometimes' ||
+    monitor === undefined ||
+    monitor.holds === null
+  )
+    return null;
+  if (monitor.untested !== undefined && decide(requirement, monitor, simulation).status === 'open') return null;
+  // Without a fault, a deadline after the last one never begins.
+  if ('withinUs' in requirement && deadlineWindow(requirement, simulation) === null) return null;
+  // If it may become true as late as the end, a property that was never true does not apply to this
+  // run.
+  const mustHaveHeld =
+    expectsViolation(requirement.kind) || ('withinUs' in requirement && !hasDeadline(requirement, simulation));
+  return mustHaveHeld && !monitor.everHeld ? null : { watch: monitor, requirement };
+}
+
+function checkExpectation(expectation: Expectation, simulation: Simulation): Failure | null {
+  const test = testableRequirement(expectation, simulation);
+  if (test === null) return null;
+  const { subject, text } = expectation;
+  const { watch, requirement } = test;
+  const { status, atUs } = decide(requirement, watch, simulation);
+  // If the scenario expects the property to break, breaking it is the failure to find.
+  if (status !== (expectsViolation(requirement.kind) ? 'met' : 'broken')) return null;
+  if (requirement.kind === 'stable' && !simulation.finished) return null;
+  const isLiveness = isDecidedAtTheEnd(requirement.kind);
+  const seen = isLiveness || atUs === null ? null : violationAt(watch, atUs);
+  // `never` fails when the property is true, so what was wrong before does not belong to it.
+  const violation = requirement.kind === 'never' ? null : (seen?.violation ?? watch.lastViolation);
+  const message = violation?.message ?? 'it holds';
+  // It may have become true after its deadline.
+  const sinceUs = isLiveness && watch.holds ? (watch.lastBreak?.timeUs ?? 0) : watch.sinceUs;
+  return {
+    key: `${subject.name}: ${normalizeMessage(message, simulation)}`,
+    property: subject.name,
+    message,
+    text,
+    us: seen?.timeUs ?? simulation.nowUs,
+    event: seen?.event ?? simulation.events,
+    sinceUs: seen?.timeUs ?? sinceUs,
+    kind: isLiveness ? 'liveness' : 'safety',
+    ...(violation?.kind !== undefined && { violationKind: violation.kind }),
+  };
+}
+
+/** Whether the property must be true before the end of the run. */
+function hasDeadline({ since, withinUs }: Deadline, { plan }: Simulation): boolean {
+  return since.kind !== 'instant' || since.us + withinUs < plan.durationUs;
+}
+
+function contractFailure(violation: ContractViolation, simulation: Simulation): Failure {
+  const { rule, message, stack, timeUs, event } = violation;
+  // The same message from two source locations counts as two bugs.
+  const key = [`${rule}: ${normalizeMessage(message, simulation)}`, ...stack.slice(0, 1)].join(' at ');
+  return {
+    key,
+    property: rule,
+    message: formatContractViolation(violation),
+    text: `${rule}: always`,
+    ...seenAt(timeUs, event),
+  };
+}
+
+function seenAt(us: number, event: number): Pick<Failure, 'us' | 'event' | 'sinceUs' | 'kind'> {
+  return { us, event, sinceUs: us, kind: 'safety' };
+}
+
+/** An error of the engine as a failure. */
+export function engineBugFailure(error: unknown, run: Simulation | null): Failure {
+  // The position in the run is not part of the failure's identity.
+  const message = errorText(error).replace(/ \(event \d+, at \d+ us, seed .*\)$/s, '');
+  const key = `${ENGINE_BUG}: ${normalizeMessage(message, run)}`;
+  return { key, property: ENGINE_BUG, message, text: 'nothing throws', ...seenAt(run?.nowUs ?? 0, run?.events ?? 0) };
+}
+
+/** Where `normalizeMessage` looks for names. */
+export interface NameSource {
+  readonly world: Pick<World, 'named'>;
+  readonly history: readonly Pick<OperationRecord, 'operation'>[];
+}
+
+/**
+ * A message without the parts that change from run to run: `n3 and n7 both serve sport (2 cases)`
+ * becomes `peer both serve *`. A process becomes its role. Names from clients and words with digits
+ * become `*`. Numbers become `#`. Brackets, repetitions and all lines after the first are removed.
+ */
+export function normalizeMessage(message: string, names: NameSource | null): string {
+  const [line] = message.split('\n');
+  const fromClients = clientSuppliedNames(names?.history ?? []);
+  const words = line
+    .replace(/ \([^()]*\)/g, '')
+    .replace(/(?<![\w.-])(?:\d+(?:\.\d+)?(?:us|ms|s|m|h))+(?![\w-])/g, '#')
+    .replace(/[\p{L}_](?:[\p{L}\p{M}\p{N}_.-]*[\p{L}\p{M}\p{N}_])?/gu, (word) =>
+      generalizeWord(word, names, fromClients),
+    )
+    // Some processes have numbers as names.
+    .replace(/(?<![\w.:-])\d+(?![\w.:-])/g, (number) => names?.world.named(number)?.role ?? number)
+    .replace(/[#\d]+(?:[.,:]\d+)*/g, '#');
+  return collapseRepeats(collapseRepeats(words.replace(/#(?: #)+/g, '#')));
+}
+
+function generalizeWord(word: string, names: NameSource | null, fromClients: ReadonlySet<unknown>): string {
+  return names?.world.named(word)?.role ?? (fromClients.has(word) || /\d/.test(word) ? '*' : word);
+}
+
+/** `peer, peer and peer` becomes `peer`: their number does not matter. */
+function collapseRepeats(text: string): string {
+  return text.replace(/(\S+?)(?:(?:,| and|, and| →|;)? \1)+(?![\w#*])/g, '$1').replace(/(\S+) and # more/g, '$1');
+}
+
+/** How many operations to search for names: later ones rarely have new names. */
+const SEARCHED_OPERATIONS = 2000;
+
+function clientSuppliedNames(history: NameSource['history']): ReadonlySet<unknown> {
+  const searched = history.slice(0, SEARCHED_OPERATIONS);
+  return new Set(searched.flatMap(({ operation: { kind: _, ...rest } }) => leavesOf(rest)));
+}

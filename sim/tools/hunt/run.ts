@@ -1,0 +1,132 @@
+/** Runs a scenario once and returns its failures. Hunts and the shrinker do this many times. */
+import { ProgramError } from '../../contract/hosting.ts';
+import { SetupError, type System } from '../../contract/system.ts';
+import type { Observer } from '../../engine/observer.ts';
+import { Simulation } from '../../engine/simulation.ts';
+import { type Problem, problemText } from '../../scenario/errors/problem.ts';
+import { loadRawScenario } from '../../scenario/load.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import type { RawMap } from '../../scenario/syntax/raw.ts';
+import { couldFail, engineBugFailure, type Failure, findFailures, findUndecided, type Undecided } from './failure.ts';
+import { type HasTime, OutOfTime, runWithin } from './time-limit.ts';
+
+export interface RunOutcome {
+  readonly failures: readonly Failure[];
+  readonly events: number;
+  readonly us: number;
+  readonly fingerprint: string;
+  /** Whether it reached the limit on events. Then liveness failures are unknown. */
+  readonly cutShort: boolean;
+  /** Whether a property could have failed. */
+  readonly couldFail: boolean;
+  /** Missing if no check gave up. */
+  readonly undecided?: readonly Undecided[];
+  /** There if properties were checked periodically, and not after each event. */
+  readonly periodic?: true;
+  /** The unavailable APIs that hosted code has called. Missing if none. */
+  readonly refusedApis?: readonly string[];
+}
+
+export interface ScenarioRunOptions {
+  readonly systems: ReadonlyMap<string, System>;
+  /** The limit on events; a longer run is cut short. */
+  readonly atMost?: number;
+  /** Checks every rule of the contract, even if the scenario does not ask for it. */
+  readonly strict?: boolean;
+  /** Runs hosted code for every step; see `Plan`. */
+  readonly rerunsCode?: boolean;
+  /** See `SimulationOptions`. Without them, a gauge that throws is not noticed. */
+  readonly gauges?: boolean;
+  /** Continues to the end of the run after a failure. */
+  readonly toTheEnd?: boolean;
+  /** Default: there is always time. */
+  readonly hasTime?: HasTime;
+  readonly observer?: Observer | null;
+  /** Gets the run after its last event, unless the engine has thrown. */
+  readonly inspect?: (simulation: Simulation) => void;
+}
+
+/** The scenario is invalid. It came from the user, or a hunt or the shrinker made it. */
+export class ScenarioError extends Error {
+  override readonly name = 'ScenarioError';
+  readonly problems: readonly Problem[];
+
+  constructor(problems: readonly Problem[]) {
+    super(problems.map(problemText).join('\n'));
+    this.problems = problems;
+  }
+}
+
+function setupProblem({ message, place }: SetupError): Problem {
+  const { line, column } = place ?? { line: null, column: null };
+  return { file: 'scenario', line, column, path: '', found: null, expected: message, hint: null };
+}
+
+/** @throws ScenarioError */
+export function planFromRaw(scenario: RawMap, systems: ReadonlyMap<string, System>): Plan {
+  const loaded = loadRawScenario(scenario, { file: 'scenario', systems });
+  if (!loaded.ok) throw new ScenarioError(loaded.problems);
+  return loaded.plan;
+}
+
+/** @throws ScenarioError, OutOfTime */
+export function runScenario(scenario: RawMap, options: ScenarioRunOptions): RunOutcome {
+  return runPlan(planFromRaw(scenario, options.systems), options);
+}
+
+/** How often a run is checked for failures, so that it can end after the first one. */
+const FAILURE_CHECKS = 40;
+
+/** @throws ScenarioError, OutOfTime */
+export function runPlan(
+  plan: Plan,
+  {
+    atMost = 20_000_000,
+    strict = false,
+    rerunsCode = false,
+    gauges = true,
+    toTheEnd = false,
+    hasTime = () => true,
+    observer = null,
+    inspect,
+  }: Omit<ScenarioRunOptions, 'systems'>,
+): RunOutcome {
+  let simulation: Simulation | null = null;
+  try {
+    simulation = new Simulation(
+      { ...plan, ...(strict && { strict }), ...(rerunsCode && { rerunsCode }) },
+      { observer, gauges },
+    );
+    for (let look = 1; look <= FAILURE_CHECKS; look++) {
+      const untilUs = look === FAILURE_CHECKS ? plan.durationUs : Math.floor((plan.durationUs / FAILURE_CHECKS) * look);
+      const budget = atMost - simulation.events;
+      if (budget <= 0 || runWithin(simulation, untilUs, budget, hasTime) >= budget)
+        return summarizeRun(simulation, true, inspect);
+      if (!toTheEnd && findFailures(simulation).length > 0) break;
+    }
+    return summarizeRun(simulation, false, inspect);
+  } catch (error) {
+    if (error instanceof OutOfTime || error instanceof ProgramError) throw error;
+    if (error instanceof SetupError) throw new ScenarioError([setupProblem(error)]);
+    const failure = engineBugFailure(error, simulation);
+    const { event: events, us } = failure;
+    return { failures: [failure], events, us, fingerprint: '', cutShort: false, couldFail: true };
+  }
+}
+
+function summarizeRun(simulation: Simulation, cutShort: boolean, inspect: ScenarioRunOptions['inspect']): RunOutcome {
+  inspect?.(simulation);
+  const { events, nowUs, fingerprint, refusedApis } = simulation;
+  const undecided = findUndecided(simulation);
+  return {
+    failures: findFailures(simulation),
+    events,
+    us: nowUs,
+    fingerprint,
+    cutShort,
+    couldFail: couldFail(simulation),
+    ...(undecided.length > 0 && { undecided }),
+    ...(simulation.checkPeriodUs !== null && { periodic: true }),
+    ...(refusedApis.length > 0 && { refusedApis }),
+  };
+}

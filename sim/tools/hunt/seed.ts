@@ -1,0 +1,104 @@
+/** The run of one seed of a hunt, as a thread makes it. */
+
+import { CORRECT_RESULTS } from '../../contract/correct-results.ts';
+import { isCorrected } from '../../contract/corrections.ts';
+import type { System } from '../../contract/system.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+import { evaluate } from '../../report/expectation.ts';
+import { type Counterexample, onlyFailing, type SeedResult } from './counterexamples.ts';
+import { type Coverage, CoverageObserver, findFaultCoverage } from './coverage.ts';
+import { type Diagnosis, diagnoseDeadline, type Remedies } from './missed-deadline.ts';
+import { type Mutant, mutateScenario, mutateSystem } from './mutants.ts';
+import { runPlan, runScenario, type ScenarioRunOptions } from './run.ts';
+import { type HuntBase, planForSeed, scenarioForSeed } from './swarm.ts';
+import { findIgnoredResult, hasTooManyWrongResults } from './wrong-results.ts';
+
+type Systems = ReadonlyMap<string, System>;
+
+/** @param atMost the limit on events. */
+export function runSeed(base: HuntBase, seed: number, systems: Systems, atMost: number): SeedResult {
+  const observer = new CoverageObserver();
+  let coverage: Coverage = {};
+  const result = runVariation(base, seed, {
+    systems,
+    atMost,
+    gauges: false,
+    observer,
+    inspect: (simulation) => {
+      coverage = observer.finish(simulation);
+    },
+  });
+  return { ...result, coverage };
+}
+
+/** The same with only the coverage of faults. @throws OutOfTime */
+export function runVariation(base: HuntBase, seed: number, options: ScenarioRunOptions): SeedResult {
+  const plan = planForSeed(base, String(seed), options.systems);
+  // The bounds of a scenario were chosen for its own seed and faults.
+  const written = seed === 0 && isCorrected(plan, 'huntsSeeWrongResults') ? base.asWritten : null;
+  let seen: Partial<SeedResult> = { open: {} };
+  let violatesBound = false;
+  const inspect = (simulation: Simulation) => {
+    options.inspect?.(simulation);
+    const wrongResult = findIgnoredResult(simulation);
+    seen = {
+      open: listOpen(base, simulation),
+      coverage: findFaultCoverage(simulation),
+      ...(wrongResult !== null && { wrongResult }),
+    };
+    violatesBound = written !== null && wrongResult !== null && hasTooManyWrongResults(simulation);
+  };
+  const { us: _, ...result } = runPlan(plan, { ...options, strict: true, inspect });
+  if (written === null || !violatesBound) return { seed, ...result, ...seen };
+  // As a violation of a property, the failure can be shrunk and explained.
+  const { failures } = runScenario(onlyFailing(written, { property: CORRECT_RESULTS }), { systems: options.systems });
+  return { seed, ...result, ...seen, failures: [...result.failures, ...failures] };
+}
+
+function listOpen({ quietClients: hasDefaults }: HuntBase, simulation: Simulation): NonNullable<SeedResult['open']> {
+  // A default expectation does not apply to a property that the settings have turned off.
+  const isOff = (property: string) =>
+    hasDefaults && simulation.watches.some(({ name, untested }) => name === property && untested !== undefined);
+  return Object.fromEntries(
+    evaluateProperties(simulation).map(({ subject, requirement, text, result, finding }) => [
+      `${subject}: ${requirement}`,
+      result === 'undecided' && !isOff(subject) ? `"${text}": ${finding}` : null,
+    ]),
+  );
+}
+
+/** A search ignores metrics, and only counts how often a `sometimes` is true. */
+function evaluateProperties({ plan, nowUs, finished, lastDisturbanceUs, workloadEndUs, watches }: Simulation) {
+  const watch = (name: string) => watches.find((monitor) => monitor.name === name);
+  const evidence = {
+    nowUs,
+    finished,
+    lastDisturbanceUs,
+    workloadEndUs,
+    watch,
+    metric: () => ({ value: null, unit: '', why: '' }),
+  };
+  return plan.expect
+    .filter(({ requirement: { kind } }) => kind !== 'bounds' && kind !== 'sometimes')
+    .map((expectation) => evaluate(expectation, evidence));
+}
+
+/** The same seed with a mutant. @returns the property that it violates; null if it survives. */
+export function runMutant(base: HuntBase, seed: number, mutant: Mutant, all: Systems, atMost: number): string | null {
+  const scenario = mutateScenario(scenarioForSeed(base, String(seed), all), mutant);
+  const system = mutateSystem(all.get(String(scenario.system)) as System, mutant);
+  const systems = new Map([[system.name, system]]);
+  const { failures } = runScenario(scenario, { systems, atMost, strict: true, gauges: false });
+  return failures[0]?.property ?? null;
+}
+
+/** Whether a finding is slow or stuck. Default expectations have no deadline that the user could change. */
+export function diagnoseSeed(
+  base: HuntBase,
+  { firstSeed, failure }: Pick<Counterexample, 'firstSeed' | 'failure'>,
+  systems: Systems,
+  remedies?: Remedies,
+): Diagnosis | null {
+  if (base.quietClients || failure.kind !== 'liveness') return null;
+  return diagnoseDeadline(planForSeed(base, String(firstSeed), systems), failure, remedies);
+}

@@ -1,0 +1,142 @@
+/**
+ * Replaces random draws with nondeterministic choices. A state machine that draws a number runs
+ * again for every value that it could draw. This works because state machines are pure.
+ *
+ * The model has no time, so a draw that only decides a duration has a single value. `sampleUs`
+ * is always a duration. Another draw counts as a duration if other values give the same result.
+ */
+import type { Random } from '../../random/random.ts';
+import type { Hash } from './hash.ts';
+
+/** Limits on the values of one draw, and on the outcomes of one step. */
+const MAX_VALUES = 24;
+const MAX_OUTCOMES = 5_000;
+/** The fractions that show whether a real number matters. */
+const EXTREMES = [0.000_001, 0.999_999];
+
+/** What a step has drawn. */
+export type Draws = Readonly<Pick<ScriptedRandom, 'sizes' | 'isContinuous'>>;
+
+export class ScriptedRandom implements Random {
+  readonly isExhaustive = true;
+  /** The number of possible values of each draw so far. */
+  readonly sizes: number[] = [];
+  /** Whether a real number was drawn. */
+  isContinuous = false;
+  private readonly picked: readonly number[];
+  private readonly fraction: number;
+
+  /**
+   * @param picked the results of the first draws; later draws give 0.
+   * @param fraction where real numbers lie in their range; 0.5 gives the mean.
+   */
+  constructor(picked: readonly number[], fraction = 0.5) {
+    this.fraction = fraction;
+    this.picked = picked;
+  }
+
+  /** Adds all that decides the results of later draws. */
+  addScriptTo(hash: Hash): Hash {
+    for (let draw = this.sizes.length; draw < this.picked.length; draw++) hash.addInteger(this.picked[draw]);
+    return hash.addInteger(Math.round(this.fraction * 1e9));
+  }
+
+  record<T>(act: () => T): { readonly result: T; readonly draws: Draws } {
+    const [count, wasContinuous] = [this.sizes.length, this.isContinuous];
+    this.isContinuous = false;
+    const result = act();
+    const draws = { sizes: this.sizes.slice(count), isContinuous: this.isContinuous };
+    this.isContinuous ||= wasContinuous;
+    return { result, draws };
+  }
+
+  repeat({ sizes, isContinuous }: Draws): void {
+    for (const size of sizes) this.sizes.push(size);
+    this.isContinuous ||= isContinuous;
+  }
+
+  int(n: number): number {
+    const choice = Math.min(this.picked[this.sizes.length] ?? 0, Math.max(0, n - 1));
+    this.sizes.push(n);
+    return choice;
+  }
+
+  chance(probability: number): boolean {
+    if (probability <= 0) return false;
+    if (probability >= 1) return true;
+    return this.int(2) === 1;
+  }
+
+  pick<T>(items: readonly T[]): T {
+    if (items.length === 0) throw new RangeError('nothing to pick from');
+    return items[this.int(items.length)];
+  }
+
+  shuffle<T>(items: readonly T[]): T[] {
+    const rest = items.slice();
+    const shuffled: T[] = [];
+    while (rest.length > 0) shuffled.push(...rest.splice(rest.length === 1 ? 0 : this.int(rest.length), 1));
+    return shuffled;
+  }
+
+  double(): number {
+    this.isContinuous = true;
+    return this.fraction;
+  }
+
+  uniform(low: number, high: number): number {
+    return low + (high - low) * this.double();
+  }
+
+  exponential(mean: number): number {
+    const fraction = this.double();
+    return (mean * fraction) / (1 - fraction);
+  }
+
+  normal(mean: number, deviation = 0): number {
+    return mean + 10 * deviation * (this.double() - 0.5);
+  }
+
+  sampleUs(): number {
+    return 1;
+  }
+}
+
+export interface Outcomes<T> {
+  readonly results: readonly T[];
+  /** Whether some values were not tried. */
+  readonly truncated: boolean;
+}
+
+/**
+ * The results of an action for every possible random draw.
+ * @param hashOf equal for equal results.
+ */
+export function enumerateChoices<T>(act: (random: ScriptedRandom) => T, hashOf: (result: T) => number): Outcomes<T> {
+  const results: T[] = [];
+  let truncated = false;
+  /** Tries these choices, then the other values of all later draws: the last draw first. */
+  const tryFrom = (picked: readonly number[]): void => {
+    if (results.length >= MAX_OUTCOMES) {
+      truncated = true;
+      return;
+    }
+    const random = new ScriptedRandom(picked);
+    const result = act(random);
+    results.push(result);
+    const { sizes, isContinuous } = random;
+    truncated ||= isContinuous && EXTREMES.some((at) => hashOf(act(new ScriptedRandom(picked, at))) !== hashOf(result));
+    const withValue = (draw: number, value: number) => [...picked, ...new Array(draw - picked.length).fill(0), value];
+    const isDuration = (draw: number) =>
+      [1, MAX_VALUES - 1].every((value) => hashOf(act(new ScriptedRandom(withValue(draw, value)))) === hashOf(result));
+    for (let draw = sizes.length - 1; draw >= picked.length; draw--) {
+      if (sizes[draw] > MAX_VALUES) {
+        if (isDuration(draw)) continue;
+        truncated = true;
+      }
+      for (let value = 1; value < Math.min(sizes[draw], MAX_VALUES); value++) tryFrom(withValue(draw, value));
+    }
+  };
+  tryFrom([]);
+  return { results, truncated };
+}

@@ -1,0 +1,374 @@
+/**
+ * Runs one step of a process in the model, and carries out its effects: the same ones as in the
+ * engine, but without time. The changes go into a builder for the next state.
+ */
+
+import { mapValues } from '../../base/collections.ts';
+import { asyncHandlerMessage } from '../../contract/async-handler.ts';
+import type { Mutable } from '../../contract/context.ts';
+import { startOf, stepOf } from '../../contract/context.ts';
+import type { Effect } from '../../contract/effect.ts';
+import type { Input } from '../../contract/input.ts';
+import type { MachineEnvironment } from '../../contract/machine.ts';
+import type { Address, Kinded, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
+import type { OperationSpec, ProcessSpec } from '../../contract/system.ts';
+import type { Observation, OperationRecord } from '../../contract/world.ts';
+import { ContractViolationError, callSystem } from '../../engine/contract-violation.ts';
+import { deepFreeze, freezeAndCheck, isImmutable } from '../../engine/processes/freeze.ts';
+import type { Random } from '../../random/random.ts';
+import { unusedName } from '../../scenario/names/unused-name.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { CheckError } from './check-error.ts';
+import { ScriptedRandom } from './choices.ts';
+import type { KnownSteps, Transition } from './known-steps.ts';
+import {
+  isOnItsWay,
+  type ModelMessage,
+  type ModelProcess,
+  type ModelRequest,
+  type ModelState,
+  type ModelTimer,
+} from './state.ts';
+import { isSupervised } from './targets.ts';
+import { ModelWorld } from './world.ts';
+
+export interface ModelContext {
+  readonly plan: Plan;
+  /** The time on all clocks. */
+  readonly nowUs: number;
+  /** A cache. Without it, each step runs again. */
+  readonly steps?: KnownSteps;
+}
+
+/** A request's id is the sender's address times this, plus the number of its earlier requests. */
+const REQUESTS_PER_PROCESS = 1_000_000;
+
+/** The next state, while it is built. */
+export class StateBuilder {
+  readonly context: ModelContext;
+  private readonly random: Random;
+  private readonly at: Mutable<ModelState>;
+  private begun: boolean;
+
+  constructor(from: ModelState, setting: ModelContext, random: Random, begun = true) {
+    // A spread is several times slower, and this runs for each move.
+    const { processes, messages, requests, groups, operations, judged, left } = from;
+    this.at = { processes, messages, requests, groups, operations, judged, left };
+    this.context = setting;
+    this.random = random;
+    this.begun = begun;
+  }
+
+  get state(): ModelState {
+    return this.at;
+  }
+
+  get world(): ModelWorld {
+    const { plan, nowUs } = this.context;
+    return new ModelWorld(this.at, plan, nowUs);
+  }
+
+  change(change: (at: Mutable<ModelState>) => Partial<ModelState>): void {
+    Object.assign(this.at, change(this.at));
+  }
+
+  // --- Steps ---
+
+  deliverInput(address: Address, input: Input<ProtocolTypes>): void {
+    const process = this.at.processes[address];
+    if (process.status !== 'up') return;
+    const { random, context } = this;
+    const { before, after, effects } =
+      context.steps !== undefined && random instanceof ScriptedRandom
+        ? context.steps.find(process, input, random, () => this.computeStep(process, input))
+        : this.computeStep(process, input);
+    if (after !== null) {
+      this.put(after);
+      if (context.plan.system.judge.watches?.(before, after.state)) {
+        const from = 'from' in input ? input.from : undefined;
+        this.observe({ kind: 'changed', address, before, after: after.state, from });
+      }
+    }
+    this.perform(address, effects);
+  }
+
+  private computeStep(process: ModelProcess, input: Input<ProtocolTypes>): Transition {
+    const { address, name, role, state: before } = process;
+    const { machine } = this.context.plan.system.roles[role];
+    const { state, effects } = callSystem(name, () => stepOf(machine, before, input, this.environmentOf(address)));
+    checkState(state, name, input.kind);
+    return { before, after: state === before ? null : { ...process, state }, effects };
+  }
+
+  start(address: Address): void {
+    const { restarts: _, ...process } = this.at.processes[address];
+    const machine = this.context.plan.system.roles[process.role].machine;
+    const started = { ...process, status: 'up' as const, incarnation: process.incarnation + 1 };
+    const step = callSystem(process.name, () =>
+      startOf(machine, process.boot, process.durable, this.environmentOf(address)),
+    );
+    checkState(step.state, process.name, 'start');
+    this.put({ ...started, state: step.state });
+    this.observe({ kind: 'started', address });
+    this.perform(address, step.effects);
+  }
+
+  private environmentOf(self: Address): MachineEnvironment<ProtocolTypes> {
+    return { self, nowUs: this.context.nowUs, config: this.context.plan.config, random: this.random };
+  }
+
+  private observe(seen: Observation): void {
+    if (!this.begun) return;
+    this.at.judged = callSystem('the judge', () =>
+      this.context.plan.system.judge.observe(this.at.judged, seen, this.world),
+    );
+  }
+
+  private observeEffect(address: Address, effect: Effect): void {
+    const { judge } = this.context.plan.system;
+    if (!this.begun || judge.observeEffect === undefined) return;
+    this.at.judged = callSystem('the judge', () => judge.observeEffect?.(this.at.judged, address, effect, this.world));
+  }
+
+  /** Starts the judge. */
+  begin(): void {
+    this.begun = true;
+    this.at.judged = this.context.plan.system.judge.init(this.world);
+  }
+
+  // --- Effects ---
+
+  private perform(address: Address, effects: readonly Effect[]): void {
+    const exit = effects.findLast(({ kind }) => kind === 'exit');
+    for (const effect of effects) {
+      this.observeEffect(address, effect);
+      switch (effect.kind) {
+        case 'send':
+          this.send(address, effect.target, effect.value as Kinded, null);
+          break;
+        case 'multicast':
+          for (const to of this.at.groups[effect.name] ?? [])
+            this.send(address, to, effect.value as Kinded, effect.name);
+          break;
+        case 'joinGroup':
+          this.group(effect.name, (members) => [...new Set([...members, address])].sort((a, b) => a - b));
+          break;
+        case 'leaveGroup':
+          this.group(effect.name, (members) => members.filter((member) => member !== address));
+          break;
+        case 'request':
+          // A process that exits does not complete the handshake.
+          if (exit === undefined || !this.overTcp)
+            this.request(address, effect.target, effect.value as Kinded, effect.tag);
+          break;
+        case 'reply':
+          this.reply(address, effect.target, effect.value as Kinded);
+          break;
+        case 'setTimer':
+          this.setTimer(address, effect.value as Kinded, effect.target);
+          break;
+        case 'cancelTimer':
+          this.cancelTimer(address, effect.name, effect.target);
+          break;
+        case 'save':
+          this.put({ ...this.at.processes[address], durable: effect.value });
+          break;
+        case 'complete':
+          this.complete(address, effect.target, effect.value as Kinded);
+          break;
+        case 'note':
+          this.observe({ kind: 'noted', address, note: effect.value as Kinded });
+          break;
+      }
+    }
+    if (exit?.name === 'crash') this.crash(address, false);
+    else if (exit !== undefined) this.end(address, 'gone');
+  }
+
+  put(process: ModelProcess): void {
+    this.at.processes = this.at.processes.with(process.address, process);
+  }
+
+  removeMessage(message: ModelMessage): void {
+    const { messages } = this.at;
+    this.at.messages = messages.toSpliced(messages.indexOf(message), 1);
+  }
+
+  private send(from: Address, to: Address, message: Kinded, group: string | null): void {
+    if (this.at.processes[to] === undefined) return;
+    this.at.messages = [...this.at.messages, { kind: 'datagram', from, to, group, message }];
+  }
+
+  private group(name: string, change: (members: readonly Address[]) => readonly Address[]): void {
+    this.at.groups = { ...this.at.groups, [name]: change(this.at.groups[name] ?? []) };
+  }
+
+  private request(from: Address, to: Address, message: Kinded, tag: unknown): void {
+    const asker = this.at.processes[from];
+    const id: RequestId = from * REQUESTS_PER_PROCESS + asker.requestCount;
+    this.put({ ...asker, requestCount: asker.requestCount + 1 });
+    const target = this.at.processes[to];
+    // The processes of time 0 all start before a message arrives.
+    const isListening = target?.status === 'up' || target?.incarnation === 0;
+    const failure = target === undefined ? 'unreachable' : isListening ? null : this.refusal;
+    this.at.requests = [...this.at.requests, { id, from, to, tag, heldBy: 0, failure }];
+    if (target !== undefined) this.at.messages = [...this.at.messages, { kind: 'request', from, to, id, message }];
+  }
+
+  /** The error of a request to a dead process. */
+  private get refusal(): 'refused' | 'timeout' {
+    return this.overTcp ? 'refused' : 'timeout';
+  }
+
+  private get overTcp(): boolean {
+    return this.context.plan.network.requests.transport === 'tcp';
+  }
+
+  private reply(from: Address, id: RequestId, message: Kinded): void {
+    const request = this.at.requests.find((each) => each.id === id);
+    if (request === undefined || request.to !== from || request.heldBy !== this.at.processes[from].incarnation) return;
+    this.putRequest({ ...request, heldBy: 0 });
+    this.at.messages = [...this.at.messages, { kind: 'reply', from, to: request.from, id, message }];
+  }
+
+  putRequest(request: ModelRequest): void {
+    this.at.requests = this.at.requests.map((each) => (each.id === request.id ? request : each));
+  }
+
+  private setTimer(address: Address, timer: Kinded, id: number): void {
+    this.cancelTimer(address, timer.kind, id);
+    const process = this.at.processes[address];
+    this.put({ ...process, timers: [...process.timers, { timer, id }].sort(compareTimers) });
+  }
+
+  private cancelTimer(address: Address, kind: string, id: number): void {
+    const process = this.at.processes[address];
+    const timers = process.timers.filter((each) => each.timer.kind !== kind || each.id !== id);
+    if (timers.length < process.timers.length) this.put({ ...process, timers });
+  }
+
+  private complete(address: Address, id: number, outcome: Kinded): void {
+    const operation = this.at.operations.find(({ record }) => record.id === id && record.status === 'pending');
+    if (operation === undefined) return;
+    if (operation.record.issuer !== address) {
+      const what = `${this.at.processes[address].name} completed an operation that was issued at another process`;
+      throw new ContractViolationError('valid effects', what);
+    }
+    const { nowUs, plan } = this.context;
+    const ended: OperationRecord = { ...operation.record, endUs: nowUs, status: 'completed', outcome };
+    const judgement = plan.system.judge.verdict(this.at.judged, operation.atStart, ended, this.world);
+    const record = { ...ended, judgement };
+    this.at.operations = this.at.operations.map((each) => (each === operation ? { record, atStart: null } : each));
+  }
+
+  // --- The environment ---
+
+  spawn(spec: ProcessSpec): Address {
+    if (spec.again !== undefined) {
+      this.end(spec.again, 'gone');
+      this.put({ ...this.at.processes[spec.again], boot: spec.boot });
+      return spec.again;
+    }
+    const address = this.at.processes.length;
+    const name = spec.name ?? unusedName(spec.role, address, this.world);
+    const process: ModelProcess = {
+      address,
+      name,
+      role: spec.role,
+      host: spec.host ?? name,
+      boot: spec.boot,
+      status: 'down',
+      incarnation: 0,
+      state: null,
+      durable: null,
+      timers: [],
+      fired: {},
+      requestCount: 0,
+    };
+    this.at.processes = [...this.at.processes, process];
+    return address;
+  }
+
+  /** @param hasRestart whether the fault has a `restart`. */
+  crash(address: Address, hasRestart: boolean): void {
+    const wasUp = this.world.alive(address);
+    this.end(address, 'down');
+    // Crashes compose: the process restarts only if each of them ends.
+    const { restarts, ...process } = this.at.processes[address];
+    const ends = hasRestart || isSupervised(address, this.world, this.context.plan);
+    this.put((wasUp || restarts) && ends ? { ...process, restarts: true } : process);
+  }
+
+  /** Ends a process and removes its timers and requests. Messages to it may reach its next incarnation. */
+  end(address: Address, status: 'down' | 'gone'): void {
+    const process = this.at.processes[address];
+    if (process.status !== 'up') return;
+    this.put({ ...process, status, timers: [] });
+    this.at.groups = mapValues(this.at.groups, (members) => members.filter((each) => each !== address));
+    this.at.requests = this.at.requests
+      .filter(({ from }) => from !== address)
+      .map((request) => (request.to === address ? this.interrupt(request, status === 'down') : request));
+    this.at.operations = this.at.operations.map((each) =>
+      each.record.issuer === address && each.record.status === 'pending'
+        ? { record: { ...each.record, status: 'aborted', judgement: { verdict: 'aborted' } }, atStart: null }
+        : each,
+    );
+    this.observe({ kind: 'stopped', address, status });
+  }
+
+  /** The request after its receiver has ended. A reply that has left still arrives. */
+  private interrupt(request: ModelRequest, hasCrashed: boolean): ModelRequest {
+    if (request.heldBy > 0) return { ...request, heldBy: 0, failure: this.overTcp ? 'reset' : 'timeout' };
+    if (!isOnItsWay(request, this.at)) {
+      const hasReply = this.at.messages.some((each) => each.kind === 'reply' && each.id === request.id);
+      const mayBeUnsent = hasReply && hasCrashed && this.overTcp && canDelaySending(this.context.plan.network);
+      return mayBeUnsent ? { ...request, mayReset: true } : request;
+    }
+    // At time 0, no connection has been accepted yet.
+    return { ...request, failure: this.refusal, ...(this.overTcp && this.begun && { mayReset: true }) };
+  }
+
+  /** @param id the index of the scenario's action: the same in any order of operations. */
+  issue(spec: OperationSpec<ProtocolTypes>, operation: Kinded, issuer: Address, id: number): void {
+    if (spec.step === true) {
+      this.deliverInput(issuer, { kind: 'operation', id: -1 - id, operation });
+      return;
+    }
+    const record: OperationRecord = {
+      id,
+      issuer,
+      operation,
+      startUs: this.context.nowUs,
+      endUs: null,
+      status: 'pending',
+      outcome: null,
+      judgement: null,
+      startSequence: -1,
+      scripted: false,
+    };
+    const operations = [...this.at.operations, { record, atStart: this.at.judged }];
+    this.at.operations = operations.sort((a, b) => a.record.id - b.record.id);
+    if (this.context.plan.system.judge.begins?.(operation) ?? true) this.observe({ kind: 'began', record });
+    this.deliverInput(issuer, { kind: 'operation', id, operation });
+  }
+}
+
+/** A hash cannot tell two Maps apart, and a handler that mutates a state would change other paths. */
+function checkState(state: unknown, name: string, on: string): void {
+  if (state === undefined)
+    throw new ContractViolationError('step returns a state', `${name} returned no state on ${on}`);
+  if (state instanceof Promise) throw new CheckError(`${name} ${asyncHandlerMessage(state, on)}`);
+  if (!isImmutable(deepFreeze(state)))
+    throw new CheckError(`${name}: state${freezeAndCheck(state)}, but check can compare only plain data`);
+}
+
+/** Whether a message can still be at its sender after the step: as a transfer, or after a loss. */
+function canDelaySending(network: Plan['network']): boolean {
+  const hasLimit = [network, ...network.links].some(({ loss, bandwidth }) => Boolean(loss || bandwidth));
+  return hasLimit || network.access.length > 0 || network.bursts !== null;
+}
+
+export function compareTimers(a: ModelTimer, b: ModelTimer): number {
+  if (a.timer.kind !== b.timer.kind) return a.timer.kind < b.timer.kind ? -1 : 1;
+  return a.id - b.id;
+}

@@ -1,0 +1,76 @@
+/** Model-checks a plan. `search.ts` has the algorithm. */
+
+import { listHostedCode } from '../../contract/hosting.ts';
+import type { ExpectationOutcome } from '../../report/expectation.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import type { Control } from '../hunt/time-limit.ts';
+import { listReachedBounds, listUnchecked, type ReachedBound } from './bounds.ts';
+import { CheckError } from './check-error.ts';
+import { moveText } from './move-text.ts';
+import type { Model } from './moves.ts';
+import { checkedProperties, Search, type SearchBounds, type SearchResult } from './search.ts';
+import { buildModel, type ModelOptions } from './start.ts';
+
+export type CheckBounds = SearchBounds & ModelOptions;
+export type CheckProgress = Pick<SearchResult, 'states' | 'moves' | 'depth'>;
+
+/** The maximum time between two checks for a signal, not counting the current move. */
+const SLICE_MS = 30;
+
+/**
+ * @returns `report`, which is plain data, and the model and path for a caller that shows states.
+ * @throws CheckError, SetupError, ContractViolationError
+ */
+export async function modelCheck(
+  plan: Plan,
+  limits: CheckBounds,
+  control: Control<CheckProgress> & { nowMs(): number },
+) {
+  const [hosted] = listHostedCode(plan.system);
+  if (hosted !== undefined) {
+    const reason = `the state of ${hosted[1].name} is not plain data, so check cannot tell that two paths lead to the same state`;
+    throw new CheckError(`check does not work for ordinary code: ${reason}\n  hint: hunt tries random runs of it`);
+  }
+  if (checkedProperties(plan).length === 0) {
+    throw new CheckError(
+      `the scenario has no invariant (a property expected "always"), so there is nothing to check\n  hint: expect: [ <property>: always ]`,
+    );
+  }
+  const { model, starts } = buildModel(plan, limits);
+  const search = new Search(model, starts, limits);
+  while (!search.finished && !control.signal?.aborted) {
+    const untilMs = control.nowMs() + SLICE_MS;
+    do search.run(1);
+    while (!search.finished && control.nowMs() < untilMs);
+    await control.turn?.();
+    control.onProgress?.({ states: search.states, moves: search.moves, depth: search.depth });
+  }
+  const result = search.result();
+  return { model, found: result.found, report: summarize(result, model, listReachedBounds(result, limits)) };
+}
+
+export type CheckedModel = Awaited<ReturnType<typeof modelCheck>>;
+
+function summarize(searched: SearchResult, model: Model, bounds: readonly ReachedBound[]) {
+  const { states, moves, depth, ending, found, truncated, gaveUp, attempts, operations } = searched;
+  const idle = model.actions.filter((_, act) => attempts[act] === 0).map(({ label }) => label);
+  const unchecked = listUnchecked(model);
+  const path = found === null ? [] : found.path.map((step) => moveText(step, model));
+  const violation = found && { property: found.property, message: found.violation.message, path };
+  const isOpen = gaveUp !== null || ending === 'stopped';
+  const result: ExpectationOutcome = found !== null ? 'failed' : isOpen ? 'undecided' : 'passed';
+  return {
+    result,
+    states,
+    moves,
+    depth,
+    ending,
+    truncated,
+    idle,
+    bounds,
+    unchecked,
+    ...(operations.begun > 0 && { operations }),
+    gaveUp,
+    violation,
+  };
+}

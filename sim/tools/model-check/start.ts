@@ -1,0 +1,168 @@
+/** Makes the first states of a search from a scenario: its state at time 0, or at a later time. */
+
+import { indices, sumOf } from '../../base/collections.ts';
+import { formatDuration } from '../../base/time.ts';
+import { propertiesOf } from '../../contract/progress.ts';
+import { checkProperty } from '../../contract/violation.ts';
+import { Simulation } from '../../engine/simulation.ts';
+import { FAULTS } from '../../faults/kinds.ts';
+import type { Random } from '../../random/random.ts';
+import { Streams } from '../../random/streams.ts';
+import { actionLabel } from '../../scenario/label.ts';
+import { MAX_JOINS } from '../../scenario/language/bounds.ts';
+import type { Action, Plan } from '../../scenario/plan.ts';
+import type { AnyTerm } from '../../scenario/selector.ts';
+import { CheckError } from './check-error.ts';
+import { enumerateChoices, type Outcomes } from './choices.ts';
+import { KnownSteps } from './known-steps.ts';
+import { compareTimers, type ModelContext, StateBuilder } from './machine.ts';
+import { type Bounds, dropUndeliverable, hasRestart, type Model, type ModelAction } from './moves.ts';
+import { type ModelProcess, type ModelState, type RemainingBudget, stateHash } from './state.ts';
+import { isSupervised } from './targets.ts';
+import { ModelWorld } from './world.ts';
+
+export interface ModelOptions extends Bounds {
+  readonly losses: number;
+  readonly duplicates: number;
+  readonly timeouts: number;
+  /** Runs the scenario to this time first. No message may be in flight then. */
+  readonly afterUs: number;
+}
+
+export function buildModel(
+  plan: Plan,
+  options: ModelOptions,
+): { readonly model: Model; readonly starts: readonly ModelState[] } {
+  const actions = collectActions(plan, options.afterUs);
+  const setting: ModelContext = { plan, nowUs: options.afterUs, steps: new KnownSteps() };
+  const { losses, duplicates, timeouts } = options;
+  const left: RemainingBudget = { losses, duplicates, timeouts, actions: actions.map((_, index) => index) };
+  const { results, truncated } =
+    options.afterUs === 0
+      ? listInitialStates(setting, left)
+      : { results: [stateAfter(plan, options.afterUs, left)], truncated: false };
+  const model: Model = { ...setting, actions, bounds: { rounds: options.rounds }, isStartTruncated: truncated };
+  for (const start of results) requireInitiallyTrue(setting, start);
+  return { model, starts: results.map((start) => dropUndeliverable(start, model)) };
+}
+
+/** A property that is expected to be violated must be true at first. */
+function requireInitiallyTrue({ plan, nowUs }: ModelContext, start: ModelState): void {
+  const world = new ModelWorld(start, plan, nowUs);
+  for (const { text, subject, requirement } of plan.expect) {
+    if (requirement.kind !== 'violated') continue;
+    const violation = checkProperty(propertiesOf(plan.system)[subject.name], world, start.judged);
+    if (violation === null || violation.gaveUp === true) continue;
+    throw new CheckError(
+      `"${text}" needs a property that is true at first, but it is false at the start of the search: ${violation.message}\n` +
+        '  hint: start later, with --after 5s',
+    );
+  }
+}
+
+export const EXPLORED = [
+  'join',
+  'operation',
+  ...Object.keys(FAULTS).filter((kind) => FAULTS[kind].explored !== undefined),
+];
+
+function collectActions(plan: Plan, afterUs: number): readonly ModelAction[] {
+  if (plan.churn.length > 0 || plan.faultRates.length > 0 || plan.workload.length > 0) {
+    throw new CheckError(
+      'churn, workload, rates and `every` cannot be explored: write each fault and operation in faults and script instead',
+    );
+  }
+  return plan.actions
+    .filter(({ atUs }) => atUs >= afterUs)
+    .flatMap(({ action, label, place }) => {
+      if (!EXPLORED.includes(action.kind))
+        throw new CheckError(`"${label}" cannot be explored; these can: ${EXPLORED.join(', ')} and steps`);
+      if ('moment' in action)
+        throw new CheckError(`"${label}" cannot be explored: without \`when\`, the crash is tried between all steps`);
+      const parts = splitAction(action);
+      const many = sumOf(parts, ({ times }) => times);
+      if (many > MAX_JOINS)
+        throw new CheckError(`"${label}" cannot be explored: at most ${MAX_JOINS} processes are possible`);
+      if (many <= 1) return [{ label, action, place }];
+      return parts.flatMap(({ single, times }) =>
+        indices(times).map(() => ({ label: actionLabel(single), action: single, place })),
+      );
+    });
+}
+
+/**
+ * Two joins are two separate actions, and so are two crashes of `any 2`. A share stays one action,
+ * because its number depends on the state. @returns nothing for an action that stays whole.
+ */
+function splitAction(action: Action): readonly { readonly single: Action; readonly times: number }[] {
+  if (action.kind === 'join') return [{ single: { ...action, count: 1 }, times: action.count }];
+  if (!('who' in action)) return [];
+  const { who } = action;
+  if (!who.every((term): term is AnyTerm => term.kind === 'any' && !term.isPercent)) return [];
+  return who.map((term) => ({ single: { ...action, who: [{ ...term, count: 1 }] }, times: term.count }));
+}
+
+const EMPTY_STATE: Omit<ModelState, 'left'> = {
+  processes: [],
+  messages: [],
+  requests: [],
+  groups: {},
+  operations: [],
+  judged: null,
+};
+
+const MAX_INITIAL_STATES = 1_000;
+
+/** One for each draw of `start`. A process with too many draws gets those of a run with this seed. */
+function listInitialStates(setting: ModelContext, left: RemainingBudget): Outcomes<ModelState> {
+  const { plan } = setting;
+  const { nodes, participants, seed } = plan;
+  const streams = new Streams(seed);
+  const { setup } = streams;
+  const draft = new StateBuilder({ ...EMPTY_STATE, left }, setting, setup, false);
+  const founding = { nodes, participants, seed, random: setup, absent: new Set<number>() };
+  const specs = plan.system.membership.populate(plan.config, founding);
+  for (const spec of specs) draft.spawn(spec);
+  const change = (at: ModelState, random: Random, act: (next: StateBuilder) => void) => {
+    const next = new StateBuilder(at, setting, random, false);
+    act(next);
+    return next.state;
+  };
+  let states = [draft.state];
+  let truncated = false;
+  for (const { address } of draft.state.processes) {
+    const start = (at: ModelState, random: Random) => change(at, random, (next) => next.start(address));
+    const startWithAllDraws = (at: ModelState) => enumerateChoices((random) => start(at, random), stateHash);
+    // The draws of a process do not depend on the others.
+    const first = startWithAllDraws(states[0]);
+    const fits = !first.truncated && first.results.length * states.length <= MAX_INITIAL_STATES;
+    truncated ||= !fits;
+    states = states.flatMap((at) => (fits ? startWithAllDraws(at).results : start(at, streams.ofProcess(address))));
+  }
+  return { results: states.map((at) => change(at, setup, (next) => next.begin())), truncated };
+}
+
+function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelState {
+  const simulation = new Simulation(plan);
+  // Actions at exactly that time belong to the search.
+  simulation.runUntil(afterUs - 1);
+  const { members, transport, connections, judgeState } = simulation.snapshot();
+  const hadRestart = plan.actions.some(({ action, atUs }) => atUs < afterUs && hasRestart(action));
+  const processes = members.processes.map((record, address): ModelProcess => {
+    const { name, role, host } = simulation.world.process(address);
+    const { status, incarnation, durable, boot } = record;
+    const timers = simulation.timersOf(address).map(({ timer, id }) => ({ timer, id }));
+    timers.sort(compareTimers);
+    const restarts = status === 'down' && (hadRestart || isSupervised(address, simulation.world, plan));
+    const known = { address, name, role, host, boot, status, incarnation, durable, timers };
+    return { ...known, state: record.state, fired: {}, requestCount: 0, ...(restarts && { restarts }) };
+  });
+  const pending = simulation.world.inFlight().length + connections.table.slots.filter((place) => place !== null).length;
+  if (pending > 0 || simulation.world.pending().length > 0) {
+    throw new CheckError(
+      `--after ${formatDuration(afterUs)}: a message, request or operation is in progress then; choose a time when none is`,
+    );
+  }
+  const groups = Object.fromEntries(transport.groups);
+  return { ...EMPTY_STATE, processes, groups, judged: judgeState, left };
+}

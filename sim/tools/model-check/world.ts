@@ -1,0 +1,74 @@
+import { memoize } from '../../base/collections.ts';
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { InFlight, OperationRecord, ProcessView, World } from '../../contract/world.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import type { ModelProcess, ModelState } from './state.ts';
+
+/** A state of the model as judges and properties see it. */
+export class ModelWorld implements World {
+  readonly nowUs: number;
+  readonly seed: string;
+  readonly config: unknown;
+  private readonly at: ModelState;
+
+  constructor(at: ModelState, { config, seed }: Plan, nowUs: number) {
+    this.at = at;
+    this.config = config;
+    this.seed = seed;
+    this.nowUs = nowUs;
+  }
+
+  get size(): number {
+    return this.at.processes.length;
+  }
+
+  process(address: Address): ProcessView<ProtocolTypes> {
+    const process = this.at.processes[address];
+    if (process === undefined) throw new RangeError(`there is no process ${address}`);
+    return viewOf(process);
+  }
+
+  named(name: string): ProcessView<ProtocolTypes> | undefined {
+    const process = this.at.processes.find((each) => each.name === name);
+    return process === undefined ? undefined : viewOf(process);
+  }
+
+  alive(address: Address): boolean {
+    return this.at.processes[address]?.status === 'up';
+  }
+
+  reachable(): boolean {
+    return true;
+  }
+
+  inFlight(): readonly InFlight[] {
+    return this.at.messages.map(({ kind, from, to, message }, sequence) => ({
+      sequence,
+      transport: kind,
+      from,
+      to,
+      sentAtUs: this.nowUs,
+      cause: -1,
+      arrivesAtUs: this.nowUs,
+      message,
+    }));
+  }
+
+  pending(): readonly OperationRecord[] {
+    return this.at.operations.map(({ record }) => record).filter(({ status }) => status === 'pending');
+  }
+
+  /**
+   * Returns copies. In a run, a record always has the same predecessors, so checks may cache their
+   * results by record. In the model, the predecessors differ from state to state.
+   */
+  ended(): readonly OperationRecord[] {
+    return this.at.operations.flatMap(({ record }) => (record.status === 'pending' ? [] : [{ ...record }]));
+  }
+}
+
+/** Always the same view for a process object, because judges compare views. */
+const viewOf = memoize((process: ModelProcess): ProcessView => {
+  const { address, name, role, host, status, incarnation, state, boot } = process;
+  return { address, name, role, host, status, incarnation, state, boot, startedAtUs: 0, stoppedAtUs: null };
+});

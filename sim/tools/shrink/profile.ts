@@ -1,0 +1,61 @@
+/** What happened in a run up to its failure: how many faults and operations, and how hard they hit. */
+
+import { allProcesses, liveProcesses } from '../../contract/helpers.ts';
+import type { World } from '../../contract/world.ts';
+import { Simulation } from '../../engine/simulation.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { isFiring, type StepReader, StepRecorder } from '../../steps/recorder.ts';
+import type { Failure } from '../hunt/failure.ts';
+import { type HasTime, OutOfTime, runWithin } from '../hunt/time-limit.ts';
+
+export interface RunSize {
+  /** With each event of churn, and each random loss and duplicate. */
+  readonly faults: number;
+  readonly operations: number;
+}
+
+export interface RunProfile extends RunSize {
+  /** The most processes that were down at the same time. */
+  readonly maxDown: number;
+  /** The roles of which, at some moment, all processes were down. */
+  readonly lostRoles: ReadonlySet<string>;
+  /** At the end, more than half of the processes are up, and one of them is connected to the others. */
+  readonly hasMajority: boolean;
+  /** The property is false at the end. A liveness property may also fail by being late. */
+  readonly isStuck: boolean;
+}
+
+/** Null if the engine throws: then that is the failure. @throws OutOfTime */
+export function profileRun(plan: Plan, { us, event, property }: Failure, hasTime: HasTime): RunProfile | null {
+  let [faults, operations, maxDown] = [0, 0, 0];
+  const lostRoles = new Set<string>();
+  const read: StepReader['read'] = (fact, _step, { world }) => {
+    if (fact.what === 'script' || (fact.what === 'began' && !fact.record.scripted)) operations++;
+    // The counters have the copy of an aimed duplication too.
+    if (fact.what === 'fault') faults += isFiring(fact) ? -Number(fact.detail?.kind === 'duplicateMessage') : 1;
+    if (fact.what !== 'stopped' || fact.status !== 'down' || plan.churn.length > 0) return;
+    const all = allProcesses(world);
+    const down = new Set(all.filter(({ address, status }) => address === fact.process || status === 'down'));
+    const { role } = all[fact.process];
+    maxDown = Math.max(maxDown, down.size);
+    if (all.every((each) => each.role !== role || down.has(each))) lostRoles.add(role);
+  };
+  try {
+    const run = new Simulation(plan, { observer: new StepRecorder({ read }), gauges: false });
+    runWithin(run, us, event, hasTime);
+    faults += run.randomLosses + run.counters.duplicated;
+    const isStuck = run.watches.some(({ name, holds }) => name === property && holds === false);
+    return { faults, operations, maxDown, lostRoles, hasMajority: hasMajority(run.world), isStuck };
+  } catch (error) {
+    if (error instanceof OutOfTime) throw error;
+    return null;
+  }
+}
+
+function hasMajority(world: World): boolean {
+  const members = allProcesses(world).filter(({ status }) => status !== 'gone');
+  const up = liveProcesses(world).flatMap(({ address, status }) => (status === 'up' ? [address] : []));
+  const areConnected = (a: number, b: number) => a === b || (world.reachable(a, b) && world.reachable(b, a));
+  const isMajority = ({ length }: readonly number[]) => 2 * length > members.length;
+  return isMajority(up) && up.some((a) => isMajority(up.filter((b) => areConnected(a, b))));
+}

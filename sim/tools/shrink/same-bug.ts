@@ -1,0 +1,101 @@
+/**
+ * Judges by its run whether a smaller scenario probably shows the same bug. The same message is not
+ * enough: correct code also loses data if all replicas are down, and never decides without a proposal.
+ *
+ * A liveness failure gets control experiments. If the original passes without its faults, or without
+ * its faults and operations, the smaller scenario must pass without them too. Otherwise it fails
+ * because it is too small or too short, and no longer because of what happens in it.
+ */
+
+import { isProgress } from '../../contract/progress.ts';
+import type { System } from '../../contract/system.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { type RawMap, withKeys } from '../../scenario/syntax/raw.ts';
+import { planFromRaw, runScenario, ScenarioError } from '../hunt/run.ts';
+import type { HasTime } from '../hunt/time-limit.ts';
+import type { FailingScenario } from './candidate.ts';
+import { withoutRandomPackets } from './packets.ts';
+import { profileRun, type RunProfile } from './profile.ts';
+
+interface Environment {
+  readonly systems: ReadonlyMap<string, System>;
+  readonly hasTime: HasTime;
+  /** Adapts the deadlines of a changed scenario. */
+  withDeadlines(changed: RawMap): RawMap;
+}
+
+const withoutFaults = (scenario: RawMap) =>
+  withoutRandomPackets(withKeys(scenario, { faults: undefined, churn: undefined }));
+
+const idle = (scenario: RawMap) => withKeys(withoutFaults(scenario), { workload: undefined, script: undefined });
+
+export class SameBug {
+  private readonly original: FailingScenario;
+  private readonly plan: Plan;
+  private readonly environment: Environment;
+  private readonly isLiveness: boolean;
+  /** Undefined until a candidate needs it. */
+  private profile: RunProfile | null | undefined;
+  /** The results of control experiments, by their scenarios. */
+  private readonly controls = new Map<string, boolean>();
+
+  constructor(original: FailingScenario, plan: Plan, environment: Environment) {
+    this.original = original;
+    this.plan = plan;
+    this.environment = environment;
+    this.isLiveness = original.failure.kind === 'liveness' || isProgress(plan.system, original.failure.property);
+  }
+
+  /** @throws OutOfTime */
+  isShownBy(candidate: FailingScenario): boolean {
+    const plan = planFromRaw(candidate.scenario, this.environment.systems);
+    return this.hitsNoHarder(candidate, plan) && (!this.isLiveness || this.passesControls(candidate.scenario, plan));
+  }
+
+  private hitsNoHarder({ failure }: FailingScenario, plan: Plan): boolean {
+    const hasFaults = plan.actions.some(({ action }) => action.kind !== 'operation') || plan.faultRates.length > 0;
+    if (!this.isLiveness && !hasFaults) return true;
+    const { hasTime } = this.environment;
+    if (this.profile === undefined) this.profile = profileRun(this.plan, this.original.failure, hasTime);
+    const [before, after] = [this.profile, profileRun(plan, failure, hasTime)];
+    if (before === null || after === null) return true;
+    if (failure.kind === 'liveness' && before.isStuck && !after.isStuck) return false;
+    // The limit of churn is its `keep`; see `Limits`.
+    if (this.plan.churn.length > 0) return true;
+    if (this.isLiveness && before.hasMajority && !after.hasMajority) return false;
+    return after.maxDown <= before.maxDown && [...after.lostRoles].every((role) => before.lostRoles.has(role));
+  }
+
+  private passesControls(scenario: RawMap, plan: Plan): boolean {
+    const original = this.original.scenario;
+    if (scenario.nodes === 1 && original.nodes !== 1) return false;
+    // The property may need an operation to become true.
+    const kept = listOperations(plan);
+    if (listOperations(this.plan).some((name) => !kept.includes(name)) && this.fails(idle(original))) return false;
+    const control = [withoutFaults, idle].find((reduce) => !this.fails(reduce(original)));
+    return control === undefined || !this.fails(control(scenario));
+  }
+
+  private fails(control: RawMap): boolean {
+    const { systems, hasTime, withDeadlines } = this.environment;
+    const key = JSON.stringify(control);
+    try {
+      const fails =
+        this.controls.get(key) ??
+        runScenario(withDeadlines(control), { systems, hasTime, gauges: false }).failures.some(
+          ({ property }) => property === this.original.failure.property,
+        );
+      this.controls.set(key, fails);
+      return fails;
+    } catch (error) {
+      // The script may name a process that joins by a fault.
+      if (error instanceof ScenarioError) return false;
+      throw error;
+    }
+  }
+}
+
+function listOperations({ workload, actions }: Plan): readonly string[] {
+  const scripted = actions.flatMap(({ action }) => (action.kind === 'operation' ? [action.name] : []));
+  return [...workload.map(({ operation }) => operation), ...scripted];
+}

@@ -1,0 +1,303 @@
+/**
+ * `shrink` makes a failing scenario smaller, as long as it fails in the same way.
+ *
+ * This file is the loop; read it first. It tries the steps of `steps.ts` in order, and keeps each
+ * scenario that still fails and is easier to read, until no step helps or the time is over. Some
+ * steps need more code: `materialize.ts`, `fault-rates.ts`, `packets.ts` and `targets.ts` replace
+ * chance with the events of a run, `members.ts` removes members with their faults, `participants.ts`
+ * those that the scenario names, and `small-runs.ts` looks for the failure in a small run.
+ * Scenarios that would fail for another reason are refused: by `limits.ts` for what they say, and by
+ * `same-bug.ts` for what happens in them. Each candidate runs with its own seed and a few others,
+ * because every change leads to other random draws.
+ *
+ * The order is that of fast-check: whole parts first, then halves, then single entries. The steps
+ * are specific to scenarios, because the parts of a scenario depend on each other (times and
+ * durations, names and numbers of nodes).
+ */
+
+import { leavesOf, mapValues, sumOf } from '../../base/collections.ts';
+import { listHostedCode } from '../../contract/hosting.ts';
+import type { System } from '../../contract/system.ts';
+import type { DeadlineOrigins } from '../../scenario/deadlines.ts';
+import { loadRawScenario } from '../../scenario/load.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { entriesOf, type RawMap, withEntries, withKey } from '../../scenario/syntax/raw.ts';
+import { onlyFailing } from '../hunt/counterexamples.ts';
+import type { Failure } from '../hunt/failure.ts';
+import {
+  findSettlingTimes,
+  hasFairFixedDeadlines,
+  type SettlingTime,
+  withFairDeadlines,
+} from '../hunt/fair-deadlines.ts';
+import { planFromRaw, runPlan, runScenario, ScenarioError } from '../hunt/run.ts';
+import { type HasTime, OutOfTime, unlessOutOfTime } from '../hunt/time-limit.ts';
+import type { Candidate, FailingScenario } from './candidate.ts';
+import { countDistributions, countRates } from './chance.ts';
+import { Limits } from './limits.ts';
+import { readCalmUs } from './network.ts';
+import { SameBug } from './same-bug.ts';
+import { stepsFor } from './steps.ts';
+import { listRandomTargets } from './targets.ts';
+
+export interface ShrinkerOptions {
+  readonly systems: ReadonlyMap<string, System>;
+  readonly hasTime: HasTime;
+  /**
+   * Measures the length of the causal trace, and says which length is short enough. Without it,
+   * there is one attempt, unless that leaves a rate.
+   */
+  readonly aim?: { measure(failing: FailingScenario): number; readonly enough: number };
+  /** Called for each smaller scenario. */
+  readonly onBetter?: (better: FailingScenario, step: string) => void;
+  /** Called before each run, to let other work happen. */
+  readonly turn?: () => Promise<void>;
+}
+
+export class Shrinker {
+  runs = 0;
+  best: FailingScenario;
+  private readonly options: ShrinkerOptions;
+  private readonly known = new Set<string>();
+  private readonly original: RawMap;
+  private readonly limits: Limits;
+  private readonly sameBug: SameBug;
+  private readonly settlingTimes: readonly SettlingTime[];
+  private readonly hostsCode: boolean;
+  /** The other variants that accept the original. One may be the fix, so they must accept a smaller scenario too. */
+  private readonly variants: readonly string[];
+
+  constructor(failing: FailingScenario, options: ShrinkerOptions) {
+    this.best = failing;
+    this.original = failing.scenario;
+    const plan = planFromRaw(failing.scenario, options.systems);
+    this.limits = new Limits(failing.scenario, plan);
+    this.settlingTimes = findSettlingTimes(failing.scenario, plan, () => measureOrigins(plan, options.hasTime));
+    this.sameBug = new SameBug(failing, plan, { ...options, withDeadlines: (changed) => this.withDeadlines(changed) });
+    this.hostsCode = listHostedCode(plan.system).length > 0;
+    this.options = options;
+    this.variants = Object.keys(plan.system.variants).filter(
+      (variant) => variant !== plan.variant && this.accepts(variant, this.original),
+    );
+  }
+
+  /**
+   * Shrinks until no step helps or the time is over. If the causal trace is still too long, starts
+   * again from the original; no candidate is tried twice, so the result is different. After a few
+   * attempts, it continues from the shortest one with more seeds.
+   */
+  async run(): Promise<FailingScenario> {
+    const { measure, enough } = this.options.aim ?? NO_TARGET;
+    const original = this.best;
+    let shortest = { failing: original, length: Number.POSITIVE_INFINITY };
+    const goDown = async (from: FailingScenario, patience: number): Promise<boolean> => {
+      this.best = from;
+      while (this.options.hasTime() && (await this.round(patience)));
+      const isNew = this.best !== original || shortest.failing === original;
+      const measured = isNew && isReadable(this.best) ? unlessOutOfTime(() => measure(this.best)) : null;
+      const length =
+        measured === null ? Number.MAX_SAFE_INTEGER : measured + RATE_LINES * countRates(this.best.scenario);
+      if (length < shortest.length) shortest = { failing: this.best, length };
+      return this.best !== from;
+    };
+    // A run of hosted code is slow, so first see how far the scenario's own seed leads.
+    if (this.hostsCode) await goDown(original, 0);
+    if (this.hostsCode && shortest.length > enough) await goDown(shortest.failing, 1);
+    for (let improved = true; improved && shortest.length > enough && this.options.hasTime(); ) {
+      for (let i = 0; i < ATTEMPTS && improved && shortest.length > enough; i++) improved = await goDown(original, 1);
+      if (shortest.length > enough) improved = (await goDown(shortest.failing, PATIENCE_FACTOR)) || improved;
+    }
+    this.best = shortest.failing;
+    return this.best;
+  }
+
+  /** Repeats each step as long as it helps. Returns whether any step helped. */
+  private async round(patience: number): Promise<boolean> {
+    const { best, original, options } = this;
+    const { systems, hasTime } = options;
+    let improved = false;
+    for (const step of stepsFor(best, { systems, original, patience, hasTime })) {
+      for (let again = true; again && hasTime(); ) {
+        again = await this.tryStep(step.name, step.candidates);
+        improved ||= again;
+      }
+    }
+    return improved;
+  }
+
+  /** Tries the candidates of one step, up to the first that is better. */
+  private async tryStep(name: string, candidates: (failing: FailingScenario) => Iterable<Candidate>): Promise<boolean> {
+    try {
+      for (const candidate of candidates(this.best)) {
+        if (!this.options.hasTime()) return false;
+        await this.options.turn?.();
+        const better = this.tryCandidate(candidate);
+        if (better === null) continue;
+        this.best = better;
+        this.options.onBetter?.(better, name);
+        return true;
+      }
+    } catch (error) {
+      if (!(error instanceof OutOfTime)) throw error;
+    }
+    return false;
+  }
+
+  private tryCandidate({ scenario: smaller, seeds: { from, count } }: Candidate): FailingScenario | null {
+    const scenario = this.withDeadlines(smaller);
+    if (!this.limits.allows(scenario) || !hasFairFixedDeadlines(scenario, this.settlingTimes)) return null;
+    const own = String(scenario.seed ?? 1);
+    const seeds = [own, ...Array.from({ length: count }, (_, i) => String(from + i))];
+    let isAllowed: boolean | undefined;
+    for (const seed of new Set(seeds)) {
+      const candidate = withKey(scenario, 'seed', seed);
+      const text = JSON.stringify(candidate);
+      if (this.known.has(text)) continue;
+      this.known.add(text);
+      isAllowed ??= this.allowsFaults(scenario) && this.variants.every((variant) => this.accepts(variant, scenario));
+      if (!isAllowed) return null;
+      this.runs++;
+      const failing = reproduce(candidate, this.best.failure, this.options, this.best.cost);
+      if (failing === 'wrong') return null;
+      if (failing !== null && failing.cost < this.best.cost && this.isNoWorse(failing)) return failing;
+
+      if (!this.options.hasTime()) return null;
+    }
+    return null;
+  }
+
+  private withDeadlines(changed: RawMap): RawMap {
+    return withoutLastFault(withFairDeadlines(changed, this.settlingTimes));
+  }
+
+  private allowsFaults(scenario: RawMap): boolean {
+    const loaded = loadRawScenario(scenario, { file: 'scenario', systems: this.options.systems });
+    return loaded.ok && this.limits.allowsFaults(loaded.plan);
+  }
+
+  private accepts(variant: string, scenario: RawMap): boolean {
+    return loadRawScenario({ ...scenario, variant }, { file: 'scenario', systems: this.options.systems }).ok;
+  }
+
+  private isNoWorse(failing: FailingScenario): boolean {
+    const { scenario, failure } = failing;
+    const { systems, hasTime } = this.options;
+    return (
+      this.limits.allowsRun(planFromRaw(scenario, systems), failure.us, hasTime) && this.sameBug.isShownBy(failing)
+    );
+  }
+}
+
+/** Only a run shows when its last fault was: a rate ends early, and a fault may change nothing. */
+function measureOrigins(plan: Plan, hasTime: HasTime): DeadlineOrigins {
+  let origins: DeadlineOrigins = { lastDisturbanceUs: null };
+  const inspect = (run: DeadlineOrigins) => {
+    origins = run;
+  };
+  unlessOutOfTime(() => runPlan(plan, { hasTime, gauges: false, inspect }));
+  return origins;
+}
+
+/** Without faults and churn, a deadline after the last fault counts from the start of the run. */
+function withoutLastFault(scenario: RawMap): RawMap {
+  if (entriesOf(scenario, 'faults').length + entriesOf(scenario, 'churn').length > 0) return scenario;
+  if (readCalmUs(scenario) !== null) return scenario;
+  const fromStart = (text: unknown) =>
+    typeof text === 'string'
+      ? text
+          .replace(/ within (\S+) of the last fault$/, ' after $1')
+          .replace(/the later of (\S+) and the last fault$/, '$1')
+      : text;
+  return withEntries(scenario, ['expect'], (entry) => mapValues(entry, fromStart));
+}
+
+/** The attempts before the shortest result is continued, and the factor for its number of seeds. */
+const ATTEMPTS = 4;
+const PATIENCE_FACTOR = 4;
+
+/** Whether the scenario is small enough to build its causal trace. */
+function isReadable({ scenario, failure }: FailingScenario): boolean {
+  return countRates(scenario) === 0 || failure.event < 1500;
+}
+
+const NO_TARGET = { measure: () => 0, enough: 0 };
+
+/** Each rate counts as this many lines of the causal trace, so that a result without one wins. */
+const RATE_LINES = 1_000;
+
+/** The first failure of a scenario, or null. @throws ScenarioError, OutOfTime */
+export function firstFailure(
+  scenario: RawMap,
+  options: Pick<ShrinkerOptions, 'systems' | 'hasTime'>,
+): FailingScenario | null {
+  const { systems, hasTime } = options;
+  const { failures, events } = runScenario(scenario, { systems, strict: true, hasTime });
+  if (failures.length === 0) return null;
+  const [failure] = failures;
+  const alone = onlyFailing(scenario, failure);
+  const known = { scenario: alone, failure, events, cost: readingCost(alone, failure.event) };
+  // Runs again with only this expectation, because then the run may fail later.
+  // Hosted code must then do the same as before.
+  const twice = { ...options, rerunsCode: true };
+  const again = unlessOutOfTime(() => ({ failing: reproduce(alone, failure, twice, Number.POSITIVE_INFINITY) }));
+  return again === null ? known : (again.failing as FailingScenario | null);
+}
+
+/**
+ * @param max the cost that the scenario must stay below; a run with more events is cut short.
+ * @throws OutOfTime
+ */
+function reproduce(
+  scenario: RawMap,
+  { key, kind, violationKind }: Failure,
+  { systems, hasTime, rerunsCode = false }: Pick<ShrinkerOptions, 'systems' | 'hasTime'> & { rerunsCode?: boolean },
+  max: number,
+): FailingScenario | 'wrong' | null {
+  const budget = max - readingCost(scenario, 0);
+  if (budget <= 0) return null;
+  const atMost = Number.isFinite(budget) ? Math.ceil(budget) + 1 : 20_000_000;
+  try {
+    const { failures, events, cutShort } = runScenario(scenario, { systems, atMost, hasTime, rerunsCode });
+    const failure = failures.find(
+      (each) => each.key === key && each.kind === kind && each.violationKind === violationKind,
+    );
+    if (failure === undefined || (cutShort && failure.kind === 'liveness')) return null;
+    return { scenario, failure, events, cost: readingCost(scenario, failure.event) };
+  } catch (error) {
+    if (error instanceof ScenarioError) return 'wrong';
+    throw error;
+  }
+}
+
+/** How much there is to read: the events up to the failure and the scenario. Rates cost most. */
+export function readingCost(scenario: RawMap, events: number): number {
+  const drawn =
+    RATE_COST * countRates(scenario) +
+    RANDOM_TARGET_COST * listRandomTargets(scenario).length +
+    ANONYMOUS_JOIN_COST * countAnonymousJoins(scenario) +
+    DISTRIBUTION_COST * (countDistributions(scenario.network) + countDistributions(scenario.config));
+  // Each value counts, and round ones are easier to read. Each candidate has a seed, so the default
+  // counts too.
+  const values = leavesOf({ seed: 1, ...scenario });
+  const entries = entriesOf(scenario, 'faults').length + entriesOf(scenario, 'script').length;
+  return events + drawn + ENTRY_COST * entries + sumOf(values, (leaf) => 25 + String(leaf).replace(/\D/g, '').length);
+}
+
+/** One changed draw changes all later ones, so too many messages seem to matter. */
+const DISTRIBUTION_COST = 2_000;
+
+/** A fault or an operation matters more to a reader than a few hundred heartbeats. */
+const ENTRY_COST = 300;
+
+/** Exceeds the cost of the names that replace an `any`. */
+const RANDOM_TARGET_COST = 1_000;
+
+/** Joins without a name: the new peer changes when an earlier join is removed. */
+function countAnonymousJoins(scenario: RawMap): number {
+  return entriesOf(scenario, 'faults').filter(({ join }) => typeof join === 'number').length;
+}
+
+const ANONYMOUS_JOIN_COST = 100;
+
+/** Exceeds the cost of a rate's explicit events, so that materializing them is an improvement. */
+const RATE_COST = 80_000;

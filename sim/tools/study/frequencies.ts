@@ -1,0 +1,52 @@
+/** The values of a distribution within one run, in a form that is small enough for the journal. */
+import { countEach, groupBy, indices } from '../../base/collections.ts';
+import { concatValues } from '../../engine/measure/columns.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+import { CORRECT_LATENCY } from '../../scenario/language/expect.ts';
+
+/** Values in ascending order, each with the number of values that are not greater. */
+export type Frequencies = readonly (readonly [value: number, cumulative: number])[];
+
+/** Of more different values, only this many quantiles are kept. A share is then off by at most 0.1 %. */
+const MAX_STEPS = 1000;
+
+/** The values of the judge's measures and of the metrics per node, by name. */
+export function collectMeasures(simulation: Simulation): ReadonlyMap<string, Float64Array> {
+  const byName = groupBy(simulation.ended.measures.all, ({ name }) => name);
+  return new Map([
+    ...[...byName].map(([name, columns]) => [name, concatValues(columns)] as const),
+    ...Object.entries(simulation.readWindow().perNode).map(
+      ([name, values]) => [name, Float64Array.from(values)] as const,
+    ),
+  ]);
+}
+
+/** The values of `lookups latency` or `lookups correct latency`; none for other names. */
+export function collectLatencies({ ended, plan: { system } }: Simulation, metric: string): Float64Array {
+  return concatValues(
+    ended.latencies.all.filter(({ operation, name: verdict }) => {
+      const plural = system.operations[operation]?.plural;
+      if (metric === `${plural} latency`) return verdict !== 'aborted';
+      return metric === `${plural} ${CORRECT_LATENCY}` && system.judge.verdicts[verdict]?.good;
+    }),
+  );
+}
+
+export function countFrequencies(values: Float64Array): Frequencies {
+  const sorted = values.toSorted();
+  const kept = new Set(pickQuantiles(sorted, MAX_STEPS));
+  let cumulative = 0;
+  return [...countEach(sorted)].flatMap(([value, count]) => {
+    cumulative += count;
+    return kept.has(value) ? [[value, cumulative] as const] : [];
+  });
+}
+
+/** The different values; if there are more than `steps`, the least one and that many quantiles. */
+export function pickQuantiles(sorted: Float64Array, steps: number): readonly number[] {
+  const all = new Set(sorted);
+  if (all.size <= steps) return [...all];
+  return [
+    ...new Set(indices(steps + 1).map((step) => sorted[Math.max(0, Math.ceil((step * sorted.length) / steps) - 1)])),
+  ];
+}

@@ -1,0 +1,125 @@
+/** The finished runs of a study, their estimates, and the runs that are missing. */
+
+import { indices } from '../../base/collections.ts';
+import type { Measure } from '../../scenario/language/measures.ts';
+import { estimateDifference } from './difference.ts';
+import { toObservation } from './measures.ts';
+import { runsNeeded } from './repeat.ts';
+import { createTask, type RunResult, type RunTask } from './run.ts';
+import { computeEstimate, type Estimate, type Method } from './statistics.ts';
+import type { Study, StudyCell } from './study.ts';
+
+export interface CellResult {
+  readonly cell: StudyCell;
+  /** The runs that count, in the order of their seeds. */
+  readonly runs: readonly RunResult[];
+  /** The number of runs that the cell needs, as far as is known. */
+  readonly needed: number;
+  /** One for each measure; null where no run has a value. */
+  readonly estimates: readonly (Estimate | null)[];
+}
+
+/** What one level of a factor changes, all others being equal. */
+export interface CellDifference {
+  readonly factor: number;
+  readonly cell: StudyCell;
+  /** The cell with the first level of the factor. */
+  readonly against: StudyCell;
+  readonly estimates: readonly (Estimate | null)[];
+}
+
+export class Results {
+  readonly study: Study;
+  /** By the hash of the run: cells with the same settings share their runs. */
+  private readonly finished = new Map<string, RunResult>();
+  private readonly tasks: RunTask[][];
+
+  constructor(study: Study) {
+    this.study = study;
+    this.tasks = study.cells.map(() => []);
+  }
+
+  add(result: RunResult): void {
+    this.finished.set(result.run, result);
+  }
+
+  /** The runs that are known to be missing, the first seeds first. */
+  missing(): readonly RunTask[] {
+    const missing = new Map<string, RunTask>();
+    const needed = this.study.cells.map((_, cell) => this.needed(cell));
+    for (let seed = 1; seed <= Math.max(...needed); seed++) {
+      for (let cell = 0; cell < needed.length; cell++) {
+        const task = this.task(cell, seed);
+        if (seed <= needed[cell] && !this.finished.has(task.run)) missing.set(task.run, task);
+      }
+    }
+    return [...missing.values()];
+  }
+
+  cells(): readonly CellResult[] {
+    return this.study.cells.map((cell, index) => {
+      const needed = this.needed(index);
+      const runs = this.runsUpTo(index, needed);
+      return { cell, runs, needed, estimates: this.estimates(runs) };
+    });
+  }
+
+  /** All finished runs, also those that no longer count, by cell and seed. */
+  runs(): readonly RunResult[] {
+    const { cells, repeat } = this.study;
+    return [...new Set(cells.flatMap((_, cell) => this.runsUpTo(cell, repeat.atMost)))];
+  }
+
+  /** Each cell against the one that has the first level of a factor. A random design has none. */
+  differences(factor: number): readonly CellDifference[] {
+    const { cells, measures, factors } = this.study;
+    const [first] = factors[factor].levels;
+    return cells.flatMap((cell, index) => {
+      const reference = cells.findIndex(({ levels }) =>
+        levels.every((level, each) => level === (each === factor ? first : cell.levels[each])),
+      );
+      if (reference < 0 || reference === index) return [];
+      const [these, those] = [index, reference].map((each) => this.firstRuns(each));
+      const estimates = measures.map((measure) =>
+        estimateDifference(toObservations(these, measure), toObservations(those, measure), this.method(measure)),
+      );
+      return { factor, cell, against: cells[reference], estimates };
+    });
+  }
+
+  method(measure: Pick<Measure, 'unit'>): Method {
+    return { isShare: measure.unit === 'ratio', isSequential: this.study.repeat.within !== null };
+  }
+
+  private estimates(runs: readonly RunResult[]): readonly (Estimate | null)[] {
+    return this.study.measures.map((measure) => computeEstimate(toObservations(runs, measure), this.method(measure)));
+  }
+
+  private needed(cell: number): number {
+    const runs = this.firstRuns(cell);
+    return runsNeeded(this.study.repeat, runs.length, (count) => this.estimates(runs.slice(0, count)));
+  }
+
+  /** The runs 1, 2, … up to the first unfinished one. */
+  private firstRuns(cell: number): readonly RunResult[] {
+    let seeds = 0;
+    while (seeds < this.study.repeat.atMost && this.result(cell, seeds + 1) !== undefined) seeds++;
+    return this.runsUpTo(cell, seeds);
+  }
+
+  /** The finished runs with the seeds up to this one. */
+  private runsUpTo(cell: number, seed: number): readonly RunResult[] {
+    return indices(seed).flatMap((index) => this.result(cell, index + 1) ?? []);
+  }
+
+  private result(cell: number, seed: number): RunResult | undefined {
+    return this.finished.get(this.task(cell, seed).run);
+  }
+
+  private task(cell: number, seed: number): RunTask {
+    this.tasks[cell][seed] ??= createTask(this.study.cells[cell], String(seed));
+    return this.tasks[cell][seed];
+  }
+}
+
+const toObservations = (runs: readonly RunResult[], measure: Measure) => runs.map((run) => toObservation(run, measure));

@@ -1,0 +1,88 @@
+/** One run of a study: the task for a worker, and its result. */
+
+import { sha256Hex } from '../../base/hash.ts';
+import { ProgramError } from '../../contract/hosting.ts';
+import type { System } from '../../contract/system.ts';
+import { formatContractViolation } from '../../engine/contract-violation.ts';
+import { Simulation } from '../../engine/simulation.ts';
+import { formatProblems, loadScenario, parseRawScenario } from '../../scenario/load.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { measureRun, type RunMeasures } from './measures.ts';
+
+export interface RunTask {
+  /** Identifies the run: a hash of the edited scenario and the seed. */
+  readonly run: string;
+  readonly seed: string;
+  /** Edits of the scenario. */
+  readonly set: readonly string[];
+}
+
+export interface RunResult extends RunTask, RunMeasures {
+  readonly events: number;
+  readonly fingerprint: string;
+  /** Why the run ended early; its values do not count. */
+  readonly broke?: string;
+}
+
+/**
+ * A hash of the edited scenario without its comments and its seed; null if it is invalid. Two ways
+ * to write the same scenario have the same runs.
+ */
+export function hashOfScenario(text: string, set: readonly string[]): string | null {
+  const plain = parseRawScenario(text, { file: 'scenario', overrides: set });
+  return plain.ok ? sha256Hex(JSON.stringify({ ...(plain.scenario as object), seed: null })) : null;
+}
+
+/** @param cell its edits, and the hash of the edited scenario. */
+export function createTask({ hash, set }: Pick<RunTask, 'set'> & { readonly hash: string }, seed: string): RunTask {
+  return { run: sha256Hex(`${hash} ${seed}`).slice(0, 20), seed, set };
+}
+
+/** Caches the plans of tasks: each cell runs many times, and loading a plan is slow. */
+export class PlanCache {
+  private readonly text: string;
+  private readonly systems: ReadonlyMap<string, System>;
+  private readonly made = new Map<string, Plan>();
+
+  constructor(text: string, systems: ReadonlyMap<string, System>) {
+    this.text = text;
+    this.systems = systems;
+  }
+
+  planOf({ set, seed }: RunTask): Plan {
+    const key = set.join('\n');
+    const plan = this.made.get(key) ?? this.make(set);
+    if (this.made.size === MAX_CACHED_PLANS) this.made.clear();
+    this.made.set(key, plan);
+    return { ...plan, seed };
+  }
+
+  private make(overrides: readonly string[]): Plan {
+    const loaded = loadScenario(this.text, { file: 'scenario', systems: this.systems, overrides, stored: true });
+    if (!loaded.ok) throw new Error(`the scenario was valid before:\n${formatProblems(loaded.problems)}`);
+    return loaded.plan;
+  }
+}
+
+const MAX_CACHED_PLANS = 500;
+
+export function executeTask(task: RunTask, plans: PlanCache): RunResult {
+  const plan = plans.planOf(task);
+  let simulation: Simulation | null = null;
+  try {
+    simulation = new Simulation(plan);
+    simulation.runUntil(plan.durationUs);
+    const { events, fingerprint, breakdown } = simulation;
+    if (breakdown !== null)
+      return { ...task, events, fingerprint, values: {}, broke: formatContractViolation(breakdown) };
+    const isExpected = !task.set.some((edit) => edit.startsWith('expect='));
+    return { ...task, events, fingerprint, ...measureRun(simulation, isExpected) };
+  } catch (error) {
+    if (error instanceof ProgramError) throw error;
+    return abortedResult(task, (error as Error).message, simulation?.events);
+  }
+}
+
+export function abortedResult(task: RunTask, broke: string, events = 0): RunResult {
+  return { ...task, events, fingerprint: '', values: {}, broke };
+}

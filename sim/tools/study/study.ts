@@ -1,0 +1,268 @@
+/** A study: one scenario with many combinations of settings, each run with the same seeds. */
+import { stringify } from 'yaml';
+import { escapeLine } from '../../base/escape.ts';
+import { counted, formatNumber } from '../../base/format.ts';
+import { listTrafficMetrics } from '../../contract/traffic-metrics.ts';
+import { addIssues } from '../../scenario/errors/issues.ts';
+import type { Problem, Problems } from '../../scenario/errors/problem.ts';
+import { availableMeasures, EXPECTATIONS_MET, formatQuery, type Measure } from '../../scenario/language/measures.ts';
+import { durationText } from '../../scenario/language/quantities.ts';
+import { loadScenario, type SizeCheck } from '../../scenario/load.ts';
+import { measuredTime } from '../../scenario/measured.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { reportUnknownMeasure } from '../../scenario/recovery/measures.ts';
+import { keySourceOf, type Tree, toRawValue, treeAt } from '../../scenario/syntax/tree.ts';
+import { type Cell, cellName, designCells } from './cells.ts';
+import { type Edit, type Factor, parseFactor } from './factors.ts';
+import { type StudySettings, studySchema } from './language.ts';
+import { shareNamed } from './measures.ts';
+import {
+  indexPublished,
+  type MeasureReference,
+  type PublishedValue,
+  parsePublishedTable,
+  referencedMeasures,
+} from './published.ts';
+import type { Repeat } from './repeat.ts';
+import { hashOfScenario } from './run.ts';
+
+export interface Study {
+  readonly question: string;
+  /** Where the published values come from; null if the study has none. */
+  readonly source: string | null;
+  readonly factors: readonly Factor[];
+  readonly cells: readonly StudyCell[];
+  readonly repeat: Repeat;
+  readonly measures: readonly Measure[];
+  readonly distributions: readonly PlottedDistribution[];
+  readonly plot: Plot;
+}
+
+/** `lookups latency cdf`. Its mean is among the study's measures. */
+export interface PlottedDistribution {
+  readonly measure: Measure;
+  readonly form: 'histogram' | 'cdf';
+}
+
+export interface StudyCell extends Cell {
+  /** `period 5s, churn high`. */
+  readonly name: string;
+  /** The edits of the scenario, as for `--set`. */
+  readonly set: readonly string[];
+  /** A hash of the edited scenario, without its comments and its seed. */
+  readonly hash: string;
+  /** The end of the warm-up. */
+  readonly measuredFromUs: number;
+  /** Infinity for the end of the run. */
+  readonly measuredUntilUs: number;
+  /** The times of the series; none without `every`. */
+  readonly timesUs: readonly number[];
+  /** One for each measure; null where the study has none. */
+  readonly published: readonly (PublishedValue | null)[];
+}
+
+/** Factors are indices. */
+export interface Plot {
+  readonly x: number;
+  readonly y: Measure;
+  readonly lines: number | null;
+  /** Whether the vertical axes are logarithmic. */
+  readonly isLogarithmic: boolean;
+  /** The same for the horizontal axes. A factor with words or a level of 0 keeps its usual axis. */
+  readonly isXLogarithmic: boolean;
+}
+
+/** Null if problems were added. */
+export function parseStudySettings(root: Tree, problems: Problems): StudySettings | null {
+  problems.root = root;
+  const result = studySchema.safeParse(toRawValue(root));
+  if (result.success) return result.data;
+  addIssues(result.error.issues, studySchema, root, problems);
+  return null;
+}
+
+/** The scenario that a study varies. Its own plan has no problems. */
+export interface BaseScenario {
+  readonly file: string;
+  readonly text: string;
+  readonly plan: Plan;
+  readonly checkSize?: SizeCheck;
+}
+
+const MAX_CELLS = 10_000;
+
+/** Null if problems were added. */
+export function buildStudy(settings: StudySettings, base: BaseScenario, problems: Problems): Study | null {
+  const factors = Object.entries(settings.vary).flatMap(
+    ([name, written]) => parseFactor(name, written, settings.design, problems) ?? [],
+  );
+  if (!problems.none) return null;
+  const table = parsePublishedTable(settings.published, factors, problems);
+  const { measures, distributions } = measuresFor(settings, referencedMeasures(table, factors), base.plan, problems);
+  const plot = resolvePlot(settings.plot, Object.keys(settings.vary), measures, problems);
+  const publishedFor = indexPublished(table, factors, measures, problems);
+  if (!problems.none) return null;
+  const count = factors.reduce((product, { levels }) => product * Math.max(1, levels.length), 1);
+  if (settings.design.kind === 'grid' && count > MAX_CELLS) {
+    const expected = `at most ${formatNumber(MAX_CELLS)}`;
+    problems.value(['vary'], counted(count, 'cell'), expected, 'a random design has fewer');
+    return null;
+  }
+  const common = [...Object.entries(settings.set).map(edit), ...measurementEdits(settings, measures)];
+  const traffic = new Map(listTrafficMetrics(base.plan.system.metrics));
+  const mustAsk = distributions.length > 0 || measures.some(({ query }) => query && traffic.has(query.name));
+  const cells: StudyCell[] = [];
+  for (const cell of designCells(factors, settings.design)) {
+    const edits = [...common, ...cell.levels.flatMap((level) => level.edits)];
+    const plan = loadCellPlan(edits.map(toOverride), edits, base, problems);
+    // The other cells probably have the same error.
+    if (plan === null) return null;
+    const timesUs = plan.measure?.periods.map(({ untilUs }) => untilUs) ?? [];
+    const set = [...edits, ...(mustAsk || timesUs.length > 0 ? [askForMetrics(measures)] : [])].map(toOverride);
+    const { fromUs: measuredFromUs, untilUs: measuredUntilUs } = measuredTime(plan);
+    const hash = hashOfScenario(base.text, set) ?? '';
+    const published = publishedFor(cell);
+    cells.push({
+      ...cell,
+      name: cellName(cell, factors),
+      set,
+      hash,
+      measuredFromUs,
+      measuredUntilUs,
+      timesUs,
+      published,
+    });
+  }
+  const question = escapeLine(settings.study);
+  const source = settings.source === undefined ? null : escapeLine(settings.source);
+  return { question, source, factors, cells, repeat: settings.repeat, measures, distributions, plot };
+}
+
+/** Null if problems were added. */
+function loadCellPlan(
+  overrides: readonly string[],
+  edits: readonly Edit[],
+  { file, text, plan: { system }, checkSize }: BaseScenario,
+  problems: Problems,
+): Plan | null {
+  const loaded = loadScenario(text, { file, systems: new Map([[system.name, system]]), overrides, checkSize });
+  if (loaded.ok) return loaded.plan;
+  for (const problem of loaded.problems) addProblem(problem, edits, problems);
+  return null;
+}
+
+function edit([path, value]: readonly [string, unknown]): Edit {
+  return { path, value, at: ['set', path] };
+}
+
+/**
+ * Most studies ask how much, not whether expectations hold: without them a run takes half the time.
+ * Only what a measure needs is watched.
+ */
+function measurementEdits(
+  { 'warm-up': warmUpUs, measure }: StudySettings,
+  measures: readonly Measure[],
+): readonly Edit[] {
+  const watched = new Set(measures.flatMap(({ watches }) => watches ?? []));
+  const expect = watched.size === 0 ? null : [...watched].map((property) => ({ [property]: 'sometimes' }));
+  return [
+    ...(measures.includes(EXPECTATIONS_MET) ? [] : [{ path: 'expect', value: expect, at: ['measure'] }]),
+    ...(warmUpUs === undefined ? [] : [{ path: 'measure.from', value: durationText(warmUpUs), at: ['warm-up'] }]),
+    ...(['from', 'until', 'every'] as const).flatMap((key) => {
+      const us = measure[key];
+      return us === undefined ? [] : { path: `measure.${key}`, value: durationText(us), at: ['measure', key] };
+    }),
+  ];
+}
+
+/** A run counts traffic, and stores series and distributions, only for the metrics that it names. */
+function askForMetrics(measures: readonly Measure[]): Edit {
+  const names = measures.flatMap(({ query, shareOf = [] }) => (query ? [formatQuery(query), shareOf].flat() : []));
+  return { path: 'measure.metrics', value: [...new Set(names)].sort(), at: ['measure'] };
+}
+
+export function toOverride({ path, value }: Pick<Edit, 'path' | 'value'>): string {
+  const text = typeof value === 'string' ? stringify(value, { lineWidth: 0 }).trim() : JSON.stringify(value);
+  return `${path}=${text}`;
+}
+
+/** Reports a problem of an edited scenario at the edit that causes it. */
+function addProblem(problem: Problem, edits: readonly Edit[], problems: Problems): void {
+  const { path, expected, hint, file } = problem;
+  const cause = edits.findLast((each) => file === `--set ${each.path}`) ?? edits.findLast((each) => path === each.path);
+  const at = cause?.at ?? ['scenario'];
+  // The scenario is valid without the edits, so the message names the cell.
+  const cell = edits.flatMap(({ path, value, at }) => (at[0] === 'vary' ? `${path}=${String(value)}` : []));
+  const isClear = problem.found === null || cause !== undefined || cell.length === 0;
+  const found = isClear ? problem.found : `${problem.found} with ${cell.join(' and ')}`;
+  const source = problems.root === null ? null : keySourceOf(problems.root, at);
+  if (source === null) problems.value(at, found, expected, hint);
+  else problems.at(source, path.split('.'), found, expected, hint);
+}
+
+/** Those that the study names, also in its table of published values and for the plot. */
+function measuresFor(
+  { measure, plot }: StudySettings,
+  inTable: readonly MeasureReference[],
+  plan: Plan,
+  problems: Problems,
+): Pick<Study, 'measures' | 'distributions'> {
+  const known = availableMeasures(plan.system);
+  const defaults = inTable.length === 0 ? defaultMeasures(plan) : [];
+  const isMap = problems.root !== null && treeAt(problems.root, ['measure'])?.kind === 'map';
+  const list = isMap ? ['measure', 'metrics'] : ['measure'];
+  const distributions = new Map<string, PlottedDistribution>();
+  const asked = [measure.metrics ?? defaults].flat().map((name, index) => {
+    const plotted = parseDistributionName(name, known);
+    if (plotted !== null) distributions.set(name, plotted);
+    return { name: plotted?.measure.name ?? name, at: [...list, index] };
+  });
+  const inPlot = plot.y === undefined ? [] : [{ name: plot.y, at: ['plot', 'y'] }];
+  const names = [...asked, ...inTable, ...inPlot].filter(
+    ({ name }, index, all) => all.findIndex((each) => each.name === name) === index,
+  );
+  if (names.length === 0) problems.value([], null, 'say what to `measure`: the scenario has no workload');
+  const measures = names.flatMap(({ name, at }) => {
+    const found = known.get(name) ?? shareNamed(name, known);
+    if (found !== undefined) return found;
+    reportUnknownMeasure(name, at, plan.system, problems);
+    return [];
+  });
+  return { measures, distributions: [...distributions.values()] };
+}
+
+function parseDistributionName(name: string, known: ReadonlyMap<string, Measure>): PlottedDistribution | null {
+  const [, of, form] = /^(.+) (histogram|cdf|CDF)$/.exec(name) ?? [];
+  const measure = known.get(of);
+  if (measure === undefined || known.has(name) || !known.has(`${of} mean`)) return null;
+  return { measure, form: form === 'histogram' ? form : 'cdf' };
+}
+
+/** Latency and correct answers of the operations in the workload. */
+function defaultMeasures({ workload, system }: Plan): readonly string[] {
+  const good = Object.entries(system.judge.verdicts).find(([, verdict]) => verdict.good)?.[0];
+  const plurals = new Set(workload.map(({ operation }) => system.operations[operation].plural));
+  return [...plurals].flatMap((plural) => [
+    `${plural} latency mean`,
+    ...(good === undefined ? [] : [`${plural} ${good}`]),
+  ]);
+}
+
+function resolvePlot(
+  written: StudySettings['plot'],
+  factors: readonly string[],
+  measures: readonly Measure[],
+  problems: Problems,
+): Plot {
+  const factor = (key: 'x' | 'lines', name: string) => {
+    if (name === 'time' && !factors.includes(name))
+      problems.value(['plot', key], '"time"', 'a factor', 'measure: { every: 10s } adds plots over time');
+    else if (!factors.includes(name)) problems.unknown(['plot', key], 'factor', name, factors);
+    return factors.indexOf(name);
+  };
+  const x = written.x === undefined ? 0 : factor('x', written.x);
+  const others = factors.flatMap((_, index) => (index === x ? [] : [index]));
+  const lines = written.lines === undefined ? (others[0] ?? null) : factor('lines', written.lines);
+  const y = measures.find(({ name }) => name === written.y) ?? measures[0];
+  return { x, y, lines, isLogarithmic: written.scale.y === 'log', isXLogarithmic: written.scale.x === 'log' };
+}

@@ -1,0 +1,232 @@
+/**
+ * The counterexample of a small failing run, for `shrink` and `fuzz`. Its scenario has only the
+ * necessary faults and operations, so each gets a line, and so does each necessary message. The
+ * explanation adds the faulty step, and the steps that changed the processes of the violation.
+ */
+
+import { pushAll } from '../../base/collections.ts';
+import { isTcpSegment } from '../../contract/sockets.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { isFiring, type RunStep } from '../../steps/recorder.ts';
+import { valueText } from '../../steps/text.ts';
+import { ENGINE_BUG, type Failure } from '../hunt/failure.ts';
+import { type HasTime, unlessOutOfTime } from '../hunt/time-limit.ts';
+import { byTime } from './causes.ts';
+import { changesConnection } from './connections.ts';
+import { CounterfactualRunner } from './counterfactual-runner.ts';
+import { explain } from './explain.ts';
+import { causalChain, findNecessaryMessages, inputKindOf, isAboutMessage, toExplainedStep } from './messages.ts';
+import {
+  type ExplainedStep,
+  type Explanation,
+  failureQuestion,
+  processesOf,
+  runToCompletion,
+  type Sentence,
+  type StepText,
+  splitSentences,
+} from './question.ts';
+import { findReadFields } from './read-fields.ts';
+import { StepDetails, termsIn } from './step-details.ts';
+import { stepText } from './step-text.ts';
+import { timeFormatFor } from './times.ts';
+
+export interface CausalTrace {
+  /** When the trace begins; before that, only routine events happened. */
+  readonly fromUs: number;
+  readonly lines: readonly TraceLine[];
+  readonly ending: string;
+  readonly endUs: number;
+}
+
+interface TraceLine {
+  readonly us: number;
+  readonly event: number;
+  readonly text: string;
+  /** How often this happened in a row. The details are those of the last time. */
+  readonly times: number;
+  readonly details: readonly string[];
+  readonly faulty: boolean;
+}
+
+/** The steps of a trace, before they become lines. */
+export interface TraceSteps {
+  /** In order. `response`: the text of the message, if the step delivers one. */
+  readonly steps: readonly (ExplainedStep & Omit<StepText, 'time'> & { readonly response?: string })[];
+  /** False if the limit ended the search for necessary messages. */
+  readonly isComplete: boolean;
+  readonly endUs: number;
+}
+
+/** All that `shrink` and `fuzz` say about a failure, in this order. */
+export interface FailureReport {
+  readonly summary: readonly string[];
+  readonly trace: CausalTrace;
+  readonly conditions: readonly string[];
+}
+
+const MAX_TRIED = 160;
+const MAX_OPERATIONS = 30;
+
+/** A bug of the engine has no explanation. */
+export function explainFailure(
+  plan: Plan,
+  failure: Failure,
+  hasTime: HasTime,
+): Pick<Explanation, 'sentences' | 'steps'> {
+  if (failure.property === ENGINE_BUG) return { sentences: [], steps: [] };
+  return runToCompletion(explain(plan, failureQuestion(failure), hasTime));
+}
+
+/** A message may go on with a table, which these short forms leave out. */
+export const firstLinesOf = (sentences: readonly Sentence[]) => sentences.map(({ text }) => text.split('\n')[0]);
+
+/** @param traced null if the limit did not even allow a replay of the run. */
+export function reportFailure(
+  plan: Plan,
+  failure: Failure,
+  traced: TraceSteps | null,
+  hasTime: HasTime,
+): FailureReport {
+  const { sentences, steps } = explainFailure(plan, failure, hasTime);
+  const { summary, conditions } = splitSentences(sentences);
+  const own = traced ?? { steps: [], isComplete: false, endUs: failure.us };
+  const keyOf = ({ step, fact }: ExplainedStep) => `${step.event.number} ${step.facts.indexOf(fact)}`;
+  const merged = new Map(own.steps.map((each) => [keyOf(each), each]));
+  for (const each of steps) {
+    const known = merged.get(keyOf(each));
+    const isWorthALine =
+      each.isFaulty || each.details.length > 0 || isAboutMessage(each.fact) || changesConnection(each.fact);
+    if (known !== undefined || isWorthALine) merged.set(keyOf(each), { ...known, ...each });
+  }
+  const trace = toCausalTrace({ ...own, steps: [...merged.values()].sort(byTime) }, failure);
+  return { summary: firstLinesOf(summary), trace, conditions: firstLinesOf(conditions) };
+}
+
+/** @throws OutOfTime if there is no time to play the run for it. */
+export function findTraceSteps(plan: Plan, failure: Failure, hasTime: HasTime): TraceSteps {
+  const isEngineBug = failure.property === ENGINE_BUG;
+  const question = { ...failureQuestion(failure), ...(isEngineBug && { event: failure.event - 1 }) };
+  const runner = new CounterfactualRunner(plan, question, hasTime);
+  runToCompletion(runner.record());
+  const steps = [...runner.steps];
+  const { watches, breakdown } = runner.run;
+  const concerned = breakdown?.process == null ? (watches[0]?.lastViolation?.processes ?? []) : [breakdown.process];
+  const readFields = findReadFields(failure.property, runner.run);
+  const details = new StepDetails(runner, { processes: concerned, readFields, text: failure.message, item: new Set() });
+  const scripted = omitOtherOperations(steps.flatMap(scenarioSteps), failure, runner);
+  const fromUs = scripted[0]?.step.event.timeUs ?? 0;
+  const needed: ExplainedStep[] = [];
+  const search = () =>
+    [runner.recordRest(), findNecessaryMessages(runner, concerned, fromUs, MAX_TRIED, needed)].map(runToCompletion);
+  const isComplete = isEngineBug || unlessOutOfTime(search) !== null;
+  pushAll(needed, lastStepAbout(concerned, steps));
+  // A failed request may have made the sender act.
+  const failedRequests = needed
+    .flatMap(({ step }) => causalChain(step, steps).slice(-2, -1))
+    .filter((link) => inputKindOf(link) === 'failure');
+  const all = new Map([...scripted, ...needed, ...failedRequests].map((each) => [each.fact, each]));
+  const described = [...all.values()].sort(byTime).map((explained) => {
+    const { kind, subject } = explained.step.event;
+    return {
+      ...explained,
+      text: stepText(explained, runner.context),
+      details: details.describe(explained.step),
+      isFaulty: false,
+      ...(kind === 'reply' && subject !== null && { response: valueText('message', subject, runner.context) }),
+    };
+  });
+  return { steps: described, isComplete, endUs: question.us };
+}
+
+/** A run that a limit left large has too many operations to read. It keeps those with a value of the failure. */
+function omitOtherOperations(all: readonly ExplainedStep[], { message }: Failure, { context }: CounterfactualRunner) {
+  const isOperation = (each: ExplainedStep) => inputKindOf(each) === 'operation';
+  if (all.filter(isOperation).length <= MAX_OPERATIONS) return all;
+  const values = termsIn(message).filter((term) => context.world.named(term) === undefined);
+  return all.filter(
+    (each) => !isOperation(each) || termsIn(stepText(each, context)).some((term) => values.includes(term)),
+  );
+}
+
+/** If the passing of time caused the failure, the last step may be unrelated. */
+function lastStepAbout(concerned: readonly number[], steps: readonly RunStep[]): readonly ExplainedStep[] {
+  const isAboutThem = (link: ExplainedStep) =>
+    concerned.length === 0 || processesOf(link.fact).some((each) => concerned.includes(each));
+  return causalChain(steps.at(-1), steps)
+    .slice(-1)
+    .filter((link) => inputKindOf(link) !== 'timer' && isAboutThem(link));
+}
+
+function scenarioSteps(step: RunStep): readonly ExplainedStep[] {
+  const { kind } = step.event;
+  // An aimed fault is a detail of the step in which it fires.
+  if (step.facts.some(isFiring)) return [toExplainedStep(step) ?? []].flat();
+  const facts = step.facts.filter((fact) => {
+    if (fact.what === 'fault') return fact.changed > 0 || fact.lasts;
+    if (fact.what === 'event')
+      return kind === 'action-end' || kind === 'calm' || (kind === 'restart' && fact.event.kind === 'start');
+    return fact.what === 'input' && fact.input.kind === 'operation';
+  });
+  return facts.map((fact) => ({ step, fact }));
+}
+
+export function toCausalTrace(
+  { steps, isComplete, endUs: falseSinceUs }: TraceSteps,
+  { property, message, event }: Failure,
+): CausalTrace {
+  // The steps of a liveness failure go on while the property is false.
+  const endUs = Math.max(falseSinceUs, steps.at(-1)?.step.event.timeUs ?? 0);
+  const text = 'the limit ended the search, so necessary steps may be missing';
+  const cutShort = isComplete ? [] : [{ us: endUs, event, text, times: 1, details: [], faulty: false }];
+  const lines = [...toTraceLines(steps), ...cutShort];
+  return { fromUs: steps[0]?.step.event.timeUs ?? 0, lines, ending: `${property}: ${message}`, endUs };
+}
+
+/** A request and its response share a line, and so do equal lines in a row. */
+function toTraceLines(all: TraceSteps['steps']): readonly TraceLine[] {
+  const lines: TraceLine[] = [];
+  const joined = new Set<ExplainedStep>();
+  for (const [index, current] of all.entries()) {
+    if (joined.has(current)) continue;
+    const { timeUs: us, number: event } = current.step.event;
+    const reply = findReply(current, all.slice(index + 1));
+    if (reply !== undefined) joined.add(reply);
+    const text = reply === undefined ? current.text : `${current.text}; response: ${reply.response}`;
+    // Two facts of one step, such as a reboot and a start, have the same details.
+    const repeated = all[index + 1]?.step.event.number === event ? all[index + 1].details : [];
+    const line = {
+      us,
+      event,
+      text,
+      times: 1,
+      details: [...current.details.filter((detail) => !repeated.includes(detail)), ...(reply?.details ?? [])],
+      faulty: current.isFaulty,
+    };
+    const last = lines.at(-1);
+    if (last?.text !== text || last.faulty || line.faulty) lines.push(line);
+    else lines[lines.length - 1] = { ...last, times: last.times + 1, details: line.details };
+  }
+  return lines;
+}
+
+/** Only if no fault comes between the two, and the reply is not the faulty step. */
+function findReply({ step: { event } }: ExplainedStep, later: TraceSteps['steps']) {
+  if (event.kind !== 'request' || (event.subject !== null && isTcpSegment(event.subject))) return undefined;
+  const next = later.find(
+    ({ step, fact }) => fact.what === 'fault' || (step.event.cause === event.sequence && step.event.kind === 'reply'),
+  );
+  return next?.fact.what === 'input' && next.response !== undefined && !next.isFaulty ? next : undefined;
+}
+
+/** The lines with their times as text. The last one is the violation. */
+export function toStepTexts({ lines, ending, endUs }: CausalTrace): readonly StepText[] {
+  const time = timeFormatFor([...lines.map(({ us }) => us), endUs]);
+  const steps = lines.map(({ us, text, times, details, faulty }) => ({
+    time: time(us),
+    text: times > 1 ? `${text} (${times} times)` : text,
+    details,
+    isFaulty: faulty,
+  }));
+  return [...steps, { time: time(endUs), text: ending.split('\n')[0], details: [], isFaulty: false }];
+}

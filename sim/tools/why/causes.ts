@@ -1,0 +1,287 @@
+/**
+ * Finds the necessary causes of a failure. It goes back in growing windows of time, and removes as
+ * many faults, operations, losses and duplicates of each window as it can. A remaining candidate is
+ * reported only if removing it alone prevents the failure: with the recorded draws, with perturbed
+ * delays, and when a user injects the change by hand.
+ */
+
+import { SECOND } from '../../base/time.ts';
+import type { RecordedAction, RecordedCopy, RecordedPacket } from '../../engine/recorded-draws.ts';
+import type { Action } from '../../scenario/plan.ts';
+import { findDuplicates } from './arrivals.ts';
+import type { CounterfactualRunner, RerunOutcome } from './counterfactual-runner.ts';
+import { DELAY_SEEDS, type ExplainedStep, type Pausable, processesOf, type Sentence } from './question.ts';
+
+/** A fault, operation, loss or duplicate that a counterfactual run can remove. */
+export interface CandidateCause extends ExplainedStep {
+  readonly kind: 'fault' | 'operation' | 'loss' | 'duplicate';
+  readonly recorded: RecordedAction | RecordedPacket | RecordedCopy;
+  /** For a duplicate, whose own step is the second arrival: the event that sent it. */
+  readonly sentInEvent?: number;
+  /** The action that suppresses it when injected by hand; null if there is none. */
+  readonly undo: Action | null;
+}
+
+/** One necessary candidate, or several of which each is sufficient. */
+export type Cause = readonly CandidateCause[];
+
+/** If more candidates are necessary at once, the failure was a coincidence. */
+const MAX_NECESSARY = 6;
+/** With so few candidates, as in a script, each of them may be necessary. */
+const FEW_CANDIDATES = 16;
+/** How many faults before the nearest cause are tried. */
+const FEW_FAULTS = 3;
+/** About how many events the re-runs may take to single out causes among the candidates of a whole run. */
+const MAX_SEARCH_EVENTS = 500_000;
+
+const stillFails = (outcome: RerunOutcome) => outcome === 'fails' || outcome === 'later';
+export const isPrevented = (outcome: RerunOutcome) => outcome === 'holds' || outcome === 'later';
+
+export class CauseSearch {
+  /** In order of time. */
+  readonly candidates: readonly CandidateCause[];
+  readonly causes: Cause[] = [];
+  /** The search could not remove these. One may be no cause, since a removed fault could replace it. */
+  readonly neededFaults: CandidateCause[] = [];
+  private readonly runner: CounterfactualRunner;
+  private readonly concerned: readonly number[];
+  /** The run still fails without all of these. */
+  private unnecessary: readonly CandidateCause[];
+  /** Those that no window has covered yet. */
+  private older: readonly CandidateCause[];
+  private readonly endUs: number;
+
+  /** @param concerned processes whose losses and requests are tried first. */
+  constructor(runner: CounterfactualRunner, concerned: readonly number[]) {
+    this.runner = runner;
+    this.concerned = concerned;
+    this.candidates = collectCandidates(runner);
+    this.endUs = runner.deadlineUs ?? runner.question.us;
+    this.unnecessary = this.candidates.filter(({ recorded }) => recorded.us > this.endUs);
+    this.older = except(this.candidates, this.unnecessary);
+  }
+
+  /**
+   * Finds the causes nearest to the failure.
+   * @param report gets each cause when it is found, the most recent first.
+   */
+  *search(report: (cause: Cause) => Pausable<void>): Pausable<void> {
+    const { question } = this.runner;
+    let lengthUs = Math.max(SECOND, question.kind === 'answer' ? 2 * (question.us - question.record.startUs) : 0);
+    // A fault or a loss ends the search: what led to it is taken as given.
+    for (; this.older.length > 0 && this.causes.flat().every(({ kind }) => kind === 'operation'); lengthUs *= 3) {
+      const recent = this.older.filter(({ recorded }) => recorded.us >= this.endUs - lengthUs);
+      yield* this.searchWindow(recent, report);
+      if (this.causes.length > 1) break;
+    }
+    // A few older faults are cheap to try, and one of them may have caused the loss.
+    const faults = this.older.filter(({ kind }) => kind === 'fault');
+    // Of many, as under churn, those that are still in effect are the likely causes.
+    const startUs = question.kind === 'answer' ? question.record.startUs : question.us;
+    const likely = faults.length <= FEW_FAULTS ? faults : faults.filter((fault) => mayLastUntil(fault, startUs));
+    yield* this.searchWindow(likely.slice(-FEW_FAULTS), report);
+  }
+
+  /**
+   * Goes on after `search`, with all older operations, wherever they were issued: a write that was
+   * lost may be long past, and may never have reached the process that fails.
+   */
+  *searchOlder(report: (cause: Cause) => Pausable<void>): Pausable<void> {
+    if (this.older.length <= FEW_CANDIDATES) return yield* this.searchWindow(this.older, report);
+    const operations = this.older.filter(({ kind }) => kind === 'operation');
+    yield* this.searchWindow(operations, report, this.maxTries);
+    const faults = this.older.filter(({ kind }) => kind === 'fault');
+    if (this.runner.isSmall && faults.length <= FEW_CANDIDATES) yield* this.searchWindow(faults, report, this.maxTries);
+  }
+
+  /**
+   * For a search that found nothing. A liveness property may fail without the operations too, because
+   * nothing happens then. That hides the faults, so this keeps all operations.
+   */
+  *searchAmongFaults(report: (cause: Cause) => Pausable<void>): Pausable<void> {
+    const earlier = this.candidates.filter(({ recorded }) => recorded.us <= this.endUs);
+    const faults = earlier.filter(({ kind }) => kind !== 'operation');
+    if (faults.length === earlier.length) return;
+    this.unnecessary = [];
+    yield* this.searchWindow(faults, report, this.maxTries);
+  }
+
+  private get maxTries(): number {
+    return Math.ceil(MAX_SEARCH_EVENTS / this.runner.steps.length);
+  }
+
+  /** @param maxTries after so many re-runs, it keeps the candidates that are left. */
+  private *searchWindow(
+    recent: readonly CandidateCause[],
+    report: (cause: Cause) => Pausable<void>,
+    maxTries = Infinity,
+  ): Pausable<void> {
+    if (recent.length === 0) return;
+    this.older = except(this.older, recent);
+    let tries = 0;
+    const failsWithout = (gone: readonly CandidateCause[]) => this.ends(stillFails, [...this.unnecessary, ...gone]);
+    function* failsWith(kept: readonly CandidateCause[]): Pausable<boolean> {
+      return tries++ < maxTries && (yield* failsWithout(except(recent, kept)));
+    }
+    const near = recent.filter(
+      ({ kind, fact }) => kind === 'fault' || processesOf(fact).every((each) => this.concerned.includes(each)),
+    );
+    const needed = (yield* failsWith([]))
+      ? []
+      : yield* minimizeSubset((yield* failsWith(near)) ? near : recent, failsWith);
+    this.unnecessary = [...this.unnecessary, ...except(recent, needed)];
+    if (recent.length <= FEW_CANDIDATES) this.neededFaults.push(...needed.filter(({ kind }) => kind === 'fault'));
+    const areTooMany = needed.length > MAX_NECESSARY && recent.length > FEW_CANDIDATES;
+    for (const candidate of areTooMany ? needed.filter(({ kind }) => kind === 'fault') : needed) {
+      const cause = this.causes.flat().includes(candidate) ? null : yield* this.withAlternatives(candidate);
+      if (cause === null || (yield* this.isCoincidence(cause))) continue;
+      this.causes.push(cause);
+      yield* report(cause);
+    }
+  }
+
+  /**
+   * The candidate, and the other faults that would have had the same effect. Null if removing them
+   * does not prevent the failure.
+   */
+  private *withAlternatives(candidate: CandidateCause): Pausable<Cause | null> {
+    const outcome = yield* this.without([candidate]);
+    if (isPrevented(outcome)) return [candidate];
+    if (outcome === 'other' || candidate.kind !== 'fault') return null;
+    const others = this.candidates.filter(
+      (each) => each.kind === 'fault' && each !== candidate && each.recorded.us <= this.endUs,
+    );
+    const prevents = (some: readonly CandidateCause[]) => this.ends(isPrevented, [candidate, ...some]);
+    if (!(yield* prevents(others))) return null;
+    const all = [candidate, ...(yield* minimizeSubset(others, prevents))].sort(byTime);
+    return all.length > MAX_NECESSARY || (yield* this.ends(isPrevented, except(all, [candidate]))) ? null : all;
+  }
+
+  /** Whether removing the cause prevented the failure only by chance. */
+  private *isCoincidence(cause: Cause): Pausable<boolean> {
+    for (const seed of DELAY_SEEDS) if ((yield* this.without(cause, seed)) === 'fails') return true;
+    const change = undoInjection(cause);
+    return change !== undefined && (yield* this.runner.rerunWithInjections(change)) === 'fails';
+  }
+
+  private *ends(as: (outcome: RerunOutcome) => boolean, without: readonly CandidateCause[]): Pausable<boolean> {
+    return as(yield* this.without(without));
+  }
+
+  /** @param seed perturbs the delays from the first candidate on. */
+  private without(candidates: readonly CandidateCause[], seed?: number): Pausable<RerunOutcome> {
+    const [first] = candidates.toSorted((one, other) => firstEventOf(one) - firstEventOf(other));
+    const delays = seed === undefined ? {} : { delays: { fromUs: first.recorded.us, seed } };
+    const event = Math.min(first === undefined ? Infinity : firstEventOf(first), this.runner.failedEvent);
+    return this.runner.rerun({ without: new Set(candidates.map(({ recorded }) => recorded)), ...delays }, event);
+  }
+
+  /** How long a fault may last without harm; 0 if that is not known. */
+  *harmlessUs({ recorded, step }: CandidateCause): Pausable<number> {
+    if (!('forUs' in recorded) || recorded.forUs === null) return 0;
+    let [harmless, harmful] = [0, recorded.forUs];
+    for (let round = 0; round < 6; round++) {
+      const forUs = Number(((harmless + harmful) / 2).toPrecision(2));
+      if ((yield* this.runner.rerun({ shorter: { act: recorded, forUs } }, step.event.number)) === 'holds')
+        harmless = forUs;
+      else harmful = forUs;
+    }
+    return harmless;
+  }
+
+  /**
+   * For how many delay seeds the run fails without any candidate; null if it does not with the
+   * recorded delays, or if the scenario does not fail without its faults.
+   */
+  *failsByItself(): Pausable<number | null> {
+    const { fromUs, plan, idleFaults } = this.runner;
+    if (fromUs > 0 || plan.network.bursts !== null) return null;
+    const nothing = {
+      without: new Set([...this.candidates.map(({ recorded }) => recorded), ...idleFaults]),
+      isLossless: true,
+    };
+    if (!stillFails(yield* this.runner.rerun(nothing, 0))) return null;
+    if (!stillFails(yield* this.runner.rerunWithoutFaults())) return null;
+    let count = 0;
+    for (const seed of DELAY_SEEDS)
+      if (stillFails(yield* this.runner.rerun({ ...nothing, delays: { fromUs, seed } }, 0))) count++;
+    return count;
+  }
+}
+
+/** A fault of the network without a duration lasts until a heal, which this does not look for. */
+function mayLastUntil({ recorded, fact }: CandidateCause, us: number): boolean {
+  if ('forUs' in recorded && recorded.forUs !== null) return recorded.us + recorded.forUs >= us;
+  return fact.what === 'fault' && fact.lasts;
+}
+
+/** The first event that changes if the candidate is removed. */
+const firstEventOf = ({ sentInEvent, step }: CandidateCause) => sentInEvent ?? step.event.number;
+
+export function undoInjection(cause: Cause): Sentence['without'] {
+  const actions = cause.flatMap(({ undo }) => undo ?? []);
+  return actions.length < cause.length ? undefined : { afterEvent: cause[0].step.event.number - 1, actions };
+}
+
+/**
+ * A minimal sufficient subset of `all` (delta debugging). It removes large parts first, so k items
+ * among n cost about k · log n runs (Zeller and Hildebrandt 2002).
+ */
+export function* minimizeSubset<T>(
+  all: readonly T[],
+  isEnough: (kept: readonly T[]) => Pausable<boolean>,
+): Pausable<readonly T[]> {
+  let kept = all;
+  for (let size = kept.length; size > 1; ) {
+    size = Math.ceil(size / 2);
+    for (let end = kept.length; end > 0; end -= size) {
+      const less = [...kept.slice(0, Math.max(0, end - size)), ...kept.slice(end)];
+      if (less.length > 0 && (yield* isEnough(less))) kept = less;
+    }
+  }
+  return kept;
+}
+
+function collectCandidates(runner: CounterfactualRunner): readonly CandidateCause[] {
+  const { actions, draws, steps, question } = runner;
+  const own = question.kind === 'answer' ? question.record : null;
+  const done = [...actions].flatMap(([recorded, { step, fact }]): CandidateCause[] => {
+    const isOwn =
+      fact.what === 'input' &&
+      step.event.sequence === own?.startSequence &&
+      (step.injection === undefined || ('id' in fact.input && fact.input.id === own.id));
+    if (isOwn || recorded.kind === 'heal') return [];
+    const undo = recorded.sequence < 0 ? null : ({ kind: 'skip', sequence: recorded.sequence } as const);
+    return [{ kind: fact.what === 'fault' ? 'fault' : 'operation', recorded, step, fact, undo }];
+  });
+  let at = 0;
+  const lost = draws.packets.flatMap((recorded): CandidateCause[] => {
+    while (steps[at + 1]?.event.number <= recorded.event) at++;
+    if (recorded.loss === null) return [];
+    const drop = {
+      ...recorded,
+      message: recorded.message ?? { kind: 'a TCP control packet' },
+      reason: 'lost',
+    } as const;
+    const undo = steps[at].event.sequence < 0 ? null : ({ kind: 'deliver', loss: recorded.loss } as const);
+    return [{ kind: 'loss', recorded, step: steps[at], fact: { what: 'drop', drop }, undo }];
+  });
+  const duplicated = findDuplicates(runner).map(
+    ({ packet, copy, second }): CandidateCause => ({
+      ...second,
+      kind: 'duplicate',
+      recorded: copy,
+      sentInEvent: packet.event,
+      undo: { kind: 'lose', sequence: second.step.event.sequence },
+    }),
+  );
+  return [...done, ...lost, ...duplicated].sort(byTime);
+}
+
+export const byTime = (one: ExplainedStep, other: ExplainedStep): number =>
+  one.step.event.number - other.step.event.number || (one.step.injection ?? 0) - (other.step.injection ?? 0);
+
+function except<T>(all: readonly T[], some: readonly T[]): readonly T[] {
+  const gone = new Set(some);
+  return all.filter((each) => !gone.has(each));
+}

@@ -1,0 +1,83 @@
+/** What a step changed in a state, field by field: `log [a, b] → [a]`. */
+
+import { formatFlow, formatFlowWithin } from '../../base/flow-style.ts';
+import { nameOf, readableState, type TextContext } from '../../steps/text.ts';
+import { findDifferences } from '../compare/differences.ts';
+
+export interface FieldChange {
+  readonly field: string;
+  /** Undefined if the field does not exist then. */
+  readonly before: unknown;
+  readonly after: unknown;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Two values are shown in full if they have at most this many characters together. */
+const MAX_PAIR = 48;
+const MAX_VALUE = 56;
+/** Of the fields inside a large object. */
+const MAX_NESTED = 2;
+
+/** The part of a state that the system wants to show. */
+export function tracedFields(state: unknown, context: TextContext): Fields {
+  const select = context.system.describe?.traceState;
+  const shown = select ? select(state, (address) => nameOf(address, context)) : readableState(state, context);
+  return isObject(shown) ? shown : { state: shown };
+}
+
+export function findFieldChanges(before: Fields, after: Fields): readonly FieldChange[] {
+  return [...new Set([...Object.keys(after), ...Object.keys(before)])]
+    .filter((field) => findDifferences(before[field], after[field], 1).length > 0)
+    .map((field) => ({ field, before: before[field], after: after[field] }));
+}
+
+/** Of a large value, only the part that differs. */
+export function formatChange({ field, before, after }: FieldChange): string {
+  const isShort = formatFlow(before).length + formatFlow(after).length <= MAX_PAIR;
+  const whole = `${field} ${formatValue(before)} → ${formatValue(after)}`;
+  if (Array.isArray(before) && Array.isArray(after)) {
+    if (isShort) return whole;
+    // In a list of records, the same entries have probably changed.
+    const isUpdate = before.length === after.length && [...before, ...after].every(isObject);
+    return isUpdate ? formatNested(field, { ...before }, { ...after }) : `${field} ${formatListChange(before, after)}`;
+  }
+  return !isShort && isObject(before) && isObject(after) ? formatNested(field, before, after) : whole;
+}
+
+function formatNested(parent: string, before: object, after: object): string {
+  const nested = findFieldChanges(before as Fields, after as Fields);
+  const texts = nested
+    .slice(0, MAX_NESTED)
+    .map((change) => formatChange({ ...change, field: `${parent}.${change.field}` }));
+  return [...texts, ...(nested.length > MAX_NESTED ? ['…'] : [])].join('; ');
+}
+
+function formatListChange(before: readonly unknown[], after: readonly unknown[]): string {
+  const parts = [
+    { verb: 'loses', entries: [...new Set(subtract(before, after))] },
+    { verb: 'gains', entries: [...new Set(subtract(after, before))] },
+  ].filter(({ entries }) => entries.length > 0);
+  const texts = parts.map(({ verb, entries }) => `${verb} ${formatValue(entries.length > 1 ? entries : entries[0])}`);
+  return texts.join(' and ') || 'is reordered';
+}
+
+/** Compares by content, and counts equal entries. */
+function subtract(all: readonly unknown[], some: readonly unknown[]): readonly unknown[] {
+  const counts = new Map<string, number>();
+  for (const text of some.map(formatFlow)) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return all.filter((entry) => {
+    const text = formatFlow(entry);
+    const count = counts.get(text) ?? 0;
+    counts.set(text, count - 1);
+    return count <= 0;
+  });
+}
+
+export function formatValue(value: unknown): string {
+  return value === undefined ? '(none)' : formatFlowWithin(value, MAX_VALUE);
+}
+
+function isObject(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,90 @@
+/** The sentences about what a failure needs: faults, operations, and lost, duplicated or late messages. */
+
+import { formatDuration } from '../../base/time.ts';
+import { nameOf, type TextContext, valueText } from '../../steps/text.ts';
+import type { LateMessage } from './arrivals.ts';
+import { type CandidateCause, type Cause, undoInjection } from './causes.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import { findFirings } from './firings.ts';
+import { DELAY_SEEDS, processesOf, type Sentence } from './question.ts';
+import { counterfactualText, sentence, sentenceAbout } from './sentences.ts';
+import { MAX_NAMED, shortenText, stepText } from './step-text.ts';
+import type { FormatTime } from './times.ts';
+
+/** Introduces the list of this many necessary events. */
+export function leadSentence(count: number, runner: CounterfactualRunner): Sentence {
+  const outcome = counterfactualText(runner);
+  if (count === 1) return sentence(`This event is necessary. Without it, ${outcome}:`);
+  if (count === 2) return sentence(`Both events are necessary. Without either, ${outcome}:`);
+  return sentence(`All ${count} events are necessary. Without any one, ${outcome}:`);
+}
+
+/** @param harmlessUs how long a fault may last without harm; 0 if that is not known. */
+export function causeSentence(
+  cause: Cause,
+  harmlessUs: number,
+  runner: CounterfactualRunner,
+  time: FormatTime,
+): Sentence {
+  const { context, steps } = runner;
+  const timeOf = ({ step }: Pick<CandidateCause, 'step'>) => time(step.event.timeUs);
+  const events = cause.map((candidate) => `${timeOf(candidate)}: ${candidateText(candidate, context)}`);
+  const firings = cause.flatMap((candidate) => findFirings(candidate, steps));
+  const text = [
+    `At ${events.join('; or at ')}`,
+    ...(cause.length > 1 ? ['Each of these faults is sufficient'] : []),
+    ...(firings.length === 1 ? [`It fires at ${timeOf(firings[0])}`] : []),
+    ...(harmlessUs > 0 ? [`A duration of up to ${formatDuration(harmlessUs)} is harmless`] : []),
+  ].join('. ');
+  const facts = cause.flatMap(({ kind, step, fact }) => (kind === 'fault' ? step.facts.slice(1) : fact));
+  const affected = [...new Set(facts.flatMap(processesOf))];
+  const labels = cause.map((candidate) => {
+    if (candidate.kind === 'loss') return 'the lost packet arrives';
+    if (candidate.kind === 'duplicate') return 'without the duplicate';
+    return `without "${stepText(candidate, context)}" at ${timeOf(candidate)}`;
+  });
+  const without = undoInjection(cause);
+  return {
+    ...sentenceAbout(text, affected.length > MAX_NAMED ? [] : affected, context),
+    ...(without && { without: { ...without, labels } }),
+  };
+}
+
+function candidateText(candidate: CandidateCause, context: TextContext): string {
+  const { kind, fact, step, recorded } = candidate;
+  if (fact.what === 'drop') {
+    const message = 'message' in recorded ? recorded.message : null;
+    return `the network loses ${packetText({ ...fact.drop, message }, context)}`;
+  }
+  if (kind !== 'duplicate') return stepText(candidate, context);
+  const { peer: from, process: to, subject: message } = step.event;
+  return `the network delivers a duplicate of ${packetText({ from, to, message }, context)}`;
+}
+
+export function lateSentence(
+  { packet, delayUs, onTimeUs }: LateMessage,
+  context: TextContext,
+  time: FormatTime,
+): Sentence {
+  const late = `the network delays ${packetText(packet, context)} by ${formatDuration(delayUs)}`;
+  const text = `At ${time(packet.us)}: ${late}. A delay of ${formatDuration(onTimeUs)} is harmless`;
+  return sentence(text, [packet.from, packet.to]);
+}
+
+function packetText(
+  { from, to, message }: Pick<LateMessage['packet'], 'from' | 'to' | 'message'>,
+  context: TextContext,
+) {
+  const what = message === null ? 'a TCP control packet' : `"${shortenText(valueText('message', message, context))}"`;
+  return `${what} from ${nameOf(from, context)} to ${nameOf(to, context)}`;
+}
+
+/** @param count see `failsByItself`. @param isWarned whether a warning names the cause. */
+export function noCauseSentence(count: number | null, isWarned = false): Sentence {
+  if (count === null)
+    return sentence('No single fault, operation or lost, duplicated or late message was found to be necessary');
+  const needs = 'No fault, message loss or other operation is necessary';
+  if (isWarned) return sentence(needs);
+  if (count < DELAY_SEEDS.length) return sentence(`${needs}. It is a race condition: it depends on the message delays`);
+  return sentence(`${needs}. It occurs with all ${count + 1} sets of message delays that were tried`);
+}

@@ -1,0 +1,261 @@
+/**
+ * Root-cause analysis for any protocol; read this file first. `counterfactual-runner.ts` replays
+ * the run with one change. With it, `fixes.ts` finds the traits that prevent the failure,
+ * `faulty-step.ts` the step in which they do so, `causes.ts` and `arrivals.ts` the necessary events,
+ * and `messages.ts` the steps in between. A re-run has confirmed each of these findings.
+ * If there is no fix, `origins.ts` and `notable-steps.ts` guess the steps that matter; `lasso.ts`
+ * describes a missed deadline.
+ * `validate.ts` first checks that re-runs can be trusted, and `findings.ts` writes the explanation.
+ */
+
+import { indices } from '../../base/collections.ts';
+import { counted } from '../../base/format.ts';
+import { formatDuration } from '../../base/time.ts';
+import { CORRECT_RESULTS, isWrongResult } from '../../contract/correct-results.ts';
+import type { Address } from '../../contract/protocol-types.ts';
+import { explainRecordedOnly } from '../../recording/outputs.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import type { RunStep } from '../../steps/recorder.ts';
+import { type HasTime, OutOfTime } from '../hunt/time-limit.ts';
+import { findLateCause } from './arrivals.ts';
+import { byTime, type Cause, CauseSearch } from './causes.ts';
+import { noCauseSentence } from './conditions.ts';
+import { findConnectionSteps } from './connections.ts';
+import { CounterfactualRunner, MAX_RECORDED_EVENTS } from './counterfactual-runner.ts';
+import { findFaultyStep } from './faulty-step.ts';
+import { Findings } from './findings.ts';
+import { findFix, withTraits } from './fixes.ts';
+import { findItem, followItem } from './item.ts';
+import { describeStates, findLoop } from './lasso.ts';
+import { causalChain, findNecessaryMessages, relevantMessages, toExplainedSteps } from './messages.ts';
+import { rankSteps, sortBySuspicion } from './notable-steps.ts';
+import { findOrigins } from './origins.ts';
+import { findPatterns } from './patterns.ts';
+import { type ExplainedStep, type Explanation, type Pausable, processesOf, type WhyQuestion } from './question.ts';
+import { findReadFields } from './read-fields.ts';
+import { openingSentences, sentence } from './sentences.ts';
+import { findSourceLines } from './source-lines.ts';
+import { findExceptions, StepDetails, type Subject } from './step-details.ts';
+import { validateRun } from './validate.ts';
+import { findWarnings } from './warnings.ts';
+
+/** The middle of a longer causal chain is omitted. */
+const MAX_CHAIN_LENGTH = 12;
+/** What first made a liveness property false says less. */
+const MAX_LIVENESS_CHAIN_LENGTH = 2;
+const MAX_MESSAGES = 4;
+const MAX_TRIED = 24;
+/** The steps that are shown only for what they changed, and the processes whose steps these are. */
+const MAX_CHANGES = { property: 8, answer: 4, message: 0 };
+const MAX_FOLLOWED = 4;
+
+/**
+ * Yields ever more complete explanations, and returns the last one. In between it yields undefined
+ * every few milliseconds, so that the caller can do other work.
+ */
+export function* explain(
+  plan: Plan,
+  asked: WhyQuestion,
+  hasTime: HasTime,
+): Generator<Explanation | undefined, Explanation> {
+  const runner = new CounterfactualRunner(plan, asked, hasTime);
+  const findings = new Findings(runner);
+  let count = 0;
+  try {
+    for (const _ of analyze(findings, runner, plan)) {
+      yield findings.count === count ? undefined : findings.toExplanation(false);
+      count = findings.count;
+    }
+  } catch (error) {
+    if (!(error instanceof OutOfTime)) throw error;
+    const { limit = 'its budget' } = hasTime;
+    findings.ending = { stoppedBy: limit };
+    findings.remarks.push(sentence(`The analysis is incomplete: it stopped at ${limit}`));
+  }
+  return findings.toExplanation(true);
+}
+
+function* analyze(findings: Findings, runner: CounterfactualRunner, plan: Plan): Pausable<void> {
+  function* isValid(hasRecurred: boolean): Pausable<boolean> {
+    const problems = yield* validateRun(runner, hasRecurred);
+    findings.opening.push(...problems);
+    if (problems.length > 0) findings.ending = { isInvalid: true };
+    return problems.length === 0;
+  }
+  yield* runner.record();
+  const isProperty = runner.question.kind === 'property';
+  // Without the operation or message of the question, not even the first sentences can be written.
+  if (!isProperty && !runner.hasRecurred() && !(yield* isValid(false))) return;
+  const first = describeFailure(findings, runner, runner.question);
+  if (!findings.isFailure) return;
+  // Without hosted code, no step outside its recording can be run.
+  const obstacle = explainRecordedOnly(plan);
+  if (obstacle !== null) {
+    findings.opening.push(sentence(`No causes were searched for: ${obstacle}`));
+    return;
+  }
+  findings.isProvisional = runner.mayHaveDeadline;
+  yield;
+  yield* runner.recordRest();
+  if (!(yield* isValid(!isProperty || runner.hasRecurred()))) return;
+  const concerned =
+    runner.deadlineUs === null ? first : yield* describeMissedDeadline(findings, runner, runner.deadlineUs);
+  findings.isProvisional = false;
+  findings.warnings = (yield* findWarnings(runner)).map((text) => sentence(`Warning: ${text}`));
+  const { subject, followed, details } = concerned;
+  const patterns = findPatterns(runner, details, runner.isSmall ? indices(runner.context.world.size) : followed);
+  if (runner.deadlineUs !== null) findings.loop = findLoop(patterns, runner, subject);
+  if (findings.loop !== null)
+    findings.changingSteps = details.selectSteps(followed, MAX_CHANGES.property, findings.loop.fromUs);
+  // The reasons of the five systems select their own messages.
+  if (!(findings.hasReason && plan.system.isBuiltIn))
+    findings.rankSteps = (shown) => rankSteps(shown, patterns, subject.item, runner);
+  yield* searchCounterfactuals(findings, runner, plan, concerned);
+  if (findings.faultyStep === null && findings.rankSteps !== null) showOrigins(findings, runner, subject);
+  if (findings.faultyStep === null && !plan.system.isBuiltIn) findings.breakingStep = findBreakingStep(runner);
+  const decisive = findings.faultyStep
+    ? [findings.faultyStep]
+    : [
+        ...toExplainedSteps([findings.breakingStep ?? []].flat()),
+        ...sortBySuspicion(findings.toExplanation(true).steps, patterns, findings.loop),
+      ];
+  yield* findSourceLines([...new Set(decisive.map(({ step }) => step))], runner, details, findings.sourceLines);
+}
+
+/** The origins of a wrong result take the place of the steps that are only likely to matter. */
+function showOrigins(findings: Findings, runner: CounterfactualRunner, { item }: Subject): void {
+  const { question, plan, stepsBeforeFailure } = runner;
+  const isWrong =
+    question.kind === 'answer'
+      ? isWrongResult(plan.system, question.record.judgement?.verdict)
+      : question.kind === 'property' && question.name === CORRECT_RESULTS;
+  const origins = isWrong ? findOrigins(causalChain(lastStep(runner), stepsBeforeFailure), runner) : [];
+  if (origins.length === 0) return;
+  findings.changingSteps = [];
+  findings.rankSteps = () => ({
+    essential: toExplainedSteps([...origins, ...followItem(item, runner).flat()]),
+    optional: [],
+  });
+}
+
+/** Null if the property never held, or if a check between two events found it false. */
+function findBreakingStep({ question, steps, failedEvent, run }: CounterfactualRunner): RunStep | null {
+  if (question.kind !== 'property' || run.checkPeriodUs !== null) return null;
+  const isBreaking = ({ event, facts }: RunStep) =>
+    event.kind !== 'start' &&
+    event.number <= failedEvent &&
+    event.timeUs === question.us &&
+    facts.some((fact) => fact.what === 'property' && fact.name === question.name && !fact.holds);
+  return steps.findLast(isBreaking) ?? null;
+}
+
+interface Concerned {
+  readonly subject: Subject;
+  /** The processes that the opening sentences name. */
+  readonly named: readonly Address[];
+  /** Also those of the causal chain. */
+  readonly involved: readonly Address[];
+  /** Those whose changes are shown even in steps that are shown for no other reason. */
+  readonly followed: readonly Address[];
+  readonly details: StepDetails;
+}
+
+/** All that needs no re-run. Call it while the run is at the moment of this question. */
+function describeFailure(findings: Findings, runner: CounterfactualRunner, asked: WhyQuestion): Concerned {
+  const { run, stepsBeforeFailure: steps } = runner;
+  const { question, sentences, reason, item: declared } = openingSentences(asked, run);
+  const chain = causalChain(lastStep(runner), steps);
+  const named = [...new Set(sentences.flatMap(({ processes }) => processes))];
+  const involved = [...new Set([...named, ...chain.flatMap(({ fact }) => processesOf(fact))])];
+  const processes = named.length > 0 ? named : involved;
+  // The system's own reason may name bystanders. The sentence after it is the violation.
+  const violation = sentences.at(reason.sentences.length);
+  const violators = asked.kind === 'property' ? (violation?.processes ?? []) : [];
+  const followed = (violators.length > 0 ? violators : processes).slice(0, MAX_FOLLOWED);
+  const readFields = asked.kind === 'property' ? findReadFields(asked.name, run) : new Set<string>();
+  findings.isFailure = isFailure(runner);
+  const item = findings.isFailure ? findItem(declared, violation?.text ?? '', runner) : new Set<string>();
+  const subject = { processes, readFields, item, text: sentences.map(({ text }) => text).join(' ') };
+  const details = new StepDetails(runner, subject);
+  findings.question = question;
+  findings.opening = [...sentences];
+  findings.hasReason = reason.sentences.length > 0;
+  findings.details = details;
+  findings.changingSteps = findings.isFailure ? details.selectSteps(followed, MAX_CHANGES[asked.kind]) : [];
+  findings.steps = [
+    ...(runner.deadlineUs === null
+      ? [...chain.slice(0, 2), ...chain.slice(2 - MAX_CHAIN_LENGTH)]
+      : chain
+          .slice(-MAX_LIVENESS_CHAIN_LENGTH)
+          .filter(({ fact }) => processesOf(fact).some((each) => processes.includes(each)))),
+    ...relevantMessages(reason, steps, MAX_MESSAGES),
+    ...toExplainedSteps(findExceptions(steps)),
+    ...findConnectionSteps(steps, processes),
+  ];
+  return { subject, named, involved, followed, details };
+}
+
+/** When the property became false, that may have been harmless: a write was still on its way. */
+function* describeMissedDeadline(findings: Findings, runner: CounterfactualRunner, us: number): Pausable<Concerned> {
+  const asked = runner.question as WhyQuestion & { kind: 'property' };
+  yield* runner.goToDeadline();
+  const concerned = describeFailure(findings, runner, { ...asked, us });
+  findings.question = `Why was "${asked.name}" still false at ${formatDuration(us)}?`;
+  if (runner.run.watches[0].everHeld)
+    findings.opening.push(sentence(`It has been false since ${formatDuration(asked.us)}`));
+  findings.states = describeStates(runner, concerned.subject);
+  return concerned;
+}
+
+/** The most useful findings come first, since the budget may run out. */
+function* searchCounterfactuals(
+  findings: Findings,
+  runner: CounterfactualRunner,
+  plan: Plan,
+  { named, involved }: Concerned,
+): Pausable<void> {
+  const search = new CauseSearch(runner, involved);
+  function* report(cause: Cause): Pausable<void> {
+    // It is a finding even if the budget ends during the next line.
+    findings.causes.set(cause, 0);
+    if (cause.length === 1) findings.causes.set(cause, yield* search.harmlessUs(cause[0]));
+  }
+  findings.fix = yield* findFix(runner, plan);
+  yield* search.search(report);
+  const fixed = findings.fix?.violates === null ? withTraits(runner.plan, findings.fix.traits) : null;
+  if (fixed !== null) findings.faultyStep = yield* findFaultyStep(runner, fixed.config);
+  yield* search.searchOlder(report);
+  if (search.causes.length === 0) yield* search.searchAmongFaults(report);
+  findings.steps.push(...search.neededFaults);
+  findings.late = yield* findLateCause(runner, involved);
+  if (search.causes.length === 0 && findings.late === null)
+    findings.remarks.push(noCauseSentence(yield* search.failsByItself(), findings.warnings.length > 0));
+  if (runner.fromUs > 0) {
+    const searched = `Only about the last ${counted(MAX_RECORDED_EVENTS, 'event')} were analyzed`;
+    findings.remarks.push(sentence(`${searched}, from ${formatDuration(runner.fromUs)} on, and no trait was tried`));
+  }
+  // The causal chain of an operation already has all its messages.
+  if (runner.question.kind === 'answer') return;
+  const needed: ExplainedStep[] = [];
+  yield* findNecessaryMessages(runner, named, runner.fromUs, MAX_TRIED, needed);
+  findings.steps.push(...needed.sort(byTime).slice(-MAX_MESSAGES));
+}
+
+function lastStep({ question, steps, run, failedEvent }: CounterfactualRunner) {
+  if (question.kind === 'message') {
+    const cause = run.world.inFlight().find(({ sequence }) => sequence === question.sequence)?.cause;
+    return steps.findLast(({ event }) => event.sequence === cause);
+  }
+  const last = steps.findLast(({ event }) => event.number <= failedEvent);
+  if (question.kind === 'property') return last;
+  const { id, endUs } = question.record;
+  const has = (what: 'began' | 'ended', { facts }: RunStep) =>
+    facts.some((fact) => fact.what === what && fact.record.id === id);
+  if (endUs !== null) return steps.findLast((step) => has('ended', step)) ?? last;
+  return steps.findLast((step) => step.event.operation === id || has('began', step));
+}
+
+function isFailure({ question, plan }: CounterfactualRunner): boolean {
+  if (question.kind !== 'answer') return question.kind === 'property' && question.state !== 'true';
+  return !question.isWaiting && plan.system.judge.verdicts[question.record.judgement?.verdict ?? '']?.good !== true;
+}

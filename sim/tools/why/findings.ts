@@ -1,0 +1,214 @@
+/**
+ * What the analysis has found so far, and its order in an explanation: the bug, the counterexample,
+ * then the conditions.
+ */
+
+import type { RunStep } from '../../steps/recorder.ts';
+import { findFirstDelivery, type LateMessage } from './arrivals.ts';
+import { byTime, type Cause } from './causes.ts';
+import { causeSentence, lateSentence, leadSentence } from './conditions.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import type { FaultyStep } from './faulty-step.ts';
+import { findFirings } from './firings.ts';
+import type { Fix } from './fixes.ts';
+import type { Loop } from './lasso.ts';
+import {
+  findConsequences,
+  findDroppedMessages,
+  findInterruptedTransfers,
+  findInvocations,
+  isAboutMessage,
+  toExplainedSteps,
+  withPartitions,
+} from './messages.ts';
+import type { NotableSteps } from './notable-steps.ts';
+import type { ExplainedStep, Explanation, Sentence } from './question.ts';
+import { bugSentences, faultyStepSentence, fixSentence } from './sentences.ts';
+import type { StepDetails } from './step-details.ts';
+import { stepText } from './step-text.ts';
+import { type FormatTime, timeFormatFor } from './times.ts';
+
+/** Steps that are only likely to matter are added up to this many lines of the counterexample. */
+const MAX_LINES = 16;
+/** For a counterexample that has as many already. */
+const MIN_ADDED_LINES = 6;
+
+export class Findings {
+  question = 'Why?';
+  isFailure = true;
+  isProvisional = true;
+  /** What the run shows at the moment of the question; for an invalid run, also why it is invalid. */
+  opening: Sentence[] = [];
+  /** Whether `opening` begins with the system's own explanation. */
+  hasReason = false;
+  /** Steps to show, in any order. Those of the other findings are added to them. */
+  steps: ExplainedStep[] = [];
+  /** Steps that are shown only for what they changed. */
+  changingSteps: readonly RunStep[] = [];
+  details: StepDetails | null = null;
+  /** Gives the steps that stand in for an unknown faulty step. */
+  rankSteps: ((shown: readonly ExplainedStep[]) => NotableSteps) | null = null;
+  readonly sourceLines = new Map<RunStep, string>();
+  /** For a missed deadline: the states then, and what repeats. */
+  states: readonly Sentence[] = [];
+  loop: Loop | null = null;
+  fix: Fix | null = null;
+  faultyStep: FaultyStep | null = null;
+  /** Without a faulty step: the step after which the property was false. */
+  breakingStep: RunStep | null = null;
+  /** With how long each may last without harm; 0 if that is not known. */
+  readonly causes = new Map<Cause, number>();
+  late: LateMessage | null = null;
+  /** About the search itself. They follow the conditions. */
+  readonly remarks: Sentence[] = [];
+  /** About settings that do not suit the run. */
+  warnings: readonly Sentence[] = [];
+  ending: Pick<Explanation, 'isInvalid' | 'stoppedBy'> = {};
+  private readonly runner: CounterfactualRunner;
+
+  constructor(runner: CounterfactualRunner) {
+    this.runner = runner;
+  }
+
+  /** Grows with each finding that adds a sentence. */
+  get count(): number {
+    const { opening, states, causes, remarks, fix, faultyStep, late, loop, isProvisional } = this;
+    const single = [fix, faultyStep, late, loop, !isProvisional].filter(Boolean);
+    return opening.length + states.length + causes.size + remarks.length + this.warnings.length + single.length;
+  }
+
+  toExplanation(isFinal: boolean): Explanation {
+    // Until the search has ended, the last steps before a violation may have nothing to do with it.
+    const hasSteps = isFinal || this.runner.question.kind !== 'property';
+    const { steps: found, lateArrivals } = this.collectSteps();
+    const steps = isFinal ? inOrder(withPartitions(this.addNotableSteps(found), this.runner)) : found;
+    const time = timeFormatFor(steps.map(({ step }) => step.event.timeUs));
+    const conditions = [...this.conditions(time), ...this.remarks, ...this.warnings];
+    return {
+      question: this.question,
+      sentences: [...this.summary(time), ...conditions.map((each) => ({ ...each, isCondition: true as const }))],
+      steps: hasSteps
+        ? steps.map((each, index) =>
+            this.describeStep(each, lateArrivals.includes(each.step), steps[index - 1]?.step !== each.step, time),
+          )
+        : [],
+      isFailure: this.isFailure,
+      isFinal,
+      ...(this.isProvisional && !isFinal && { isProvisional: true }),
+      ...this.ending,
+    };
+  }
+
+  private summary(time: FormatTime): readonly Sentence[] {
+    const { fix, faultyStep, opening, states, loop, runner } = this;
+    const failure = [...opening, ...states, ...(loop ? [loop.sentence] : [])];
+    if (fix === null) return failure;
+    const faulty = faultyStep && faultyStepSentence(faultyStep, time(faultyStep.step.event.timeUs), runner.context);
+    // The system's own words, and a violation, are easier to read than a raw record.
+    const isFirst = !this.hasReason && !faulty?.text.includes('{');
+    const middle = faulty === null ? failure : isFirst ? [faulty, ...failure] : [...failure, faulty];
+    return [...bugSentences(fix, runner), ...middle, fixSentence(fix, runner)];
+  }
+
+  private conditions(time: FormatTime): readonly Sentence[] {
+    const { causes, late, runner } = this;
+    const events = [...causes].map(([cause, harmlessUs]) => ({
+      us: cause[0].step.event.timeUs,
+      sentence: causeSentence(cause, harmlessUs, runner, time),
+    }));
+    if (late !== null) events.push({ us: late.packet.us, sentence: lateSentence(late, runner.context, time) });
+    events.sort((one, other) => one.us - other.us);
+    return events.length === 0 ? [] : [leadSentence(events.length, runner), ...events.map(({ sentence }) => sentence)];
+  }
+
+  private collectSteps(): { readonly steps: readonly ExplainedStep[]; readonly lateArrivals: readonly RunStep[] } {
+    const { steps } = this.runner;
+    const causes = [...this.causes.keys()].flat();
+    const firings = causes.flatMap((cause) => findFirings(cause, steps));
+    const lateArrivals = [this.late?.arrival?.step, ...firings.map(({ arrival }) => arrival)].flatMap(
+      (each) => each ?? [],
+    );
+    // Before the first condition, only changes that the property reads are of interest.
+    const firstEvent = causes.length === 0 ? 0 : Math.min(...causes.map(({ step }) => step.event.number));
+    const changing = this.changingSteps.filter(
+      (step) => step.event.number >= firstEvent || !this.details?.isIncidental(step),
+    );
+    const found = [
+      ...this.steps,
+      ...toExplainedSteps(changing),
+      ...causes,
+      ...causes.flatMap((cause) => findDroppedMessages(cause, steps)),
+      ...toExplainedSteps([...firings.map(({ step }) => step), ...lateArrivals]),
+      ...(this.faultyStep ? [this.faultyStep] : []),
+    ];
+    const { breakingStep } = this;
+    if (breakingStep && !found.some(({ step }) => step === breakingStep))
+      found.push(...toExplainedSteps([breakingStep]));
+    const consequences = [...causes, ...toExplainedSteps(firings.map(({ step }) => step))].flatMap((each) =>
+      findConsequences(each, steps),
+    );
+    const related = [
+      ...findInvocations(found, steps),
+      ...consequences.filter(({ event }) => this.runner.precedesFailure(event.number, event.timeUs)),
+      ...found.flatMap(({ step }) => findFirstDelivery(step, steps) ?? []),
+    ];
+    const all = [...found, ...toExplainedSteps(related)];
+    const loop = this.loop?.steps.keys() ?? [];
+    return { steps: inOrder([...all, ...all.flatMap(findInterruptedTransfers), ...loop]), lateArrivals };
+  }
+
+  private addNotableSteps(shown: readonly ExplainedStep[]): readonly ExplainedStep[] {
+    if (this.rankSteps === null || this.faultyStep !== null) return shown;
+    const { essential, optional } = this.rankSteps(shown);
+    const all = new Map([...shown, ...essential].map((each) => [each.fact, each]));
+    const countLines = ({ step, fact }: ExplainedStep) =>
+      1 + (isAboutMessage(fact) ? 0 : (this.details?.describe(step).length ?? 0));
+    let lines = [...all.values()].reduce((sum, each) => sum + countLines(each), 0);
+    const maxLines = Math.max(MAX_LINES, lines + MIN_ADDED_LINES);
+    for (const each of optional) {
+      if (all.has(each.fact) || each.step.event.timeUs > (this.loop?.fromUs ?? Infinity)) continue;
+      // All timers of hosted code look alike, so one that changes nothing tells nothing.
+      if (each.step.event.subject?.kind === 'wake' && each.fact.what === 'input' && countLines(each) === 1) continue;
+      lines += countLines(each);
+      if (lines > maxLines) break;
+      all.set(each.fact, each);
+    }
+    return [...all.values()];
+  }
+
+  private describeStep(
+    explained: ExplainedStep,
+    isLate: boolean,
+    isFirst: boolean,
+    time: FormatTime,
+  ): Explanation['steps'][number] {
+    const { step, fact } = explained;
+    const { steps, context } = this.runner;
+    const [, times] = [...(this.loop?.steps ?? [])].find(([each]) => each.fact === fact) ?? [];
+    const text = stepText(explained, context) + (times === undefined ? '' : ` (loop: ${times} times)`);
+    const source = (isFirst && this.sourceLines.get(step)) || [];
+    const described = { ...explained, time: time(step.event.timeUs), text, details: [source].flat(), isFaulty: false };
+    // A step can have a second line, for a message that it sent in vain.
+    if (isAboutMessage(fact)) return described;
+    const faulty = fact === this.faultyStep?.fact ? this.faultyStep : null;
+    const lateness = isLate ? ` (late: sent at ${time(step.event.bornUs)})` : '';
+    const breaks = isFirst && step === this.breakingStep ? ' (breaks the property)' : '';
+    const details = faulty?.details ?? (isFirst ? this.details?.describe(step) : []);
+    return {
+      ...described,
+      text: text + (findFirstDelivery(step, steps) === undefined ? lateness : ' (duplicate)') + breaks,
+      details: [...(details ?? []), ...described.details],
+      isFaulty: faulty !== null,
+    };
+  }
+}
+
+/** Each once. Within one event, a request comes before its lost reply. */
+function inOrder(steps: readonly ExplainedStep[]): readonly ExplainedStep[] {
+  // A loss that is a cause has a fact of its own.
+  const keyOf = ({ step, fact }: ExplainedStep) =>
+    fact.what === 'drop' ? `${step.event.number} ${fact.drop.from} ${fact.drop.to} ${fact.drop.message.kind}` : fact;
+  const once = new Map(steps.map(({ step, fact }) => [keyOf({ step, fact }), { step, fact }]));
+  const place = ({ fact }: ExplainedStep) => Number(isAboutMessage(fact));
+  return [...once.values()].sort((one, other) => byTime(one, other) || place(one) - place(other));
+}

@@ -1,0 +1,101 @@
+/** Finds the traits of a system that would have prevented a failure. */
+import { SetupError, type System, type Traits } from '../../contract/system.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { setupOf } from '../../scenario/plan-of.ts';
+import { minimizeSubset } from './causes.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import { DELAY_SEEDS, type Pausable } from './question.ts';
+import { findSideEffect } from './side-effects.ts';
+
+export type Trait = readonly [name: string, value: Traits[string]];
+
+/**
+ * These variants say which value of a trait fixes its design flaw. The other value may prevent a
+ * failure too, but is not a fix.
+ */
+const FIXED_VARIANTS = ['fixed', 'cured', 'hardened', 'correct'];
+
+/** Traits that prevent the failure. */
+export interface Fix {
+  readonly traits: readonly Trait[];
+  /** Another property that they violate, so that they are no fix after all. */
+  readonly violates: string | null;
+}
+
+/**
+ * One trait, or the fewest that prevent it together, and violate nothing else. If there are none,
+ * the first that prevent it at the cost of another property; or null.
+ * @param original the plan with all its expectations.
+ */
+export function* findFix(runner: CounterfactualRunner, original: Plan): Pausable<Fix | null> {
+  const { plan, question, fromUs } = runner;
+  // A run with other traits must be played from the start.
+  if (fromUs > 0 || question.kind === 'message') return null;
+  const failed = question.kind === 'answer' ? question.record.judgement?.verdict : question.name;
+  const suspects = candidateTraits(plan, failed ?? '');
+  const rejected: Fix[] = [];
+  function* isFix(traits: readonly Trait[]): Pausable<boolean> {
+    const changed = withTraits(plan, traits);
+    if (changed === null || !(yield* prevents(changed, runner))) return false;
+    const isSuspect = traits.some((trait) => !isInFixedVariant(trait, plan.system));
+    const violates = yield* findSideEffect(runner, original, changed.config, isSuspect);
+    if (violates !== null) rejected.push({ traits, violates });
+    return violates === null;
+  }
+  for (const trait of suspects) if (yield* isFix([trait])) return { traits: [trait], violates: null };
+  if (suspects.length > 1 && (yield* isFix(suspects)))
+    return { traits: yield* minimizeSubset(suspects, isFix), violates: null };
+  if (rejected.length === 0) return null;
+  // Fixing one design flaw may expose another, which has its own trait.
+  const [{ traits, violates }] = rejected;
+  for (const trait of candidateTraits(plan, violates ?? '')) {
+    const isNew = traits.every(([name]) => name !== trait[0]);
+    if (isNew && (yield* isFix([...traits, trait]))) return { traits: [...traits, trait], violates: null };
+  }
+  return rejected[0];
+}
+
+function isInFixedVariant([name, value]: Trait, { variants }: System): boolean {
+  return FIXED_VARIANTS.some((variant) => variants[variant]?.traits[name] === value);
+}
+
+/** @param failed a verdict or a property. */
+function candidateTraits(plan: Plan, failed: string): readonly Trait[] {
+  const { variants, flaws } = plan.system;
+  const corrected = Object.keys(variants).filter((name) => FIXED_VARIANTS.includes(name));
+  const tried = flaws === undefined || corrected.length === 0 ? Object.keys(variants) : corrected;
+  const others = tried.flatMap((name) => Object.entries(variants[name].traits));
+  const traits = [
+    ...new Map(others.filter(([name, value]) => plan.made !== undefined && value !== plan.made.traits[name])),
+  ];
+  return flaws === undefined
+    ? traits
+    : Object.entries(flaws).flatMap(([kind, { breaks }]) =>
+        traits.filter(([name]) => name === kind && breaks.includes(failed)),
+      );
+}
+
+/** Checks with the recorded draws, with perturbed delays, and with fresh draws as a user would. */
+function* prevents(plan: Plan, runner: CounterfactualRunner): Pausable<boolean> {
+  if ((yield* runner.rerun({}, 0, plan)) !== 'holds') return false;
+  for (const seed of DELAY_SEEDS)
+    if ((yield* runner.rerun({ delays: { fromUs: 0, seed } }, 0, plan)) === 'fails') return false;
+  return (yield* runner.rerunWithInjections({ afterEvent: 0, actions: [] }, plan)) !== 'fails';
+}
+
+/** Null if the system refuses them. */
+export function withTraits(plan: Plan, traits: readonly Trait[]): Plan | null {
+  try {
+    return {
+      ...plan,
+      config: plan.system.configure(
+        plan.made?.settings,
+        { ...plan.made?.traits, ...Object.fromEntries(traits) },
+        setupOf(plan.system, plan),
+      ),
+    };
+  } catch (error) {
+    if (error instanceof SetupError) return null;
+    throw error;
+  }
+}

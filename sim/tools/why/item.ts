@@ -1,0 +1,74 @@
+/** Follows the item that a violation names, such as a key or a message id, through all processes. */
+
+import { indices } from '../../base/collections.ts';
+import type { RunStep } from '../../steps/recorder.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+
+/** The values that identify it, as text. */
+export type Item = ReadonlySet<string>;
+
+/**
+ * The values of the item that a violation declares, and the values in its text that a client gave
+ * or got, or that look like an id. A single digit could as well be an address or a counter.
+ */
+export function findItem(declared: unknown, text: string, { stepsBeforeFailure, context }: CounterfactualRunner): Item {
+  const known = new Set(
+    stepsBeforeFailure.flatMap(({ facts }) =>
+      facts.flatMap((fact) =>
+        fact.what === 'began' || fact.what === 'ended' ? leavesOf([fact.record.operation, fact.record.outcome]) : [],
+      ),
+    ),
+  );
+  const quoted = [...text.matchAll(/"([^"]+)"/g)].map(([, value]) => value);
+  const words = text.match(/[\p{L}\d](?:[\p{L}\d_.:/-]*[\p{L}\d])?/gu) ?? [];
+  const isValue = (word: string) => known.has(word) || /^\d{4,}$|^\p{L}+[-_:]?\d+$/u.test(word);
+  return new Set(
+    [...leavesOf(declared), ...[...quoted, ...words].filter(isValue)].filter(
+      (word) => !/^\d$/.test(word) && context.world.named(word) === undefined,
+    ),
+  );
+}
+
+function leavesOf(value: unknown): readonly string[] {
+  if (typeof value === 'string' || typeof value === 'number') return [String(value)];
+  return isBranch(value) ? Object.entries(value).flatMap(([key, each]) => (key === 'kind' ? [] : leavesOf(each))) : [];
+}
+
+/** For each process, the steps in which it got, changed or lost the item. */
+export function followItem(item: Item, runner: CounterfactualRunner): readonly (readonly RunStep[])[] {
+  if (item.size === 0) return [];
+  return indices(runner.context.world.size).map((address) =>
+    runner.history
+      .of(address)
+      .filter(({ step: { event } }) => runner.precedesFailure(event.number, event.timeUs))
+      .filter(({ before, after }) => changesItem(before, after, item))
+      .map(({ step }) => step),
+  );
+}
+
+/** Whether the item is a key or a value anywhere in this value. */
+export function mentions(value: unknown, item: Item): boolean {
+  if (!isBranch(value)) return item.has(String(value));
+  const hasKeys = !Array.isArray(value);
+  return Object.keys(value).some((key) => (hasKeys && item.has(key)) || mentions(value[key], item));
+}
+
+/** Whether the parts of two values that mention the item differ. Its position in a list does not count. */
+export function changesItem(before: unknown, after: unknown, item: Item): boolean {
+  if (before === after) return false;
+  if (Array.isArray(before) && Array.isArray(after)) {
+    const only = (list: readonly unknown[], other: ReadonlySet<unknown>) =>
+      JSON.stringify(list.filter((each) => !other.has(each) && mentions(each, item)));
+    return only(before, new Set(after)) !== only(after, new Set(before));
+  }
+  if (!isBranch(before) || !isBranch(after)) return mentions(before, item) || mentions(after, item);
+  return Object.keys({ ...before, ...after }).some((key) =>
+    item.has(key)
+      ? JSON.stringify(before[key]) !== JSON.stringify(after[key])
+      : changesItem(before[key], after[key], item),
+  );
+}
+
+function isBranch(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}

@@ -1,0 +1,50 @@
+/**
+ * Where a wrong result comes from. Handlers are pure, so the last steps of its causal chain can be
+ * repeated on the earlier states of their processes. A step that changes what they would send has
+ * stored a belief on which the result rests.
+ */
+
+import { stepOf } from '../../contract/context.ts';
+import type { Effect } from '../../contract/effect.ts';
+import { Stream } from '../../random/stream.ts';
+import type { RunStep } from '../../steps/recorder.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import type { ExplainedStep } from './question.ts';
+
+/** The last steps of the chain, the origins of each, and the earlier states that are tried for each. */
+const MAX_LINKS = 4;
+const MAX_PER_LINK = 3;
+const MAX_STATES = 1000;
+
+/** A save or a timer may differ with any part of the state. */
+const OUTPUTS: ReadonlySet<Effect['kind']> = new Set(['send', 'multicast', 'request', 'reply', 'complete']);
+
+export function findOrigins(chain: readonly ExplainedStep[], runner: CounterfactualRunner): readonly RunStep[] {
+  return chain.slice(-MAX_LINKS).flatMap((link) => findOriginsOfStep(link, runner));
+}
+
+function findOriginsOfStep({ step, fact }: ExplainedStep, { plan, history, context }: CounterfactualRunner) {
+  if (fact.what !== 'input') return [];
+  const { machine } = plan.system.roles[context.world.process(fact.process).role];
+  // Hosted code runs only within its simulation.
+  if (machine.code !== undefined) return [];
+  const environment = { self: fact.process, nowUs: step.event.timeUs, config: plan.config };
+  const outputsIn = (state: unknown) => {
+    try {
+      const { effects } = stepOf(machine, state, fact.input, { ...environment, random: new Stream(0) });
+      return JSON.stringify(
+        effects.flatMap(({ kind, target, value }) => (OUTPUTS.has(kind) ? [kind, target, value] : [])),
+      );
+    } catch {
+      // The handler need not expect this input in an earlier state.
+      return null;
+    }
+  };
+  return history
+    .of(fact.process)
+    .filter((each) => each.step.event.number < step.event.number)
+    .slice(-MAX_STATES)
+    .filter(({ before, after }) => outputsIn(before) !== outputsIn(after))
+    .slice(-MAX_PER_LINK)
+    .map((each) => each.step);
+}

@@ -1,0 +1,109 @@
+/** The questions that `why` answers, and its explanations. */
+
+import type { Address } from '../../contract/protocol-types.ts';
+import type { OperationRecord } from '../../contract/world.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+import type { Action, Plan } from '../../scenario/plan.ts';
+import type { Fact, RunStep } from '../../steps/recorder.ts';
+import type { Failure } from '../hunt/failure.ts';
+
+/** Its moment is right after `event`, or at the time `us`, whichever comes first. */
+export type WhyQuestion = {
+  readonly event: number;
+  readonly us: number;
+} /** With `isWaiting`, the operation may still get its result, so it has not failed. */ & (
+  | { readonly kind: 'answer'; readonly record: OperationRecord; readonly isWaiting?: true }
+  /** Also a rule of the contract. */
+  | { readonly kind: 'property'; readonly name: string; readonly state: 'violated' | 'not true' | 'true' }
+  /** One in flight, by the sequence number of its arrival. */
+  | { readonly kind: 'message'; readonly sequence: number }
+);
+
+export function failureQuestion({ property: name, event, us, sinceUs, kind }: Failure): WhyQuestion {
+  return { kind: 'property', name, state: 'violated', event, us: kind === 'safety' ? us : sinceUs };
+}
+
+/** The plan that reproduces this run, including its manual injections. */
+export function planWithInjections({ plan, injections }: Simulation): Plan {
+  return { ...plan, actions: [...plan.actions, ...injections] };
+}
+
+export interface Explanation {
+  readonly question: string;
+  /** First those about the bug, then the conditions. The counterexample is shown between them. */
+  readonly sentences: readonly Sentence[];
+  /** The counterexample: the steps that led to the failure, in order. */
+  readonly steps: readonly (ExplainedStep & StepText)[];
+  /** False if the question is about a correct result, a property that holds, or a message. */
+  readonly isFailure?: boolean;
+  /** False while a better one may follow. */
+  readonly isFinal: boolean;
+  /** The question may still move to the deadline of its property. */
+  readonly isProvisional?: true;
+  /** The system violates the contract, or a replay with no change differs. No cause is named. */
+  readonly isInvalid?: true;
+  /** The limit that ended the search for causes, if one did. */
+  readonly stoppedBy?: string;
+}
+
+export interface StepText {
+  /** Exact enough to tell it from the other steps. */
+  readonly time: string;
+  readonly text: string;
+  /** What it did: changes of states, notes, and responses to clients. */
+  readonly details: readonly string[];
+  /** Whether it is the step that is the bug. */
+  readonly isFaulty: boolean;
+}
+
+export interface Sentence {
+  readonly text: string;
+  /** It is about what the failure needs, or about the search for that. */
+  readonly isCondition?: true;
+  /** The processes that it is about. */
+  readonly processes: readonly Address[];
+  /** For a cause: the actions that remove it, and the event after which to inject them. */
+  readonly without?: {
+    readonly afterEvent: number;
+    readonly actions: readonly Action[];
+    readonly labels?: readonly string[];
+  };
+  /** For a fix: the edits of the scenario, as for `--set`. */
+  readonly set?: readonly string[];
+}
+
+/** One fact of a step. */
+export interface ExplainedStep {
+  readonly step: RunStep;
+  readonly fact: Fact;
+}
+
+/** A result must also hold with the packet delays that these seeds give. */
+export const DELAY_SEEDS = [1, 2, 3];
+
+/** The sentences that stand before the counterexample, and those after it. */
+export function splitSentences(sentences: readonly Sentence[]) {
+  return {
+    summary: sentences.filter(({ isCondition }) => !isCondition),
+    conditions: sentences.filter(({ isCondition }) => isCondition),
+  };
+}
+
+/** A computation that pauses often, so that a UI stays responsive. */
+export type Pausable<Result> = Generator<undefined, Result>;
+
+export function runToCompletion<Result>(work: Generator<unknown, Result>): Result {
+  for (;;) {
+    const next = work.next();
+    if (next.done) return next.value;
+  }
+}
+
+export function processesOf(fact: Fact): readonly Address[] {
+  if (fact.what === 'drop') return [fact.drop.from, fact.drop.to];
+  if (fact.what === 'transfer') return [fact.transfer.from, fact.transfer.to];
+  if (fact.what === 'event') return fact.event.kind === 'start' ? [fact.event.process] : [];
+  if (fact.what !== 'input') return fact.what === 'stopped' ? [fact.process] : [];
+  const { input, process } = fact;
+  return 'from' in input ? [input.from, process] : 'to' in input ? [process, input.to] : [process];
+}

@@ -1,0 +1,41 @@
+/** What must be equal in two runs for one to repeat the other, or to fail in the same way. */
+
+import { indices } from '../../base/collections.ts';
+import type { OperationRecord } from '../../contract/world.ts';
+import type { ContractRule } from '../../engine/contract-violation.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+
+/** A run at one moment, to compare it with its replay. */
+export interface RunState {
+  readonly fingerprint: string;
+  readonly processes: readonly { readonly name: string; readonly state: unknown }[];
+  readonly violatedRule: ContractRule | null;
+}
+
+export function captureState({ fingerprint, world, breakdown }: Simulation): RunState {
+  const processes = indices(world.size).map((address) => {
+    const { name, state } = world.process(address);
+    return { name, state };
+  });
+  return { fingerprint, processes, violatedRule: breakdown?.rule ?? null };
+}
+
+/** Compares by content, because the ids of operations shift when one is removed. */
+export function isSameOperation(one: OperationRecord, other: OperationRecord): boolean {
+  if (one.startUs !== other.startUs || one.issuer !== other.issuer) return false;
+  return JSON.stringify(one.operation) === JSON.stringify(other.operation);
+}
+
+export function isSameResult(one: OperationRecord, other: OperationRecord): boolean {
+  if (one.endUs !== other.endUs || !isSameOperation(one, other)) return false;
+  return JSON.stringify(one.outcome) === JSON.stringify(other.outcome);
+}
+
+export function isSameJudgement(one: OperationRecord, other: OperationRecord): boolean {
+  return withoutTimes(one.judgement?.why ?? '') === withoutTimes(other.judgement?.why ?? '');
+}
+
+/** The first line of a violation's message, without the times that a re-run may shift. */
+export function withoutTimes(message: string): string {
+  return message.split('\n')[0].replace(/\d[\d.]*(?:us|ms|s|m|h)(?![a-z])/g, '#');
+}

@@ -1,0 +1,147 @@
+/** The sentences about the failure, the bug and its fix. `conditions.ts` has the others. */
+
+import { formatDuration } from '../../base/time.ts';
+import { propertiesOf } from '../../contract/progress.ts';
+import type { Reason } from '../../contract/system.ts';
+import { formatContractViolation } from '../../engine/contract-violation.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+import { nameOf, type TextContext, textContextOf, valueText } from '../../steps/text.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import type { FaultyStep } from './faulty-step.ts';
+import type { Fix } from './fixes.ts';
+import type { Sentence, WhyQuestion } from './question.ts';
+import { describeWaiting } from './waiting.ts';
+
+export function sentence(text: string, processes: readonly number[] = []): Sentence {
+  return { text: /[.!?:]$/.test(text) ? text : `${text}.`, processes };
+}
+
+/**
+ * A sentence that also refers to the processes named in its text. Bare numbers do not count, since
+ * they may be keys.
+ */
+export function sentenceAbout(text: string, about: readonly number[], { world }: TextContext): Sentence {
+  const named = (text.match(/\p{L}[\p{L}\d-]*/gu) ?? []).flatMap((word) => world.named(word)?.address ?? []);
+  return sentence(text, [...new Set([...about, ...named])]);
+}
+
+/** What the run shows at the moment of the question. */
+export interface Opening {
+  readonly question: string;
+  /** Those of the system's own reason come first. */
+  readonly sentences: readonly Sentence[];
+  readonly reason: Reason;
+  /** The item of the violation, if its property gives one. */
+  readonly item: unknown;
+}
+
+interface OpeningParts {
+  readonly question: string;
+  readonly reason?: Reason | null | undefined;
+  readonly texts: readonly string[];
+  /** The processes that the texts are about. */
+  readonly about: readonly number[];
+  readonly item?: unknown;
+}
+
+export function openingSentences(asked: WhyQuestion, run: Simulation): Opening {
+  const context = textContextOf(run);
+  const { question, reason: given, texts, about, item } = describeQuestion(asked, run);
+  const reason = given ?? { sentences: [], processes: [] };
+  const own = reason.sentences.map((text) => sentenceAbout(text, reason.processes, context));
+  return { question, reason, item, sentences: [...own, ...texts.map((text) => sentenceAbout(text, about, context))] };
+}
+
+function describeQuestion(asked: WhyQuestion, run: Simulation): OpeningParts {
+  if (asked.kind === 'answer') return describeOperation(asked, run);
+  if (asked.kind === 'property') return describeProperty(asked, run);
+  const context = textContextOf(run);
+  const [{ from, to, message, sentAtUs }] = run.world.inFlight().filter(({ sequence }) => sequence === asked.sequence);
+  return {
+    question: `Why did ${nameOf(from, context)} send "${valueText('message', message, context)}" to ${nameOf(to, context)}?`,
+    texts: [`It was sent at ${formatDuration(sentAtUs)}`],
+    about: [from, to],
+  };
+}
+
+function describeOperation({ record, isWaiting }: WhyQuestion & { kind: 'answer' }, run: Simulation): OpeningParts {
+  const { id, issuer, operation, outcome, judgement, startUs, endUs } = record;
+  const context = textContextOf(run);
+  const name = nameOf(issuer, context);
+  const result = judgement === null ? 'no response' : `the verdict "${judgement.verdict}"`;
+  const subject = `operation #${id} (${valueText('operation', operation, context)}, at ${name})`;
+  if (isWaiting)
+    return { question: `What does ${subject} wait for?`, texts: describeWaiting(record, run), about: [issuer] };
+  const question = `Why did ${subject} get ${result}?`;
+  if (endUs === null)
+    return {
+      question,
+      texts: [`${name} received it at ${formatDuration(startUs)}, and never responded`],
+      about: [issuer],
+    };
+  const plain =
+    outcome === null
+      ? `${name} stopped before it could respond`
+      : `${valueText('outcome', outcome, context)}, after ${formatDuration(endUs - startUs)}`;
+  const reason = run.plan.system.explain?.(record, run.world, run.judged);
+  return { question, reason, texts: [`Result: ${judgement?.why ?? plain}`], about: [issuer] };
+}
+
+function describeProperty({ name, state, us }: WhyQuestion & { kind: 'property' }, run: Simulation): OpeningParts {
+  const { world, judged, plan, breakdown } = run;
+  const question = `Why was "${name}" ${state === 'not true' ? 'false' : state} at ${formatDuration(us)}?`;
+  if (breakdown?.rule === name) {
+    const about = breakdown.process === null ? [] : [breakdown.process];
+    return { question, texts: [`Contract violation: ${formatContractViolation(breakdown)}`], about };
+  }
+  const property = propertiesOf(plan.system)[name];
+  const definition = property?.description ? [`Property: ${property.description}`] : [];
+  const monitor = run.watches.find((each) => each.name === name);
+  if (monitor?.holds !== false || monitor.lastViolation === null) return { question, texts: definition, about: [] };
+  // The operation that violated it may have a reason too.
+  const answer = run.history.findLast(({ endUs }) => endUs === us);
+  const reason = property.explain?.(world, judged) ?? (answer && plan.system.explain?.(answer, world, judged));
+  const { message, processes, item } = monitor.lastViolation;
+  const texts = [
+    `Violation: ${message}`,
+    ...(reason ? [] : definition),
+    ...(monitor.everHeld ? [] : ['The property was false from the start']),
+  ];
+  return { question, reason, texts, about: processes, item };
+}
+
+/** How a re-run ends that does not fail. */
+export function counterfactualText({ question, deadlineUs }: CounterfactualRunner): string {
+  if (question.kind === 'answer')
+    return question.record.outcome === null ? 'the operation succeeds' : 'the result is correct';
+  return deadlineUs === null ? 'this violation does not occur' : `the property holds at ${formatDuration(deadlineUs)}`;
+}
+
+/** The system's own words for the bugs that a fix removes. */
+export function bugSentences({ traits, violates }: Fix, { plan }: CounterfactualRunner): readonly Sentence[] {
+  const texts = violates === null ? traits.flatMap(([name]) => plan.system.flaws?.[name]?.sentence ?? []) : [];
+  return texts.map((text) => sentence(`Bug: ${text}`));
+}
+
+/** Of what a faulty step does differently, with and without the fix. */
+const MAX_ACTIONS = 2;
+
+export function faultyStepSentence(
+  { process, withoutFix, withFix, fixedMessage }: FaultyStep,
+  time: string,
+  context: TextContext,
+): Sentence {
+  const name = nameOf(process, context);
+  const list = (actions: readonly string[]) => actions.slice(0, MAX_ACTIONS).join(' and ');
+  const wrong = withoutFix.length > 0 ? `${name} ${list(withoutFix)}` : `${name} omits an action`;
+  const instead = withFix.length > 0 ? `it ${list(withFix)}` : 'it does not';
+  const right = fixedMessage === null ? instead : `the message that it receives is "${fixedMessage}"`;
+  return sentenceAbout(`Faulty step: At ${time}, ${wrong}. With the fix, ${right}`, [process], context);
+}
+
+export function fixSentence({ traits, violates }: Fix, runner: CounterfactualRunner): Sentence {
+  const set = traits.map(([name, value]) => `traits.${name}=${value}`);
+  if (violates !== null)
+    return sentence(`No fix: ${set.join(' with ')} avoids this failure, but violates "${violates}"`);
+  return { ...sentence(`Fix: With ${set.join(' and ')}, ${counterfactualText(runner)}`), set };
+}

@@ -1,0 +1,132 @@
+/**
+ * The lines of a user's code at which a step handles its input, sends, saves or sets a timer. A stack is
+ * expensive, so only the steps of a counterexample get them, each in one more replay.
+ */
+
+import type { EffectSource } from '../../contract/machine.ts';
+import { userFrames } from '../../engine/contract-violation.ts';
+import type { RunStep } from '../../steps/recorder.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import { locateHandler } from './handler-line.ts';
+import { kindOf } from './patterns.ts';
+import type { Pausable } from './question.ts';
+import { actorsOf, type StepDetails } from './step-details.ts';
+
+/** The most important first. */
+const VERBS: Partial<Record<EffectSource['kind'], string>> = {
+  request: 'requests',
+  reply: 'responds',
+  send: 'sends',
+  multicast: 'multicasts',
+  save: 'saves',
+  setTimer: 'sets timer',
+};
+const MAX_STEPS = 6;
+const MAX_PER_STEP = 3;
+
+/**
+ * A line of text for the first of these steps that have new source lines. A step without effects also gets
+ * the line that sent its message or set its timer.
+ * @param found gets each at once, since time may run out.
+ */
+export function* findSourceLines(
+  steps: readonly RunStep[],
+  runner: CounterfactualRunner,
+  details: StepDetails,
+  found: Map<RunStep, string>,
+): Pausable<void> {
+  if (runner.plan.system.isBuiltIn) return;
+  const hasChanges = (step: RunStep) => actorsOf(step).some((each) => details.changesIn(step, each).length > 0);
+  const seen = new Set<string>();
+  for (const step of steps) {
+    if (found.size === MAX_STEPS) return;
+    const sources = yield* locateEffects(step, runner);
+    const [main, ...others] = sources.filter(({ kind }) => kind !== 'handle').toSorted(byImportance);
+    const own = [main, others.find(({ kind }) => kind === 'save')].filter((each) => each !== undefined);
+    const effects = own.length > 0 ? own.map(formatSource) : yield* locateOrigin(step, runner);
+    const texts = [...new Set([...selectHandlers(sources).map(formatHandler), ...effects])];
+    // A heartbeat and the step that matters often have the same handler.
+    const toKey = (text: string) => `${text === texts[0] && hasChanges(step)} ${text}`;
+    const fresh = texts.slice(0, MAX_PER_STEP).filter((text) => !seen.has(toKey(text)));
+    for (const text of fresh) seen.add(toKey(text)).add(`false ${text}`);
+    if (fresh.length > 0) found.set(step, `code: ${fresh.join('; ')}`);
+  }
+}
+
+/** The last callback of a step says most. But several timers, or listeners of one event, are equals. */
+function selectHandlers(sources: readonly EffectSource[]): readonly (readonly string[])[] {
+  const stacks = sources.filter(({ kind }) => kind === 'handle').map(({ frames }) => frames);
+  const names = stacks.map((frames) => parseFrames(frames)[0].name);
+  return stacks.filter((_, index) => names[index] === names.at(-1));
+}
+
+const byImportance = (one: EffectSource, other: EffectSource) =>
+  Object.keys(VERBS).indexOf(one.kind) - Object.keys(VERBS).indexOf(other.kind);
+
+function* locateOrigin({ event }: RunStep, runner: CounterfactualRunner): Pausable<readonly string[]> {
+  const cause = event.subject === null ? undefined : runner.steps.find((each) => each.event.sequence === event.cause);
+  if (cause === undefined) return [];
+  const isTimer = event.kind === 'timer';
+  const source = (yield* locateEffects(cause, runner)).find(
+    ({ kind, subject }) =>
+      kind !== 'handle' && (kind === 'setTimer') === isTimer && kindOf(subject) === kindOf(event.subject),
+  );
+  return source === undefined ? [] : [`${isTimer ? 'set' : 'sent'} at ${formatFrames(source.frames)}`];
+}
+
+function* locateEffects(step: RunStep, runner: CounterfactualRunner): Pausable<readonly EffectSource[]> {
+  const [process] = actorsOf(step);
+  if (process === undefined || step.event.kind === 'start') return [];
+  const { machine } = runner.plan.system.roles[runner.context.world.process(process).role];
+  const sources: EffectSource[] = [];
+  if (machine.code === undefined) {
+    yield* runner.watchEffects(step, ({ kind, value }) => {
+      if (kind in VERBS) sources.push({ kind, subject: value, frames: userFrames(new Error()) });
+    });
+    if (!step.injection)
+      sources.push({ kind: 'handle', subject: null, frames: locateHandler(machine, process, step, runner) });
+  } else {
+    const transition = runner.history.of(process).find((each) => each.step === step);
+    if (transition !== undefined) sources.push(...(machine.locateEffects?.(transition.before, transition.after) ?? []));
+    yield* runner.pause();
+  }
+  return sources.filter(({ frames }) => parseFrames(frames).length > 0);
+}
+
+function formatSource({ kind, subject, frames }: EffectSource): string {
+  const name = kind === 'save' ? '' : kindOf(subject);
+  return `${VERBS[kind]} ${name && `${name} `}at ${formatFrames(frames)}`;
+}
+
+/** `merge at node.ts:12 (from onDatagram, line 40)`. Callbacks within a function have no name. */
+function formatHandler(frames: readonly string[]): string {
+  const all = parseFrames(frames);
+  const [inner, ...callers] = all.filter(({ name }) => name !== '');
+  const [{ file, line }] = all;
+  const place = `${inner?.name ?? 'handler'} at ${file}:${line}`;
+  const [caller] = callers;
+  return caller === undefined ? place : `${place} (from ${caller.name}, ${formatLine(caller, file)})`;
+}
+
+/** `node.ts:12 (from line 40)`: many systems send through a helper function. */
+function formatFrames(frames: readonly string[]): string {
+  const [{ file, line }, caller] = parseFrames(frames);
+  const isElsewhere = caller !== undefined && (caller.file !== file || caller.line !== line);
+  return `${file}:${line}${isElsewhere ? ` (from ${formatLine(caller, file)})` : ''}`;
+}
+
+type Frame = Readonly<Record<'name' | 'file' | 'line', string>>;
+
+const formatLine = ({ file, line }: Frame, known: string) => (file === known ? `line ${line}` : `${file}:${line}`);
+
+/** A browser has only the lines of a bundle, which are left out. */
+function parseFrames(frames: readonly string[]): readonly Frame[] {
+  return frames
+    .filter((frame) => !/https?:|node_modules/.test(frame))
+    .flatMap((frame) => {
+      const text = frame.replace(/^\s*at /, '');
+      const [, name = '', location = text] = /^(.+?)(?: \[as \w+\])? \((.*)\)$/.exec(text) ?? [];
+      const [, file, line] = /([^/\\]+\.[cm]?[jt]s)(?:\?[^:]*)?:(\d+)(?::\d+)?$/.exec(location) ?? [];
+      return file === undefined ? [] : { name: name.includes('<') ? '' : name, file, line };
+    });
+}

@@ -1,0 +1,65 @@
+/** The states of each process before and after its latest steps. */
+
+import type { Address } from '../../contract/protocol-types.ts';
+import type { World } from '../../contract/world.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+import { actorOf, type Fact, type RunStep, type StepReader } from '../../steps/recorder.ts';
+
+export interface Transition {
+  readonly step: RunStep;
+  readonly before: unknown;
+  readonly after: unknown;
+}
+
+/** Old states stay in memory, so all processes share this many. Each keeps at least a few. */
+const MAX_TRANSITIONS = 10_000;
+const MIN_PER_PROCESS = 20;
+const SMALL_RUN = { processes: 12, events: 30_000 };
+
+/** A small run keeps all its transitions, and `why` examines them all. */
+export const isSmallRun = (processes: number, events: number) =>
+  processes <= SMALL_RUN.processes && events <= SMALL_RUN.events;
+
+export class StateHistory implements StepReader {
+  private readonly byProcess = new Map<Address, Transition[]>();
+  /** The current step, and the earlier states of the processes that act in it. */
+  private step: RunStep | null = null;
+  private readonly before = new Map<Address, unknown>();
+  private isClosed = false;
+
+  /** The steps that changed its state, in order. */
+  of(process: Address): readonly Transition[] {
+    return this.byProcess.get(process) ?? [];
+  }
+
+  read(fact: Fact, step: RunStep | null, run: Simulation): void {
+    if (this.isClosed || step === null) return;
+    if (step !== this.step) this.endStep(run.world);
+    this.step = step;
+    const actor = actorOf(fact);
+    if (actor !== null && actor >= 0 && !this.before.has(actor)) this.before.set(actor, run.world.process(actor).state);
+  }
+
+  /** Ends the recording. */
+  close(world: World): void {
+    this.endStep(world);
+    this.isClosed = true;
+  }
+
+  /** Call it before `of` if the last step may be missing. */
+  endStep(world: World): void {
+    const kept = Math.max(MIN_PER_PROCESS, Math.floor(MAX_TRANSITIONS / world.size));
+    for (const [process, before] of this.before) {
+      // A process that has never run has no state to compare with.
+      if (this.step === null || before === undefined || before === null || process >= world.size) continue;
+      const after = world.process(process).state;
+      if (after === before) continue;
+      const transitions = this.byProcess.get(process) ?? [];
+      this.byProcess.set(process, transitions);
+      transitions.push({ step: this.step, before, after });
+      if (transitions.length > 2 * kept && !isSmallRun(world.size, this.step.event.number))
+        transitions.splice(0, transitions.length - kept - 1);
+    }
+    this.before.clear();
+  }
+}

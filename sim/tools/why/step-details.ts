@@ -1,0 +1,267 @@
+/**
+ * What the steps of a counterexample did: changes of states, notes, and responses to clients. It
+ * also selects the steps that show how the processes of a violation got into their states.
+ */
+
+import { counted } from '../../base/format.ts';
+import type { Address, Kinded } from '../../contract/protocol-types.ts';
+import { actorOf, type Fact, type FactOf, isFiring, type RunStep } from '../../steps/recorder.ts';
+import { nameOf, type TextContext, valueText } from '../../steps/text.ts';
+import { type FieldChange, findFieldChanges, formatChange, tracedFields } from './changes.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import { changesItem, type Item } from './item.ts';
+import type { Transition } from './state-history.ts';
+
+/** For each step and process. */
+const MAX_FIELDS = 4;
+const MAX_NOTES = 3;
+const MAX_EXCEPTIONS = 3;
+const MAX_NOTE_CHARACTERS = 100;
+/** Changes share a line up to this length. */
+const MAX_LINE_CHARACTERS = 60;
+/** In steps. */
+const MAX_SHORT_RUN = 500;
+/** How many of the latest notes of a process are searched for a name or value. */
+const MAX_SEARCHED = 200;
+/** How many of its latest transitions are examined for a process of a large run. */
+const MAX_EXAMINED = 1_000;
+/** A field that has changed more often is routine, such as the time of the last heartbeat. */
+const MAX_RARE_CHANGES = 12;
+/** How many of the latest changes of one field may be selected. */
+const MAX_PER_FIELD = 3;
+
+interface ProcessChanges {
+  readonly byStep: ReadonlyMap<RunStep, readonly FieldChange[]>;
+  /** The steps that changed each field, in order. */
+  readonly byField: ReadonlyMap<string, readonly RunStep[]>;
+}
+
+/** What a failure is about. */
+export interface Subject {
+  /** The processes that it names. */
+  readonly processes: readonly Address[];
+  /** The fields of the states that the violated property reads. */
+  readonly readFields: ReadonlySet<string>;
+  /** The sentences that describe it. */
+  readonly text: string;
+  readonly item: Item;
+}
+
+export class StepDetails {
+  private readonly runner: CounterfactualRunner;
+  private readonly subject: Subject;
+  /** In a short run, nearly everything that happens has to do with the failure. */
+  private readonly isShortRun: boolean;
+  private readonly changes = new Map<Address, ProcessChanges>();
+
+  constructor(runner: CounterfactualRunner, subject: Subject) {
+    this.runner = runner;
+    this.subject = subject;
+    this.isShortRun = runner.stepsBeforeFailure.length <= MAX_SHORT_RUN;
+  }
+
+  /** The changes of states, and then the lines of `describeOutputs`. */
+  describe(step: RunStep): readonly string[] {
+    const { context } = this.runner;
+    const changed = actorsOf(step).flatMap((process) =>
+      describeChanges(process, this.notableChanges(process, step), context),
+    );
+    return [...changed, ...describeOutputs(step, context)];
+  }
+
+  changesIn(step: RunStep, process: Address): readonly FieldChange[] {
+    return this.changesOf(process).byStep.get(step) ?? [];
+  }
+
+  /**
+   * Those that the property reads come first, then those of the item. Routine ones are shown only for
+   * want of others. In a large run, a bystander shows only what it did to the item.
+   */
+  private notableChanges(process: Address, step: RunStep): readonly FieldChange[] {
+    const { readFields, item, processes } = this.subject;
+    const isDetailed = this.isShortRun || this.runner.isSmall;
+    const isBystander = !isDetailed && !processes.includes(process);
+    if (isBystander && item.size === 0) return [];
+    const all = this.changesIn(step, process);
+    const ofItem = all.filter(({ before, after }) => changesItem(before, after, item));
+    if (isBystander) return ofItem;
+    const { byField } = this.changesOf(process);
+    const read = all.filter(({ field }) => readFields.has(field));
+    const rare = all.filter(({ field }) => (byField.get(field)?.length ?? 0) <= MAX_RARE_CHANGES);
+    const notable = [...new Set([...read, ...ofItem, ...rare])];
+    return notable.length > 0 || (readFields.size > 0 && !isDetailed) ? notable : all;
+  }
+
+  /**
+   * The latest steps that changed these processes, or in which they wrote a note. Each field gets
+   * its latest change before any gets a second one, the rarest first.
+   */
+  selectSteps(processes: readonly Address[], max: number, untilUs = Infinity): readonly RunStep[] {
+    const groups = this.groupSteps(processes)
+      .map((steps) => steps.filter(({ event }) => event.timeUs <= untilUs))
+      .sort((one, other) => one.length - other.length);
+    const selected = new Set<RunStep>();
+    // The history of the item is shown anyway, and earlier changes are about other items.
+    const perField = this.subject.item.size > 0 && !this.runner.plan.system.isBuiltIn ? 1 : MAX_PER_FIELD;
+    for (let age = 1; age <= perField; age++)
+      for (const steps of groups)
+        if (age <= steps.length && selected.size < max) selected.add(steps[steps.length - age]);
+    return [...selected];
+  }
+
+  /** Whether `selectSteps` took this step although it changed nothing that the property reads. */
+  isIncidental(step: RunStep): boolean {
+    const isRead = ({ field }: FieldChange) => this.subject.readFields.has(field);
+    return !actorsOf(step).some((process) => this.changesOf(process).byStep.get(step)?.some(isRead));
+  }
+
+  /**
+   * The steps that changed a field that the property reads, for each such field. Other changes, and
+   * notes, count in a short run; in a long one only if they mention a name or value of the failure.
+   */
+  private groupSteps(processes: readonly Address[]): (readonly RunStep[])[] {
+    const fields = processes.flatMap((process) => [...this.changesOf(process).byField]);
+    const read = fields.filter(([field]) => this.subject.readFields.has(field)).map(([, steps]) => steps);
+    const rare = fields.map(([, steps]) => steps).filter(({ length }) => length <= MAX_RARE_CHANGES);
+    const others = [...processes.map((process) => this.stepsWithNotes(process)), ...(read.length > 0 ? [] : rare)];
+    if (this.isShortRun) return [...read, ...others];
+    return [...read, ...others.map((steps) => steps.slice(-MAX_SEARCHED).filter((step) => this.mentionsSubject(step)))];
+  }
+
+  private mentionsSubject(step: RunStep): boolean {
+    const own = actorsOf(step).map((process) => nameOf(process, this.runner.context));
+    const terms = termsIn(this.subject.text).filter((term) => !own.includes(term));
+    return termsIn(this.describe(step).join(' ')).some((term) => terms.includes(term));
+  }
+
+  private stepsWithNotes(process: Address): readonly RunStep[] {
+    const isItsNote = (fact: Fact, _: number, facts: readonly Fact[]) =>
+      isTellingNote(fact, facts) && fact.process === process;
+    return this.runner.steps.filter((step) => this.precedesFailure(step) && step.facts.some(isItsNote));
+  }
+
+  private precedesFailure({ event }: RunStep): boolean {
+    return this.runner.precedesFailure(event.number, event.timeUs);
+  }
+
+  private changesOf(process: Address): ProcessChanges {
+    const { history, context } = this.runner;
+    const changes =
+      this.changes.get(process) ??
+      indexChanges(
+        history
+          .of(process)
+          .filter(({ step }) => this.precedesFailure(step))
+          .slice(this.runner.isSmall ? 0 : -MAX_EXAMINED),
+        context,
+      );
+    this.changes.set(process, changes);
+    return changes;
+  }
+}
+
+function indexChanges(transitions: readonly Transition[], context: TextContext): ProcessChanges {
+  const byStep = new Map<RunStep, readonly FieldChange[]>();
+  const byField = new Map<string, RunStep[]>();
+  let fields = transitions.length === 0 ? {} : tracedFields(transitions[0].before, context);
+  for (const { step, after } of transitions) {
+    const next = tracedFields(after, context);
+    const changes = findFieldChanges(fields, next);
+    fields = next;
+    byStep.set(step, changes);
+    for (const { field } of changes) {
+      const steps = byField.get(field) ?? [];
+      steps.push(step);
+      byField.set(field, steps);
+    }
+  }
+  return { byStep, byField };
+}
+
+/** The words that identify something: those with a digit, such as `n7`, `file-17` or `22272`. */
+export function termsIn(text: string): readonly string[] {
+  return (text.match(/[\p{L}\d][\p{L}\d_-]*/gu) ?? []).filter((word) => word.length > 1 && /\d/.test(word));
+}
+
+export function actorsOf({ facts }: RunStep): readonly Address[] {
+  return [...new Set(facts.flatMap((fact) => actorOf(fact) ?? []))].filter((address) => address >= 0);
+}
+
+/** Short changes share a line. */
+export function describeChanges(process: Address, changes: readonly FieldChange[], context: TextContext): string[] {
+  const rest = changes.length > MAX_FIELDS ? [counted(changes.length - MAX_FIELDS, 'more field')] : [];
+  const lines: string[] = [];
+  for (const text of [...changes.slice(0, MAX_FIELDS).map(formatChange), ...rest]) {
+    const joined = `${lines.at(-1)}; ${text}`;
+    if (lines.length > 0 && joined.length <= MAX_LINE_CHARACTERS) lines[lines.length - 1] = joined;
+    else lines.push(`${nameOf(process, context)}: ${text}`);
+  }
+  return lines;
+}
+
+function shorten(note: string): string {
+  return note.length <= MAX_NOTE_CHARACTERS ? note : `${note.slice(0, MAX_NOTE_CHARACTERS)}…`;
+}
+
+/** The notes of a step, its responses to clients, and the aimed faults that fire in it. */
+export function describeOutputs({ facts }: RunStep, context: TextContext): readonly string[] {
+  const notes = facts.flatMap((fact) => {
+    if (!isTellingNote(fact, facts)) return [];
+    const text = valueText('note', fact.effect.value as Kinded, context);
+    return { text, line: `${nameOf(fact.process, context)} (log): ${isException(text) ? text : shorten(text)}` };
+  });
+  const responses = facts.flatMap((fact) =>
+    fact.what === 'ended' && fact.record.outcome !== null
+      ? `${nameOf(fact.record.issuer, context)} → client: ${valueText('outcome', fact.record.outcome, context)}`
+      : [],
+  );
+  const faults = facts.filter(isFiring).map(({ label }) => `fault: ${label}`);
+  return [...selectNotes(notes), ...responses, ...faults];
+}
+
+/** `12:00:01 Received {…}`, as the libraries for Maelstrom log each message. */
+const LOGGED_MESSAGE =
+  /^[^{]{0,40}\b(?:received|recv|got|sent|send|sending)\b(?: message| msg| (?:from|to) [\w-]+)*:?\s*(\{.*)$/is;
+
+/** False for other facts than notes, and for a log line that only repeats a message of its step. */
+function isTellingNote(fact: Fact, facts: readonly Fact[]): fact is FactOf<'effect'> {
+  if (fact.what !== 'effect' || fact.effect.kind !== 'note') return false;
+  const { value } = fact.effect;
+  const [, logged] = (typeof value === 'string' && !isException(value) && LOGGED_MESSAGE.exec(value)) || [];
+  const isLogged = (message: unknown) => {
+    const kind = (message as Kinded | null)?.kind;
+    return kind !== undefined && logged.includes(kind);
+  };
+  const hasIt = (each: Fact) =>
+    each.what === 'input'
+      ? Object.values(each.input).some(isLogged)
+      : each.what === 'effect' && isLogged(each.effect.value);
+  return logged === undefined || !facts.some(hasIt);
+}
+
+/** The first notes; or those around the last exception, since Python prints it below its stack. */
+function selectNotes(notes: readonly { readonly text: string; readonly line: string }[]): readonly string[] {
+  const exception = notes.findLastIndex(({ text }) => isException(text));
+  const hasStackBelow = exception >= 0 && /^\s+at /.test(notes[exception + 1]?.text ?? '');
+  const from = Math.max(0, hasStackBelow ? exception : exception - MAX_NOTES);
+  const shown = notes.slice(from, Math.max(exception + 1, hasStackBelow ? from + MAX_NOTES : MAX_NOTES));
+  const omitted = (count: number) => (count > 0 ? [counted(count, 'more note')] : []);
+  return [...omitted(from), ...shown.map(({ line }) => line), ...omitted(notes.length - from - shown.length)];
+}
+
+/** The line with which Python, JavaScript or Go names an exception. */
+function isException(line: string): boolean {
+  return /^(?:Uncaught )?[\w.]*(?:Error|Exception)(?: \[\w+\])?(?::|$)|^panic: /.test(line);
+}
+
+/** The first step with each exception on stderr. */
+export function findExceptions(steps: readonly RunStep[]): readonly RunStep[] {
+  const first = new Map<string, RunStep>();
+  for (const step of steps)
+    for (const fact of step.facts) {
+      const note = fact.what === 'effect' && fact.effect.kind === 'note' ? fact.effect.value : null;
+      const key = typeof note === 'string' && isException(note) ? note.replace(/\d+/g, '') : null;
+      if (key !== null && !first.has(key)) first.set(key, step);
+    }
+  return [...first.values()].slice(0, MAX_EXCEPTIONS);
+}

@@ -1,0 +1,88 @@
+/**
+ * Counterfactual replay is sound only if a replay with no change gives the same run. That needs
+ * state machines that keep all their data in their states, and never change a state in place. These
+ * checks find a system that breaks this, before any cause is reported.
+ */
+
+import { formatDuration } from '../../base/time.ts';
+import { type ContractRule, formatContractViolation } from '../../engine/contract-violation.ts';
+import { Simulation } from '../../engine/simulation.ts';
+import { findDifferences } from '../compare/differences.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import type { Pausable, Sentence } from './question.ts';
+import { captureState, type RunState } from './same-run.ts';
+import { sentence } from './sentences.ts';
+
+/** How to obey the rules that only a strict run checks. */
+const ADVICE: Partial<Record<ContractRule, string>> = {
+  'plain data':
+    'A checkpoint cannot keep a Set, a Map or another mutable object. Use arrays and plain objects, and copy them',
+  'no mutation':
+    'Mutating a state also changes the checkpoints. Return a copy, such as { ...state, list: [...state.list, item] }',
+};
+
+const LIKELY_MISTAKE =
+  'Most likely the system keeps data outside its states, such as a variable of its module, or it calls Math.random or Date. Use the state, ctx.random and ctx.nowUs';
+
+/** A strict run is slow, and a system that violates these rules nearly always does so early. */
+const MAX_STRICT_EVENTS = 100_000;
+
+/**
+ * Why no cause can be found for this run; empty if it is valid. Call it after the run is recorded.
+ * @param hasRecurred whether the recorded run shows what the question asks about.
+ */
+export function* validateRun(runner: CounterfactualRunner, hasRecurred: boolean): Pausable<readonly Sentence[]> {
+  const violation = yield* checkContract(runner);
+  if (violation.length > 0) return violation;
+  const difference = hasRecurred
+    ? describeDifference(runner.recorded, yield* runner.replayUnchanged())
+    : 'the failure does not occur in it';
+  if (difference === null) return [];
+  return [
+    sentence(`No cause can be found, because a replay with no change differs: ${difference}`),
+    sentence(LIKELY_MISTAKE),
+  ];
+}
+
+/** Checks all rules, as a hunt does. */
+function* checkContract(runner: CounterfactualRunner): Pausable<readonly Sentence[]> {
+  const { plan, question } = runner;
+  if (plan.strict) return [];
+  const run = new Simulation(plan, { freeze: true, gauges: false });
+  yield* runner.playUntil(run, question.us, Math.min(question.event, MAX_STRICT_EVENTS));
+  const { breakdown } = run;
+  const advice = ADVICE[breakdown?.rule ?? 'no exception'];
+  if (breakdown === null || advice === undefined || breakdown.rule === runner.recorded.violatedRule) return [];
+  const { rule, timeUs, process } = breakdown;
+  // Such values as `undefined`, or a Set that is always copied, do not harm a replay.
+  if (rule === 'plain data' && !(yield* changesStatesInPlace(runner))) return [];
+  const what = `the system violates the contract rule "${rule}" at ${formatDuration(timeUs)}: ${formatContractViolation(breakdown)}`;
+  return [sentence(`No cause can be found, because ${what}`, process === null ? [] : [process]), sentence(advice)];
+}
+
+/** Whether a state of one run changes after its event: it then differs from that of a second run. */
+function* changesStatesInPlace(runner: CounterfactualRunner): Pausable<boolean> {
+  const { plan, question } = runner;
+  const [first, second] = [new Simulation(plan, { gauges: false }), new Simulation(plan, { gauges: false })];
+  const lastEvent = Math.min(question.event, MAX_STRICT_EVENTS);
+  const samples = new Map<number, RunState>();
+  for (let event = 1; event < lastEvent; event = Math.ceil(1.2 * event)) {
+    yield* runner.playUntil(first, question.us, event);
+    samples.set(event, captureState(first));
+  }
+  // Counterfactual runs go on beyond the failure, from checkpoints before it.
+  yield* runner.playUntil(first, plan.durationUs, 2 * lastEvent);
+  for (const [event, sample] of samples) {
+    yield* runner.playUntil(second, question.us, event);
+    if (describeDifference(sample, captureState(second)) !== null) return true;
+  }
+  return false;
+}
+
+function describeDifference(recorded: RunState, replayed: RunState): string | null {
+  for (const [address, { name, state }] of recorded.processes.entries()) {
+    const [difference] = findDifferences(state, replayed.processes[address]?.state, 1, 'state');
+    if (difference !== undefined) return `${difference.path} of ${name} is different`;
+  }
+  return recorded.fingerprint === replayed.fingerprint ? null : 'its events are different';
+}

@@ -1,0 +1,21 @@
+/** The report's warnings about settings, for an explanation. */
+import { Simulation } from '../../engine/simulation.ts';
+import { tuningWarnings } from '../../report/tuning/tuning.ts';
+import type { CounterfactualRunner } from './counterfactual-runner.ts';
+import type { Pausable } from './question.ts';
+
+const SLICE = 2000;
+const MAX_EVENTS = 200_000;
+
+/**
+ * The first failure may come before there is enough evidence, so a run with symptoms is played
+ * again, and beyond that failure.
+ */
+export function* findWarnings({ run, plan }: CounterfactualRunner): Pausable<readonly string[]> {
+  const isUnexplained = plan.system.warnings !== undefined && run.lastDisturbanceUs === null;
+  const mayWarn = run.spuriousTimeouts.length > 0 || run.counters.countsBytes || isUnexplained;
+  if (!mayWarn || run.events > MAX_EVENTS / 2 || run.breakdown !== null) return tuningWarnings(run);
+  const whole = new Simulation({ ...plan, expect: [] }, { gauges: false });
+  while (whole.events < MAX_EVENTS && whole.runUntil(plan.durationUs, SLICE) === SLICE) yield;
+  return tuningWarnings(whole);
+}

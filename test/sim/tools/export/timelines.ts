@@ -1,0 +1,30 @@
+/** Timelines for the tests of exports: of small runs, or written by hand. */
+
+import { type OperationRecord, Simulation } from '../../../../sim/index.ts';
+import { StepRecorder } from '../../../../sim/steps/recorder.ts';
+import { type Timeline, TimelineWriter } from '../../../../sim/tools/export/timeline.ts';
+import { loadText } from '../../../support/load-text.ts';
+
+/** Three seconds of greeters. */
+export function played(keys: string, fromUs = 0) {
+  const timeline = new TimelineWriter(fromUs);
+  const { plan } = loadText(`{ system: greeters, duration: 3s, ${keys} }`);
+  const simulation = new Simulation(plan, { observer: new StepRecorder(timeline) });
+  simulation.runUntil(plan.durationUs);
+  return { timeline, simulation };
+}
+
+export const QUIET = 'config: { beat: 1m }';
+export const EMPTY: Timeline = { fromUs: 0, only: null, steps: [], losses: [], incidents: [], operations: [] };
+
+/** By default it has no end. */
+export const operationAt = (startUs: number, issuer = 0, parts: Partial<OperationRecord> = {}) =>
+  ({
+    issuer,
+    startUs,
+    operation: { kind: 'greet', target: 1 },
+    endUs: null,
+    outcome: null,
+    judgement: null,
+    ...parts,
+  }) as OperationRecord;

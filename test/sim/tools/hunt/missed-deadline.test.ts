@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { search } from '../../../../lib/index.ts';
+import { copies } from '../../../support/systems/copies.ts';
+
+const writeOnce = { script: [{ at: '1s', write: { node: 0 } }] };
+const writeAlways = { workload: [{ write: { every: '1s' } }] };
+const RESULTS = { expect: [{ 'correct results': 'stable after 5s' }] };
+
+test.each([
+  [/^slow: it held after 41s.*within 2m/, { ...writeOnce, config: { delay: '40s' } }],
+  [/^slow: it held after 8s/, { ...writeOnce, config: { delay: '7s' } }],
+  [/^stuck/, { ...writeOnce, network: { loss: 1 } }],
+  [/^unstable: .*\(write\).*until/, { ...writeAlways, network: { latency: '1ms' } }],
+  [/^unstable: .*no workload.*network.calm/, { ...writeAlways, config: { delay: '5s' }, network: { loss: '50%' } }],
+  [/^stuck: results/, { ...RESULTS, workload: [{ echo: { every: '1s', reply: 'wrong' } }] }],
+  [
+    /^slow: it held after 9s/,
+    { ...RESULTS, workload: [{ echo: { every: '1s' } }], script: [{ at: '9s', echo: { node: 0, reply: 'wrong' } }] },
+  ],
+])('a search says %s', async (text, parts) => {
+  const scenario = {
+    nodes: 2,
+    duration: '10s',
+    network: { latency: '1s' },
+    expect: [{ converged: 'stable within 5s of quiescence' }],
+    ...parts,
+  };
+  expect((await search(copies, scenario, { runs: 1 })).counterexample?.diagnosis?.text).toMatch(text);
+});

@@ -1,0 +1,139 @@
+/** One step in the model: what it shares with the state before, and who is blamed if it throws. */
+import { describe, expect, test } from 'vitest';
+import type { Plan, System } from '../../../../sim/index.ts';
+import { ScriptedRandom } from '../../../../sim/tools/model-check/choices.ts';
+import { compareTimers, StateBuilder } from '../../../../sim/tools/model-check/machine.ts';
+import { enabledMoves, successorStates } from '../../../../sim/tools/model-check/moves.ts';
+import { buildModel } from '../../../../sim/tools/model-check/start.ts';
+import { loadText } from '../../../support/load-text.ts';
+import { stubs } from './stubs.ts';
+
+const { stub } = stubs.roles;
+
+function modelWith(keys = '', changes: Partial<System> = {}) {
+  const { plan } = loadText(`{ system: stubs, duration: 9s, nodes: 2, ${keys} }`, {
+    systems: new Map([['stubs', stubs]]),
+  });
+  const changed: Plan = { ...plan, system: { ...stubs, ...changes } };
+  return buildModel(changed, { rounds: 1, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 });
+}
+
+function draftWith(changes: Partial<System> = {}): StateBuilder {
+  const {
+    model,
+    starts: [start],
+  } = modelWith('', changes);
+  return new StateBuilder(start, model, new ScriptedRandom([]));
+}
+
+const tell = (draft: StateBuilder, what: string, address = 1) =>
+  draft.deliverInput(address, { kind: 'operation', id: -1, operation: { kind: 'do', what } as never });
+
+const withMachine = (parts: object) => ({ roles: { stub: { ...stub, machine: { ...stub.machine, ...parts } } } });
+
+function fail(): never {
+  throw new Error('no way');
+}
+
+function errorOf(work: () => unknown): string {
+  try {
+    work();
+    return 'nothing';
+  } catch (error) {
+    return `${(error as Error).name}: ${(error as Error).message.split('\n')[0]}`;
+  }
+}
+
+test('an error names the process or the judge', () => {
+  expect([
+    errorOf(() => tell(draftWith(withMachine({ handle: fail })), 'nothing')),
+    errorOf(() => tell(draftWith(withMachine({ handle: async () => null })), 'nothing')),
+    errorOf(() => draftWith(withMachine({ start: fail }))),
+    errorOf(() => tell(draftWith({ judge: { ...stubs.judge, observe: fail } }), 'note x')),
+  ]).toMatchInlineSnapshot(`
+    [
+      "Error: stub-1 threw: no way",
+      "CheckError: stub-1 returned a promise on operation: a handler cannot be async; to wait, set a timer or send a request",
+      "Error: stub-0 threw: no way",
+      "Error: the judge threw: no way",
+    ]
+  `);
+});
+
+test.each([
+  ['has a Set', () => ({ seen: new Set([1]) }), 'state.seen is a Set'],
+  ['is missing', () => undefined, 'returned no state'],
+  ['is mutated', (state) => Object.assign(state, { last: '' }), 'read only'],
+])('a state that %s ends the search', (_, handle, message) => {
+  expect(() => tell(draftWith(withMachine({ handle })), 'nothing')).toThrow(message);
+});
+
+describe('a step', () => {
+  test.each(['nothing', 'cancel b', 'cancel a 2'])('that does "%s" keeps the list of processes', (what) => {
+    const draft = draftWith();
+    tell(draft, 'timer a 1');
+    const { processes } = draft.state;
+    tell(draft, what);
+    expect(draft.state.processes).toBe(processes);
+  });
+
+  test('of a process that has ended does nothing, and it does not end twice', () => {
+    const draft = draftWith();
+    draft.end(1, 'down');
+    const before = { ...draft.state };
+    tell(draft, 'send 0');
+    draft.end(1, 'gone');
+    expect(draft.state).toEqual(before);
+  });
+
+  test('of the protocol has a negative number, so that it cannot end an operation', () => {
+    const {
+      model,
+      starts: [start],
+    } = modelWith(
+      'script: [ { at: 1s, step: { do: poke, node: 0, what: remember } }, { at: 1s, step: { do: poke, node: 0, what: remember } } ]',
+    );
+    const states = enabledMoves(start, model).map(
+      (move) => successorStates(start, move, model).results[0].processes[0].state,
+    );
+    expect(states).toEqual([{ last: 'operation -1' }, { last: 'operation -2' }]);
+  });
+});
+
+test('a new process is down and has nothing until it starts', () => {
+  const draft = draftWith();
+  const address = draft.spawn({ role: 'stub', name: null, host: null, boot: 'new' });
+  expect(draft.state.processes[address]).toEqual({
+    ...{ address: 2, name: 'stub-2', role: 'stub', host: 'stub-2', boot: 'new', status: 'down' },
+    ...{ incarnation: 0, state: null, durable: null, timers: [], fired: {}, requestCount: 0 },
+  });
+});
+
+test('a process that comes back while it is up ends first', () => {
+  const draft = draftWith();
+  tell(draft, 'timer a');
+  expect(draft.spawn({ role: 'stub', name: null, host: null, boot: 'again', again: 1 })).toBe(1);
+  expect(draft.state.processes[1]).toMatchObject({ status: 'gone', boot: 'again', timers: [] });
+});
+
+test('the judge sees nothing before it begins, and everything after', () => {
+  const {
+    model,
+    starts: [start],
+  } = modelWith();
+  const draft = new StateBuilder(start, model, new ScriptedRandom([]), false);
+  tell(draft, 'note early');
+  expect(draft.state.judged).toBe(start.judged);
+  draft.begin();
+  tell(draft, 'note late');
+  expect(draft.state.judged).toEqual(['init 2', expect.stringContaining('late')]);
+});
+
+test('timers are in order of kind, then of number, whichever of two comes first', () => {
+  const timers = ['a2', 'a3', 'b1'].map(([kind, id]) => ({ timer: { kind }, id: Number(id) }));
+  expect(timers.map((one) => timers.map((other) => Math.sign(compareTimers(one, other))))).toEqual([
+    [0, -1, -1],
+    [1, 0, -1],
+    [1, 1, 0],
+  ]);
+});

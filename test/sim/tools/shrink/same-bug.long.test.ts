@@ -1,0 +1,112 @@
+/** Small systems in which a harsher world makes the fixed code fail with the message of the bug. */
+import { expect, test } from 'vitest';
+import {
+  defineMachine,
+  defineOperations,
+  defineSystem,
+  eachLive,
+  liveProcesses,
+  MILLISECOND,
+  SECOND,
+  settings,
+  z,
+} from '../../../../lib/protocol.ts';
+import { runScenario } from '../../../../sim/tools/hunt/run.ts';
+import { eventBudget } from '../../../../sim/tools/hunt/time-limit.ts';
+import { caveatTexts, minimize, shrinkageText } from '../../../../sim/tools/shrink/minimize.ts';
+import { firstFailure } from '../../../../sim/tools/shrink/shrinker.ts';
+import { plainOf } from '../../../support/cli/commands.ts';
+
+/** The bug: one missed reply evicts the neighbour, whatever `strikes` says. */
+const detector = defineSystem({
+  name: 'detector',
+  settings: settings({ fixed: z.boolean().default(false), strikes: z.int().min(1).default(3) }),
+  roles: {
+    peer: defineMachine({
+      start(_boot, _saved, ctx) {
+        ctx.setTimer({ kind: 'probe' }, SECOND);
+        return 0;
+      },
+      onTimer(missed, { timer }, ctx) {
+        ctx.request((ctx.self + 1) % ctx.config.nodes, { kind: 'ping' }, null, 80 * MILLISECOND);
+        ctx.setTimer(timer, SECOND);
+        return missed;
+      },
+      onRequest(missed, { id }, ctx) {
+        ctx.reply(id, { kind: 'pong' });
+        return missed;
+      },
+      onReply: () => 0,
+      onFailure: (missed) => missed + 1,
+    }),
+  },
+  properties: {
+    'no eviction': {
+      description: 'No peer evicts its neighbour.',
+      check: (world) =>
+        eachLive(world, ({ state }) => (state < (world.config.fixed ? world.config.strikes : 1) ? null : 'evicts')),
+    },
+  },
+});
+
+/** A value that a client announces reaches all peers. The bug: it is sent only once. */
+const announcer = defineSystem({
+  name: 'announcer',
+  settings: settings({ fixed: z.boolean().default(false) }),
+  roles: {
+    peer: defineMachine({
+      start(_boot, _saved, ctx) {
+        ctx.joinGroup('all');
+        return false;
+      },
+      onOperation(_knows, _input, ctx) {
+        ctx.setTimer({ kind: 'send' }, SECOND);
+        return true;
+      },
+      onTimer(knows, { timer }, ctx) {
+        ctx.multicast('all', { kind: 'value' });
+        if (ctx.config.fixed) ctx.setTimer(timer, 2 * SECOND);
+        return knows;
+      },
+      onDatagram: () => true,
+    }),
+  },
+  operations: defineOperations({ announce: { description: 'Announce the value.' } }),
+  properties: {
+    known: {
+      description: 'All peers know the value.',
+      check: (world) => (liveProcesses(world).every(({ state }) => state) ? null : 'a peer lacks the value'),
+    },
+  },
+});
+
+const systems = new Map([detector, announcer].map((system) => [system.name, system]));
+
+function shrink(text: string, events = 1_000_000) {
+  const failing = firstFailure(plainOf(`{ duration: 20s, ${text} }`), { systems, hasTime: () => true });
+  return minimize(failing, { systems, budget: eventBudget(events), isQuick: true });
+}
+
+const DETECTOR = 'system: detector, nodes: 3, expect: { no eviction: always }';
+const ANNOUNCER = 'system: announcer, nodes: 4, script: { at: 3s, announce: {} }, expect: { known: stable after 15s }';
+const LOSSY = `${ANNOUNCER}, network: { loss: 60% }`;
+
+test.each([
+  ['a fast network', `${DETECTOR}, network: { latency: 1ms }, faults: { at: 9.9s, pause: { nodes: 1, for: 500ms } }`],
+  ['a heal', `${ANNOUNCER}, faults: [ { at: 1s, isolate: any }, { at: 8s, heal: all } ]`],
+  ['random loss', LOSSY],
+])('a scenario with %s shrinks to one that passes with the fix, and leaves nothing to chance', async (_, text) => {
+  const { scenario, size, leftToChance } = await shrink(text);
+  const fixed = { ...scenario, config: { ...scenario.config, fixed: true } };
+  expect(runScenario(fixed, { systems }).failures).toEqual([]);
+  expect(size.after.faults).toBe(scenario.faults.length);
+  expect(size.after.faults).toBeLessThanOrEqual(2);
+  expect(leftToChance).toEqual([]);
+});
+
+test('a search that could not start says so, and names what is left to chance', async () => {
+  const result = await shrink(LOSSY, 1);
+  expect(result).toMatchObject({ isShrunk: false, leftToChance: ['the target of announce', 'random loss'] });
+  expect(shrinkageText(result)).toBe('Not shrunk');
+  expect(caveatTexts(result)).toHaveLength(2);
+});

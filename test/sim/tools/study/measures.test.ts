@@ -1,0 +1,77 @@
+import { describe, expect, test } from 'vitest';
+import type { System } from '../../../../sim/index.ts';
+import { availableMeasures, EXPECTATIONS_MET } from '../../../../sim/scenario/language/measures.ts';
+import { measureValue, shareNamed, toObservation } from '../../../../sim/tools/study/measures.ts';
+import { inLine } from '../../../support/lines-of.ts';
+import { SYSTEMS } from '../../../support/load-text.ts';
+import { HEAD, read } from '../../../support/sim/studies.ts';
+
+describe('the value of a measure', () => {
+  const values = { a: 1, 'a mean': 2, 'b mean': 3, 'b = 1': 0.5, 'b count': 8, 'expectations met': 1 };
+
+  test.each([
+    ['a', 1],
+    ['b', 3],
+    ['c', null],
+    ['c count', 0],
+    ['discount', null],
+    ['b = 1', 0.5],
+    ['b = 2', 0],
+    ['c = 2', null],
+  ])('"%s" is %s', (name, value) => {
+    expect(measureValue(values, name)).toBe(value);
+  });
+
+  test('has its trials, and a run that broke has none', () => {
+    const share = { name: 'b = 1', unit: 'ratio', description: '', shareOf: 'b count' };
+    expect(toObservation({ values }, share)).toEqual({ value: 0.5, trials: 8, isUnended: false });
+    expect(toObservation({ values }, EXPECTATIONS_MET)).toEqual({ value: 1, trials: 1, isUnended: false });
+    const time = { name: 'a', unit: 'us', description: '' };
+    expect(toObservation({ values, unended: ['a'] }, time)).toEqual({ value: 1, trials: null, isUnended: true });
+    expect(toObservation({ values, unended: ['a'], broke: '' }, time)).toEqual({
+      value: null,
+      trials: null,
+      isUnended: false,
+    });
+  });
+});
+
+test('an unknown measure gets all near names, and no hint if there is none', () => {
+  const hintFor = (name: string) => /hint: (.*)/.exec(String(read(`${HEAD}measure: ${name}`)))?.[1];
+  expect(['path length p9', 'qqqqqqqqqqqqqqqqqqqqqqqqqqqqqq'].map(hintFor)).toMatchInlineSnapshot(`
+    [
+      "did you mean "path length p1" or "path length p5" or "path length p90"?",
+      undefined,
+    ]
+  `);
+});
+
+const greeters = SYSTEMS.get('greeters') as System;
+
+test('a measure has the unit and the words of its metric', () => {
+  const known = availableMeasures(greeters);
+  const names = [
+    'expectations met',
+    'greetings correct',
+    'greetings correct mean',
+    'greetings latency',
+    'heard',
+    'heard count',
+    'heard p99',
+  ];
+  expect([...names.map((name) => known.get(name)), shareNamed('heard = 12', known)].map(inLine)).toMatchInlineSnapshot(`
+    [
+      "{ name: expectations met, unit: ratio, description: Share of the runs in which all expectations of the scenario hold. }",
+      "{ unit: ratio, distribution: false, description: Share of the judged greetings with the verdict "correct": The other one answered., shareOf: greetings judged, name: greetings correct, query: { name: greetings correct, statistic: null } }",
+      "undefined",
+      "{ unit: us, distribution: true, description: Time from invocation to return of the greetings that ended., name: greetings latency, query: { name: greetings latency, statistic: null } }",
+      "{ unit: beats, description: Beats that the other one had heard., name: heard, query: { name: heard, statistic: null } }",
+      "{ unit: , description: Beats that the other one had heard. The number of values., name: heard count, query: { name: heard, statistic: count } }",
+      "{ unit: beats, description: Beats that the other one had heard. 99th percentile., name: heard p99, query: { name: heard, statistic: p99 } }",
+      "{ unit: ratio, description: Share of the values of "heard" that are 12., name: heard = 12, query: { name: heard, statistic: mean }, shareOf: heard count }",
+    ]
+  `);
+  expect(['heard', 'herd = 1', 'heard = x', 'heard = 1 or so'].map((name) => shareNamed(name, known))).toEqual(
+    new Array(4).fill(undefined),
+  );
+});

@@ -1,0 +1,55 @@
+import { describe, expect, test } from 'vitest';
+import { Results } from '../../../../sim/tools/study/results.ts';
+import { studyWith } from '../../../support/sim/studies.ts';
+import { resultsOf } from '../../../support/sim/tools/study-results.ts';
+
+const close = (...numbers: readonly number[]) => numbers.map((number) => expect.closeTo(number, 4));
+
+describe('results', () => {
+  const TEXT = 'vary: { nodes: [8, 9] }\nrepeat: { until: 10%, at least: 2, at most: 4 }\nmeasure: time-outs';
+  const missingIn = (results: Results) => results.missing().map(({ set, seed }) => `${set.at(-1)} #${seed}`);
+
+  test('ask for more runs only in a cell that needs them, and for the first seeds first', () => {
+    expect(missingIn(new Results(studyWith(TEXT)))).toEqual(['nodes=8 #1', 'nodes=9 #1', 'nodes=8 #2', 'nodes=9 #2']);
+    const results = resultsOf(TEXT, (set, seed) => ({ values: { 'time-outs': set.includes('=8') ? 5 : seed } }));
+    const rounds: (readonly string[])[] = [];
+    for (let tasks = results.missing(); tasks.length > 0; tasks = results.missing()) {
+      rounds.push(missingIn(results));
+      for (const task of tasks) results.add({ ...task, events: 1, fingerprint: '', values: { 'time-outs': 9 } });
+    }
+    expect(rounds).toEqual([['nodes=9 #3'], ['nodes=9 #4']]);
+    expect(results.cells().map(({ needed, runs }) => [needed, runs.length])).toEqual([
+      [2, 2],
+      [4, 4],
+    ]);
+    // The interval of 1 − 5 and 2 − 5 is widened too.
+    expect(results.differences(0).map(({ estimates }) => estimates[0]?.halfWidth)).toEqual(
+      close(1.05 * 12.706205 * 0.5),
+    );
+  });
+
+  test('keep a run that no longer counts, and compare only up to the first missing seed', () => {
+    const all = resultsOf('vary: { nodes: [8, 9] }\nrepeat: 5\nmeasure: time-outs', () => ({
+      values: { 'time-outs': 5 },
+    }));
+    const results = new Results(studyWith(TEXT));
+    for (const run of all.runs()) results.add(run);
+    expect(results.runs().length).toBe(8);
+    expect(results.cells()[0].runs.length).toBe(2);
+    expect(results.differences(0)[0].estimates[0]?.runs).toBe(4);
+    const gapped = new Results(all.study);
+    for (const run of all.runs()) if (run.seed !== '3') gapped.add(run);
+    expect(gapped.cells()[0].runs.length).toBe(4);
+    expect(gapped.differences(0)[0].estimates[0]?.runs).toBe(2);
+  });
+
+  test('of cells with the same settings are the same runs', () => {
+    const results = resultsOf('vary: { nodes: [8, 8] }\nrepeat: 2', () => ({ values: {} }));
+    expect([results.runs().length, ...results.cells().map(({ runs }) => runs.length)]).toEqual([2, 2, 2]);
+  });
+});
+
+test('the cells of a random design have no differences', () => {
+  const text = 'design: { random: 2 }\nvary: { nodes: { from: 8, to: 70 } }\nrepeat: 1\nmeasure: time-outs';
+  expect(resultsOf(text, () => ({ values: { 'time-outs': 1 } })).differences(0)).toEqual([]);
+});

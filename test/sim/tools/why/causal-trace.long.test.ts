@@ -1,0 +1,88 @@
+/**
+ * The causal trace of a failure, as `shrink` prints it. `> trace` tells all of it, and `> trace 9` as much as
+ * nine runs can find out.
+ */
+
+import { expect, test } from 'vitest';
+import { SECOND } from '../../../../sim/index.ts';
+import { runPlan } from '../../../../sim/tools/hunt/run.ts';
+import { findTraceSteps, reportFailure, toCausalTrace, toStepTexts } from '../../../../sim/tools/why/causal-trace.ts';
+import { formatSteps } from '../../../../sim/tools/why/trace-text.ts';
+import { loadText } from '../../../support/load-text.ts';
+import { traceLines } from '../../../support/sim/tools/why.ts';
+import { testTranscripts } from '../../../support/transcripts.ts';
+import { planWith } from './relays.ts';
+
+testTranscripts('test/sim/tools/why/testdata/causal-traces', (text) => {
+  const { plan } = loadText(text);
+  const [failure] = runPlan(plan, { strict: true }).failures;
+  return (question) => {
+    const [, runs] = question.split(' ');
+    if (runs === undefined) return traceLines(plan, failure);
+    let left = Number(runs);
+    return traceLines(plan, failure, (events) => events !== undefined || left-- > 0);
+  };
+});
+
+test('the lines of a causal trace have the time and the event of their first step', () => {
+  const plan = planWith(
+    'config: { beat: 1s, limit: 3 }, script: { at: 1500ms, call: { node: 2 } }, expect: { few calls: always }',
+  );
+  const [failure] = runPlan(plan, {}).failures;
+  expect(
+    toCausalTrace(
+      findTraceSteps(plan, failure, () => true),
+      failure,
+    ),
+  ).toMatchObject({
+    fromUs: 1_500_000,
+    lines: [
+      { us: 1_500_000, event: 7, text: 'client → relay-2: call', times: 1 },
+      { us: 1_550_000, event: 8, text: expect.stringContaining('relay-2 → relay-0: call'), times: 1 },
+      { us: 2_050_000, event: 10, text: 'relay-1 → relay-0: beat', times: 1 },
+    ],
+    ending: 'few calls: too many calls',
+    endUs: 2_050_000,
+  });
+});
+
+test('the trace of a missed deadline does not end before its last step', () => {
+  const plan = planWith(
+    'config: { limit: 2 }, script: { at: 2s, call: { node: 1 } }, expect: { enough calls: stable by 5s }',
+  );
+  const [failure] = runPlan(plan, {}).failures;
+  const { lines, endUs } = reportFailure(
+    plan,
+    failure,
+    findTraceSteps(plan, failure, () => true),
+    () => true,
+  ).trace;
+  expect(lines.at(-1)?.us).toBe(2_050_000);
+  expect(endUs).toBe(2_050_000);
+});
+
+test('of very many operations, it shows the necessary ones only through their messages', () => {
+  const asks = Array.from({ length: 40 }, (_, index) => `{ at: ${100 + index}ms, ask: { node: 2 } }`);
+  const plan = planWith(`script: [ ${asks}, { at: 1s, call: { node: 1 } } ], expect: { few calls: always }`);
+  const lines = traceLines(plan, runPlan(plan, {}).failures[0]).join('\n');
+  expect(lines).toContain('relay-1 → relay-0: call');
+  expect(lines).not.toContain('client → relay-2');
+});
+
+test('a causal trace counts equal lines, and its times end in one column', () => {
+  const line = (us: number, times: number, faulty: boolean) => ({
+    us,
+    event: 0,
+    text: 'a beat',
+    times,
+    details: faulty ? ['x 1 → 2'] : [],
+    faulty,
+  });
+  const lines = [line(1, 1, true), line(1_234_000, 2, false)];
+  expect(formatSteps(toStepTexts({ fromUs: 0, lines, ending: 'the end\nand more', endUs: 2 * SECOND }))).toEqual([
+    '>    1us  a beat',
+    '            x 1 → 2',
+    '  1.234s  a beat (2 times)',
+    '      2s  the end',
+  ]);
+});

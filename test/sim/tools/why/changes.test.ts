@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { indices } from '../../../../sim/base/collections.ts';
+import type { TextContext } from '../../../../sim/steps/text.ts';
+import { findFieldChanges, formatChange, tracedFields } from '../../../../sim/tools/why/changes.ts';
+
+const MANY = indices(30);
+const record = (id: number, state: string) => ({ id, state, name: `record-${id}` });
+
+test.each<[before: unknown, after: unknown, text: string]>([
+  [1, 2, 'x 1 → 2'],
+  [['a'], [], 'x [a] → []'],
+  [undefined, 'two words', 'x (none) → "two words"'],
+  [MANY, [...MANY, 30], 'x gains 30'],
+  [[...MANY, 7], [...MANY.slice(2), 99], 'x loses [0, 1, 7] and gains 99'],
+  [MANY, MANY.toReversed(), 'x is reordered'],
+  [{ many: MANY, term: 1 }, { many: MANY, term: 2 }, 'x.term 1 → 2'],
+  [{ many: MANY, a: 1, b: 1, c: 1 }, { many: MANY, a: 2, b: 2, c: 2 }, 'x.a 1 → 2; x.b 1 → 2; …'],
+  [[record(1, 'open'), record(2, 'open')], [record(1, 'open'), record(2, 'done')], 'x.1.state open → done'],
+])('a change from %j to %j reads %s', (before, after, text) => {
+  expect(findFieldChanges({ x: before, same: [1] }, { x: after, same: [1] }).map(formatChange)).toEqual([text]);
+});
+
+test.each([
+  [{}, { a: 1, b: 2 }],
+  [{ state: () => ({ a: 1 }) }, { a: 1 }],
+  [{ state: () => ({ a: 1 }), traceState: () => ({ b: 2 }) }, { b: 2 }],
+  [{ traceState: () => [1] }, { state: [1] }],
+])('`traceState`, or else `state`, selects the fields: %#', (describe, fields) => {
+  expect(tracedFields({ a: 1, b: 2 }, { system: { describe } } as unknown as TextContext)).toEqual(fields);
+});
