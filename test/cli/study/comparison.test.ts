@@ -10,7 +10,7 @@ import { Results } from '../../../sim/tools/study/results.ts';
 import { executeTask, PlanCache } from '../../../sim/tools/study/run.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
 import { SCENARIO, studyWith } from '../../support/sim/studies.ts';
-import { resultsOf } from '../../support/sim/tools/study-results.ts';
+import { resultsOf } from '../../support/sim/study-results.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
 

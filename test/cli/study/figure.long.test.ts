@@ -17,7 +17,7 @@ import { computeEstimate } from '../../../sim/tools/study/statistics.ts';
 import { withColourNames } from '../../support/cli/colours.ts';
 import { ofValues } from '../../support/sim/observations.ts';
 import { studyWith } from '../../support/sim/studies.ts';
-import { resultsOf } from '../../support/sim/tools/study-results.ts';
+import { resultsOf } from '../../support/sim/study-results.ts';
 
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };
 const [coloured, plain] = [true, false].map((color) => paletteFor(terminal, color, {}));

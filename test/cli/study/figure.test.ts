@@ -7,7 +7,7 @@ import { plotFile, plotName } from '../../../cli/study/plot-file.ts';
 import { buildCurves } from '../../../sim/tools/study/curves.ts';
 import { buildPanels, type Panel } from '../../../sim/tools/study/panels.ts';
 import type { Estimate } from '../../../sim/tools/study/statistics.ts';
-import { type Numbers, resultsOf } from '../../support/sim/tools/study-results.ts';
+import { type Numbers, resultsOf } from '../../support/sim/study-results.ts';
 
 const [USUAL] = buildPanels(
   resultsOf('vary: { nodes: [8] }\nrepeat: 1\nmeasure: time-outs', () => ({ values: { 'time-outs': 1 } })),

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { sortJournal } from '../../../cli/study/finish.ts';
 import { JOURNAL, type JournalLine, readJournals, studyJournal } from '../../../cli/study/journal.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { resultsOf } from '../../support/sim/tools/study-results.ts';
+import { resultsOf } from '../../support/sim/study-results.ts';
 
 const folder = temporaryFolder();
 const at = (name: string) => join(folder, name);

@@ -16,7 +16,7 @@ import packageJson from '../../../package.json' with { type: 'json' };
 import { csvText } from '../../../sim/report/csv.ts';
 import { buildPanels } from '../../../sim/tools/study/panels.ts';
 import { withColourNames } from '../../support/cli/colours.ts';
-import { type NumbersOf, resultsOf } from '../../support/sim/tools/study-results.ts';
+import { type NumbersOf, resultsOf } from '../../support/sim/study-results.ts';
 
 const OUTPUTS = join(import.meta.dirname, 'testdata/outputs');
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { defineMachine, defineSystem, type System, settings } from '../../../sim/index.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { systems } from '../../support/sim/tools/why.ts';
+import { systems } from '../../support/sim/why.ts';
 
 /** Tells its question to the next peer, waits for its echo without a time-out, and throws after a restart. */
 const echo = defineSystem({

@@ -5,7 +5,7 @@ import { lock } from '../../../docs/examples/lock/lock.ts';
 import { ping } from '../../../docs/examples/ping.ts';
 import { register } from '../../../docs/examples/register.ts';
 import { simulate } from '../../../lib/test.ts';
-import { LOCK } from '../../support/sim/tools/why.ts';
+import { LOCK } from '../../support/sim/why.ts';
 
 describe('a run inside a test', () => {
   const run = simulate(ping, {

@@ -30,7 +30,7 @@ import {
 } from '../../support/engine/scripted-runs.ts';
 import { ask, echo, scripted, tell } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
-import { planIn } from '../../support/sim/tools/why.ts';
+import { planIn } from '../../support/sim/why.ts';
 
 const ping = { kind: 'ping' };
 

@@ -3,7 +3,7 @@ import type { ControlsOptions } from '../../../tui/controls.ts';
 import { drawPicture } from '../../../tui/picture/picture.ts';
 import type { Size } from '../../../tui/screen/surface.ts';
 import { loadText, SYSTEMS } from '../load-text.ts';
-import { systems } from '../sim/tools/why.ts';
+import { systems } from '../sim/why.ts';
 import { type DashboardHarness, keysOf, openDashboard } from './dashboard.ts';
 import type { LoadedScenario } from './scenarios.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Simulation } from '../../../../sim/index.ts';
 import { planFromRaw } from '../../../../sim/tools/hunt/run.ts';
 import { planSockets } from '../../../support/real/sockets.ts';
-import { explained } from '../../../support/sim/tools/why.ts';
+import { explained } from '../../../support/sim/why.ts';
 import { ledger } from './testdata/ledger-system.ts';
 
 test('why names the lines at which async code sends a request and saves', () => {

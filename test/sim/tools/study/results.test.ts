@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Results } from '../../../../sim/tools/study/results.ts';
 import { studyWith } from '../../../support/sim/studies.ts';
-import { resultsOf } from '../../../support/sim/tools/study-results.ts';
+import { resultsOf } from '../../../support/sim/study-results.ts';
 
 const close = (...numbers: readonly number[]) => numbers.map((number) => expect.closeTo(number, 4));
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { indices } from '../../../../sim/base/collections.ts';
 import { runPlan } from '../../../../sim/tools/hunt/run.ts';
 import { runToCompletion, splitSentences } from '../../../../sim/tools/why/question.ts';
-import { explained } from '../../../support/sim/tools/why.ts';
+import { explained } from '../../../support/sim/why.ts';
 import { failureIn, planWith, runnerFor } from './relays.ts';
 
 const ONE_CALL = 'script: { at: 1s, call: { node: 1 } }';

@@ -9,7 +9,7 @@ import { runPlan } from '../../../../sim/tools/hunt/run.ts';
 import { findTraceSteps, reportFailure, toCausalTrace, toStepTexts } from '../../../../sim/tools/why/causal-trace.ts';
 import { formatSteps } from '../../../../sim/tools/why/trace-text.ts';
 import { loadText } from '../../../support/load-text.ts';
-import { traceLines } from '../../../support/sim/tools/why.ts';
+import { traceLines } from '../../../support/sim/why.ts';
 import { testTranscripts } from '../../../support/transcripts.ts';
 import { planWith } from './relays.ts';
 

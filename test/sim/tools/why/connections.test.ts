@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { planSockets } from '../../../support/real/sockets.ts';
-import { explained, questionIn } from '../../../support/sim/tools/why.ts';
+import { explained, questionIn } from '../../../support/sim/why.ts';
 
 test('a counterexample shows a connection opening, stalling and failing, and none of its bytes', async () => {
   const server = 'net.createServer((socket) => socket.resume()).listen(80)';

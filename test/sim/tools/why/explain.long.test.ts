@@ -16,7 +16,7 @@ import { planFromRaw, runPlan } from '../../../../sim/tools/hunt/run.ts';
 import { explain } from '../../../../sim/tools/why/explain.ts';
 import { failureQuestion, runToCompletion, type WhyQuestion } from '../../../../sim/tools/why/question.ts';
 import { inLine } from '../../../support/lines-of.ts';
-import { traceLines } from '../../../support/sim/tools/why.ts';
+import { traceLines } from '../../../support/sim/why.ts';
 import { testTranscripts } from '../../../support/transcripts.ts';
 import { systems } from './relays.ts';
 

@@ -6,7 +6,7 @@ import { eventBudget } from '../../../../sim/tools/hunt/time-limit.ts';
 import { explainFailure, firstLinesOf, reportFailure } from '../../../../sim/tools/why/causal-trace.ts';
 import { explain } from '../../../../sim/tools/why/explain.ts';
 import { failureQuestion, runToCompletion } from '../../../../sim/tools/why/question.ts';
-import { traceLines } from '../../../support/sim/tools/why.ts';
+import { traceLines } from '../../../support/sim/why.ts';
 import { planWith, withHandler } from './relays.ts';
 
 const always = () => true;

@@ -6,7 +6,7 @@ import { paxos } from '../../../../docs/examples/famous/paxos-forgotten-promise/
 import { raft } from '../../../../docs/examples/famous/raft/raft.ts';
 import type { System } from '../../../../sim/index.ts';
 import { splitSentences } from '../../../../sim/tools/why/question.ts';
-import { explained, planIn, questionIn } from '../../../support/sim/tools/why.ts';
+import { explained, planIn, questionIn } from '../../../support/sim/why.ts';
 
 const systems = new Map(([raft, paxos, payments] as unknown as System[]).map((system) => [system.name, system]));
 

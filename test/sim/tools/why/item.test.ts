@@ -3,7 +3,7 @@ import { defineMachine, defineSystem, settings } from '../../../../lib/protocol.
 import { changesItem } from '../../../../sim/tools/why/item.ts';
 import { formatSteps } from '../../../../sim/tools/why/trace-text.ts';
 import { loadText } from '../../../support/load-text.ts';
-import { explained, questionIn } from '../../../support/sim/tools/why.ts';
+import { explained, questionIn } from '../../../support/sim/why.ts';
 
 test.each([
   ['gains it', { keys: [] }, { keys: [42] }, true],

@@ -5,7 +5,7 @@ import { planFromRaw, runPlan } from '../../../../sim/tools/hunt/run.ts';
 import { findTraceSteps, reportFailure } from '../../../../sim/tools/why/causal-trace.ts';
 import { failureQuestion } from '../../../../sim/tools/why/question.ts';
 import { plainOf } from '../../../support/cli/commands.ts';
-import { explained } from '../../../support/sim/tools/why.ts';
+import { explained } from '../../../support/sim/why.ts';
 import { kafka } from '../../../support/systems/kafka.ts';
 
 const SCENARIO = plainOf(`

@@ -6,7 +6,7 @@ import { explain } from '../../../../sim/tools/why/explain.ts';
 import { failureQuestion } from '../../../../sim/tools/why/question.ts';
 import { formatSteps } from '../../../../sim/tools/why/trace-text.ts';
 import { plainOf } from '../../../support/cli/commands.ts';
-import { explained } from '../../../support/sim/tools/why.ts';
+import { explained } from '../../../support/sim/why.ts';
 import { chain } from './chain.ts';
 
 /** The property becomes false while `apple` is on its way to node-1. What stays missing is `pear`, on node-2. */

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { formatSteps } from '../../../../sim/tools/why/trace-text.ts';
 import { withFamousSystems } from '../../../support/sim/famous.ts';
-import { explained, planIn, questionIn } from '../../../support/sim/tools/why.ts';
+import { explained, planIn, questionIn } from '../../../support/sim/why.ts';
 
 const BUGS = readdirSync('archive/0.4.0/famous');
 /** Their faulty step is one of many equal retries: the last one at which the fix still comes in time. */

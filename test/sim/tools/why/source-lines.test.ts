@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { defineMachine, defineSystem, SECOND } from '../../../../sim/protocol.ts';
 import { planFrom } from '../../../support/protocols/scenarios.ts';
-import { explained, questionIn } from '../../../support/sim/tools/why.ts';
+import { explained, questionIn } from '../../../support/sim/why.ts';
 
 function withdraw(state) {
   return { ...state, balance: state.balance - 7 }; // The bug.

@@ -13,7 +13,7 @@ import { toScriptEntry } from '../../../../sim/scenario/label.ts';
 import { textContextOf, valueText } from '../../../../sim/steps/text.ts';
 import type { Sentence, WhyQuestion } from '../../../../sim/tools/why/question.ts';
 import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { explained, LOCK, planIn, questionIn, systems } from '../../../support/sim/tools/why.ts';
+import { explained, LOCK, planIn, questionIn, systems } from '../../../support/sim/why.ts';
 
 const SHIPPED = `chord-churn chord-adjacent-crash chord-broken-invariant chord-come-and-go chord-lonely-newcomer
   gossip-flicker gossip-restart gossip-stale-names gossip-zombie news-dead-agent news-dead-database news-dead-node
