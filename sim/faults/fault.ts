@@ -91,9 +91,9 @@ export interface FaultRun {
   mayFail(process: ProcessRecord): boolean;
   /**
    * The processes on each side now. `rest` means all that no side names.
-   * @param sparesRest whether `any` leaves a process for `rest`.
+   * @param isPartition then `any` leaves a process for `rest`, and a side has its replacements.
    */
-  sides(selectors: readonly Selector[], sparesRest?: boolean): readonly AddressSet[];
+  sides(selectors: readonly Selector[], isPartition?: boolean): readonly AddressSet[];
   /** Returns 0, because only affected messages count. @param why the report's text until then. */
   cut(cut: Unnumbered<Cut>, forUs: number | null, why: string): number;
   degrade(links: Unnumbered<Degradation>, forUs: number | null, why: string): number;

@@ -17,7 +17,8 @@ export const isolate = defineFault({
   endedBy: 'heal',
   outage: 'cut',
   inject({ who, answers, forUs }, run) {
-    const [inside, outside] = run.sides([who, [{ kind: 'rest' }]]);
+    // A process that joins an isolated region is outside.
+    const [inside, { admits: _, ...outside }] = run.sides([who, [{ kind: 'rest' }]]);
     if (inside.addresses.size === 0) return Number(run.noChange('no process matches'));
     // Each node is a side of its own, so they cannot reach each other either.
     const alone = [...inside.addresses].map((address) => ({

@@ -188,10 +188,12 @@ export function measuresReport({
 }
 
 /** The distributions over the processes. */
-export function perNodeReport(system: System, { perNode }: WindowReading): readonly MeasureReport[] {
+export function perNodeReport(system: System, { perNode, means }: WindowReading): readonly MeasureReport[] {
   return Object.entries(perNode).flatMap(([name, values]) => {
-    const distribution = summarizeDistribution(values, name);
-    return distribution === null ? [] : { name, ...describeMetric(system, name), perNode: true, distribution };
+    const unweighted = summarizeDistribution(values, name);
+    if (unweighted === null) return [];
+    const distribution = { ...unweighted, mean: means?.[name] ?? unweighted.mean };
+    return { name, ...describeMetric(system, name), perNode: true, distribution };
   });
 }
 

@@ -28,7 +28,7 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> implements Populat
   private savedRecords: readonly SnapshotOf<ProcessRecord<P>>[] = [];
   private savedHosts: readonly SnapshotOf<Host>[] = [];
   /** See `originOf`. A record's entry never changes, so checkpoints need no copy. */
-  private readonly origins = new WeakMap<ProcessRecord<P>, ProcessRecord<P>>();
+  private readonly replacements = new WeakMap<ProcessRecord<P>, { origin: ProcessRecord<P>; predecessor: Address }>();
 
   plan!: Plan;
   placement: Population['placement'] = null;
@@ -44,12 +44,15 @@ export class Members<P extends ProtocolTypes = ProtocolTypes> implements Populat
   }
 
   originOf(address: Address): ProcessRecord<P> {
-    return this.origins.get(this.processes[address]) ?? this.processes[address];
+    return this.replacements.get(this.processes[address])?.origin ?? this.processes[address];
   }
 
-  /** The newcomer takes the other's place in groups, regions and draws. */
+  readonly predecessorOf = (address: Address): Address | undefined =>
+    this.replacements.get(this.processes[address])?.predecessor;
+
+  /** The newcomer takes the other's place in groups, regions, draws and partitions. */
   recordReplacement(newcomer: ProcessRecord<P>, replaced: ProcessRecord<P>): void {
-    this.origins.set(newcomer, this.originOf(replaced.address));
+    this.replacements.set(newcomer, { origin: this.originOf(replaced.address), predecessor: replaced.address });
   }
 
   /** Creates a process without starting it. */

@@ -6,7 +6,7 @@ import type { AddressSet } from '../../scenario/names/address-set.ts';
 import { hasRest, type Selector } from '../../scenario/selector.ts';
 import { type DrawScope, drawDisjoint } from './draws.ts';
 import { drawIndependently } from './legacy-draws.ts';
-import { listMatches } from './matching.ts';
+import { listMatches, matches } from './matching.ts';
 import type { Members } from './members.ts';
 
 export { findRegion, matches } from './matching.ts';
@@ -18,23 +18,51 @@ export function resolve(selector: Selector, members: Members, random: Random): A
 
 /**
  * Resolves several sides. `rest` is all that no side names or draws. None has external processes.
- * @param sparesRest whether `any` leaves a process for `rest`.
+ * @param isPartition then `any` leaves a process for `rest`, and a side has its replacements.
  */
 export function resolveSides(
   sides: readonly Selector[],
   members: Members,
   random: Random,
-  sparesRest = false,
+  isPartition = false,
 ): AddressSet[] {
   const { processes } = members;
   const eligible = () => withoutExternal(members.live, members);
-  const drawn = drawSides(sides, { population: members, eligible, sparesRest }, random);
+  const drawn = drawSides(sides, { population: members, eligible, sparesRest: isPartition }, random);
   const found = drawn.map((side) => new Set(side.flatMap((term) => listMatches(term, members))));
+  if (isPartition && isCorrected(members.plan, 'newcomersTakeSides')) addReplacements(found, members);
   const taken = new Set(found.flatMap((addresses) => [...addresses]));
   return sides.map((side, i) => {
     if (hasRest(side)) for (const { address } of processes) if (!taken.has(address)) found[i].add(address);
     for (const address of found[i]) if (members.isExternal(address)) found[i].delete(address);
     return { addresses: found[i], newcomers: side.some(isOpenEnded), size: processes.length };
+  });
+}
+
+/** A replacement that no side names takes the side of its predecessor. */
+function addReplacements(sides: readonly Set<Address>[], members: Members): void {
+  for (const { address } of members.processes) {
+    const predecessor = members.predecessorOf(address);
+    if (predecessor === undefined || sides.some((side) => side.has(address))) continue;
+    sides.find((side) => side.has(predecessor))?.add(address);
+  }
+}
+
+/** Lets later processes take the side of their predecessor, or else the side that names their region. */
+export function admitNewcomers(
+  sides: readonly AddressSet[],
+  selectors: readonly Selector[],
+  members: Members,
+): readonly AddressSet[] {
+  const { plan, processes, predecessorOf } = members;
+  if (!isCorrected(plan, 'newcomersTakeSides')) return sides;
+  const regions = selectors.map((selector) =>
+    selector.filter((term) => term.kind === 'name' && plan.network.regions?.names.includes(term.name)),
+  );
+  return sides.map((side, index) => {
+    const own = [...regions[index], ...selectors[index].filter(isOpenEnded)];
+    const admits = (address: Address) => processes[address] && matches(processes[address], own, members, regions);
+    return { ...side, predecessorOf, admits };
   });
 }
 

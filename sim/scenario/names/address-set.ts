@@ -6,8 +6,18 @@ export interface AddressSet {
   readonly newcomers: boolean;
   /** The number of processes when the set was made; higher addresses are newcomers. */
   readonly size: number;
+  /** The process that a newcomer has replaced, if any. It is in the set if that one is. */
+  readonly predecessorOf?: (address: Address) => Address | undefined;
+  /** Decides about other newcomers, unless it returns undefined. */
+  readonly admits?: (address: Address) => boolean | undefined;
 }
 
 export function contains(set: AddressSet, address: Address): boolean {
-  return address < set.size ? set.addresses.has(address) : set.newcomers;
+  let first = address;
+  while (first >= set.size) {
+    const predecessor = set.predecessorOf?.(first);
+    if (predecessor === undefined) return set.admits?.(first) ?? set.newcomers;
+    first = predecessor;
+  }
+  return set.addresses.has(first);
 }

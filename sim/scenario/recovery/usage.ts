@@ -63,7 +63,7 @@ export function describeMetrics(system: System): readonly string[] {
       ? []
       : [`metrics of operations: one of ${plurals.join(', ')}; then one of ${ends.join(', ')}`]),
     ...(metrics.length === 0 ? [] : [`other metrics: ${metrics.join(', ')}`]),
-    'traffic: messages or bytes; then sent per node, or received per node',
+    'traffic: messages or bytes; then sent per node, or received per node; then optionally per second',
   ];
 }
 

@@ -326,7 +326,7 @@ test('says where a mistake is', () => {
       hint: did you mean "path length" or "path length p1" or "path length p5"?
       note: metrics of operations: one of lookups, uploads, downloads, finger tables (fingerTable), finger changes (fingerChanges), infos, file lists (files); then one of correct, stale, wrong, failed, false negative, lost, unexpected, latency
       note: other metrics: path length, timeouts, dead peers returned, lookup stretch, holders, members, appendages, successor staleness, finger staleness, dead fingers, keys per peer, keys per peer p1, keys per peer p99, keys per peer max, peers without keys, keys per host, keys per host p1, keys per host p99, keys per host max, hosts without keys, files held per peer, false suspicions, maintenance rate, maintenance messages, failed lookups per 10,000, incorrect lookups per 10,000, convergence time
-      note: traffic: messages or bytes; then sent per node, or received per node
+      note: traffic: messages or bytes; then sent per node, or received per node; then optionally per second
       note: a distribution may end with a statistic: mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count; in a study also with histogram or cdf
     play.yaml:17:16: play.challenges.Quiet.start.Check: found unknown control "Check", expected one of: Checks, Copies
       hint: did you mean "Checks"?

@@ -72,7 +72,12 @@ describe('the operations of a window', () => {
 });
 
 describe('a series', () => {
-  const measure = { from: '2s', until: '11s', every: '2s', metrics: ['lookups latency max', 'bytes sent per node'] };
+  const measure = {
+    from: '2s',
+    until: '11s',
+    every: '2s',
+    metrics: ['lookups latency max', 'bytes sent per node', 'bytes sent per node per second'],
+  };
   const report = finish(start({ ...RING, measure }));
   const ends = [4, 6, 8, 10];
 
@@ -164,6 +169,26 @@ describe('traffic', () => {
     { network: { links: [{ between: ['peer-0', 'peer-1'], bandwidth: '1Gbit/s' }] } },
   ])('has all bytes with %j', (parts) => {
     expect(runStar(parts)).toMatchObject({ result: 'passed', messages: { bytes: 240 } });
+  });
+
+  test.each([
+    [{}, 240 / 17],
+    [{ from: '1s', until: '3s' }, 100 / 7],
+  ])('per second in %j is divided by the uptime, which also weights the mean', (window, mean) => {
+    const name = 'bytes sent per node per second';
+    const { perNode, measures } = runStar({ measure: { ...window, metrics: name } });
+    expect(perNode[name]).toEqual([0, 10, 20, 30]);
+    expect(measures.find((each) => each.name === name).distribution.mean).toBe(mean);
+  });
+
+  test.each([
+    [{}, [0, 5, 5, 4], [0, 1, 1, 1]],
+    [{ version: '0.8.0' }, [0, 5, 5, 3, 1], [0, 1, 1, 1, 1]],
+  ])('counts a replacement as the same node, with %j', (version, totals, rates) => {
+    const metrics = ['messages sent per node', 'messages sent per node per second'];
+    const churn = { nodes: 'peer-3', keep: 0, sessions: { length: '3s', downtime: '1s', crashes: 1, return: false } };
+    const { perNode } = runStar({ ...version, faults: [], churn, measure: { metrics } });
+    expect(metrics.map((name) => perNode[name])).toEqual([totals, rates]);
   });
 
   test('is neither counted nor reported unasked', () => {
