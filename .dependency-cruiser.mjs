@@ -6,7 +6,7 @@
 //   session   → sim, yaml
 //   tui       → session, sim
 //   web       → session, sim; its worker: protocols/registry.ts
-//   platform  → session, real, sim, protocols/registry.ts, Node, and types of web
+//   platform  → session, real, sim, protocols/registry.ts, Node
 //   cli       → platform, session, real, sim, protocols/registry.ts, tui by dynamic import, and types of web
 //   lib       → what users of the npm package may import; nothing of cli
 //   test, bench, scripts → everything;  no other folder imports lib, tui, web, cli, test, bench or scripts
@@ -52,17 +52,16 @@ const SIM_LAYERS = [
   },
   {
     name: 'output',
-    folders: ['steps', 'report', 'trace', 'tools/export'],
+    folders: ['steps', 'report', 'trace'],
     reason: 'These describe a single run, in the same way whether it is live, replayed or part of a search.',
   },
   {
     name: 'recording',
     folders: ['recording', 'lesson'],
-    reason:
-      'Stored files must keep opening, so their format and replay must not change with the tools that explore runs.',
+    reason: 'Stored files must keep opening, so it must be plain what their format and replay depend on.',
   },
   {
-    name: 'exploration',
+    name: 'tools',
     folders: ['tools'],
     reason: 'The entry points are for code outside sim/, and would hide which layer an import comes from.',
   },
@@ -78,7 +77,7 @@ const simLayerRules = SIM_LAYERS.map((layer, index) => ({
   comment: `${layer.reason} Import only from this layer and lower ones, and move down what both sides need.`,
   severity: 'error',
   from: { path: inSim([layer]), pathNot: FAULT_INTERFACE },
-  to: { path: '^sim/', pathNot: inSim(SIM_LAYERS.slice(0, index + 1)) },
+  to: { path: '^sim/(?!tools/)', pathNot: inSim(SIM_LAYERS.slice(0, index + 1)) },
 }));
 
 /** The files in cli/ with the function of a command, and the files that choose a command. */
@@ -144,6 +143,14 @@ export default {
       to: { path: '^(protocols|real|session|tui|web|cli|test|bench|scripts)/' },
     },
     ...simLayerRules,
+    {
+      name: 'core-imports-no-tools',
+      comment:
+        'The core of sim/ runs, reports and replays without sim/tools/, so a reader can skip that folder. Move down what both need.',
+      severity: 'error',
+      from: { path: '^sim/(?!tools/)' },
+      to: { path: '^sim/tools/' },
+    },
     {
       name: 'faults-know-only-the-process-record',
       comment:
@@ -257,6 +264,14 @@ export default {
       severity: 'error',
       from: { pathNot: '^(web|test|scripts)/' },
       to: { path: '^web/', pathNot: '^web/link\\.ts$', dependencyTypesNot: ['type-only'] },
+    },
+    {
+      name: 'nothing-below-web-knows-it',
+      comment:
+        'web/ imports lib/, and through it platform/ and real/. So even a type that they share belongs in session/.',
+      severity: 'error',
+      from: { path: '^(lib|platform|real)/' },
+      to: { path: '^web/' },
     },
     {
       name: 'web-ui-calls-the-worker',

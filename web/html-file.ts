@@ -1,9 +1,9 @@
 /** Saves a run as one HTML file with the simulator in it, as the command `page` does. */
 import { pruneTranslations } from '../session/recording/prune-translations.ts';
+import type { RunData } from '../session/run-data.ts';
 import { FORMATS } from '../sim/base/formats.ts';
 import { download } from './download.ts';
 import { site } from './hosting.ts';
-import type { RunData } from './run-data.ts';
 
 /** @throws if the site cannot be reached any more. */
 export async function saveHtmlFile(run: RunData, name: string): Promise<void> {

@@ -1,8 +1,8 @@
 /** Encodes a whole run as a URL fragment, and decodes it. It works in browsers and in Node. */
 
+import type { RunData } from '../session/run-data.ts';
 import { FORMATS } from '../sim/base/formats.ts';
 import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../sim/scenario/language/bounds.ts';
-import type { RunData } from './run-data.ts';
 
 /** A scenario with its data, and a long session. A short link can inflate to gigabytes. */
 const MAX_RUN_BYTES = 4 * MAX_TEXT_LENGTH + MAX_DATA_LENGTH;

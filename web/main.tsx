@@ -4,6 +4,7 @@
  */
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
+import type { RunData } from '../session/run-data.ts';
 import { OpenFilePage } from './components/files.tsx';
 import { Page } from './components/page.tsx';
 import { followTheme } from './components/theme.tsx';
@@ -15,7 +16,6 @@ import { decodeRun, LinkTooLargeError } from './link.ts';
 import { autoplay } from './play/autoplay.ts';
 import { applyUrlOverrides } from './play/url.ts';
 import { RemoteSession } from './remote.ts';
-import type { RunData } from './run-data.ts';
 
 const elementText = (id: string) => document.getElementById(id)?.textContent ?? null;
 

@@ -1,10 +1,10 @@
 /** Reads a file that the user opens: a scenario, a recording, or an HTML file with a run. */
 
+import type { RunData } from '../session/run-data.ts';
 import { decodeText, decodeTextLossy } from '../sim/files/text.ts';
 import { extractEmbeddedRun } from '../sim/recording/html-file.ts';
 import { RECORDING_HEADER } from '../sim/recording/recording.ts';
 import { t } from './language/t.ts';
-import type { RunData } from './run-data.ts';
 
 /** @throws Error if the file is none of them. Its content is checked when the run is opened. */
 export async function readRunFile(file: File, engine: string): Promise<RunData> {

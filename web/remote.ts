@@ -3,10 +3,10 @@
  * run has a worker of its own. A second worker computes the outline of the run for the timeline.
  */
 import type { SessionAction } from '../session/action.ts';
+import type { RunData } from '../session/run-data.ts';
 import type { SubmissionDetails } from '../sim/recording/recording.ts';
 import { download } from './download.ts';
 import { loadWork } from './lesson/progress.ts';
-import type { RunData } from './run-data.ts';
 import type { Outline } from './worker/outline.ts';
 import type { PageState } from './worker/page-state.ts';
 import type { Request } from './worker/requests.ts';

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { runData } from '../../platform/page/html.ts';
 import { describeError, InputError } from '../../platform/process/errors.ts';
+import type { RunData } from '../../session/run-data.ts';
 import { headline } from '../../sim/base/format.ts';
 import { listHostedCode } from '../../sim/contract/hosting.ts';
 import type { System } from '../../sim/index.ts';
@@ -11,7 +12,6 @@ import { arrangeCourse } from '../../sim/lesson/course.ts';
 import { createLesson, type Lesson } from '../../sim/lesson/lesson.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import type { RunData } from '../../web/run-data.ts';
 import type { Contents, LessonEntry } from '../../web/site/contents.ts';
 
 /** A run that has a page of its own. */

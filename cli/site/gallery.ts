@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { FAMOUS } from '../../platform/load/famous.ts';
 import { runData } from '../../platform/page/html.ts';
+import type { RunData } from '../../session/run-data.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import type { RunData } from '../../web/run-data.ts';
 import type { GalleryEntry } from '../../web/site/contents.ts';
 
 /** A folder of the gallery that has a page. */

@@ -1,3 +1,4 @@
+import type { RunData } from '../../session/run-data.ts';
 import { shellQuote } from '../../sim/base/escape.ts';
 import { explainUnreadable } from '../../sim/base/formats.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
@@ -5,7 +6,6 @@ import { MAX_RECORDING_BYTES } from '../../sim/lesson/homework/files.ts';
 import { extractEmbeddedRun } from '../../sim/recording/html-file.ts';
 import { looksLikeRecording, type ReadOptions, RecordingError, readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
-import type { RunData } from '../../web/run-data.ts';
 import { InputError, orNull, tryOrExplain } from '../process/errors.ts';
 import { commandName, type Env, resolveUserPath } from '../process/user.ts';
 import { readBytes } from './read.ts';

@@ -7,8 +7,8 @@
 import { createHash } from 'node:crypto';
 import packageJson from '../../package.json' with { type: 'json' };
 import { pruneTranslations } from '../../session/recording/prune-translations.ts';
+import type { RunData } from '../../session/run-data.ts';
 import { FORMATS } from '../../sim/base/formats.ts';
-import type { RunData } from '../../web/run-data.ts';
 import type { Bundle } from './bundle.ts';
 import { languagesAttribute, readTranslationFiles } from './languages.ts';
 

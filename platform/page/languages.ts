@@ -1,8 +1,8 @@
 /** The translation files of the web UI. Each JSON file in `web/language/` is a language. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { TranslationFile } from '../../session/translation-file.ts';
 import { decodeText } from '../../sim/files/text.ts';
-import type { TranslationFile } from '../../web/language/translation-file.ts';
 import { describeError, InputError } from '../process/errors.ts';
 import { PROJECT } from '../process/installation.ts';
 

@@ -2,10 +2,10 @@
 
 import { findOpening } from '../../session/playback/first-failure.ts';
 import { Player } from '../../session/playback/player.ts';
+import type { RunData } from '../../session/run-data.ts';
 import { listHostedCode } from '../../sim/contract/hosting.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { checkFileSize, recordingText } from '../../sim/recording/write.ts';
-import type { RunData } from '../../web/run-data.ts';
 import type { Source } from '../load/load.ts';
 import type { LoadedRecording } from '../load/recording.ts';
 import type { Pace } from '../process/pace.ts';

@@ -3,12 +3,12 @@ import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
 import { plainText } from '../../session/picture/legend.ts';
 import { Session } from '../../session/session.ts';
+import { PLACEHOLDER, type TranslationFile } from '../../session/translation-file.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { ENGLISH, setLanguage, tRun } from '../../web/language/t.ts';
 import { translateState } from '../../web/language/translate-state.ts';
-import { PLACEHOLDER, type TranslationFile } from '../../web/language/translation-file.ts';
 import { type PageState, toPageState } from '../../web/worker/page-state.ts';
 
 export function leftInPictures(recording: string, { run, verdicts }: TranslationFile): readonly string[] {

@@ -6,7 +6,7 @@ import {
   type SectionName,
   splitPluralForms,
   type TranslationFile,
-} from '../../web/language/translation-file.ts';
+} from '../../session/translation-file.ts';
 import type { Texts } from './texts.ts';
 
 export interface TranslationProblem {

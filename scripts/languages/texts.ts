@@ -5,14 +5,14 @@ import { basename, join } from 'node:path';
 import { parse } from 'yaml';
 import { listRuns, type SiteRun } from '../../cli/site/contents.ts';
 import { systems } from '../../protocols/registry.ts';
+import type { RunData } from '../../session/run-data.ts';
+import { asKey, choiceKey, type SectionName } from '../../session/translation-file.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import { NOT_JUDGED, NOT_JUDGED_MEANING } from '../../sim/contract/no-judge.ts';
 import { arrangeCourse } from '../../sim/lesson/course.ts';
 import { splitParagraphs } from '../../sim/lesson/lesson.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { headerSections, parseHeader } from '../../sim/scenario/syntax/header.ts';
-import { asKey, choiceKey, type SectionName } from '../../web/language/translation-file.ts';
-import type { RunData } from '../../web/run-data.ts';
 
 export type Texts = Readonly<Record<Exclude<SectionName, 'run'>, readonly string[]>>;
 

@@ -1,6 +1,7 @@
 /** The file menu, and opening a run from a chosen or dropped file. */
 
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import type { RunData } from '../../session/run-data.ts';
 import { copyPicture, savePng, saveSvg } from '../download.ts';
 import { fileName } from '../format.ts';
 import { LanguageMenu } from '../language/menu.tsx';
@@ -9,7 +10,6 @@ import { AuthorMenuItem } from '../lesson/author/buttons.tsx';
 import { openSubmissionDialog } from '../lesson/submission/button.tsx';
 import { readRunFile } from '../open-file.ts';
 import type { RemoteSession, RemoteState } from '../remote.ts';
-import type { RunData } from '../run-data.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { Dialog } from './dialog.tsx';
 import { closeMenu, Menu } from './menu.tsx';

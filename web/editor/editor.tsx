@@ -2,10 +2,10 @@
 
 import type { EditorView } from '@codemirror/view';
 import { Fragment, type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react';
+import type { RunData } from '../../session/run-data.ts';
 import { decodeText } from '../../sim/files/text.ts';
 import { useDrop } from '../components/files.tsx';
 import { language, t } from '../language/t.ts';
-import type { RunData } from '../run-data.ts';
 import type { Assistant } from './assistant.ts';
 import { Diagnostics } from './diagnostics.tsx';
 import { Settings } from './settings.tsx';

@@ -1,12 +1,12 @@
 /** Starts the editor with the run in the URL, or with a starter scenario. */
 
 import { createRoot } from 'react-dom/client';
+import type { RunData } from '../../session/run-data.ts';
 import { followTheme } from '../components/theme.tsx';
 import { version } from '../hosting.ts';
 import { drawInLanguage } from '../language/choice.ts';
 import { t } from '../language/t.ts';
 import { decodeRun, LinkTooLargeError } from '../link.ts';
-import type { RunData } from '../run-data.ts';
 import { Assistant } from './assistant.ts';
 import { Editor } from './editor.tsx';
 import { starterRun } from './starter.ts';

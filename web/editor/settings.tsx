@@ -1,5 +1,5 @@
+import type { RunData } from '../../session/run-data.ts';
 import { t } from '../language/t.ts';
-import type { RunData } from '../run-data.ts';
 
 interface SettingsProps {
   readonly run: RunData;

@@ -1,3 +1,4 @@
+import type { RunData } from '../../session/run-data.ts';
 import { CopyLinkButton } from '../components/copy-link.tsx';
 import { HomeLink } from '../components/header.tsx';
 import { download } from '../download.ts';
@@ -5,7 +6,6 @@ import { siteUrl } from '../hosting.ts';
 import { LanguageMenu } from '../language/menu.tsx';
 import { t } from '../language/t.ts';
 import { encodeRun } from '../link.ts';
-import type { RunData } from '../run-data.ts';
 
 interface ToolbarProps {
   readonly run: RunData;

@@ -1,7 +1,7 @@
 /** The traits of the scenario's system, as switches. To fix a bug, the user has to find the right one. */
 import { useEffect, useState } from 'react';
+import type { RunData } from '../../session/run-data.ts';
 import { t } from '../language/t.ts';
-import type { RunData } from '../run-data.ts';
 import type { TraitSwitch } from '../worker/editor/service.ts';
 import type { Assistant } from './assistant.ts';
 

@@ -1,7 +1,7 @@
 /** Validates the scenario after each pause in typing, and keeps the URL up to date. */
 import { useEffect, useState } from 'react';
+import type { RunData } from '../../session/run-data.ts';
 import { encodeRun } from '../link.ts';
-import type { RunData } from '../run-data.ts';
 import type { Diagnostic } from '../worker/editor/service.ts';
 import type { Assistant } from './assistant.ts';
 

@@ -1,8 +1,8 @@
 /** The verdict below a run from the editor. The run is made to its end in a worker of its own. */
 import { useEffect, useState } from 'react';
+import type { RunData } from '../../session/run-data.ts';
 import type { CheckChange } from '../../sim/lesson/verdict.ts';
 import { t, tRun } from '../language/t.ts';
-import type { RunData } from '../run-data.ts';
 import type { EditorVerdict } from '../worker/editor/verdict.ts';
 import { WorkerClient } from '../worker-client.ts';
 

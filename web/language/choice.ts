@@ -2,11 +2,12 @@
  * Chooses the UI's language and loads its translation file. English needs none. A site serves one
  * file for each language; a standalone HTML file embeds them all, and parses only the chosen one.
  */
+
+import type { TranslationFile } from '../../session/translation-file.ts';
 import { site } from '../hosting.ts';
 import { readStorage, writeStorage } from '../storage.ts';
 import { negotiateLanguage } from './negotiate.ts';
 import { ENGLISH, language, setLanguage } from './t.ts';
-import type { TranslationFile } from './translation-file.ts';
 
 export const LANGUAGES = [ENGLISH, ...(document.documentElement.dataset.languages?.match(/\S+/g) ?? [])];
 

@@ -4,7 +4,13 @@
  * Call these functions during rendering, not when a module is loaded: the translation file arrives
  * later, and the user can switch languages.
  */
-import { choiceKey, interpolate, splitPluralForms, type TranslationFile, type Values } from './translation-file.ts';
+import {
+  choiceKey,
+  interpolate,
+  splitPluralForms,
+  type TranslationFile,
+  type Values,
+} from '../../session/translation-file.ts';
 import { Translator } from './translator.ts';
 
 export const ENGLISH = 'en';

@@ -7,7 +7,7 @@ import {
   splitPluralForms,
   type TranslationFile,
   type Values,
-} from './translation-file.ts';
+} from '../../session/translation-file.ts';
 
 /** A key of `run`, compiled for matching. */
 interface Pattern {

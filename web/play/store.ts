@@ -6,9 +6,9 @@
 
 import type { PreviewResult } from '../../session/lesson/preview.ts';
 import { type Injection, mergeInjections, type TimedInjection } from '../../session/playback/timeline.ts';
+import type { RunData } from '../../session/run-data.ts';
 import { type Challenge, moveControl, type Play, resetControls } from '../../sim/scenario/play.ts';
 import type { RemoteSession } from '../remote.ts';
-import type { RunData } from '../run-data.ts';
 import type { PreviewUpdate } from '../worker/preview.ts';
 import type { Playable } from '../worker/session.ts';
 import { WorkerClient } from '../worker-client.ts';

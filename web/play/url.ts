@@ -1,7 +1,7 @@
 /**
  * Keeps the controls' values in the URL, as `?set=config.replicas=3`, for reloads and copied links.
  */
-import type { RunData } from '../run-data.ts';
+import type { RunData } from '../../session/run-data.ts';
 
 /** The run that the URL refers to. The user may open another one later. */
 let pageRun: RunData | null = null;

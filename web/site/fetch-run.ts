@@ -1,6 +1,7 @@
 /** Reads the run that another page of the site has embedded. */
+
+import type { RunData } from '../../session/run-data.ts';
 import { siteUrl } from '../hosting.ts';
-import type { RunData } from '../run-data.ts';
 
 /** @throws Error if the page cannot be loaded, or has no run. */
 export async function fetchRun(address: string): Promise<RunData> {

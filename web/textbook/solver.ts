@@ -1,7 +1,7 @@
 /** Turns the fields of an exercise into a run, and has a worker solve it. */
 import { useEffect, useEffectEvent, useState } from 'react';
+import type { RunData } from '../../session/run-data.ts';
 import { siteUrl, version } from '../hosting.ts';
-import type { RunData } from '../run-data.ts';
 import type { Solution } from '../worker/solve.ts';
 import { WorkerClient } from '../worker-client.ts';
 import { type Exercise, FieldError, type Fields } from './exercise.ts';

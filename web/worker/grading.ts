@@ -1,4 +1,6 @@
 /** Grades the recordings of a class, one request for each, so that the UI can stop a file that hangs. */
+
+import type { RunData } from '../../session/run-data.ts';
 import { decodeText, decodeTextLossy } from '../../sim/files/text.ts';
 import {
   type AssignedScenario,
@@ -10,7 +12,6 @@ import type { FileRow, FoundRecording } from '../../sim/lesson/homework/files.ts
 import { createFileGrader } from '../../sim/lesson/homework/grade-file.ts';
 import { extractEmbeddedRun } from '../../sim/recording/html-file.ts';
 import { readRecording } from '../../sim/recording/read.ts';
-import type { RunData } from '../run-data.ts';
 import type { WorkerState } from './state.ts';
 
 export function startGrading({ assignments }: { readonly assignments: Assignments }, state: WorkerState): void {

@@ -1,5 +1,6 @@
 /** Turns the run data of an HTML file or a URL into a plan. */
 import type { ReplayedFile } from '../../session/recording/recording-session.ts';
+import type { RunData } from '../../session/run-data.ts';
 import { explainUnreadable } from '../../sim/base/formats.ts';
 import type { Plan } from '../../sim/index.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
@@ -8,7 +9,6 @@ import { readRecording } from '../../sim/recording/read.ts';
 import type { RecordingOrigin } from '../../sim/recording/recording.ts';
 import { formatProblems, loadScenario, type Scenario } from '../../sim/scenario/load.ts';
 import { pinVersion } from '../../sim/scenario/version.ts';
-import type { RunData } from '../run-data.ts';
 import type { Systems } from './state.ts';
 
 export interface LoadedRun {

@@ -1,10 +1,10 @@
 /** Runs a scenario to its end, so that the timeline can show what lies ahead. */
 import { isWrong } from '../../session/playback/event-markers.ts';
 import { Player } from '../../session/playback/player.ts';
+import type { RunData } from '../../session/run-data.ts';
 import { Texts } from '../../session/view/texts.ts';
 import { collectGauges, type Gauge } from '../../session/view/view-model.ts';
 import { injectionsOf } from '../../sim/recording/recording.ts';
-import type { RunData } from '../run-data.ts';
 import { loadRun } from './load.ts';
 import { type MarkerView, toMarkerView } from './page-state.ts';
 import type { WorkerState } from './state.ts';

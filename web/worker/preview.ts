@@ -1,7 +1,7 @@
 /** Runs a scenario of play mode to its end, for the metrics beside the controls. */
 import { type PreviewResult, runPreview } from '../../session/lesson/preview.ts';
 import type { Injection } from '../../session/playback/timeline.ts';
-import type { RunData } from '../run-data.ts';
+import type { RunData } from '../../session/run-data.ts';
 import { loadRun } from './load.ts';
 import type { WorkerState } from './state.ts';
 

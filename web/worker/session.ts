@@ -3,12 +3,12 @@
 import type { SessionAction } from '../../session/action.ts';
 import type { Clock } from '../../session/clock.ts';
 import { initialSpeed } from '../../session/playback/speed.ts';
+import type { RunData } from '../../session/run-data.ts';
 import { Session } from '../../session/session.ts';
 import { withStudentSeed } from '../../sim/lesson/lesson.ts';
 import { parseProgress } from '../../sim/lesson/progress.ts';
 import { openingProgress } from '../../sim/lesson/submission.ts';
 import type { Play } from '../../sim/scenario/play.ts';
-import type { RunData } from '../run-data.ts';
 import { type LoadedRun, loadRun } from './load.ts';
 import { type PageState, toPageState } from './page-state.ts';
 import type { WorkerState } from './state.ts';

@@ -1,9 +1,9 @@
 /** Runs a textbook exercise to its end, and keeps a frame for each step of its solution. */
 import type { ShownScene } from '../../session/picture/scene.ts';
+import type { RunData } from '../../session/run-data.ts';
 import { readPath } from '../../sim/lesson/instance.ts';
 import { valuesReport } from '../../sim/report/metrics.ts';
 import { describeResponse } from '../../sim/steps/text.ts';
-import type { RunData } from '../run-data.ts';
 import { loadRun } from './load.ts';
 import { type PageState, toPageState } from './page-state.ts';
 import { createSession } from './session.ts';

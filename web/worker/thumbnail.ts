@@ -1,7 +1,8 @@
 /** One telling moment of a run, for its card on the site. */
+
+import type { RunData } from '../../session/run-data.ts';
 import type { Session } from '../../session/session.ts';
 import type { Bookmark } from '../../sim/recording/recording.ts';
-import type { RunData } from '../run-data.ts';
 import { loadRun } from './load.ts';
 import { type PageState, toPageState } from './page-state.ts';
 import { createSession } from './session.ts';

@@ -13,11 +13,11 @@ import {
   textsOfLesson,
   textsOfPlay,
 } from '../../../scripts/languages/texts.ts';
+import type { RunData } from '../../../session/run-data.ts';
+import type { TranslationFile } from '../../../session/translation-file.ts';
 import { negotiateLanguage } from '../../../web/language/negotiate.ts';
 import { setLanguage, t, tChoice, tRun } from '../../../web/language/t.ts';
 import { translateRichText } from '../../../web/language/translate-state.ts';
-import type { TranslationFile } from '../../../web/language/translation-file.ts';
-import type { RunData } from '../../../web/run-data.ts';
 import { FIRST_LESSON } from './first-lesson.ts';
 
 const all = readTranslationFiles();

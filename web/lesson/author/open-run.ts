@@ -1,7 +1,7 @@
 /** `RemoteSession.open` as a promise. */
 import type { SessionAction } from '../../../session/action.ts';
+import type { RunData } from '../../../session/run-data.ts';
 import type { RemoteSession } from '../../remote.ts';
-import type { RunData } from '../../run-data.ts';
 
 /** Resolves when the run is on the screen. @throws Error if it cannot be opened. */
 export function openRun(session: RemoteSession, run: RunData, actions: readonly SessionAction[] = []): Promise<void> {

@@ -1,5 +1,5 @@
+import type { RunData } from '../../../session/run-data.ts';
 import type { RecordingOrigin } from '../../../sim/recording/recording.ts';
-import type { RunData } from '../../run-data.ts';
 
 /** The run of a draft from its start. @param recording null for the scenario without changes. */
 export function draftRunData(

@@ -1,5 +1,6 @@
 /** Saves a finished lesson as an HTML file, a link or a recording. */
 import { useState } from 'react';
+import type { RunData } from '../../../session/run-data.ts';
 import { CopyLinkButton } from '../../components/copy-link.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { download } from '../../download.ts';
@@ -7,7 +8,6 @@ import { site, siteUrl } from '../../hosting.ts';
 import { saveHtmlFile } from '../../html-file.ts';
 import { t } from '../../language/t.ts';
 import { encodeRun } from '../../link.ts';
-import type { RunData } from '../../run-data.ts';
 
 interface SaveDialogProps {
   readonly run: RunData;

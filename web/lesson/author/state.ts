@@ -1,7 +1,7 @@
 /** The state of the author's panel. */
 import type { Draft, DraftStop } from '../../../session/lesson/draft.ts';
 import type { DraftError } from '../../../session/lesson/draft-file.ts';
-import type { RunData } from '../../run-data.ts';
+import type { RunData } from '../../../session/run-data.ts';
 
 export interface AuthorState {
   /** Null until the first stop is added. It stays when the panel is closed. */

@@ -1,7 +1,7 @@
 /** Local storage has one draft for each run. Session storage has the open panel, for a reload. */
 import type { Draft } from '../../../session/lesson/draft.ts';
+import type { RunData } from '../../../session/run-data.ts';
 import { sha256Hex } from '../../../sim/base/hash.ts';
-import type { RunData } from '../../run-data.ts';
 import { readStorage, writeStorage } from '../../storage.ts';
 
 export const draftKey = ({ recording, scenario }: RunData) =>

@@ -9,9 +9,9 @@ import {
   withoutStop,
   withStop,
 } from '../../../session/lesson/draft.ts';
+import type { RunData } from '../../../session/run-data.ts';
 import { isEmbedded } from '../../hosting.ts';
 import type { RemoteSession } from '../../remote.ts';
-import type { RunData } from '../../run-data.ts';
 import { openRun } from './open-run.ts';
 import { draftRunData } from './run.ts';
 import { type AuthorState, CLOSED } from './state.ts';

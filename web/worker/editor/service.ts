@@ -1,9 +1,9 @@
 /** The requests of the scenario editor. The worker has the loader and the schema. */
 
+import type { RunData } from '../../../session/run-data.ts';
 import { shortProblemText } from '../../../sim/scenario/errors/problem.ts';
 import { scenarioJsonSchema } from '../../../sim/scenario/language/json-schema.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import type { RunData } from '../../run-data.ts';
 import type { WorkerState } from '../state.ts';
 import { type Completions, completionsAt, type Hover, hoverAt } from './complete.ts';
 import type { Schema } from './schema.ts';

@@ -3,11 +3,12 @@
  * violation can also vanish by luck, or because the scenario no longer provokes it. So a fix is tried
  * with more seeds, and changes outside the protocol are named.
  */
+
+import type { RunData } from '../../../session/run-data.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { type Check, type CheckChange, compareChecks, listChecks } from '../../../sim/lesson/verdict.ts';
 import { parseRawScenario } from '../../../sim/scenario/load.ts';
 import { isRawMap } from '../../../sim/scenario/syntax/raw.ts';
-import type { RunData } from '../../run-data.ts';
 import { loadRun } from '../load.ts';
 import type { Systems, WorkerState } from '../state.ts';
 

@@ -1,4 +1,4 @@
-import type { PreparedExplanation } from '../session/view/explainer.ts';
+import type { PreparedExplanation } from './view/explainer.ts';
 
 /** A run to open, as an HTML file or a URL stores it. */
 export interface RunData {
