@@ -7,8 +7,8 @@ import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
 import { viewAt } from '../session/open.ts';
 import { loadText } from '../support/load-text.ts';
-import { explained } from '../support/sim/why.ts';
 import { readTrace } from '../support/sim/trace-reader.ts';
+import { explained } from '../support/sim/why.ts';
 
 const text = `system: superpeer
 variant: hardened
