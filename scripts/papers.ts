@@ -1,6 +1,7 @@
 /**
  * `npm run papers`: runs the studies that repeat published tables and figures, and counts the results
- * outside their bands. `npm run papers -- table-2` runs those with these words in their name. Runs
+ * that are within their bands, inconclusive, or outside.
+ * `npm run papers -- table-2` runs those with these words in their name. Runs
  * that an earlier call has made are not repeated.
  */
 import { readdirSync, readFileSync } from 'node:fs';
@@ -10,6 +11,7 @@ import { EXIT, type ExitCode } from '../cli/shell/exit-code.ts';
 import { processShell } from '../cli/shell/shell.ts';
 import { defaultFolder } from '../cli/study/folder.ts';
 import { table } from '../cli/text/layout.ts';
+import { groupBy } from '../sim/base/collections.ts';
 
 const FOLDER = 'scenarios/studies/papers';
 
@@ -23,6 +25,7 @@ if (chosen.length === 0) {
 
 const shell = processShell();
 const rows: (readonly string[])[] = [];
+const all: { readonly reference: string; readonly verdicts: readonly string[] }[] = [];
 let worst: ExitCode = EXIT.ok;
 for (const name of chosen) {
   const file = `${FOLDER}/${name}.yaml`;
@@ -32,15 +35,29 @@ for (const name of chosen) {
   if (code !== EXIT.ok && code !== EXIT.expectationFailed) process.exit(code);
   worst = code === EXIT.ok ? worst : code;
   const seconds = (performance.now() - started) / 1000;
-  rows.push([name, ...counts(`${defaultFolder(file)}/results.csv`), `${seconds.toFixed(0)} s`]);
+  const [reference, verdicts] = [readReference(file), readVerdicts(`${defaultFolder(file)}/results.csv`)];
+  all.push({ reference, verdicts });
+  rows.push([name, reference, ...countVerdicts(verdicts), `${seconds.toFixed(0)} s`]);
   console.log();
 }
-const head = ['study', 'results', 'outside', 'time'];
-console.log(table([head, ...rows], ['left', 'right', 'right', 'right'], 0, 80).join('\n'));
+for (const [reference, studies] of [...groupBy(all, (each) => each.reference), ['', all] as const])
+  rows.push(['total', reference, ...countVerdicts(studies.flatMap(({ verdicts }) => verdicts)), '']);
+const head = ['study', 'compared with', 'within', 'inconclusive', 'outside', 'time'];
+console.log(table([head, ...rows], ['left', 'left', 'right', 'right', 'right', 'right'], 0, 80).join('\n'));
 process.exitCode = worst;
 
-/** The number of results with a band, and of those outside. The last column of the table says it. */
-function counts(file: string): readonly string[] {
-  const verdicts = [...readFileSync(file, 'utf8').matchAll(/,(yes|no)$/gm)].map(([, verdict]) => verdict);
-  return [verdicts.length, verdicts.filter((verdict) => verdict === 'no').length].map(String);
+/** What kind of values the study's `source` names. Only a table or figure is a paper's measurement. */
+function readReference(file: string): string {
+  const [source] = /^source:.*/m.exec(readFileSync(file, 'utf8')) ?? [''];
+  if (/, (table|figure) /.test(source)) return 'a paper';
+  return source.includes('program') ? 'another program' : 'a formula';
+}
+
+/** The last column of the results that have a band. */
+function readVerdicts(file: string): readonly string[] {
+  return [...readFileSync(file, 'utf8').matchAll(/,(yes|inconclusive|no)$/gm)].map(([, verdict]) => verdict);
+}
+
+function countVerdicts(verdicts: readonly string[]): readonly string[] {
+  return ['yes', 'inconclusive', 'no'].map((wanted) => String(verdicts.filter((each) => each === wanted).length));
 }

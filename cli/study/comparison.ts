@@ -11,30 +11,36 @@ export function comparisonLines(results: Results, palette: Palette, width: numbe
   const comparisons = compareWithPublished(results);
   if (comparisons.length === 0) return [];
   const scales = chooseScales(results);
-  const outside = comparisons.filter(({ isSame }) => isSame === false);
-  const hasBands = comparisons.some(({ isSame }) => isSame !== null);
+  const outside = comparisons.filter(({ agreement }) => agreement === 'outside');
+  const inconclusive = comparisons.filter(({ agreement }) => agreement === 'inconclusive');
+  const isGood = inconclusive.length === 0 && comparisons.some(({ agreement }) => agreement !== null);
   return [
     '',
     ...paragraph(`○ published${source === null ? '' : `: ${source}`}`, 2, width).map(palette.dim),
     ...paragraph(verdictText(comparisons), 2, width).map(
-      outside.length > 0 ? palette.bad : hasBands ? palette.good : palette.warning,
+      outside.length > 0 ? palette.bad : isGood ? palette.good : palette.warning,
     ),
-    ...outside.flatMap((each) => hangingIndent('- ', outsideText(each, results, scales[each.measure]), 4, width)),
+    ...[...outside, ...inconclusive].flatMap((each) =>
+      hangingIndent('- ', outsideText(each, results, scales[each.measure]), 4, width),
+    ),
   ];
 }
 
 /** `17 of 18 figures are as published.` */
 export function verdictText(comparisons: readonly Comparison[]): string {
-  const judged = comparisons.filter(({ isSame }) => isSame !== null);
-  const same = judged.filter(({ isSame }) => isSame);
+  const judged = comparisons.filter(({ agreement }) => agreement !== null);
+  const same = judged.filter(({ agreement }) => agreement === 'within');
+  const open = judged.filter(({ agreement }) => agreement === 'inconclusive').length;
   if (judged.length === 0) return 'The study gives no tolerance bands for the published values.';
+  if (open > 0)
+    return `Tolerance bands: ${same.length} within, ${open} inconclusive, ${judged.length - same.length - open} outside. A result is inconclusive if its mean is outside the band, but its confidence interval overlaps it:`;
   if (judged.length === 1)
     return same.length === 1 ? 'The result is within its tolerance band.' : 'The result is outside its tolerance band:';
   if (same.length === judged.length) return `All ${same.length} results are within their tolerance bands.`;
   return `${same.length} of ${judged.length} results are within their tolerance bands. Outside:`;
 }
 
-function outsideText({ result, measure, published }: Comparison, { study }: Results, scale: Scale): string {
+function outsideText({ result, measure, published, agreement }: Comparison, { study }: Results, scale: Scale): string {
   const ours = intervalText(result.estimates[measure], scale);
-  return `${study.measures[measure].name}, ${result.cell.name}: ${ours}, published ${numberText(published.value, scale)}, band ${bandText(published, scale)}`;
+  return `${study.measures[measure].name}, ${result.cell.name}: ${ours}, published ${numberText(published.value, scale)}, band ${bandText(published, scale)}${agreement === 'inconclusive' ? ' (inconclusive)' : ''}`;
 }

@@ -21,9 +21,9 @@ export async function finishStudy(
   return exitCodeFor(results);
 }
 
-/** A study fails on a contract violation, or if a result is outside its published band. */
+/** A study fails on a contract violation, or if a result's interval misses its published band. */
 export function exitCodeFor(results: Results): ExitCode {
-  const isOutside = compareWithPublished(results).some(({ isSame }) => isSame === false);
+  const isOutside = compareWithPublished(results).some(({ agreement }) => agreement === 'outside');
   return isOutside || isBroken(results) ? EXIT.expectationFailed : EXIT.ok;
 }
 

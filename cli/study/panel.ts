@@ -1,7 +1,7 @@
 /** A table of intervals for a terminal, which are also drawn on one axis. */
 
 import { groupBy } from '../../sim/base/collections.ts';
-import { isWithin } from '../../sim/tools/study/comparison.ts';
+import { compareWithBand } from '../../sim/tools/study/comparison.ts';
 import type { Curve } from '../../sim/tools/study/curves.ts';
 import {
   displayEstimate,
@@ -76,7 +76,9 @@ const LAST_COLUMNS: readonly Align[] = ['right', 'right', 'right', 'left'];
 function publishedText({ estimate, published }: PanelRow, scale: Scale, palette: Palette): string {
   if (published === null) return '';
   const text = numberText(published.value, scale);
-  return isWithin(estimate?.mean ?? null, published) === false ? palette.bad(`✗ ${text}`) : text;
+  const agreement = compareWithBand(estimate, published);
+  if (agreement === 'inconclusive') return palette.warning(`? ${text}`);
+  return agreement === 'outside' ? palette.bad(`✗ ${text}`) : text;
 }
 
 /** The runs that have a value: `20`, or `17 of 20` if a time did not end in the others. */

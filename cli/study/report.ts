@@ -105,13 +105,13 @@ function figure(panel: Panel, links: readonly string[]): string {
 function comparisonHtml(results: Results, scales: readonly Scale[]): string {
   const comparisons = compareWithPublished(results);
   if (comparisons.length === 0) return '';
-  const rows = comparisons.map(({ result, measure, published, isSame }) => [
+  const rows = comparisons.map(({ result, measure, published, agreement }) => [
     escapeHtml(result.cell.name),
     escapeHtml(heading(results.study.measures[measure].name, scales[measure])),
     intervalText(result.estimates[measure], scales[measure]),
     numberText(published.value, scales[measure]),
     bandText(published, scales[measure]),
-    isSame === false ? '<strong class="outside">outside</strong>' : isSame === null ? '' : 'within',
+    agreement === 'outside' ? '<strong class="outside">outside</strong>' : (agreement ?? ''),
   ]);
   return `<h2>Comparison with published results</h2>
 <p>${escapeHtml(verdictText(comparisons))}</p>

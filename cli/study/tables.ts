@@ -1,6 +1,6 @@
 /** The results of a study as tables for other programs. */
 import { type ColumnSource, parquetWriteBuffer } from 'hyparquet-writer';
-import { compareWithPublished, isWithin } from '../../sim/tools/study/comparison.ts';
+import { compareWithBand, compareWithPublished } from '../../sim/tools/study/comparison.ts';
 import type { Curve } from '../../sim/tools/study/curves.ts';
 import { toObservation } from '../../sim/tools/study/measures.ts';
 import type { PublishedValue } from '../../sim/tools/study/published.ts';
@@ -69,12 +69,13 @@ const SPREAD = [
 ];
 
 const PUBLISHED = ['published', 'band from', 'band to', 'within the band'];
+const IS_WITHIN = { within: 'yes', inconclusive: 'inconclusive', outside: 'no' };
 
 function publishedCells(published: PublishedValue | null, estimate: Estimate | null): CsvRow {
   if (published === null) return PUBLISHED.map(() => null);
   const { value, band } = published;
-  const isSame = isWithin(estimate?.mean ?? null, published);
-  return [value, band?.[0] ?? null, band?.[1] ?? null, isSame === null ? null : isSame ? 'yes' : 'no'];
+  const agreement = compareWithBand(estimate, published);
+  return [value, band?.[0] ?? null, band?.[1] ?? null, agreement && IS_WITHIN[agreement]];
 }
 
 function intervalCells(estimate: Estimate | null): CsvRow {

@@ -1,12 +1,13 @@
 /** The numbers at the end of a run, and the values of all metrics for bounds. */
 
-import { firstIndex } from '../base/collections.ts';
+import { firstIndex, sumOf } from '../base/collections.ts';
 import { ENGINE_VERDICTS } from '../contract/engine-verdicts.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import {
   CORRECT_LATENCY,
   FIRST_BAD,
-  isAboutPending,
+  GOOD,
+  isReplaceable,
   JUDGED,
   OLDEST_PENDING,
   PENDING,
@@ -124,7 +125,7 @@ export function collectStatistics(
 /** The value of a metric, such as `lookups correct`, `lookups latency` p99, or a gauge. */
 export function lookUpMetric(statistics: RunStatistics, name: string, statistic: Statistic | null): MetricValue {
   const isOwn =
-    isAboutPending(name) && [...statistics.measures, ...statistics.values].some((each) => each.name === name);
+    isReplaceable(name) && [...statistics.measures, ...statistics.values].some((each) => each.name === name);
   for (const operations of isOwn ? [] : statistics.operations) {
     const measured = operationMetric(operations, statistics, name, statistic);
     if (measured !== null) return measured;
@@ -176,10 +177,10 @@ function operationMetric(
     return { value, unit: 'us', why: `fewer than half of the ${plural} had a good verdict`, isUnended: true };
   }
   // One name may begin with another ("finds", "finds of many"), so the rest must be a verdict.
-  if (statistic !== null || !known.has(rest)) return null;
-  const tally = verdicts.find(({ verdict }) => verdict === rest);
+  if (statistic !== null || !(known.has(rest) || rest === GOOD)) return null;
+  const counted = verdicts.filter(({ verdict, good }) => (known.has(rest) ? verdict === rest : good));
   if (judged === 0) return { value: null, unit: 'ratio', why: `no ${plural} have ended` };
-  return { value: tally?.share ?? 0, unit: 'ratio' };
+  return { value: sumOf(counted, ({ count }) => count) / judged, unit: 'ratio' };
 }
 
 function latencyMetric(latency: DistributionReport | null, statistic: Statistic, why: string): MetricValue {

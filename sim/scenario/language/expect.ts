@@ -93,6 +93,7 @@ export function metricKey(system: System, name: string): string {
 export const FIRST_BAD = 'first bad answer';
 export const CORRECT_LATENCY = 'correct latency';
 export const TIME_TO_CORRECT = 'time to correct answer';
+export const GOOD = 'good';
 export const JUDGED = 'judged';
 export const PENDING = 'pending';
 export const OLDEST_PENDING = 'oldest pending';
@@ -126,12 +127,14 @@ function listOperationMetrics(system: System): readonly (readonly [string, Deriv
         metric(verdict, 'ratio', `Share of the judged ${plural} with the verdict "${verdict}": ${description}`, {
           shareOf: `${plural} ${JUDGED}`,
         });
+      const good = `Share of the judged ${plural} with any good verdict.`;
       const firstBad = `Time from the end of the warm-up to the first of the ${plural} with a bad verdict; the whole time if there is none.`;
       const toCorrect = `Median time until one of the ${plural} has a good verdict. Those without one count as longer than all others.`;
       return [
         metric('', '', `The number of ${plural}.`),
         latency('latency', 'that ended'),
         ...Object.entries(verdicts).map(([verdict, { description }]) => share(verdict, description)),
+        ...(GOOD in own ? [] : [metric(GOOD, 'ratio', good, { shareOf: `${plural} ${JUDGED}` })]),
         metric(FIRST_BAD, 'us', firstBad, { label: `${plural} first bad result` }),
         latency(CORRECT_LATENCY, 'with a good verdict'),
         metric(TIME_TO_CORRECT, 'us', toCorrect, { label: `${plural} time to correct result` }),
@@ -140,12 +143,12 @@ function listOperationMetrics(system: System): readonly (readonly [string, Deriv
         metric(OLDEST_PENDING, 'us', `The age of the oldest of the ${plural} that have not ended; 0 if all have.`),
       ];
     })
-    .filter(([name]) => !(isAboutPending(name) && Object.hasOwn(system.metrics, name)));
+    .filter(([name]) => !(isReplaceable(name) && Object.hasOwn(system.metrics, name)));
 }
 
 /** A system's own metric with such a name replaces the derived metric. */
-export function isAboutPending(name: string): boolean {
-  return name.endsWith(` ${PENDING}`) || name.endsWith(` ${OVERDUE}`);
+export function isReplaceable(name: string): boolean {
+  return [PENDING, OVERDUE, GOOD].some((end) => name.endsWith(` ${end}`));
 }
 
 const BOUNDS_EXPECTED = 'bounds, such as { at least: 5 }, { at most: 5 }, { between: [3, 5] } or { exactly: 5 }';

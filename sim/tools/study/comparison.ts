@@ -1,6 +1,10 @@
 /** Compares the results of a study with the published ones. */
 import type { PublishedValue } from './published.ts';
 import type { CellResult, Results } from './results.ts';
+import type { Estimate } from './statistics.ts';
+
+/** Inconclusive: the mean is outside the band, but its confidence interval overlaps it. */
+export type Agreement = 'within' | 'inconclusive' | 'outside';
 
 export interface Comparison {
   readonly result: CellResult;
@@ -8,21 +12,27 @@ export interface Comparison {
   readonly measure: number;
   readonly published: PublishedValue;
   /** Null if the study does not say what counts as the same. */
-  readonly isSame: boolean | null;
+  readonly agreement: Agreement | null;
 }
 
 export function compareWithPublished(results: Results): readonly Comparison[] {
   return results.cells().flatMap((result) =>
     result.cell.published.flatMap((published, measure) => {
       if (published === null) return [];
-      const mean = result.estimates[measure]?.mean ?? null;
-      return { result, measure, published, isSame: isWithin(mean, published) };
+      return { result, measure, published, agreement: compareWithBand(result.estimates[measure], published) };
     }),
   );
 }
 
-/** A missing mean is outside every band. */
-export function isWithin(mean: number | null, { band }: PublishedValue): boolean | null {
+/** A missing mean is outside every band. A single run has no interval, so its value decides. */
+export function compareWithBand(
+  estimate: Estimate | null,
+  { band, ignoresInterval }: PublishedValue,
+): Agreement | null {
   if (band === null) return null;
-  return mean !== null && mean >= band[0] && mean <= band[1];
+  if (estimate?.mean == null) return 'outside';
+  const { mean, low, high } = estimate;
+  const overlaps = (from: number, to: number) => to >= band[0] && from <= band[1];
+  if (overlaps(mean, mean)) return 'within';
+  return !ignoresInterval && overlaps(low ?? mean, high ?? mean) ? 'inconclusive' : 'outside';
 }

@@ -13,6 +13,7 @@
  *       - [path length, 3.84, 0.15,   5.09, 0.15]
  */
 import { counted } from '../../base/format.ts';
+import { isCorrected, type Versioned } from '../../contract/corrections.ts';
 import { parseExpectation } from '../../scenario/errors/expectation.ts';
 import { describeValue, type Problems } from '../../scenario/errors/problem.ts';
 import { zValueIn } from '../../scenario/language/expect.ts';
@@ -26,6 +27,8 @@ export interface PublishedValue {
   readonly value: number;
   /** The least and the greatest mean that count as the same; null if the value is only shown. */
   readonly band: Band | null;
+  /** As before the correction `bandsAllowSamplingError`. */
+  readonly ignoresInterval?: true;
 }
 
 type Band = readonly [number, number];
@@ -86,7 +89,7 @@ export function indexPublished(
   factors: readonly Factor[],
   measures: readonly Measure[],
   problems: Problems,
-): (cell: Cell) => readonly (PublishedValue | null)[] {
+): (cell: Cell, plan: Versioned) => readonly (PublishedValue | null)[] {
   const head = (table[0] ?? []).map(nameIn);
   const varied = factors.filter(({ name }) => head.includes(name));
   const found = new Map<string, readonly (PublishedValue | null)[]>();
@@ -105,9 +108,11 @@ export function indexPublished(
     found.set(levels.join('\n'), values);
   }
   const none = measures.map(() => null);
-  return ({ levels }) => {
+  return ({ levels }, plan) => {
     const labels = varied.map((factor) => levels[factors.indexOf(factor)].label);
-    return found.get(labels.join('\n')) ?? none;
+    const values = found.get(labels.join('\n')) ?? none;
+    if (isCorrected(plan, 'bandsAllowSamplingError')) return values;
+    return values.map((value) => value && { ...value, ignoresInterval: true });
   };
 }
 

@@ -2,9 +2,11 @@
 import { stringify } from 'yaml';
 import { escapeLine } from '../../base/escape.ts';
 import { counted, formatNumber } from '../../base/format.ts';
+import { isCorrected } from '../../contract/corrections.ts';
 import { listTrafficMetrics } from '../../contract/traffic-metrics.ts';
 import { addIssues } from '../../scenario/errors/issues.ts';
 import type { Problem, Problems } from '../../scenario/errors/problem.ts';
+import { GOOD } from '../../scenario/language/expect.ts';
 import { availableMeasures, EXPECTATIONS_MET, formatQuery, type Measure } from '../../scenario/language/measures.ts';
 import { durationText } from '../../scenario/language/quantities.ts';
 import { loadScenario, type SizeCheck } from '../../scenario/load.ts';
@@ -121,7 +123,7 @@ export function buildStudy(settings: StudySettings, base: BaseScenario, problems
     const set = [...edits, ...(mustAsk || timesUs.length > 0 ? [askForMetrics(measures)] : [])].map(toOverride);
     const { fromUs: measuredFromUs, untilUs: measuredUntilUs } = measuredTime(plan);
     const hash = hashOfScenario(base.text, set) ?? '';
-    const published = publishedFor(cell);
+    const published = publishedFor(cell, plan);
     cells.push({
       ...cell,
       name: cellName(cell, factors),
@@ -238,9 +240,11 @@ function parseDistributionName(name: string, known: ReadonlyMap<string, Measure>
   return { measure, form: form === 'histogram' ? form : 'cdf' };
 }
 
-/** Latency and correct answers of the operations in the workload. */
-function defaultMeasures({ workload, system }: Plan): readonly string[] {
-  const good = Object.entries(system.judge.verdicts).find(([, verdict]) => verdict.good)?.[0];
+/** Latency and good results of the workload. A system's only good verdict goes by its own name. */
+function defaultMeasures(plan: Plan): readonly string[] {
+  const { workload, system } = plan;
+  const verdicts = Object.keys(system.judge.verdicts).filter((name) => system.judge.verdicts[name].good);
+  const good = verdicts.length > 1 && isCorrected(plan, 'studiesCountGoodResults') ? GOOD : verdicts.at(0);
   const plurals = new Set(workload.map(({ operation }) => system.operations[operation].plural));
   return [...plurals].flatMap((plural) => [
     `${plural} latency mean`,

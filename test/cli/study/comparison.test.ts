@@ -56,3 +56,20 @@ test('a figure outside its band is marked everywhere, and the command fails', as
   expect(exitCodeFor(results)).toBe(1);
   expect(exitCodeFor(resultsWith('[[nodes, path length, within], [8, 1.5, 0.2]]'))).toBe(0);
 });
+
+// The values 1, 2 and 3 have the interval 2 ± 4.303 / √3, from -0.48 to 4.48.
+test.each([
+  ['[1, 2]', '', 'yes', 0],
+  ['[4.4, 9]', '', 'inconclusive', 0],
+  ['[-9, -0.4]', '', 'inconclusive', 0],
+  ['[4.5, 9]', '', 'no', 1],
+  ['[-9, -0.5]', '', 'no', 1],
+  ['[4.4, 9]', 'set: { version: 0.8.0 }', 'no', 1],
+])('with sampling error, the band %s %s gives "%s"', (band, more, verdict, code) => {
+  let value = 0;
+  const study = `repeat: 3\npublished: [[time-outs, within], [0, ${band}]]\n${more}`;
+  const results = resultsOf(study, () => ({ values: { 'time-outs': ++value } }));
+  expect([estimateRows(results)[1].at(-1), exitCodeFor(results)]).toEqual([verdict, code]);
+  const text = comparisonLines(results, palette, 200).join(' ');
+  expect(/0 within, 1 inconclusive, 0 outside.*\(inconclusive\)/.test(text)).toBe(verdict === 'inconclusive');
+});

@@ -155,12 +155,12 @@ describe('lines', () => {
 
 test.each([
   [[null], 'The study gives no tolerance bands for the published values.'],
-  [[true, null], 'The result is within its tolerance band.'],
-  [[false], 'The result is outside its tolerance band:'],
-  [[true, true, null], 'All 2 results are within their tolerance bands.'],
-  [[true, false, false], '1 of 3 results are within their tolerance bands. Outside:'],
+  [['within', null], 'The result is within its tolerance band.'],
+  [['outside'], 'The result is outside its tolerance band:'],
+  [['within', 'within', null], 'All 2 results are within their tolerance bands.'],
+  [['within', 'outside', 'outside'], '1 of 3 results are within their tolerance bands. Outside:'],
 ])('the verdict on %j', (all, text) => {
-  expect(verdictText(all.map((isSame) => ({ isSame }) as Comparison))).toBe(text);
+  expect(verdictText(all.map((agreement) => ({ agreement }) as Comparison))).toBe(text);
 });
 
 describe('a published figure', () => {

@@ -75,9 +75,9 @@ test('its runs, tables, differences and comparisons', async () => {
         ...estimates.map((estimate, index) => `  ${study.measures[index].name}: ${estimateText(estimate)}`),
       ]),
   );
-  const comparisons = compareWithPublished(results).map(({ result, measure, published, isSame }) => {
+  const comparisons = compareWithPublished(results).map(({ result, measure, published, agreement }) => {
     const figure = numberText(published.value, scales[measure]);
-    return `${result.cell.name}, ${study.measures[measure].name}: ${figure} (${bandText(published, scales[measure])}) ${isSame}`;
+    return `${result.cell.name}, ${study.measures[measure].name}: ${figure} (${bandText(published, scales[measure])}) ${agreement && agreement === 'within'}`;
   });
   const panels = buildPanels(results).flatMap(
     ({ name, description, scale, factors, x, lines, isLogarithmic, rows }) => [

@@ -53,9 +53,10 @@ describe('without `measure`', () => {
     return { ...greeters, judge: { ...greeters.judge, verdicts } };
   };
 
-  test('a study has the first good verdict, if there is one', () => {
+  test('a study has the share of all good verdicts, if there are any', () => {
     const some = withVerdicts({ late: false, fine: true, best: true });
-    expect(measuredBy('', WORKLOAD, some)).toBe('greetings latency mean, greetings fine');
+    expect(measuredBy('', WORKLOAD, some)).toBe('greetings latency mean, greetings good');
+    expect(measuredBy('', WORKLOAD, withVerdicts({ fine: true }))).toBe('greetings latency mean, greetings fine');
     expect(measuredBy('', WORKLOAD, withVerdicts({ late: false }))).toBe('greetings latency mean');
   });
 
