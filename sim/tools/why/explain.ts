@@ -30,7 +30,7 @@ import { describeStates, findLoop } from './lasso.ts';
 import { causalChain, findNecessaryMessages, relevantMessages, toExplainedSteps } from './messages.ts';
 import { rankSteps, sortBySuspicion } from './notable-steps.ts';
 import { findOrigins } from './origins.ts';
-import { findPatterns } from './patterns.ts';
+import { findPatterns, type Pattern } from './patterns.ts';
 import { type ExplainedStep, type Explanation, type Pausable, processesOf, type WhyQuestion } from './question.ts';
 import { findReadFields } from './read-fields.ts';
 import { openingSentences, sentence } from './sentences.ts';
@@ -111,7 +111,7 @@ function* analyze(findings: Findings, runner: CounterfactualRunner, plan: Plan):
   if (!(findings.hasReason && plan.system.isBuiltIn))
     findings.rankSteps = (shown) => rankSteps(shown, patterns, subject.item, runner);
   yield* searchCounterfactuals(findings, runner, plan, concerned);
-  if (findings.faultyStep === null && findings.rankSteps !== null) showOrigins(findings, runner, subject);
+  if (findings.faultyStep === null && findings.rankSteps !== null) showOrigins(findings, runner, subject, patterns);
   if (findings.faultyStep === null && !plan.system.isBuiltIn) findings.breakingStep = findBreakingStep(runner);
   const decisive = findings.faultyStep
     ? [findings.faultyStep]
@@ -123,7 +123,12 @@ function* analyze(findings: Findings, runner: CounterfactualRunner, plan: Plan):
 }
 
 /** The origins of a wrong result take the place of the steps that are only likely to matter. */
-function showOrigins(findings: Findings, runner: CounterfactualRunner, { item }: Subject): void {
+function showOrigins(
+  findings: Findings,
+  runner: CounterfactualRunner,
+  { item }: Subject,
+  patterns: readonly Pattern[],
+): void {
   const { question, plan, stepsBeforeFailure } = runner;
   const isWrong =
     question.kind === 'answer'
@@ -132,8 +137,11 @@ function showOrigins(findings: Findings, runner: CounterfactualRunner, { item }:
   const origins = isWrong ? findOrigins(causalChain(lastStep(runner), stepsBeforeFailure), runner) : [];
   if (origins.length === 0) return;
   findings.changingSteps = [];
-  findings.rankSteps = () => ({
-    essential: toExplainedSteps([...origins, ...followItem(item, runner).flat()]),
+  findings.rankSteps = (shown) => ({
+    essential: [
+      ...toExplainedSteps([...origins, ...followItem(item, runner).flat()]),
+      ...rankSteps(shown, patterns, item, runner).essential,
+    ],
     optional: [],
   });
 }
