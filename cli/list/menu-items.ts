@@ -29,32 +29,37 @@ export interface MenuPage {
   readonly groups: readonly { readonly title: string; readonly items: readonly MenuItem[] }[];
 }
 
-/** By system: its demonstration, and a larger run. */
+/** By system: the tour of its original, a larger run, and its demonstration. */
 const SCENARIOS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   supernode: {
     'originals/supernode': 'Supernodes index files and search by multicast',
     'supernode-crossed-answers': 'A bug: a search gets the response to another',
+    'demo/supernode': 'A search by multicast, and a stale index',
   },
   chord: {
     'originals/chord': 'Chord, a DHT: four peers form a ring',
     'chord-churn': '64 Chord nodes under churn',
+    'demo/chord': 'A lookup follows fingers, and the ring heals',
   },
   superpeer: {
     'originals/superpeer': 'Superpeers forward the searches of their peers',
     'superpeer-search': '24 peers, four superpeers and a load balancer',
+    'demo/superpeer': 'A search crosses the mesh, and a peer fails over',
   },
   news: {
     'originals/news': 'A replicated news service with one database',
     'news-day': 'Twenty users, a crash and a database restart',
+    'demo/news': 'One service takes over from another',
   },
   gossip: {
     'originals/gossip': 'Gossip: three peers spread their file lists',
     'gossip-spread': 'How updates spread among 24 peers',
+    'demo/gossip': 'A new file becomes known to all peers',
   },
 };
 
 export async function buildMenu({ env, systems }: Shell): Promise<MenuPage> {
-  const runs = [...(await systems()).keys()]
+  const all = [...(await systems()).keys()]
     .flatMap((system) => Object.entries(SCENARIOS[system] ?? {}))
     .map(([name, shows]) => ({
       name,
@@ -74,15 +79,18 @@ export async function buildMenu({ env, systems }: Shell): Promise<MenuPage> {
     opens: buildFamousPage(env),
   };
   const web = { name: 'web', shows: 'The web UI: all of this, and a scenario editor', opens: { kind: 'web' } } as const;
+  const demos = all.filter(({ name }) => name.startsWith('demo/'));
+  const runs = all.filter((run) => !demos.includes(run));
   const tours = runs.filter(({ name }) => name.startsWith('originals/'));
   return createPage(
     'Peerscope simulates distributed systems, injects faults, and explains failures.',
     {
-      'A tour of each system': tours,
+      'Each system in five minutes': demos,
       'Learn and explore': [course, textbook, famous, web],
       'Larger runs': runs.filter((run) => !tours.includes(run)),
+      'Tours of the original programs': tours,
     },
-    [...runs, course, famous, web, textbook],
+    [...runs, course, famous, web, textbook, ...demos],
   );
 }
 

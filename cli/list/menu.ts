@@ -1,4 +1,4 @@
-/** What the command shows without arguments: the tours, the course, the textbook, and more. */
+/** What the command shows without arguments: the demonstrations, the course, the textbook, and more. */
 
 import { statSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
@@ -113,13 +113,15 @@ function parseChoice(answer: string, items: readonly MenuItem[], env: Shell['env
   throw new InputError(`${answer}: expected a number from 1 to ${items.length}, or the name of a scenario${hint}`);
 }
 
-/** Each item has a row with its description. On a low terminal, the titles are left out. */
+/** Each item has a row with its description. On a low terminal, the titles go first, and then the descriptions. */
 function printPage(page: MenuPage, palette: Palette, shell: Shell): void {
   const width = shell.out.isTerminal ? Math.max(60, shell.out.columns) : 80;
   const items = listItems(page);
   const nameWidth = Math.max(...items.map(({ name }) => name.length));
+  const formatName = ({ number, name }: MenuItem) =>
+    `${String(number).padStart(3)}  ${escapeLine(name).padEnd(nameWidth)}  `;
   const formatItem = (item: MenuItem) => {
-    const start = `${String(item.number).padStart(3)}  ${escapeLine(item.name).padEnd(nameWidth)}  `;
+    const start = formatName(item);
     return start + palette.dim(truncate(escapeLine(item.shows), width - start.length));
   };
   const program = commandName(shell.env);
@@ -131,7 +133,19 @@ function printPage(page: MenuPage, palette: Palette, shell: Shell): void {
   ];
   // The question needs a row too.
   const rows = (shell.terminal?.stdout.rows || Infinity) - 1;
-  printLines(shell, whole.length <= rows ? whole : [page.title, ...items.map(formatItem)]);
+  const pairs = items.flatMap((_, i) =>
+    i % 2 === 0
+      ? items
+          .slice(i, i + 2)
+          .map(formatName)
+          .join('')
+          .trimEnd()
+      : [],
+  );
+  printLines(
+    shell,
+    whole.length <= rows ? whole : [page.title, ...(items.length < rows ? items.map(formatItem) : pairs)],
+  );
 }
 
 /** The beginning of a text, up to the end of a word. */

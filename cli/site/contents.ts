@@ -47,8 +47,8 @@ export function listRuns(folder: string, systems: Systems, leaveOut: (reason: st
     });
 }
 
-/** Play and the original demonstrations come first, and runs that check a paper last. */
-const RANKS: Readonly<Record<string, number>> = { play: -2, originals: -1, papers: 1 };
+/** Play, the demonstrations and the originals come first, and runs that check a paper last. */
+const RANKS: Readonly<Record<string, number>> = { play: -3, demo: -2, originals: -1, papers: 1 };
 const rank = (name: string) => RANKS[name.split('/')[0]] ?? 0;
 
 /** @throws RecordingError or InputError. */

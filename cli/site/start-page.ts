@@ -47,7 +47,8 @@ function describeSystem(
   hasPage: (name: string) => boolean,
 ): SystemEntry {
   const scenarios = runs.filter(({ system, lesson }) => system === name && lesson === null);
-  const isFeatured = (run: SiteRun) => [`play/${name}`, `originals/${name}`, ...TYPICAL].includes(run.name);
+  const isFeatured = (run: SiteRun) =>
+    [`play/${name}`, `demo/${name}`, `originals/${name}`, ...TYPICAL].includes(run.name);
   return {
     name,
     title,

@@ -20,7 +20,7 @@ export function resolveScenario(name: string, env: Env): string {
     const famous = findFamousScenario(name);
     return famous === undefined ? name : shippedScenarioPath(famous, env);
   }
-  // `chord` alone means the demonstration of Chord.
+  // `chord` alone means the tour of the original Chord.
   const found = fitting.length === 1 ? fitting[0] : fitting.find((known) => known === `originals/${wanted}`);
   if (found !== undefined) return shippedScenarioPath(`${found}.yaml`, env);
   throw new InputError(`${name}: several scenarios have this name\n${fitting.map((each) => `  ${each}`).join('\n')}`);

@@ -114,8 +114,9 @@ what else: expected a number from 1 to N, or the name of a scenario
 const DOWN = '\u001b[B';
 
 test.each([
-  ['\r', 'originals/supernode'],
-  [`${DOWN}\r`, 'originals/chord'],
+  ['\r', 'demo/supernode'],
+  [`${DOWN}\r`, 'demo/chord'],
+  ['3\r', 'originals/chord'],
   ['4\r', 'chord-churn'],
   ['fingers join\r', 'textbook/chord-join'],
   [`${DOWN.repeat(6)}\r\r`, 'textbook/chord-crash'],
