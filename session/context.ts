@@ -1,5 +1,6 @@
 /** The parts of a session that the handlers of actions work with. UIs do not see them. */
 import type { Address } from '../sim/index.ts';
+import type { ChangeFollower } from './changes/follower.ts';
 import type { Feedback } from './feedback.ts';
 import type { SessionOptions } from './options.ts';
 import type { Driver } from './playback/driver.ts';
@@ -18,6 +19,7 @@ export interface SessionContext {
   readonly driver: Driver;
   /** Chooses the operation that the picture follows. */
   readonly follower: Follower;
+  readonly changes: ChangeFollower;
   /** Computes the answer to "why?" in the background. */
   readonly explainer: Explainer;
   /** Null if nothing can be recorded or replayed. */

@@ -17,6 +17,8 @@ export interface SessionOptions {
   readonly clock: Clock;
   readonly speed: Speed;
   readonly playing: boolean;
+  /** The actions come from a key script for a version before 0.9.0, which relies on that version's pace and proposals. */
+  readonly isOldScript?: boolean | undefined;
   /** Leave this out if nothing can be saved. */
   readonly save?: SaveFile | undefined;
   /** Leave this out if nothing can be recorded or replayed. */

@@ -12,12 +12,15 @@
 
 import type { EndReason } from '../sim/recording/recording.ts';
 import type { Refusal, SessionAction } from './action.ts';
+import { ChangeFollower } from './changes/follower.ts';
+import { Scout } from './changes/scout.ts';
 import { publishChange, type SessionContext } from './context.ts';
 import { dispatch } from './dispatch.ts';
 import { Feedback } from './feedback.ts';
 import { LessonController } from './lesson/controller.ts';
 import type { SessionOptions } from './options.ts';
 import { onDriverReport, prepareSeek } from './playback/actions.ts';
+import { explainNoBranches } from './playback/branch-actions.ts';
 import { Driver } from './playback/driver.ts';
 import { Pacer } from './playback/pacer.ts';
 import { Player } from './playback/player.ts';
@@ -53,8 +56,12 @@ export class Session {
     const player = new Player(plan, limitUs);
     const statistics = new StatisticsCache(player, clock);
     const follower = new Follower(player, clock);
+    // A lesson and an old key script have their own pace.
+    const pacesInjections = !options.isOldScript && !options.recordings?.replay?.lesson?.stops.length;
+    const canLookAhead = pacesInjections && explainNoBranches(plan) === null;
+    const changes = new ChangeFollower(player, canLookAhead ? new Scout(player, () => this.context.selected) : null);
     const driver = new Driver({
-      pacer: new Pacer(player, follower),
+      pacer: new Pacer({ player, follower, changes, pacesInjections }),
       player,
       clock,
       pace: { playing, direction: 1, speed },
@@ -70,6 +77,7 @@ export class Session {
       player,
       driver,
       follower,
+      changes,
       explainer: new Explainer(player, driver, options.explanations),
       recordings: this.recordings,
       feedback: new Feedback(),

@@ -28,6 +28,7 @@ import { type ChordSettings, chordSettings, configure, timeouts } from './setup/
 import { membership } from './setup/membership.ts';
 import { OPERATIONS } from './setup/operations.ts';
 import { VARIANTS } from './setup/variants.ts';
+import { describeChange } from './show/changes.ts';
 import { describe } from './show/describe.ts';
 import { scene } from './show/scene.ts';
 import { type ChordView, view } from './show/view.ts';
@@ -56,6 +57,7 @@ const system = defineSystem<ChordTypes, JudgeState, ChordSettings, ChordView>({
   explain,
   flaws,
   scene,
+  describeChange,
   view,
 });
 

@@ -1,9 +1,10 @@
-/** The indexes of supernodes and superpeers, as tables for a scene. */
-import { type Address, type Scene, type SceneFocus, SECOND } from '../../sim/protocol.ts';
+/** The indexes of supernodes and superpeers, as tables for a scene, and their changes in words. */
+import { type Address, counted, type Scene, type SceneFocus, SECOND } from '../../sim/protocol.ts';
+import { describeDifference } from './difference.ts';
 import type { Item } from './holder-index.ts';
 import { sum } from './numbers.ts';
 import type { Registry } from './registrations.ts';
-import { entriesOf, get } from './trie.ts';
+import { addressesIn, entriesOf, get } from './trie.ts';
 
 type Index = NonNullable<Scene['indexes']>[number];
 type Row = Index['rows'][number];
@@ -66,4 +67,22 @@ export function tabulateIndex<I extends Item>(
   rows.sort((a, b) => rank(a) - rank(b) || Number(a.file > b.file) - Number(a.file < b.file));
   const isLacking = sought !== null && sought !== '' && rows[0]?.file !== sought;
   return { process, size, rows: rows.slice(0, MAX_ROWS), ...(isLacking && { lacks: sought }) };
+}
+
+/** Who has come or gone; or else who has missed a health check, or that the files have changed. */
+export function describeRegistryChange<I extends Item>(before: Registry<I>, after: Registry<I>): readonly string[] {
+  const listNames = ({ registrations }: Registry<I>) => entriesOf(registrations).map(([, { name }]) => name);
+  const members = describeDifference(listNames(before), listNames(after), {
+    added: (names) => `indexes the files of ${names}`,
+    removed: (names) => `removes ${names} from its index`,
+  });
+  if (members.length > 0) return members;
+  const countEntries = ({ index }: Registry<I>) => sum(entriesOf(index.byKey), ([, { length }]) => length);
+  if (before.index !== after.index && countEntries(before) !== countEntries(after)) return ['updates its index'];
+  return addressesIn(after.strikes).flatMap((holder) => {
+    const [old = 0, missed = 0] = [before, after].map(({ strikes }) => get(strikes, holder));
+    return missed > old
+      ? `counts ${counted(missed, 'missed check')} for ${get(after.registrations, holder)?.name}`
+      : [];
+  });
 }

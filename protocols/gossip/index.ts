@@ -28,6 +28,7 @@ import { configure, type GossipSettings, gossipSettings } from './setup/config.t
 import { membership } from './setup/membership.ts';
 import { OPERATIONS } from './setup/operations.ts';
 import { VARIANTS } from './setup/variants.ts';
+import { describeChange } from './show/changes.ts';
 import { describe } from './show/describe.ts';
 import { scene } from './show/scene.ts';
 import { seenBy } from './show/seen-by.ts';
@@ -56,6 +57,7 @@ const system = defineSystem<GossipTypes, JudgeState, GossipSettings, GossipView>
   flaws,
   corrections: correctionsOf('gossip'),
   scene,
+  describeChange,
   seenBy,
   view,
 });

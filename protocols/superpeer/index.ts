@@ -30,6 +30,7 @@ import { configure, type SuperpeerSettings, superpeerSettings, timeouts } from '
 import { membership } from './setup/membership.ts';
 import { OPERATIONS } from './setup/operations.ts';
 import { VARIANTS } from './setup/variants.ts';
+import { describeChange } from './show/changes.ts';
 import { describe } from './show/describe.ts';
 import { scene } from './show/scene.ts';
 import { type SuperpeerView, view } from './show/view.ts';
@@ -69,6 +70,7 @@ const system = defineSystem<SuperpeerTypes, JudgeState, SuperpeerSettings, Super
   flaws,
   corrections: correctionsOf('superpeer'),
   scene,
+  describeChange,
   view,
 });
 

@@ -125,6 +125,7 @@ export class Guide {
     const { player, driver, timeline, onEnd } = this.options;
     const { simulation } = player;
     if (player.timeline !== timeline || simulation.nowUs < us || simulation.events < event) return;
+    if (driver.pace.playing && player.hasDueInjection) return;
     this.end = null;
     player.bound = null;
     // A user who went there by hand needs no notice.

@@ -14,7 +14,9 @@ export function listNodesFor(key: string, view: ViewModel): readonly Peer[] {
     const choice = choices.get(status);
     return choice?.obstacle === null && (choice.does !== 'operate' || suggestions.listAccepted(address).length > 0);
   };
-  const likely = new Set(key === 'o' ? findNamed(suggestions.listIssuers(), view) : listResponders(view));
+  const listClients = () =>
+    findNamed(suggestions.listIssuers(), view).concat(peers.filter(({ address }) => suggestions.isClient(address)));
+  const likely = new Set(key === 'o' ? listClients() : listResponders(view));
   return [...likely].concat(peers.filter((peer) => !likely.has(peer))).filter(isPossible);
 }
 

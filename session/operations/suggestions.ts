@@ -1,6 +1,7 @@
 /** What a user could ask for now: the proposals and completions of the UIs. */
 import { type Action, type Address, SetupError, type Simulation, type System } from '../../sim/index.ts';
 import { Streams } from '../../sim/random/streams.ts';
+import type { Player } from '../playback/player.ts';
 import { formatArgument } from './arguments.ts';
 
 export interface OperationInfo {
@@ -20,17 +21,34 @@ export function listOperations({ operations }: System): OperationInfo[] {
   }));
 }
 
+/** Where an operation may have its subject, besides the field with the name of its argument. */
+interface DrawnFields {
+  readonly kind?: string;
+  readonly name?: string;
+  readonly file?: { readonly name?: string };
+  readonly files?: readonly { readonly name: string }[];
+  readonly origin?: Address;
+}
+
 type OperationAction = Extract<Action, { kind: 'operation' }>;
 
+const FILE_ARGUMENTS = ['file', 'resource', 'resources', 'name'];
+/** Each of these can name the subject of an operation in place of its first argument. */
+const OTHER_SUBJECTS = ['name', 'key', 'id'];
 /** Of the values that a workload would draw for an argument. */
 const MAX_DRAWN = 200;
 
 /** Reads the run at its current position, and never changes it. */
 export class Suggestions {
   private readonly simulation: Simulation;
+  private readonly log: Player['log'];
+  private readonly isOldScript: boolean;
 
-  constructor(simulation: Simulation) {
+  /** @param isOldScript see `SessionOptions`. */
+  constructor({ simulation, log }: Player, isOldScript = false) {
     this.simulation = simulation;
+    this.log = log;
+    this.isOldScript = isOldScript;
   }
 
   findAddress(name: string): Address | undefined {
@@ -50,6 +68,15 @@ export class Suggestions {
     return this.listExamples().flatMap(({ node }) => node.flatMap((term) => (term.kind === 'name' ? term.name : [])));
   }
 
+  /** Whether a process accepts the main operation: the first of the workload, or else of the system. */
+  isClient(address: Address): boolean {
+    const { system, workload } = this.simulation.plan;
+    return (
+      this.isOldScript ||
+      this.listAccepted(address).includes(workload[0]?.operation ?? Object.keys(system.operations)[0])
+    );
+  }
+
   /** A whole line for a process: the user's last operation, or else one of the scenario. */
   proposeOperation(address: Address): string {
     const { system, workload } = this.simulation.plan;
@@ -58,13 +85,34 @@ export class Suggestions {
     if (example === undefined)
       return workload.find(({ operation }) => accepted.includes(operation))?.operation ?? accepted[0] ?? '';
     const { shape } = system.operations[example.name].arguments;
+    // What a script expects holds only at its own process and time.
+    const args: OperationAction['arguments'] = this.isOldScript
+      ? example.arguments
+      : { ...example.arguments, expect: undefined, ...this.findDrawnArgument(example) };
     const words = Object.keys(shape).flatMap((name, index) => {
-      const value = example.arguments[name];
+      const value = args[name];
       // Defaults are left out, and so are durations and sizes, which have lost their units.
-      if (value === shape[name].safeParse(undefined).data || !shape[name].safeParse(value).success) return [];
+      if (
+        value === undefined ||
+        value === shape[name].safeParse(undefined).data ||
+        !shape[name].safeParse(value).success
+      )
+        return [];
       return `${index === 0 ? '' : `${name}=`}${typeof value === 'string' ? formatArgument(value) : JSON.stringify(value)}`;
     });
     return [example.name, ...words].join(' ');
+  }
+
+  /** If the user has left the first argument to chance: the value that was drawn, to ask the same again. */
+  private findDrawnArgument(action: OperationAction): OperationAction['arguments'] {
+    const { plan, injections, world } = this.simulation;
+    const [first] = Object.keys(plan.system.operations[action.name].arguments.shape);
+    const index = injections.findLastIndex((each) => each.action === action);
+    if (index < 0 || [first, ...OTHER_SUBJECTS].some((name) => action.arguments[name] !== undefined)) return {};
+    const drawn: DrawnFields = this.log.markers.findBegun(index + 1) ?? {};
+    if (first === 'peer' && drawn.origin !== undefined) return { peer: world.process(drawn.origin).name };
+    const file = drawn.files?.map(({ name }) => name) ?? drawn.file?.name ?? drawn.name;
+    return { [first]: (FILE_ARGUMENTS.includes(first) ? file : undefined) ?? Reflect.get(drawn, first) };
   }
 
   /** Names that an argument could have, such as files, areas or peers. */
@@ -72,7 +120,7 @@ export class Suggestions {
     const { world, plan } = this.simulation;
     if (['peer', 'to', 'about'].includes(argument))
       return Array.from({ length: world.size }, (_, each) => world.process(each).name);
-    const isFile = ['file', 'resource', 'resources', 'name'].includes(argument);
+    const isFile = FILE_ARGUMENTS.includes(argument);
     const fields = isFile ? ['file', 'resource', 'name'] : [argument];
     // The draws of a user's own system may have side effects.
     const drawn = plan.system.isBuiltIn ? this.listAccepted(address).flatMap((name) => this.draw(address, name)) : [];

@@ -14,6 +14,8 @@ import type {
   Simulation,
   World,
 } from '../../sim/index.ts';
+import { drawChanges } from '../changes/draw.ts';
+import type { Change } from '../changes/scout.ts';
 import { selectCurrentArrows, type TracedMessage, toArrows } from '../view/request-trace.ts';
 import type { Texts } from '../view/texts.ts';
 import { buildDefaultScene, type LastStep } from './default-scene.ts';
@@ -71,6 +73,8 @@ export interface ShownScene extends Scene {
   readonly hasRoute?: boolean;
   /** A request is held or something is explained, so all else is faded. */
   readonly stepsBack: boolean;
+  /** The steps are changes in the background, and not the messages of a request. */
+  readonly showsChanges?: boolean;
   /** Only some of the nodes are drawn. The first of the facts says how many. */
   readonly isSample?: boolean;
   /** For a graph: the run plays or seeks, so the layout continues that of the last frame. */
@@ -89,6 +93,9 @@ export interface SceneOptions extends Pick<SceneFocus, 'selected' | 'followed' |
   readonly arrowsForUs?: number;
   readonly lastStep?: LastStep | undefined;
   readonly isMoving?: boolean;
+  /** The changes that are followed in place of a request, and the label of the fault before them. */
+  readonly changes?: readonly Change[];
+  readonly lastFault?: string | undefined;
 }
 
 const MAX_NODES_WITH_STATUS_NOTE = 12;
@@ -102,6 +109,8 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
   const sent = toArrows(options.trace, isWrong, (message) => texts.message(message));
   const steps = listSteps(options.trace, followed, simulation, texts);
   const route = new Set(followed === null ? [] : [followed.issuer, ...sent.flatMap(({ from, to }) => [from, to])]);
+  const changes = options.changes?.length ? drawChanges(options.changes, simulation, texts) : null;
+  for (const { from, to } of changes?.steps.slice(-1) ?? []) route.add(from).add(to);
   const first = new Set([...(explained ?? []), ...(selected === null ? [] : [selected])]);
   const named = new Set([...first, ...route].filter((address) => address < world.size));
   const isShown = ({ address, status, stoppedAtUs }: ProcessView) =>
@@ -123,7 +132,13 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
     sample,
   };
   const whole = plan.system.scene?.(world, judged, focus) ?? buildDefaultScene(simulation, focus, options, texts);
-  const scene = sample === undefined ? whole : limitNodes(whole, sample, named);
+  const limited = sample === undefined ? whole : limitNodes(whole, sample, named);
+  const context = options.lastFault === undefined ? ['in the background'] : [`after the fault: ${options.lastFault}`];
+  // The sentence of a graph says how far something has spread.
+  const progress = limited.form === 'graph' ? limited.now : undefined;
+  // A graph that has no list of steps gets none for a change: the list would move its nodes.
+  const listed = limited.form === 'graph' && limited.steps === undefined ? undefined : changes?.steps;
+  const scene = changes === null ? limited : { ...limited, ...changes, steps: listed, detail: progress ?? context };
   const sentence = followed === null || scene.now !== undefined ? null : describeOperation(followed, isWrong, texts);
   const {
     arrows: allArrows = sent,
@@ -136,7 +151,7 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
   const arrows = stepsBack || isGraph ? allArrows : selectCurrentArrows(allArrows, world.nowUs, arrowsForUs);
   // The issuer is highlighted only while the sentence explains that colour.
   const isInSentence = now.some((words) => typeof words !== 'string' && words[1] === 'followed');
-  const issuer = isInSentence ? followed?.issuer : undefined;
+  const issuer = isInSentence ? (followed?.issuer ?? changes?.steps.at(-1)?.from) : undefined;
   const active = new Set([issuer, ...arrows.flatMap(({ from, to }) => [from, to])]);
   const boxes = completeBoxes(scene, simulation);
   const hasPlace = new Set([
@@ -167,7 +182,8 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
     ...(isGraph && { isMoving: options.isMoving }),
     marks: nodes,
     arrows,
-    steps: completeSteps(scene, steps, allArrows),
+    steps: listed ?? completeSteps(scene, steps, allArrows),
+    ...(changes && { showsChanges: true }),
     boxes,
     grid: scene.grid && completeGrid(scene.grid, nodes, world),
     messages: completeMessages(scene, world),

@@ -115,7 +115,7 @@ export class Driver {
     if (wasAtFullSpeed && !pace.playing) this.player.playUntilLogged();
     this.pace = pace;
     this.mover.reset();
-    if (pace.speed.kind === 'hops') this.options.pacer.reset();
+    this.options.pacer.reset();
     if (!pace.playing || (wasAtFullSpeed && !this.isAtFullSpeed)) this.player.refillLog();
     this.wake();
   }
@@ -268,9 +268,12 @@ export class Driver {
     const { speed, direction } = this.pace;
     const { simulation, firstEvent } = this.player;
     if (direction === 1) {
-      if (speed.kind !== 'hops') this.mover.playForward(speed, elapsedMs, isTimeUp);
-      else if (this.options.pacer.play(elapsedMs, isTimeUp))
-        this.pace = this.pace.afterwards ?? { ...this.pace, playing: false };
+      const { pacer } = this.options;
+      if (speed.kind === 'hops') {
+        if (pacer.play(elapsedMs, isTimeUp)) this.pace = this.pace.afterwards ?? { ...this.pace, playing: false };
+      } else if (speed.kind !== 'time' || speed.factor !== 1 || !pacer.playRecordedRequest(elapsedMs, isTimeUp)) {
+        this.mover.playForward(speed, elapsedMs, isTimeUp);
+      }
       if (this.player.isAtEnd && !this.player.isSeeking) this.stopAt('end');
     } else if (simulation.events <= firstEvent && simulation.nowUs === 0) {
       this.stopAt('beginning');

@@ -172,6 +172,12 @@ export class EventMarkers {
     );
   }
 
+  /** The operation that began first after this many injections. */
+  findBegun(injections: number): unknown {
+    const marker = this.operations.find((each) => each.kind === 'begun' && each.injections === injections);
+    return marker?.kind === 'begun' ? marker.operation : undefined;
+  }
+
   before(event: number, filter: MarkerFilter): EventMarker | null {
     const last = (list: readonly EventMarker[]) =>
       list.findLast((marker) => marker.event < event && matchesFilter(marker, filter));

@@ -150,8 +150,7 @@ export class Runner {
   forward(untilUs: number, limit = Infinity): number {
     let handled = 0;
     this.releaseHeldInjections();
-    const boundUs = this.bound?.timeline === this.timeline.id ? this.bound.us : Infinity;
-    const endUs = Math.min(untilUs, this.limitUs, boundUs);
+    const endUs = this.clampTime(untilUs);
     while (handled < limit) {
       const started = performance.now();
       handled += this.runBatch(endUs, Math.min(limit - handled, BATCH));
@@ -162,6 +161,38 @@ export class Runner {
       if (!this.isAtEvent) break;
     }
     return handled;
+  }
+
+  /**
+   * Executes one event or one injection, so that each of several injections at the same time can be seen.
+   * @returns false if there was none up to that time.
+   */
+  stepForward(untilUs: number): boolean {
+    const next = this.nextInjection();
+    const { event, injections } = this.position;
+    if (next === undefined) return this.forward(untilUs, 1) > 0;
+    if (next.afterEvent <= event && (next.atUs ?? 0) <= this.clampTime(untilUs)) {
+      this.applyInjection(next);
+      this.recordProgress();
+    } else {
+      this.holdAfter = { event: next.afterEvent, injections };
+      const handled = this.forward(untilUs, 1);
+      this.holdAfter = null;
+      if (handled === 0) return false;
+    }
+    this.holdAfter = this.hasDueInjection ? this.position : null;
+    if (this.isAtEnd) this.releaseHeldInjections();
+    return true;
+  }
+
+  /** Whether the timeline has an injection at this very moment that is not applied yet. */
+  get hasDueInjection(): boolean {
+    const next = this.nextInjection();
+    return next !== undefined && next.afterEvent <= this.simulation.events && (next.atUs ?? 0) <= this.simulation.nowUs;
+  }
+
+  private clampTime(untilUs: number): number {
+    return Math.min(untilUs, this.limitUs, this.bound?.timeline === this.timeline.id ? this.bound.us : Infinity);
   }
 
   /** Executes at most `count` events, and none after the next injection. @returns how many. */
@@ -237,10 +268,14 @@ export class Runner {
       if (holdAfter?.event === simulation.events && simulation.injections.length >= holdAfter.injections) return;
       const { atUs = 0 } = next;
       if (atUs > untilUs && canAdvanceTo(simulation, atUs)) return;
-      this.advanceClock(atUs);
-      simulation.inject(next.action, next.label);
-      this.isAtEvent = true;
+      this.applyInjection(next);
     }
+  }
+
+  private applyInjection({ action, label, atUs = 0 }: Injection): void {
+    this.advanceClock(atUs);
+    this.simulation.inject(action, label);
+    this.isAtEvent = true;
   }
 
   /** Lets time pass up to `timeUs`, unless there is an event before. */

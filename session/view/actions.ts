@@ -9,7 +9,8 @@ import { questionAt } from './explainer.ts';
 
 const NO_OPERATION = 'No operation has begun yet.';
 
-export function followNext({ follower, feedback }: SessionContext): void {
+export function followNext({ follower, changes, feedback }: SessionContext): void {
+  changes.hide();
   if (follower.next() === null) feedback.notify(NO_OPERATION);
 }
 

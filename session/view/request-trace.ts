@@ -146,9 +146,9 @@ export function toArrows(
   textOf: (message: Kinded) => string,
 ): readonly Arrow[] {
   const arrows: Arrow[] = [];
-  const steps = new Map<number, number>();
+  const steps = new Map<string, number>();
   const replies = new Set(trace.filter(({ kind }) => kind === 'reply').map(({ message }) => message));
-  for (const { from, to, message, kind, event, timeUs, sentAtUs, cause, isStray } of trace.toSorted(
+  for (const { from, to, message, kind, event, timeUs, sentAtUs, cause, isStray, dropCause } of trace.toSorted(
     (a, b) => a.sentIn - b.sentIn,
   )) {
     const fate = kind === 'loss' ? 'lost' : event === Infinity ? 'sent' : 'arrived';
@@ -157,8 +157,10 @@ export function toArrows(
       arrows[asked] = { ...arrows[asked], endUs: timeUs, ...(fate === 'arrived' && { reply: message }) };
       continue;
     }
-    const step = steps.get(cause) ?? steps.size + 1;
-    steps.set(cause, step);
+    // A failed request is logged in the event that also sends the next attempt.
+    const sending = `${cause} ${dropCause === 'abandoned'}`;
+    const step = steps.get(sending) ?? steps.size + 1;
+    steps.set(sending, step);
     const same = arrows.findIndex((each) => each.step === step && each.to === to && each.message === message);
     const words = [textOf(message), message.kind];
     arrows[same < 0 ? arrows.length : same] = {

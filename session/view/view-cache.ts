@@ -8,6 +8,7 @@
  */
 
 import type { Address, OperationRecord } from '../../sim/index.ts';
+import type { Change } from '../changes/scout.ts';
 import type { SessionContext } from '../context.ts';
 import { concealAnswer } from '../lesson/conceal.ts';
 import { findViewer, hiddenParts, type LessonProgress } from '../lesson/progress.ts';
@@ -27,6 +28,7 @@ interface ViewInputs {
   readonly bookmarks: readonly PlacedBookmark[];
   readonly followed: OperationRecord | null;
   readonly isOwn: boolean;
+  readonly changes: readonly Change[];
   /** See `Follower.heldAt`. */
   readonly heldAt: number | null;
   readonly explanation: ExplanationView | null;
@@ -85,6 +87,7 @@ export class ViewCache {
       bookmarks,
       followed,
       isOwn: followed !== null && followed.id === follower.own?.id,
+      changes: this.context.changes.shown,
       heldAt,
       explanation,
       isAtExplained,
@@ -112,6 +115,8 @@ function build({ player, follower, texts, options }: Sources, inputs: ViewInputs
     arrowsForUs: ARROW_VISIBLE_US * Math.max(1, speedFactor ?? 1),
     trace: followed === null ? traceExplanation(explainedSteps) : follower.messagesSoFar(followed, !isBusy),
     isOwn: inputs.isOwn,
+    changes: heldAt === null && explanation === null ? inputs.changes : [],
+    isOldScript: options.isOldScript,
     isMoving: isBusy,
     canProlong: canProlong({ player, options }),
     held: follower.heldText(texts),

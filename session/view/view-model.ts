@@ -18,9 +18,9 @@ import { listOperations, type OperationInfo, Suggestions } from '../operations/s
 import { clipText, plainText } from '../picture/legend.ts';
 import { buildScene, type SceneOptions, type ShownScene } from '../picture/scene.ts';
 import { isLostInTransit, type LogEntry } from '../playback/event-log.ts';
-import type { EventMarker } from '../playback/event-markers.ts';
+import { type EventMarker, isIdleFault } from '../playback/event-markers.ts';
 import type { Player } from '../playback/player.ts';
-import type { Timeline } from '../playback/timeline.ts';
+import { comparePositions, type Timeline } from '../playback/timeline.ts';
 import { type ExpectationStatus, listExpectationStatuses } from './expectations.ts';
 import { describePeer, listPeers, type Peer } from './peers.ts';
 import type { Statistics } from './statistics.ts';
@@ -165,6 +165,8 @@ export interface Focus
   readonly lossesForUs: number;
   /** The list of answers ends with this event. */
   readonly listedUpTo: number;
+  /** See `SessionOptions`. */
+  readonly isOldScript?: boolean | undefined;
 }
 
 /** More messages than this are counted, but not shown: no UI has room for them. */
@@ -193,7 +195,13 @@ export function buildViewModel(
   const violation: RichText = detail === undefined ? [] : clipText([['✗ ', 'wrong'], detail], MAX_VIOLATION_LENGTH);
   const stepped = entries.findLast(({ step }) => step !== null);
   const lastStep = stepped && { process: stepped.process, before: stepped.step?.before };
-  const scene = buildScene(simulation, { ...focus, answers: past, violation, lastStep, isHeld: held !== null }, texts);
+  const change = focus.changes?.at(-1)?.entry;
+  const options = { ...focus, answers: past, violation, lastStep, isHeld: held !== null };
+  const scene = buildScene(
+    simulation,
+    change === undefined ? options : { ...options, followed: null, trace: [], lastFault: findLastFault(player) },
+    texts,
+  );
   return {
     about: {
       title: scenario.title,
@@ -220,7 +228,7 @@ export function buildViewModel(
       isCurrent: each === timeline,
     })),
     peers,
-    flights: collectFlights(simulation, texts, new Set(trace.map(({ sequence }) => sequence))),
+    flights: collectFlights(simulation, texts, new Set((change ? [change] : trace).map(({ sequence }) => sequence))),
     losses: collectLosses(entries, simulation.nowUs, simulation.events, focus.lossesForUs, texts),
     scene,
     answers,
@@ -245,12 +253,20 @@ export function buildViewModel(
     },
     inspected: focus.selected === null || focus.selected >= world.size ? null : inspect(player, focus.selected, texts),
     operations: listOperations(plan.system),
-    suggestions: new Suggestions(simulation),
+    suggestions: new Suggestions(player, focus.isOldScript),
     buttons: scenario.play?.buttons ?? [],
     processMenu: scenario.play?.menu ?? [],
     texts,
     isGood: (verdict) => plan.system.judge.verdicts[verdict]?.good === true,
   };
+}
+
+function findLastFault({ log, position }: Player): string | undefined {
+  const isPast = (marker: EventMarker) => comparePositions(marker, position) <= 0;
+  const last = log.markers.chapters.findLast(
+    (marker) => marker.kind === 'fault' && !isIdleFault(marker) && isPast(marker),
+  );
+  return last?.kind === 'fault' ? (last.detail?.shortLabel ?? last.label) : undefined;
 }
 
 function eventText(last: LogEntry | undefined, texts: Texts): string {

@@ -1,7 +1,7 @@
 /** How a system shows itself to people: its texts, and its view. */
 import type { NameOf } from './messages.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
-import type { OperationRecord } from './world.ts';
+import type { OperationRecord, World } from './world.ts';
 
 /** Texts for timers, operations, outcomes, notes and states. */
 export interface Describe<P extends ProtocolTypes> {
@@ -24,6 +24,21 @@ export interface Describe<P extends ProtocolTypes> {
    * depend only on its arguments, since it also gets earlier states. Default: `state`.
    */
   traceState?(state: P['State'], nameOf?: NameOf): unknown;
+}
+
+/** What one step has changed in the picture of its process. */
+export interface StateChange {
+  /** Phrases that follow the name of the process: "makes n19 its successor". Empty if nothing has changed. */
+  readonly does: readonly string[];
+  /** For the message or timer of the step. Default: its text in the log. */
+  readonly label?: string;
+}
+
+/** The run right after a step, and the process that the user has selected. */
+export interface StateChangeContext<P extends ProtocolTypes, J = unknown> {
+  readonly world: World<P>;
+  readonly judged: J;
+  readonly selected: Address | null;
 }
 
 /** The context for formatting the response to an operation. */

@@ -13,6 +13,8 @@ export interface MetricDefinition {
   readonly wholeRun?: true;
   /** Whether it is a main result of runs with this configuration, which the short report prints. */
   isHeadline?(config: unknown): boolean;
+  /** For a gauge: a short name, under which the dashboard draws its curve beside the picture. Default: the first three gauges. */
+  readonly curve?: string;
   /** The property that must be watched during the run, or there is no such number. */
   readonly watches?: string;
   /** `hops`, `us`, `1/s`, … ; `us` is shown as a duration, `ratio` as a percentage. */

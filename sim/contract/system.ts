@@ -1,7 +1,7 @@
 import type { ZodObject, ZodType } from 'zod';
 import type { Random } from '../random/random.ts';
 import type { Correction, Versioned } from './corrections.ts';
-import type { Describe, ViewFocus } from './describe.ts';
+import type { Describe, StateChange, StateChangeContext, ViewFocus } from './describe.ts';
 import type { Effect } from './effect.ts';
 import type { Machine } from './machine.ts';
 import type { MessageTable } from './messages.ts';
@@ -89,6 +89,8 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   readonly corrections?: readonly Correction[];
   /** Its picture. Default: the processes on a circle, and the requests between them. */
   scene?(world: World<P>, judgeState: J, focus: SceneFocus<P>): Scene;
+  /** What a step has changed in the picture, for playing hop by hop. Default: the difference of the scenes. */
+  describeChange?(before: P['State'], process: ProcessView<P>, context: StateChangeContext<P, J>): StateChange;
   /** A picture of only what one process knows. A lesson shows it for `hide: [unknown]`. */
   seenBy?(world: World<P>, viewer: Address): Scene;
   /**

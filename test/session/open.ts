@@ -1,10 +1,13 @@
 /** Sessions on a clock that the test moves, and runs so small that each event can be counted. */
 
 import type { SessionAction } from '../../session/action.ts';
+import { ChangeFollower } from '../../session/changes/follower.ts';
+import { Pacer } from '../../session/playback/pacer.ts';
 import { Player } from '../../session/playback/player.ts';
 import type { Injection } from '../../session/playback/timeline.ts';
 import { Session, type SessionOptions } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
+import { Follower } from '../../session/view/follower.ts';
 import type { Action, System } from '../../sim/index.ts';
 import { loadText } from '../support/load-text.ts';
 import { TestClock } from '../support/ui/clock.ts';
@@ -138,4 +141,9 @@ export function glance({ view, pace, notice }: SessionState): string {
     ...(view.held === null ? [] : [`held: ${view.held}`]),
     ...(notice === null ? [] : [`${notice.tone}: ${notice.text}`]),
   ].join(' | ');
+}
+
+export function pacerOf(player: Player, clock: ConstructorParameters<typeof Follower>[1]): Pacer {
+  const changes = new ChangeFollower(player, null);
+  return new Pacer({ player, follower: new Follower(player, clock), changes, pacesInjections: true });
 }

@@ -50,6 +50,7 @@ const TABLE: Readonly<Record<string, Metric>> = {
 
   // Gauges.
   members: {
+    curve: 'members',
     unit: 'peers',
     description: 'Live peers on the ring.',
     gauge: (sample) => sampledRing(sample).members.length,
@@ -60,11 +61,13 @@ const TABLE: Readonly<Record<string, Metric>> = {
     gauge: countAppendages,
   },
   'successor staleness': {
+    curve: 'stale successors',
     unit: 'ratio',
     description: 'Share of the members whose successor is not the next live member.',
     gauge: (sample) => ratio(countStaleSuccessors(sample), sampledRing(sample).members.length),
   },
   'finger staleness': {
+    curve: 'stale fingers',
     unit: 'ratio',
     description:
       'Share of the fingers beyond the successor that are not the successor of their start among the live members.',

@@ -54,7 +54,7 @@ export function drawFingerTables(
 }
 
 /** Whether the ring is small enough to be solved by hand, or routes as a textbook does. */
-function isExercise({ size, config: { idBits, ids, routeBy } }: ChordWorld): boolean {
+export function isExercise({ size, config: { idBits, ids, routeBy } }: ChordWorld): boolean {
   if (idBits > MAX_BITS) return false;
   return routeBy !== 'all' || (idBits <= 6 ? size <= MAX_MEMBERS : ids !== null && size <= 10);
 }

@@ -99,7 +99,7 @@ function listCopy(
   const lacking = world.alive(origin) ? state.folder.filter((file) => !files.includes(file)) : [];
   const age = formatDuration(SECOND * Math.max(0, Math.floor((world.nowUs - entry.bornAtUs) / SECOND)));
   return [
-    { words: [`${name} v${cell.version}`, describeStatus(cell), [` ${age} old`, 'quiet']] },
+    { words: [`${name} v${cell.version}`, describeStatus(cell), [` ${age === '0us' ? '0s' : age} old`, 'quiet']] },
     { words: joinFiles(files, sought) },
     ...(lacking.length === 0 ? [] : [{ words: [' ', [`lacks ${lacking.join(' ')}`, 'sought']] as const }]),
   ];

@@ -72,6 +72,16 @@ function choosesUpdate({ scripted, judgement, startUs }: OperationRecord<GossipT
   return scripted && !liveProcesses(world).some(({ state }) => state.suspects.some(hasStoppedSince));
 }
 
+/** The origin whose update a picture of many peers follows between requests. */
+export function findFollowedOrigin(
+  world: Gossip,
+  judgeState: JudgeState,
+  selected: Address | null,
+): Address | undefined {
+  const known = viewWith(world, judgeState, selected ?? 0, [], []);
+  return chooseUpdate(known, [selected, choosePicture(world) === 'spread' && findFailedOrigin(known, world)])?.origin;
+}
+
 function drawUpdate(
   known: GossipView,
   update: UpdateView | undefined,

@@ -5,7 +5,7 @@ import { Driver } from '../../../session/playback/driver.ts';
 import { TRUNK } from '../../../session/playback/timeline.ts';
 import type { Bookmark } from '../../../session/recording/cues.ts';
 import { TestClock } from '../../support/ui/clock.ts';
-import { BEATS, crashOf, GREETINGS, playerOf } from '../open.ts';
+import { BEATS, crashOf, GREETINGS, pacerOf, playerOf } from '../open.ts';
 
 const stopAt = (event: number, timeUs: number): Bookmark => ({
   kind: 'bookmark',
@@ -22,6 +22,7 @@ function guiding(untilUs?: number, text = GREETINGS) {
   const told: string[] = [];
   const frames: number[] = [];
   const driver = new Driver({
+    pacer: pacerOf(player, clock),
     player,
     clock,
     pace: { playing: false, direction: 1, speed: { kind: 'time', factor: 1 } },

@@ -5,7 +5,7 @@ import { Driver, type Pace } from '../../../session/playback/driver.ts';
 import type { EventMarker } from '../../../session/playback/event-markers.ts';
 import type { Speed } from '../../../session/playback/speed.ts';
 import { TestClock } from '../../support/ui/clock.ts';
-import { BEATS, GREETINGS, playerOf, QUIET } from '../open.ts';
+import { BEATS, GREETINGS, pacerOf, playerOf, QUIET } from '../open.ts';
 import { countEvents } from '../work.ts';
 
 const REAL_TIME: Speed = { kind: 'time', factor: 1 };
@@ -21,6 +21,7 @@ function driving(text: string, pace: Pace = { playing: false, direction: 1, spee
   const logged: number[] = [];
   const told: string[] = [];
   const driver = new Driver({
+    pacer: pacerOf(player, clock),
     player,
     clock,
     pace,

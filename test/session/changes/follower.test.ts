@@ -1,0 +1,95 @@
+/** Hop by hop, a step in the background is followed if it changes the picture, and is idle time otherwise. */
+import { expect, test } from 'vitest';
+import { HOPS } from '../../../session/playback/speed.ts';
+import { Simulation } from '../../../sim/index.ts';
+import { circle } from '../../../sim/protocol.ts';
+import { loaded, open } from '../open.ts';
+
+const ring = (nodes: number) => `system: chord
+duration: 20s
+nodes: ${nodes}
+faults: { at: 2s, crash: [n1, n2] }
+`;
+
+function watch(text: string, parts = {}, options = {}) {
+  const { plan } = loaded(text);
+  const run = open(text, { speed: HOPS, plan: { ...plan, system: { ...plan.system, ...parts } }, ...options });
+  const views = [];
+  for (let state = run.act({ kind: 'play' }); state.pace.playing; state = run.wait(250)) views.push(state.view);
+  const steps = run.state().view.scene.steps ?? [];
+  return { ...run, views, steps, results: steps.map(({ result }) => result) };
+}
+
+/** Each new value of a pointer, from a plain run: `[node, its new target]`. */
+function listNewPointers(text: string, read: (state) => { address: number } | null) {
+  const run = new Simulation(loaded(text).plan);
+  const name = (address) => (address === undefined ? 'none' : run.world.process(address).name);
+  const readAll = () =>
+    Array.from({ length: run.world.size }, (_, each) => read(run.world.process(each).state)?.address);
+  const found = [];
+  for (let before = readAll(); run.step(); before = readAll())
+    found.push(...readAll().flatMap((to, from) => (to === before[from] ? [] : [[name(from), name(to)]])));
+  expect(found.length).toBeGreaterThan(0);
+  return { found, fingerprint: run.fingerprint };
+}
+
+test('a small network lists each change in order, and its run stays the same', () => {
+  const { found, fingerprint } = listNewPointers(ring(5), ({ successors }) => successors[0]);
+  const { results, state } = watch(ring(5));
+  const told = results.filter((text) => text.includes('successor')).map((text) => text.match(/n\d+/g).slice(0, 2));
+  expect(told).toEqual(found);
+  expect(state().view.fingerprint).toBe(fingerprint);
+});
+
+test('the message of a change is seen in flight before its effect', () => {
+  const { views, steps } = watch(ring(5));
+  const messages = steps.filter(({ message }) => message !== undefined);
+  expect(messages.length).toBeGreaterThan(0);
+  for (const { sequence } of messages) {
+    const flying = views.filter(({ flights }) => flights.some((each) => each.sequence === sequence && each.isFollowed));
+    expect(flying.length).toBeGreaterThanOrEqual(2);
+  }
+});
+
+test("a user's scene needs no words of its own, and a text that follows the clock is no change", () => {
+  const scene = circle(({ state: { predecessor } }, world) => ({
+    note: `after ${predecessor === null ? 'none' : world.process(predecessor.address).name}`,
+    lines: [[`${world.nowUs}`]],
+  }));
+  const { found } = listNewPointers(ring(5), ({ predecessor }) => predecessor);
+  expect(watch(ring(5), { scene, describeChange: undefined }).results).toEqual(
+    found.map(([node, to]) => `${node} now shows after ${to}`),
+  );
+});
+
+test('without a scene, the fields of the state are followed', () => {
+  const describe = { traceState: ({ predecessor }) => ({ before: predecessor?.address ?? -1 }) };
+  const { found } = listNewPointers(ring(5), ({ predecessor }) => predecessor);
+  expect(watch(ring(5), { scene: undefined, describeChange: undefined, describe }).results).toEqual(
+    found.map(([node, to]) => `${node} sets before to ${to === 'none' ? -1 : to.slice(1)}`),
+  );
+});
+
+test('a large network follows only some of its changes, one at a time', () => {
+  const text = ring(30).replace('[n1, n2]', 'any 10').replace('20s', '8s');
+  const { views, steps } = watch(text);
+  expect(steps.length).toBeGreaterThan(1);
+  expect(steps.length).toBeLessThan(listNewPointers(text, ({ successors }) => successors[0]).found.length);
+  expect(Math.max(...views.map(({ scene }) => scene.arrows.length))).toBe(1);
+});
+
+test.each([
+  ['stabilization of an ideal ring', ring(5).replace(/faults.*/, ''), {}],
+  ['a repair in an old key script', ring(5), { isOldScript: true }],
+])('%s is idle time', (_, text, options) => {
+  const { steps, clock } = watch(text, {}, options);
+  expect(steps).toEqual([]);
+  expect(clock.now()).toBeLessThan(7500);
+});
+
+test('after a seek back, the list is empty, and playing gives it again', () => {
+  const { results, goTo, act, wait } = watch(ring(5));
+  expect(goTo(1).view.scene.steps).toEqual([]);
+  act({ kind: 'play' });
+  expect(wait(60_000).view.scene.steps.map(({ result }) => result)).toEqual(results);
+});
