@@ -1,4 +1,4 @@
-# Shows: lookups stay correct under churn (peers join, leave and crash), and the ring converges when the churn stops.
+# Shows: lookups stay correct under churn (peers join, leave and crash), and then the ring converges.
 # Look at: the ring while peers come and go. Pointers become stale or broken, and stabilization corrects them within a
 #   few rounds. Lookups avoid dead fingers, at the price of timeouts. Replicas move to the new owners of their keys.
 # Expect: one ordered ring all the time, no stored file lost, and an ideal ring within two minutes of the last change. A

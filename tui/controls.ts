@@ -30,6 +30,7 @@ export interface ControlsOptions extends SessionOptions {
   readonly isScripted?: boolean;
   /** See `Screen`. */
   readonly isLegacy?: boolean;
+  readonly hasOldClicks?: boolean;
   readonly quit: () => void;
   /** Whether `q` warns before it drops a branch. A script cannot read the warning. */
   readonly warns?: boolean;

@@ -20,7 +20,7 @@ import { CastClock, castLines, settle } from './cast.ts';
 import { PANELS } from './components/panels.ts';
 import { Controls } from './controls.ts';
 import { renderFrame } from './frame.tsx';
-import { parseScript, type ScriptStep } from './keys/script.ts';
+import { hasClicks, parseScript, type ScriptStep } from './keys/script.ts';
 import type { PanelName } from './model/ui.ts';
 import type { Size } from './screen/surface.ts';
 import type { Colours } from './screen/theme.ts';
@@ -145,6 +145,7 @@ interface Settings {
   readonly main: PanelName;
   readonly steps: readonly ScriptStep[] | null;
   readonly isLegacy: boolean;
+  readonly isOldScript: boolean;
 }
 
 function parseFlags({
@@ -158,7 +159,7 @@ function parseFlags({
   if (flags.at !== undefined && (atUs === null || atUs > limitUs)) {
     throw new DashboardError(`--at ${flags.at}: expected a time of the run, such as 3m20s`);
   }
-  const { steps, isLegacy } = parseKeyScript(flags.script);
+  const { steps, isLegacy, isOldScript } = parseKeyScript(flags.script);
   const defaultSpeed = isLegacy || plan.live !== undefined ? REAL_TIME : initialSpeed(scenario);
   const speed = flags.speed === undefined ? defaultSpeed : parseSpeed(flags.speed);
   if (speed === null)
@@ -172,6 +173,7 @@ function parseFlags({
     main: parseMainPanel(flags.view),
     steps,
     isLegacy,
+    isOldScript,
   };
 }
 
@@ -186,7 +188,7 @@ function openingUs({ actions, churn }: DashboardOptions['plan'], limitUs: number
 
 function parseMainPanel(view: string | undefined): PanelName {
   if (view === undefined) return 'picture';
-  const names = Object.keys(PANELS).filter((name) => name !== 'lesson' && name !== 'node');
+  const names = Object.keys(PANELS).filter((name) => !['lesson', 'node', 'curves', 'steps'].includes(name));
   if (names.includes(view)) return view;
   const meant = nearest(view, names);
   throw new DashboardError(
@@ -194,8 +196,8 @@ function parseMainPanel(view: string | undefined): PanelName {
   );
 }
 
-function parseKeyScript(script: DashboardFlags['script']): Pick<Settings, 'steps' | 'isLegacy'> {
-  if (script === undefined) return { steps: null, isLegacy: false };
+function parseKeyScript(script: DashboardFlags['script']): Pick<Settings, 'steps' | 'isLegacy' | 'isOldScript'> {
+  if (script === undefined) return { steps: null, isLegacy: false, isOldScript: false };
   const parsed = parseScript(script.text, script.file);
   if (!parsed.ok) throw new DashboardError(parsed.problems.join('\n'));
   return parsed;
@@ -207,6 +209,7 @@ function screenOptions(options: Omit<DashboardOptions, 'terminal' | 'colour'>, s
     ...settings,
     large: options.flags.large ?? false,
     ascii: options.flags.ascii,
+    hasOldClicks: settings.isOldScript && hasClicks(settings.steps ?? []),
     warns: settings.steps === null,
     isScripted: settings.steps !== null,
   };

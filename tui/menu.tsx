@@ -124,6 +124,7 @@ function Menu({ state: { list, filter, rows, problem, cursor, parent }, hasColou
   });
   const height = Math.max(1, size.rows - FRAME_ROWS);
   const first = Math.max(0, lines.findIndex(({ isCurrent }) => isCurrent) + 1 - height);
+  const omitted = rows.length - lines.slice(first, first + height).filter(({ isHeading }) => !isHeading).length;
   const escapeDoes = filter !== '' ? 'clear' : parent === null ? 'quit' : 'back';
   return (
     <Box flexDirection="column">
@@ -138,7 +139,7 @@ function Menu({ state: { list, filter, rows, problem, cursor, parent }, hasColou
       <Text
         wrap="truncate"
         dimColor={hasColour}
-      >{`↑↓ choose   ⏎ start   type a word or a number to filter   esc ${escapeDoes}`}</Text>
+      >{`↑↓ choose${omitted > 0 ? ` (${omitted} more)` : ''}   ⏎ start   type a word or a number to filter   esc ${escapeDoes}`}</Text>
     </Box>
   );
 }

@@ -1,4 +1,4 @@
-/** The five scripts of the guide for teachers, and random keys in the five tours. */
+/** The five scripts of the guide for teachers, and the same and random keys in the five tours. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
@@ -9,6 +9,130 @@ import { at, finishExplaining } from '../support/ui/open-scenario.ts';
 import { openTour } from './lecture.ts';
 
 const ASK = ['o', 'enter', 'enter'];
+
+/** `route`, `detour`: the steps before and after the crash. `repair`: each of its steps, in order. */
+const DEMONSTRATIONS = [
+  {
+    system: 'chord',
+    victim: '52',
+    // The largest fingers before 59 are those of 2 + 32, 36 + 16 and 52 + 4.
+    route: /2 → 36: .*ask 52\n2 → 52: .*ask 57\n2 → 57: .*61 owns it/,
+    detour: /2 → 52: .*down\n2 → 36: .*ask 57\n2 → 57: .*61 owns it/,
+    repair: [
+      '57 clears its predecessor',
+      '45 makes 57 its successor',
+      '57 makes 45 its predecessor',
+      '36 makes 57 its finger 5',
+      '30 clears its finger 5',
+      '16 makes 57 its finger 6',
+      '30 makes 57 its finger 5',
+    ],
+    healed: /owns it.\n2 → 36: .*ask 57\n2 → 57: .*61 owns it$/,
+  },
+  {
+    system: 'supernode',
+    victim: 'zoe',
+    route: /ida → north: .*not in its index\nnorth → middle.*\nnorth → south: .*: in its index/,
+    detour: /wrong result/,
+    repair: ['south counts 1 missed check for zoe', 'south removes zoe from its index'],
+    healed: /not found \(correct/,
+  },
+  {
+    system: 'superpeer',
+    victim: 'south',
+    route: /ida → north: .*not in its index\nnorth → middle.*\nnorth → south: .*: in its index/,
+    detour: /incomplete/,
+    repair: [
+      'north drops south from the mesh',
+      'middle drops south from the mesh',
+      'zoe declares south failed',
+      'zoe makes north its superpeer',
+      'north indexes the files of zoe',
+    ],
+    healed: /found at zoe, through north/,
+  },
+  {
+    system: 'news',
+    victim: 'west',
+    route: /ida → agent.*ida → west.*west → west-1.*west-1 → database/s,
+    detour: /gave up/,
+    repair: [
+      'agent marks west down and routes sport to east',
+      'database marks west down',
+      'database assigns sport to east',
+    ],
+    healed: /Rain stops the race.*ida → east/s,
+  },
+  {
+    system: 'gossip',
+    victim: 'zoe',
+    route: /→ zoe.*its lists say: zoe/s,
+    detour: /ghost/,
+    repair: ['max forgets the list of zoe', 'ida forgets the list of zoe'],
+    healed: /no peer/,
+  },
+];
+
+/** The frames of `given` that `replayed` lacks, or has in another order. */
+function listMissing(given: readonly string[], replayed: readonly string[]) {
+  let next = 0;
+  return given.filter((frame) => {
+    const found = replayed.indexOf(frame, next);
+    next = Math.max(next, found);
+    return found < 0;
+  });
+}
+
+test.each(DEMONSTRATIONS)('demo/$system shows its idea and its repair, and so does its replay', (demo) => {
+  const tour = openTour(`demo/${demo.system}`);
+  const { view, clock } = tour;
+  const seen = tour.watch();
+  const answers = [];
+  const play = (...keys) => {
+    tour.play(...keys);
+    clock.pass(100);
+    if (keys.includes('o')) answers.push(seen.at(-1));
+    return seen.at(-1);
+  };
+  const { world } = tour.session.player.simulation;
+  expect(new Set(view().peers.map(({ address }) => world.process(address).host)).size).toBe(world.size);
+  play('space');
+  expect(tour.screen()).not.toContain('✗');
+  expect(play(...ASK)).toMatch(demo.route);
+  expect(play('x', 'c', ...keysOf(demo.victim), 'enter', ...ASK)).toMatch(demo.detour);
+  play('space');
+  expect(view().scene.steps.map(({ result }) => result)).toEqual(demo.repair);
+  expect(tour.screen()).toContain(`crash ${demo.victim}`);
+  expect(tour.screen()).toContain(demo.repair.at(-1));
+  expect(play(...ASK)).toMatch(demo.healed);
+  expect(clock.now()).toBeLessThan(120_000);
+
+  expect(tour.recordAndReplay().divergence).toBeNull();
+  const isPaced = (frame: string) =>
+    /: sent$/m.test(frame) || answers.includes(frame) || demo.repair.some((text) => frame.endsWith(text));
+  expect(listMissing(seen.filter(isPaced), tour.watchReplay())).toEqual([]);
+});
+
+test('in a scenario that plays in real time, too, a replay shows the hops of each request by hand', () => {
+  const tour = openTour('demo/chord', ['pace=real time', 'script=', 'expect=']);
+  const seen = tour.watch();
+  tour.play(...at('3s'), 'o', 'enter', ...keysOf('lookup 59'), 'enter');
+  tour.play('x', 'c', '5', '2', 'enter', ...ASK);
+  tour.recordAndReplay();
+  const hops = seen.filter((frame) => frame.endsWith(': sent'));
+  expect(hops.length).toBeGreaterThanOrEqual(12);
+  expect(listMissing(hops, tour.watchReplay())).toEqual([]);
+});
+
+test.each(['demo/gossip', 'originals/gossip'])(
+  'in %s, each message that spreads the new file is seen in flight',
+  (name) => {
+    const tour = openTour(name);
+    const seen = tour.watch();
+    tour.play('space');
+    expect(seen.filter((frame) => /^\w+ tells .*\+song.mp3: sent$/s.test(frame))).toHaveLength(2);
+  },
+);
 
 /** `sees`: the headline before the crash, right after it, and after the repair. */
 const SCRIPTS = [
@@ -52,32 +176,35 @@ const SCRIPTS = [
   },
 ];
 
-test.each(SCRIPTS)('the demonstration of $system', ({ system, set, from, victim, typed = '', sees, why }) => {
-  const tour = openTour(system, set);
-  const { play, headline, view, dashboard } = tour;
-  play(...at(from), ...ASK);
-  expect(headline()).toMatch(sees[0]);
-  play('x', 'c', ...keysOf(typed), 'enter');
-  expect(view().timeline.injections.at(-1)?.label).toBe(`crash ${victim}`);
-  play(...ASK);
-  expect(headline()).toMatch(sees[1]);
+test.each(SCRIPTS)(
+  'ask, crash and repair in the tour of $system',
+  ({ system, set, from, victim, typed = '', sees, why }) => {
+    const tour = openTour(system, set);
+    const { play, headline, view, dashboard } = tour;
+    play(...at(from), ...ASK);
+    expect(headline()).toMatch(sees[0]);
+    play('x', 'c', ...keysOf(typed), 'enter');
+    expect(view().timeline.injections.at(-1)?.label).toBe(`crash ${victim}`);
+    play(...ASK);
+    expect(headline()).toMatch(sees[1]);
 
-  play('y');
-  finishExplaining(tour);
-  const { question, sentences, steps } = dashboard.ui.explanation;
-  expect(question).toContain(`#${view().followed.id} `);
-  expect([...sentences, ...steps].map(({ text }) => text).join('\n')).toMatch(why);
+    play('y');
+    finishExplaining(tour);
+    const { question, sentences, steps } = dashboard.ui.explanation;
+    expect(question).toContain(`#${view().followed.id} `);
+    expect([...sentences, ...steps].map(({ text }) => text).join('\n')).toMatch(why);
 
-  play('escape', 'space');
-  play(...ASK);
-  expect(headline()).toMatch(sees[2]);
-  const { fingerprint, events } = view();
-  play('(', 'left');
-  expect(view().events).toBeLessThan(events);
-  const { divergence, simulation } = tour.recordAndReplay();
-  expect([divergence, simulation.fingerprint]).toEqual([null, fingerprint]);
-  expect(tour.clock.now()).toBeLessThan(60_000);
-});
+    play('escape', 'space');
+    play(...ASK);
+    expect(headline()).toMatch(sees[2]);
+    const { fingerprint, events } = view();
+    play('(', 'left');
+    expect(view().events).toBeLessThan(events);
+    const { divergence, simulation } = tour.recordAndReplay();
+    expect([divergence, simulation.fingerprint]).toEqual([null, fingerprint]);
+    expect(tour.clock.now()).toBeLessThan(60_000);
+  },
+);
 
 const tabs = fc.nat(5).map((count) => Array(count).fill('tab'));
 const anyKeys = fc.oneof(

@@ -30,10 +30,10 @@ function splitPanels(screen: readonly string[], ui: Ui, view: ViewModel) {
   return columns.flatMap(({ width, panels }, index) => {
     const left = index === 0 ? 0 : columns[0].width + 1;
     let top = headerRows;
-    return panels.map(({ name, rows }) => {
+    return panels.map(({ name, rows, sceneRows }) => {
       top += rows;
       const lines = screen.slice(top - rows + 1, top).map((row) => row.slice(left, left + width));
-      return { name, lines, size: { columns: width, rows: rows - 1 } };
+      return { name, lines, size: { columns: width, rows: rows - 1, sceneRows } };
     });
   });
 }

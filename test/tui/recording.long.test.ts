@@ -83,7 +83,7 @@ describe.skipIf(!hasTmux)('on a terminal', () => {
       expect(fresh.stdout).toContain(`fingerprint ${shown}`);
     });
     await onTerminal(`${SIM} replay ${path} --speed max`, SMALL, async (terminal) => {
-      await terminal.until(says(/This is the recorded run: all \d+ fingerprints/, ' recording ', '00:30.000000'));
+      await terminal.until(says(/This is the recorded run: all \d+ fingerprints/, ' recording ', '00:30.000 '));
       terminal.press('q');
       await whenLeft(terminal, 0);
     });
@@ -127,11 +127,11 @@ describe.skipIf(!hasTmux)('on a terminal', () => {
       await onTerminal(`${SIM} scenarios/chord-ring.yaml --paused --record ${path}`, SMALL, async (terminal) => {
         await terminal.until(says('‖ paused', '● rec', 'q quit'));
         terminal.press('g', ...keysOf('10s'), 'enter');
-        await terminal.until(says('00:10.000000'));
+        await terminal.until(says('00:10.000 '));
         terminal.press('s', ...keysOf('n1'), 'enter', 'x', 'c');
         await terminal.until(says('branch 1: crash n1.'));
         terminal.press('f');
-        await terminal.until((screen) => !screen.includes('00:10.000000'));
+        await terminal.until((screen) => !screen.includes('00:10.000 '));
         terminal.signal(signal);
         await whenLeft(terminal, code);
       });

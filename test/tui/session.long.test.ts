@@ -75,7 +75,7 @@ it.skipIf(!hasTmux)('a session shows the states of the run without a dashboard',
         `a whole frame of ${size.columns} × ${size.rows} with ${texts.join(', ')}`,
       );
     // Opens, plays, pauses.
-    await shows(SMALL, '▶ playing ×0.1', /\.(?!0{6})\d{6} /);
+    await shows(SMALL, '▶ playing ×0.1', /\.(?!000)\d{3} /);
     at.press('space');
     await shows(SMALL, '‖ paused');
     at.press('6');

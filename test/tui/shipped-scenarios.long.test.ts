@@ -1,8 +1,11 @@
 /** Every shipped scenario in the dashboard, without a terminal: what one does to one of them works with each, at every size. */
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
+import { divideRows } from '../../tui/picture/picture.ts';
+import { arrangePanels } from '../../tui/screen/layout.ts';
 import { widthOf } from '../../tui/screen/width.ts';
-import { scenariosFor } from '../support/shipped.ts';
+import { isFull } from '../support/long.ts';
+import { SINGLE_RUNS, scenariosFor } from '../support/shipped.ts';
 import { type DashboardHarness, keysOf, openDashboard } from '../support/ui/dashboard.ts';
 import { plainRows } from '../support/ui/frames.ts';
 import { shipped } from '../support/ui/scenarios.ts';
@@ -65,4 +68,48 @@ describe('every shipped scenario', () => {
     while (bare.events < event && bare.step());
     expect(bare.fingerprint).toBe(fingerprint);
   });
+});
+
+/** The screen, and the least size of the scene alone, without heading, steps and legend. */
+const LEAST_SCENES = [
+  [
+    { columns: 80, rows: 24 },
+    { columns: 49, rows: 12 },
+  ],
+  [
+    { columns: 100, rows: 30 },
+    { columns: 63, rows: 15 },
+  ],
+  [
+    { columns: 120, rows: 40 },
+    { columns: 76, rows: 18 },
+  ],
+];
+
+it.each(SINGLE_RUNS.filter((file) => isFull || !file.includes('/papers/')))(
+  'the first frame of %s has a large picture',
+  (file) => {
+    const { plan, scenario } = shipped(file.slice('scenarios/'.length, -'.yaml'.length));
+    const { dashboard, session } = openDashboard(plan, { scenario, introduces: true });
+    const { view } = session.getSnapshot();
+    for (const [size, least] of LEAST_SCENES) {
+      dashboard.resize(size);
+      const [{ width, panels }] = arrangePanels(size, dashboard.ui, view).columns;
+      const [{ name, rows, sceneRows }] = panels;
+      expect(name).toBe('picture');
+      expect(width).toBeGreaterThanOrEqual(least.columns);
+      expect(
+        divideRows(view, dashboard.ui, { columns: width, rows: rows - 1, sceneRows }).scene,
+      ).toBeGreaterThanOrEqual(least.rows);
+    }
+  },
+);
+
+it('chord-churn opens at 80 × 24 with a whole ring, its description, its curves and tabs that are apart', () => {
+  const { plan, scenario } = shipped('chord-churn');
+  const { dashboard, session, screen } = openDashboard(plan, { scenario, introduces: true, size: SIZES[1] });
+  session.player.forward(10e6);
+  expect(plainRows(dashboard).filter((row) => /^ {2}.{0,45}●/.test(row)).length).toBeGreaterThanOrEqual(10);
+  expect(screen()).toMatch(/About \d+ more lines.*converges.*members +64 ▄.*stale successors/s);
+  expect(screen()).toMatch(/\[1 Picture\] 2 .* 9 Events/);
 });

@@ -1,15 +1,33 @@
 /** What the scenario shows, what to look at, and what to expect. */
+import { counted } from '../../sim/base/format.ts';
+import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { aboutLines } from '../screen/about-lines.ts';
-import { MUTED } from '../screen/style.ts';
+import { ACCENT, MUTED } from '../screen/style.ts';
 import { Panel, type PanelProps, ScrollView } from './panel.tsx';
 
 export function About(props: PanelProps) {
   const { ui, view, size } = props;
+  const lines = aboutLines(view.about, size.columns);
+  const omitted = ui.main === 'about' ? 0 : lines.length - size.rows;
+  if (omitted > 0)
+    return (
+      <Panel
+        {...props}
+        name="about"
+        title="About"
+        note={[
+          [`${counted(omitted, 'more line')}: key `, MUTED],
+          [keyLabel('show about'), ACCENT],
+        ]}
+      >
+        <ScrollView lines={lines.slice(0, size.rows)} first={0} size={size} />
+      </Panel>
+    );
   const note = view.about.parts.length === 0 ? 'the scenario has no description' : 'this scenario';
   return (
     <Panel {...props} name="about" title="About" note={[[note, MUTED]]}>
-      <ScrollView lines={aboutLines(view.about, size.columns)} first={scrollOf(ui, 'about')} size={size} />
+      <ScrollView lines={lines} first={scrollOf(ui, 'about')} size={size} />
     </Panel>
   );
 }

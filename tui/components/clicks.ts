@@ -19,11 +19,16 @@ export function findClicked(ui: Ui, state: SessionState, x: number, y: number): 
   let left = 0;
   for (const { width, panels } of columns) {
     let top = headerRows;
-    for (const { name, rows: height } of panels) {
+    for (const { name, rows: height, ...rest } of panels) {
       // The first row of a panel is its heading.
       const isInside = x >= left && x < left + width && y > top && y < top + height;
       if (isInside && name === 'picture' && ui.figure === null) {
-        const node = findNodeAt(view, ui, { columns: width, rows: height - 1 }, { x: x - left, y: y - top - 1 });
+        const node = findNodeAt(
+          view,
+          ui,
+          { columns: width, rows: height - 1, ...rest },
+          { x: x - left, y: y - top - 1 },
+        );
         return node === null ? null : { node };
       }
       top += height;

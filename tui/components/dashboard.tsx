@@ -8,6 +8,7 @@ import { Fragment, useSyncExternalStore } from 'react';
 import type { Controls } from '../controls.ts';
 import type { Overlay } from '../model/ui.ts';
 import { arrangePanels, MIN_SIZE } from '../screen/layout.ts';
+import type { Column } from '../screen/lists.ts';
 import { FAINT, MUTED, STRONG, WARN } from '../screen/style.ts';
 import type { Size } from '../screen/surface.ts';
 import type { Theme } from '../screen/theme.ts';
@@ -46,23 +47,27 @@ function Panels({ ui, state, size }: ReturnType<Controls['getSnapshot']> & { rea
   const { columns, rows } = size;
   const layout = arrangePanels(size, ui, view);
   const { overlay } = ui;
+  const { bottom } = layout;
+  const top = layout.rows - (bottom?.rows ?? 0);
+  const draw = ({ name, rows: height, ...rest }: Column['panels'][number], width: number) => {
+    const Shown = PANELS[name];
+    // One row is the heading.
+    return <Shown key={name} ui={ui} view={view} size={{ columns: width, rows: height - 1, ...rest }} />;
+  };
   return (
     <Box flexDirection="column" width={columns} height={rows}>
       <Header ui={ui} view={view} activity={state} columns={columns} rows={layout.headerRows} />
-      <Box height={layout.rows} flexShrink={0}>
+      <Box height={top} flexShrink={0}>
         {layout.columns.map((column, index) => (
           <Fragment key={column.panels[0].name}>
-            {index > 0 && <Divider rows={layout.rows} />}
+            {index > 0 && <Divider rows={top} />}
             <Box flexDirection="column" width={column.width} flexShrink={0}>
-              {column.panels.map(({ name, rows: height }) => {
-                const Shown = PANELS[name];
-                // One row is the heading.
-                return <Shown key={name} ui={ui} view={view} size={{ columns: column.width, rows: height - 1 }} />;
-              })}
+              {column.panels.map((panel) => draw(panel, column.width))}
             </Box>
           </Fragment>
         ))}
       </Box>
+      {bottom !== undefined && draw(bottom, columns)}
       {layout.hasTabs && <Tabs ui={ui} />}
       {layout.hasChecks && <ChecksSummary ui={ui} view={view} size={size} />}
       <Footer ui={ui} view={view} size={size} />

@@ -20,6 +20,7 @@ export function Events(props: PanelProps) {
   const timeColumns = shortTimeText(view.nowUs, view).length;
   const columns = size.columns - timeColumns - 4;
   const lines: (readonly Span[])[] = [];
+  let omitted = all.length;
   for (const marker of all.slice(first, first + size.rows)) {
     const [glyph, style] = markerSymbol(marker);
     const own = wrap(clip(highlightText(marker, view), MAX_ROWS_EACH * (columns - 5)), columns).map(
@@ -31,13 +32,14 @@ export function Events(props: PanelProps) {
     );
     if (lines.length > 0 && lines.length + own.length > size.rows) break;
     lines.push(...own);
+    omitted--;
   }
   const keys = [
     [keyLabel('previous chapter'), 'go back'],
     ['↑↓', 'scroll'],
   ] as const;
   return (
-    <Panel {...props} name="events" title="Events" keys={keys}>
+    <Panel {...props} name="events" title="Events" note={omitted > 0 ? [[`${omitted} more`, MUTED]] : []} keys={keys}>
       {all.length === 0 && <TextRow spans={[[' No faults yet.', MUTED]]} />}
       <Lines lines={lines.slice(0, size.rows)} columns={size.columns} />
     </Panel>

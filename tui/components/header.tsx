@@ -37,9 +37,8 @@ export interface HeaderProps {
   readonly rows: number;
 }
 
-const MIN_TRACK_COLUMNS = 6;
-/** Of the state, the time and the track beside the title. */
-const MIN_BAR_COLUMNS = 36;
+/** The least widths of the track, and of the state, the time and the track together. */
+const minColumns = ({ hasOldClicks }: Ui) => (hasOldClicks ? { track: 6, bar: 36 } : { track: 10, bar: 40 });
 
 export function Header(props: HeaderProps) {
   const { ui, view, columns, rows } = props;
@@ -55,10 +54,11 @@ export function Header(props: HeaderProps) {
 
 function arrangeHeader(props: HeaderProps) {
   const { view, activity, columns, rows } = props;
+  const { bar: least } = minColumns(props.ui);
   const badges = badgeSpans(view, activity);
   const free = columns - spansWidth(badges) - 1;
-  const title = titleSpans(view, rows > 2 ? free : free - MIN_BAR_COLUMNS);
-  const beside = Math.max(free - spansWidth(title), Math.min(MIN_BAR_COLUMNS, free - 14));
+  const title = titleSpans(view, rows > 2 ? free : free - least);
+  const beside = Math.max(free - spansWidth(title), Math.min(least, free - 14));
   return { title, badges, bar: timeBar(props, rows > 2 ? columns : beside) };
 }
 
@@ -105,20 +105,23 @@ function badgeSpans({ timeline }: ViewModel, { recording, differs }: Activity): 
 }
 
 /** What stands before the track, its cells, and what stands after it. */
-function timeBar({ ui, view, activity }: HeaderProps, columns: number): readonly (readonly Span[])[] {
+function timeBar({ ui, view, activity, rows }: HeaderProps, columns: number): readonly (readonly Span[])[] {
   const { about, nowUs } = view;
   const [state, speed] = paceSpans(ui, view, activity);
   // The microseconds of a run that plays would only flicker.
   const { playing, speed: pace } = ui.pace;
   const isFast = playing && (pace.kind === 'max' || (pace.kind === 'time' && pace.factor >= 1));
-  const time: Span = [`  ${isFast ? shortTimeText(nowUs, view) : timeText(nowUs, ui, view)} `, STRONG];
+  const exact = timeText(nowUs, ui, view);
+  // Beside the title, the microseconds leave their room to the track.
+  const clock = rows > 2 || ui.hasOldClicks ? exact : exact.replace(/(?<=\.\d{3})\d+/, '');
+  const time: Span = [`  ${isFast ? shortTimeText(nowUs, view) : clock} `, STRONG];
   const end: Span = [` ${formatDuration(about.durationUs)} `, MUTED];
   const left = firstFitting(
     [
       [state, speed, time],
       [state, time],
     ],
-    columns - spansWidth([end]) - MIN_TRACK_COLUMNS,
+    columns - spansWidth([end]) - minColumns(ui).track,
   );
   const room = columns - spansWidth([...left, end]);
   return room < 3 ? [left, [], []] : [left, track(view, room), [end]];

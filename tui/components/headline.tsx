@@ -1,4 +1,4 @@
-/** One row below the title: the user's request, the verdict, the pinned failure, or what happens now. */
+/** One row below the title: what the picture shows, with a badge for an earlier failure; or the verdict. */
 
 import { showsOtherRun } from '../../session/lesson/figure.ts';
 import type { Rating } from '../../session/playback/event-log.ts';
@@ -52,6 +52,11 @@ export function Headline({ ui, view, size }: PanelProps) {
   }
   if (failure === null)
     return <SplitRow columns={size.columns} left={[[' ', PLAIN], ...nowSpans(ui, view, size.columns - 1)]} />;
+  if (failure.event !== view.events) {
+    const badge = badgeSpans(failure, view, size.columns);
+    const left: Span[] = [[' ', PLAIN], ...nowSpans(ui, view, size.columns - spansWidth(badge) - 2)];
+    return <SplitRow columns={size.columns} left={left} right={badge} />;
+  }
   const key = whySpans('explain why');
   return (
     <SplitRow
@@ -60,6 +65,19 @@ export function Headline({ ui, view, size }: PanelProps) {
       right={key}
     />
   );
+}
+
+/** An earlier failure takes at most a third of the row. */
+function badgeSpans(marker: EventMarker, view: ViewModel, columns: number): readonly Span[] {
+  const [glyph, style] = markerSymbol(marker);
+  const { verdict } = describeFailure(marker, view);
+  const when = `at ${shortTimeText(marker.timeUs, view)}`;
+  const short = verdict.replace(/ (result|as expected)$/, '');
+  const versions = [`${verdict} ${when}`, `${short} ${when}`, when].map((text): Span[] => [
+    [` ${glyph} ${text} `, inverted(bold(style))],
+    [` ${keyLabel('why')} why?`, bold(ACCENT)],
+  ]);
+  return firstFitting(versions, Math.ceil(columns / 3));
 }
 
 function whySpans(does: string): readonly Span[] {
@@ -131,8 +149,10 @@ function nowSpans({ pace, lesson, figure }: Ui, view: ViewModel, columns: number
     pace.speed.kind === 'hops' &&
     pace.playing &&
     !view.isOwn &&
+    !scene.showsChanges &&
     latest?.kind === 'fault' &&
-    latest.timeUs > (followed?.endUs ?? Infinity);
+    (latest.timeUs > (followed?.endUs ?? Infinity) ||
+      view.entries.findLast(({ kind }) => kind !== 'property')?.kind === 'fault');
   if (scene.now.length > 0 && !showsFault) {
     const whole = toSpans(scene.now);
     if (followed?.outcome == null || scene.nowParts === undefined) return whole;

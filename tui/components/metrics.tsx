@@ -105,7 +105,7 @@ function gaugeLine({ name, definition, values }: Gauge, width: number, columns: 
   ];
 }
 
-function valueText(value: number, unit: string): string {
+export function valueText(value: number, unit: string): string {
   if (unit === 'us') return shortDuration(value);
   return formatValue(value, unit === 'ratio' || unit.startsWith('1/') ? unit : '', 3);
 }

@@ -7,6 +7,7 @@ import { About } from './about.tsx';
 import { Answers } from './answers.tsx';
 import { Branches } from './branches.tsx';
 import { Checks } from './checks.tsx';
+import { Curves } from './curves.tsx';
 import { Events } from './events.tsx';
 import { Inspector } from './inspector.tsx';
 import { Lesson } from './lesson.tsx';
@@ -14,7 +15,7 @@ import { Log } from './log.tsx';
 import { Metrics } from './metrics.tsx';
 import { NodeCard } from './node.tsx';
 import type { PanelProps } from './panel.tsx';
-import { Picture } from './picture.tsx';
+import { Picture, Steps } from './picture.tsx';
 import { SpaceTime } from './space-time.tsx';
 import { Why } from './why.tsx';
 
@@ -30,6 +31,9 @@ export const PANELS: Readonly<Record<string, ComponentType<PanelProps>>> = {
   metrics: Metrics,
   inspector: Inspector,
   branches: Branches,
+  // Only the layout places these.
+  curves: Curves,
+  steps: Steps,
   // These two appear beside the picture while there is an explanation or a lesson.
   why: Why,
   lesson: Lesson,

@@ -5,7 +5,7 @@ import type { ViewModel } from '../../session/view/view-model.ts';
 import { counted } from '../../sim/base/format.ts';
 import { isDrawnWithBoxes } from '../picture/boxes/boxes.ts';
 import { toSpans } from '../picture/glyphs.ts';
-import { drawPicture } from '../picture/picture.ts';
+import { drawPicture, drawStepsWithHeading } from '../picture/picture.ts';
 import { fitGroups } from '../screen/spans.ts';
 import { BAD, MUTED, type Span } from '../screen/style.ts';
 import { Figure } from './figure.tsx';
@@ -26,6 +26,11 @@ export function Picture(props: PanelProps) {
       <Drawing surface={drawPicture(view, ui, size)} />
     </Panel>
   );
+}
+
+/** The steps of a narrow picture, at the width of the screen. */
+export function Steps({ view, size }: PanelProps) {
+  return <Drawing surface={drawStepsWithHeading(view, size)} />;
 }
 
 function listFacts(view: ViewModel, columns: number): readonly (readonly Span[])[] {

@@ -31,14 +31,15 @@ export function findTabAt(ui: Ui, x: number): ActionName | null {
   return found === undefined ? null : `show ${found[0]}`;
 }
 
-function listTabs({ main, size }: Ui): readonly (readonly Span[])[] {
+function listTabs({ main, size, hasOldClicks }: Ui): readonly (readonly Span[])[] {
   const isWide = size.columns >= WIDE;
   return TABS.map(([panel, long, short], index): Span[] => {
     const [key, name] = [keyLabel(`show ${panel}`), isWide ? long : short];
-    if (panel === main) return [[`[${key} ${name}]`, bold(ACCENT)]];
-    const followsBracket = !isWide && TABS[index - 1]?.[0] === main;
+    const touches = hasOldClicks ? panel === main || TABS[index - 1]?.[0] === main : index === 0;
+    const gap = (isWide ? panel === main : touches) ? '' : ' ';
+    if (panel === main) return [[`${gap}[${key} ${name}]`, bold(ACCENT)]];
     return [
-      [followsBracket ? key : ` ${key}`, ACCENT],
+      [gap + key, ACCENT],
       [isWide ? ` ${name} ` : ` ${name}`, MUTED],
     ];
   });

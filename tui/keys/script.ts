@@ -6,7 +6,7 @@
  *     wait 500ms      in real time, or in the time of the cast
  *     at 10s          until the run has come to that virtual time
  *     click 12 5      a click in this column and row
- *     version 0.7.0   the version that the script was written for
+ *     version 0.9.0   the version that the script was written for
  *     # a comment
  */
 
@@ -22,24 +22,34 @@ export type ScriptStep =
   | { readonly kind: 'at'; readonly timeUs: number };
 
 export type ParsedScript =
-  | { readonly ok: true; readonly steps: readonly ScriptStep[]; readonly isLegacy: boolean }
+  | {
+      readonly ok: true;
+      readonly steps: readonly ScriptStep[];
+      readonly isLegacy: boolean;
+      readonly isOldScript: boolean;
+    }
   /** One line for each error: `keys.txt:3: …`. */
   | { readonly ok: false; readonly problems: readonly string[] };
 
 export function parseScript(text: string, file: string): ParsedScript {
   const steps: ScriptStep[] = [];
   const problems: string[] = [];
-  let isLegacy = true;
+  let writtenFor = '0.0.0';
   text.split(/\r?\n/).forEach((raw, index) => {
     const line = raw.trim();
     if (line === '' || (line.startsWith('#') && line !== '#')) return;
     const [, version] = /^version (\d+\.\d+\.\d+)$/.exec(line) ?? [];
-    if (version !== undefined) isLegacy = isEarlier(version, '0.7.0');
+    writtenFor = version ?? writtenFor;
     const step = version === undefined ? parseLine(line) : [];
     if (typeof step === 'string') problems.push(`${file}:${index + 1}: ${step}`);
     else steps.push(...step);
   });
-  return problems.length === 0 ? { ok: true, steps, isLegacy } : { ok: false, problems };
+  if (problems.length > 0) return { ok: false, problems };
+  return { ok: true, steps, isLegacy: isEarlier(writtenFor, '0.7.0'), isOldScript: isEarlier(writtenFor, '0.9.0') };
+}
+
+export function hasClicks(steps: readonly ScriptStep[]): boolean {
+  return steps.some((step) => step.kind === 'key' && parseClick(step.key) !== null);
 }
 
 function parseLine(line: string): readonly ScriptStep[] | string {
@@ -53,6 +63,6 @@ function parseLine(line: string): readonly ScriptStep[] | string {
     return [word === 'wait' ? { kind: 'wait', ms: us / 1000 } : { kind: 'at', timeUs: us }];
   }
   if (KEY_NAMES.has(line) || [...line].length === 1 || parseClick(line) !== null) return [{ kind: 'key', key: line }];
-  const meant = nearest(line, [...KEY_NAMES, 'wait 500ms', 'at 10s', 'type …', 'click 12 5', 'version 0.7.0']);
+  const meant = nearest(line, [...KEY_NAMES, 'wait 500ms', 'at 10s', 'type …', 'click 12 5', 'version 0.9.0']);
   return `there is no key "${line}"${meant === null ? '' : `, did you mean "${meant}"?`}`;
 }

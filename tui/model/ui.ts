@@ -39,7 +39,7 @@ export interface Screen {
   readonly large: boolean;
   /** Until the first key, the screen says what the scenario is about, if it has room for that. */
   readonly introduces: boolean;
-  /** In the first seconds, it says so even in place of other panels. */
+  /** In the first seconds, it says so even in place of the steps. */
   readonly isNew: boolean;
   /** Whether the panel with the focus is shown even if the layout would leave it out. */
   readonly showsFocus: boolean;
@@ -50,6 +50,8 @@ export interface Screen {
   readonly pins: 'first' | 'latest' | null;
   /** The keys come from a script for a version before 0.7.0, and must give the same run as then. */
   readonly isLegacy: boolean;
+  /** A script for a version before 0.9.0 has clicks, so the timeline, tabs and boxes stay where they were then. */
+  readonly hasOldClicks: boolean;
   readonly isQuitting: boolean;
 }
 
@@ -106,6 +108,7 @@ export function initialScreen(
     readonly introduces?: boolean;
     readonly isScripted?: boolean;
     readonly isLegacy?: boolean;
+    readonly hasOldClicks?: boolean;
   },
 ): Screen {
   const { size, main, colours, large, hasLesson = false, introduces = false } = of;
@@ -129,6 +132,7 @@ export function initialScreen(
     overlay: null,
     notice: null,
     isLegacy: of.isLegacy ?? false,
+    hasOldClicks: of.hasOldClicks ?? false,
     isQuitting: false,
   };
 }

@@ -39,7 +39,7 @@ function tableRows({ rows: entries, size: count }: SceneIndex, name: string, { c
   const head: (readonly Span[])[] = [ruleSpans(heading, columns)];
   if (rows > 6) head.push([[`   ${pad('file', fileColumns)} node`, FAINT]]);
   const room = rows - head.length;
-  const shown = entries.slice(0, count > room && room > 2 ? room - 1 : room);
+  const shown = entries.slice(0, count > room && room > 1 ? room - 1 : room);
   const body = shown.map(({ file, node, state }): readonly Span[] => {
     const [glyph, style] = STATES[state].symbol;
     return [

@@ -12,7 +12,6 @@ import type { ShownNode } from '../../session/picture/scene.ts';
 import { distance, type Point, type SceneLayout } from '../../session/picture/scene-layout.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { type Address, formatDuration, type RichText, type SceneCurve } from '../../sim/index.ts';
-import { findPinnedFailure } from '../model/pinned-failure.ts';
 import type { Ui } from '../model/ui.ts';
 import { firstFitting, fitGroups, flowGroups, ruleSpans, spansWidth } from '../screen/spans.ts';
 import { ACCENT, MUTED, PLAIN, type Span, STRONG, WARN } from '../screen/style.ts';
@@ -25,7 +24,7 @@ import { FENCED, legendSpan, timerBar, toSpans, WALL } from './glyphs.ts';
 import { drawIndexes, indexLegend } from './indexes.ts';
 import { paint } from './paint.ts';
 import { drawTree } from './spread-tree.ts';
-import { drawSteps } from './steps.ts';
+import { countStepRows, drawSteps } from './steps.ts';
 
 const CHART_COLUMNS = 22;
 const ROUTE_TITLE = 'route: ';
@@ -35,25 +34,44 @@ const MAX_NODES_SHOWN_WHOLE = 12;
 /** A picture with boxes grows no higher, so the panels below it do not move the boxes. */
 export const countRowsForBoxes = (screen: Size) => Math.max(26, Math.floor(0.66 * screen.rows));
 
-export function drawPicture(view: ViewModel, ui: Ui, size: Size): Surface {
+export interface PictureSize extends Size {
+  /** If the steps stand elsewhere: the height of the scene. The other rows are for the legend. */
+  readonly sceneRows?: number;
+}
+
+export function drawPicture(view: ViewModel, ui: Ui, size: PictureSize): Surface {
   const rows = divideRows(view, ui, size);
   const { columns } = size;
-  const surface = new Surface(size);
+  const surface = new Surface({ columns, rows: size.rows });
   const hasBoxes = isDrawnWithBoxes(view.scene, columns);
-  const legend = (hasBoxes ? paintBoxes : paintDrawing)(view, ui, surface);
-  surface.spans(
-    0,
-    rows.scene,
-    rows.steps === 0 ? [[' ', PLAIN], ...detailSpans(view, ui, columns - 1)] : headSteps(view, ui, columns),
-  );
-  surface.blit(drawSteps(view, { columns, rows: rows.steps }), 0, rows.scene + 1);
+  const legend = (hasBoxes ? paintBoxes : paintDrawing)(view, ui, size, surface);
+  const hasSteps = size.sceneRows === undefined;
+  if (rows.steps > 0) surface.blit(drawStepsWithHeading(view, { columns, rows: rows.steps }), 0, rows.scene);
+  else if (hasSteps) surface.spans(1, rows.scene, detailSpans(view, columns - 1));
   for (const [row, spans] of flowGroups(legend, columns - 1).entries())
-    surface.spans(1, rows.scene + 1 + rows.steps + row, spans);
+    surface.spans(1, rows.scene + Number(hasSteps) + rows.steps + row, spans);
+  return surface;
+}
+
+/** @param size without the heading, which counts the rows that are left out. */
+export function drawStepsWithHeading(view: ViewModel, size: Size): Surface {
+  const surface = new Surface({ columns: size.columns, rows: size.rows + 1 });
+  const omitted = countStepRows(view) - size.rows;
+  const count = omitted > 0 ? ` ${omitted} more` : '';
+  const room = size.columns - count.length;
+  surface.spans(0, 0, headSteps(view, room), room);
+  surface.text(room, 0, count, MUTED);
+  surface.blit(drawSteps(view, size), 0, 1);
   return surface;
 }
 
 /** The heights do not depend on the content, so that the scene stays in its place. A row lies between the two. */
-function divideRows({ scene }: ViewModel, ui: Ui, { columns, rows }: Size): { scene: number; steps: number } {
+export function divideRows(
+  { scene }: Pick<ViewModel, 'scene'>,
+  ui: Pick<Ui, 'lesson' | 'explanation' | 'size'>,
+  { columns, rows, sceneRows }: PictureSize,
+): { scene: number; steps: number } {
+  if (sceneRows !== undefined) return { scene: sceneRows, steps: 0 };
   // A lesson or an explanation tells the steps itself, and leaves little room.
   const isTold = (ui.lesson !== null || ui.explanation !== null) && (rows < 24 || columns < 50);
   const room = Math.max(0, rows - 2);
@@ -77,22 +95,22 @@ function divideRows({ scene }: ViewModel, ui: Ui, { columns, rows }: Size): { sc
 
 type Legend = readonly (readonly Span[])[];
 
-function paintDrawing(view: ViewModel, ui: Ui, surface: Surface): Legend {
-  const layout = arrangePicture(view, ui, surface.size);
+function paintDrawing(view: ViewModel, ui: Ui, size: PictureSize, surface: Surface): Legend {
+  const layout = arrangePicture(view, ui, size);
   const top = layout.viewport.height / 2;
-  const rows = divideRows(view, ui, surface.size).scene - top;
+  const rows = divideRows(view, ui, size).scene - top;
   surface.blit(paint(layout, view, ui.message), 0, 0);
   if (rows > 0) surface.blit(drawSupplement(view, { columns: surface.columns, rows }), 0, top);
   return legendGroups(view, layout, rows > 0);
 }
 
-function paintBoxes(view: ViewModel, ui: Ui, surface: Surface): Legend {
-  surface.blit(arrangeBoxes(view, ui, surface.size).board.surface, 0, 0);
+function paintBoxes(view: ViewModel, ui: Ui, size: PictureSize, surface: Surface): Legend {
+  surface.blit(arrangeBoxes(view, ui, size).board.surface, 0, 0);
   return explainBoxes(view, surface.columns);
 }
 
 /** The boxes and arrows of the scene in a picture of that size. */
-export function arrangeBoxes(view: ViewModel, ui: Ui, size: Size): ReturnType<typeof drawBoxes> {
+export function arrangeBoxes(view: ViewModel, ui: Ui, size: PictureSize): ReturnType<typeof drawBoxes> {
   const room = { columns: size.columns, rows: divideRows(view, ui, size).scene };
   // A scene may leave out a label to save room. Boxes decide that themselves.
   const marks = view.scene.marks.map((node) =>
@@ -106,12 +124,12 @@ export function arrangeBoxes(view: ViewModel, ui: Ui, size: Size): ReturnType<ty
 }
 
 /** Above the steps: the system's own text, or else the request, which the headline may not name. */
-function headSteps(view: ViewModel, ui: Ui, columns: number): readonly Span[] {
+function headSteps(view: ViewModel, columns: number): readonly Span[] {
   const { scene, followed, texts } = view;
   const title: Span = ['Steps', STRONG];
   const hasOwn = scene.detail.length > 0 && (!scene.hasRoute || scene.route !== undefined);
   if (!isDrawnWithBoxes(scene, columns) && scene.cuts?.length)
-    return ruleSpans(detailSpans(view, ui, columns - 1), columns);
+    return ruleSpans(detailSpans(view, columns - 1), columns);
   const hasRequest = followed !== null && scene.steps?.every(({ message }) => message !== undefined);
   const text: readonly Span[] = hasOwn
     ? toSpans(scene.detail)
@@ -123,7 +141,7 @@ function headSteps(view: ViewModel, ui: Ui, columns: number): readonly Span[] {
 }
 
 /** The process whose box, symbol or label is in that cell of the picture. */
-export function findNodeAt(view: ViewModel, ui: Ui, size: Size, { x, y }: Point): Address | null {
+export function findNodeAt(view: ViewModel, ui: Ui, size: PictureSize, { x, y }: Point): Address | null {
   if (isDrawnWithBoxes(view.scene, size.columns)) return arrangeBoxes(view, ui, size).board.findProcess({ x, y });
   const layout = arrangePicture(view, ui, size);
   const point = { x: x + 0.5, y: 2 * y + 1 };
@@ -133,13 +151,12 @@ export function findNodeAt(view: ViewModel, ui: Ui, size: Size, { x, y }: Point)
 }
 
 /** The partitions, and the route of the followed request. They share a row. */
-function detailSpans(view: ViewModel, ui: Ui, columns: number): readonly Span[] {
+function detailSpans(view: ViewModel, columns: number): readonly Span[] {
   const { detail, arrows, hasRoute } = view.scene;
   const isRoute = arrows.length > 0 && hasRoute;
-  const title = isRoute ? routeTitle(view, ui) : '';
+  const title = isRoute ? ROUTE_TITLE : '';
   // The end of a system's own route says more than the plain title.
-  const isTight =
-    view.scene.route !== undefined && title === ROUTE_TITLE && widthOf(title + plainText(detail)) > columns;
+  const isTight = view.scene.route !== undefined && widthOf(title + plainText(detail)) > columns;
   const route: readonly Span[] = [[isTight ? '' : title, MUTED], ...toSpans(detail)];
   const captions = listCaptions(view.scene);
   if (captions.length === 0) return route;
@@ -147,16 +164,8 @@ function detailSpans(view: ViewModel, ui: Ui, columns: number): readonly Span[] 
   return [[`${captions.find((caption) => widthOf(caption) <= room) ?? captions.at(-1)}  `, WARN], ...route];
 }
 
-/** While a failure is pinned, the headline does not say which request the arrows belong to. */
-function routeTitle(view: ViewModel, ui: Ui): string {
-  const { followed, texts } = view;
-  const pinned = findPinnedFailure(ui, view);
-  const isOther = followed !== null && pinned !== null && pinned.event !== view.events;
-  return isOther ? `drawn now: ${texts.operation(followed.operation)}, ` : ROUTE_TITLE;
-}
-
 /** The layout of the scene in a picture of that size. */
-export function arrangePicture(view: ViewModel, ui: Ui, size: Size): SceneLayout {
+export function arrangePicture(view: ViewModel, ui: Ui, size: PictureSize): SceneLayout {
   const { scene } = view;
   const rows = divideRows(view, ui, size).scene;
   const below = supplementRows(scene, rows);
@@ -214,7 +223,8 @@ function drawSupplement(view: ViewModel, size: Size): Surface {
 /** The first line is the heading. */
 function drawList([heading = [], ...lines]: readonly RichText[], size: Size): Surface {
   const surface = new Surface(size);
-  surface.spans(0, 0, ruleSpans(toSpans(heading), size.columns));
+  const omitted = lines.length - size.rows + 1;
+  surface.spans(0, 0, ruleSpans([...toSpans(heading), [omitted > 0 ? ` (${omitted} more)` : '', MUTED]], size.columns));
   for (const [row, words] of lines.slice(0, size.rows - 1).entries()) surface.spans(1, row + 1, toSpans(words));
   return surface;
 }
@@ -256,7 +266,9 @@ function legendGroups(
         : ([legendSpan(entry), entry.word] as const),
     ),
     ...(hasSupplement ? indexLegend(scene.indexes ?? []) : []),
-    ...(scene.arrows.length > 0 && scene.form !== 'graph' ? [[['1▶', ACCENT], 'step of the request'] as const] : []),
+    ...(scene.arrows.length > 0 && scene.form !== 'graph'
+      ? [[['1▶', ACCENT], scene.showsChanges ? 'step' : 'step of the request'] as const]
+      : []),
     ...(flights.length > 0 && hasTraffic ? [[[scene.messages?.length ? '▶' : '⠂', MUTED], 'message'] as const] : []),
     ...(losses.length > 0 && hasTraffic ? [[['×', WARN], 'lost message'] as const] : []),
   ];

@@ -1,12 +1,14 @@
 /** The list of steps below the picture: from, to, what, and what came of it. */
+
+import { describeGroup, FATES, groupSteps } from '../../session/picture/step-rows.ts';
 import type { ShownStep } from '../../session/picture/steps.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
-import { counted } from '../../sim/index.ts';
 import { ACCENT, BAD, bold, GOOD, MUTED, PLAIN, type Style } from '../screen/style.ts';
 import { type Size, Surface } from '../screen/surface.ts';
 import { clipStart, pad, widthOf } from '../screen/width.ts';
 
-const FATES = { sent: 'in flight', arrived: 'arrived', lost: 'lost' };
+/** Of the sender, the receiver and the message, before a result is cut. */
+const MIN_WIDTHS = [8, 8, 11];
 
 export function styleStep({ fate, isWrong, isReply }: ShownStep): Style {
   return fate === 'lost' || isWrong ? BAD : isReply ? GOOD : ACCENT;
@@ -16,12 +18,14 @@ export function styleStep({ fate, isWrong, isReply }: ShownStep): Style {
 export const joinLabel = (prefix: string, words: string) =>
   `${prefix}${words && /\d/.test(prefix) ? '.' : ''} ${words}`.trim();
 
+export const countStepRows = ({ scene }: ViewModel) => groupSteps(scene.steps ?? []).length;
+
 /** If not all steps fit, the latest stay, and those that are in flight, lost or misleading. */
 export function drawSteps(view: ViewModel, size: Size): Surface {
   const surface = new Surface(size);
   const all = groupSteps(view.scene.steps ?? []);
   const rank = ([{ fate, isWrong }]: readonly ShownStep[]) =>
-    fate === 'sent' || isWrong ? 2 : Number(fate === 'lost');
+    fate === 'sent' || isWrong ? 2 : Number(fate === 'lost' && !view.scene.showsChanges);
   const kept = all
     .toReversed()
     .sort((a, b) => rank(b) - rank(a))
@@ -29,7 +33,7 @@ export function drawSteps(view: ViewModel, size: Size): Surface {
   // The latest step stays, however many were lost before it.
   if (kept.length > 1 && !kept.includes(all[all.length - 1])) kept[kept.length - 1] = all[all.length - 1];
   const groups = all.filter((group) => kept.includes(group));
-  const table = groups.map((group) => describeGroup(group, view));
+  const table = groups.map((group) => describeGroup(group, view.scene, (address) => view.texts.name(address)));
   const digits = String(all.at(-1)?.[0].number).length;
   const widths = fitColumns(table, size.columns - digits - 11);
   for (const [row, group] of groups.entries()) {
@@ -45,10 +49,10 @@ export function drawSteps(view: ViewModel, size: Size): Surface {
         .find((text) => widthOf(text) <= widths[2]) ?? what;
     surface.spans(1, row, [
       [
-        `${isCurrent ? '▸' : ' '} ${String(step.number).padStart(digits)} ${sender} ${to === '' ? ' ' : '→'} ${receiver}  ${pad(words, widths[2])}`,
+        `${isCurrent ? '▸' : ' '}${String(step.number).padStart(digits)}. ${sender} ${to === '' ? ' ' : '→'} ${receiver}  ${pad(words, widths[2])}`,
         style,
       ],
-      [widths[3] === 0 ? '' : `  ${result}`, style === PLAIN && result === FATES.arrived ? MUTED : style],
+      [`  ${result}`, style === PLAIN && result === FATES.arrived ? MUTED : style],
     ]);
   }
   if (all.length === 0) surface.spans(3, 0, [[explainAbsence(view), MUTED]]);
@@ -61,42 +65,13 @@ function explainAbsence({ followed }: ViewModel): string {
   return followed.endUs === null ? 'No message yet.' : 'No messages to show.';
 }
 
-/** The copies of a message share a row if they have the same result. */
-function groupSteps(steps: readonly ShownStep[]): readonly (readonly ShownStep[])[] {
-  const groups = new Map<string, ShownStep[]>();
-  for (const step of steps) {
-    const key = `${step.number} ${step.words[0]} ${step.fate} ${step.result}`;
-    groups.set(key, [...(groups.get(key) ?? []), step]);
-  }
-  return [...groups.values()].sort(([a], [b]) => a.number - b.number);
-}
-
-function describeGroup(
-  group: readonly ShownStep[],
-  { texts, scene: { bus, boxes = [] } }: ViewModel,
-): readonly string[] {
-  const [{ from, to, words, isReply, result, fate, isWrong }] = group;
-  const name = (end: 'from' | 'to') => {
-    const { size } = new Set(group.map((step) => step[end]));
-    return size === 1 ? texts.name(group[0][end]) : counted(size, 'node');
-  };
-  const isMulticast =
-    bus?.isMulticast && !isReply && [from, to].every((end) => boxes.some(({ process }) => process === end));
-  const what = `${isMulticast ? 'multicast: ' : ''}${words[0] ?? ''}`;
-  return [
-    name('from'),
-    from === to ? '' : name('to'),
-    what,
-    isWrong ? `✗ ${result ?? 'misleading'}` : (result ?? FATES[fate]),
-  ];
-}
-
-/** The widest column shrinks first. A very narrow list has no results. */
+/** The result keeps its width longest. Of the other columns, the widest shrinks first. */
 function fitColumns(table: readonly (readonly string[])[], room: number): readonly number[] {
   const widths = [0, 1, 2, 3].map((column) => Math.max(1, ...table.map((cells) => widthOf(cells[column]))));
-  const hasResults = room - Math.min(26, widths[0] + widths[1]) >= 18;
-  if (!hasResults) widths[3] = 0;
-  const excess = () => widths.reduce((sum, each) => sum + each, 0) - Math.max(4, hasResults ? room : room + 2);
-  while (excess() > 0) widths[widths.lastIndexOf(Math.max(...widths))]--;
+  while (widths.reduce((sum, each) => sum + each, 0) > Math.max(4, room)) {
+    const spare = MIN_WIDTHS.map((least, column) => widths[column] - least);
+    const candidates = Math.max(...spare) > 0 ? spare : widths;
+    widths[candidates.lastIndexOf(Math.max(...candidates))]--;
+  }
   return widths;
 }

@@ -8,9 +8,9 @@ import { listHighlights } from '../../session/view/highlights.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
 import { isDrawnWithBoxes } from '../picture/boxes/boxes.ts';
-import { countRowsForBoxes } from '../picture/picture.ts';
+import { countRowsForBoxes, divideRows } from '../picture/picture.ts';
 import { countOverviewRows } from '../picture/routing-tables.ts';
-import { aboutLines } from './about-lines.ts';
+import { type Column, stackLists, stackPanels } from './lists.ts';
 import type { Size } from './surface.ts';
 
 export interface PanelLayout {
@@ -23,12 +23,8 @@ export interface PanelLayout {
   readonly rows: number;
   /** From left to right. The first panel of the first column is the main one. */
   readonly columns: readonly Column[];
-}
-
-export interface Column {
-  readonly width: number;
-  /** From top to bottom, with their headings. */
-  readonly panels: readonly { readonly name: PanelName; readonly rows: number }[];
+  /** Below the columns, at the whole width: the steps of the picture, or what takes their place. */
+  readonly bottom?: { readonly name: PanelName; readonly rows: number };
 }
 
 /** Nothing useful can be drawn on a smaller screen. */
@@ -44,6 +40,10 @@ const COLUMNS_FOR_LONG_LINES = 60;
 export const COLUMNS_FOR_TWO_RUNS = 79;
 /** From this height on, a column has room for a third panel. */
 const TALL = 28;
+/** Of an explanation below boxes, with its heading. */
+const MIN_WHY_ROWS = 8;
+/** A narrower picture would cut its steps. */
+const COLUMNS_FOR_STEPS = 70;
 
 type LayoutInputs = Pick<
   Ui,
@@ -58,8 +58,12 @@ type LayoutInputs = Pick<
   | 'explanation'
   | 'introduces'
   | 'isNew'
+  | 'hasOldClicks'
 >;
-type Content = Pick<ViewModel, 'about' | 'scene' | 'answers' | 'chapters' | 'wrongResults' | 'events' | 'nowUs'>;
+type Content = Pick<
+  ViewModel,
+  'about' | 'gauges' | 'scene' | 'answers' | 'chapters' | 'wrongResults' | 'events' | 'nowUs'
+>;
 
 export function arrangePanels(size: Size, ui: LayoutInputs, view: Content): PanelLayout {
   const headerRows = size.rows >= 30 ? 3 : 2;
@@ -67,7 +71,57 @@ export function arrangePanels(size: Size, ui: LayoutInputs, view: Content): Pane
   // A lesson has its own use for the digits.
   const hasTabs = size.rows >= 20 && ui.lesson === null && !ui.large;
   const rows = Math.max(0, size.rows - headerRows - Number(hasTabs) - Number(hasChecks) - FOOTER_ROWS);
-  return { headerRows, hasChecks, hasTabs, rows, columns: arrangeColumns({ columns: size.columns, rows }, ui, view) };
+  const frame = { headerRows, hasChecks, hasTabs, rows };
+  const room = { columns: size.columns, rows };
+  return explainBelowBoxes(frame, room, ui, view) ?? { ...frame, ...arrangeWithSteps(room, ui, view) };
+}
+
+/** The steps of a narrow picture get the whole width. On a new screen, the description may stand there instead. */
+function arrangeWithSteps(room: Size, ui: LayoutInputs, view: Content): Pick<PanelLayout, 'columns' | 'bottom'> {
+  const columns = arrangeColumns(room, ui, view);
+  const [{ width, panels }] = columns;
+  if (ui.main !== 'picture' || panels.length > 1 || findNotes(ui) !== null) return { columns };
+  const { scene, steps } = divideRows(view, ui, { columns: width, rows: room.rows - 1 });
+  const hasAbout = columns.some((column) => column.panels.some(({ name }) => name === 'about'));
+  const introduces = ui.introduces && ui.isNew && !ui.large && !hasAbout && !view.scene.steps?.length;
+  if (steps === 0 || !(introduces || (columns.length > 1 && width < COLUMNS_FOR_STEPS))) return { columns };
+  const bottom = { name: introduces ? 'about' : 'steps', rows: steps + 1 };
+  return { bottom, columns: shortenColumns(columns, room.rows - bottom.rows, scene, ui, view) };
+}
+
+/** An explanation takes the place of the steps, so that boxes stay where they are. Null without boxes. */
+function explainBelowBoxes(
+  frame: Omit<PanelLayout, 'columns'>,
+  room: Size,
+  ui: LayoutInputs,
+  view: Content,
+): PanelLayout | null {
+  if (ui.explanation === null || ui.lesson !== null || ui.main !== 'picture' || ui.hasOldClicks) return null;
+  if (ui.showsFocus && ui.focus !== 'why' && ui.focus !== 'picture') return null;
+  const without = { ...ui, explanation: null, showsFocus: false };
+  const columns = arrangeColumns(room, without, view);
+  const [{ width, panels }] = columns;
+  const { scene } = divideRows(view, without, { columns: width, rows: panels[0].rows - 1 });
+  // The explanation also gets the rows of the tabs and the checks.
+  const rows = frame.rows + Number(frame.hasTabs) + Number(frame.hasChecks);
+  const bottom = { name: 'why', rows: rows - scene - 1 };
+  if (!isDrawnWithBoxes(view.scene, width) || bottom.rows < MIN_WHY_ROWS) return null;
+  const shortened = shortenColumns(columns, scene + 1, scene, without, view);
+  return { ...frame, hasTabs: false, hasChecks: false, rows, bottom, columns: shortened };
+}
+
+/** The picture without its steps, and the column beside it at the same height. */
+function shortenColumns(
+  [picture, ...sides]: readonly Column[],
+  rows: number,
+  sceneRows: number,
+  ui: LayoutInputs,
+  view: Content,
+): readonly Column[] {
+  return [
+    { width: picture.width, panels: [{ name: 'picture', rows, sceneRows }] },
+    ...sides.map(({ width }) => stackSide(width, rows, sidePanels(picture.panels[0].rows, ui, view), ui, view)),
+  ];
 }
 
 /** The panels that `tab` visits, whether or not the layout shows them. */
@@ -90,12 +144,10 @@ function arrangeColumns(size: Size, ui: LayoutInputs, view: Content): readonly C
   const notes = findNotes(ui);
   const asked = ui.showsFocus && focus !== main && focus !== notes ? [focus] : [];
   if (notes !== null) return arrangeWithNotes(size, ui, view, notes, asked);
-  const introduction = ui.introduces && main === 'picture' && !ui.large ? arrangeIntroduction(size, ui, view) : null;
-  if (introduction !== null) return introduction;
   const side = sidePanels(rows, ui, view);
   const isWide = isDrawnWithBoxes(view.scene, columns) || isGraphWithSteps(view.scene);
   if (main === 'picture' && isWide && (ui.selected === null || columns < 110))
-    return [stackBelowBoxes(size, ui, asked, ui.large ? [] : side)];
+    return [stackBelowBoxes(size, ui, asked, ui.large ? [] : side, view)];
   if (ui.large || side.length === 0 || columns < (main === 'picture' ? COLUMNS_FOR_SIDE : 110)) {
     const below = asked.length === 0 && main === 'picture' && rows >= 22 && !ui.large ? side.slice(0, 1) : asked;
     return [stackPanels(columns, rows, [main, ...below])];
@@ -113,28 +165,24 @@ function stackBelowBoxes(
   ui: LayoutInputs,
   asked: readonly PanelName[],
   others: readonly PanelName[],
+  view: Content,
 ): Column {
   const rest = rows - countRowsForBoxes(ui.size) - 1;
   if (asked.length > 0 || others.length === 0 || rest < 3) return stackPanels(columns, rows, ['picture', ...asked]);
-  const { panels } = stackPanels(columns, rest, others.slice(0, rest < 7 ? 1 : 2));
+  const { panels } = stackLists(columns, rest, others, view);
   return { width: columns, panels: [{ name: 'picture', rows: rows - rest }, ...panels] };
 }
 
 /** Without a selection, the routing tables of a small ring stand above the other panels. */
-function stackSide(
-  width: number,
-  rows: number,
-  names: readonly PanelName[],
-  ui: LayoutInputs,
-  { scene }: Content,
-): Column {
+function stackSide(width: number, rows: number, names: readonly PanelName[], ui: LayoutInputs, view: Content): Column {
+  const { scene } = view;
   const showsTables = scene.showsAllTables === true && ui.selected === null && ui.main === 'picture';
   // A heading and a legend, and at least four rows for the rest.
   const lines = showsTables ? countOverviewRows(scene.tables ?? [], width - 1, rows - 6) : 0;
-  if (lines === 0) return stackPanels(width, rows, names);
+  if (lines === 0) return stackLists(width, rows, names, view);
   const rest = rows - lines - 2;
   const wanted = ui.showsFocus && names.includes(ui.focus) ? ui.focus : names[0];
-  const { panels } = stackPanels(width, rest, rest < 12 ? [wanted] : names);
+  const { panels } = stackLists(width, rest, rest < 12 ? [wanted] : names, view);
   return { width, panels: [{ name: 'node', rows: lines + 2 }, ...panels] };
 }
 
@@ -143,12 +191,16 @@ function sideWidth(columns: number): number {
 }
 
 /** An empty panel is left out, except below routing tables, which need the column anyway. */
-function sidePanels(rows: number, { main, selected }: LayoutInputs, view: Content): readonly PanelName[] {
+function sidePanels(rows: number, { main, selected, introduces }: LayoutInputs, view: Content): readonly PanelName[] {
   const { scene, answers } = view;
   const lists = [
     ...(answers.length > 0 || scene.showsAllTables ? ['answers'] : []),
     ...(listHighlights(view).length > 0 ? ['events'] : []),
   ];
+  if (main === 'picture' && selected === null) {
+    const names = [...(introduces ? ['about'] : []), ...lists];
+    return names.length === 0 ? [] : [...names, 'curves'];
+  }
   const details = selected === null ? [] : [(scene.card?.length ?? 0) > 0 ? 'node' : 'inspector'];
   const all = ['picture', ...details, ...lists].filter((name) => name !== main);
   const isFirstLarge = all[0] !== 'answers' && all[0] !== 'events';
@@ -174,67 +226,4 @@ function arrangeWithNotes(
   // It could give away what the lesson hides for its question.
   const card = hasCard && lesson !== null && hiddenParts(lesson).length === 0 ? ['node'] : [];
   return [stackPanels(columns - right - GAP, rows, [main, ...asked]), stackPanels(right, rows, [notes, ...card])];
-}
-
-/**
- * The whole description of the scenario: above the other panels if there is room, or below boxes and
- * rings with routing tables. A new screen makes room for it. Null if it is not shown.
- */
-function arrangeIntroduction({ columns, rows }: Size, ui: LayoutInputs, view: Content): readonly Column[] | null {
-  const needs = (width: number) => aboutLines(view.about, width).length + 1;
-  const beside = (right: number, panels: Column['panels']) => [
-    stackPanels(columns - right - GAP, rows, ['picture']),
-    { width: right, panels },
-  ];
-  const below = (width: number, own = needs(width)): Column => ({
-    width,
-    panels: [
-      { name: 'picture', rows: rows - own },
-      { name: 'about', rows: own },
-    ],
-  });
-  const [usual, left] = [sideWidth(columns), rows - needs(columns)];
-  const others = sidePanels(rows, ui, view);
-  if (isDrawnWithBoxes(view.scene, columns)) {
-    if (left > countRowsForBoxes(ui.size)) return [below(columns)];
-    // The steps of the first request need the room.
-    if (!ui.isNew || view.scene.arrows.length > 0 || view.answers.length > 0) return null;
-    return [left < 8 ? stackPanels(columns, rows, ['about']) : below(columns)];
-  }
-  if (columns >= COLUMNS_FOR_SIDE && view.scene.showsAllTables === true) {
-    const width = columns - usual - GAP;
-    const own = Math.min(needs(width), rows - 12);
-    return ui.isNew && own > 2 ? [below(width, own), stackSide(usual, rows, others, ui, view)] : null;
-  }
-  const rest = others.length === 0 ? 0 : rows - needs(usual);
-  if (columns >= COLUMNS_FOR_SIDE && rows - needs(usual) >= 10)
-    return beside(usual, [{ name: 'about', rows: rows - rest }, ...stackPanels(usual, rest, others).panels]);
-  if (!ui.isNew) return null;
-  const widths = [usual, usual + 4, usual + 8, usual + 12].filter((width) => columns - width > 36);
-  const right = widths.find((width) => needs(width) <= rows);
-  if (right !== undefined) return beside(right, [{ name: 'about', rows }]);
-  return [left < 8 ? stackPanels(columns, rows, ['about']) : below(columns)];
-}
-
-/** Rows by weight: a picture and notes need many. */
-const WEIGHTS: Readonly<Record<PanelName, number>> = {
-  picture: 6,
-  lesson: 6,
-  why: 7,
-  node: 5,
-  inspector: 5,
-  answers: 4,
-};
-
-function stackPanels(width: number, rows: number, names: readonly PanelName[]): Column {
-  const weightOf = (name: PanelName) => WEIGHTS[name] ?? 3;
-  const sum = names.reduce((total, name) => total + weightOf(name), 0);
-  let left = rows;
-  const panels = names.map((name, index) => {
-    const isLast = index === names.length - 1;
-    const height = isLast ? left : Math.floor((rows * weightOf(name)) / sum);
-    left -= height;
-    return { name, rows: height };
-  });
-  return { width, panels };
 }

@@ -7,6 +7,7 @@ describe('the file of --keys', () => {
     expect(parseScript(text, 'keys.txt')).toEqual({
       ok: true,
       isLegacy: true,
+      isOldScript: true,
       steps: [
         { kind: 'key', key: 'space' },
         { kind: 'at', timeUs: 80_000_000 },

@@ -14,9 +14,9 @@ function playPastBoth(changes: Partial<ControlsOptions> = {}) {
   return { ...run, headline: () => run.screen().split('\n')[1] };
 }
 
-test('it names the first one and the key that explains it, and the run goes on', () => {
+test('a badge names the first one and its key, beside the request that the picture shows', () => {
   const { headline, dashboard } = playPastBoth();
-  expect(headline()).toMatch(/✗ in vain +at 2\.0s greet 2 → .* y +explain why/);
+  expect(headline()).toMatch(/^ greeter-0: greet 1 .*✗ in vain at 2\.0s +y why\?/);
   expect(dashboard.ui.pace.playing).toBe(true);
 });
 
@@ -30,7 +30,7 @@ test.each([
 ])('after %j it is pinned: %s', (keys, isPinned) => {
   const { headline, press } = playPastBoth();
   press(...keys);
-  expect(headline().includes('explain why')).toBe(isPinned);
+  expect(headline().includes('y why?')).toBe(isPinned);
 });
 
 test.each([
@@ -71,7 +71,7 @@ test.each([
     });
     run.session.driver.redraw();
     run.clock.pass(7000);
-    expect(run.screen().split('\n')[1]).not.toContain('explain');
+    expect(run.screen().split('\n')[1]).not.toContain('why');
     run.press('end');
     expect(/✗ 1 of 1 check failed.*explain the first/.test(run.screen())).toBe(hasFailed);
   },

@@ -15,15 +15,15 @@ it.each([
     [
       /multicast group .* 2\. who has film.avi\? /,
       /no film.avi .*▸film.avi +node-3/,
-      /1 node-1 +→ supernode-1 +who has film.avi\? +not in its index/,
+      /1\. node-1 +→ supernode-1 +who has film.avi\? +not in its index/,
     ],
   ],
   [
     'originals/supernode',
     '7s',
     [
-      /2 supernode-1 → supernode-2 +multicast: who has film.avi\? +in its index/,
-      /4 supernode-1 → node-1 +found at node-3/,
+      /2\. supernode-1 → supernode-2 +multicast: who has film.avi\? +in its index/,
+      /4\. supernode-1 → node-1 +found at node-3/,
     ],
   ],
   [
@@ -31,21 +31,21 @@ it.each([
     '6.37s',
     [
       /╭─ superpeer-1 .*╭─ superpeer-2 .*\n.*no foto.jpg .*▸foto.jpg +ana/,
-      /2 superpeer-1 → superpeer-2 +who has foto.jpg\? +in its index/,
-      /▸ 4 superpeer-1 → bob +found at ana +in flight/,
+      /2\. superpeer-1 → superpeer-2 +who has foto.jpg\? +in its index/,
+      /▸4\. superpeer-1 → bob +found at ana +in flight/,
     ],
   ],
   [
     'originals/news',
     '7.05s',
-    [/▸sport +commission1/, /Rain stops the race/, /▸ 1 ana → agent +who serves sport\? +connecting/],
+    [/▸sport +commission1/, /Rain stops the race/, /▸1\. ana → agent +who serves sport\? +connecting/],
   ],
   [
     'originals/gossip',
     '1m11s',
     [/\+song.mp3 unscanned .*lacks song.mp3 .*lacks song.mp3/, /W +who has song.mp3\? +its lists say: no peer/],
   ],
-  ['textbook/chord-paper', '2.9s', [/1 8 +→ 42 +who owns 54\?/, /2 \d+ +→ 51 +who owns 54\?/]],
+  ['textbook/chord-paper', '2.9s', [/1\. 8 +→ 42 +who owns 54\?/, /2\. \d+ +→ 51 +who owns 54\?/]],
 ])('%s at %s', (scenario, time, patterns) => {
   const screen = openAt(scenario, time).screen();
   for (const pattern of patterns) expect(screen).toMatch(pattern);
@@ -63,7 +63,7 @@ it('the only database stays long after its crash, and a hanging request says whe
   const { press, screen } = crashDatabase('16s');
   press(...at('28.5s'));
   expect(screen()).toContain('✕ database crashed');
-  expect(screen()).toMatch(/▸ 3 luis +→ commission1 +read sport +waits: it is down/);
+  expect(screen()).toMatch(/▸3\. luis +→ commission1 +read sport +waits: it is down/);
 });
 
 it('a refused connection is a step, with a cross at the crashed server', () => {

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ViewModel } from '../../../session/view/view-model.ts';
 import type { Ui } from '../../../tui/model/ui.ts';
-import { aboutLines } from '../../../tui/screen/about-lines.ts';
 import { arrangePanels, focusOrder } from '../../../tui/screen/layout.ts';
 import type { Size } from '../../../tui/screen/surface.ts';
+import { at, openScenario } from '../../support/ui/open-scenario.ts';
 import { uiOf } from '../../support/ui/panel-props.ts';
 
 const lesson = (isOver: boolean, exercise: object | null) =>
@@ -15,6 +15,7 @@ const contentOf = (words = 20, parts = {}) =>
     about: { parts: [['Shows', 'word '.repeat(words)]] },
     scene: { card: [['Successor', ['n1']]] },
     answers: [{}],
+    gauges: [],
     chapters: [],
     wrongResults: [{}],
     ...parts,
@@ -60,7 +61,7 @@ test.each<[string, number, Partial<Ui>, object, string]>([
     24,
     { introduces: true },
     TABLES,
-    'picture over about | node over answers over events',
+    'picture | node over about over answers over events',
   ],
 ])('%s', (_, rows, wishes, parts, names) => {
   const { columns } = arrange({ columns: 80, rows }, wishes, 90, parts);
@@ -77,14 +78,32 @@ test('from 80 × 24 on, the picture has at least half of the screen without the 
   );
 });
 
-test('a new screen has the whole description of the scenario', () => {
+test('a description of any length is shown, and takes no room from the picture', () => {
   fc.assert(
     fc.property(sizesFrom(80, 24), fc.integer({ min: 1, max: 250 }), (size, words) => {
-      const { width = 0, rows = 0 } =
-        panelsOf(size, { introduces: true }, words).find(({ name }) => name === 'about') ?? {};
-      expect(rows).toBeGreaterThan(aboutLines(contentOf(words).about, width).length);
+      const [picture, ...others] = panelsOf(size, { introduces: true }, words);
+      expect(picture).toEqual(panelsOf(size, {}, words)[0]);
+      expect(others[0].name).toBe('about');
     }),
   );
+});
+
+test.each([
+  ['news', 80, 24],
+  ['gossip', 80, 24],
+  ['superpeer', 120, 40],
+])('an explanation leaves the boxes of %s where they are, at %i × %i', (system, columns, rows) => {
+  const { press, screen } = openScenario(`demo/${system}`, { size: { columns, rows } });
+  const findCorners = () =>
+    screen()
+      .split('\n')
+      .map((row) => [...row.matchAll(/╭─ /g)].map(({ index }) => index));
+  press('end', 'o', 'enter', 'enter', ...at('+1s'));
+  const before = findCorners();
+  press('y');
+  expect(screen()).toContain('Why?');
+  expect(before.flat().length).toBeGreaterThanOrEqual(3);
+  expect(findCorners()).toEqual(before);
 });
 
 test('each panel that tab visits is shown, and the log has room for its lines', () => {

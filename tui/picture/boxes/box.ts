@@ -1,5 +1,6 @@
 /** Draws one box: its frame with the name, and as much of its content as fits. */
 import type { ShownNode } from '../../../session/picture/scene.ts';
+import { sumOf } from '../../../sim/base/collections.ts';
 import type { Address } from '../../../sim/index.ts';
 import { firstFitting, fitGroups, spansWidth } from '../../screen/spans.ts';
 import { BAD, bold, FAINT, MUTED, PLAIN, type Span, type Style, WARN } from '../../screen/style.ts';
@@ -11,6 +12,8 @@ import { type Item, type Row, rankNode } from './model.ts';
 interface Line {
   readonly spans: readonly Span[];
   readonly process?: Address | undefined;
+  /** How many rows or processes of the item it shows or counts. */
+  readonly covers?: number;
 }
 
 /** Without colours, these tell the tone of a marked row. */
@@ -53,10 +56,16 @@ export function drawBox(item: Item, area: Area, isDim: boolean, board: Board): v
   for (const { process } of [...parts, ...merged.flatMap((each) => each.parts)]) anchors.set(process, { area });
   anchors.set(node.process, parts.length > 0 ? { area, row: y } : { area });
   const dim = ([text, style]: Span): Span => [text, style === PLAIN && (isDim || isDown(node)) ? MUTED : style];
-  for (const [row, { spans, process }] of listLines(item, columns - 2, rows - 2).entries()) {
+  const lines = listLines(item, columns - 2, rows - 2);
+  for (const [row, { spans, process }] of lines.entries()) {
     surface.spans(x + 1, y + 1 + row, spans.map(dim), columns - 2);
     if (process !== undefined) anchors.set(process, { area, row: y + 1 + row });
   }
+  // A low box has no line for the count of what it leaves out, so the count stands in its lower edge.
+  const omitted = item.rows.length + item.more + parts.length - sumOf(lines, ({ covers = 0 }) => covers);
+  const isFree = item.clients.length === 0 && columns >= 14 && surface.at(x + columns - 12, y + rows - 1) === '─';
+  if (omitted > 0)
+    surface.textEndingAt(x + columns - 1, y + rows - 1, isFree ? ` ${omitted} more ` : `+${omitted}`, MUTED);
 }
 
 /** A note that does not fit beside the name goes into the lower edge, unless clients are attached there. */
@@ -117,7 +126,7 @@ function listLines(item: Item, columns: number, rows: number): readonly Line[] {
 function listParts(parts: readonly ShownNode[], columns: number, rows: number): readonly Line[] {
   const toLine = (node: ShownNode): Line => {
     const margin = widthOf(node.label) + 3 > columns ? '' : ' ';
-    return { spans: [[margin, PLAIN], ...nameSpans(node, columns - margin.length)], process: node.process };
+    return { spans: [[margin, PLAIN], ...nameSpans(node, columns - margin.length)], process: node.process, covers: 1 };
   };
   if (parts.length <= rows) return parts.map(toLine);
   const ranked = parts.toSorted((a, b) => rankNode(b) - rankNode(a));
@@ -130,7 +139,7 @@ function listParts(parts: readonly ShownNode[], columns: number, rows: number): 
     fitting === rest ? (2 * rest.length + total.length <= columns ? total : '') : ` +${rest.length - fitting.length}`,
     MUTED,
   ];
-  return [...ranked.slice(0, rows - 1).map(toLine), { spans: [...symbols, count] }];
+  return [...ranked.slice(0, rows - 1).map(toLine), { spans: [...symbols, count], covers: rest.length }];
 }
 
 /** The marked rows, and as many others as fit, in their order. The last line counts the rest. */
@@ -148,9 +157,12 @@ function listRows({ rows: all, more }: Item, columns: number, rows: number): rea
       room -= lines.length;
       return room >= 0 || index === 0;
     });
-  const lines = formatted.filter((row) => kept.includes(row)).flatMap((row) => row.lines);
-  const count: Span[][] = isWhole ? [] : [[[` ${all.length + more - kept.length} more`, MUTED]]];
-  return [...lines, ...count].slice(0, rows).map((spans) => ({ spans }));
+  const lines = formatted
+    .filter((row) => kept.includes(row))
+    .flatMap((row) => row.lines.map((spans, index): Line => ({ spans, covers: Number(index === 0) })));
+  const rest = all.length + more - kept.length;
+  const count: Line[] = rest === 0 ? [] : [{ spans: [[` ${rest} more`, MUTED]], covers: rest }];
+  return [...lines, ...count].slice(0, rows);
 }
 
 /** A long row takes more lines if it is marked, or if all have room. Otherwise it loses its end. */

@@ -17,7 +17,8 @@ export function chooseMessages(
   const { steps = [], arrows, stepsBack } = scene;
   const isCurrent = arrows.length > 0 || followed?.endUs === null;
   const rank = ({ fate, isWrong }: ShownStep) => (fate === 'sent' ? 2 : Number(isWrong === true));
-  const own = steps
+  // Earlier changes are no parts of one route.
+  const own = (scene.showsChanges ? steps.slice(-1) : steps)
     .filter(({ fate }) => isCurrent || fate === 'sent')
     .filter(({ from, to }) => from !== to)
     .sort((a, b) => rank(b) - rank(a) || b.number - a.number)
@@ -26,7 +27,7 @@ export function chooseMessages(
       const words = transfer?.isStalled ? [stallText(transfer)] : step.words;
       return { ...step, words, progress, prefix: String(step.number), style: styleStep(step) };
     });
-  const isQuiet = !stepsBack && own.length === 0;
+  const isQuiet = !stepsBack && !scene.showsChanges && own.length === 0;
   const lost = isQuiet ? losses.slice(-MAX_OTHERS) : [];
   return [
     ...flights

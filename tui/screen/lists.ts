@@ -1,0 +1,68 @@
+/** How the panels of one column share its rows. */
+import type { Gauge, ViewModel } from '../../session/view/view-model.ts';
+import type { PanelName } from '../model/ui.ts';
+import { aboutLines } from './about-lines.ts';
+
+export interface Column {
+  readonly width: number;
+  /** From top to bottom, with their headings. For `sceneRows`, see `PictureSize`. */
+  readonly panels: readonly { readonly name: PanelName; readonly rows: number; readonly sceneRows?: number }[];
+}
+
+const MAX_CURVES = 3;
+/** With their headings. */
+const [MIN_ABOUT_ROWS, MIN_LIST_ROWS] = [5, 3];
+/** The description grows only if each list has this many rows. */
+const USUAL_LIST_ROWS = 6;
+
+/** The gauges that the system has marked, or else the first ones. */
+export function chooseCurves({ gauges }: Pick<ViewModel, 'gauges'>): readonly Gauge[] {
+  const marked = gauges.filter(({ definition }) => definition.curve !== undefined);
+  return (marked.length > 0 ? marked : gauges).slice(0, MAX_CURVES);
+}
+
+/** The description, the curves and the lists, as far as they are named and have room. */
+export function stackLists(
+  width: number,
+  rows: number,
+  names: readonly PanelName[],
+  view: Pick<ViewModel, 'about' | 'gauges'>,
+): Column {
+  const lists = names.filter((name) => name !== 'about' && name !== 'curves');
+  const whole = names.includes('about') ? aboutLines(view.about, width).length + 1 : 0;
+  const least = Math.min(whole, MIN_ABOUT_ROWS, rows);
+  const count = names.includes('curves') ? chooseCurves(view).length : 0;
+  const curves = count > 0 && rows - least - count > 2 * MIN_LIST_ROWS ? count + 1 : 0;
+  const about = Math.max(least, Math.min(whole, rows - curves - USUAL_LIST_ROWS * lists.length));
+  const rest = rows - about - curves;
+  const shown = lists.slice(0, Math.max(Number(about === 0), Math.floor(rest / MIN_LIST_ROWS)));
+  const panels = [
+    { name: 'about', rows: shown.length === 0 ? about + rest : about },
+    { name: 'curves', rows: curves },
+    ...stackPanels(width, rest, shown).panels,
+  ];
+  return { width, panels: panels.filter((panel) => panel.rows > 0) };
+}
+
+/** Rows by weight: a picture and notes need many. */
+const WEIGHTS: Readonly<Record<PanelName, number>> = {
+  picture: 6,
+  lesson: 6,
+  why: 7,
+  node: 5,
+  inspector: 5,
+  answers: 4,
+};
+
+export function stackPanels(width: number, rows: number, names: readonly PanelName[]): Column {
+  const weightOf = (name: PanelName) => WEIGHTS[name] ?? 3;
+  const sum = names.reduce((total, name) => total + weightOf(name), 0);
+  let left = rows;
+  const panels = names.map((name, index) => {
+    const isLast = index === names.length - 1;
+    const height = isLast ? left : Math.floor((rows * weightOf(name)) / sum);
+    left -= height;
+    return { name, rows: height };
+  });
+  return { width, panels };
+}
