@@ -2,5 +2,6 @@
 
 /** Zod, for the schemas of settings and arguments. */
 export { z } from 'zod';
+export { type FileSearch, fileMetrics } from '../protocols/common/file-metrics.ts';
 export * from '../sim/protocol.ts';
 export type * from './deprecated/protocol.ts';

@@ -149,12 +149,12 @@ function averageLines({ operations, measures }: Report, width: number): readonly
     const [all, correct] = [latency, correctLatency].map((each) => (each === null ? '' : formatBrief(each.p50, 'us')));
     return [`${plural} ${all}${correct === '' || correct === all ? '' : ` (correct ones ${correct})`}`];
   });
-  const means = measures
-    .filter(({ distribution, perNode }) => !perNode && distribution.mean !== 0)
-    .slice(0, MEASURES)
-    .map(({ name, unit, distribution: { mean } }) => {
+  const ofJudge = measures.filter((each) => !each.perNode && !each.perRequest && each.distribution.mean !== 0);
+  const means = [...measures.filter(({ perRequest }) => perRequest), ...ofJudge.slice(0, MEASURES)].map(
+    ({ name, unit, distribution: { mean } }) => {
       return `${name} ${formatBrief(mean, unit)}${unitSuffix(name, unit).replace(/[()]/g, '')}`;
-    });
+    },
+  );
   return [
     ...(latencies.length === 0 ? [] : hangingIndent('median latency: ', latencies.join(', '), 2, width)),
     ...(means.length === 0 ? [] : hangingIndent('mean: ', means.join(', '), 2, width)),

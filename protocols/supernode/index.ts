@@ -54,6 +54,7 @@ export const supernode = defineSystem<SupernodeTypes, JudgeState, SupernodeSetti
   judge,
   properties: PROPERTIES,
   metrics: METRICS,
+  requestedFiles: ({ catalogue }) => catalogue.map(({ name }) => name),
   messages: MESSAGES,
   describe,
   explain,

@@ -64,6 +64,7 @@ const system = defineSystem<SuperpeerTypes, JudgeState, SuperpeerSettings, Super
   judge,
   properties: PROPERTIES,
   metrics: METRICS,
+  requestedFiles: ({ catalogue }) => catalogue,
   messages: MESSAGES,
   describe,
   explain,

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Machine } from './machine.ts';
-import type { MetricDefinition, PerNodeMetric, RunSummary } from './metrics.ts';
+import type { MetricDefinition, PerNodeMetric, PerRequestMetric, RunSummary } from './metrics.ts';
 import { acceptAll } from './no-judge.ts';
 import type { ProtocolTypes } from './protocol-types.ts';
 import type { Judge, Membership, OperationSpec, Property, Role, System } from './system.ts';
@@ -39,6 +39,8 @@ export interface MetricSpec<P extends ProtocolTypes, J> extends MetricDefinition
   gauge?(sample: GaugeSample<P, J>): number | undefined;
   /** Its value for the whole run. A time that did not end is `Infinity`. */
   summary?(run: RunSummary<P, J>): number | undefined;
+  /** Its value for each request, which reports show as a distribution. */
+  readonly perRequest?: PerRequestMetric<P, J>;
 }
 
 /** What a gauge reads: the world and the judge's state. All gauges of a sample get one object. */
@@ -114,23 +116,26 @@ function roleOf(name: string, role: Machine<ProtocolTypes> | Role): Role {
 
 /** Splits the entries of `metrics` into what the engine reads: definitions and formulas. */
 function compileMetrics<P extends ProtocolTypes, J>(
-  parts: Pick<SystemParts<P, J, unknown, unknown>, 'metrics' | 'gauges' | 'summary' | 'perNode'>,
-): Pick<System<P, J>, 'metrics' | 'gauges' | 'summary' | 'perNode'> {
+  parts: Pick<SystemParts<P, J, unknown, unknown>, 'metrics' | 'gauges' | 'summary' | 'perNode' | 'perRequest'>,
+): Pick<System<P, J>, 'metrics' | 'gauges' | 'summary' | 'perNode' | 'perRequest'> {
   const metrics: Record<string, MetricDefinition> = {};
   const gauges = new Map<string, Formula<GaugeSample<P, J>>>();
   const summaries = new Map<string, Formula<RunSummary<P, J>>>();
   const ofNodes = { ...parts.perNode };
-  for (const [name, { gauge, summary, perNode, ...definition }] of Object.entries(parts.metrics ?? {})) {
+  const ofRequests = { ...parts.perRequest };
+  for (const [name, { gauge, summary, perNode, perRequest, ...definition }] of Object.entries(parts.metrics ?? {})) {
     // Definitions are sent to workers, so they must not contain functions.
     metrics[name] = definition;
     if (typeof gauge === 'function') gauges.set(name, gauge);
     if (typeof summary === 'function') summaries.set(name, summary);
     if (typeof perNode === 'function') ofNodes[name] = { perNode };
+    if (perRequest !== undefined) ofRequests[name] = perRequest;
   }
   // Each call makes a new argument for its formulas, so `memoize` never returns an old result.
   return {
     metrics,
     ...(Object.keys(ofNodes).length > 0 && { perNode: ofNodes }),
+    ...(Object.keys(ofRequests).length > 0 && { perRequest: ofRequests }),
     ...(gauges.size > 0 && {
       gauges: (world, judgeState) => ({
         ...parts.gauges?.(world, judgeState),

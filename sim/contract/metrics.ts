@@ -1,6 +1,6 @@
 /** What a system says about its metrics, and what it gets to compute them. */
 import type { ProtocolTypes } from './protocol-types.ts';
-import type { ProcessView, World } from './world.ts';
+import type { OperationRecord, ProcessView, World } from './world.ts';
 
 /** The unit and the meaning of a number in the report. */
 export interface MetricDefinition {
@@ -58,4 +58,14 @@ export interface RunSummary<P extends ProtocolTypes, J> {
 export interface PerNodeMetric<P extends ProtocolTypes, J> {
   /** The value of a live process at the end of the measured time; undefined leaves the process out. */
   perNode(process: ProcessView<P>, sample: Pick<RunSummary<P, J>, 'world' | 'judged'>): number | undefined;
+}
+
+/** A metric with a value for each request. A run computes it only if the scenario names it. */
+export interface PerRequestMetric<P extends ProtocolTypes, J> {
+  /** The operations that it measures. */
+  readonly operations: readonly string[];
+  /** The value of an operation that has just completed or was aborted; undefined leaves it out. */
+  value(record: OperationRecord<P>, sample: Pick<RunSummary<P, J>, 'world' | 'judged'>): number | undefined;
+  /** The value of a request that was unserved or is overdue. Default: it is left out. */
+  readonly unanswered?: number;
 }

@@ -5,7 +5,7 @@ import type { Describe, StateChange, StateChangeContext, ViewFocus } from './des
 import type { Effect } from './effect.ts';
 import type { Machine } from './machine.ts';
 import type { MessageTable } from './messages.ts';
-import type { MetricDefinition, PerNodeMetric, RunSummary } from './metrics.ts';
+import type { MetricDefinition, PerNodeMetric, PerRequestMetric, RunSummary } from './metrics.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
 import type { Scene, SceneFocus } from './scene.ts';
 import type { TimeLimit } from './time-limit.ts';
@@ -68,6 +68,13 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   summary?(run: RunSummary<P, J>): Readonly<Record<string, number>>;
   /** The formulas of the metrics that have a value for each live process. */
   readonly perNode?: Readonly<Record<string, PerNodeMetric<P, J>>>;
+  /** The formulas of the metrics that have a value for each request. */
+  readonly perRequest?: Readonly<Record<string, PerRequestMetric<P, J>>>;
+  /**
+   * The names of the files that workloads ask for, so that a study can tell whether two scenarios
+   * have the same. Default: the `files` of the participants.
+   */
+  requestedFiles?(config: P['Config']): readonly string[];
   /** Purpose, size and text of each message. Default: 100 bytes, shown as JSON. */
   readonly messages?: MessageTable<P['Message']>;
   /** Whether this datagram bypasses the network and its faults, as if it stayed on one host. */

@@ -18,6 +18,7 @@ import type { Statistic, TimeWindow } from '../scenario/plan.ts';
 import { type DistributionReport, summarizeDistribution } from './distribution.ts';
 import type { MetricValue } from './expectation.ts';
 import {
+  collectRequestValues,
   describeMetric,
   type MeasureReport,
   measuresReport,
@@ -113,10 +114,14 @@ export function collectStatistics(
   const { plan, nowUs } = simulation;
   const { fromUs, untilUs } = window ?? measuredTime(plan);
   const { ended } = simulation.requestsIn(window);
+  const operations = operationsReport(simulation, window);
   return {
     verdicts: new Set([...Object.keys(plan.system.judge.verdicts), ...Object.keys(ENGINE_VERDICTS)]),
-    operations: operationsReport(simulation, window),
-    measures: [...measuresReport({ plan, ended }), ...perNodeReport(plan.system, reading)],
+    operations,
+    measures: [
+      ...measuresReport(plan.system, collectRequestValues(plan, ended, operations)),
+      ...perNodeReport(plan.system, reading),
+    ],
     values: valuesReport(simulation, { fromUs, untilUs }, reading),
     measured: { fromUs, untilUs: Math.min(untilUs, nowUs) },
   };

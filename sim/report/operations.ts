@@ -13,7 +13,7 @@ import type { EndedOperations } from '../engine/measure/history.ts';
 import type { WindowReading } from '../engine/measure/windows.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { overdueAfterUs } from '../scenario/deadlines.ts';
-import { isInWindow, measuredTime } from '../scenario/measured.ts';
+import { asksForMetric, isInWindow, measuredTime } from '../scenario/measured.ts';
 import type { TimeWindow } from '../scenario/plan.ts';
 import { type DistributionReport, summarizeDistribution } from './distribution.ts';
 
@@ -82,6 +82,8 @@ export interface MeasureReport {
   readonly description: string;
   /** There if each value belongs to a process. */
   readonly perNode?: true;
+  /** There if it is a metric per request, which the scenario has named. */
+  readonly perRequest?: true;
   readonly distribution: DistributionReport;
 }
 
@@ -170,21 +172,36 @@ function countVerdicts(
   }).sort((a, b) => Number(b.good) - Number(a.good) || b.count - a.count);
 }
 
-/** The distributions of the judge's measures, over all kinds of operations. */
-export function measuresReport({
-  plan,
-  ended,
-}: {
-  readonly plan: Simulation['plan'];
-  readonly ended: EndedOperations;
-}): readonly MeasureReport[] {
-  const order = Object.keys(plan.system.metrics);
-  return [...groupBy(ended.measures.all, ({ name }) => name)]
+/** The values of the judge's measures and of the metrics per request, over all kinds of operations. */
+export function collectRequestValues(
+  plan: Simulation['plan'],
+  ended: EndedOperations,
+  operations: readonly OperationsReport[],
+): ReadonlyMap<string, Float64Array> {
+  const byName = groupBy(ended.measures.all, ({ name }) => name);
+  const values = new Map([...byName].map(([name, columns]) => [name, concatValues(columns)]));
+  for (const [name, { operations: kinds, unanswered }] of Object.entries(plan.system.perRequest ?? {})) {
+    if (unanswered === undefined || !asksForMetric(plan, name)) continue;
+    const measured = operations.filter(({ operation }) => kinds.includes(operation));
+    const answered = values.get(name) ?? [];
+    const all = new Float64Array(answered.length + sumOf(measured, ({ unserved, overdue = 0 }) => unserved + overdue));
+    all.fill(unanswered).set(answered);
+    if (all.length > 0) values.set(name, all);
+  }
+  return values;
+}
+
+/** The distributions over the requests. */
+export function measuresReport(system: System, values: ReadonlyMap<string, Float64Array>): readonly MeasureReport[] {
+  const order = Object.keys(system.metrics);
+  return [...values]
     .sort(([a], [b]) => order.indexOf(a) - order.indexOf(b))
-    .map(([name, columns]) => {
-      const distribution = summarizeDistribution(concatValues(columns), name) as DistributionReport;
-      return { name, ...describeMetric(plan.system, name), distribution };
-    });
+    .map(([name, numbers]) => ({
+      name,
+      ...describeMetric(system, name),
+      ...(system.perRequest?.[name] !== undefined && { perRequest: true }),
+      distribution: summarizeDistribution(numbers, name) as DistributionReport,
+    }));
 }
 
 /** The distributions over the processes. */

@@ -9,6 +9,7 @@ import {
   type RunSummary,
   SECOND,
 } from '../../../sim/protocol.ts';
+import { fileMetrics } from '../../common/file-metrics.ts';
 import { withLegacyValues } from '../../common/legacy-metrics.ts';
 import { countSent, mean, ratio, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
@@ -171,6 +172,12 @@ const TABLE: Readonly<Record<string, Metric>> = {
     watches: 'ideal ring',
     summary: convergenceUs,
   },
+  ...fileMetrics<ChordTypes, JudgeState>({
+    operations: ['download'],
+    shares: ({ state }, operation) =>
+      operation.kind === 'download' && state.directory.shared.some(({ name }) => name === operation.name),
+    result: ({ outcome, judgement }) => (outcome?.kind === 'fetched' && judgement?.verdict !== 'wrong' ? 'file' : []),
+  }),
 };
 
 export const METRICS = withLegacyValues(TABLE);

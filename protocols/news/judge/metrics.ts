@@ -1,6 +1,7 @@
 /** The metrics of a run: their definitions and formulas. */
 import { type GaugeSample, type MetricSpec, memoize, type RunSummary, SECOND } from '../../../sim/protocol.ts';
 import { addDuration, longestUs, NO_DURATIONS } from '../../common/durations.ts';
+import { latencyMetric } from '../../common/file-metrics.ts';
 import { withLegacyValues } from '../../common/legacy-metrics.ts';
 import { maximum, mean, ratio, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
@@ -112,6 +113,7 @@ const TABLE: Readonly<Record<string, Metric>> = {
     wholeRun: true,
     summary: (run) => countAreas(run, 'undecided'),
   },
+  ...latencyMetric<NewsTypes, JudgeState>(['read']),
 };
 
 export const METRICS = withLegacyValues(TABLE, { availability: 1, 'areas not linearizable': Number.NaN });

@@ -1,13 +1,14 @@
 /** The metrics of a run: their definitions and formulas. */
 import { type GaugeSample, type MetricSpec, memoize, type RunSummary } from '../../../sim/protocol.ts';
 import { type DurationStats, durationsSince, longestUs, meanUs } from '../../common/durations.ts';
+import { fileMetrics } from '../../common/file-metrics.ts';
 import { withLegacyValues } from '../../common/legacy-metrics.ts';
 import { countSent, ratio, sum } from '../../common/numbers.ts';
 import { entriesOf } from '../../common/trie.ts';
 import { processesWithRole } from '../../common/world.ts';
 import type { SupernodeState } from '../state.ts';
 import type { SupernodeTypes } from '../types.ts';
-import { liveSupernodes, servesNow } from './ground-truth.ts';
+import { findLocation, liveSupernodes, servesNow } from './ground-truth.ts';
 import { type JudgeState, SEARCHES } from './state.ts';
 
 type Metric = MetricSpec<SupernodeTypes, JudgeState>;
@@ -86,6 +87,15 @@ const TABLE: Readonly<Record<string, Metric>> = {
     description: 'Datagrams sent to the group (20, 21 and 22), counted once per receiver, per client search.',
     summary: (run) => ratio(countSent(['wire'], run.sentByKind), countSearches(run)),
   },
+  ...fileMetrics<SupernodeTypes, JudgeState>({
+    operations: ['find', 'search'],
+    shares: ({ state }, operation) =>
+      state.role === 'node' && 'id' in operation && state.resources.some(({ id }) => id === operation.id),
+    result({ outcome }, world) {
+      const location = outcome?.kind === 'found' ? findLocation(outcome.location, world) : null;
+      return location === null ? [] : [location.address];
+    },
+  }),
 };
 
 export const METRICS = withLegacyValues(TABLE);

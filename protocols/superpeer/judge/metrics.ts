@@ -1,6 +1,7 @@
 /** The metrics of a run: their definitions and formulas. */
 import { type GaugeSample, kindsFor, type MetricSpec, memoize, type RunSummary } from '../../../sim/protocol.ts';
 import { type DurationStats, durationsSince, longestUs, meanUs } from '../../common/durations.ts';
+import { fileMetrics } from '../../common/file-metrics.ts';
 import { withLegacyValues } from '../../common/legacy-metrics.ts';
 import { countSent, maximum, mean, ratio, sum } from '../../common/numbers.ts';
 import type { ReportOrder } from '../../common/report-order.ts';
@@ -91,6 +92,15 @@ const TABLE: Readonly<Record<string, Metric>> = {
     description: 'How often a peer that had lost its superpeer was registered with another.',
     summary: (run) => rehomingTimes(run).count,
   },
+  ...fileMetrics<SuperpeerTypes, JudgeState>({
+    operations: ['search', 'download'],
+    shares: ({ state }, operation) =>
+      state.role === 'peer' && 'name' in operation && state.resources.includes(operation.name),
+    result({ outcome, judgement }) {
+      if (outcome?.kind === 'found') return [outcome.peer];
+      return outcome?.kind === 'downloaded' && judgement?.verdict !== 'wrong' ? 'file' : [];
+    },
+  }),
 };
 
 export const METRICS = withLegacyValues(TABLE, { 'success ratio': 1 });

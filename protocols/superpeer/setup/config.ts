@@ -51,9 +51,9 @@ export const superpeerSettings = settings({
       'Superpeers in a group. With 2, two partners replicate the same index, and the number of superpeers must be even.',
     ),
   catalogue: z
-    .union([z.int().min(1).max(1_000_000), z.array(fileName).min(1)])
+    .union([z.int().min(0).max(1_000_000), z.array(fileName).min(1)])
     .default(100)
-    .describe('All resources: their names, or their number (file-1, file-2, …).'),
+    .describe('The resources besides those that participants name: their names, or their number (file-1, file-2, …).'),
   numFiles: z
     .int()
     .min(0)
@@ -164,6 +164,8 @@ export function configure(
   const peers = countOf('peer', nodes ?? DEFAULT_PEERS);
   check(chosen, superpeers, balancers, drawable.length);
   checkParticipants(participants, { superpeer: superpeers, balancer: balancers, peer: peers }, drawable.length);
+  const catalogue = [...new Set([...drawable, ...filesNamedBy(participants), ...chosen.wanted])];
+  if (catalogue.length === 0) throw new SetupError('catalogue: 0 needs participants that name their `files`');
   return {
     traits,
     superpeers,
@@ -174,7 +176,7 @@ export function configure(
     redundancy: chosen.redundancy,
     peers,
     /** Every name that clients may search for. */
-    catalogue: [...new Set([...drawable, ...filesNamedBy(participants), ...chosen.wanted])],
+    catalogue,
     /** The names from which the resources of peers are drawn. */
     drawable,
     numFiles: chosen.numFiles ?? Math.min(DEFAULT_FILES, drawable.length),

@@ -53,6 +53,8 @@ export class History<P extends ProtocolTypes> {
   measureUntilUs = Infinity;
   /** Null unless the plan has windows. */
   log: OperationLog | null = null;
+  /** Adds to the judge's measures of an operation. Null unless the plan names a metric per request. */
+  meter: ((record: EndedRecord<ProtocolTypes>) => Judgement['measures']) | null = null;
   private readonly judge: Judge<P, unknown>;
   private readonly measureFromUs: number;
   private readonly keepFirst: number;
@@ -204,7 +206,8 @@ export class History<P extends ProtocolTypes> {
   private end(record: EndedRecord<P>): EndedRecord<P> {
     const { id, operation, startUs, endUs, judgement } = record;
     const { kind } = operation as Kinded;
-    const { verdict, formerly, measures } = judgement;
+    const { verdict, formerly } = judgement;
+    const measures = this.meter === null ? judgement.measures : this.meter(record);
     if (formerly !== undefined) {
       const change = `${formerly} → ${verdict}`;
       this.corrected = { ...this.corrected, [change]: (this.corrected[change] ?? 0) + 1 };

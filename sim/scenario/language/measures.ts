@@ -65,7 +65,9 @@ interface MeasureQuery extends Measure {
 export function measureQueries(system: System): readonly MeasureQuery[] {
   const statistics = Object.keys(STATISTICS) as Statistic[];
   const all = [...derivedMetrics(system), ...Object.entries(system.metrics)] as const;
-  return all.flatMap(([name, metric]) => {
+  return all.flatMap(([name, definition]) => {
+    const isShare = definition.unit === 'ratio' && system.perRequest?.[name] !== undefined;
+    const metric = isShare ? { ...definition, shareOf: `${name} count` } : definition;
     const isDistribution = 'distribution' in metric ? metric.distribution : null;
     return [
       ...(isDistribution === true ? [] : [{ ...metric, name, statistic: null }]),

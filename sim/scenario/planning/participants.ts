@@ -25,8 +25,23 @@ export function expandParticipants(settings: ParticipantsSettings, draft: Scenar
   return entries.flatMap(([entry, { role, host = null, count, ...own }]): readonly Participant[] => {
     const same = { role, host, settings: own, entry };
     if (count === undefined) return [{ name: entry, ...same }];
-    return Array.from({ length: count }, (_, index) => ({ name: memberName(entry, index + 1), ...same }));
+    return Array.from({ length: count }, (_, index) => ({
+      name: memberName(entry, index + 1),
+      ...same,
+      settings: numberFiles(own, index + 1),
+    }));
   });
+}
+
+const MEMBER_NUMBER = '{n}';
+
+/** With `files: ["song-{n}"]`, each member of a group has a file of its own. */
+function numberFiles(settings: Participant['settings'], number: number): Participant['settings'] {
+  const { files } = settings;
+  const isPattern = (file: unknown): file is string => typeof file === 'string' && file.includes(MEMBER_NUMBER);
+  if (!Array.isArray(files) || !files.some(isPattern)) return settings;
+  const names = files.map((file) => (isPattern(file) ? file.replaceAll(MEMBER_NUMBER, String(number)) : file));
+  return { ...settings, files: names };
 }
 
 function memberName(group: string, number: number): string {

@@ -1,7 +1,8 @@
 /** The values of a distribution within one run, in a form that is small enough for the journal. */
-import { countEach, groupBy, indices } from '../../base/collections.ts';
+import { countEach, indices } from '../../base/collections.ts';
 import { concatValues } from '../../engine/measure/columns.ts';
 import type { Simulation } from '../../engine/simulation.ts';
+import { collectRequestValues, type OperationsReport } from '../../report/operations.ts';
 import { CORRECT_LATENCY } from '../../scenario/language/expect.ts';
 
 /** Values in ascending order, each with the number of values that are not greater. */
@@ -10,11 +11,13 @@ export type Frequencies = readonly (readonly [value: number, cumulative: number]
 /** Of more different values, only this many quantiles are kept. A share is then off by at most 0.1 %. */
 const MAX_STEPS = 1000;
 
-/** The values of the judge's measures and of the metrics per node, by name. */
-export function collectMeasures(simulation: Simulation): ReadonlyMap<string, Float64Array> {
-  const byName = groupBy(simulation.ended.measures.all, ({ name }) => name);
+/** The values of the judge's measures and of the metrics per request and per node, by name. */
+export function collectMeasures(
+  simulation: Simulation,
+  operations: readonly OperationsReport[],
+): ReadonlyMap<string, Float64Array> {
   return new Map([
-    ...[...byName].map(([name, columns]) => [name, concatValues(columns)] as const),
+    ...collectRequestValues(simulation.plan, simulation.ended, operations),
     ...Object.entries(simulation.readWindow().perNode).map(
       ([name, values]) => [name, Float64Array.from(values)] as const,
     ),

@@ -62,7 +62,7 @@ export function measureRun(simulation: Simulation, isExpected: boolean): RunMeas
   const overdueUs = statistics.operations.flatMap(({ overdue, oldestPendingUs = 0 }) =>
     overdue ? oldestPendingUs : [],
   );
-  const measures = collectMeasures(simulation);
+  const measures = collectMeasures(simulation, statistics.operations);
   return {
     values: { ...values, ...computeShares(measures) },
     ...measureCurves(simulation, measures),
