@@ -33,16 +33,16 @@ export class QueuePool implements RunPool {
   private readonly scenarios: ScenarioStore;
   private readonly server: QueueServer;
   private readonly code: string;
-  /** The text of the scenario. */
-  private readonly text: string;
+  /** The texts of the scenarios. */
+  private readonly texts: readonly string[];
   /** Callbacks by the hash of the run. They get the result as JSON, or null if the pool closes. */
   private readonly waiting = new Map<string, (result: string | null) => void>();
   private closing: Promise<void> | null = null;
   private heartbeat: NodeJS.Timeout | undefined;
 
-  /** @param text the scenario. */
-  static async open(text: string, code: string, server: QueueServer, shell: Shell): Promise<QueuePool> {
-    const pool = new QueuePool(text, code, server);
+  /** @param texts the scenarios. */
+  static async open(texts: readonly string[], code: string, server: QueueServer, shell: Shell): Promise<QueuePool> {
+    const pool = new QueuePool(texts, code, server);
     await server.withInputErrors(() => pool.begin());
     // A worker has no file that could lead it to the gallery.
     const own = findCode(shell);
@@ -54,8 +54,8 @@ export class QueuePool implements RunPool {
     return pool;
   }
 
-  private constructor(text: string, code: string, server: QueueServer) {
-    this.text = text;
+  private constructor(texts: readonly string[], code: string, server: QueueServer) {
+    this.texts = texts;
     this.code = code;
     this.server = server;
     this.scenarios = new ScenarioStore(server);
@@ -75,7 +75,7 @@ export class QueuePool implements RunPool {
   }
 
   private async sendHeartbeat(): Promise<void> {
-    await Promise.all([registerVersion(this.code, this.server), this.scenarios.add(this.text)]);
+    await Promise.all([registerVersion(this.code, this.server), ...this.texts.map((text) => this.scenarios.add(text))]);
   }
 
   async run(tasks: readonly RunTask[], done: (result: RunResult) => void): Promise<void> {
@@ -100,11 +100,11 @@ export class QueuePool implements RunPool {
     await Promise.all([closeOrDisconnect(this.events), closeOrDisconnect(this.queue), this.scenarios.close()]);
   }
 
-  private async awaitResult(task: RunTask): Promise<string | null> {
+  private async awaitResult({ scenario = 0, ...task }: RunTask): Promise<string | null> {
     const ended = new Promise<string | null>((resolve) => {
       this.waiting.set(task.run, resolve);
     });
-    const data = JSON.stringify({ scenario: hashText(this.text), task } satisfies QueuedRun);
+    const data = JSON.stringify({ scenario: hashText(this.texts[scenario]), task } satisfies QueuedRun);
     let result: string | null | undefined;
     while (result === undefined) result = await Promise.race([ended, this.submit(task.run, data)]);
     this.waiting.delete(task.run);

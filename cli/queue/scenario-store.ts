@@ -3,14 +3,15 @@
  * and a study has thousands of runs.
  */
 import { createHash } from 'node:crypto';
+import { MAX_CACHED_SCENARIOS } from '../../sim/tools/study/run.ts';
 import { closeOrDisconnect, type QueueServer, type TextQueue } from './server.ts';
 
 const LIST = 'peerscope-scenarios';
 
 export class ScenarioStore {
   private readonly list: TextQueue;
-  /** The last text that was read, by its hash. */
-  private latest = { hash: '', text: '' };
+  /** The last texts that were read, by their hashes. */
+  private readonly latest = new Map<string, string>();
 
   constructor(server: QueueServer) {
     this.list = server.queue(LIST);
@@ -24,10 +25,12 @@ export class ScenarioStore {
 
   /** Null if the server has lost it. */
   async get(hash: string): Promise<string | null> {
-    if (hash === this.latest.hash) return this.latest.text;
+    const known = this.latest.get(hash);
+    if (known !== undefined) return known;
     const job = await this.list.getJob(hash);
     if (job === undefined) return null;
-    this.latest = { hash, text: job.data };
+    if (this.latest.size === MAX_CACHED_SCENARIOS) this.latest.clear();
+    this.latest.set(hash, job.data);
     return job.data;
   }
 

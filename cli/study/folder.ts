@@ -33,14 +33,22 @@ export interface FinishedStudy extends LoadedStudy {
 export const STUDY = 'study.yaml';
 export const SCENARIO = 'scenario.yaml';
 
+/** The copy of a study's scenario: `scenario.yaml`, `scenario-2.yaml`, … */
+export function scenarioFile(index: number): string {
+  return index === 0 ? SCENARIO : `scenario-${index + 1}.yaml`;
+}
+
 /** The folder for a study, if the user names none. */
 export function defaultFolder(file: string): string {
   return `out/studies/${basename(file).replace(/\.ya?ml$/, '')}`;
 }
 
 /** Written before the first run, so that a journal always has its study beside it. */
-export function writeStudy(folder: string, { plain, source }: LoadedStudy, { env }: Shell): void {
-  write(folder, { [STUDY]: stringify({ ...plain, scenario: SCENARIO }), [SCENARIO]: source.text }, env);
+export function writeStudy(folder: string, { plain, sources }: LoadedStudy, { env }: Shell): void {
+  const entries = sources.map(({ label, set }, index) => [label, { file: scenarioFile(index), set }] as const);
+  const scenario = typeof plain.scenario === 'string' ? SCENARIO : Object.fromEntries(entries);
+  const texts = Object.fromEntries(sources.map(({ text }, index) => [scenarioFile(index), text]));
+  write(folder, { [STUDY]: stringify({ ...plain, scenario }), ...texts }, env);
 }
 
 export async function writeResults(folder: string, finished: FinishedStudy, shell: Shell): Promise<void> {
@@ -78,13 +86,13 @@ function write(folder: string, files: Readonly<Record<string, string | Uint8Arra
 }
 
 /** The URL of the cell's median run. */
-async function linkTo({ cell, runs }: CellResult, { results, source }: FinishedStudy): Promise<string> {
+async function linkTo({ cell, runs }: CellResult, { results, sources }: FinishedStudy): Promise<string> {
   const { y } = results.study.plot;
   const rank = (run: RunResult) => rankedValue(toObservation(run, y)) ?? 0;
   const sorted = runs.toSorted((a, b) => rank(a) - rank(b));
   // An interrupted study may have no run of this cell yet.
   const seed = sorted[Math.floor((sorted.length - 1) / 2)]?.seed ?? '1';
-  const scenario = { file: SCENARIO, text: source.text };
+  const scenario = { file: scenarioFile(cell.scenario), text: sources[cell.scenario].text };
   const run = runData(scenario, { seed, overrides: cell.set });
   return `run.html#${await encodeRun(run)}`;
 }

@@ -20,6 +20,7 @@ import {
   type ValueSource,
 } from '../../sim/scenario/syntax/tree.ts';
 import { treeFromYaml } from '../../sim/scenario/syntax/yaml.ts';
+import { listScenarios, type ScenarioEntry } from '../../sim/tools/study/scenarios.ts';
 import { buildStudy, parseStudySettings, type Study, toOverride } from '../../sim/tools/study/study.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -31,7 +32,7 @@ interface StudyRequest extends Pick<StudyOptions, 'vary' | 'measure' | 'repeat' 
 
 export interface LoadedStudy {
   readonly study: Study;
-  readonly source: Source;
+  readonly sources: readonly (Source & ScenarioEntry)[];
   /** The study as a file has it. */
   readonly plain: Readonly<Record<string, unknown>>;
 }
@@ -52,15 +53,19 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
   const root = written === null ? null : withOptions(written, request);
   const settings = root === null ? null : parseStudySettings(root, problems);
   if (root === null || settings === null) throw stop();
-  const nextToStudy = join(dirname(file), settings.scenario);
-  const isPath = !isScenario && existsSync(resolveUserPath(nextToStudy, shell.env));
-  // With another system, the measures are that system's, and the file alone may not be valid for it.
-  const set =
-    'system' in settings.set ? Object.entries(settings.set).map(([path, value]) => toOverride({ path, value })) : [];
-  const source = await loadSource(isPath ? nextToStudy : settings.scenario, { set }, shell);
-  const study = buildStudy(settings, { ...source, checkSize: fitsInMemory }, problems);
+  const sources: (Source & ScenarioEntry)[] = [];
+  for (const entry of listScenarios(settings)) {
+    const nextToStudy = join(dirname(file), entry.file);
+    const isPath = !isScenario && existsSync(resolveUserPath(nextToStudy, shell.env));
+    // With another system, the measures are that system's, and the file alone may not be valid for it.
+    const edits = { ...settings.set, ...entry.set };
+    const set = 'system' in edits ? Object.entries(edits).map(([path, value]) => toOverride({ path, value })) : [];
+    sources.push({ ...entry, ...(await loadSource(isPath ? nextToStudy : entry.file, { set }, shell)) });
+  }
+  const bases = sources.map((source) => ({ ...source, checkSize: fitsInMemory }));
+  const study = buildStudy(settings, bases, problems);
   if (study === null) throw stop();
-  return { study, source, plain: toRawValue(root) as LoadedStudy['plain'] };
+  return { study, sources, plain: toRawValue(root) as LoadedStudy['plain'] };
 }
 
 /** Only a scenario has this key. */
@@ -81,8 +86,9 @@ function withOptions(root: Tree, { vary = [], set = [], measure, repeat }: Study
     const source: ValueSource = { kind: 'option', option };
     entries.set(key, { keySource: source, tree: treeFromRaw(value, source) } satisfies MapEntry);
   };
-  if (vary.length > 0)
-    put('vary', '--vary', Object.fromEntries(vary.map((text) => parseAssignment('--vary', text, parseLevels))));
+  const { scenario, ...factors } = Object.fromEntries(vary.map((text) => parseAssignment('--vary', text, parseLevels)));
+  if (scenario !== undefined) put('scenario', '--vary', scenario);
+  if (vary.length > 0) put('vary', '--vary', factors);
   if (set.length > 0)
     put('set', '--set', Object.fromEntries(set.map((text) => parseAssignment('--set', text, parseValue))));
   if (measure !== undefined) {

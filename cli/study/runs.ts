@@ -62,9 +62,10 @@ export function studyThreads(workers: number, shell: Shell): Pool<StudyJob, RunR
   return new Pool({ workers, worker: STUDY_WORKER, data, fatal });
 }
 
-/** @param text the scenario. */
-export function createThreadPool(text: string, workers: number, shell: Shell): RunPool {
+/** @param texts the scenarios. */
+export function createThreadPool(texts: readonly string[], workers: number, shell: Shell): RunPool {
   const pool = studyThreads(workers, shell);
-  const jobs = (tasks: readonly RunTask[]) => tasks.map((task) => ({ text, task }));
+  const jobs = (tasks: readonly RunTask[]) =>
+    tasks.map(({ scenario = 0, ...task }) => ({ text: texts[scenario], task }));
   return { run: (tasks, done) => pool.run(jobs(tasks), done), close: () => pool.close() };
 }

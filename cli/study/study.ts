@@ -28,7 +28,7 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   const shard = options.shard === undefined ? null : parseShard(options.shard);
   const server = options.queue === undefined ? null : await QueueServer.connect(options.queue, shell);
   const [loaded, code] = await Promise.all([loadStudy({ file, ...options }, shell), codeHash(findCode(shell))]);
-  const { text } = loaded.source;
+  const texts = loaded.sources.map(({ text }) => text);
   const out = options.out ?? defaultFolder(file);
   const journal = studyJournal(out, shell.env, journalName(shard));
   const before = readJournals([out], shell.env);
@@ -37,9 +37,12 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   const share = shard === null ? wholeStudy(results) : selectShare(shard, results);
   for (const line of before) if (line.code === code) results.add(line);
   const { palette, width } = layoutFor(shell, options.color);
+  // The results repeat these warnings, but a long study should not have to run first.
+  if (options.quiet !== true) for (const warning of loaded.study.warnings) shell.err.write(`warning: ${warning}\n`);
   const progress = options.quiet === true ? null : await studyProgress(results, share, palette, shell);
   const runs = {
-    open: () => (server === null ? createThreadPool(text, workers, shell) : QueuePool.open(text, code, server, shell)),
+    open: () =>
+      server === null ? createThreadPool(texts, workers, shell) : QueuePool.open(texts, code, server, shell),
     missing: share.missing,
     done: (result: RunResult) => {
       results.add(result);

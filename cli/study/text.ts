@@ -54,6 +54,7 @@ export function listWarnings(results: Results): readonly string[] {
   };
   const oldest = formatDuration(runs.reduce((us, { oldestOverdueUs = 0 }) => Math.max(us, oldestOverdueUs), 0));
   return [
+    ...results.study.warnings,
     ...inRuns('undecided', 'an expectation was undecided, which counts as not met'),
     ...inRuns('expectsNothing', 'the scenario expects nothing, which counts as met'),
     ...inRuns(

@@ -5,7 +5,13 @@ import { addOwnSystems } from '../../platform/load/own-systems.ts';
 import { systems } from '../../protocols/registry.ts';
 import { keepProgramError } from '../../sim/contract/hosting.ts';
 import type { Code } from '../../sim/report/code.ts';
-import { executeTask, PlanCache, type RunResult, type RunTask } from '../../sim/tools/study/run.ts';
+import {
+  executeTask,
+  MAX_CACHED_SCENARIOS,
+  PlanCache,
+  type RunResult,
+  type RunTask,
+} from '../../sim/tools/study/run.ts';
 
 export interface WorkerData {
   readonly code: Code | null;
@@ -19,10 +25,12 @@ export interface StudyJob {
 
 const { code } = workerData as WorkerData;
 const all = await addOwnSystems(systems, code);
-/** Those of the last study. */
-let latest = { text: '', plans: new PlanCache('', all) };
+/** By the text of the scenario. */
+const caches = new Map<string, PlanCache>();
 
 export default function run({ text, task }: StudyJob): RunResult {
-  if (text !== latest.text) latest = { text, plans: new PlanCache(text, all) };
-  return keepProgramError(() => executeTask(task, latest.plans));
+  const plans = caches.get(text) ?? new PlanCache(text, all);
+  if (caches.size > MAX_CACHED_SCENARIOS) caches.clear();
+  caches.set(text, plans);
+  return keepProgramError(() => executeTask(task, plans));
 }

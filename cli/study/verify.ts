@@ -16,7 +16,7 @@ import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
-import { defaultFolder, SCENARIO } from './folder.ts';
+import { defaultFolder, SCENARIO, scenarioFile } from './folder.ts';
 import { JOURNAL, type JournalLine, readJournals } from './journal.ts';
 import { createThreadPool, runMissing } from './runs.ts';
 
@@ -25,24 +25,31 @@ export async function verifyStudy(file: string, sample: number, shell: Shell): P
   const folder = findResultsFolder(file, shell.env);
   if (!existsSync(resolveUserPath(join(folder, JOURNAL), shell.env)))
     throw new InputError(`${folder}: there is no ${JOURNAL}\n  hint: ${nextCommand(shell, 'study', file)} makes one`);
-  const text = readText(join(folder, SCENARIO), shell.env);
+  const texts = readScenarios(folder, shell.env);
   const code = await codeHash(findCode(shell));
   const journal = readJournals([folder], shell.env);
-  const lines = dedupeRuns(filterByScenario(text, journal), code);
+  const lines = dedupeRuns(
+    texts.flatMap((text, scenario) => filterByScenario(text, journal).map((line) => ({ ...line, scenario }))),
+    code,
+  );
   if (lines.length === 0) {
     const why = journal.length === 0 ? 'is empty' : `has no run of ${SCENARIO} as it is now`;
     throw new InputError(`${folder}: no run was compared, because ${JOURNAL} ${why}\n  hint: run the study again`);
   }
   const chosen = sampleEvenly(lines, sample);
   const again = new Map<string, RunResult>();
-  const missing = () => chosen.flatMap(({ run, seed, set }) => (again.has(run) ? [] : { run, seed, set }));
+  const missing = () =>
+    chosen.flatMap(({ run, seed, set, scenario = 0 }) => (again.has(run) ? [] : { run, seed, set, scenario }));
   const done = (result: RunResult) => void again.set(result.run, result);
-  const open = () => createThreadPool(text, threadCount(), shell);
+  const open = () => createThreadPool(texts, threadCount(), shell);
   const signal = await runMissing({ open, missing, done }, shell);
   if (signal !== null) return exitAfter(signal);
   const changed = chosen.filter((line) => !isSame(line, again.get(line.run), code));
   const different = changed.filter((line) => line.code === code);
-  for (const { seed, set } of different) shell.out.write(`DIFFERENT: seed ${seed}, ${set.join(', ')}\n`);
+  for (const { seed, set, scenario = 0 } of different)
+    shell.out.write(
+      `DIFFERENT: ${texts.length > 1 ? `${scenarioFile(scenario)}, ` : ''}seed ${seed}, ${set.join(', ')}\n`,
+    );
   const found = different.length === 0 ? 'no difference' : counted(different.length, 'difference');
   const others = changed.length - different.length;
   const older = others === 0 ? '' : `, apart from ${counted(others, 'run')} of older code`;
@@ -60,6 +67,14 @@ function isSame(line: JournalLine, again: RunResult | undefined, code: string): 
 function findResultsFolder(file: string, env: Shell['env']): string {
   if (isFolder(file, env)) return file;
   return existsSync(resolveUserPath(join(dirname(file), JOURNAL), env)) ? dirname(file) : defaultFolder(file);
+}
+
+function readScenarios(folder: string, env: Shell['env']): readonly string[] {
+  const texts: string[] = [];
+  const nextFile = () => join(folder, scenarioFile(texts.length));
+  do texts.push(readText(nextFile(), env));
+  while (existsSync(resolveUserPath(nextFile(), env)));
+  return texts;
 }
 
 /** Joined journals may have runs of other scenarios too. */

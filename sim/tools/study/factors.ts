@@ -109,7 +109,7 @@ function parsePathFactor(name: string, { path, value: values, at }: Edit, design
   return null;
 }
 
-function fromLevels(name: string, levels: readonly Level[]): Factor {
+export function fromLevels(name: string, levels: readonly Level[]): Factor {
   return { name: escapeLine(name), levels, unit: '', levelAt: (place) => levels[Math.floor(place * levels.length)] };
 }
 

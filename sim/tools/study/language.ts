@@ -11,6 +11,23 @@ const names = z
 const axisScale = z.enum(['linear', 'log'], expecting('linear or log'));
 const edits = z.record(z.string(), z.unknown(), expecting('settings of the scenario, such as { nodes: 64 }'));
 
+const file = z.string().min(1);
+const editedFile = settings({
+  file: file.describe('A path from this file, or a name.'),
+  set: edits.prefault({}).describe('Overrides of this scenario only.'),
+});
+const SCENARIOS_ERROR = expecting('a scenario, a list of them, or a map from labels to scenarios');
+const scenarios = z.union(
+  [
+    file,
+    z.array(file).min(1),
+    z
+      .record(z.string(), z.union([file, editedFile], expecting('a scenario, or { file, set }')))
+      .refine((all) => Object.keys(all).length > 0, SCENARIOS_ERROR),
+  ],
+  SCENARIOS_ERROR,
+);
+
 const REPEAT_EXPECTED = 'a number of runs, or { until: 5%, at least: 10, at most: 50 }';
 
 const repeat = z
@@ -59,7 +76,7 @@ export const studySchema = settings({
   study: z.string().min(1).describe('The research question.'),
   source: z.string().min(1).optional().describe('Where the published values come from.'),
   published: published.default([[]]).describe('Published values to compare with, as a table.'),
-  scenario: z.string().min(1).describe('The scenario: a path from this file, or a name.'),
+  scenario: scenarios.describe('The scenario: a path from this file, or a name. Several are one more factor.'),
   set: edits.prefault({}).describe('Overrides of the scenario, for all runs.'),
   vary: z
     .record(z.string(), z.unknown(), expecting('a map from a factor to its levels'))

@@ -15,6 +15,8 @@ export interface RunTask {
   readonly seed: string;
   /** Edits of the scenario. */
   readonly set: readonly string[];
+  /** The index of its scenario in the study; default: 0. A worker gets that scenario instead. */
+  readonly scenario?: number;
 }
 
 export interface RunResult extends RunTask, RunMeasures {
@@ -34,8 +36,11 @@ export function hashOfScenario(text: string, set: readonly string[]): string | n
 }
 
 /** @param cell its edits, and the hash of the edited scenario. */
-export function createTask({ hash, set }: Pick<RunTask, 'set'> & { readonly hash: string }, seed: string): RunTask {
-  return { run: sha256Hex(`${hash} ${seed}`).slice(0, 20), seed, set };
+export function createTask(
+  { hash, set, scenario = 0 }: Pick<RunTask, 'set' | 'scenario'> & { readonly hash: string },
+  seed: string,
+): RunTask {
+  return { run: sha256Hex(`${hash} ${seed}`).slice(0, 20), seed, set, ...(scenario > 0 && { scenario }) };
 }
 
 /** Caches the plans of tasks: each cell runs many times, and loading a plan is slow. */
@@ -65,6 +70,8 @@ export class PlanCache {
 }
 
 const MAX_CACHED_PLANS = 500;
+/** The runs of a study alternate between its scenarios, so a worker keeps several. */
+export const MAX_CACHED_SCENARIOS = 8;
 
 export function executeTask(task: RunTask, plans: PlanCache): RunResult {
   const plan = plans.planOf(task);

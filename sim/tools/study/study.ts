@@ -1,4 +1,4 @@
-/** A study: one scenario with many combinations of settings, each run with the same seeds. */
+/** A study: one or several scenarios with many combinations of settings, each run with the same seeds. */
 import { stringify } from 'yaml';
 import { escapeLine } from '../../base/escape.ts';
 import { counted, formatNumber } from '../../base/format.ts';
@@ -16,6 +16,7 @@ import { reportUnknownMeasure } from '../../scenario/recovery/measures.ts';
 import { keySourceOf, type Tree, toRawValue, treeAt } from '../../scenario/syntax/tree.ts';
 import { type Cell, cellName, designCells } from './cells.ts';
 import { type Edit, type Factor, parseFactor } from './factors.ts';
+import { compareConditions, compareDefinitions, listRequestMetrics, refuseUnlikeMeasures } from './fairness.ts';
 import { type StudySettings, studySchema } from './language.ts';
 import { shareNamed } from './measures.ts';
 import {
@@ -27,6 +28,7 @@ import {
 } from './published.ts';
 import type { Repeat } from './repeat.ts';
 import { hashOfScenario } from './run.ts';
+import { parseScenarioFactor, refuseOtherSystems } from './scenarios.ts';
 
 export interface Study {
   readonly question: string;
@@ -38,7 +40,11 @@ export interface Study {
   readonly measures: readonly Measure[];
   readonly distributions: readonly PlottedDistribution[];
   readonly plot: Plot;
+  /** What makes a comparison of its scenarios unfair, in sentences. */
+  readonly warnings: readonly string[];
 }
+
+type Measured = Pick<Study, 'measures' | 'distributions'>;
 
 /** `lookups latency cdf`. Its mean is among the study's measures. */
 export interface PlottedDistribution {
@@ -49,6 +55,8 @@ export interface PlottedDistribution {
 export interface StudyCell extends Cell {
   /** `period 5s, churn high`. */
   readonly name: string;
+  /** The index of its scenario. */
+  readonly scenario: number;
   /** The edits of the scenario, as for `--set`. */
   readonly set: readonly string[];
   /** A hash of the edited scenario, without its comments and its seed. */
@@ -93,15 +101,25 @@ export interface BaseScenario {
 
 const MAX_CELLS = 10_000;
 
-/** Null if problems were added. */
-export function buildStudy(settings: StudySettings, base: BaseScenario, problems: Problems): Study | null {
-  const factors = Object.entries(settings.vary).flatMap(
+/** Null if problems were added. @param bases in the order of `listScenarios`. */
+export function buildStudy(settings: StudySettings, bases: readonly BaseScenario[], problems: Problems): Study | null {
+  const varied = Object.entries(settings.vary).flatMap(
     ([name, written]) => parseFactor(name, written, settings.design, problems) ?? [],
   );
+  const scenarios = parseScenarioFactor(settings, problems);
+  const systems = bases.map(({ plan }) => plan.system.name);
+  refuseOtherSystems(varied, systems, problems);
   if (!problems.none) return null;
+  const factors = varied.concat(scenarios ?? []);
+  const labels = listLabels(scenarios);
   const table = parsePublishedTable(settings.published, factors, problems);
-  const { measures, distributions } = measuresFor(settings, referencedMeasures(table, factors), base.plan, problems);
-  const plot = resolvePlot(settings.plot, Object.keys(settings.vary), measures, problems);
+  const inTable = referencedMeasures(table, factors);
+  const defaults = inTable.length === 0 ? commonMeasures(bases.map(({ plan }) => plan)) : [];
+  const measured = bases.map(({ plan }) => measuresFor(settings, inTable, defaults, plan, problems));
+  if (problems.none) refuseUnlikeMeasures(labels, measured, problems);
+  const [{ measures, distributions }] = measured;
+  const names = [...Object.keys(settings.vary), ...(scenarios === null ? [] : [scenarios.name])];
+  const plot = resolvePlot(settings.plot, names, measures, problems);
   const publishedFor = indexPublished(table, factors, measures, problems);
   if (!problems.none) return null;
   const count = factors.reduce((product, { levels }) => product * Math.max(1, levels.length), 1);
@@ -110,46 +128,85 @@ export function buildStudy(settings: StudySettings, base: BaseScenario, problems
     problems.value(['vary'], counted(count, 'cell'), expected, 'a random design has fewer');
     return null;
   }
-  const common = [...Object.entries(settings.set).map(edit), ...measurementEdits(settings, measures)];
-  const traffic = new Map(listTrafficMetrics(base.plan.system.metrics));
-  const mustAsk = distributions.length > 0 || measures.some(({ query }) => query && traffic.has(query.name));
-  const cells: StudyCell[] = [];
-  for (const cell of designCells(factors, settings.design)) {
-    const edits = [...common, ...cell.levels.flatMap((level) => level.edits)];
-    const plan = loadCellPlan(edits.map(toOverride), edits, base, problems);
-    // The other cells probably have the same error.
-    if (plan === null) return null;
-    const timesUs = plan.measure?.periods.map(({ untilUs }) => untilUs) ?? [];
-    const set = [...edits, ...(mustAsk || timesUs.length > 0 ? [askForMetrics(measures)] : [])].map(toOverride);
-    const { fromUs: measuredFromUs, untilUs: measuredUntilUs } = measuredTime(plan);
-    const hash = hashOfScenario(base.text, set) ?? '';
-    const published = publishedFor(cell, plan);
-    cells.push({
-      ...cell,
-      name: cellName(cell, factors),
-      set,
-      hash,
-      measuredFromUs,
-      measuredUntilUs,
-      timesUs,
-      published,
-    });
-  }
+  const built = buildCells(settings, bases, { varied, scenarios, measured, publishedFor }, problems);
+  if (built === null) return null;
+  const { cells, unequal } = built;
+  const warnings = [...unequal, ...compareDefinitions(labels, measured, systems)];
   const question = escapeLine(settings.study);
   const source = settings.source === undefined ? null : escapeLine(settings.source);
-  return { question, source, factors, cells, repeat: settings.repeat, measures, distributions, plot };
+  return { question, source, factors, cells, repeat: settings.repeat, measures, distributions, plot, warnings };
 }
 
-/** Null if problems were added. */
+interface CellParts {
+  /** The factors of `vary`. */
+  readonly varied: readonly Factor[];
+  readonly scenarios: Factor | null;
+  /** For each scenario. */
+  readonly measured: readonly Measured[];
+  readonly publishedFor: ReturnType<typeof indexPublished>;
+}
+
+/** The cells, and warnings about unequal conditions. Null if problems were added. */
+function buildCells(settings: StudySettings, bases: readonly BaseScenario[], parts: CellParts, problems: Problems) {
+  const { varied, scenarios, measured, publishedFor } = parts;
+  const factors = varied.concat(scenarios ?? []);
+  const labels = listLabels(scenarios);
+  const cells: StudyCell[] = [];
+  /** By condition: a warning about the first cells in which it differs. */
+  const unequal = new Map<string, string>();
+  // Each scenario runs at every point of the design, also of a random one.
+  for (const point of designCells(varied, settings.design)) {
+    const plans: Plan[] = [];
+    for (const [scenario, base] of bases.entries()) {
+      const own = scenarios?.levels[scenario];
+      const cell = own === undefined ? point : { levels: [...point.levels, own] };
+      const edits = [
+        ...Object.entries(settings.set).map(edit),
+        ...(own?.edits ?? []),
+        ...measurementEdits(settings, measured[scenario].measures),
+        ...point.levels.flatMap((level) => level.edits),
+      ];
+      const plan = loadCellPlan(edits, base, own?.label, problems);
+      // The other cells probably have the same error.
+      if (plan === null) return null;
+      const runs = describeRuns(plan, base.text, edits, measured[scenario]);
+      cells.push({ ...cell, ...runs, scenario, name: cellName(cell, factors), published: publishedFor(cell, plan) });
+      plans.push(plan);
+    }
+    for (const [condition, text] of compareConditions(labels, plans))
+      if (!unequal.has(condition)) unequal.set(condition, text);
+  }
+  return { cells, unequal: [...unequal.values()] };
+}
+
+const listLabels = (factor: Factor | null) => factor?.levels.map(({ label }) => label) ?? [];
+
+/** What the runs of a cell set and measure. */
+function describeRuns(plan: Plan, text: string, edits: readonly Edit[], { measures, distributions }: Measured) {
+  const { metrics, perRequest = {} } = plan.system;
+  const onDemand = new Set([...listTrafficMetrics(metrics), ...Object.entries(perRequest)].map(([name]) => name));
+  const timesUs = plan.measure?.periods.map(({ untilUs }) => untilUs) ?? [];
+  const mustAsk =
+    distributions.length > 0 || timesUs.length > 0 || measures.some(({ query }) => query && onDemand.has(query.name));
+  const set = [...edits, ...(mustAsk ? [askForMetrics(measures)] : [])].map(toOverride);
+  const { fromUs: measuredFromUs, untilUs: measuredUntilUs } = measuredTime(plan);
+  return { set, hash: hashOfScenario(text, set) ?? '', measuredFromUs, measuredUntilUs, timesUs };
+}
+
+/** Null if problems were added. @param label of the scenario, if the study has several. */
 function loadCellPlan(
-  overrides: readonly string[],
   edits: readonly Edit[],
   { file, text, plan: { system }, checkSize }: BaseScenario,
+  label: string | undefined,
   problems: Problems,
 ): Plan | null {
+  const overrides = edits.map(toOverride);
   const loaded = loadScenario(text, { file, systems: new Map([[system.name, system]]), overrides, checkSize });
   if (loaded.ok) return loaded.plan;
-  for (const problem of loaded.problems) addProblem(problem, edits, problems);
+  for (const problem of loaded.problems) {
+    const found = label === undefined || problem.found === null ? problem.found : `${problem.found} in "${label}"`;
+    addProblem({ ...problem, found }, edits, problems);
+  }
   return null;
 }
 
@@ -204,13 +261,13 @@ function addProblem(problem: Problem, edits: readonly Edit[], problems: Problems
 
 /** Those that the study names, also in its table of published values and for the plot. */
 function measuresFor(
-  { measure, plot }: StudySettings,
+  { measure, plot, scenario }: StudySettings,
   inTable: readonly MeasureReference[],
+  defaults: readonly string[],
   plan: Plan,
   problems: Problems,
-): Pick<Study, 'measures' | 'distributions'> {
+): Measured {
   const known = availableMeasures(plan.system);
-  const defaults = inTable.length === 0 ? defaultMeasures(plan) : [];
   const isMap = problems.root !== null && treeAt(problems.root, ['measure'])?.kind === 'map';
   const list = isMap ? ['measure', 'metrics'] : ['measure'];
   const distributions = new Map<string, PlottedDistribution>();
@@ -223,7 +280,8 @@ function measuresFor(
   const names = [...asked, ...inTable, ...inPlot].filter(
     ({ name }, index, all) => all.findIndex((each) => each.name === name) === index,
   );
-  if (names.length === 0) problems.value([], null, 'say what to `measure`: the scenario has no workload');
+  const why = typeof scenario === 'string' ? 'the scenario has no workload' : 'the workloads have no metric in common';
+  if (names.length === 0) problems.value([], null, `say what to \`measure\`: ${why}`);
   const measures = names.flatMap(({ name, at }) => {
     const found = known.get(name) ?? shareNamed(name, known);
     if (found !== undefined) return found;
@@ -250,6 +308,13 @@ function defaultMeasures(plan: Plan): readonly string[] {
     `${plural} latency mean`,
     ...(good === undefined ? [] : [`${plural} ${good}`]),
   ]);
+}
+
+/** The default measures that all scenarios have. The verdicts of different systems are not comparable. */
+function commonMeasures(plans: readonly Plan[]): readonly string[] {
+  const isOneSystem = plans.every(({ system }) => system === plans[0].system);
+  const [first, ...others] = plans.map(isOneSystem ? defaultMeasures : listRequestMetrics);
+  return first.filter((name) => others.every((names) => names.includes(name)));
 }
 
 function resolvePlot(

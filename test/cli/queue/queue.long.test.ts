@@ -53,7 +53,7 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     const shell = { err: { write: (text: string) => said.push(text) }, env: {} } as unknown as Shell;
     const server = await QueueServer.connect(`redis://127.0.0.1:${port}/${databases++}`, shell);
     const queue = (name: string) => kept(server.queue(name));
-    const open = async (text = 'a scenario') => kept(await QueuePool.open(text, 'code', server, shell));
+    const open = async (text = 'a scenario') => kept(await QueuePool.open([text], 'code', server, shell));
     return { server, said, queue, open };
   }
   function kept<Part extends { close(): Promise<void> }>(part: Part): Part {

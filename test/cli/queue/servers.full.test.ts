@@ -96,7 +96,7 @@ describe.each([
       const nowMs = Date.now();
       const keptAfter = async (hours: number) => {
         vi.spyOn(Date, 'now').mockReturnValue(nowMs + hours * HOUR_MS);
-        await (await QueuePool.open('', 'day', server, shell)).close();
+        await (await QueuePool.open([''], 'day', server, shell)).close();
         return queue.getCompletedCount();
       };
       expect([await keptAfter(23), await keptAfter(25)]).toEqual([1, 0]);

@@ -147,7 +147,7 @@ describe('a study', () => {
       await inShell(async (shell) => {
         const server = await QueueServer.connect(url, shell);
         const text = 'x'.repeat(100_000);
-        const pool = await QueuePool.open(text, 'mine', server, shell);
+        const pool = await QueuePool.open([text], 'mine', server, shell);
         const tasks = [1, 2, 3].map(
           (seed) => ({ run: `run-${seed}`, seed: String(seed), set: [], measures: [] }) as never,
         );

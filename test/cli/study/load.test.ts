@@ -71,11 +71,11 @@ describe('a study', () => {
     for (const folder of ['more', 'other'])
       write(`${folder}/a.yaml`, 'study: Why?\nscenario: greet.yml\nset: { title: kept }\n');
     const [near, far] = [await loaded({ file: 'more/a.yaml' }), await loaded({ file: 'other/a.yaml' })];
-    expect(near.source.plan.nodes).toBe(2);
-    expect(far.source.plan.nodes).toBeNull();
+    expect(near.sources[0].plan.nodes).toBe(2);
+    expect(far.sources[0].plan.nodes).toBeNull();
     expect(far.plain.set).toEqual({ title: 'kept' });
     write('more/more/greet.yml', `${GREET}nodes: 5\n`);
-    expect((await loaded({ file: 'more/greet.yml' })).source.plan.nodes).toBe(2);
+    expect((await loaded({ file: 'more/greet.yml' })).sources[0].plan.nodes).toBe(2);
   });
 
   test('shows the line of a mistake, also of one that is no YAML', async () => {

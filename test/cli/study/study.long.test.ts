@@ -37,8 +37,8 @@ repeat: 1
 async function makeRuns(file: string, folders: readonly string[]): Promise<void> {
   await inShell(
     async (shell) => {
-      const { study, source } = await loadStudy({ file }, shell);
-      const plans = new PlanCache(source.text, systems);
+      const { study, sources } = await loadStudy({ file }, shell);
+      const plans = new PlanCache(sources[0].text, systems);
       const code = await codeHash(null);
       const lines = new Results(study)
         .missing()

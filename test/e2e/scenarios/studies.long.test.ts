@@ -13,6 +13,7 @@ test.each(shipped)('%s loads', async (file) => {
   const { code } = await inShell(
     async (shell) => {
       const { study } = await loadStudy({ file: `scenarios/studies/${file}` }, shell);
+      expect(study.warnings).toEqual([]);
       return study.cells.length;
     },
     { systems, env: { INIT_CWD: process.cwd() } },

@@ -16,7 +16,7 @@ export function read(text: string): Study | string {
   const root = treeFromYaml(text, problems);
   const settings = root === null ? null : parseStudySettings(root, problems);
   const base = { file: 'ring.yaml', text: SCENARIO, plan: loaded.plan };
-  return (settings === null ? null : buildStudy(settings, base, problems)) ?? formatProblems(problems.sorted(), text);
+  return (settings === null ? null : buildStudy(settings, [base], problems)) ?? formatProblems(problems.sorted(), text);
 }
 
 export const HEAD = 'study: Why?\nscenario: ring.yaml\n';

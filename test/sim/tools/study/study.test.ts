@@ -42,7 +42,7 @@ function measuredBy(keys: string, scenario = SCENARIO, system = greeters): strin
   const root = treeFromYaml(text, problems);
   const settings = root && parseStudySettings(root, problems);
   const { plan } = loadText(scenario, { systems: only(system) });
-  const study = settings && buildStudy(settings, { file: 'a.yaml', text: scenario, plan }, problems);
+  const study = settings && buildStudy(settings, [{ file: 'a.yaml', text: scenario, plan }], problems);
   return study?.measures.map(({ name }) => name).join(', ') ?? formatProblems(problems.sorted(), text);
 }
 

@@ -1,0 +1,60 @@
+/**
+ * The scenarios of a study. A list or a map of them is its last factor:
+ *
+ *     scenario: [chord.yaml, gossip.yaml]
+ *     scenario: { three copies: chord.yaml, one copy: { file: chord.yaml, set: { config.replicas: 1 } } }
+ */
+import { escapeLine } from '../../base/escape.ts';
+import { describeValue, type Problems } from '../../scenario/errors/problem.ts';
+import { type Factor, fromLevels } from './factors.ts';
+import type { StudySettings } from './language.ts';
+
+export interface ScenarioEntry {
+  /** Its name in tables and plots. */
+  readonly label: string;
+  /** A path from the study, or a name. */
+  readonly file: string;
+  /** Overrides of this scenario only. */
+  readonly set: Readonly<Record<string, unknown>>;
+}
+
+const FACTOR = 'scenario';
+
+export function listScenarios({ scenario }: StudySettings): readonly ScenarioEntry[] {
+  if (typeof scenario !== 'string' && !Array.isArray(scenario))
+    return Object.entries(scenario).map(([label, entry]) =>
+      typeof entry === 'string' ? { label, file: entry, set: {} } : { label, ...entry },
+    );
+  const files = [scenario].flat();
+  const names = files.map((file) => file.replace(/^.*[\\/]|\.ya?ml$/g, ''));
+  const labels = new Set(names).size === names.length ? names : files;
+  return files.map((file, index) => ({ label: labels[index], file, set: {} }));
+}
+
+/** Null if the study has a single scenario. */
+export function parseScenarioFactor(settings: StudySettings, problems: Problems): Factor | null {
+  if (typeof settings.scenario === 'string') return null;
+  if (Object.hasOwn(settings.vary, FACTOR))
+    problems.key(['vary', FACTOR], `"${FACTOR}"`, 'another name: the scenarios are a factor with this one');
+  const levels = listScenarios(settings).map(({ label, set }, index, all) => {
+    if (all.findIndex((other) => other.label === label) < index)
+      problems.value([FACTOR, index], `"${label}" again`, 'each scenario once');
+    const edits = Object.entries(set).map(([path, value]) => ({ path, value, at: [FACTOR, label, 'set', path] }));
+    return { label: escapeLine(label), number: null, edits };
+  });
+  return fromLevels(FACTOR, levels);
+}
+
+/** Systems differ in their settings and operations, so each needs a scenario of its own. */
+export function refuseOtherSystems(factors: readonly Factor[], systems: readonly string[], problems: Problems): void {
+  const wrong = factors
+    .flatMap(({ levels }) => levels.flatMap(({ edits }) => edits))
+    .find(({ path, value }) => path === FACTOR || (path === 'system' && systems.some((name) => name !== value)));
+  if (wrong === undefined) return;
+  problems.value(
+    wrong.at,
+    `another ${wrong.path}, ${describeValue(wrong.value)}`,
+    'a study of several scenarios, one for each system',
+    'write "scenario: [a.yaml, b.yaml]" at the top of a study, or use --vary "scenario=a.yaml,b.yaml"; studies/comparison/churn is an example',
+  );
+}
