@@ -47,7 +47,7 @@ export function scenarioSchema(system: System) {
     pace: z
       .enum(['real time', 'hops'])
       .optional()
-      .describe('How the UIs play the run: in real time (default), or each request hop by hop, without idle time.'),
+      .describe('How the UIs play the run: in real time (default), or hop by hop, without idle time.'),
     nodes: z
       .int()
       .min(1)
