@@ -24,7 +24,7 @@ const command = program
   .description('Measures whole commands with the Node on the PATH. Exit code 1 if a command fails.')
   .argument('[rows...]', 'the rows to measure; default: those without a star')
   .option('--against <revision>', 'compare with this git revision, in turn', parseRevision)
-  .option('--peersim <folder>', 'compare phold and average with PeerSim 1.0.5, whose jars are here', parseJars)
+  .option('--peersim <folder>', 'compare large, phold and average with PeerSim 1.0.5, whose jars are here', parseJars)
   .option('--pairs <n>', 'how often each side is measured', parseCount, 5)
   .option('--cores <list>', 'the cores that a command may use: 1, or 0,1', '0')
   .addOption(

@@ -22,14 +22,18 @@ const CONTENT_TIME = `new Promise((resolve) => {
     .observe({ type: 'largest-contentful-paint', buffered: true });
 })`;
 
-/** Frames per second, in five seconds. */
-const FRAME_RATE = `new Promise((resolve) => {
-  let frames = 0;
-  const endMs = performance.now() + 5000;
+const PLAY_SECONDS = 5;
+
+/** The frames that the browser draws, and the updates of the run, each of which changes the clock. */
+const COUNT_FRAMES = `new Promise((resolve) => {
+  const counts = { frames: 0, updates: 0 };
+  new MutationObserver(() => counts.updates++)
+    .observe(document.querySelector('.timeline strong'), { subtree: true, characterData: true, childList: true });
+  const endMs = performance.now() + ${1000 * PLAY_SECONDS};
   const next = () => {
-    frames++;
+    counts.frames++;
     if (performance.now() < endMs) requestAnimationFrame(next);
-    else resolve(frames / 5);
+    else resolve(counts);
   };
   requestAnimationFrame(next);
 })`;
@@ -49,12 +53,26 @@ export async function measurePages(setup: Setup): Promise<Sample> {
       'lesson: MB': statSync(lessonFile).size / 1e6,
       'lesson: content s': contentSeconds,
       ...site,
-      'run: frames/s': await run.evaluate<number>(FRAME_RATE),
+      ...(await measurePlay(browser, run)),
     };
-    return { metrics, work: 'the first lesson, and 5 s of play' };
+    return { metrics, work: `the first lesson, and ${PLAY_SECONDS} s of play` };
   } finally {
     await browser.close();
   }
+}
+
+/** The frame rate drops abruptly when the cores are busy, so compare the processor time of an update. */
+async function measurePlay(browser: Browser, page: Page): Promise<Record<string, number>> {
+  const session = await browser.newBrowserCDPSession();
+  const readSeconds = async () =>
+    (await session.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+  const before = await readSeconds();
+  const { frames, updates } = await page.evaluate<{ frames: number; updates: number }>(COUNT_FRAMES);
+  return {
+    'run: frames/s': frames / PLAY_SECONDS,
+    'run: updates/s': updates / PLAY_SECONDS,
+    'run: processor ms/update': (1000 * ((await readSeconds()) - before)) / updates,
+  };
 }
 
 /** Each page is a first visit: a new profile has nothing in its cache. */

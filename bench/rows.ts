@@ -46,6 +46,7 @@ export const ROWS: readonly Row[] = [
     measure: run(LARGE),
     warmUp: SHRUNK,
     baseline: { name: 'plain loop', measure: (setup) => measureScript('plain-chord.ts', [], setup) },
+    inPeerSim: (jars, setup) => measurePeerSim(jars, 'chord', [], setup),
   },
   createModelRow('phold', 10_000, 300),
   createModelRow('average', 10_000, 100),
@@ -60,6 +61,7 @@ export const ROWS: readonly Row[] = [
         warmUp: SHRUNK,
       },
       { name: 'long-hunt', description: 'a hunt of gossip, 2,000 seeds', ...hunt(['hunt/gossip'], 2000) },
+      { name: 'long-storm', description: "a hunt of Raft's storm, 500 seeds", ...hunt(['famous/raft/storm'], 500) },
       { name: 'long-study', description: 'a study of chord-churn, 100 runs', ...study(100) },
       {
         name: 'news',

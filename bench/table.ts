@@ -1,7 +1,7 @@
 /** Prints the results of a row: a line for each metric, and a column for each contender. */
 import { compareMetric, medianMetric, type Series } from './compare.ts';
 
-const NAME_WIDTH = 18;
+const NAME_WIDTH = 24;
 const VALUE_WIDTH = 11;
 const RATIO_WIDTH = 24;
 
