@@ -42,10 +42,10 @@ export const ENGINE_BUG = 'no defect';
  */
 export function findFailures(simulation: Simulation): readonly Failure[] {
   const found = new Map<string, Failure>();
-  const { breakdown } = simulation;
+  const { breakdown, watches } = simulation;
   if (breakdown !== null) found.set(breakdown.rule, contractFailure(breakdown, simulation));
   for (const expectation of simulation.plan.expect) {
-    const failure = checkExpectation(expectation, simulation);
+    const failure = checkExpectation(expectation, simulation, watches);
     if (failure !== null && !found.has(failure.property)) found.set(failure.property, failure);
   }
   return [...found.values()];
@@ -82,8 +82,12 @@ export function findUndecided(simulation: Simulation): readonly Undecided[] {
 }
 
 /** Null if the expectation cannot fail in this run. */
-function testableRequirement({ subject, requirement }: Expectation, simulation: Simulation) {
-  const monitor = simulation.watches.find(({ name }) => name === subject.name);
+function testableRequirement(
+  { subject, requirement }: Expectation,
+  simulation: Simulation,
+  watches = simulation.watches,
+) {
+  const monitor = watches.find(({ name }) => name === subject.name);
   // A `sometimes` that never came true is a weakness of the scenario, not a bug of the system.
   if (
     requirement.kind === 'bounds' ||
@@ -102,8 +106,12 @@ function testableRequirement({ subject, requirement }: Expectation, simulation: 
   return mustHaveHeld && !monitor.everHeld ? null : { watch: monitor, requirement };
 }
 
-function checkExpectation(expectation: Expectation, simulation: Simulation): Failure | null {
-  const test = testableRequirement(expectation, simulation);
+function checkExpectation(
+  expectation: Expectation,
+  simulation: Simulation,
+  watches: Simulation['watches'],
+): Failure | null {
+  const test = testableRequirement(expectation, simulation, watches);
   if (test === null) return null;
   const { subject, text } = expectation;
   const { watch, requirement } = test;
