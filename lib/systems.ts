@@ -1,4 +1,5 @@
 /** `peerscope/systems`: the systems that come with Peerscope. */
+
 import { chord as chordSystem } from '../protocols/chord/index.ts';
 import type * as chordJudge from '../protocols/chord/judge/properties.ts';
 import type * as chordSetup from '../protocols/chord/setup/variants.ts';
@@ -14,6 +15,7 @@ import type * as supernodeSetup from '../protocols/supernode/setup/variants.ts';
 import { superpeer as superpeerSystem } from '../protocols/superpeer/index.ts';
 import type * as superpeerJudge from '../protocols/superpeer/judge/properties.ts';
 import type * as superpeerSetup from '../protocols/superpeer/setup/variants.ts';
+import { markTested } from '../sim/contract/strictness.ts';
 import type { Named } from './test/names.ts';
 
 /** The keys of a system's two tables, for editors. */
@@ -22,10 +24,10 @@ type NamesIn<Tables extends { PROPERTIES: object; VARIANTS: object }> = Named<{
   variant: keyof Tables['VARIANTS'] & string;
 }>;
 
-export const chord: typeof chordSystem & NamesIn<typeof chordJudge & typeof chordSetup> = chordSystem;
-export const gossip: typeof gossipSystem & NamesIn<typeof gossipJudge & typeof gossipSetup> = gossipSystem;
-export const news: typeof newsSystem & NamesIn<typeof newsJudge & typeof newsSetup> = newsSystem;
+export const chord: typeof chordSystem & NamesIn<typeof chordJudge & typeof chordSetup> = markTested(chordSystem);
+export const gossip: typeof gossipSystem & NamesIn<typeof gossipJudge & typeof gossipSetup> = markTested(gossipSystem);
+export const news: typeof newsSystem & NamesIn<typeof newsJudge & typeof newsSetup> = markTested(newsSystem);
 export const supernode: typeof supernodeSystem & NamesIn<typeof supernodeJudge & typeof supernodeSetup> =
-  supernodeSystem;
+  markTested(supernodeSystem);
 export const superpeer: typeof superpeerSystem & NamesIn<typeof superpeerJudge & typeof superpeerSetup> =
-  superpeerSystem;
+  markTested(superpeerSystem);

@@ -3,6 +3,7 @@
 import { nextCommand } from '../../platform/load/code.ts';
 import { escapeDeep, escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
+import { isStrictSearch, NOT_STRICT } from '../../sim/contract/strictness.ts';
 import { formatDuration, type Plan } from '../../sim/index.ts';
 import { type Code, codeReport } from '../../sim/report/code.ts';
 import { expectsProgress } from '../../sim/scenario/deadlines.ts';
@@ -59,6 +60,7 @@ export function print(
   const { result, reasons } = info.verdict;
   const hasStopped = options.first === true && result === 'failed';
   const { seeds, events, cutShort, couldFail, periodic, undecided } = tally;
+  const strict = isStrictSearch(base.scenario, plan);
   const varied = summarizeVariation(base);
   const unused = describeUnused(base, plan);
   const coverage = withDeclaredKinds(tally.coverage.toCoverage(), plan.system);
@@ -79,6 +81,7 @@ export function print(
       couldFail,
       periodic,
       checksProgress: expectsProgress(plan),
+      strict,
     };
     printResult(shell, {
       file,
@@ -122,6 +125,7 @@ export function print(
       : warn(`In ${counted(periodic, 'run')}, properties were checked only periodically (check:).`)),
     ...paragraph(variedText(varied), 2, width),
     ...(asWritten === 0 ? [] : [`  ${counted(asWritten, 'seed')} ran the scenario as written.`]),
+    ...(strict ? [] : paragraph(NOT_STRICT, 2, width).map(palette.dim)),
     ...unused.flatMap(warn),
     ...sometimesLines(coverage, seeds, layout),
     ...(showsGaps ? [...gapLines(coverage, layout), ...aimAdviceLines(base, coverage, layout)] : []),

@@ -4,6 +4,7 @@ import { loadSource, type Source } from '../../platform/load/load.ts';
 import { findSetupError, toRawScenario } from '../../platform/load/raw-scenario.ts';
 import { InputError } from '../../platform/process/errors.ts';
 import { escapeText } from '../../sim/base/escape.ts';
+import { isStrictSearch, NOT_STRICT } from '../../sim/contract/strictness.ts';
 import { entriesOf, type RawMap, withKey } from '../../sim/scenario/syntax/raw.ts';
 import { scenarioAsWritten } from '../../sim/tools/hunt/as-written.ts';
 import { ScenarioError } from '../../sim/tools/hunt/run.ts';
@@ -34,6 +35,7 @@ export async function shrink(file: string, options: ShrinkOptions, shell: Shell)
     throw new InputError(`${hasTime.limit}: this is not enough to find a failure in one run of ${file}`);
   if (typeof first === 'string') {
     shell.err.write(escapeText(`${file} ${first}\n`));
+    if (!isStrictSearch(scenario, source.plan)) shell.err.write(`${NOT_STRICT}\n`);
     return EXIT.expectationFailed;
   }
   const outputs = new Outputs({ 'the scenario itself': file }, options, shell);

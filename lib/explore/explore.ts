@@ -2,6 +2,7 @@
 
 import { stampFinding } from '../../platform/findings/stamp.ts';
 import { explainRun, explanationToJson } from '../../session/explain.ts';
+import { isStrictSearch } from '../../sim/contract/strictness.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { didYouMean } from '../../sim/scenario/errors/problem.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
@@ -56,7 +57,8 @@ export async function search<P extends ProtocolTypes, Settings, N extends Names 
   });
   const warnings = [...describeUnknown('search', unknown, ['runs']), ...describeUnused(base, plan), ...tally.warnings];
   warnOnce(warnings, system);
-  return { result, reasons, warnings, runs: tally.seeds, counterexample: found.at(0) ?? null };
+  const strict = isStrictSearch(raw, plan);
+  return { result, reasons, warnings, strict, runs: tally.seeds, counterexample: found.at(0) ?? null };
 }
 
 /** Shrinks a scenario. `events` is the budget of all runs together. @throws Error if it does not fail. */

@@ -21,6 +21,7 @@ export function withChecks<P extends ProtocolTypes, Settings>(
   system: AnySystem<P, Settings>,
   all: readonly Checks<P>[],
 ): AnySystem<P, Settings> {
+  if (all.every(isNames)) return system;
   const properties: Record<string, Property<P>> = { ...system.properties };
   for (const checks of all) {
     if (isNames(checks)) continue;

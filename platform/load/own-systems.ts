@@ -1,6 +1,7 @@
 /** Loads the systems of the code that `code.ts` has found. */
 
 import { pathToFileURL } from 'node:url';
+import { markTested } from '../../sim/contract/strictness.ts';
 import type { System } from '../../sim/index.ts';
 import type { Code } from '../../sim/report/code.ts';
 import { InputError } from '../process/errors.ts';
@@ -52,7 +53,7 @@ export async function addOwnSystems(known: Systems, code: Code | null): Promise<
     );
   for (const system of own) {
     if (all.has(system.name)) throw new InputError(`${file}: there is already a system with the name "${system.name}"`);
-    all.set(system.name, system);
+    all.set(system.name, code.kind === 'gallery' ? markTested(system) : system);
   }
   return all;
 }

@@ -2,6 +2,7 @@
 
 import { CORRECT_RESULTS } from '../../contract/correct-results.ts';
 import { isCorrected } from '../../contract/corrections.ts';
+import { isStrictSearch } from '../../contract/strictness.ts';
 import type { System } from '../../contract/system.ts';
 import type { Simulation } from '../../engine/simulation.ts';
 import { evaluate } from '../../report/expectation.ts';
@@ -9,7 +10,7 @@ import { type Counterexample, onlyFailing, type SeedResult } from './counterexam
 import { type Coverage, CoverageObserver, findFaultCoverage } from './coverage.ts';
 import { type Diagnosis, diagnoseDeadline, type Remedies } from './missed-deadline.ts';
 import { type Mutant, mutateScenario, mutateSystem } from './mutants.ts';
-import { runPlan, runScenario, type ScenarioRunOptions } from './run.ts';
+import { planFromRaw, runPlan, runScenario, type ScenarioRunOptions } from './run.ts';
 import { type HuntBase, planForSeed, scenarioForSeed } from './swarm.ts';
 import { findIgnoredResult, hasTooManyWrongResults } from './wrong-results.ts';
 
@@ -48,7 +49,7 @@ export function runVariation(base: HuntBase, seed: number, options: ScenarioRunO
     };
     violatesBound = written !== null && wrongResult !== null && hasTooManyWrongResults(simulation);
   };
-  const { us: _, ...result } = runPlan(plan, { ...options, strict: true, inspect });
+  const { us: _, ...result } = runPlan(plan, { ...options, strict: isStrictSearch(base.scenario, plan), inspect });
   if (written === null || !violatesBound) return { seed, ...result, ...seen };
   // As a violation of a property, the failure can be shrunk and explained.
   const { failures } = runScenario(onlyFailing(written, { property: CORRECT_RESULTS }), { systems: options.systems });
@@ -86,9 +87,12 @@ function evaluateProperties({ plan, nowUs, finished, lastDisturbanceUs, workload
 /** The same seed with a mutant. @returns the property that it violates; null if it survives. */
 export function runMutant(base: HuntBase, seed: number, mutant: Mutant, all: Systems, atMost: number): string | null {
   const scenario = mutateScenario(scenarioForSeed(base, String(seed), all), mutant);
-  const system = mutateSystem(all.get(String(scenario.system)) as System, mutant);
+  const original = all.get(String(scenario.system)) as System;
+  const system = mutateSystem(original, mutant);
   const systems = new Map([[system.name, system]]);
-  const { failures } = runScenario(scenario, { systems, atMost, strict: true, gauges: false });
+  const plan = planFromRaw(scenario, systems);
+  const strict = isStrictSearch(base.scenario, { system: original, strict: plan.strict });
+  const { failures } = runPlan(plan, { atMost, strict, gauges: false });
   return failures[0]?.property ?? null;
 }
 

@@ -17,6 +17,7 @@
 
 import { leavesOf, mapValues, sumOf } from '../../base/collections.ts';
 import { listHostedCode } from '../../contract/hosting.ts';
+import { isStrictSearch } from '../../contract/strictness.ts';
 import type { System } from '../../contract/system.ts';
 import type { DeadlineOrigins } from '../../scenario/deadlines.ts';
 import { loadRawScenario } from '../../scenario/load.ts';
@@ -231,7 +232,8 @@ export function firstFailure(
   options: Pick<ShrinkerOptions, 'systems' | 'hasTime'>,
 ): FailingScenario | null {
   const { systems, hasTime } = options;
-  const { failures, events } = runScenario(scenario, { systems, strict: true, hasTime });
+  const plan = planFromRaw(scenario, systems);
+  const { failures, events } = runPlan(plan, { strict: isStrictSearch(scenario, plan), hasTime });
   if (failures.length === 0) return null;
   const [failure] = failures;
   const alone = onlyFailing(scenario, failure);

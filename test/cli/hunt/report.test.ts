@@ -56,6 +56,11 @@ test('each finding has its count, its first seed, and the next command', async (
   `);
 });
 
+test('a hunt says when the slow checks were off', async () => {
+  expect(await printed(resultsOf(result(1)), { strict: false })).toContain('--set strict=true');
+  expect(await printed(resultsOf(result(1)), {})).not.toContain('strict');
+});
+
 describe('a hunt without findings', () => {
   const undecided = [{ property: 'linearizable', message: 'the search gave up after 9 steps' }];
 
