@@ -6,11 +6,13 @@
 import * as Plot from '@observablehq/plot';
 import { parseHTML } from 'linkedom';
 import { escapeText } from '../../sim/base/escape.ts';
-import { counted, formatNumber } from '../../sim/base/format.ts';
+import { counted } from '../../sim/base/format.ts';
 import { type Curve, type CurveRow, isCurve } from '../../sim/tools/study/curves.ts';
 import type { Factor, Level } from '../../sim/tools/study/factors.ts';
 import { displayEstimate, heading, intervalText, numberText, withUnit } from '../../sim/tools/study/format.ts';
 import type { Panel, PanelRow } from '../../sim/tools/study/panels.ts';
+import { curveAxis, horizontalAxis, labelAllTicks, type VerticalAxis, verticalAxis } from './axes.ts';
+import { listPlotNotes } from './plot-notes.ts';
 
 /** NaN stands for a missing value, which Plot leaves out. */
 interface Point {
@@ -20,6 +22,7 @@ interface Point {
   readonly value: number;
   /** Whether the median is a time that never ended (censored). */
   readonly isEndless: boolean;
+  readonly isPending: boolean;
   readonly low: number;
   readonly high: number;
   readonly published: number;
@@ -54,6 +57,9 @@ export interface Series {
 
 /** Intervals at the same x value are drawn this many pixels apart. */
 const SERIES_OFFSET = 7;
+const FACET_HEIGHT = 100;
+const FACET_TICKS = 4;
+const NOTE_HEIGHT = 22;
 const LINK = { title: 'title', href: 'href', target: '_blank' } as const;
 
 /** @param links the URL of a run for each cell; none for a plot without links. */
@@ -72,28 +78,52 @@ export function renderFigure(panel: Panel, style: PlotStyle, links: readonly str
       return points.map((point) => ({ ...point, low: estimate.min * scale.factor, high: estimate.max * scale.factor }));
     })
     .filter(({ x }) => across.type !== 'log' || Number(x) > 0);
-  const axis = verticalAxis(all, panel.isLogarithmic, curve !== null && curve.form !== 'over time');
+  // Bars side by side would be too thin, so each cell's histogram has a row of its own.
+  const names = [...new Set(rows.map((row) => seriesName(row, panel)))];
+  const facets = curve?.form === 'histogram' && names.length > 1 ? names : null;
+  const axis = verticalAxis(
+    all,
+    panel.isLogarithmic,
+    curve !== null && curve.form !== 'over time',
+    facets ? FACET_TICKS : undefined,
+  );
   const series = groupSeries(
     all.map((point) => clampToAxis(point, axis)),
     style,
   );
-  const marks = series.flatMap((each, index) => {
+  const marks = series.flatMap((each) => {
     if (curve === null) return seriesMarks(each, isSampled);
-    return curve.form === 'histogram' ? barMarks(each, index, series.length, axis) : bandMarks(each, curve.form);
+    return curve.form === 'histogram' ? barMarks(each, axis, facets !== null) : bandMarks(each, curve.form);
   });
+  const { height = 400, marginBottom = 30 } = style.options;
+  const label = factor === undefined ? null : withUnit(factor.name, factor);
+  const x: Plot.ScaleOptions = { label, labelAnchor: 'center', labelOffset: marginBottom - 3, ...across, ...style.x };
+  const y = { label: heading(curve?.axes.y.name ?? name, scale), grid: true, ...axis, ...style.y };
+  const notes = listPlotNotes(panel, { x: x.type === 'log', y: y.type === 'log' });
+  const notesHeight = notes.length * NOTE_HEIGHT;
+  return toSvg(style, {
+    height: Math.max(height, ((facets?.length ?? 0) + 1) * FACET_HEIGHT) + notesHeight,
+    marginBottom: marginBottom + notesHeight,
+    x,
+    y,
+    ...(facets && {
+      fy: { domain: facets, axis: 'right', label: null, paddingInner: style.options.inset ? 0.1 : 0.25 },
+    }),
+    marks: [
+      ...labelAllTicks('x', x),
+      ...labelAllTicks('y', y),
+      ...marks,
+      ...style.legend(facets ? [] : series),
+      ...notes.map((note, line) => Plot.text([note], { ...NOTE, dy: marginBottom + line * NOTE_HEIGHT + 6 })),
+    ],
+  });
+}
+
+const NOTE = { facet: 'super', frameAnchor: 'bottom-left', textAnchor: 'start', lineAnchor: 'top' } as const;
+
+function toSvg(style: PlotStyle, options: Plot.PlotOptions): string {
   const { document } = parseHTML('<html><body></body></html>');
-  const svg = Plot.plot({
-    document,
-    ...style.options,
-    x: {
-      label: factor === undefined ? null : withUnit(factor.name, factor),
-      labelAnchor: 'center',
-      ...across,
-      ...style.x,
-    },
-    y: { label: heading(curve?.axes.y.name ?? name, scale), grid: true, ...axis, ...style.y },
-    marks: [...marks, ...style.legend(series)],
-  });
+  const svg = Plot.plot({ document, ...style.options, ...options });
   const element = svg as unknown as SvgElement;
   // A content security policy would refuse Plot's own styles, and an SVG editor does not need them.
   element.removeAttribute('style');
@@ -157,35 +187,35 @@ function bandMarks({ points, colour, symbol }: Series, form: Curve['form']): rea
   const marked = points.filter(
     (_, index) => index % Math.ceil(points.length / MARKED_POINTS) === 0 || isIsolated(index),
   );
+  const pending = points.filter(({ isPending }) => isPending);
   return [
     Plot.areaY(points, { x: 'x', y1: 'low', y2: 'high', curve, fill: colour, fillOpacity: 0.2 }),
     Plot.line(points, { x: 'x', y: 'value', curve, stroke: colour, strokeWidth: 2 }),
     Plot.dot(marked, { x: 'x', y: 'value', fill: colour, symbol, r: 3, ...LINK }),
+    ...(pending.length === 0
+      ? []
+      : [Plot.dot(pending, { x: 'x', y: 'value', stroke: colour, fill: 'white', r: 5, ...LINK })]),
   ];
 }
 
-/** The bars of all `count` series share the width of each bin. */
-function barMarks(
-  { points, colour }: Series,
-  index: number,
-  count: number,
-  axis: VerticalAxis,
-): readonly Plot.Markish[] {
+function barMarks({ points, colour }: Series, axis: VerticalAxis, isFaceted: boolean): readonly Plot.Markish[] {
+  const facet = isFaceted ? { fy: 'series' } : {};
   const across =
     (part: number) =>
     ({ edges: [from, to] = [0, 0] }: Point) =>
-      from + (to - from) * (0.05 + (0.9 * (index + part)) / count);
+      from + (to - from) * part;
   return [
     Plot.rect(points, {
-      x1: across(0),
-      x2: across(1),
+      ...facet,
+      x1: across(0.05),
+      x2: across(0.95),
       y1: axis.domain[0],
       y2: 'value',
       fill: colour,
       fillOpacity: 0.6,
       ...LINK,
     }),
-    Plot.ruleX(points, { x: across(0.5), y1: 'low', y2: 'high', stroke: colour, strokeWidth: 2 }),
+    Plot.ruleX(points, { ...facet, x: across(0.5), y1: 'low', y2: 'high', stroke: colour, strokeWidth: 2 }),
   ];
 }
 
@@ -223,61 +253,19 @@ function toPoint(
       edges: row.edges,
       value: value * scale.factor,
       isEndless: value === Number.POSITIVE_INFINITY,
+      isPending: row.isPending === true,
       low: low * scale.factor,
       high: high * scale.factor,
       published: published === null ? Number.NaN : published.value * scale.factor,
       series: seriesName(row, panel),
       title: [
         `${result.cell.name}${isCurve(panel) ? `, at ${level?.label}` : ''}: ${intervalText(estimate, scale)} (${counted(estimate?.all ?? 0, 'run')})`,
+        ...(row.isPending ? ['provisional'] : []),
         ...(published === null ? [] : [`published ${numberText(published.value, scale)}`]),
       ].join(', '),
       href,
     },
   ];
-}
-
-interface VerticalAxis extends Plot.ScaleOptions {
-  readonly domain: readonly [number, number];
-}
-
-/** From the least to the greatest of all that is shown. */
-function verticalAxis(points: readonly Point[], isLogarithmic: boolean, startsAtZero: boolean): VerticalAxis {
-  const numbers = points
-    .flatMap(({ value, low, high, published }) => [value, low, high, published])
-    .filter(Number.isFinite)
-    .sort((a, b) => a - b);
-  if (numbers.length === 0) return { type: 'linear', domain: [0, 1] };
-  const [min, max] = [numbers[0], numbers[numbers.length - 1]];
-  if (isLogarithmic && max > 0) {
-    const minPositive = numbers.find((number) => number > 0) ?? max;
-    return logarithmicAxis(min > 0 ? min : minPositive / 2, max);
-  }
-  // Values that are all alike would look the same on an axis from 0.
-  const from = startsAtZero || min < max / 2 ? Math.min(0, min) : min;
-  return { type: 'linear', domain: [from, max], nice: true, ...formatSmallTicks(Math.max(-min, max)) };
-}
-
-/** Plot writes ticks without an exponent, and those of small numbers would not fit the margin. */
-function formatSmallTicks(largest: number): Pick<Plot.ScaleOptions, 'tickFormat'> {
-  return largest < 1e-3 ? { tickFormat: formatTick } : {};
-}
-
-function formatTick(tick: number): string {
-  return tick !== 0 && (Math.abs(tick) < 1e-3 || tick >= 1e15)
-    ? Number(tick.toPrecision(12)).toExponential()
-    : formatNumber(tick);
-}
-
-const MAX_TICKS = 12;
-
-/** With ticks at 1, 2, 5, 10, …; over a wide range, only at powers of ten. */
-function logarithmicAxis(min: number, max: number): VerticalAxis {
-  const digits = max / min < 2000 ? [1, 2, 5] : [1];
-  const powers = Array.from({ length: 600 }, (_, index) => index - 300);
-  const marks = powers.flatMap((power) => digits.map((digit) => Number(`${digit}e${power}`)));
-  const within = marks.filter((mark) => mark >= min && mark <= max);
-  const ticks = within.filter((_, index) => index % Math.ceil(within.length / MAX_TICKS) === 0);
-  return { type: 'log', domain: [min, max], ticks: ticks.length < 2 ? [min, max] : ticks, tickFormat: formatTick };
 }
 
 /** An interval may go beyond the axis: up to a time that never ended, or on a logarithmic one down to 0. */
@@ -289,44 +277,4 @@ function clampToAxis(point: Point, { domain: [min, max] }: VerticalAxis): Point 
     low: Math.min(max, Math.max(min, low)),
     high: Math.min(max, high),
   };
-}
-
-function curveAxis({ rows, x, isXLogarithmic }: Curve): Plot.ScaleOptions {
-  const numbers = rows.flatMap(({ levels, edges }) => edges ?? levels[x].number ?? []).sort((a, b) => a - b);
-  const minPositive = numbers.find((number) => number > 0);
-  const max = numbers[numbers.length - 1];
-  if (isXLogarithmic && minPositive !== undefined) return logarithmicAxis(minPositive, max);
-  const wholeBins = rows.every(({ levels, edges }) => edges !== undefined && edges[0] !== levels[x].number);
-  const ticks = wholeBins &&
-    max - numbers[0] <= MAX_TICKS && {
-      ticks: [...new Set(rows.map(({ levels }) => levels[x].number))],
-      tickFormat: formatTick,
-    };
-  return { type: 'linear', ...formatSmallTicks(Math.max(-numbers[0], max)), ...ticks };
-}
-
-/** A numeric axis if all levels are numbers, else a categorical one. */
-function horizontalAxis({ rows, x: factor, isXLogarithmic }: Panel, isSampled: boolean): Plot.ScaleOptions {
-  const levels = [...new Set(rows.flatMap(({ levels }) => levels[factor] ?? []))];
-  const numbers = levels.flatMap(({ number }) => number ?? []);
-  const type = isXLogarithmic && numbers.every((number) => number > 0) ? 'log' : 'linear';
-  if (isSampled) return { type };
-  if (numbers.length === 0 || numbers.length < levels.length)
-    return { type: 'point', domain: levels.length === 0 ? [''] : levels.map(({ label }) => label) };
-  const labels = new Map(levels.map(({ number, label }) => [number, label]));
-  return {
-    type,
-    ...(levels.length > MAX_TICKS
-      ? {}
-      : { ticks: type === 'log' ? numbers : spaceTicks(numbers), tickFormat: (number: number) => labels.get(number) }),
-  };
-}
-
-/** Leaves out the ticks of a linear axis whose labels would overlap. */
-function spaceTicks(numbers: readonly number[]): readonly number[] {
-  const [first, ...rest] = numbers.toSorted((a, b) => a - b);
-  const gap = (Math.max(...numbers) - first) / 20;
-  const ticks = [first];
-  for (const number of rest) if (number - ticks[ticks.length - 1] >= gap) ticks.push(number);
-  return ticks;
 }

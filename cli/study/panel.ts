@@ -15,6 +15,7 @@ import type { Panel, PanelRow } from '../../sim/tools/study/panels.ts';
 import type { Estimate } from '../../sim/tools/study/statistics.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { type Align, table, widthOf } from '../text/layout.ts';
+import { PROVISIONAL } from './plot-notes.ts';
 
 /** The mean of each cell with its interval, and what is published. */
 export function panelLines(
@@ -28,7 +29,7 @@ export function panelLines(
   const texts = rows.map((row) => [
     ...row.levels.map(({ label }) => label),
     runsText(row.estimate),
-    intervalText(row.estimate, scale),
+    (row.isPending ? '* ' : '') + intervalText(row.estimate, scale),
     ...(isCompared ? [publishedText(row, scale, palette)] : []),
   ]);
   const lines = [head.map(palette.dim), ...texts];
@@ -66,6 +67,7 @@ export function curveLines(curve: Curve, palette: Palette, width: number): reado
       : curve.factors.with(curve.x, { ...curve.factors[curve.x], name: 'value' });
   return [
     ...panelLines({ ...curve, factors, rows }, palette, width),
+    ...(rows.some(({ isPending }) => isPending) ? [palette.warning(`  * ${PROVISIONAL}`)] : []),
     ...(rows.length < curve.rows.length ? [palette.dim(note)] : []),
   ];
 }

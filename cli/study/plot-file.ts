@@ -47,6 +47,7 @@ function paperStyle(panel: Panel): PlotStyle {
     symbols: SYMBOLS,
     legend: (series) => [
       Plot.text([showsRange(panel) ? RANGE_CAPTION : caption], {
+        facet: 'super',
         frameAnchor: 'top-left',
         textAnchor: 'start',
         dy: -24,

@@ -84,7 +84,12 @@ function toJson(results: Results) {
     curve: form,
     unitOfX: axes.x.unit,
     unit: axes.y.unit,
-    points: rows.map(({ result, x, estimate }) => ({ cell: result.cell.name, x, ...estimate })),
+    points: rows.map(({ result, x, estimate, isPending }) => ({
+      cell: result.cell.name,
+      x,
+      ...estimate,
+      ...(isPending && { pending: true }),
+    })),
   }));
   return { question, cells, ...(curves.length > 0 && { curves }), ...(warnings.length > 0 && { warnings }) };
 }

@@ -50,16 +50,31 @@ export function differenceRows(results: Results): readonly CsvRow[] {
 
 /** One row for each point of a series, a histogram or a CDF. @param curves at least one. */
 export function curveRows(curves: readonly Curve[]): readonly CsvRow[] {
+  const hasPending = curves.some(({ rows }) => rows.some(({ isPending }) => isPending));
   const rows = curves.flatMap(({ measure, form, axes, rows }) =>
-    rows.map(({ result, x, estimate }) => [
+    rows.map(({ result, x, estimate, isPending }) => [
       ...result.cell.levels.map(({ label }) => label),
       ...[measure.name, form, x, axes.x.unit, axes.y.unit],
       ...intervalCells(estimate),
       ...spreadCells(estimate),
+      ...(hasPending ? [isPending ? 'yes' : 'no'] : []),
     ]),
   );
   const factors = curves[0].factors.slice(0, -1).map(({ name }) => name);
-  return [[...factors, 'measure', 'curve', 'x', 'unit of x', 'unit', ...INTERVAL, ...SPREAD], ...rows];
+  return [
+    [
+      ...factors,
+      'measure',
+      'curve',
+      'x',
+      'unit of x',
+      'unit',
+      ...INTERVAL,
+      ...SPREAD,
+      ...(hasPending ? ['pending'] : []),
+    ],
+    ...rows,
+  ];
 }
 
 const INTERVAL = ['runs', 'mean', 'low (95 %)', 'high (95 %)'];

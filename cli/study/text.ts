@@ -2,6 +2,7 @@
 
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
+import { COOL_DOWN, NOTABLE_UPDATES } from '../../sim/report/pending.ts';
 import { refusalWarning } from '../../sim/report/warnings.ts';
 import { buildCurves } from '../../sim/tools/study/curves.ts';
 import type { RunMeasures } from '../../sim/tools/study/measures.ts';
@@ -61,10 +62,23 @@ export function listWarnings(results: Results): readonly string[] {
       'oldestOverdueUs',
       `operations were overdue at the end (the oldest: ${oldest}); they count in shares, but not in latencies`,
     ),
+    ...inRuns(
+      'biased',
+      'slow operations were pending at the end, and are missing from shares and latencies; a longer cool-down lets them end',
+    ),
+    ...listUnended(results),
     ...inRuns('noSuccess', 'no operation succeeded'),
     ...inRuns('diedOut', 'no process was running at the end'),
     ...Array.from(new Set(runs.flatMap(({ refusedApis = [] }) => refusedApis)), refusalWarning),
   ];
+}
+
+function listUnended(results: Results): readonly string[] {
+  const runs = results.cells().flatMap((cell) => cell.runs);
+  return [...new Set(results.study.measures.flatMap(({ pendingShare = [] }) => pendingShare))].flatMap((share) => {
+    const count = runs.filter(({ values }) => values[share] >= NOTABLE_UPDATES).length;
+    return count === 0 ? [] : `${counted(count, 'run')} ended with ${share}. ${COOL_DOWN}`;
+  });
 }
 
 function brokenLines(cells: readonly CellResult[], palette: Palette, width: number): readonly string[] {

@@ -11,6 +11,12 @@ export interface MetricDefinition {
   readonly label?: string;
   /** True for a summary number that includes the warm-up; others cover the measured time. */
   readonly wholeRun?: true;
+  /**
+   * For a summary of things that may outlast the window in which they began, such as updates: the
+   * metric with the share of them that has not ended. The formula then sees the end of the run, and
+   * not that of the window.
+   */
+  readonly pendingShare?: string;
   /** Whether it is a main result of runs with this configuration, which the short report prints. */
   isHeadline?(config: unknown): boolean;
   /** For a gauge: a short name, under which the dashboard draws its curve beside the picture. Default: the first three gauges. */
@@ -41,6 +47,8 @@ export interface RunSummary<P extends ProtocolTypes, J> {
   readonly judged: J;
   /** The start of the measured time; 0 without a warm-up. */
   readonly measuredFromUs: number;
+  /** The end of a window, which may be infinite. Missing if the whole run after the warm-up is measured. */
+  readonly measuredUntilUs?: number;
   readonly before: RunTotals<J>;
   /** How many operations ended with this verdict; without one, with any outcome. */
   countEnded(operation: string, verdict?: string): number;

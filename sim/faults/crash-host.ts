@@ -31,6 +31,7 @@ export const restartHost = defineFault({
   }),
   label: ({ who }) => `restart host ${selectorText(who)}`,
   entry: ({ who }) => nodeFaultEntry(who),
+  isCandidate: ({ hostRecord }) => !hostRecord.up,
   inject: ({ who }, run) =>
     run.eachHost(who, (process) => run.control.restartHost(process) || run.noChange(`host ${process.host} was up`)),
   members: 'return',

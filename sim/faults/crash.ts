@@ -91,6 +91,7 @@ export const restart = defineFault({
       const isHeldBack = status === 'down' && !hostRecord.up;
       return run.noChange(isHeldBack ? `host ${hostRecord.name} is down` : `${name} was not down but ${status}`);
     }),
+  isCandidate: ({ status }, returns) => status === 'down' || (status === 'gone' && returns),
   explored: 'restart',
   members: 'return',
 });

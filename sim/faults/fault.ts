@@ -34,6 +34,11 @@ export interface Fault<Args> {
   readonly stopsProcess?: true;
   /** For a fault that `FaultRun.start` starts. */
   readonly lasting?: Lasting<Args>;
+  /**
+   * Whether `any` may draw this process. Default: if it is live.
+   * @param returns whether the system's processes can come back after they have left.
+   */
+  readonly isCandidate?: (process: ProcessRecord, returns: boolean) => boolean;
   /** Its effect on one process in `check`. Without this, `check` does not support it. */
   readonly explored?: 'crash' | 'restart' | 'leave';
   /** For `shrink`: whether processes leave or return. */

@@ -27,6 +27,7 @@ export const resume = defineFault({
   schema: zNodeFault({}).meta({ id: 'resume', description: 'Paused processes continue.' }),
   label: ({ who }) => `resume ${selectorText(who)}`,
   entry: ({ who }) => nodeFaultEntry(who),
+  isCandidate: ({ status }) => status === 'paused',
   inject: ({ who }, run) =>
     run.eachProcess(who, (process) => run.control.resume(process) || run.noChange(`${process.name} was not paused`)),
 });

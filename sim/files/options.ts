@@ -66,4 +66,4 @@ export const sessionOptions = {
 
 export type GraphOptions = z.output<z.ZodObject<typeof graphOptions>> & Versioned;
 export type DelayOptions = z.output<z.ZodObject<typeof delayOptions>> & Versioned;
-export type SessionOptions = z.output<z.ZodObject<typeof sessionOptions>>;
+export type SessionOptions = z.output<z.ZodObject<typeof sessionOptions>> & Versioned;

@@ -1,5 +1,6 @@
 /** A trace with one event on each line: `90,ana,leave`, with the columns in any order. */
 import { indices } from '../base/collections.ts';
+import { isCorrected } from '../contract/corrections.ts';
 import { type Body, checkWidths, findColumn } from './columns.ts';
 import type { SessionOptions } from './options.ts';
 import { type Row, refuse } from './reading.ts';
@@ -33,16 +34,20 @@ export function readEventKind(row: Row, cell: number): (typeof KINDS)[number] {
 export function findEvents(table: Table, options: SessionOptions): EventTable | null {
   const { participant, time: chosenTime, up, down, duration } = options.columns ?? {};
   if ((up ?? down ?? duration) !== undefined || findSessionHeader(table, options) !== null) return null;
-  const first = table.rows.findIndex(({ cells }) => cells.some(mayBeTime) && cells.length >= 3);
-  if (first < 0) return null;
-  const rows = table.rows.slice(first);
-  const cells = indices(widthOf(rows[0]));
-  const event = cells.find((cell) => 2 * rows.filter((row) => findKind(row.cells[cell])).length >= rows.length);
+  const firstTimed = table.rows.findIndex(({ cells }) => cells.some(mayBeTime) && cells.length >= 3);
+  if (firstTimed < 0) return null;
+  const timed = table.rows.slice(firstTimed);
+  const cells = indices(widthOf(timed[0]));
+  const event = cells.find((cell) => 2 * timed.filter((row) => findKind(row.cells[cell])).length >= timed.length);
   if (event === undefined && chosenTime !== undefined)
-    refuse({ row: rows[0], found: 'no column of events', expected: 'join, leave or crash on each line' });
+    refuse({ row: timed[0], found: 'no column of events', expected: 'join, leave or crash on each line' });
   if (event === undefined) return null;
+  const first = isCorrected(options, 'firstEventsAreChecked')
+    ? findFirstEvent(table, firstTimed, event, chosenTime)
+    : firstTimed;
+  const rows = table.rows.slice(first);
   const above = table.rows[first - 1] ?? table.comments.findLast(({ line }) => line < rows[0].line);
-  const header = options.header !== false && above?.cells.length === rows[0].cells.length ? above : undefined;
+  const header = options.header !== false && above?.cells.length === timed[0].cells.length ? above : undefined;
   checkWidths({ header, rows });
   const head = { names: header?.cells ?? [], header };
   const byName = [
@@ -64,7 +69,7 @@ export function findEvents(table: Table, options: SessionOptions): EventTable | 
       ? byName[1]
       : choose(
           'time',
-          others.filter((cell) => mayBeTime(rows[0].cells[cell])),
+          others.filter((cell) => mayBeTime(timed[0].cells[cell])),
         );
   const name =
     byName[0] >= 0
@@ -74,4 +79,16 @@ export function findEvents(table: Table, options: SessionOptions): EventTable | 
           others.filter((cell) => cell !== time),
         );
   return { header, rows, name, time, event };
+}
+
+/** A row without a valid time is still data if it stands below the header, or has an event. */
+function findFirstEvent({ rows }: Table, firstTimed: number, event: number, chosenTime: unknown): number {
+  const namesTime = (cell: string) => cell === chosenTime || TIME.some((test) => test(cell));
+  const above = rows.slice(0, firstTimed);
+  const header = above.findLastIndex(
+    ({ cells }) => cells.length === rows[firstTimed].cells.length && cells.some(namesTime),
+  );
+  if (header < 0) return above.findLastIndex(({ cells }) => findKind(cells[event]) === undefined) + 1;
+  // A line of dashes may underline the header.
+  return rows.findIndex(({ text }, index) => index > header && /[\p{L}\p{N}]/u.test(text));
 }

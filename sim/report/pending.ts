@@ -4,16 +4,18 @@
  */
 
 import { indices } from '../base/collections.ts';
-import { formatNumber } from '../base/format.ts';
+import { formatNumber, formatShare } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';
+import { isCorrected } from '../contract/corrections.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
 import { concatValues } from '../engine/measure/columns.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { CORRECT_LATENCY } from '../scenario/language/expect.ts';
-import { isInWindow, measuredTime } from '../scenario/measured.ts';
+import { asksForMetric, isInWindow, measuredTime } from '../scenario/measured.ts';
 import type { Statistic, TimeWindow } from '../scenario/plan.ts';
 import { type DistributionReport, summarizeDistribution } from './distribution.ts';
 import type { MetricValue } from './expectation.ts';
+import type { ValueReport } from './metrics.ts';
 import type { OperationsReport } from './operations.ts';
 
 /**
@@ -26,21 +28,27 @@ export function latencyWithPending(
   { name, statistic, maxUs }: { readonly name: string; readonly statistic: Statistic; readonly maxUs: number },
   window?: TimeWindow,
 ): MetricValue | null {
-  const { plan, world, nowUs } = simulation;
   const isOfCorrect = name === `${plural} ${CORRECT_LATENCY}`;
   const isLatency = (isOfCorrect || name === `${plural} latency`) && statistic !== 'count' && statistic !== 'deviation';
   if (!isLatency || oldestPendingUs <= maxUs) return null;
+  const { endedUs, agesUs } = listLatencies(simulation, operation, isOfCorrect, window);
+  const lateUs = agesUs.filter((ageUs) => ageUs > maxUs);
+  const distribution = summarizeDistribution([...endedUs, ...lateUs]) as DistributionReport;
+  return { value: distribution[statistic], unit: 'us', remark: `with ${formatNumber(lateUs.length)} still pending` };
+}
+
+/** The latencies of a window's completed or correct operations, and the ages of its pending ones. */
+export function listLatencies(simulation: Simulation, operation: string, isOfCorrect: boolean, window?: TimeWindow) {
+  const { plan, world, nowUs } = simulation;
   const agesUs = world
     .pending()
     .filter((record) => (record.operation as Kinded).kind === operation)
     .filter(({ startUs }) => isInWindow(startUs, window ?? measuredTime(plan)))
-    .map(({ startUs }) => nowUs - startUs)
-    .filter((ageUs) => ageUs > maxUs);
+    .map(({ startUs }) => nowUs - startUs);
   const counts = (verdict: string) => (isOfCorrect ? plan.system.judge.verdicts[verdict]?.good : verdict !== 'aborted');
   const { ended } = simulation.requestsIn(window);
   const columns = ended.latencies.all.filter((column) => column.operation === operation && counts(column.name));
-  const distribution = summarizeDistribution([...concatValues(columns), ...agesUs]) as DistributionReport;
-  return { value: distribution[statistic], unit: 'us', remark: `with ${formatNumber(agesUs.length)} still pending` };
+  return { endedUs: [...concatValues(columns)], agesUs };
 }
 
 /** `591 pending, the oldest for 9m50s; 581 overdue (older than 10s)`; empty if none is pending. */
@@ -55,10 +63,43 @@ export function pendingText({ pending, oldestPendingUs, overdue = 0, overdueAfte
 const SUSPECT_FACTOR = 10;
 
 /** Warns about pending operations, unless they merely began just before the end. */
-export function pendingWarnings(operations: readonly OperationsReport[], finished: boolean): readonly string[] {
+export function pendingWarnings(
+  operations: readonly OperationsReport[],
+  { finished, plan }: Simulation,
+): readonly string[] {
   const isSuspect = ({ overdue = 0, overdueAfterUs, oldestPendingUs = 0, latency }: OperationsReport) =>
     overdue > 0 || (finished && overdueAfterUs != null && oldestPendingUs > SUSPECT_FACTOR * (latency?.max ?? 0));
-  return operations.filter(isSuspect).map((entry) => `${entry.plural}: ${pendingText(entry)}.`);
+  return operations.flatMap((entry) => {
+    const text = `${entry.plural}: ${pendingText(entry)}.`;
+    if (isSuspect(entry)) return text;
+    const warns = finished && isBiased(entry) && plan.live === undefined && isCorrected(plan, 'windowsAwaitPending');
+    return warns ? `${text} They are missing from shares and latencies. ${COOL_DOWN}` : [];
+  });
+}
+
+export const COOL_DOWN = 'A longer `cool-down` lets them end.';
+/** From these shares on, a warning says that operations or updates have not ended. */
+const NOTABLE_OPERATIONS = 0.01;
+export const NOTABLE_UPDATES = 0.25;
+
+/** Whether the shares lack a notable part of the operations, and some of these are slower than most good ones. */
+export function isBiased(operations: OperationsReport): boolean {
+  const { begun, pending, overdue = 0, oldestPendingUs = 0, overdueAfterUs, correctLatency } = operations;
+  const isNotable = pending - overdue >= Math.max(2, NOTABLE_OPERATIONS * begun);
+  return isNotable && overdueAfterUs != null && oldestPendingUs > (correctLatency?.p90 ?? 0);
+}
+
+/** Warns if a summary that the reader sees or has asked for rests on updates that have not ended. */
+export function unendedWarnings(values: readonly ValueReport[], { finished, plan }: Simulation): readonly string[] {
+  return values.flatMap(({ name: share, value }) => {
+    if (!finished || value === null || value < NOTABLE_UPDATES) return [];
+    const names = values
+      .filter(({ name }) => name !== share && plan.system.metrics[name]?.pendingShare === share)
+      .flatMap(({ name, headline }) => (headline || asksForMetric(plan, name) ? name : []));
+    return names.length === 0
+      ? []
+      : `${share}: ${formatShare(value, 1)} at the end, so ${names.join(', ')} may still change. ${COOL_DOWN}`;
+  });
 }
 
 /** Whether clients made requests in the measured time, and none succeeded. A watch may wait. */

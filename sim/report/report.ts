@@ -18,7 +18,7 @@ import { foundRunWarnings } from './found-run.ts';
 import { type MessagesReport, messagesReport } from './messages.ts';
 import { collectStatistics, type ValueReport } from './metrics.ts';
 import type { MeasureReport, OperationsReport } from './operations.ts';
-import { hasNoSuccess, pendingWarnings } from './pending.ts';
+import { hasNoSuccess, pendingWarnings, unendedWarnings } from './pending.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from './results.ts';
 import { type SeriesReport, seriesReport } from './series.ts';
 import { buildTranscript, SOME_ANSWERS, type TranscriptChoice, type TranscriptReport } from './transcript.ts';
@@ -133,7 +133,8 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
     warnings: [
       ...foundRunWarnings(simulation, about, result === 'failed'),
       ...collectWarnings(simulation),
-      ...pendingWarnings(operations, simulation.finished),
+      ...pendingWarnings(operations, simulation),
+      ...unendedWarnings(values, simulation),
     ],
     ...(simulation.finished && hasNoSuccess(operations) && { noSuccess: true }),
     measuredFromUs: fromUs,

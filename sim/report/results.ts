@@ -1,11 +1,14 @@
+import { formatValue } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';
 import { isCorrected } from '../contract/corrections.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import type { MetricQuery, Statistic, TimeWindow } from '../scenario/plan.ts';
+import { measuredTime } from '../scenario/measured.ts';
+import type { Expectation, MetricQuery, Statistic, TimeWindow } from '../scenario/plan.ts';
 import { describeLimit, isBetweenChecks } from './coverage.ts';
 import { type Evaluation, type ExpectationOutcome, evaluate, type MetricValue } from './expectation.ts';
 import { collectStatistics, lookUpMetric, type RunStatistics } from './metrics.ts';
 import { latencyWithPending } from './pending.ts';
+import { findPossibleRange, type MeasuredWindow, straddles } from './possible-range.ts';
 import { whyItCouldNotFail } from './vacuity.ts';
 
 export interface ExpectationResult extends Evaluation {
@@ -38,7 +41,8 @@ export function evaluateExpectations(simulation: Simulation, measured: RunStatis
       measureForBound(simulation, statistics, { name, statistic }, max, window);
     // `--until` may end the run before the window does.
     const isCut = window !== undefined && nowUs < (window.untilUs < Infinity ? window.untilUs : window.fromUs + 1);
-    const seen = evaluate(expectation, { ...evidence, metric, finished: finished && !isCut });
+    const soFar = evaluate(expectation, { ...evidence, metric, finished: finished && !isCut });
+    const seen = finished && !isCut ? awaitPending(soFar, expectation, { simulation, statistics, window }) : soFar;
     const evaluation =
       seen.result === 'passed' && isBetweenChecks(expectation, simulation) ? { ...seen, ...UNSEEN } : seen;
     const isDone = finished && evaluation.result !== 'failed';
@@ -46,6 +50,21 @@ export function evaluateExpectations(simulation: Simulation, measured: RunStatis
     const limitedBy = describeLimit(expectation, simulation);
     return { ...evaluation, couldNotFail, ...(limitedBy !== null && { limitedBy }) };
   });
+}
+
+/** A bound over a window is undecided if what is pending could change its result. */
+function awaitPending(soFar: Evaluation, { subject, requirement }: Expectation, measured: MeasuredWindow): Evaluation {
+  const { plan } = measured.simulation;
+  const isWholeRun = measured.window === undefined && measuredTime(plan).untilUs === Infinity;
+  if (isWholeRun || subject.kind !== 'metric' || requirement.kind !== 'bounds') return soFar;
+  const possible = isCorrected(plan, 'windowsAwaitPending') ? findPossibleRange(measured, subject) : null;
+  if (possible === null) return soFar;
+  const [low, high] = possible.range;
+  const range = [Math.min(low, soFar.measured ?? low), Math.max(high, soFar.measured ?? high)] as const;
+  if (!straddles(range, requirement)) return soFar;
+  const value = soFar.measured === null ? 'no value' : formatValue(soFar.measured, soFar.unit);
+  const finding = `${value} so far, with ${possible.cause}; a longer \`cool-down\` may decide it`;
+  return { ...soFar, standing: 'open', result: 'undecided', brief: `${value} so far`, finding };
 }
 
 /** The value that a bound is compared with. */

@@ -1,9 +1,11 @@
 /** Metrics over time: at the exact times of `measure.every`, or else the samples of the gauges. */
 import { mapValues } from '../base/collections.ts';
+import { isCorrected } from '../contract/corrections.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { formatQuery } from '../scenario/language/measures.ts';
 import type { MetricQuery, TimeWindow } from '../scenario/plan.ts';
 import { collectStatistics, lookUpMetric, type RunStatistics } from './metrics.ts';
+import { findPossibleRange } from './possible-range.ts';
 
 /** By name; null where there was no value. */
 export type SeriesValues = Readonly<Record<string, readonly (number | null)[]>>;
@@ -12,6 +14,8 @@ export interface SeriesReport {
   readonly periodUs: number;
   readonly timesUs: readonly number[];
   readonly values: SeriesValues;
+  /** By name: the indices of the points that pending operations or updates may still change. Missing if none. */
+  readonly pending?: Readonly<Record<string, readonly number[]>>;
 }
 
 /** @param statistics of the measured time. They decide which columns a series at exact times has. */
@@ -26,13 +30,15 @@ export function seriesReport(simulation: Simulation, statistics: RunStatistics):
   const { periods, metrics } = plan.measure;
   const ended = periods.filter(({ untilUs }) => untilUs <= nowUs);
   const counts = ended.map((period) => simulation.readWindow(period).counts);
+  const { values, pending } = measurePeriods(simulation, ended, [...listDefaultColumns(statistics), ...metrics]);
   return {
     periodUs: periods[1].untilUs - periods[1].fromUs,
     timesUs: ended.map(({ untilUs }) => untilUs),
     values: {
       ...mapValues(counts[0] ?? {}, (_, name) => counts.map((each) => each[name])),
-      ...measurePeriods(simulation, ended, [...listDefaultColumns(statistics), ...metrics]),
+      ...values,
     },
+    ...(pending && { pending }),
   };
 }
 
@@ -54,14 +60,25 @@ export function measurePeriods(
   simulation: Simulation,
   periods: readonly TimeWindow[],
   queries: readonly MetricQuery[],
-): SeriesValues {
+): Pick<SeriesReport, 'values' | 'pending'> {
+  const marks = isCorrected(simulation.plan, 'windowsAwaitPending');
   const rows = periods.map((period) => {
     const statistics = collectStatistics(simulation, period);
     // The first point has only the state at that instant. A count of 0 would look like a measurement.
     const isInstant = period.fromUs === period.untilUs;
-    return queries.map((query) => readValue(isInstant ? { ...statistics, operations: [] } : statistics, query));
+    return queries.map((query) => ({
+      value: readValue(isInstant ? { ...statistics, operations: [] } : statistics, query),
+      isPending: marks && findPossibleRange({ simulation, statistics, window: period }, query) !== null,
+    }));
   });
-  return Object.fromEntries(queries.map((query, column) => [formatQuery(query), rows.map((row) => row[column])]));
+  const columns = queries.map((query, column) => [formatQuery(query), rows.map((row) => row[column])] as const);
+  const pending = columns
+    .map(([name, points]) => [name, points.flatMap(({ isPending }, index) => (isPending ? index : []))] as const)
+    .filter(([, points]) => points.length > 0);
+  return {
+    values: Object.fromEntries(columns.map(([name, points]) => [name, points.map(({ value }) => value)])),
+    ...(pending.length > 0 && { pending: Object.fromEntries(pending) }),
+  };
 }
 
 /** A distribution without a statistic means its mean. */

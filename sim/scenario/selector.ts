@@ -8,7 +8,11 @@ export type SelectorTerm =
   | AnyTerm
   | { readonly kind: 'all' }
   /** All processes that are not in the other sides: `partition: { between: [ '0-9', rest ] }`. */
-  | { readonly kind: 'rest' }
+  | {
+      readonly kind: 'rest';
+      /** Only in the engine: the other entries of its list. */
+      readonly others?: readonly Selector[];
+    }
   /** Only in the engine: what an `any` has drawn. */
   | { readonly kind: 'drawn'; readonly addresses: ReadonlySet<number> };
 

@@ -5,8 +5,9 @@ import { FAULTS, stopsProcess } from '../../faults/kinds.ts';
 import type { Selector } from '../../scenario/plan.ts';
 import { ACTION_END, RESTART } from '../event-kind.ts';
 import { EnginePart } from '../part.ts';
+import { drawClasses } from '../processes/classes.ts';
 import type { ListedFault, ProcessRecord } from '../processes/process-record.ts';
-import { drawAny, matches } from '../processes/selection.ts';
+import { matches } from '../processes/selection.ts';
 
 /**
  * Faults that last on a process or a host. Each target has a list of its active faults, which is
@@ -25,7 +26,7 @@ export class ActiveFaults<P extends ProtocolTypes> extends EnginePart<P> {
 
   begin(): void {
     const { plan, members, streams } = this.engine;
-    this.supervised = plan.supervise.map(({ who }) => drawAny(who, members, streams.faults));
+    this.supervised = drawClasses(plan.supervise, members, streams.faults);
     if (this.supervised.length === 0 || !isCorrected(plan, 'supervisesFirstStart')) return;
     // These processes crashed in their first `start`, before they had a supervisor.
     for (const process of members.processes.filter(({ status }) => status === 'down')) {

@@ -32,7 +32,9 @@ export function matches(
   others: readonly Selector[] = [],
 ): boolean {
   for (const term of selector)
-    if (term.kind === 'rest' ? isRest(process, population, others) : matchesTerm(process, term, population))
+    if (
+      term.kind === 'rest' ? isRest(process, population, term.others ?? others) : matchesTerm(process, term, population)
+    )
       return true;
   return false;
 }

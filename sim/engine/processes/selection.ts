@@ -66,12 +66,17 @@ export function admitNewcomers(
   });
 }
 
+/** Replaces `any` by a draw from these processes, which need not be live. */
+export function drawAmong(selector: Selector, pool: readonly Address[], members: Members, random: Random): Selector {
+  return drawDisjoint([selector], { population: members, eligible: () => withoutExternal(pool, members) }, random)[0];
+}
+
 /** For a fault of hosts: replaces `any 2` by processes on two different hosts. */
-export function drawHosts(selector: Selector, members: Members, random: Random): Selector {
+export function drawHosts(selector: Selector, members: Members, random: Random, pool?: readonly Address[]): Selector {
   const isSingle =
     selector.length === 1 && selector.every((term) => term.kind === 'any' && term.count === 1 && !term.isPercent);
-  if (isSingle || !isCorrected(members.plan, 'drawsAreDisjoint')) return selector;
-  const eligible = () => withoutExternal(members.live, members);
+  if ((isSingle && pool === undefined) || !isCorrected(members.plan, 'drawsAreDisjoint')) return selector;
+  const eligible = () => withoutExternal(pool ?? members.live, members);
   const representative = (address: Address) =>
     withoutExternal(members.processes[address].hostRecord.processes, members)[0];
   return drawDisjoint([selector], { population: members, eligible, representative }, random)[0];
@@ -99,8 +104,11 @@ export function drawAny(selector: Selector, members: Members, random: Random): S
 }
 
 export function drawAnyInSides(sides: readonly Selector[], members: Members, random: Random): Selector[] {
-  const eligible = () => withoutExternal([...members.processes.keys()], members);
-  return drawSides(sides, { population: members, eligible }, random);
+  return drawSides(sides, scopeAtStart(members), random);
+}
+
+export function scopeAtStart(members: Members): DrawScope {
+  return { population: members, eligible: () => withoutExternal([...members.processes.keys()], members) };
 }
 
 /** Draws `any` in the placement, unless that has happened. From then on, regions are names. */

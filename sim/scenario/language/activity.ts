@@ -3,7 +3,6 @@ import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
 import { sessionOptions } from '../../files/options.ts';
 import { expecting } from '../errors/expectation.ts';
-import { zNodes } from './selectors.ts';
 import { oneOrMore, withoutClashes } from './shapes.ts';
 import { settings, zDistribution, zDuration, zPeriod, zProbability, zRate, zSelector } from './units.ts';
 
@@ -69,7 +68,7 @@ export const churn = oneOrMore(churnEntry, 'a map of rates').describe(
 );
 
 const superviseEntry = settings({
-  nodes: zNodes.describe('The processes that are restarted.'),
+  nodes: zSelector.describe('The processes that are restarted.'),
   after: zDuration.describe('The time from the crash to the restart.'),
 }).meta({ id: 'supervision' });
 
@@ -97,7 +96,7 @@ const workloadShape = {
     .enum(['all', 'node'])
     .default('all')
     .meta(shared('per', 'all: the rate of all issuers together. node: the rate of each issuer.')),
-  by: zNodes.prefault('all').meta(shared('by', 'The processes that issue the operations.')),
+  by: zSelector.prefault('all').meta(shared('by', 'The processes that issue the operations.')),
   keys: z
     .union([z.literal('uniform'), zipf], expecting('uniform or { zipf: 1.1 }'))
     .default('uniform')

@@ -4,7 +4,7 @@ import { delayOptions } from '../../files/options.ts';
 import { expecting, refuse } from '../errors/expectation.ts';
 import type { AccessPlan, BurstsPlan, NatPlan } from '../plan.ts';
 import { zNodes } from './selectors.ts';
-import { settings, zBandwidth, zDuration, zPeriod, zProbability } from './units.ts';
+import { settings, zBandwidth, zDuration, zPeriod, zProbability, zSelector } from './units.ts';
 
 export const plane = settings({
   side: zPeriod.prefault('100ms').describe('The side of the square, as a delay.'),
@@ -43,7 +43,7 @@ export const bursts = settings({
   .describe('Losses in bursts, on each link and in each direction (Gilbert and Elliott).');
 
 export const access = settings({
-  nodes: zNodes.prefault('all').describe('The processes whose hosts have this access link.'),
+  nodes: zSelector.prefault('all').describe('The processes whose hosts have this access link.'),
   up: zBandwidth.optional().describe('Uplink: from the host to the Internet.'),
   down: zBandwidth.optional().describe('Downlink: from the Internet to the host.'),
 })

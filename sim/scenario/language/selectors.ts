@@ -4,11 +4,12 @@ import { expecting, refuse } from '../errors/expectation.ts';
 import { ALL, hasRest, type Selector } from '../selector.ts';
 import { zSelector, zSelectors } from './units.ts';
 
+export const WITHOUT_REST = 'a selector without `rest`, which needs other sides';
+
 /** Refuses `rest` if there are no other sides. */
 export function refuseRest(selector: Selector | undefined, ctx: z.RefinementCtx, path: readonly string[] = []): void {
   if (selector === undefined || !hasRest(selector)) return;
-  const expected = 'a selector without `rest`, which needs other sides';
-  refuse(ctx, expected, path, 'write all');
+  refuse(ctx, WITHOUT_REST, path, 'write all');
 }
 
 /** A selector without `rest`. */

@@ -51,7 +51,9 @@ function tracePlan(settings: NonNullable<ChurnSettings['trace']>, path: Path, dr
   const { file, crashes, ...options } = settings;
   const { activeUntilUs: durationUs, files } = draft;
   const openEndUs = isCorrected(draft.version, 'openSessionsLast') ? draft.durationUs + 1 : durationUs;
-  const sessions = files.read(path, file, (text, { parseSessions }) => parseSessions(text, openEndUs, options));
+  const sessions = files.read(path, file, (text, { parseSessions }) =>
+    parseSessions(text, openEndUs, { ...options, ...draft.version }),
+  );
   const processes = sessions?.participants ?? [];
   if (processes.length > 0 && processes.every(({ changesUs }) => changesUs[0] >= durationUs))
     draft.contradiction(path, `sessions before the end of the run, which is ${formatDuration(durationUs)}`);

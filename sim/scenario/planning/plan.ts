@@ -5,8 +5,10 @@ import { plannedWorkloadEndUs } from '../deadlines.ts';
 import { operationArguments, type WorkloadSettings } from '../language/activity.ts';
 import { MAX_SAMPLES } from '../language/bounds.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
+import { WITHOUT_REST } from '../language/selectors.ts';
 import type { Plan, WorkloadPlan } from '../plan.ts';
 import { type Configuration, completePlan, configureSystem, type PlanParts } from '../plan-of.ts';
+import { hasRest, type Selector } from '../selector.ts';
 import type { Path } from '../syntax/tree.ts';
 import { isEarlier } from '../version.ts';
 import { disturbanceEnds, planActions, timedEntries } from './actions.ts';
@@ -66,7 +68,32 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     measureFromUs: measured.fromUs,
     measure: planMeasure(settings, measured, system, draft),
   });
+  checkRest(
+    workload.map(({ issuers }) => issuers),
+    ['workload'],
+    [workload[0]?.operation, 'by'],
+    draft,
+  );
+  checkRest(
+    plan.supervise.map(({ who }) => who),
+    ['supervise'],
+    ['nodes'],
+    draft,
+  );
+  checkRest(
+    plan.network.access.map(({ who }) => who),
+    ['network', 'access'],
+    ['nodes'],
+    draft,
+  );
   return settings['cool-down'] ? { ...plan, coolDownUs: settings['cool-down'] } : plan;
+}
+
+/** Refuses a list that has only `rest`. @param key of the selector in the first entry. */
+function checkRest(selectors: readonly Selector[], list: Path, key: Path, draft: ScenarioDraft): void {
+  if (selectors.length === 0 || !selectors.every(hasRest)) return;
+  const entry = Array.isArray(draft.written(list)) ? [...list, 0] : list;
+  draft.contradiction([...entry, ...key], WITHOUT_REST, 'write all');
 }
 
 function buildConfiguration(

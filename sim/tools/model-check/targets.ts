@@ -1,5 +1,6 @@
 /** Whom an action of the scenario can affect in a state of the model. */
 import { groupBy, indices, memoize } from '../../base/collections.ts';
+import { isCorrected } from '../../contract/corrections.ts';
 import type { Address } from '../../contract/protocol-types.ts';
 import type { System } from '../../contract/system.ts';
 import type { World } from '../../contract/world.ts';
@@ -20,7 +21,8 @@ export function listTargets(action: Action, world: World, plan: Plan): Choices {
   const isAffected = (address: Address) => canAffect(action, address, world, plan.system);
   // A second crash can keep a process down.
   const isTarget = (address: Address) => isAffected(address) || (action.kind === 'crash' && !world.alive(address));
-  return resolveSelector(selector, toPopulation(world, plan))
+  const drawsStopped = action.kind === 'restart' && isCorrected(plan, 'restartsDrawStopped');
+  return resolveSelector(selector, toPopulation(world, plan), drawsStopped ? isAffected : undefined)
     .filter((addresses) => addresses.some(isAffected))
     .map((addresses) => addresses.filter(isTarget));
 }
@@ -46,10 +48,10 @@ export function isSupervised(address: Address, world: World, plan: Plan): boolea
 const MAX_CHOICES = 100_000;
 
 /** As `resolve` in the engine, but with every draw for `any`. */
-function resolveSelector(selector: Selector, population: Population): Choices {
+function resolveSelector(selector: Selector, population: Population, isCandidate = population.isLive): Choices {
   const { processes, plan } = population;
   const isInternal = (address: Address) => plan.system.roles[processes[address].role].isExternal !== true;
-  const eligible = () => indices(processes.length).filter((each) => population.isLive(each) && isInternal(each));
+  const eligible = () => indices(processes.length).filter((each) => isCandidate(each) && isInternal(each));
   let choices: Choices = [selector.flatMap((term) => listMatches(term, population)).filter(isInternal)];
   for (const { candidates, count } of listDraws([selector], { population, eligible })) {
     if (choices.length * countSubsets(candidates.length, count) > MAX_CHOICES)

@@ -4,8 +4,8 @@
  */
 import { firstIndex } from '../../base/collections.ts';
 import { formatValue } from '../../base/format.ts';
-import { binsOf, buildHistogram } from '../../report/histogram.ts';
 import { formatQuery, type Measure } from '../../scenario/language/measures.ts';
+import { type Bin, chooseBins } from './bins.ts';
 import type { Level } from './factors.ts';
 import { scaleFor, unitFor } from './format.ts';
 import { type Frequencies, pickQuantiles } from './frequencies.ts';
@@ -32,14 +32,11 @@ export interface CurveRow extends PanelRow {
   readonly edges?: readonly [number, number];
 }
 
-interface CurvePoint {
-  readonly x: number;
-  /** The upper edge of a bin, unless the bin has only one possible value. */
-  readonly to?: number;
+interface CurvePoint extends Bin {
   readonly observations: readonly RunObservation[];
+  readonly isPending?: boolean;
 }
 
-const MAX_BINS = 40;
 const MAX_CDF_STEPS = 200;
 
 export function buildCurves(results: Results): readonly Curve[] {
@@ -57,6 +54,7 @@ function buildSeries(measure: Measure, results: Results): readonly Curve[] {
   const listPoints = ({ cell, runs }: CellResult) =>
     cell.timesUs.map((x, point) => ({
       x,
+      isPending: runs.some(({ pendingPoints }) => pendingPoints?.[formatQuery(query)]?.includes(point)),
       observations: runs.map(({ series = {} }) => ({
         value: series[formatQuery(query)]?.[point] ?? null,
         trials: shareOf === undefined ? null : (series[shareOf]?.[point] ?? null),
@@ -71,7 +69,10 @@ function buildDistribution({ measure, form }: PlottedDistribution, results: Resu
   const listRuns = ({ runs }: CellResult) =>
     runs.map(({ distributions }) => distributions?.[measure.key ?? measure.name]).filter((run) => run !== undefined);
   // All cells have the same bins, so that their bars can be compared.
-  const bins = form === 'histogram' ? chooseBins(poolValues(results.cells().flatMap(listRuns))) : [];
+  const bins =
+    form === 'histogram'
+      ? chooseBins(poolValues(results.cells().flatMap(listRuns)), results.study.plot.isXLogarithmic)
+      : [];
   const listPoints = (cell: CellResult): readonly CurvePoint[] => {
     const runs = listRuns(cell);
     if (form === 'cdf')
@@ -107,13 +108,6 @@ function poolValues(runs: readonly Frequencies[]): Float64Array {
   return Float64Array.from(runs.flat(), ([value]) => value).sort();
 }
 
-function chooseBins(sorted: Float64Array): readonly Omit<CurvePoint, 'observations'>[] {
-  if (sorted.length === 0) return [];
-  const histogram = buildHistogram(sorted, MAX_BINS);
-  const hasSingleValues = histogram.width === 0 || (histogram.width === 1 && sorted.every(Number.isInteger));
-  return binsOf(histogram).map(({ from, to }) => (hasSingleValues ? { x: from } : { x: from, to }));
-}
-
 type Threshold = (value: number) => boolean;
 
 /** The share of a run's values that pass the first threshold, but not the second. */
@@ -139,11 +133,12 @@ function buildCurve(
   );
   const formatX = (x: number) =>
     x === 0 ? '0' : formatValue(x, ['us', 'ratio'].includes(axes.x.unit) ? axes.x.unit : '');
-  const rows = points.map(({ x, to, observations, result, cell }): CurveRow => {
+  const rows = points.map(({ x, to, observations, isPending, result, cell }): CurveRow => {
     const label = to === undefined ? formatX(x) : `${formatX(x)} to <${formatX(to)}`;
     const level: Level = { label, number: x * factor, edits: [] };
+    const half = x > 0 ? Math.min(0.5, (x * factor) / 2) : 0.5;
     const edges =
-      to === undefined ? ([x * factor - 0.5, x * factor + 0.5] as const) : ([x * factor, to * factor] as const);
+      to === undefined ? ([x * factor - half, x * factor + half] as const) : ([x * factor, to * factor] as const);
     const estimate = computeEstimate(observations, results.method(axes.y));
     return {
       result,
@@ -152,6 +147,7 @@ function buildCurve(
       levels: [...result.cell.levels, level],
       estimate,
       published: null,
+      ...(isPending && { isPending }),
       ...(form === 'histogram' && { edges }),
     };
   });

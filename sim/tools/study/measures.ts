@@ -1,9 +1,10 @@
 /** Takes the measures of a study from a run. */
+import { isCorrected } from '../../contract/corrections.ts';
 import type { Simulation } from '../../engine/simulation.ts';
 import { collectStatistics } from '../../report/metrics.ts';
-import { hasDiedOut, hasNoSuccess } from '../../report/pending.ts';
+import { hasDiedOut, hasNoSuccess, isBiased } from '../../report/pending.ts';
 import { evaluateExpectations, measureMetric, overallOutcome } from '../../report/results.ts';
-import { measurePeriods, type SeriesValues } from '../../report/series.ts';
+import { measurePeriods, type SeriesReport, type SeriesValues } from '../../report/series.ts';
 import { EXPECTATIONS_MET, type Measure, measureQueries } from '../../scenario/language/measures.ts';
 import { collectLatencies, collectMeasures, countFrequencies, type Frequencies } from './frequencies.ts';
 import { computeShares, missingShare, parseShareName } from './shares.ts';
@@ -27,6 +28,9 @@ export interface RunMeasures {
   readonly values: RunValues;
   /** With `measure.every`: the metrics of `measure.metrics` at each time of the series. */
   readonly series?: SeriesValues;
+  readonly pendingPoints?: SeriesReport['pending'];
+  /** There if shares and latencies lack a notable part of the operations. */
+  readonly biased?: true;
   /** The distributions that `measure.metrics` names without a statistic. */
   readonly distributions?: Readonly<Record<string, Frequencies>>;
   /** The measures whose time had not ended when the run did. Left out if there are none. */
@@ -69,6 +73,8 @@ export function measureRun(simulation: Simulation, isExpected: boolean): RunMeas
     ...(unended.length === 0 ? {} : { unended }),
     ...(outcome === 'undecided' && { undecided: true }),
     ...(overdueUs.length > 0 && { oldestOverdueUs: Math.max(...overdueUs) }),
+    ...(statistics.operations.some(isBiased) &&
+      isCorrected(simulation.plan, 'windowsAwaitPending') && { biased: true }),
     ...(hasNoSuccess(statistics.operations) && { noSuccess: true }),
     ...(hasDiedOut(simulation) && { diedOut: true }),
     ...(isExpected && simulation.plan.expect.length === 0 && { expectsNothing: true }),
@@ -79,14 +85,16 @@ export function measureRun(simulation: Simulation, isExpected: boolean): RunMeas
 function measureCurves(
   simulation: Simulation,
   measures: ReadonlyMap<string, Float64Array>,
-): Pick<RunMeasures, 'series' | 'distributions'> {
+): Pick<RunMeasures, 'series' | 'pendingPoints' | 'distributions'> {
   const { periods = [], metrics = [] } = simulation.plan.measure ?? {};
   const distributions = metrics
     .filter(({ statistic }) => statistic === null)
     .map(({ name }) => [name, countFrequencies(measures.get(name) ?? collectLatencies(simulation, name))] as const)
     .filter(([, frequencies]) => frequencies.length > 0);
+  const { values, pending } = measurePeriods(simulation, periods, metrics);
   return {
-    ...(periods.length > 0 && { series: measurePeriods(simulation, periods, metrics) }),
+    ...(periods.length > 0 && { series: values }),
+    ...(pending && { pendingPoints: pending }),
     ...(distributions.length > 0 && { distributions: Object.fromEntries(distributions) }),
   };
 }

@@ -31,6 +31,8 @@ export interface PanelRow {
   readonly levels: readonly Level[];
   readonly estimate: Estimate | null;
   readonly published: PublishedValue | null;
+  /** For a point in time: there if pending operations or updates may still change it. */
+  readonly isPending?: true;
 }
 
 /** In the order of the study, but the panel of its plot comes first. */

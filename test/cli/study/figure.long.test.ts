@@ -67,7 +67,7 @@ const labelsOf = (panel: Panel, axis: 'x' | 'y') =>
 describe('the vertical axis', () => {
   test.each([
     [[1, 5], '1 2 5'],
-    [[1, 1_999], '1 2 · 10 20 · 100 200 · 1,000'],
+    [[1, 1_999], '1 2 5 10 20 50 100 200 500 1,000'],
     [[1, 2_000], '1 10 100 1,000'],
     [[0, 2, 10], '1 2 5 10'],
     [[0.2, 0.5], '0.2 0.5'],
@@ -108,6 +108,11 @@ describe('the horizontal axis', () => {
     [[1, 'off', 19], true, 0.5],
   ])('for %j, logarithmic: %s, has its second level at %d', (xs, isLogarithmic, place) => {
     expect(middleOf(xs, isLogarithmic)).toBe(place);
+  });
+
+  test('labels each level if it is logarithmic, unless two labels would overlap', () => {
+    const panel = { ...panelOf([1, 2, 3, 4, 5], [8, 64, 65, 512, 2048]), isXLogarithmic: true };
+    expect(labelsOf(panel, 'x')).toBe('at 8 at 64 at 512 at 2048');
   });
 
   test('names up to twelve levels', () => {

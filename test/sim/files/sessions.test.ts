@@ -112,7 +112,19 @@ describe('one event on each line', () => {
     ['1,a,leave\n5,a,crash', /line 2.*a is down since line 1/],
     ['0,a,join\n5,a,sleep', /line 2: sleep.*join, leave or crash/],
     ['0,a,join\nsoon,a,leave', /line 2: soon/],
+    ['soon,a,leave\n5,a,join', /line 1: soon/],
+    ...['n/a,a,crash', ',a,crash', '-5,a,crash', 'x,a,y', '1,a'].map((row) => [
+      `time,node,event\n${row}\n5,b,leave`,
+      /line 2/,
+    ]),
   ])('%j is refused', (text, error) => {
     expect(read(text)).toMatch(error);
   });
+});
+
+test.each([
+  ['time,node,online\n5,b,down', {}],
+  ['time,node,event\nn/a,a,crash\n5,b,leave', { uncorrected: ['firstEventsAreChecked'] }],
+])('%j has one event with %j', (text, options) => {
+  expect(read(text, options)).toBe('b 0 5');
 });

@@ -31,7 +31,7 @@ export class Path {
   private readonly models: readonly PathModel[];
   private readonly hosts = new HostNumbers();
 
-  /** @param drawn replaces `any` in a selector by a draw. */
+  /** @param drawn replaces `any` in a selector by a draw. Those of `access` are drawn already. */
   constructor(
     plan: NetworkPlan,
     streams: Streams,
@@ -46,8 +46,7 @@ export class Path {
         : new Plane({ ...part, at: part.at.map(withDrawn) }, streams.family('places'));
     const models: PathModel[] = [];
     // In lock-step rounds messages take no time.
-    this.accessLinks =
-      access.length === 0 || roundUs !== null ? null : new AccessLinks(access.map(withDrawn), this.saturation);
+    this.accessLinks = access.length === 0 || roundUs !== null ? null : new AccessLinks(access, this.saturation);
     if (this.accessLinks !== null) models.push(this.accessLinks);
     this.nat = nat && new Nat(withDrawn(nat), streams.family('nat'), natDecidesAtSending);
     if (this.nat !== null) models.push(this.nat);

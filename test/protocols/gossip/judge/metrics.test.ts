@@ -37,7 +37,7 @@ describe('the numbers', () => {
 
   test('of a run without an update have no times to reach the peers', () => {
     const numbers = gossip.summary?.(runOf(new JudgeFixture())) ?? {};
-    expect(Object.keys(numbers).filter((name) => /%|read/.test(name))).toEqual([
+    expect(Object.keys(numbers).filter((name) => /%|per read/.test(name))).toEqual([
       'reached 50%',
       'reached 90%',
       'reached 99%',
@@ -62,6 +62,7 @@ describe('the numbers', () => {
     expect(gossip.summary?.(run)).toEqual({
       ...{
         updates: 2,
+        'updates spreading': 1,
         residue: 0.5,
         t_ave: 4 * SECOND,
         t_last: 6 * SECOND,

@@ -1,0 +1,122 @@
+/** The scales and ticks of a study's plots. */
+import * as Plot from '@observablehq/plot';
+import { formatNumber } from '../../sim/base/format.ts';
+import type { Curve } from '../../sim/tools/study/curves.ts';
+import type { Panel } from '../../sim/tools/study/panels.ts';
+
+type Heights = Readonly<Record<'value' | 'low' | 'high' | 'published', number>>;
+
+export interface VerticalAxis extends Plot.ScaleOptions {
+  readonly domain: readonly [number, number];
+}
+
+/** From the least to the greatest of all that is shown. */
+export function verticalAxis(
+  points: readonly Heights[],
+  isLogarithmic: boolean,
+  startsAtZero: boolean,
+  maxTicks?: number,
+): VerticalAxis {
+  const numbers = points
+    .flatMap(({ value, low, high, published }) => [value, low, high, published])
+    .filter(Number.isFinite)
+    .sort((a, b) => a - b);
+  if (numbers.length === 0) return { type: 'linear', domain: [0, 1] };
+  const [min, max] = [numbers[0], numbers[numbers.length - 1]];
+  if (isLogarithmic && max > 0) {
+    const minPositive = numbers.find((number) => number > 0) ?? max;
+    return logarithmicAxis(min > 0 ? min : minPositive / 2, max, maxTicks);
+  }
+  // Values that are all alike would look the same on an axis from 0.
+  const from = startsAtZero || min < max / 2 ? Math.min(0, min) : min;
+  return {
+    type: 'linear',
+    domain: [from, max],
+    nice: true,
+    ...(maxTicks && { ticks: maxTicks - 1 }),
+    ...formatSmallTicks(Math.max(-min, max)),
+  };
+}
+
+/** Plot writes ticks without an exponent, and those of small numbers would not fit the margin. */
+function formatSmallTicks(largest: number): Pick<Plot.ScaleOptions, 'tickFormat'> {
+  return largest < 1e-3 ? { tickFormat: formatTick } : {};
+}
+
+function formatTick(tick: number): string {
+  return tick !== 0 && (Math.abs(tick) < 1e-3 || tick >= 1e15)
+    ? Number(tick.toPrecision(12)).toExponential()
+    : formatNumber(tick);
+}
+
+const MAX_TICKS = 12;
+
+/** With ticks at 1, 2, 5, 10, …; over a wide range, only at powers of ten. */
+function logarithmicAxis(min: number, max: number, maxTicks = MAX_TICKS): VerticalAxis {
+  const digits = max / min < (maxTicks < MAX_TICKS ? 20 : 2000) ? [1, 2, 5] : [1];
+  const powers = Array.from({ length: 600 }, (_, index) => index - 300);
+  const marks = powers.flatMap((power) => digits.map((digit) => Number(`${digit}e${power}`)));
+  const within = marks.filter((mark) => mark >= min && mark <= max);
+  const ticks = within.filter((_, index) => index % Math.ceil(within.length / maxTicks) === 0);
+  return { type: 'log', domain: [min, max], ticks: ticks.length < 2 ? [min, max] : ticks, tickFormat: formatTick };
+}
+
+export function curveAxis({ rows, x, isXLogarithmic }: Curve): Plot.ScaleOptions {
+  const positive = rows.filter((row) => isXLogarithmic && row.x > 0);
+  const numbers = (positive.length > 0 ? positive : rows)
+    .flatMap(({ levels, edges }) => edges ?? levels[x].number ?? [])
+    .sort((a, b) => a - b);
+  const max = numbers[numbers.length - 1];
+  if (positive.length > 0) return logarithmicAxis(numbers[0], max, max < 1e5 ? MAX_TICKS : 6);
+  const wholeBins = rows.every(({ levels, edges }) => edges !== undefined && edges[0] !== levels[x].number);
+  const ticks = wholeBins &&
+    max - numbers[0] <= MAX_TICKS && {
+      ticks: [...new Set(rows.map(({ levels }) => levels[x].number))],
+      tickFormat: formatTick,
+    };
+  return { type: 'linear', ...formatSmallTicks(Math.max(-numbers[0], max)), ...ticks };
+}
+
+/** A numeric axis if all levels are numbers, else a categorical one. */
+export function horizontalAxis({ rows, x: factor, isXLogarithmic }: Panel, isSampled: boolean): Plot.ScaleOptions {
+  const levels = [...new Set(rows.flatMap(({ levels }) => levels[factor] ?? []))];
+  const numbers = levels.flatMap(({ number }) => number ?? []);
+  const type = isXLogarithmic && numbers.every((number) => number > 0) ? 'log' : 'linear';
+  if (isSampled) return { type };
+  if (numbers.length === 0 || numbers.length < levels.length)
+    return { type: 'point', domain: levels.length === 0 ? [''] : levels.map(({ label }) => label) };
+  const labels = new Map(levels.map(({ number, label }) => [number, label]));
+  return {
+    type,
+    ...(levels.length > MAX_TICKS
+      ? {}
+      : {
+          ticks: spaceTicks(numbers, type === 'log' ? Math.log : Number),
+          tickFormat: (number: number) => labels.get(number),
+        }),
+  };
+}
+
+/** Leaves out the ticks whose labels would overlap. */
+function spaceTicks(numbers: readonly number[], place: (value: number) => number): readonly number[] {
+  const [first, ...rest] = numbers.toSorted((a, b) => a - b);
+  const gap = (place(Math.max(...numbers)) - place(first)) / 20;
+  const ticks = [first];
+  for (const number of rest) if (place(number) - place(ticks[ticks.length - 1]) >= gap) ticks.push(number);
+  return ticks;
+}
+
+/** On a logarithmic scale, Plot's own axis blanks the labels of ticks with a large first digit. */
+export function labelAllTicks(direction: 'x' | 'y', scale: Plot.ScaleOptions): readonly Plot.Markish[] {
+  const { type, ticks, tickFormat, label, labelAnchor, labelArrow, labelOffset } = scale;
+  if (type !== 'log' || !Array.isArray(ticks)) return [];
+  const options = {
+    text: tickFormat,
+    label,
+    labelAnchor,
+    labelArrow,
+    labelOffset,
+    fontVariant: 'tabular-nums',
+  } as Plot.AxisOptions;
+  return [direction === 'x' ? Plot.axisX(ticks, options) : Plot.axisY(ticks, options)];
+}

@@ -1,0 +1,63 @@
+/** The updates that the metrics cover. One belongs to the window in which it was made. */
+import { type Address, isCorrected, memoize, type RunSummary } from '../../../sim/protocol.ts';
+import { ratio } from '../../common/numbers.ts';
+import { entriesOf } from '../../common/trie.ts';
+import { liveProcesses } from '../../common/world.ts';
+import type { GossipTypes } from '../types.ts';
+import { reachedAfterUs, type VersionRecord } from './ground-truth.ts';
+import { toArray } from './sequence.ts';
+import type { JudgeState } from './state.ts';
+
+type Run = RunSummary<GossipTypes, JudgeState>;
+
+/** Undefined for a whole run. */
+function findWindowEndUs({ world, measuredUntilUs }: Run): number | undefined {
+  return isCorrected(world.config, 'windowsAwaitPending') ? measuredUntilUs : undefined;
+}
+
+export const listUpdates = memoize((run: Run) => {
+  const untilUs = findWindowEndUs(run) ?? Infinity;
+  return entriesOf(run.judged.origins)
+    .flatMap(([, truth]) => toArray(truth.made))
+    .filter(({ madeAtUs }) => madeAtUs >= run.measuredFromUs && madeAtUs < untilUs);
+});
+
+/** In a window, an update that still spreads counts only when it is overdue, as an operation does. */
+export const listJudgedUpdates = memoize((run: Run) =>
+  findWindowEndUs(run) === undefined
+    ? listUpdates(run)
+    : listUpdates(run).filter((update) => hadTimeToSpread(update, run) || !isSpreading(update, run)),
+);
+
+/** The updates for the residue. A whole run prefers those that had enough time. */
+export function listSettledUpdates(run: Run): readonly VersionRecord[] {
+  const updates = listJudgedUpdates(run);
+  const old = updates.filter((update) => hadTimeToSpread(update, run));
+  return old.length > 0 && findWindowEndUs(run) === undefined ? old : updates;
+}
+
+export function shareSpreading(run: Run): number | undefined {
+  if (!isCorrected(run.world.config, 'windowsAwaitPending')) return undefined;
+  return ratio(listUpdates(run).filter((update) => isSpreading(update, run)).length, listUpdates(run).length);
+}
+
+function hadTimeToSpread({ madeAtUs }: VersionRecord, { world }: Run): boolean {
+  return madeAtUs <= world.nowUs - world.config.spreadBoundUs;
+}
+
+/** Whether the update, or a later version in its place, may still reach a peer. */
+function isSpreading(update: VersionRecord, run: Run): boolean {
+  const { strategy, t1Us } = run.world.config;
+  const { origin } = update.metadata;
+  if (strategy === 'none' || update.reached === 0 || reachedAfterUs(update, 100) !== undefined) return false;
+  return strategy !== 'rumor' || (t1Us !== null && run.world.alive(origin)) || listHotOrigins(run).has(origin);
+}
+
+/** The last message of a peer that has just lost interest may still be in flight. */
+const listHotOrigins = memoize(({ world, judged }: Run): ReadonlySet<Address> => {
+  const hot = liveProcesses(world).flatMap(({ state }) => state.hot.map(({ origin }) => origin));
+  const recent = entriesOf(judged.lostInterestUs).filter(([, byPeer]) =>
+    entriesOf(byPeer).some(([, us]) => us > world.nowUs - world.config.t2Us),
+  );
+  return new Set([...hot, ...recent.map(([origin]) => Number(origin))]);
+});

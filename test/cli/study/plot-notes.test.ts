@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { plotFile } from '../../../cli/study/plot-file.ts';
+import { curveRows } from '../../../cli/study/tables.ts';
+import { buildCurves } from '../../../sim/tools/study/curves.ts';
+import { countFrequencies } from '../../../sim/tools/study/frequencies.ts';
+import { buildPanels } from '../../../sim/tools/study/panels.ts';
+import { resultsOf } from '../../support/sim/study-results.ts';
+
+const TWO_CELLS = 'vary: { nodes: [8, 9] }\nrepeat: 2\n';
+
+test('a logarithmic histogram has a row for each cell, and its bars and its note cover all values', () => {
+  const distributions = { 'lookups latency': countFrequencies(Float64Array.of(0, 2e3, 3e3, 9e6)) };
+  const study = `${TWO_CELLS}measure: lookups latency histogram\nplot: { scale: { x: log } }`;
+  const svg = plotFile(buildCurves(resultsOf(study, () => ({ values: {}, distributions })))[0]);
+  const shares = [...svg.matchAll(/<title>nodes 8[^<]*: ([\d.]+)/g)].map(([, share]) => Number(share));
+  expect(shares.filter(Boolean)).toEqual([25, 25, 25]);
+  expect(svg.match(/25% of the values/g)).toHaveLength(1);
+  expect(svg).toContain('fy-axis');
+});
+
+test.each([
+  [{ 'lookups wrong': 0 }, 'logarithmic axis: 1 of 2 points'],
+  [{}, 'At 1 of 2 points, 100% of the runs have no value'],
+  [{ 'lookups wrong': 0.5, lookups: 10, 'lookups pending': 2 }, '0% to 20% of the lookups had not ended'],
+])('a cell with %j has a note', (values, note) => {
+  const results = resultsOf(`${TWO_CELLS}measure: lookups wrong\nplot: { scale: log }`, (set) => ({
+    values: set.includes('nodes=8') ? values : { 'lookups wrong': 0.1 },
+  }));
+  expect(plotFile(buildPanels(results)[0])).toContain(note);
+});
+
+test('a point is provisional if one run has pending operations there', () => {
+  const results = resultsOf('repeat: 2\nmeasure: { metrics: lookups wrong, every: 5m }', (_, seed) => ({
+    values: {},
+    series: { 'lookups wrong': [null, 0.1, 0.2] },
+    ...(seed === 2 && { pendingPoints: { 'lookups wrong': [2] } }),
+  }));
+  const curves = buildCurves(results);
+  expect(curveRows(curves).map((row) => row.at(-1))).toEqual(['pending', 'no', 'no', 'yes']);
+  expect(plotFile(curves[0])).toMatch(/at 10m[^<]*provisional.*cool-down/);
+  expect(plotFile(curves[0])).not.toContain('no value');
+});
