@@ -12,7 +12,7 @@
  * - A remote call is three functions in a row: the request, the receiver's side, and the handler of
  *   the response. A request's tag comes back with its response, and holds the caller's variables.
  * - `rules.f` is the function `f` of these two files. The call goes through a table, so that a
- *   variant or a setting can replace `f` (`rules.ts`).
+ *   variant, a setting or a user can replace `f` (`rules.ts`).
  */
 
 import { type Address, NO_PROCESS } from '../../sim/protocol.ts';
@@ -43,7 +43,7 @@ import type { ChordContext, Requests, ResponseHandlers } from './types.ts';
 export function findSuccessor(state: PeerState, lookup: Lookup, ctx: ChordContext): PeerState {
   const { rules } = ctx.config;
   const owner = rules.knownOwner(state, lookup, ctx);
-  if (owner !== null) return rules.finish(state, makeResult(lookup, owner, state.me, state.successors), ctx);
+  if (owner !== null) return rules.acceptOwner(state, makeResult(lookup, owner, state.me, state.successors), ctx);
   const next = rules.closestPrecedingNode(state, lookup, ctx);
   return next === null ? fail(state, lookup, ctx) : rules.askNext(state, lookup, next, ctx);
 }
@@ -116,16 +116,21 @@ export const onHopResponse: ResponseHandlers['search'] = (state, { lookup, asked
   if (answer.kind !== 'nextHopIs' && answer.kind !== 'nextFingerHopIs') return onHopFailed(state, lookup, asked, ctx);
   const { peer, final, candidates } = answer;
   const reached = withHop(lookup, asked);
-  if (peer !== null && final) return rules.finish(state, makeResult(reached, peer, asked, candidates), ctx);
+  if (peer !== null && final) return rules.acceptOwner(state, makeResult(reached, peer, asked, candidates), ctx);
   if (peer !== null && between(asked.id, peer.id, lookup.key) && !lookup.avoid.includes(peer.address))
-    return askNext(state, reached, peer, ctx);
+    return rules.askNext(state, reached, peer, ctx);
   // The asked peer knows no live peer that is closer to the key.
   return rules.askAgain(state, avoidHop(reached, asked), NO_PROCESS, ctx);
 };
 
 // The result
 
-/** Returns the result to the caller of find_successor, which the lookup's goal names. */
+/** A peer has named the owner. The paper's lookup ends here, and does not contact the owner. */
+export function acceptOwner(state: PeerState, found: LookupResult, ctx: ChordContext): PeerState {
+  return ctx.config.rules.finish(state, found, ctx);
+}
+
+/** Returns a result or a failure to the caller of find_successor, which the lookup's goal names. */
 export function finish(state: PeerState, found: LookupResult, ctx: ChordContext): PeerState {
   const { goal, owner } = found;
   if (goal.kind === 'lookup') {
@@ -140,7 +145,7 @@ export function finish(state: PeerState, found: LookupResult, ctx: ChordContext)
 }
 
 export function fail(state: PeerState, lookup: Lookup, ctx: ChordContext): PeerState {
-  return finish(state, makeResult(lookup, null, null, NONE), ctx);
+  return ctx.config.rules.finish(state, makeResult(lookup, null, null, NONE), ctx);
 }
 
 // Failures during a lookup (section IV-E.3)
@@ -154,6 +159,7 @@ function onHopFailed(state: PeerState, lookup: Lookup, asked: Peer, ctx: ChordCo
 /** The previous hop, or else this peer, drops the dead peer and names its next closest entry. */
 export function askAgain(state: PeerState, lookup: Lookup, dead: Address, ctx: ChordContext): PeerState {
   const { rules } = ctx.config;
+  // Not `rules.askNext`: only the iterative request can name a dead peer.
   if (lookup.trail !== null) return askNext(state, lookup, lookup.trail.peer, ctx, dead);
   if (!isMember(state)) return fail(state, lookup, ctx);
   return rules.findSuccessor(rules.dropEntry(state, dead, ctx), lookup, ctx);

@@ -29,6 +29,7 @@ const PAPER: Rules = {
   closestPrecedingNode: chord.closestPrecedingNode,
   askNext: chord.askNext,
   onNextHop: chord.onNextHop,
+  acceptOwner: chord.acceptOwner,
   finish: chord.finish,
   askAgain: chord.askAgain,
   dropEntry: chord.dropEntry,

@@ -13,7 +13,7 @@
  */
 
 import type { RequestId } from '../../sim/protocol.ts';
-import { askNext, orFallback } from './chord.ts';
+import { orFallback } from './chord.ts';
 import { between, fingerStart } from './identifiers.ts';
 import { newLookup } from './lookup.ts';
 import { ask, emitNote, GET_NEIGHBOURS, PING, reply } from './sending.ts';
@@ -48,7 +48,7 @@ export function join(state: PeerState, attempt: number, ctx: ChordContext): Peer
 
 /** "n'.find_successor(n)". After a restart, others may still name this peer, so it avoids itself. */
 export function lookUpOwnId(state: PeerState, goal: Goal, through: Peer, ctx: ChordContext): PeerState {
-  return askNext(state, newLookup(goal, state.me.id, [state.me.address]), through, ctx);
+  return ctx.config.rules.askNext(state, newLookup(goal, state.me.id, [state.me.address]), through, ctx);
 }
 
 export const onJoinResult: GoalHandlers['join'] = (state, { owner, predecessor, goal: { attempt } }, ctx) => {
@@ -98,9 +98,10 @@ export function replyWithNeighbours(state: PeerState, id: RequestId, ctx: ChordC
 
 /** "x = successor.predecessor; if x ∈ (n, successor) successor = x; successor.notify(n)" */
 export const onStabilizeResponse: ResponseHandlers['stabilize'] = (state, { head }, answer, ctx) => {
+  const { rules } = ctx.config;
   if (!isHead(state, head)) return state;
   // Any other response means that the successor has failed.
-  if (answer.kind !== 'neighbours') return stabilize(ctx.config.rules.dropHead(state, ctx), ctx);
+  if (answer.kind !== 'neighbours') return rules.stabilize(rules.dropHead(state, ctx), ctx);
   const x = answer.predecessor;
   if (x !== null && between(state.me.id, x.id, head.id)) {
     // The old successor stays in the list until x has sent its own list.

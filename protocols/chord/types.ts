@@ -73,7 +73,11 @@ type Rule<Args extends unknown[] = [], Result = PeerState> = (
   ...args: [...Args, ctx: ChordContext]
 ) => Result;
 
-/** The functions that a deviation can replace. Each is described where it is defined. */
+/**
+ * The functions that a deviation can replace. Each is described where it is defined. Calls go
+ * through this table, except that a replacement may call the function that it replaces.
+ * Users can replace those in `lib/modify/changes.ts`, whose signatures must therefore stay.
+ */
 export interface Rules {
   // chord.ts
   readonly findSuccessor: Rule<[Lookup]>;
@@ -81,6 +85,7 @@ export interface Rules {
   readonly closestPrecedingNode: Rule<[Target], Peer | null>;
   readonly askNext: Rule<[Lookup, next: Peer]>;
   readonly onNextHop: Requests['nextHop'];
+  readonly acceptOwner: Rule<[LookupResult]>;
   readonly finish: Rule<[LookupResult]>;
   readonly askAgain: Rule<[Lookup, dead: Address]>;
   readonly dropEntry: Rule<[dead: Address]>;

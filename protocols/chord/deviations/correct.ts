@@ -64,9 +64,14 @@ function stabilize(state: PeerState, ctx: ChordContext, round = true): PeerState
   if (state.busy) return state;
   const head = state.successors[0];
   if (!state.successors.some(isKnown)) return emitNote(state, { kind: 'isolated' }, ctx);
-  if (!isKnown(head)) return stabilize(ctx.config.rules.dropHead(state, ctx), ctx, round);
+  if (!isKnown(head)) return tryNextSuccessor(state, round, ctx);
   const next = round ? paper.stabilize(state, ctx) : stabilizeOnce(state, ctx);
   return isOther(state.me, head) ? beginStep(next, ctx) : next;
+}
+
+function tryNextSuccessor(state: PeerState, round: boolean, ctx: ChordContext): PeerState {
+  const { rules } = ctx.config;
+  return (round ? rules.stabilize : rules.stabilizeOnce)(rules.dropHead(state, ctx), ctx);
 }
 
 function onStabilizeResponse(
@@ -81,7 +86,7 @@ function onStabilizeResponse(
   if (!isHead(state, head)) return endStep(state, ctx);
   if (answer.kind !== 'neighbours') {
     const free = endStep(state, ctx);
-    if (!mayBeDelayed(answer, ctx)) return stabilize(ctx.config.rules.dropHead(free, ctx), ctx, round);
+    if (!mayBeDelayed(answer, ctx)) return tryNextSuccessor(free, round, ctx);
     ask(free, head, PING, { kind: 'probe', head }, ctx);
     backOff(ctx);
     return free;
@@ -109,7 +114,7 @@ const onCandidateResponse: ResponseHandlers['adopt'] = (state, { head, candidate
 const onHeadProbed: ResponseHandlers['probe'] = (state, { head }, answer, ctx) => {
   if (answer.kind === 'pong' || state.busy || !isHead(state, head)) return state;
   if (answer.kind === 'noAnswer' && !ctx.config.traits.rejoinsWhenIsolated) scheduleReunion(head, 0, ctx);
-  return stabilize(ctx.config.rules.dropHead(state, ctx), ctx);
+  return tryNextSuccessor(state, true, ctx);
 };
 
 /**
@@ -168,7 +173,7 @@ const onRectifyResponse: ResponseHandlers['rectify'] = (state, { predecessor, ne
   // Another peer may have replaced the dead one meanwhile.
   return samePeer(state.predecessor, predecessor)
     ? ctx.config.rules.takePredecessor(state, newcomer, ctx)
-    : rectify(state, newcomer, ctx);
+    : ctx.config.rules.notify(state, newcomer, ctx);
 };
 
 // Failures and leaves

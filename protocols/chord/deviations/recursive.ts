@@ -77,7 +77,7 @@ export const onSuccessorFound: Datagrams['successorFound'] = (state, { message }
   ctx.cancelTimer('lookupTimeout', number);
   const { goal, key, timeouts, deadAnswers, avoid } = asked.lookup;
   const found = { goal, key, trail, hops, timeouts, deadAnswers, avoid, owner, predecessor, candidates };
-  return ctx.config.rules.finish(without(state, asked), found, ctx);
+  return ctx.config.rules.acceptOwner(without(state, asked), found, ctx);
 };
 
 export function onLookupTimeout(state: PeerState, number: number, ctx: ChordContext): PeerState {

@@ -41,6 +41,7 @@ export function runStep(state: PeerState, step: ProtocolStep, ctx: ChordContext)
 
 export function stabilizeOnce(state: PeerState, ctx: ChordContext): PeerState {
   const head = state.successors[0];
+  // Not `rules.stabilize`: a single step begins no round, and only shares this case with the paper's.
   if (head === undefined || head.address === state.me.address) return stabilize(state, ctx);
   return ask(state, head, GET_NEIGHBOURS, { kind: 'stabilize', head, round: false }, ctx);
 }
@@ -48,7 +49,7 @@ export function stabilizeOnce(state: PeerState, ctx: ChordContext): PeerState {
 export const singleSteps: Deviation = (base) => ({
   onStabilizeResponse(state, tag, answer, ctx) {
     if (tag.round || !isHead(state, tag.head)) return base.onStabilizeResponse(state, tag, answer, ctx);
-    if (answer.kind !== 'neighbours') return stabilizeOnce(ctx.config.rules.dropHead(state, ctx), ctx);
+    if (answer.kind !== 'neighbours') return ctx.config.rules.stabilizeOnce(ctx.config.rules.dropHead(state, ctx), ctx);
     const x = answer.predecessor;
     if (x !== null && between(state.me.id, x.id, tag.head.id)) return notifySuccessor(replaceHead(state, x, ctx), ctx);
     return samePeer(x, state.me) ? state : notifySuccessor(state, ctx);

@@ -11,7 +11,7 @@
  * Joins and maintenance still end at the predecessor, because they need its pointers.
  */
 
-import { closestFinger, finish } from '../chord.ts';
+import { closestFinger } from '../chord.ts';
 import { makeResult } from '../lookup.ts';
 import type { FindSuccessor, NextHop } from '../messages.ts';
 import { reply } from '../sending.ts';
@@ -45,7 +45,8 @@ export const resolutionAtOwner: Deviation = (base) => ({
     const { me, successors } = state;
     const owner = lookup.key === me.id || isResponsible(state, lookup.key) ? me : findOwner(state, lookup, ctx);
     if (owner === null) return base.findSuccessor(state, lookup, ctx);
-    if (owner.address === me.address) return finish(state, makeResult(lookup, me, me, [me, ...successors]), ctx);
+    if (owner.address === me.address)
+      return ctx.config.rules.finish(state, makeResult(lookup, me, me, [me, ...successors]), ctx);
     if (ctx.config.recursive) return sendLookup(state, lookup, owner, ctx, me);
     return verify(state, makeResult(lookup, owner, me, listCandidates(state, owner)), ctx);
   },
@@ -60,14 +61,16 @@ export const resolutionAtOwner: Deviation = (base) => ({
     return reply(state, id, { kind: 'nextHopIs', final: true, peer, candidates: listCandidates(state, peer) }, ctx);
   },
 
-  finish(state, found, ctx) {
-    if (!isClientGoal(found.goal)) return base.finish(state, found, ctx);
-    return ctx.config.recursive ? finish(state, found, ctx) : verify(state, found, ctx);
+  acceptOwner(state, found, ctx) {
+    if (!isClientGoal(found.goal)) return base.acceptOwner(state, found, ctx);
+    return ctx.config.recursive ? ctx.config.rules.finish(state, found, ctx) : verify(state, found, ctx);
   },
 
   onVerified(state, tag, answer, ctx) {
     const isLastHop = answer.kind === 'pong' && isClientGoal(tag.found.goal);
-    return isLastHop ? finish(state, withLastHop(tag.found), ctx) : base.onVerified(state, tag, answer, ctx);
+    return isLastHop
+      ? ctx.config.rules.finish(state, withLastHop(tag.found), ctx)
+      : base.onVerified(state, tag, answer, ctx);
   },
 
   // Recursive: the lookup is forwarded to the owner, which adds itself to the route and responds.

@@ -1,24 +1,25 @@
 /**
  * The setting `verify`. The paper's lookup never contacts the owner, so it may return a dead peer.
- * This deviation wraps `finish`: a client's lookup and a join first ping the owner.
+ * This deviation wraps `acceptOwner`: a client's lookup and a join first ping the owner.
  */
 
 import { NO_PROCESS } from '../../../sim/protocol.ts';
-import { finish } from '../chord.ts';
 import { ask, PING } from '../sending.ts';
 import { isOther, isUsable, type LookupResult, type PeerState } from '../state.ts';
 import type { ChordContext, Deviation, ResponseHandlers } from '../types.ts';
 
 export const verification: Deviation = (base) => ({
-  finish: (state, found, ctx) =>
+  acceptOwner: (state, found, ctx) =>
     found.goal.kind === 'lookup' || found.goal.kind === 'join'
       ? verify(state, found, ctx)
-      : base.finish(state, found, ctx),
+      : base.acceptOwner(state, found, ctx),
 });
 
 export function verify(state: PeerState, found: LookupResult, ctx: ChordContext): PeerState {
   const { owner } = found;
-  return isOther(state.me, owner) ? ask(state, owner, PING, { kind: 'verify', found }, ctx) : finish(state, found, ctx);
+  return isOther(state.me, owner)
+    ? ask(state, owner, PING, { kind: 'verify', found }, ctx)
+    : ctx.config.rules.finish(state, found, ctx);
 }
 
 /**
@@ -26,11 +27,11 @@ export function verify(state: PeerState, found: LookupResult, ctx: ChordContext)
  */
 export const onVerified: ResponseHandlers['verify'] = (state, { found }, answer, ctx) => {
   const { recursive, rules } = ctx.config;
-  if (answer.kind === 'pong') return finish(state, found, ctx);
+  if (answer.kind === 'pong') return rules.finish(state, found, ctx);
   const { candidates, deadAnswers } = found;
   const dead = found.owner?.address ?? NO_PROCESS;
   const next = { ...found, deadAnswers: deadAnswers + 1, avoid: [...found.avoid, dead] };
   const owner = candidates[candidates.findIndex((peer) => peer.address === dead) + 1];
   if (owner !== undefined && isUsable(owner, next.avoid)) return verify(state, { ...next, owner }, ctx);
-  return recursive ? finish(state, { ...next, owner: null }, ctx) : rules.askAgain(state, next, dead, ctx);
+  return recursive ? rules.finish(state, { ...next, owner: null }, ctx) : rules.askAgain(state, next, dead, ctx);
 };
