@@ -1,14 +1,15 @@
 /**
- * A client acts for one user. For an operation in an area it asks an agent which service serves the
- * area, then sends the request there. It sends other operations to the agent.
+ * A client acts for one user. In the original design, an operation in an area takes three steps:
+ * 1. The client asks an agent which service serves the area.
+ * 2. It sends the request to that service. Other operations go straight to the agent.
+ * 3. It gives the result to the user.
  *
  * If a request fails, the client tries again after a pause, until `giveUpAfter`. As described, it
  * always uses the same service, even a dead one, and the same agent. It repeats requests that may
- * have been executed: the double publication. Hardened, it asks for another service and changes to
- * another agent, and all tries of one operation have the same key.
+ * have been executed: the double publication.
  *
- * A key consists of the client's incarnation, the request's number, and the number below which all
- * requests have ended. The database can forget the answers to those (RIFL: Lee et al., SOSP 2015).
+ * The hardened variant adds failover and acknowledged reads (at the end of this file), idempotency
+ * keys (`request-keys.ts`), backoff (`overload.ts`) and long polling (`progress.ts`).
  */
 
 import { type Address, defineMachine, type OperationId } from '../../sim/protocol.ts';
@@ -19,12 +20,44 @@ import { tryNextAgent } from './gateway.ts';
 import * as legacy from './legacy.ts';
 import { mayBeExecuted, type Unavailable, unavailable } from './messages.ts';
 import { drawRetryDelayUs } from './overload.ts';
-import { cursorOf, toDurable, usesCursors, withCursor } from './read-cursor.ts';
+import { sendPoll } from './progress.ts';
+import { cursorFor, cursorOf, toDurable, usesCursors, withCursor } from './read-cursor.ts';
+import { closeRequest, keyOf, openRequest, saveIncarnation } from './request-keys.ts';
 import type { Attempt, ClientBoot, ClientDurable, ClientState, ReadResult } from './state.ts';
 import type { ClientContext, ClientTag, ClientTypes } from './types.ts';
 
 /** The id for operations of the client itself: its login or registration. */
 export const OWN: OperationId = -1;
+
+export const client = defineMachine<ClientTypes>({
+  start,
+  onOperation: (state, input, ctx) => begin(state, input.id, input.operation, ctx),
+
+  onReply(state, { from, message, tag }, ctx) {
+    const { attempt } = tag;
+    switch (message.kind) {
+      case 'offer':
+        return send(state, { ...attempt, offer: { commission: message.commission, node: message.node } }, ctx);
+      case 'answer':
+        return recheckRefusal(state, tag, ctx) ?? onResult(state, attempt, message.answer, from, ctx);
+      case 'unavailable':
+        return tryAgain(state, tag, from, message, ctx);
+      case 'working':
+        return sendPoll(state, attempt, from, message.ticket, ctx);
+      default:
+        return state;
+    }
+  },
+
+  onFailure(state, { to, tag, reason }, ctx) {
+    const isUnsure = tag.kind === 'poll' || (tag.kind === 'perform' && mayBeExecuted(reason));
+    return tryAgain(state, tag, to, unavailable(isUnsure, undefined, ctx.config), ctx);
+  },
+
+  onTimer: (state, { timer }, ctx) => send(state, timer.attempt, ctx),
+});
+
+// --- The original design ---
 
 function start({ opening, ...boot }: ClientBoot, durable: ClientDurable | null, ctx: ClientContext): ClientState {
   const disk = { ...durable, incarnation: (durable?.incarnation ?? 0) + 1 };
@@ -45,116 +78,38 @@ function start({ opening, ...boot }: ClientBoot, durable: ClientDurable | null, 
   return begin(state, OWN, { kind: durable === null ? opening : 'login' }, ctx);
 }
 
-export const client = defineMachine<ClientTypes>({
-  start,
-  onTimer: (state, { timer }, ctx) => ask(state, timer.attempt, ctx),
-  onOperation: (state, input, ctx) => begin(state, input.id, input.operation, ctx),
-
-  onFailure(state, { to, tag, reason }, ctx) {
-    const isUnsure = tag.kind === 'poll' || (tag.kind === 'perform' && mayBeExecuted(reason));
-    return tryAgain(state, tag, to, unavailable(isUnsure, undefined, ctx.config), ctx);
-  },
-
-  onReply(state, { from, message, tag }, ctx) {
-    const { attempt } = tag;
-    switch (message.kind) {
-      case 'offer':
-        return ask(state, { ...attempt, offer: { commission: message.commission, node: message.node } }, ctx);
-      case 'answer':
-        // The agent says that the area does not exist, but an earlier try may have been executed
-        // before it was deleted. The database knows by the key, so the client asks a node.
-        if (tag.kind === 'ask' && attempt.unsure && attempt.avoid !== null) {
-          return ask(state, { ...attempt, offer: attempt.avoid }, ctx);
-        }
-        return onResult(state, attempt, message.answer, from, ctx);
-      case 'working':
-        ctx.request(from, { ...message, kind: 'poll' }, { kind: 'poll', attempt }, ctx.config.clientTimeoutUs, 'idle');
-        return state;
-      case 'unavailable':
-        return tryAgain(state, tag, from, message, ctx);
-      default:
-        return state;
-    }
-  },
-});
-
 function begin(state: ClientState, id: OperationId, operation: Operation, ctx: ClientContext): ClientState {
-  const { nextNumber: number, open, token } = state;
-  return ask(
-    { ...state, nextNumber: number + 1, open: [...open, number] },
-    { id, operation, number, sinceUs: ctx.nowUs, retries: 0, avoid: null, offer: null, unsure: false, token },
-    ctx,
-  );
+  const { nextNumber: number, token } = state;
+  const attempt = { id, operation, number, sinceUs: ctx.nowUs, retries: 0, avoid: null, offer: null };
+  return send(openRequest(state), { ...attempt, unsure: false, token }, ctx);
 }
 
-/** Sends the request to the service that the agent offered, or asks the agent first. */
-function ask(state: ClientState, attempt: Attempt, ctx: ClientContext): ClientState {
-  if (state.isUnsaved === true && ctx.config.traits.idempotencyKeys) {
-    // After a restart it would use the same keys again, and get the answers to other requests.
-    if (!ctx.save(toDurable(state)))
-      return tryAgain(state, { kind: 'ask', attempt }, ctx.self, unavailable(false, 'clientDiskFull', ctx.config), ctx);
-    return ask({ ...state, isUnsaved: false }, attempt, ctx);
-  }
-  const { operation, offer, avoid, failed } = attempt;
+/** Sends the next request of an operation. */
+function send(before: ClientState, attempt: Attempt, ctx: ClientContext): ClientState {
+  const state = saveIncarnation(before, ctx);
+  if (state === null) return waitForDisk(before, attempt, ctx);
+  const { operation, offer } = attempt;
   const agent = state.agents[state.agent];
-  if (isAreaOperation(operation) && offer === null) {
-    const message = {
-      kind: 'ask',
-      area: operation.area,
-      avoid: avoid?.commission ?? null,
-      ...(failed && { failed }),
-    } as const;
-    ctx.request(agent, message, { kind: 'ask', attempt }, ctx.config.clientTimeoutUs);
-  } else perform(state, attempt, offer?.node ?? agent, ctx);
+  if (isAreaOperation(operation) && offer === null) askAgent(attempt, operation.area, agent, ctx);
+  else perform(state, attempt, offer?.node ?? agent, ctx);
   return state;
 }
 
+/** Step 1. The reply is an `offer`. */
+function askAgent(attempt: Attempt, area: string, agent: Address, ctx: ClientContext): void {
+  const message = { kind: 'ask', area, ...listFailedServices(attempt) } as const;
+  ctx.request(agent, message, { kind: 'ask', attempt }, ctx.config.clientTimeoutUs);
+}
+
+/** Step 2. The reply is an `answer`. */
 function perform(state: ClientState, attempt: Attempt, to: Address, ctx: ClientContext): void {
-  const { user, token, incarnation, open } = state;
-  const { id, operation, number } = attempt;
-  const { traits, clientTimeoutUs } = ctx.config;
-  const key = traits.idempotencyKeys ? { client: ctx.self, incarnation, number, below: open[0] } : null;
-  const cursor = operation.kind === 'read' && usesCursors(traits) && { cursor: cursorOf(state, operation.area) };
-  const request = { session: { user, token }, operation, key, id, ...cursor };
-  ctx.request(to, { kind: 'perform', request }, { kind: 'perform', attempt }, clientTimeoutUs, 'idle');
+  const { id, operation } = attempt;
+  const session = { user: state.user, token: state.token };
+  const request = { session, operation, key: keyOf(state, attempt, ctx), id, ...cursorFor(state, operation, ctx) };
+  ctx.request(to, { kind: 'perform', request }, { kind: 'perform', attempt }, ctx.config.clientTimeoutUs, 'idle');
 }
 
-/** A request has failed: tries again after a pause, or gives up. */
-function tryAgain(
-  before: ClientState,
-  tag: ClientTag,
-  failedAt: Address,
-  failure: Unavailable,
-  ctx: ClientContext,
-): ClientState {
-  const { traits, retryAfterUs, giveUpAfterUs } = ctx.config;
-  const { attempt } = tag;
-  const { id, operation, offer, retries } = attempt;
-  const wasAgent = tag.kind === 'ask' || offer === null;
-  const state = wasAgent ? tryNextAgent(before, failedAt, ctx) : before;
-  const unsure = attempt.unsure || failure.executed === 'unknown';
-
-  if (ctx.nowUs + retryAfterUs > attempt.sinceUs + giveUpAfterUs) {
-    const at = offer === null ? 'agent' : 'node';
-    const ended = end(
-      state,
-      attempt,
-      { ...failure, kind: 'failed', at, executed: unsure ? 'unknown' : 'no', retries, by: null },
-      ctx,
-    );
-    if (unsure && operation.kind === 'read' && usesCursors(traits)) return beginEpoch(ended, operation.area, ctx);
-    return id === OWN ? begin(ended, OWN, operation, ctx) : ended;
-  }
-  const back = traits.goesBackToAgent ? leaveService(attempt, ctx) : {};
-  const again = { ...attempt, unsure, retries: retries + 1, ...back };
-  ctx.setTimer({ kind: 'retry', attempt: again }, drawRetryDelayUs(attempt, ctx), attempt.number);
-  return state;
-}
-
-const leaveService = versioned(({ offer, failed = [] }: Attempt, _ctx: ClientContext): Partial<Attempt> => {
-  return offer === null ? {} : { offer: null, avoid: offer, failed: [...failed, offer.commission] };
-}, legacy.leaveService);
-
+/** Step 3. */
 function onResult(
   state: ClientState,
   attempt: Attempt,
@@ -197,11 +152,72 @@ function end(state: ClientState, { id, number }: Attempt, outcome: Outcome, ctx:
     ctx.complete(id, outcome);
     ctx.note({ kind: 'ended', id, outcome });
   }
-  return { ...state, open: state.open.filter((other) => other !== number), ended: state.ended + 1 };
+  return { ...closeRequest(state, number), ended: state.ended + 1 };
 }
 
-// --- Reads, by the rules in `read-cursor.ts` ---
+/** A request has failed: tries again after a pause, or gives up. */
+function tryAgain(
+  before: ClientState,
+  tag: ClientTag,
+  failedAt: Address,
+  failure: Unavailable,
+  ctx: ClientContext,
+): ClientState {
+  const { retryAfterUs, giveUpAfterUs } = ctx.config;
+  const state = changeAgent(before, tag, failedAt, ctx);
+  const attempt = { ...tag.attempt, unsure: tag.attempt.unsure || failure.executed === 'unknown' };
+  if (ctx.nowUs + retryAfterUs > attempt.sinceUs + giveUpAfterUs) return giveUp(state, attempt, failure, ctx);
+  const again = changeService({ ...attempt, retries: attempt.retries + 1 }, ctx);
+  ctx.setTimer({ kind: 'retry', attempt: again }, drawRetryDelayUs(attempt, ctx), attempt.number);
+  return state;
+}
 
+/** The user gets a failure. The client's own login begins again. */
+function giveUp(state: ClientState, attempt: Attempt, failure: Unavailable, ctx: ClientContext): ClientState {
+  const { id, operation, offer, unsure, retries } = attempt;
+  const at = offer === null ? 'agent' : 'node';
+  const executed = unsure ? 'unknown' : 'no';
+  const ended = end(state, attempt, { ...failure, kind: 'failed', at, executed, retries, by: null }, ctx);
+  return id === OWN ? begin(ended, OWN, operation, ctx) : abandonRead(ended, attempt, ctx);
+}
+
+// --- Addition: failover to another agent or service ---
+
+function changeAgent(state: ClientState, tag: ClientTag, failedAt: Address, ctx: ClientContext): ClientState {
+  const wasAgent = tag.kind === 'ask' || tag.attempt.offer === null;
+  return wasAgent ? tryNextAgent(state, failedAt, ctx) : state;
+}
+
+function changeService(attempt: Attempt, ctx: ClientContext): Attempt {
+  return ctx.config.traits.goesBackToAgent ? { ...attempt, ...leaveService(attempt, ctx) } : attempt;
+}
+
+const leaveService = versioned(({ offer, failed = [] }: Attempt, _ctx: ClientContext): Partial<Attempt> => {
+  return offer === null ? {} : { offer: null, avoid: offer, failed: [...failed, offer.commission] };
+}, legacy.leaveService);
+
+function listFailedServices({ avoid, failed }: Attempt) {
+  return { avoid: avoid?.commission ?? null, ...(failed && { failed }) };
+}
+
+// --- Addition: idempotency keys, which `request-keys.ts` makes ---
+
+/**
+ * The agent says that the area does not exist, but an earlier try may have been executed before it
+ * was deleted. The database knows by the key, so the client asks a node. Null for any other result.
+ */
+function recheckRefusal(state: ClientState, { kind, attempt }: ClientTag, ctx: ClientContext): ClientState | null {
+  const isInDoubt = kind === 'ask' && attempt.unsure && attempt.avoid !== null;
+  return isInDoubt ? send(state, { ...attempt, offer: attempt.avoid }, ctx) : null;
+}
+
+function waitForDisk(state: ClientState, attempt: Attempt, ctx: ClientContext): ClientState {
+  return tryAgain(state, { kind: 'ask', attempt }, ctx.self, unavailable(false, 'clientDiskFull', ctx.config), ctx);
+}
+
+// --- Addition: acknowledged reads, by the rules in `read-cursor.ts` ---
+
+/** A result without a cursor (`after`) goes to the user at once, as in the original. */
 function onNews(state: ClientState, result: ReadResult, ctx: ClientContext): ClientState {
   const { attempt, answer, by } = result;
   const outcome: Outcome = { kind: 'news', news: answer.news, retries: attempt.retries, by };
@@ -216,7 +232,10 @@ function onNews(state: ClientState, result: ReadResult, ctx: ClientContext): Cli
   return tryAgain(state, { kind: 'perform', attempt }, by, unavailable(true, 'clientDiskFull', ctx.config), ctx);
 }
 
-function beginEpoch(state: ClientState, area: string, ctx: ClientContext): ClientState {
+/** A read that has failed may have moved the database's mark, so a new epoch begins. */
+function abandonRead(state: ClientState, { operation, unsure }: Attempt, ctx: ClientContext): ClientState {
+  if (!unsure || operation.kind !== 'read' || !usesCursors(ctx.config.traits)) return state;
+  const { area } = operation;
   return resumeEarly(withCursor(state, area, { epoch: cursorOf(state, area).epoch + 1 }), ctx);
 }
 
@@ -227,7 +246,6 @@ function resumeEarly({ early = [], ...state }: ClientState, ctx: ClientContext):
 
 /** The read needs a new key: for the old key, the database would repeat the obsolete result. */
 function readAgain(state: ClientState, attempt: Attempt, ctx: ClientContext): ClientState {
-  const number = state.nextNumber;
-  const open = [...state.open.filter((other) => other !== attempt.number), number];
-  return ask({ ...state, open, nextNumber: number + 1 }, { ...attempt, number, retries: attempt.retries + 1 }, ctx);
+  const again = { ...attempt, number: state.nextNumber, retries: attempt.retries + 1 };
+  return send(openRequest(closeRequest(state, attempt.number)), again, ctx);
 }

@@ -11,7 +11,8 @@
  * Read `client.ts` and `agent.ts` first. `state.ts` says what each role keeps, and `messages.ts`
  * what it sends. Then:
  * - `gateway.ts`, `node.ts`: a service;
- * - `overload.ts`, `progress.ts`, `read-cursor.ts`: load shedding, long polling, acknowledged reads;
+ * - `request-keys.ts`, `overload.ts`, `progress.ts`, `read-cursor.ts`: idempotency keys, load
+ *   shedding, long polling and acknowledged reads, which the original lacks;
  * - `database-client.ts`: how nodes and agents use the database;
  * - `database/`: its machine (`database.ts`), statements, transactions, tables and log; with a
  *   standby also `replication.ts` and `arbiter.ts`;

@@ -4,10 +4,10 @@
  * like HTTP's 202, and the caller polls at once. A slow request is then neither abandoned nor
  * repeated, and a dead server is still noticed within one timeout.
  */
-import type { RequestId } from '../../sim/protocol.ts';
+import type { Address, RequestId } from '../../sim/protocol.ts';
 import { type Message, unavailable } from './messages.ts';
-import type { GatewayState, NodeState, SlowRequest } from './state.ts';
-import type { GatewayContext, NodeContext } from './types.ts';
+import type { Attempt, ClientState, GatewayState, NodeState, SlowRequest } from './state.ts';
+import type { ClientContext, GatewayContext, NodeContext } from './types.ts';
 
 type Server = GatewayState | NodeState;
 type ServerContext = GatewayContext | NodeContext;
@@ -24,6 +24,11 @@ export function onProgressTimer<S extends Server>(state: S, id: RequestId, ctx: 
   if (slow.response !== null) return withoutSlow(state, id);
   if (slow.waiting !== null) ctx.reply(slow.waiting, { kind: 'working', ticket: slow.ticket });
   return withSlow(state, { ...slow, waiting: null });
+}
+
+export function sendPoll(state: ClientState, attempt: Attempt, to: Address, ticket: string, ctx: ClientContext) {
+  ctx.request(to, { kind: 'poll', ticket }, { kind: 'poll', attempt }, ctx.config.clientTimeoutUs, 'idle');
+  return state;
 }
 
 export function onPoll<S extends Server>(state: S, poll: RequestId, ticket: string, ctx: ServerContext): S {

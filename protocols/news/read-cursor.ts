@@ -11,10 +11,11 @@
  * So a read without a result has no effect, unless the client crashes between saving its cursor and
  * showing the news. The database's part is `readWithCursor` in `database/transactions.ts`.
  */
-import type { Cursor } from './database/statements.ts';
+import type { Cursor, Operation } from './database/statements.ts';
 import { EMPTY_TABLE, get, put } from './database/tables.ts';
 import type { NewsTraits } from './setup/variants.ts';
 import type { ClientDurable, ClientState } from './state.ts';
+import type { ClientContext } from './types.ts';
 
 /** More than the failed reads between two starts, so that epochs grow across restarts. */
 const EPOCHS_PER_START = 1_000_000_000;
@@ -26,6 +27,11 @@ export function usesCursors(traits: NewsTraits): boolean {
 export function cursorOf({ cursors = EMPTY_TABLE, incarnation }: ClientState, area: string): Cursor {
   const { epoch = 0, received = 0 } = get(cursors, area) ?? {};
   return { epoch: Math.max(epoch, incarnation * EPOCHS_PER_START), received };
+}
+
+/** The field that a read adds to its request. */
+export function cursorFor(state: ClientState, operation: Operation, { config }: ClientContext): { cursor?: Cursor } {
+  return operation.kind === 'read' && usesCursors(config.traits) ? { cursor: cursorOf(state, operation.area) } : {};
 }
 
 export function withCursor(state: ClientState, area: string, change: Partial<Cursor>): ClientState {
