@@ -8,7 +8,8 @@
  * - `superpeer-search.ts`, `superpeer-peers.ts`, `superpeer-liveness.ts`: a superpeer's searches,
  *   its registered peers, and its failure detector for other superpeers;
  * - `peer-search.ts`, `peer-upload.ts`, `peer-registration.ts`: a peer's searches, its uploads, and
- *   how it finds a superpeer, also by `discovery.ts`;
+ *   how it finds a superpeer;
+ * - `peer-partners.ts`, `discovery.ts`: redundant superpeers, and failover without the balancer;
  * - `setup/variants.ts`: the flaws of the original, and the traits that fix them.
  *
  * `setup/` has what a scenario can say, `judge/` the verdicts, properties and metrics, and `show/`

@@ -1,29 +1,34 @@
 /**
- * How a peer finds a superpeer (or two partners), registers there, notices its end, and finds
- * another one.
+ * A peer's life with its superpeer. In the original design:
+ * 1. The peer asks the balancer for a superpeer.
+ * 2. It registers its resources there, and again after each change.
+ * 3. Every `keepAliveEvery` it sends a keep-alive. After a refused or broken connection the superpeer
+ *    is certainly dead, and its index is gone. Time-outs prove that only after `strikes` in a row.
+ * 4. Without its superpeer, the peer shuts down.
  *
- * Every `keepAliveEvery` a peer sends its superpeer a keep-alive. Each request that fails counts as
- * a miss. After a refused or broken connection the superpeer is certainly dead, and its index is
- * gone. Time-outs prove that only after `strikes` in a row. The answer "unknown peer" means that
- * the superpeer has restarted, or has removed the peer as dead.
- *
- * A superpeer that does not answer may be alive, behind a partition, and still have the peer
- * registered. But a peer must never be registered with two superpeers. So it waits until the old
- * one must have removed it, since the peer misses pings too.
+ * A `partner` is a superpeer of this peer, and the original has one. The additions are failover (at
+ * the end of this file) and redundant superpeers (`peer-partners.ts`).
  */
 
 import type { Address, DatagramInput, FailureReason } from '../../sim/protocol.ts';
 import { trySave } from '../common/disk.ts';
-import { reply } from '../common/replies.ts';
-import { versioned } from '../common/versioned.ts';
 import { probesFirst, sendProbes } from './discovery.ts';
-import * as legacy from './legacy.ts';
 import type { Message } from './messages.ts';
-import { evictionBoundUs, groupCount, groupOf, membersOf } from './setup/config.ts';
+import {
+  beginEpoch,
+  completeChanges,
+  currentPartner,
+  endSending,
+  partnerOf,
+  timeToExpiryUs,
+  withHome,
+  withPartner,
+} from './peer-partners.ts';
+import { groupCount, groupOf, membersOf } from './setup/config.ts';
 import type { Partner, PeerState } from './state.ts';
-import type { Incoming, PeerTag, SuperpeerContext, SuperpeerTypes } from './types.ts';
+import type { PeerTag, SuperpeerContext, SuperpeerTypes } from './types.ts';
 
-// --- Finding a superpeer ---
+// --- 1. Finding a superpeer ---
 
 /** Asks the balancer for a superpeer, or takes the next group of its list. */
 export function seek(state: PeerState, ctx: SuperpeerContext): PeerState {
@@ -34,44 +39,22 @@ export function seek(state: PeerState, ctx: SuperpeerContext): PeerState {
   return homeless;
 }
 
-/** If its last superpeers never registered the peer, the balancer may assign unreachable ones again. */
-export function seekAgain(state: PeerState, ctx: SuperpeerContext): PeerState {
-  const wasMisled = state.partners.length > 0 && !state.wasRegistered;
-  return probesFirst(ctx) && (wasMisled || ctx.config.balancer === null) ? probe(state, ctx) : seek(state, ctx);
-}
-
-function probe(state: PeerState, ctx: SuperpeerContext): PeerState {
-  return waitToSeek(sendProbes({ ...state, partners: [], wasRegistered: false }, ctx), ctx.config.retryEveryUs, ctx);
-}
-
-/** A superpeer has responded to a probe. A peer with partners has a home, or waits until that expires. */
-export function onAvailable(
-  state: PeerState,
-  { from }: DatagramInput<SuperpeerTypes>,
-  ctx: SuperpeerContext,
-): PeerState {
-  if (state.partners.length > 0 || state.phase === 'leaving') return state;
-  return moveTo(state, membersOf(ctx.config, groupOf(ctx.config, from)), ctx);
-}
-
 export function onAssigned(state: PeerState, answer: Message, ctx: SuperpeerContext): PeerState {
   if (answer.kind !== 'assigned') return onAssignmentFailed(state, ctx);
   return state.phase === 'seeking' ? moveTo(state, answer.superpeers, ctx) : state;
 }
 
-/**
- * The balancer gave no superpeer: the peer uses its list (trait `rehomes`), or tries again later.
- */
 export function onAssignmentFailed(state: PeerState, ctx: SuperpeerContext): PeerState {
   if (state.phase !== 'seeking') return state;
-  if (probesFirst(ctx)) return probe(state, ctx);
-  return ctx.config.traits.rehomes ? takeFromList(state, ctx) : waitToSeek(state, ctx.config.retryEveryUs, ctx);
+  return ctx.config.traits.rehomes ? bypassBalancer(state, ctx) : waitToSeek(state, ctx.config.retryEveryUs, ctx);
 }
 
-function takeFromList(state: PeerState, ctx: SuperpeerContext): PeerState {
-  const nextGroup = (state.nextGroup + 1) % groupCount(ctx.config);
-  return moveTo({ ...state, nextGroup }, membersOf(ctx.config, state.nextGroup), ctx);
+function waitToSeek(state: PeerState, delayUs: number, ctx: SuperpeerContext): PeerState {
+  ctx.setTimer({ kind: 'seek' }, delayUs);
+  return { ...state, phase: 'waiting' };
 }
+
+// --- 2. Registering ---
 
 /**
  * The peer belongs to these superpeers now. Saved first: it may crash before they answer. If the
@@ -90,33 +73,10 @@ export function returnTo(state: PeerState, superpeers: readonly Address[], ctx: 
   return registerAll(home, ctx);
 }
 
-function withHome(state: PeerState, superpeers: readonly Address[], ctx: SuperpeerContext): PeerState {
-  const partners = superpeers.map(
-    (superpeer): Partner => ({
-      superpeer,
-      sending: null,
-      confirmed: null,
-      epoch: 0,
-      misses: 0,
-      lost: false,
-      gone: false,
-      lastContactUs: ctx.nowUs,
-    }),
-  );
-  return { ...state, phase: 'home', partners, wasRegistered: false };
-}
-
-function waitToSeek(state: PeerState, delayUs: number, ctx: SuperpeerContext): PeerState {
-  ctx.setTimer({ kind: 'seek' }, delayUs);
-  return { ...state, phase: 'waiting' };
-}
-
 /** Writes to disk what must survive a crash. @returns false if the disk is full. */
 export function save({ resources, starts, partners }: PeerState, ctx: SuperpeerContext): boolean {
   return trySave({ resources, starts, home: partners.map((partner) => partner.superpeer) }, ctx);
 }
-
-// --- Registering ---
 
 /** Registers with each partner that does not have its present version. */
 export function registerAll(state: PeerState, ctx: SuperpeerContext): PeerState {
@@ -128,36 +88,11 @@ export function registerAll(state: PeerState, ctx: SuperpeerContext): PeerState 
 function register(state: PeerState, partner: Partner, ctx: SuperpeerContext): PeerState {
   const { requestTimeoutUs, traits } = ctx.config;
   const { name, resources } = state;
-  const epoch = partner.epoch + 1;
+  const next = { ...beginEpoch(partner, ctx), sending: state.version };
   const version = traits.ordersRegistrations ? state.version : null;
   const message = { kind: 'register', name, version, resources } as const;
-  ctx.request(partner.superpeer, message, { kind: 'register', epoch }, requestTimeoutUs, 'idle');
-  // The superpeer may receive this message at the end of the time-out, and register the peer then.
-  const lastContactUs = ctx.nowUs + requestTimeoutUs;
-  return withPartner(state, { ...partner, sending: state.version, epoch, gone: false, lastContactUs });
-}
-
-/** A registration has ended. Over a slow link it may have arrived only now, after its timeout. */
-const endSending = versioned((partner: Partner, ctx: SuperpeerContext): Partner => {
-  return { ...partner, sending: null, lastContactUs: Math.max(partner.lastContactUs, ctx.nowUs) };
-}, legacy.endSending);
-
-/**
- * A restarted partner has copied the peer's registration. To confirm the copy is like sending a
- * registration: the peer must wait for it to expire, and failures of earlier requests do not count.
- */
-export function confirmCopy(
-  state: PeerState,
-  { id, from, message }: Incoming<'confirmCopy'>,
-  ctx: SuperpeerContext,
-): PeerState {
-  const partner = state.phase === 'home' ? partnerOf(state, from) : undefined;
-  const isCurrent = message.version === null || message.version === state.version;
-  if (partner === undefined || partner.sending !== null || !isCurrent)
-    return reply(state, id, { kind: 'notYours' }, ctx);
-  ctx.reply(id, { kind: 'pong', peers: 0 });
-  const lastContactUs = ctx.nowUs + ctx.config.requestTimeoutUs;
-  return withPartner(state, { ...partner, epoch: partner.epoch + 1, gone: false, lastContactUs });
+  ctx.request(partner.superpeer, message, { kind: 'register', epoch: next.epoch }, requestTimeoutUs, 'idle');
+  return withPartner(state, next);
 }
 
 /** A partner has confirmed the registration. */
@@ -173,20 +108,7 @@ export function becomeRegistered(
   return registerAll(completeChanges({ ...withPartner(state, confirmed), wasRegistered: true }, ctx), ctx);
 }
 
-/**
- * Completes the operations whose changes all live partners have registered. There is at least one.
- */
-function completeChanges(state: PeerState, ctx: SuperpeerContext): PeerState {
-  const versions = state.partners.filter((partner) => !partner.lost).map((partner) => partner.confirmed ?? 0);
-  const known = Math.min(...versions);
-  const pendingChanges = state.pendingChanges.filter((change) => change.version > known);
-  for (const { operation, version } of state.pendingChanges) {
-    if (version <= known) ctx.complete(operation, { kind: 'indexed' });
-  }
-  return { ...state, pendingChanges };
-}
-
-// --- Noticing the end of a superpeer ---
+// --- 3. Noticing the end of a superpeer ---
 
 /** Sends each partner a keep-alive, or a registration if it does not have the present version. */
 export function keepAlive(state: PeerState, ctx: SuperpeerContext): PeerState {
@@ -200,6 +122,7 @@ export function keepAlive(state: PeerState, ctx: SuperpeerContext): PeerState {
   return registerAll(state, ctx);
 }
 
+/** `unknownPeer` means that the superpeer has restarted, or has removed the peer as dead. */
 export function onKeepAliveReply(
   state: PeerState,
   superpeer: Address,
@@ -244,57 +167,57 @@ export function onGoodbye(state: PeerState, { from }: DatagramInput<SuperpeerTyp
   return losePartner(state, partner, partner.sending === null, ctx);
 }
 
+// --- 4. Without a superpeer ---
+
 function losePartner(state: PeerState, partner: Partner, gone: boolean, ctx: SuperpeerContext): PeerState {
   const after = withPartner(state, { ...partner, confirmed: null, misses: 0, lost: true, gone });
   return after.partners.every((one) => one.lost) ? becomeOrphan(after, ctx) : completeChanges(after, ctx);
 }
 
-/** No partner is left: the peer shuts down (trait `rehomes`), or looks for another superpeer. */
+/** No partner is left. In the original, only a peer that was not yet registered seeks another. */
 function becomeOrphan(state: PeerState, ctx: SuperpeerContext): PeerState {
+  if (ctx.config.traits.rehomes || !state.wasRegistered) return failOver(state, ctx);
+  ctx.note({ kind: 'shutDown', superpeers: state.partners.map((partner) => partner.superpeer) });
+  ctx.exit();
+  return { ...state, phase: 'leaving' };
+}
+
+// --- Addition: failover (trait `rehomes`), also without the balancer (`discovery.ts`) ---
+
+function failOver(state: PeerState, ctx: SuperpeerContext): PeerState {
   const superpeers = state.partners.map((partner) => partner.superpeer);
-  if (state.wasRegistered && !ctx.config.traits.rehomes) {
-    ctx.note({ kind: 'shutDown', superpeers });
-    ctx.exit();
-    return { ...state, phase: 'leaving' };
-  }
   if (state.wasRegistered) ctx.note({ kind: 'orphaned', superpeers });
   // The assigned superpeer was dead already: the balancer needs some time to notice that too.
   const pauseUs = state.wasRegistered ? 0 : ctx.config.retryEveryUs;
-  const delayUs = Math.max(pauseUs, waitingTimeUs(state, ctx));
+  const delayUs = Math.max(pauseUs, timeToExpiryUs(state, ctx));
   return delayUs > 0 ? waitToSeek(state, delayUs, ctx) : seekAgain(state, ctx);
 }
 
-/** How long a partner may still have the peer registered. */
-function waitingTimeUs(state: PeerState, ctx: SuperpeerContext): number {
-  if (!ctx.config.traits.waitsOutRegistration) return 0;
-  const lastContactUs = state.partners.filter((partner) => !partner.gone).map((partner) => partner.lastContactUs);
-  return Math.max(0, clampContact(Math.max(...lastContactUs), ctx) + evictionBoundUs(ctx.config) - ctx.nowUs);
+/** If its last superpeers never registered the peer, the balancer may assign unreachable ones again. */
+export function seekAgain(state: PeerState, ctx: SuperpeerContext): PeerState {
+  const wasMisled = state.partners.length > 0 && !state.wasRegistered;
+  return probesFirst(ctx) && (wasMisled || ctx.config.balancer === null) ? probe(state, ctx) : seek(state, ctx);
 }
 
-/** A contact is never further ahead than one timeout, unless the clock was set back. */
-const clampContact = versioned((contactUs: number, ctx: SuperpeerContext) => {
-  return Math.min(contactUs, ctx.nowUs + ctx.config.requestTimeoutUs);
-}, legacy.clampContact);
-
-// --- Partners ---
-
-export function partnerOf(state: PeerState, superpeer: Address): Partner | undefined {
-  return state.partners.find((partner) => partner.superpeer === superpeer);
+function bypassBalancer(state: PeerState, ctx: SuperpeerContext): PeerState {
+  return probesFirst(ctx) ? probe(state, ctx) : takeFromList(state, ctx);
 }
 
-/** The partner, unless the peer has registered there again since the request was sent. */
-function currentPartner(state: PeerState, superpeer: Address, epoch: number): Partner | undefined {
-  const partner = partnerOf(state, superpeer);
-  return partner?.epoch === epoch && state.phase === 'home' ? partner : undefined;
+function takeFromList(state: PeerState, ctx: SuperpeerContext): PeerState {
+  const nextGroup = (state.nextGroup + 1) % groupCount(ctx.config);
+  return moveTo({ ...state, nextGroup }, membersOf(ctx.config, state.nextGroup), ctx);
 }
 
-export function withPartner(state: PeerState, partner: Partner): PeerState {
-  const partners = state.partners.map((one) => (one.superpeer === partner.superpeer ? partner : one));
-  return { ...state, partners };
+function probe(state: PeerState, ctx: SuperpeerContext): PeerState {
+  return waitToSeek(sendProbes({ ...state, partners: [], wasRegistered: false }, ctx), ctx.config.retryEveryUs, ctx);
 }
 
-/** The partners that have registered the peer. A lost one has no confirmed version. */
-export function livePartners(state: PeerState): readonly Partner[] {
-  if (state.phase !== 'home') return [];
-  return state.partners.filter((partner) => partner.confirmed !== null);
+/** A superpeer has responded to a probe. A peer with partners has a home, or waits until that expires. */
+export function onAvailable(
+  state: PeerState,
+  { from }: DatagramInput<SuperpeerTypes>,
+  ctx: SuperpeerContext,
+): PeerState {
+  if (state.partners.length > 0 || state.phase === 'leaving') return state;
+  return moveTo(state, membersOf(ctx.config, groupOf(ctx.config, from)), ctx);
 }

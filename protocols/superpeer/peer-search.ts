@@ -6,7 +6,8 @@
 import type { Address, FailureReason, OfKind, OperationId } from '../../sim/protocol.ts';
 import { complete, fail } from '../common/replies.ts';
 import type { Message } from './messages.ts';
-import { livePartners, onPartnerFailure, onPartnerReply } from './peer-registration.ts';
+import { livePartners } from './peer-partners.ts';
+import { onPartnerFailure, onPartnerReply } from './peer-registration.ts';
 import { searchAnswerTimeoutUs } from './setup/config.ts';
 import type { PeerState } from './state.ts';
 import type { PeerTag, PendingSearch, SuperpeerContext, SuperpeerOperation } from './types.ts';

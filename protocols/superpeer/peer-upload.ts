@@ -9,7 +9,8 @@ import { complete, fail } from '../common/replies.ts';
 import { versioned } from '../common/versioned.ts';
 import * as legacy from './legacy.ts';
 import type { Message } from './messages.ts';
-import { livePartners, onPartnerFailure, onPartnerReply } from './peer-registration.ts';
+import { livePartners } from './peer-partners.ts';
+import { onPartnerFailure, onPartnerReply } from './peer-registration.ts';
 import type { PeerState } from './state.ts';
 import type { PeerTag, PendingUpload, SuperpeerContext } from './types.ts';
 

@@ -20,11 +20,10 @@ import { complete, fail, reply } from '../common/replies.ts';
 import { versioned } from '../common/versioned.ts';
 import * as legacy from './legacy.ts';
 import type { Available, Goodbye, Message, ToPeer, ToSuperpeer } from './messages.ts';
+import { confirmCopy, livePartners, partnerOf, withPartner } from './peer-partners.ts';
 import {
   becomeRegistered,
-  confirmCopy,
   keepAlive,
-  livePartners,
   onAssigned,
   onAssignmentFailed,
   onAvailable,
@@ -32,13 +31,11 @@ import {
   onKeepAliveReply,
   onPartnerFailure,
   onPartnerReply,
-  partnerOf,
   registerAll,
   returnTo,
   save,
   seek,
   seekAgain,
-  withPartner,
 } from './peer-registration.ts';
 import { onFetchFailed, onSearchFailed, onSearchReply, search } from './peer-search.ts';
 import { onUploadFailed, onUploadReply, pollUpload, upload } from './peer-upload.ts';

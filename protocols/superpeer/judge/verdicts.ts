@@ -9,7 +9,7 @@ import { everServed, findPresentSince, findServingSince, hasHeldSince, hasServed
 import { forEach, get } from '../../common/trie.ts';
 import { isStillOnDisk } from '../../common/unsaved.ts';
 import { nameOf, namesOf } from '../../common/world.ts';
-import { partnerOf } from '../peer-registration.ts';
+import { partnerOf } from '../peer-partners.ts';
 import type { SuperpeerOperation, SuperpeerOutcome, SuperpeerTypes } from '../types.ts';
 import { isServing, keysOf, liveSuperpeers, type SuperpeerWorld, servesNow } from './ground-truth.ts';
 import type { JudgeState } from './state.ts';
