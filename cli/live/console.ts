@@ -12,6 +12,8 @@ import { table, widthFor } from '../text/layout.ts';
 interface Status {
   readonly name: string;
   readonly system: string;
+  /** The built-in system that `system` is a modification of. */
+  readonly modifies?: string;
   readonly operations: readonly string[];
 }
 
@@ -20,8 +22,9 @@ type Ask = (question: string) => Promise<string | null>;
 
 export async function liveConsole(address: string, _: object, shell: Shell): Promise<ExitCode> {
   const url = parseUrl(address);
-  const { name, system, operations } = await fetchJson<Status>(url);
-  const menu = originalOf({ name: system }).menu?.filter(({ operation }) => operations.includes(operation)) ?? [];
+  const { name, system, modifies, operations } = await fetchJson<Status>(url);
+  const menu =
+    originalOf({ name: modifies ?? system }).menu?.filter(({ operation }) => operations.includes(operation)) ?? [];
   if (menu.length === 0) throw new InputError(`${address}: expected a client of the news service`);
   const input = createInterface({ input: process.stdin, terminal: false });
   const lines = input[Symbol.asyncIterator]();

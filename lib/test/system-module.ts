@@ -11,6 +11,6 @@ export function findSystemModule(testFile: string, name: string): string | null 
   const imports = readOrEmpty(testFile).matchAll(/\bfrom ['"](\.[^'"]+)['"]/g);
   const files = Array.from(imports, ([, path]) => portableRelative('.', join(dirname(testFile), path)));
   const defines = (text: string) =>
-    text.includes('defineSystem') && [`name: '${name}'`, `name: "${name}"`].some((line) => text.includes(line));
+    /defineSystem|\bmodify\b/.test(text) && [`name: '${name}'`, `name: "${name}"`].some((line) => text.includes(line));
   return files.find((file) => defines(readOrEmpty(file))) ?? null;
 }

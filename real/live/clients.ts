@@ -151,7 +151,8 @@ export class Clients {
     const { system } = simulation.plan;
     const pid = processes.children.get(address)?.pid;
     const routes = Object.keys(this.routesOf(process));
-    return { name, system: system.name, role, status, pid, routes, operations: this.operationsOf(process) };
+    const modifies = system.modification?.base;
+    return { name, system: system.name, modifies, role, status, pid, routes, operations: this.operationsOf(process) };
   }
 
   private routesOf({ role }: ProcessView): Routes {

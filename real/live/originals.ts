@@ -1,5 +1,7 @@
 /** How people talked to the five original programs: their routes, texts, folders and menu. */
+
 import type { Kinded } from '../../sim/contract/protocol-types.ts';
+import type { System } from '../../sim/contract/system.ts';
 import type { ClientAction } from '../../sim/scenario/live-log.ts';
 import type { TextFormat } from './endpoint.ts';
 import { HttpError } from './http.ts';
@@ -177,6 +179,6 @@ const gossip: Original = {
 const ORIGINALS = new Map(Object.entries({ supernode, chord, superpeer, news, gossip }));
 
 /** Empty for any other system. */
-export function originalOf({ name }: { readonly name: string }): Original {
-  return ORIGINALS.get(name) ?? {};
+export function originalOf({ name, modification }: Pick<System, 'name' | 'modification'>): Original {
+  return ORIGINALS.get(modification?.base ?? name) ?? {};
 }

@@ -29,10 +29,10 @@ export interface RequestInput<P extends ProtocolTypes, M = P['Message']> {
 }
 
 /** The answer to a request that this process sent, with the tag of the request. */
-export interface ReplyInput<P extends ProtocolTypes> {
+export interface ReplyInput<P extends ProtocolTypes, M = P['Message']> {
   readonly kind: 'reply';
   readonly from: Address;
-  readonly message: P['Message'];
+  readonly message: M;
   readonly tag: P['Tag'];
 }
 

@@ -6,6 +6,7 @@ import type { Effect } from './effect.ts';
 import type { Machine } from './machine.ts';
 import type { MessageTable } from './messages.ts';
 import type { MetricDefinition, PerNodeMetric, PerRequestMetric, RunSummary } from './metrics.ts';
+import type { Modification } from './modification.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
 import type { Scene, SceneFocus } from './scene.ts';
 import type { TimeLimit } from './time-limit.ts';
@@ -21,8 +22,10 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   readonly name: string;
   /** One line for `sim list` and the header. */
   readonly title: string;
-  /** True for the systems that come with Peerscope. `why` shows source lines only of the others. */
+  /** True for the systems that come with Peerscope. `why` shows none of their source lines. */
   readonly isBuiltIn?: boolean;
+  /** Only `modify` sets this. */
+  readonly modification?: Modification;
   /** The schema of a scenario's `config:`, with defaults and a description for every key. */
   readonly settings: ZodType<Settings>;
   /**

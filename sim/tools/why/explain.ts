@@ -108,7 +108,7 @@ function* analyze(findings: Findings, runner: CounterfactualRunner, plan: Plan):
   if (findings.loop !== null)
     findings.changingSteps = details.selectSteps(followed, MAX_CHANGES.property, findings.loop.fromUs);
   // The reasons of the five systems select their own messages.
-  if (!(findings.hasReason && plan.system.isBuiltIn))
+  if (!(findings.reasonLength > 0 && plan.system.isBuiltIn))
     findings.rankSteps = (shown) => rankSteps(shown, patterns, subject.item, runner);
   yield* searchCounterfactuals(findings, runner, plan, concerned);
   if (findings.faultyStep === null && findings.rankSteps !== null) showOrigins(findings, runner, subject, patterns);
@@ -187,7 +187,7 @@ function describeFailure(findings: Findings, runner: CounterfactualRunner, asked
   const details = new StepDetails(runner, subject);
   findings.question = question;
   findings.opening = [...sentences];
-  findings.hasReason = reason.sentences.length > 0;
+  findings.reasonLength = reason.sentences.length;
   findings.details = details;
   findings.changingSteps = findings.isFailure ? details.selectSteps(followed, MAX_CHANGES[asked.kind]) : [];
   findings.steps = [

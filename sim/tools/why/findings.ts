@@ -3,9 +3,11 @@
  * then the conditions.
  */
 
+import { MODIFIED } from '../../contract/modification.ts';
 import type { RunStep } from '../../steps/recorder.ts';
 import { findFirstDelivery, type LateMessage } from './arrivals.ts';
 import { byTime, type Cause } from './causes.ts';
+import { isModified } from './change-lines.ts';
 import { causeSentence, lateSentence, leadSentence } from './conditions.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { FaultyStep } from './faulty-step.ts';
@@ -39,8 +41,8 @@ export class Findings {
   isProvisional = true;
   /** What the run shows at the moment of the question; for an invalid run, also why it is invalid. */
   opening: Sentence[] = [];
-  /** Whether `opening` begins with the system's own explanation. */
-  hasReason = false;
+  /** How many sentences at the start of `opening` are the system's own explanation. */
+  reasonLength = 0;
   /** Steps to show, in any order. Those of the other findings are added to them. */
   steps: ExplainedStep[] = [];
   /** Steps that are shown only for what they changed. */
@@ -101,11 +103,13 @@ export class Findings {
 
   private summary(time: FormatTime): readonly Sentence[] {
     const { fix, faultyStep, opening, states, loop, runner } = this;
-    const failure = [...opening, ...states, ...(loop ? [loop.sentence] : [])];
+    // A system's own explanation assumes its own rules.
+    const skipped = isModified(runner.plan) && fix?.traits.some(([name]) => name === MODIFIED) ? this.reasonLength : 0;
+    const failure = [...opening.slice(skipped), ...states, ...(loop ? [loop.sentence] : [])];
     if (fix === null) return failure;
     const faulty = faultyStep && faultyStepSentence(faultyStep, time(faultyStep.step.event.timeUs), runner.context);
     // The system's own words, and a violation, are easier to read than a raw record.
-    const isFirst = !this.hasReason && !faulty?.text.includes('{');
+    const isFirst = this.reasonLength === skipped && !faulty?.text.includes('{');
     const middle = faulty === null ? failure : isFirst ? [faulty, ...failure] : [...failure, faulty];
     return [...bugSentences(fix, runner), ...middle, fixSentence(fix, runner)];
   }

@@ -1,8 +1,10 @@
 /** Finds the traits of a system that would have prevented a failure. */
+import { MODIFIED } from '../../contract/modification.ts';
 import { SetupError, type System, type Traits } from '../../contract/system.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import { setupOf } from '../../scenario/plan-of.ts';
 import { minimizeSubset } from './causes.ts';
+import { isModified } from './change-lines.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { DELAY_SEEDS, type Pausable } from './question.ts';
 import { findSideEffect } from './side-effects.ts';
@@ -32,7 +34,8 @@ export function* findFix(runner: CounterfactualRunner, original: Plan): Pausable
   // A run with other traits must be played from the start.
   if (fromUs > 0 || question.kind === 'message') return null;
   const failed = question.kind === 'answer' ? question.record.judgement?.verdict : question.name;
-  const suspects = candidateTraits(plan, failed ?? '');
+  const undo: readonly Trait[] = isModified(plan) ? [[MODIFIED, false]] : [];
+  const suspects = [...undo, ...candidateTraits(plan, failed ?? '')];
   const rejected: Fix[] = [];
   function* isFix(traits: readonly Trait[]): Pausable<boolean> {
     const changed = withTraits(plan, traits);
@@ -55,7 +58,8 @@ export function* findFix(runner: CounterfactualRunner, original: Plan): Pausable
   return rejected[0];
 }
 
-function isInFixedVariant([name, value]: Trait, { variants }: System): boolean {
+function isInFixedVariant([name, value]: Trait, { variants, modification }: System): boolean {
+  if (modification !== undefined && name === MODIFIED) return true;
   return FIXED_VARIANTS.some((variant) => variants[variant]?.traits[name] === value);
 }
 

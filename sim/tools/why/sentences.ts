@@ -1,6 +1,7 @@
 /** The sentences about the failure, the bug and its fix. `conditions.ts` has the others. */
 
 import { formatDuration } from '../../base/time.ts';
+import { MODIFIED } from '../../contract/modification.ts';
 import { propertiesOf } from '../../contract/progress.ts';
 import type { Reason } from '../../contract/system.ts';
 import { formatContractViolation } from '../../engine/contract-violation.ts';
@@ -10,6 +11,7 @@ import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { FaultyStep } from './faulty-step.ts';
 import type { Fix } from './fixes.ts';
 import type { Sentence, WhyQuestion } from './question.ts';
+import { describeModification } from './source-lines.ts';
 import { describeWaiting } from './waiting.ts';
 
 export function sentence(text: string, processes: readonly number[] = []): Sentence {
@@ -119,7 +121,10 @@ export function counterfactualText({ question, deadlineUs }: CounterfactualRunne
 
 /** The system's own words for the bugs that a fix removes. */
 export function bugSentences({ traits, violates }: Fix, { plan }: CounterfactualRunner): readonly Sentence[] {
-  const texts = violates === null ? traits.flatMap(([name]) => plan.system.flaws?.[name]?.sentence ?? []) : [];
+  const { flaws, modification } = plan.system;
+  const describe = (name: string) =>
+    modification !== undefined && name === MODIFIED ? describeModification(modification) : flaws?.[name]?.sentence;
+  const texts = violates === null ? traits.flatMap(([name]) => describe(name) ?? []) : [];
   return texts.map((text) => sentence(`Bug: ${text}`));
 }
 

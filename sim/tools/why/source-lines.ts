@@ -4,8 +4,10 @@
  */
 
 import type { EffectSource } from '../../contract/machine.ts';
+import type { Modification } from '../../contract/modification.ts';
 import { userFrames } from '../../engine/contract-violation.ts';
 import type { RunStep } from '../../steps/recorder.ts';
+import { isModified, locateChanges } from './change-lines.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { locateHandler } from './handler-line.ts';
 import { kindOf } from './patterns.ts';
@@ -35,22 +37,43 @@ export function* findSourceLines(
   details: StepDetails,
   found: Map<RunStep, string>,
 ): Pausable<void> {
-  if (runner.plan.system.isBuiltIn) return;
+  if (runner.plan.system.isBuiltIn && !isModified(runner.plan)) return;
   const hasChanges = (step: RunStep) => actorsOf(step).some((each) => details.changesIn(step, each).length > 0);
   const seen = new Set<string>();
   for (const step of steps) {
     if (found.size === MAX_STEPS) return;
-    const sources = yield* locateEffects(step, runner);
-    const [main, ...others] = sources.filter(({ kind }) => kind !== 'handle').toSorted(byImportance);
-    const own = [main, others.find(({ kind }) => kind === 'save')].filter((each) => each !== undefined);
-    const effects = own.length > 0 ? own.map(formatSource) : yield* locateOrigin(step, runner);
-    const texts = [...new Set([...selectHandlers(sources).map(formatHandler), ...effects])];
+    const texts = yield* (isModified(runner.plan) ? describeChangesIn : describeSources)(step, runner);
     // A heartbeat and the step that matters often have the same handler.
     const toKey = (text: string) => `${text === texts[0] && hasChanges(step)} ${text}`;
     const fresh = texts.slice(0, MAX_PER_STEP).filter((text) => !seen.has(toKey(text)));
     for (const text of fresh) seen.add(toKey(text)).add(`false ${text}`);
     if (fresh.length > 0) found.set(step, `code: ${fresh.join('; ')}`);
   }
+}
+
+function* describeSources(step: RunStep, runner: CounterfactualRunner): Pausable<readonly string[]> {
+  const sources = yield* locateEffects(step, runner);
+  const [main, ...others] = sources.filter(({ kind }) => kind !== 'handle').toSorted(byImportance);
+  const own = [main, others.find(({ kind }) => kind === 'save')].filter((each) => each !== undefined);
+  const effects = own.length > 0 ? own.map(formatSource) : yield* locateOrigin(step, runner);
+  return [...new Set([...selectHandlers(sources).map(formatHandler), ...effects])];
+}
+
+function* describeChangesIn(step: RunStep, runner: CounterfactualRunner): Pausable<readonly string[]> {
+  yield* runner.pause();
+  return Array.from(locateChanges(step, runner), ([name, frames]) => name + formatPlace(frames));
+}
+
+export function describeModification({ changes }: Modification): string {
+  const groups = [...new Set(changes.map(({ frames }) => frames))].map((frames) => {
+    const names = changes.filter((each) => each.frames === frames).map(({ name }) => name);
+    return names.join(' or ') + formatPlace(frames);
+  });
+  return `The modification of ${groups.join(', or of ')}`;
+}
+
+function formatPlace(frames: readonly string[]): string {
+  return parseFrames(frames).length === 0 ? '' : ` at ${formatFrames(frames)}`;
 }
 
 /** The last callback of a step says most. But several timers, or listeners of one event, are equals. */

@@ -103,6 +103,16 @@ test.runIf(isFull)('the tutorial for ordinary code leads to a red test, its HTML
   expect(reader.printed).toMatch(/Tests +2 passed/);
 });
 
+test('a reader changes a rule of Chord and a handler of gossip, with strict types and no cast', () => {
+  const reader = inNewFolder('rules');
+  reader.follow(readFileSync(join(installed, 'build/docs/how-to/change-a-rule.md'), 'utf8'));
+  expect(reader.printed).toContain('--systems any-version.ts');
+  for (const file of ['results/plot-path-length.svg', '__failures__/versions-never-go-back.html'])
+    expect(existsSync(join(reader.folder, file)), file).toBe(true);
+  cpSync(join(root, 'test/lib/modify/testdata'), reader.folder, { recursive: true });
+  expect(run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', reader.folder).out).toBe('');
+});
+
 test.runIf(isFull).each([
   ['tutorials/first-study', /no difference/],
   ['how-to/test-ordinary-code', /Tests +1 passed/],
