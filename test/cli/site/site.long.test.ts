@@ -63,7 +63,7 @@ test("Peerscope's own site", async () => {
     'edit.html',
   ]);
   for (const { name, featured, others } of contents.systems) {
-    expect(featured.length).toBe(name === 'greeters' ? 0 : 3);
+    expect(featured.length).toBe(name === 'greeters' ? 0 : 4);
     for (const { address } of [...featured, ...others]) {
       expect(address).toMatch(/^scenarios\//);
       expect(dataIn(files.get(address)).scenario.text).toMatch(new RegExp(`^system: ${name}`, 'm'));

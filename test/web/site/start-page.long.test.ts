@@ -46,7 +46,7 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
       'Your own code',
     ]);
     expect(await page.locator('.showcase .peer, .thumbnail svg').count()).toBe(0);
-    expect(await page.locator('.systems li li:visible').count()).toBe(15);
+    expect(await page.locator('.systems li li:visible').count()).toBe(20);
     const links = await page.locator('a[href]').evaluateAll((all) => all.map(({ href }) => href));
     const statuses = await Promise.all(links.map(async (link) => (await fetch(link)).status));
     expect(links.filter((_, index) => statuses[index] !== 200)).toEqual([]);
