@@ -47,7 +47,12 @@ const GROUPS = [
       bind('end', 'to the end', 'end', 'To the end of the run.'),
       bind('+ =', 'faster', 'faster', 'Faster.'),
       bind('- _', 'slower', 'slower', 'Slower, down to one event a second.'),
-      bind('h', 'hop by hop', 'hops', 'Play requests and repairs hop by hop, and skip idle time; or play in real time.'),
+      bind(
+        'h',
+        'hop by hop',
+        'hops',
+        'Play requests and repairs hop by hop, and skip idle time; or play in real time.',
+      ),
       bind('f', 'full speed', 'full speed', 'As fast as possible.'),
       bind('r', 'play backwards', 'backwards', 'Play backwards, or forward again.'),
     ],
