@@ -5,7 +5,7 @@ import { formatDuration } from '../base/time.ts';
 import { injectionsOf, type RecordedEntry, type Recording, type Submission } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
 import type { Action } from '../scenario/plan.ts';
-import { listVersionsFrom } from '../scenario/version.ts';
+import { isEarlier, listVersionsFrom } from '../scenario/version.ts';
 import {
   type AssignedScenario,
   type Assignments,
@@ -133,7 +133,7 @@ async function gradeLesson(
   const { title, details, exercise } = lesson;
   const release = original?.archived?.release;
   // Later corrections of the simulator must not change an old grade.
-  const versions = release === undefined ? listVersionsFrom(assigned.engine) : [release];
+  const versions = listVersionsFrom(assigned.engine).filter((each) => release === undefined || !isEarlier(release, each));
   return {
     task: details.part === undefined ? title : `${title}, part ${details.part}`,
     release,

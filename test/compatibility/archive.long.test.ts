@@ -1,10 +1,11 @@
-/** Students' work on the shipped lessons and challenges of 0.4.0 survives their rewording. */
+/** Students' work on the shipped lessons and challenges of earlier releases survives their rewording. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadAssignments } from '../../cli/lesson/assignments.ts';
 import { systems } from '../../protocols/registry.ts';
 import { type Assignments, findAssignedLesson } from '../../sim/lesson/assignments.ts';
+import { initialValues } from '../../sim/lesson/exercise.ts';
 import { type GradedAnswer, gradeAnswers } from '../../sim/lesson/grade-answers.ts';
 import { createFileGrader } from '../../sim/lesson/homework/grade-file.ts';
 import { gradesByTask } from '../../sim/lesson/homework/tables.ts';
@@ -99,6 +100,27 @@ describe.each(readdirSync(join(ARCHIVE, 'famous')))('the famous bug %s', (name) 
       answers: gradeAnswers(before, { ...NO_PROGRESS, answers }),
     });
   });
+});
+
+describe.each(readdirSync('archive/0.8.0/lessons'))('the lesson %s of 0.8.0', (name) => {
+  const old = read('archive/0.8.0/lessons', name);
+  const before = createLesson(old, '');
+
+  test('has the id of its new form, so saved progress counts', () => {
+    expect(createLesson(read('scenarios/lessons', name), '').id).toBe(before.id);
+  });
+
+  test('keeps its grades', async () => {
+    const { exercise } = before;
+    const fix = { 'traits.failsOver': true, 'traits.answersEchoId': true };
+    const tries = exercise === null ? [] : [tryWith({ ...initialValues(exercise), ...fix }, true)];
+    expect(await grade(workText(old, 'Ana', { answers: answersWith(before, 0), tries }), shipped)).toMatchObject({
+      check: 'ok',
+      run: 'unchanged',
+      answers: [{ grade: 'first try' }],
+      goal: exercise && { result: 'reached' },
+    });
+  }, 60_000);
 });
 
 describe('saved progress', () => {

@@ -6,6 +6,7 @@ import { formatNumber } from '../../../sim/base/format.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { messagesReport } from '../../../sim/report/messages.ts';
 import { collectStatistics } from '../../../sim/report/metrics.ts';
+import { compareConditions } from '../../../sim/tools/study/fairness.ts';
 import { COURSE, fileOf, lessonNamed, recordingNamed } from '../../support/sim/course.ts';
 import { planFrom } from '../../support/sim/recordings.ts';
 
@@ -133,18 +134,19 @@ test('10: five designs', () => {
   const parts = [1, 2, 3, 4, 5].map((part) => lesson(`10-which-one-${part}`));
   const runs = parts.map(({ story }) => story());
   const [gossip, news, chord, superpeers, supernodes] = runs;
-  expect([news, superpeers, supernodes].map(({ percent }) => percent)).toEqual([100, 100, 100]);
-  expect(superpeers.sent).toBe(Math.max(...runs.map(({ sent }) => sent)));
-  parts[0].says(`so ${Math.round(gossip.percent)}% are correct`);
+  const share = (of: typeof chord, name: string) => `${Math.round(100 * of.mean(name))}%`;
+  const plans = [gossip, chord, superpeers, supernodes].map(({ simulation }) => simulation.plan);
+  expect([...compareConditions(['1', '3', '4', '5'], plans)]).toEqual([]);
+  expect(news.percent).toBe(100);
+  parts[0].says(`${share(gossip, 'hit rate')} of requests find`);
+  parts[0].says(`Another ${share(gossip, 'dead holder rate')} get`);
   parts[1].says(`typically ${news.seconds} seconds`);
-  parts[2].says(
-    `${Math.round(chord.percent)}% of results are correct, with a median latency of ${chord.seconds} seconds`,
-  );
-  parts[3].says(
-    `latency of ${superpeers.seconds} seconds. It sends the most messages: ${Math.round(superpeers.sent / 300)} a`,
-  );
+  parts[2].says(`hit rate is ${share(chord, 'hit rate')}, with a median latency of ${chord.seconds} seconds`);
+  parts[3].says(`hit rate is ${share(superpeers, 'hit rate')}`);
+  const { max, p50 } = collectStatistics(superpeers.simulation).measures.find(({ perNode }) => perNode).distribution;
+  parts[3].says(`sends ${Math.round(max)} messages a second, a peer about ${Math.round(p50)}.`);
   const { exercise, says } = parts[4];
-  says(`latency of ${supernodes.seconds} seconds`);
+  says(`hit rate is ${share(supernodes, 'hit rate')}, with a median latency of ${supernodes.seconds} seconds`);
   says(`and ${Math.round(100 - exercise().percent)}% of the searches fail`);
   says(`alone gives ${Math.round(exercise(['traits.failsOver=true']).percent)}%`);
   says(`it is ${exercise(['traits.failsOver=true', 'traits.answersEchoId=true']).percent.toFixed(1)}%`);
