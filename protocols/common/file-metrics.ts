@@ -55,6 +55,7 @@ export function latencyMetric<P extends ProtocolTypes, J>(
       description: 'Time from a request for a file or for news to its result, whatever that is.',
       perRequest: {
         operations,
+        isLatency: true,
         value: ({ status, startUs }, { world }) => (status === 'completed' ? world.nowUs - startUs : undefined),
       },
     },

@@ -76,4 +76,6 @@ export interface PerRequestMetric<P extends ProtocolTypes, J> {
   value(record: OperationRecord<P>, sample: Pick<RunSummary<P, J>, 'world' | 'judged'>): number | undefined;
   /** The value of a request that was unserved or is overdue. Default: it is left out. */
   readonly unanswered?: number;
+  /** True if the value is the latency. A request that has waited beyond a bound then counts with its age. */
+  readonly isLatency?: true;
 }

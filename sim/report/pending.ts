@@ -29,10 +29,13 @@ export function latencyWithPending(
   window?: TimeWindow,
 ): MetricValue | null {
   const isOfCorrect = name === `${plural} ${CORRECT_LATENCY}`;
-  const isLatency = (isOfCorrect || name === `${plural} latency`) && statistic !== 'count' && statistic !== 'deviation';
+  const own = simulation.plan.system.perRequest?.[name];
+  const kinds = own?.isLatency ? own.operations : isOfCorrect || name === `${plural} latency` ? [operation] : [];
+  const isLatency = kinds.includes(operation) && statistic !== 'count' && statistic !== 'deviation';
   if (!isLatency || oldestPendingUs <= maxUs) return null;
-  const { endedUs, agesUs } = listLatencies(simulation, operation, isOfCorrect, window);
-  const lateUs = agesUs.filter((ageUs) => ageUs > maxUs);
+  const lists = kinds.map((kind) => listLatencies(simulation, kind, isOfCorrect, window));
+  const endedUs = lists.flatMap((each) => each.endedUs);
+  const lateUs = lists.flatMap(({ agesUs }) => agesUs).filter((ageUs) => ageUs > maxUs);
   const distribution = summarizeDistribution([...endedUs, ...lateUs]) as DistributionReport;
   return { value: distribution[statistic], unit: 'us', remark: `with ${formatNumber(lateUs.length)} still pending` };
 }

@@ -76,9 +76,14 @@ function measureForBound(
   window: TimeWindow | undefined,
 ): MetricValue {
   const { plan } = simulation;
-  if (statistic !== null && max !== null && isCorrected(plan, 'pendingOperationsCount')) {
+  if (max !== null && isCorrected(plan, 'pendingOperationsCount')) {
     for (const operations of statistics.operations) {
-      const latency = latencyWithPending(simulation, operations, { name, statistic, maxUs: max }, window);
+      const latency = latencyWithPending(
+        simulation,
+        operations,
+        { name, statistic: statistic ?? 'mean', maxUs: max },
+        window,
+      );
       if (latency !== null) return latency;
     }
   }

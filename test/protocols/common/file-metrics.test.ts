@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { collectStatistics, lookUpMetric } from '../../../sim/report/metrics.ts';
+import { evaluateExpectations } from '../../../sim/report/results.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { loadText } from '../../support/load-text.ts';
 
@@ -140,6 +141,13 @@ test.each([
   expect([read('hit rate', 'count'), read('hit rate')]).toEqual([misses, misses === 0 ? null : 0]);
 });
 
+test.each(Object.keys(SYSTEMS))('in %s, a file stays shared after its owner has left', (system) => {
+  const { request, key } = SYSTEMS[system];
+  const script = `[{ at: 2s, leave: p-1 }, { at: 5s, ${request}: { node: p-2, ${key}: f1 } }]`;
+  const { read } = run(`system: ${system}\nduration: 9s\n${PEERS}\nscript: ${script}\nmeasure: { metrics: hit rate }`);
+  expect(read('hit rate')).toBe(system === 'chord' ? 1 : 0);
+});
+
 test('a run measures them only if it names them, and stays the same run', () => {
   const [plain, asked] = ['', 'expect: { hit rate: 100% }'].map((more) => run(`${GOSSIP}script: ${ASK}\n${more}`));
   expect([plain, asked].map(({ read }) => read('hit rate', 'count'))).toEqual([0, 1]);
@@ -153,3 +161,12 @@ test('news has the latency of its reads', () => {
   expect(read('request latency')).toBeGreaterThan(0);
   expect(read('request latency')).toBe(read('readings latency'));
 });
+
+test.each(['{ at most: 1s }', '{ max: { at most: 1s } }'])(
+  'a request that hangs fails the latency bound %s',
+  (bound) => {
+    const script = `[{ at: 0.5s, whoHas: { node: p-1 } }, { at: 1s, pause: { nodes: p-1, for: 1m } }, ${ASK}]`;
+    const { simulation } = run(`${GOSSIP}script: ${script}\nexpect: { request latency: ${bound} }`);
+    expect(evaluateExpectations(simulation, collectStatistics(simulation))).toMatchObject([{ result: 'failed' }]);
+  },
+);
