@@ -3,7 +3,7 @@
  * README and `docs/`. By default it takes all pictures.
  */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -27,6 +27,9 @@ const PICTURES: readonly Picture[] = [
   { name: 'news', scenario: 'scenarios/news-double-publish.yaml' },
   { name: 'gossip', scenario: 'scenarios/gossip-spread.yaml', at: '3:29.000', isDark: true },
 ];
+
+/** The plot that the manual shows of each study in `scenarios/studies/comparison`. */
+const COMPARISONS = { churn: 'hit-rate', size: 'bytes-sent-per-node-per-second', failure: 'hit-rate-over-time' };
 
 const names = process.argv.slice(2);
 const isWanted = (name: string) => names.length === 0 || names.includes(name);
@@ -61,6 +64,12 @@ try {
     await page.goto(pathToFileURL(join(folder, 'report.html')).href);
     await page.screenshot({ path: 'docs/pictures/study.png' });
     console.log('docs/pictures/study.png');
+  }
+  for (const [name, plot] of Object.entries(COMPARISONS).filter(([name]) => isWanted(`comparison-${name}`))) {
+    const out = join(folder, name);
+    execFileSync('node', ['scripts/sim.mjs', 'study', `studies/comparison/${name}`, '--out', out], { stdio: 'ignore' });
+    copyFileSync(join(out, `plot-${plot}.svg`), `docs/pictures/comparison-${name}.svg`);
+    console.log(`docs/pictures/comparison-${name}.svg`);
   }
 } finally {
   await browser.close();

@@ -3,6 +3,7 @@
  * with its band. How it looks is up to the caller: `report.ts` shows it on a page,
  * `plot-file.ts` writes it for a paper.
  */
+
 import * as Plot from '@observablehq/plot';
 import { parseHTML } from 'linkedom';
 import { escapeText } from '../../sim/base/escape.ts';
@@ -11,6 +12,7 @@ import { type Curve, type CurveRow, isCurve } from '../../sim/tools/study/curves
 import type { Factor, Level } from '../../sim/tools/study/factors.ts';
 import { displayEstimate, heading, intervalText, numberText, withUnit } from '../../sim/tools/study/format.ts';
 import type { Panel, PanelRow } from '../../sim/tools/study/panels.ts';
+import { SCENARIO_FACTOR } from '../../sim/tools/study/scenarios.ts';
 import { curveAxis, horizontalAxis, labelAllTicks, type VerticalAxis, verticalAxis } from './axes.ts';
 import { listPlotNotes } from './plot-notes.ts';
 
@@ -227,7 +229,9 @@ export function seriesName({ levels }: PanelRow, panel: Panel): string {
     index === x || (factors[index].levels.length === 0 && !isCurve(panel)) ? [] : [{ index, label }],
   );
   return [
-    ...shown.filter(({ index }) => index === lines).map(({ label, index }) => `${factors[index].name} ${label}`),
+    ...shown
+      .filter(({ index }) => index === lines)
+      .map(({ label, index }) => (factors[index].name === SCENARIO_FACTOR ? label : `${factors[index].name} ${label}`)),
     ...shown.filter(({ index }) => index !== lines).map(({ label }) => label),
   ].join(', ');
 }

@@ -1,4 +1,5 @@
 /** The results of a study as one HTML file: plots, tables, and how to reproduce them. */
+
 import * as Plot from '@observablehq/plot';
 import packageJson from '../../package.json' with { type: 'json' };
 import { cspHash, escapeHtml, renderDocument } from '../../platform/page/html.ts';
@@ -7,6 +8,7 @@ import { buildCurves, isCurve } from '../../sim/tools/study/curves.ts';
 import { bandText, chooseScales, heading, intervalText, numberText, type Scale } from '../../sim/tools/study/format.ts';
 import { buildPanels, type Panel } from '../../sim/tools/study/panels.ts';
 import type { CellDifference, Results } from '../../sim/tools/study/results.ts';
+import { SCENARIO_FACTOR } from '../../sim/tools/study/scenarios.ts';
 import type { Estimate } from '../../sim/tools/study/statistics.ts';
 import { verdictText } from './comparison.ts';
 import { type PlotStyle, RANGE_CAPTION, renderFigure, showsRange } from './figure.ts';
@@ -83,7 +85,7 @@ const PLOT_STYLE: PlotStyle = {
     }),
 };
 
-/** Curves often end at the same value, where their names would overlap. */
+/** Curves and scenarios often end at the same value, where their names would overlap. */
 const CURVE_STYLE: PlotStyle = {
   ...PLOT_STYLE,
   options: { ...PLOT_STYLE.options, marginRight: 190 },
@@ -91,6 +93,7 @@ const CURVE_STYLE: PlotStyle = {
 };
 
 function figure(panel: Panel, links: readonly string[]): string {
+  const hasLegend = isCurve(panel) || panel.factors.some(({ name }) => name === SCENARIO_FACTOR);
   const isCompared = panel.rows.some(({ published }) => published !== null);
   const band = showsRange(panel) ? `<figcaption>${RANGE_CAPTION}</figcaption>` : '';
   const legend = isCompared
@@ -98,7 +101,7 @@ function figure(panel: Panel, links: readonly string[]): string {
     : '';
   return `<h2>${escapeHtml(panel.name)}</h2>
 <p>${escapeHtml(panel.description)}</p>
-<figure>${renderFigure(panel, isCurve(panel) ? CURVE_STYLE : PLOT_STYLE, links)}${legend}${band}</figure>`;
+<figure>${renderFigure(panel, hasLegend ? CURVE_STYLE : PLOT_STYLE, links)}${legend}${band}</figure>`;
 }
 
 /** Each published value beside ours. */

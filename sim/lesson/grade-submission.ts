@@ -133,7 +133,9 @@ async function gradeLesson(
   const { title, details, exercise } = lesson;
   const release = original?.archived?.release;
   // Later corrections of the simulator must not change an old grade.
-  const versions = listVersionsFrom(assigned.engine).filter((each) => release === undefined || !isEarlier(release, each));
+  const versions = listVersionsFrom(assigned.engine).filter(
+    (each) => release === undefined || !isEarlier(release, each),
+  );
   return {
     task: details.part === undefined ? title : `${title}, part ${details.part}`,
     release,

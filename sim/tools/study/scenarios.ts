@@ -18,7 +18,7 @@ export interface ScenarioEntry {
   readonly set: Readonly<Record<string, unknown>>;
 }
 
-const FACTOR = 'scenario';
+export const SCENARIO_FACTOR = 'scenario';
 
 export function listScenarios({ scenario }: StudySettings): readonly ScenarioEntry[] {
   if (typeof scenario !== 'string' && !Array.isArray(scenario))
@@ -34,22 +34,32 @@ export function listScenarios({ scenario }: StudySettings): readonly ScenarioEnt
 /** Null if the study has a single scenario. */
 export function parseScenarioFactor(settings: StudySettings, problems: Problems): Factor | null {
   if (typeof settings.scenario === 'string') return null;
-  if (Object.hasOwn(settings.vary, FACTOR))
-    problems.key(['vary', FACTOR], `"${FACTOR}"`, 'another name: the scenarios are a factor with this one');
+  if (Object.hasOwn(settings.vary, SCENARIO_FACTOR))
+    problems.key(
+      ['vary', SCENARIO_FACTOR],
+      `"${SCENARIO_FACTOR}"`,
+      'another name: the scenarios are a factor with this one',
+    );
   const levels = listScenarios(settings).map(({ label, set }, index, all) => {
     if (all.findIndex((other) => other.label === label) < index)
-      problems.value([FACTOR, index], `"${label}" again`, 'each scenario once');
-    const edits = Object.entries(set).map(([path, value]) => ({ path, value, at: [FACTOR, label, 'set', path] }));
+      problems.value([SCENARIO_FACTOR, index], `"${label}" again`, 'each scenario once');
+    const edits = Object.entries(set).map(([path, value]) => ({
+      path,
+      value,
+      at: [SCENARIO_FACTOR, label, 'set', path],
+    }));
     return { label: escapeLine(label), number: null, edits };
   });
-  return fromLevels(FACTOR, levels);
+  return fromLevels(SCENARIO_FACTOR, levels);
 }
 
 /** Systems differ in their settings and operations, so each needs a scenario of its own. */
 export function refuseOtherSystems(factors: readonly Factor[], systems: readonly string[], problems: Problems): void {
   const wrong = factors
     .flatMap(({ levels }) => levels.flatMap(({ edits }) => edits))
-    .find(({ path, value }) => path === FACTOR || (path === 'system' && systems.some((name) => name !== value)));
+    .find(
+      ({ path, value }) => path === SCENARIO_FACTOR || (path === 'system' && systems.some((name) => name !== value)),
+    );
   if (wrong === undefined) return;
   problems.value(
     wrong.at,
