@@ -8,6 +8,7 @@ import { collectStatistics, lookUpMetric } from '../../../sim/report/metrics.ts'
 import { evaluateExpectations } from '../../../sim/report/results.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { loadText } from '../../support/load-text.ts';
+import { isLong } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 const [FROM_US, END_US] = [10e6, 50e6];
@@ -94,7 +95,7 @@ const runs = {};
 const traced = (system: string) => (runs[system] ??= runTraced(system));
 const sum = (items, key: string) => items.reduce((total, item) => total + Number(item[key]), 0);
 
-describe.each(Object.keys(SYSTEMS))('%s under churn', (system) => {
+describe.runIf(isLong).each(Object.keys(SYSTEMS))('%s under churn', (system) => {
   test('has the metrics that follow from its trace', async () => {
     const { report, requests, nodes } = await traced(system);
     const measured = (metric: string) => report.measures.find(({ name }) => name === metric).distribution;
