@@ -9,7 +9,7 @@ import { QueueServer } from '../../../cli/queue/server.ts';
 import { findOtherVersion, queueName, registerVersion } from '../../../cli/queue/versions.ts';
 import { worker } from '../../../cli/queue/worker.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
-import { abortedResult, createTask, type RunResult } from '../../../sim/tools/study/run.ts';
+import { abortedResult, createTask, MAX_CACHED_SCENARIOS, type RunResult } from '../../../sim/tools/study/run.ts';
 import { inShell, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { replace, withShell } from '../../support/cli/outside.ts';
 import { closedPort } from '../../support/closed-port.ts';
@@ -128,7 +128,7 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     ]);
   });
 
-  test('a scenario is sent once, and the last one is read once', async () => {
+  test('a scenario is sent once, and the last ones are read once', async () => {
     const { server, queue } = await connected();
     const made = vi.spyOn(server, 'queue');
     const texts = new ScenarioStore(server);
@@ -139,7 +139,12 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     expect(hashText('abc')).toBe('ba7816bf8f01cfea414140de5dae2223b00361a3');
     expect([await texts.get(hashText('other')), await texts.get(hashText('abc'))]).toEqual(['other', 'abc']);
     await queue('peerscope-scenarios').drain();
-    expect([await texts.get(hashText('abc')), await texts.get(hashText('other'))]).toEqual(['abc', null]);
+    expect([await texts.get(hashText('abc')), await texts.get(hashText('other'))]).toEqual(['abc', 'other']);
+    for (let more = 0; more < MAX_CACHED_SCENARIOS; more++) {
+      await texts.add(`text ${more}`);
+      await texts.get(hashText(`text ${more}`));
+    }
+    expect(await texts.get(hashText('other'))).toBeNull();
     await texts.close();
     expect(list.closing).toBeDefined();
   });

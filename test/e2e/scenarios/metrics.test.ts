@@ -16,6 +16,7 @@ const SHIPPED = ['news-unread-twice.yaml', 'news-unread-lost.yaml'].map((file) =
 
 /** What no scenario brings about, by system, and why. */
 const NEVER: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  chord: { 'dead holder rate': 'a download returns the file, and names no holder' },
   supernode: {
     'malformed datagrams': 'the network changes no message; see test/protocols/supernode/transcripts.test.ts',
     'verdict lost': 'only a supernode that forgets what it has confirmed',

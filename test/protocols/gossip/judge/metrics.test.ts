@@ -148,7 +148,9 @@ describe('metrics', () => {
       ...Object.entries(gaugesOf(one)),
       ...one.simulation.history.flatMap(({ judgement }) => Object.entries(judgement?.measures ?? {})),
     ]);
-    expect([...new Set(numbers.map(([name]) => name))].sort()).toEqual(Object.keys(gossip.metrics).sort());
+    // These runs do not ask for the metrics per request.
+    const names = [...numbers.map(([name]) => name), ...Object.keys(gossip.perRequest)];
+    expect([...new Set(names)].sort()).toEqual(Object.keys(gossip.metrics).sort());
     // These runs may lack a detection, and a false suspicion.
     for (const [name, value] of numbers)
       expect(Number.isFinite(value) || /(detection|mistake) time/.test(name), name).toBe(true);

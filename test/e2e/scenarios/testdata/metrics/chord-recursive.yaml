@@ -9,3 +9,4 @@ workload:
   - lookup: { rate: 5/s }
   - upload: { rate: 1/s }
   - download: { rate: 2/s }
+measure: { metrics: [hit rate, dead holder rate, request latency] }

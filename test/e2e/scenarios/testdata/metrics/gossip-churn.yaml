@@ -16,3 +16,4 @@ workload:
 script:
   - { at: 1s, addFile: { node: n1, file: new } }
   - { at: 2s, addFile: { node: n1, file: new } }
+measure: { metrics: [hit rate, dead holder rate, request latency] }

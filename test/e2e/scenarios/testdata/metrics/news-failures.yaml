@@ -23,3 +23,4 @@ workload:
   - logout: { rate: 1/10s }
   - login: { rate: 1/5s }
   - register: { rate: 1/10s }
+measure: { metrics: request latency }

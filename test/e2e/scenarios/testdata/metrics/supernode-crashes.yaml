@@ -20,3 +20,4 @@ workload:
   - removeResource: { rate: 1/2s }
   - alive: { rate: 1/5s }
   - evaluate: { rate: 1/5s }
+measure: { metrics: [hit rate, dead holder rate, request latency] }

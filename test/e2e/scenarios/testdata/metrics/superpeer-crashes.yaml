@@ -19,3 +19,4 @@ workload:
   - listResources: { rate: 1/5s }
   - listSuperpeers: { rate: 1/5s }
   - whichSuperpeer: { rate: 1/5s }
+measure: { metrics: [hit rate, dead holder rate, request latency] }

@@ -9,3 +9,4 @@ faults:
   - { at: 14s, pause: { nodes: superpeer-1, for: 5s } }
 workload:
   - search: { rate: 10/s }
+measure: { metrics: [hit rate, dead holder rate, request latency] }
