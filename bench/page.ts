@@ -24,11 +24,11 @@ const CONTENT_TIME = `new Promise((resolve) => {
 
 const PLAY_SECONDS = 5;
 
-/** The frames that the browser draws, and the updates of the run, each of which changes the clock. */
+/** The frames that the browser draws, and the updates of the run, each of which moves the time slider. */
 const COUNT_FRAMES = `new Promise((resolve) => {
   const counts = { frames: 0, updates: 0 };
   new MutationObserver(() => counts.updates++)
-    .observe(document.querySelector('.timeline strong'), { subtree: true, characterData: true, childList: true });
+    .observe(document.querySelector('.timeline [role=slider]'), { attributeFilter: ['aria-valuenow'] });
   const endMs = performance.now() + ${1000 * PLAY_SECONDS};
   const next = () => {
     counts.frames++;
