@@ -19,11 +19,11 @@ interface Frame {
 
 /** By the name of their marker: `<!-- frame:chord -->`. */
 const FRAMES: Readonly<Record<string, Frame>> = {
-  chord: { scenario: 'scenarios/chord-churn.yaml', at: '2m30s', keys: 'n\n', columns: 100, rows: 28 },
-  supernode: { scenario: 'scenarios/supernode-search.yaml', at: '10260ms', keys: '', columns: 80, rows: 24 },
-  superpeer: { scenario: 'scenarios/superpeer-crash.yaml', at: '1m1s', keys: '', columns: 80, rows: 24 },
-  news: { scenario: 'scenarios/originals/news.yaml', at: '7680ms', keys: '', columns: 80, rows: 24 },
-  gossip: { scenario: 'scenarios/originals/gossip.yaml', at: '97455ms', keys: 'escape\n', columns: 80, rows: 24 },
+  chord: { scenario: 'scenarios/demo/chord.yaml', at: '2650ms', keys: '', columns: 80, rows: 24 },
+  supernode: { scenario: 'scenarios/demo/supernode.yaml', at: '9350ms', keys: '', columns: 80, rows: 24 },
+  superpeer: { scenario: 'scenarios/demo/superpeer.yaml', at: '9450ms', keys: '', columns: 80, rows: 24 },
+  news: { scenario: 'scenarios/demo/news.yaml', at: '9350ms', keys: '', columns: 80, rows: 24 },
+  gossip: { scenario: 'scenarios/demo/gossip.yaml', at: '20s', keys: '', columns: 80, rows: 24 },
 };
 
 const changed: string[] = [];

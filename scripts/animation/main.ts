@@ -1,6 +1,6 @@
 /**
- * `npm run animation`: writes two runs of the dashboard as animated SVGs for the README: `chord-churn`
- * up to its first wrong lookup with the explanation, and one search among superpeers.
+ * `npm run animation`: films two commands of the README as animated SVGs, from the dashboard's first
+ * frame until it stops.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { systems } from '../../protocols/registry.ts';
@@ -12,45 +12,27 @@ import { renderFrame } from '../../tui/frame.tsx';
 import { animateFrames, type TimedFrame } from './svg.ts';
 
 const SIZE = { columns: 80, rows: 24 };
-const FRAME_MS = 500;
-/** How long the run goes on after the wrong lookup, and how long the explanation is shown. */
-const [PINNED_MS, EXPLAINED_MS] = [3000, 10_000];
+const FRAME_MS = 250;
+const LAST_FRAME_MS = 4000;
 
-writeAnimation('docs/pictures/dashboard.svg', filmWrongLookup());
-writeAnimation('docs/pictures/indexes.svg', filmSearch());
+writeAnimation('docs/pictures/dashboard.svg', film('scenarios/demo/chord.yaml'));
+writeAnimation('docs/pictures/indexes.svg', film('scenarios/demo/superpeer.yaml'));
 
-function filmWrongLookup(): readonly TimedFrame[] {
+function film(file: string): readonly TimedFrame[] {
   const clock = new CastClock();
-  const dashboard = openAt('scenarios/chord-churn.yaml', 68e6, clock);
+  const dashboard = open(file, clock);
   const { session } = dashboard;
   const frames: TimedFrame[] = [];
-  const playFrame = () => {
+  while (session.driver.isBusy) {
     frames.push({ rows: renderFrame(dashboard), ms: FRAME_MS });
     clock.ms += FRAME_MS;
     session.driver.elapse(FRAME_MS, () => false);
-    if (session.player.isAtEnd) throw new Error('chord-churn has no wrong result');
-  };
-  dashboard.press('space');
-  while (session.getSnapshot().view.wrongResults.length === 0) playFrame();
-  for (let ms = 0; ms < PINNED_MS; ms += FRAME_MS) playFrame();
-  dashboard.press('y');
-  settle(session);
-  return [...frames, { rows: renderFrame(dashboard), ms: EXPLAINED_MS }];
-}
-
-function filmSearch(): readonly TimedFrame[] {
-  const dashboard = openAt('scenarios/superpeer-search.yaml', 40e6, new CastClock());
-  const { player } = dashboard.session;
-  const frames: TimedFrame[] = [];
-  while (dashboard.session.getSnapshot().view.followed?.endUs === null) {
-    frames.push({ rows: renderFrame(dashboard), ms: FRAME_MS / 2 });
-    player.goToTime(player.simulation.nowUs + 6000);
-    player.finishSeek();
+    settle(session);
   }
-  return [...frames, { rows: renderFrame(dashboard), ms: PINNED_MS }];
+  return [...frames, { rows: renderFrame(dashboard), ms: LAST_FRAME_MS }];
 }
 
-function openAt(file: string, timeUs: number, clock: CastClock): Controls {
+function open(file: string, clock: CastClock): Controls {
   const loaded = loadScenario(readFileSync(file, 'utf8'), { file, systems });
   if (!loaded.ok) throw new Error(`${file} is invalid`);
   const dashboard = new Controls({
@@ -59,7 +41,7 @@ function openAt(file: string, timeUs: number, clock: CastClock): Controls {
     edits: { overrides: [], seed: undefined },
     clock,
     speed: REAL_TIME,
-    playing: false,
+    playing: true,
     size: SIZE,
     colours: 'dark',
     large: false,
@@ -69,7 +51,6 @@ function openAt(file: string, timeUs: number, clock: CastClock): Controls {
       throw error;
     },
   });
-  dashboard.session.driver.seekTime(timeUs);
   settle(dashboard.session);
   return dashboard;
 }

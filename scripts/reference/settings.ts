@@ -81,13 +81,20 @@ function formatSystem(system: System): string {
           Object.entries(metrics).map(([key, { label, unit, description }]) => [
             label === undefined ? code(key) : `${code(label)} (in JSON: ${code(key)})`,
             unit,
-            // Metrics such as `time to 50%` and `time to 90%` share a row.
-            formatText(key.endsWith('%') ? description.replace(/\d+ %/, 'this share') : description),
+            formatText(
+              sharesRow(key, Object.keys(metrics)) ? description.replace(/\d+ %/, 'the named percentage') : description,
+            ),
           ]),
         ),
       ),
     ),
   );
+}
+
+/** Metrics that differ only in a percentage, such as `time to 50%` and `time to 90%`, share a row. */
+function sharesRow(name: string, names: readonly string[]): boolean {
+  const stem = (each: string) => each.replace(/\d+%$/, '%');
+  return names.some((other) => other !== name && stem(other) === stem(name));
 }
 
 function formatVariants({ variants, defaultVariant }: System): readonly string[] {

@@ -18,7 +18,7 @@ import {
 } from './recording.ts';
 
 const HEAD = `\
-# A recording of Peerscope: "peerscope replay" plays it, docs/recordings.md explains it.
+# A recording of Peerscope: "peerscope replay" plays it, docs/reference/recording.md explains it.
 # The last line is a digest. After a change by hand, run "peerscope replay --rewrite".
 `;
 

@@ -133,3 +133,13 @@ test('each kind of wrong name is found', async () => {
     ...['GONE_FOR_GOOD', 'goneForGood', 'gone'],
   ]);
 });
+
+test('each page that the source names exists', () => {
+  const named = SOURCES.flatMap((text) => all(text, /\bdocs\/[\w/-]+\.md/g));
+  expect(named.filter((page) => !PAGES.includes(page))).toEqual([]);
+});
+
+test('each picture is shown on a page', () => {
+  const shown = PAGES.flatMap((page) => all(read(page), /!\[[^\]]*\]\([^)]*pictures\/([^)]+)\)/g));
+  expect(readdirSync('docs/pictures').filter((picture) => !shown.includes(picture))).toEqual([]);
+});

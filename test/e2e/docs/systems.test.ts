@@ -11,3 +11,17 @@ test.each([...systems])('the example on the page of %s runs, and its results are
   expect(verdicts).not.toEqual([]);
   expect(verdicts.filter((verdict) => !system.judge.verdicts[verdict].good)).toEqual([]);
 });
+
+test.each([...systems.keys()])('the main settings of %s have the defaults of the generated reference', (name) => {
+  const readRows = (file: string, heading: string) => {
+    const [section] = readFileSync(file, 'utf8').split(`\n## ${heading}\n`)[1].split('\n#');
+    return [...section.matchAll(/^\| (`.*) \|$/gm)].map(([, row]) => row.split(' | '));
+  };
+  const defaults = new Map(readRows('docs/reference/settings.md', name).map(([key, , value]) => [key, value]));
+  for (const [keys, stated] of readRows(`docs/systems/${name}.md`, 'Main settings')) {
+    const actual = keys.split(', ').map((key) => defaults.get(key));
+    expect(actual, keys).not.toContain(undefined);
+    // A default that depends on other settings is given in words.
+    if (stated.startsWith('`')) expect(stated, keys).toBe(actual.join(', '));
+  }
+});
