@@ -4,7 +4,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { systems } from '../../protocols/registry.ts';
-import { REAL_TIME } from '../../session/playback/speed.ts';
+import { initialSpeed } from '../../session/playback/speed.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { CastClock, settle } from '../../tui/cast.ts';
 import { Controls } from '../../tui/controls.ts';
@@ -40,7 +40,8 @@ function open(file: string, clock: CastClock): Controls {
     scenario: loaded.scenario,
     edits: { overrides: [], seed: undefined },
     clock,
-    speed: REAL_TIME,
+    speed: initialSpeed(loaded.scenario),
+    introduces: true,
     playing: true,
     size: SIZE,
     colours: 'dark',

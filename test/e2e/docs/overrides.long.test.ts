@@ -14,7 +14,7 @@ const runs = all(
   manual,
   /\.\/peerscope (?:diff |study |why )?(?!out\/|bench\/)(\S+)(.* --(?:set|vary) [^`#\n]*)/g,
 ).flatMap(([, scenario, options]) => {
-  const set = all(options, /--(?:set|systems) \S+/g).map(([option]) => option);
+  const set = all(options, /--(?:set|systems) (?:"[^"]*"|\S+)/g).map(([option]) => option);
   const levels = all(options, /--vary "?(\S+)=([^\s"]+)/g).flatMap(([, path, values]) =>
     values.split(',').map((value) => ['--set', `${path}=${value}`]),
   );
@@ -24,6 +24,7 @@ const runs = all(
 test('the manual has such commands', () => expect(runs.length).toBeGreaterThan(20));
 
 test.each([...new Set(runs)])('%s', async (line) => {
-  const { code, out, err } = await command([...line.split(' '), '--until', '1ms']);
+  const words = all(line, /"([^"]*)"|\S+/g).map(([word, quoted]) => quoted ?? word);
+  const { code, out, err } = await command([...words, '--until', '1ms']);
   expect([0, 1], out + err).toContain(code);
 });
