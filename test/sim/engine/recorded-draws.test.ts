@@ -136,7 +136,8 @@ describe('an action of a re-run', () => {
     tape.replayWith({});
     tape.begin('crash', 9, engine);
     expect(draws()).toEqual(first);
-    expect(['what', 'who', 'who', 'who'].map((name) => tape.choice(name, 7))).toEqual([3, 1, null, 7]);
+    // The lack of a process is no choice: it may be the effect of the fault that the re-run leaves out.
+    expect(['what', 'who', 'who', 'who'].map((name) => tape.choice(name, 7))).toEqual([3, 1, 7, 7]);
   });
 
   test('is another one at another time, unless it is a change by hand', () => {
