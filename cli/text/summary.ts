@@ -39,7 +39,7 @@ function workloadText({ operations, transcript }: Report): string {
   const shown = mostFrequent(operations);
   const others = total - shown.reduce((sum, { begun }) => sum + begun, 0);
   const kinds = [
-    ...shown.map(({ plural, begun }) => `${formatNumber(begun)} ${plural}`),
+    ...shown.map(({ operation, plural, begun }) => counted(begun, operation, plural)),
     ...(others === 0 ? [] : [counted(others, 'other')]),
   ];
   const asked =

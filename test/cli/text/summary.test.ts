@@ -24,7 +24,16 @@ const verdict = (name: string, count: number, good = false) => ({
   description: '',
 });
 const operation = (plural: string, begun: number, parts: object = {}) => ({
-  ...{ plural, begun, completed: begun, aborted: 0, pending: 0, skipped: 0, unserved: 0 },
+  ...{
+    operation: plural.slice(0, -1),
+    plural,
+    begun,
+    completed: begun,
+    aborted: 0,
+    pending: 0,
+    skipped: 0,
+    unserved: 0,
+  },
   ...{ verdicts: [], latency: null, correctLatency: null, ...parts },
 });
 
@@ -57,7 +66,7 @@ test('the story names the three most frequent operations, and faults at random t
   ]).toEqual([
     '',
     ' Clients issued 4 bs.',
-    ' Clients issued 5 operations: 4 bs and 1 as.',
+    ' Clients issued 5 operations: 4 bs and 1 a.',
     ' Clients issued 10 operations: 4 bs, 3 ds, 2 cs and 1 other. Unserved, because of this: 1 more. Unserved, because of that: 2 more.',
   ]);
   const random = [0, 1].map((struck) => fault(`crash ${struck}`, { isRandom: true, struck }));
