@@ -36,6 +36,8 @@ export async function worker(url: string, options: WorkerOptions, shell: Shell):
   const scenarios = new ScenarioStore(server);
   const line = new StatusLine(shell, 5_000, 60_000);
   let ended = 0;
+  // A run can end before all connections are ready, and its progress must not precede the first line.
+  let showsProgress = false;
   const text = () => `${counted(ended, 'run')} for ${server.name}`;
   const run = async (job: Job<string, string>, token?: string) => {
     const { scenario, task } = JSON.parse(job.data) as QueuedRun;
@@ -53,12 +55,14 @@ export async function worker(url: string, options: WorkerOptions, shell: Shell):
       throw new WaitingError();
     }
     ended++;
-    if (options.quiet !== true) line.show(text);
+    if (showsProgress) line.show(text);
     return JSON.stringify(result);
   };
   const queue = server.worker(queueName(code), run, workers);
   await server.withInputErrors(() => queue.waitUntilReady());
   shell.err.write(`Waiting for runs at ${server.name}, with ${counted(workers, 'thread')}. Press Ctrl-C to stop.\n`);
+  showsProgress = options.quiet !== true;
+  if (showsProgress && ended > 0) line.show(text);
   const signal = await new Promise<EndSignal>((resolve) => shell.onSignal(resolve));
   await threads.close();
   await Promise.all([closeOrDisconnect(queue), scenarios.close()]);
