@@ -90,7 +90,7 @@ describe('a new project', () => {
     const { create } = await copy('package');
     const { result, out, names, textOf, manifest } = await create('My Ring_2');
     expect(result).toBe(0);
-    expect(out).toContain('cd My Ring_2\n  npm install\n  npm start\n');
+    expect(out).toContain('cd "My Ring_2"\n  npm install\n  npm start\n');
     expect(names).toEqual(
       expect.arrayContaining(['.gitignore', 'ping.test.ts', 'ping.ts', 'ping.yaml', 'tsconfig.json']),
     );
