@@ -49,6 +49,13 @@ async function command(line: string, row: Circumstance, edits = {}, ...more: str
   return { code, text: out + err };
 }
 
+function live(row: Circumstance) {
+  const { system, config } = scenarioOf(row);
+  // The default timeout is 100 ms of real time at this speed. On a busy host, that starts a retry storm.
+  const edits = system === 'saboteurs' ? { config: { ...config, timeoutUs: 10_000_000 } } : {};
+  return command('live s.yaml --no-multicast --speed 10', withProgress(row), edits);
+}
+
 /** Threads and processes start several times faster from the bundle than from the sources. */
 const STARTS_WORKERS = ['hunt', 'study', 'verify', 'live'];
 
@@ -113,6 +120,6 @@ export const COLUMNS = {
   check,
   study: (row) => command(STUDY, row, {}, '--measure', 'expectations met'),
   verify: (row) => command('verify s.yaml --seeds 1 --quiet', row),
-  'live + progress': (row) => command('live s.yaml --no-multicast --speed 10', withProgress(row)),
+  'live + progress': live,
   'maelstrom test': maelstrom,
 } satisfies Record<string, (row: Circumstance) => Promise<{ code: number; text: string }>>;

@@ -7,7 +7,12 @@ import { defineMachine, defineSystem, eachLive, type ProtocolTypes, SECOND, sett
 const SABOTAGES = ['none', 'hangs', 'refuses', 'throws', 'dies', 'never retries'] as const;
 
 interface Types extends ProtocolTypes {
-  Config: { readonly nodes: number; readonly sabotage: (typeof SABOTAGES)[number]; readonly after: number };
+  Config: {
+    readonly nodes: number;
+    readonly sabotage: (typeof SABOTAGES)[number];
+    readonly after: number;
+    readonly timeoutUs: number;
+  };
   State: { readonly asked: number; readonly served: number };
   Message: { readonly kind: 'ping' | 'pong' };
   Operation: { readonly kind: 'ask' | 'read' | 'watch' };
@@ -23,7 +28,8 @@ const peer = defineMachine<Types>({
     const sabotage = state.asked < ctx.config.after ? 'none' : ctx.config.sabotage;
     if (sabotage === 'refuses') ctx.complete(id, { kind: 'refused' });
     else if (sabotage === 'dies') ctx.exit('crash');
-    else if (sabotage !== 'hangs') ctx.request((ctx.self + 1) % ctx.config.nodes, { kind: 'ping' }, id, SECOND);
+    else if (sabotage !== 'hangs')
+      ctx.request((ctx.self + 1) % ctx.config.nodes, { kind: 'ping' }, id, ctx.config.timeoutUs);
     return { ...state, asked: state.asked + 1 };
   },
   onRequest(state, { id }, ctx) {
@@ -36,7 +42,7 @@ const peer = defineMachine<Types>({
     return { ...state, served: state.served + 1 };
   },
   onFailure(state, { to, tag }, ctx) {
-    if (ctx.config.sabotage !== 'never retries') ctx.request(to, { kind: 'ping' }, tag, SECOND);
+    if (ctx.config.sabotage !== 'never retries') ctx.request(to, { kind: 'ping' }, tag, ctx.config.timeoutUs);
     return state;
   },
 });
@@ -52,6 +58,7 @@ export const saboteurs = defineSystem<Types>({
   settings: settings({
     sabotage: z.enum(SABOTAGES).default('none').describe('What a peer does wrong.'),
     after: z.int().min(0).default(0).describe('How many operations a peer serves before that.'),
+    timeoutUs: z.int().min(1).default(SECOND).describe('How long a peer waits for a pong before it retries.'),
   }),
   roles: { peer },
   operations: {
