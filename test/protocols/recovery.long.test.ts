@@ -1,5 +1,5 @@
 /** After any faults, and then quiet, each system answers again. */
-import { fc, test } from '@fast-check/vitest';
+
 import { expect } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { Simulation } from '../../sim/index.ts';
@@ -8,6 +8,7 @@ import { withData } from '../../sim/scenario/data/data.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { caseNamed } from '../support/data-files.ts';
 import { isFull } from '../support/long.ts';
+import { fc, test } from '../support/property.ts';
 
 /** The variant that promises it, and what clients ask. `correct` Chord never has so few peers as here. */
 const PROMISED = {

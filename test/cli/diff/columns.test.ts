@@ -1,7 +1,7 @@
-import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { columnLayout, leafLines, sideBySide } from '../../../cli/diff/columns.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
+import { fc, test as property } from '../../support/property.ts';
 
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };
 

@@ -1,4 +1,3 @@
-import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import {
   definitionLines,
@@ -10,6 +9,7 @@ import {
   wrapText,
 } from '../../../cli/text/layout.ts';
 import { formatFlowWithin } from '../../../sim/base/flow-style.ts';
+import { fc, test } from '../../support/property.ts';
 import { PAGE } from './sections.ts';
 
 describe('text in columns', () => {

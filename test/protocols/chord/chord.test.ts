@@ -1,12 +1,12 @@
 // The core of the protocol: the ring of the paper (ToN 2003, figures 2 to 5 and 7), and the next hop.
 
-import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { closestPrecedingNode } from '../../../protocols/chord/chord.ts';
 import { arcLength, between, ringSize } from '../../../protocols/chord/identifiers.ts';
 import { chord } from '../../../protocols/chord/index.ts';
 import { idealFingers, idealSuccessors } from '../../../protocols/chord/setup/ideal.ts';
 import { blankState, type PeerState } from '../../../protocols/chord/state.ts';
+import { fc, test } from '../../support/property.ts';
 import { formatExampleRun } from '../../support/protocols/example-run.ts';
 import { p } from './peers.ts';
 import { Ring } from './ring.ts';

@@ -1,4 +1,3 @@
-import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import {
   arcLength,
@@ -16,6 +15,7 @@ import {
   successorIndex,
   truncateIdentifier,
 } from '../../../protocols/chord/identifiers.ts';
+import { fc, test } from '../../support/property.ts';
 
 describe('between', () => {
   test.each([

@@ -1,6 +1,5 @@
 // The small helpers: numbers, tallies of durations, random draws and replies.
 
-import { test as property } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { drawDistinct, drawFree } from '../../../protocols/common/draw.ts';
@@ -9,6 +8,7 @@ import { countSent, mean, ratio, sum } from '../../../protocols/common/numbers.t
 import { complete, fail, reply } from '../../../protocols/common/replies.ts';
 import { type ProtocolTypes, type Random, stepOf } from '../../../sim/index.ts';
 import type { Context } from '../../../sim/protocol.ts';
+import { test as property } from '../../support/property.ts';
 import { contextOf } from '../../support/protocols/runs.ts';
 
 test('sums and shares', () => {

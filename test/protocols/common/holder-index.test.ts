@@ -1,6 +1,5 @@
 // The index of supernodes and superpeers against a plain map from holders to their lists.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import {
   EMPTY_INDEX,
@@ -15,6 +14,7 @@ import {
 } from '../../../protocols/common/holder-index.ts';
 import { entriesOf } from '../../../protocols/common/trie.ts';
 import { deepFreeze } from '../../../sim/engine/processes/freeze.ts';
+import { fc, test as property } from '../../support/property.ts';
 
 interface Thing {
   readonly key: string;

@@ -1,6 +1,5 @@
 // What a judge remembers, against a list of all that happened.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import type { Item } from '../../../protocols/common/holder-index.ts';
 import {
@@ -14,6 +13,7 @@ import {
   type Timeline,
   updateHolder,
 } from '../../../protocols/common/timeline.ts';
+import { fc, test as property } from '../../support/property.ts';
 
 const event = fc.record({
   key: fc.constantFrom('a', 'b'),

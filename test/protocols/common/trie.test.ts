@@ -1,6 +1,5 @@
 // The persistent map against the language's own.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import {
   addressesIn,
@@ -17,6 +16,7 @@ import {
   type Trie,
 } from '../../../protocols/common/trie.ts';
 import { deepFreeze } from '../../../sim/engine/processes/freeze.ts';
+import { fc, test as property } from '../../support/property.ts';
 
 const key: fc.Arbitrary<Key> = fc.oneof(fc.integer({ min: 0, max: 300 }), fc.string({ maxLength: 3 }));
 const change = fc.oneof(

@@ -1,7 +1,7 @@
-import { fc, test as property } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { find, put, retain, without } from '../../../protocols/gossip/by-origin.ts';
 import { deepFreeze } from '../../../sim/engine/processes/freeze.ts';
+import { fc, test as property } from '../../support/property.ts';
 
 const operation = fc.oneof(
   fc.record({ kind: fc.constant('put' as const), origin: fc.nat(8), value: fc.nat() }),

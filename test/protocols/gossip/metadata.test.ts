@@ -1,6 +1,6 @@
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { isNewer, isSame, sameNames } from '../../../protocols/gossip/metadata.ts';
+import { fc, test as property } from '../../support/property.ts';
 
 describe('the order of versions', () => {
   test.each([

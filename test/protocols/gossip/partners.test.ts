@@ -1,9 +1,9 @@
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { drawOtherPeer, drawOtherPeers } from '../../../protocols/gossip/partners.ts';
 import type { Random } from '../../../sim/index.ts';
 import { NO_PROCESS } from '../../../sim/protocol.ts';
 import { Stream } from '../../../sim/random/stream.ts';
+import { fc, test as property } from '../../support/property.ts';
 import { configOf, contextOf, drawing } from './context.ts';
 
 describe('partners', () => {

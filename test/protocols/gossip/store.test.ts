@@ -1,11 +1,11 @@
 // The store against a simple version: a list of all receipts, from which the expected store is computed each time.
 
-import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import type { Metadata } from '../../../protocols/gossip/metadata.ts';
 import type { PeerState, StoreEntry } from '../../../protocols/gossip/state.ts';
 import { SECOND, startOf, stepOf } from '../../../sim/index.ts';
 import { runs } from '../../support/long.ts';
+import { fc, test } from '../../support/property.ts';
 import { configOf, contextOf, pure } from './context.ts';
 
 const SELF = 1;

@@ -1,11 +1,11 @@
 // Whole runs: the demonstration, and what holds with random faults.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../protocols/supernode/index.ts';
 import { hashContent } from '../../../protocols/supernode/resources.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import { isLong, runs } from '../../support/long.ts';
+import { fc, test as property } from '../../support/property.ts';
 import { formatExampleRun } from '../../support/protocols/example-run.ts';
 import { at, crash, crashAny, crashHost, operation, type Parts } from '../../support/protocols/runs.ts';
 import { DEMONSTRATION, idFor, run } from './runs.ts';

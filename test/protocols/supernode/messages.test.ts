@@ -1,9 +1,9 @@
 /** The multicast texts, as the original's table gives them. */
 
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { decode, encode, type Wire } from '../../../protocols/supernode/messages.ts';
 import { hashContent } from '../../../protocols/supernode/resources.ts';
+import { fc, test as property } from '../../support/property.ts';
 
 const ID = hashContent('abc');
 

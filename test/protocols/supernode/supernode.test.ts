@@ -1,8 +1,8 @@
-import { fc, test as property } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { holdersOf } from '../../../protocols/common/holder-index.ts';
 import { addressesIn, get } from '../../../protocols/common/trie.ts';
 import type { SupernodeState } from '../../../protocols/supernode/state.ts';
+import { fc, test as property } from '../../support/property.ts';
 import { Driver } from '../../support/protocols/driver.ts';
 import { supernodeFixture } from './machines.ts';
 import { idFor } from './runs.ts';

@@ -1,12 +1,12 @@
 // Flooding: on a connected graph with E edges and N superpeers a search that finds nothing costs exactly 2E − N + 1 lookups.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
 import type { Edge } from '../../../protocols/superpeer/setup/config.ts';
 import { buildEdges, neighboursIn } from '../../../protocols/superpeer/setup/membership.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, planOf, type Random, SECOND } from '../../../sim/index.ts';
 import { isLong, runs } from '../../support/long.ts';
+import { fc, test as property } from '../../support/property.ts';
 import { at, operation, run as runSystem } from '../../support/protocols/runs.ts';
 import { peers } from './runs.ts';
 

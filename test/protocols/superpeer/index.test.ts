@@ -1,11 +1,11 @@
 // Whole runs: every operation, redundancy, the balancer, and what holds with random faults.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { addressesIn } from '../../../protocols/common/trie.ts';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
 import { type Action, MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import { isLong, runs } from '../../support/long.ts';
+import { fc, test as property } from '../../support/property.ts';
 import { formatExampleRun } from '../../support/protocols/example-run.ts';
 import { at, crash, crashAny, crashHost, named, operation, type Parts } from '../../support/protocols/runs.ts';
 import { peers, run } from './runs.ts';

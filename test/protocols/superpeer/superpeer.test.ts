@@ -1,9 +1,8 @@
-import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { holdersOf } from '../../../protocols/common/holder-index.ts';
 import { addressesIn, get } from '../../../protocols/common/trie.ts';
-
 import type { SuperpeerState } from '../../../protocols/superpeer/state.ts';
+import { fc, test as property } from '../../support/property.ts';
 import { Driver } from '../../support/protocols/driver.ts';
 import { fixture } from './machines.ts';
 

@@ -1,10 +1,10 @@
 // The form `graph`: the links decide the layout.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { arrangeScene } from '../../../session/picture/arrange.ts';
 import { findShape } from '../../../session/picture/graph-shapes.ts';
 import { distance } from '../../../session/picture/scene-layout.ts';
+import { fc, test as property } from '../../support/property.ts';
 import { arrowWith, markWith, sceneWith, times } from '../fixtures.ts';
 
 const WEB = { width: 56, height: 62, isTerminal: false, widthOf: ({ length }: string) => length };

@@ -1,4 +1,3 @@
-import { fc, it, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import {
   counted,
@@ -10,6 +9,7 @@ import {
   headline,
 } from '../../../sim/base/format.ts';
 import { parseDuration } from '../../../sim/protocol.ts';
+import { fc, it, test } from '../../support/property.ts';
 
 describe('numbers for people', () => {
   it.each([

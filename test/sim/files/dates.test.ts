@@ -1,6 +1,6 @@
-import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { findDateOrder, formatDate, parseDate } from '../../../sim/files/dates.ts';
+import { fc, test } from '../../support/property.ts';
 
 test.prop([fc.date({ min: new Date(0), max: new Date('2200-01-01'), noInvalidDate: true })])(
   'dates agree with the calendar of JavaScript',

@@ -1,5 +1,5 @@
 /** A random matrix, graph or session table is read back equal, in each form and however it is saved. */
-import { fc, test } from '@fast-check/vitest';
+
 import { expect } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
 import { parseDelays } from '../../../sim/files/delays.ts';
@@ -7,6 +7,7 @@ import { parseTopology } from '../../../sim/files/graph.ts';
 import { parseSessions } from '../../../sim/files/sessions.ts';
 import { decodeText } from '../../../sim/files/text.ts';
 import { SAVED } from '../../support/data-files.ts';
+import { fc, test } from '../../support/property.ts';
 import { outcomeOf } from './outcome.ts';
 
 type Cells = readonly (readonly (string | number)[])[];

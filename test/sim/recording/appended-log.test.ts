@@ -1,4 +1,3 @@
-import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { MAX_RECORDING_BYTES } from '../../../sim/lesson/homework/files.ts';
@@ -6,6 +5,7 @@ import { LogAppender } from '../../../sim/recording/appended-log.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { RecordingTooLarge } from '../../../sim/recording/recording.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
+import { fc, test as property } from '../../support/property.ts';
 
 const endAt = (us: number, how = 'unfinished') => ({ event: us, us, how, fingerprint: 'a'.repeat(16) });
 const START = {

@@ -1,5 +1,5 @@
 /** Whatever a user does is replayed exactly, and a file that was damaged is never taken for the same run. */
-import { fc, test } from '@fast-check/vitest';
+
 import { describe, expect } from 'vitest';
 import { type Action, SECOND, Simulation } from '../../../sim/index.ts';
 import { withDigest, withoutDigest } from '../../../sim/recording/digest.ts';
@@ -11,6 +11,7 @@ import { recordingText } from '../../../sim/recording/write.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
 import { loadText, SYSTEMS } from '../../support/load-text.ts';
 import { runs } from '../../support/long.ts';
+import { fc, test } from '../../support/property.ts';
 import { originOf } from '../../support/sim/recordings.ts';
 
 const SCENARIO = `system: greeters

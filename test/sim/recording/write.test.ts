@@ -1,10 +1,10 @@
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readRecording } from '../../../sim/recording/read.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { runs } from '../../support/long.ts';
+import { fc, test as property } from '../../support/property.ts';
 
 const fingerprint = 'a'.repeat(16);
 const PLAIN = { kind: 'bookmark', fingerprint, note: '', ask: null, choices: null, look: null, panel: null } as const;

@@ -1,6 +1,6 @@
-import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { csvText } from '../../../sim/report/csv.ts';
+import { fc, test } from '../../support/property.ts';
 
 test.each([
   ['a b', 'a b'],

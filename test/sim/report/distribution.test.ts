@@ -1,8 +1,8 @@
-import { fc, it, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { PERCENTILES, type Percentile } from '../../../sim/base/percentiles.ts';
 import { summarizeDistribution } from '../../../sim/report/distribution.ts';
 import { runs } from '../../support/long.ts';
+import { fc, it, test } from '../../support/property.ts';
 
 /** The obvious way: sort, and take the value of that rank. */
 function twin(values: readonly number[], tenths: number): number {

@@ -1,10 +1,10 @@
-import { fc, it, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import type { PropertyMonitor } from '../../../sim/engine/measure/monitors.ts';
 import { type Evidence, type ExpectationOutcome, evaluate } from '../../../sim/report/expectation.ts';
 import { decide, type PropertyRequirement, type RequirementStatus } from '../../../sim/report/requirement.ts';
 import type { DeadlineStart, Expectation, Requirement } from '../../../sim/scenario/plan.ts';
 import { runs } from '../../support/long.ts';
+import { fc, it, test } from '../../support/property.ts';
 import { clerksReport } from '../../support/systems/clerks.ts';
 import { type Look, looks, watchOf } from './looks.ts';
 

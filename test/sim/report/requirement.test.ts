@@ -1,4 +1,3 @@
-import { fc, it, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import {
   classifyGap,
@@ -9,6 +8,7 @@ import {
   trueSince,
 } from '../../../sim/report/requirement.ts';
 import { runs } from '../../support/long.ts';
+import { fc, it, test } from '../../support/property.ts';
 import { type Look, looks, watchOf } from './looks.ts';
 
 const at = (...pairs: [number, boolean][]) => watchOf(pairs.map(([timeUs, holds]) => ({ timeUs, holds })));

@@ -1,7 +1,7 @@
-import { fc, it, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { applyPatch, createPatch } from '../../../sim/trace/patch.ts';
 import { runs } from '../../support/long.ts';
+import { fc, it, test } from '../../support/property.ts';
 
 describe('a patch', () => {
   it.each([

@@ -1,6 +1,5 @@
 // Each property on a ring where it holds and on one where it does not, given as lists.
 
-import { fc, test as random } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { between } from '../../../../protocols/chord/identifiers.ts';
 import { chord } from '../../../../protocols/chord/index.ts';
@@ -16,6 +15,7 @@ import {
 } from '../../../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../../../protocols/chord/types.ts';
 import { formatNumber, planOf, type World } from '../../../../sim/index.ts';
+import { fc, test as random } from '../../../support/property.ts';
 import { sections } from '../../../support/protocols/words.ts';
 import { files, p } from '../peers.ts';
 import { DOWN, type GivenPeer, type Moment, worldOf } from '../stub-world.ts';

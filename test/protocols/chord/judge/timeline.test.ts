@@ -1,6 +1,5 @@
 // Compares the judge's timeline with a simple version that keeps every past membership.
 
-import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { successorIndex } from '../../../../protocols/chord/identifiers.ts';
 import {
@@ -11,6 +10,7 @@ import {
   withoutMember,
 } from '../../../../protocols/chord/judge/timeline.ts';
 import type { Peer } from '../../../../protocols/chord/state.ts';
+import { fc, test } from '../../../support/property.ts';
 import { p } from '../peers.ts';
 
 const peers: readonly Peer[] = Array.from({ length: 16 }, (_, i) => Object.freeze({ id: (i * 7) % 16, address: i }));

@@ -1,6 +1,5 @@
 // Push-sum: what is never made or lost, what a lost message changes, and how fast the estimates agree.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { gossip } from '../../../../protocols/gossip/index.ts';
 import type { JudgeState } from '../../../../protocols/gossip/judge/state.ts';
@@ -8,6 +7,7 @@ import { TOPOLOGIES } from '../../../../protocols/gossip/setup/topology.ts';
 import type { GossipTypes } from '../../../../protocols/gossip/types.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { runs } from '../../../support/long.ts';
+import { fc, test as property } from '../../../support/property.ts';
 import { type Run, run } from '../../../support/protocols/runs.ts';
 
 interface Options {

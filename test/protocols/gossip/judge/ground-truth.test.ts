@@ -1,6 +1,5 @@
 // The judge counts up and down; its simple version looks at all peers after each event and counts them.
 
-import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { entriesOf, get } from '../../../../protocols/common/trie.ts';
 import { gossip } from '../../../../protocols/gossip/index.ts';
@@ -17,6 +16,7 @@ import type { Metadata } from '../../../../protocols/gossip/metadata.ts';
 import type { GossipTypes } from '../../../../protocols/gossip/types.ts';
 import { type Address, MINUTE, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
 import { isFull } from '../../../support/long.ts';
+import { fc, test } from '../../../support/property.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
 
 interface TwinUpdate {

@@ -1,4 +1,3 @@
-import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import {
   append,
@@ -11,6 +10,7 @@ import {
 } from '../../../../protocols/gossip/judge/sequence.ts';
 import { deepFreeze } from '../../../../sim/engine/processes/freeze.ts';
 import { runs } from '../../../support/long.ts';
+import { fc, test as property } from '../../../support/property.ts';
 
 const growth = fc.oneof(
   {

@@ -1,6 +1,5 @@
 // Networks of a given shape, against what a search through the network finds.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import {
   buildTopology,
@@ -10,6 +9,7 @@ import {
 } from '../../../../protocols/gossip/setup/topology.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
 import { isLong } from '../../../support/long.ts';
+import { fc, test as property } from '../../../support/property.ts';
 import { FIRST } from '../../../support/protocols/first.ts';
 import { drawing } from '../context.ts';
 

@@ -1,9 +1,9 @@
 // The flaws: each shows without its trait, and the hardened variant has none, with any seed and any faults.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, MINUTE, type NetworkPlan, SECOND } from '../../../../sim/index.ts';
 import { isLong, runs } from '../../../support/long.ts';
+import { fc, test as property } from '../../../support/property.ts';
 import {
   at,
   crash,

@@ -1,10 +1,10 @@
 // The flaws of the original: each shows with its trait; the hardened variant does not have it, whatever the seed and the faults.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { rehomingBoundUs } from '../../../../protocols/superpeer/setup/config.ts';
 import { MILLISECOND, MINUTE, type NetworkPlan, SECOND } from '../../../../sim/index.ts';
 import { isLong, runs } from '../../../support/long.ts';
+import { fc, test as property } from '../../../support/property.ts';
 import {
   at,
   crash,

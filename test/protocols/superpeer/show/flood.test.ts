@@ -1,9 +1,9 @@
 // The picture and the metrics of a flood, against a breadth-first search.
 
-import { fc, test as property } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
 import { plainText } from '../../../../session/picture/legend.ts';
+import { fc, test as property } from '../../../support/property.ts';
 import { at, openScenario } from '../../../support/ui/open-scenario.ts';
 
 type Neighbours = (node: number) => readonly number[];

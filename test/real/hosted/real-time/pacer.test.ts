@@ -1,7 +1,7 @@
-import { test as property } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Pacer } from '../../../../real/hosted/real-time/pacer.ts';
+import { test as property } from '../../../support/property.ts';
 
 /** The virtual time after each of these intervals of the wall clock, in milliseconds. */
 function pace(intervalsMs: readonly number[]) {

@@ -1,9 +1,9 @@
-import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { decodeTextLossy } from '../../../../sim/files/text.ts';
 import type { InputFile } from '../../../../sim/lesson/homework/files.ts';
 import { findRecordings } from '../../../../sim/lesson/homework/unpack.ts';
 import { withDigest } from '../../../../sim/recording/digest.ts';
+import { fc, test } from '../../../support/property.ts';
 import { type Contents, FORMS, htmlWith, inputFiles, linkTo, zipOf } from '../../../support/sim/homework.ts';
 
 const recordingOf = (name: string) => withDigest(`peerscope-recording: 1\nnotes: ${name} </script>\n`);

@@ -1,7 +1,7 @@
-import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { findDifferences } from '../../../../sim/tools/compare/differences.ts';
 import { runs } from '../../../support/long.ts';
+import { fc, test as property } from '../../../support/property.ts';
 
 describe('differences of values', () => {
   test.each([

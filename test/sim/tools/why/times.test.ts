@@ -1,7 +1,7 @@
-import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { HOUR, MINUTE, SECOND } from '../../../../sim/base/time.ts';
 import { timeFormatFor } from '../../../../sim/tools/why/times.ts';
+import { fc, test } from '../../../support/property.ts';
 
 test.each([
   [
