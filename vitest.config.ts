@@ -36,6 +36,16 @@ const BUNDLED_MODULES = { '../shell/modules.ts': `${import.meta.dirname}/test/su
 /** A worker needs up to 2 GiB. Each worker loads all sources, so more than eight gain little. */
 const WORKERS = Math.min(availableParallelism(), Math.ceil(totalmem() / 2 ** 31), 8);
 
+/** With V8's defaults, its optimizer and its collector take a large part of the time. See also `cli/shell/v8.ts`. */
+const V8_FLAGS = [
+  '--max-inlined-bytecode-size-cumulative=150',
+  // Later versions have no such flag.
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : []),
+  '--no-flush-bytecode',
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+];
+
 export default defineConfig(({ mode }) => ({
   // What users of the npm package import. A project in a folder here may have a `tsconfig.json` of its own.
   resolve: {
@@ -64,6 +74,7 @@ export default defineConfig(({ mode }) => ({
           env: envFor(mode),
           alias: hasLongTests(mode) ? BUNDLED_MODULES : {},
           isolate: false,
+          execArgv: V8_FLAGS,
           include: listTests(mode).filter((file) => !ALONE.includes(file)),
         },
       },
