@@ -40,6 +40,7 @@ export function pinVersion<T extends StoredRun>(run: T): T {
 /** Whether the scenario's own `version` is even earlier. An override would replace it. */
 function asksForEarlier(scenario: string, engine: string): boolean {
   if (!scenario.includes('version')) return false;
-  const version = parseDocument(scenario).get('version');
+  // This schema reads each value as text, also `0.10`.
+  const version = parseDocument(scenario, { schema: 'failsafe' }).get('version');
   return typeof version === 'string' && isEarlier(version, engine);
 }

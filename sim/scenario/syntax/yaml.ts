@@ -8,7 +8,16 @@ import { firstIndex } from '../../base/collections.ts';
 import type { Problems } from '../errors/problem.ts';
 import { isTooLong } from '../language/bounds.ts';
 import { findDeepNesting } from './nesting.ts';
-import { listTree, type MapEntry, mapTree, type Path, scalarTree, type Tree, type ValueSource } from './tree.ts';
+import {
+  listTree,
+  type MapEntry,
+  mapTree,
+  type Path,
+  pathText,
+  scalarTree,
+  type Tree,
+  type ValueSource,
+} from './tree.ts';
 
 export const MAX_YAML_NODES = 100_000;
 export const MAX_DEPTH = 48;
@@ -38,7 +47,12 @@ function locator(text: string): Locate {
 /** Parses the value of `--set path=value`. */
 export function treeFromOverride(text: string, path: string, problems: Problems): Tree | null {
   const source: ValueSource = { kind: 'option', option: `--set ${path}` };
-  return parseTree(text, problems, () => source);
+  return isShortVersion(path, text.trim()) ? scalarTree(source, text.trim()) : parseTree(text, problems, () => source);
+}
+
+/** Whether this is a version such as `0.10` in a scenario or a study. YAML would read the number 0.1. */
+function isShortVersion(path: string, written: string): boolean {
+  return /^\d+\.\d+0$/.test(written) && /^((scenario\..+\.)?set\.|vary\.)?version(\.\d+)?$/.test(path);
 }
 
 function parseTree(text: string, problems: Problems, locate: Locate): Tree | null {
@@ -114,7 +128,8 @@ class Converter {
       return listTree(source, items);
     }
     if (node === null) return scalarTree(source, null);
-    const value: unknown = isScalar(node) ? node.value : undefined;
+    const { value, source: written = '' } = isScalar(node) ? node : {};
+    if (typeof value === 'number' && isShortVersion(pathText(path), written)) return scalarTree(source, written);
     if (value === null || typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') {
       return scalarTree(source, value);
     }
