@@ -29,32 +29,35 @@ test('each command takes the same arguments and flags', async () => {
   });
 });
 
-test.each(['0.4.0', '0.5.0', '0.6.0', '0.8.0'])('each command takes the options of version %s', async (version) => {
-  await inShell(async (shell) => {
-    const now = commandsIn(createProgram(shell, () => {}));
-    // Lines such as `run: --seed <seed>` and `hidden, old: run|replay --script <file>`.
-    const lines = textOf(`../${version}/lists/options.txt`)
-      .replaceAll('(all):', 'global:')
-      .replace(/^hidden, old: (\S+)/gm, '$1:')
-      .trimEnd()
-      .split('\n');
-    const missing = lines.filter((line) => {
-      const [, commands, option, value] = /^(.*): (?:-\w, )?(\S+) ?(.*)$/.exec(line) ?? [];
-      if (option === '--help') return false; // Commander adds it to each command.
-      return commands.split('|').some((command) => {
-        const takes = now[command === 'global' ? 'peerscope' : `peerscope ${command}`]?.options[option];
-        const choices = /\{(.*)\}$/.exec(value)?.[1].split(',') ?? [];
-        return (
-          takes === undefined ||
-          choices.some((choice) => !takes.includes(choice)) ||
-          (takes === 'switch') !== (value === '')
-        );
+test.each(['0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0'])(
+  'each command takes the options of version %s',
+  async (version) => {
+    await inShell(async (shell) => {
+      const now = commandsIn(createProgram(shell, () => {}));
+      // Lines such as `run: --seed <seed>` and `hidden, old: run|replay --script <file>`.
+      const lines = textOf(`../${version}/lists/options.txt`)
+        .replaceAll('(all):', 'global:')
+        .replace(/^hidden, old: (\S+)/gm, '$1:')
+        .trimEnd()
+        .split('\n');
+      const missing = lines.filter((line) => {
+        const [, commands, option, value] = /^(.*): (?:-\w, )?(\S+) ?(.*)$/.exec(line) ?? [];
+        if (option === '--help') return false; // Commander adds it to each command.
+        return commands.split('|').some((command) => {
+          const takes = now[command === 'global' ? 'peerscope' : `peerscope ${command}`]?.options[option];
+          const choices = /\{(.*)\}$/.exec(value)?.[1].split(',') ?? [];
+          return (
+            takes === undefined ||
+            choices.some((choice) => !takes.includes(choice)) ||
+            (takes === 'switch') !== (value === '')
+          );
+        });
       });
+      expect(missing).toEqual([]);
+      return 0;
     });
-    expect(missing).toEqual([]);
-    return 0;
-  });
-});
+  },
+);
 
 test('npm starts it by the same names', () => {
   const names = ({ bin = {}, scripts = {}, exports = {} }) => [bin, scripts, exports].map((each) => Object.keys(each));

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { textOf } from './support.ts';
 
-describe.each(['0.4.0', '0.5.0', '0.6.0', '0.8.0'])('the values that version %s exported', (version) => {
+describe.each(['0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0'])('the values that version %s exported', (version) => {
   const entries = Object.entries<{ values: string[] }>(JSON.parse(textOf(`../${version}/lists/exports.json`)));
 
   test.each(entries)('are still in %s', async (entry, { values }) => {

@@ -20,7 +20,7 @@ afterAll(() => server.close());
 test('the site has each page and picture', async () => {
   const lists = [
     textOf('addresses.txt'),
-    ...['0.4.0', '0.5.0', '0.6.0', '0.8.0'].map((version) =>
+    ...['0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0'].map((version) =>
       textOf(`../${version}/lists/addresses.txt`).replace(/^(?=.)/gm, '/'),
     ),
   ];

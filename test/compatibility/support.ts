@@ -12,8 +12,14 @@ export const RELEASES = join(import.meta.dirname, 'old');
 export const OLD = join(RELEASES, '0.2.0');
 
 /** The commits of the releases that serve as oracles. Their tests need the history of the clone. */
-export const COMMITS = { '0.5.0': 'cb141689', '0.6.0': 'ad9847e5', '0.7.0': '395f68ef', '0.8.0': 'db9ccf3c' };
-export const LAST_RELEASE = '0.8.0';
+export const COMMITS = {
+  '0.5.0': 'cb141689',
+  '0.6.0': 'ad9847e5',
+  '0.7.0': '395f68ef',
+  '0.8.0': 'db9ccf3c',
+  '0.9.0': 'fd006cfa',
+};
+export const LAST_RELEASE = '0.9.0';
 
 export const FIVE_SYSTEMS = ['chord', 'gossip', 'news', 'supernode', 'superpeer'];
 

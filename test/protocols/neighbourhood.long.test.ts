@@ -10,7 +10,7 @@ import { ROWS } from './neighbourhood.ts';
 
 const NEARLY_ALL = 0.95;
 const CLEARLY_WORSE = 0.05;
-const EARLIER = ['0.5.0', '0.6.0', '0.8.0'];
+const EARLIER = ['0.5.0', '0.6.0', '0.8.0', '0.9.0'];
 /** A cell that looks worse is repeated with these seeds, since a correction changes the random draws. */
 const SEEDS = [2, 3, 4, 5, 6, 7, 8, 9];
 

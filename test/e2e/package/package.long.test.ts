@@ -241,6 +241,9 @@ test.each([
   ['0.6.0', 'program'],
   ['0.8.0', 'own'],
   ['0.8.0', 'program'],
+  ['0.9.0', 'modify'],
+  ['0.9.0', 'own'],
+  ['0.9.0', 'program'],
 ])('the code of version %s in %s/ compiles, and each export still has a type', (version, system) => {
   const [release, old] = [join(root, 'test/compatibility/old', version), join(folder, `old-${version}-${system}`)];
   cpSync(join(release, system), old, { recursive: true });

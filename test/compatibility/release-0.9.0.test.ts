@@ -1,0 +1,69 @@
+/** What version 0.9.0 ran still runs, what it stored still opens, and its outputs keep their form. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { parse } from 'yaml';
+import { systems } from '../../protocols/registry.ts';
+import { Simulation } from '../../sim/index.ts';
+import { loadScenario } from '../../sim/scenario/load.ts';
+import { pinVersion } from '../../sim/scenario/version.ts';
+import { decodeRun } from '../../web/link.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { missingKeys } from './compare.ts';
+import { copyOfRelease, parseCsv, RELEASES, runIn } from './support.ts';
+
+const folder = copyOfRelease('0.9.0', temporaryFolder());
+const read = (file: string) => readFileSync(join(folder, file), 'utf8');
+const run = (line: string) => runIn(folder, ...line.split(' '));
+const listRecordings = (name: string) =>
+  readdirSync(join(folder, name)).flatMap((file) => (file.endsWith('.recording') ? `${name}/${file}` : []));
+
+test.each(Object.entries(JSON.parse(read('expected.json'))).filter(([, expected]) => !expected.with))(
+  '%s gives the same run and means under its version',
+  async (file, expected) => {
+    const { code, out } = await run(`${file} --json --set version=${parse(read(file)).version ?? '0.9.0'}`);
+    const report = JSON.parse(out);
+    const means = Object.fromEntries(report.measures.map(({ name, distribution }) => [name, distribution.mean]));
+    expect({ exit: code, ...report.run, means }).toMatchObject(expected);
+  },
+);
+
+test.each(['recordings', 'demos'].flatMap(listRecordings))('%s replays', async (file) => {
+  expect(await run(`replay ${file}`)).toMatchObject({ code: 0 });
+});
+
+test.each([
+  ['superpeer', 'report'],
+  ['pending', 'pending'],
+])('the report of %s.yaml keeps its keys', async (scenario, output) => {
+  const { out } = await run(`scenarios/${scenario}.yaml --set version=0.9.0 --json`);
+  expect(missingKeys(JSON.parse(read(`outputs/${output}.json`)), JSON.parse(out))).toEqual([]);
+});
+
+test('the finding still violates its property', async () => {
+  const { out } = await run('findings/out/supernode-no-wrong-location.yaml --json');
+  expect(JSON.parse(out).expectations).toContainEqual(
+    expect.objectContaining({ text: expect.stringContaining('no wrong location'), result: 'failed' }),
+  );
+});
+
+test('the submissions of lesson 10 get the same grades', async () => {
+  await run('replay submissions --grades grades.csv');
+  expect(parseCsv(read('grades.csv'))).toMatchObject(parseCsv(read('outputs/grades.csv')));
+});
+
+test("each link of a study's plots opens a run of its journal", async () => {
+  for (const link of read('links/study.txt').match(/(?<=#).+/g)) {
+    const { scenario, seed, overrides } = pinVersion(await decodeRun(link));
+    const { plan } = loadScenario(scenario.text, { file: scenario.file, systems, seed, overrides });
+    const simulation = new Simulation(plan);
+    simulation.run();
+    expect(read('study/out/journal.ndjson')).toContain(`"fingerprint":"${simulation.fingerprint}"`);
+  }
+});
+
+test('a program prints the same', async () => {
+  const print = vi.spyOn(console, 'log').mockImplementation(() => {});
+  await import(join(RELEASES, '0.9.0/program/run.ts'));
+  expect(print.mock.calls.map((values) => `${values.join(' ')}\n`).join('')).toBe(read('program/run.expected.txt'));
+});
