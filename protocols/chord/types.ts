@@ -146,7 +146,8 @@ export type Routine =
   | { readonly kind: 'fixFingers'; readonly index: number }
   | { readonly kind: 'checkPredecessor' }
   | { readonly kind: 'pingSuccessor' }
-  | { readonly kind: 'repair' };
+  | { readonly kind: 'repair' }
+  | { readonly kind: 'republish' };
 
 export type Timer =
   | Routine

@@ -9,6 +9,7 @@ import { isMaintained } from '../setup/config.ts';
 import { checkPredecessor, fixFingers } from '../stabilization.ts';
 import { isMember, type PeerState } from '../state.ts';
 import { repair } from '../storage/repair.ts';
+import { publishAll } from '../storage/upload.ts';
 import { firstFreeFinger } from '../tables.ts';
 import type { ChordContext, Routine } from '../types.ts';
 
@@ -26,6 +27,7 @@ export function startRoutines(state: PeerState, isNew: boolean, ctx: ChordContex
   scheduleFirst({ kind: 'fixFingers', index }, config.fixFingers, ctx);
   scheduleFirst({ kind: 'checkPredecessor' }, config.checkPredecessor, ctx);
   scheduleFirst({ kind: 'pingSuccessor' }, config.ping, ctx);
+  scheduleFirst({ kind: 'republish' }, config.republish, ctx);
 }
 
 function scheduleFirst(timer: Routine, period: Distribution | null, ctx: ChordContext): void {
@@ -74,6 +76,9 @@ export function runRoutine(state: PeerState, timer: Routine, ctx: ChordContext):
       if (state.store.length === 0) return state;
       scheduleNext(timer, config.repair, ctx);
       return repair(state, ctx);
+    case 'republish':
+      scheduleNext(timer, config.republish, ctx);
+      return publishAll(state, ctx);
   }
 }
 

@@ -53,6 +53,11 @@ export const chordSettings = settings({
   repair: zRound
     .prefault('30s')
     .describe('Period of replica repair, in which a peer checks that its keys have their replicas.'),
+  republish: zRound
+    .prefault('off')
+    .describe(
+      'Period with which a peer stores its own files again, so that a file returns after all its replicas were lost.',
+    ),
   maintenance: z
     .union([z.enum(['on', 'off']), settings({ until: zDuration.describe('Maintenance stops at this time.') })], {
       error: 'expected on, off, or { until: 4m }',
@@ -214,6 +219,7 @@ export function configure(given: ChordSettings, overridden: Traits, setup: Confi
     checkPredecessor: traits.stabilizes && !traits.rectifies ? round(given.checkPredecessor) : null,
     ping: traits.pingsSuccessor ? round(given.ping) : null,
     repair: traits.replicates ? round(given.repair) : null,
+    republish: round(given.republish),
     /** Local time at which periodic routines stop; 0 if they never run. */
     maintenanceUntilUs: maintenanceEnd(given.maintenance),
     refreshesWholeList: given.refresh === 'list',

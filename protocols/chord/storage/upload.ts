@@ -54,7 +54,7 @@ const stampFile = versioned((file: SharedFile, state: PeerState, ctx: ChordConte
   return asNewest({ ...file, version: Math.max(1, ctx.nowUs) }, state.directory.shared);
 }, legacy.stampFile);
 
-/** Puts all that this peer shares into the ring: after it joined. */
+/** Puts all that this peer shares into the ring: after it joined, and with `republish`. */
 export function publishAll(state: PeerState, ctx: ChordContext): PeerState {
   return state.directory.shared.reduce((next, file) => publish(next, file, ctx), state);
 }

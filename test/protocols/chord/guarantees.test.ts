@@ -255,6 +255,26 @@ describe('Chord, paper', () => {
     },
   });
 
+  guarantee('republishing restores a lost file', {
+    system: chord,
+    numRuns: 6,
+    cases: fc.record({
+      seed: fc.nat(999),
+      key: fc.integer({ min: 11, max: 30 }),
+      periodS: fc.integer({ min: 5, max: 20 }),
+    }),
+    // Peer 30 has the only copy.
+    scenario: ({ seed, key, periodS }) => `seed: ${seed}, duration: 62s,
+      config: { idBits: 6, ids: [10, 30, 50, 60], successors: 2, replicas: 1, republish: ${periodS}s },
+      script: [
+        { at: 0s, upload: { node: '10', file: a, key: ${key} } }, { at: 25s, crashHost: '30' },
+        { at: ${40 + periodS}s, download: { node: '60', file: a, key: ${key} } } ]`,
+    check({ calls, expectJudgeAgrees }) {
+      expect(callsOf('download', calls)[0].outcome).toMatchObject({ kind: 'fetched', from: { id: 50 } });
+      for (const call of calls) expectJudgeAgrees(call);
+    },
+  });
+
   guarantee('replicas are on different hosts', {
     system: chord,
     numRuns: 15,
