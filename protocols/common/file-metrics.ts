@@ -6,11 +6,11 @@
 import {
   type Address,
   allProcesses,
-  type GaugeSample,
   type MetricSpec,
   type OperationRecord,
   type ProcessView,
   type ProtocolTypes,
+  type RequestSample,
   type World,
 } from '../../sim/protocol.ts';
 
@@ -33,7 +33,7 @@ export function fileMetrics<P extends ProtocolTypes, J>(search: FileSearch<P, J>
     'hit rate': {
       unit: 'ratio',
       description:
-        'Share of the requests for a shared file that yield the file or a live holder. A file stays shared while its holders are down. A request without a result is a miss.',
+        'Share of the requests for a shared file that yield the file, or a live holder that the client can reach. A file stays shared while its holders are down. A request without a result is a miss.',
       perRequest: { operations, unanswered: 0, value: (record, sample) => measureHit(search, record, sample) },
     },
     'dead holder rate': {
@@ -65,7 +65,7 @@ export function latencyMetric<P extends ProtocolTypes, J>(
 type Formula<Result> = <P extends ProtocolTypes, J>(
   search: FileSearch<P, J>,
   record: OperationRecord<P>,
-  sample: GaugeSample<P, J>,
+  sample: RequestSample<P, J>,
 ) => Result;
 
 const measureHit: Formula<number | undefined> = (search, record, sample) => {
@@ -79,10 +79,10 @@ const measureDeadHolder: Formula<number | undefined> = (search, record, sample) 
   return Number(result !== 'file' && result.some((holder) => !sample.world.alive(holder)));
 };
 
-const isHit: Formula<boolean> = (search, record, { world, judged }) => {
+const isHit: Formula<boolean> = (search, record, { world, judged, isUnreachable }) => {
   const result = record.status === 'completed' ? search.result(record, world) : [];
   const serves = (holder: Address) =>
-    world.alive(holder) && search.shares(world.process(holder), record.operation, judged);
+    world.alive(holder) && !isUnreachable?.(holder) && search.shares(world.process(holder), record.operation, judged);
   return result === 'file' || result.some(serves);
 };
 

@@ -1,5 +1,5 @@
 /** What a system says about its metrics, and what it gets to compute them. */
-import type { ProtocolTypes } from './protocol-types.ts';
+import type { Address, ProtocolTypes } from './protocol-types.ts';
 import type { OperationRecord, ProcessView, World } from './world.ts';
 
 /** The unit and the meaning of a number in the report. */
@@ -68,12 +68,18 @@ export interface PerNodeMetric<P extends ProtocolTypes, J> {
   perNode(process: ProcessView<P>, sample: Pick<RunSummary<P, J>, 'world' | 'judged'>): number | undefined;
 }
 
+/** What a metric per request sees when the request ends. */
+export interface RequestSample<P extends ProtocolTypes, J> extends Pick<RunSummary<P, J>, 'world' | 'judged'> {
+  /** Whether a pause, a cut in either direction, total loss or a NAT keeps the client from this process now. */
+  isUnreachable?(address: Address): boolean;
+}
+
 /** A metric with a value for each request. A run computes it only if the scenario names it. */
 export interface PerRequestMetric<P extends ProtocolTypes, J> {
   /** The operations that it measures. */
   readonly operations: readonly string[];
   /** The value of an operation that has just completed or was aborted; undefined leaves it out. */
-  value(record: OperationRecord<P>, sample: Pick<RunSummary<P, J>, 'world' | 'judged'>): number | undefined;
+  value(record: OperationRecord<P>, sample: RequestSample<P, J>): number | undefined;
   /** The value of a request that was unserved or is overdue. Default: it is left out. */
   readonly unanswered?: number;
   /** True if the value is the latency. A request that has waited beyond a bound then counts with its age. */

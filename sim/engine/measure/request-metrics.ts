@@ -1,5 +1,7 @@
 /** Evaluates the metrics that have a value for each request. They are not part of the fingerprint. */
-import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+
+import { isCorrected } from '../../contract/corrections.ts';
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import { asksForMetric } from '../../scenario/measured.ts';
 import { callSystem } from '../contract-violation.ts';
 import type { Engine } from '../engine.ts';
@@ -12,7 +14,9 @@ export function createRequestMeter<P extends ProtocolTypes>(engine: Engine<P>): 
   if (asked.length === 0) return null;
   return (record) => {
     const measures = { ...record.judgement.measures };
-    const sample = { world: engine.world, judged: engine.judgeState };
+    const isUnreachable = (address: Address) =>
+      isCorrected(plan, 'hitsAreReachable') && !canConnect(engine, record.issuer, address);
+    const sample = { world: engine.world, judged: engine.judgeState, isUnreachable };
     for (const [name, metric] of asked) {
       if (!metric.operations.includes(record.operation.kind)) continue;
       callSystem(`the metric "${name}"`, () => {
@@ -24,4 +28,12 @@ export function createRequestMeter<P extends ProtocolTypes>(engine: Engine<P>): 
     }
     return measures;
   };
+}
+
+function canConnect<P extends ProtocolTypes>(engine: Engine<P>, client: Address, server: Address): boolean {
+  const { network, members, processes, nowUs } = engine;
+  if (processes[server].status !== 'up') return false;
+  if (members.shareHost(client, server)) return true;
+  const delivers = (from: Address, to: Address) => !network.isCut(from, to) && network.meanLoss(from, to) < 1;
+  return delivers(client, server) && delivers(server, client) && network.path.passesNat(client, server, null, nowUs);
 }
