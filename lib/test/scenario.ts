@@ -33,7 +33,7 @@ export type FaultEntry = { readonly [Name in FaultName]?: unknown } & {
 
 /** `{ at: '5s', lookup: { node: 'n3', key: 7 } }`, or a fault. */
 export type ScriptEntry<P extends ProtocolTypes> = FaultEntry & {
-  readonly [Name in OperationName<P>]?: unknown;
+  readonly [Name in OperationName<P> | 'request']?: unknown;
 } & { readonly step?: unknown };
 
 export interface Network {
@@ -69,7 +69,9 @@ export interface Scenario<P extends ProtocolTypes = ProtocolTypes, Settings = un
   readonly config?: SettingsOf<Settings>;
   readonly network?: Network;
   /** Operations with their rates: `{ lookup: { rate: '2/s' } }`. */
-  readonly workload?: readonly { readonly [Name in OperationName<P>]?: Readonly<Record<string, unknown>> }[];
+  readonly workload?: readonly {
+    readonly [Name in OperationName<P> | 'request']?: Readonly<Record<string, unknown>>;
+  }[];
   readonly faults?: readonly FaultEntry[];
   /** Operations and faults at fixed times. */
   readonly script?: readonly ScriptEntry<P>[];

@@ -49,6 +49,7 @@ const system = defineSystem<ChordTypes, JudgeState, ChordSettings, ChordView>({
   roles: { peer: { description: 'A node of the ring, both server and client.', machine: peer } },
   membership,
   operations: OPERATIONS,
+  commonNames: { request: 'download', file: 'file', variant: 'paper' },
   judge,
   properties: PROPERTIES,
   metrics: METRICS,

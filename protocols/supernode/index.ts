@@ -51,6 +51,7 @@ export const supernode = defineSystem<SupernodeTypes, JudgeState, SupernodeSetti
   },
   membership,
   operations: OPERATIONS,
+  commonNames: { request: 'find', file: 'resource', variant: 'hardened' },
   judge,
   properties: PROPERTIES,
   metrics: METRICS,

@@ -58,15 +58,6 @@ export function fileNames(names: readonly string[], refused = (message: string) 
   return [...new Set(names)];
 }
 
-/** The file of that name. @throws SetupError if there is none. */
-export function fileIn<F extends File>(catalogue: readonly F[], name: string): F {
-  const found = catalogue.find((file) => file.name === name);
-  if (found !== undefined) return found;
-  const error = new SetupError(`there is no file "${name}" in the catalogue`);
-  error.known = catalogue.map((file) => file.name);
-  throw error;
-}
-
 /** The beginning of an id, for people. */
 export function shortId(id: string): string {
   return id.slice(0, 8);

@@ -62,6 +62,7 @@ const system = defineSystem<SuperpeerTypes, JudgeState, SuperpeerSettings, Super
   },
   membership,
   operations: OPERATIONS,
+  commonNames: { request: 'search', file: 'resource', variant: 'hardened' },
   judge,
   properties: PROPERTIES,
   metrics: METRICS,

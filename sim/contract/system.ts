@@ -78,6 +78,8 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
    * have the same. Default: the `files` of the participants.
    */
   requestedFiles?(config: P['Config']): readonly string[];
+  /** For a system that finds files: its own names for `request`, its `file`, and `variant: comparison`. */
+  readonly commonNames?: { readonly request: string; readonly file: string; readonly variant: string };
   /** Purpose, size and text of each message. Default: 100 bytes, shown as JSON. */
   readonly messages?: MessageTable<P['Message']>;
   /** Whether this datagram bypasses the network and its faults, as if it stayed on one host. */

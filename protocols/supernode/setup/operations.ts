@@ -5,7 +5,7 @@ import { drawFree } from '../../common/draw.ts';
 import { operationsAt, operationsAtRole } from '../../common/operations.ts';
 import { liveNodes, resourceName } from '../judge/ground-truth.ts';
 import type { JudgeState } from '../judge/state.ts';
-import { defaultContent, defaultResource, fileIn, ID, type Resource, zFileName } from '../resources.ts';
+import { defaultContent, defaultResource, ID, type Resource, zFileName } from '../resources.ts';
 import type { NodeState } from '../state.ts';
 import type { FileRef, SupernodeTypes } from '../types.ts';
 
@@ -141,13 +141,13 @@ function stateOf(draw: Draw): NodeState {
 
 /**
  * The file of that name, or with that id. It may be new: a node has added it, or brought it along.
- * Before the run, when processes have no states, only files of the catalogue are known.
+ * A client may also ask for a file that no node has.
  */
 function resolveFile(name: string, { world, issuer }: Draw): FileRef {
   if (ID.test(name)) return { id: name, name: resourceName(name, world) };
-  const { catalogue } = world.config;
+  const listed = world.config.catalogue.find((file) => file.name === name);
   const isRunning = world.process(issuer).state !== undefined;
-  if (!isRunning || catalogue.some((file) => file.name === name)) return toFileRef(fileIn(catalogue, name));
+  if (listed !== undefined || !isRunning) return toFileRef(listed ?? defaultResource(name));
   const added = liveNodes(world).flatMap(([, { resources }]) => resources.filter((file) => file.name === name));
   return toFileRef(added[0] ?? defaultResource(name));
 }

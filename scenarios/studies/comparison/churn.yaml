@@ -1,11 +1,13 @@
 # A peer is down for 30s after each session, so it is up for 50, 67, 80 and 94 % of the time.
+# The other systems only find a file, so a file of Chord is as small as an entry of their indexes.
 study: Which system finds a file under churn, and at what cost?
 scenario:
-  Chord: systems/chord.yaml
-  Chord, 1 copy: { file: systems/chord.yaml, set: { config.replicas: 1 } }
-  supernodes: systems/supernode.yaml
-  superpeers: systems/superpeer.yaml
-  gossip: systems/gossip.yaml
+  Chord: { file: common.yaml, set: { config: { republish: 30s, files: { size: 100B } } } }
+  Chord, 1 copy: { file: common.yaml, set: { config: { replicas: 1, republish: 30s, files: { size: 100B } } } }
+  supernodes: { file: common.yaml, set: { system: supernode, config.supernodes: 4 } }
+  superpeers: { file: common.yaml, set: { system: superpeer, config.superpeers: 4 } }
+  gossip: { file: common.yaml, set: { system: gossip, config.strategy: push-pull } }
+set: { measure.until: 6m }
 vary:
   mean session: { churn.sessions.length.exponential: [30s, 1m, 2m, 8m] }
 repeat: 5

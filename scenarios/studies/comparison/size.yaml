@@ -1,19 +1,19 @@
-# The number of supernodes and superpeers, and the total rate of requests, stay the same.
-study: How does the cost of finding a file grow with the number of peers?
+# Each peer makes a request every four seconds. There are always four supernodes or superpeers.
+study: How does the load of the busiest node grow with the number of peers?
 scenario:
-  Chord: systems/chord.yaml
-  Chord, 1 copy: { file: systems/chord.yaml, set: { config.replicas: 1 } }
-  supernodes: systems/supernode.yaml
-  superpeers: systems/superpeer.yaml
-  gossip: systems/gossip.yaml
+  Chord: { file: common.yaml, set: { config: { republish: 30s, files: { size: 100B } } } }
+  supernodes: { file: common.yaml, set: { system: supernode, config.supernodes: 4 } }
+  superpeers: { file: common.yaml, set: { system: superpeer, config.superpeers: 4 } }
+  gossip: { file: common.yaml, set: { system: gossip, config.strategy: push-pull } }
+set: { duration: 2m, measure.from: 1m, measure.until: 2m, churn: null }
 vary:
   peers: { participants.peers.count: [16, 32, 64, 128] }
 repeat: 5
 measure:
-  - hit rate
-  - dead holder rate
-  - request latency
+  - messages received per node per second max
+  - bytes received per node per second max
   - messages sent per node per second
   - bytes sent per node per second
-  - messages received per node per second max
-plot: { y: bytes sent per node per second, scale: { x: log } }
+  - request latency
+  - hit rate
+plot: { scale: { x: log } }

@@ -139,6 +139,8 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** The requests that the clients of self-exited processes would have made since the exit. */
   private countForSelfExited(workload: WorkloadPlan, issuers: Selector, window?: TimeWindow): number {
+    // Common requests go on after an exit, and each is counted when it is due.
+    if (workload.isCommon) return 0;
     const { members, processes, nowUs } = this.engine;
     const { arrivals, fromUs, untilUs, operation } = workload;
     const { users } = this.plan.system.operations[operation];

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { mapValues } from '../../base/collections.ts';
 import type { System } from '../../contract/system.ts';
 import { FAULTS } from '../../faults/kinds.ts';
+import { listClientOperations } from '../common-names.ts';
 import { expecting } from '../errors/expectation.ts';
 import { MAX_GROUP, MAX_JOINS } from './bounds.ts';
 import { zNodes } from './selectors.ts';
@@ -29,7 +30,7 @@ function faultShape(system: System) {
 
 /** Operations in a script: `lookup: { node: 8, key: 54 }`. */
 function operationShape(system: System): Record<string, z.ZodType> {
-  const client = Object.entries(system.operations).filter(([, spec]) => spec.step !== true);
+  const client = listClientOperations(system);
   return Object.fromEntries(
     client.map(([name, spec]) => {
       const own = withoutClashes(spec.arguments.shape, ['node'], `${system.name}: ${name}`);

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
 import { sessionOptions } from '../../files/options.ts';
+import { listClientOperations } from '../common-names.ts';
 import { expecting } from '../errors/expectation.ts';
 import { oneOrMore, withoutClashes } from './shapes.ts';
 import { settings, zDistribution, zDuration, zPeriod, zProbability, zRate, zSelector } from './units.ts';
@@ -53,6 +54,10 @@ const churnEntry = settings({
     .describe(
       'A churn trace: a file with one session per line (participant, up, down), or one join or leave. The path is relative to the scenario.',
     ),
+  crashHosts: z
+    .boolean()
+    .default(false)
+    .describe('A crash stops the whole host, so requests to it time out. Otherwise the host refuses them at once.'),
   from,
   until,
   keep: z
@@ -116,7 +121,7 @@ export const WORKLOAD_KEYS: readonly string[] = [...Object.keys(workloadShape), 
 
 /** An entry of `workload:`: one operation and its rate. */
 export function workloadEntry(system: System) {
-  const client = Object.entries(system.operations).filter(([, spec]) => spec.step !== true);
+  const client = listClientOperations(system);
   const names = client.map(([name]) => name);
   const shape = Object.fromEntries(
     client.map(([name, spec]) => {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { System, Traits } from '../../contract/system.ts';
+import { COMMON_VARIANT } from '../common-names.ts';
 import { expecting } from '../errors/expectation.ts';
 import { timetableEntries } from './actions.ts';
 import { churn, supervise, workloadEntry } from './activity.ts';
@@ -24,7 +25,7 @@ export function scenarioSchema(system: System) {
     system: z.literal(system.name).describe(`The system: ${system.title}`),
     title: z.string().optional().describe('The title; default: the text after `Shows:` in the first comment.'),
     variant: z
-      .enum(Object.keys(system.variants) as [string, ...string[]])
+      .enum(Object.keys(listVariants(system)) as [string, ...string[]])
       .default(system.defaultVariant)
       .describe(`The variant of the protocol: a named set of traits (feature flags).\n${variantsText(system)}`),
     traits: traits(system).prefault({}),
@@ -138,8 +139,14 @@ function overdue(system: System) {
     );
 }
 
+function listVariants({ variants, commonNames }: System): Readonly<Record<string, { readonly description: string }>> {
+  if (commonNames === undefined || Object.hasOwn(variants, COMMON_VARIANT)) return variants;
+  const description = `The variant by which systems are compared: here, ${commonNames.variant}.`;
+  return { ...variants, [COMMON_VARIANT]: { description } };
+}
+
 function variantsText(system: System): string {
-  return Object.entries(system.variants)
+  return Object.entries(listVariants(system))
     .map(([name, variant]) => `${name}: ${variant.description}`)
     .join('\n');
 }

@@ -5,6 +5,7 @@
  * names in the arguments of operations, so these are validated by a dry run (`dry-run.ts`).
  */
 
+import { COMMON_REQUEST, listWrittenFiles } from '../common-names.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
 import { timedEntries, toActions } from '../planning/actions.ts';
@@ -19,7 +20,9 @@ import { ProcessNames } from './names.ts';
 /** @param isPartial the plan lacks invalid parts of the scenario, which may add processes or files. */
 export function checkNames(plan: Plan, settings: ScenarioSettings, draft: ScenarioDraft, isPartial = false): void {
   const terms = [...termsInPlane(settings), ...SECTIONS.flatMap((key) => findTerms(settings[key], [key]))];
-  const requests = isPartial ? [] : findActionsWithArguments(plan, settings, draft);
+  const uses = isPartial ? [] : findActions(plan, settings, draft);
+  checkFilesToDraw(uses, plan, draft);
+  const requests = uses.filter(({ action }) => argumentTexts(action).length > 0);
   const initialProcesses = terms.length + requests.length === 0 ? null : tryInitialProcesses(plan);
   if (initialProcesses === null) return;
   const names = new ProcessNames(plan, initialProcesses);
@@ -101,13 +104,13 @@ function refuseRegion(term: SelectorTerm, path: Path, { root, problems }: Scenar
 
 // --- Arguments ---
 
-/** An action with arguments. */
+/** An action, and where the scenario has it. */
 interface ActionUse {
   readonly action: Action;
   readonly path: Path;
 }
 
-function findActionsWithArguments(
+function findActions(
   { system, workload }: Plan,
   settings: ScenarioSettings,
   draft: ScenarioDraft,
@@ -116,10 +119,24 @@ function findActionsWithArguments(
     toActions(entry, path, system, draft).map((action) => ({ action, path })),
   );
   const load = draft.entries('workload', settings.workload).map(({ path }, index): ActionUse => {
-    const { operation: name, issuers: node, arguments: args } = workload[index];
-    return { action: { kind: 'operation', name, node, arguments: args }, path };
+    const { operation: name, issuers: node, arguments: args, isCommon } = workload[index];
+    return { action: { kind: 'operation', name, node, arguments: args, ...(isCommon && { isCommon }) }, path };
   });
-  return [...timed, ...load].filter(({ action }) => argumentTexts(action).length > 0);
+  return [...timed, ...load];
+}
+
+/** Each system generates other files, so a common request draws only those that the scenario names. */
+function checkFilesToDraw(uses: readonly ActionUse[], { participants }: Plan, { problems }: ScenarioDraft): void {
+  const drawing = uses.filter(({ action }) => 'isCommon' in action && argumentTexts(action).length === 0);
+  if (drawing.length === 0 || listWrittenFiles(participants).length > 0) return;
+  const hint = 'write participants: { peers: { count: 16, files: ["file-{n}"] } }, and no `nodes`';
+  for (const { path } of drawing)
+    problems.key(
+      [...path, COMMON_REQUEST],
+      'no file to request',
+      'a `file`, or participants that name their `files`',
+      hint,
+    );
 }
 
 function refuse(

@@ -1,6 +1,7 @@
 import { formatDuration, SECOND } from '../../base/time.ts';
 import type { System } from '../../contract/system.ts';
 import { isFault, timeToEndUs } from '../../faults/kinds.ts';
+import { resolveOperation } from '../common-names.ts';
 import { WHEN_KEYS } from '../language/actions.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import type { Action, FaultRate, Selector, TimedAction } from '../plan.ts';
@@ -128,7 +129,7 @@ function toOperationAction(kind: string, entry: Readonly<Record<string, unknown>
   const { node, ...given } = entry[kind] as { readonly node: Selector; readonly do?: unknown };
   // In a `step`, `do` names the operation, unless the system has an operation called `step`.
   if (kind !== 'step' || Object.hasOwn(system.operations, kind))
-    return { kind: 'operation', name: kind, node, arguments: given };
+    return { kind: 'operation', node, ...resolveOperation(system, kind, given) };
   const { do: name, ...args } = given;
   return { kind: 'operation', name: String(name), node, arguments: args };
 }

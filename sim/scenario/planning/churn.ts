@@ -20,6 +20,15 @@ export function churnPlan(settings: ChurnSettings, path: Path, draft: ScenarioDr
     const hint = 'write `joins` in an entry of its own, or use `sessions`';
     draft.contradiction([...path, 'joins'], 'no `joins` with `nodes`, which selects among existing processes', hint);
   }
+  if (
+    settings.crashHosts &&
+    !trace &&
+    !draft.has([...path, 'crashes']) &&
+    !draft.has([...path, 'sessions', 'crashes'])
+  ) {
+    const hint = 'add a rate of `crashes`, or `crashes: 100%` to `sessions`';
+    draft.contradiction([...path, 'crashHosts'], 'no `crashHosts` in an entry without crashes', hint);
+  }
   const traced = trace && tracePlan(trace, [...path, 'trace'], draft);
   return {
     ...(nodes && { who: nodes }),
@@ -32,6 +41,7 @@ export function churnPlan(settings: ChurnSettings, path: Path, draft: ScenarioDr
     // A class of one process would never churn with a minimum of 1.
     keep: settings.keep ?? (nodes === undefined ? 1 : 0),
     guard: settings.guard,
+    ...(settings.crashHosts && { crashesHosts: true }),
     place: draft.locate(path),
   };
 }

@@ -1,6 +1,7 @@
 import { formatDuration } from '../../base/time.ts';
 import type { Traits } from '../../contract/system.ts';
 import { SetupError, type System } from '../../contract/system.ts';
+import { COMMON_REQUEST, resolveOperation, resolveVariant } from '../common-names.ts';
 import { plannedWorkloadEndUs } from '../deadlines.ts';
 import { operationArguments, type WorkloadSettings } from '../language/activity.ts';
 import { MAX_SAMPLES } from '../language/bounds.ts';
@@ -34,7 +35,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   checkPeriod('check', settings.check, draft);
   const setup = {
     ...draft.version,
-    variant: settings.variant,
+    variant: resolveVariant(system, settings.variant),
     traits: settings.traits as Traits,
     nodes: settings.nodes ?? null,
     participants: expandParticipants(settings.participants ?? {}, draft),
@@ -45,7 +46,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   const configuration = buildConfiguration(system, settings, setup, draft);
   const workload = draft
     .entries('workload', settings.workload as readonly LoadByOperation[] | LoadByOperation)
-    .map(({ entry, path }) => workloadPlan(entry, path, draft));
+    .map(({ entry, path }) => workloadPlan(entry, path, system, draft));
   const workloadEndUs = plannedWorkloadEndUs({ workload, actions, durationUs: draft.durationUs });
   const measured = planWindow(settings.measure, ['measure'], draft);
   const planned = { lastDisturbanceUs: lastFaultUs, workloadEndUs, measured };
@@ -71,7 +72,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
   checkRest(
     workload.map(({ issuers }) => issuers),
     ['workload'],
-    [workload[0]?.operation, 'by'],
+    [workload[0]?.isCommon ? COMMON_REQUEST : workload[0]?.operation, 'by'],
     draft,
   );
   checkRest(
@@ -145,19 +146,20 @@ function refuse({ message, participant }: SetupError, { config }: ScenarioSettin
 
 type LoadByOperation = Readonly<Record<string, WorkloadSettings>>;
 
-function workloadPlan(entry: LoadByOperation, path: Path, draft: ScenarioDraft): WorkloadPlan {
+function workloadPlan(entry: LoadByOperation, path: Path, system: System, draft: ScenarioDraft): WorkloadPlan {
   const [operation] = Object.keys(entry);
   const settings = entry[operation];
   const here = [...path, operation];
+  const { name, ...resolved } = resolveOperation(system, operation, operationArguments(settings));
   return {
-    operation,
+    operation: name,
     arrivals: arrivals(settings, here, draft),
     perNode: settings.per === 'node',
     issuers: settings.by,
     keys: settings.keys === 'uniform' ? { kind: 'uniform' } : { kind: 'zipf', exponent: settings.keys.zipf },
     ...draft.window(here, settings.from, settings.until),
     count: settings.count ?? null,
-    arguments: operationArguments(settings),
+    ...resolved,
     place: draft.locate(path),
   };
 }

@@ -11,6 +11,7 @@ import { SECOND } from '../../base/time.ts';
 import { CORRECT_RESULTS } from '../../contract/correct-results.ts';
 import { isCorrected } from '../../contract/corrections.ts';
 import { isProgress } from '../../contract/progress.ts';
+import { resolveOperation } from '../../scenario/common-names.ts';
 import { type Deadline, type DeadlineOrigins, deadlineStartText, deadlineWindow } from '../../scenario/deadlines.ts';
 import { parseRate } from '../../scenario/language/quantities.ts';
 import { parseRequirement } from '../../scenario/language/requirement.ts';
@@ -44,7 +45,9 @@ export function findSettlingTimes(
   origins: () => DeadlineOrigins,
 ): readonly SettlingTime[] {
   const { system, expect, durationUs } = plan;
-  const loads = listLoads(scenario).filter(({ name }) => Object.hasOwn(system.operations, name));
+  const loads = listLoads(scenario).filter(({ name }) =>
+    Object.hasOwn(system.operations, resolveOperation(system, name).name),
+  );
   if (!isCorrected(plan, 'deadlinesFollowWorkload')) return [];
   return expect.flatMap(({ subject: { name: property }, requirement: deadline }) => {
     // Progress needs operations after its deadline.
@@ -59,7 +62,8 @@ export function findSettlingTimes(
     const deadlineUs = Math.min(window?.deadlineUs ?? 0, durationUs);
     const followed = loads.filter((load) => load.endUs < deadlineUs);
     if (!mustStay && followed.length === 0) return [];
-    const operations = [...new Set(followed.map(({ name }) => name))];
+    // `shrink` writes common requests out under the system's own name.
+    const operations = [...new Set(followed.flatMap(({ name }) => [name, resolveOperation(system, name).name]))];
     const endUs = lastEndUs(followed);
     const isPartial = loads.some((load) => load.endUs > endUs && operations.includes(load.name));
     const settleUs = Math.min(deadlineUs - endUs, deadline.since.kind === 'instant' ? Infinity : deadline.withinUs);

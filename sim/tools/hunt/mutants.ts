@@ -13,6 +13,7 @@ import type { Input } from '../../contract/input.ts';
 import type { Context, Machine } from '../../contract/machine.ts';
 import type { Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { System, Traits } from '../../contract/system.ts';
+import { resolveVariant } from '../../scenario/common-names.ts';
 import { asRawMap, type RawMap, withPath } from '../../scenario/syntax/raw.ts';
 import { type Category, type Coverage, describeInput, isMessageEffect, isOutput, listNames } from './coverage.ts';
 import { pruneDanglingEntries } from './prune.ts';
@@ -64,7 +65,10 @@ export function listMutants(scenario: RawMap, system: System, coverage: Coverage
     listNames(coverage, category, true).map((name) => ({ kind: kind as keyof typeof MUTATIONS, name })),
   );
   const { variants, defaultVariant } = system;
-  const traits = { ...variants[String(scenario.variant ?? defaultVariant)]?.traits, ...asRawMap(scenario.traits) };
+  const traits = {
+    ...variants[resolveVariant(system, String(scenario.variant ?? defaultVariant))]?.traits,
+    ...asRawMap(scenario.traits),
+  };
   const ofTraits = Object.entries(traits).flatMap(([name, own]) => {
     const values = new Set(Object.values(variants).map((variant) => variant.traits[name] ?? own));
     return [...values].flatMap((value) => (value === own ? [] : [{ kind: 'trait', name, value } as const]));

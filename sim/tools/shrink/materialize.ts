@@ -13,6 +13,7 @@ import type { WrittenMembership } from '../../contract/system.ts';
 import { Simulation } from '../../engine/simulation.ts';
 import { FAULTS } from '../../faults/kinds.ts';
 import type { Random } from '../../random/random.ts';
+import { resolveOperation } from '../../scenario/common-names.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import {
   asRawMap,
@@ -40,7 +41,8 @@ export function materializeOperations(
   only: string | null,
   hasTime: HasTime,
 ): RawMap | null {
-  const isMeant = (name: string) => only === null || name === only;
+  const toOwnName = (name: string) => resolveOperation(plan.system, name).name;
+  const isMeant = (name: string) => only === null || toOwnName(name) === toOwnName(only);
   const workload = entriesOf(scenario, 'workload');
   const kept = workload.filter((entry) => !Object.keys(entry).some(isMeant));
   if (kept.length === workload.length) return null;
@@ -124,7 +126,7 @@ export function namesAtStart(plan: Plan): readonly string[] {
 const BY_RATE = new Set(['churn', 'session', 'fault-rate']);
 
 interface Change {
-  readonly kind: 'leave' | 'crash' | 'restart' | 'join';
+  readonly kind: 'leave' | 'crash' | 'restart' | 'join' | 'crashHost' | 'restartHost';
   readonly address: Address;
 }
 
@@ -150,6 +152,8 @@ export interface RecordedChurn {
 /** The joins, leaves and crashes of a run up to that time. @throws OutOfTime */
 export function recordChurn(plan: Plan, untilUs: number, hasTime: HasTime): RecordedChurn {
   const events: MembershipEvent[] = [];
+  const crashesHosts = plan.churn.some((churn) => churn.crashesHosts);
+  const silent = new Set<Address>();
   let before = null as ({ readonly step: RunStep } & ReturnType<typeof currentMembers>) | null;
   const read: StepReader['read'] = (fact, step, run) => {
     if (step === null || fact.what !== 'event') return;
@@ -161,7 +165,8 @@ export function recordChurn(plan: Plan, untilUs: number, hasTime: HasTime): Reco
     if (before === null) continue;
     const { step, members, coming, size } = before;
     const byRate = BY_RATE.has(step.event.kind);
-    const changes = step.facts.flatMap((fact) => toChange(fact, size, byRate) ?? []);
+    const ofProcesses = step.facts.flatMap((fact) => toChange(fact, size, byRate) ?? []);
+    const changes = crashesHosts ? ofProcesses.map((each) => toHostChange(each, silent, simulation)) : ofProcesses;
     if (changes.length > 0) events.push({ us: simulation.nowUs, byRate, members, joining: coming, changes });
     before = null;
   }
@@ -184,6 +189,14 @@ function toChange(fact: Fact, size: number, byRate: boolean): Change | null {
   return address >= size ? { kind: 'join', address } : byRate ? { kind: 'restart', address } : null;
 }
 
+/** @param silent the processes that have crashed with their hosts; updated. */
+function toHostChange({ kind, address }: Change, silent: Set<Address>, { world }: Simulation): Change {
+  if (kind === 'restart' && silent.delete(address)) return { kind: 'restartHost', address };
+  if (kind !== 'crash' || world.reachable(address, address)) return { kind, address };
+  silent.add(address);
+  return { kind: 'crashHost', address };
+}
+
 /** Replaces churn and fault rates with single faults; null if there are none. */
 export function materializeChurn(scenario: RawMap, churn: RecordedChurn): RawMap | null {
   if (entriesOf(scenario, 'churn').length === 0 && !entriesOf(scenario, 'faults').some(hasRate)) return null;
@@ -204,7 +217,7 @@ export function materializeChurn(scenario: RawMap, churn: RecordedChurn): RawMap
 }
 
 function faultEntry(at: string, { kind }: Change, name: unknown, { guarded }: RecordedChurn): RawMap {
-  return { at, [kind]: guarded && kind !== 'restart' ? { nodes: name, guard: true } : name };
+  return { at, [kind]: guarded && (kind === 'crash' || kind === 'leave') ? { nodes: name, guard: true } : name };
 }
 
 /**

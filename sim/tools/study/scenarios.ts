@@ -3,10 +3,12 @@
  *
  *     scenario: [chord.yaml, gossip.yaml]
  *     scenario: { three copies: chord.yaml, one copy: { file: chord.yaml, set: { config.replicas: 1 } } }
+ *
+ * A factor that sets `system` does the same for a single file: `vary: { system: [chord, gossip] }`.
  */
 import { escapeLine } from '../../base/escape.ts';
-import { describeValue, type Problems } from '../../scenario/errors/problem.ts';
-import { type Factor, fromLevels } from './factors.ts';
+import { describeValue, Problems } from '../../scenario/errors/problem.ts';
+import { type Factor, fromLevels, parseFactor } from './factors.ts';
 import type { StudySettings } from './language.ts';
 
 export interface ScenarioEntry {
@@ -20,7 +22,13 @@ export interface ScenarioEntry {
 
 export const SCENARIO_FACTOR = 'scenario';
 
-export function listScenarios({ scenario }: StudySettings): readonly ScenarioEntry[] {
+export function listScenarios(settings: StudySettings): readonly ScenarioEntry[] {
+  const { scenario } = settings;
+  const systems = findSystemFactor(settings);
+  if (systems !== null)
+    return systems.levels.map(({ label, edits }) => {
+      return { label, file: String(scenario), set: Object.fromEntries(edits.map(({ path, value }) => [path, value])) };
+    });
   if (typeof scenario !== 'string' && !Array.isArray(scenario))
     return Object.entries(scenario).map(([label, entry]) =>
       typeof entry === 'string' ? { label, file: entry, set: {} } : { label, ...entry },
@@ -31,9 +39,18 @@ export function listScenarios({ scenario }: StudySettings): readonly ScenarioEnt
   return files.map((file, index) => ({ label: labels[index], file, set: {} }));
 }
 
+/** The factor that runs a single file on several systems, or null. `buildStudy` reports its problems. */
+function findSystemFactor({ scenario, vary, design }: StudySettings): Factor | null {
+  if (typeof scenario !== 'string') return null;
+  const factors = Object.entries(vary).map(([name, written]) => parseFactor(name, written, design, new Problems('')));
+  return (
+    factors.find((factor) => factor?.levels.some(({ edits }) => edits.some(({ path }) => path === 'system'))) ?? null
+  );
+}
+
 /** Null if the study has a single scenario. */
 export function parseScenarioFactor(settings: StudySettings, problems: Problems): Factor | null {
-  if (typeof settings.scenario === 'string') return null;
+  if (typeof settings.scenario === 'string') return findSystemFactor(settings);
   if (Object.hasOwn(settings.vary, SCENARIO_FACTOR))
     problems.key(
       ['vary', SCENARIO_FACTOR],
@@ -53,7 +70,7 @@ export function parseScenarioFactor(settings: StudySettings, problems: Problems)
   return fromLevels(SCENARIO_FACTOR, levels);
 }
 
-/** Systems differ in their settings and operations, so each needs a scenario of its own. */
+/** Only the factor of the scenarios can choose a file or a system. */
 export function refuseOtherSystems(factors: readonly Factor[], systems: readonly string[], problems: Problems): void {
   const wrong = factors
     .flatMap(({ levels }) => levels.flatMap(({ edits }) => edits))
@@ -64,7 +81,7 @@ export function refuseOtherSystems(factors: readonly Factor[], systems: readonly
   problems.value(
     wrong.at,
     `another ${wrong.path}, ${describeValue(wrong.value)}`,
-    'a study of several scenarios, one for each system',
-    'write "scenario: [a.yaml, b.yaml]" at the top of a study, or use --vary "scenario=a.yaml,b.yaml"; studies/comparison/churn is an example',
+    'only one factor that chooses the scenario or the system',
+    'list them at the top of the study, as in "scenario: { a: a.yaml, b: { file: a.yaml, set: { system: gossip } } }"; studies/comparison/churn is an example',
   );
 }

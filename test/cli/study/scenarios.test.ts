@@ -19,6 +19,7 @@ churn: { sessions: { length: { exponential: 20s }, return: true } }
 write('ring.yaml', `system: chord\n${SAME}workload: { download: { rate: 2/s } }`);
 write('rumor.yaml', `system: gossip\n${SAME}workload: { whoHas: { rate: 2/s } }`);
 write('index.yaml', `system: superpeer\nconfig: { catalogue: 0 }\n${SAME}workload: { search: { rate: 2/s } }`);
+write('common.yaml', `${SAME}workload: { request: { rate: 2/s, keys: { zipf: 1 } } }`);
 const BOTH = 'scenario: [ring.yaml, rumor.yaml]\n';
 
 async function load(text: string, options = {}): Promise<Study> {
@@ -53,6 +54,23 @@ test('each scenario runs at every point of a random design', async () => {
 test('different systems have the common metrics by default, also with --vary', async () => {
   const { measures } = await load('', { file: 'ring.yaml', vary: ['scenario=ring.yaml,rumor.yaml'] });
   expect(measures.map(({ name }) => name)).toEqual(['hit rate', 'dead holder rate', 'request latency']);
+});
+
+test('a scenario with common keys can vary the system and the request rate, without a warning', async () => {
+  const vary = ['system=chord,supernode,superpeer,gossip', 'workload.request.rate=1/s,2/s'];
+  const { cells, factors, measures, warnings } = await load('', { file: 'common.yaml', vary });
+  expect(factors.map(({ name }) => name)).toEqual(['workload.request.rate', 'system']);
+  expect(cells[7].set).toEqual(expect.arrayContaining(['system=gossip', 'workload.request.rate=2/s']));
+  expect(measures[0].name).toBe('hit rate');
+  expect(warnings).toEqual([]);
+});
+
+test("a study warns that the systems' own operations have different popular files under Zipf", async () => {
+  const entry = (file: string, name: string) => `{ file: ${file}, set: { workload.${name}.keys: { zipf: 1 } } }`;
+  const { warnings } = await load(
+    `scenario: { a: ${entry('ring.yaml', 'download')}, b: ${entry('rumor.yaml', 'whoHas')} }`,
+  );
+  expect(warnings).toEqual([expect.stringMatching(/popular files.*use `request`/)]);
 });
 
 const withIndex = (set: string) =>
@@ -99,8 +117,8 @@ test.each([
   ['scenario: []', /study.yaml:2:11/],
   ['scenario: {}', /study.yaml:2:11/],
   ['scenario: { a: { fiel: ring.yaml } }', /did you mean "file"/],
-  ['scenario: ring.yaml\nvary: { system: [chord, gossip] }', /expected a study of several scenarios/],
-  ['scenario: ring.yaml\nvary: { kind: { other: { system: gossip } } }', /expected a study of several scenarios/],
+  ['scenario: ring.yaml\nvary: { system: [chord, gossip] }', /ring.yaml:5:.*"download".*request/],
+  [`${BOTH}vary: { system: [chord, gossip] }`, /only one factor that chooses the scenario or the system/],
 ])('%s is refused', async (text, error) => {
   await expect(load(text)).rejects.toThrow(error);
 });

@@ -32,9 +32,9 @@ describe('errors from a system have a place in the scenario', () => {
       '5:32: script.1.join.files.0: "a/b.avi" is no file name; expected a name without /',
     ],
     [
-      'a file that is in no catalogue, in a workload',
-      `${SUPERNODE}workload:\n  - find: { rate: 1/s, resource: film2.avi }\n`,
-      '4:34: workload.0.find.resource: there is no file "film2.avi" in the catalogue',
+      'a request without files to draw, in a workload',
+      `${SUPERNODE}workload:\n  - request: { rate: 1/s }\n`,
+      '4:5: workload.0.request: found no file to request, expected a `file`, or participants that name their `files`',
     ],
     [
       'a process that is not there, by a fault after an event',

@@ -149,6 +149,21 @@ test.each(Object.keys(SYSTEMS))('in %s, a file stays shared after its owner has 
   expect(read('hit rate')).toBe(system === 'chord' ? 1 : 0);
 });
 
+test.each([
+  ['in reach', '', 1],
+  ['on the same side of a partition', 'faults: { at: 20s, partition: [[p-1, p-2], rest] }', 1],
+  ['behind a partition', 'faults: { at: 20s, partition: [p-1, rest] }', 0],
+  ['behind a partition, in version 0.9.0', 'version: 0.9.0\nfaults: { at: 20s, partition: [p-1, rest] }', 1],
+  ['unable to respond', 'faults: { at: 20s, degrade: { from: p-1, to: p-2, loss: 100% } }', 0],
+  ['paused', 'faults: { at: 20s, pause: { nodes: p-1, for: 5s } }', 0],
+  ['behind a NAT', 'network: { nat: { nodes: p-1, timeout: 200ms } }', 0],
+])('the hit rate if gossip names a live holder that is %s', (_, more, hits) => {
+  const { read, simulation } = run(`${GOSSIP}config: { strategy: push-pull }\n${more}
+script: { at: 21s, request: { node: p-2, file: f1 } }\nmeasure: { metrics: hit rate }`);
+  expect(simulation.history[0].outcome.holders).toHaveLength(1);
+  expect(read('hit rate')).toBe(hits);
+});
+
 test('a run measures them only if it names them, and stays the same run', () => {
   const [plain, asked] = ['', 'expect: { hit rate: 100% }'].map((more) => run(`${GOSSIP}script: ${ASK}\n${more}`));
   expect([plain, asked].map(({ read }) => read('hit rate', 'count'))).toEqual([0, 1]);

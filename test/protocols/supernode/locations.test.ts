@@ -9,7 +9,7 @@ import {
   resolve,
   resolveLocation,
 } from '../../../protocols/supernode/locations.ts';
-import { defaultResource, fileIn, fileNames, hashContent } from '../../../protocols/supernode/resources.ts';
+import { fileNames, hashContent } from '../../../protocols/supernode/resources.ts';
 import { configOf } from './runs.ts';
 
 describe('addresses and locations', () => {
@@ -53,12 +53,9 @@ test.each(['', 'http://host/', 'ftp://host:1/files/a', 'http://h:1/files/a/b', '
   },
 );
 
-test('a wrong file name is refused, with the names that would be right', () => {
+test('a wrong file name is refused', () => {
   expect(() => fileNames(['a', 'b/c'])).toThrow('"b/c" is no file name; expected a name without /');
   for (const name of ['', '\ud800']) expect(() => fileNames([name])).toThrow('is no file name');
-  expect(() => fileIn(['a', 'b'].map(defaultResource), 'c')).toThrow(
-    expect.objectContaining({ message: 'there is no file "c" in the catalogue', known: ['a', 'b'] }),
-  );
 });
 
 const ID = hashContent('abc');

@@ -1,6 +1,7 @@
 /** Names that no process can have are refused before the run, wherever a scenario uses them. */
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
+import { SetupError } from '../../../../sim/protocol.ts';
 import { problemText } from '../../../../sim/scenario/errors/problem.ts';
 import { formatProblems, type LoadOptions, loadScenario } from '../../../../sim/scenario/load.ts';
 
@@ -93,7 +94,6 @@ describe('arguments that the system itself refuses', () => {
     ['chord', 'join: { name: zoe, via: n66 }', 'via: join: there is no process "n66" (did you mean "n7"?)'],
     ['gossip', 'filesOf: { node: n1, peer: n13 }', 'peer: there is no peer n13 (did you mean "n7"?)'],
     ['gossip', 'scale: { peer: 9 }', 'peer: there is no group "peer" to scale; there is: peers'],
-    ['supernode', 'find: { resource: tarea }', 'resource: there is no file "tarea" in the catalogue'],
     ['supernode', 'join: { files: [ a/b ] }', 'files.0: "a/b" is no file name; expected a name without /'],
     [
       'superpeer',
@@ -143,15 +143,30 @@ describe('a process that joins later', () => {
   });
 });
 
+/** A system that refuses to search for a file outside its catalogue. */
+function withCatalogueOnly() {
+  const base = systems.get('supernode');
+  const make = (args, draw) => {
+    const known = draw.world.config.catalogue.map(({ name }) => name);
+    if (known.includes(args.resource)) return base.operations.find.make(args, draw);
+    throw Object.assign(new SetupError(`there is no file "${args.resource}" in the catalogue`), { known });
+  };
+  const operations = { ...base.operations, find: { ...base.operations.find, make } };
+  return { systems: new Map([['supernode', { ...base, operations }]]) };
+}
+
 test('a file that another action brings', () => {
   const find = (resource: string) =>
-    mistakesIn(`system: supernode
+    mistakesIn(
+      `system: supernode
 duration: 1m
 script:
   - { at: 9s, find: { resource: ${resource} } }
   - { at: 5s, join: { files: [ tarea.txt ] } }
   - { at: 6s, addResource: { resource: mi mapa.png } }
-`);
+`,
+      withCatalogueOnly(),
+    );
   expect([find('tarea.txt'), find('mi mapa.png')]).toEqual([[], []]);
   expect(find('tarea.tx')).toEqual(['4:33 script.0.find.resource: there is no file "tarea.tx" in the catalogue']);
 });
@@ -162,7 +177,7 @@ duration: 1m
 participants: { ana: { files: [ tarea.txt ] }, luis: }
 script: { at: 9s, find: { node: luis, resource: tarea.tx } }
 `;
-  expect(mistakesIn(text)).toEqual([
+  expect(mistakesIn(text, withCatalogueOnly())).toEqual([
     '4:49 script.find.resource: there is no file "tarea.tx" in the catalogue (did you mean "tarea.txt"?)',
   ]);
 });

@@ -1,0 +1,76 @@
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Stream } from '../../random/stream.ts';
+import { COMMON_REQUEST, findPeerRole, listWrittenFiles, resolveOperation } from '../../scenario/common-names.ts';
+import type { Selector } from '../../scenario/plan.ts';
+import type { SnapshotOf } from '../part.ts';
+import { EnginePart } from '../part.ts';
+import type { ProcessRecord } from '../processes/process-record.ts';
+import { drawAmong, isOpenEnded } from '../processes/selection.ts';
+
+type Arguments = Readonly<Record<string, unknown>>;
+
+/**
+ * What the common `request` draws from. Each entry of the scenario has a stream of its own, and
+ * draws among the peers and files as they are written. So no system can influence its requests.
+ */
+export class FileRequests<P extends ProtocolTypes> extends EnginePart<P> {
+  private readonly plan = this.engine.plan;
+  private readonly role = findPeerRole(this.plan.system);
+  private readonly files = listWrittenFiles(this.plan.participants);
+  /** By workload; null for a system's own operation. */
+  readonly streams = this.plan.workload.map(({ isCommon }, index) =>
+    isCommon ? this.engine.streams.named(`requests ${index}`) : null,
+  );
+  /** The ordinary peers of time 0, whether they are up or not. */
+  peers: readonly Address[] = [];
+
+  begin(): void {
+    const { members, processes } = this.engine;
+    const isPeer = ({ role }: { readonly role: string }) => role === this.role;
+    // A participant with virtual nodes asks through the first one.
+    const named = this.plan.participants
+      .filter(isPeer)
+      .flatMap(({ name }) => members.named(name) ?? members.named(`${name}.0`) ?? []);
+    this.peers = (named.length > 0 ? named : processes.filter(isPeer)).map(({ address }) => address);
+  }
+
+  /** Keeps `any` from drawing servers, which only some systems have. */
+  narrowToPeers(selector: Selector): Selector {
+    return selector.map((term) => (term.kind === 'any' ? { of: { kind: 'name', name: this.role }, ...term } : term));
+  }
+
+  /** The process of a peer of time 0 now: itself, or its latest replacement by churn. */
+  findCurrent(peer: Address): ProcessRecord<P> {
+    const { members, processes } = this.engine;
+    const first = processes[peer];
+    return first.live ? first : (processes.findLast(({ address }) => members.originOf(address) === first) ?? first);
+  }
+
+  /** The clients of a peer go away with it, unless the process has shut itself down. */
+  hasClients({ live, isLeaving, address }: ProcessRecord<P>): boolean {
+    return live ? !isLeaving : this.engine.members.selfExited.includes(address);
+  }
+
+  /** For a script, in which `any` and `all` mean peers that are up. */
+  drawPeers(selector: Selector, random: Stream): Selector {
+    const current = this.peers.map((peer) => this.findCurrent(peer));
+    const up = current.filter((process) => this.hasClients(process)).map(({ address }) => address);
+    if (selector.some(isOpenEnded)) return [{ kind: 'drawn', addresses: new Set(up) }];
+    return drawAmong(selector, up, this.engine.members, random);
+  }
+
+  /** The arguments of the system's operation, with a drawn file unless the scenario gives one. */
+  drawFile(args: Arguments, index: (n: number) => number): Arguments {
+    const { files, plan } = this;
+    if (Object.keys(args).length > 0 || files.length === 0) return args;
+    return resolveOperation(plan.system, COMMON_REQUEST, { file: files[index(files.length)] }).arguments;
+  }
+
+  snapshot() {
+    return this.streams.map((stream) => stream?.snapshot());
+  }
+
+  restore(states: SnapshotOf<FileRequests<P>>): void {
+    for (const [index, state] of states.entries()) if (state !== undefined) this.streams[index]?.restore(state);
+  }
+}

@@ -1,0 +1,106 @@
+import { expect, test } from 'vitest';
+import { Simulation } from '../../../../sim/index.ts';
+import { operationsReport } from '../../../../sim/report/operations.ts';
+import { loadText } from '../../../support/load-text.ts';
+
+const SYSTEMS = ['chord', 'supernode', 'superpeer', 'gossip'];
+const PEERS = 'participants: { zoe: { files: [z, a] }, p: { count: 7, files: ["f{n}"] } }';
+const CHURN = 'churn: { sessions: { length: { exponential: 10s }, downtime: 3s, crashes: 100%, return: true } }';
+
+function start(system: string, text: string) {
+  const { plan } = loadText(`system: ${system}\nvariant: comparison\nduration: 20s\n${PEERS}\n${text}`);
+  return new Simulation(plan, { keepFirst: Infinity });
+}
+
+function run(system: string, text: string) {
+  const simulation = start(system, text);
+  simulation.run();
+  const { world } = simulation;
+  const requests = [...world.ended(), ...world.pending()]
+    .sort((a, b) => a.id - b.id)
+    .map(({ startUs: us, issuer, operation: { name, file = name } }) => ({
+      us,
+      peer: world.process(issuer).name,
+      file,
+    }));
+  const counts = operationsReport(simulation).find(({ begun }) => begun > 0);
+  return { simulation, requests, counts };
+}
+
+test.each([
+  'workload: { request: { rate: 3/s } }',
+  'workload: { request: { rate: 0.5/s, per: node, keys: { zipf: 1.2 } } }',
+  'workload: { request: { every: 2s, per: node, by: any 50%, count: 30 } }',
+  'workload: [ request: { rate: 1/s, by: any 2, file: a }, request: { rate: 1/s, by: rest } ]',
+  'script: [ { at: 3s, request: { node: any 3 } }, { at: 4s, request: { node: all, file: nowhere } } ]',
+])('all four systems get the same requests from %s', (text) => {
+  const [first, ...others] = SYSTEMS.map((system) => run(system, text).requests);
+  expect(first.length).toBeGreaterThan(10);
+  expect(others).toEqual([first, first, first]);
+});
+
+test.each(['rate: 8/s', 'rate: 1/s, per: node'])(
+  'under churn and Zipf with %s, the requests are the same, and those at a joining peer are unserved',
+  (rate) => {
+    const text = `${CHURN}\nnetwork: { latency: 80ms }\nworkload: { request: { ${rate}, keys: { zipf: 1 } } }`;
+    const [chord, supernode, superpeer, { requests }] = SYSTEMS.map((system) => run(system, text));
+    expect([supernode.requests, superpeer.requests]).toEqual([requests, requests]);
+    expect(requests).toEqual(expect.arrayContaining(chord.requests));
+    expect(chord.counts.unservedCauses).toEqual([
+      { cause: expect.stringContaining('joining'), count: requests.length - chord.requests.length },
+    ]);
+  },
+);
+
+test('under Zipf, the file that the scenario names first is the most popular', () => {
+  const { requests } = run('chord', 'workload: { request: { rate: 1/s, keys: { zipf: 20 } } }');
+  expect(new Set(requests.map(({ file }) => file))).toEqual(new Set(['z']));
+});
+
+const EACH_SECOND = 'workload: { request: { every: 1s, per: node } }';
+
+test('the requests of a crashed peer are skipped', () => {
+  const { counts } = run('gossip', `${EACH_SECOND}\nfaults: { at: 5s, crash: zoe }`);
+  expect(counts).toMatchObject({ begun: 7 * 20 + 5, skipped: 15, unserved: 0 });
+});
+
+test('a peer that replaces a participant makes its requests', () => {
+  const { counts } = run('supernode', `${EACH_SECOND}\nchurn: { sessions: { length: 6s, crashes: 100% } }`);
+  expect(counts).toMatchObject({ begun: 8 * 20, skipped: 0 });
+});
+
+test('a participant with virtual nodes makes the requests of one peer', () => {
+  expect(run('chord', `${EACH_SECOND}\nconfig: { virtualNodes: 2 }`).counts.begun).toBe(8 * 20);
+});
+
+test('each request at a peer that has shut itself down is unserved once', () => {
+  const { counts } = run(
+    'superpeer',
+    `${EACH_SECOND}\ntraits: { rehomes: false }\nfaults: { at: 3s, crash: superpeer-1 }`,
+  );
+  expect(counts.unserved).toBeGreaterThan(0);
+  expect(counts.begun + counts.unserved).toBe(8 * 20);
+});
+
+test('a run with requests and crashed hosts continues from a checkpoint as before', () => {
+  const simulation = start(
+    'gossip',
+    `${CHURN.replace('{', '{ crashHosts: true,')}\nworkload: { request: { rate: 3/s } }`,
+  );
+  simulation.runUntil(8e6);
+  const checkpoint = simulation.snapshot();
+  simulation.run();
+  const { fingerprint } = simulation;
+  simulation.restore(checkpoint);
+  simulation.run();
+  expect(simulation.fingerprint).toBe(fingerprint);
+});
+
+test('the common variant is the paper for Chord, and hardened for the others', () => {
+  expect(SYSTEMS.map((system) => start(system, '').plan.variant)).toEqual([
+    'paper',
+    'hardened',
+    'hardened',
+    'hardened',
+  ]);
+});
