@@ -1,7 +1,7 @@
 /** The commands for studies, on one host or on many. */
 import { Option } from '@commander-js/extra-typings';
 import type { AddCommand, OptionsOf } from './command.ts';
-import { AS_JSON, collect, NO_COLOR, QUIET, SET, WORKERS } from './options.ts';
+import { AS_JSON, collect, FORCE, NO_COLOR, QUIET, SET, WORKERS } from './options.ts';
 
 export type StudyOptions = OptionsOf<typeof studyCommand>;
 export const studyCommand = (add: AddCommand) =>
@@ -24,6 +24,7 @@ export const studyCommand = (add: AddCommand) =>
     .option('--repeat <n>', 'the number of runs of each combination')
     .option(...SET)
     .option('--out <dir>', 'the folder for the results; default: out/studies/ and the name of the file')
+    .option(...FORCE)
     .option('--shard <part/parts>', 'run only a part of the study: --shard 3/10')
     .option(...WORKERS)
     .option(...AS_JSON)
@@ -46,6 +47,7 @@ export const mergeCommand = (add: AddCommand) =>
   })
     .argument('<folders...>', 'the folders of all shards')
     .option('--out <dir>', 'the folder for the results; default: the first folder')
+    .option(...FORCE)
     .option(...NO_COLOR);
 
 export type WorkerOptions = OptionsOf<typeof workerCommand>;

@@ -81,11 +81,15 @@ export class Outputs {
   }
 
   private async confirmReplace({ path }: OutputTarget, option: string): Promise<void> {
-    const { terminal } = this.shell;
-    if (terminal === null) throw new InputError(`${option}: ${path} already exists; --force replaces it`);
-    if (/^y(es)?$/i.test(await ask(`${path} exists. Replace it? [y/N] `, terminal))) return;
+    if (this.shell.terminal === null) throw new InputError(`${option}: ${path} already exists; --force replaces it`);
+    if (await confirm(`${path} exists. Replace it?`, this.shell)) return;
     throw new InputError(`${path} stays as it is; nothing was run`);
   }
+}
+
+/** False without a terminal. */
+export async function confirm(question: string, { terminal }: Shell): Promise<boolean> {
+  return terminal !== null && /^y(es)?$/i.test(await ask(`${question} [y/N] `, terminal));
 }
 
 function describeOutput(what: string): string {

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { withDataFiles } from '../../platform/load/data-files.ts';
 import { shippedScenarioPath } from '../../platform/load/find.ts';
-import { findStudyQuestion, isFolder, readTextAt } from '../../platform/load/read.ts';
+import { isFolder, readTextAt } from '../../platform/load/read.ts';
 import { describeError, describeWriteFailure, InputError } from '../../platform/process/errors.ts';
 import { portableJoin } from '../../platform/process/paths.ts';
 import { commandName, resolveUserPath } from '../../platform/process/user.ts';
@@ -10,6 +10,7 @@ import { escapeDeep } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import type { System } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
+import { findStudyQuestion } from '../../sim/tools/study/detect.ts';
 import type { ListOptions } from '../commands/tools.ts';
 import { type ListedLesson, lessonLines, listLessons } from '../lesson/list.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';

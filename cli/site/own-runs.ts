@@ -1,7 +1,7 @@
 /** The lessons and scenarios in a user's folder. Each error names its file and line. */
 import { posix } from 'node:path';
 import { listDataFiles, withDataFiles } from '../../platform/load/data-files.ts';
-import { findStudyQuestion, readText } from '../../platform/load/read.ts';
+import { readText } from '../../platform/load/read.ts';
 import { readRecordingBytes } from '../../platform/load/read-recording.ts';
 import { InputError } from '../../platform/process/errors.ts';
 import { commandName } from '../../platform/process/user.ts';
@@ -10,6 +10,7 @@ import { decodeTextLossy } from '../../sim/files/text.ts';
 import type { System } from '../../sim/index.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import { formatRecordingProblem, locatePath } from '../../sim/recording/source-location.ts';
+import { findStudyQuestion } from '../../sim/tools/study/detect.ts';
 import type { Shell } from '../shell/shell.ts';
 import { loadSiteRun, type SiteRun } from './contents.ts';
 import { NOT_PUBLIC, type OwnFolder } from './own-folder.ts';

@@ -2,23 +2,37 @@
 import { escapeLine } from '../../sim/base/escape.ts';
 import { compareWithPublished } from '../../sim/tools/study/comparison.ts';
 import type { Results } from '../../sim/tools/study/results.ts';
+import type { OutputFolder } from '../files/output-folder.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 import { type FinishedStudy, writeResults } from './folder.ts';
 import { type JournalLine, studyJournal, toJournalLine } from './journal.ts';
+import { describeChangedRuns } from './old-folder.ts';
 
 /** Writes the folder of a study that has all its runs. @param lines what the journal had before. */
 export async function finishStudy(
-  out: string,
+  folder: OutputFolder,
   finished: FinishedStudy,
   lines: readonly JournalLine[],
   shell: Shell,
 ): Promise<ExitCode> {
+  await saveStudy(folder, finished, lines, shell);
+  shell.err.write(`${escapeLine(folder.path)}/report.html has the plots; open it in a browser\n`);
+  return exitCodeFor(finished.results);
+}
+
+/** Writes the results of the runs so far. @param lines what the journal had before. */
+export async function saveStudy(
+  folder: OutputFolder,
+  finished: FinishedStudy,
+  lines: readonly JournalLine[],
+  shell: Shell,
+): Promise<void> {
   const { results, code } = finished;
-  studyJournal(out, shell.env).write(sortJournal(results, lines, code));
-  await writeResults(out, finished, shell);
-  shell.err.write(`${escapeLine(out)}/report.html has the plots; open it in a browser\n`);
-  return exitCodeFor(results);
+  // The journal comes first: its old lines get their version from the citation that is replaced next.
+  studyJournal(folder.path, shell.env).write(sortJournal(results, lines, code));
+  await writeResults(folder, finished, shell);
+  for (const line of describeChangedRuns(results, lines, folder.path, shell)) shell.err.write(`${escapeLine(line)}\n`);
 }
 
 /** A study fails on a contract violation, or if a result's interval misses its published band. */

@@ -1,28 +1,30 @@
 /** The folder of a study: all that someone else needs to read, check and repeat it. */
 
 import { basename } from 'node:path';
-import { stringify } from 'yaml';
 import packageJson from '../../package.json' with { type: 'json' };
 import { findCode } from '../../platform/load/code.ts';
 import { bundle, loadAsset } from '../../platform/page/bundle.ts';
 import { escapeHtml, renderDocument, renderHtmlFile, runData } from '../../platform/page/html.ts';
 import { InputError } from '../../platform/process/errors.ts';
-import { portableJoin } from '../../platform/process/paths.ts';
-import { resolveUserPath } from '../../platform/process/user.ts';
+import { decodeTextLossy } from '../../sim/files/text.ts';
 import { csvText } from '../../sim/report/csv.ts';
 import { buildCurves } from '../../sim/tools/study/curves.ts';
 import { toObservation } from '../../sim/tools/study/measures.ts';
 import { buildPanels } from '../../sim/tools/study/panels.ts';
-import type { CellResult, Results } from '../../sim/tools/study/results.ts';
+import { type CellResult, Results } from '../../sim/tools/study/results.ts';
 import type { RunResult } from '../../sim/tools/study/run.ts';
 import { rankedValue } from '../../sim/tools/study/statistics.ts';
 import { encodeRun } from '../../web/link.ts';
-import { tryWrite } from '../cores/journal.ts';
-import { writeAtomically } from '../files/write.ts';
+import type { OutputFolder } from '../files/output-folder.ts';
 import type { Shell } from '../shell/shell.ts';
+import { CITATION, formatCitation } from './citation.ts';
+import { createCopies, normalizeYaml, scenarioFile } from './copies.ts';
+import { isJournal, journalName } from './journal.ts';
 import type { LoadedStudy } from './load.ts';
+import { listOwnFiles } from './old-folder.ts';
 import { plotFile, plotName } from './plot-file.ts';
 import { reportHtml } from './report.ts';
+import type { Shard } from './shard.ts';
 import { curveRows, differenceRows, estimateRows, runsParquet } from './tables.ts';
 
 export interface FinishedStudy extends LoadedStudy {
@@ -30,29 +32,41 @@ export interface FinishedStudy extends LoadedStudy {
   readonly code: string;
 }
 
-export const STUDY = 'study.yaml';
-export const SCENARIO = 'scenario.yaml';
-
-/** The copy of a study's scenario: `scenario.yaml`, `scenario-2.yaml`, … */
-export function scenarioFile(index: number): string {
-  return index === 0 ? SCENARIO : `scenario-${index + 1}.yaml`;
-}
-
 /** The folder for a study, if the user names none. */
 export function defaultFolder(file: string): string {
   return `out/studies/${basename(file).replace(/\.ya?ml$/, '')}`;
 }
 
-/** Written before the first run, so that a journal always has its study beside it. */
-export function writeStudy(folder: string, { plain, sources }: LoadedStudy, { env }: Shell): void {
-  const entries = sources.map(({ label, set }, index) => [label, { file: scenarioFile(index), set }] as const);
-  const scenario = typeof plain.scenario === 'string' ? SCENARIO : Object.fromEntries(entries);
-  const texts = Object.fromEntries(sources.map(({ text }, index) => [scenarioFile(index), text]));
-  write(folder, { [STUDY]: stringify({ ...plain, scenario }), ...texts }, env);
+/**
+ * Writes the copies before the first run, so that a journal always has its study beside it.
+ * @param shard null if the command will also write the results.
+ * @throws InputError before any change, if one of the user's files is in the way.
+ */
+export async function prepareFolder(folder: OutputFolder, loaded: LoadedStudy, shard: Shard | null, { env }: Shell) {
+  const copies = createCopies(loaded);
+  if (!folder.hasChecksums) folder.adopt(listOwnFiles(folder, copies, env));
+  const read = (name: string) => decodeTextLossy(folder.read(name) ?? new Uint8Array());
+  // A file of the user that says the same can serve as the copy, and keeps its comments.
+  const files = Object.entries(copies).filter(
+    ([name, text]) => folder.owns(name) || normalizeYaml(read(name)) !== normalizeYaml(text),
+  );
+  const journal = journalName(shard);
+  if (!isJournal(read(journal))) files.push([journal, '']);
+  await folder.reserve([...files.map(([name]) => name), ...(shard === null ? listResultFiles(loaded) : [])]);
+  await folder.write(Object.fromEntries(files));
 }
 
-export async function writeResults(folder: string, finished: FinishedStudy, shell: Shell): Promise<void> {
+/** The files of `writeResults`. Their names do not depend on the runs. */
+function listResultFiles({ study }: LoadedStudy): readonly string[] {
+  const results = new Results(study);
+  const curves = buildCurves(results);
+  const tables = ['results.csv', 'differences.csv', ...(curves.length > 0 ? ['curves.csv'] : []), 'runs.parquet'];
+  return [...tables, ...[...curves, ...buildPanels(results)].map(plotName), CITATION, 'run.html', 'report.html'];
+}
+
+export async function writeResults(folder: OutputFolder, finished: FinishedStudy, shell: Shell): Promise<void> {
   const { results, code } = finished;
+  const { version } = packageJson;
   const links = await Promise.all(results.cells().map((cell) => linkTo(cell, finished)));
   const curves = buildCurves(results);
   const files = {
@@ -61,11 +75,11 @@ export async function writeResults(folder: string, finished: FinishedStudy, shel
     ...(curves.length > 0 && { 'curves.csv': csvText(curveRows(curves)) }),
     'runs.parquet': runsParquet(results),
     ...Object.fromEntries([...curves, ...buildPanels(results)].map((panel) => [plotName(panel), plotFile(panel)])),
-    'CITATION.cff': citation(finished),
+    [CITATION]: formatCitation({ title: results.study.question, version, code, node: process.versions.node }),
     'run.html': await renderRunViewer(shell),
     'report.html': reportHtml({ results, links, code, style: await loadAsset('./web/page.css') }),
   };
-  write(folder, files, shell.env);
+  await folder.write(files);
 }
 
 /** The HTML file that the points of the plots link to. A system that needs Node still gets its results. */
@@ -75,13 +89,6 @@ async function renderRunViewer(shell: Shell): Promise<string> {
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return renderDocument({ title: 'A run', policy: [], head: '', body: `<pre>${escapeHtml(error.message)}</pre>` });
-  }
-}
-
-function write(folder: string, files: Readonly<Record<string, string | Uint8Array>>, env: Shell['env']): void {
-  for (const [name, content] of Object.entries(files)) {
-    const file = portableJoin(folder, name);
-    tryWrite(file, () => writeAtomically(resolveUserPath(file, env), content));
   }
 }
 
@@ -95,25 +102,4 @@ async function linkTo({ cell, runs }: CellResult, { results, sources }: Finished
   const scenario = { file: scenarioFile(cell.scenario), text: sources[cell.scenario].text };
   const run = runData(scenario, { seed, overrides: cell.set });
   return `run.html#${await encodeRun(run)}`;
-}
-
-/** See citation-file-format.github.io. */
-function citation({ results, code }: FinishedStudy): string {
-  const { version } = packageJson;
-  return stringify({
-    'cff-version': '1.2.0',
-    message: 'Please cite this study with the simulator that made it.',
-    type: 'dataset',
-    title: results.study.question,
-    authors: [{ name: 'The authors of the study' }],
-    references: [
-      {
-        type: 'software',
-        title: 'Peerscope',
-        version,
-        authors: [{ name: 'The Peerscope authors' }],
-        notes: `code ${code}, Node ${process.versions.node}`,
-      },
-    ],
-  });
 }

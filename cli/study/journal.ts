@@ -1,26 +1,30 @@
 /**
  * The journal of a study: one line of JSON for each run. A line is self-contained: it has the code
- * hash, scenario, overrides, seed and result. So journals can be concatenated, and a line from
- * another study, or from older code, does no harm.
+ * hash, version, scenario, overrides, seed and result. So journals can be concatenated, and a line
+ * from another study, or from older code, does no harm.
  */
 import { readdirSync } from 'node:fs';
-import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
+import packageJson from '../../package.json' with { type: 'json' };
+import { InputError, orNull, tryOrExplain } from '../../platform/process/errors.ts';
 import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { explainUnreadable, FORMATS } from '../../sim/base/formats.ts';
-import type { RunResult } from '../../sim/tools/study/run.ts';
+import { createTask, hashOfScenario, type RunResult } from '../../sim/tools/study/run.ts';
 import { Journal, readJournal } from '../cores/journal.ts';
 import type { Shell } from '../shell/shell.ts';
+import { readCitation } from './citation.ts';
 import type { Shard } from './shard.ts';
 
 export interface JournalLine extends RunResult {
   readonly format?: number;
   /** A hash of the program's code. */
   readonly code: string;
+  /** The version of Peerscope. A line from before 0.10.0 has one only if its folder cites its code. */
+  readonly version?: string;
 }
 
 export function toJournalLine(result: RunResult, code: string): JournalLine {
-  return { format: FORMATS['study journal'], code, ...result };
+  return { format: FORMATS['study journal'], code, version: packageJson.version, ...result };
 }
 
 export const JOURNAL = 'journal.ndjson';
@@ -39,19 +43,53 @@ export function journalName(shard: Shard | null): string {
  */
 export function readJournals(folders: readonly string[], env: Shell['env']): readonly JournalLine[] {
   const lines = new Map<string, { readonly line: JournalLine; readonly location: string }>();
+  const citations = folders.flatMap((folder) => readCitation(folder, env) ?? []);
+  const versions = new Map(citations.map(({ code, version }) => [code, version]));
   for (const file of folders.flatMap((folder) => listJournals(folder, env))) {
     for (const [index, line] of ([...readJournal(file, env)] as JournalLine[]).entries()) {
       const location = `${file}:${index + 1}`;
-      const problem = explainUnreadable('study journal', line.format);
+      const problem = explainUnreadable('study journal', line?.format);
       if (problem !== null) throw new InputError(`${location}: ${problem}`);
+      if (!isRun(line)) throw new InputError(`${location}: found another kind of line, expected a run of a study`);
       const key = `${line.code} ${line.run}`;
       const known = lines.get(key);
       if (known !== undefined && known.line.fingerprint !== line.fingerprint)
         throw new InputError(`${location}: this run has another fingerprint than in ${known.location}`);
       lines.set(key, known ?? { line, location });
+      if (line.version !== undefined) versions.set(line.code, line.version);
     }
   }
-  return [...lines.values()].map(({ line }) => line);
+  return [...lines.values()].map(({ line }) => {
+    const version = line.version ?? versions.get(line.code);
+    return version === undefined ? line : { ...line, version };
+  });
+}
+
+function isRun(line: Partial<JournalLine> | null): boolean {
+  return [line?.code, line?.run, line?.version ?? ''].every((field) => typeof field === 'string');
+}
+
+/** Whether a study wrote this text. Its first line may be incomplete. */
+export function isJournal(text: string): boolean {
+  const starts = ['{"code":"', `{"format":${FORMATS['study journal']},"code":"`];
+  const line = orNull(() => JSON.parse(text.split('\n', 1)[0]));
+  return line === null ? starts.some((start) => start.startsWith(text.slice(0, start.length))) : isRun(line);
+}
+
+/** Joined journals may have runs of other scenarios too. */
+export function filterByScenario(text: string, lines: readonly JournalLine[]): readonly JournalLine[] {
+  const edits = new Map(lines.map(({ set }) => [set.join('\n'), set] as const));
+  const hashes = new Map([...edits].map(([key, set]) => [key, hashOfScenario(text, set)]));
+  return lines.filter(({ run, seed, set }) => {
+    const hash = hashes.get(set.join('\n')) ?? null;
+    return hash !== null && createTask({ hash, set }, seed).run === run;
+  });
+}
+
+/** Versions differ in the metrics that they have, so this compares only the metrics of both runs. */
+export function hasOtherMetrics({ values }: RunResult, other: RunResult, names = Object.keys(values)): boolean {
+  const differs = (name: string) => JSON.stringify(values[name]) !== JSON.stringify(other.values[name]);
+  return names.some((name) => name in values && name in other.values && differs(name));
 }
 
 function listJournals(folder: string, env: Shell['env']): readonly string[] {

@@ -2,30 +2,23 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { parse } from 'yaml';
 import { resolveScenario } from '../../platform/load/find.ts';
 import { loadSource, type Source } from '../../platform/load/load.ts';
-import { findStudyQuestion, readText } from '../../platform/load/read.ts';
+import { readScenario, readText } from '../../platform/load/read.ts';
 import { fitsInMemory } from '../../platform/load/run-size.ts';
-import { InputError, invalidOption } from '../../platform/process/errors.ts';
+import { InputError } from '../../platform/process/errors.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { Problems } from '../../sim/scenario/errors/problem.ts';
 import { formatProblems } from '../../sim/scenario/load.ts';
-import {
-  type MapEntry,
-  mapTree,
-  type Tree,
-  toRawValue,
-  treeFromRaw,
-  type ValueSource,
-} from '../../sim/scenario/syntax/tree.ts';
+import { toRawValue, treeFromRaw } from '../../sim/scenario/syntax/tree.ts';
 import { treeFromYaml } from '../../sim/scenario/syntax/yaml.ts';
+import { findStudyQuestion, isScenarioText } from '../../sim/tools/study/detect.ts';
 import { listScenarios, type ScenarioEntry } from '../../sim/tools/study/scenarios.ts';
 import { buildStudy, parseStudySettings, type Study, toOverride } from '../../sim/tools/study/study.ts';
-import type { StudyOptions } from '../commands/studies.ts';
 import type { Shell } from '../shell/shell.ts';
+import { type StudyOverrides, withOptions } from './options.ts';
 
-interface StudyRequest extends Pick<StudyOptions, 'vary' | 'measure' | 'repeat' | 'set'> {
+interface StudyRequest extends StudyOverrides {
   /** A study, or a scenario to vary or to repeat. */
   readonly file: string;
 }
@@ -40,9 +33,9 @@ export interface LoadedStudy {
 /** @throws InputError with everything that is wrong. */
 export async function loadStudy(request: StudyRequest, shell: Shell): Promise<LoadedStudy> {
   const file = resolveScenario(request.file, shell.env);
-  const found = request.vary === undefined ? readText(file, shell.env) : '';
-  const isScenario = request.vary !== undefined || (findStudyQuestion(found) === null && SYSTEM.test(found));
-  if (!isScenario && findStudyQuestion(found) === null)
+  const found = request.vary === undefined ? readText(file, shell.env) : readScenario(file, shell.env, []);
+  const isScenario = findStudyQuestion(found) === null;
+  if (isScenario && request.vary === undefined && !isScenarioText(found))
     throw new InputError(`${file} is not a study: it has no \`study:\`\n  hint: --vary nodes=64,256 varies a scenario`);
   const text = isScenario ? '' : found;
   const problems = new Problems(file);
@@ -58,8 +51,11 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
     const nextToStudy = join(dirname(file), entry.file);
     const isPath = !isScenario && existsSync(resolveUserPath(nextToStudy, shell.env));
     // With another system, the measures are that system's, and the file alone may not be valid for it.
+    // The default measures also depend on the version.
     const edits = { ...settings.set, ...entry.set };
-    const set = 'system' in edits ? Object.entries(edits).map(([path, value]) => toOverride({ path, value })) : [];
+    const set = Object.entries(edits)
+      .filter(([path]) => 'system' in edits || path === 'version')
+      .map(([path, value]) => toOverride({ path, value }));
     sources.push({ ...entry, ...(await loadSource(isPath ? nextToStudy : entry.file, { set }, shell)) });
   }
   const bases = sources.map((source) => ({ ...source, checkSize: fitsInMemory }));
@@ -68,56 +64,9 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
   return { study, sources, plain: toRawValue(root) as LoadedStudy['plain'] };
 }
 
-/** Only a scenario has this key. */
-const SYSTEM = /^system:/m;
-
 /** `chord-churn by nodes`. */
 function defaultQuestion({ file, vary = [] }: StudyRequest): string {
   const factors = vary.map((text) => text.split('=')[0]);
   const name = basename(file).replace(/\.ya?ml$/, '');
   return factors.length === 0 ? `${name}, repeated` : `${name} by ${factors.join(' and ')}`;
 }
-
-/** Options replace what the file has. Their values are YAML. */
-function withOptions(root: Tree, { vary = [], set = [], measure, repeat }: StudyRequest): Tree {
-  if (root.kind !== 'map') return root;
-  const entries = new Map(root.entries);
-  const put = (key: string, option: string, value: unknown) => {
-    const source: ValueSource = { kind: 'option', option };
-    entries.set(key, { keySource: source, tree: treeFromRaw(value, source) } satisfies MapEntry);
-  };
-  const { scenario, ...factors } = Object.fromEntries(vary.map((text) => parseAssignment('--vary', text, parseLevels)));
-  if (scenario !== undefined) put('scenario', '--vary', scenario);
-  if (vary.length > 0) put('vary', '--vary', factors);
-  if (set.length > 0)
-    put('set', '--set', Object.fromEntries(set.map((text) => parseAssignment('--set', text, parseValue))));
-  if (measure !== undefined) {
-    const written = entries.get('measure')?.tree;
-    put(
-      'measure',
-      '--measure',
-      written?.kind === 'map' ? { ...(toRawValue(written) as object), metrics: measure } : measure,
-    );
-  }
-  if (repeat !== undefined) put('repeat', '--repeat', parseValue('--repeat', repeat));
-  return mapTree(root.source, entries);
-}
-
-type Read = (option: string, text: string) => unknown;
-
-function parseAssignment(option: string, text: string, read: Read): readonly [string, unknown] {
-  const [, path, rest] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
-  if (path === undefined) throw invalidOption(option, text, 'path=value');
-  return [path.trim(), read(`${option} ${path}`, rest)];
-}
-
-/** `64,256,1024`, or a range: `{ from: 64, to: 1024, times: 2 }`. */
-const parseLevels: Read = (option, text) => parseValue(option, text.startsWith('{') ? text : `[${text}]`);
-
-const parseValue: Read = (option, text) => {
-  try {
-    return parse(text);
-  } catch (error) {
-    throw invalidOption(option, text, `YAML: ${(error as Error).message}`);
-  }
-};

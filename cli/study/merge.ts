@@ -7,11 +7,13 @@ import { counted } from '../../sim/base/format.ts';
 import { Results } from '../../sim/tools/study/results.ts';
 import type { MergeOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
+import { OutputFolder } from '../files/output-folder.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { layoutFor } from '../text/layout.ts';
+import { STUDY } from './copies.ts';
 import { finishStudy, sortJournal } from './finish.ts';
-import { STUDY, writeStudy } from './folder.ts';
+import { prepareFolder } from './folder.ts';
 import { readJournals, studyJournal } from './journal.ts';
 import { loadStudy } from './load.ts';
 import { resultLines } from './text.ts';
@@ -21,7 +23,7 @@ const MAX_LISTED = 20;
 
 export async function mergeStudy(
   folders: readonly string[],
-  { out = folders[0], color }: MergeOptions,
+  { out = folders[0], color, force }: MergeOptions,
   shell: Shell,
 ): Promise<ExitCode> {
   const [loaded, code] = await Promise.all([
@@ -30,15 +32,16 @@ export async function mergeStudy(
   ]);
   const found = readJournals(folders, shell.env);
   if (found.length === 0) throw new InputError(`${folders.join(', ')}: there is no run in any journal`);
+  const folder = new OutputFolder(out, { force }, shell);
+  await prepareFolder(folder, loaded, null, shell);
   const journal = studyJournal(out, shell.env);
   const lines = readJournals([out, ...folders], shell.env);
   const results = new Results(loaded.study);
   for (const line of lines) if (line.code === code) results.add(line);
-  writeStudy(out, loaded, shell);
   const { palette, width } = layoutFor(shell, color);
   printLines(shell, resultLines(results, palette, width));
   const missing = results.missing().length;
-  if (missing === 0) return finishStudy(out, { ...loaded, results, code }, lines, shell);
+  if (missing === 0) return finishStudy(folder, { ...loaded, results, code }, lines, shell);
   journal.write(sortJournal(results, lines, code));
   const others = lines.filter((line) => line.code !== code).length;
   printLines(shell, [

@@ -8,16 +8,18 @@ import type { RunResult } from '../../sim/tools/study/run.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
+import { OutputFolder } from '../files/output-folder.ts';
 import { QueuePool } from '../queue/pool.ts';
 import { QueueServer } from '../queue/server.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { codeLines } from '../text/code.ts';
 import { layoutFor } from '../text/layout.ts';
-import { finishStudy, isBroken } from './finish.ts';
-import { defaultFolder, writeResults, writeStudy } from './folder.ts';
+import { finishStudy, isBroken, saveStudy } from './finish.ts';
+import { defaultFolder, prepareFolder } from './folder.ts';
 import { journalName, readJournals, studyJournal, toJournalLine } from './journal.ts';
 import { loadStudy } from './load.ts';
+import { describeIgnoredOptions } from './options.ts';
 import { studyProgress } from './progress.ts';
 import { createThreadPool, runMissing } from './runs.ts';
 import { parseShard, selectShare, wholeStudy } from './shard.ts';
@@ -30,12 +32,14 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   const [loaded, code] = await Promise.all([loadStudy({ file, ...options }, shell), codeHash(findCode(shell))]);
   const texts = loaded.sources.map(({ text }) => text);
   const out = options.out ?? defaultFolder(file);
+  const folder = new OutputFolder(out, options, shell);
+  await prepareFolder(folder, loaded, shard, shell);
   const journal = studyJournal(out, shell.env, journalName(shard));
   const before = readJournals([out], shell.env);
-  writeStudy(out, loaded, shell);
   const results = new Results(loaded.study);
   const share = shard === null ? wholeStudy(results) : selectShare(shard, results);
   for (const line of before) if (line.code === code) results.add(line);
+  for (const text of describeIgnoredOptions(options, loaded.study)) shell.err.write(`warning: ${escapeLine(text)}\n`);
   const { palette, width } = layoutFor(shell, options.color);
   // The results repeat these warnings, but a long study should not have to run first.
   if (options.quiet !== true) for (const warning of loaded.study.warnings) shell.err.write(`warning: ${warning}\n`);
@@ -56,13 +60,13 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
     printLines(shell, [...resultLines(results, palette, width), ...codeLines(findCode(shell)).map(palette.dim)]);
   if (signal !== null) {
     if (shard === null && results.runs().length > 0) {
-      await writeResults(out, { ...loaded, results, code }, shell);
+      await saveStudy(folder, { ...loaded, results, code }, before, shell);
       shell.err.write(`${escapeLine(out)}/report.html has the runs so far.\n`);
     }
     shell.err.write('The same command continues from here.\n');
     return exitAfter(signal);
   }
-  if (shard === null) return finishStudy(out, { ...loaded, results, code }, before, shell);
+  if (shard === null) return finishStudy(folder, { ...loaded, results, code }, before, shell);
   shell.out.write(
     `Shard ${shard.part}/${shard.parts} has ended. After the last one: ${nextCommand(shell, 'study', 'merge', out)}\n`,
   );

@@ -8,7 +8,7 @@ import { commandName } from '../process/user.ts';
 import { BIN_HINT, findCode, isProgramSystem, nextCommand } from './code.ts';
 import type { LoadContext } from './context.ts';
 import { resolveScenario } from './find.ts';
-import { findStudyQuestion, readScenario, toPortablePath } from './read.ts';
+import { readScenario, toPortablePath } from './read.ts';
 import { fitsInMemory, isSmall } from './run-size.ts';
 
 /** The options that change a scenario or its run. */
@@ -67,13 +67,14 @@ export async function loadSource(
 ): Promise<Source> {
   const file = resolveScenario(name, context.env);
   const written = readScenario(file, context.env, COMMANDS);
-  if (findStudyQuestion(written) !== null)
-    throw new InputError(`${file} is a study, not a scenario\n  hint: ${nextCommand(context, 'study', file)}`);
-  const [{ loadScenario, formatProblems }, { withDataFiles }, systems] = await Promise.all([
+  const [{ loadScenario, formatProblems }, { findStudyQuestion }, { withDataFiles }, systems] = await Promise.all([
     import('../../sim/scenario/load.ts'),
+    import('../../sim/tools/study/detect.ts'),
     import('./data-files.ts'),
     context.systems(),
   ]);
+  if (findStudyQuestion(written) !== null)
+    throw new InputError(`${file} is a study, not a scenario\n  hint: ${nextCommand(context, 'study', file)}`);
   const text = withDataFiles(written, file, set, context.env);
   const options = { file, systems, overrides: set, checkSize: fitsInMemory };
   const loaded = loadScenario(text, { ...options, ...(seed === undefined ? {} : { seed }) });

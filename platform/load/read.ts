@@ -37,11 +37,6 @@ function tooLarge(maxBytes: number): Error {
   return new Error(`it is larger than ${maxBytes / 1_048_576} MiB, the limit for such a file`);
 }
 
-/** The question of a study; null for a scenario. */
-export function findStudyQuestion(text: string): string | null {
-  return /^study: *(.+)$/m.exec(text)?.[1] ?? null;
-}
-
 export function isFolder(path: string, env: Env): boolean {
   return statSync(resolveUserPath(path, env), { throwIfNoEntry: false })?.isDirectory() === true;
 }

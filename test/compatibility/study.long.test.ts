@@ -1,11 +1,12 @@
-/** A study of version 0.2.0 continues, and its runs are still the same. */
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** The studies of earlier releases continue, and `verify` repeats their runs. */
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { JournalLine } from '../../cli/study/journal.ts';
 import { simProcess } from '../support/cli/as-process.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
-import { OLD, textOf } from './support.ts';
+import { isFull } from '../support/long.ts';
+import { OLD, parseCsv, RELEASES, runIn, textOf } from './support.ts';
 
 const folder = temporaryFolder();
 const [old, continued] = ['old', 'continued'].map((name) => join(folder, name));
@@ -31,4 +32,34 @@ test('a study continues, and no line of older code counts as a difference', asyn
     out: '1 of 10 runs repeated: no difference.\n'.repeat(2),
     err: '',
   });
+});
+
+const STUDIES = readdirSync(RELEASES, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('CITATION.cff'))
+  .map(dirname);
+
+test.each(isFull ? STUDIES : ['0.8.0/corrected-study'])(
+  '`verify` passes %s, and fails after a fingerprint is altered',
+  async (study) => {
+    const copy = join(folder, study);
+    cpSync(join(RELEASES, study), copy, { recursive: true });
+    const verify = (sample: string) => runIn(copy, 'verify', '.', '--sample', sample);
+    expect(await verify('20')).toMatchObject({ code: 0, out: expect.stringMatching(/^(\d+) of \1 runs/m) });
+    const file = join(copy, 'journal.ndjson');
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<="fingerprint":")\w+/, '0123456789abcdef'));
+    expect(await verify('1')).toMatchObject({ code: 3 });
+  },
+);
+
+test('a study whose runs a correction changes says so, and its hint gives the old results', async () => {
+  const original = join(RELEASES, '0.8.0/corrected-study');
+  cpSync(original, join(folder, 'again'), { recursive: true });
+  const { err } = await runIn(folder, 'study', 'again/study.yaml', '--out', 'again', '--workers', '1');
+  expect(err).toMatch(/4 of 4 runs have changed since version 0\.8\.0/);
+  const lines = linesIn(readFileSync(join(folder, 'again/journal.ndjson'), 'utf8'));
+  expect(lines.filter(({ version }) => version === '0.8.0')).toHaveLength(4);
+  const hint = /study again.*/.exec(err)[0].split(' ');
+  await runIn(folder, ...hint, '--workers', '1');
+  const readResults = (out: string) => parseCsv(readFileSync(join(out, 'results.csv'), 'utf8'));
+  expect(readResults(join(folder, hint.at(-1)))).toMatchObject(readResults(original));
 });

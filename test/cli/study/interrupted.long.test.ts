@@ -87,6 +87,7 @@ describe('`verify --sample`', () => {
       out: `DIFFERENT: seed 1, duration=2s, expect=null, nodes=2
 DIFFERENT: seed 2, duration=2s, expect=null, nodes=2
 DIFFERENT: seed 3, duration=2s, expect=null, nodes=3
+Not checked: 2 runs of a scenario that is not in the folder, or was edited.
 3 of 8 runs repeated: 3 differences.
 `,
       err: '',
@@ -99,6 +100,16 @@ DIFFERENT: seed 3, duration=2s, expect=null, nodes=3
   ])('refuses to pass if the journal %s', async (why, lines) => {
     writeFolder('nothing', lines);
     expect(await command('verify nothing --sample 1')).toEqual({ code: 2, out: '', err: expect.stringContaining(why) });
+  });
+
+  test.each([
+    ['an unknown version', 2, { fingerprint: 'other' }, /^Not checked: 1 run .*\n$/],
+    ['a later version', 2, { fingerprint: 'other', version: '99.0.0' }, /^Not checked: 1 run .*\n$/],
+    ['an earlier version', 3, { fingerprint: 'other', version: '0.9.0' }, /1 difference/],
+    ['a version with other metrics', 0, { values: { lookups: -1 } }, /other metrics: 1 run/],
+  ])('with only a differing run of %s has exit code %i', async (_, exit, change, text) => {
+    writeFolder('single', [{ ...ALL[0], code: 'other', ...change }]);
+    expect(await command('verify single --sample 1')).toMatchObject({ code: exit, out: expect.stringMatching(text) });
   });
 
   test('finds the journal beside the study, and lets older code have other values', async () => {

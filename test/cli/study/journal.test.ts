@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { sortJournal } from '../../../cli/study/finish.ts';
 import { JOURNAL, type JournalLine, readJournals, studyJournal } from '../../../cli/study/journal.ts';
+import packageJson from '../../../package.json' with { type: 'json' };
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { resultsOf } from '../../support/sim/study-results.ts';
 
@@ -62,7 +63,7 @@ describe('journals', () => {
 
   test('keep the lines of other studies and other code behind their own', () => {
     const results = resultsOf('repeat: 2', () => ({ values: {} }));
-    const [one, two] = results.runs().map((run) => ({ format: 1, ...run, code: 'new' }));
+    const [one, two] = results.runs().map((run) => ({ format: 1, ...run, code: 'new', version: packageJson.version }));
     const others = [line('x', 'new'), { ...one, code: 'old' }];
     expect(sortJournal(results, [others[0], two, others[1]], 'new')).toEqual([one, two, ...others]);
   });

@@ -44,6 +44,14 @@ describe('a study', () => {
     expect((await loaded({ file: 'wide.yaml' })).plain).toEqual({ study: '¿Por qué?', scenario: 'greet.yml' });
   });
 
+  test.each([
+    ['{"study":"Why?","scenario":"greet.yml"}', 'Why?'],
+    ['{"system":"greeters","duration":"2s","workload":{"greet":{"rate":"1/s"}}}', 'generated, repeated'],
+  ])('may be the JSON %s', async (text, question) => {
+    write('generated.yaml', text);
+    expect((await loaded({ file: 'generated.yaml' })).study.question).toBe(question);
+  });
+
   test('may be a scenario that is repeated, or varied by options', async () => {
     expect((await loaded({ file: 'more/greet.yml' })).plain).toEqual({
       study: 'greet, repeated',

@@ -39,7 +39,8 @@ write('more/greet.yml', `${GREET}nodes: 2\n`);
 describe.runIf(isLong)('a merge with missing runs', () => {
   /** @param linesOf the journal, from all runs of the study. */
   async function merged(folder: string, keys: string, linesOf: (all: readonly JournalLine[]) => readonly object[]) {
-    write(`${folder}/study.yaml`, `study: Why?\nscenario: greet.yml\n${keys}\n`);
+    write(`${folder}/study.yaml`, `study: Why?\nscenario: scenario.yaml\n${keys}\n`);
+    write(`${folder}/scenario.yaml`, GREET);
     const { study } = await loaded({ file: `${folder}/study.yaml` });
     const code = await codeHash(null);
     const all = new Results(study).missing().map((task) => ({ code, ...task, events: 1, fingerprint: '', values: {} }));
@@ -64,7 +65,6 @@ describe.runIf(isLong)('a merge with missing runs', () => {
       '3',
       '2',
     ]);
-    expect(readFileSync(join(env.INIT_CWD, 'one/scenario.yaml'), 'utf8')).toBe(GREET);
   });
 
   test.each([

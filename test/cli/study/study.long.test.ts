@@ -1,13 +1,13 @@
 /** The command `study`. The journals have the runs already, so no thread makes any. */
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'vitest';
 import { codeHash } from '../../../cli/cores/code-hash.ts';
 import { loadStudy } from '../../../cli/study/load.ts';
 import { Results } from '../../../sim/tools/study/results.ts';
 import { executeTask, PlanCache } from '../../../sim/tools/study/run.ts';
-import { inShell } from '../../support/cli/fake-shell.ts';
+import { FOLDER, inShell } from '../../support/cli/fake-shell.ts';
 import { systems } from '../../support/systems/greeters.ts';
 import { compareTranscript, copiedFolder } from '../transcript.ts';
 
@@ -19,8 +19,8 @@ measure: [greetings correct, greetings latency p99]
 `;
 const env = copiedFolder({
   'few.yaml': STUDY,
-  'part1/study.yaml': STUDY,
-  'part1/scenario.yaml': '',
+  'part1/study.yaml': STUDY.replace('greet.yaml', 'scenario.yaml'),
+  'part1/scenario.yaml': readFileSync(join(FOLDER, 'greet.yaml'), 'utf8'),
   'empty/study.yaml': STUDY,
   'misspelled.yaml': 'study: Why?\nscenario: greet.yaml\nvery: { nodes: [2, 3] }\n',
   'compared.yaml': `study: Is it as published?

@@ -30,7 +30,8 @@ test('threads make the runs, and `verify --sample` finds those that differ', asy
   expect(await sim(['verify', 'threads', '--sample', '9'], setting)).toEqual({
     code: 3,
     out: `DIFFERENT: seed 1, expect=null, nodes=3
-4 of 4 runs repeated: 1 difference, apart from 1 run of older code.
+Not checked: 1 run of code that this version cannot repeat.
+3 of 4 runs repeated: 1 difference.
 `,
     err: '',
   });
@@ -39,7 +40,7 @@ test('threads make the runs, and `verify --sample` finds those that differ', asy
 describe('several studies', () => {
   const env = { INIT_CWD: temporaryFolder() };
 
-  test('of several studies the first that differs gives the exit code; older code is only counted', async () => {
+  test('of several studies the first that differs gives the exit code; an unknown version is only counted', async () => {
     replace(os, 'availableParallelism', () => () => 1);
     const code = await codeHash(null);
     const plans = new PlanCache(SCENARIO, systems);
@@ -61,7 +62,8 @@ describe('several studies', () => {
     expect(await answerTo('verify good odd --sample 4', { env, systems })).toMatchInlineSnapshot(`
     "1 of 1 run repeated: no difference.
     DIFFERENT: seed 1, duration=1s, nodes=2, expect=null
-    4 of 4 runs repeated: 1 difference, apart from 2 runs of older code.
+    Not checked: 2 runs of code that this version cannot repeat.
+    2 of 4 runs repeated: 1 difference.
     [exit 3]"
   `);
   });

@@ -3,15 +3,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { resolveTarget } from '../../../cli/files/outputs.ts';
 import { writeOutput } from '../../../cli/files/write.ts';
-import {
-  findStudyQuestion,
-  isFolder,
-  listFolder,
-  readBytes,
-  readScenario,
-  readText,
-  readTextAt,
-} from '../../../platform/load/read.ts';
+import { isFolder, listFolder, readBytes, readScenario, readText, readTextAt } from '../../../platform/load/read.ts';
 import { extractRecording, isRecording, readRecordingBytes } from '../../../platform/load/read-recording.ts';
 import { MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../../../sim/scenario/language/bounds.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
@@ -51,8 +43,7 @@ describe('reading', () => {
     );
   });
 
-  test('tells studies, recordings and pages from other files', () => {
-    expect(['a: b\nstudy:  Why?', 'title: a study: b'].map(findStudyQuestion)).toEqual(['Why?', null]);
+  test('tells recordings and pages from other files', () => {
     expect([isRecording(at('old'), {}), isRecording(at('none'), {})]).toEqual([false, false]);
     const page = (run: string) =>
       Buffer.from(`<!doctype html><script type="application/json" id="run">${run}</script>`);

@@ -1,0 +1,119 @@
+/**
+ * A folder that a command writes again and again. The command lists the checksums of its files
+ * there, so it can tell them from files that the user has written or edited. It replaces the user's
+ * files only after a confirmation.
+ */
+import { createHash } from 'node:crypto';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
+import { resolveUserPath } from '../../platform/process/user.ts';
+import { tryWrite } from '../cores/journal.ts';
+import type { Shell } from '../shell/shell.ts';
+import { confirm, resolveTarget } from './outputs.ts';
+import { writeAtomically } from './write.ts';
+
+type Content = string | Uint8Array;
+
+/** Has the format of `sha256sum`. */
+const CHECKSUMS = '.checksums';
+const ENTRY = /^[\da-f]{64} {2}([^/\\]+)$/;
+
+const toEntry = (name: string, content: Content) => `${createHash('sha256').update(content).digest('hex')}  ${name}`;
+const nameOf = (entry: string) => entry.replace(ENTRY, '$1');
+
+export class OutputFolder {
+  /** As the user wrote it. */
+  readonly path: string;
+  private readonly force: boolean;
+  private readonly shell: Shell;
+  /** The checksum and name of each file that the command has written. */
+  private readonly own = new Set<string>();
+  /** The same for the files that the user has agreed to replace. */
+  private readonly confirmed = new Set<string>();
+
+  constructor(path: string, { force = false }: { readonly force?: boolean | undefined }, shell: Shell) {
+    this.path = path;
+    this.force = force;
+    this.shell = shell;
+  }
+
+  /** False for a new folder, and for one that an earlier version wrote. */
+  get hasChecksums(): boolean {
+    return this.read(CHECKSUMS) !== null;
+  }
+
+  /** Null if there is no such file. @throws InputError if it cannot be read. */
+  read(name: string): Buffer | null {
+    const { path, file, holds } = this.resolve(name);
+    if (holds === 'other') throw new InputError(`${path}: it is not a file`);
+    return holds === 'nothing' ? null : tryOrExplain(path, () => readFileSync(file));
+  }
+
+  /** Whether the command wrote the file as it is now, or there is no such file. */
+  owns(name: string): boolean {
+    // Another process may write in between: it lists a file before writing, and drops the old entry after.
+    this.loadChecksums();
+    const entry = this.findEntry(name);
+    this.loadChecksums();
+    return entry === null || this.own.has(entry);
+  }
+
+  /** Counts these files as the command's own, although they have no checksums. */
+  adopt(names: readonly string[]): void {
+    for (const entry of names.flatMap((name) => this.findEntry(name) ?? [])) this.own.add(entry);
+  }
+
+  /** Asks once for all of the user's files among these. @throws InputError if they must stay. */
+  async reserve(names: readonly string[]): Promise<void> {
+    const isList = this.readChecksums().every((line) => ENTRY.test(line));
+    const entries = [...names.filter((name) => !this.owns(name)), ...(isList ? [] : [CHECKSUMS])]
+      .flatMap((name) => this.findEntry(name) ?? [])
+      .filter((entry) => !this.confirmed.has(entry));
+    if (entries.length === 0 || this.force) return;
+    const [was, it] = entries.length === 1 ? ['was', 'it'] : ['were', 'them'];
+    const problem = `${this.path}: ${entries.map(nameOf).join(', ')} ${was} edited, or not written by this command`;
+    if (!(await confirm(`${problem}. Replace ${it}?`, this.shell)))
+      throw new InputError(`${problem}\n  hint: --out names another folder, and --force replaces ${it}`);
+    for (const entry of entries) this.confirmed.add(entry);
+  }
+
+  /** Reserves and writes the files. Creates the folder if it is missing. */
+  async write(files: Readonly<Record<string, Content>>): Promise<void> {
+    await this.reserve(Object.keys(files));
+    tryWrite(this.path, () => mkdirSync(resolveUserPath(this.path, this.shell.env), { recursive: true }));
+    this.loadChecksums();
+    for (const [name, content] of Object.entries(files)) this.own.add(toEntry(name, content));
+    // Both the old and the new contents are listed meanwhile, since the process may be killed.
+    this.saveChecksums([...this.own]);
+    for (const [name, content] of Object.entries(files)) this.writeFile(name, content);
+    this.saveChecksums([...this.own].filter((entry) => this.findEntry(nameOf(entry)) === entry));
+  }
+
+  private resolve(name: string) {
+    return resolveTarget(portableJoin(this.path, name), this.shell.env);
+  }
+
+  private findEntry(name: string): string | null {
+    const content = this.read(name);
+    return content && toEntry(name, content);
+  }
+
+  private readChecksums(): readonly string[] {
+    return this.read(CHECKSUMS)?.toString().match(/.+/g) ?? [];
+  }
+
+  private loadChecksums(): void {
+    for (const line of this.readChecksums()) if (ENTRY.test(line)) this.own.add(line);
+  }
+
+  private saveChecksums(entries: readonly string[]): void {
+    this.writeFile(CHECKSUMS, [...entries.toSorted(), ''].join('\n'));
+  }
+
+  /** Does not follow a link: in a folder from a stranger, it could point to any file. */
+  private writeFile(name: string, content: Content): void {
+    const path = portableJoin(this.path, name);
+    tryWrite(path, () => writeAtomically(resolveUserPath(path, this.shell.env), content));
+  }
+}

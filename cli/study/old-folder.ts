@@ -1,0 +1,60 @@
+/** Folders that an earlier version wrote: which files are a study's own, and which results change. */
+import packageJson from '../../package.json' with { type: 'json' };
+import { nextCommand } from '../../platform/load/code.ts';
+import { listFolder } from '../../platform/load/read.ts';
+import { orNull } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
+import { type Env, resolveUserPath } from '../../platform/process/user.ts';
+import { groupBy } from '../../sim/base/collections.ts';
+import { counted } from '../../sim/base/format.ts';
+import { isEarlier } from '../../sim/scenario/version.ts';
+import type { Results } from '../../sim/tools/study/results.ts';
+import type { OutputFolder } from '../files/output-folder.ts';
+import type { Shell } from '../shell/shell.ts';
+import { CITATION, formatCitation, readCitation } from './citation.ts';
+import { type Copies, normalizeYaml, SCENARIO, STUDY } from './copies.ts';
+import { filterByScenario, hasOtherMetrics, type JournalLine, readJournals } from './journal.ts';
+
+const RESULTS = /^((results|differences|curves)\.csv|runs\.parquet|(run|report)\.html|plot-.+\.svg)$/;
+const SCENARIOS = /^scenario(-\d+)?\.yaml$/;
+
+/**
+ * Without checksums, the journal and the form of each file must show that a study wrote it.
+ * @param copies what the study is about to write.
+ */
+export function listOwnFiles(folder: OutputFolder, copies: Copies, env: Env): readonly string[] {
+  const lines = orNull(() => readJournals([folder.path], env)) ?? [];
+  if (lines.length === 0) return [];
+  const citation = readCitation(folder.path, env);
+  const read = (name: string) => String(folder.read(name));
+  return listFolder(resolveUserPath(folder.path, env), /./).filter((name) => {
+    if (name === STUDY) return read(name) === normalizeYaml(read(name)) && read(name).includes(`: ${SCENARIO}\n`);
+    if (SCENARIOS.test(name)) return isUneditedCopy(read(name), copies[name] ?? read(name), lines);
+    return citation !== null && (name === CITATION ? read(name) === formatCitation(citation) : RESULTS.test(name));
+  });
+}
+
+/** If two different texts have the same runs, the journal cannot tell which of them was edited. */
+function isUneditedCopy(copy: string, source: string, lines: readonly JournalLine[]): boolean {
+  const runs = filterByScenario(copy, lines);
+  return runs.length > (copy === source ? 0 : filterByScenario(source, runs).length);
+}
+
+/** For each earlier version in the journal: how many runs have changed, and how to get the old ones. */
+export function describeChangedRuns(results: Results, before: readonly JournalLine[], out: string, shell: Shell) {
+  const runs = new Map(results.runs().map((result) => [result.run, result]));
+  const measured = results.study.measures.map(({ name, key = name }) => key);
+  const changed = before.filter((line) => {
+    const now = runs.get(line.run);
+    const isOld = line.version === undefined || isEarlier(line.version, packageJson.version);
+    return isOld && now !== undefined && (now.fingerprint !== line.fingerprint || hasOtherMetrics(line, now, measured));
+  });
+  return [...groupBy(changed, ({ version }) => version)].flatMap(([version, lines]) => {
+    const count = `${new Set(lines.map(({ run }) => run)).size} of ${counted(runs.size, 'run')}`;
+    const options = ['--set', `version=${version ?? 'VERSION'}`, '--out', portableJoin(out, version ?? 'old')];
+    return [
+      `warning: the results of ${count} have changed since ${version ? `version ${version}` : 'an earlier version'}`,
+      `  hint: this gives the old results: ${nextCommand(shell, 'study', portableJoin(out, STUDY), ...options)}`,
+    ];
+  });
+}

@@ -1,0 +1,64 @@
+import { expect } from 'vitest';
+import { stringify } from 'yaml';
+import { loadStudy } from '../../../cli/study/load.ts';
+import { describeIgnoredOptions, type StudyOverrides } from '../../../cli/study/options.ts';
+import { Results } from '../../../sim/tools/study/results.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { withShell, writeFiles } from '../../support/cli/outside.ts';
+import { fc, test } from '../../support/property.ts';
+
+const env = { INIT_CWD: temporaryFolder() };
+writeFiles(env.INIT_CWD, { 'greet.yaml': 'system: greeters\nduration: 9s\nworkload: { greet: { rate: 1/s } }\n' });
+
+const STUDY = {
+  study: 'Why?',
+  scenario: { own: { file: 'greet.yaml', set: { duration: '3s' } } },
+  set: { network: { latency: '5ms' }, 'network.loss': '1%', duration: '4s' },
+  vary: { nodes: [2, 3], beat: { 'config.beat': ['1s'] }, name: { a: { title: 'A' }, b: { title: 'B' } } },
+  repeat: { until: '5%', 'at least': 2, 'at most': 3 },
+  measure: { metrics: ['heard'], from: '1s' },
+};
+
+async function load(options: StudyOverrides, study: object = STUDY) {
+  writeFiles(env.INIT_CWD, { 'study.yaml': stringify(study) });
+  return (await withShell((shell) => loadStudy({ file: 'study.yaml', ...options }, shell), { env })).result;
+}
+
+const repetitions = fc.record(
+  {
+    set: fc.shuffledSubarray(['network={ latency: 5ms }', 'network.loss=1%', 'duration=4s']),
+    vary: fc.shuffledSubarray(['nodes=2,3', 'beat=1s', 'config.beat=1s', 'name=a,b', 'scenario=own']),
+    repeat: fc.constantFrom('{ until: 5% }', '{ at most: 3 }'),
+    measure: fc.constant(['heard']),
+  },
+  { requiredKeys: [] },
+);
+
+test.prop([repetitions], { numRuns: 15 })('options that repeat values of a study change no run', async (options) => {
+  const [written, repeated] = [await load({}), await load(options)];
+  expect(repeated.plain).toEqual(STUDY);
+  expect(new Results(repeated.study).missing()).toEqual(new Results(written.study).missing());
+});
+
+test.each([
+  [{ set: ['duration=5s'] }, { set: { ...STUDY.set, duration: '5s' } }],
+  [{ vary: ['nodes=4'] }, { vary: { ...STUDY.vary, nodes: [4] } }],
+  [{ vary: ['duration=2s'] }, { vary: { ...STUDY.vary, duration: ['2s'] } }],
+  [{ vary: ['config.beat=2s'] }, { vary: { ...STUDY.vary, beat: { 'config.beat': ['2s'] } } }],
+  [{ vary: ['name=b'] }, { vary: { ...STUDY.vary, name: { b: { title: 'B' } } } }],
+  [{ repeat: '{ until: 1% }' }, { repeat: { ...STUDY.repeat, until: '1%' } }],
+  [{ repeat: '7' }, { repeat: 7 }],
+  [{ measure: ['farewells'] }, { measure: { metrics: ['farewells'], from: '1s' } }],
+])('the option %j overrides only what it names', async (options, changed) => {
+  expect((await load(options)).plain).toEqual({ ...STUDY, ...changed });
+});
+
+test('an error in the settings of a study keeps its line beside --set', async () => {
+  const study = { study: 'Why?', scenario: 'greet.yaml', set: { duration: 'soon' } };
+  await expect(load({ set: ['nodes=2'] }, study)).rejects.toThrow(/^study\.yaml:4:3: /);
+});
+
+test('a --set that a factor overrides gets a warning', async () => {
+  const options = { set: ['nodes=9', 'network.loss=2%'] };
+  expect(describeIgnoredOptions(options, (await load(options)).study)).toEqual([expect.stringContaining('nodes')]);
+});

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { findStudyQuestion, isScenarioText } from '../../../../sim/tools/study/detect.ts';
+
+test.each([
+  'a: b\nstudy:  Why? # a comment',
+  '{"scenario":"a.yaml","study":"Why?"}',
+  '{ study: Why?,\n  set: { system: chord } }',
+  "---\n  'study' : >\n    Why?\n",
+  '{ "study": "Why?", "scenario": [',
+])('%j is a study', (text) => {
+  expect(findStudyQuestion(text)).toBe('Why?');
+  expect(isScenarioText(text)).toBe(false);
+});
+
+test.each(['system: chord\ntitle: "a study: b"', '{"system":"chord","participants":{"study":{}}}'])(
+  '%j is a scenario',
+  (text) => expect(isScenarioText(text)).toBe(true),
+);
