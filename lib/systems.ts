@@ -16,8 +16,7 @@ import { superpeer as superpeerSystem } from '../protocols/superpeer/index.ts';
 import type * as superpeerJudge from '../protocols/superpeer/judge/properties.ts';
 import type * as superpeerSetup from '../protocols/superpeer/setup/variants.ts';
 import { markTested } from '../sim/contract/strictness.ts';
-import type * as changes from './modify/changes.ts';
-import type { Modifiable } from './modify/modify.ts';
+import type { Added, Modifiable } from './modify/changes.ts';
 import type { Named } from './test/names.ts';
 
 /** The keys of a system's two tables, for editors. */
@@ -26,17 +25,16 @@ type NamesIn<Tables extends { PROPERTIES: object; VARIANTS: object }> = Named<{
   variant: keyof Tables['VARIANTS'] & string;
 }>;
 
-export const chord: typeof chordSystem &
-  NamesIn<typeof chordJudge & typeof chordSetup> &
-  Modifiable<changes.ChordChanges> = markTested(chordSystem);
+export const chord: typeof chordSystem & NamesIn<typeof chordJudge & typeof chordSetup> & Modifiable<'chord', Added> =
+  markTested(chordSystem);
 export const gossip: typeof gossipSystem &
   NamesIn<typeof gossipJudge & typeof gossipSetup> &
-  Modifiable<changes.GossipChanges> = markTested(gossipSystem);
-export const news: typeof newsSystem & NamesIn<typeof newsJudge & typeof newsSetup> & Modifiable<changes.NewsChanges> =
+  Modifiable<'gossip', Added> = markTested(gossipSystem);
+export const news: typeof newsSystem & NamesIn<typeof newsJudge & typeof newsSetup> & Modifiable<'news', Added> =
   markTested(newsSystem);
 export const supernode: typeof supernodeSystem &
   NamesIn<typeof supernodeJudge & typeof supernodeSetup> &
-  Modifiable<changes.SupernodeChanges> = markTested(supernodeSystem);
+  Modifiable<'supernode', Added> = markTested(supernodeSystem);
 export const superpeer: typeof superpeerSystem &
   NamesIn<typeof superpeerJudge & typeof superpeerSetup> &
-  Modifiable<changes.SuperpeerChanges> = markTested(superpeerSystem);
+  Modifiable<'superpeer', Added> = markTested(superpeerSystem);

@@ -1,7 +1,8 @@
 /** What `modify` can change in each of the five systems. Users' code depends on all of this. */
+import type { z } from 'zod';
 import type * as chord from '../../protocols/chord/messages.ts';
 import type { ChordConfig } from '../../protocols/chord/setup/config.ts';
-import type { LookupResult, Peer, PeerState, Target } from '../../protocols/chord/state.ts';
+import type { LookupResult, Peer, Target } from '../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import type { GossipDatagram, QuorumReply, QuorumRequest } from '../../protocols/gossip/messages.ts';
 import type { GossipTypes } from '../../protocols/gossip/types.ts';
@@ -15,14 +16,64 @@ import type {
   Context,
   DatagramInput,
   Kinded,
+  MessageTable,
   OfKind,
   ProtocolTypes,
   ReplyInput,
   RequestInput,
+  System,
 } from '../../sim/protocol.ts';
+
+// What a user adds
+
+/** The types that a modification adds to each role. By default it adds nothing. */
+export interface Added<
+  Fields = unknown,
+  Shape = unknown,
+  Datagram extends Kinded = never,
+  Timer extends string = never,
+> {
+  readonly fields: Fields;
+  readonly shape: Shape;
+  readonly datagram: Datagram;
+  readonly timer: Timer;
+}
+
+type AnyAdded = Added<unknown, unknown, Kinded, string>;
+
+/** The keys from which the compiler infers what is added. */
+export interface Declarations<Fields, Shape, Datagram extends Kinded, Timer extends string> {
+  /** New fields of each process's state, with their values at each start. Plain data. */
+  readonly state?: Fields;
+  /** New keys of a scenario's `config:`, each with its schema. `ctx.config.own` has their values. */
+  readonly settings?: Shape;
+  /** New kinds of datagrams. Give the table its type: `const datagrams: MessageTable<Mine> = …`. */
+  readonly datagrams?: MessageTable<Datagram>;
+  readonly timers?: { readonly [Role in RoleName]?: { readonly [Kind in Timer]?: unknown } };
+}
+
+type OwnSettings<Shape> = { readonly [Key in keyof Shape]: z.output<Shape[Key]> };
+
+/** The types of a role, with the additions. */
+interface Extended<P extends ProtocolTypes, A extends AnyAdded> extends ProtocolTypes {
+  State: P['State'] & (unknown extends A['fields'] ? unknown : Readonly<A['fields']>);
+  Config: P['Config'] & (unknown extends A['shape'] ? unknown : { readonly own: OwnSettings<A['shape']> });
+  Message: P['Message'] | A['datagram'];
+  Timer: P['Timer'] | ([A['timer']] extends [never] ? never : { readonly kind: A['timer'] });
+  Boot: P['Boot'];
+  Durable: P['Durable'];
+  Operation: P['Operation'];
+  Outcome: P['Outcome'];
+  Note: P['Note'];
+  Tag: P['Tag'];
+}
+
+// A user's functions
 
 /** Gets the arguments of the function that it replaces, and then that function. */
 type Replacement<Args extends unknown[], Result> = (...args: [...Args, original: (...args: Args) => Result]) => Result;
+
+type Step<P extends ProtocolTypes> = (state: P['State'], ctx: Context<P>) => P['State'];
 
 /** The handlers of a role that receives these datagrams, requests and replies. */
 type Handlers<P extends ProtocolTypes, Datagram extends Kinded, Request extends Kinded, Reply extends Kinded> = {
@@ -44,25 +95,25 @@ interface ChordPeer extends Omit<ChordTypes, 'Config'> {
   Config: ChordConfig;
 }
 
-type Rule<Args extends unknown[] = [], Result = PeerState> = Replacement<
-  [state: PeerState, ...Args, ctx: Context<ChordPeer>],
+type Rule<P extends ProtocolTypes, Args extends unknown[] = [], Result = P['State']> = Replacement<
+  [state: P['State'], ...Args, ctx: Context<P>],
   Result
 >;
 
-interface ChordRules {
+interface ChordRules<P extends ProtocolTypes> {
   /** The key's owner if this peer knows it, normally its successor. With null, the lookup goes on. */
-  readonly knownOwner?: Rule<[target: Target], Peer | null>;
+  readonly knownOwner?: Rule<P, [target: Target], Peer | null>;
   /** The next hop of a lookup, or null. This peer itself, and one in `target.avoid`, count as null. */
-  readonly closestPrecedingNode?: Rule<[target: Target], Peer | null>;
+  readonly closestPrecedingNode?: Rule<P, [target: Target], Peer | null>;
   /** Ends a lookup at its initiator. After a failure, the result's `owner` is null. */
-  readonly finish?: Rule<[result: LookupResult]>;
+  readonly finish?: Rule<P, [result: LookupResult]>;
   /** Asks the successor for its neighbours, in a round of stabilization. */
-  readonly stabilize?: Rule;
+  readonly stabilize?: Rule<P>;
   /** The other peer thinks that it might be this peer's predecessor. */
-  readonly notify?: Rule<[other: Peer]>;
+  readonly notify?: Rule<P, [other: Peer]>;
 }
 
-export const CHORD_RULES: readonly (keyof ChordRules & keyof ChordTypes['Config']['rules'])[] = [
+export const CHORD_RULES: readonly (keyof ChordRules<ChordPeer> & keyof ChordTypes['Config']['rules'])[] = [
   'knownOwner',
   'closestPrecedingNode',
   'finish',
@@ -70,42 +121,86 @@ export const CHORD_RULES: readonly (keyof ChordRules & keyof ChordTypes['Config'
   'notify',
 ];
 
-export interface ChordChanges {
-  readonly rules?: ChordRules;
-  readonly messages?: { readonly peer?: Handlers<ChordPeer, chord.Datagram, chord.Request, chord.Reply> };
-}
+// The five systems
 
-export interface GossipChanges {
-  readonly messages?: { readonly peer?: Handlers<GossipTypes, GossipDatagram, QuorumRequest, QuorumReply> };
-}
+/** A role's types, and the datagrams, requests and replies that the role receives. */
+type RoleTypes = [ProtocolTypes, Kinded, Kinded, Kinded];
 
-export interface NewsChanges {
-  readonly messages?: {
-    readonly client?: Handlers<newsRoles.ClientTypes, never, never, news.Reply>;
-    readonly agent?: Handlers<newsRoles.AgentTypes, never, news.AgentRequest, news.Reply>;
-    readonly gateway?: Handlers<newsRoles.GatewayTypes, never, news.GatewayRequest, news.Reply>;
-    readonly node?: Handlers<newsRoles.NodeTypes, never, news.NodeRequest, news.Reply>;
-    readonly database?: Handlers<newsRoles.DatabaseTypes, never, news.DatabaseRequest, news.Reply>;
-    readonly arbiter?: Handlers<newsRoles.ArbiterTypes, never, news.ArbiterRequest, never>;
+interface Roles {
+  chord: { peer: [ChordPeer, chord.Datagram, chord.Request, chord.Reply] };
+  gossip: { peer: [GossipTypes, GossipDatagram, QuorumRequest, QuorumReply] };
+  news: {
+    client: [newsRoles.ClientTypes, never, never, news.Reply];
+    agent: [newsRoles.AgentTypes, never, news.AgentRequest, news.Reply];
+    gateway: [newsRoles.GatewayTypes, never, news.GatewayRequest, news.Reply];
+    node: [newsRoles.NodeTypes, never, news.NodeRequest, news.Reply];
+    database: [newsRoles.DatabaseTypes, never, news.DatabaseRequest, news.Reply];
+    arbiter: [newsRoles.ArbiterTypes, never, news.ArbiterRequest, never];
+  };
+  supernode: {
+    supernode: [SupernodeRole, supernode.Datagram, supernode.ToSupernode, supernode.Reply];
+    node: [NodeRole, never, supernode.ToNode, supernode.Reply];
+  };
+  superpeer: {
+    superpeer: [SuperpeerRole, superpeer.Goodbye | superpeer.Probe, superpeer.ToSuperpeer, superpeer.Reply];
+    balancer: [BalancerRole, superpeer.Goodbye, superpeer.ToBalancer, superpeer.Reply];
+    peer: [PeerRole, superpeer.Goodbye | superpeer.Available, superpeer.ToPeer, superpeer.Reply];
   };
 }
 
-export interface SupernodeChanges {
+type RoleName = { [Base in keyof Roles]: keyof Roles[Base] }[keyof Roles];
+
+type RoleChanges<R extends Record<string, RoleTypes>, A extends AnyAdded, NewTimer extends string> = {
+  /** The name of the new system, for a scenario's `system:`. */
+  readonly name: string;
+  /** By role: runs after the built-in start of a process, also after a crash. */
+  readonly start?: { readonly [Role in keyof R]?: Step<Extended<R[Role][0], A>> };
+  /** By role and kind: new timers. Set one with `ctx.setTimer({ kind }, delayUs)`. */
+  readonly timers?: { readonly [Role in keyof R]?: { readonly [Kind in NewTimer]?: Step<Extended<R[Role][0], A>> } };
+  /** By receiving role and kind: the handlers of built-in messages and of new datagrams. */
   readonly messages?: {
-    readonly supernode?: Handlers<SupernodeRole, supernode.Datagram, supernode.ToSupernode, supernode.Reply>;
-    readonly node?: Handlers<NodeRole, never, supernode.ToNode, supernode.Reply>;
+    readonly [Role in keyof R]?: Handlers<Extended<R[Role][0], A>, R[Role][1] | A['datagram'], R[Role][2], R[Role][3]>;
   };
+};
+
+// The arguments and the result of `modify`
+
+export interface Modifiable<Base extends keyof Roles = keyof Roles, A extends AnyAdded = AnyAdded> {
+  readonly name: string;
+  /** Only a type: no system has this field. */
+  readonly '~changes'?: { readonly base: Base; readonly added: A };
 }
 
-export interface SuperpeerChanges {
-  readonly messages?: {
-    readonly superpeer?: Handlers<
-      SuperpeerRole,
-      superpeer.Goodbye | superpeer.Probe,
-      superpeer.ToSuperpeer,
-      superpeer.Reply
-    >;
-    readonly balancer?: Handlers<BalancerRole, superpeer.Goodbye, superpeer.ToBalancer, superpeer.Reply>;
-    readonly peer?: Handlers<PeerRole, superpeer.Goodbye | superpeer.Available, superpeer.ToPeer, superpeer.Reply>;
-  };
-}
+type BaseOf<S extends Modifiable> = NonNullable<S['~changes']>['base'];
+
+/** The additions of the system's earlier modifications, and the new ones. */
+type AllAdded<
+  S extends Modifiable,
+  A extends AnyAdded,
+  Old extends AnyAdded = NonNullable<S['~changes']>['added'],
+> = Added<
+  Old['fields'] & A['fields'],
+  Old['shape'] & A['shape'],
+  Old['datagram'] | A['datagram'],
+  Old['timer'] | A['timer']
+>;
+
+type Changes<Base extends keyof Roles, A extends AnyAdded, NewTimer extends string> = Base extends 'chord'
+  ? RoleChanges<Roles[Base], A, NewTimer> & { readonly rules?: ChordRules<Extended<ChordPeer, A>> }
+  : RoleChanges<Roles[Base], A, NewTimer>;
+
+/** The name and the functions in the second argument of `modify`, such as `ChangesOf<typeof chord>`. */
+export type ChangesOf<S extends Modifiable, A extends AnyAdded = Added> = Changes<
+  BaseOf<S>,
+  AllAdded<S, A>,
+  A['timer']
+>;
+
+/** The new system. `fuzz` and `simulate` know its settings and fields, and so does another `modify`. */
+export type Modified<S extends Modifiable, A extends AnyAdded> = [A, Added] extends [Added, A]
+  ? S
+  : S extends System<infer P, infer J, infer Settings, infer View>
+    ? System<Extended<P, A>, J, Settings & OwnSettings<A['shape']>, View> &
+        Omit<S, keyof System | '~changes'> &
+        Modifiable<BaseOf<S>, AllAdded<S, A>>
+    : never;

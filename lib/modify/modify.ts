@@ -1,105 +1,109 @@
-/** Makes a new system from a built-in one, with a user's functions in place of some of its own. */
-import { isOther, isUsable, type Peer, type PeerState, type Target } from '../../protocols/chord/state.ts';
+/**
+ * Makes a new system from a built-in one, with a user's functions, fields, settings, datagrams and
+ * timers. `changes.ts` has the types, `roles.ts` wraps the state machines, and `rules.ts` Chord's rules.
+ */
+import type { z } from 'zod';
 import { mapValues } from '../../sim/base/collections.ts';
 import { type Change, MODIFIED, type ModifiedConfig } from '../../sim/contract/modification.ts';
 import { userFrames } from '../../sim/engine/contract-violation.ts';
-import type { Role, System } from '../../sim/protocol.ts';
+import {
+  type Describe,
+  type Kinded,
+  type NameOf,
+  type ProtocolTypes,
+  type System,
+  settings,
+} from '../../sim/protocol.ts';
+import { findBase, findBuiltIn, lacksTimer } from './built-in.ts';
+import type { Added, ChangesOf, Declarations, Modifiable, Modified } from './changes.ts';
+import { modifyRole } from './roles.ts';
+import { modifyRules } from './rules.ts';
 import { type Changes, type Functions, findProblems } from './validate.ts';
-
-export interface Modifiable<C = object> {
-  readonly name: string;
-  /** Only a type: no system has this field. */
-  readonly '~changes'?: C;
-}
-
-/** The second argument of `modify`, such as `ChangesOf<typeof chord>`. */
-export type ChangesOf<S extends Modifiable> = NonNullable<S['~changes']> & {
-  /** The name of the new system, for a scenario's `system:`. */
-  readonly name: string;
-};
 
 /**
  * A built-in system with other `rules` (only Chord), or other handlers of `messages`, by receiving
- * role and kind. Each function gets the original as its last argument, and may call it.
+ * role and kind. Each of these functions gets the original as its last argument, and may call it.
+ * `state`, `settings`, `datagrams`, `timers` and `start` add to the system.
  * The new system has the trait `modified`: with false, it runs as the built-in one.
  */
-export function modify<S extends Modifiable>(system: S, changes: NoInfer<ChangesOf<S>>): S {
-  const base = system as unknown as System;
-  const [problem] = findProblems(base, changes);
-  const frames = userFrames(new Error()).slice(0, 1);
-  if (problem === undefined) return applyChanges(base, changes, frames) as unknown as S;
+export function modify<
+  S extends Modifiable,
+  Fields = unknown,
+  Shape = unknown,
+  Datagram extends Kinded = never,
+  Timer extends string = never,
+>(
+  system: S,
+  changes: Declarations<Fields, Shape, Datagram, Timer> & NoInfer<ChangesOf<S, Added<Fields, Shape, Datagram, Timer>>>,
+): NoInfer<Modified<S, Added<Fields, Shape, Datagram, Timer>>> {
+  const [base, given] = [system as unknown as System, changes as unknown as Changes];
+  const [problem] = findProblems(base, given);
+  if (problem === undefined) return applyChanges(base, given, userFrames(new Error()).slice(0, 1)) as never;
   const error = new TypeError(`modify: ${problem}`);
   (Error as { captureStackTrace?(error: Error, above: unknown): void }).captureStackTrace?.(error, modify);
   throw error;
 }
 
-function applyChanges(base: System, { name, rules, messages }: Changes, frames: Change['frames']): System {
-  const list = (functions: Functions = {}) => Object.entries(functions).map(([name, run]) => ({ name, run, frames }));
-  const ofRules = list(rules);
-  const ofRoles = mapValues(base.roles, (_, role) => list(messages?.[role]));
-  const changes = [...(base.modification?.changes ?? []), ...ofRules, ...Object.values(ofRoles).flat()];
+function applyChanges(base: System, given: Changes, frames: Change['frames']): System {
+  const list = (path: string, functions: Functions = {}): Change[] =>
+    Object.entries(functions).map(([name, run]) => ({ name, path: `${path}.${name}`, run, frames }));
+  const ofRules = list('rules', given.rules);
+  const ofRoles = mapValues(base.roles, (_, role) => ({
+    messages: list(`messages.${role}`, given.messages?.[role]),
+    timers: list(`timers.${role}`, given.timers?.[role]),
+    start: given.start?.[role] ? [{ name: 'start', path: `start.${role}`, run: given.start[role], frames }] : [],
+  }));
+  const handlers = Object.values(ofRoles).flatMap((each) => Object.values(each).flat());
+  const { state = {}, datagrams = {} } = given;
+  const timers = [...new Set(Object.values(given.timers ?? {}).flatMap(Object.keys))];
   return {
     ...base,
-    name,
+    name: given.name,
     title: base.modification ? base.title : `${base.title} (modified)`,
-    modification: { base: base.modification?.base ?? base.name, changes },
+    modification: { base: findBase(base), changes: [...(base.modification?.changes ?? []), ...ofRules, ...handlers] },
     variants: mapValues(base.variants, (each) => ({ ...each, traits: { ...each.traits, [MODIFIED]: true } })),
-    roles: mapValues(base.roles, (each, role) => withHandlers(each, ofRoles[role])),
-    configure: configureWith(base, ofRules),
-  };
-}
-
-function withHandlers(role: Role, changes: readonly Change[]): Role {
-  if (changes.length === 0) return role;
-  const original = role.machine.handle;
-  const byKind = new Map(changes.map((change) => [change.name, replace(original as Change['run'], change)]));
-  const handle: typeof original = (state, input, ctx) =>
-    (('message' in input && byKind.get(input.message.kind)) || original)(state, input, ctx);
-  return { ...role, machine: { ...role.machine, handle } };
-}
-
-function configureWith(base: System, changes: readonly Change[]): System['configure'] {
-  // Equal configurations must share their functions, because shrinking compares configurations.
-  const tables = new Map<Functions, Functions>();
-  return (settings, { [MODIFIED]: isOn = true, ...traits }, setup) => {
-    const baseTraits = base.modification ? { ...traits, [MODIFIED]: isOn } : traits;
-    const config = base.configure(settings, baseTraits, setup) as { readonly rules?: Functions };
-    const { rules } = config;
-    if (!isOn) return config;
-    if (rules === undefined) return { ...config, callChange };
-    const replaced = changes.map((change) => [change.name, replaceRule(rules[change.name], change)]);
-    if (!tables.has(rules)) tables.set(rules, { ...rules, ...Object.fromEntries(replaced) });
-    return { ...config, callChange, rules: tables.get(rules) };
-  };
-}
-
-/**
- * The paper's closest_preceding_node returns the peer itself where ours returns null. With that hop,
- * or one that has failed before, a lookup would never end.
- */
-function replaceRule(original: Change['run'], change: Change): Change['run'] {
-  const rule = replace(original, change);
-  if (change.name !== 'closestPrecedingNode') return rule;
-  return (...args) => {
-    const [{ me }, { avoid }] = args as [PeerState, Target];
-    const hop = rule(...args) as Peer | null;
-    return isOther(me, hop) && isUsable(hop, avoid) ? hop : null;
+    settings: settings({ ...(base.settings as z.ZodObject).shape, ...given.settings }),
+    configure: configureWith(base, given, ofRules),
+    roles: mapValues(ofRoles, (changes, role) => modifyRole(base, role, changes, { state, datagrams, timers })),
+    messages: { ...base.messages, ...datagrams },
+    kinds: { ...base.kinds, timers: [...(base.kinds?.timers ?? []), ...timers] },
+    describe: describeWith(base, Object.keys(state)),
   };
 }
 
 const callChange: ModifiedConfig['callChange'] = ({ run }, args) => run(...args);
 
-/** A missing argument or result would otherwise fail much later, within the system's code. */
-function replace(original: Change['run'], change: Change): Change['run'] {
-  return (...args) => {
-    const { config } = args.at(-1) as { readonly config: ModifiedConfig };
-    if (config.callChange === undefined) return original(...args);
-    const checked = (...given: unknown[]) => {
-      if (given.length >= args.length) return original(...given.slice(0, args.length));
-      throw new TypeError(`${change.name}: the original takes ${args.length} arguments, found ${given.length}`);
+function configureWith(base: System, given: Changes, ofRules: readonly Change[]): System['configure'] {
+  const ownNames = Object.keys(given.settings ?? {});
+  const baseNames = Object.keys((base.settings as z.ZodObject).shape);
+  const withChanges = modifyRules(ofRules, findBuiltIn(base), given.state !== undefined);
+  return (values, { [MODIFIED]: isOn = true, ...traits }, setup) => {
+    const baseTraits = base.modification ? { ...traits, [MODIFIED]: isOn } : traits;
+    const config = base.configure(pick(values, baseNames), baseTraits, setup) as { rules?: Functions; own?: object };
+    return {
+      ...config,
+      ...(isOn && { callChange }),
+      ...(config.rules && { rules: withChanges(config.rules) }),
+      ...(ownNames.length > 0 && { own: { ...config.own, ...pick(values, ownNames) } }),
     };
-    const result = config.callChange(change, [...args, checked]);
-    if (typeof result === 'object' && !(result instanceof Promise)) return result;
-    throw new TypeError(`${change.name} returned ${String(result)}, expected a result like the original's`);
   };
+}
+
+/** The inspector and counterexamples show the added fields, and an added timer by its kind. */
+function describeWith(base: System, fields: readonly string[]): Describe<ProtocolTypes> {
+  const { timer, state, traceState } = base.describe ?? {};
+  const withFields = (show: NonNullable<typeof state>) => (value: unknown, nameOf?: NameOf) => ({
+    ...(show(value, nameOf) as object),
+    ...pick(value, fields),
+  });
+  return {
+    ...base.describe,
+    timer: (set, nameOf) => (timer && !lacksTimer(base, set.kind) ? timer(set, nameOf) : set.kind),
+    ...(state && { state: withFields(state) }),
+    ...(traceState && { traceState: withFields(traceState) }),
+  };
+}
+
+function pick(from: unknown, keys: readonly string[]): object {
+  return Object.fromEntries(Object.entries(from as object).filter(([key]) => keys.includes(key)));
 }

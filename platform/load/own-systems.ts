@@ -6,7 +6,7 @@ import type { System } from '../../sim/index.ts';
 import type { Code } from '../../sim/report/code.ts';
 import { InputError } from '../process/errors.ts';
 import { importExternal } from '../process/import-external.ts';
-import { portableRelative } from '../process/paths.ts';
+import { formatUserPath } from '../process/user.ts';
 import { findCode } from './code.ts';
 import type { LoadContext } from './context.ts';
 
@@ -42,7 +42,7 @@ export async function addOwnSystems(known: Systems, code: Code | null): Promise<
     return new Map([...known, ...(await loadProgramSystems(code)).map((each) => [each.name, each] as const)]);
   }
   const module = code.path;
-  const file = portableRelative('.', module);
+  const file = formatUserPath(module);
   // Loaded late, because `--help` needs no system.
   const { systemsIn } = await import('../../protocols/registry.ts');
   const all = new Map(known);
@@ -90,7 +90,7 @@ async function findSyntaxError(module: string): Promise<string | null> {
     } catch (error) {
       const { message, loc } = error as Error & { loc?: { line: number; column: number } };
       const position = loc && `${loc.line}:${loc.column}`;
-      if (position) return `${message.replace(` (${position})`, '')}\n  at ${portableRelative('.', file)}:${position}`;
+      if (position) return `${message.replace(` (${position})`, '')}\n  at ${formatUserPath(file)}:${position}`;
     }
   }
   return null;

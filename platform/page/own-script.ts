@@ -7,7 +7,7 @@ import { dirname, resolve } from 'node:path';
 import { parse } from 'acorn';
 import type { Message } from 'esbuild';
 import { InputError } from '../process/errors.ts';
-import { portableRelative } from '../process/paths.ts';
+import { formatUserPath } from '../process/user.ts';
 import { bundleModule, isBuildFailure } from '../typescript/bundler.ts';
 
 /**
@@ -46,7 +46,7 @@ function refuseEnvironment(code: string, entry: string, env: NodeJS.ProcessEnv):
   const name = [...reads].flatMap(([, one, many]) => one ?? many.split(/\W+/)).find((each) => Object.hasOwn(env, each));
   if (name === undefined) return;
   const reason = `it reads the environment variable ${name}, which is set here, but not in a browser`;
-  throw new InputError(`${portableRelative('.', entry)}: the web UI cannot run this system: ${reason}\n${HINT}`);
+  throw new InputError(`${formatUserPath(entry)}: the web UI cannot run this system: ${reason}\n${HINT}`);
 }
 
 /** esbuild names each module by its path, and that of a linked package leads through the user's folders. */
@@ -78,6 +78,6 @@ function formatBuildError({ text, location }: Message, entry: string): string {
     isAddon || isBuiltin(quoted)
       ? `it imports ${isAddon ? 'the native addon ' : ''}${quoted}, which only Node has`
       : text;
-  const path = portableRelative('.', resolve(dirname(entry), file));
+  const path = formatUserPath(resolve(dirname(entry), file));
   return `${path}:${line}:${column + 1}: the web UI cannot run this system: ${reason}`;
 }

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { shellQuote } from '../../sim/base/escape.ts';
 import { isClone } from './installation.ts';
+import { portableRelative } from './paths.ts';
 
 /** Environment variables. */
 export type Env = Readonly<Record<string, string | undefined>>;
@@ -37,4 +38,9 @@ export function commandName(env: Env): string {
   if (command === undefined) return `${npmName(env)} run sim --`;
   // PowerShell does not run a quoted path, so `.\peerscope` stays bare.
   return /^[\p{L}\w:./\\-]+$/u.test(command) ? command : shellQuote(command);
+}
+
+/** The path of a file for a message, from the folder in which the user has typed the command. */
+export function formatUserPath(path: string, env: Env = process.env): string {
+  return portableRelative(resolveUserPath('.', env), path);
 }

@@ -21,6 +21,7 @@ import * as legacy from './legacy/ring.ts';
 import { announceLeave, onLeaving } from './maintenance/leave.ts';
 import type { ChordConfig } from './setup/config.ts';
 import * as stabilization from './stabilization.ts';
+import { withPending } from './state.ts';
 import type { ChordTypes, Deviation, Rules } from './types.ts';
 
 const PAPER: Rules = {
@@ -50,6 +51,7 @@ const PAPER: Rules = {
   forward,
   onVerified,
   stabilizeOnce,
+  withPending,
 };
 
 /** Each deviation, and whether it applies. A later row wraps or replaces an earlier one. */

@@ -110,6 +110,8 @@ export interface Rules {
   readonly forward: Datagrams['findSuccessor'];
   readonly onVerified: ResponseHandlers['verify'];
   readonly stabilizeOnce: Rule;
+  // state.ts; `modify` replaces this function if it adds fields to the state.
+  readonly withPending: (state: PeerState, pending: PeerState['pending'], nextLookup: number) => PeerState;
 }
 
 /** Returns the functions that it replaces. @param base the rules without this deviation. */

@@ -15,7 +15,8 @@ import { bindUdp, confineMulticast, joinGroup, type SocketAddress } from './udp.
 /** The messages of one multicast group as plain text, in place of JSON. */
 export interface TextFormat {
   readonly group: string;
-  encode(message: Kinded): string;
+  /** Null for a message that has no such text: a datagram that a modification has added. */
+  encode(message: Kinded): string | null;
   /** Null if the text is malformed. */
   decode(text: string): Kinded | null;
 }
@@ -127,7 +128,7 @@ export class Endpoint {
 
   multicast(group: string, message: Kinded): void {
     const { textFormat, group: ipGroup } = this.options;
-    const text = textFormat?.group === group ? textFormat.encode(message) : this.wrap(message, group);
+    const text = (textFormat?.group === group ? textFormat.encode(message) : null) ?? this.wrap(message, group);
     for (const target of ipGroup === undefined ? this.book : [ipGroup]) this.sendText(text, message, target);
   }
 

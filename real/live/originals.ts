@@ -94,7 +94,7 @@ const supernode: Original = {
   },
   textFormat: {
     group: 'supernodes',
-    encode: (message) => (message as Kinded & { readonly text: string }).text,
+    encode: (message) => (message.kind === 'wire' ? (message as Kinded & { readonly text: string }).text : null),
     decode: (text) => (/^[^;]{1,255};2[012];[^\n]+\n?$/.test(text) ? { kind: 'wire', text: text.trimEnd() } : null),
   },
   folder: {

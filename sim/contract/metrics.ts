@@ -1,4 +1,5 @@
 /** What a system says about its metrics, and what it gets to compute them. */
+import type { MessageTable } from './messages.ts';
 import type { Address, ProtocolTypes } from './protocol-types.ts';
 import type { OperationRecord, ProcessView, World } from './world.ts';
 
@@ -54,6 +55,8 @@ export interface RunSummary<P extends ProtocolTypes, J> {
   countEnded(operation: string, verdict?: string): number;
   /** Messages sent, by kind. Each copy of a multicast counts; retransmissions do not. */
   readonly sentByKind: Readonly<Record<string, number>>;
+  /** The table of the system that runs, which has the datagrams of a modification too. */
+  readonly messages?: MessageTable | undefined;
   /** For each watched property: since when it has been true, or null if it is false now. */
   readonly holdsSinceUs: Readonly<Record<string, number | null>>;
   /** When the last fault or membership change by the environment began or ended, or null. */

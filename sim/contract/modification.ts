@@ -2,6 +2,8 @@
  * What the tools know of a built-in system that a user has changed with `modify`. The changes are
  * one more trait, so `why`, `diff` and studies can compare a run with the original's.
  */
+import type { Context } from './machine.ts';
+import type { ProtocolTypes } from './protocol-types.ts';
 
 /** The trait: true in every variant. With false, the system behaves as its base. */
 export const MODIFIED = 'modified';
@@ -12,9 +14,11 @@ export interface Modification {
   readonly changes: readonly Change[];
 }
 
-/** A user's function that replaces a rule, or the handler of a message. */
+/** A user's function in a modification: a rule, a start, or the handler of a message or timer. */
 export interface Change {
   readonly name: string;
+  /** Its keys in the argument of `modify`: `messages.peer.ping`. */
+  readonly path: string;
   /** Gets the arguments of the original, and then the original. */
   readonly run: (...args: unknown[]) => unknown;
   /** The user's stack at the call of `modify`. */
@@ -25,4 +29,50 @@ export interface Change {
 export interface ModifiedConfig {
   /** Runs a change. `why` replaces this function to watch the user's code. */
   readonly callChange?: (change: Change, args: readonly unknown[]) => unknown;
+}
+
+/**
+ * What a modification has used in a run: one of its functions, an undeclared field, an undeclared
+ * kind of message, or a handler that it lacks. Functions and handlers are named by their paths.
+ */
+export interface Use {
+  readonly kind: 'function' | 'field' | 'message' | 'handler';
+  readonly name: string;
+}
+
+export interface ModifiedContext extends Context<ProtocolTypes> {
+  readonly config: ModifiedConfig;
+  /** Tells the run, for its warnings. Missing outside a simulation. */
+  recordUse?(kind: Use['kind'], name: string): void;
+}
+
+/** The sentences about a wrong use. For a function, the mistake is that a run has not used it. */
+export function describeMistake({ kind, name }: Use): { readonly evidence: string; readonly remedy: string } {
+  const [section, role, input] = name.split('.');
+  switch (kind) {
+    case 'field':
+      return {
+        evidence: `The modification writes the undeclared field "${name}", which the system may erase.`,
+        remedy: `Declare it in modify, with its initial value: state: { ${name}: … }.`,
+      };
+    case 'message':
+      return {
+        evidence: `The modification sends the undeclared message "${name}".`,
+        remedy: `Declare it in modify, with datagrams: { ${name}: { purpose, bytes } }, and handle it in messages.`,
+      };
+    case 'handler':
+      return {
+        evidence: `The role ${role} has no handler for the ${section === 'timers' ? 'timer' : 'datagram'} "${input}".`,
+        remedy: `Add one in modify: ${section}: { ${role}: { ${input}(…) { … } } }.`,
+      };
+    case 'function': {
+      const remedies: Readonly<Record<string, string>> = {
+        rules: 'Check that the variant, the settings and the workload use this rule.',
+        start: `Check that the scenario has a process with the role ${role}.`,
+        timers: `Set the timer with ctx.setTimer, such as in start.${role}, and let the run last until it fires.`,
+        messages: `Check that the role ${role} receives "${input}" with these settings and this workload.`,
+      };
+      return { evidence: `The modification's ${name} was never called.`, remedy: remedies[section] };
+    }
+  }
 }

@@ -15,6 +15,7 @@ const VALUES = [
   'losses',
   'suppressions',
   'refusedApis',
+  'modificationUses',
   'lastDisturbanceUs',
   'workloadEndUs',
   'finished',

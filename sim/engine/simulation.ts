@@ -96,6 +96,11 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
     return this.engine.refusedApis;
   }
 
+  /** What the user's modification of a built-in system has used so far. */
+  get modificationUses(): Engine['modificationUses'] {
+    return this.engine.modificationUses;
+  }
+
   /** What hosted code did so far; null without the option `outputs`. */
   get outputs(): ReadonlyMap<string, Output> | null {
     return this.engine.outputs;

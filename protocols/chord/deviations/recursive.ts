@@ -9,16 +9,7 @@ import { versioned } from '../../common/versioned.ts';
 import { fail } from '../chord.ts';
 import * as legacy from '../legacy/ring.ts';
 import { isMaintenance, newLookup } from '../lookup.ts';
-import {
-  type Goal,
-  isMember,
-  type Lookup,
-  NONE,
-  type Peer,
-  type PeerState,
-  type PendingLookup,
-  withPending,
-} from '../state.ts';
+import { type Goal, isMember, type Lookup, NONE, type Peer, type PeerState, type PendingLookup } from '../state.ts';
 import type { ChordContext, Datagrams, Deviation } from '../types.ts';
 
 export const recursiveRouting: Deviation = () => ({
@@ -44,7 +35,7 @@ function sendAndWait(
   const kind = isMaintenance(goal) ? 'findFinger' : 'findSuccessor';
   ctx.send(to.address, { kind, key, initiator: me, lookup: number, hops: 1, predecessor, trail: null });
   ctx.setTimer({ kind: 'lookupTimeout', lookup: number }, ctx.config.lookupTimeoutUs, number);
-  return withPending(state, append(pending, { number, lookup }), number + 1);
+  return ctx.config.rules.withPending(state, append(pending, { number, lookup }), number + 1);
 }
 
 /** Passes a lookup on, or answers it. Most events of a large run are this. */
@@ -77,13 +68,13 @@ export const onSuccessorFound: Datagrams['successorFound'] = (state, { message }
   ctx.cancelTimer('lookupTimeout', number);
   const { goal, key, timeouts, deadAnswers, avoid } = asked.lookup;
   const found = { goal, key, trail, hops, timeouts, deadAnswers, avoid, owner, predecessor, candidates };
-  return ctx.config.rules.acceptOwner(without(state, asked), found, ctx);
+  return ctx.config.rules.acceptOwner(without(state, asked, ctx), found, ctx);
 };
 
 export function onLookupTimeout(state: PeerState, number: number, ctx: ChordContext): PeerState {
   const asked = state.pending.find((one) => one.number === number);
   if (asked === undefined) return state;
-  const rest = without(state, asked);
+  const rest = without(state, asked, ctx);
   const lookup = { ...asked.lookup, timeouts: asked.lookup.timeouts + 1 };
   const triesAgain = mayRetry(lookup.goal, ctx) && lookup.timeouts <= ctx.config.lookupRetries && isMember(state);
   return triesAgain ? ctx.config.rules.findSuccessor(rest, lookup, ctx) : fail(rest, lookup, ctx);
@@ -92,9 +83,10 @@ export function onLookupTimeout(state: PeerState, number: number, ctx: ChordCont
 /** A retry starts from this peer's own tables, so it says nothing about another ring. */
 const mayRetry = versioned((goal: Goal, _ctx: ChordContext) => goal.kind !== 'reunite', legacy.mayRetry);
 
-function without(state: PeerState, asked: PendingLookup): PeerState {
+function without(state: PeerState, asked: PendingLookup, ctx: ChordContext): PeerState {
   const { pending, nextLookup } = state;
-  return withPending(state, pending.length === 1 ? NONE : pending.filter((one) => one !== asked), nextLookup);
+  const rest = pending.length === 1 ? NONE : pending.filter((one) => one !== asked);
+  return ctx.config.rules.withPending(state, rest, nextLookup);
 }
 
 /** The list is nearly always empty, and `concat` is slow. */

@@ -147,12 +147,12 @@ const TABLE: Readonly<Record<string, Metric>> = {
   'maintenance rate': {
     unit: '1/s',
     description: 'Messages that maintain the ring, finger tables and replicas, per peer and second of uptime.',
-    summary: (run) => ratio(countSent(MAINTENANCE, run.sentByKind), run.processUpUs / SECOND),
+    summary: (run) => ratio(countMaintenance(run), run.processUpUs / SECOND),
   },
   'maintenance messages': {
     unit: 'messages',
     description: 'All messages that maintain the ring, finger tables and replicas.',
-    summary: (run) => countSent(MAINTENANCE, run.sentByKind),
+    summary: countMaintenance,
   },
   'failed lookups per 10,000': {
     unit: 'lookups',
@@ -186,7 +186,9 @@ export const REPORT_ORDER: ReportOrder = { 'maintenance messages': ['maintenance
 
 // Summary
 
-const MAINTENANCE = kindsFor(MESSAGES, 'maintenance');
+function countMaintenance(run: Run): number {
+  return countSent(kindsFor(run.messages ?? MESSAGES, 'maintenance'), run.sentByKind);
+}
 
 function lookupsPer10000(run: Run, verdicts: readonly string[]): number {
   const lookups = run.countEnded('lookup') + run.countEnded('lookup', 'aborted');

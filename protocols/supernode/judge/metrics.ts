@@ -1,11 +1,12 @@
 /** The metrics of a run: their definitions and formulas. */
-import { type GaugeSample, type MetricSpec, memoize, type RunSummary } from '../../../sim/protocol.ts';
+import { type GaugeSample, kindsFor, type MetricSpec, memoize, type RunSummary } from '../../../sim/protocol.ts';
 import { type DurationStats, durationsSince, longestUs, meanUs } from '../../common/durations.ts';
 import { fileMetrics } from '../../common/file-metrics.ts';
 import { withLegacyValues } from '../../common/legacy-metrics.ts';
 import { countSent, ratio, sum } from '../../common/numbers.ts';
 import { entriesOf } from '../../common/trie.ts';
 import { processesWithRole } from '../../common/world.ts';
+import { MESSAGES } from '../messages.ts';
 import type { SupernodeState } from '../state.ts';
 import type { SupernodeTypes } from '../types.ts';
 import { findLocation, liveSupernodes, servesNow } from './ground-truth.ts';
@@ -85,7 +86,7 @@ const TABLE: Readonly<Record<string, Metric>> = {
   'datagrams per search': {
     unit: 'messages',
     description: 'Datagrams sent to the group (20, 21 and 22), counted once per receiver, per client search.',
-    summary: (run) => ratio(countSent(['wire'], run.sentByKind), countSearches(run)),
+    summary: (run) => ratio(countSearchDatagrams(run), countSearches(run)),
   },
   ...fileMetrics<SupernodeTypes, JudgeState>({
     operations: ['find', 'search'],
@@ -111,4 +112,10 @@ function detectionTimes(run: Run): DurationStats {
 
 function countSearches(run: Run): number {
   return sum(SEARCHES, (kind) => run.countEnded(kind));
+}
+
+/** The other built-in messages of a search are requests and replies. A modification adds only datagrams. */
+function countSearchDatagrams({ messages = {}, sentByKind }: Run): number {
+  const added = kindsFor(messages, 'search').filter((kind) => !(kind in MESSAGES));
+  return countSent(['wire', ...added], sentByKind);
 }

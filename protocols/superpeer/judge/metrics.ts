@@ -52,7 +52,8 @@ const TABLE: Readonly<Record<string, Metric>> = {
   'messages per search': {
     unit: 'messages',
     description: 'Searches, lookups and their responses, per client search or download.',
-    summary: (run) => ratio(countSent(kindsFor(MESSAGES, 'search'), run.sentByKind), countSearches(run)),
+    summary: (run) =>
+      ratio(countSent(kindsFor(run.messages ?? MESSAGES, 'search'), run.sentByKind), countSearches(run)),
   },
   'lookups per search': {
     unit: 'messages',

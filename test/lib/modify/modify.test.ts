@@ -104,6 +104,18 @@ test.each([
   ['rules.notify: expected a function', chord, { name, rules: { notify: false } }],
   ['found "metadata", expected one of the roles: peer', gossip, { name, messages: { metadata() {} } }],
   ['messages.peer: found "metdata"', gossip, { name, messages: { peer: { metdata() {} } } }],
+  ['Declare a new kind in "datagrams"', gossip, { name, messages: { peer: { hint() {} } } }],
+  ['state.seen is a Map, expected plain data', chord, { name, state: { seen: new Map() } }],
+  ['state: expected a plain object', chord, { name, state: () => ({}) }],
+  ['state: the system already has "copies"', gossip, { name, state: { copies: [] } }],
+  ['settings: the system already has "fanout"', gossip, { name, settings: { fanout: 1 } }],
+  ['settings.size: expected a schema', gossip, { name, settings: { size: 8 } }],
+  ['datagrams: the system already has "ping"', chord, { name, datagrams: { ping: {} } }],
+  ['datagrams.hint.purpose', chord, { name, datagrams: { hint: { purpose: 'maintainance', bytes: 1 } } }],
+  ['datagrams.hint.bytes', chord, { name, datagrams: { hint: { purpose: 'maintenance' } } }],
+  ['the system already has "evaluate"', systems.supernode, { name, timers: { supernode: { evaluate() {} } } }],
+  ['timers: found "tick", expected one of the roles', chord, { name, timers: { tick() {} } }],
+  ['start: expected an object with one of the roles: peer', chord, { name, start() {} }],
 ])('wrong arguments: %s', (message, system, changes) => {
   expect(() => modify(system, changes)).toThrow(message);
 });

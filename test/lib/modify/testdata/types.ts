@@ -1,6 +1,8 @@
 /** What must compile against the package, and what must not. This file never runs. */
 import { type ChangesOf, modify } from 'peerscope';
+import { type MessageTable, z } from 'peerscope/protocol';
 import { chord, gossip, news } from 'peerscope/systems';
+import { fuzz, simulate } from 'peerscope/test';
 
 const name = 'mine';
 const everyRule: ChangesOf<typeof chord> = {
@@ -32,3 +34,60 @@ modify(gossip, { name, rules: {} });
 modify(gossip, { name, messages: { peer: { pull: (state, { id }) => (id ? state : state) } } });
 // @ts-expect-error: the request of another role
 modify(news, { name, messages: { client: { transact: (state) => state } } });
+
+export const same: typeof chord = modify<typeof chord>(chord, { name });
+export const wrap = <S extends typeof chord | typeof gossip>(system: S, changes: ChangesOf<S>): S =>
+  modify(system, changes);
+
+const datagrams: MessageTable<{ kind: 'hint'; size: number }> = {
+  hint: { purpose: 'maintenance', bytes: ({ size }) => size },
+};
+const counting = modify(chord, {
+  name,
+  state: { count: 0 },
+  settings: { limit: z.int().default(1) },
+  datagrams,
+  start: {
+    peer(state, ctx) {
+      ctx.send(0, { kind: 'hint', size: 1 });
+      ctx.setTimer({ kind: 'tick' }, 1);
+      ctx.cancelTimer('tick');
+      // @ts-expect-error: a missing field of a datagram
+      ctx.send(0, { kind: 'hint' });
+      // @ts-expect-error: an undeclared datagram
+      ctx.send(0, { kind: 'hunt', size: 1 });
+      // @ts-expect-error: a timer without a handler
+      ctx.setTimer({ kind: 'tock' }, 1);
+      // @ts-expect-error: an undeclared setting
+      ctx.config.own.least;
+      // @ts-expect-error: a mutation
+      state.count = 1;
+      return { ...state, count: ctx.config.own.limit };
+    },
+  },
+  timers: { peer: { tick: (state) => ({ ...state, count: state.count + 1 }) } },
+  messages: {
+    peer: {
+      hint: (state, { message }) => ({ ...state, count: message.size }),
+      ping: (state, input, ctx, original) => original({ ...state, count: input.from }, input, ctx),
+    },
+  },
+});
+modify(counting, { name, state: { copy: 0 }, start: { peer: (state) => ({ ...state, copy: state.count }) } });
+modify(news, {
+  name,
+  timers: {
+    client: { tick: (state) => ({ ...state, token: state.token }) },
+    gateway: {
+      tock(state, ctx) {
+        ctx.setTimer({ kind: 'tock' }, 1);
+        return state;
+      },
+    },
+  },
+});
+fuzz('settings and properties', counting, { always: ['ordered ring'], config: { limit: 2, successors: 3 } });
+// @ts-expect-error: an undeclared setting
+simulate(counting, { config: { least: 2 } });
+// @ts-expect-error: another type for a field
+modify(chord, { name, state: { count: 0 }, start: { peer: (state) => ({ ...state, count: 'one' }) } });

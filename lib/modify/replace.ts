@@ -1,0 +1,38 @@
+/** Calls a user's function in place of the system's own, and checks the call. */
+import type { Change, ModifiedContext } from '../../sim/contract/modification.ts';
+import type { BuiltIn } from './built-in.ts';
+
+/**
+ * Both functions take a state first and the context last. A missing argument or result would
+ * otherwise fail much later, within the system's code.
+ */
+export function replace(
+  original: Change['run'],
+  change: Change,
+  { optionalFields }: BuiltIn,
+  returnsState = true,
+): Change['run'] {
+  const expected = returnsState ? 'the next state' : 'a peer or null';
+  return (...args) => {
+    const ctx = args.at(-1) as ModifiedContext;
+    if (ctx.config.callChange === undefined) return original(...args);
+    ctx.recordUse?.('function', change.path);
+    const state = args[0] as object;
+    const recordNewFields = (next: unknown) => {
+      if (next === state) return;
+      for (const field in next as object)
+        if (!(field in state || field in optionalFields)) ctx.recordUse?.('field', field);
+    };
+    const checked = (...given: unknown[]) => {
+      if (given.length < args.length)
+        throw new TypeError(`${change.name}: the original takes ${args.length} arguments, found ${given.length}`);
+      if (returnsState) recordNewFields(given[0]);
+      return original(...given.slice(0, args.length));
+    };
+    const result = ctx.config.callChange(change, [...args, checked]);
+    if (typeof result !== 'object' || result instanceof Promise)
+      throw new TypeError(`${change.name} returned ${String(result)}, expected ${expected}`);
+    if (returnsState) recordNewFields(result);
+    return result;
+  };
+}

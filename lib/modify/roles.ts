@@ -1,0 +1,95 @@
+/**
+ * Wraps the state machine of a role: an input goes to the user's handler if there is one, and else to
+ * the built-in machine. That machine never sees an added datagram or timer, not even with the trait
+ * off, because `why` turns the trait off while they are in flight.
+ */
+import { type Change, describeMistake, type ModifiedContext, type Use } from '../../sim/contract/modification.ts';
+import type { Input, Machine, MessageTable, ProtocolTypes, Role, System } from '../../sim/protocol.ts';
+import { findBuiltIn, lacksTimer } from './built-in.ts';
+import { replace } from './replace.ts';
+
+/** What one call of `modify` adds to all roles. */
+interface Additions {
+  readonly state: object;
+  readonly datagrams: MessageTable;
+  readonly timers: readonly string[];
+}
+
+type RoleChanges = Readonly<Record<'messages' | 'timers' | 'start', readonly Change[]>>;
+type Handle = (state: unknown, input: Input<ProtocolTypes>, ctx: ModifiedContext) => unknown;
+
+const unchanged: Change['run'] = (state) => state;
+
+export function modifyRole(base: System, role: string, changes: RoleChanges, added: Additions): Role {
+  const { machine } = base.roles[role];
+  const builtIn = findBuiltIn(base);
+  const byName = (list: readonly Change[], original: Change['run']) =>
+    new Map(list.map((change) => [change.name, replace(original, change, builtIn)]));
+  const isAdded = (input: Input<ProtocolTypes>) =>
+    input.kind === 'timer'
+      ? added.timers.includes(input.timer.kind)
+      : 'message' in input && Object.hasOwn(added.datagrams, input.message.kind);
+  const guarded = guardUnknownKinds(base, role);
+  const original: Handle = (state, input, ctx) => (isAdded(input) ? state : guarded(state, input, ctx));
+  const onMessage = byName(changes.messages, original as Change['run']);
+  const onTimer = byName(changes.timers, unchanged);
+  const onStart = byName(changes.start, unchanged).get('start') ?? unchanged;
+
+  const handle: Handle = (state, input, ctx) => {
+    if (input.kind === 'timer' && isAdded(input)) {
+      const handler = onTimer.get(input.timer.kind);
+      if (handler !== undefined) return handler(state, ctx);
+      ctx.recordUse?.('handler', `timers.${role}.${input.timer.kind}`);
+    } else if ('message' in input) {
+      const { kind } = input.message;
+      if (input.kind !== 'datagram' && isAdded(input))
+        throw new TypeError(`"${kind}" is a datagram: send it with ctx.send, not with ctx.${input.kind}`);
+      const handler = onMessage.get(kind);
+      if (handler !== undefined) return handler(state, input, ctx);
+      if (isAdded(input)) ctx.recordUse?.('handler', `messages.${role}.${kind}`);
+    }
+    return original(state, input, ctx);
+  };
+  const start: Machine<ProtocolTypes>['start'] = (boot, durable, ctx) =>
+    onStart(addFields(machine.start(boot, durable, ctx), added.state, role), ctx);
+
+  const modified: Role['machine'] = { ...machine, start, handle };
+  return { ...base.roles[role], machine: builtIn.countTraffic?.(modified, base, added.datagrams) ?? modified };
+}
+
+/** Only a process that has started shows which fields its role has. */
+function addFields(state: object, fields: object, role: string): object {
+  const taken = Object.keys(fields).find((field) => field in state);
+  if (taken === undefined) return { ...state, ...fields };
+  throw new TypeError(`modify: state: the role ${role} already has "${taken}", choose another name`);
+}
+
+/**
+ * A built-in machine may ignore a kind that it does not know, take it for another, or fail. The run
+ * gets a warning, and a failure gets the same text in place of an error from within the system.
+ */
+function guardUnknownKinds(base: System, role: string): Handle {
+  const { machine } = base.roles[role];
+  const messages = new Set(Object.keys(base.messages ?? {}));
+  const findMistake = (input: Input<ProtocolTypes>): Use | null => {
+    if (input.kind === 'timer' && lacksTimer(base, input.timer.kind))
+      return { kind: 'handler', name: `timers.${role}.${input.timer.kind}` };
+    if ('message' in input && !messages.has(input.message.kind)) return { kind: 'message', name: input.message.kind };
+    return null;
+  };
+  return (state, input, ctx) => {
+    const mistake = findMistake(input);
+    if (mistake === null) return machine.handle(state, input, ctx);
+    try {
+      const next = machine.handle(state, input, ctx);
+      if (next !== undefined) {
+        ctx.recordUse?.(mistake.kind, mistake.name);
+        return next;
+      }
+    } catch {
+      // The error below names the cause.
+    }
+    const { evidence, remedy } = describeMistake(mistake);
+    throw new TypeError(`${evidence} ${remedy}`);
+  };
+}

@@ -1,0 +1,113 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { modify } from '../../../lib/index.ts';
+import { SECOND, z } from '../../../lib/protocol.ts';
+import { chord, gossip, news, supernode, superpeer } from '../../../lib/systems.ts';
+import { simulate } from '../../../lib/test.ts';
+import { mapValues } from '../../../sim/base/collections.ts';
+
+const systems = { chord, gossip, news, supernode, superpeer };
+const name = 'mine';
+const BYTES = 50;
+
+function setTick(state, ctx) {
+  ctx.setTimer({ kind: 'tick' }, SECOND);
+  return state;
+}
+
+/** Each second, each process sends a datagram to itself, and adds `step` to its count when that arrives. */
+function addTicks(system, purpose = Object.values(system.messages)[0].purpose) {
+  const tick = (state, ctx) => {
+    ctx.send(ctx.self, { kind: 'tock' });
+    return setTick(state, ctx);
+  };
+  const tock = (state, _input, ctx) => ({ ...state, tocks: state.tocks + ctx.config.own.step });
+  return modify(system, {
+    name,
+    state: { tocks: 0 },
+    settings: { step: z.int().default(1) },
+    datagrams: { tock: { purpose, bytes: BYTES } },
+    start: mapValues(system.roles, () => setTick),
+    timers: mapValues(system.roles, () => ({ tick })),
+    messages: mapValues(system.roles, () => ({ tock })),
+  });
+}
+
+const play = (system, scenario = {}) =>
+  simulate(system, { duration: '10500ms', network: { latency: '1ms' }, ...scenario }).finish();
+const listStates = ({ simulation: { world } }) =>
+  Array.from({ length: world.size }, (_, address) => world.process(address).state);
+
+describe.each(Object.entries(systems))('%s with an added field, setting, timer and datagram', (_, system) => {
+  const ticking = addTicks(system);
+
+  test('counts ten ticks in each process, and shows the count in the inspector', () => {
+    const states = listStates(play(ticking, { config: { step: 3 } }));
+    expect(new Set(states.map((state) => ticking.describe.state(state).tocks))).toEqual(new Set([30]));
+  });
+
+  test('runs as the built-in system without the trait', () => {
+    const { simulation } = play(ticking, { traits: { modified: false } });
+    expect(simulation.fingerprint).toBe(play(system).simulation.fingerprint);
+  });
+});
+
+test.each([
+  ['chord-ring', { routing: 'recursive' }],
+  ['news-double-publish', {}],
+  ['supernode-search', {}],
+  ['superpeer-search', {}],
+])('the built-in handlers keep an added field in %s', (file, config) => {
+  const { system, expect: _, ...scenario } = parse(readFileSync(`scenarios/${file}.yaml`, 'utf8'));
+  const marked = modify(systems[system], { name, state: { mark: 7 } });
+  const run = simulate(marked, { ...scenario, config: { ...scenario.config, ...config } }).finish();
+  expect(new Set(listStates(run).flatMap((state) => (state === null ? [] : [state.mark])))).toEqual(new Set([7]));
+});
+
+test('a restart resets the added fields, and calls start again', () => {
+  const faults = [{ at: '5100ms', crash: { nodes: 'n0', restart: 'after 2s' } }];
+  expect(listStates(play(addTicks(gossip), { nodes: 2, faults })).map(({ tocks }) => tocks)).toEqual([3, 10]);
+});
+
+test('a second modification reads the additions of the first, and wraps its handlers', () => {
+  const tock = (state, input, ctx, original) =>
+    original({ ...state, scaled: state.tocks * ctx.config.own.scale }, input, ctx);
+  const additions = { state: { scaled: 0 }, settings: { scale: z.int().default(100) } };
+  const both = modify(addTicks(chord), { name: 'both', ...additions, messages: { peer: { tock } } });
+  expect(listStates(play(both, { config: { step: 2 } }))[0]).toMatchObject({ tocks: 20, scaled: 1800 });
+});
+
+const search = (operation) => ({ workload: { [operation]: { rate: '5/s', from: '3s', count: 1 } } });
+
+test.each([
+  ['chord', 'maintenance rate', 'maintenance', {}, () => 10 / 10.5],
+  ['gossip', 'send rate', 'negotiation', {}, () => (10 * BYTES) / 10.5],
+  ['gossip', 'entry messages', 'metadata', {}, (processes) => 10 * processes],
+  ['superpeer', 'messages per search', 'search', search('search'), (processes) => 10 * processes],
+  ['supernode', 'datagrams per search', 'search', search('find'), (processes) => 10 * processes],
+])('%s counts ten added datagrams of each process in "%s"', (system, metric, purpose, scenario, expected) => {
+  const [before, after] = [systems[system], addTicks(systems[system], purpose)].map((each) => play(each, scenario));
+  expect(after.metric(metric) - before.metric(metric)).toBeCloseTo(expected(after.simulation.world.size));
+});
+
+const startWith = (act, more = {}) => ({
+  name,
+  start: {
+    peer(state, ctx) {
+      act(ctx);
+      return state;
+    },
+  },
+  ...more,
+});
+const datagrams = { hint: { purpose: 'maintenance', bytes: BYTES } };
+
+test.each([
+  ['the role peer already has "fingers"', chord, { name, state: { fingers: [] } }],
+  ['timers: { peer: { tick(', chord, { name, start: { peer: setTick } }],
+  ['datagrams: { hint:', gossip, startWith((ctx) => ctx.send(0, { kind: 'hint' }))],
+  ['send it with ctx.send', chord, startWith((ctx) => ctx.request(0, { kind: 'hint' }, {}, SECOND), { datagrams })],
+])('a mistake that ends the run names its remedy: %s', (message, system, changes) => {
+  expect(() => play(modify(system, changes))).toThrow(message);
+});
