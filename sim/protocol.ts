@@ -2,7 +2,7 @@
 
 export { counted, formatNumber } from './base/format.ts';
 export * from './base/time.ts';
-export { formatAdvice, roundUp } from './contract/advice.ts';
+export { formatAdvice, roundUp, type Symptom } from './contract/advice.ts';
 export * from './contract/convergence.ts';
 export { type Correction, correctionsOf, isCorrected, type Versioned } from './contract/corrections.ts';
 export * from './contract/define-system.ts';

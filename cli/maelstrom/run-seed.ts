@@ -10,6 +10,7 @@ import { formatDuration, type OperationRecord, type Plan, Simulation } from '../
 import type { World } from '../../sim/protocol.ts';
 import { collectStatistics } from '../../sim/report/metrics.ts';
 import { evaluateExpectations } from '../../sim/report/results.ts';
+import { describeRefusal } from '../../sim/report/warnings/setup.ts';
 import { type StepReader, StepRecorder } from '../../sim/steps/recorder.ts';
 import type { SeedResult } from '../../sim/tools/hunt/counterexamples.ts';
 import { type Failure, findFailures } from '../../sim/tools/hunt/failure.ts';
@@ -139,7 +140,7 @@ export function toSeedResult({ seed, events, fingerprint, failure, checks, refus
     fingerprint,
     cutShort: false,
     failures,
-    refusedApis,
+    warnings: refusedApis.map((api) => ({ kind: 'refused API', ...describeRefusal(api) })),
     undecided: select('undecided'),
   };
 }

@@ -25,6 +25,7 @@ interface Point {
   /** Whether the median is a time that never ended (censored). */
   readonly isEndless: boolean;
   readonly isPending: boolean;
+  readonly isWarned: boolean;
   readonly low: number;
   readonly high: number;
   readonly published: number;
@@ -115,6 +116,7 @@ export function renderFigure(panel: Panel, style: PlotStyle, links: readonly str
       ...labelAllTicks('x', x),
       ...labelAllTicks('y', y),
       ...marks,
+...series.flatMap((each) => warningMarks(each, curve !== null, facets !== null)),
       ...style.legend(facets ? [] : series),
       ...notes.map((note, line) => Plot.text([note], { ...NOTE, dy: marginBottom + line * NOTE_HEIGHT + 6 })),
     ],
@@ -178,6 +180,15 @@ function seriesMarks({ points, colour: stroke, symbol, dx }: Series, isSampled: 
       { x: 'x', frameAnchor: 'top', dy: -10, dx, text: () => '∞', fontSize: 14, fill: stroke, title: 'title' },
     ),
   ];
+}
+
+/** A `!` beside each point whose runs have warnings. A curve is one cell, so only its highest point has one. */
+function warningMarks({ points, colour, dx }: Series, isOneCell: boolean, isFaceted: boolean): readonly Plot.Markish[] {
+  const warned = points.filter(({ isWarned, value }) => isWarned && Number.isFinite(value));
+  if (warned.length === 0) return [];
+  const marked = isOneCell ? warned.toSorted((a, b) => a.value - b.value).slice(-1) : warned;
+  const position = { x: 'x', y: 'value', dx: dx + 8, dy: -11, ...(isFaceted && { fy: 'series' }) };
+  return [Plot.text(marked, { ...position, text: () => '!', fontSize: 18, fontWeight: 'bold', fill: colour })];
 }
 
 /** About this many points of a curve have a symbol, with a tooltip and a link. */
@@ -258,6 +269,7 @@ function toPoint(
       value: value * scale.factor,
       isEndless: value === Number.POSITIVE_INFINITY,
       isPending: row.isPending === true,
+isWarned: row.marks.length > 0,
       low: low * scale.factor,
       high: high * scale.factor,
       published: published === null ? Number.NaN : published.value * scale.factor,
@@ -265,6 +277,7 @@ function toPoint(
       title: [
         `${result.cell.name}${isCurve(panel) ? `, at ${level?.label}` : ''}: ${intervalText(estimate, scale)} (${counted(estimate?.all ?? 0, 'run')})`,
         ...(row.isPending ? ['provisional'] : []),
+...row.marks.map((kind) => `warning: ${kind}`),
         ...(published === null ? [] : [`published ${numberText(published.value, scale)}`]),
       ].join(', '),
       href,

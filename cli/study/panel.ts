@@ -26,10 +26,11 @@ export function panelLines(
   const isCompared = rows.some(({ published }) => published !== null);
   const aligns = [...factors.map((): Align => 'left'), ...LAST_COLUMNS.slice(isCompared ? 0 : 1)];
   const head = [...factors.map((factor) => factor.name), 'runs', ...(isCompared ? ['', 'published'] : [])];
+  const noMark = rows.some(({ marks }) => marks.length > 0) ? '  ' : '';
   const texts = rows.map((row) => [
     ...row.levels.map(({ label }) => label),
     runsText(row.estimate),
-    (row.isPending ? '* ' : '') + intervalText(row.estimate, scale),
+    (row.isPending ? '* ' : '') + intervalText(row.estimate, scale) + (row.marks.length > 0 ? palette.warning(' !') : noMark),
     ...(isCompared ? [publishedText(row, scale, palette)] : []),
   ]);
   const lines = [head.map(palette.dim), ...texts];

@@ -15,6 +15,7 @@ import { type PlotStyle, RANGE_CAPTION, renderFigure, showsRange } from './figur
 import { runsText } from './panel.ts';
 import { legendEntry } from './plot-file.ts';
 import { methodText } from './text.ts';
+import { listMarks, listWarnings } from '../../sim/tools/study/warnings.ts';
 
 export interface ReportData {
   readonly results: Results;
@@ -50,12 +51,13 @@ export function reportHtml({ results, links, code, style }: ReportData): string 
   const { study } = results;
   const css = style + STYLE;
   const scales = chooseScales(results);
+  const warnings = listWarnings(results).map((text) => `\n<p><strong class="outside">!</strong> ${escapeHtml(text)}</p>`);
   return renderDocument({
     title: study.question,
     policy: [`script-src '${cspHash(SCRIPT)}'`, `style-src '${cspHash(css)}'`, 'font-src data:', 'img-src data:'],
     head: `<style>${css}</style><script>${SCRIPT}</script>`,
     body: `<h1>${escapeHtml(study.question)}</h1>
-<p>${escapeHtml(methodText(results))}</p>
+<p>${escapeHtml(methodText(results))}</p>${warnings.join('')}
 ${study.source === null ? '' : `<p>Compared with: ${escapeHtml(study.source)}</p>`}
 <p>Each dot belongs to a cell (one combination of settings). Click it to open its median run.</p>
 ${[...buildCurves(results), ...buildPanels(results)].map((panel) => figure(panel, links)).join('\n')}
@@ -122,7 +124,7 @@ ${table(['cell', 'measure', 'here', 'published', 'band', ''], rows)}`;
 }
 
 function cellTable(results: Results, scales: readonly Scale[], links: readonly string[]): string {
-  const { factors } = results.study;
+  const { factors, measures } = results.study;
   const rows = results.cells().map(({ cell, runs, estimates }, index) => [
     ...cell.levels.map(({ label }, factor) =>
       factor === 0 ? `<a href="${links[index]}" target="_blank">${escapeHtml(label)}</a>` : escapeHtml(label),
@@ -132,7 +134,9 @@ function cellTable(results: Results, scales: readonly Scale[], links: readonly s
       const counted = runsText(estimate);
       // Not each run has a value for each measure.
       const note = counted === String(runs.length) ? '' : ` (${counted} runs)`;
-      return intervalText(estimate, scales[measure]) + note;
+      const marks = listMarks({ runs }, measures[measure]).join(', ');
+      const mark = marks === '' ? '' : ` <span class="outside">! ${escapeHtml(marks)}</span>`;
+      return intervalText(estimate, scales[measure]) + note + mark;
     }),
   ]);
   return table([...factors.map(({ name }) => name), 'runs', ...headings(results, scales)], rows);

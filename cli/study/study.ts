@@ -5,6 +5,7 @@ import { escapeLine } from '../../sim/base/escape.ts';
 import { buildCurves } from '../../sim/tools/study/curves.ts';
 import { Results } from '../../sim/tools/study/results.ts';
 import type { RunResult } from '../../sim/tools/study/run.ts';
+import { listWarnings } from '../../sim/tools/study/warnings.ts';
 import type { StudyOptions } from '../commands/studies.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { threadCount } from '../cores/pool.ts';
@@ -23,7 +24,7 @@ import { describeIgnoredOptions } from './options.ts';
 import { studyProgress } from './progress.ts';
 import { createThreadPool, runMissing } from './runs.ts';
 import { parseShard, selectShare, wholeStudy } from './shard.ts';
-import { listWarnings, resultLines } from './text.ts';
+import { resultLines } from './text.ts';
 
 export async function study(file: string, options: StudyOptions, shell: Shell): Promise<ExitCode> {
   const workers = threadCount(options.workers);

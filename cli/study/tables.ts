@@ -6,6 +6,7 @@ import { toObservation } from '../../sim/tools/study/measures.ts';
 import type { PublishedValue } from '../../sim/tools/study/published.ts';
 import type { CellDifference, Results } from '../../sim/tools/study/results.ts';
 import type { Estimate } from '../../sim/tools/study/statistics.ts';
+import { listMarks } from '../../sim/tools/study/warnings.ts';
 
 type CsvRow = readonly (string | number | null)[];
 
@@ -18,7 +19,7 @@ export function estimateRows(results: Results): readonly CsvRow[] {
   const isCompared = compareWithPublished(results).length > 0;
   const rows = results
     .cells()
-    .flatMap(({ cell, estimates }) =>
+    .flatMap(({ cell, runs, estimates }) =>
       measures.map(({ name, unit }, index) => [
         ...cell.levels.map(({ label }) => label),
         name,
@@ -26,10 +27,11 @@ export function estimateRows(results: Results): readonly CsvRow[] {
         ...intervalCells(estimates[index]),
         ...spreadCells(estimates[index]),
         ...(isCompared ? publishedCells(cell.published[index], estimates[index]) : []),
+listMarks({ runs }, measures[index]).join('; '),
       ]),
     );
   const head = [...factors.map(({ name }) => name), 'measure', 'unit', ...INTERVAL, ...SPREAD];
-  return [[...head, ...(isCompared ? PUBLISHED : [])], ...rows];
+  return [[...head, ...(isCompared ? PUBLISHED : []), 'warnings'], ...rows];
 }
 
 /** One row for each cell, measure, and factor that has its first level in the other cell. */
@@ -52,12 +54,13 @@ export function differenceRows(results: Results): readonly CsvRow[] {
 export function curveRows(curves: readonly Curve[]): readonly CsvRow[] {
   const hasPending = curves.some(({ rows }) => rows.some(({ isPending }) => isPending));
   const rows = curves.flatMap(({ measure, form, axes, rows }) =>
-    rows.map(({ result, x, estimate, isPending }) => [
+    rows.map(({ result, x, estimate, isPending, marks }) => [
       ...result.cell.levels.map(({ label }) => label),
       ...[measure.name, form, x, axes.x.unit, axes.y.unit],
       ...intervalCells(estimate),
       ...spreadCells(estimate),
       ...(hasPending ? [isPending ? 'yes' : 'no'] : []),
+marks.join('; '),
     ]),
   );
   const factors = curves[0].factors.slice(0, -1).map(({ name }) => name);
@@ -72,6 +75,7 @@ export function curveRows(curves: readonly Curve[]): readonly CsvRow[] {
       ...INTERVAL,
       ...SPREAD,
       ...(hasPending ? ['pending'] : []),
+'warnings',
     ],
     ...rows,
   ];

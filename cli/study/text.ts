@@ -2,16 +2,16 @@
 
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { COOL_DOWN, NOTABLE_UPDATES } from '../../sim/report/pending.ts';
-import { refusalWarning } from '../../sim/report/warnings.ts';
 import { buildCurves } from '../../sim/tools/study/curves.ts';
-import type { RunMeasures } from '../../sim/tools/study/measures.ts';
 import { buildPanels } from '../../sim/tools/study/panels.ts';
 import type { CellResult, Results } from '../../sim/tools/study/results.ts';
+import { listWarnings } from '../../sim/tools/study/warnings.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { paragraph } from '../text/layout.ts';
 import { comparisonLines } from './comparison.ts';
 import { curveLines, panelLines } from './panel.ts';
+import { hangingIndent } from '../text/layout.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
 
 /** All lines of the result. */
 export function resultLines(results: Results, palette: Palette, width: number): readonly string[] {
@@ -21,6 +21,7 @@ export function resultLines(results: Results, palette: Palette, width: number): 
     ...paragraph(methodText(results), 2, width).map(palette.dim),
     ...buildPanels(results).flatMap((panel) => ['', ...panelLines(panel, palette, width)]),
     ...buildCurves(results).flatMap((curve) => ['', ...curveLines(curve, palette, width)]),
+    ...listWarnings(results).flatMap((text) => ['', ...hangingIndent('! ', escapeLine(text), 2, width).map(palette.warning)]),
     ...comparisonLines(results, palette, width),
     ...brokenLines(results.cells(), palette, width),
   ];
@@ -43,42 +44,7 @@ export function methodText(results: Results): string {
   const missing = results.missing().length;
   const verb = missing === 1 ? 'is' : 'are';
   const soFar = missing === 0 ? '' : ` The study is incomplete: ${formatNumber(missing)} ${verb} missing.`;
-  return [`${what}.${means}${warmUp}${end}${soFar}`, ...listWarnings(results)].join(' ');
-}
-
-/** What makes the numbers doubtful, in sentences. */
-export function listWarnings(results: Results): readonly string[] {
-  const runs = results.cells().flatMap((cell) => cell.runs);
-  const inRuns = (key: keyof RunMeasures, text: string) => {
-    const count = runs.filter((run) => run[key] !== undefined).length;
-    return count === 0 ? [] : [`In ${counted(count, 'run')} ${text}.`];
-  };
-  const oldest = formatDuration(runs.reduce((us, { oldestOverdueUs = 0 }) => Math.max(us, oldestOverdueUs), 0));
-  return [
-    ...results.study.warnings,
-    ...inRuns('undecided', 'an expectation was undecided, which counts as not met'),
-    ...inRuns('expectsNothing', 'the scenario expects nothing, which counts as met'),
-    ...inRuns(
-      'oldestOverdueUs',
-      `operations were overdue at the end (the oldest: ${oldest}); they count in shares, but not in latencies`,
-    ),
-    ...inRuns(
-      'biased',
-      'slow operations were pending at the end, and are missing from shares and latencies; a longer cool-down lets them end',
-    ),
-    ...listUnended(results),
-    ...inRuns('noSuccess', 'no operation succeeded'),
-    ...inRuns('diedOut', 'no process was running at the end'),
-    ...Array.from(new Set(runs.flatMap(({ refusedApis = [] }) => refusedApis)), refusalWarning),
-  ];
-}
-
-function listUnended(results: Results): readonly string[] {
-  const runs = results.cells().flatMap((cell) => cell.runs);
-  return [...new Set(results.study.measures.flatMap(({ pendingShare = [] }) => pendingShare))].flatMap((share) => {
-    const count = runs.filter(({ values }) => values[share] >= NOTABLE_UPDATES).length;
-    return count === 0 ? [] : `${counted(count, 'run')} ended with ${share}. ${COOL_DOWN}`;
-  });
+  return `${what}.${means}${warmUp}${end}${soFar}`;
 }
 
 function brokenLines(cells: readonly CellResult[], palette: Palette, width: number): readonly string[] {

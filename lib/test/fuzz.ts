@@ -2,7 +2,6 @@ import { stampFinding } from '../../platform/findings/stamp.ts';
 import { propertiesOf } from '../../sim/contract/progress.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { ProtocolTypes, System } from '../../sim/protocol.ts';
-import { missingFieldWarnings } from '../../sim/report/missing-fields.ts';
 import { entriesOf, type RawMap, withKey } from '../../sim/scenario/syntax/raw.ts';
 import { counterexampleYaml } from '../../sim/tools/hunt/counterexamples.ts';
 import type { Diagnosis } from '../../sim/tools/hunt/missed-deadline.ts';
@@ -21,7 +20,7 @@ import type { Named, Names } from './names.ts';
 import { findTestFile, runnerTest, type TestFunction } from './runner.ts';
 import { type AnySystem, systemsWith } from './scenario.ts';
 import { loadVariations, REMEDIES, type Variations } from './variations.ts';
-import { progressWarnings, vacuityWarnings, warnOnce } from './warnings.ts';
+import { vacuityWarnings, warnOnce } from './warnings.ts';
 
 export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings = unknown, N extends Names = Names>
   extends Variations<P, Settings, N> {
@@ -63,15 +62,12 @@ export function fuzz<P extends ProtocolTypes, Settings, N extends Names = Names>
     // A single seed gets no time limit: a run that is cut short would pass.
     const endMs = performance.now() + (seed === undefined ? (seconds ?? Infinity) : Infinity) * 1000;
     const hasTime = () => performance.now() < endMs;
-    const warnings: string[] = [];
     /** The warnings that all runs so far have in common. */
     let vacuous = null as readonly string[] | null;
     const run = (each: number) => {
       const inspect = (simulation: Simulation) => {
         if (vacuous?.length !== 0)
           vacuous = vacuityWarnings(simulation).filter((text) => vacuous?.includes(text) ?? true);
-        if (each === seed || each <= RUNS_WITH_WARNINGS)
-          warnings.push(...missingFieldWarnings(simulation), ...progressWarnings(simulation));
       };
       return hasTime() ? unlessOutOfTime(() => runVariation(base, each, { systems, hasTime, inspect })) : null;
     };
@@ -84,16 +80,13 @@ export function fuzz<P extends ProtocolTypes, Settings, N extends Names = Names>
       throw errorHere(failureMessage(found, diagnosis, toSeeIt));
     }
     files.remove();
-    warnOnce([...warnings, ...(vacuous ?? []), ...tally.warnings], system);
+    warnOnce([...(vacuous ?? []), ...tally.warnings], system);
     if (result === 'undecided')
       throw errorHere(
         `No violation was found, but the test is undecided: ${reasons.map(({ text }) => text).join('; ')}`,
       );
   });
 }
-
-/** A misspelt field shows in nearly every run, so later ones are not searched for it. */
-const RUNS_WITH_WARNINGS = 5;
 
 /** Lets the test runner do other work between two runs. */
 const turn = () => new Promise<void>((resolve) => setImmediate(resolve));

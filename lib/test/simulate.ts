@@ -7,13 +7,13 @@ import { formatContractViolation } from '../../sim/engine/contract-violation.ts'
 import { Simulation } from '../../sim/engine/simulation.ts';
 import { type OperationRecord, type ProcessView, type ProtocolTypes, parseDuration } from '../../sim/protocol.ts';
 import { type MessagesReport, messagesReport } from '../../sim/report/messages.ts';
-import { collectStatistics, lookUpMetric } from '../../sim/report/metrics.ts';
-import { missingFieldWarnings } from '../../sim/report/missing-fields.ts';
+import { collectStatistics } from '../../sim/report/metrics.ts';
 import { type Report, reportOf } from '../../sim/report/report.ts';
-import { refusalWarning } from '../../sim/report/warnings.ts';
+import { measureMetric } from '../../sim/report/results.ts';
 import { didYouMean } from '../../sim/scenario/errors/problem.ts';
-import { metricKey } from '../../sim/scenario/language/expect.ts';
+import { availableMeasures, formatQuery } from '../../sim/scenario/language/measures.ts';
 import type { Statistic } from '../../sim/scenario/plan.ts';
+import { suggestMeasure } from '../../sim/scenario/recovery/measures.ts';
 import { findFailures } from '../../sim/tools/hunt/failure.ts';
 import { diagnoseDeadline } from '../../sim/tools/hunt/missed-deadline.ts';
 import { eventBudget } from '../../sim/tools/hunt/time-limit.ts';
@@ -22,7 +22,7 @@ import { planWithInjections } from '../../sim/tools/why/question.ts';
 import { errorAtCallSite } from './caller.ts';
 import type { Named, Names, PropertyName } from './names.ts';
 import { type AnySystem, type Duration, loadPlan, type Scenario } from './scenario.ts';
-import { warnOnce } from './warnings.ts';
+import { warnAboutRun, warnOnce } from './warnings.ts';
 
 /**
  * Prepares a run, at time 0. Advance it with `runUntil` and `finish`, and inspect it at any time:
@@ -108,6 +108,7 @@ export class Run<P extends ProtocolTypes = ProtocolTypes, Property extends strin
       throw errorAtCallSite(this.violation)(`${plan.system.name} has no property "${property}", only: ${names}`);
     }
     const found = checkPropertyFully(properties[property], world, judged);
+    warnAboutRun(this.simulation, { properties: found === null ? [property] : [] });
     if (found !== null) return found.gaveUp === true ? `undecided: ${found.message}` : found.message;
     const untested = properties[property].whyUntested?.(world, judged) ?? null;
     if (untested !== null && isCorrected(plan, 'skippedChecksAreUndecided')) return `undecided: ${untested}`;
@@ -115,16 +116,13 @@ export class Run<P extends ProtocolTypes = ProtocolTypes, Property extends strin
     const expiryUs = timeLimit && isCorrected(plan, 'timeLimitsMustFit') ? findExpiryUs(timeLimit, world, judged) : -1;
     if (expiryUs >= plan.durationUs) return `undecided: ${describeTooShort(expiryUs, 'run')}`;
     this.warnIfUnstarted();
-    warnOnce(this.simulation.refusedApis.map(refusalWarning), plan.system);
-    if (this.simulation.finished) warnOnce(missingFieldWarnings(this.simulation, [property]), plan.system);
     return null;
   }
 
   /** The entries of `expect:` that have failed, with the reasons. At the start and the end, also undecided ones. */
   get failures(): readonly string[] {
     const { finished, plan } = this.simulation;
-    warnOnce(this.simulation.refusedApis.map(refusalWarning), plan.system);
-    if (finished) warnOnce(missingFieldWarnings(this.simulation), plan.system);
+    warnAboutRun(this.simulation, {});
     return this.report.expectations.flatMap(({ text, result, finding }) => {
       if (result === 'failed') return `${text}: ${finding}`;
       if (result === 'passed') return [];
@@ -135,11 +133,24 @@ export class Run<P extends ProtocolTypes = ProtocolTypes, Property extends strin
     });
   }
 
-  /** A metric of the report: `metric('lookups latency', 'p99')`. Null if there is no value. */
+  /**
+   * A metric of the report: `metric('lookups latency', 'p99')`. A distribution without a statistic
+   * means its mean. Null if there is no value; a warning then says why.
+   */
   metric(name: string, statistic: Statistic | null = null): number | null {
     this.warnIfUnstarted();
-    const key = metricKey(this.simulation.plan.system, name);
-    return lookUpMetric(collectStatistics(this.simulation), key, statistic).value;
+    const { system } = this.simulation.plan;
+    const statistics = collectStatistics(this.simulation);
+    const known = availableMeasures(system);
+    const asked = formatQuery({ name, statistic });
+    const query = known.get(asked)?.query ?? { name, statistic };
+    const measured = measureMetric(this.simulation, statistics, query.name, query.statistic);
+    warnAboutRun(this.simulation, { statistics, isRead: (each) => each === query.name });
+    if (!known.has(asked) && !measured.value) {
+      const hint = suggestMeasure(asked, system);
+      warnOnce([`${system.name} has no metric "${asked}"${hint === null ? '' : `; ${hint}`}`], system);
+    } else if (measured.value === null) warnOnce([`"${asked}" is null: ${measured.why}`], system);
+    return measured.value;
   }
 
   /** How many messages were sent, lost and delivered, and how many of each kind. */

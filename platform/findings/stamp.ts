@@ -1,8 +1,8 @@
-/** Writes into a finding which run it gives today; see `sim/report/found-run.ts`. */
+/** Writes into a finding which run it gives today; see `sim/report/warnings/found-run.ts`. */
 import packageJson from '../../package.json' with { type: 'json' };
 import { ProgramError } from '../../sim/contract/hosting.ts';
 import type { System } from '../../sim/contract/system.ts';
-import { withFoundRun } from '../../sim/report/found-run.ts';
+import { withFoundRun } from '../../sim/report/warnings/found-run.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { runPlan, ScenarioError } from '../../sim/tools/hunt/run.ts';
 import { type HasTime, OutOfTime } from '../../sim/tools/hunt/time-limit.ts';

@@ -1,10 +1,11 @@
 /** The numbers of a run so far, computed by the functions that the report uses. */
 
 import { sumOf } from '../../sim/base/collections.ts';
+import { formatWarning } from '../../sim/contract/advice.ts';
 import { OVERDUE, UNSERVED } from '../../sim/contract/engine-verdicts.ts';
 import type { Simulation } from '../../sim/index.ts';
 import { collectStatistics, type RunStatistics } from '../../sim/report/metrics.ts';
-import { tuningWarnings } from '../../sim/report/tuning/tuning.ts';
+import { findWarnings } from '../../sim/report/warnings/table.ts';
 import type { Clock } from '../clock.ts';
 import { MAX_NODES } from '../picture/sample.ts';
 import type { Player } from '../playback/player.ts';
@@ -15,13 +16,13 @@ type WindowReading = ReturnType<Simulation['readWindow']>;
 export interface Statistics extends RunStatistics {
   /** The number of events at which they were computed. */
   readonly event: number;
-  /** About settings that do not suit the run. */
   readonly warnings: readonly string[];
 }
 
 export function computeStatistics(simulation: Simulation, reading = simulation.readWindow()): Statistics {
   const statistics = collectStatistics(simulation, undefined, reading);
-  return { event: simulation.events, ...statistics, warnings: tuningWarnings(simulation, statistics.operations) };
+  const warnings = findWarnings(simulation, 'ui', { statistics }).map(formatWarning);
+  return { event: simulation.events, ...statistics, warnings };
 }
 
 export interface AnswerCounts {

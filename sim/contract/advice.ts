@@ -1,4 +1,21 @@
-/** The remedy in a warning. */
+/** What a warning says, and its text. */
+
+/** The content of a warning. */
+export interface Symptom {
+  /** What it is about, such as a setting or a kind of operation; empty for the whole run. Tools group runs by it. */
+  readonly subject: string;
+  /** What the run has shown, in sentences. */
+  readonly evidence: string;
+  /** Values by their paths in a scenario, or a sentence. */
+  readonly remedy?: Readonly<Record<string, string | number>> | string;
+  /** The metrics that it makes doubtful. Default: all. */
+  readonly metrics?: readonly string[];
+}
+
+export function formatWarning({ evidence, remedy }: Symptom): string {
+  if (remedy === undefined) return evidence;
+  return `${evidence} ${typeof remedy === 'string' ? remedy : formatAdvice(remedy)}`;
+}
 
 /** `Try --set config.t2=1s.` @param edits values by their paths in a scenario. */
 export function formatAdvice(edits: Readonly<Record<string, string | number>>): string {

@@ -24,6 +24,8 @@ export interface MetricDefinition {
   readonly curve?: string;
   /** The property that must be watched during the run, or there is no such number. */
   readonly watches?: string;
+  /** A clause for the user of a run in which it has no value, such as the name of another metric. */
+  readonly ifMissing?: string;
   /** `hops`, `us`, `1/s`, … ; `us` is shown as a duration, `ratio` as a percentage. */
   readonly unit: string;
   readonly description: string;

@@ -1,5 +1,6 @@
 import type { ZodObject, ZodType } from 'zod';
 import type { Random } from '../random/random.ts';
+import type { Symptom } from './advice.ts';
 import type { Correction, Versioned } from './corrections.ts';
 import type { Describe, StateChange, StateChangeContext, ViewFocus } from './describe.ts';
 import type { Effect } from './effect.ts';
@@ -40,10 +41,10 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
    */
   timeouts?(config: P['Config']): Readonly<Record<string, number>>;
   /**
-   * Sentences about settings that do not suit the run so far, each with its remedy. Must be fast.
+   * Settings that do not suit the run so far, each with its remedy, as data or as text. Must be fast.
    * Warnings about links and timeouts take precedence.
    */
-  warnings?(run: RunSummary<P, J>): readonly string[];
+  warnings?(run: RunSummary<P, J>): readonly (Symptom | string)[];
   readonly variants: Readonly<Record<string, Variant>>;
   readonly defaultVariant: string;
   /**

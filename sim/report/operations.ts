@@ -3,10 +3,10 @@
 import { groupBy, sumOf } from '../base/collections.ts';
 import { isCorrected } from '../contract/corrections.ts';
 import { ENGINE_VERDICTS, OVERDUE, UNSERVED } from '../contract/engine-verdicts.ts';
+import { findMetric } from '../contract/metric-table.ts';
 import { isUnjudged, NOT_JUDGED, NOT_JUDGED_MEANING } from '../contract/no-judge.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
-import { listTrafficMetrics } from '../contract/traffic-metrics.ts';
 import type { OperationRecord } from '../contract/world.ts';
 import { type Column, concatValues, countValues } from '../engine/measure/columns.ts';
 import type { EndedOperations } from '../engine/measure/history.ts';
@@ -214,11 +214,8 @@ export function perNodeReport(system: System, { perNode, means }: WindowReading)
   });
 }
 
-export function describeMetric(
-  { metrics }: System,
-  name: string,
-): Pick<MeasureReport, 'label' | 'unit' | 'description'> {
-  const { label, unit = '', description = '' } = metrics[name] ?? new Map(listTrafficMetrics(metrics)).get(name) ?? {};
+export function describeMetric(system: System, name: string): Pick<MeasureReport, 'label' | 'unit' | 'description'> {
+  const { label, unit = '', description = '' } = system.metrics[name] ?? findMetric(system, name) ?? {};
   return { ...(label !== undefined && { label }), unit, description };
 }
 

@@ -4,6 +4,7 @@
  */
 
 import { sha256Hex } from '../base/hash.ts';
+import { formatWarning } from '../contract/advice.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
 import type { ProcessStatus } from '../contract/world.ts';
 import type { ChurnTally } from '../engine/environment/churn.ts';
@@ -14,16 +15,15 @@ import { type CodeReport, codeReport, type Invocation } from './code.ts';
 import { type ContractViolationReport, contractViolationReport } from './contract-violation.ts';
 import type { ExpectationOutcome } from './expectation.ts';
 import { type FaultReport, faultsReport } from './faults.ts';
-import { foundRunWarnings } from './found-run.ts';
 import { type MessagesReport, messagesReport } from './messages.ts';
 import { collectStatistics, type ValueReport } from './metrics.ts';
 import type { MeasureReport, OperationsReport } from './operations.ts';
-import { hasNoSuccess, pendingWarnings, unendedWarnings } from './pending.ts';
+import { hasNoSuccess } from './pending.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from './results.ts';
 import { type SeriesReport, seriesReport } from './series.ts';
 import { buildTranscript, SOME_ANSWERS, type TranscriptChoice, type TranscriptReport } from './transcript.ts';
 import { isBugAbsent, type ViolationReport, violationsReport, whyCommand } from './violations.ts';
-import { collectWarnings } from './warnings.ts';
+import { findWarnings, type Warning } from './warnings/table.ts';
 
 export interface Report {
   readonly format: 2;
@@ -41,6 +41,8 @@ export interface Report {
    * too short.
    */
   readonly warnings: readonly string[];
+  /** The same warnings as data. Missing if there are none. */
+  readonly warningDetails?: readonly Warning[];
   /** Set if the run is complete, clients made requests, and none had a good verdict. */
   readonly noSuccess?: true;
   /** The end of the warm-up. Operations, measures, rates and gauges count from here on. */
@@ -122,6 +124,10 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
   const violation = contractViolationReport(simulation, origin);
   const violations = violationsReport(simulation, expectations, origin);
   const result = violation === null ? overallOutcome(expectations) : 'failed';
+  const warnings = findWarnings(simulation, 'report', {
+    statistics,
+    origin: { ...about, hasFailed: result === 'failed' },
+  });
   return {
     format: 2,
     scenario: scenarioReport(simulation, about),
@@ -130,12 +136,8 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
     breakdown: violation,
     transcript: buildTranscript(simulation, about.transcript ?? SOME_ANSWERS),
     expectations,
-    warnings: [
-      ...foundRunWarnings(simulation, about, result === 'failed'),
-      ...collectWarnings(simulation),
-      ...pendingWarnings(operations, simulation),
-      ...unendedWarnings(values, simulation),
-    ],
+    warnings: warnings.map(formatWarning),
+    ...(warnings.length > 0 && { warningDetails: warnings }),
     ...(simulation.finished && hasNoSuccess(operations) && { noSuccess: true }),
     measuredFromUs: fromUs,
     ...(untilUs < Infinity && { measuredUntilUs: untilUs }),

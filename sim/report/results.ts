@@ -1,12 +1,14 @@
 import { formatValue } from '../base/format.ts';
 import { formatDuration } from '../base/time.ts';
 import { isCorrected } from '../contract/corrections.ts';
+import { findMetric } from '../contract/metric-table.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { measuredTime } from '../scenario/measured.ts';
+import { formatQuery } from '../scenario/language/measures.ts';
+import { asksForMetric, measuredTime } from '../scenario/measured.ts';
 import type { Expectation, MetricQuery, Statistic, TimeWindow } from '../scenario/plan.ts';
 import { describeLimit, isBetweenChecks } from './coverage.ts';
 import { type Evaluation, type ExpectationOutcome, evaluate, type MetricValue } from './expectation.ts';
-import { collectStatistics, lookUpMetric, type RunStatistics } from './metrics.ts';
+import { collectStatistics, lookUpMetric, ON_AVERAGE, type RunStatistics } from './metrics.ts';
 import { latencyWithPending } from './pending.ts';
 import { findPossibleRange, type MeasuredWindow, straddles } from './possible-range.ts';
 import { whyItCouldNotFail } from './vacuity.ts';
@@ -88,24 +90,32 @@ function measureForBound(
     }
   }
   const measured = measureMetric(simulation, statistics, name, statistic);
-  const isBare =
-    measured.value === null && statistic === null && statistics.measures.some((each) => each.name === name);
-  // As in a study, a distribution without a statistic means its mean.
-  return isBare && isCorrected(plan, 'bareMeasureIsMean')
-    ? { ...lookUpMetric(statistics, name, 'mean'), remark: 'on average' }
-    : measured;
+  if (measured.remark !== ON_AVERAGE || isCorrected(plan, 'bareMeasureIsMean')) return measured;
+  return { value: null, unit: '', why: 'nothing was measured' };
 }
 
-/** Like `lookUpMetric`, but a convergence time has no value while its property is false or undecided. */
+/**
+ * The value of a metric for every tool, or why it has none. It adds to `lookUpMetric` what only the
+ * run knows: a convergence time, for example, has no value while its property is false.
+ */
 export function measureMetric(
-  { plan, watches }: Simulation,
+  simulation: Simulation,
   statistics: RunStatistics,
   name: string,
   statistic: Statistic | null,
 ): MetricValue {
-  const measured = lookUpMetric(statistics, name, statistic);
-  const definition = plan.system.metrics[name];
-  const monitor = watches.find((each) => each.name === definition?.watches);
+  const { plan } = simulation;
+  // The metric `keys per host p99` is also the statistic p99 of `keys per host`.
+  const whole = formatQuery({ name, statistic });
+  const isOwnName = Object.hasOwn(plan.system.metrics, whole) && isCorrected(plan, 'metricsHaveOneMeaning');
+  const measured = isOwnName ? lookUpMetric(statistics, whole, null) : lookUpMetric(statistics, name, statistic);
+  const definition = findMetric(plan.system, name);
+  if (definition === undefined) return measured;
+  const { watches } = definition;
+  const monitor = watches === undefined ? undefined : simulation.watches.find((each) => each.name === watches);
+  const isMissing = measured.value === null || (statistic === 'count' && measured.value === 0);
+  if (isMissing && definition.isOnDemand && monitor === undefined && !asksForMetric(plan, name))
+    return { value: null, unit: definition.unit, why: 'it is measured only if `measure.metrics` names it' };
   if (monitor?.gaveUp != null)
     return { value: null, unit: definition.unit, why: `there is no value: the check of "${monitor.name}" gave up` };
   if (measured.value !== null || monitor?.holds !== false) return measured;

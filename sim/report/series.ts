@@ -81,10 +81,7 @@ export function measurePeriods(
   };
 }
 
-/** A distribution without a statistic means its mean. */
 function readValue(statistics: RunStatistics, { name, statistic }: MetricQuery): number | null {
   const { value, isUnended } = lookUpMetric(statistics, name, statistic);
-  if (isUnended === true) return null;
-  const isScalar = statistic !== null || statistics.values.some((each) => each.name === name);
-  return value ?? (isScalar ? null : lookUpMetric(statistics, name, 'mean').value);
+  return isUnended === true ? null : value;
 }

@@ -1,10 +1,11 @@
 /** The measures that a study, `measure:` or `play:` can name. They have the report's names. */
 
 import { z } from 'zod';
-import type { MetricDefinition } from '../../contract/metrics.ts';
+import { memoize } from '../../base/collections.ts';
+import { listMetrics, type Metric } from '../../contract/metric-table.ts';
 import type { System } from '../../contract/system.ts';
 import type { MetricQuery, Statistic } from '../plan.ts';
-import { derivedMetrics, STATISTICS } from './expect.ts';
+import { STATISTICS } from './expect.ts';
 import { oneOrMore } from './shapes.ts';
 import { settings, zDuration, zPeriod } from './units.ts';
 
@@ -18,7 +19,7 @@ export const measure = settings({
     .describe('Further metrics, such as `bytes sent per node`, or `lookups latency p99` for the time series.'),
 });
 
-export interface Measure extends MetricDefinition {
+export interface Measure extends Pick<Metric, 'unit' | 'description'> {
   /** `lookups wrong`, or with a statistic of the values within one run: `lookups latency p99`. */
   readonly name: string;
   /** The name under which a run stores it, if `name` has the metric's label. */
@@ -27,6 +28,7 @@ export interface Measure extends MetricDefinition {
   readonly shareOf?: string;
   /** The metric and statistic behind the name. Missing if the measure is no metric. */
   readonly query?: MetricQuery;
+  readonly metric?: Metric;
 }
 
 /** Whether a run meets the scenario's expectations. The other measures do without them. */
@@ -37,43 +39,29 @@ export const EXPECTATIONS_MET: Measure = {
 };
 
 /** All measures of a system, by name. A distribution without a statistic means its mean. */
-export function availableMeasures(system: System): ReadonlyMap<string, Measure> {
+export const availableMeasures = memoize((system: System): ReadonlyMap<string, Measure> => {
   const measures = new Map([[EXPECTATIONS_MET.name, EXPECTATIONS_MET]]);
-  const add = ({ label, ...measure }: Measure, end: string) => {
-    const key = measure.name + end;
-    if (measures.has(key) && end === '') return;
-    if (label !== undefined) measures.set(label + end, { ...measure, name: label + end, key });
-    measures.set(key, { ...measure, name: key });
-  };
-  for (const { statistic, ...metric } of measureQueries(system)) {
-    add({ ...metric, query: { name: metric.name, statistic: null } }, '');
-    // A metric may be named like a statistic of another one: `keys per peer p99`.
-    if (statistic === null || Object.hasOwn(system.metrics, `${metric.name} ${statistic}`)) continue;
-    const unit = statistic === 'count' ? '' : metric.unit;
-    const description = `${metric.description} ${STATISTICS[statistic]}`;
-    add({ ...metric, unit, description, query: { name: metric.name, statistic } }, ` ${statistic}`);
+  for (const metric of listMetrics(system)) {
+    for (const statistic of [null, ...listStatistics(metric)]) {
+      const query = { name: metric.name, statistic };
+      const key = formatQuery(query);
+      // A metric may be named like a statistic of another one: `keys per peer p99`.
+      if (statistic === null ? measures.has(key) : Object.hasOwn(system.metrics, key)) continue;
+      const { label, shareOf } = metric;
+      const unit = statistic === 'count' ? '' : metric.unit;
+      const description = statistic === null ? metric.description : `${metric.description} ${STATISTICS[statistic]}`;
+      const measure = { name: key, unit, description, ...(shareOf !== undefined && { shareOf }), query, metric };
+      const name = formatQuery({ name: label ?? metric.name, statistic });
+      if (name !== key) measures.set(name, { ...measure, name, key });
+      measures.set(key, measure);
+    }
   }
   return measures;
-}
+});
 
-interface MeasureQuery extends Measure {
-  /** Null for a single number. */
-  readonly statistic: Statistic | null;
-}
-
-/** Each metric with each possible statistic. Whether it has a value depends on the run. */
-export function measureQueries(system: System): readonly MeasureQuery[] {
-  const statistics = Object.keys(STATISTICS) as Statistic[];
-  const all = [...derivedMetrics(system), ...Object.entries(system.metrics)] as const;
-  return all.flatMap(([name, definition]) => {
-    const isShare = definition.unit === 'ratio' && system.perRequest?.[name] !== undefined;
-    const metric = isShare ? { ...definition, shareOf: `${name} count` } : definition;
-    const isDistribution = 'distribution' in metric ? metric.distribution : null;
-    return [
-      ...(isDistribution === true ? [] : [{ ...metric, name, statistic: null }]),
-      ...(isDistribution === false ? [] : statistics.map((statistic) => ({ ...metric, name, statistic }))),
-    ];
-  });
+/** The statistics that a metric may have. Whether they have values depends on the run. */
+export function listStatistics({ shape }: Metric): readonly Statistic[] {
+  return shape === 'number' ? [] : (Object.keys(STATISTICS) as Statistic[]);
 }
 
 /** `lookups latency p99`: the name under which a run stores a number. */

@@ -1,16 +1,18 @@
 /** The error for an unknown measure, in a study or in `play.show`. */
+
+import { listMetrics } from '../../contract/metric-table.ts';
 import type { System } from '../../contract/system.ts';
 import { nearestFew } from '../errors/nearest.ts';
 import type { Problems } from '../errors/problem.ts';
 import { STATISTICS } from '../language/expect.ts';
-import { availableMeasures, EXPECTATIONS_MET, measureQueries } from '../language/measures.ts';
+import { availableMeasures, EXPECTATIONS_MET } from '../language/measures.ts';
 import type { Path } from '../syntax/tree.ts';
 import { LIKELY, similarity } from './similarity.ts';
 import { describeMetrics } from './usage.ts';
 
 export function reportUnknownMeasure(name: string, path: Path, system: System, problems: Problems): void {
   const expected = `a metric of ${system.name}, or "${EXPECTATIONS_MET.name}"`;
-  problems.value(path, `unknown measure "${name}"`, expected, findHint(name, system), [
+  problems.value(path, `unknown measure "${name}"`, expected, suggestMeasure(name, system), [
     ...describeMetrics(system),
     `a distribution may end with a statistic: ${Object.keys(STATISTICS).join(', ')}; in a study also with histogram or cdf`,
   ]);
@@ -19,12 +21,10 @@ export function reportUnknownMeasure(name: string, path: Path, system: System, p
 const MAX_SIMILAR = 3;
 
 /** By spelling, or else by the words of names and descriptions. */
-function findHint(guess: string, system: System): string | null {
+export function suggestMeasure(guess: string, system: System): string | null {
   const near = nearestFew(guess, [...availableMeasures(system).keys()]);
   if (near.length > 0) return `did you mean "${near.join('" or "')}"?`;
-  const descriptions = new Map(
-    measureQueries(system).map((metric) => [metric.label ?? metric.name, metric.description]),
-  );
+  const descriptions = new Map(listMetrics(system).map((metric) => [metric.label ?? metric.name, metric.description]));
   const similar = [...descriptions]
     .map(([name, description]) => ({ name, ...similarity(guess, name, description) }))
     .filter(({ score }) => score >= LIKELY)

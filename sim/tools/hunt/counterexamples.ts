@@ -1,10 +1,13 @@
 /** Counts the failures of a hunt by key. The order of the seeds does not change the result. */
 
 import { counted } from '../../base/format.ts';
+import { formatWarning } from '../../contract/advice.ts';
 import { CORRECT_RESULTS } from '../../contract/correct-results.ts';
+import { PROGRESS } from '../../contract/progress.ts';
 import type { System } from '../../contract/system.ts';
 import { CONTRACT_RULES } from '../../engine/contract-violation.ts';
-import { refusalWarning } from '../../report/warnings.ts';
+import { WARNINGS, type Warning } from '../../report/warnings/table.ts';
+import { WarningTally } from '../../report/warnings/tally.ts';
 import { asRawMap, entriesOf, type RawMap, scenarioYaml, withKey } from '../../scenario/syntax/raw.ts';
 import { type Coverage, CoverageTally, listNames } from './coverage.ts';
 import type { Failure, Undecided } from './failure.ts';
@@ -22,7 +25,7 @@ export interface SeedResult {
   /** See `RunOutcome`. */
   readonly undecided?: readonly Undecided[];
   readonly periodic?: true;
-  readonly refusedApis?: readonly string[];
+  readonly warnings?: readonly Warning[];
   /** Old journals have none. */
   readonly coverage?: Coverage;
   /** For each expectation of a property: why the run did not decide it, or null. */
@@ -53,7 +56,7 @@ export class HuntTally {
   couldFail = 0;
   periodic = 0;
   readonly coverage = new CoverageTally();
-  private readonly refusedApis = new Set<string>();
+  private readonly warned = new WarningTally();
   private wrongResults: { readonly runs: number; readonly seed: number; readonly text: string } | null = null;
   private readonly byKey = new Map<string, Counterexample>();
   private readonly byProperty = new Map<string, UndecidedRuns>();
@@ -63,7 +66,7 @@ export class HuntTally {
     const { seed, failures, events, cutShort, couldFail = true, undecided = [], periodic, coverage, open = {} } = run;
     for (const [key, why] of Object.entries(open)) if (why === null || !this.open.has(key)) this.open.set(key, why);
     this.coverage.add(coverage ?? {});
-    for (const api of run.refusedApis ?? []) this.refusedApis.add(api);
+    this.warned.add(seed, run.warnings ?? []);
     this.seeds++;
     this.events += events;
     if (cutShort) this.cutShort++;
@@ -94,7 +97,13 @@ export class HuntTally {
 
   /** What the runs have not tested, even if they passed. */
   get warnings(): readonly string[] {
-    const warnings = [...this.refusedApis].sort().map(refusalWarning);
+    const warnings = this.warned.all.flatMap(({ kind, runs, seed, examples }) => {
+      const { topic, minShareOfRuns = 0.2 } = WARNINGS[kind];
+      const texts = runs < minShareOfRuns * this.seeds ? [] : examples.map(formatWarning);
+      if (topic !== 'stall') return texts;
+      const stalled = `${counted(runs, 'run')} stalled, and nothing expects "${PROGRESS}".`;
+      return this.byKey.size > 0 ? [] : texts.map((text) => `${stalled} With seed ${seed}: ${text}`);
+    });
     // A run with a failure ends early, and the failure matters more.
     if (this.byKey.size > 0) return warnings;
     if (this.wrongResults !== null) {

@@ -23,8 +23,6 @@ export interface RunOutcome {
   readonly undecided?: readonly Undecided[];
   /** There if properties were checked periodically, and not after each event. */
   readonly periodic?: true;
-  /** The unavailable APIs that hosted code has called. Missing if none. */
-  readonly refusedApis?: readonly string[];
 }
 
 export interface ScenarioRunOptions {
@@ -116,7 +114,7 @@ export function runPlan(
 
 function summarizeRun(simulation: Simulation, cutShort: boolean, inspect: ScenarioRunOptions['inspect']): RunOutcome {
   inspect?.(simulation);
-  const { events, nowUs, fingerprint, refusedApis } = simulation;
+  const { events, nowUs, fingerprint } = simulation;
   const undecided = findUndecided(simulation);
   return {
     failures: findFailures(simulation),
@@ -127,6 +125,5 @@ function summarizeRun(simulation: Simulation, cutShort: boolean, inspect: Scenar
     couldFail: couldFail(simulation),
     ...(undecided.length > 0 && { undecided }),
     ...(simulation.checkPeriodUs !== null && { periodic: true }),
-    ...(refusedApis.length > 0 && { refusedApis }),
   };
 }

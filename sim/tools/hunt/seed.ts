@@ -6,6 +6,8 @@ import { isStrictSearch } from '../../contract/strictness.ts';
 import type { System } from '../../contract/system.ts';
 import type { Simulation } from '../../engine/simulation.ts';
 import { evaluate } from '../../report/expectation.ts';
+import { findWarnings, WARNINGS, type Warning } from '../../report/warnings/table.ts';
+import { expectsProgress } from '../../scenario/deadlines.ts';
 import { type Counterexample, onlyFailing, type SeedResult } from './counterexamples.ts';
 import { type Coverage, CoverageObserver, findFaultCoverage } from './coverage.ts';
 import { type Diagnosis, diagnoseDeadline, type Remedies } from './missed-deadline.ts';
@@ -42,10 +44,12 @@ export function runVariation(base: HuntBase, seed: number, options: ScenarioRunO
   const inspect = (simulation: Simulation) => {
     options.inspect?.(simulation);
     const wrongResult = findIgnoredResult(simulation);
+    const warnings = findSearchWarnings(simulation);
     seen = {
       open: listOpen(base, simulation),
       coverage: findFaultCoverage(simulation),
       ...(wrongResult !== null && { wrongResult }),
+      ...(warnings.length > 0 && { warnings }),
     };
     violatesBound = written !== null && wrongResult !== null && hasTooManyWrongResults(simulation);
   };
@@ -54,6 +58,12 @@ export function runVariation(base: HuntBase, seed: number, options: ScenarioRunO
   // As a violation of a property, the failure can be shrunk and explained.
   const { failures } = runScenario(onlyFailing(written, { property: CORRECT_RESULTS }), { systems: options.systems });
   return { seed, ...result, ...seen, failures: [...result.failures, ...failures] };
+}
+
+/** If a run checks progress, that check decides whether a stall matters. */
+function findSearchWarnings(simulation: Simulation): readonly Warning[] {
+  const warnings = findWarnings(simulation, 'search');
+  return expectsProgress(simulation.plan) ? warnings.filter(({ kind }) => WARNINGS[kind].topic !== 'stall') : warnings;
 }
 
 function listOpen({ quietClients: hasDefaults }: HuntBase, simulation: Simulation): NonNullable<SeedResult['open']> {

@@ -14,6 +14,7 @@ import type { CellResult, Results } from './results.ts';
 import { parseShareName } from './shares.ts';
 import { computeEstimate, type RunObservation } from './statistics.ts';
 import type { PlottedDistribution } from './study.ts';
+import { listMarks } from './warnings.ts';
 
 /** A panel whose last factor is the horizontal axis: time, or the values of a distribution. */
 export interface Curve extends Panel {
@@ -126,14 +127,16 @@ function buildCurve(
   const { factors, plot } = results.study;
   const points = results
     .cells()
-    .flatMap((result, cell) => listPoints(result).map((point) => ({ ...point, result, cell })));
+    .flatMap((result, cell) => {
+const marks = listMarks(result, measure);
+return listPoints(result).map((point) => ({ ...point, result, cell, marks }));});
   const { unit, factor } = unitFor(
     axes.x.unit,
     points.reduce((largest, { x }) => Math.max(largest, x), 0),
   );
   const formatX = (x: number) =>
     x === 0 ? '0' : formatValue(x, ['us', 'ratio'].includes(axes.x.unit) ? axes.x.unit : '');
-  const rows = points.map(({ x, to, observations, isPending, result, cell }): CurveRow => {
+  const rows = points.map(({ x, to, observations, isPending, result, cell, marks }): CurveRow => {
     const label = to === undefined ? formatX(x) : `${formatX(x)} to <${formatX(to)}`;
     const level: Level = { label, number: x * factor, edits: [] };
     const half = x > 0 ? Math.min(0.5, (x * factor) / 2) : 0.5;
@@ -147,6 +150,7 @@ function buildCurve(
       levels: [...result.cell.levels, level],
       estimate,
       published: null,
+marks,
       ...(isPending && { isPending }),
       ...(form === 'histogram' && { edges }),
     };

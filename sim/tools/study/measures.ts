@@ -1,11 +1,10 @@
-/** Takes the measures of a study from a run. */
-import { isCorrected } from '../../contract/corrections.ts';
+import { listMetrics } from '../../contract/metric-table.ts';
 import type { Simulation } from '../../engine/simulation.ts';
-import { collectStatistics } from '../../report/metrics.ts';
-import { hasDiedOut, hasNoSuccess, isBiased } from '../../report/pending.ts';
+import { collectStatistics, NO_DISTRIBUTION, ON_AVERAGE, type RunStatistics } from '../../report/metrics.ts';
 import { evaluateExpectations, measureMetric, overallOutcome } from '../../report/results.ts';
 import { measurePeriods, type SeriesReport, type SeriesValues } from '../../report/series.ts';
-import { EXPECTATIONS_MET, type Measure, measureQueries } from '../../scenario/language/measures.ts';
+import { findWarnings, type Warning } from '../../report/warnings/table.ts';
+import { EXPECTATIONS_MET, formatQuery, listStatistics, type Measure } from '../../scenario/language/measures.ts';
 import { collectLatencies, collectMeasures, countFrequencies, type Frequencies } from './frequencies.ts';
 import { computeShares, missingShare, parseShareName } from './shares.ts';
 import type { RunObservation } from './statistics.ts';
@@ -29,57 +28,60 @@ export interface RunMeasures {
   /** With `measure.every`: the metrics of `measure.metrics` at each time of the series. */
   readonly series?: SeriesValues;
   readonly pendingPoints?: SeriesReport['pending'];
-  /** There if shares and latencies lack a notable part of the operations. */
-  readonly biased?: true;
   /** The distributions that `measure.metrics` names without a statistic. */
   readonly distributions?: Readonly<Record<string, Frequencies>>;
   /** The measures whose time had not ended when the run did. Left out if there are none. */
   readonly unended?: readonly string[];
   /** There if no expectation failed, but one was undecided. The run has not met them. */
   readonly undecided?: true;
-  /** There if operations were overdue at the end: the age of the oldest. */
-  readonly oldestOverdueUs?: number;
-  /** There if clients made requests, and none had a good verdict. */
-  readonly noSuccess?: true;
-  /** There if no process was left to serve the clients. */
-  readonly diedOut?: true;
   /** There if the run has met its expectations only because it has none. */
   readonly expectsNothing?: true;
-  /** The unavailable APIs that hosted code has called. Left out if there are none. */
-  readonly refusedApis?: readonly string[];
+  /** By reason: the metrics that have no value. Journals before 0.10.0 do not say. */
+  readonly missing?: Readonly<Record<string, readonly string[]>>;
+  /** Left out if there are none. */
+  readonly warnings?: readonly Warning[];
 }
 
 /** @param isExpected whether the run has the scenario's own expectations. */
 export function measureRun(simulation: Simulation, isExpected: boolean): RunMeasures {
   const statistics = collectStatistics(simulation);
+  const outcome = isExpected ? overallOutcome(evaluateExpectations(simulation, statistics)) : null;
+  const { values, unended, missing } = measureMetrics(simulation, statistics);
+  const measures = collectMeasures(simulation, statistics.operations);
+  // A later study may take other measures from the same line of the journal.
+  const warnings = findWarnings(simulation, 'study', { statistics, isRead: () => true });
+  return {
+    values: {
+      ...(outcome !== null && { [EXPECTATIONS_MET.name]: Number(outcome === 'passed') }),
+      ...values,
+      ...computeShares(measures),
+    },
+    ...measureCurves(simulation, measures),
+    ...(unended.length > 0 && { unended }),
+    ...(outcome === 'undecided' && { undecided: true }),
+    ...(isExpected && simulation.plan.expect.length === 0 && { expectsNothing: true }),
+    missing,
+    ...(warnings.length > 0 && { warnings }),
+  };
+}
+
+/** Omits what `measureValue` can restore: a count of 0, and the bare name of a distribution. */
+function measureMetrics(simulation: Simulation, statistics: RunStatistics) {
   const values: Record<string, number> = {};
   const unended: string[] = [];
-  const outcome = isExpected ? overallOutcome(evaluateExpectations(simulation, statistics)) : null;
-  if (outcome !== null) values[EXPECTATIONS_MET.name] = outcome === 'passed' ? 1 : 0;
-  for (const { name, statistic } of measureQueries(simulation.plan.system)) {
-    const { value, isUnended } = measureMetric(simulation, statistics, name, statistic);
-    const measure = statistic === null ? name : `${name} ${statistic}`;
-    const isMissing = value === null || (statistic === 'count' && value === 0);
-    if (!isMissing) values[measure] = value;
-    if (isUnended === true && statistic === null) unended.push(measure);
+  const missing: Record<string, readonly string[]> = {};
+  for (const metric of listMetrics(statistics.system)) {
+    const { name } = metric;
+    const bare = measureMetric(simulation, statistics, name, null);
+    if (bare.isUnended === true) unended.push(name);
+    if (bare.value === null) missing[bare.why] = [...(missing[bare.why] ?? []), name];
+    else if (bare.remark !== ON_AVERAGE) values[name] = bare.value;
+    for (const statistic of listStatistics(metric)) {
+      const { value } = measureMetric(simulation, statistics, name, statistic);
+      if (value !== null && (statistic !== 'count' || value > 0)) values[formatQuery({ name, statistic })] = value;
+    }
   }
-  const overdueUs = statistics.operations.flatMap(({ overdue, oldestPendingUs = 0 }) =>
-    overdue ? oldestPendingUs : [],
-  );
-  const measures = collectMeasures(simulation, statistics.operations);
-  return {
-    values: { ...values, ...computeShares(measures) },
-    ...measureCurves(simulation, measures),
-    ...(unended.length === 0 ? {} : { unended }),
-    ...(outcome === 'undecided' && { undecided: true }),
-    ...(overdueUs.length > 0 && { oldestOverdueUs: Math.max(...overdueUs) }),
-    ...(statistics.operations.some(isBiased) &&
-      isCorrected(simulation.plan, 'windowsAwaitPending') && { biased: true }),
-    ...(hasNoSuccess(statistics.operations) && { noSuccess: true }),
-    ...(hasDiedOut(simulation) && { diedOut: true }),
-    ...(isExpected && simulation.plan.expect.length === 0 && { expectsNothing: true }),
-    ...(simulation.refusedApis.length > 0 && { refusedApis: simulation.refusedApis }),
-  };
+  return { values, unended, missing };
 }
 
 function measureCurves(
@@ -110,5 +112,18 @@ export function toObservation(run: RunMeasures & { readonly broke?: string }, me
   const { values, unended = [] } = run;
   const { shareOf, key: name = measure.name } = measure;
   const trials = name === EXPECTATIONS_MET.name ? 1 : shareOf === undefined ? null : measureValue(values, shareOf);
-  return { value: measureValue(values, name), trials, isUnended: unended.includes(name) };
+  // A gauge without a last value may still have a mean.
+  const value = name in values || findReason(run, name) === undefined ? measureValue(values, name) : null;
+  return { value, trials, isUnended: unended.includes(name) };
+}
+
+/** Why a run has no value of a measure, or no distribution; null if its journal does not say. */
+export function explainMissing(run: RunMeasures, { name, metric }: Measure): string | null {
+  if (metric === undefined || run.missing === undefined) return null;
+  const isShare = parseShareName(name) !== null && !(metric.name in run.values);
+  return findReason(run, metric.name) ?? (isShare ? 'its values are not a few whole numbers' : NO_DISTRIBUTION);
+}
+
+function findReason({ missing = {} }: RunMeasures, metric: string): string | undefined {
+  return Object.keys(missing).find((why) => missing[why].includes(metric));
 }

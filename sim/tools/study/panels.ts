@@ -8,6 +8,7 @@ import type { PublishedValue } from './published.ts';
 import type { CellResult, Results } from './results.ts';
 import { parseShareName } from './shares.ts';
 import type { Estimate } from './statistics.ts';
+import { listMarks } from './warnings.ts';
 
 export interface Panel {
   readonly name: string;
@@ -31,6 +32,8 @@ export interface PanelRow {
   readonly levels: readonly Level[];
   readonly estimate: Estimate | null;
   readonly published: PublishedValue | null;
+  /** The kinds of the warnings that make this number doubtful. */
+  readonly marks: readonly string[];
   /** For a point in time: there if pending operations or updates may still change it. */
   readonly isPending?: true;
 }
@@ -61,6 +64,7 @@ function buildPanel(name: string, indices: readonly number[], results: Results):
       levels: [...result.cell.levels, ...values.slice(index, index + 1)],
       estimate: result.estimates[measure],
       published: result.cell.published[measure],
+marks: listMarks(result, measures[measure]),
     })),
   );
   const estimates = rows.map(({ estimate }) => estimate);

@@ -82,7 +82,7 @@ export function executeTask(task: RunTask, plans: PlanCache): RunResult {
     const { events, fingerprint, breakdown } = simulation;
     if (breakdown !== null)
       return { ...task, events, fingerprint, values: {}, broke: formatContractViolation(breakdown) };
-    const isExpected = !task.set.some((edit) => edit.startsWith('expect='));
+    const isExpected = !task.set.includes('expect=null');
     return { ...task, events, fingerprint, ...measureRun(simulation, isExpected) };
   } catch (error) {
     if (error instanceof ProgramError) throw error;

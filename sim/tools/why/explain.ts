@@ -11,6 +11,7 @@
 import { indices } from '../../base/collections.ts';
 import { counted } from '../../base/format.ts';
 import { formatDuration } from '../../base/time.ts';
+import { formatWarning } from '../../contract/advice.ts';
 import { CORRECT_RESULTS, isWrongResult } from '../../contract/correct-results.ts';
 import type { Address } from '../../contract/protocol-types.ts';
 import { explainRecordedOnly } from '../../recording/outputs.ts';
@@ -37,7 +38,7 @@ import { openingSentences, sentence } from './sentences.ts';
 import { findSourceLines } from './source-lines.ts';
 import { findExceptions, StepDetails, type Subject } from './step-details.ts';
 import { validateRun } from './validate.ts';
-import { findWarnings } from './warnings.ts';
+import { findCauseWarnings } from './warnings.ts';
 
 /** The middle of a longer causal chain is omitted. */
 const MAX_CHAIN_LENGTH = 12;
@@ -101,7 +102,7 @@ function* analyze(findings: Findings, runner: CounterfactualRunner, plan: Plan):
   const concerned =
     runner.deadlineUs === null ? first : yield* describeMissedDeadline(findings, runner, runner.deadlineUs);
   findings.isProvisional = false;
-  findings.warnings = (yield* findWarnings(runner)).map((text) => sentence(`Warning: ${text}`));
+  findings.warnings = (yield* findCauseWarnings(runner)).map((each) => sentence(`Warning: ${formatWarning(each)}`));
   const { subject, followed, details } = concerned;
   const patterns = findPatterns(runner, details, runner.isSmall ? indices(runner.context.world.size) : followed);
   if (runner.deadlineUs !== null) findings.loop = findLoop(patterns, runner, subject);

@@ -1,6 +1,6 @@
 /** The report's warnings about settings, for an explanation. */
 import { Simulation } from '../../engine/simulation.ts';
-import { tuningWarnings } from '../../report/tuning/tuning.ts';
+import { findWarnings, type Warning } from '../../report/warnings/table.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { Pausable } from './question.ts';
 
@@ -11,11 +11,11 @@ const MAX_EVENTS = 200_000;
  * The first failure may come before there is enough evidence, so a run with symptoms is played
  * again, and beyond that failure.
  */
-export function* findWarnings({ run, plan }: CounterfactualRunner): Pausable<readonly string[]> {
+export function* findCauseWarnings({ run, plan }: CounterfactualRunner): Pausable<readonly Warning[]> {
   const isUnexplained = plan.system.warnings !== undefined && run.lastDisturbanceUs === null;
   const mayWarn = run.spuriousTimeouts.length > 0 || run.counters.countsBytes || isUnexplained;
-  if (!mayWarn || run.events > MAX_EVENTS / 2 || run.breakdown !== null) return tuningWarnings(run);
+  if (!mayWarn || run.events > MAX_EVENTS / 2 || run.breakdown !== null) return findWarnings(run, 'why');
   const whole = new Simulation({ ...plan, expect: [] }, { gauges: false });
   while (whole.events < MAX_EVENTS && whole.runUntil(plan.durationUs, SLICE) === SLICE) yield;
-  return tuningWarnings(whole);
+  return findWarnings(whole, 'why');
 }

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { listCaptions } from '../../../session/picture/partitions.ts';
 import { circle, type SceneTimer, type System } from '../../../sim/index.ts';
-import { collectWarnings } from '../../../sim/report/warnings.ts';
 import { loadText, SYSTEMS } from '../../support/load-text.ts';
+import { collectWarnings } from '../../support/sim/warnings.ts';
 import { at, openScenario } from '../../support/ui/open-scenario.ts';
 
 function openAt(time: string, more: string, scene?: System['scene']) {

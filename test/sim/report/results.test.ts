@@ -30,6 +30,8 @@ ${script(
 
 describe('a metric', () => {
   type Row = readonly [name: string, statistic: Statistic | null, value: object];
+  const SINGLE = { value: null, unit: '', why: expect.stringContaining('single number') };
+  const mean = (value: number) => ({ value, unit: 'us', remark: 'on average' });
   const NOTHING = { value: null, unit: '', why: 'nothing was measured' };
 
   function has(lines: string, rows: readonly Row[]): void {
@@ -47,26 +49,26 @@ describe('a metric', () => {
     has(BUSY, [
       ['asks', null, { value: 10, unit: '' }],
       ['asks judged', null, { value: 10, unit: '' }],
-      ['asks judged', 'max', NOTHING],
+      ['asks judged', 'max', SINGLE],
       ['asks fair', null, { value: 0.5, unit: 'ratio' }],
-      ['asks fair', 'max', NOTHING],
+      ['asks fair', 'max', SINGLE],
       ['asks wrong', null, { value: 0, unit: 'ratio' }],
       ['asks unserved', null, { value: 0.1, unit: 'ratio' }],
       ['asks unheard of', null, NOTHING],
       ['asks latency', 'min', { value: 5_000, unit: 'us' }],
       ['asks latency', 'count', { value: 8, unit: '' }],
-      ['asks latency', null, NOTHING],
+      ['asks latency', null, mean(250_000 / 8)],
       ['asks correct latency', 'min', { value: 10_000, unit: 'us' }],
-      ['asks correct latency', null, NOTHING],
+      ['asks correct latency', null, mean(240_000 / 6)],
       ['asks first bad answer', null, { value: 2_005_000, unit: 'us' }],
       ['asks time to correct answer', null, { value: 70_000, unit: 'us' }],
-      ['asks time to correct answer', 'max', NOTHING],
+      ['asks time to correct answer', 'max', SINGLE],
       ['wait', 'max', { value: 70_000, unit: 'us' }],
-      ['wait', null, NOTHING],
+      ['wait', null, mean(250_000 / 8)],
       ['doors', null, { value: 1, unit: 'doors' }],
       ['doors', 'mean', { value: 1, unit: 'doors' }],
       ['time to open', null, { value: 0, unit: 'us' }],
-      ['time to open', 'max', NOTHING],
+      ['time to open', 'max', SINGLE],
       ['time to open', 'count', { value: 0, unit: '' }],
       ['time to close', null, { value: null, unit: 'us', why: 'it did not happen', isUnended: true }],
     ]);

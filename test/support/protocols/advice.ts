@@ -1,8 +1,9 @@
 /** Runs a scenario, and does what its warnings advise. */
 import { sumOf } from '../../../sim/base/collections.ts';
+import { formatWarning } from '../../../sim/contract/advice.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { collectStatistics } from '../../../sim/report/metrics.ts';
-import { collectWarnings } from '../../../sim/report/warnings.ts';
+import { findWarnings } from '../../../sim/report/warnings/table.ts';
 import { loadText, SYSTEMS } from '../load-text.ts';
 
 /** `good` is the share of good results, and `advice` has the overrides that the warnings name. */
@@ -11,7 +12,9 @@ export function runWith(scenario: string, overrides: readonly string[] = [], sys
   simulation.run();
   const verdicts = collectStatistics(simulation).operations.flatMap((each) => each.verdicts);
   const good = sumOf(verdicts, (each) => (each.good ? each.count : 0)) / sumOf(verdicts, ({ count }) => count);
-  const warnings = collectWarnings(simulation);
-  const advice = warnings.flatMap((text) => Array.from(text.matchAll(/--set (\S*[^\s.,])/g), ([, edit]) => edit));
+  const found = findWarnings(simulation, 'report').filter(({ kind }) => kind !== 'overdue' && kind !== 'pending');
+  const warnings = found.map(formatWarning);
+  const edits = found.flatMap(({ remedy }) => (typeof remedy === 'object' ? Object.entries(remedy) : []));
+  const advice = edits.map(([path, value]) => `${path}=${value}`);
   return { good, warnings, advice, simulation };
 }

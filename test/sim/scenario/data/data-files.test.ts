@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { Simulation } from '../../../../sim/index.ts';
-import { collectWarnings } from '../../../../sim/report/warnings.ts';
 import { withData } from '../../../../sim/scenario/data/data.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
 import type { Plan } from '../../../../sim/scenario/plan.ts';
+import { collectWarnings } from '../../../support/sim/warnings.ts';
 
 /** Gossip has participants with any names, and a topology. The file is called `f`. */
 const load = (lines: string, f?: string) =>

@@ -59,7 +59,11 @@ test('a measure has the unit and the words of its metric', () => {
     'heard count',
     'heard p99',
   ];
-  expect([...names.map((name) => known.get(name)), shareNamed('heard = 12', known)].map(inLine)).toMatchInlineSnapshot(`
+  expect(
+    [...names.map((name) => known.get(name)), shareNamed('heard = 12', known)].map((each) =>
+      inLine(each && { ...each, metric: each.metric?.kind }),
+    ),
+  ).toMatchInlineSnapshot(`
     [
       "{ name: expectations met, unit: ratio, description: Share of the runs in which all expectations of the scenario hold. }",
       "{ unit: ratio, distribution: false, description: Share of the judged greetings with the verdict "correct": The other one answered., shareOf: greetings judged, name: greetings correct, query: { name: greetings correct, statistic: null } }",

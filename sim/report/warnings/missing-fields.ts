@@ -4,25 +4,28 @@
  * on a world that notes what it reads. The result is only a warning, because a field may be optional.
  */
 
-import { indices } from '../base/collections.ts';
-import { propertiesOf } from '../contract/progress.ts';
-import type { ProtocolTypes } from '../contract/protocol-types.ts';
-import type { Property } from '../contract/system.ts';
-import type { OperationRecord, ProcessView, World } from '../contract/world.ts';
-import type { Simulation } from '../engine/simulation.ts';
-import { didYouMean } from '../scenario/errors/problem.ts';
+import { indices } from '../../base/collections.ts';
+import type { Symptom } from '../../contract/advice.ts';
+import { propertiesOf } from '../../contract/progress.ts';
+import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Property } from '../../contract/system.ts';
+import type { OperationRecord, ProcessView, World } from '../../contract/world.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+import { didYouMean } from '../../scenario/errors/problem.ts';
+import type { AssessedRun } from './run.ts';
 
 /** Limits on the cost. A few operations show which fields a check reads. */
 const MAX_PROCESSES = 128;
 const MAX_OPERATIONS = 50;
 
 /** Warnings about the properties that were never false in this run. */
-export function missingFieldWarnings(simulation: Simulation, names = neverFalse(simulation)): readonly string[] {
-  if (simulation.world.size > MAX_PROCESSES || simulation.breakdown !== null) return [];
-  return names.flatMap((name) =>
-    findMissingFields(propertiesOf(simulation.plan.system)[name], simulation).map(
-      (field) => `The property "${name}" may be unable to fail: it reads ${field}`,
-    ),
+export function findMissingFields({ simulation, properties }: AssessedRun): readonly Symptom[] {
+  if (!simulation.finished || simulation.world.size > MAX_PROCESSES || simulation.breakdown !== null) return [];
+  return (properties ?? neverFalse(simulation)).flatMap((name) =>
+    listMissingFields(propertiesOf(simulation.plan.system)[name], simulation).map((field) => ({
+      subject: name,
+      evidence: `The property "${name}" may be unable to fail: it reads ${field}`,
+    })),
   );
 }
 
@@ -32,7 +35,7 @@ function neverFalse({ watches }: Simulation): readonly string[] {
     .map(({ name }) => name);
 }
 
-function findMissingFields(property: Property<ProtocolTypes>, simulation: Simulation): readonly string[] {
+function listMissingFields(property: Property<ProtocolTypes>, simulation: Simulation): readonly string[] {
   const { world, judged } = simulation;
   const reads = new MissingReads();
   try {

@@ -5,12 +5,12 @@
 import { groupBy, maxOf, sumOf } from '../../base/collections.ts';
 import { counted, formatNumber } from '../../base/format.ts';
 import { formatDuration } from '../../base/time.ts';
-import { formatAdvice, roundUp } from '../../contract/advice.ts';
+import { roundUp, type Symptom } from '../../contract/advice.ts';
 import type { ShortTimeout } from '../../engine/network/short-timeouts.ts';
 import type { SpuriousTimeout } from '../../engine/network/spurious-timeouts.ts';
-import type { Simulation } from '../../engine/simulation.ts';
 import type { NetworkPlan, Plan } from '../../scenario/plan.ts';
-import { slowLinkWarnings } from './saturation.ts';
+import { type AssessedRun, hasBadResults } from './run.ts';
+import { findSlowLink } from './saturation.ts';
 
 /**
  * The share of a kind of request that must time out: with loss or a random latency, some always do.
@@ -24,15 +24,14 @@ const MARGIN = 1.5;
 /** The share of segments that may need more retransmissions than the advised timeout covers. */
 const RISK = 0.0005;
 
-export function timeoutWarnings(
-  simulation: Simulation,
-  spurious: readonly SpuriousTimeout[],
-  isHarmed: boolean,
-): string[] {
+export function findTimeouts(run: AssessedRun, isOverloaded: boolean): readonly Symptom[] {
+  const { simulation } = run;
+  const spurious = isOverloaded ? [] : simulation.spuriousTimeouts;
   const { plan, counters, shortTimeouts, lastDisturbanceUs } = simulation;
   const sent = counters.sentByKind();
   const short = shortTimeouts.filter(({ message, count }) => count >= MIN_SHARE.short * (sent[message] ?? 0));
-  const minShare = MIN_SHARE[isHarmed ? (lastDisturbanceUs === null ? 'withoutFaults' : 'harmful') : 'harmless'];
+  const minShare =
+    MIN_SHARE[hasBadResults(run) ? (lastDisturbanceUs === null ? 'withoutFaults' : 'harmful') : 'harmless'];
   const isShort = ({ message }: ShortTimeout) => short.some((each) => each.message === message);
   const others = spurious.filter((each) => !isShort(each) && each.count > minShare * sent[each.message]);
   // One timeout may be chance, unless the late response shows that it was not.
@@ -40,13 +39,16 @@ export function timeoutWarnings(
     sumOf(others, ({ count }) => count) >= MIN_COUNT ||
     others.some((each) => each.responseUs > 0 && each.count === sent[each.message]);
   const frequent = isEvident ? others : [];
-  const warnings = [
-    ...slowLinkWarnings(frequent, simulation),
-    ...describeShort(short),
-    ...(isEvident ? [describeFrequent(frequent, sent, plan.network)] : []),
+  const texts = [...describeShort(short), ...(isEvident ? [describeFrequent(frequent, sent, plan.network)] : [])];
+  const remedy = advise([...spurious.filter(isShort), ...frequent], plan, isEvident);
+  return [
+    ...findSlowLink(frequent, simulation),
+    ...texts.map((evidence) => ({
+      subject: '',
+      evidence,
+      ...(remedy !== null && evidence === texts.at(-1) && { remedy }),
+    })),
   ];
-  const advice = advise([...spurious.filter(isShort), ...frequent], plan, isEvident);
-  return advice === null ? warnings : warnings.with(-1, `${warnings.at(-1)} ${advice}`);
 }
 
 function describeShort(short: readonly ShortTimeout[]): string[] {
@@ -94,23 +96,25 @@ function isLostOverUdp(timeouts: SpuriousTimeout, { requests }: NetworkPlan): bo
 
 // --- The remedy ---
 
+type Remedy = NonNullable<Symptom['remedy']>;
+
 /** @param needsValue false if the warnings already say how long a request takes. */
-function advise(late: readonly SpuriousTimeout[], plan: Plan, needsValue: boolean): string | null {
+function advise(late: readonly SpuriousTimeout[], plan: Plan, needsValue: boolean): Remedy | null {
   const { network } = plan;
   if (late.every(isUnanswered)) return null;
   if (late.some((each) => isLostOverUdp(each, network))) return adviseTcp(late, plan);
   const edits = lengthenTimeouts(late, plan);
-  if (edits.length > 0) return formatAdvice(Object.fromEntries(edits));
+  if (edits.length > 0) return Object.fromEntries(edits);
   const neededUs = maxOf(late.map((each) => Math.max(networkTimeUs(each, network), observedTimeUs(each))));
   return needsValue ? `Try a timeout of ${formatDuration(roundUp(neededUs))}.` : null;
 }
 
 /** TCP needs longer timeouts, for its handshake and its retransmissions. */
-function adviseTcp(late: readonly SpuriousTimeout[], plan: Plan): string {
+function adviseTcp(late: readonly SpuriousTimeout[], plan: Plan): Remedy {
   const requests = { ...plan.network.requests, transport: 'tcp' } as const;
   const withHandshake = late.map((each) => ({ ...each, roundTripsUs: 2 * each.roundTripsUs }));
   const edits = lengthenTimeouts(withHandshake, { ...plan, network: { ...plan.network, requests } });
-  return formatAdvice({ 'network.requests.transport': 'tcp', ...Object.fromEntries(edits) });
+  return { 'network.requests.transport': 'tcp', ...Object.fromEntries(edits) };
 }
 
 /** Estimates the time of one request, and gives each setting its multiple of that. */

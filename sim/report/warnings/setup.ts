@@ -1,37 +1,36 @@
-import { countEach, groupBy, indices } from '../base/collections.ts';
-import { counted, formatNumber } from '../base/format.ts';
-import { formatDuration } from '../base/time.ts';
-import type { Simulation } from '../engine/simulation.ts';
-import type { Plan } from '../scenario/plan.ts';
-import { missingFieldWarnings } from './missing-fields.ts';
-import { hasDiedOut } from './pending.ts';
-import { tuningWarnings } from './tuning/tuning.ts';
+/** Warnings about a scenario or a system that does not do what its author probably meant. */
+import { countEach, groupBy, indices } from '../../base/collections.ts';
+import { counted, formatNumber } from '../../base/format.ts';
+import { formatDuration } from '../../base/time.ts';
+import type { Symptom } from '../../contract/advice.ts';
+import type { AssessedRun } from './run.ts';
 
 const NAMES_SHOWN = 5;
 /** A process that started less than this share of the run ago may still be about to join. */
 const MIN_AGE_SHARE = 0.1;
 
-export function collectWarnings(simulation: Simulation): readonly string[] {
-  return [
-    ...notJoinedWarnings(simulation),
-    ...simulation.refusedApis.map(refusalWarning),
-    ...(hasDiedOut(simulation) ? ['No process was running at the end, so requests were unserved.'] : []),
-    ...tuningWarnings(simulation),
-    ...unusedSessions(simulation),
-    ...sharedHostWarnings(simulation),
-    ...fileWarnings(simulation.plan),
-    ...partialHistory(simulation),
-    ...(simulation.finished ? missingFieldWarnings(simulation) : []),
-  ];
+export function findSystemSymptoms({ simulation }: AssessedRun, isOverloaded: boolean): readonly Symptom[] {
+  if (isOverloaded || simulation.breakdown !== null) return [];
+  // Without its numbers, a text is the same in each run.
+  return (simulation.plan.system.warnings?.(simulation.summary()) ?? []).map((each) =>
+    typeof each === 'string' ? { subject: each.replace(/\d+([.,]\d+)*/g, '#'), evidence: each } : each,
+  );
 }
 
 /** Hosted code may catch the error of an unavailable API, and then pass without doing its work. */
-export function refusalWarning(api: string): string {
-  return `${api} is not available in a simulation, so the code that needs it was not tested.`;
+export function findRefusedApis({ simulation }: AssessedRun): readonly Symptom[] {
+  return simulation.refusedApis.map(describeRefusal);
+}
+
+export function describeRefusal(api: string): Symptom {
+  return {
+    subject: api,
+    evidence: `${api} is not available in a simulation, so the code that needs it was not tested.`,
+  };
 }
 
 /** A long run keeps all operations only from the first time that something reads them. */
-function partialHistory(simulation: Simulation): readonly string[] {
+export function findPartialHistory({ simulation }: AssessedRun): readonly Symptom[] {
   const { ended, plan, world, breakdown } = simulation;
   if (ended.forgotten === 0 || breakdown !== null) return [];
   let isRead = false;
@@ -41,13 +40,12 @@ function partialHistory(simulation: Simulation): readonly string[] {
   };
   plan.system.summary?.({ ...simulation.summary(), world: Object.create(world, { ended: { value: readEnded } }) });
   if (!isRead) return [];
-  return [
-    `A metric reads world.ended(), which lacks ${counted(ended.forgotten, 'operation')} of this long run. Count them in the judge, or use countEnded.`,
-  ];
+  const evidence = `A metric reads world.ended(), which lacks ${counted(ended.forgotten, 'operation')} of this long run.`;
+  return [{ subject: '', evidence, remedy: 'Count them in the judge, or use countEnded.' }];
 }
 
 /** `7 of 8 peers could not join: n1, n2, n3, n4, n5 and 2 more.` */
-function notJoinedWarnings({ plan, world, nowUs }: Simulation): readonly string[] {
+export function findNotJoined({ simulation: { plan, world, nowUs } }: AssessedRun): readonly Symptom[] {
   const { isOutside } = plan.system.membership;
   if (isOutside === undefined) return [];
   const all = indices(world.size).map((address) => world.process(address));
@@ -58,17 +56,22 @@ function notJoinedWarnings({ plan, world, nowUs }: Simulation): readonly string[
   });
   return [...groupBy(outside, ({ role }) => role)].map(([role, processes]) => {
     const names = processes.map(({ name }) => name);
-    return `${formatNumber(names.length)} of ${counted(sizes.get(role) ?? 0, role)} could not join: ${abbreviateNames(names)}.`;
+    const evidence = `${formatNumber(names.length)} of ${counted(sizes.get(role) ?? 0, role)} could not join: ${abbreviateNames(names)}.`;
+    return { subject: role, evidence };
   });
 }
 
-function sharedHostWarnings({ faults, world }: Simulation): readonly string[] {
-  const warnings = faults.flatMap(({ label, spared }) => {
+export function findSharedHosts({ simulation: { faults, world } }: AssessedRun): readonly Symptom[] {
+  const texts = faults.flatMap(({ label, spared }) => {
     if (spared === undefined) return [];
     const [from, to] = spared.map((address) => world.process(address));
-    return `"${label}" does not block messages within a shared host: ${from.name} still reached ${to.name} on ${from.host}. To separate them, give each its own host.`;
+    return `"${label}" does not block messages within a shared host: ${from.name} still reached ${to.name} on ${from.host}.`;
   });
-  return [...new Set(warnings)];
+  return [...new Set(texts)].map((evidence) => ({
+    subject: '',
+    evidence,
+    remedy: 'To separate them, give each its own host.',
+  }));
 }
 
 function abbreviateNames(names: readonly string[]): string {
@@ -76,12 +79,15 @@ function abbreviateNames(names: readonly string[]): string {
   return `${names.slice(0, NAMES_SHOWN).join(', ')}${more}`;
 }
 
-function fileWarnings({ files = [] }: Plan): readonly string[] {
-  return files.flatMap(({ file, warnings = [] }) => warnings.map((warning) => `${file}: ${warning}`));
+export function findDoubtfulFiles({ simulation }: AssessedRun): readonly Symptom[] {
+  const { files = [] } = simulation.plan;
+  return files.flatMap(({ file, warnings = [] }) =>
+    warnings.map((text) => ({ subject: file, evidence: `${file}: ${text}` })),
+  );
 }
 
 /** Warns about parts of a session trace that this run cannot use. */
-function unusedSessions({ plan, churn }: Simulation): readonly string[] {
+export function findUnusedSessions({ simulation: { plan, churn } }: AssessedRun): readonly Symptom[] {
   const nodes = plan.nodes ?? plan.participants.length;
   return plan.churn.flatMap(({ trace }, entry) => {
     if (trace === null) return [];
@@ -105,6 +111,6 @@ function unusedSessions({ plan, churn }: Simulation): readonly string[] {
       ...(late.length === 0
         ? []
         : [`Some sessions in ${file} begin after the end of this run: ${abbreviateNames(late)}.`]),
-    ];
+    ].map((evidence) => ({ subject: file, evidence }));
   });
 }

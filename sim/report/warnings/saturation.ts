@@ -2,21 +2,24 @@
 import { groupBy, indices, maxOf } from '../../base/collections.ts';
 import { counted } from '../../base/format.ts';
 import { formatDuration, SECOND } from '../../base/time.ts';
-import { formatAdvice, roundUp } from '../../contract/advice.ts';
+import { roundUp, type Symptom } from '../../contract/advice.ts';
 import type { World } from '../../contract/world.ts';
 import type { SharedLink } from '../../engine/network/path/fair-shares.ts';
 import type { SpuriousTimeout } from '../../engine/network/spurious-timeouts.ts';
 import { PACKET_BYTES } from '../../engine/network/transfers.ts';
 import type { Simulation } from '../../engine/simulation.ts';
 import type { NetworkPlan } from '../../scenario/plan.ts';
+import { type AssessedRun, hasBadResults } from './run.ts';
 
 /** Requests that time out in the handshake hide a part of the load, so the advice is generous. */
 const HEADROOM = 10;
 /** A link should carry this many full packets within a timeout. */
 const BURST_PACKETS = 2;
 
-/** @param isHarmed whether results were bad. If not, a link that has recovered is no problem. */
-export function saturationWarnings({ saturatedLinks, plan, world, nowUs }: Simulation, isHarmed: boolean): string[] {
+/** A link that has recovered is no problem, unless results were bad. */
+export function findSaturatedLinks(run: AssessedRun): readonly Symptom[] {
+  const { saturatedLinks, plan, world, nowUs } = run.simulation;
+  const isHarmed = hasBadResults(run);
   const links = saturatedLinks.filter(
     ({ fromUs, busyUs, freeAtUs }) => isHarmed || (freeAtUs > nowUs && busyUs >= nowUs - fromUs),
   );
@@ -25,13 +28,14 @@ export function saturationWarnings({ saturatedLinks, plan, world, nowUs }: Simul
     const [{ name, bitsPerSecond, fromUs, freeAtUs, maxWaitUs }] = same.sort((a, b) => b.maxWaitUs - a.maxWaitUs);
     const offered = maxOf(same.map((link) => (link.bitsPerSecond * link.busyUs) / (link.untilUs - link.fromUs)));
     const enough = formatBandwidth(roundUp(HEADROOM * offered));
-    return [
+    const evidence = [
       `The ${describeLink(name, world)} (${formatBandwidth(bitsPerSecond)}) was saturated from ${seconds(fromUs)} to ${seconds(Math.min(freeAtUs, nowUs))},`,
       `with a queueing delay of up to ${formatDuration(roundUp(maxWaitUs))}.`,
       ...(same.length > 1 ? [`The same happened to ${counted(same.length - 1, 'other link')}.`] : []),
       'It needs less load or more bandwidth.',
-      setting === null ? `Try ${enough} in the fault \`degrade\`.` : formatAdvice({ [setting]: enough }),
     ].join(' ');
+    const remedy = setting === null ? `Try ${enough} in the fault \`degrade\`.` : { [setting]: enough };
+    return { subject: setting ?? 'degrade', evidence, remedy };
   });
 }
 
@@ -39,14 +43,13 @@ export function saturationWarnings({ saturatedLinks, plan, world, nowUs }: Simul
  * On a very slow link, one burst makes requests time out. A system may then fall apart before the
  * link has been saturated for long.
  */
-export function slowLinkWarnings(timeouts: readonly SpuriousTimeout[], { plan, world }: Simulation): string[] {
+export function findSlowLink(timeouts: readonly SpuriousTimeout[], { plan, world }: Simulation): Symptom[] {
   for (const { bottleneck, timeoutUs } of timeouts) {
     const needed = (BURST_PACKETS * PACKET_BYTES * 8 * SECOND) / timeoutUs;
     if (bottleneck === undefined || bottleneck.bitsPerSecond >= needed) continue;
     const setting = findSetting(bottleneck, plan.network) as string;
-    return [
-      `The ${describeLink(bottleneck.name, world)} (${formatBandwidth(bottleneck.bitsPerSecond)}) is so slow that a short queue outlasts a timeout of ${formatDuration(timeoutUs)}. ${formatAdvice({ [setting]: formatBandwidth(roundUp(HEADROOM * needed)) })}`,
-    ];
+    const evidence = `The ${describeLink(bottleneck.name, world)} (${formatBandwidth(bottleneck.bitsPerSecond)}) is so slow that a short queue outlasts a timeout of ${formatDuration(timeoutUs)}.`;
+    return [{ subject: setting, evidence, remedy: { [setting]: formatBandwidth(roundUp(HEADROOM * needed)) } }];
   }
   return [];
 }

@@ -3,9 +3,11 @@
  * of Peerscope can also make it another run, which passes with the bug still there. So a comment
  * names the run that failed, and the report warns if today's run is another one.
  */
-import { isCorrected } from '../contract/corrections.ts';
-import type { Simulation } from '../engine/simulation.ts';
-import { atVersion } from '../scenario/version.ts';
+
+import type { Symptom } from '../../contract/advice.ts';
+import { isCorrected } from '../../contract/corrections.ts';
+import { atVersion } from '../../scenario/version.ts';
+import type { AssessedRun } from './run.ts';
 
 const FOUND_RUN = /^# Run: version (\d[\w.-]*\w)(?:, seed (.+), fingerprint ([0-9a-f]{16}))?/m;
 /** Findings had no such comment up to this version. */
@@ -19,11 +21,10 @@ export function withFoundRun(text: string, version: string, run: { seed: string;
 }
 
 /** None for a run that is incomplete, or that the user has changed on purpose. */
-export function foundRunWarnings(
-  { plan, finished, breakdown, fingerprint, injections }: Simulation,
-  { text = '', overrides }: { readonly text?: string; readonly overrides: readonly string[] },
-  hasFailed: boolean,
-): readonly string[] {
+export function findChangedFinding({ simulation, origin }: AssessedRun): readonly Symptom[] {
+  if (origin === undefined) return [];
+  const { plan, finished, breakdown, fingerprint, injections } = simulation;
+  const { text = '', overrides, hasFailed } = origin;
   const [comment, version = LAST_WITHOUT_COMMENT, seed = plan.seed, found = fingerprint] = FOUND_RUN.exec(text) ?? [];
   if (comment === undefined && !OLD_FINDING.test(text)) return [];
   const isEdited =
@@ -32,9 +33,11 @@ export function foundRunWarnings(
   const hasCorrections = atVersion(version).uncorrected?.some((name) => isCorrected(plan, name)) === true;
   const flag = `--set version=${version} runs it without the later corrections.`;
   if (found !== fingerprint) {
-    const why = hasCorrections ? flag : 'The code or this file has changed.';
-    return [`This run differs from the finding of version ${version}, whose fingerprint was ${found}. ${why}`];
+    const evidence = `This run differs from the finding of version ${version}, whose fingerprint was ${found}.`;
+    return [{ subject: '', evidence, remedy: hasCorrections ? flag : 'The code or this file has changed.' }];
   }
   const when = comment === undefined ? `${version} or earlier` : version;
-  return hasCorrections && !hasFailed ? [`This finding failed with version ${when}. ${flag}`] : [];
+  return hasCorrections && !hasFailed
+    ? [{ subject: '', evidence: `This finding failed with version ${when}.`, remedy: flag }]
+    : [];
 }

@@ -1,7 +1,7 @@
 /** Each warning of a report, at its limit and next to it. */
 import { describe, expect, test } from 'vitest';
-import { collectWarnings } from '../../../sim/report/warnings.ts';
-import { clerksReport, clerksRun, script } from '../../support/systems/clerks.ts';
+import { collectWarnings } from '../../../support/sim/warnings.ts';
+import { clerksReport, clerksRun, script } from '../../../support/systems/clerks.ts';
 
 const warnings = (lines: string, until?: string) => collectWarnings(clerksRun(lines, until));
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { liveProcesses, Simulation, type System } from '../../../sim/index.ts';
-import { collectWarnings } from '../../../sim/report/warnings.ts';
-import { loadText } from '../../support/load-text.ts';
-import { countersWith, TWO_REQUESTS } from '../../support/systems/counters.ts';
+import { liveProcesses, Simulation, type System } from '../../../../sim/index.ts';
+import { loadText } from '../../../support/load-text.ts';
+import { collectWarnings } from '../../../support/sim/warnings.ts';
+import { countersWith, TWO_REQUESTS } from '../../../support/systems/counters.ts';
 
 function warningsFor(check: System['properties'][string]['check']): readonly string[] {
   const systems = new Map([['counters', countersWith(check)]]);

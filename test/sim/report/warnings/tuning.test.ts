@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { Simulation } from '../../../../sim/index.ts';
 import { defineMachine, defineSystem, settings, zDuration } from '../../../../sim/protocol.ts';
-import { tuningWarnings } from '../../../../sim/report/tuning/tuning.ts';
 import { eventBudget } from '../../../../sim/tools/hunt/time-limit.ts';
 import { explain } from '../../../../sim/tools/why/explain.ts';
 import { runToCompletion } from '../../../../sim/tools/why/question.ts';
 import { runWith } from '../../../support/protocols/advice.ts';
+import { collectWarnings } from '../../../support/sim/warnings.ts';
 
 /** A client's request to a proxy contains the proxy's request to a server. */
 const proxied = defineSystem({
@@ -110,9 +110,9 @@ describe.each([NESTED, SATURATED])('the warning about %s', (lines) => {
     const start = again.snapshot();
     again.run();
     again.restore(start);
-    expect(tuningWarnings(again)).toEqual([]);
+    expect(collectWarnings(again, 'why')).toEqual([]);
     again.run();
-    expect(tuningWarnings(again)).toEqual(warnings);
+    expect(collectWarnings(again, 'why')).toEqual(warnings);
   });
 
   test('explains even the first failure, which is no race condition', () => {

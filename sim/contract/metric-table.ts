@@ -1,0 +1,132 @@
+/**
+ * The table of all metrics of a system: those of its operations, the traffic of its processes, and
+ * its own. Other code asks this table what a name means, and never takes a name apart.
+ */
+import { memoize } from '../base/collections.ts';
+import { ENGINE_VERDICTS, OVERDUE } from './engine-verdicts.ts';
+import type { MetricDefinition } from './metrics.ts';
+import type { System } from './system.ts';
+import { listTrafficMetrics } from './traffic-metrics.ts';
+
+interface MetricBase extends MetricDefinition {
+  /** Its key in JSON and journals. */
+  readonly name: string;
+  /** Only a distribution has statistics. For a system's own metric, the run shows which it is. */
+  readonly shape: 'number' | 'distribution' | 'either';
+  /** For a share: the measure that says of how many. */
+  readonly shareOf?: string;
+  /** True if measuring costs time, so that a run does it only if the scenario names the metric. */
+  readonly isOnDemand?: boolean;
+}
+
+type OperationMeaning =
+  | { readonly kind: 'begun' | 'judged' | 'pending' | 'oldestPending' | 'firstBad' | 'timeToCorrect' }
+  | { readonly kind: 'latency'; readonly onlyGood: boolean }
+  /** The share of the judged operations that have one of the verdicts. `word` ends its name. */
+  | { readonly kind: 'share'; readonly word: string; readonly verdicts: readonly string[]; readonly isGood: boolean };
+
+/** A metric that each kind of operation has, such as `lookups correct` or `lookups latency`. */
+export type OperationMetric = MetricBase & OperationMeaning & { readonly operation: string; readonly plural: string };
+
+export type Metric = OperationMetric | (MetricBase & { readonly kind: 'traffic' | 'own'; readonly operation?: never });
+
+export const CORRECT_LATENCY = 'correct latency';
+export const GOOD = 'good';
+
+export const listMetrics = memoize((system: System): readonly Metric[] => {
+  const traffic = listTrafficMetrics(system.metrics).map(
+    ([name, { unit, description }]) =>
+      ({ name, kind: 'traffic', shape: 'distribution', unit, description, isOnDemand: true }) as const,
+  );
+  const own = Object.keys(system.metrics).map((name) => describeOwnMetric(system, name));
+  return [...listOperationMetrics(system), ...traffic, ...own];
+});
+
+/** The metric that has this name as its label or its key. If several have it, the first counts. */
+export function findMetric(system: System, name: string): Metric | undefined {
+  return indexMetrics(system).get(name);
+}
+
+const indexMetrics = memoize((system: System): ReadonlyMap<string, Metric> => {
+  const metrics = listMetrics(system).toReversed();
+  const byLabel = metrics.flatMap((metric) => (metric.label === undefined ? [] : [[metric.label, metric] as const]));
+  return new Map([...byLabel, ...metrics.map((metric) => [metric.name, metric] as const)]);
+});
+
+/** The metric with this name if it is a share of verdicts, and otherwise null. */
+export function findShare(system: System, name: string): (OperationMetric & { kind: 'share' }) | null {
+  const metric = findMetric(system, name);
+  return metric?.kind === 'share' ? metric : null;
+}
+
+/** The operations whose latency a metric is, and whether only good results count. Null for other metrics. */
+export function findLatency(system: System, name: string): { operations: readonly string[]; onlyGood: boolean } | null {
+  const own = system.perRequest?.[name];
+  if (own?.isLatency) return { operations: own.operations, onlyGood: false };
+  const metric = findMetric(system, name);
+  return metric?.kind === 'latency' ? { operations: [metric.operation], onlyGood: metric.onlyGood } : null;
+}
+
+function describeOwnMetric({ metrics, perRequest }: System, name: string): Metric {
+  const definition = metrics[name];
+  const isPerRequest = perRequest?.[name] !== undefined;
+  return {
+    ...definition,
+    name,
+    kind: 'own',
+    shape: 'either',
+    isOnDemand: isPerRequest || definition.watches !== undefined,
+    ...(isPerRequest && definition.unit === 'ratio' && { shareOf: `${name} count` }),
+  };
+}
+
+// --- The metrics of operations ---
+
+/** By default a single number without a unit. */
+type Row = OperationMeaning & Partial<MetricBase> & Pick<MetricBase, 'description'>;
+
+/** A system's own metric replaces a metric with one of these suffixes. A new suffix belongs here. */
+const REPLACEABLE = ['pending', OVERDUE, GOOD];
+
+function listOperationMetrics(system: System): readonly OperationMetric[] {
+  return Object.entries(system.operations).flatMap(([operation, { plural, step }]) =>
+    (step === true ? [] : listRows(plural, system)).flatMap(([suffix, row], index, rows) => {
+      const name = suffix === '' ? plural : `${plural} ${suffix}`;
+      const isOwn = REPLACEABLE.includes(suffix) && Object.hasOwn(system.metrics, name);
+      // A verdict may be named `good` or `pending`.
+      const isTaken = rows.findIndex(([other]) => other === suffix) < index;
+      return isOwn || isTaken ? [] : ({ unit: '', shape: 'number', ...row, name, operation, plural } as const);
+    }),
+  );
+}
+
+function listRows(plural: string, { judge }: System): readonly (readonly [suffix: string, Row])[] {
+  const all = Object.entries({ ...judge.verdicts, ...ENGINE_VERDICTS, ...judge.verdicts });
+  const goodVerdicts = all.flatMap(([verdict, { good }]) => (good ? verdict : []));
+  const latency = (onlyGood: boolean, which: string): Row => {
+    const description = `Time from invocation to return of the ${plural} ${which}.`;
+    return { kind: 'latency', onlyGood, shape: 'distribution', unit: 'us', description };
+  };
+  const share = (word: string, verdicts: readonly string[], isGood: boolean, which: string): [string, Row] => {
+    const description = `Share of the judged ${plural} with ${which}`;
+    return [word, { kind: 'share', word, verdicts, isGood, unit: 'ratio', description, shareOf: `${plural} judged` }];
+  };
+  const firstBad = `Time from the end of the warm-up to the first of the ${plural} with a bad verdict; the whole time if there is none.`;
+  const toCorrect = `Median time until one of the ${plural} has a good verdict. Those without one count as longer than all others.`;
+  const oldest = `The age of the oldest of the ${plural} that have not ended; 0 if all have.`;
+  return [
+    ['', { kind: 'begun', description: `The number of ${plural}.` }],
+    ['latency', latency(false, 'that ended')],
+    ...all.map(([word, { good, description }]) => share(word, [word], good, `the verdict "${word}": ${description}`)),
+    share(GOOD, goodVerdicts, true, 'any good verdict.'),
+    ['first bad answer', { kind: 'firstBad', unit: 'us', description: firstBad, label: `${plural} first bad result` }],
+    [CORRECT_LATENCY, latency(true, 'with a good verdict')],
+    [
+      'time to correct answer',
+      { kind: 'timeToCorrect', unit: 'us', description: toCorrect, label: `${plural} time to correct result` },
+    ],
+    ['judged', { kind: 'judged', description: `The number of ${plural} with a verdict.` }],
+    ['pending', { kind: 'pending', description: `The number of ${plural} that have not ended.` }],
+    ['oldest pending', { kind: 'oldestPending', unit: 'us', description: oldest }],
+  ];
+}

@@ -1,0 +1,90 @@
+/** Warnings about results that are missing, and about the metrics that this distorts. */
+import { indices, sumOf } from '../../base/collections.ts';
+import { formatNumber, formatShare } from '../../base/format.ts';
+import type { Symptom } from '../../contract/advice.ts';
+import { isCorrected } from '../../contract/corrections.ts';
+import { CORRECT_LATENCY, findLatency, listMetrics } from '../../contract/metric-table.ts';
+import type { OperationsReport } from '../operations.ts';
+import { hasNoSuccess, pendingText } from '../pending.ts';
+import type { AssessedRun } from './run.ts';
+
+export const COOL_DOWN = 'A longer `cool-down` lets them end.';
+/** In a run that is too short for the overdue bound, this factor of the longest latency is suspect. */
+const SUSPECT_FACTOR = 10;
+/** From these shares on, there is a warning. */
+const NOTABLE = { pendingOperations: 0.01, pendingUpdates: 0.25, badResults: 0.1 };
+
+export function findDiedOut({ simulation: { finished, world, unserved } }: AssessedRun): readonly Symptom[] {
+  if (!finished || Object.keys(unserved).length === 0 || indices(world.size).some((each) => world.alive(each)))
+    return [];
+  return [{ subject: '', evidence: 'No process was running at the end, so requests were unserved.' }];
+}
+
+export function findNoSuccess({ simulation, statistics }: AssessedRun): readonly Symptom[] {
+  return simulation.finished && hasNoSuccess(statistics.operations)
+    ? [{ subject: '', evidence: 'No operation succeeded.' }]
+    : [];
+}
+
+export function findOverdue({ statistics }: AssessedRun): readonly Symptom[] {
+  return statistics.operations.filter(({ overdue }) => overdue).map(describePending);
+}
+
+/** Operations that are not overdue, unless they merely began just before the end. */
+export function findPending({ simulation: { finished, plan }, statistics }: AssessedRun): readonly Symptom[] {
+  return statistics.operations.flatMap((entry) => {
+    const { overdue, overdueAfterUs, oldestPendingUs = 0, latency } = entry;
+    if (!finished || overdue || overdueAfterUs == null) return [];
+    const { subject, evidence } = describePending(entry);
+    if (oldestPendingUs > SUSPECT_FACTOR * (latency?.max ?? 0)) return { subject, evidence };
+    if (!isBiased(entry) || plan.live !== undefined || !isCorrected(plan, 'windowsAwaitPending')) return [];
+    return { subject, evidence: `${evidence} They are missing from shares and latencies.`, remedy: COOL_DOWN };
+  });
+}
+
+function describePending(entry: OperationsReport): Symptom {
+  return { subject: entry.plural, evidence: `${entry.plural}: ${pendingText(entry)}.` };
+}
+
+/** Whether the shares lack a notable part of the operations, and some of these are slower than most good ones. */
+function isBiased({ begun, pending, oldestPendingUs = 0, correctLatency }: OperationsReport): boolean {
+  return pending >= Math.max(2, NOTABLE.pendingOperations * begun) && oldestPendingUs > (correctLatency?.p90 ?? 0);
+}
+
+/** Summaries that rest on updates that have not ended. */
+export function findUnended({ simulation: { finished, plan }, statistics, isRead }: AssessedRun): readonly Symptom[] {
+  const read = listMetrics(plan.system).filter(
+    ({ name, pendingShare = name }) => pendingShare !== name && isRead(name),
+  );
+  if (!finished || read.length === 0) return [];
+  const { values } = statistics;
+  return values.flatMap(({ name: subject, value }) => {
+    const metrics = values.flatMap(({ name }) =>
+      read.some((each) => each.name === name && each.pendingShare === subject) ? name : [],
+    );
+    if (value === null || value < NOTABLE.pendingUpdates || metrics.length === 0) return [];
+    const evidence = `${subject}: ${formatShare(value, 1)} at the end, so ${metrics.join(', ')} may still change.`;
+    return { subject, evidence, remedy: COOL_DOWN, metrics };
+  });
+}
+
+/** A failure may be much faster than a success, so a collapse can look like a speed-up. */
+export function findMixedLatencies({ simulation, statistics, isRead }: AssessedRun): readonly Symptom[] {
+  const { system } = simulation.plan;
+  return listMetrics(system).flatMap(({ name }) => {
+    const latency = findLatency(system, name);
+    if (latency === null || latency.onlyGood || !isRead(name)) return [];
+    const timed = statistics.operations.filter(
+      (each) => latency.operations.includes(each.operation) && each.latency?.max,
+    );
+    const all = sumOf(timed, ({ completed }) => completed);
+    const bad = all - sumOf(timed, ({ correctLatency }) => correctLatency?.count ?? 0);
+    if (bad < Math.max(2, NOTABLE.badResults * all)) return [];
+    return {
+      subject: name,
+      evidence: `"${name}" includes failed or wrong results: ${formatNumber(bad)} of ${formatNumber(all)}.`,
+      remedy: `"${timed[0].plural} ${CORRECT_LATENCY}" leaves them out.`,
+      metrics: [name],
+    };
+  });
+}

@@ -1,0 +1,106 @@
+/** The warnings of a study's runs, grouped by cell. They come from the journal, and no run is repeated. */
+import { groupBy, sumOf } from '../../base/collections.ts';
+import { counted, formatNumber } from '../../base/format.ts';
+import { formatDuration } from '../../base/time.ts';
+import { formatWarning } from '../../contract/advice.ts';
+import { COOL_DOWN } from '../../report/warnings/results.ts';
+import { describeRefusal } from '../../report/warnings/setup.ts';
+import type { Warning } from '../../report/warnings/table.ts';
+import { type WarnedRuns, WarningTally } from '../../report/warnings/tally.ts';
+import { EXPECTATIONS_MET, type Measure } from '../../scenario/language/measures.ts';
+import type { CellResult, Results } from './results.ts';
+import type { RunResult } from './run.ts';
+import { explainMissing } from './measures.ts';
+import { type Study } from './study.ts';
+
+const MAX_NAMED_CELLS = 4;
+
+/** The warnings that concern any of the measures. */
+function tallyWarnings({ runs }: Pick<CellResult, 'runs'>, measures: readonly Measure[]): readonly WarnedRuns[] {
+  const concerns = ({ metrics }: Warning) =>
+    metrics?.some((name) => measures.some(({ metric }) => metric?.name === name)) ?? true;
+  const tally = new WarningTally();
+  for (const run of runs) tally.add(Number(run.seed), (run.warnings ?? readOldFlags(run)).filter(concerns));
+  return tally.all;
+}
+
+/** The kinds of warnings that mark a number in a table, a plot or a CSV file. */
+export function listMarks(result: Pick<CellResult, 'runs'>, measure: Measure): readonly string[] {
+  return [...new Set(tallyWarnings(result, [measure]).map(({ kind }) => kind))];
+}
+
+/** What makes the numbers doubtful, in sentences. */
+export function listWarnings(results: Results): readonly string[] {
+  const { measures, warnings } = results.study;
+  const cells = results.cells();
+  const inRuns = (key: 'undecided' | 'expectsNothing', text: string) => {
+    const count = cells.flatMap(({ runs }) => runs).filter((run) => run[key]).length;
+    return count > 0 && measures.includes(EXPECTATIONS_MET) ? [`In ${counted(count, 'run')} ${text}.`] : [];
+  };
+  const warned = cells.flatMap((result) => tallyWarnings(result, measures).map((each) => ({ ...each, result })));
+  return [
+    ...warnings,
+    ...measures.flatMap((_, index) => explainEmptyCells(results.study, cells, index)),
+    ...inRuns('undecided', 'an expectation was undecided, which counts as not met'),
+    ...inRuns('expectsNothing', 'the scenario expects nothing, which counts as met'),
+    ...Array.from(groupBy(warned, ({ key }) => key).values(), describeCells),
+  ];
+}
+
+/** Why a measure has no value, or lacks the distribution that the study plots. */
+function explainEmptyCells({ measures, distributions }: Study, cells: readonly CellResult[], index: number): string[] {
+  const measure = measures[index];
+  const form = distributions.find((each) => each.measure === measure)?.form;
+  const lacksDistribution = ({ runs }: CellResult) => form !== undefined && runs.every((run) => run.distributions?.[measure.key ?? measure.name] === undefined);
+  const empty = cells.filter((cell) => cell.runs.length > 0 && (cell.estimates[index] === null || lacksDistribution(cell)));
+  return [...groupBy(empty, ({ runs }) => explainMissing(runs[0], measure))].flatMap(([why, same]) =>
+    why === null ? [] : `"${measure.name}" has no ${form ?? 'value'}${nameCells(same)}: ${why}.`,
+  );
+}
+
+/** ` (nodes 8; nodes 16)`; empty if the study varies nothing. */
+function nameCells(cells: readonly CellResult[]): string {
+  if (cells[0].cell.levels.length === 0) return '';
+  return ` (${cells.length > MAX_NAMED_CELLS ? counted(cells.length, 'cell') : cells.map(({ cell }) => cell.name).join('; ')})`;
+}
+
+/** Quotes the last of the cells with the most warned runs, since levels usually grow harsher. */
+function describeCells(cells: readonly (WarnedRuns & { readonly result: CellResult })[]): string {
+  const { kind, seed, examples, result } = cells.reduce((worst, each) => (each.runs >= worst.runs ? each : worst));
+  const warned = formatNumber(sumOf(cells, ({ runs }) => runs));
+  const all = counted(
+    sumOf(cells, (each) => each.result.runs.length),
+    'run',
+  );
+  const where = nameCells(cells.map((each) => each.result));
+  const example = cells.length === 1 ? `seed ${seed}` : `${result.cell.name}, seed ${seed}`;
+  return `${kind} in ${warned} of ${all}${where}. With ${example}: ${examples.map(formatWarning).join(' ')}`;
+}
+
+/** What journals before 0.10.0 have in place of `warnings`. */
+interface OldFlags {
+  readonly oldestOverdueUs?: number;
+  readonly biased?: true;
+  readonly noSuccess?: true;
+  readonly diedOut?: true;
+  readonly refusedApis?: readonly string[];
+}
+
+function readOldFlags({
+  oldestOverdueUs = 0,
+  biased,
+  noSuccess,
+  diedOut,
+  refusedApis = [],
+}: RunResult & OldFlags): Warning[] {
+  const flags = [
+    [oldestOverdueUs > 0, 'overdue', `Operations were overdue, the oldest for ${formatDuration(oldestOverdueUs)}.`],
+    [biased, 'pending', `Slow operations are missing from shares and latencies. ${COOL_DOWN}`],
+    [noSuccess, 'no success', 'No operation succeeded.'],
+    [diedOut, 'died out', 'No process was running at the end.'],
+  ] as const;
+  return [
+    ...flags.flatMap(([isSet, kind, evidence]) => (isSet ? { kind, subject: '', evidence } : [])),
+    ...refusedApis.map((api) => ({ kind: 'refused API', ...describeRefusal(api) }) as const),
+  ];
+}
