@@ -30,7 +30,9 @@ export function panelLines(
   const texts = rows.map((row) => [
     ...row.levels.map(({ label }) => label),
     runsText(row.estimate),
-    (row.isPending ? '* ' : '') + intervalText(row.estimate, scale) + (row.marks.length > 0 ? palette.warning(' !') : noMark),
+    (row.isPending ? '* ' : '') +
+      intervalText(row.estimate, scale) +
+      (row.marks.length > 0 ? palette.warning(' !') : noMark),
     ...(isCompared ? [publishedText(row, scale, palette)] : []),
   ]);
   const lines = [head.map(palette.dim), ...texts];

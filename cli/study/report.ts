@@ -10,12 +10,12 @@ import { buildPanels, type Panel } from '../../sim/tools/study/panels.ts';
 import type { CellDifference, Results } from '../../sim/tools/study/results.ts';
 import { SCENARIO_FACTOR } from '../../sim/tools/study/scenarios.ts';
 import type { Estimate } from '../../sim/tools/study/statistics.ts';
+import { listMarks, listWarnings } from '../../sim/tools/study/warnings.ts';
 import { verdictText } from './comparison.ts';
 import { type PlotStyle, RANGE_CAPTION, renderFigure, showsRange } from './figure.ts';
 import { runsText } from './panel.ts';
 import { legendEntry } from './plot-file.ts';
 import { methodText } from './text.ts';
-import { listMarks, listWarnings } from '../../sim/tools/study/warnings.ts';
 
 export interface ReportData {
   readonly results: Results;
@@ -51,7 +51,9 @@ export function reportHtml({ results, links, code, style }: ReportData): string 
   const { study } = results;
   const css = style + STYLE;
   const scales = chooseScales(results);
-  const warnings = listWarnings(results).map((text) => `\n<p><strong class="outside">!</strong> ${escapeHtml(text)}</p>`);
+  const warnings = listWarnings(results).map(
+    (text) => `\n<p><strong class="outside">!</strong> ${escapeHtml(text)}</p>`,
+  );
   return renderDocument({
     title: study.question,
     policy: [`script-src '${cspHash(SCRIPT)}'`, `style-src '${cspHash(css)}'`, 'font-src data:', 'img-src data:'],

@@ -27,7 +27,7 @@ export function estimateRows(results: Results): readonly CsvRow[] {
         ...intervalCells(estimates[index]),
         ...spreadCells(estimates[index]),
         ...(isCompared ? publishedCells(cell.published[index], estimates[index]) : []),
-listMarks({ runs }, measures[index]).join('; '),
+        listMarks({ runs }, measures[index]).join('; '),
       ]),
     );
   const head = [...factors.map(({ name }) => name), 'measure', 'unit', ...INTERVAL, ...SPREAD];
@@ -60,7 +60,7 @@ export function curveRows(curves: readonly Curve[]): readonly CsvRow[] {
       ...intervalCells(estimate),
       ...spreadCells(estimate),
       ...(hasPending ? [isPending ? 'yes' : 'no'] : []),
-marks.join('; '),
+      marks.join('; '),
     ]),
   );
   const factors = curves[0].factors.slice(0, -1).map(({ name }) => name);
@@ -75,7 +75,7 @@ marks.join('; '),
       ...INTERVAL,
       ...SPREAD,
       ...(hasPending ? ['pending'] : []),
-'warnings',
+      'warnings',
     ],
     ...rows,
   ];

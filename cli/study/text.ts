@@ -1,5 +1,6 @@
 /** The results of a study for a terminal. */
 
+import { escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { buildCurves } from '../../sim/tools/study/curves.ts';
@@ -7,11 +8,9 @@ import { buildPanels } from '../../sim/tools/study/panels.ts';
 import type { CellResult, Results } from '../../sim/tools/study/results.ts';
 import { listWarnings } from '../../sim/tools/study/warnings.ts';
 import type { Palette } from '../shell/terminal.ts';
-import { paragraph } from '../text/layout.ts';
+import { hangingIndent, paragraph } from '../text/layout.ts';
 import { comparisonLines } from './comparison.ts';
 import { curveLines, panelLines } from './panel.ts';
-import { hangingIndent } from '../text/layout.ts';
-import { escapeLine } from '../../sim/base/escape.ts';
 
 /** All lines of the result. */
 export function resultLines(results: Results, palette: Palette, width: number): readonly string[] {
@@ -21,7 +20,10 @@ export function resultLines(results: Results, palette: Palette, width: number): 
     ...paragraph(methodText(results), 2, width).map(palette.dim),
     ...buildPanels(results).flatMap((panel) => ['', ...panelLines(panel, palette, width)]),
     ...buildCurves(results).flatMap((curve) => ['', ...curveLines(curve, palette, width)]),
-    ...listWarnings(results).flatMap((text) => ['', ...hangingIndent('! ', escapeLine(text), 2, width).map(palette.warning)]),
+    ...listWarnings(results).flatMap((text) => [
+      '',
+      ...hangingIndent('! ', escapeLine(text), 2, width).map(palette.warning),
+    ]),
     ...comparisonLines(results, palette, width),
     ...brokenLines(results.cells(), palette, width),
   ];

@@ -113,8 +113,8 @@ export function measureMetric(
   if (definition === undefined) return measured;
   const { watches } = definition;
   const monitor = watches === undefined ? undefined : simulation.watches.find((each) => each.name === watches);
-  const isMissing = measured.value === null || (statistic === 'count' && measured.value === 0);
-  if (isMissing && definition.isOnDemand && monitor === undefined && !asksForMetric(plan, name))
+  const isOff = definition.isOnDemand && monitor === undefined && !asksForMetric(plan, name);
+  if (isOff && lookUpMetric(statistics, name, null).value === null)
     return { value: null, unit: definition.unit, why: 'it is measured only if `measure.metrics` names it' };
   if (monitor?.gaveUp != null)
     return { value: null, unit: definition.unit, why: `there is no value: the check of "${monitor.name}" gave up` };

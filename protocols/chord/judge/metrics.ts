@@ -31,6 +31,18 @@ const TABLE: Readonly<Record<string, Metric>> = {
     unit: 'hops',
     description:
       "Hops of a lookup from the initiator to the key's immediate predecessor. The initiator, the final successor and peers that did not respond are not counted. With `resolve: owner`, the step to the owner counts too.",
+    ifMissing: 'it counts only lookups, and "request path length" has the hops of uploads and downloads',
+  },
+  'request path length': {
+    unit: 'hops',
+    description: 'Hops of the lookup within an upload or a download that got a result, counted like `path length`.',
+    perRequest: {
+      operations: ['upload', 'download'],
+      value: ({ outcome }) =>
+        outcome?.kind === 'stored' || outcome?.kind === 'fetched' || outcome?.kind === 'noSuchFile'
+          ? outcome.route.hops
+          : undefined,
+    },
   },
   'time-outs': {
     label: 'timeouts',
@@ -81,8 +93,9 @@ const TABLE: Readonly<Record<string, Metric>> = {
   },
   'keys per peer': {
     unit: 'keys',
-    description: 'Mean number of keys that a live member owns, given the true membership.',
+    description: 'The number of keys that a live member owns, given the true membership. The gauge is their mean.',
     gauge: (sample) => mean(keyCounts(sample).perPeer),
+    perNode: ({ address }, sample) => keysByAddress(sample)?.get(address),
   },
   'keys per peer p1': {
     unit: 'keys',
@@ -283,7 +296,14 @@ const keyCounts = memoize((sample: Sample) => {
     perHost.set(host, (perHost.get(host) ?? 0) + perPeer[i]);
   });
   const ascending = (a: number, b: number) => a - b;
-  return { perPeer: perPeer.sort(ascending), perHost: [...perHost.values()].sort(ascending) };
+  return { inRingOrder: perPeer, perPeer: perPeer.toSorted(ascending), perHost: [...perHost.values()].sort(ascending) };
+});
+
+/** Null for a ring without files. */
+const keysByAddress = memoize((sample: Sample) => {
+  if (storedCount(sample.judged) === 0 || !isCorrected(sample.world.config, 'metricsHaveOneMeaning')) return null;
+  const { inRingOrder } = keyCounts(sample);
+  return new Map(sampledRing(sample).members.map(({ address }, i) => [address, inRingOrder[i]]));
 });
 
 function shareOfZeros(loads: readonly number[]): number {

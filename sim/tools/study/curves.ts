@@ -125,11 +125,10 @@ function buildCurve(
 ): Curve {
   const { form, measure, axes } = subject;
   const { factors, plot } = results.study;
-  const points = results
-    .cells()
-    .flatMap((result, cell) => {
-const marks = listMarks(result, measure);
-return listPoints(result).map((point) => ({ ...point, result, cell, marks }));});
+  const points = results.cells().flatMap((result, cell) => {
+    const marks = listMarks(result, measure);
+    return listPoints(result).map((point) => ({ ...point, result, cell, marks }));
+  });
   const { unit, factor } = unitFor(
     axes.x.unit,
     points.reduce((largest, { x }) => Math.max(largest, x), 0),
@@ -150,7 +149,7 @@ return listPoints(result).map((point) => ({ ...point, result, cell, marks }));})
       levels: [...result.cell.levels, level],
       estimate,
       published: null,
-marks,
+      marks,
       ...(isPending && { isPending }),
       ...(form === 'histogram' && { edges }),
     };

@@ -64,7 +64,7 @@ function buildPanel(name: string, indices: readonly number[], results: Results):
       levels: [...result.cell.levels, ...values.slice(index, index + 1)],
       estimate: result.estimates[measure],
       published: result.cell.published[measure],
-marks: listMarks(result, measures[measure]),
+      marks: listMarks(result, measures[measure]),
     })),
   );
   const estimates = rows.map(({ estimate }) => estimate);

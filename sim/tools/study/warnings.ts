@@ -8,10 +8,10 @@ import { describeRefusal } from '../../report/warnings/setup.ts';
 import type { Warning } from '../../report/warnings/table.ts';
 import { type WarnedRuns, WarningTally } from '../../report/warnings/tally.ts';
 import { EXPECTATIONS_MET, type Measure } from '../../scenario/language/measures.ts';
+import { explainMissing } from './measures.ts';
 import type { CellResult, Results } from './results.ts';
 import type { RunResult } from './run.ts';
-import { explainMissing } from './measures.ts';
-import { type Study } from './study.ts';
+import type { Study } from './study.ts';
 
 const MAX_NAMED_CELLS = 4;
 
@@ -51,8 +51,11 @@ export function listWarnings(results: Results): readonly string[] {
 function explainEmptyCells({ measures, distributions }: Study, cells: readonly CellResult[], index: number): string[] {
   const measure = measures[index];
   const form = distributions.find((each) => each.measure === measure)?.form;
-  const lacksDistribution = ({ runs }: CellResult) => form !== undefined && runs.every((run) => run.distributions?.[measure.key ?? measure.name] === undefined);
-  const empty = cells.filter((cell) => cell.runs.length > 0 && (cell.estimates[index] === null || lacksDistribution(cell)));
+  const lacksDistribution = ({ runs }: CellResult) =>
+    form !== undefined && runs.every((run) => run.distributions?.[measure.key ?? measure.name] === undefined);
+  const empty = cells.filter(
+    (cell) => cell.runs.length > 0 && (cell.estimates[index] === null || lacksDistribution(cell)),
+  );
   return [...groupBy(empty, ({ runs }) => explainMissing(runs[0], measure))].flatMap(([why, same]) =>
     why === null ? [] : `"${measure.name}" has no ${form ?? 'value'}${nameCells(same)}: ${why}.`,
   );

@@ -16,7 +16,7 @@ const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, 
 
 test('a published value without a band is shown, but not judged', () => {
   const results = resultsOf('repeat: 1\npublished: [[time-outs], [7]]', () => ({ values: { 'time-outs': 1 } }));
-  expect(estimateRows(results)[1].slice(-4)).toEqual([7, null, null, null]);
+  expect(estimateRows(results)[1].slice(-5, -1)).toEqual([7, null, null, null]);
   expect(comparisonLines(results, palette, 80)).toEqual([
     '',
     '  ○ published',
@@ -45,7 +45,7 @@ test('a figure outside its band is marked everywhere, and the command fails', as
     );
     return 0;
   });
-  expect(estimateRows(results).map((row) => row.slice(-4))).toEqual([
+  expect(estimateRows(results).map((row) => row.slice(-5, -1))).toEqual([
     ['published', 'band from', 'band to', 'within the band'],
     [1.5, 1.3, 1.7, 'yes'],
     [0.5, 0.45, 0.55, 'no'],
@@ -69,7 +69,7 @@ test.each([
   let value = 0;
   const study = `repeat: 3\npublished: [[time-outs, within], [0, ${band}]]\n${more}`;
   const results = resultsOf(study, () => ({ values: { 'time-outs': ++value } }));
-  expect([estimateRows(results)[1].at(-1), exitCodeFor(results)]).toEqual([verdict, code]);
+  expect([estimateRows(results)[1].at(-2), exitCodeFor(results)]).toEqual([verdict, code]);
   const text = comparisonLines(results, palette, 200).join(' ');
   expect(/0 within, 1 inconclusive, 0 outside.*\(inconclusive\)/.test(text)).toBe(verdict === 'inconclusive');
 });

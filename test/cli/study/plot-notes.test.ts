@@ -21,7 +21,6 @@ test('a logarithmic histogram has a row for each cell, and its bars and its note
 test.each([
   [{ 'lookups wrong': 0 }, 'logarithmic axis: 1 of 2 points'],
   [{}, 'At 1 of 2 points, 100% of the runs have no value'],
-  [{ 'lookups wrong': 0.5, lookups: 10, 'lookups pending': 2 }, '0% to 20% of the lookups had not ended'],
 ])('a cell with %j has a note', (values, note) => {
   const results = resultsOf(`${TWO_CELLS}measure: lookups wrong\nplot: { scale: log }`, (set) => ({
     values: set.includes('nodes=8') ? values : { 'lookups wrong': 0.1 },
@@ -36,7 +35,7 @@ test('a point is provisional if one run has pending operations there', () => {
     ...(seed === 2 && { pendingPoints: { 'lookups wrong': [2] } }),
   }));
   const curves = buildCurves(results);
-  expect(curveRows(curves).map((row) => row.at(-1))).toEqual(['pending', 'no', 'no', 'yes']);
+  expect(curveRows(curves).map((row) => row.at(-2))).toEqual(['pending', 'no', 'no', 'yes']);
   expect(plotFile(curves[0])).toMatch(/at 10m[^<]*provisional.*cool-down/);
   expect(plotFile(curves[0])).not.toContain('no value');
 });

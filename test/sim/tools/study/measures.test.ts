@@ -66,13 +66,13 @@ test('a measure has the unit and the words of its metric', () => {
   ).toMatchInlineSnapshot(`
     [
       "{ name: expectations met, unit: ratio, description: Share of the runs in which all expectations of the scenario hold. }",
-      "{ unit: ratio, distribution: false, description: Share of the judged greetings with the verdict "correct": The other one answered., shareOf: greetings judged, name: greetings correct, query: { name: greetings correct, statistic: null } }",
+      "{ name: greetings correct, unit: ratio, description: Share of the judged greetings with the verdict "correct": The other one answered., shareOf: greetings judged, query: { name: greetings correct, statistic: null }, metric: share }",
       "undefined",
-      "{ unit: us, distribution: true, description: Time from invocation to return of the greetings that ended., name: greetings latency, query: { name: greetings latency, statistic: null } }",
-      "{ unit: beats, description: Beats that the other one had heard., name: heard, query: { name: heard, statistic: null } }",
-      "{ unit: , description: Beats that the other one had heard. The number of values., name: heard count, query: { name: heard, statistic: count } }",
-      "{ unit: beats, description: Beats that the other one had heard. 99th percentile., name: heard p99, query: { name: heard, statistic: p99 } }",
-      "{ unit: ratio, description: Share of the values of "heard" that are 12., name: heard = 12, query: { name: heard, statistic: mean }, shareOf: heard count }",
+      "{ name: greetings latency, unit: us, description: Time from invocation to return of the greetings that ended., query: { name: greetings latency, statistic: null }, metric: latency }",
+      "{ name: heard, unit: beats, description: Beats that the other one had heard., query: { name: heard, statistic: null }, metric: own }",
+      "{ name: heard count, unit: , description: Beats that the other one had heard. The number of values., query: { name: heard, statistic: count }, metric: own }",
+      "{ name: heard p99, unit: beats, description: Beats that the other one had heard. 99th percentile., query: { name: heard, statistic: p99 }, metric: own }",
+      "{ name: heard = 12, unit: ratio, description: Share of the values of "heard" that are 12., query: { name: heard, statistic: mean }, metric: own, shareOf: heard count }",
     ]
   `);
   expect(['heard', 'herd = 1', 'heard = x', 'heard = 1 or so'].map((name) => shareNamed(name, known))).toEqual(

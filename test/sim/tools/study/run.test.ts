@@ -23,7 +23,8 @@ describe('a run', () => {
 
   test('has no value for what did not happen', () => {
     const run = runWith([]);
-    expect(Object.keys(run)).toEqual(['run', 'seed', 'set', 'events', 'fingerprint', 'values']);
+    expect(Object.keys(run)).toEqual(['run', 'seed', 'set', 'events', 'fingerprint', 'values', 'missing']);
+    expect(run.missing['no greetings were completed']).toEqual(['greetings latency']);
     expect(Object.keys(run.values).filter((name) => /latency|round trip|nothing/.test(name))).toEqual([]);
   });
 
@@ -48,17 +49,8 @@ describe('a run', () => {
     const fail = () => {
       throw new Error('no way');
     };
-    const judge = {
-      ...greeters.judge,
-      get verdicts() {
-        return isLoaded ? fail() : greeters.judge.verdicts;
-      },
-    };
-    let isLoaded = false;
-    const plans = new PlanCache(SCENARIO, only({ ...greeters, judge }));
+    const plans = new PlanCache(SCENARIO, only({ ...greeters, warnings: fail }));
     const task = { run: 'a', seed: '1', set: [] };
-    plans.planOf(task);
-    isLoaded = true;
     expect(executeTask(task, plans)).toEqual({ ...broken, events: runWith([]).events });
     expect(abortedResult(task, 'no way')).toEqual({ ...broken, events: 0 });
   });
