@@ -54,6 +54,7 @@ function describeSystem(
     title,
     // A user's own system has no introduction, but the editor knows it.
     address: hasPage(`docs/systems/${name}`) ? `docs/systems/${name}.html` : 'edit.html',
+    demonstration: scenarios.some((run) => run.name === `demo/${name}`) ? runPath(`demo/${name}`) : null,
     featured: scenarios.filter(isFeatured).map(toEntry),
     others: scenarios.filter((run) => !isFeatured(run)).map(toEntry),
   };

@@ -7,6 +7,7 @@ import { crossesBox, splitAround, widen } from './collisions.ts';
 import { circle, columns, plot } from './forms.ts';
 import { drawGraphLines, graph, hasLabelInGraph } from './graph.ts';
 import { findGridArea, placeGrid } from './grid.ts';
+import { type IndexWords, placeIndexes } from './index-tables.ts';
 import { LABEL_RANGE, writeLabel, writeNotes } from './labels.ts';
 import { lanes } from './lanes.ts';
 import { drawLink } from './links.ts';
@@ -34,11 +35,12 @@ const MAX_NAMED_IN_CROWD = 10;
 
 const FORMS = { circle, ring, columns, lanes, matrix, plot, graph };
 
-export function arrangeScene(scene: ShownScene, viewport: Viewport, zoom = 1): SceneLayout {
+/** @param indexWords are given by a UI that draws indexes beside their nodes. */
+export function arrangeScene(scene: ShownScene, viewport: Viewport, zoom = 1, indexWords?: IndexWords): SceneLayout {
   const { width, height } = viewport;
   const area = findGridArea(scene, viewport);
   const rest = area === null ? {} : area.left > 0 ? { width: area.left } : { height: area.top };
-  const layout = arrangeNodes(scene, { ...viewport, ...rest }, zoom);
+  const layout = arrangeNodes(scene, { ...viewport, ...rest }, zoom, indexWords);
   layout.viewport = { ...viewport, width: width * zoom, height: height * zoom };
   if (area !== null && scene.grid !== undefined) {
     const zoomed = { left: area.left * zoom, right: width * zoom, top: area.top * zoom, bottom: height * zoom };
@@ -66,11 +68,12 @@ function leaveGapsForTexts(layout: SceneLayout): SceneLayout['lines'] {
   );
 }
 
-function arrangeNodes(scene: ShownScene, viewport: Viewport, zoom: number): SceneLayout {
+function arrangeNodes(scene: ShownScene, viewport: Viewport, zoom: number, indexWords?: IndexWords): SceneLayout {
   const whole = new SceneLayout(viewport);
   // A form returns the arrows that it has not drawn itself.
   const arrows =
     scene.marks.length === 0 && scene.grid !== undefined ? [] : FORMS[scene.form](scene, whole).slice(-MAX_ARROWS);
+  if (indexWords !== undefined) placeIndexes(scene, whole, indexWords);
   const layout = zoom === 1 ? whole : whole.zoom(zoom);
   writeFacts(scene, layout);
   connectTables(scene, layout);

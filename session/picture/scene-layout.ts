@@ -99,7 +99,7 @@ export interface PlacedGridCell extends Box {
   readonly hasBrackets: boolean;
 }
 
-/** A routing table, at its middle. */
+/** A routing table or an index, at its middle. */
 export interface PlacedTable extends Point {
   readonly table: SceneTable;
   readonly label: string;

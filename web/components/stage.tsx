@@ -142,6 +142,8 @@ export function ScreenReaderTable({ page }: { readonly page: PageState }) {
       ?.push(
         `${title}: ${rows.map(({ cells, note = [] }) => `${cells.slice(1).join(' → ')} ${plainText(note)}`.trim()).join('; ')}`,
       );
+  for (const { process, rows } of page.scene.form === 'lanes' ? [] : (page.scene.indexes ?? []))
+    words.get(process)?.push(...rows.map(({ file, node }) => `${file} → ${node}`));
   const listed = page.scene.isSample ? page.peers.filter(({ address }) => words.has(address)) : page.peers;
   const partitions = listCaptions(page.scene).slice(0, 1);
   return (

@@ -1,4 +1,4 @@
-/** A routing table: small, beside its node in the SVG; and in full, for the selected process. */
+/** A routing table or an index beside its node in the SVG; and the full routing table of the selected process. */
 import type { ReactNode } from 'react';
 import { boxAround, shortenHeading } from '../../session/picture/ring-tables.ts';
 import type { PlacedTable } from '../../session/picture/scene-layout.ts';
@@ -19,24 +19,31 @@ export function TableBesideNode({
   const { left, top } = boxAround(pixel(placed), { width: placed.width * unit, height: placed.height * unit });
   const [width, height, line] = [placed.width * unit, placed.height * unit, placed.rowHeight * unit];
   const ends = columnWidths.map((_, column) => unit * columnWidths.slice(0, column + 1).reduce((a, b) => a + b));
-  const writeCells = (cells: readonly ReactNode[], y: number) =>
-    cells.map((text, column) => (
-      <text key={column} className={column === cells.length - 1 ? 'entry-cell' : undefined} x={ends[column]} y={y}>
-        {text}
-      </text>
-    ));
+  const hasHeadings = table.columns.length > 0;
+  const first = hasHeadings ? 2.1 : 1.1;
+  const writeCells = (cells: readonly ReactNode[], y: number) => (
+    <text y={y}>
+      {cells.map((text, column) => (
+        <tspan key={column} className={column === cells.length - 1 ? 'entry-cell' : undefined} x={ends[column]}>
+          {text}
+        </tspan>
+      ))}
+    </text>
+  );
   return (
     <g className="node-table" transform={`translate(${left} ${top})`} fontSize={1.72 * scale * unit}>
       <rect width={width} height={height} rx={4} />
       <text className="owner" x={width / 2} y={0.6 * line}>
         {label}
       </text>
-      <g className="headings">{writeCells(table.columns.map(shortenHeading), 1.5 * line)}</g>
-      <path d={`M0,${2.05 * line}h${width}`} />
+      {hasHeadings && <g className="headings">{writeCells(table.columns.map(shortenHeading), 1.5 * line)}</g>}
+      <path d={`M0,${(first - 0.05) * line}h${width}`} />
       {table.rows.map((row, index) => (
         <g key={index} className={classOf(row)}>
-          {classOf(row) !== undefined && <rect x={1} y={(index + 2.1) * line} width={width - 2} height={line} rx={2} />}
-          {writeCells([...row.cells.slice(0, -1), <LastCell key="last" row={row} />], (index + 2.6) * line)}
+          {classOf(row) !== undefined && (
+            <rect x={1} y={(index + first) * line} width={width - 2} height={line} rx={2} />
+          )}
+          {writeCells([...row.cells.slice(0, -1), <LastCell key="last" row={row} />], (index + first + 0.5) * line)}
         </g>
       ))}
     </g>

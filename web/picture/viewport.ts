@@ -2,10 +2,11 @@
 import { arrangeScene } from '../../session/picture/arrange.ts';
 import { crossesBox } from '../../session/picture/collisions.ts';
 import { simplifyIfLow } from '../../session/picture/grid.ts';
+import type { IndexWords } from '../../session/picture/index-tables.ts';
 import type { ShownScene } from '../../session/picture/scene.ts';
 import type { PlacedText, Point, SceneLayout } from '../../session/picture/scene-layout.ts';
 import type { Arrow, RichText } from '../../sim/index.ts';
-import { tRun } from '../language/t.ts';
+import { t, tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
 
 export interface ZoomState {
@@ -28,6 +29,11 @@ export interface PictureView extends ZoomState {
 const MARGIN = 12;
 /** With a smaller unit, the text of tables around a ring is too small to read. */
 const MIN_UNIT_FOR_TABLES = 8.5;
+
+const INDEX_WORDS: IndexWords = {
+  title: (name) => t('Index of {name}', { name }),
+  more: (n) => t('{n} more', { n }),
+};
 
 export function layOutView(page: PageState, frame: ZoomState): PictureView {
   const { scene, lesson } = page;
@@ -60,8 +66,11 @@ export function layOutView(page: PageState, frame: ZoomState): PictureView {
     arrows: lesson === null ? matchSteps(scene) : scene.arrows,
     showsAllTables: hasTables,
   };
-  // Outside a lesson the user clicks on nodes, so they always stay.
-  const layout = arrangeScene(lesson === null ? whole : simplifyIfLow(whole, viewport), viewport, scale);
+  // Outside a lesson the user clicks on nodes, so they always stay. In a lesson, an index may give the answer away.
+  const layout =
+    lesson === null
+      ? arrangeScene(whole, viewport, scale, INDEX_WORDS)
+      : arrangeScene(simplifyIfLow(whole, viewport), viewport, scale);
   if (lesson !== null && scene.grid !== undefined) writeKey(page, layout);
   return {
     ...frame,

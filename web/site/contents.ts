@@ -60,6 +60,8 @@ export interface LessonEntry {
 
 export interface SystemEntry extends ScenarioEntry {
   readonly name: string;
+  /** The URL of its five-minute demonstration; null for a user's own system. */
+  readonly demonstration: string | null;
   /** Always listed. The last one is the picture of its card. */
   readonly featured: readonly ScenarioEntry[];
   /** Listed on request. */

@@ -1,6 +1,7 @@
-/** The start page: a run that plays, then the course, exercises, famous bugs, one's own code, and the systems. */
+/** The start page: the demonstrations, a run that plays, the course, exercises, famous bugs, one's own code, and the systems. */
 import { t } from '../language/t.ts';
 import type { Contents } from './contents.ts';
+import { DemonstrationsSection } from './demonstrations.tsx';
 import { GallerySection } from './gallery.tsx';
 import { CourseSection } from './lessons.tsx';
 import { OwnCodeSection } from './own-code.tsx';
@@ -16,6 +17,7 @@ export function StartPage({ showcase, course, extras, gallery, excerpts, systems
           <h1>{t('See how distributed systems work, and why they fail.')}</h1>
           <p>{t('They run here in your browser. Pause at any event, step back, crash a node, and ask why.')}</p>
         </div>
+        <DemonstrationsSection systems={systems} />
         {showcase !== null && <ShowcaseRun showcase={showcase} />}
         <nav className="paths" aria-label={t('Where to begin')}>
           <Path to="lessons" title={t('The course')}>

@@ -5,7 +5,7 @@ import type { Contents, ScenarioEntry, SystemEntry } from './contents.ts';
 import { Thumbnail } from './thumbnail.tsx';
 
 /** In the order in which they are easiest to learn. */
-const systemSummaries = (): Readonly<Record<string, readonly [name: string, about: string]>> => ({
+export const systemSummaries = (): Readonly<Record<string, readonly [name: string, about: string]>> => ({
   chord: ['Chord', t('A distributed hash table: a lookup takes O(log N) hops around a ring.')],
   supernode: [t('Supernodes'), t('Supernodes index the files of their nodes, and search by multicast.')],
   superpeer: [t('Superpeers'), t('A hybrid overlay: each peer queries its superpeer, which forwards the query.')],
@@ -13,17 +13,19 @@ const systemSummaries = (): Readonly<Record<string, readonly [name: string, abou
   gossip: [t('Gossip'), t('Epidemic dissemination of updates, with failure detection.')],
 });
 
-export function SystemsSection({ systems }: Pick<Contents, 'systems'>) {
+export function sortSystems(systems: readonly SystemEntry[]): readonly SystemEntry[] {
   const order = Object.keys(systemSummaries());
+  return systems.toSorted((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
+}
+
+export function SystemsSection({ systems }: Pick<Contents, 'systems'>) {
   return (
     <section id="systems">
       <h2>{t('The systems')}</h2>
       <ul className="cards systems">
-        {systems
-          .toSorted((a, b) => order.indexOf(a.name) - order.indexOf(b.name))
-          .map((system) => (
-            <System key={system.name} system={system} />
-          ))}
+        {sortSystems(systems).map((system) => (
+          <System key={system.name} system={system} />
+        ))}
       </ul>
     </section>
   );

@@ -36,6 +36,19 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     await isPlaying(page, true);
   });
 
+  it('begins with the demonstrations, where a projector shows a wide picture and the sought index entry', async () => {
+    const page = await open('index.html', { reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
+    await page.locator('.card').first().waitFor();
+    const links = await page.locator('main a').evaluateAll((all) => all.slice(0, 5).map(({ href }) => href));
+    expect(links.map((link) => /demo\/(\w+)/.exec(link)?.[1]).join()).toBe('chord,supernode,superpeer,news,gossip');
+    await page.goto(`${links[2]}#0:09.5`);
+    for (const layout of ['.page', '.page.large']) {
+      await page.locator(`${layout} #picture .used`, { hasText: /map\.png.*zoe/ }).waitFor();
+      expect((await page.locator('.stage').boundingBox()).width).toBeGreaterThanOrEqual(640);
+      await page.getByRole('button', { name: 'Full screen' }).click();
+    }
+  });
+
   it('has all its links before the simulator has arrived', async () => {
     const page = await open('index.html', {}, 'window.Worker = class { postMessage() {} }');
     await page.getByRole('link', { name: 'Begin the course' }).waitFor();
@@ -53,7 +66,7 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
   });
 
   it.each(['index.html', 'famous/index.html'])('each card of %s has a picture of its own', async (path) => {
-    const page = await open(path, { reducedMotion: 'reduce', viewport: { width: 1280, height: 4000 } });
+    const page = await open(path, { reducedMotion: 'reduce', viewport: { width: 1280, height: 5000 } });
     await page.locator('.card').first().waitFor();
     await soon(async () => expect(await page.locator('.thumbnail[aria-busy=true]').count()).toBe(0));
     const pictures = await page.locator('.thumbnail > *').evaluateAll((all) => all.map(({ innerHTML }) => innerHTML));
