@@ -18,7 +18,7 @@ import { BIN, listGivenOptions, maelstromCommand, maelstromTestCommand } from '.
 import { explainSwallowedOptions, listAllOptions } from './commands/npm-flags.ts';
 import { collect } from './commands/options.ts';
 import { correctPastedDashes } from './commands/pasted-dashes.ts';
-import { replayCommand, runCommand } from './commands/running.ts';
+import { type RunOptions, replayCommand, runCommand } from './commands/running.ts';
 import { mergeCommand, studyCommand, workerCommand } from './commands/studies.ts';
 import { exportCommand, listCommand, newCommand, pageCommand, schemaCommand, webCommand } from './commands/tools.ts';
 import { expandWildcards } from './files/wildcards.ts';
@@ -92,7 +92,7 @@ export function createProgram(outside: Shell, done: (code: ExitCode) => void): C
     // `--strict` is a setting of the scenario too.
     const options = given.strict === true ? { ...given, set: [...(given.set ?? []), 'strict=true'] } : given;
     if (files.length === 0) done(await (await import('./from-menu.ts')).runFromMenu(options, shell));
-    else done(await (await import('./run/run.ts')).run(files, options, shell));
+    else done(await runOrReplay(files, options, shell));
   });
   listCommand(add).action(lazily(async () => (await import('./list/list.ts')).list));
   replayCommand(add).action(lazily(async () => (await import('./replay/replay.ts')).replay));
@@ -130,6 +130,19 @@ export function createProgram(outside: Shell, done: (code: ExitCode) => void): C
   run.addHelpText('after', RUN_APPENDIX).showHelpAfterError('(run --help lists the options)');
   configureMainHelp(program, shell.env);
   return program;
+}
+
+/** A file is first read as a scenario, since a pipe can be read only once. */
+async function runOrReplay(files: readonly string[], options: RunOptions, shell: Shell): Promise<ExitCode> {
+  try {
+    return await (await import('./run/run.ts')).run(files, options, shell);
+  } catch (error) {
+    if (!(error instanceof InputError) || files.length > 1) throw error;
+    const { isReplayable, refuseScenarioOptions } = await import('./run/recording.ts');
+    if (!isReplayable(files[0], shell.env)) throw error;
+    refuseScenarioOptions(files[0], options, shell.env);
+    return (await import('./replay/replay.ts')).replay(files[0], options, shell);
+  }
 }
 
 /** Prints the error, and returns the exit code for it. */

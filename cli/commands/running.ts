@@ -34,7 +34,7 @@ export const runCommand = (add: AddCommand) =>
     ],
     isDefault: true,
   })
-    .argument('[scenarios...]', 'scenario files (YAML), or the names of shipped scenarios')
+    .argument('[scenarios...]', 'scenario files (YAML), the names of shipped scenarios, or one recording to replay')
     .option(...SEED)
     .option('--set <path=value>', 'override a setting: --set config.successors=2 (repeatable)', collect)
     .option(

@@ -67,6 +67,8 @@ export async function loadSource(
 ): Promise<Source> {
   const file = resolveScenario(name, context.env);
   const written = readScenario(file, context.env, COMMANDS);
+  if (/^peerscope-recording:/m.test(written))
+    throw new InputError(`${file} is a recording, not a scenario\n  hint: ${nextCommand(context, 'replay', file)}`);
   const [{ loadScenario, formatProblems }, { findStudyQuestion }, { withDataFiles }, systems] = await Promise.all([
     import('../../sim/scenario/load.ts'),
     import('../../sim/tools/study/detect.ts'),

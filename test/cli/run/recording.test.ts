@@ -1,0 +1,24 @@
+import { beforeAll, expect, test } from 'vitest';
+import { systems } from '../../../protocols/registry.ts';
+import { answerTo } from '../sessions.ts';
+import { copiedFolder } from '../transcript.ts';
+
+const env = copiedFolder();
+beforeAll(() => answerTo('fails.yaml --record saved --quiet', { env }).then(() => {}));
+
+test.each([
+  ['saved --quiet', {}],
+  ['saved --json', {}],
+  ['lessons/01-a-key-finds-its-peer --quiet', { systems }],
+])('the main command replays "%s" as `replay` does', async (line, setting) => {
+  const answer = await answerTo(line, { env, ...setting });
+  expect(answer).toMatch(/\[exit 0\]$/);
+  expect(answer).toBe(await answerTo(`replay ${line}`, { env, ...setting }));
+});
+
+test.each(['saved --seed 2', 'saved --trace t.ndjson', 'saved greet.yaml', 'hunt saved'])(
+  '"%s" needs a scenario, so its error names `replay`',
+  async (line) => {
+    expect(await answerTo(line, { env })).toMatch(/saved is a recording.*hint: .* replay .*\[exit 2\]$/s);
+  },
+);
