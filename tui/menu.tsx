@@ -139,7 +139,7 @@ function Menu({ state: { list, filter, rows, problem, cursor, parent }, hasColou
       <Text
         wrap="truncate"
         dimColor={hasColour}
-      >{`↑↓ choose${omitted > 0 ? ` (${omitted} more)` : ''}   ⏎ start   type a word or a number to filter   esc ${escapeDoes}`}</Text>
+      >{`↑↓ choose${omitted > 0 ? ` (${omitted} more)` : ''}   ⏎ start   type to filter   esc ${escapeDoes}`}</Text>
     </Box>
   );
 }

@@ -8,9 +8,11 @@ export const listCommand = (add: AddCommand) =>
   add({
     name: 'list',
     summary: 'list the scenarios in a directory, and what each one shows',
-    description: 'Lists the scenarios in a directory and its subdirectories: file, system, and the line "Shows:".',
+    description:
+      'Lists the scenarios in a directory and its subdirectories: file, system, and the line "Shows:". On a terminal, the shipped scenarios get a short overview.',
   })
     .argument('[dir]', 'where to look; default: scenarios, or the shipped ones')
+    .option('--all', 'list every lesson and scenario, also on a terminal')
     .option('--json', 'print the list as JSON, and nothing else')
     .option(...NO_COLOR);
 

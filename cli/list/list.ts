@@ -14,12 +14,22 @@ import { findStudyQuestion } from '../../sim/tools/study/detect.ts';
 import type { ListOptions } from '../commands/tools.ts';
 import { type ListedLesson, lessonLines, listLessons } from '../lesson/list.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
-import { printJson, type Shell } from '../shell/shell.ts';
+import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
+import { overviewLines } from './overview.ts';
 
-export async function list(named: string | undefined, { json, color }: ListOptions, shell: Shell): Promise<ExitCode> {
+export async function list(
+  named: string | undefined,
+  { all, json, color }: ListOptions,
+  shell: Shell,
+): Promise<ExitCode> {
   const { out, env } = shell;
   const dir = named ?? (isFolder('scenarios', env) ? 'scenarios' : shippedScenarioPath('.', env));
+  const isShipped = resolveUserPath(dir, env) === resolveUserPath(shippedScenarioPath('.', env), env);
+  if (named === undefined && isShipped && out.isTerminal && !all && !json) {
+    printLines(shell, overviewLines(layoutFor(shell, color), env));
+    return EXIT.ok;
+  }
   const files = findScenarios(dir, env);
   const systems = await shell.systems();
   const lessons = listLessons(dir, env);

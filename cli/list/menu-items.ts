@@ -30,7 +30,7 @@ export interface MenuPage {
 }
 
 /** By system: the tour of its original, a larger run, and its demonstration. */
-const SCENARIOS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+export const SCENARIOS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   supernode: {
     'originals/supernode': 'Supernodes index files and search by multicast',
     'supernode-crossed-answers': 'A bug: a search gets the response to another',
@@ -58,6 +58,10 @@ const SCENARIOS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
+export const GROUPS = { demos: 'Each system in five minutes', larger: 'Larger runs' };
+export const isDemo = (name: string) => name.startsWith('demo/');
+export const isTour = (name: string) => name.startsWith('originals/');
+
 export async function buildMenu({ env, systems }: Shell): Promise<MenuPage> {
   const all = [...(await systems()).keys()]
     .flatMap((system) => Object.entries(SCENARIOS[system] ?? {}))
@@ -79,15 +83,15 @@ export async function buildMenu({ env, systems }: Shell): Promise<MenuPage> {
     opens: buildFamousPage(env),
   };
   const web = { name: 'web', shows: 'The web UI: all of this, and a scenario editor', opens: { kind: 'web' } } as const;
-  const demos = all.filter(({ name }) => name.startsWith('demo/'));
+  const demos = all.filter(({ name }) => isDemo(name));
   const runs = all.filter((run) => !demos.includes(run));
-  const tours = runs.filter(({ name }) => name.startsWith('originals/'));
+  const tours = runs.filter(({ name }) => isTour(name));
   return createPage(
     'Peerscope simulates distributed systems, injects faults, and explains failures.',
     {
-      'Each system in five minutes': demos,
+      [GROUPS.demos]: demos,
       'Learn and explore': [course, textbook, famous, web],
-      'Larger runs': runs.filter((run) => !tours.includes(run)),
+      [GROUPS.larger]: runs.filter((run) => !tours.includes(run)),
       'Tours of the original programs': tours,
     },
     [...runs, course, famous, web, textbook, ...demos],

@@ -45,9 +45,15 @@ function toList(page: MenuPage, env: Shell['env']): MenuList<Row> {
   };
 }
 
-function listRows({ groups }: MenuPage): readonly Row[] {
-  return groups.flatMap(({ title, items }) =>
-    items.map((item) => ({ ...item, group: title, name: escapeLine(item.name), shows: escapeLine(item.shows) })),
+function listRows(page: MenuPage): readonly Row[] {
+  return page.groups.flatMap(({ title, items }) =>
+    items.map((item) => ({
+      ...item,
+      number: showsNumbers(page) ? item.number : undefined,
+      group: title,
+      name: escapeLine(item.name),
+      shows: escapeLine(item.shows),
+    })),
   );
 }
 
@@ -65,7 +71,7 @@ function filterRows(filter: string, page: MenuPage, env: Shell['env']): readonly
     words.every((word) => `${name} ${shows}`.toLowerCase().includes(word)),
   );
   try {
-    const opens = parseChoice(filter, listItems(page), env);
+    const opens = parseChoice(filter, page, env);
     const exact = all.find((row) => isDeepStrictEqual(row.opens, opens)) ?? {
       group: 'Matches',
       name: filter,
@@ -82,11 +88,14 @@ function filterRows(filter: string, page: MenuPage, env: Shell['env']): readonly
 /** Asks until the answer is valid. @returns null for an empty answer. */
 async function askForItem(page: MenuPage, enterDoes: string, { terminal, err, env }: Shell) {
   while (terminal !== null) {
-    const answer = await ask(`Which one? A number or a name, or Enter to ${enterDoes}: `, terminal);
+    const answer = await ask(
+      `Which one? ${showsNumbers(page) ? 'A number or a name' : 'A name'}, or Enter to ${enterDoes}: `,
+      terminal,
+    );
     if (answer === '') return null;
     if (answer === 'q') break;
     try {
-      return parseChoice(answer, listItems(page), env);
+      return parseChoice(answer, page, env);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       err.write(`${escapeText(error.message)}\n`);
@@ -97,8 +106,12 @@ async function askForItem(page: MenuPage, enterDoes: string, { terminal, err, en
 
 const listItems = ({ groups }: MenuPage) => groups.flatMap(({ items }) => items);
 
+/** Numbers that are out of order are hidden, but can still be typed. */
+const showsNumbers = (page: MenuPage) => listItems(page).every(({ number }, index) => number === index + 1);
+
 /** A number of the page, a name on any page, or any scenario. @throws InputError if it is none of them. */
-function parseChoice(answer: string, items: readonly MenuItem[], env: Shell['env']): MenuItem['opens'] {
+function parseChoice(answer: string, page: MenuPage, env: Shell['env']): MenuItem['opens'] {
+  const items = listItems(page);
   const numbered = items.find(({ number }) => number === Number(answer));
   if (numbered !== undefined) return numbered.opens;
   const file = resolveScenario(answer, env);
@@ -110,7 +123,8 @@ function parseChoice(answer: string, items: readonly MenuItem[], env: Shell['env
   const similar = similarNames(answer);
   const meant = nearest(answer, [...names, ...similar]) ?? similar[0];
   const hint = meant === undefined || /^\d+$/.test(answer) ? '' : `\n  hint: did you mean ${meant}?`;
-  throw new InputError(`${answer}: expected a number from 1 to ${items.length}, or the name of a scenario${hint}`);
+  const item = showsNumbers(page) ? `a number from 1 to ${items.length}` : 'a name from the menu';
+  throw new InputError(`${answer}: expected ${item}, or the name of a scenario${hint}`);
 }
 
 /** Each item has a row with its description. On a low terminal, the titles go first, and then the descriptions. */
@@ -119,7 +133,7 @@ function printPage(page: MenuPage, palette: Palette, shell: Shell): void {
   const items = listItems(page);
   const nameWidth = Math.max(...items.map(({ name }) => name.length));
   const formatName = ({ number, name }: MenuItem) =>
-    `${String(number).padStart(3)}  ${escapeLine(name).padEnd(nameWidth)}  `;
+    `${showsNumbers(page) ? String(number).padStart(3) : ''}  ${escapeLine(name).padEnd(nameWidth)}  `;
   const formatItem = (item: MenuItem) => {
     const start = formatName(item);
     return start + palette.dim(truncate(escapeLine(item.shows), width - start.length));

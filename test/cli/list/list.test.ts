@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { systems } from '../../../protocols/registry.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
+import { isLong } from '../../support/long.ts';
 import { answerTo } from '../sessions.ts';
 
 const folder = temporaryFolder();
@@ -51,4 +53,24 @@ describe('list', () => {
       '<heading>project/scenarios/a/deep.yml</><dim> (greeters)</>\n  A quiet minute.\n[exit 0]',
     );
   });
+});
+
+test('on a terminal, the shipped scenarios fit one screen and begin with the demonstrations', async () => {
+  const lines = (await answerTo('list --no-color', { env: envIn('empty'), isTerminal: true })).split('\n');
+  expect(lines.slice(1, 6).map((line) => /demo\/(\w+)/.exec(line)?.[1])).toEqual([...systems.keys()]);
+  expect(lines.length).toBeLessThan(24);
+  expect(lines.join()).toContain('ps list --all');
+});
+
+test.runIf(isLong).each([
+  ['list', false],
+  ['list --all', true],
+])('"%s" has every lesson and scenario (on a terminal: %s)', async (line, isTerminal) => {
+  expect(await answerTo(line, { env: envIn('empty'), systems, isTerminal })).toMatch(
+    /a-key-finds-its-peer.*chord-nat\.yaml/s,
+  );
+});
+
+test("a project's own scenarios are listed in full on a terminal", async () => {
+  expect(await answerTo('list', { env: envIn('project'), isTerminal: true })).toContain('scenarios/a/deep.yml');
 });

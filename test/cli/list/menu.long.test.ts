@@ -41,7 +41,7 @@ describe('without arguments', () => {
   });
 
   test.each([24, 16])('fits into %i rows with all its items', async (rows) => {
-    const itemsIn = (text: string) => text.match(/ \d+ {2}\S+/g)?.toSorted();
+    const itemsIn = (text: string) => text.match(/(?<= {2})[a-z]\S+/g)?.toSorted();
     const { out } = await onTerminal([], rows);
     const lines = out.trimEnd().split('\n');
     expect(lines.length).toBeLessThanOrEqual(rows);
@@ -51,9 +51,7 @@ describe('without arguments', () => {
 
   test('asks again after a typing mistake', async () => {
     const { out, err } = await onTerminal(['chord-chrn', '99', 'chord-ring']);
-    expect(err).toMatch(
-      /^chord-chrn: expected a number .*\n {2}hint: did you mean chord-churn\?\n99: expected a number/,
-    );
+    expect(err).toMatch(/^chord-chrn: expected a name .*\n {2}hint: did you mean chord-churn\?\n99: expected a name/);
     expect(out).toContain('scenarios/chord-ring.yaml: chord,');
   });
 
@@ -102,12 +100,12 @@ test('the web UI is an item', async () => {
 test('a wrong answer gets a hint only if it is near a name', async () => {
   const { result, err } = await opened(['0', 'chord-chrn', 'news-dai', 'what else', '02-a-peer-joins']);
   expect(result).toMatchObject({ file: 'scenarios/lessons/02-a-peer-joins.recording', kind: 'lesson' });
-  expect(err.replace(/from 1 to \d+/g, 'from 1 to N')).toBe(`0: expected a number from 1 to N, or the name of a scenario
-chord-chrn: expected a number from 1 to N, or the name of a scenario
+  expect(err).toBe(`0: expected a name from the menu, or the name of a scenario
+chord-chrn: expected a name from the menu, or the name of a scenario
   hint: did you mean chord-churn?
-news-dai: expected a number from 1 to N, or the name of a scenario
+news-dai: expected a name from the menu, or the name of a scenario
   hint: did you mean news-day?
-what else: expected a number from 1 to N, or the name of a scenario
+what else: expected a name from the menu, or the name of a scenario
 `);
 });
 
