@@ -43,10 +43,11 @@ export function resultLines({ seed, requests, metrics, checks }: SeedRun, layout
       type,
       ...[sent, ok, refused, unknown].map((count) => formatNumber(count)),
     ]);
+  const column = Math.max(...checks.map(({ result }) => result.length));
   const labels = {
-    passed: palette.good('ok    '),
-    failed: palette.bad('FAILED'),
-    undecided: palette.warning('OPEN  '),
+    passed: palette.good('ok'.padEnd(column)),
+    failed: palette.bad('FAILED'.padEnd(column)),
+    undecided: palette.warning('undecided'),
   };
   return [
     palette.heading(`Requests with seed ${seed}`),

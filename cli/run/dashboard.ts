@@ -1,4 +1,4 @@
-/** Shows a run in the dashboard. When the user quits, prints the report of the run so far. */
+/** Shows a run in the dashboard. When the user quits, prints the report, or a short one before the end. */
 
 import type { Source } from '../../platform/load/load.ts';
 import { type Timeline, timelineText } from '../../session/playback/timeline.ts';
@@ -22,7 +22,10 @@ export async function runInDashboard(source: Source, options: RunOptions, shell:
     const { reportOf } = await import('../../sim/report/report.ts');
     const cutShort = ending === 'quit' ? 'stopped' : 'interrupted';
     const report = reportOf(simulation, { ...source, title: shows, cutShort });
-    await print(report, incomplete, options, shell);
+    const { commandTo } = await import('../../sim/report/violations.ts');
+    const isEarly = report.run.ending === cutShort && simulation.nowUs < limitUs;
+    const wholeRun = commandTo(limitUs < plan.durationUs ? limitUs : null, { ...source, seed: plan.seed });
+    await print(report, incomplete, options, shell, isEarly ? `${wholeRun} --no-tui` : null);
     if (result.timeline.id !== 0) printLines(shell, leftOutLines(result.timeline));
     reportRecorded(result, shell);
     if (incomplete.length > 0) return EXIT.wrongInput;

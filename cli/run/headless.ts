@@ -170,19 +170,26 @@ function reachedInTrace(lastLine: string): IncompleteFile['reached'] {
 }
 
 /** The report with the version that made it, and the output files that are incomplete. */
-export function reportToJson({ format, ...results }: Report, incomplete: readonly IncompleteFile[] = []): unknown {
+export function reportToJson(
+  { format, symptoms: _, ...results }: Report,
+  incomplete: readonly IncompleteFile[] = [],
+): unknown {
   return { format, engine: packageJson.version, ...results, incomplete };
 }
 
-/** Prints the report as text or JSON, and which output files are incomplete. */
+/**
+ * Prints the report as text or JSON, and which output files are incomplete.
+ * @param wholeRun if the user has quit early, the command for the whole run. The text is then short.
+ */
 export async function print(
   report: Report,
   incomplete: readonly IncompleteFile[],
   { json, details, definitions, color }: RunOptions,
   shell: Shell,
+  wholeRun: string | null = null,
 ): Promise<void> {
   if (json === true) return printJson(shell, reportToJson(report, incomplete));
-  const [{ reportText }, { escapeDeep }] = await Promise.all([
+  const [{ quitText, reportText }, { escapeDeep }] = await Promise.all([
     import('../text/report.ts'),
     import('../../sim/base/escape.ts'),
   ]);
@@ -191,6 +198,8 @@ export async function print(
     details: (details ?? definitions) === true,
     definitions: definitions === true,
   };
-  shell.out.write(reportText(escapeDeep(report), layout));
+  const escaped = escapeDeep(report);
+  const isShort = wholeRun !== null && !layout.details;
+  shell.out.write(isShort ? quitText(escaped, escapeDeep(wholeRun), layout) : reportText(escaped, layout));
   for (const each of incomplete) printLines(shell, ['', ...incompleteLines(escapeDeep(each)).map(layout.palette.bad)]);
 }

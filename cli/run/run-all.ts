@@ -13,8 +13,9 @@ import { writeOutput } from '../files/write.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
 import { printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';
+import { describeResult, NO_SUCCESS } from '../text/ending.ts';
+import { failureLines } from '../text/expectations.ts';
 import { layoutFor, type ReportLayout } from '../text/layout.ts';
-import { BUG_ABSENT, countLine, failureLines, NO_SUCCESS } from '../text/report.ts';
 import { contractViolationLines } from '../text/violations.ts';
 import { drive, withRunErrors } from './drive.ts';
 import { reportToJson, runAndReport } from './headless.ts';
@@ -101,11 +102,10 @@ function outcomeLines(outcome: RunOutcome, reportLayout: ReportLayout): readonly
   const report = escapeDeep(outcome.report);
   const { good, bad } = reportLayout.palette;
   const paint = report.result === 'passed' ? good : bad;
-  const result = report.breakdown === null ? countLine(report) : 'The system violated the contract.';
+  const result = report.breakdown === null ? describeResult(report) : 'The system violated the contract.';
   return [
     `${escapeLine(outcome.file)}: ${paint(result)}`,
     ...(report.noSuccess ? [`  ${NO_SUCCESS}`] : []),
-    ...(report.bugAbsent ? [`  ${BUG_ABSENT}`] : []),
     ...contractViolationLines(report, reportLayout),
     ...failureLines(report, reportLayout),
   ];

@@ -36,11 +36,16 @@ export function widthOf(text: string): number {
 
 /** Breaks a text at spaces into lines of at most that width. A longer word has its own line. */
 export function wrapText(text: string, width: number): readonly string[] {
+  return fillLines(text.match(/\S+/g) ?? [], ' ', width);
+}
+
+/** Joins as many words as fit into each line. */
+export function fillLines(words: readonly string[], gap: string, width: number): readonly string[] {
   const lines: string[] = [];
   let line = '';
-  for (const word of text.split(/\s+/).filter((candidate) => candidate !== '')) {
+  for (const word of words) {
     if (line === '') line = word;
-    else if (widthOf(line) + 1 + widthOf(word) <= width) line += ` ${word}`;
+    else if (widthOf(line) + gap.length + widthOf(word) <= width) line += gap + word;
     else {
       lines.push(line);
       line = word;

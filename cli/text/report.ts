@@ -1,19 +1,18 @@
 /** The report as text, in order of interest. The result comes last, where people look when a run ends. */
 
-import { groupBy } from '../../sim/base/collections.ts';
 import { counted, formatTitle } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
-import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
 import type { Report } from '../../sim/report/report.ts';
-import type { ExpectationResult } from '../../sim/report/results.ts';
 import { churnLines } from './churn.ts';
 import { codeLines } from './code.ts';
-import { faultLines, missedFaultLines, noEffectText } from './faults.ts';
+import { endingLines } from './ending.ts';
+import { expectationLines, failureLines, limitLines } from './expectations.ts';
+import { faultLines, missedFaultLines } from './faults.ts';
 import { hangingIndent, paragraph, type ReportLayout, wrapText } from './layout.ts';
 import { messageLines } from './messages.ts';
 import { distributionLines, operationLines } from './operations.ts';
 import { countIfAny } from './quantities.ts';
-import { numberLines, overviewLines, verdictCountLines } from './summary.ts';
+import { numberLines, overviewLines, sizeLines, verdictCountLines } from './summary.ts';
 import { transcriptLines } from './transcript.ts';
 import { describeMeasuredTime, valueLines } from './values.ts';
 import { contractViolationLines, violationLines } from './violations.ts';
@@ -29,12 +28,29 @@ export function reportText(original: Report, layout: ReportLayout): string {
     section('Violations', [...contractViolationLines(report, layout), ...violationLines(report, layout)], layout),
     section('Statistics', numberLines(report, layout), layout),
     ...(layout.details ? detailSections(report, layout) : []),
-    [
-      ...(report.noSuccess ? [layout.palette.warning(NO_SUCCESS)] : []),
-      ...resultLines(report, layout),
-      ...(report.why === null ? [] : [`Why? ${report.why}`]),
-    ],
+    endingLines(report, layout),
   ];
+  return joinSections(sections);
+}
+
+/** For a user who has quit the dashboard early: the counts, what has failed, and the command for the whole run. */
+export function quitText(report: Report, wholeRun: string, layout: ReportLayout): string {
+  const failed = report.expectations.filter(({ result }) => result === 'failed');
+  const violations = report.violations.filter(({ isFailure }) => isFailure);
+  return joinSections([
+    [
+      ...scenarioLines(report, layout),
+      ...verdictCountLines(report, layout),
+      ...warningLines(report, layout),
+      ...sizeLines(report, layout),
+    ],
+    section('Expectations', failureLines({ ...report, expectations: failed }, layout), layout),
+    section('Violations', violationLines({ ...report, violations }, layout), layout),
+    [...endingLines(report, layout), 'For the report of the whole run:', `  ${wholeRun}`],
+  ]);
+}
+
+function joinSections(sections: readonly (readonly string[])[]): string {
   return `${sections
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
@@ -62,7 +78,15 @@ function section(title: string, lines: readonly string[], { palette }: ReportLay
   return lines.length === 0 ? [] : [palette.heading(title), ...lines];
 }
 
-function headLines({ scenario, run }: Report, { palette, width }: ReportLayout): readonly string[] {
+function headLines(report: Report, layout: ReportLayout): readonly string[] {
+  return [
+    ...wrapText(formatTitle(report.scenario), layout.width).map(layout.palette.heading),
+    ...scenarioLines(report, layout),
+    ...earlyEnd(report.run).map(layout.palette.warning),
+  ];
+}
+
+function scenarioLines({ scenario }: Report, { palette, width }: ReportLayout): readonly string[] {
   const { file, system, variant, nodes, seed, overrides, files = [] } = scenario;
   const facts = [
     `${system}, variant ${variant}`,
@@ -71,11 +95,9 @@ function headLines({ scenario, run }: Report, { palette, width }: ReportLayout):
     ...overrides.map((override) => `with ${override}`),
   ];
   return [
-    ...wrapText(formatTitle(scenario), width).map(palette.heading),
     ...paragraph(`${file}: ${facts.join(', ')}`, 0, width).map(palette.dim),
     ...codeLines(scenario.code).map(palette.dim),
     ...files.flatMap((read) => paragraph(`${read.file}: ${read.form}`, 0, width)).map(palette.dim),
-    ...earlyEnd(run).map(palette.warning),
   ];
 }
 
@@ -98,102 +120,4 @@ function runLines(report: Report, { width }: ReportLayout): readonly string[] {
 
 function warningLines({ warnings }: Report, { palette, width }: ReportLayout): readonly string[] {
   return warnings.flatMap((warning) => hangingIndent('! ', warning, 2, width).map(palette.warning));
-}
-
-const LABELS = { passed: 'passed  ', failed: 'FAILED  ', undecided: 'OPEN    ' } as const;
-const COLOURS = { passed: 'good', failed: 'bad', undecided: 'warning' } as const;
-
-function expectationLines({ expectations, scenario, run }: Report, layout: ReportLayout): readonly string[] {
-  // Why expectations are open is clear if the run ended early: the last line says so.
-  const isClear = (result: ExpectationOutcome) =>
-    result === 'passed' || (result === 'undecided' && run.ending !== 'complete');
-  return expectations.flatMap((expectation) =>
-    isClear(expectation.result) && !layout.details
-      ? shortExpectation(expectation, layout)
-      : wholeExpectation(expectation, scenario.file, layout),
-  );
-}
-
-/** Each bound once: in a large run, all properties have the same one. */
-function limitLines({ expectations }: Report, { palette, width }: ReportLayout): readonly string[] {
-  const limited = expectations.filter(({ limitedBy }) => limitedBy !== undefined);
-  return [...groupBy(limited, ({ limitedBy }) => limitedBy)].flatMap(([limit, results]) => {
-    const subjects = [...new Set(results.map(({ subject }) => subject))];
-    return hangingIndent('! ', `${limit}: ${subjects.join(', ')}`, 2, width).map(palette.warning);
-  });
-}
-
-/** The expectations that do not hold, with their reasons. */
-export function failureLines({ expectations, scenario }: Report, layout: ReportLayout): readonly string[] {
-  return expectations.flatMap((expectation) =>
-    expectation.result === 'passed' ? [] : wholeExpectation(expectation, scenario.file, layout),
-  );
-}
-
-function shortExpectation(expectation: ExpectationResult, layout: ReportLayout): readonly string[] {
-  const { text, result, brief } = expectation;
-  return [
-    ...hangingIndent(resultLabel(result, layout), `${text}${brief === '' ? '' : ` – ${brief}`}`, 2, layout.width),
-    ...couldNotFailLines(expectation, layout),
-  ];
-}
-
-function couldNotFailLines({ couldNotFail, result }: ExpectationResult, layout: ReportLayout): readonly string[] {
-  if (couldNotFail === null) return [];
-  const text = `could not have failed: ${couldNotFail}`;
-  return paragraph(text, 2 + LABELS[result].length, layout.width).map(layout.palette.warning);
-}
-
-function wholeExpectation(expectation: ExpectationResult, file: string, layout: ReportLayout): readonly string[] {
-  const { text, line, result, finding } = expectation;
-  const location = result === 'passed' || line === null ? '' : ` (${file}:${line})`;
-  return [
-    ...hangingIndent(resultLabel(result, layout), text + location, 2, layout.width),
-    ...(finding === expectation.couldNotFail
-      ? []
-      : paragraph(finding, 2 + LABELS[result].length, layout.width).map(layout.palette.dim)),
-    ...couldNotFailLines(expectation, layout),
-  ];
-}
-
-function resultLabel(result: ExpectationOutcome, { palette }: ReportLayout): string {
-  return palette[COLOURS[result]](LABELS[result]);
-}
-
-export const NO_SUCCESS = 'No operation succeeded.';
-
-export const BUG_ABSENT = 'The bug that this scenario shows did not occur.';
-
-/** The result, at the end. */
-function resultLines(report: Report, { palette, width }: ReportLayout): readonly string[] {
-  const { result, expectations, run, violations, breakdown } = report;
-  if (breakdown !== null) {
-    const text = `The run ended at ${formatDuration(breakdown.timeUs)}: the system violated the contract rule "${breakdown.rule}". See "Violations".`;
-    return wrapText(text, width).map(palette.bad);
-  }
-  if (expectations.length === 0) return [countLine(report)];
-  const early = run.ending === 'complete' ? '' : ` The run ended early, at ${formatDuration(run.reachedUs)}.`;
-  const broken = violations.some(({ isFailure }) => isFailure) ? ' See "Violations" to reproduce it.' : '';
-  const counts = wrapText(countLine(report) + noEffectText(report) + early + broken, width);
-  // A violation of another property is a real failure, and stays red.
-  if (report.bugAbsent && broken === '')
-    return [
-      ...wrapText(BUG_ABSENT, width).map(palette.good),
-      ...wrapText(`The scenario expects it: ${countLine(report)}`, width),
-    ];
-  return [...(report.bugAbsent ? wrapText(BUG_ABSENT, width) : []), ...counts.map(palette[COLOURS[result]])];
-}
-
-/** `7 of 9 expectations hold, 1 failed, 1 is open.` */
-export function countLine({ expectations }: Pick<Report, 'expectations'>): string {
-  const count = (wanted: ExpectationOutcome) => expectations.filter(({ result }) => result === wanted).length;
-  const all = expectations.length;
-  if (all === 0) return 'The scenario expects nothing.';
-  const [passed, failed, open] = [count('passed'), count('failed'), count('undecided')];
-  if (passed === all) return all === 1 ? 'The expectation holds.' : `All ${all} expectations hold.`;
-  const rest = [
-    ...(failed === 0 ? [] : [`${failed} failed`]),
-    ...(open === 0 ? [] : [`${open} ${open === 1 ? 'is' : 'are'} open`]),
-  ];
-  return `${passed} of ${all} expectations hold, ${rest.join(', ')}.`;
 }

@@ -1,8 +1,9 @@
 /** A run in a few sentences and numbers, for readers who do not want the details. */
+import { sumOf } from '../../sim/base/collections.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
-import { type VerdictReport, verdictName } from '../../sim/report/operations.ts';
+import { type MeasureReport, type VerdictReport, verdictName } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { hangingIndent, paragraph, type ReportLayout, table } from './layout.ts';
+import { fillLines, hangingIndent, paragraph, type ReportLayout } from './layout.ts';
 import { countIfAny, formatBrief, unitSuffix } from './quantities.ts';
 import { describeMeasuredTime } from './values.ts';
 
@@ -10,6 +11,10 @@ import { describeMeasuredTime } from './values.ts';
 const KINDS = 3;
 /** The measures that the judge defines first. */
 const MEASURES = 2;
+/** The median latency of the correct results is shown if it differs from that of all by more than this share. */
+const NOTABLE_DIFFERENCE = 0.05;
+/** Units that add nothing to a name such as `timeouts` or `missing holders`. */
+const COUNTING_UNITS = ['', 'count', 'contacts', 'peers', 'messages'];
 
 /** Who took part, what happened to them, and what clients asked. */
 export function overviewLines(report: Report, { width }: ReportLayout): readonly string[] {
@@ -49,8 +54,10 @@ function workloadText({ operations, transcript }: Report): string {
   const unserved = new Map<string, number>();
   for (const { cause, count } of operations.flatMap(({ unservedCauses = [] }) => unservedCauses))
     unserved.set(cause, (unserved.get(cause) ?? 0) + count);
+  const inWarmUp = sumOf(operations, ({ warmUp }) => warmUp?.begun ?? 0);
   return [
     asked,
+    ...countIfAny(inWarmUp, 'more began in the warm-up, which is not measured.'),
     ...[...unserved].map(([cause, count]) => `Unserved, because ${cause}: ${formatNumber(count)} more.`),
   ].join(' ');
 }
@@ -76,22 +83,28 @@ export function joinWithAnd(parts: readonly string[]): string {
 
 /** How many operations had each verdict. Kinds of operation that never failed share a line. */
 export function verdictCountLines({ operations }: Report, layout: ReportLayout): readonly string[] {
-  const judged = operations.filter(({ verdicts }) => verdicts.length > 0);
+  const judged = operations.filter(({ verdicts, pending }) => verdicts.length + pending > 0);
   const wentWrong = judged.filter(({ verdicts }) => verdicts.some(isWrong));
-  const others = judged.filter((entry) => !wentWrong.includes(entry)).flatMap(({ verdicts }) => verdicts);
-  const rows = [
-    ...wentWrong.map(({ plural, verdicts }) => [plural, countsText(verdicts, layout)]),
-    ...(others.length === 0 ? [] : [[wentWrong.length === 0 ? 'results' : 'others', countsText(others, layout)]]),
-  ];
-  return table(rows, ['left', 'left'], 2, layout.width);
+  const others = judged.filter((entry) => !wentWrong.includes(entry));
+  const rows = wentWrong.map((entry) => ({ name: entry.plural, entries: [entry] }));
+  if (others.length > 0) rows.push({ name: wentWrong.length === 0 ? 'results' : 'others', entries: others });
+  const column = Math.max(...rows.map(({ name }) => name.length));
+  return rows.flatMap(({ name, entries }) =>
+    fillLines(listCounts(entries, layout), '  ', layout.width - column - 4).map(
+      (line, index) => `  ${(index === 0 ? name : '').padEnd(column)}  ${line}`,
+    ),
+  );
 }
 
-function isWrong({ verdict, good }: VerdictReport): boolean {
+export function isWrong({ verdict, good }: VerdictReport): boolean {
   return !good && verdict !== 'aborted';
 }
 
-/** `✓ 616 correct  ✗ 1 wrong  2 aborted`. */
-function countsText(verdicts: readonly VerdictReport[], { palette }: ReportLayout): string {
+/** `✓ 616 correct`, `✗ 1 wrong`, `2 aborted`, `3 unfinished`. */
+function listCounts(operations: Report['operations'], { palette }: ReportLayout): readonly string[] {
+  const verdicts = operations.flatMap((entry) => entry.verdicts);
+  // An overdue operation is pending too, but has a verdict.
+  const unfinished = sumOf(operations, ({ pending, overdue = 0 }) => pending - overdue);
   const names = [...new Set(verdicts.map(({ verdict }) => verdict))];
   const counts = names.map((name) => {
     const same = verdicts.filter(({ verdict }) => verdict === name);
@@ -105,22 +118,26 @@ function countsText(verdicts: readonly VerdictReport[], { palette }: ReportLayou
   return counts
     .sort((a, b) => a.rank - b.rank || b.total - a.total)
     .map(({ text }) => text)
-    .join('  ');
+    .concat(countIfAny(unfinished, 'unfinished'));
 }
 
 /** The few numbers that matter. `--details` has the others. */
-export function numberLines(report: Report, { width }: ReportLayout): readonly string[] {
-  const { transcript, messages, run } = report;
-  const { sent, dropped } = messages;
-  const lost = dropped === 0 ? '' : ` (${formatNumber(dropped)} lost)`;
-  const size = `${counted(run.events, 'event')}, ${counted(sent, 'message')}${lost}`;
+export function numberLines(report: Report, layout: ReportLayout): readonly string[] {
+  const { width } = layout;
   return [
     ...(report.measuredUntilUs === undefined ? [] : [`  measured ${describeMeasuredTime(report)}`]),
-    ...(transcript.leftOut === 0 ? [] : averageLines(report, width)),
+    ...(report.transcript.leftOut === 0 ? [] : averageLines(report, width)),
     ...headlineLines(report, width),
     ...perNodeLines(report, width),
-    ...paragraph(`${size}; fingerprint ${run.fingerprint}`, 2, width),
+    ...sizeLines(report, layout),
   ];
+}
+
+/** `3,172 events, 1,263 messages (7 lost); fingerprint …`. */
+export function sizeLines({ messages: { sent, dropped }, run }: Report, { width }: ReportLayout): readonly string[] {
+  const lost = dropped === 0 ? '' : ` (${formatNumber(dropped)} lost)`;
+  const size = `${counted(run.events, 'event')}, ${counted(sent, 'message')}${lost}`;
+  return paragraph(`${size}; fingerprint ${run.fingerprint}`, 2, width);
 }
 
 /** The main results, and the times until a property was true for good: `convergence time: 59.5s`. */
@@ -133,12 +150,15 @@ function headlineLines({ values }: Report, width: number): readonly string[] {
 }
 
 /** `messages sent per node: mean 120, p50 98, p99 410, max 530`. */
-function perNodeLines({ measures }: Report, width: number): readonly string[] {
+function perNodeLines({ measures, values }: Report, width: number): readonly string[] {
   return measures.flatMap(({ name, unit, perNode, distribution }) => {
     const parts = (['mean', 'p50', 'p99', 'max'] as const).map(
       (each) => `${each} ${formatBrief(distribution[each], unit)}`,
     );
-    return perNode ? hangingIndent(`${name}: `, parts.join(', '), 2, width) : [];
+    // A distribution that is also a plain number is always measured, and belongs to the details.
+    return perNode && !values.some((value) => value.name === name)
+      ? hangingIndent(`${name}: `, parts.join(', '), 2, width)
+      : [];
   });
 }
 
@@ -146,17 +166,24 @@ function perNodeLines({ measures }: Report, width: number): readonly string[] {
 function averageLines({ operations, measures }: Report, width: number): readonly string[] {
   const latencies = mostFrequent(operations).flatMap(({ plural, latency, correctLatency }) => {
     if (latency === null || latency.p50 === 0) return [];
-    const [all, correct] = [latency, correctLatency].map((each) => (each === null ? '' : formatBrief(each.p50, 'us')));
-    return [`${plural} ${all}${correct === '' || correct === all ? '' : ` (correct ones ${correct})`}`];
+    const correctUs = (correctLatency ?? latency).p50;
+    const isNotable = Math.abs(correctUs - latency.p50) > NOTABLE_DIFFERENCE * latency.p50;
+    return [
+      `${plural} ${formatBrief(latency.p50, 'us')}${isNotable ? ` (correct ones ${formatBrief(correctUs, 'us')})` : ''}`,
+    ];
   });
   const ofJudge = measures.filter((each) => !each.perNode && !each.perRequest && each.distribution.mean !== 0);
-  const means = [...measures.filter(({ perRequest }) => perRequest), ...ofJudge.slice(0, MEASURES)].map(
-    ({ name, unit, distribution: { mean } }) => {
-      return `${name} ${formatBrief(mean, unit)}${unitSuffix(name, unit).replace(/[()]/g, '')}`;
-    },
-  );
+  const means = [...measures.filter(({ perRequest }) => perRequest), ...ofJudge.slice(0, MEASURES)].map(describeMean);
   return [
     ...(latencies.length === 0 ? [] : hangingIndent('median latency: ', latencies.join(', '), 2, width)),
     ...(means.length === 0 ? [] : hangingIndent('mean: ', means.join(', '), 2, width)),
   ];
+}
+
+/** `path length 2.38 hops`, or if the name says what is counted, `0.0321 timeouts per operation`. */
+function describeMean({ name, unit, distribution: { mean } }: MeasureReport): string {
+  const words = name.split(' ');
+  const isCount = words.includes(unit) || (COUNTING_UNITS.includes(unit) && words.some((word) => /[^su]s$/.test(word)));
+  if (isCount) return `${formatBrief(mean, unit)} ${name}${words.includes('per') ? '' : ' per operation'}`;
+  return `${name} ${formatBrief(mean, unit)}${unitSuffix(name, unit).replace(/[()]/g, '')}`;
 }

@@ -21,6 +21,7 @@ import type { MeasureReport, OperationsReport } from './operations.ts';
 import { hasNoSuccess } from './pending.ts';
 import { type ExpectationResult, evaluateExpectations, overallOutcome } from './results.ts';
 import { type SeriesReport, seriesReport } from './series.ts';
+import { compareSymptoms, type SymptomChange } from './symptoms.ts';
 import { buildTranscript, SOME_ANSWERS, type TranscriptChoice, type TranscriptReport } from './transcript.ts';
 import { isBugAbsent, type ViolationReport, violationsReport, whyCommand } from './violations.ts';
 import { findWarnings, type Warning } from './warnings/table.ts';
@@ -52,6 +53,8 @@ export interface Report {
   readonly violations: readonly ViolationReport[];
   /** Set if the scenario expects violations and none occurred, as after a fix. */
   readonly bugAbsent?: true;
+  /** For each expectation, if the bug that the scenario shows did not occur. Only for the text: `--json` omits it. */
+  readonly symptoms?: readonly SymptomChange[];
   /** The command that explains what went wrong; null if nothing did. */
   readonly why: string | null;
   readonly operations: readonly OperationsReport[];
@@ -128,6 +131,7 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
     statistics,
     origin: { ...about, hasFailed: result === 'failed' },
   });
+  const symptoms = violation === null && !hasNoSuccess(operations) ? compareSymptoms(simulation, expectations) : null;
   return {
     format: 2,
     scenario: scenarioReport(simulation, about),
@@ -143,6 +147,7 @@ export function reportOf<P extends ProtocolTypes>(simulation: Simulation<P>, abo
     ...(untilUs < Infinity && { measuredUntilUs: untilUs }),
     violations,
     ...(violation === null && isBugAbsent(simulation, expectations) ? { bugAbsent: true } : {}),
+    ...(symptoms !== null && { symptoms }),
     why: whyCommand(simulation, expectations, violations, origin),
     operations: operations.filter(
       (entry) => entry.begun > 0 || entry.warmUp !== undefined || isAskedFor(entry, simulation),

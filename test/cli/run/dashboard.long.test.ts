@@ -30,7 +30,7 @@ const env = copiedFolder({
 describe('the dashboard', () => {
   test('whose window is closed says in its report that it was interrupted', async () => {
     const text = await onScreen('few.yaml --paused', { env }, true);
-    expect(text).toMatch(/\ninterrupted at 0us of 10s\n.*\[exit 143\]$/s);
+    expect(text).toMatch(/\nInterrupted at 0us of 10s\..*\[exit 143\]$/s);
   });
 
   test('names the changes that its report leaves out', async () => {

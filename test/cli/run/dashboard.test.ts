@@ -1,6 +1,32 @@
 /** The dashboard as a command, played by a file of keys. */
-import { it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { answerTo } from '../sessions.ts';
 import { compareTranscript, copiedFolder } from '../transcript.ts';
 
 it('dashboard', () =>
   compareTranscript(`${import.meta.dirname}/testdata/dashboard.txt`, { env: copiedFolder({ keys: 'at 1s\nq\n' }) }));
+
+describe('after the user quits', () => {
+  const env = copiedFolder({ early: 'at 1s\nq\n', late: 'at 9s\nq\n', end: 'end\nq\n' });
+  const quit = (line: string) => answerTo(`${line} --cast a.cast --force`, { env });
+
+  it('early, the text is short, and its command gives the report of the whole run', async () => {
+    const text = await quit('fails.yaml --seed 5 --set nodes=3 --keys early');
+    expect(text).toMatch(/Stopped at 1\S*s of 10s\. No expectation has failed so far\..*\[exit 0\]$/s);
+    expect(text.split('\n').length).toBeLessThan(12);
+    const [command] = /fails\.yaml .*--no-tui/.exec(text);
+    expect(await answerTo(`${command} --quiet`, { env })).toBe(
+      await quit('fails.yaml --seed 5 --set nodes=3 --keys end'),
+    );
+  });
+
+  it('following a failure, the text has the failed expectation', async () => {
+    expect(await quit('fails.yaml --keys late')).toMatch(
+      /FAILED +all are up.*1 expectation has failed so far.*\[exit 1\]$/s,
+    );
+  });
+
+  it('with --details, the text has all tables', async () => {
+    expect(await quit('fails.yaml --keys early --details')).toContain('\nMessages\n');
+  });
+});

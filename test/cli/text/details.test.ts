@@ -16,7 +16,7 @@ test('a histogram has gaps for empty bins, and equal values have none', () => {
     "  <dim></>             <dim>count</>  <dim>mean</>  <dim>p1</>  <dim>p50</>  <dim>p90</>  <dim>p99</>  <dim>max</>
       way (hops)   1,200     2   1    2    3    4    5
       same (hops)  1,200     2   1    2    3    4    5
-      way  1  ▁ █▃  5
+      way  1  ▂ ▆▄  5
     <dim>    way: Its meaning.</>
     <dim>    same: Its meaning.</>"
   `);

@@ -1,8 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ReportLayout } from '../../../cli/text/layout.ts';
-import { countLine, reportText } from '../../../cli/text/report.ts';
-import type { ExpectationOutcome } from '../../../sim/report/expectation.ts';
-import type { ExpectationResult } from '../../../sim/report/results.ts';
+import { reportText } from '../../../cli/text/report.ts';
 import { withColourNames } from '../../support/cli/colours.ts';
 import { compareTranscript } from '../transcript.ts';
 import { PAGE, REPORT } from './sections.ts';
@@ -53,37 +51,29 @@ describe('expectations', () => {
     const texts = [false, true].map((details) => sectionOf('Expectations', { expectations }, { details }));
     expect(texts.join('\n\n')).toMatchInlineSnapshot(`
       "<heading>Expectations</>
-        <good>passed  </>short – 5ms
-        <good>passed  </>empty
-      <warning>          could not have failed: no answers</>
-        <good>passed  </>only empty
-      <warning>          could not have failed: no answers</>
-        <warning>OPEN    </>open (fails.yaml:3)
-      <dim>          found</>
-        <bad>FAILED  </>nowhere
-      <dim>          found</>
+        <good>passed     </>short – 5ms
+        <good>passed     </>empty
+      <warning>             could not have failed: no answers</>
+        <good>passed     </>only empty
+      <warning>             could not have failed: no answers</>
+        <warning>undecided  </>open (fails.yaml:3)
+      <dim>             found</>
+        <bad>FAILED     </>nowhere
+      <dim>             found</>
 
       <heading>Expectations</>
-        <good>passed  </>short
-      <dim>          found</>
-        <good>passed  </>empty
-      <dim>          found</>
-      <warning>          could not have failed: no answers</>
-        <good>passed  </>only empty
-      <warning>          could not have failed: no answers</>
-        <warning>OPEN    </>open (fails.yaml:3)
-      <dim>          found</>
-        <bad>FAILED  </>nowhere
-      <dim>          found</>"
+        <good>passed     </>short
+      <dim>             found</>
+        <good>passed     </>empty
+      <dim>             found</>
+      <warning>             could not have failed: no answers</>
+        <good>passed     </>only empty
+      <warning>             could not have failed: no answers</>
+        <warning>undecided  </>open (fails.yaml:3)
+      <dim>             found</>
+        <bad>FAILED     </>nowhere
+      <dim>             found</>"
     `);
-  });
-
-  test('fail after a fix, which looks like one unless another property is violated', () => {
-    const lastOf = (violations: readonly object[]) => sectionsOf({ bugAbsent: true, violations, why: null }).at(-1);
-    expect(lastOf([])).toBe(
-      '<good>The bug that this scenario shows did not occur.</>\nThe scenario expects it: 2 of 3 expectations hold, 1 failed.\n',
-    );
-    expect(lastOf([{ ...REPORT.violations[0], isFailure: true }])).toMatch(/^The bug .*\n<bad>.*"Violations"/);
   });
 
   test('lead to "Violations" only if a violation is a failure', () => {
@@ -94,18 +84,6 @@ describe('expectations', () => {
       '<bad>2 of 3 expectations hold, 1 failed.</>\n',
     ]);
   });
-});
-
-test.each<[string, readonly ExpectationOutcome[]]>([
-  ['The scenario expects nothing.', []],
-  ['The expectation holds.', ['passed']],
-  ['All 2 expectations hold.', ['passed', 'passed']],
-  ['0 of 1 expectations hold, 1 failed.', ['failed']],
-  ['1 of 3 expectations hold, 2 are open.', ['undecided', 'passed', 'undecided']],
-  ['0 of 2 expectations hold, 1 failed, 1 is open.', ['undecided', 'failed']],
-])('%s', (line, results) => {
-  const expectations = results.map((result) => ({ result })) as unknown as readonly ExpectationResult[];
-  expect(countLine({ expectations })).toBe(line);
 });
 
 test.each(['runs', 'several', 'details'])('%s', (name) =>

@@ -107,6 +107,31 @@ test('the numbers of a long run are its median times and its first two means', (
   expect(textOf(numberLines, without)).toBe('  1 event, 1 message; fingerprint f');
 });
 
+test('each pending operation is counted once, as overdue or as unfinished', () => {
+  const finds = operation('finds', 4, {
+    pending: 3,
+    overdue: 1,
+    verdicts: [verdict('right', 1, true), verdict('overdue', 1)],
+  });
+  expect(textOf(verdictCountLines, { operations: [finds, operation('lists', 5, { pending: 5 })] })).toBe(
+    '  finds   <good>✓ 1 right</>  <bad>✗ 1 overdue</>  2 unfinished\n  others  5 unfinished',
+  );
+});
+
+test('the overview counts the operations of the warm-up apart', () => {
+  expect(story([operation('finds', 4, { warmUp: { begun: 7 } })])).toMatch(/4 finds\. 7 more began in the warm-up/);
+});
+
+test.each([
+  ['timeouts', 'contacts', '0.5 timeouts per operation'],
+  ['versions behind', 'versions', '0.5 versions behind per operation'],
+  ['fan-out', 'peers', 'fan-out 0.5 peers'],
+  ['hits', 'ratio', 'hits 50%'],
+])('the mean of "%s" in %s reads "%s"', (name, unit, text) => {
+  const measures = [{ name, unit, distribution: { mean: 0.5 } }];
+  expect(textOf(numberLines, { transcript: { leftOut: 1 }, measures })).toContain(`mean: ${text}\n`);
+});
+
 test('lists of words', () => {
   expect([[], ['a'], ['a', 'b'], ['a', 'b', 'c']].map(joinWithAnd)).toEqual(['', 'a', 'a and b', 'a, b and c']);
 });

@@ -103,8 +103,8 @@ const ROWS: Record<string, Circumstance & { readonly cells: Record<Column, Cell>
     options: { seconds: 0 },
     cells: {
       ...everywhere(undecided(/undecided/)),
-      run: undecided(/is open.*ended early/),
-      'run + progress': undecided(/are open.*ended early/),
+      run: undecided(/Stopped at.*is undecided/),
+      'run + progress': undecided(/Stopped at.*are undecided/),
       check: warns(/reached the state limit/),
       study: warns(/incomplete|shard/i),
       verify: warns(/up to --events 20/),

@@ -1,0 +1,101 @@
+/** The last lines of a report: how the run ended, what went wrong, and the command that explains it. */
+import { sumOf } from '../../sim/base/collections.ts';
+import { counted, formatNumber } from '../../sim/base/format.ts';
+import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
+import { formatDuration } from '../../sim/index.ts';
+import type { ExpectationOutcome } from '../../sim/report/expectation.ts';
+import type { Report } from '../../sim/report/report.ts';
+import { COLOURS } from './expectations.ts';
+import { noEffectText } from './faults.ts';
+import { type ReportLayout, wrapText } from './layout.ts';
+import { countIfAny } from './quantities.ts';
+import { isWrong, joinWithAnd } from './summary.ts';
+
+export const NO_SUCCESS = 'No operation succeeded.';
+
+export function endingLines(report: Report, layout: ReportLayout): readonly string[] {
+  return [
+    ...(report.noSuccess ? [layout.palette.warning(NO_SUCCESS)] : []),
+    ...resultLines(report, layout),
+    ...whyLines(report, layout),
+  ];
+}
+
+function resultLines(report: Report, { palette, width }: ReportLayout): readonly string[] {
+  const { result, expectations, violations, breakdown } = report;
+  if (breakdown !== null) {
+    const text = `The run ended at ${formatDuration(breakdown.timeUs)}: the system violated the contract rule "${breakdown.rule}". See "Violations".`;
+    return wrapText(text, width).map(palette.bad);
+  }
+  if (expectations.length === 0) return wrapText(describeResult(report), width);
+  const broken = violations.some(({ isFailure }) => isFailure) ? ' See "Violations" to reproduce it.' : '';
+  const lines = wrapText(describeResult(report) + noEffectText(report) + broken, width);
+  if (report.symptoms === undefined || countResults(report, 'failed') > 0) return lines.map(palette[COLOURS[result]]);
+  return [
+    ...lines.map(palette.good),
+    ...wrapText('Exit code 1, because this scenario is written to show the bug.', width),
+  ];
+}
+
+/** The result of a run without a contract violation, in a sentence or two. */
+export function describeResult(report: Report): string {
+  const { ending, reachedUs, durationUs } = report.run;
+  const [failed, undecided] = [countResults(report, 'failed'), countResults(report, 'undecided')];
+  const rest = undecided === 0 ? '' : ` ${describeUndecided(undecided)}.`;
+  if (report.symptoms !== undefined) {
+    const others = failed === 0 ? '' : ` But ${counted(failed, 'other expectation')} failed.`;
+    return `The bug that this scenario shows did not occur.${others}${rest}`;
+  }
+  if (ending === 'complete') return countLine(report);
+  const stop = `${ending === 'interrupted' ? 'Interrupted' : 'Stopped'} at ${formatDuration(reachedUs)} of ${formatDuration(durationUs)}.`;
+  if (undecided === 0) return `${stop} ${countLine(report)}`;
+  const failures = failed === 0 ? 'No expectation has' : counted(failed, 'expectation has', 'expectations have');
+  return `${stop} ${failures} failed so far.${rest}`;
+}
+
+/** `7 of 9 expectations hold, 1 failed, 1 is undecided.` */
+function countLine(report: Report): string {
+  const all = report.expectations.length;
+  if (all === 0) return 'The scenario expects nothing.';
+  const [passed, failed] = [countResults(report, 'passed'), countResults(report, 'failed')];
+  if (passed === all) return all === 1 ? 'The expectation holds.' : `All ${all} expectations hold.`;
+  if (failed === all) return all === 1 ? 'The expectation failed.' : `All ${all} expectations failed.`;
+  const undecided = all - passed - failed;
+  if (undecided === all) return all === 1 ? 'The expectation is undecided.' : `All ${all} expectations are undecided.`;
+  const rest = [...countIfAny(failed, 'failed'), ...(undecided === 0 ? [] : [describeUndecided(undecided)])];
+  return `${passed} of ${all} expectations hold, ${rest.join(', ')}.`;
+}
+
+const describeUndecided = (count: number) => counted(count, 'is undecided', 'are undecided');
+
+/** Leaves out the expectations that failed only because the bug is gone. */
+function countResults({ expectations, symptoms }: Report, wanted: ExpectationOutcome): number {
+  return expectations.filter(({ result }, index) => result === wanted && !symptoms?.[index]).length;
+}
+
+/** A failure needs no introduction. Otherwise the lines say what there is to explain. */
+function whyLines(report: Report, { width }: ReportLayout): readonly string[] {
+  const { why, operations, breakdown, result } = report;
+  if (breakdown !== null || countResults(report, 'failed') > 0) return why === null ? [] : [`Why? ${why}`];
+  const bad = describeBadResults(operations);
+  if (why === null) return wrapText(bad, width);
+  // The command names the first operation that the judge rated bad, also in the warm-up.
+  const isFirst =
+    result !== 'failed' &&
+    operations.every(({ warmUp }) => !warmUp?.bad) &&
+    operations.some(({ verdicts }) => verdicts.some(({ verdict, good }) => !good && !(verdict in ENGINE_VERDICTS)));
+  return [...wrapText(`${bad} To explain ${isFirst ? 'the first' : 'what went wrong'}:`, width), `  ${why}`];
+}
+
+/** `3 of 2,997 lookups were wrong.` It counts the operations that began; empty if none had a bad verdict. */
+function describeBadResults(operations: Report['operations']): string {
+  const kinds = operations.flatMap(({ operation, plural, begun, verdicts, unserved }) => {
+    const bad = sumOf(verdicts.filter(isWrong), ({ count }) => count) - unserved;
+    const isAllWrong = verdicts.some(({ verdict, count }) => verdict === 'wrong' && count === bad);
+    return bad > 0 ? { bad, isAllWrong, text: `${formatNumber(bad)} of ${counted(begun, operation, plural)}` } : [];
+  });
+  if (kinds.length === 0) return '';
+  const verb = sumOf(kinds, ({ bad }) => bad) === 1 ? 'was' : 'were';
+  const what = kinds.every(({ isAllWrong }) => isAllWrong) ? 'wrong' : 'not correct';
+  return `${joinWithAnd(kinds.map(({ text }) => text))} ${verb} ${what}.`;
+}

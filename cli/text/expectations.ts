@@ -1,0 +1,80 @@
+/** The expectations in a report, each with a label for its result. */
+import { groupBy } from '../../sim/base/collections.ts';
+import type { Report } from '../../sim/report/report.ts';
+import type { ExpectationResult } from '../../sim/report/results.ts';
+import { hangingIndent, paragraph, type ReportLayout } from './layout.ts';
+
+export const COLOURS = {
+  passed: 'good',
+  failed: 'bad',
+  undecided: 'warning',
+  gone: 'good',
+  differs: 'warning',
+} as const;
+
+interface Row extends ExpectationResult {
+  /** The result, or what a fix did to the expected symptom. */
+  readonly status: keyof typeof COLOURS;
+  /** The status, padded to the width of its column. */
+  readonly label: string;
+}
+
+export function expectationLines(report: Report, layout: ReportLayout): readonly string[] {
+  // If the run ended early, the last lines say why expectations are undecided.
+  const isClear = ({ status }: Row) =>
+    status === 'passed' || status === 'gone' || (status === 'undecided' && report.run.ending !== 'complete');
+  return listRows(report).flatMap((row) =>
+    isClear(row) && !layout.details ? shortLines(row, layout) : wholeLines(row, report.scenario.file, layout),
+  );
+}
+
+/** The expectations that do not hold, with their reasons. */
+export function failureLines(report: Report, layout: ReportLayout): readonly string[] {
+  return listRows(report)
+    .filter(({ status }) => status !== 'passed')
+    .flatMap((row) =>
+      row.status === 'gone' ? shortLines(row, layout) : wholeLines(row, report.scenario.file, layout),
+    );
+}
+
+/** Each bound once: in a large run, all properties have the same one. */
+export function limitLines({ expectations }: Report, { palette, width }: ReportLayout): readonly string[] {
+  const limited = expectations.filter(({ limitedBy }) => limitedBy !== undefined);
+  return [...groupBy(limited, ({ limitedBy }) => limitedBy)].flatMap(([limit, results]) => {
+    const subjects = [...new Set(results.map(({ subject }) => subject))];
+    return hangingIndent('! ', `${limit}: ${subjects.join(', ')}`, 2, width).map(palette.warning);
+  });
+}
+
+function listRows({ expectations, symptoms }: Report): readonly Row[] {
+  const statuses = expectations.map(({ result }, index) => symptoms?.[index] ?? result);
+  const width = Math.max(...statuses.map(({ length }) => length)) + 2;
+  return statuses.map((status, index) => {
+    const label = (status === 'failed' ? 'FAILED' : status).padEnd(width);
+    return { ...expectations[index], status, label };
+  });
+}
+
+function shortLines(row: Row, layout: ReportLayout): readonly string[] {
+  const { text, brief } = row;
+  return [...labelledLines(row, brief === '' ? text : `${text} – ${brief}`, layout), ...couldNotFailLines(row, layout)];
+}
+
+function wholeLines(row: Row, file: string, layout: ReportLayout): readonly string[] {
+  const { text, line, status, label, finding, couldNotFail } = row;
+  const location = status === 'passed' || line === null ? '' : ` (${file}:${line})`;
+  return [
+    ...labelledLines(row, text + location, layout),
+    ...(finding === couldNotFail ? [] : paragraph(finding, 2 + label.length, layout.width).map(layout.palette.dim)),
+    ...couldNotFailLines(row, layout),
+  ];
+}
+
+function labelledLines({ status, label }: Row, text: string, { palette, width }: ReportLayout): readonly string[] {
+  return hangingIndent(palette[COLOURS[status]](label), text, 2, width);
+}
+
+function couldNotFailLines({ couldNotFail, label }: Row, { palette, width }: ReportLayout): readonly string[] {
+  if (couldNotFail === null) return [];
+  return paragraph(`could not have failed: ${couldNotFail}`, 2 + label.length, width).map(palette.warning);
+}

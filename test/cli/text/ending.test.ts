@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { reportToJson } from '../../../cli/run/headless.ts';
+import { paletteFor } from '../../../cli/shell/terminal.ts';
+import { reportText } from '../../../cli/text/report.ts';
+import { ask, clerksReport, script } from '../../support/systems/clerks.ts';
+
+const LAYOUT = { palette: paletteFor({ isTerminal: false }, false, {}), width: 200 };
+const printRun = (expectations: string, entries = [ask('1s')], until = '10s') =>
+  reportText(clerksReport(`expect: [ ${expectations} ]\n${script(...entries)}`, until), LAYOUT);
+const lastPart = (text: string) => text.trimEnd().split('\n\n').at(-1);
+const [HOLDS, FAILS, UNDECIDED] = ['open: always', 'open: never', 'calls correct: 100%'];
+
+test.each([
+  [[], '10s', 'The scenario expects nothing.'],
+  [[HOLDS], '10s', 'The expectation holds.'],
+  [[HOLDS, 'doors: 1'], '10s', 'All 2 expectations hold.'],
+  [[FAILS], '10s', 'The expectation failed.'],
+  [[UNDECIDED], '10s', 'The expectation is undecided.'],
+  [[HOLDS, FAILS, UNDECIDED], '10s', '1 of 3 expectations hold, 1 failed, 1 is undecided.'],
+  [[], '2s', 'Stopped at 2s of 10s. The scenario expects nothing.'],
+  [[HOLDS, UNDECIDED], '2s', 'Stopped at 2s of 10s. No expectation has failed so far. 2 are undecided.'],
+  [[HOLDS, FAILS], '2s', 'Stopped at 2s of 10s. 1 expectation has failed so far. 1 is undecided.'],
+  [['open: violated', FAILS], '10s', 'The bug that this scenario shows did not occur. But 1 other expectation failed.'],
+])('with the expectations %j, a run until %s ends with "%s"', (expectations, until, text) => {
+  expect(lastPart(printRun(expectations.join(), undefined, until))).toBe(text);
+});
+
+test.each([
+  [['wrong'], '1 of 2 asks was wrong.'],
+  [['wrong', 'fair', 'wrong'], '2 of 4 asks were wrong.'],
+  [['stale', 'wrong'], '2 of 3 asks were not correct.'],
+])('a run that passes with the verdicts %j counts the bad ones, and offers to explain the first', (verdicts, text) => {
+  const entries = ['correct', ...verdicts].map((verdict, index) => ask(`${index + 1}s`, '1ms', verdict));
+  expect(lastPart(printRun(HOLDS, entries))).toBe(
+    `The expectation holds.\n${text} To explain the first:\n  peerscope why a.yaml --seed 1 1`,
+  );
+});
+
+test('after a fix, the text marks the symptoms as gone and explains the exit code, and the JSON still fails', () => {
+  const report = clerksReport(`expect: [ open: violated, asks wrong: { at least: 1% } ]\n${script(ask('1s'))}`);
+  expect(reportText(report, LAYOUT)).toMatch(/gone +open.*gone +asks wrong.*did not occur\.\nExit code 1, because/s);
+  expect(reportText(report, LAYOUT)).not.toMatch(/failed/i);
+  expect(reportToJson(report)).toMatchObject({ result: 'failed', bugAbsent: true });
+  expect(reportToJson(report)).not.toHaveProperty('symptoms');
+});
