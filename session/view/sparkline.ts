@@ -1,32 +1,36 @@
 /** Rows of bars, for both a report and the dashboard. */
 import { maxOf, minOf } from '../../sim/base/collections.ts';
 
-const BARS = '▁▂▃▄▅▆▇█';
+/** The highest bar leaves a gap, so that rows of bars do not merge. */
+const BARS = '▁▂▃▄▅▆';
 
-/** The values as one row of bars, scaled from their minimum to their maximum. NaN is a gap. */
-export function sparkline(values: readonly number[], columns: number): string {
+/** The scale of a share reaches at least this value, so that a few percent look small. */
+const MIN_SHARE_SCALE = 0.25;
+
+/** All values as one row of bars, on a scale that includes zero. Only its bottom has the lowest bar. NaN is a gap. */
+export function sparkline(values: readonly number[], columns: number, unit = ''): string {
   const shown = downsample(values, columns);
-  const known = shown.filter((value) => !Number.isNaN(value));
-  const min = minOf(known);
-  const max = maxOf(known);
+  const scale = [0, unit === 'ratio' ? MIN_SHARE_SCALE : 0, ...shown.filter(Number.isFinite)];
+  const [bottom, top] = [minOf(scale), maxOf(scale)];
   return shown
     .map((value) => {
-      if (Number.isNaN(value)) return ' ';
-      if (max === min) return max === 0 ? BARS[0] : BARS[3];
-      return BARS[Math.min(BARS.length - 1, Math.floor(((value - min) / (max - min)) * BARS.length))];
+      if (!Number.isFinite(value)) return ' ';
+      if (value === bottom) return BARS[0];
+      return BARS[Math.max(1, Math.round(((value - bottom) / (top - bottom)) * (BARS.length - 1)))];
     })
     .join('');
 }
 
-/** Reduces the values to `count` means of consecutive ones. */
-export function downsample(values: readonly number[], count: number): readonly number[] {
+/** Of each stretch, keeps the value that is farthest from the mean of all. An average would hide a short outage. */
+function downsample(values: readonly number[], count: number): readonly number[] {
   if (values.length <= count) return values;
-  return Array.from({ length: count }, (_, i) => {
-    const stretch = values.slice(
-      Math.floor((i * values.length) / count),
-      Math.floor(((i + 1) * values.length) / count),
-    );
-    const known = stretch.filter((value) => !Number.isNaN(value));
-    return known.length === 0 ? Number.NaN : known.reduce((sum, value) => sum + value, 0) / known.length;
-  });
+  const known = values.filter(Number.isFinite);
+  const mean = known.reduce((sum, value) => sum + value, 0) / known.length;
+  const startOf = (cell: number) => Math.floor((cell * values.length) / count);
+  return Array.from({ length: count }, (_, cell) =>
+    values
+      .slice(startOf(cell), startOf(cell + 1))
+      .filter(Number.isFinite)
+      .reduce((kept, value) => (Math.abs(kept - mean) > Math.abs(value - mean) ? kept : value), Number.NaN),
+  );
 }

@@ -1,35 +1,33 @@
-/** A few gauges beside the picture, each with its latest sample and a small curve. */
+/** A few gauges beside the picture, each with its latest sample and a small curve of the run so far. */
 import { sparkline } from '../../session/view/sparkline.ts';
 import { formatShare } from '../../sim/base/format.ts';
 import { chooseCurves } from '../screen/lists.ts';
-import { INFO, MUTED, type Span, STRONG } from '../screen/style.ts';
+import { MUTED, type Span, STRONG } from '../screen/style.ts';
 import { pad, widthOf } from '../screen/width.ts';
-import { valueText } from './metrics.tsx';
+import { curveStyle, valueText } from './metrics.tsx';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Lines } from './text.tsx';
 
 const MIN_CURVE_COLUMNS = 6;
-/** A cell of a curve is the mean of at most this many samples. Older samples leave the curve. */
-const SAMPLES_PER_CELL = 4;
 
 export function Curves(props: PanelProps) {
   const { view, size } = props;
   const rows = chooseCurves(view).map(({ name, definition: { unit, curve = name }, values }) => {
     const last = values.at(-1) ?? Number.NaN;
     const text = !Number.isFinite(last) ? '–' : unit === 'ratio' ? formatShare(last, 0) : valueText(last, unit);
-    return { label: curve, text, values };
+    return { label: curve, text, values, unit };
   });
   const digits = Math.max(4, ...rows.map(({ text }) => widthOf(text)));
   const room = size.columns - digits - 3;
   const labels = Math.min(room - MIN_CURVE_COLUMNS, Math.max(...rows.map(({ label }) => widthOf(label))));
   const cells = room - labels;
-  const lines = rows.map(({ label, text, values }): Span[] => [
+  const lines = rows.map(({ label, text, values, unit }, row): Span[] => [
     [` ${pad(label, labels)} `, MUTED],
     [`${pad(text, digits, 'right')} `, STRONG],
-    [sparkline(values.slice(-SAMPLES_PER_CELL * cells), cells), INFO],
+    [sparkline(values, cells, unit), curveStyle(row)],
   ]);
   return (
-    <Panel {...props} name="curves" title="Gauges" note={[['latest samples', MUTED]]}>
+    <Panel {...props} name="curves" title="Gauges" note={[['since the start', MUTED]]}>
       <Lines lines={lines} columns={size.columns} />
     </Panel>
   );

@@ -45,7 +45,7 @@ function metricLines({ about, statistics, gauges, counts }: ViewModel, columns: 
       : []),
     ...asked.map((each) => [...labelSpans(each.plural, String(each.begun), width), ...verdictSpans(each)]),
     ...statistics.measures.map((each) => [...labelSpans(each.name, '', width), ...measureSpans(each)]),
-    ...gauges.map((each) => gaugeLine(each, width, columns)),
+    ...gauges.map((each, row) => gaugeLine(each, row, width, columns)),
     [
       ...labelSpans('in flight', String(counts.flying), width),
       [`  ${counts.lost} dropped`, counts.lost > 0 ? WARN : MUTED],
@@ -96,14 +96,17 @@ function measureSpans({ unit, distribution: { mean, p50, p99 } }: MeasureReport)
   ];
 }
 
-function gaugeLine({ name, definition, values }: Gauge, width: number, columns: number): Spans {
+function gaugeLine({ name, definition, values }: Gauge, row: number, width: number, columns: number): Spans {
   const last = values.at(-1) ?? Number.NaN;
   const room = columns - width - VALUE_WIDTH - 4;
   return [
     ...labelSpans(name, Number.isFinite(last) ? valueText(last, definition.unit) : '–', width),
-    [room < 4 ? '' : ` ${sparkline(values.slice(-4 * room), room)}`, INFO],
+    [room < 4 ? '' : ` ${sparkline(values, room, definition.unit)}`, curveStyle(row)],
   ];
 }
+
+/** Curves in adjacent rows differ in colour. */
+export const curveStyle = (row: number) => (row % 2 === 0 ? INFO : MUTED);
 
 export function valueText(value: number, unit: string): string {
   if (unit === 'us') return shortDuration(value);

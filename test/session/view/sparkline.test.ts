@@ -1,26 +1,30 @@
-import { expect, test } from 'vitest';
-import { downsample, sparkline } from '../../../session/view/sparkline.ts';
+import { expect } from 'vitest';
+import { sparkline } from '../../../session/view/sparkline.ts';
+import { fc, test } from '../../support/property.ts';
 
 test.each([
   [[0, 0, 0], 5, '▁▁▁'],
-  [[3, 3], 5, '▄▄'],
-  [[0, 1, 2, 3, 4, 5, 6, 7], 8, '▁▂▃▄▅▆▇█'],
-  [[0, Number.NaN, 8], 3, '▁ █'],
-  [[Number.NaN], 3, ' '],
+  [[0, 1, 2, 3, 4, 5], 8, '▁▂▃▄▅▆'],
+  [[64, 64, 63], 3, '▆▆▆'],
+  [[0, 1, 1000], 3, '▁▂▆'],
+  [[-2, 0, 3], 3, '▁▃▆'],
+  [[0, Number.NaN, 8, Infinity], 4, '▁ ▆ '],
+  [[5, Number.NaN, Number.NaN, Number.NaN], 2, '▆ '],
+  [[0, 0, 4, 4, 10, 10], 3, '▁▃▆'],
   [[], 3, ''],
-  [[0, 0, 4, 4, 8, 8], 3, '▁▅█'],
-])('the bars of %j in %i columns', (values, columns, bars) => {
+  [[1, 2], 0, ''],
+])('the bars of %j in %i columns are %j', (values, columns, bars) => {
   expect(sparkline(values, columns)).toBe(bars);
 });
 
-test('thinned values are means, without those that are missing', () => {
-  expect(downsample([1, 3, Number.NaN, 5, Number.NaN, Number.NaN], 3)).toEqual([2, 5, Number.NaN]);
-  expect(downsample([1, 2, 3, 4, 5], 2)).toEqual([1.5, 4]);
-  expect(downsample([1, 2], 0)).toEqual([]);
-  expect(downsample([1, 2], 2)).toEqual([1, 2]);
+test('a share of a few percent has a low bar, even if it is the largest', () => {
+  expect([0.03, 1].map((peak) => sparkline([0, peak], 2, 'ratio'))).toEqual(['▁▂', '▁▆']);
 });
 
-test('bars are scaled from the least value', () => {
-  expect([sparkline([10, 14, 18], 3), sparkline([1, 1], 2), sparkline([-1, -1], 2)]).toEqual(['▁▅█', '▄▄', '▄▄']);
-  expect(downsample([2, 4, 9], 1)).toEqual([5]);
-});
+test.prop([fc.integer({ min: 3, max: 2000 }), fc.nat(), fc.integer({ min: 2, max: 60 }), fc.constantFrom(0, 1)])(
+  'a peak or a dip of one sample stays visible in a run of any length',
+  (length, at, columns, usual) => {
+    const values = new Array(length).fill(usual).with(at % length, 1 - usual);
+    expect(new Set(sparkline(values, columns))).toEqual(new Set('▁▆'));
+  },
+);
