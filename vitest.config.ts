@@ -1,10 +1,34 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import { parseCLI } from 'vitest/node';
 import TestReporter from './scripts/test-reporter.ts';
 
 /** These count what the engine executes, which depends on what ran before in the same process. */
 const ALONE = ['test/sim/engine/cost.full.test.ts', 'test/sim/engine/scalability.full.test.ts'];
+
+/** What a plain `npm test` runs: the engine, the five systems, the dashboard, replay, and the README's scenario. */
+const CORE = [
+  'sim/base/',
+  'sim/contract/',
+  'sim/engine/',
+  'sim/faults/',
+  'sim/random/',
+  'sim/recording/',
+  'protocols/',
+  'session/',
+  'tui/',
+  'cli/replay/',
+  'e2e/scenarios/chord-churn.',
+];
+const isCore = (file: string) => CORE.some((start) => file.startsWith(`test/${start}`));
+
+/** A file, folder or title on the command line selects from all short tests. */
+function runsOnlyCore(mode: string): boolean {
+  if (mode !== 'test') return false;
+  const { filter, options } = parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true });
+  return filter.length === 0 && !(options.testNamePattern || options.changed || options.related);
+}
 
 /** `test/README.md` explains the modes. */
 const hasFullProducts = (mode: string) => ['all', 'random'].includes(mode);
@@ -19,8 +43,9 @@ function listTests(mode: string): readonly string[] {
   const isLong = (file: string) => file.includes('.long.test.');
   // Such a file runs with `npm test` too, but with fewer cases.
   const hasLongCases = (file: string) => readFileSync(file, 'utf8').includes("/support/long.ts'");
-  if (mode === 'long') return files.filter((file) => isLong(file) || hasLongCases(file));
-  return hasLongTests(mode) ? files : files.filter((file) => !isLong(file));
+  if (mode === 'long') return files.filter((file) => !isCore(file) || isLong(file) || hasLongCases(file));
+  if (hasLongTests(mode)) return files;
+  return (runsOnlyCore(mode) ? files.filter(isCore) : files).filter((file) => !isLong(file));
 }
 
 /** For each project on its own: a project reads this file again, but always in the usual mode. */
@@ -61,7 +86,7 @@ export default defineConfig(({ mode }) => ({
     reporters: [
       'minimal',
       ...(process.argv.some((arg) => arg.startsWith('--outputFile.json')) ? ['json'] : []),
-      new TestReporter({ listsSlowest: hasLongTests(mode) }),
+      new TestReporter({ listsSlowest: hasLongTests(mode), isOnlyCore: runsOnlyCore(mode) }),
     ],
     pool: 'forks',
     setupFiles: ['test/support/seed.ts'],

@@ -9,9 +9,11 @@ export default class TestReporter implements Reporter {
   private ended = 0;
   private failed = 0;
   private readonly listsSlowest: boolean;
+  private readonly isOnlyCore: boolean;
 
-  constructor({ listsSlowest = false } = {}) {
+  constructor({ listsSlowest = false, isOnlyCore = false } = {}) {
     this.listsSlowest = listsSlowest;
+    this.isOnlyCore = isOnlyCore;
   }
 
   onTestRunStart(files: readonly unknown[]): void {
@@ -29,6 +31,7 @@ export default class TestReporter implements Reporter {
 
   onTestRunEnd(files: readonly TestModule[]): void {
     explainSkipped(files);
+    if (this.isOnlyCore) console.log('These were the core tests. For all short tests: npm run test:short');
     if (!this.listsSlowest || files.length < 2) return;
     const totalMs = files.reduce((sum, file) => sum + measureMs(file), 0);
     console.log('The slowest test files, with their shares of the time:');

@@ -18,6 +18,6 @@ jobs:
         with:
           node-version: 26
           cache: npm
-      - run: npm test
+      - run: npm run test:short
       - run: sudo apt-get update && sudo apt-get install --yes tmux redis-server postgresql webkit2gtk-driver xvfb xauth
       - run: source .ci/tools.sh && scripts/with-servers.sh npm run test:all

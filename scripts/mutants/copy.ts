@@ -20,8 +20,8 @@ export function copyProject(root: string): string {
   return copy;
 }
 
-/** Vitest's mode: all tests, with `--short` those of `npm test`, and with `--ci` those of `.ci/run`. */
-export const MODE = process.argv.includes('--short') ? 'test' : process.argv.includes('--ci') ? 'ci' : 'all';
+/** Vitest's mode: all tests, with `--short` those of `npm run test:short`, and with `--ci` those of `.ci/run`. */
+export const MODE = process.argv.includes('--short') ? 'short' : process.argv.includes('--ci') ? 'ci' : 'all';
 
 export function runTests(
   copy: string,

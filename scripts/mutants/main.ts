@@ -3,7 +3,7 @@
  * tests catch. It works on copies of the last commit. If you stop it, the same command continues.
  * With a higher `--limit`, it tries the survivors with more tests.
  * `--in tui,web` makes them in other folders, and `--tests test/tui,test/web` runs only those tests.
- * `--short` runs only those of `npm test`, and `--ci` those of `.ci/run`.
+ * `--short` runs only those of `npm run test:short`, and `--ci` those of `.ci/run`.
  */
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';

@@ -39,3 +39,8 @@ test('one line counts the skipped tests by reason', () => {
   const results = [{ state: 'skipped' }, { state: 'passed' }, { state: 'skipped', note: 'for lack of git' }];
   expect(report([1, 1], {}, -1, results).at(-1)).toMatch(/^Skipped tests: 2 for lack of git; 2 .*test:all/);
 });
+
+test('only a run of the core ends with the command for all short tests', () => {
+  expect(report([1, 1]).join()).not.toContain('test:short');
+  expect(report([1, 1], { isOnlyCore: true }, -1, [{ state: 'skipped' }]).at(-1)).toMatch(/npm run test:short$/);
+});

@@ -1,6 +1,6 @@
 // How much a run of the tests covers. `test/README.md` explains the modes.
 
-/** Whether tests that take more than a second or two run: in every mode but that of `npm test`. */
+/** Whether tests that take more than a second or two run: in every mode but those of `npm test` and `test:short`. */
 export const isLong = process.env.PEERSCOPE_LONG === '1';
 
 /** Whether cross products are complete, as in `npm run test:all`. `.ci/run` takes a sample. */

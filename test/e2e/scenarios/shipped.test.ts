@@ -2,7 +2,7 @@
  * Every shipped scenario holds what it promises, and is the run that is pinned in
  * `fingerprints.json`. Another process wrote that table, perhaps on another machine. The shorter
  * scenarios run once more, with a trace and every rule checked, and must give the same report.
- * `npm test` leaves out the longer half.
+ * `npm run test:short` leaves out the longer half.
  *
  * If a fingerprint has moved, some run has changed: find out which and why before `npm run fingerprints` writes the table
  * again, and say so in the commit.
