@@ -1,6 +1,6 @@
 /** Tables with a link or a measured pair in each line: SNAP, Gephi, pandas, R, NetworkX, CAIDA. */
 import { counted } from '../base/format.ts';
-import { type Body, checkWidths, findColumn, HEADER_SETTING } from './columns.ts';
+import { type Body, checkWidths, findColumn, HEADER_SETTING, isUnnamed, warnOfUnnamedColumns } from './columns.ts';
 import { FROM_NAMES, findPairOfNames, splitEdgeList, TO_NAMES } from './edge-header.ts';
 import { Attributes, DELAY_NAMES, type Edges } from './edges.ts';
 import { isNumber, isWord } from './numbers.ts';
@@ -18,7 +18,7 @@ export function parseEdgeList(table: Table, options: Options, notes: Notes): Edg
   else if (rows[0].line > table.rows[0].line) notes.add(`from line ${rows[0].line}`);
   checkWidths(body);
   const ends = findEnds(body, options);
-  const names = (header?.cells ?? []).map((name, index) => (ends.includes(index) || isIndex(name) ? '' : name));
+  const names = (header?.cells ?? []).map((name, index) => (ends.includes(index) || isUnnamed(name) ? '' : name));
   // Gephi has the direction of each edge in this column.
   const type = names.findIndex((name) => /^type$/i.test(name));
   // SNAP has that of all edges in a comment.
@@ -36,10 +36,23 @@ export function parseEdgeList(table: Table, options: Options, notes: Notes): Edg
     for (const row of rows) checkUnnamedColumns(row);
   }
   const others = (header?.cells ?? ['', '', '']).flatMap((name, index) =>
-    ends.includes(index) || (header !== undefined && isIndex(name)) ? [] : [index],
+    ends.includes(index) || (header !== undefined && isUnnamed(name)) ? [] : [index],
   );
   const isThird = others.length === 1 && (header !== undefined || rows.every((row) => widthOf(row) <= 3));
-  return { ...found, list: { table, header, third: isThird ? others[0] : -1 } };
+  return { ...found, list: { table, header, third: isThird ? others[0] : -1, ends } };
+}
+
+/** @param delay the index of the column with the delays, if they are read. */
+export function warnOfUnreadColumns(
+  { list, edges }: Edges,
+  delay: number | null,
+  options: Options,
+  notes: Notes,
+): void {
+  if (list?.ends === undefined) return;
+  const body = { header: list.header, rows: edges.map(({ row }) => row) };
+  const used = delay === null ? list.ends : [...list.ends, delay];
+  warnOfUnnamedColumns(body, used, ['from', 'to', 'delay'].slice(0, used.length), options, notes);
 }
 
 const IS_DIRECTED = new Map([
@@ -49,9 +62,6 @@ const IS_DIRECTED = new Map([
 
 const COLUMNS = '`columns: { from: …, to: … }`';
 
-/** The row numbers of R and pandas. */
-const isIndex = (name: string) => /^(|Unnamed: \d+)$/.test(name);
-
 function findEnds({ header }: Body, { columns }: Options): readonly number[] {
   const names = header?.cells ?? [];
   const from = findColumn({ names, header }, 'from', columns?.from, FROM_NAMES);
@@ -60,7 +70,7 @@ function findEnds({ header }: Body, { columns }: Options): readonly number[] {
   if (header === undefined) return [from < 0 ? Number(to === 0) : from, to < 0 ? Number(from !== 1) : to];
   const pair = findPairOfNames(names);
   if (pair >= 0 && from < 0 && to < 0) return [pair, pair + 1];
-  const named = names.flatMap((name, index) => (isIndex(name) ? [] : [index]));
+  const named = names.flatMap((name, index) => (isUnnamed(name) ? [] : [index]));
   const free = named.filter(
     (index) => index !== from && index !== to && !DELAY_NAMES.some((test) => test(names[index])),
   );

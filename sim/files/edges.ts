@@ -33,6 +33,8 @@ export interface Edges {
     readonly header: Row | undefined;
     /** The index of the only column beside the two nodes, or -1. */
     readonly third: number;
+    /** The indices of the two nodes' columns. Missing if the rows have only named attributes. */
+    readonly ends?: readonly number[];
   };
 }
 

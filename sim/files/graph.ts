@@ -1,7 +1,7 @@
 /** Recognizes the format of a graph, and numbers its nodes. */
 import { counted } from '../base/format.ts';
 import { isCorrected } from '../contract/corrections.ts';
-import { parseEdgeList } from './edge-list.ts';
+import { parseEdgeList, warnOfUnreadColumns } from './edge-list.ts';
 import type { Edges } from './edges.ts';
 import { isInet, parseBrite, parseInet, splitCounts } from './generators.ts';
 import { parseGml } from './gml.ts';
@@ -39,6 +39,7 @@ export function parseTopology(text: string, options: GraphOptions = {}): Topolog
     refuse({ row: found.rows[0], found: 'an adjacency matrix', expected: 'two nodes in each line', setting });
   }
   const source = 'rows' in found ? parseEdgeList(found, options, notes) : found;
+  warnOfUnreadColumns(source, null, options, notes);
   const { nodes, names, ends } = numberNodes(source);
   warnOfSimilarNames(nodes, notes);
   const links = new Map<number, readonly [number, number]>();

@@ -7,6 +7,7 @@ import { counted } from '../base/format.ts';
 import { findColumn } from './columns.ts';
 import { DelayCells, MAX_DELAY_US } from './delay-cells.ts';
 import { DelayMatrix } from './delay-matrix.ts';
+import { warnOfUnreadColumns } from './edge-list.ts';
 import { DELAY_NAMES, type Edges, LENGTH_NAMES } from './edges.ts';
 import { type Graph, numberNodes } from './graph.ts';
 import { warnOfSimilarNames } from './names.ts';
@@ -71,6 +72,7 @@ function countPairs({ nodes, ends }: Graph): number {
 function readLinks(source: Edges, { ends }: Graph, options: DelayOptions, notes: Notes): readonly Link[] {
   const { attributes, edges, facts, list } = source;
   const cell = findDelayColumn(source, options);
+  warnOfUnreadColumns(source, cell, options, notes);
   const attribute = attributes[cell] ?? '';
   // FNSS has the units among the attributes of the graph.
   const unit = facts?.get(`${attribute === 'length' ? 'distance' : attribute}_unit`);

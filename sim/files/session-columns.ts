@@ -17,6 +17,7 @@ import {
   findHeader,
   hasColumn,
   type NameTests,
+  warnOfUnnamedColumns,
   withoutTitles,
 } from './columns.ts';
 import { wordsOf } from './names.ts';
@@ -98,6 +99,13 @@ export function findSessions(table: Table, options: SessionOptions, notes: Notes
       setting: COLUMNS,
     });
   }
+  warnOfUnnamedColumns(
+    body,
+    [name, up, down],
+    ['participant', 'up', duration < 0 ? 'down' : 'duration'],
+    options,
+    notes,
+  );
   const sessions = keepSessions(body, notes).map((row) => ({ row, name, up, down }));
   // Editors remove tabs at the end of a line.
   const short = table.separator === '\t' ? undefined : sessions.find(({ row }) => row.cells.length <= down);

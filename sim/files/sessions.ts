@@ -3,6 +3,7 @@ import { groupBy } from '../base/collections.ts';
 import { counted } from '../base/format.ts';
 import { parseDuration } from '../scenario/language/quantities.ts';
 import type { TracedProcess } from '../scenario/plan.ts';
+import { warnOfUnnamedColumns } from './columns.ts';
 import {
   type DateOrder,
   findDateOrder,
@@ -36,7 +37,7 @@ export function parseSessions(text: string, endUs: number, options: SessionOptio
   const notes = new Notes();
   const table = parseTable(text, options, notes);
   const events = findEvents(table, options);
-  const found = events === null ? findSessions(table, options, notes) : asInstants(events, notes);
+  const found = events === null ? findSessions(table, options, notes) : asInstants(events, options, notes);
   const times = new TimeCells(table, found, options);
   const lines = found.sessions.map(({ row, name, up, down }): Session => {
     if ((row.cells[name] ?? '') === '') refuse({ row, cell: name, expected: 'the name of a participant' });
@@ -82,7 +83,12 @@ interface Session {
 }
 
 /** Each event as a session without a length, so that its time is read in the same way. */
-function asInstants({ header, rows, name, time }: EventTable, notes: Notes): SessionTable {
+function asInstants(
+  { header, rows, name, time, event }: EventTable,
+  options: SessionOptions,
+  notes: Notes,
+): SessionTable {
+  warnOfUnnamedColumns({ header, rows }, [name, time, event], ['participant', 'time'], options, notes);
   notes.add('one event on each line');
   if (header !== undefined) notes.add(`header in line ${header.line}`);
   return { header, sessions: rows.map((row) => ({ row, name, up: time, down: time })), hasDurations: false };
