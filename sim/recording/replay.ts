@@ -27,6 +27,8 @@ export interface Divergence {
   readonly at: 'trail' | 'moment' | 'end' | ObservedDifference['at'];
   /** The events of the replay after `agreed` up to `differs`, or the first of them. */
   readonly events: readonly ObservedEvent[];
+  /** The names of the judge's measures in these events. Missing if no operation ended in them. */
+  readonly measures?: readonly string[];
   /** What happened instead: an early end, an exception, another result or another violation. */
   readonly instead: string | null;
 }
@@ -41,6 +43,8 @@ export class Replay {
   /** The last event at which the run is known to be the same, and the events after it. */
   private agreed = 0;
   private readonly since: ObservedEvent[] = [];
+  /** The names of the judge's measures since then; null until an operation ends. */
+  private measuresSince: Set<string> | null = null;
   /** Null for a recording that has only its events. */
   private readonly observed: ObservedChecker | null;
   private nextCheck = 0;
@@ -50,7 +54,7 @@ export class Replay {
   /** @param plan the plan of the recording. @param readers also get all steps. */
   constructor(recording: Recording, plan: Plan, ...readers: readonly StepReader[]) {
     this.recording = recording;
-    const read = (fact: Fact) => fact.what === 'event' && this.keepEvent(fact.event);
+    const read = (fact: Fact) => this.keep(fact);
     this.simulation = new Simulation(plan, { observer: new StepRecorder({ read }, ...readers) });
     const { observed } = recording.ended;
     this.observed = observed === undefined ? null : new ObservedChecker(observed, this.simulation);
@@ -166,7 +170,7 @@ export class Replay {
       this.nextCheck++;
       this.agreed = events;
     }
-    this.since.length = 0;
+    this.forgetAgreed();
     return true;
   }
 
@@ -210,7 +214,7 @@ export class Replay {
     const isThere = position.event === recorded.event && position.us === recorded.us;
     if (isThere && fingerprint === recorded.fingerprint) {
       this.agreed = events;
-      this.since.length = 0;
+      this.forgetAgreed();
       return;
     }
     const expected = isThere ? recorded.fingerprint : `event ${recorded.event} at ${recorded.us} us`;
@@ -225,12 +229,30 @@ export class Replay {
     instead: string | null = null,
     differs = this.simulation.events,
   ): false {
-    this.divergence ??= { agreed: this.agreed, differs, expected, found, at, events: this.since.slice(), instead };
+    const measures = this.measuresSince === null ? {} : { measures: [...this.measuresSince] };
+    this.divergence ??= {
+      agreed: this.agreed,
+      differs,
+      expected,
+      found,
+      at,
+      events: this.since.slice(),
+      instead,
+      ...measures,
+    };
     return false;
   }
 
-  private keepEvent(event: ObservedEvent): void {
-    if (this.since.length < MAX_KEPT_EVENTS) this.since.push(event);
+  private keep(fact: Fact): void {
+    if (fact.what === 'event' && this.since.length < MAX_KEPT_EVENTS) this.since.push(fact.event);
+    if (fact.what !== 'ended') return;
+    this.measuresSince ??= new Set();
+    for (const name in fact.record.judgement?.measures) this.measuresSince.add(name);
+  }
+
+  private forgetAgreed(): void {
+    this.since.length = 0;
+    this.measuresSince = null;
   }
 }
 
@@ -249,7 +271,7 @@ export function divergenceLines(
   return [
     ...(at === 'result' || at === 'property'
       ? `the events agree up to event ${agreed}, but ${instead}`.split('\n').map((line) => `  ${line}`)
-      : eventLines(divergence, context)),
+      : [...eventLines(divergence, context), ...measureLines(divergence)]),
     versions,
     ...(context.system.corrections ?? [])
       .filter(({ since }) => isEarlier(recording.engine, since))
@@ -269,6 +291,15 @@ function eventLines({ agreed, differs, expected, found, events, instead }: Diver
     ...events
       .slice(0, MAX_SHOWN_EVENTS)
       .map((event, index) => `${index === 0 ? '  found:' : '    then'} ${datedEventText(event, context)}`),
+  ];
+}
+
+/** The fingerprint covers what the judge says, so the events themselves may be unchanged. */
+function measureLines({ measures, instead }: Divergence): readonly string[] {
+  if (measures === undefined || instead !== null) return [];
+  return [
+    `  or only the judge has changed: the fingerprint covers its verdicts and measures (here: ${measures.join(', ') || 'no measure'})`,
+    '  hint: a metric with `perRequest` measures operations without changing the fingerprint',
   ];
 }
 

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { sim } from '../../support/cli/fake-shell.ts';
+import { systems } from '../../support/systems/greeters.ts';
+import { copiedFolder } from '../transcript.ts';
+
+const env = copiedFolder({});
+const greeters = systems.get('greeters');
+
+async function replayWith(changes: object) {
+  await sim(['greet.yaml', '--record', 'a.recording', '--force'], { env });
+  return sim(['replay', 'a.recording'], { env, systems: new Map([['greeters', { ...greeters, ...changes }]]) });
+}
+
+const metrics = { ...greeters.metrics, novel: { unit: '', description: 'A new metric.' } };
+
+test.each([
+  ['new', (old: object) => ({ ...old, novel: 1 }), /measures .*novel.*\n.*perRequest/],
+  ['removed', () => undefined, /measures .*\n.*perRequest/],
+])('a replay names a %s measure of the judge as a cause of its difference', async (_, change, cause) => {
+  const verdict = (...args: unknown[]) => {
+    const judgement = greeters.judge.verdict(...args);
+    return { ...judgement, measures: change(judgement.measures) };
+  };
+  const outcome = await replayWith({ metrics, judge: { ...greeters.judge, verdict } });
+  expect(outcome).toMatchObject({ code: 3, err: expect.stringMatching(cause) });
+});
+
+test('a recording replays after its system has got a metric with `perRequest`', async () => {
+  const perRequest = { novel: { operations: ['greet'], value: () => 1 } };
+  expect(await replayWith({ metrics, perRequest })).toMatchObject({ code: 0 });
+});
