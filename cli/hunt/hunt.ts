@@ -19,7 +19,6 @@ import { type HuntOptions, WHY_LIMITS } from '../commands/failures.ts';
 import { parseInteger } from '../commands/options.ts';
 import { codeHash } from '../cores/code-hash.ts';
 import { Pool, type PoolOptions, threadCount } from '../cores/pool.ts';
-import { Outputs } from '../files/outputs.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { HUNT_WORKER } from '../shell/modules.ts';
 import { type EndSignal, type Shell, withAbortSignal } from '../shell/shell.ts';
@@ -159,14 +158,9 @@ async function explainAll({ counterexamples }: HuntResults, { color }: HuntOptio
 }
 
 async function writePages({ counterexamples }: HuntResults, shell: Shell): Promise<void> {
-  const { writePage } = await import('../page/write.ts');
-  for (const { file } of counterexamples) {
-    if (file === null) continue;
-    // A scenario's name is reused only for the same text, so its HTML file can be overwritten.
-    const outputs = new Outputs({}, { force: true }, shell);
-    const target = await outputs.reserve('--pages', file.replace(/\.yaml$/, '.html'), 'page');
-    if (target !== null) await writePage(await loadSource(file, {}, shell), target, shell);
-  }
+  const { writePageBeside } = await import('../page/write.ts');
+  for (const { file } of counterexamples)
+    if (file !== null) await writePageBeside(await loadSource(file, {}, shell), shell);
 }
 
 /** Runs a seed of the journal again. @throws InputError if the run has changed. */
