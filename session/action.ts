@@ -25,8 +25,8 @@ export type SessionAction =
   | { readonly kind: 'follow' }
   /** Goes to the end of an operation, and keeps following it. Null releases it, or else the user's own. */
   | { readonly kind: 'hold'; readonly answer: OperationId | null }
-  /** Holds the followed request, and goes to its next (1) or previous (−1) message. */
-  | { readonly kind: 'stepRequest'; readonly direction: 1 | -1 }
+  /** Plays the next hop, fault or change and pauses (1), or goes back to the previous one (−1). */
+  | { readonly kind: 'playStep'; readonly direction: 1 | -1 }
   /**
    * Explains an answer (by its number) or a message (by its sequence number). Without either, the
    * held request, the user's own one, or the last thing that went wrong before now.

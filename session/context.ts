@@ -1,9 +1,9 @@
 /** The parts of a session that the handlers of actions work with. UIs do not see them. */
 import type { Address } from '../sim/index.ts';
-import type { ChangeFollower } from './changes/follower.ts';
 import type { Feedback } from './feedback.ts';
 import type { SessionOptions } from './options.ts';
 import type { Driver } from './playback/driver.ts';
+import type { Pacer } from './playback/pacer.ts';
 import type { Player } from './playback/player.ts';
 import type { PlacedBookmark } from './recording/cues.ts';
 import type { RecordingSession } from './recording/recording-session.ts';
@@ -19,7 +19,8 @@ export interface SessionContext {
   readonly driver: Driver;
   /** Chooses the operation that the picture follows. */
   readonly follower: Follower;
-  readonly changes: ChangeFollower;
+  /** Plays hop by hop, and knows the current step. */
+  readonly pacer: Pacer;
   /** Computes the answer to "why?" in the background. */
   readonly explainer: Explainer;
   /** Null if nothing can be recorded or replayed. */

@@ -1,10 +1,12 @@
 /** Which function handles which action. A new action is a line in `action.ts` and a case here. */
+
 import type { Refusal, SessionAction } from './action.ts';
 import type { SessionContext } from './context.ts';
 import type { LessonController } from './lesson/controller.ts';
 import * as playback from './playback/actions.ts';
 import * as branches from './playback/branch-actions.ts';
 import * as recording from './recording/actions.ts';
+import { playStep } from './steps/actions.ts';
 import * as view from './view/actions.ts';
 
 /** These leave a recorded run. */
@@ -53,8 +55,8 @@ export function dispatch(context: SessionContext, lesson: LessonController, acti
     case 'hold':
       view.hold(context, action.answer);
       return null;
-    case 'stepRequest':
-      view.stepRequest(context, action.direction);
+    case 'playStep':
+      playStep(context, action.direction);
       return null;
     case 'why':
       view.explain(context, action);

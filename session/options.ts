@@ -1,10 +1,12 @@
 /** What a UI gives to a session. */
+
 import type { Plan } from '../sim/index.ts';
 import type { Scenario } from '../sim/scenario/load.ts';
 import type { Clock } from './clock.ts';
 import type { Speed } from './playback/speed.ts';
 import type { Edits } from './recording/branch-scenario.ts';
 import type { RecordingFiles } from './recording/recording-session.ts';
+import { predates, type ScriptVersion } from './script-version.ts';
 import type { PreparedExplanation } from './view/explainer.ts';
 
 export interface SessionOptions {
@@ -17,8 +19,8 @@ export interface SessionOptions {
   readonly clock: Clock;
   readonly speed: Speed;
   readonly playing: boolean;
-  /** The actions come from a key script for a version before 0.9.0, which relies on that version's pace and proposals. */
-  readonly isOldScript?: boolean | undefined;
+  /** If the actions come from a key script. */
+  readonly script?: ScriptVersion | undefined;
   /** Leave this out if nothing can be saved. */
   readonly save?: SaveFile | undefined;
   /** Leave this out if nothing can be recorded or replayed. */
@@ -34,3 +36,8 @@ export interface SessionOptions {
  * @returns false if the file exists and may not be replaced. @throws Error if it cannot be written.
  */
 export type SaveFile = (path: string, text: string, mayReplace: boolean) => boolean;
+
+/** Whether the UIs leave out what an audience does not need. */
+export function isCalm({ scenario, script }: SessionOptions): boolean {
+  return scenario.pace === 'demonstration' && !predates(script, 'calm screen');
+}

@@ -12,8 +12,6 @@
 
 import type { EndReason } from '../sim/recording/recording.ts';
 import type { Refusal, SessionAction } from './action.ts';
-import { ChangeFollower } from './changes/follower.ts';
-import { Scout } from './changes/scout.ts';
 import { publishChange, type SessionContext } from './context.ts';
 import { dispatch } from './dispatch.ts';
 import { Feedback } from './feedback.ts';
@@ -27,8 +25,12 @@ import { Player } from './playback/player.ts';
 import type { Position, Timeline } from './playback/timeline.ts';
 import { onRecordingEvent } from './recording/actions.ts';
 import { RecordingSession } from './recording/recording-session.ts';
+import { predates } from './script-version.ts';
 import { isShallowEqual } from './shallow-equal.ts';
 import type { SessionResult, SessionState } from './state.ts';
+import { LegacyPacer } from './steps/legacy.ts';
+import { StepList } from './steps/step-list.ts';
+import { StepPacer } from './steps/step-pacer.ts';
 import { Explainer } from './view/explainer.ts';
 import { Follower } from './view/follower.ts';
 import { StatisticsCache } from './view/statistics.ts';
@@ -56,12 +58,10 @@ export class Session {
     const player = new Player(plan, limitUs);
     const statistics = new StatisticsCache(player, clock);
     const follower = new Follower(player, clock);
-    // A lesson and an old key script have their own pace.
-    const pacesInjections = !options.isOldScript && !options.recordings?.replay?.lesson?.stops.length;
-    const canLookAhead = pacesInjections && explainNoBranches(plan) === null;
-    const changes = new ChangeFollower(player, canLookAhead ? new Scout(player, () => this.context.selected) : null);
+    const pacer = this.createPacer(options, player, follower);
+    if (speed.kind === 'hops') pacer.showSteps();
     const driver = new Driver({
-      pacer: new Pacer({ player, follower, changes, pacesInjections }),
+      pacer,
       player,
       clock,
       pace: { playing, direction: 1, speed },
@@ -77,7 +77,7 @@ export class Session {
       player,
       driver,
       follower,
-      changes,
+      pacer,
       explainer: new Explainer(player, driver, options.explanations),
       recordings: this.recordings,
       feedback: new Feedback(),
@@ -172,6 +172,17 @@ export class Session {
     player.finishSeek();
     const replay = recordings?.replay ?? null;
     return { simulation: player.simulation, made, problem, replay, lesson: lesson.progress };
+  }
+
+  private createPacer({ script, recordings, plan }: SessionOptions, player: Player, follower: Follower): Pacer {
+    // A lesson has its own pace.
+    const pacesInjections = !predates(script, 'paced changes') && !recordings?.replay?.lesson?.stops.length;
+    const parts = { player, follower, pacesInjections };
+    const getSelected = () => this.context.selected;
+    if (!pacesInjections || explainNoBranches(plan) !== null) return new Pacer(parts);
+    if (predates(script, 'one list of steps')) return new LegacyPacer(parts, getSelected);
+    const list = new StepList(player, getSelected);
+    return new StepPacer({ ...parts, list, defer: (work) => this.driver.deferSlice(work) });
   }
 
   private openRecordings({ recordings: files, plan, clock, fail }: SessionOptions): RecordingSession | null {

@@ -110,8 +110,11 @@ function advance(dashboard: Controls, runner: ScriptRunner): void {
 }
 
 /** Finishes the work of a key before the next frame, so that a cast shows no waiting. */
-export function settle({ player, driver }: Session): void {
+export function settle({ player, driver, getSnapshot }: Session): void {
   while (player.isSeeking || driver.isSearching) driver.elapse(0, () => false);
+  driver.finishDeferred();
+  // After a long seek, the view defers the search for its steps.
+  if (driver.pace.speed.kind === 'hops') getSnapshot();
   driver.finishDeferred();
 }
 

@@ -5,6 +5,7 @@
  */
 
 import type { Timeline } from '../session/playback/timeline.ts';
+import { predates } from '../session/script-version.ts';
 import { Session, type SessionOptions } from '../session/session.ts';
 import type { Notice, SessionState } from '../session/state.ts';
 import { findClicked } from './components/clicks.ts';
@@ -28,9 +29,6 @@ export interface ControlsOptions extends SessionOptions {
   readonly introduces?: boolean;
   /** Whether the keys come from a script. */
   readonly isScripted?: boolean;
-  /** See `Screen`. */
-  readonly isLegacy?: boolean;
-  readonly hasOldClicks?: boolean;
   readonly quit: () => void;
   /** Whether `q` warns before it drops a branch. A script cannot read the warning. */
   readonly warns?: boolean;
@@ -162,9 +160,9 @@ export class Controls {
   /** A run that skips idle time would be over before the user has typed a name. */
   private pauseDuringDialog(): void {
     const { driver } = this.session;
-    const { playing, speed } = driver.pace;
+    const { playing, speed, steps } = driver.pace;
     const isAsking = this.screen.overlay?.kind === 'prompt' || this.screen.overlay?.kind === 'what-if';
-    if (isAsking ? !playing || speed.kind !== 'hops' : !this.isInterrupted) return;
+    if (isAsking ? !playing || speed.kind !== 'hops' || steps !== undefined : !this.isInterrupted) return;
     this.isInterrupted = isAsking;
     driver.setPace({ ...driver.pace, playing: !isAsking });
   }
@@ -178,7 +176,9 @@ export class Controls {
       this.session.driver.stop();
       this.options.quit();
     } else {
-      const atLastEvent = this.screen.isLegacy && (command.kind === 'whatIf' || command.kind === 'operate');
+      const atLastEvent =
+        predates(this.screen.script, 'actions at the clock') &&
+        (command.kind === 'whatIf' || command.kind === 'operate');
       const refusal = this.session.act(atLastEvent ? { ...command, atLastEvent } : command);
       if (refusal === null && command.kind === 'save') this.saved.add(this.session.player.timeline);
       // The command opens the next lesson.

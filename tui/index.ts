@@ -11,6 +11,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { initialSpeed, parseSpeed, REAL_TIME, type Speed } from '../session/playback/speed.ts';
 import type { Timeline } from '../session/playback/timeline.ts';
 import type { RecordingTarget } from '../session/recording/writer.ts';
+import { predates, type ScriptVersion } from '../session/script-version.ts';
 import type { Session, SessionOptions } from '../session/session.ts';
 import type { SessionResult } from '../session/state.ts';
 import { parseDuration } from '../sim/index.ts';
@@ -20,7 +21,7 @@ import { CastClock, castLines, settle } from './cast.ts';
 import { PANELS } from './components/panels.ts';
 import { Controls } from './controls.ts';
 import { renderFrame } from './frame.tsx';
-import { hasClicks, parseScript, type ScriptStep } from './keys/script.ts';
+import { parseScript, type ScriptStep } from './keys/script.ts';
 import type { PanelName } from './model/ui.ts';
 import type { Size } from './screen/surface.ts';
 import type { Colours } from './screen/theme.ts';
@@ -130,6 +131,7 @@ export function frameText(options: Omit<DashboardOptions, 'terminal' | 'colour'>
   for (const step of settings.steps ?? []) {
     if (step.kind === 'key') shown.press(step.key);
     else if (step.kind === 'at') session.driver.seekTime(step.timeUs);
+    while (session.driver.pace.steps !== undefined) session.driver.elapse(1000, () => false);
     settle(session);
   }
   return renderFrame(shown)
@@ -144,8 +146,7 @@ interface Settings {
   readonly introduces: boolean;
   readonly main: PanelName;
   readonly steps: readonly ScriptStep[] | null;
-  readonly isLegacy: boolean;
-  readonly isOldScript: boolean;
+  readonly script: ScriptVersion | undefined;
 }
 
 function parseFlags({
@@ -159,8 +160,9 @@ function parseFlags({
   if (flags.at !== undefined && (atUs === null || atUs > limitUs)) {
     throw new DashboardError(`--at ${flags.at}: expected a time of the run, such as 3m20s`);
   }
-  const { steps, isLegacy, isOldScript } = parseKeyScript(flags.script);
-  const defaultSpeed = isLegacy || plan.live !== undefined ? REAL_TIME : initialSpeed(scenario);
+  const { steps, script } = parseKeyScript(flags.script);
+  const defaultSpeed =
+    predates(script, 'actions at the clock') || plan.live !== undefined ? REAL_TIME : initialSpeed(scenario);
   const speed = flags.speed === undefined ? defaultSpeed : parseSpeed(flags.speed);
   if (speed === null)
     throw new DashboardError(`--speed ${flags.speed}: expected 0.1, x10, 4/s (events a second), hops or max`);
@@ -172,8 +174,7 @@ function parseFlags({
     atUs: atUs ?? (usesDefaults ? openingUs(plan, limitUs) : null),
     main: parseMainPanel(flags.view),
     steps,
-    isLegacy,
-    isOldScript,
+    script,
   };
 }
 
@@ -196,8 +197,8 @@ function parseMainPanel(view: string | undefined): PanelName {
   );
 }
 
-function parseKeyScript(script: DashboardFlags['script']): Pick<Settings, 'steps' | 'isLegacy' | 'isOldScript'> {
-  if (script === undefined) return { steps: null, isLegacy: false, isOldScript: false };
+function parseKeyScript(script: DashboardFlags['script']): Pick<Settings, 'steps' | 'script'> {
+  if (script === undefined) return { steps: null, script: undefined };
   const parsed = parseScript(script.text, script.file);
   if (!parsed.ok) throw new DashboardError(parsed.problems.join('\n'));
   return parsed;
@@ -209,7 +210,6 @@ function screenOptions(options: Omit<DashboardOptions, 'terminal' | 'colour'>, s
     ...settings,
     large: options.flags.large ?? false,
     ascii: options.flags.ascii,
-    hasOldClicks: settings.isOldScript && hasClicks(settings.steps ?? []),
     warns: settings.steps === null,
     isScripted: settings.steps !== null,
   };

@@ -31,7 +31,7 @@ export class ScriptRunner {
     const { dashboard } = this;
     const { player, driver } = dashboard.session;
     while (!this.isOver && nowMs >= this.waitUntilMs) {
-      if (player.isSeeking || driver.isSearching) return;
+      if (player.isSeeking || driver.isSearching || driver.pace.steps !== undefined) return;
       const step = this.steps[this.next];
       switch (step.kind) {
         case 'key':

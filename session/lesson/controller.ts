@@ -22,7 +22,7 @@ const CANCELS_TRIP: ReadonlySet<SessionAction['kind']> = new Set([
   'goToMarker',
   'halt',
   'hold',
-  'stepRequest',
+  'playStep',
   'whatIf',
   'operate',
   'switchTo',

@@ -1,7 +1,9 @@
 /** What a user could ask for now: the proposals and completions of the UIs. */
+
 import { type Action, type Address, SetupError, type Simulation, type System } from '../../sim/index.ts';
 import { Streams } from '../../sim/random/streams.ts';
 import type { Player } from '../playback/player.ts';
+import { predates, type ScriptVersion } from '../script-version.ts';
 import { formatArgument } from './arguments.ts';
 
 export interface OperationInfo {
@@ -44,11 +46,10 @@ export class Suggestions {
   private readonly log: Player['log'];
   private readonly isOldScript: boolean;
 
-  /** @param isOldScript see `SessionOptions`. */
-  constructor({ simulation, log }: Player, isOldScript = false) {
+  constructor({ simulation, log }: Player, script?: ScriptVersion) {
     this.simulation = simulation;
     this.log = log;
-    this.isOldScript = isOldScript;
+    this.isOldScript = predates(script, 'repeated arguments');
   }
 
   findAddress(name: string): Address | undefined {

@@ -14,8 +14,8 @@ import type {
   Simulation,
   World,
 } from '../../sim/index.ts';
-import { drawChanges } from '../changes/draw.ts';
-import type { Change } from '../changes/scout.ts';
+import { drawRepair, headRepair } from '../steps/draw.ts';
+import type { RepairStep } from '../steps/step.ts';
 import { selectCurrentArrows, type TracedMessage, toArrows } from '../view/request-trace.ts';
 import type { Texts } from '../view/texts.ts';
 import { buildDefaultScene, type LastStep } from './default-scene.ts';
@@ -73,7 +73,7 @@ export interface ShownScene extends Scene {
   readonly hasRoute?: boolean;
   /** A request is held or something is explained, so all else is faded. */
   readonly stepsBack: boolean;
-  /** The steps are changes in the background, and not the messages of a request. */
+  /** The steps are those of a repair, and not the messages of a request. */
   readonly showsChanges?: boolean;
   /** Only some of the nodes are drawn. The first of the facts says how many. */
   readonly isSample?: boolean;
@@ -81,7 +81,8 @@ export interface ShownScene extends Scene {
   readonly isMoving?: boolean | undefined;
 }
 
-export interface SceneOptions extends Pick<SceneFocus, 'selected' | 'followed' | 'isHeld' | 'answers'> {
+export interface SceneOptions
+  extends Pick<SceneFocus, 'selected' | 'followed' | 'isHeld' | 'answers' | 'hasOldLayout'> {
   readonly trace: readonly TracedMessage[];
   /** The text about a property that the latest event violated; or empty. */
   readonly violation: RichText;
@@ -93,9 +94,8 @@ export interface SceneOptions extends Pick<SceneFocus, 'selected' | 'followed' |
   readonly arrowsForUs?: number;
   readonly lastStep?: LastStep | undefined;
   readonly isMoving?: boolean;
-  /** The changes that are followed in place of a request, and the label of the fault before them. */
-  readonly changes?: readonly Change[];
-  readonly lastFault?: string | undefined;
+  /** The step that is shown in place of a request. */
+  readonly repairStep?: RepairStep | undefined;
 }
 
 const MAX_NODES_WITH_STATUS_NOTE = 12;
@@ -104,13 +104,13 @@ const MAX_NODES_KEEPING_CRASHED = 40;
 
 export function buildScene(simulation: Simulation, options: SceneOptions, texts: Texts): ShownScene {
   const { world, plan, judged } = simulation;
-  const { selected, followed, explained, recentUs, arrowsForUs = Infinity } = options;
+  const { selected, followed, explained, recentUs, repairStep, arrowsForUs = Infinity } = options;
   const isWrong = followed?.judgement != null && plan.system.judge.verdicts[followed.judgement.verdict]?.good !== true;
   const sent = toArrows(options.trace, isWrong, (message) => texts.message(message));
   const steps = listSteps(options.trace, followed, simulation, texts);
   const route = new Set(followed === null ? [] : [followed.issuer, ...sent.flatMap(({ from, to }) => [from, to])]);
-  const changes = options.changes?.length ? drawChanges(options.changes, simulation, texts) : null;
-  for (const { from, to } of changes?.steps.slice(-1) ?? []) route.add(from).add(to);
+  const changes = repairStep && drawRepair(repairStep, simulation, texts);
+  for (const { from, to, isSummary } of changes?.steps.slice(-1) ?? []) if (!isSummary) route.add(from).add(to);
   const first = new Set([...(explained ?? []), ...(selected === null ? [] : [selected])]);
   const named = new Set([...first, ...route].filter((address) => address < world.size));
   const isShown = ({ address, status, stoppedAtUs }: ProcessView) =>
@@ -133,12 +133,13 @@ export function buildScene(simulation: Simulation, options: SceneOptions, texts:
   };
   const whole = plan.system.scene?.(world, judged, focus) ?? buildDefaultScene(simulation, focus, options, texts);
   const limited = sample === undefined ? whole : limitNodes(whole, sample, named);
-  const context = options.lastFault === undefined ? ['in the background'] : [`after the fault: ${options.lastFault}`];
   // The sentence of a graph says how far something has spread.
   const progress = limited.form === 'graph' ? limited.now : undefined;
   // A graph that has no list of steps gets none for a change: the list would move its nodes.
   const listed = limited.form === 'graph' && limited.steps === undefined ? undefined : changes?.steps;
-  const scene = changes === null ? limited : { ...limited, ...changes, steps: listed, detail: progress ?? context };
+  const scene = repairStep
+    ? { ...limited, ...changes, steps: listed, detail: headRepair(repairStep.repair, simulation, progress) }
+    : limited;
   const sentence = followed === null || scene.now !== undefined ? null : describeOperation(followed, isWrong, texts);
   const {
     arrows: allArrows = sent,

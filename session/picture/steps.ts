@@ -7,6 +7,8 @@ import type { Texts } from '../view/texts.ts';
 export interface ShownStep extends SceneStep {
   /** From 1. The copies of a multicast share a number, and so do equal replies to them. */
   readonly number: number;
+  /** The step is a sentence about the whole system, and has no sender or receiver. */
+  readonly isSummary?: boolean;
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import type { ActionOfKind } from '../action.ts';
 import { publishChange, type SessionContext } from '../context.ts';
+import { isCalm } from '../options.ts';
 import { bookmarksOn } from '../recording/cues.ts';
 import { canProlong, findAftermathEndUs } from './branch-end.ts';
 import type { DriverReport } from './driver.ts';
@@ -10,9 +11,14 @@ import { type Speed, speedText } from './speed.ts';
 import { comparePositions } from './timeline.ts';
 
 /** At the end of a branch, the branch goes on. */
+export function prolongAtEnd(context: SessionContext): void {
+  if (context.player.isAtEnd && canProlong(context)) context.player.prolong(findAftermathEndUs(context));
+}
+
 export function play(context: SessionContext, { direction = 1, speed }: ActionOfKind<'play'>): void {
-  const { driver, player, feedback } = context;
-  if (direction === 1 && player.isAtEnd && canProlong(context)) player.prolong(findAftermathEndUs(context));
+  const { driver, feedback } = context;
+  if (driver.pace.steps !== undefined) pause(context);
+  if (direction === 1) prolongAtEnd(context);
   driver.setPace({ ...(speed === undefined ? driver.pace : { speed }), playing: true, direction });
   if (speed !== undefined) feedback.notify(`Speed: ${speedText(speed)}`);
 }
@@ -22,7 +28,10 @@ export function pause({ driver }: SessionContext): void {
 }
 
 export function setSpeed({ driver, feedback }: SessionContext, speed: Speed): void {
-  driver.setPace({ ...driver.pace, speed, afterwards: undefined });
+  if (driver.pace.steps !== undefined) driver.pauseIfPlaying();
+  // To scale the hops of one request does not change the pace after it.
+  const isScaled = speed.kind === 'hops' && speed.factor !== undefined;
+  driver.setPace({ ...driver.pace, speed, afterwards: isScaled ? driver.pace.afterwards : undefined });
   feedback.notify(`Speed: ${speedText(speed)}`);
 }
 
@@ -75,9 +84,10 @@ export function halt({ driver, player, feedback }: SessionContext): void {
 /**
  * At the target of a seek, the run is paused, and the picture follows an operation of that time.
  */
-export function prepareSeek({ driver, follower }: SessionContext): void {
+export function prepareSeek({ driver, follower, pacer }: SessionContext): void {
   driver.pauseIfPlaying();
   follower.release();
+  if (driver.pace.speed.kind === 'hops') pacer.showSteps();
 }
 
 /** Tells the user how playing or searching has ended. */
@@ -85,7 +95,8 @@ export function onDriverReport(context: SessionContext, report: DriverReport): v
   const { feedback } = context;
   switch (report.kind) {
     case 'stopped':
-      feedback.notify(`This is the ${report.at} of the run.`);
+      // A demonstration goes on from its end, so its keys need the room.
+      if (report.at !== 'end' || !isCalm(context.options)) feedback.notify(`This is the ${report.at} of the run.`);
       break;
     case 'found':
       showMarker(context, report.marker, report.which);
@@ -97,7 +108,8 @@ export function onDriverReport(context: SessionContext, report: DriverReport): v
 }
 
 function showMarker(context: SessionContext, marker: EventMarker, filter: MarkerFilter): void {
-  const { player, follower, feedback, texts } = context;
+  const { player, follower, pacer, feedback, texts } = context;
+  if (marker.kind === 'begun' || marker.kind === 'ended') pacer.hideSteps();
   if (marker.kind === 'ended') follower.show(marker.record);
   else if (isWrong(marker)) follower.disown();
   // A fault and the properties that it violates are one event, so they share one notice.

@@ -2,12 +2,14 @@
 
 import { type Action, type Plan, SetupError } from '../../sim/index.ts';
 import { explainRecordedOnly } from '../../sim/recording/outputs.ts';
-import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
+import { actionDetail, actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
 import { type ActionOfKind, type Refusal, toRefusal } from '../action.ts';
 import type { SessionContext } from '../context.ts';
 import { nameArguments } from '../operations/arguments.ts';
+import { isCalm } from '../options.ts';
 import { compareTimelines } from '../view/compare.ts';
 import { canProlong, findAftermathEndUs } from './branch-end.ts';
+import { describeJoin } from './event-markers.ts';
 import type { InjectionResult } from './runner.ts';
 import { HOPS } from './speed.ts';
 import { type Injection, type TimedInjection, TRUNK, timelineText } from './timeline.ts';
@@ -97,7 +99,7 @@ export function operate(context: SessionContext, request: ActionOfKind<'operate'
     driver.setPace({
       playing: true,
       direction: 1,
-      speed: HOPS,
+      speed: isPaced ? pace.speed : HOPS,
       afterwards: isPaced ? pace.afterwards : { ...pace, direction: 1 },
     });
   }
@@ -114,8 +116,8 @@ function injectByHand(context: SessionContext, action: Action, entry: Injection[
   );
 }
 
-function reportInjection(context: SessionContext, label: string, inject: () => InjectionResult): void {
-  const { driver, player, follower, feedback } = context;
+function reportInjection(context: SessionContext, given: string, inject: () => InjectionResult): void {
+  const { driver, player, follower, pacer, feedback } = context;
   driver.halt();
   if (player.simulation.breakdown !== null) {
     feedback.notify('The run cannot continue from here. Step back first.', 'warn');
@@ -125,7 +127,14 @@ function reportInjection(context: SessionContext, label: string, inject: () => I
   const before = player.timeline;
   const { isKept, tally } = inject();
   const { id, name } = player.timeline;
+  const action = isKept ? player.timeline.injections.at(-1)?.action : undefined;
+  const { joined: label = given } = action
+    ? describeJoin({ detail: actionDetail(action), changed: tally.changed }, player.simulation.world)
+    : {};
+  if (driver.pace.speed.kind === 'hops') pacer.showSteps();
   if (!isKept) feedback.notify(`Nothing changed: ${tally.why ?? label}.`, 'warn');
+  // The headline of a demonstration names the action, and its keys need the room.
+  else if (isCalm(context.options)) feedback.clear();
   else if (id === before.id) feedback.notify(`Added to ${name}: ${label}.`, 'good');
   else {
     const next = { kind: 'switchTo', timeline: TRUNK.id } as const;

@@ -10,17 +10,10 @@ import { findNextKnownMarker, findPreviousMarker, type MarkerSearch } from './ma
 import { type IsTimeUp, Mover } from './mover.ts';
 import type { Pacer } from './pacer.ts';
 import type { Player } from './player.ts';
-import type { Speed } from './speed.ts';
+import type { Pace } from './speed.ts';
 import type { Timeline } from './timeline.ts';
 
-export interface Pace {
-  readonly playing: boolean;
-  /** 1 is forward, −1 back. */
-  readonly direction: 1 | -1;
-  readonly speed: Speed;
-  /** If the speed is only for the user's own request: the pace after its result. */
-  readonly afterwards?: Pace | undefined;
-}
+export type { Pace };
 
 /** What the driver reports on its own. */
 export type DriverReport =
@@ -95,7 +88,7 @@ export class Driver {
 
   private get load(): Load {
     if (!this.isBusy) return 'idle';
-    const isOutrun = this.pace.speed.kind === 'max' || this.isLagging;
+    const isOutrun = this.pace.speed.kind === 'max' || this.isLagging || this.options.pacer.isLookingAhead;
     return this.search !== null || this.player.isSeeking || isOutrun ? 'saturated' : 'playing';
   }
 
@@ -113,9 +106,9 @@ export class Driver {
     const wasAtFullSpeed = this.isAtFullSpeed;
     // At full speed the exact event does not matter, so the run plays on until the log has entries.
     if (wasAtFullSpeed && !pace.playing) this.player.playUntilLogged();
-    this.pace = pace;
+    this.pace = pace.playing ? pace : toPaused(pace);
     this.mover.reset();
-    this.options.pacer.reset();
+    this.options.pacer.reset(pace);
     if (!pace.playing || (wasAtFullSpeed && !this.isAtFullSpeed)) this.player.refillLog();
     this.wake();
   }
@@ -198,6 +191,15 @@ export class Driver {
     };
   }
 
+  /** Defers one slice of work, and then draws a frame. */
+  deferSlice(work: (isTimeUp: IsTimeUp) => void): void {
+    this.defer(() => {
+      const endMs = this.clock.now() + SLICE_MS;
+      work(() => this.clock.now() >= endMs);
+      this.wake();
+    });
+  }
+
   /** Does all deferred work at once, and the work that this defers. */
   finishDeferred(): void {
     for (const run of this.deferred) run();
@@ -270,7 +272,7 @@ export class Driver {
     if (direction === 1) {
       const { pacer } = this.options;
       if (speed.kind === 'hops') {
-        if (pacer.play(elapsedMs, isTimeUp)) this.pace = this.pace.afterwards ?? { ...this.pace, playing: false };
+        if (pacer.play(elapsedMs * (speed.factor ?? 1), isTimeUp, this.pace)) this.pace = toNextPace(this.pace);
       } else if (speed.kind !== 'time' || speed.factor !== 1 || !pacer.playRecordedRequest(elapsedMs, isTimeUp)) {
         this.mover.playForward(speed, elapsedMs, isTimeUp);
       }
@@ -301,8 +303,19 @@ export class Driver {
   }
 
   private stopAt(at: 'end' | 'beginning'): void {
-    this.pace = { ...this.pace, playing: false };
+    this.pace = toPaused(this.pace);
     this.player.refillLog();
     this.options.report({ kind: 'stopped', at });
   }
+}
+
+/** A pause cancels the steps that are left. */
+function toPaused(pace: Pace): Pace {
+  return { ...(pace.steps === undefined ? pace : (pace.afterwards ?? pace)), playing: false };
+}
+
+/** The pace after a step, or after the result of the user's own request. */
+function toNextPace(pace: Pace): Pace {
+  const { steps = 1, afterwards = toPaused(pace) } = pace;
+  return steps > 1 ? { ...pace, steps: steps - 1 } : afterwards;
 }

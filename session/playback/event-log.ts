@@ -19,7 +19,7 @@ import {
 } from '../../sim/index.ts';
 import { type Fact, type FactOf, type StepReader, StepRecorder } from '../../sim/steps/recorder.ts';
 import { dropCause, stallText } from '../../sim/steps/text.ts';
-import { EventMarkers } from './event-markers.ts';
+import { describeJoin, EventMarkers } from './event-markers.ts';
 import { comparePositions, type Position } from './timeline.ts';
 import { toleratesResult } from './tolerance.ts';
 
@@ -106,6 +106,8 @@ export class EventLog implements StepReader {
   markers: EventMarkers;
   /** For the engine. */
   readonly recorder = new StepRecorder(this);
+  /** Gets each fact before the log does. */
+  onFact: ((fact: Fact) => void) | null = null;
   private kept: LogEntry[] = [];
   /** All entries from this event on are kept. */
   private from = 0;
@@ -182,6 +184,7 @@ export class EventLog implements StepReader {
   }
 
   read(fact: Fact): void {
+    this.onFact?.(fact);
     if (fact.what === 'event') this.onEvent(fact.event);
     else if (fact.what === 'input') this.onInput(fact);
     else if (fact.what === 'effect') this.onEffect(fact);
@@ -239,7 +242,9 @@ export class EventLog implements StepReader {
     });
   }
 
-  private onFault({ label, changed, lasts, detail }: FactOf<'fault'>): void {
+  private onFault(fault: FactOf<'fault'>): void {
+    const { label, changed, lasts, detail } = fault;
+    const { joined } = this.simulation === null ? {} : describeJoin(fault, this.simulation.world);
     this.markers.add({
       ...this.now(),
       kind: 'fault',
@@ -247,8 +252,9 @@ export class EventLog implements StepReader {
       changed,
       ...(lasts && { lasts }),
       ...(detail && { detail }),
+      ...(joined && { joined }),
     });
-    this.refineOrAdd({ kind: 'fault', detail: label, bad: true }, (last) => last.kind === 'schedule');
+    this.refineOrAdd({ kind: 'fault', detail: joined ?? label, bad: true }, (last) => last.kind === 'schedule');
   }
 
   private onProperty({ name, holds, message }: FactOf<'property'>): void {

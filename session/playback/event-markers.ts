@@ -1,19 +1,39 @@
 /** The events that a user may want to go to: faults, violations, bookmarks, operations. */
 
-import type { Expectation, OperationRecord } from '../../sim/index.ts';
+import type { Expectation, OperationRecord, World } from '../../sim/index.ts';
 import { classifyGap, type GapMeaning, type RunSoFar } from '../../sim/report/requirement.ts';
 import type { ActionDetail } from '../../sim/scenario/label.ts';
 import { comparePositions, type Position } from './timeline.ts';
 
 type At<Kind> = Position & { readonly timeUs: number; readonly kind: Kind };
 
+export interface FaultLabels {
+  readonly label: string;
+  readonly detail?: ActionDetail;
+  /** For a join: `n7 joins`. Its label has only a count. */
+  readonly joined?: string;
+}
+
+export const nameFault = ({ label, detail, joined }: FaultLabels) => detail?.shortLabel ?? joined ?? label;
+
+const MAX_NAMED_JOINS = 3;
+
+/** Call this right after the action: the processes that have joined have just started. */
+export function describeJoin(
+  { detail, changed }: Pick<FaultLabels, 'detail'> & { readonly changed: number },
+  world: World,
+): Pick<FaultLabels, 'joined'> {
+  if (detail?.kind !== 'join' || detail.shortLabel !== undefined || changed === 0) return {};
+  if (changed > MAX_NAMED_JOINS) return { joined: `${changed} nodes join` };
+  const names: string[] = [];
+  // A process that comes back has its old address.
+  for (let address = world.size - 1; address >= 0 && names.length < changed; address--)
+    if (world.process(address).startedAtUs === world.nowUs) names.unshift(world.process(address).name);
+  return { joined: `${names.join(', ')} ${changed === 1 ? 'joins' : 'join'}` };
+}
+
 export type EventMarker =
-  | (At<'fault'> & {
-      readonly label: string;
-      readonly changed: number;
-      readonly lasts?: true;
-      readonly detail?: ActionDetail;
-    })
+  | (At<'fault'> & FaultLabels & { readonly changed: number; readonly lasts?: true })
   | PropertyMarker
   | (At<'bookmark'> & { readonly label: string })
   | (At<'begun'> & { readonly process: number; readonly operation: unknown })

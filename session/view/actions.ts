@@ -9,8 +9,8 @@ import { questionAt } from './explainer.ts';
 
 const NO_OPERATION = 'No operation has begun yet.';
 
-export function followNext({ follower, changes, feedback }: SessionContext): void {
-  changes.hide();
+export function followNext({ follower, pacer, feedback }: SessionContext): void {
+  pacer.hideSteps();
   if (follower.next() === null) feedback.notify(NO_OPERATION);
 }
 
@@ -29,7 +29,7 @@ export function hold({ player, driver, follower }: SessionContext, operation: Op
 }
 
 /** Holds the followed request, and goes to its next or previous message. */
-export function stepRequest({ player, driver, follower, feedback }: SessionContext, direction: 1 | -1): void {
+export function stepHeldRequest({ player, driver, follower, feedback }: SessionContext, direction: 1 | -1): void {
   driver.pauseIfPlaying();
   if (follower.heldAt === null) {
     driver.halt();

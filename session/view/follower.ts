@@ -126,6 +126,11 @@ export class Follower {
     this.setFollowed(record);
   }
 
+  /** Follows the request of the current step. */
+  turnTo(id: OperationId): void {
+    this.id = id;
+  }
+
   /** Shows the operation that began last. It may have its result already. */
   showNewest(): OperationRecord | null {
     const [pending, answered] = [this.player.simulation.world.pending().at(-1), this.lastAnswered()];

@@ -27,7 +27,7 @@ export interface TracedMessage {
   readonly failure?: { readonly reason: string; readonly event: number };
 }
 
-const isMessage = ({ kind }: LogEntry) => kind === 'message' || kind === 'request' || kind === 'reply';
+export const isMessage = ({ kind }: LogEntry) => kind === 'message' || kind === 'request' || kind === 'reply';
 
 /** In order of arrival. */
 export function traceRequest(
@@ -98,22 +98,29 @@ export function traceExplanation(steps: readonly { readonly entry: LogEntry }[])
 }
 
 /** The events that the request caused, directly or through others, by their sequence numbers. */
-function causedBy(
-  { id, startSequence, startUs }: OperationRecord,
-  entries: readonly LogEntry[],
-): ReadonlyMap<number, LogEntry> {
+function causedBy(record: OperationRecord, entries: readonly LogEntry[]): ReadonlyMap<number, LogEntry> {
   const own = new Map<number, LogEntry>();
-  const hasGap = entries[0]?.timeUs > startUs;
-  for (const entry of entries) {
-    const { kind, cause, sequence, operation } = entry;
-    // Timers of the first event may be periodic, and a timer that a timer set serves the next
-    // request in a queue. Neither belongs to this request.
-    const isTimer = kind === 'timer' && own.has(cause) && own.get(cause)?.kind !== 'timer';
-    const isCaused = own.has(cause) || (operation === id && (cause === startSequence || hasGap));
-    if (isTimer || (isCaused && (isMessage(entry) || kind === 'network' || kind === 'failure')))
-      own.set(sequence, entry);
-  }
+  const hasGap = entries[0]?.timeUs > record.startUs;
+  for (const entry of entries) if (isCausedBy(record, entry, own, hasGap)) own.set(entry.sequence, entry);
   return own;
+}
+
+/**
+ * @param own the earlier events that the request has caused.
+ * @param hasGap whether the first of these events are missing.
+ */
+export function isCausedBy(
+  { id, startSequence }: OperationRecord,
+  entry: LogEntry,
+  own: ReadonlyMap<number, LogEntry>,
+  hasGap = false,
+): boolean {
+  const { kind, cause, operation } = entry;
+  // Timers of the first event may be periodic, and a timer that a timer set serves the next
+  // request in a queue. Neither belongs to this request.
+  if (kind === 'timer') return own.has(cause) && own.get(cause)?.kind !== 'timer';
+  const isCaused = own.has(cause) || (operation === id && (cause === startSequence || hasGap));
+  return isCaused && (isMessage(entry) || kind === 'network' || kind === 'failure');
 }
 
 /**

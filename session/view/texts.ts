@@ -60,7 +60,7 @@ export class Texts {
   marker(marker: EventMarker): string {
     switch (marker.kind) {
       case 'fault':
-        return marker.label;
+        return marker.joined ?? marker.label;
       case 'violated':
         return marker.meaning === 'allowed' ? `${marker.label} ${notTrueText(marker)}` : `${marker.label} violated`;
       case 'restored':

@@ -8,15 +8,17 @@
  */
 
 import type { Address, OperationRecord } from '../../sim/index.ts';
-import type { Change } from '../changes/scout.ts';
 import type { SessionContext } from '../context.ts';
 import { concealAnswer } from '../lesson/conceal.ts';
 import { findViewer, hiddenParts, type LessonProgress } from '../lesson/progress.ts';
+import { isCalm } from '../options.ts';
 import { withLessonTable } from '../picture/scene-tables.ts';
 import { canProlong } from '../playback/branch-end.ts';
 import type { RunVersion } from '../playback/runner.ts';
 import { bookmarksOn, type PlacedBookmark } from '../recording/cues.ts';
+import { predates } from '../script-version.ts';
 import { isShallowEqual } from '../shallow-equal.ts';
+import type { Step } from '../steps/step.ts';
 import type { ExplanationView } from './explainer.ts';
 import { traceExplanation } from './request-trace.ts';
 import type { Statistics, StatisticsCache } from './statistics.ts';
@@ -28,7 +30,7 @@ interface ViewInputs {
   readonly bookmarks: readonly PlacedBookmark[];
   readonly followed: OperationRecord | null;
   readonly isOwn: boolean;
-  readonly changes: readonly Change[];
+  readonly step: Step | null;
   /** See `Follower.heldAt`. */
   readonly heldAt: number | null;
   readonly explanation: ExplanationView | null;
@@ -70,11 +72,15 @@ export class ViewCache {
   }
 
   private collectInputs(lesson: LessonProgress | null): ViewInputs {
-    const { player, driver, follower, explainer, selected, bookmarks } = this.context;
+    const { player, driver, follower, pacer, explainer, selected, bookmarks } = this.context;
     const { isBusy } = driver;
     const { playing, speed } = driver.pace;
     const statistics = this.statistics.read(isBusy);
-    const current = follower.current(playing, player.isSeeking || driver.isSearching);
+    const isFree = follower.heldAt === null && explainer.explanation === null && !driver.isSearching;
+    const step = isFree ? pacer.readStep() : null;
+    const isHop = step !== null && 'request' in step;
+    if (isHop) follower.turnTo(step.request);
+    const current = follower.current(playing && !isHop, player.isSeeking || driver.isSearching);
     const { heldAt } = follower;
     const { explanation, isAtExplained } = explainer;
     // A request that has nothing to do with the explanation would only distract.
@@ -87,7 +93,7 @@ export class ViewCache {
       bookmarks,
       followed,
       isOwn: followed !== null && followed.id === follower.own?.id,
-      changes: this.context.changes.shown,
+      step,
       heldAt,
       explanation,
       isAtExplained,
@@ -112,11 +118,14 @@ function build({ player, follower, texts, options }: Sources, inputs: ViewInputs
     followed,
     lossesForUs: LOSS_VISIBLE_US * (speedFactor ?? 0),
     recentUs: player.isAtEnd ? 0 : STOPPED_VISIBLE_US * Math.min(speedFactor ?? 1, 10),
-    arrowsForUs: ARROW_VISIBLE_US * Math.max(1, speedFactor ?? 1),
+    arrowsForUs: inputs.step !== null ? Infinity : ARROW_VISIBLE_US * Math.max(1, speedFactor ?? 1),
     trace: followed === null ? traceExplanation(explainedSteps) : follower.messagesSoFar(followed, !isBusy),
     isOwn: inputs.isOwn,
-    changes: heldAt === null && explanation === null ? inputs.changes : [],
-    isOldScript: options.isOldScript,
+    repairStep: inputs.step !== null && 'repair' in inputs.step ? inputs.step : undefined,
+    script: options.script,
+    hasStep: inputs.step !== null,
+    isCalm: isCalm(options),
+    hasOldLayout: predates(options.script, 'graphs with steps'),
     isMoving: isBusy,
     canProlong: canProlong({ player, options }),
     held: follower.heldText(texts),

@@ -18,9 +18,10 @@ import { listOperations, type OperationInfo, Suggestions } from '../operations/s
 import { clipText, plainText } from '../picture/legend.ts';
 import { buildScene, type SceneOptions, type ShownScene } from '../picture/scene.ts';
 import { isLostInTransit, type LogEntry } from '../playback/event-log.ts';
-import { type EventMarker, isIdleFault } from '../playback/event-markers.ts';
+import type { EventMarker } from '../playback/event-markers.ts';
 import type { Player } from '../playback/player.ts';
-import { comparePositions, type Timeline } from '../playback/timeline.ts';
+import type { Timeline } from '../playback/timeline.ts';
+import type { ScriptVersion } from '../script-version.ts';
 import { type ExpectationStatus, listExpectationStatuses } from './expectations.ts';
 import { describePeer, listPeers, type Peer } from './peers.ts';
 import type { Statistics } from './statistics.ts';
@@ -38,6 +39,10 @@ export interface ViewModel {
   readonly finished: boolean;
   /** Whether the run can play beyond its end. */
   readonly canProlong: boolean;
+  /** A demonstration shows little besides the picture and its steps. */
+  readonly isCalm: boolean;
+  /** Whether the picture shows an entry of the list of steps. */
+  readonly hasStep: boolean;
   readonly timeline: Timeline;
   readonly timelines: readonly TimelineInfo[];
   /** By address. */
@@ -160,13 +165,12 @@ export interface ProcessDetails {
 
 export interface Focus
   extends Omit<SceneOptions, 'answers' | 'isHeld' | 'violation' | 'lastStep'>,
-    Pick<ViewModel, 'held' | 'isOwn' | 'canProlong'> {
+    Pick<ViewModel, 'held' | 'isOwn' | 'canProlong' | 'isCalm' | 'hasStep'> {
   /** Losses are shown for this long, in virtual time. */
   readonly lossesForUs: number;
   /** The list of answers ends with this event. */
   readonly listedUpTo: number;
-  /** See `SessionOptions`. */
-  readonly isOldScript?: boolean | undefined;
+  readonly script?: ScriptVersion | undefined;
 }
 
 /** More messages than this are counted, but not shown: no UI has room for them. */
@@ -187,7 +191,7 @@ export function buildViewModel(
   // A copy, because the log changes.
   const entries = log.entries.slice();
   const { peers, live, down } = listPeers(simulation);
-  const { followed, trace, held, isOwn, canProlong } = focus;
+  const { followed, trace, held, isOwn, canProlong, isCalm, repairStep } = focus;
   const answers = log.markers.answers(focus.listedUpTo, MAX_ANSWERS, held === null ? simulation.nowUs : Infinity);
   // An answer that lies ahead may name processes that do not exist yet.
   const past = answers.filter(({ endUs }) => (endUs ?? 0) <= simulation.nowUs);
@@ -195,11 +199,11 @@ export function buildViewModel(
   const violation: RichText = detail === undefined ? [] : clipText([['✗ ', 'wrong'], detail], MAX_VIOLATION_LENGTH);
   const stepped = entries.findLast(({ step }) => step !== null);
   const lastStep = stepped && { process: stepped.process, before: stepped.step?.before };
-  const change = focus.changes?.at(-1)?.entry;
+  const moving = repairStep === undefined ? trace : repairStep.arrival ? [repairStep.arrival] : [];
   const options = { ...focus, answers: past, violation, lastStep, isHeld: held !== null };
   const scene = buildScene(
     simulation,
-    change === undefined ? options : { ...options, followed: null, trace: [], lastFault: findLastFault(player) },
+    repairStep === undefined ? options : { ...options, followed: null, trace: [] },
     texts,
   );
   return {
@@ -220,6 +224,8 @@ export function buildViewModel(
     fingerprint: simulation.fingerprint,
     finished: player.isAtEnd,
     canProlong,
+    isCalm,
+    hasStep: focus.hasStep,
     timeline,
     timelines: player.timelines.map((each) => ({
       timeline: each,
@@ -228,7 +234,7 @@ export function buildViewModel(
       isCurrent: each === timeline,
     })),
     peers,
-    flights: collectFlights(simulation, texts, new Set((change ? [change] : trace).map(({ sequence }) => sequence))),
+    flights: collectFlights(simulation, texts, new Set(moving.map(({ sequence }) => sequence))),
     losses: collectLosses(entries, simulation.nowUs, simulation.events, focus.lossesForUs, texts),
     scene,
     answers,
@@ -253,20 +259,12 @@ export function buildViewModel(
     },
     inspected: focus.selected === null || focus.selected >= world.size ? null : inspect(player, focus.selected, texts),
     operations: listOperations(plan.system),
-    suggestions: new Suggestions(player, focus.isOldScript),
+    suggestions: new Suggestions(player, focus.script),
     buttons: scenario.play?.buttons ?? [],
     processMenu: scenario.play?.menu ?? [],
     texts,
     isGood: (verdict) => plan.system.judge.verdicts[verdict]?.good === true,
   };
-}
-
-function findLastFault({ log, position }: Player): string | undefined {
-  const isPast = (marker: EventMarker) => comparePositions(marker, position) <= 0;
-  const last = log.markers.chapters.findLast(
-    (marker) => marker.kind === 'fault' && !isIdleFault(marker) && isPast(marker),
-  );
-  return last?.kind === 'fault' ? (last.detail?.shortLabel ?? last.label) : undefined;
 }
 
 function eventText(last: LogEntry | undefined, texts: Texts): string {

@@ -32,6 +32,8 @@ export interface StateChange {
   readonly does: readonly string[];
   /** For the message or timer of the step. Default: its text in the log. */
   readonly label?: string;
+  /** The part of the protocol that makes the change, such as "stabilize". */
+  readonly mechanism?: string | undefined;
 }
 
 /** The run right after a step, and the process that the user has selected. */
@@ -39,6 +41,8 @@ export interface StateChangeContext<P extends ProtocolTypes, J = unknown> {
   readonly world: World<P>;
   readonly judged: J;
   readonly selected: Address | null;
+  /** The message or timer of the step. For a reply or a failure: the tag of its request. */
+  readonly trigger?: P['Message'] | P['Timer'] | P['Tag'] | undefined;
 }
 
 /** The context for formatting the response to an operation. */

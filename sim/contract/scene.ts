@@ -181,6 +181,8 @@ export interface SceneTable {
   /** Short headings. The last column is the one that matters most. */
   readonly columns: readonly string[];
   readonly rows: readonly SceneTableRow[];
+  /** One more line of routing state, such as a successor list. Demonstrations show it. */
+  readonly extra?: { readonly title: string; readonly words: RichText };
 }
 
 /** A row of a routing table. */
@@ -349,6 +351,8 @@ export interface SceneFocus<P extends ProtocolTypes = ProtocolTypes> {
    * `sample ?? shown` costs the same in a network of any size.
    */
   readonly sample?: readonly ProcessView<P>[] | undefined;
+  /** A key script clicks where version 0.8.0 had the nodes. Only the built-in systems need this. */
+  readonly hasOldLayout?: boolean;
 }
 
 /**

@@ -104,6 +104,8 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   scene?(world: World<P>, judgeState: J, focus: SceneFocus<P>): Scene;
   /** What a step has changed in the picture, for playing hop by hop. Default: the difference of the scenes. */
   describeChange?(before: P['State'], process: ProcessView<P>, context: StateChangeContext<P, J>): StateChange;
+  /** The last step of a repair, such as "the ring is ideal again". Null while something is left to repair. */
+  describeRecovery?(world: World<P>, judgeState: J): string | null;
   /** A picture of only what one process knows. A lesson shows it for `hide: [unknown]`. */
   seenBy?(world: World<P>, viewer: Address): Scene;
   /**

@@ -80,7 +80,7 @@ export interface Scenario {
   /** `title:`, or the text after `Shows:`, or the name of the file. */
   readonly title: string;
   /** How the UIs play it at first. */
-  readonly pace?: 'real time' | 'hops' | undefined;
+  readonly pace?: 'real time' | 'hops' | 'demonstration' | undefined;
   /** The text after `Shows:`, or else the title. */
   readonly shows: string;
   readonly text: string;

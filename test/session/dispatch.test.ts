@@ -25,7 +25,7 @@ describe('a run that plays', () => {
     { kind: 'goToEvent', event: 5 },
     marker(-1),
     { kind: 'hold', answer: 0 },
-    { kind: 'stepRequest', direction: 1 },
+    { kind: 'playStep', direction: -1 },
     { kind: 'why' },
     { kind: 'switchTo', timeline: 0 },
     { kind: 'compare', timeline: 0 },
@@ -65,7 +65,7 @@ describe('a search that has not ended', () => {
     [{ kind: 'goTo', timeUs: 0 }, false],
     [{ kind: 'goToEvent', event: 5 }, false],
     [{ kind: 'hold', answer: 0 }, false],
-    [{ kind: 'stepRequest', direction: 1 }, false],
+    [{ kind: 'playStep', direction: -1 }, false],
     [{ kind: 'why' }, false],
     [{ kind: 'whatIf', action: crashOf('greeter-0') }, false],
     [{ kind: 'switchTo', timeline: 0 }, false],
@@ -82,7 +82,7 @@ describe('a search that has not ended', () => {
   });
 
   it('also ends if there is no request to step through, or a bookmark is at hand', () => {
-    for (const action of [{ kind: 'stepRequest', direction: 1 } as const, marker(-1)]) {
+    for (const action of [{ kind: 'playStep', direction: 1 } as const, marker(-1)]) {
       const { session, state, act, goTo } = open(QUIET);
       act(bookmark('Start'));
       goTo(1);

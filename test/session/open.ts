@@ -1,7 +1,6 @@
 /** Sessions on a clock that the test moves, and runs so small that each event can be counted. */
 
 import type { SessionAction } from '../../session/action.ts';
-import { ChangeFollower } from '../../session/changes/follower.ts';
 import { Pacer } from '../../session/playback/pacer.ts';
 import { Player } from '../../session/playback/player.ts';
 import type { Injection } from '../../session/playback/timeline.ts';
@@ -144,6 +143,5 @@ export function glance({ view, pace, notice }: SessionState): string {
 }
 
 export function pacerOf(player: Player, clock: ConstructorParameters<typeof Follower>[1]): Pacer {
-  const changes = new ChangeFollower(player, null);
-  return new Pacer({ player, follower: new Follower(player, clock), changes, pacesInjections: true });
+  return new Pacer({ player, follower: new Follower(player, clock), pacesInjections: true });
 }

@@ -66,7 +66,7 @@ function anyAction({ view, lesson }: SessionState): fc.Arbitrary<SessionAction> 
     fc.record({ kind: kind('select'), peer: fc.constantFrom(null, 0, 1) }),
     fc.record({ kind: kind('hold'), answer: fc.constantFrom(null, 0, 1, 2) }),
     fc.record({ kind: kind('why'), answer: fc.nat(2) }),
-    fc.record({ kind: kind('stepRequest'), direction }),
+    fc.record({ kind: kind('playStep'), direction }),
     fc.record({ kind: kind('whatIf'), action: crash }),
     fc.boolean().map((follows) => ({ ...greeting, follows })),
     { arbitrary: fc.record({ kind: kind('switchTo', 'compare'), timeline: fc.nat(3) }), weight: 2 },

@@ -12,7 +12,7 @@ test.each([
   ['version 0.7.0', 9.5e6, 40e6],
   ['# an old script', 8e6, 15e6],
 ])('after "%s", a crash at 9.5 s happens at %i us, and the run ends at %i us', (script, nowUs, durationUs) => {
-  const { press, view } = openTour('supernode', [], { isLegacy: parseScript(script, 'keys.txt').isLegacy });
+  const { press, view } = openTour('supernode', [], { script: parseScript(script, 'keys.txt').script });
   press(...at('9.5s'), ...CRASH);
   expect(view()).toMatchObject({ nowUs, about: { durationUs } });
 });

@@ -17,8 +17,9 @@ const DEMONSTRATIONS = [
     victim: '52',
     // The largest fingers before 59 are those of 2 + 32, 36 + 16 and 52 + 4.
     route: /2 → 36: .*ask 52\n2 → 52: .*ask 57\n2 → 57: .*61 owns it/,
-    detour: /2 → 52: .*down\n2 → 36: .*ask 57\n2 → 57: .*61 owns it/,
+    detour: /2 → 52: .*down\n2 → 36: .*ask 57, from its successor list\n2 → 57: .*61 owns it/,
     repair: [
+      '36 clears its finger 5',
       '57 clears its predecessor',
       '45 makes 57 its successor',
       '57 makes 45 its predecessor',
@@ -101,9 +102,13 @@ test.each(DEMONSTRATIONS)('demo/$system shows its idea and its repair, and so do
   expect(play(...ASK)).toMatch(demo.route);
   expect(play('x', 'c', ...keysOf(demo.victim), 'enter', ...ASK)).toMatch(demo.detour);
   play('space');
-  expect(view().scene.steps.map(({ result }) => result)).toEqual(demo.repair);
-  expect(tour.screen()).toContain(`crash ${demo.victim}`);
-  expect(tour.screen()).toContain(demo.repair.at(-1));
+  const recovery = seen.find((frame) => frame.startsWith('Recovered'));
+  expect(
+    recovery
+      .split('\n')
+      .slice(1, -1)
+      .map((row) => row.split(': ').at(-1)),
+  ).toEqual(demo.repair);
   expect(play(...ASK)).toMatch(demo.healed);
   expect(clock.now()).toBeLessThan(120_000);
 
@@ -111,6 +116,50 @@ test.each(DEMONSTRATIONS)('demo/$system shows its idea and its repair, and so do
   const isPaced = (frame: string) =>
     /: sent$/m.test(frame) || answers.includes(frame) || demo.repair.some((text) => frame.endsWith(text));
   expect(listMissing(seen.filter(isPaced), tour.watchReplay())).toEqual([]);
+});
+
+test.each(DEMONSTRATIONS)(
+  'demo/$system rests on its result, and one key leads from its fault to its recovery',
+  (demo) => {
+    const { play, press, screen, headline, view } = openTour(`demo/${demo.system}`);
+    play('end');
+    expect(headline()).toContain(view().texts.name(view().followed.issuer));
+    expect(view().scene.arrows.length > 0).toBe(demo.system !== 'gossip');
+    expect(screen()).toMatch(/o operation +x what if/);
+    expect(screen()).not.toMatch(/Checks|passed|event #/);
+    press('x', 'c', ...keysOf(demo.victim), 'enter');
+    expect(headline()).toContain(`crash ${demo.victim}`);
+    for (let count = 1; count <= demo.repair.length + 1; count++) {
+      press(')');
+      expect(screen()).toMatch(new RegExp(`paused.*crash ${demo.victim}.*▸${count}\\. `, 's'));
+    }
+    expect(headline()).toContain('Recovered after');
+    expect(
+      view()
+        .scene.steps.flatMap(({ result }) => result ?? [])
+        .sort(),
+    ).toEqual(demo.repair.toSorted());
+    press('(', 'left');
+    expect(view().scene.steps).toHaveLength(demo.repair.length - 1);
+  },
+);
+
+test.each([
+  ['the successor list of a detour', 'chord', 'x c 5 2 enter o enter enter', /36: 45 57 .*from its successor list/s],
+  ['the mechanism of a change', 'chord', 'x c 5 2 enter ) ) )', /stabilize.*45 makes 57 its successor/],
+  ['the repair after an explanation', 'supernode', 'x c enter o enter enter y escape )', /1 missed check/],
+  ['who joins at a chosen identifier', 'chord', 'x j 4 0 enter )', /Steps after 40 joins.*45 its successor/s],
+  ['that an identifier is in use', 'chord', 'x j 4 5 enter', /node 45 has this identifier/],
+  ['the range of identifiers', 'chord', 'x j 6 4 enter', /expected an identifier from 0 to 63/],
+  ['heal as no fault', 'chord', 'x i enter ) x h', /Steps after heal/],
+  ['retries as one row', 'news', 'x c w e s t enter o enter enter', /it is down ×25/],
+  ['the crash in the explanation', 'superpeer', 'x c s o u enter o enter enter y', /Why\?.*south has crashed/s],
+  ['the list that answers, whoever is selected', 'gossip', 's i d a enter o enter', /Steps.*list zoe/s],
+])('a demonstration shows %s', (_, system, keys, shown) => {
+  const tour = openTour(`demo/${system}`);
+  for (const key of ['end', ...keys.split(' ')]) tour.play(key);
+  finishExplaining(tour);
+  expect(tour.screen()).toMatch(shown);
 });
 
 test('in a scenario that plays in real time, too, a replay shows the hops of each request by hand', () => {

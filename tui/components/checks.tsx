@@ -41,7 +41,8 @@ export function ChecksSummary({ ui, view, size }: PanelProps) {
   const remark = isViolated ? worst.own[0].text : isTolerated ? 'despite wrong results' : '';
   const name: Span[] = remark === '' ? [] : [[`(${remark})`, MUTED]];
   const isInLesson = ui.lesson !== null;
-  const right: Span[] = isInLesson ? [] : [[`seed ${view.about.seed}  event #${formatNumber(view.events)} `, FAINT]];
+  const right: Span[] =
+    isInLesson || view.isCalm ? [] : [[`seed ${view.about.seed}  event #${formatNumber(view.events)} `, FAINT]];
   if (counts.length === 0)
     return (
       <SplitRow

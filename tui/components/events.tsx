@@ -1,5 +1,5 @@
 /** Faults, joins, violations and wrong results, the latest first. */
-import { type EventMarker, isWrong } from '../../session/playback/event-markers.ts';
+import { type EventMarker, isWrong, nameFault } from '../../session/playback/event-markers.ts';
 import { listHighlights } from '../../session/view/highlights.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { keyLabel } from '../keys/bindings.ts';
@@ -50,6 +50,6 @@ export function highlightText(marker: EventMarker, { texts }: ViewModel): string
   if (marker.kind === 'ended')
     return `${marker.record.judgement?.verdict}: ${texts.operation(marker.record.operation)}`;
   if (marker.kind === 'violated') return `"${marker.label}" violated`;
-  if (marker.kind === 'fault') return marker.detail?.shortLabel ?? marker.label;
+  if (marker.kind === 'fault') return nameFault(marker);
   return marker.kind === 'restored' ? `"${marker.label}" holds` : texts.marker(marker);
 }

@@ -27,7 +27,7 @@ export function Footer({ ui, view, size }: PanelProps) {
     for (const name of availableActions(ui, view)) {
       // The lesson has its own use for this key.
       if (ui.focus === 'lesson' && findLessonAction(findBinding(name)?.keys[0] ?? '') !== null) continue;
-      if (name === 'request forward' && view.held !== null && ui.notice === null) continue;
+      if (name === 'next step' && view.held !== null && ui.notice === null) continue;
       const longer = [...left, ...hintSpans(keyHint(name, ui))];
       if (spansWidth(longer) + spansWidth(always) + 1 > size.columns) break;
       left = longer;
@@ -47,7 +47,7 @@ function noticeSpans({ notice }: Ui, held: string | null): readonly Span[] {
 }
 
 function keyHint(name: ActionName, { pace }: Ui): readonly [key: string, does: string] {
-  if (name === 'request forward') return ['( )', 'message'];
+  if (name === 'next step') return ['( )', 'steps'];
   if (name === 'hop by hop' && pace.speed.kind === 'hops') return [keyLabel(name), 'real time'];
   const does = name === 'play or pause' && pace.playing ? 'pause' : findBinding(name)?.short;
   return [keyLabel(name), does ?? ''];
@@ -60,13 +60,16 @@ function availableActions(ui: Ui, view: PanelProps['view']): readonly ActionName
   const node: readonly ActionName[] = ui.selected === null ? ['next node'] : ['next node', 'enter'];
   const hasFailure = findFailure(view, 'latest') !== null;
   const why: readonly ActionName[] = (hasFailure || isOwn) && ui.lesson === null ? ['why'] : [];
-  const request: readonly ActionName[] = followed === null ? [] : ['request forward'];
+  const request: readonly ActionName[] =
+    followed === null && view.timeline.id === 0 && ui.pace.speed.kind !== 'hops' ? [] : ['next step'];
   const operation: readonly ActionName[] = view.operations.length === 0 ? [] : ['operation'];
   const demonstration: readonly ActionName[] =
     ui.lesson === null ? [...request, ...operation, 'what if', ...why, 'hop by hop'] : [];
   if (ui.explanation !== null) return ['close', 'without cause', 'next wrong answer', 'event back', 'play or pause'];
   if (ui.main !== 'picture' && ui.lesson === null)
     return ['close', 'play or pause', 'event forward', 'event back', ...why, ...node, 'what if', 'filter'];
+  if (view.isCalm && ui.lesson === null)
+    return finished ? [...demonstration, 'to the start'] : ['play or pause', ...demonstration];
   if (ui.pace.playing) return ['play or pause', ...demonstration, 'next wrong answer', ...node, 'faster', 'slower'];
   return [
     ...(ui.lesson === null ? [] : (['next panel'] as const)),

@@ -3,6 +3,7 @@
 import { Box } from 'ink';
 import { isIdleFault } from '../../session/playback/event-markers.ts';
 import { speedText } from '../../session/playback/speed.ts';
+import { predates } from '../../session/script-version.ts';
 import type { Activity } from '../../session/state.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { formatTitle } from '../../sim/base/format.ts';
@@ -38,7 +39,8 @@ export interface HeaderProps {
 }
 
 /** The least widths of the track, and of the state, the time and the track together. */
-const minColumns = ({ hasOldClicks }: Ui) => (hasOldClicks ? { track: 6, bar: 36 } : { track: 10, bar: 40 });
+const minColumns = ({ script }: Ui) =>
+  predates(script, 'wider timeline and tabs') ? { track: 6, bar: 36 } : { track: 10, bar: 40 };
 
 export function Header(props: HeaderProps) {
   const { ui, view, columns, rows } = props;
@@ -79,7 +81,8 @@ function findCell(us: number, { about }: ViewModel, cells: number): number {
   return Math.min(cells - 1, Math.floor((us / about.durationUs) * cells));
 }
 
-function titleSpans({ about }: ViewModel, columns: number): readonly Span[] {
+function titleSpans({ about, isCalm }: ViewModel, columns: number): readonly Span[] {
+  if (isCalm) return [[` ${formatTitle(about)}`, STRONG]];
   const spans = (variant: string): Span[] => [
     [` ${about.system}`, bold(ACCENT)],
     [`${variant}  `, MUTED],
@@ -113,7 +116,8 @@ function timeBar({ ui, view, activity, rows }: HeaderProps, columns: number): re
   const isFast = playing && (pace.kind === 'max' || (pace.kind === 'time' && pace.factor >= 1));
   const exact = timeText(nowUs, ui, view);
   // Beside the title, the microseconds leave their room to the track.
-  const clock = rows > 2 || ui.hasOldClicks ? exact : exact.replace(/(?<=\.\d{3})\d+/, '');
+  const clock =
+    rows > 2 || predates(ui.script, 'wider timeline and tabs') ? exact : exact.replace(/(?<=\.\d{3})\d+/, '');
   const time: Span = [`  ${isFast ? shortTimeText(nowUs, view) : clock} `, STRONG];
   const end: Span = [` ${formatDuration(about.durationUs)} `, MUTED];
   const left = firstFitting(

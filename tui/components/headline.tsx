@@ -37,8 +37,8 @@ import { shortTimeText } from './time-text.ts';
 const MIN_RESULT_COLUMNS = 20;
 
 export function Headline({ ui, view, size }: PanelProps) {
-  if (view.isOwn && ui.lesson === null) {
-    const isPending = view.followed?.endUs === null;
+  if ((view.isOwn || view.isCalm) && ui.lesson === null) {
+    const isPending = view.isOwn && view.followed?.endUs === null && !view.scene.showsChanges;
     const key = isPending && ui.explanation === null ? whySpans('waits for what?') : [];
     const left: Span[] = [[' ', PLAIN], ...nowSpans(ui, view, size.columns - 1)];
     return <SplitRow columns={size.columns} left={left} right={key} />;

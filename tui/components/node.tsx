@@ -2,13 +2,15 @@
  * What the selected node knows, in its system's terms: a finger table, an index, its files. Without
  * a selection, the routing tables of all nodes of a small ring.
  */
+
 import { findTable, splitCard } from '../../session/picture/scene-tables.ts';
+import { listActors } from '../../session/picture/step-rows.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import type { Scene } from '../../sim/index.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { toSpans } from '../picture/glyphs.ts';
-import { drawOverview, drawTable, explainSymbols } from '../picture/routing-tables.ts';
+import { drawExtras, drawOverview, drawTable, explainSymbols } from '../picture/routing-tables.ts';
 import { spansWidth } from '../screen/spans.ts';
 import { MUTED, type Span } from '../screen/style.ts';
 import { pad, widthOf } from '../screen/width.ts';
@@ -51,14 +53,15 @@ function drawCard(card: NonNullable<Scene['card']>, names: number, columns: numb
 function AllTables(props: PanelProps) {
   const { view, size } = props;
   const { tables = [] } = view.scene;
-  const { lines, count } = drawOverview(tables, (process) => view.texts.name(process), {
-    columns: size.columns - 1,
-    rows: size.rows - 1,
-  });
+  const nameOf = (process: number) => view.texts.name(process);
+  const room = { columns: size.columns - 1, rows: size.rows - 1 };
+  const { lines, shown } = drawOverview(tables, nameOf, room, view.isCalm ? listActors(view.scene) : []);
+  const count = shown.length;
+  const extras = view.isCalm ? drawExtras(shown, nameOf) : [];
   const note: Span[] = count < tables.length ? [[`${count} of ${tables.length}`, MUTED]] : [];
   return (
     <Panel {...props} name="node" title={`${tables[0]?.title ?? 'Table'}s`} note={note}>
-      <ScrollView lines={[...lines, explainSymbols(tables)]} first={0} size={size} />
+      <ScrollView lines={[...lines, explainSymbols(tables), ...extras]} first={0} size={size} />
     </Panel>
   );
 }

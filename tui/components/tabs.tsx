@@ -1,4 +1,5 @@
 /** The tab bar: the views, with their keys. Brackets mark the main one, also without colours. */
+import { predates } from '../../session/script-version.ts';
 import { type ActionName, keyLabel } from '../keys/bindings.ts';
 import type { Ui } from '../model/ui.ts';
 import { spansWidth } from '../screen/spans.ts';
@@ -31,11 +32,13 @@ export function findTabAt(ui: Ui, x: number): ActionName | null {
   return found === undefined ? null : `show ${found[0]}`;
 }
 
-function listTabs({ main, size, hasOldClicks }: Ui): readonly (readonly Span[])[] {
+function listTabs({ main, size, script }: Ui): readonly (readonly Span[])[] {
   const isWide = size.columns >= WIDE;
   return TABS.map(([panel, long, short], index): Span[] => {
     const [key, name] = [keyLabel(`show ${panel}`), isWide ? long : short];
-    const touches = hasOldClicks ? panel === main || TABS[index - 1]?.[0] === main : index === 0;
+    const touches = predates(script, 'wider timeline and tabs')
+      ? panel === main || TABS[index - 1]?.[0] === main
+      : index === 0;
     const gap = (isWide ? panel === main : touches) ? '' : ' ';
     if (panel === main) return [[`${gap}[${key} ${name}]`, bold(ACCENT)]];
     return [

@@ -6,14 +6,14 @@
  *     wait 500ms      in real time, or in the time of the cast
  *     at 10s          until the run has come to that virtual time
  *     click 12 5      a click in this column and row
- *     version 0.9.0   the version that the script was written for
+ *     version 0.10.0  the version that the script was written for
  *     # a comment
  */
 
+import type { ScriptVersion } from '../../session/script-version.ts';
 import { parseDuration } from '../../sim/index.ts';
 import { nearest } from '../../sim/scenario/errors/nearest.ts';
-import { isEarlier } from '../../sim/scenario/version.ts';
-import { KEY_NAMES } from './bindings.ts';
+import { KEY_NAMES, keyText } from './bindings.ts';
 import { parseClick } from './mouse.ts';
 
 export type ScriptStep =
@@ -25,8 +25,7 @@ export type ParsedScript =
   | {
       readonly ok: true;
       readonly steps: readonly ScriptStep[];
-      readonly isLegacy: boolean;
-      readonly isOldScript: boolean;
+      readonly script: ScriptVersion;
     }
   /** One line for each error: `keys.txt:3: …`. */
   | { readonly ok: false; readonly problems: readonly string[] };
@@ -45,10 +44,10 @@ export function parseScript(text: string, file: string): ParsedScript {
     else steps.push(...step);
   });
   if (problems.length > 0) return { ok: false, problems };
-  return { ok: true, steps, isLegacy: isEarlier(writtenFor, '0.7.0'), isOldScript: isEarlier(writtenFor, '0.9.0') };
+  return { ok: true, steps, script: { version: writtenFor, hasClicks: hasClicks(steps) } };
 }
 
-export function hasClicks(steps: readonly ScriptStep[]): boolean {
+function hasClicks(steps: readonly ScriptStep[]): boolean {
   return steps.some((step) => step.kind === 'key' && parseClick(step.key) !== null);
 }
 
@@ -62,7 +61,9 @@ function parseLine(line: string): readonly ScriptStep[] | string {
     if (us === null) return `"${input}" is not a duration; expected for example 500ms or 1m20s`;
     return [word === 'wait' ? { kind: 'wait', ms: us / 1000 } : { kind: 'at', timeUs: us }];
   }
-  if (KEY_NAMES.has(line) || [...line].length === 1 || parseClick(line) !== null) return [{ kind: 'key', key: line }];
-  const meant = nearest(line, [...KEY_NAMES, 'wait 500ms', 'at 10s', 'type …', 'click 12 5', 'version 0.9.0']);
+  const named = [...KEY_NAMES].find((name) => name === line || keyText(name) === line);
+  if (named !== undefined) return [{ kind: 'key', key: named }];
+  if ([...line].length === 1 || parseClick(line) !== null) return [{ kind: 'key', key: line }];
+  const meant = nearest(line, [...KEY_NAMES, 'wait 500ms', 'at 10s', 'type …', 'click 12 5', 'version 0.10.0']);
   return `there is no key "${line}"${meant === null ? '' : `, did you mean "${meant}"?`}`;
 }

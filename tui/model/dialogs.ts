@@ -1,5 +1,7 @@
 /** The reducer's part for prompts and for the menu "What if?". */
+
 import { listNodesFor } from '../../session/operations/nodes.ts';
+import { predates } from '../../session/script-version.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { findChoice, SELECT_NODE } from '../../session/view/what-if-menu.ts';
 import type { Address } from '../../sim/index.ts';
@@ -20,7 +22,10 @@ export function openPrompt(
   text = initialText(purpose, ui, view),
 ): Transition {
   // An answer begins with the digit that opened its prompt, and old key scripts append to the text.
-  return showPrompt(ui, { ...promptFor(purpose, text), isProposal: purpose !== 'answer' && !ui.isLegacy });
+  return showPrompt(ui, {
+    ...promptFor(purpose, text),
+    isProposal: purpose !== 'answer' && !predates(ui.script, 'actions at the clock'),
+  });
 }
 
 export function editPrompt(ui: Ui, prompt: Prompt, edit: Edit, view: ViewModel): Transition {
@@ -68,6 +73,8 @@ export function choose(ui: Ui, key: string, view: ViewModel, node: Address | nul
     return showPrompt(ui, { ...promptFor('node', first.name), choice: key, plays });
   }
   if (obstacle !== null) return showNotice(ui, withKey(obstacle), 'warn');
+  if (key === 'j' && view.scene.places !== undefined && !predates(ui.script, 'prompt for a join'))
+    return showPrompt(ui, promptFor('join'));
   if (typeof does === 'object') return withCommands(closed, { kind: 'whatIf', action: does });
   const proposal = plays && node !== null ? view.suggestions.proposeOperation(node) : initialText(does, atNode, view);
   return showPrompt(ui, { ...promptFor(does, proposal), node, plays });

@@ -48,6 +48,11 @@ export function promptLabels(prompt: Prompt, ui: Ui, view: ViewModel): PromptLab
       return { title: `Start an operation at ${selected}`, hint: operationHint(text, view) };
     case 'cut':
       return { title: `Cut the link from ${selected} to`, hint: 'the name of the other node' };
+    case 'join':
+      return {
+        title: 'Join the ring at',
+        hint: `an identifier from 0 to ${(view.scene.places?.count ?? 1) - 1} · empty: any`,
+      };
     case 'answer':
       return { title: 'Your answer', hint: stripMarkup(waitingQuestion(ui)?.text ?? '') };
     case 'save':
@@ -163,6 +168,10 @@ export function submitPrompt(prompt: Prompt, ui: Ui, view: ViewModel): PromptRes
       if (to === null || to === from.address) return refused(`there is no other node "${input}"`);
       return done(ui, { kind: 'whatIf', action: cutLink(from, view.peers[to]) });
     }
+    case 'join': {
+      const command = joinCommand(input, view);
+      return typeof command === 'string' ? refused(command) : done(ui, command);
+    }
     case 'answer': {
       const step = { kind: 'choose', text: input } as const;
       const reason = ui.lesson && refusalReason(ui.lesson.lesson, ui.lesson.state, step);
@@ -212,6 +221,18 @@ function parseAddress(text: string, { peers }: ViewModel): number | null {
   const named = peers.find(({ name }) => name === text);
   if (named !== undefined) return named.address;
   return /^\d+$/.test(text) && Number(text) < peers.length ? Number(text) : null;
+}
+
+function joinCommand(text: string, { scene: { places, marks }, texts }: ViewModel): Command | string {
+  const join = (args: Record<string, number>): Command => ({
+    kind: 'whatIf',
+    action: { kind: 'join', arguments: args, count: 1 },
+  });
+  if (text === '' || places === undefined) return join({});
+  const id = Number(text);
+  if (!/^\d+$/.test(text) || id >= places.count) return `expected an identifier from 0 to ${places.count - 1}`;
+  const owner = marks.find(({ process, at }) => process !== undefined && Math.round(at * places.count) === id)?.process;
+  return owner === undefined ? join({ [places.join]: id }) : `node ${texts.name(owner)} has this identifier`;
 }
 
 /** @param stops of the lesson, 0 where there is none. */

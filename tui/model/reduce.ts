@@ -1,6 +1,7 @@
 /** The terminal's reducer. A state and an action give the next state and some commands. */
 
 import { HOPS, nextSpeed, REAL_TIME } from '../../session/playback/speed.ts';
+import { predates, raiseVersion } from '../../session/script-version.ts';
 import { findFailure } from '../../session/view/highlights.ts';
 import { isFiltering, NO_FILTER } from '../../session/view/log-filter.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
@@ -90,8 +91,8 @@ const COMMANDS = {
   'previous marker': { kind: 'goToMarker', direction: -1, which: 'all' },
   'next chapter': { kind: 'goToMarker', direction: 1, which: 'chapters' },
   'previous chapter': { kind: 'goToMarker', direction: -1, which: 'chapters' },
-  'request forward': { kind: 'stepRequest', direction: 1 },
-  'request back': { kind: 'stepRequest', direction: -1 },
+  'next step': { kind: 'playStep', direction: 1 },
+  'previous step': { kind: 'playStep', direction: -1 },
   'full speed': { kind: 'play', speed: { kind: 'max' } },
   follow: { kind: 'follow' },
   'without cause': { kind: 'without' },
@@ -115,16 +116,16 @@ function reduceNamed(ui: Ui, name: ActionName, environment: Environment): Transi
     case 'to the end':
       return withCommands(ui, { kind: 'goTo', timeUs: view.about.durationUs });
     case 'faster':
-      return withCommands(ui, { kind: 'setSpeed', speed: nextSpeed(ui.pace.speed, 1) });
+      return changeSpeed(ui, 1);
     case 'slower':
-      return withCommands(ui, { kind: 'setSpeed', speed: nextSpeed(ui.pace.speed, -1) });
+      return changeSpeed(ui, -1);
     case 'hop by hop':
       return withCommands(
-        { ...ui, isLegacy: false },
+        { ...ui, script: raiseVersion(ui.script, 'actions at the clock') },
         { kind: 'setSpeed', speed: ui.pace.speed.kind === 'hops' ? REAL_TIME : HOPS },
       );
     case 'operation':
-      return askForOperation({ ...ui, isLegacy: false }, view);
+      return askForOperation({ ...ui, script: raiseVersion(ui.script, 'actions at the clock') }, view);
     case 'play backwards':
       return withCommands(ui, { kind: 'play', direction: ui.pace.direction === 1 || !ui.pace.playing ? -1 : 1 });
     case 'next wrong answer':
@@ -239,9 +240,15 @@ function nextColours(now: Colours, own: Colours): Colours {
   return order[(order.indexOf(now) + 1) % order.length];
 }
 
+function changeSpeed(ui: Ui, step: 1 | -1): Transition {
+  const { speed } = ui.pace;
+  const from = speed.kind === 'hops' && predates(ui.script, 'scaled hops') ? REAL_TIME : speed;
+  return withCommands(ui, { kind: 'setSpeed', speed: nextSpeed(from, step) });
+}
+
 function playOrPause(ui: Ui, { finished, canProlong }: ViewModel): Transition {
   if (ui.pace.playing) return withCommands(ui, { kind: 'pause' });
-  if (finished && (!canProlong || ui.isLegacy))
+  if (finished && (!canProlong || predates(ui.script, 'actions at the clock')))
     return showNotice(ui, 'The run is over. Go back (←), to the start (home) or quit (q).');
   return withCommands(ui, { kind: 'play' });
 }

@@ -2,6 +2,7 @@
  * The terminal's own state: open panels, cursors and scroll positions. The session has the rest.
  */
 
+import type { ScriptVersion } from '../../session/script-version.ts';
 import type { Alert, Notice, SessionState } from '../../session/state.ts';
 import { type Filter, NO_FILTER } from '../../session/view/log-filter.ts';
 import type { Address } from '../../sim/index.ts';
@@ -48,10 +49,8 @@ export interface Screen {
    * explains the latest one.
    */
   readonly pins: 'first' | 'latest' | null;
-  /** The keys come from a script for a version before 0.7.0, and must give the same run as then. */
-  readonly isLegacy: boolean;
-  /** A script for a version before 0.9.0 has clicks, so the timeline, tabs and boxes stay where they were then. */
-  readonly hasOldClicks: boolean;
+  /** If the keys come from a script. */
+  readonly script: ScriptVersion | undefined;
   readonly isQuitting: boolean;
 }
 
@@ -94,6 +93,7 @@ export type PromptPurpose =
   | 'bookmark'
   | 'operate'
   | 'cut'
+  | 'join'
   | 'save'
   | 'record'
   | 'answer';
@@ -107,8 +107,7 @@ export function initialScreen(
     readonly hasLesson?: boolean;
     readonly introduces?: boolean;
     readonly isScripted?: boolean;
-    readonly isLegacy?: boolean;
-    readonly hasOldClicks?: boolean;
+    readonly script?: ScriptVersion | undefined;
   },
 ): Screen {
   const { size, main, colours, large, hasLesson = false, introduces = false } = of;
@@ -131,8 +130,7 @@ export function initialScreen(
     side: 1,
     overlay: null,
     notice: null,
-    isLegacy: of.isLegacy ?? false,
-    hasOldClicks: of.hasOldClicks ?? false,
+    script: of.script,
     isQuitting: false,
   };
 }

@@ -67,7 +67,7 @@ export function drawStepsWithHeading(view: ViewModel, size: Size): Surface {
 
 /** The heights do not depend on the content, so that the scene stays in its place. A row lies between the two. */
 export function divideRows(
-  { scene }: Pick<ViewModel, 'scene'>,
+  { scene, isCalm }: Pick<ViewModel, 'scene' | 'isCalm'>,
   ui: Pick<Ui, 'lesson' | 'explanation' | 'size'>,
   { columns, rows, sceneRows }: PictureSize,
 ): { scene: number; steps: number } {
@@ -88,7 +88,8 @@ export function divideRows(
     return { scene: room - steps, steps };
   }
   if (scene.form !== 'ring' || rows < 16) return { scene: room, steps: 0 };
-  const steps = isTold || scene.grid !== undefined ? 0 : Math.min(6, Math.floor(rows / 5.5));
+  const usual = isCalm ? Math.floor(rows / 4) : Math.min(6, Math.floor(rows / 5.5));
+  const steps = isTold || scene.grid !== undefined ? 0 : usual;
   // A ring under churn has many symbols, so its legend can have a second row.
   return { scene: room - steps - Number(columns < 90 && (steps === 0 || rows >= 24)), steps };
 }
@@ -128,7 +129,7 @@ function headSteps(view: ViewModel, columns: number): readonly Span[] {
   const { scene, followed, texts } = view;
   const title: Span = ['Steps', STRONG];
   const hasOwn = scene.detail.length > 0 && (!scene.hasRoute || scene.route !== undefined);
-  if (!isDrawnWithBoxes(scene, columns) && scene.cuts?.length)
+  if (!isDrawnWithBoxes(scene, columns) && scene.cuts?.length && !scene.showsChanges)
     return ruleSpans(detailSpans(view, columns - 1), columns);
   const hasRequest = followed !== null && scene.steps?.every(({ message }) => message !== undefined);
   const text: readonly Span[] = hasOwn

@@ -39,17 +39,20 @@ function mergeRows(rows: readonly SceneTableRow[]): readonly SceneTableRow[] {
 /**
  * Each table is a column of `start→entry`, and the numbers of the rows stand once at the left.
  * If they do not all fit into `rows`, those without a mark are left out first.
+ * @param active the processes of the current step. Their tables are always kept.
  */
 export function drawOverview(
   tables: readonly SceneTable[],
   nameOf: (process: number) => string,
   { columns, rows }: { readonly columns: number; readonly rows: number },
-): { readonly lines: readonly Line[]; readonly count: number } {
-  if (tables.length === 0) return { lines: [], count: 0 };
+  active: readonly number[] = [],
+): { readonly lines: readonly Line[]; readonly shown: readonly SceneTable[] } {
+  if (tables.length === 0) return { lines: [], shown: [] };
   const { digits, width, across } = measureOverview(tables, columns);
   const room = across * Math.max(1, Math.floor(rows / (tables[0].rows.length + 1)));
   const isMarked = (table: SceneTable) => table.rows.some((row) => markRow(row)[0] !== ' ');
-  const kept = tables.toSorted((a, b) => Number(isMarked(b)) - Number(isMarked(a))).slice(0, room);
+  const rank = (table: SceneTable) => (active.includes(table.process) ? 2 : Number(isMarked(table)));
+  const kept = tables.toSorted((a, b) => rank(b) - rank(a)).slice(0, room);
   const shown = tables.filter((table) => kept.includes(table));
   const drawCell = (row: SceneTableRow): Line => {
     const [symbol, style] = markRow(row);
@@ -69,7 +72,16 @@ export function drawOverview(
       ),
     ];
   }).flat();
-  return { lines, count: shown.length };
+  return { lines, shown };
+}
+
+/** The extra line of each table, below one heading. */
+export function drawExtras(tables: readonly SceneTable[], nameOf: (process: number) => string): readonly Line[] {
+  const width = Math.max(0, ...tables.map(({ process }) => widthOf(nameOf(process))));
+  const lines = tables.flatMap(({ process, extra }): Line[] =>
+    extra === undefined ? [] : [[[`${alignRight(nameOf(process), width)}: `, STRONG], ...toSpans(extra.words)]],
+  );
+  return lines.length === 0 ? [] : [[[`${tables[0].extra?.title}s`, STRONG]], ...lines];
 }
 
 function measureOverview(tables: readonly SceneTable[], columns: number) {

@@ -1,6 +1,6 @@
 /** The list of steps below the picture: from, to, what, and what came of it. */
 
-import { describeGroup, FATES, groupSteps } from '../../session/picture/step-rows.ts';
+import { describeGroup, FATES, formatRepeats, groupSteps } from '../../session/picture/step-rows.ts';
 import type { ShownStep } from '../../session/picture/steps.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { ACCENT, BAD, bold, GOOD, MUTED, PLAIN, type Style } from '../screen/style.ts';
@@ -33,13 +33,24 @@ export function drawSteps(view: ViewModel, size: Size): Surface {
   // The latest step stays, however many were lost before it.
   if (kept.length > 1 && !kept.includes(all[all.length - 1])) kept[kept.length - 1] = all[all.length - 1];
   const groups = all.filter((group) => kept.includes(group));
-  const table = groups.map((group) => describeGroup(group, view.scene, (address) => view.texts.name(address)));
+  const table = groups.map((group) => {
+    const [from, to, what, result] = describeGroup(group, view.scene, (address) => view.texts.name(address));
+    // A long change need not repeat the name with which its row begins.
+    const isLong = view.scene.showsChanges && widthOf(result) > size.columns / 2 && result.startsWith(`${from} `);
+    const text = isLong ? result.slice(from.length + 1) : result;
+    return group[0].isSummary ? ['', '', '', ''] : [from, to, what, text + formatRepeats(group)];
+  });
   const digits = String(all.at(-1)?.[0].number).length;
   const widths = fitColumns(table, size.columns - digits - 11);
   for (const [row, group] of groups.entries()) {
     const [from, to, what, result] = table[row];
     const step = group[0];
-    const isCurrent = step.fate === 'sent' || (view.followed?.endUs === null && group === all.at(-1));
+    if (step.isSummary) {
+      surface.text(1, row, `▸${step.number}. ${step.words[0]}`, bold(GOOD));
+      continue;
+    }
+    const isOpen = view.scene.showsChanges || view.followed?.endUs === null;
+    const isCurrent = step.fate === 'sent' || (isOpen && group === all.at(-1));
     const style = isCurrent ? bold(styleStep(step)) : styleStep(step) === BAD ? BAD : PLAIN;
     const [sender, receiver] = [from, to].map((name, i) => pad(clipStart(name, widths[i]), widths[i]));
     const words =
@@ -59,7 +70,8 @@ export function drawSteps(view: ViewModel, size: Size): Surface {
   return surface;
 }
 
-function explainAbsence({ followed }: ViewModel): string {
+function explainAbsence({ followed, scene }: ViewModel): string {
+  if (scene.showsChanges) return 'No node has reacted yet.';
   if (followed === null) return 'No request yet.';
   if (followed.endUs === followed.startUs) return 'The request needed no message.';
   return followed.endUs === null ? 'No message yet.' : 'No messages to show.';

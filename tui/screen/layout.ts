@@ -2,8 +2,10 @@
  * Which panels are shown, and how large. The picture has at least half of the screen, until the user
  * asks for another panel. A panel that would be too narrow beside it is stacked below it.
  */
+
 import { hiddenParts } from '../../session/lesson/progress.ts';
 import { isGraphWithSteps } from '../../session/picture/roster.ts';
+import { predates } from '../../session/script-version.ts';
 import { listHighlights } from '../../session/view/highlights.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
@@ -42,6 +44,8 @@ export const COLUMNS_FOR_TWO_RUNS = 79;
 const TALL = 28;
 /** Of an explanation below boxes, with its heading. */
 const MIN_WHY_ROWS = 8;
+/** From this height on, routing tables alone are worth a column. */
+const ROWS_FOR_TABLES = 12;
 /** A narrower picture would cut its steps. */
 const COLUMNS_FOR_STEPS = 70;
 
@@ -58,16 +62,16 @@ type LayoutInputs = Pick<
   | 'explanation'
   | 'introduces'
   | 'isNew'
-  | 'hasOldClicks'
+  | 'script'
 >;
 type Content = Pick<
   ViewModel,
-  'about' | 'gauges' | 'scene' | 'answers' | 'chapters' | 'wrongResults' | 'events' | 'nowUs'
+  'about' | 'gauges' | 'scene' | 'answers' | 'chapters' | 'wrongResults' | 'events' | 'nowUs' | 'isCalm' | 'warnings'
 >;
 
 export function arrangePanels(size: Size, ui: LayoutInputs, view: Content): PanelLayout {
   const headerRows = size.rows >= 30 ? 3 : 2;
-  const hasChecks = size.rows >= 16;
+  const hasChecks = size.rows >= 16 && (!view.isCalm || view.warnings.length > 0);
   // A lesson has its own use for the digits.
   const hasTabs = size.rows >= 20 && ui.lesson === null && !ui.large;
   const rows = Math.max(0, size.rows - headerRows - Number(hasTabs) - Number(hasChecks) - FOOTER_ROWS);
@@ -96,7 +100,8 @@ function explainBelowBoxes(
   ui: LayoutInputs,
   view: Content,
 ): PanelLayout | null {
-  if (ui.explanation === null || ui.lesson !== null || ui.main !== 'picture' || ui.hasOldClicks) return null;
+  if (ui.explanation === null || ui.lesson !== null || ui.main !== 'picture' || predates(ui.script, 'why below boxes'))
+    return null;
   if (ui.showsFocus && ui.focus !== 'why' && ui.focus !== 'picture') return null;
   const without = { ...ui, explanation: null, showsFocus: false };
   const columns = arrangeColumns(room, without, view);
@@ -148,7 +153,8 @@ function arrangeColumns(size: Size, ui: LayoutInputs, view: Content): readonly C
   const isWide = isDrawnWithBoxes(view.scene, columns) || isGraphWithSteps(view.scene);
   if (main === 'picture' && isWide && (ui.selected === null || columns < 110))
     return [stackBelowBoxes(size, ui, asked, ui.large ? [] : side, view)];
-  if (ui.large || side.length === 0 || columns < (main === 'picture' ? COLUMNS_FOR_SIDE : 110)) {
+  const hasSide = side.length > 0 || (view.scene.showsAllTables === true && rows >= ROWS_FOR_TABLES);
+  if (ui.large || !hasSide || columns < (main === 'picture' ? COLUMNS_FOR_SIDE : 110)) {
     const below = asked.length === 0 && main === 'picture' && rows >= 22 && !ui.large ? side.slice(0, 1) : asked;
     return [stackPanels(columns, rows, [main, ...below])];
   }
@@ -179,6 +185,7 @@ function stackSide(width: number, rows: number, names: readonly PanelName[], ui:
   const showsTables = scene.showsAllTables === true && ui.selected === null && ui.main === 'picture';
   // A heading and a legend, and at least four rows for the rest.
   const lines = showsTables ? countOverviewRows(scene.tables ?? [], width - 1, rows - 6) : 0;
+  if (names.length === 0) return stackPanels(width, rows, ['node']);
   if (lines === 0) return stackLists(width, rows, names, view);
   const rest = rows - lines - 2;
   const wanted = ui.showsFocus && names.includes(ui.focus) ? ui.focus : names[0];
@@ -198,6 +205,7 @@ function sidePanels(rows: number, { main, selected, introduces }: LayoutInputs, 
     ...(listHighlights(view).length > 0 ? ['events'] : []),
   ];
   if (main === 'picture' && selected === null) {
+    if (view.isCalm) return [];
     const names = [...(introduces ? ['about'] : []), ...lists];
     return names.length === 0 ? [] : [...names, 'curves'];
   }

@@ -1,7 +1,7 @@
 /** The whole page of one run. */
 
 import { useCallback, useSyncExternalStore } from 'react';
-import { HOPS, REAL_TIME } from '../../session/playback/speed.ts';
+import { HOPS, nextSpeed, REAL_TIME } from '../../session/playback/speed.ts';
 import { isEmbedded, version } from '../hosting.ts';
 import { t } from '../language/t.ts';
 import { translateState } from '../language/translate-state.ts';
@@ -55,7 +55,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
   const layout = explanation !== null ? 'explains' : lesson !== null ? 'teaches' : 'watches';
   return (
     <div
-      className={`page ${layout}${isEmbedded ? ' embedded' : ''}${isLarge ? ' large' : ''}${hasTables ? ' with-tables' : ''}`}
+      className={`page ${layout}${isEmbedded ? ' embedded' : ''}${isLarge ? ' large' : ''}${hasTables ? ' with-tables' : ''}${page.isCalm ? ' calm' : ''}`}
       aria-busy={page.seekProgress !== null}
       data-event={page.events}
       data-fingerprint={page.fingerprint}
@@ -99,7 +99,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
                 <Aside scene={scene} peers={page.peers} />
               </section>
             )}
-            <Expectations page={page} act={act} />
+            {(!page.isCalm || page.warnings.length > 0) && <Expectations page={page} act={act} />}
             <Legend scene={scene} />
           </div>
         )}
@@ -129,16 +129,19 @@ function keyBindings(page: PageState | null, act: Act): Readonly<Record<string, 
     const choose = () => act({ kind: 'lesson', step });
     return [letter, letter.toLowerCase()].map((key) => [key, choose]);
   });
+  const scale = (step: 1 | -1) => () => act({ kind: 'setSpeed', speed: nextSpeed(page?.hops ?? HOPS, step) });
   return {
+    // At another pace, these keys zoom.
+    ...(page?.hops && { '+': scale(1), '=': scale(1), '-': scale(-1) }),
     ' ': () => act({ kind: page?.playing === true ? 'pause' : 'play' }),
     ArrowRight: () => act({ kind: 'step', events: 1 }),
     ArrowLeft: () => act({ kind: 'step', events: -1 }),
     '!': () => act({ kind: 'goToMarker', direction: 1, which: 'wrong' }),
     y: () => act({ kind: 'why' }),
-    h: () => act({ kind: 'setSpeed', speed: page?.isHopByHop === true ? REAL_TIME : HOPS }),
+    h: () => act({ kind: 'setSpeed', speed: page?.hops ? REAL_TIME : HOPS }),
     l: () => act({ kind: 'follow' }),
-    ')': () => act({ kind: 'stepRequest', direction: 1 }),
-    '(': () => act({ kind: 'stepRequest', direction: -1 }),
+    ')': () => act({ kind: 'playStep', direction: 1 }),
+    '(': () => act({ kind: 'playStep', direction: -1 }),
     Escape: () => act(page?.explanation === null ? { kind: 'hold', answer: null } : { kind: 'dismiss' }),
     ...Object.fromEntries(letters),
   };

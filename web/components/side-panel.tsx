@@ -33,7 +33,7 @@ const tabLabels = () => ({
 });
 
 export function SidePanel({ page, act, outline, onFilter }: TabsProps) {
-  const [tab, setTab] = useState<(typeof TABS)[number]>('Requests');
+  const [tab, setTab] = useState<(typeof TABS)[number] | null>(page.isCalm ? null : 'Requests');
   const [filter, setFilter] = useState('');
   const changeFilter = (text: string) => {
     setFilter(text);
@@ -50,6 +50,7 @@ export function SidePanel({ page, act, outline, onFilter }: TabsProps) {
       </div>
       {(tab === 'Log' || tab === 'Diagram') && <Filter page={page} filter={filter} onFilter={changeFilter} />}
       {tab === 'Requests' && <OperationList page={page} act={act} />}
+      {tab === 'Requests' && page.isCalm && page.warnings.length === 0 && <Expectations page={page} act={act} />}
       {tab === 'Log' && <Log page={page} act={act} />}
       {tab === 'Diagram' && <SpaceTime page={page} act={act} />}
       {tab === 'Metrics' && <Gauges page={page} outline={outline} act={act} />}

@@ -32,7 +32,7 @@ export function Stage({ state, page, act }: StageProps) {
   const box = useRef<HTMLDivElement>(null);
   const picture = useRef<SVGSVGElement>(null);
   const size = useElementSize(box);
-  const { frame, zoomBy, showAll } = useZoom(picture, size);
+  const { frame, zoomBy, showAll } = useZoom(picture, size, !page.hops);
   const { width, height } = size;
   const view = layOutView(page, frame);
   const [near, setNear] = useState<PlacedMessage | null>(null);

@@ -24,7 +24,8 @@ const LONG_SENTENCE = 52;
 
 export function StatusPanel({ page, act, introduces, hasSteps }: StatusPanelProps) {
   const { scene, about, held, isOwn, nowUs } = page;
-  const isNew = scene.now.length === 0 || (nowUs === 0 && !isOwn);
+  const isSelected = held !== null || isOwn;
+  const isNew = scene.now.length === 0 || (nowUs === 0 && !isOwn && !scene.showsChanges);
   const { length } = isNew ? about.title : plainText(scene.now);
   return (
     <section>
@@ -32,20 +33,16 @@ export function StatusPanel({ page, act, introduces, hasSteps }: StatusPanelProp
         {isNew ? about.title : <StyledText words={scene.now} />}
       </h1>
       <PlayButtons page={page} act={act} />
-      {(held !== null || isOwn) && (
-        <nav className="held" aria-label={t('Messages of this request')}>
+      {(isSelected || page.hops || page.hasStep) && (
+        <nav className="held" aria-label={t('Steps')}>
           <button
             type="button"
-            aria-label={t('Previous message')}
-            onClick={() => act({ kind: 'stepRequest', direction: -1 })}
+            aria-label={t('Previous step')}
+            onClick={() => act({ kind: 'playStep', direction: -1 })}
           >
             ‹
           </button>
-          <button
-            type="button"
-            aria-label={t('Next message')}
-            onClick={() => act({ kind: 'stepRequest', direction: 1 })}
-          >
+          <button type="button" aria-label={t('Next step')} onClick={() => act({ kind: 'playStep', direction: 1 })}>
             ›
           </button>
           {isOwn && (
@@ -53,9 +50,11 @@ export function StatusPanel({ page, act, introduces, hasSteps }: StatusPanelProp
               {t('Why?')}
             </button>
           )}
-          <button type="button" onClick={() => act({ kind: 'hold', answer: null })}>
-            {t('Deselect')}
-          </button>
+          {isSelected && (
+            <button type="button" onClick={() => act({ kind: 'hold', answer: null })}>
+              {t('Deselect')}
+            </button>
+          )}
           <p role="status">{held}</p>
         </nav>
       )}

@@ -1,7 +1,7 @@
 /** The whole run: what lies ahead is grey. A click or a drag goes to that time. */
 
 import { useEffect, useRef } from 'react';
-import { parseSpeed } from '../../session/playback/speed.ts';
+import { HOP_FACTORS, parseSpeed, speedText } from '../../session/playback/speed.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { formatClock } from '../format.ts';
 import { t, tRun } from '../language/t.ts';
@@ -60,7 +60,7 @@ export function Timeline({ page, outline, act, lookAhead }: TimelineOptions) {
             {playing ? t('playing') : t('paused')}
             <select
               aria-label={t('Speed')}
-              value={page.isHopByHop ? 'hops' : String(factor)}
+              value={page.hops ? speedText(page.hops) : String(factor)}
               onChange={({ target }) =>
                 act({
                   kind: 'setSpeed',
@@ -68,7 +68,7 @@ export function Timeline({ page, outline, act, lookAhead }: TimelineOptions) {
                 })
               }
             >
-              {speeds().map(([value, text]) => (
+              {speeds(page).map(([value, text]) => (
                 <option key={text} value={String(value)}>
                   {text}
                 </option>
@@ -82,9 +82,12 @@ export function Timeline({ page, outline, act, lookAhead }: TimelineOptions) {
   );
 }
 
-const speeds = () =>
+const speeds = ({ hops }: PageState) =>
   [
-    ['hops', t('hop by hop')],
+    ...(hops ? HOP_FACTORS : [1]).map((factor) => [
+      speedText({ kind: 'hops', factor }),
+      t('hop by hop') + (factor === 1 ? '' : ` ×${factor}`),
+    ]),
     [0.01, '1/100'],
     [0.1, '1/10'],
     [0.3, '1/3'],

@@ -16,7 +16,8 @@ interface Zoom {
   readonly showAll: () => void;
 }
 
-export function useZoom(picture: RefObject<SVGSVGElement | null>, { width, height }: Size): Zoom {
+/** @param hasKeys whether `+` and `-` zoom. */
+export function useZoom(picture: RefObject<SVGSVGElement | null>, { width, height }: Size, hasKeys: boolean): Zoom {
   const [{ k: scale, x: left, y: top }, setTransform] = useState(zoomIdentity);
   const behaviour = useRef<ZoomBehavior<SVGSVGElement, unknown>>(null);
   const change = (call: (behaviour: ZoomBehavior<SVGSVGElement, unknown>, svg: SVGSVGElement) => void) => {
@@ -42,7 +43,10 @@ export function useZoom(picture: RefObject<SVGSVGElement | null>, { width, heigh
     // A resize resets the zoom.
     behaviour.current.transform(svg, zoomIdentity);
   }, [picture, width, height]);
-  useKeys({ '+': () => zoomBy(1.5), '=': () => zoomBy(1.5), '-': () => zoomBy(1 / 1.5), 0: showAll });
+  useKeys({
+    ...(hasKeys && { '+': () => zoomBy(1.5), '=': () => zoomBy(1.5), '-': () => zoomBy(1 / 1.5) }),
+    0: showAll,
+  });
   return { frame: { width, height, scale, left, top }, zoomBy, showAll };
 }
 

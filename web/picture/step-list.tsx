@@ -1,16 +1,21 @@
 /** The steps of the followed request or change. The list is scrolled to the latest. */
-import { describeGroup, FATES, groupSteps } from '../../session/picture/step-rows.ts';
+
+import { describeGroup, FATES, formatRepeats, groupSteps, listActors } from '../../session/picture/step-rows.ts';
 import { t, tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
+import { StyledText } from './shapes.tsx';
 
 /** More rows would slow down each frame. The log has all events. */
 const MAX_ROWS = 60;
 
-export function StepList({ page: { scene, peers, followedId } }: { readonly page: PageState }) {
+export function StepList({ page: { scene, peers, followedId, isCalm } }: { readonly page: PageState }) {
   const groups = groupSteps(scene.steps ?? []).slice(-MAX_ROWS);
   // An empty list keeps its room between two requests.
-  if (scene.steps === undefined || (groups.length === 0 && followedId === undefined)) return null;
+  if (scene.steps === undefined || (groups.length === 0 && followedId === undefined && !scene.showsChanges))
+    return null;
   const nameOf = (address: number) => peers[address]?.name ?? `#${address}`;
+  const actors = isCalm ? listActors(scene) : [];
+  const tables = (scene.tables ?? []).filter(({ process }) => actors.includes(process));
   return (
     <section className="step-list">
       <h2>{t('Steps')}</h2>
@@ -18,20 +23,34 @@ export function StepList({ page: { scene, peers, followedId } }: { readonly page
       <div tabIndex={0}>
         <ol>
           {groups.map((group, index) => {
-            const [{ number, fate, isWrong }] = group;
+            const [{ number, fate, isWrong, isSummary }] = group;
+            const isCurrent = fate === 'sent' || (scene.showsChanges && index === groups.length - 1);
             const [from, to, what, result] = describeGroup(group, scene, nameOf);
             return (
-              <li key={index} className={isWrong ? 'lost' : fate} aria-current={fate === 'sent' ? 'step' : undefined}>
+              <li
+                key={index}
+                className={isSummary ? 'recovered' : isWrong ? 'lost' : fate}
+                aria-current={isCurrent ? 'step' : undefined}
+              >
                 <span>{number}.</span>
                 <p>
-                  <b>{(to === '' ? from : `${from} → ${to}`).replace(/\d+ nodes/g, tRun)}:</b> {tRun(what)}{' '}
-                  {result !== FATES.arrived && <i>{tRun(result)}</i>}
+                  {!isSummary && <b>{(to === '' ? from : `${from} → ${to}`).replace(/\d+ nodes/g, tRun)}:</b>}{' '}
+                  {tRun(what)} {result !== FATES.arrived && <i>{tRun(result)}</i>}
+                  {formatRepeats(group)}
                 </p>
               </li>
             );
           })}
         </ol>
       </div>
+      {tables.map(
+        ({ process, extra }) =>
+          extra && (
+            <p key={process}>
+              <b>{tRun(`${extra.title} of ${nameOf(process)}`)}:</b> <StyledText words={extra.words} />
+            </p>
+          ),
+      )}
     </section>
   );
 }

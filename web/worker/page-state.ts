@@ -64,7 +64,8 @@ export function toPageState(state: SessionState, filter: string) {
     playing: pace.playing,
     /** Virtual time over real time; null at full speed, and hop by hop. */
     factor: pace.speed.kind === 'time' ? pace.speed.factor * pace.direction : null,
-    isHopByHop: pace.speed.kind === 'hops',
+    /** Null unless the pace is hop by hop. */
+    hops: pace.speed.kind === 'hops' ? pace.speed : null,
     inspected: inspected && {
       ...inspected,
       lastStep: null,

@@ -1,13 +1,36 @@
 /** What stabilization changes: a peer's neighbours, and its fingers where the picture has their table. */
-import type { ProcessView, StateChange, StateChangeContext } from '../../../sim/protocol.ts';
+
+import type { ProcessView, StateChange, StateChangeContext, World } from '../../../sim/protocol.ts';
+import { findMechanism, type Mechanisms } from '../../common/mechanisms.ts';
+import { PROPERTIES } from '../judge/properties.ts';
+import type { JudgeState } from '../judge/state.ts';
 import type { Peer, PeerState } from '../state.ts';
 import type { ChordTypes } from '../types.ts';
 import { isExercise } from './finger-tables.ts';
 
+const MECHANISMS: Mechanisms = {
+  stabilize: ['stabilize', 'adopt', 'probe', 'entry', 'reconcile', 'update', 'newPredecessor'],
+  notify: ['notify'],
+  rectify: ['rectify'],
+  'check predecessor': ['checkPredecessor'],
+  'check successor': ['pingSuccessor', 'seekSuccessor'],
+  'fix fingers': ['fixFingers', 'finger', 'findFinger', 'fingerFound', 'nextFingerHop'],
+  join: ['join', 'joinAt', 'insert', 'copyFingers'],
+  leave: ['leaving'],
+  'ring update': ['setSuccessor', 'setPredecessor', 'ringUpdate', 'tell'],
+  lookup: ['lookup', 'nextHop', 'findSuccessor', 'successorFound', 'upload', 'download', 'publish'],
+};
+
+export function describeRecovery(world: World<ChordTypes>, judged: JudgeState): string | null {
+  const names = ['ideal ring', 'no stored key lost', 'keys in place'] as const;
+  const isIdeal = names.every((name) => PROPERTIES[name].check(world, judged) === null);
+  return isIdeal && judged.timeline.members.length > 0 ? 'the ring is ideal again' : null;
+}
+
 export function describeChange(
   before: PeerState,
   { address, state }: ProcessView<ChordTypes>,
-  { world, selected }: StateChangeContext<ChordTypes>,
+  { world, selected, trigger }: StateChangeContext<ChordTypes>,
 ): StateChange {
   const describe = (pointer: string, old: Peer | null = null, now: Peer | null = null) => {
     if (old?.address === now?.address) return [];
@@ -26,5 +49,8 @@ export function describeChange(
     ...describe('successor', before.successors[0], state.successors[0]),
     ...describe('predecessor', before.predecessor, state.predecessor),
   ];
-  return { does: neighbours.length > 0 ? neighbours : fingers };
+  // A lookup belongs to the mechanism that needs its result.
+  const purpose =
+    trigger?.kind === 'search' ? trigger.lookup.goal : trigger?.kind === 'verify' ? trigger.found.goal : trigger;
+  return { does: neighbours.length > 0 ? neighbours : fingers, mechanism: findMechanism(MECHANISMS, purpose) };
 }

@@ -48,9 +48,15 @@ export function drawFingerTables(
     const isHop = world.config.resolvesAtOwner || hop + 2 < route.length || focus.followed?.outcome?.kind !== 'found';
     if (used >= 0)
       rows[used] = withNote({ ...rows[used], isUsed: true }, [isHop ? `hop ${hop + 1}` : 'owner', 'followed']);
-    return { process, title: TITLE, columns: ['i', 'start', 'successor'], rows };
+    return { process, title: TITLE, columns: ['i', 'start', 'successor'], rows, extra: listSuccessors(process, world) };
   });
   return showsAllTables ? { tables, showsAllTables, tableNote: explainMarks(tables) } : { tables };
+}
+
+function listSuccessors(process: Address, world: ChordWorld): NonNullable<SceneTable['extra']> {
+  const known = world.process(process).state.successors.filter(({ address }) => address >= 0);
+  const words = known.map(({ address, id }) => (world.alive(address) ? `${id} ` : ([`✗${id} `, 'wrong'] as const)));
+  return { title: 'Successor list', words };
 }
 
 /** Whether the ring is small enough to be solved by hand, or routes as a textbook does. */

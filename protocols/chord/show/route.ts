@@ -38,13 +38,26 @@ export function describeRoute(world: ChordWorld, focus: Focus, isWrong: boolean)
   return [...steps, ' (', formatHops(outcome.route), ...lost, ')'];
 }
 
+/** Whether a peer was asked to avoid a dead one, and has named a peer that is none of its fingers. */
+function isDetour({ from }: SceneStep, next: Peer, previous: SceneStep | undefined, world: ChordWorld): boolean {
+  const asked = previous?.message as ChordTypes['Message'] | undefined;
+  const { fingers, successors } = world.process(from).state;
+  const isNext = (peer: Peer | null) => peer?.address === next.address;
+  return asked?.kind === 'nextHop' && asked.avoid.length > 0 && successors.some(isNext) && !fingers.some(isNext);
+}
+
 /** The messages of a lookup in words. */
-export function describeStep(step: SceneStep, world: ChordWorld): SceneStep {
+export function describeStep(step: SceneStep, world: ChordWorld, previous?: SceneStep): SceneStep {
   const message = step.message as ChordTypes['Message'];
   const name = ({ address }: Peer) => world.process(address).name;
   if (message.kind === 'nextHop' || message.kind === 'findSuccessor')
     return { ...step, words: [`who owns ${message.key}?`, `${message.key}?`, 'lookup'] };
-  if (message.kind === 'nextHopIs' && message.peer !== null)
-    return { ...step, words: [message.final ? `${name(message.peer)} owns it` : `ask ${name(message.peer)}`] };
+  if (message.kind === 'nextHopIs' && message.peer !== null) {
+    const text = message.final ? `${name(message.peer)} owns it` : `ask ${name(message.peer)}`;
+    return {
+      ...step,
+      words: [isDetour(step, message.peer, previous, world) ? `${text}, from its successor list` : text],
+    };
+  }
   return message.kind === 'successorFound' ? { ...step, words: [`${name(message.owner)} owns it`] } : step;
 }

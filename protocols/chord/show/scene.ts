@@ -74,7 +74,7 @@ export function scene(world: World<ChordTypes>, judgeState: JudgeState, focus: F
     card: selected === null ? undefined : buildCard(selected, world),
     ...tables,
     ...(outcome?.kind === 'fingerChanges' && describeChanges(outcome.changes, world)),
-    ...(focus.steps && { steps: focus.steps.map((step) => describeStep(step, world)) }),
+    ...(focus.steps && { steps: focus.steps.map((step, i, all) => describeStep(step, world, all[i - 1])) }),
     table: lookupTable(world, focus),
     ...(sought !== undefined && drawLookup(sought, world, focus)),
   };

@@ -2,10 +2,13 @@
  * What gossip changes. Among a few peers, that is any list of files, but not a new version of the
  * same files. Among many, it is only the update that the picture follows.
  */
-import type { Address, ProcessView, StateChange, StateChangeContext } from '../../../sim/protocol.ts';
+
+import type { Address, ProcessView, StateChange, StateChangeContext, World } from '../../../sim/protocol.ts';
+import { findMechanism, type Mechanisms } from '../../common/mechanisms.ts';
 import { get } from '../../common/trie.ts';
-import { nameOf } from '../../common/world.ts';
+import { liveProcesses, nameOf } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
+import { PROPERTIES } from '../judge/properties.ts';
 import type { JudgeState } from '../judge/state.ts';
 import { choosePicture } from '../judge/trace.ts';
 import { type Metadata, versionText } from '../metadata.ts';
@@ -14,10 +17,26 @@ import type { GossipTypes } from '../types.ts';
 import { findFollowedOrigin } from './scene.ts';
 import { listChanges } from './steps.ts';
 
+const MECHANISMS: Mechanisms = {
+  gossip: ['metadata'],
+  'anti-entropy': ['digest', 'want', 'entries'],
+  rumor: ['rumors', 'pull'],
+  quorum: ['read', 'copy', 'write'],
+};
+
+export function describeRecovery(world: World<GossipTypes>, judged: JudgeState): string | null {
+  if (judged.live === 0 || PROPERTIES['all up to date'].check(world, judged) !== null) return null;
+  // A peer has published its list, and trusts exactly the origins that are alive.
+  const isAccurate = ({ boot, state: { own, store, suspects } }: ProcessView<GossipTypes>) =>
+    (own.version >= 0 || !boot.publishes) &&
+    store.every(({ origin }) => world.alive(origin) === (find(suspects, origin) === undefined));
+  return liveProcesses(world).every(isAccurate) ? 'all peers know the right files again' : null;
+}
+
 export function describeChange(
   before: PeerState,
   { address, state }: ProcessView<GossipTypes>,
-  { world, judged, selected }: StateChangeContext<GossipTypes, JudgeState>,
+  { world, judged, selected, trigger }: StateChangeContext<GossipTypes, JudgeState>,
 ): StateChange {
   const hasLists = choosePicture(world) === 'lists';
   const describeOrigin = (origin: Address): (StateChange & { readonly origin: Address })[] => {
@@ -44,7 +63,7 @@ export function describeChange(
   const all = state.pushSum === null ? [...origins].flatMap(describeOrigin) : [];
   const followed = hasLists || all.length === 0 ? undefined : findFollowedOrigin(world, judged, selected);
   const shown = all.filter(({ origin }) => hasLists || origin === followed);
-  return { ...shown[0], does: shown.flatMap(({ does }) => does) };
+  return { ...shown[0], does: shown.flatMap(({ does }) => does), mechanism: findMechanism(MECHANISMS, trigger) };
 }
 
 function describeReceipt(name: string, old: Metadata | undefined, now: Metadata): string {

@@ -42,7 +42,7 @@ export function scene(world: Gossip, judgeState: JudgeState, focus: Focus): Scen
   const asked = isTelling ? findRelevantOrigin(followed, world) : undefined;
   const more = asked === undefined ? [...named] : [...named, asked];
   const known = viewWith(world, judgeState, selected ?? 0, more, picture === 'lists' ? world.inFlight() : []);
-  const update = chooseUpdate(known, [selected, asked, picture === 'spread' && findFailedOrigin(known, world)]);
+  const update = chooseUpdate(known, [asked, selected, picture === 'spread' && findFailedOrigin(known, world)]);
   const peer = known.peers.find(({ address }) => address === selected);
   // Once a change of files is published, the headline says how far it has spread.
   const isChange = followed?.operation.kind === 'addFile' || followed?.operation.kind === 'removeFile';
@@ -93,6 +93,7 @@ function drawUpdate(
   const picture = choosePicture(world);
   if (picture === 'lists')
     return { ...drawMatrix(known, update, world, judgeState), ...drawLists(known, update, world, truth, focus) };
+  if (focus.hasOldLayout && picture === 'spread') return drawMatrix(known, update, world, judgeState);
   const isLarge = focus.sample !== undefined;
   const graph =
     picture === 'spread'
@@ -100,7 +101,7 @@ function drawUpdate(
       : drawEpidemic(update?.origin, world, judgeState, isLarge);
   if (graph.marks.length < world.size && !isLarge)
     return { ...graph, detail: [`The picture shows ${graph.marks.length} of ${world.size} peers.`] };
-  return addDeliveries(graph, truth, focus.followed, world);
+  return focus.hasOldLayout ? graph : addDeliveries(graph, truth, focus.followed, world);
 }
 
 function drawMatrix(known: GossipView, update: UpdateView | undefined, world: Gossip, judgeState: JudgeState): Scene {

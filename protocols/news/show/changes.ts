@@ -1,24 +1,51 @@
 /** What health checks and failover change: the routes, the replicas in use, and the primary. */
-import type { ProcessView, StateChange, StateChangeContext } from '../../../sim/protocol.ts';
+
+import type { ProcessView, StateChange, StateChangeContext, World } from '../../../sim/protocol.ts';
 import { describeDifference } from '../../common/difference.ts';
-import { nameOf } from '../../common/world.ts';
+import { findMechanism, type Mechanisms } from '../../common/mechanisms.ts';
+import { liveProcesses, nameOf } from '../../common/world.ts';
 import type { AssignmentRow, ServiceRow } from '../database/statements.ts';
 import { scan } from '../database/tables.ts';
+import { servedBy } from '../judge/ground-truth.ts';
+import { PROPERTIES } from '../judge/properties.ts';
+import type { JudgeState } from '../judge/state.ts';
 import type { AgentState, DatabaseState } from '../state.ts';
 import type { NewsTypes } from '../types.ts';
 
 const DUTIES = { primary: 'becomes the primary', standby: 'becomes the standby', asking: 'looks for the primary' };
 
+const MECHANISMS: Mechanisms = {
+  'health check': ['health', 'check', 'confirm', 'setAlive'],
+  refresh: ['refresh'],
+  assignment: ['assign', 'locate', 'ask'],
+  register: ['register', 'registerCommission', 'enrol'],
+  leave: ['withdraw'],
+  forwarding: ['forward', 'poll'],
+  failover: ['changeConfiguration'],
+};
+
+export function describeRecovery(world: World<NewsTypes>, judged: JudgeState): string | null {
+  if (PROPERTIES['every area is served'].check(world, judged) !== null) return null;
+  const states = liveProcesses(world).map(({ state }) => state);
+  const agents = states.filter((state) => state.role === 'agent');
+  const isCurrent = ({ area, commission }: AssignmentRow) => servedBy(judged, area).commission === commission;
+  const hasRoutes = agents.length > 0 && agents.every(({ view }) => view?.assignments.every(isCurrent) ?? true);
+  const hasPrimary = states.some((state) => state.role === 'database' && state.duty === 'primary');
+  return hasRoutes && hasPrimary ? 'every area is served again' : null;
+}
+
 export function describeChange(
   before: NewsTypes['State'],
   { state }: ProcessView<NewsTypes>,
-  { world }: StateChangeContext<NewsTypes>,
+  { world, trigger }: StateChangeContext<NewsTypes>,
 ): StateChange {
+  const mechanism = findMechanism(MECHANISMS, trigger);
   if (state.role === 'database' && before.role === 'database') return describeDatabase(before, state);
-  if (state.role === 'agent' && before.role === 'agent') return { does: describeAgent(before, state) };
+  if (state.role === 'agent' && before.role === 'agent') return { does: describeAgent(before, state), mechanism };
   if (state.role === 'gateway' && before.role === 'gateway') {
     const [old, now] = [before, state].map(({ replicas }) => replicas.map((replica) => nameOf(replica, world)));
     return {
+      mechanism,
       does: describeDifference(old, now, {
         added: (names) => `adds the replica ${names}`,
         removed: (names) => `drops the replica ${names}`,
@@ -27,7 +54,10 @@ export function describeChange(
   }
   if (state.role !== 'arbiter' || before.role !== 'arbiter') return { does: [] };
   const { primary } = state.configuration;
-  return { does: primary === before.configuration.primary ? [] : [`makes ${nameOf(primary, world)} the primary`] };
+  return {
+    does: primary === before.configuration.primary ? [] : [`makes ${nameOf(primary, world)} the primary`],
+    mechanism,
+  };
 }
 
 function describeAgent(before: AgentState, state: AgentState): readonly string[] {
@@ -38,7 +68,7 @@ function describeAgent(before: AgentState, state: AgentState): readonly string[]
 }
 
 function describeDatabase(before: DatabaseState, state: DatabaseState): StateChange {
-  if (state.duty !== before.duty) return { does: [DUTIES[state.duty]] };
+  if (state.duty !== before.duty) return { does: [DUTIES[state.duty]], mechanism: 'failover' };
   if (state.duty !== 'primary') return { does: [] };
   const does = [
     ...describeHealth(scan(before.tables.commissions), scan(state.tables.commissions)),

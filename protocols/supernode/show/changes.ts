@@ -1,16 +1,35 @@
 /** What registrations and health checks change: the indexes, and the supernode of a node. */
-import type { ProcessView, StateChange, StateChangeContext } from '../../../sim/protocol.ts';
+
+import type { ProcessView, StateChange, StateChangeContext, World } from '../../../sim/protocol.ts';
 import { describeRegistryChange } from '../../common/index-table.ts';
+import { findMechanism, type Mechanisms } from '../../common/mechanisms.ts';
 import { nameOf } from '../../common/world.ts';
+import { liveSupernodes } from '../judge/ground-truth.ts';
+import { PROPERTIES } from '../judge/properties.ts';
 import { homeOf } from '../node-registration.ts';
 import type { SupernodeTypes } from '../types.ts';
+
+const MECHANISMS: Mechanisms = {
+  'health check': ['evaluate', 'check', 'forgotten'],
+  register: ['register', 'registration'],
+  search: ['search', 'trial'],
+  report: ['report'],
+};
+
+export function describeRecovery(world: World<SupernodeTypes>): string | null {
+  const names = ['indexes accurate', 'every live node registered'] as const;
+  const isAccurate = names.every((name) => PROPERTIES[name].check(world) === null);
+  return isAccurate && liveSupernodes(world).length > 0 ? 'the indexes are accurate again' : null;
+}
 
 export function describeChange(
   before: SupernodeTypes['State'],
   { state }: ProcessView<SupernodeTypes>,
-  { world }: StateChangeContext<SupernodeTypes>,
+  { world, trigger }: StateChangeContext<SupernodeTypes>,
 ): StateChange {
-  if (state.role === 'supernode' && before.role === 'supernode') return { does: describeRegistryChange(before, state) };
+  const mechanism = findMechanism(MECHANISMS, trigger);
+  if (state.role === 'supernode' && before.role === 'supernode')
+    return { does: describeRegistryChange(before, state), mechanism };
   const hasMoved = state.role === 'node' && before.role === 'node' && homeOf(state) !== homeOf(before);
-  return { does: hasMoved ? [`fails over to ${nameOf(homeOf(state), world)}`] : [] };
+  return { does: hasMoved ? [`fails over to ${nameOf(homeOf(state), world)}`] : [], mechanism };
 }

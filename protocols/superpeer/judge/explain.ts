@@ -3,7 +3,7 @@ import { type Flaws, formatDuration, type OperationRecord, type Reason } from '.
 import { stoppedText } from '../../common/texts.ts';
 import { allAddresses, nameOf, namesOf } from '../../common/world.ts';
 import type { SuperpeerTypes } from '../types.ts';
-import type { SuperpeerWorld } from './ground-truth.ts';
+import { livePeers, type SuperpeerWorld } from './ground-truth.ts';
 import type { JudgeState } from './state.ts';
 
 export const flaws: Flaws = {
@@ -37,13 +37,26 @@ export const flaws: Flaws = {
   },
 };
 
-export function explain({ outcome }: OperationRecord<SuperpeerTypes>, world: SuperpeerWorld): Reason | null {
+export function explain({ operation, outcome }: OperationRecord<SuperpeerTypes>, world: SuperpeerWorld): Reason | null {
+  if (outcome?.kind === 'notFound' && 'name' in operation) return explainOrphan(operation.name, world);
   if (outcome?.kind !== 'found' || world.alive(outcome.peer)) return null;
   const { peer, superpeer } = outcome;
   return {
     sentences: [`${stoppedText(peer, world)}, but ${nameOf(superpeer, world)} still had it in its index.`],
     processes: [peer, superpeer],
   };
+}
+
+/** A live peer has the file, but its superpeer is down. */
+function explainOrphan(file: string, world: SuperpeerWorld): Reason | null {
+  for (const [peer, { resources, partners }] of livePeers(world)) {
+    const homes = partners.map(({ superpeer }) => superpeer);
+    if (!resources.includes(file) || homes.length === 0 || homes.some((home) => world.alive(home))) continue;
+    const fate = world.process(homes[0]).status === 'down' ? 'crashed' : 'left';
+    const sentence = `${nameOf(homes[0], world)} has ${fate}, and ${nameOf(peer, world)} has no other superpeer that indexes its files.`;
+    return { sentences: [sentence], processes: [peer, ...homes] };
+  }
+  return null;
 }
 
 /** A superpeer crashed, and its peers shut down. */

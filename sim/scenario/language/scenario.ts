@@ -46,9 +46,11 @@ export function scenarioSchema(system: System) {
       .optional()
       .describe('The run continues this long after `duration`, without new workload, churn or random faults.'),
     pace: z
-      .enum(['real time', 'hops'])
+      .enum(['real time', 'hops', 'demonstration'])
       .optional()
-      .describe('How the UIs play the run: in real time (default), or hop by hop, without idle time.'),
+      .describe(
+        'How the UIs play the run: in real time (default), or hop by hop, without idle time. A demonstration plays hop by hop on a calm screen.',
+      ),
     nodes: z
       .int()
       .min(1)

@@ -6,7 +6,9 @@ import { at, openScenario } from '../../support/ui/open-scenario.ts';
 /** Types a request, and then takes the proposals. */
 function askTwice(system: string, line: string, isOldScript = false) {
   const files = system === 'chord' ? 'config: { files: { perPeer: 3 } }' : '';
-  const { press, view } = openScenario(`system: ${system}\nduration: 20s\nnodes: 4\n${files}`, { isOldScript });
+  const { press, view } = openScenario(`system: ${system}\nduration: 20s\nnodes: 4\n${files}`, {
+    script: isOldScript ? { version: '0.8.0' } : undefined,
+  });
   return [keysOf(line), []].map((keys) => {
     press(...at('+3s'), 'o', 'enter', ...keys, 'enter');
     const { id, issuer, operation } = view().followed;

@@ -5,7 +5,7 @@ import { type ExplanationView, questionAt, toExplanationView } from '../../../se
 import { isLong } from '../../support/long.ts';
 import { crashOf, EXPECTING, GREETINGS, glance, greetings, loaded, open, openWith, QUIET } from '../open.ts';
 
-const step = (direction: 1 | -1) => ({ kind: 'stepRequest', direction }) as const;
+const step = (direction: 1 | -1) => ({ kind: 'playStep', direction }) as const;
 const hold = (answer: number | null) => ({ kind: 'hold', answer }) as const;
 
 describe('why', () => {

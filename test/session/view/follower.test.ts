@@ -10,7 +10,7 @@ import { crashOf, EXPECTING, GREETINGS, glance, greetings, open, playerOf } from
 
 /** Three greetings that are under way together. They end at 1.08, 1.09 and 1.1 s. */
 const TOGETHER = greetings(['1s', 0, 1], ['1.01s', 1, 2], ['1.02s', 2, 0]);
-const step = (direction: 1 | -1) => ({ kind: 'stepRequest', direction }) as const;
+const step = (direction: 1 | -1) => ({ kind: 'playStep', direction }) as const;
 const hold = (answer: number | null) => ({ kind: 'hold', answer }) as const;
 
 function following(text: string, seconds: number) {
@@ -179,8 +179,8 @@ describe('a held request', () => {
     expect(act(action).view.held).toBeNull();
   });
 
-  it('can be one that is under way, with the messages that lie ahead', () => {
-    const { act, goTo } = open(GREETINGS);
+  it('can be one that is under way in a key script of 0.9.0, with the messages that lie ahead', () => {
+    const { act, goTo } = open(GREETINGS, { script: { version: '0.9.0' } });
     expect(glance(act(step(1)))).toBe('trunk 3 at 0 | info: No operation has begun yet.');
     goTo(1.03);
     expect(glance(act(step(1)))).toBe(`trunk 7 at 1.06 | #0 | ${HELLO}`);

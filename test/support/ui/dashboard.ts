@@ -68,7 +68,8 @@ export function openDashboard(
     press(...keys) {
       for (const key of keys) {
         dashboard.press(key);
-        for (let i = 0; i < 1000 && (session.player.isSeeking || session.driver.isSearching); i++) clock.pass(10);
+        const { player, driver } = session;
+        for (let i = 0; i < 1000 && (player.isSeeking || driver.isSearching || driver.pace.steps); i++) clock.pass(10);
       }
     },
     screen: () => screenText(dashboard),

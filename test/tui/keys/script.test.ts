@@ -6,8 +6,7 @@ describe('the file of --keys', () => {
     const text = '# a demonstration\nspace\n\nat 1m20s\nx\nwait 500ms\n/\ntype n 3\n#\n';
     expect(parseScript(text, 'keys.txt')).toEqual({
       ok: true,
-      isLegacy: true,
-      isOldScript: true,
+      script: { version: '0.0.0', hasClicks: false },
       steps: [
         { kind: 'key', key: 'space' },
         { kind: 'at', timeUs: 80_000_000 },
@@ -20,6 +19,11 @@ describe('the file of --keys', () => {
         { kind: 'key', key: '#' },
       ],
     });
+  });
+
+  it('accepts the names and symbols of the table of keys', () => {
+    const keys = parseScript('esc\npgup\npgdn\n←\n⏎\n⇧tab', 'k').steps.map(({ key }) => key);
+    expect(keys).toEqual(['escape', 'pageup', 'pagedown', 'left', 'enter', 'shift+tab']);
   });
 
   it('names each mistake with its line, and what was meant', () => {

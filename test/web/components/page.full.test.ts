@@ -96,15 +96,15 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       await page.locator('.answers li > button').last().click();
       await reads('.held p', /^(\d) of \1: /);
       const answered = await eventOf(page);
-      await button('Previous message').click();
+      await button('Previous step').click();
       await page.keyboard.press('(');
       await reads('.held p', /^2 of /);
-      await button('Next message').click();
+      await button('Next step').click();
       await page.keyboard.press(')');
       await soon(async () => expect(await eventOf(page)).toBe(answered));
       await button('Deselect').click();
       await page.locator('.held').waitFor({ state: 'detached' });
-      await page.keyboard.press(')');
+      await page.locator('.answers li > button').last().click();
       await page.locator('.held').waitFor();
       await page.keyboard.press('Escape');
       await page.locator('.held').waitFor({ state: 'detached' });

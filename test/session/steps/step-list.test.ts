@@ -1,5 +1,7 @@
 /** Hop by hop, a step in the background is followed if it changes the picture, and is idle time otherwise. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { plainText } from '../../../session/picture/legend.ts';
 import { HOPS } from '../../../session/playback/speed.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { circle } from '../../../sim/protocol.ts';
@@ -16,7 +18,7 @@ function watch(text: string, parts = {}, options = {}) {
   const run = open(text, { speed: HOPS, plan: { ...plan, system: { ...plan.system, ...parts } }, ...options });
   const views = [];
   for (let state = run.act({ kind: 'play' }); state.pace.playing; state = run.wait(250)) views.push(state.view);
-  const steps = run.state().view.scene.steps ?? [];
+  const steps = (run.state().view.scene.steps ?? []).filter(({ isSummary }) => !isSummary);
   return { ...run, views, steps, results: steps.map(({ result }) => result) };
 }
 
@@ -70,26 +72,58 @@ test('without a scene, the fields of the state are followed', () => {
   );
 });
 
-test('a large network follows only some of its changes, one at a time', () => {
+test('a quiet ring of 30 leaves out no new successor', () => {
   const text = ring(30).replace('[n1, n2]', 'any 10').replace('20s', '8s');
-  const { views, steps } = watch(text);
-  expect(steps.length).toBeGreaterThan(1);
-  expect(steps.length).toBeLessThan(listNewPointers(text, ({ successors }) => successors[0]).found.length);
-  expect(Math.max(...views.map(({ scene }) => scene.arrows.length))).toBe(1);
+  const { steps } = open(text, { speed: HOPS }).goTo(8).view.scene;
+  const told = steps.flatMap(({ result = '' }) =>
+    /its successor/.test(result) ? [result.match(/n\d+/g).slice(0, 2)] : [],
+  );
+  expect(told).toEqual(listNewPointers(text, ({ successors }) => successors[0]).found);
+});
+
+test('in a large ring, the listed and the omitted steps add up to all changes', () => {
+  const text = ring(50).replace('[n1, n2]', 'any 20').replace('20s', '8s');
+  const { steps, detail } = open(text, { speed: HOPS }).goTo(8).view.scene;
+  const omitted = Number(/(\d+) steps omitted/.exec(plainText(detail))[1]);
+  const all = [({ successors }) => successors[0], ({ predecessor }) => predecessor].flatMap(
+    (read) => listNewPointers(text, read).found,
+  );
+  expect(steps.length + omitted).toBe(all.length);
+});
+
+test('the last step has the time at which a monitor finds the ring ideal again', () => {
+  const text = `${ring(5).replace('20s', '2m')}config: { idBits: 6 }\nexpect: { ideal ring: eventually by 2m }`;
+  const { sentence, chapters } = open(text, { speed: HOPS }).goTo(120).view;
+  const { timeUs } = chapters.findLast(({ kind }) => kind === 'restored');
+  expect(Number(/^Recovered after ([\d.]+)s/.exec(sentence)[1])).toBeCloseTo(timeUs / 1e6 - 2, 1);
+});
+
+test.each([
+  ['nodes have lost their supernode', 'supernode', 'crash: south'],
+  ['peers have shut down', 'superpeer', 'crash: south'],
+  ['a partition lasts', 'supernode', 'isolate: zoe'],
+  ['the database is down', 'news', 'crash: database'],
+])('no step claims a recovery if %s', (_, system, fault) => {
+  const demo = readFileSync(`scenarios/demo/${system}.yaml`, 'utf8')
+    .replace('hardened', 'described')
+    .replace('12s', '30s');
+  const { views } = watch(`${demo}faults: { at: 11s, ${fault} }`, {}, { speed: { ...HOPS, factor: 4 } });
+  const sentences = views.map(({ sentence }) => sentence).join('\n');
+  expect(sentences).toContain('Fault: ');
+  expect(sentences).not.toContain('Recovered');
 });
 
 test.each([
   ['stabilization of an ideal ring', ring(5).replace(/faults.*/, ''), {}],
-  ['a repair in an old key script', ring(5), { isOldScript: true }],
+  ['a repair in an old key script', ring(5), { script: { version: '0.8.0' } }],
 ])('%s is idle time', (_, text, options) => {
   const { steps, clock } = watch(text, {}, options);
   expect(steps).toEqual([]);
   expect(clock.now()).toBeLessThan(7500);
 });
 
-test('after a seek back, the list is empty, and playing gives it again', () => {
-  const { results, goTo, act, wait } = watch(ring(5));
+test('a seek gives the list that playing gives, and before the fault it is empty', () => {
+  const { state, goTo } = watch(ring(5));
+  expect(open(ring(5), { speed: HOPS }).goTo(20).view.scene.steps).toEqual(state().view.scene.steps);
   expect(goTo(1).view.scene.steps).toEqual([]);
-  act({ kind: 'play' });
-  expect(wait(60_000).view.scene.steps.map(({ result }) => result)).toEqual(results);
 });

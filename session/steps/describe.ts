@@ -4,24 +4,37 @@
  * that ages and timers make no difference.
  */
 import type { StateChange } from '../../sim/contract/describe.ts';
-import { type Address, allProcesses, type Scene, type Simulation, type World } from '../../sim/index.ts';
-import type { LastStep } from '../picture/default-scene.ts';
+import { type Address, allProcesses, type Kinded, type Scene, type Simulation, type World } from '../../sim/index.ts';
+import { isRecovery } from '../../sim/scenario/label.ts';
 import { plainText } from '../picture/legend.ts';
+import type { LogEntry } from '../playback/event-log.ts';
+import { type FaultLabels, nameFault } from '../playback/event-markers.ts';
 import { treeLines } from '../view/state-tree.ts';
 import { Texts } from '../view/texts.ts';
+import type { Cause, Change } from './step.ts';
 
-interface Step extends LastStep {
+export function describeCause(fault: FaultLabels, timeUs: number): Cause {
+  const { detail } = fault;
+  const isFault = detail === undefined || !(isRecovery(detail) || detail.kind === 'leave' || detail.kind === 'scale');
+  return { text: nameFault(fault), timeUs, isFault, isChurn: detail?.shortLabel !== undefined };
+}
+
+interface HandledInput {
+  readonly entry: LogEntry;
+  /** For a reply or a failure: the tag of its request. */
+  readonly tag: Kinded | undefined;
   readonly judgedBefore: unknown;
 }
 
 /** Null if the picture stays the same. The simulation is right after the step. */
 export function describeChange(
-  { process: address, before, judgedBefore }: Step,
+  { entry, tag, judgedBefore }: HandledInput,
   { world, judged, plan: { system } }: Simulation,
   selected: Address | null,
-): StateChange | null {
+): Change | null {
+  const [address, before] = [entry.process, entry.step?.before];
   const process = world.process(address);
-  if (!world.alive(address)) return { does: ['stops'] };
+  if (!world.alive(address)) return { does: ['stops'], entry };
   if (process.state === before) return null;
   const texts = new Texts(system, world);
   const compare = (): StateChange => {
@@ -35,8 +48,9 @@ export function describeChange(
     };
     return compareParts(read(withState(world, address, before), judgedBefore), read(world, judged));
   };
-  const change = system.describeChange?.(before, process, { world, judged, selected }) ?? compare();
-  return change.does.length === 0 ? null : change;
+  const trigger = tag ?? entry.subject ?? undefined;
+  const change = system.describeChange?.(before, process, { world, judged, selected, trigger }) ?? compare();
+  return change.does.length === 0 ? null : { ...change, entry };
 }
 
 const NO_REQUEST = { followed: null, isHeld: false, arrows: [], answers: [] };

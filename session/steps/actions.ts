@@ -1,0 +1,36 @@
+/** The action of the keys `)` and `(`. */
+import type { SessionContext } from '../context.ts';
+import { prolongAtEnd } from '../playback/actions.ts';
+import { HOPS } from '../playback/speed.ts';
+import { stepHeldRequest } from '../view/actions.ts';
+import { StepPacer } from './step-pacer.ts';
+
+/** Plays the next step and pauses, or goes back to the previous one. */
+export function playStep(context: SessionContext, direction: 1 | -1): void {
+  const { player, driver, follower, pacer, explainer } = context;
+  const { pace } = driver;
+  // In real time, a request from the list of results is studied on its own.
+  const staysHeld = follower.heldAt !== null && follower.own === null && pace.speed.kind !== 'hops';
+  if (!(pacer instanceof StepPacer) || !pacer.isAvailable || staysHeld) {
+    stepHeldRequest(context, direction);
+    return;
+  }
+  if (direction === 1 && pace.steps !== undefined) {
+    driver.setPace({ ...pace, steps: pace.steps + 1 });
+    return;
+  }
+  driver.pauseIfPlaying();
+  driver.halt();
+  explainer.dismiss();
+  pacer.takeOver(direction);
+  if (direction === 1) {
+    prolongAtEnd(context);
+    const speed = pace.speed.kind === 'hops' ? pace.speed : HOPS;
+    driver.setPace({ playing: true, direction, speed, steps: 1, afterwards: driver.pace });
+  } else {
+    const previous = pacer.findPrevious();
+    player.goToPosition(player.timeline, previous, previous.timeUs);
+    // The next key counts from this step, however soon it comes.
+    player.finishSeek();
+  }
+}

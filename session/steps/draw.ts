@@ -1,0 +1,82 @@
+/** A repair in a scene: a row for each change so far, and an arrow and a sentence for the current step. */
+import { counted } from '../../sim/base/format.ts';
+import { type Arrow, formatDuration, type RichText, type Simulation } from '../../sim/index.ts';
+import type { ShownStep } from '../picture/steps.ts';
+import type { Texts } from '../view/texts.ts';
+import type { Cause, Change, Repair, RepairStep } from './step.ts';
+
+export interface DrawnRepair {
+  readonly steps: readonly ShownStep[];
+  readonly arrows: readonly Arrow[];
+  readonly now: RichText;
+}
+
+const MAX_ROWS = 99;
+
+/** @param current if it lies ahead, its message is in flight. */
+export function drawRepair(current: RepairStep, { events }: Simulation, texts: Texts): DrawnRepair {
+  const { cause, changes } = current.repair;
+  const count = changes.findLastIndex(({ entry }) => entry.event <= current.event) + 1;
+  const first = Math.max(0, count - MAX_ROWS);
+  const steps = changes.slice(first, count).map((change, index) => toStep(change, first + index + 1, events, texts));
+  if (cause !== null && current.kind === 'fault') return { steps, arrows: [], now: announce(cause) };
+  if (cause !== null && current.kind === 'recovery') {
+    const text = `Recovered after ${formatRounded(current.timeUs - 1 - cause.timeUs)}: ${current.recovery}.`;
+    const last = { number: count + 1, from: -1, to: -1, fate: 'arrived', words: [text], isSummary: true } as const;
+    return { steps: [...steps, last], arrows: [], now: [[text, 'right']] };
+  }
+  const [change, step] = [changes[count - 1], steps[steps.length - 1]];
+  const { from, to, fate, words, number, message = { kind: change.entry.kind } } = step;
+  const endUs = fate === 'sent' ? undefined : change.entry.timeUs;
+  const arrow = { from, to, fate, words, message, endUs, step: number, reply: null, isWrong: false };
+  return { steps, arrows: from === to ? [] : [arrow], now: toSentence(change, step, texts) };
+}
+
+/** The heading of the list. @param progress what the scene itself says of the changes. */
+export function headRepair({ cause, omitted }: Repair, { events }: Simulation, progress?: RichText): RichText {
+  const count = omitted.findLastIndex((event) => event <= events) + 1;
+  const context = cause === null ? 'in the background' : `after ${cause.isFault ? 'the fault: ' : ''}${cause.text}`;
+  const note: RichText = count === 0 ? [] : [[` (${counted(count, 'step')} omitted)`, 'quiet']];
+  return [...(progress ?? [context]), ...note];
+}
+
+const announce = ({ text, isFault }: Cause): RichText => (isFault ? [['Fault: ', 'wrong'], text] : [text]);
+
+function formatRounded(us: number): string {
+  const unitUs = us < 1e6 ? 1e3 : 1e5;
+  return formatDuration(Math.round(us / unitUs) * unitUs);
+}
+
+const joinPhrases = (phrases: readonly string[]) =>
+  phrases.length === 1 ? phrases[0] : `${phrases.slice(0, -1).join(', ')} and ${phrases.at(-1)}`;
+
+function toStep({ entry, does, label, mechanism }: Change, number: number, events: number, texts: Texts): ShownStep {
+  const { kind, process, peer, subject, sequence } = entry;
+  const result = `${texts.name(process)} ${joinPhrases(does)}`;
+  // A narrow list takes the mechanism alone.
+  const toWords = (text: string) =>
+    mechanism === undefined || text.startsWith(mechanism)
+      ? [text, mechanism ?? text]
+      : [`${mechanism}: ${text}`, mechanism];
+  if (kind === 'failure' || subject === null)
+    return { number, from: process, to: peer, fate: 'lost', words: [...toWords('no response'), 'lost'], result };
+  if (kind === 'timer')
+    return {
+      number,
+      from: process,
+      to: process,
+      fate: 'arrived',
+      words: [label ?? mechanism ?? texts.timer(subject)],
+      result,
+    };
+  const words = [...toWords(label ?? texts.message(subject)), subject.kind];
+  const sent = { number, from: peer, to: process, message: subject, sequence, words, isReply: kind === 'reply' };
+  return entry.event > events ? { ...sent, fate: 'sent' } : { ...sent, fate: 'arrived', result };
+}
+
+function toSentence({ entry, does, label }: Change, { from, to, fate }: ShownStep, texts: Texts): RichText {
+  const [name, other] = [texts.name(entry.process), texts.name(entry.peer)];
+  if (fate === 'sent') return [[other, 'followed'], ` tells ${name}: ${label ?? texts.message(entry.subject)}`];
+  const cause = fate === 'lost' && from !== to ? ` cannot reach ${other}, so it` : '';
+  return [[name, 'followed'], `${cause} ${joinPhrases(does)}.`];
+}

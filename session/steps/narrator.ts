@@ -1,0 +1,209 @@
+/**
+ * Chooses the steps of a run, event by event. It never looks ahead and knows no real time, so
+ * playing, stepping, seeking and replaying all give the same steps.
+ *
+ * Scripted and injected requests and faults are always steps. The repair of such a fault goes before
+ * the requests of the workload. Under churn, requests and repairs take turns.
+ */
+import { SECOND } from '../../sim/base/time.ts';
+import type { OperationId, OperationRecord, Simulation } from '../../sim/index.ts';
+import { listCuts } from '../picture/scene-parts.ts';
+import type { LogEntry } from '../playback/event-log.ts';
+import { isCausedBy, isMessage } from '../view/request-trace.ts';
+import { Texts } from '../view/texts.ts';
+import type { Observation } from './scout.ts';
+import type { Cause, Change, Moment, Repair, RepairStep, RequestStep, Step } from './step.ts';
+
+/** A larger network has at most `STEPS_PER_TURN` changes in a second among its steps. */
+const MAX_NODES_WITH_ALL_CHANGES = 40;
+/** Under churn, the turn of the repairs ends after this many steps, or after this time. */
+const [STEPS_PER_TURN, TURN_US] = [4, 3 * SECOND];
+/** Churn counts as going on for this long after a node has come or gone. */
+const CHURN_US = 30 * SECOND;
+/** A system may never recover, so the workload waits at most this long for a repair. */
+const [PRIORITY_US, PRIORITY_UNDER_CHURN_US] = [60 * SECOND, 15 * SECOND];
+/** A request that is pending for longer no longer keeps other requests out. */
+const PATIENCE_US = 10 * SECOND;
+/** Further copies of a message are retries. They are counted in its row, but are no steps. */
+const MAX_EQUAL_HOPS = 2;
+/** A check for recovery reads all nodes, so a large network is checked only at this interval. */
+const LARGE_CHECK_US = SECOND / 10;
+
+interface FollowedRequest {
+  readonly record: OperationRecord;
+  readonly isInjected: boolean;
+  /** The events that the request has caused, by their sequence numbers. */
+  readonly events: Map<number, LogEntry>;
+  /** How often each hop has occurred, by its ends and its text. */
+  readonly hops: Map<string, number>;
+}
+
+export class Narrator {
+  /** In order. No two have the same moment. */
+  readonly steps: Step[] = [];
+  private readonly simulation: Simulation;
+  private readonly texts: Texts;
+  private readonly preferred: OperationId | null;
+  private requests: readonly FollowedRequest[] = [];
+  private repair: Repair = { cause: null, changes: [], omitted: [] };
+  /** Whether the system has been out of order since its last recovery. */
+  private isDamaged = false;
+  private recovery: RepairStep | null = null;
+  private nextCheckUs = 0;
+  private priorityUntilUs = 0;
+  private churnUntilUs = 0;
+  /** The turn of the repairs began with the last result. */
+  private turn = { untilUs: 0, firstStep: 0 };
+
+  /** @param preferred a request that the user looks at. It is followed even if it is not its turn. */
+  constructor(simulation: Simulation, preferred: OperationId | null) {
+    this.simulation = simulation;
+    this.texts = new Texts(simulation.plan.system, simulation.world);
+    this.preferred = preferred;
+  }
+
+  /** If the system has just recovered: the time after whose events `finishInstant` must be called. */
+  get recoveredAtUs(): number {
+    return this.recovery?.timeUs ?? Infinity;
+  }
+
+  read(observation: Observation): void {
+    const { moment, begun, isInjected, cause, change } = observation;
+    const count = this.steps.length;
+    if (cause !== null) this.readCause(cause, moment);
+    const isFault = this.steps.length > count;
+    for (const record of begun) this.considerRequest(record, isInjected);
+    const found = this.requests.flatMap((request) => this.readRequest(request, observation) ?? []);
+    const hop = found.find(({ kind }) => kind === 'result') ?? found.at(-1);
+    if (hop !== undefined && !isFault) this.addRequestStep(hop);
+    if (change !== null && hop === undefined && !isFault) this.readChange(change, moment);
+    // The hop is the step of this event, but what it has changed is also a part of the repair.
+    else if (change !== null && this.repair.cause !== null) this.repair.changes.push(change);
+    this.checkRecovery(moment);
+  }
+
+  /** A recovery is a step of its own, so it stands one microsecond after the last change. */
+  finishInstant(): void {
+    if (this.recovery === null) return;
+    this.steps.push({ ...this.recovery, timeUs: this.recovery.timeUs + 1 });
+    this.recovery = null;
+    this.isDamaged = false;
+    this.priorityUntilUs = 0;
+    this.repair = { cause: null, changes: [], omitted: [] };
+  }
+
+  // --- Requests ---
+
+  private considerRequest(record: OperationRecord, isInjected: boolean): void {
+    const isChosen = isInjected || record.id === this.preferred;
+    const isDue = record.scripted ? !this.activeRequests.some(isScripted) : this.isTurnOfWorkload;
+    if (!isChosen && !isDue) return;
+    const others = isInjected ? [] : this.requests.filter(isScripted);
+    this.requests = [...others, { record, isInjected, events: new Map(), hops: new Map() }];
+    if (this.repair.cause === null) this.startRepair(null);
+  }
+
+  private get activeRequests(): readonly FollowedRequest[] {
+    return this.requests.filter(({ record }) => this.simulation.nowUs < record.startUs + PATIENCE_US);
+  }
+
+  private get isTurnOfWorkload(): boolean {
+    const { nowUs } = this.simulation;
+    const isTurnOfRepairs = nowUs < this.turn.untilUs && this.steps.length - this.turn.firstStep <= STEPS_PER_TURN;
+    return this.activeRequests.length === 0 && nowUs >= this.priorityUntilUs && !(this.hasChurn && isTurnOfRepairs);
+  }
+
+  private readRequest(request: FollowedRequest, { moment, entries, begun }: Observation): RequestStep | null {
+    const { record, isInjected, events, hops } = request;
+    for (const entry of entries) if (isCausedBy(record, entry, events)) events.set(entry.sequence, entry);
+    const hop = entries.find((entry) => events.has(entry.sequence) && isHop(entry));
+    const step = { ...moment, request: record.id, isInjected, arrival: hop && toArrival(hop) };
+    if (entries.some(({ kind, operation }) => kind === 'outcome' && operation === record.id)) {
+      this.requests = this.requests.filter((each) => each !== request);
+      this.turn = { untilUs: moment.timeUs + TURN_US, firstStep: this.steps.length };
+      return { ...step, kind: 'result' };
+    }
+    if (begun.includes(record)) return { ...step, kind: 'request' };
+    if (hop === undefined) return null;
+    const key = `${hop.peer} ${hop.process} ${this.texts.entry(hop)}`;
+    const times = (hops.get(key) ?? 0) + 1;
+    hops.set(key, times);
+    return times > MAX_EQUAL_HOPS ? null : { ...step, kind: 'hop' };
+  }
+
+  /** Messages that travel side by side, such as the copies of a multicast, are one step. */
+  private addRequestStep(step: RequestStep): void {
+    const last = this.steps.at(-1);
+    const { bornUs = step.timeUs } = step.arrival ?? {};
+    const isSimultaneous = last?.kind === 'hop' && last.request === step.request && last.timeUs === step.timeUs;
+    if (isSimultaneous && bornUs < step.timeUs) this.steps.pop();
+    this.steps.push(step);
+  }
+
+  // --- Repairs ---
+
+  private get hasChurn(): boolean {
+    return this.simulation.nowUs < this.churnUntilUs;
+  }
+
+  private get isLarge(): boolean {
+    return this.simulation.world.size > MAX_NODES_WITH_ALL_CHANGES;
+  }
+
+  /** Whether a change or churn may be a step now. A small, quiet network has time for all. */
+  private get hasTimeForRepair(): boolean {
+    const { nowUs } = this.simulation;
+    const isCrowded = this.isLarge || this.hasChurn;
+    if (isCrowded && this.activeRequests.length > 0) return false;
+    const recent = this.steps.slice(-STEPS_PER_TURN).filter((step) => 'repair' in step && step.timeUs > nowUs - SECOND);
+    return !this.isLarge || recent.length < STEPS_PER_TURN;
+  }
+
+  private readCause(cause: Cause, moment: Moment): void {
+    if (cause.isChurn) this.churnUntilUs = cause.timeUs + CHURN_US;
+    else {
+      this.priorityUntilUs = cause.timeUs + (this.hasChurn ? PRIORITY_UNDER_CHURN_US : PRIORITY_US);
+      this.requests = this.requests.filter(isScripted);
+    }
+    this.nextCheckUs = 0;
+    this.startRepair(cause);
+    if (!cause.isChurn || this.hasTimeForRepair) this.steps.push({ ...moment, kind: 'fault', repair: this.repair });
+    else this.repair.omitted.push(moment.event);
+  }
+
+  /** What was omitted since the last step of a repair is counted in the new list. */
+  private startRepair(cause: Cause | null): void {
+    const lastEvent = this.steps.findLast((step) => 'repair' in step)?.event ?? 0;
+    this.repair = { cause, changes: [], omitted: this.repair.omitted.filter((event) => event > lastEvent) };
+  }
+
+  private readChange(change: Change, moment: Moment): void {
+    const { repair } = this;
+    if (this.hasTimeForRepair) {
+      repair.changes.push(change);
+      this.steps.push({ ...moment, kind: 'change', repair, arrival: toArrival(change.entry) });
+    } else {
+      repair.omitted.push(moment.event);
+    }
+  }
+
+  private checkRecovery(moment: Moment): void {
+    const { repair, simulation } = this;
+    const { world, judged, plan } = simulation;
+    if (repair.cause === null || (moment.timeUs < this.nextCheckUs && this.recovery === null)) return;
+    if (this.isLarge) this.nextCheckUs = moment.timeUs + LARGE_CHECK_US;
+    const recovery = plan.system.describeRecovery?.(world, judged) ?? null;
+    this.isDamaged ||= recovery === null;
+    // Both sides of a partition can be in order, and yet the system does not work.
+    const isOver = recovery !== null && this.isDamaged && listCuts(simulation).length === 0;
+    this.recovery = isOver ? { ...moment, kind: 'recovery', repair, recovery } : null;
+  }
+}
+
+const isScripted = ({ record }: FollowedRequest) => record.scripted;
+
+const isHop = (entry: LogEntry) =>
+  entry.process !== entry.peer && (isMessage(entry) || entry.kind === 'loss' || entry.kind === 'failure');
+
+const toArrival = (entry: LogEntry) =>
+  isMessage(entry) ? { sequence: entry.sequence, bornUs: entry.bornUs } : undefined;

@@ -1,0 +1,184 @@
+/**
+ * Plays the list of steps, and says which step the picture shows. The list is in use at the pace
+ * `hops`, and at any other pace from a key for a step until the run plays again.
+ */
+import { SECOND } from '../../sim/base/time.ts';
+import type { InFlight } from '../../sim/index.ts';
+import type { IsTimeUp } from '../playback/mover.ts';
+import { DWELL_MS, HOP_MS, Pacer, type PacerOptions } from '../playback/pacer.ts';
+import type { Pace } from '../playback/speed.ts';
+import { MAX_SCOUTED_NODES } from './scout.ts';
+import { compareMoments, type Moment, readMoment, type Step } from './step.ts';
+import type { StepFilter, StepList } from './step-list.ts';
+
+/** A message with a longer latency is seen only for the last part of its way. */
+const LOOKAHEAD_US = 10 * SECOND;
+/** After a key, the idle time before the next step takes at most this long. */
+const MAX_IDLE_MS = 400;
+
+interface StepPacerOptions extends PacerOptions {
+  readonly list: StepList;
+  /** Runs a slice of work after pending input, and then draws a frame. */
+  readonly defer: (work: (isTimeUp: IsTimeUp) => void) => void;
+}
+
+export class StepPacer extends Pacer {
+  private readonly list: StepList;
+  private readonly defer: StepPacerOptions['defer'];
+  private isOn = false;
+  private isCatchingUp = false;
+  /** The step whose message the pacer is moving, and where it has left the run. */
+  private approach: { readonly step: Step; readonly at: Moment } | null = null;
+  /** How long the idle time before the next step has been playing. */
+  private idleMs = 0;
+
+  constructor(options: StepPacerOptions) {
+    super(options);
+    this.list = options.list;
+    this.defer = options.defer;
+  }
+
+  get isAvailable(): boolean {
+    return this.player.simulation.world.size <= MAX_SCOUTED_NODES;
+  }
+
+  private get isActive(): boolean {
+    return this.isOn && this.isAvailable;
+  }
+
+  override readStep(): Step | null {
+    const { list, approach, player } = this;
+    if (!this.isActive || player.isSeeking) return null;
+    if (approach !== null && compareMoments(approach.at, readMoment(player)) === 0) return approach.step;
+    this.approach = null;
+    if (!list.isFarBehind) return list.findLast(this.createFilter());
+    this.catchUpLater();
+    return null;
+  }
+
+  override showSteps(): void {
+    this.isOn = true;
+  }
+
+  override hideSteps(): void {
+    this.isOn = false;
+  }
+
+  /** Turns to the list, which continues the request that the user has been looking at. */
+  takeOver(direction: 1 | -1): void {
+    const { follower } = this;
+    if (!this.isAvailable || (this.isOn && follower.heldAt === null)) return;
+    const followed = follower.current(false, false);
+    if (followed !== null && (followed.endUs === null || direction === -1)) this.list.preferred = followed.id;
+    follower.heldAt = null;
+    this.isOn = true;
+  }
+
+  /** The step before this moment. Without one: the moment before the list begins. */
+  findPrevious(): Moment {
+    const [here, accepts] = [readMoment(this.player), this.createFilter()];
+    this.approach = null;
+    const step = this.list.findLast((each) => accepts(each) && compareMoments(each, here) < 0);
+    const event = this.list.firstEvent - 1;
+    const past = this.player.timeline.injections.filter(({ afterEvent }) => afterEvent < event);
+    return step ?? { event, injections: past.length, timeUs: 0 };
+  }
+
+  override reset(pace: Pace): void {
+    super.reset(pace);
+    this.idleMs = 0;
+    if (pace.playing && pace.speed.kind !== 'hops') this.isOn = false;
+  }
+
+  override play(elapsedMs: number, isTimeUp: IsTimeUp, pace: Pace): boolean {
+    // A single request in real time is not worth a second run.
+    if (pace.afterwards === undefined) this.takeOver(1);
+    if (!this.isActive) return super.play(elapsedMs, isTimeUp, pace) || pace.steps !== undefined;
+    if (pace.steps === undefined) return this.playSteps(elapsedMs, isTimeUp);
+    // If the user has already asked for a further step, this one takes no time.
+    return this.playOneStep(pace.steps > 1 ? MAX_IDLE_MS + HOP_MS : elapsedMs, isTimeUp);
+  }
+
+  protected override showInjection(): boolean {
+    return !this.isActive && super.showInjection();
+  }
+
+  /** @returns whether the user's own request has just ended. */
+  private playSteps(elapsedMs: number, isTimeUp: IsTimeUp): boolean {
+    const { player, follower } = this;
+    let leftMs = this.spendTime(elapsedMs);
+    while (leftMs > 0 && this.dwellMs === 0 && !player.isAtEnd) {
+      const untilUs = player.simulation.nowUs + Math.ceil(leftMs * this.idleUsPerMs) + LOOKAHEAD_US;
+      const step = this.findNext(untilUs, isTimeUp);
+      if (step === 'busy') break;
+      if (step?.kind !== 'hop' && step?.kind !== 'result') this.requestMs = 0;
+      leftMs = this.moveTowards(step, leftMs, this.idleUsPerMs, isTimeUp);
+      if (step === null || !this.hasReached(step)) break;
+      if (step.kind !== 'request' && step.kind !== 'hop') [this.dwellMs, this.requestMs] = [DWELL_MS, 0];
+      if (step.kind === 'result' && step.request === follower.own?.id) return true;
+      if (isTimeUp()) break;
+    }
+    return false;
+  }
+
+  /** Without a further step, the run plays to its end. @returns whether the step is reached. */
+  private playOneStep(ms: number, isTimeUp: IsTimeUp): boolean {
+    const { limitUs, simulation } = this.player;
+    const step = this.findNext(limitUs, isTimeUp);
+    if (step === 'busy') return false;
+    const usPerMs = ((step?.timeUs ?? limitUs) - simulation.nowUs) / Math.max(1, MAX_IDLE_MS - this.idleMs);
+    this.idleMs += ms;
+    this.moveTowards(step, ms, Math.max(this.idleUsPerMs, usPerMs), isTimeUp);
+    return step !== null && this.hasReached(step);
+  }
+
+  private findNext(untilUs: number, isTimeUp: IsTimeUp): Step | null | 'busy' {
+    const step = this.list.findNext(this.createFilter(), untilUs, isTimeUp);
+    this.isLookingAhead = step === 'busy';
+    return step;
+  }
+
+  /** Skips the idle time before a step, and moves its message. @returns the real time that is left. */
+  private moveTowards(step: Step | null, ms: number, usPerMs: number, isTimeUp: IsTimeUp): number {
+    const { simulation } = this.player;
+    const { nowUs } = simulation;
+    const isOver = () => (step !== null && this.hasReached(step)) || isTimeUp();
+    const untilUs = Math.min(nowUs + Math.ceil(ms * usPerMs), step?.timeUs ?? Infinity);
+    if (!this.findFlight(step)) this.playUntil(untilUs, () => isOver() || this.findFlight(step) !== undefined);
+    const flight = this.findFlight(step);
+    let leftMs = Math.max(0, ms - (simulation.nowUs - nowUs) / usPerMs);
+    this.approach = null;
+    if (step === null || flight === undefined) return leftMs;
+    // A stalled transfer does not know when it will arrive, but the step does.
+    const timed = { ...flight, arrivesAtUs: step.timeUs };
+    leftMs = this.playHop(timed, HOP_MS * ('request' in step ? this.shareLeft(timed) : 1), leftMs, isOver);
+    if (!this.hasReached(step)) this.approach = { step, at: readMoment(this.player) };
+    return leftMs;
+  }
+
+  private findFlight(step: Step | null): InFlight | undefined {
+    const { simulation } = this.player;
+    const arrival = step?.arrival;
+    if (arrival === undefined || simulation.nowUs < arrival.bornUs) return undefined;
+    return simulation.findInFlight(({ sequence }) => sequence === arrival.sequence).at(0);
+  }
+
+  private hasReached(step: Step): boolean {
+    return compareMoments(readMoment(this.player), step) >= 0;
+  }
+
+  /** No request of the scenario takes the picture from the user's own. */
+  private createFilter(): StepFilter {
+    const { id = Infinity } = this.follower.own ?? {};
+    return (step) => !('request' in step) || step.isInjected || step.request <= id;
+  }
+
+  private catchUpLater(): void {
+    if (this.isCatchingUp) return;
+    this.isCatchingUp = true;
+    this.defer((isTimeUp) => {
+      this.isCatchingUp = false;
+      if (this.isActive && !this.player.isSeeking && !this.list.catchUp(isTimeUp)) this.catchUpLater();
+    });
+  }
+}

@@ -1,0 +1,58 @@
+/** A step is a moment of a run that an audience should see: a hop, a fault or a change. */
+import type { StateChange } from '../../sim/contract/describe.ts';
+import type { OperationId } from '../../sim/index.ts';
+import type { LogEntry } from '../playback/event-log.ts';
+import type { Player } from '../playback/player.ts';
+import { comparePositions, type Position } from '../playback/timeline.ts';
+
+export interface Moment extends Position {
+  readonly timeUs: number;
+}
+
+export type Step = RequestStep | RepairStep;
+
+interface StepBase extends Moment {
+  /** The message that arrives in this step. */
+  readonly arrival?: Pick<LogEntry, 'sequence' | 'bornUs'> | undefined;
+}
+
+export interface RequestStep extends StepBase {
+  readonly kind: 'request' | 'hop' | 'result';
+  readonly request: OperationId;
+  readonly isInjected: boolean;
+}
+
+export interface RepairStep extends StepBase {
+  readonly kind: 'fault' | 'change' | 'recovery';
+  readonly repair: Repair;
+  /** For a recovery: what the system says of its state. */
+  readonly recovery?: string;
+}
+
+/** The changes that are listed together. The lists grow as the hidden run goes ahead. */
+export interface Repair {
+  /** Null for changes in the background. */
+  readonly cause: Cause | null;
+  readonly changes: Change[];
+  /** The events of the changes and of the churn that are left out. */
+  readonly omitted: number[];
+}
+
+/** A fault, the end of a fault, or a change of the membership. */
+export interface Cause {
+  readonly text: string;
+  readonly timeUs: number;
+  readonly isFault: boolean;
+  readonly isChurn: boolean;
+}
+
+export interface Change extends StateChange {
+  /** The message, timer or failed request that causes the change. */
+  readonly entry: LogEntry;
+}
+
+export const compareMoments = (a: Moment, b: Moment) => comparePositions(a, b) || a.timeUs - b.timeUs;
+
+export function readMoment({ simulation: { events, injections, nowUs } }: Player): Moment {
+  return { event: events, injections: injections.length, timeUs: nowUs };
+}
