@@ -122,7 +122,7 @@ function relocateProblem(problem: Problem): Problem {
 const OPTIONS = [
   ...['nodes', 'participants', 'duration', 'variant', 'traits', 'config', 'network', 'churn', 'supervise', 'script'],
   ...['latency', 'loss', 'duplicate', 'faults', 'aim', 'late', 'operations', 'always', 'eventually', 'within'],
-  ...['runs', 'seconds', 'seed', 'test', 'overdue', 'errorBudget', 'writes', 'calm', 'strict'],
+  ...['runs', 'seconds', 'seed', 'test', 'overdue', 'errorBudget', 'writes', 'calm', 'strict', 'processing'],
 ];
 
 function buildScenario(system: string, options: Variations<ProtocolTypes, unknown>): RawMap {

@@ -33,7 +33,8 @@ export function outOfMemory(): InputError {
   const limit = limitBytes();
   return new InputError(
     `Out of memory: the run needs more than the ${sizeText(limit)} that it may use.\n` +
-      `  Try fewer nodes or a shorter run, or look for a state that grows without bound.\n  hint: ${memoryHint(limit)}`,
+      `  Try fewer nodes or a shorter run, or look for a state that grows without bound.\n` +
+      `  If the queue of an overloaded process grows, lower the rate of the workload.\n  hint: ${memoryHint(limit)}`,
   );
 }
 

@@ -25,7 +25,7 @@ export interface Refusal {
   readonly place: SourceLocation | null;
 }
 
-export function findRefusals({ system, actions, faultRates, network }: Plan): readonly Refusal[] {
+export function findRefusals({ system, actions, faultRates, network, processing }: Plan): readonly Refusal[] {
   if (listHostedCode(system).length > 0) return [{ what: HOSTED_CODE_REFUSAL, place: null }];
   const refuse = (name: string, place: SourceLocation | null = null) => ({
     what: `a live network cannot make ${name}`,
@@ -37,6 +37,7 @@ export function findRefusals({ system, actions, faultRates, network }: Plan): re
     if (action.kind === 'crash' && action.moment) return [refuse('a crash with "when"', place)];
     return 'afterEvent' in timed && timed.afterEvent !== null ? [refuse('an action with "after-event"', place)] : [];
   });
+  if (processing !== undefined) faults.push(refuse('the service times of "processing"'));
   return [...faults, ...listNetworkFaults(network).map((key) => refuse(`"network.${key}"`))];
 }
 

@@ -17,7 +17,7 @@ import {
   type Plan,
   type Simulation,
 } from '../../sim/index.ts';
-import { type Fact, type FactOf, type StepReader, StepRecorder } from '../../sim/steps/recorder.ts';
+import { type Fact, type FactOf, type StepReader, StepRecorder, type RunStep } from '../../sim/steps/recorder.ts';
 import { dropCause, stallText } from '../../sim/steps/text.ts';
 import { describeJoin, EventMarkers } from './event-markers.ts';
 import { comparePositions, type Position } from './timeline.ts';
@@ -183,10 +183,11 @@ export class EventLog implements StepReader {
     this.recorder.interrupt();
   }
 
-  read(fact: Fact): void {
+  read(fact: Fact, step?: RunStep | null): void {
     this.onFact?.(fact);
     if (fact.what === 'event') this.onEvent(fact.event);
-    else if (fact.what === 'input') this.onInput(fact);
+    else if (fact.what === 'input') this.onInput(fact, step?.arrival);
+    else if (fact.what === 'queued') this.refineOrAdd({ ...QUEUED, process: fact.process }, () => true);
     else if (fact.what === 'effect') this.onEffect(fact);
     else if (fact.what === 'drop') this.add(lossFields(fact.drop));
     else if (fact.what === 'transfer') this.add(stallFields(fact));
@@ -204,9 +205,12 @@ export class EventLog implements StepReader {
     this.add({ kind: kindOfEvent(event), process, peer, subject, detail: says ?? (subject === null ? kind : '') });
   }
 
-  private onInput({ process, input }: FactOf<'input'>): void {
+  private onInput({ process, input }: FactOf<'input'>, arrival?: ObservedEvent): void {
     const step = { before: this.simulation?.world.process(process).state ?? null };
-    this.refineOrAdd({ ...inputFields(input), process, step }, (last) => last.process === process || last.process < 0);
+    this.refineOrAdd(
+      { ...inputFields(input), process, step, ...(arrival && { bornUs: arrival.bornUs }) },
+      (last) => last.process === process || last.process < 0,
+    );
   }
 
   private onOperationBegin({ issuer, operation }: OperationRecord): void {
@@ -315,6 +319,7 @@ export class EventLog implements StepReader {
   }
 }
 
+const QUEUED = { kind: 'network', detail: 'queued' } as const;
 const EMPTY_FIELDS = { process: -1, peer: -1, subject: null, detail: '', bad: false, rating: null, step: null };
 
 /** The entry for one fact of an explanation. */

@@ -116,9 +116,12 @@ export function isCausedBy(
   hasGap = false,
 ): boolean {
   const { kind, cause, operation } = entry;
+  // With a service time, the first step comes after the event in which the request began.
+  if (kind === 'operation') return operation === id && cause === startSequence;
+  const isQueuedTimer = kind === 'network' && entry.peer < 0 && entry.subject !== null;
   // Timers of the first event may be periodic, and a timer that a timer set serves the next
   // request in a queue. Neither belongs to this request.
-  if (kind === 'timer') return own.has(cause) && own.get(cause)?.kind !== 'timer';
+  if (kind === 'timer' || isQueuedTimer) return !['timer', 'operation', undefined].includes(own.get(cause)?.kind);
   const isCaused = own.has(cause) || (operation === id && (cause === startSequence || hasGap));
   return isCaused && (isMessage(entry) || kind === 'network' || kind === 'failure');
 }

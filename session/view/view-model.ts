@@ -24,6 +24,7 @@ import type { Timeline } from '../playback/timeline.ts';
 import type { ScriptVersion } from '../script-version.ts';
 import { type ExpectationStatus, listExpectationStatuses } from './expectations.ts';
 import { describePeer, listPeers, type Peer } from './peers.ts';
+import { describeQueue, type QueueView } from './queue.ts';
 import type { Statistics } from './statistics.ts';
 import type { Texts } from './texts.ts';
 
@@ -159,6 +160,7 @@ export interface ProcessDetails {
   /** Its last step in the log, and the state before that step; null if the log has none. */
   readonly lastStep: { readonly entry: LogEntry; readonly before: unknown } | null;
   readonly timers: readonly { readonly text: string; readonly leftUs: number }[];
+  readonly queue: QueueView | null;
   readonly waits: readonly { readonly to: Address; readonly text: string }[];
   readonly operations: readonly { readonly text: string; readonly sinceUs: number }[];
 }
@@ -376,6 +378,7 @@ function inspect(player: Player, address: Address, texts: Texts): ProcessDetails
       text: id === 0 ? texts.timer(timer) : `${texts.timer(timer)} (${id})`,
       leftUs: Math.max(0, firesAtUs - simulation.nowUs),
     })),
+    queue: describeQueue(simulation, address),
     waits: simulation.requestsOf(address).map(({ to, message }) => ({ to, text: texts.message(message) })),
     operations: world
       .pending()

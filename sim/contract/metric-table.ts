@@ -17,10 +17,12 @@ interface MetricBase extends MetricDefinition {
   readonly shareOf?: string;
   /** True if measuring costs time, so that a run does it only if the scenario names the metric. */
   readonly isOnDemand?: boolean;
+  /** True if the metric is named after the common `request`, and not after the system's operation. */
+  readonly isCommon?: true;
 }
 
 type OperationMeaning =
-  | { readonly kind: 'begun' | 'judged' | 'pending' | 'oldestPending' | 'firstBad' | 'timeToCorrect' }
+  | { readonly kind: 'begun' | 'judged' | 'pending' | 'oldestPending' | 'firstBad' | 'timeToCorrect' | 'throughput' }
   | { readonly kind: 'latency'; readonly onlyGood: boolean }
   /** The share of the judged operations that have one of the verdicts. `word` ends its name. */
   | { readonly kind: 'share'; readonly word: string; readonly verdicts: readonly string[]; readonly isGood: boolean };
@@ -28,10 +30,14 @@ type OperationMeaning =
 /** A metric that each kind of operation has, such as `lookups correct` or `lookups latency`. */
 export type OperationMetric = MetricBase & OperationMeaning & { readonly operation: string; readonly plural: string };
 
-export type Metric = OperationMetric | (MetricBase & { readonly kind: 'traffic' | 'own'; readonly operation?: never });
+export type Metric =
+  | OperationMetric
+  | (MetricBase & { readonly kind: 'traffic' | 'server' | 'own'; readonly operation?: never });
 
 export const CORRECT_LATENCY = 'correct latency';
 export const GOOD = 'good';
+export const UTILIZATION = 'utilization';
+export const QUEUEING_DELAY = 'queueing delay';
 
 export const listMetrics = memoize((system: System): readonly Metric[] => {
   const traffic = listTrafficMetrics(system.metrics).map(
@@ -39,7 +45,7 @@ export const listMetrics = memoize((system: System): readonly Metric[] => {
       ({ name, kind: 'traffic', shape: 'distribution', unit, description, isOnDemand: true }) as const,
   );
   const own = Object.keys(system.metrics).map((name) => describeOwnMetric(system, name));
-  return [...listOperationMetrics(system), ...traffic, ...own];
+  return [...listOperationMetrics(system), ...traffic, ...listLoadMetrics(system), ...own];
 });
 
 /** The metric that has this name as its label or its key. If several have it, the first counts. */
@@ -80,13 +86,49 @@ function describeOwnMetric({ metrics, perRequest }: System, name: string): Metri
   };
 }
 
+// --- The metrics of load ---
+
+const SERVER_METRICS = [
+  {
+    name: UTILIZATION,
+    unit: 'ratio',
+    description: 'For each process with a service time: the share of its uptime in which it was serving.',
+  },
+  {
+    name: QUEUEING_DELAY,
+    unit: 'us',
+    description: 'For each process with a service time: the mean time from an arrival to the start of its service.',
+  },
+];
+
+/** A system's own metric replaces a metric of load with the same name. */
+function listLoadMetrics({ metrics, commonNames, operations }: System): readonly Metric[] {
+  const ifMissing = 'it needs a service time: see `processing`';
+  const all = SERVER_METRICS.map((row): Metric => ({ ...row, kind: 'server', shape: 'distribution', ifMissing }));
+  const operation = commonNames?.request;
+  if (operation !== undefined && operation in operations)
+    all.push({
+      ...describeThroughput('requests for a file'),
+      name: 'requests per second',
+      isCommon: true,
+      operation,
+      plural: operations[operation].plural,
+    });
+  return all.filter(({ name }) => !Object.hasOwn(metrics, name));
+}
+
+function describeThroughput(what: string) {
+  const description = `Throughput: the ${what} that ended with a good verdict, per second.`;
+  return { kind: 'throughput', shape: 'number', unit: '1/s', description, isOnDemand: true } as const;
+}
+
 // --- The metrics of operations ---
 
 /** By default a single number without a unit. */
 type Row = OperationMeaning & Partial<MetricBase> & Pick<MetricBase, 'description'>;
 
 /** A system's own metric replaces a metric with one of these suffixes. A new suffix belongs here. */
-const REPLACEABLE = ['pending', OVERDUE, GOOD];
+const REPLACEABLE = ['pending', OVERDUE, GOOD, 'per second'];
 
 function listOperationMetrics(system: System): readonly OperationMetric[] {
   return Object.entries(system.operations).flatMap(([operation, { plural, step }]) =>
@@ -128,5 +170,6 @@ function listRows(plural: string, { judge }: System): readonly (readonly [suffix
     ['judged', { kind: 'judged', description: `The number of ${plural} with a verdict.` }],
     ['pending', { kind: 'pending', description: `The number of ${plural} that have not ended.` }],
     ['oldest pending', { kind: 'oldestPending', unit: 'us', description: oldest }],
+    ['per second', describeThroughput(plural)],
   ];
 }

@@ -28,6 +28,7 @@ const PARTS = [
   'queue',
   'streams',
   'members',
+  'processing',
   'transport',
   'connections',
   'transfers',

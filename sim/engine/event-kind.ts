@@ -1,5 +1,6 @@
 /** The kinds of events, and which part of the engine handles each. */
 import type { Engine } from './engine.ts';
+import type { Turn } from './environment/clients.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 
 interface EventKind {
@@ -38,8 +39,8 @@ const onAction = scenarioHandler(({ target }, { actions }) => actions.injectPlan
 const onActionEnd = scenarioHandler((event, { actions }) => actions.onEnd(event));
 const onChurn = scenarioHandler((event, { churn }) => churn.onChurn(event));
 const onSession = scenarioHandler(({ target, peer, extra }, { churn }) => churn.onSession(target, peer, extra));
-const onWorkload = scenarioHandler(({ target, peer, extra }, { workloads }) =>
-  workloads.onWorkload(target, peer, extra),
+const onWorkload = scenarioHandler(({ target, peer, extra, payload }, { workloads, clients }) =>
+  payload === null ? workloads.onWorkload(target, peer, extra) : clients.onTurn(payload as Turn),
 );
 const onFaultRate = scenarioHandler(({ target }, { actions }) => actions.onFaultRate(target));
 
@@ -63,7 +64,7 @@ export const FAILURE = kind(8, 'failure', 'pair', (event, { connections }) => co
 export const RETRANSMIT = kind(9, 'retransmit', 'pair', (event, { connections }) =>
   connections.segments.onRetransmit(event),
 );
-/** An input that waited during a pause reaches its process. */
+/** An input that waited during a pause, or for the end of its service time, reaches its process. */
 export const HELD = kind(10, 'held', 'process', (event, { lifecycle }) => lifecycle.releaseHeld(event));
 /** A crash ends: the process restarts, unless another fault keeps it down. */
 export const RESTART = kind(11, 'restart', 'process', onActionEnd);

@@ -22,6 +22,8 @@ export interface Observer {
   created?(simulation: unknown): void;
   /** An event is about to be handled. */
   event?(event: ObservedEvent): void;
+  /** An input enters the queue of a process with a service time. A later event handles it. */
+  queued?(process: Address, input: Input<never>): void;
   /** A process is about to handle an input, as part of the last event. */
   input?(process: Address, input: Input<never>): void;
   /** An effect of a process is about to be carried out. */

@@ -4,7 +4,7 @@
  * All packets draw from one stream, so removing one packet would change the delays and losses of
  * all later ones. So each packet gets a key, and the state of the stream is recorded under it. In a
  * re-run, the packet with that key draws the same numbers, whatever came before. Scenario events
- * work the same way. Recording does not change the run.
+ * and service times work the same way. Recording does not change the run.
  */
 
 import { firstIndex } from '../base/collections.ts';
@@ -95,6 +95,11 @@ interface Flow {
   count: number;
 }
 
+/** The service times of the inputs with one key. The other fields are as in `Flow`. */
+interface Services extends Pick<Flow, 'instant' | 'count'> {
+  readonly inputs: (Pick<RecordedPacket, 'us' | 'number'> & { readonly serviceUs: number })[];
+}
+
 type EngineView = Pick<Engine, 'nowUs' | 'events' | 'scheduled' | 'network' | 'streams'>;
 
 export class RecordedDraws {
@@ -108,6 +113,7 @@ export class RecordedDraws {
   intervention: Intervention | null = null;
   /** By sender and receiver. A key as a string cost a fifth of the time of `why`. */
   private readonly flows = new Map<Address, Map<Address, Flow[]>>();
+  private readonly services = new Map<string, Services>();
   private nowUs = -1;
   /** Counts the instants at which packets were sent, over all re-runs. */
   private instant = 0;
@@ -129,12 +135,8 @@ export class RecordedDraws {
   send(from: Address, to: Address, message: Kinded | null, part: string, run: EngineView): boolean {
     const { nowUs: us, events: event, scheduled: sequence, network } = run;
     const flow = this.findFlow(from, to, message?.kind, part);
-    if (us !== this.nowUs) this.instant++;
-    this.nowUs = us;
     this.name = flow.name;
-    const number = flow.instant === this.instant ? flow.count : 0;
-    flow.instant = this.instant;
-    flow.count = number + 1;
+    const number = this.countAtInstant(flow, us);
     if (this.intervention === null) {
       const streams = network.path.randoms.map((stream) => stream.snapshot());
       this.packet = { from, to, message, us, event, number, sequence, streams, loss: null, delayUs: null, copy: null };
@@ -149,6 +151,25 @@ export class RecordedDraws {
       else stream.restore(packet.streams[index]);
     });
     return packet === undefined || this.intervention.removed?.has(packet) !== true;
+  }
+
+  /** Records the service time of an input that arrives at `us`, or returns the recorded one. */
+  serviceUs(key: string, drawnUs: number, us: number): number {
+    const services = this.services.get(key) ?? { inputs: [], instant: 0, count: 0 };
+    this.services.set(key, services);
+    const number = this.countAtInstant(services, us);
+    if (this.intervention !== null) return findMatchingPacket(services.inputs, us, number)?.serviceUs ?? drawnUs;
+    services.inputs.push({ us, number, serviceUs: drawnUs });
+    return drawnUs;
+  }
+
+  /** @returns how many packets or inputs with the same key came before, at this instant. */
+  private countAtInstant(flow: Flow | Services, us: number): number {
+    if (us !== this.nowUs) this.instant++;
+    this.nowUs = us;
+    if (flow.instant !== this.instant) flow.count = 0;
+    flow.instant = this.instant;
+    return flow.count++;
   }
 
   private findFlow(from: Address, to: Address, kind: string | undefined, part: string): Flow {
@@ -175,10 +196,14 @@ export class RecordedDraws {
     return intervention?.isLossless !== true && intervention?.without?.has(packet?.copy) !== true;
   }
 
-  /** Called before an event of the scenario. @returns false if the intervention suppresses it. */
-  begin(name: string, sequence: number, { nowUs: us, streams }: EngineView): boolean {
+  /**
+   * Called before an event of the scenario.
+   * @param isUnique whether the name identifies the event without its time.
+   * @returns false if the intervention suppresses it.
+   */
+  begin(name: string, sequence: number, { nowUs: us, streams }: EngineView, isUnique = false): boolean {
     const randoms = [streams.workload, streams.churn, streams.faults];
-    const key = sequence < 0 ? name : `${name} ${us}`;
+    const key = sequence < 0 || isUnique ? name : `${name} ${us}`;
     if (this.intervention === null) {
       const states = randoms.map((each) => each.snapshot());
       this.actions.set(key, { us, sequence, streams: states, choices: new Map(), kind: '', forUs: null });
@@ -189,7 +214,7 @@ export class RecordedDraws {
     return this.intervention?.without?.has(this.currentAction) !== true;
   }
 
-  /** When the manual injection with this key happened; Infinity if it was not recorded. */
+  /** When the manual injection or unique event with this key happened; Infinity if it was not recorded. */
   timeOf(name: string): number {
     return this.actions.get(name)?.us ?? Infinity;
   }
@@ -231,11 +256,11 @@ export class RecordedDraws {
 }
 
 /** @param packets those with the same key, in order. */
-function findMatchingPacket(
-  packets: readonly RecordedPacket[],
+function findMatchingPacket<Packet extends Pick<RecordedPacket, 'us' | 'number'>>(
+  packets: readonly Packet[],
   us: number,
   number: number,
-): RecordedPacket | undefined {
+): Packet | undefined {
   let low = firstIndex(packets.length - 1, (index) => packets[index].us >= us);
   if (low > 0 && us - packets[low - 1].us < packets[low].us - us) low--;
   const packet = packets.at(low - (packets.at(low)?.number ?? 0) + number);

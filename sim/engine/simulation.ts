@@ -10,6 +10,7 @@ import { type ContractViolation, formatContractViolation } from './contract-viol
 import { Engine, type SimulationOptions } from './engine.ts';
 import type { FaultTally } from './environment/actions.ts';
 import type { ChurnTally } from './environment/churn.ts';
+import type { Clients } from './environment/clients.ts';
 import type { UnservedCount } from './environment/unserved.ts';
 import type { Counters } from './measure/counters.ts';
 import type { EndedOperations, History } from './measure/history.ts';
@@ -20,7 +21,9 @@ import type { SaturatedLink } from './network/path/saturation.ts';
 import type { ShortTimeout } from './network/short-timeouts.ts';
 import type { SpuriousTimeout } from './network/spurious-timeouts.ts';
 import { listPendingWork, type PendingWork } from './pending-work.ts';
+import type { HeldInputs } from './processes/held-inputs.ts';
 import { OPEN } from './processes/process-record.ts';
+import type { Server } from './processes/processing.ts';
 import type { PendingTimer } from './processes/timers.ts';
 import type { RecordedDraws } from './recorded-draws.ts';
 import type { FlightFilter } from './simulated-world.ts';
@@ -89,6 +92,23 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   /** The links that have stayed saturated at some time. */
   get saturatedLinks(): readonly SaturatedLink[] {
     return this.engine.network.path.saturation.all;
+  }
+
+  /** The processes that have a service time, with their totals since the warm-up. */
+  get servers(): ReadonlyMap<Address, Readonly<Server>> {
+    const { windows } = this.engine.measurements;
+    return windows.load.readServers(windows.findLoadBefore());
+  }
+
+  /** The queue of a process, with the input in service. Null unless it is live and has a service time. */
+  queueOf(address: Address): Pick<HeldInputs<P>, 'length' | 'queued'> | null {
+    const process = this.engine.processes[address];
+    return this.engine.processing.has(process) ? process.held : null;
+  }
+
+  /** What the closed-loop clients of the workload with this index have done, and what they wait for. */
+  clientsOf(index: number): ReturnType<Clients<P>['read']> {
+    return this.engine.environment.clients.read(index);
   }
 
   /** The APIs that hosted code has called, and that a simulation does not have. */
@@ -283,6 +303,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   /** From now on, records all random draws in this object, or replays them from it. */
   setTape(draws: RecordedDraws | null): void {
     this.engine.draws = draws;
+    this.engine.environment.clients.forceRecordedTurns();
   }
 
   /**

@@ -17,3 +17,8 @@ export function withCoolDown<P extends ProtocolTypes>(plan: Plan<P>, coolDownUs:
   );
   return { ...plan, durationUs, coolDownUs, expect };
 }
+
+/** The end of the run without its cool-down. */
+export function activeEndUs({ durationUs, coolDownUs = 0 }: Pick<Plan, 'durationUs' | 'coolDownUs'>): number {
+  return durationUs - coolDownUs;
+}

@@ -1,4 +1,5 @@
 /** What a plan measures, and when. */
+import { listMetrics, type OperationMetric } from '../contract/metric-table.ts';
 import { listTrafficMetrics } from '../contract/traffic-metrics.ts';
 import type { Plan, TimeWindow } from './plan.ts';
 
@@ -26,4 +27,14 @@ export function asksForMetric({ measure, expect }: MeasuredPlan, metric: string)
 /** The traffic metrics that the run must count. */
 export function listAskedTraffic(plan: MeasuredPlan & { readonly system: Pick<Plan['system'], 'metrics'> }) {
   return listTrafficMetrics(plan.system.metrics).filter(([name]) => asksForMetric(plan, name));
+}
+
+/** The throughputs that the scenario names, and those of its workload if it has clients or service times. */
+export function listAskedThroughputs(plan: Plan): readonly OperationMetric[] {
+  const loads = plan.workload.filter(({ arrivals }) => arrivals.kind === 'closed' || plan.processing !== undefined);
+  const isLoaded = ({ isCommon, operation }: OperationMetric) =>
+    loads.some((load) => load.operation === operation && load.isCommon === isCommon);
+  return listMetrics(plan.system).flatMap((metric) =>
+    metric.kind === 'throughput' && (isLoaded(metric) || asksForMetric(plan, metric.name)) ? metric : [],
+  );
 }

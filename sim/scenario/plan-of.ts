@@ -35,6 +35,7 @@ export interface PlanParts extends Versioned {
   readonly workload?: readonly (Pick<WorkloadPlan, 'operation' | 'arrivals'> & Partial<WorkloadPlan>)[];
   readonly actions?: readonly (Pick<TimedAction, 'action'> & Partial<TimedAction>)[];
   readonly faultRates?: readonly (Pick<FaultRate, 'action' | 'perSecond'> & Partial<FaultRate>)[];
+  readonly processing?: Plan['processing'];
   readonly supervise?: readonly SupervisePlan[];
   readonly expect?: readonly Expectation[];
   readonly check?: Plan['check'];
@@ -123,6 +124,7 @@ export function completePlan<P extends ProtocolTypes>(
       ...timed,
     })),
     faultRates: (parts.faultRates ?? []).map((rate) => ({ ...labelWithoutLocation(rate.action), ...window, ...rate })),
+    ...(parts.processing?.length ? { processing: parts.processing } : {}),
     supervise: parts.supervise ?? [],
     expect: parts.expect ?? [],
     check: parts.check ?? 'auto',

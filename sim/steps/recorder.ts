@@ -21,6 +21,13 @@ export interface RunStep {
   readonly facts: readonly Fact[];
   /** Counts the injections after an event, from 1. They have its number and its sequence number. */
   readonly injection?: number;
+  /** If the input of this step has waited for its service: the event in which it arrived. */
+  arrival?: ObservedEvent;
+}
+
+/** The event that brought the input of a step. It names the message or timer, and its cause. */
+export function arrivalEventOf({ arrival, event }: RunStep): ObservedEvent {
+  return arrival ?? event;
 }
 
 /**
@@ -29,6 +36,7 @@ export interface RunStep {
 export type Fact =
   | { readonly what: 'event'; readonly event: ObservedEvent }
   | { readonly what: 'input'; readonly process: Address; readonly input: Input<ProtocolTypes> }
+  | { readonly what: 'queued'; readonly process: Address; readonly input: Input<ProtocolTypes> }
   | { readonly what: 'effect'; readonly process: Address; readonly effect: Effect }
   | { readonly what: 'drop'; readonly drop: ObservedDrop }
   | { readonly what: 'transfer'; readonly transfer: ObservedTransfer }
@@ -68,6 +76,8 @@ export class StepRecorder implements Observer {
   /** Whether an injection is a step of its own. Otherwise it belongs to the event before it. */
   separatesInjections = false;
   private readonly readers: readonly StepReader[];
+  /** Checkpoints share the queued inputs, so this map stays valid after a rewind. */
+  private readonly arrivals = new WeakMap<object, ObservedEvent>();
   private run!: Simulation;
   private step: (RunStep & { readonly facts: Fact[] }) | null = null;
 
@@ -99,7 +109,17 @@ export class StepRecorder implements Observer {
     this.add({ what: 'event', event });
   }
 
-  input = (process: Address, input: Input<never>) => this.add({ what: 'input', process, input });
+  queued = (process: Address, input: Input<never>) => {
+    if (this.step !== null) this.arrivals.set(input, this.step.event);
+    this.add({ what: 'queued', process, input });
+  };
+
+  input = (process: Address, input: Input<never>) => {
+    const arrival = this.step?.event.kind === 'held' && this.arrivals.get(input);
+    if (arrival && this.step !== null) this.step.arrival = arrival;
+    this.add({ what: 'input', process, input });
+  };
+
   effect = (process: Address, effect: Effect) => this.add({ what: 'effect', process, effect });
   dropped = (drop: ObservedDrop) => this.add({ what: 'drop', drop });
   transfer = (transfer: ObservedTransfer) => this.add({ what: 'transfer', transfer });

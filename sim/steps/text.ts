@@ -73,6 +73,8 @@ export function factText(fact: Fact, context: TextContext): string {
       return eventText(fact.event, context);
     case 'input':
       return inputText(fact.process, fact.input, context);
+    case 'queued':
+      return `${inputText(fact.process, fact.input, context)}, queued`;
     case 'effect': {
       const { kind, value } = fact.effect;
       return `${name(fact.process)}: ${kind === 'note' ? valueText(kind, value as Kinded, context) : kind}`;

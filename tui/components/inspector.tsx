@@ -77,6 +77,7 @@ function inspectorRows(ui: Ui, view: ViewModel, inspected: ProcessDetails): read
   // The changes of a database would push its tables off the screen.
   const isDatabase = (listChildren(inspected.state) ?? []).filter(([, part]) => tabulate(part) !== null).length > 2;
   return [
+    ...queueRows(inspected),
     ...(isDatabase ? [...state, ...step] : [...step, ...state]),
     ...timerRows(inspected),
     ...waitRows(view, inspected),
@@ -131,6 +132,15 @@ function stateRows(ui: Ui, { state, lastStep, incarnation, peer, host }: Process
       );
       return { spans, path: line.branch === null ? null : line.path };
     }),
+    EMPTY,
+  ];
+}
+
+function queueRows({ queue }: ProcessDetails): readonly InspectorRow[] {
+  if (queue === null) return [];
+  return [
+    title(`Queue length: ${queue.length}`),
+    ...queue.first.map(({ text, sinceUs }) => row([`  for ${shortDuration(sinceUs)}  `, MUTED], [text, PLAIN])),
     EMPTY,
   ];
 }

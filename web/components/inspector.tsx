@@ -19,7 +19,7 @@ export function Inspector({ page, act }: InspectorProps) {
   const { inspected, whatIf } = page;
   if (inspected === null)
     return <p className="hint">{t('Click a process to inspect its state, or to inject a fault.')}</p>;
-  const { peer, timers, waitsFor } = inspected;
+  const { peer, queue, timers, waitsFor } = inspected;
   const possible = whatIf.filter(({ obstacle, does }) => obstacle === null && typeof does === 'object').slice(0, 5);
   return (
     <section className="selected" key={peer.address} ref={reveal}>
@@ -37,6 +37,14 @@ export function Inspector({ page, act }: InspectorProps) {
           ×
         </button>
       </h2>
+      {queue !== null && (
+        <p className="hint" title={queue.first.map(({ text }) => text).join('\n')}>
+          {t('Queue length: {length}; longest wait: {ms} ms', {
+            length: queue.length,
+            ms: Math.round((queue.first[0]?.sinceUs ?? 0) / 1e3),
+          })}
+        </p>
+      )}
       <OperationForm page={page} act={act} />
       <div className="whatif">
         <span>{t('What if')}</span>

@@ -8,6 +8,7 @@ import { EnginePart } from '../part.ts';
 import type { ProcessRecord } from '../processes/process-record.ts';
 import { Actions } from './actions.ts';
 import { Churn, type EndedSession } from './churn.ts';
+import { Clients, formatTurn, type Turn } from './clients.ts';
 import type { UnservedCount } from './unserved.ts';
 import { Workloads } from './workloads.ts';
 
@@ -22,6 +23,7 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
   isSkipping = false;
   readonly actions: Actions<P> = new Actions(this.engine);
   readonly churn: Churn<P> = new Churn(this.engine);
+  readonly clients: Clients<P> = new Clients(this.engine);
   readonly workloads: Workloads<P> = new Workloads(this.engine);
 
   /** Requests of the workload that no process accepted, by operation. */
@@ -31,12 +33,14 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
 
   begin(): void {
     this.engine.activeFaults.begin();
+    this.engine.processing.begin();
     this.actions.begin();
     this.churn.begin();
     this.workloads.begin();
   }
 
   started(process: ProcessRecord<P>): void {
+    this.engine.processing.started(process);
     this.workloads.started(process);
     this.churn.started(process);
   }
@@ -48,8 +52,9 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
   handle(event: ScenarioEvent, carryOut: (event: ScenarioEvent, environment: this) => void): void {
     const { sequence, kind, target } = event;
     const { draws, suppressions } = this.engine;
+    const turn = kind === WORKLOAD ? (event.payload as Turn | null) : null;
     this.isSkipping =
-      draws?.begin(scenarioEventKey(event), sequence, this.engine) === false ||
+      draws?.begin(turn ? formatTurn(turn) : scenarioEventKey(event), sequence, this.engine, turn !== null) === false ||
       (suppressions.length > 0 && suppressions.includes(`skip ${sequence}`));
     try {
       carryOut(event, this);
@@ -72,6 +77,7 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
     return {
       actions: this.actions.snapshot(),
       churn: this.churn.snapshot(),
+      clients: this.clients.snapshot(),
       workloads: this.workloads.snapshot(),
       unserved: this.workloads.unserved.snapshot(),
     };
@@ -80,6 +86,7 @@ export class Environment<P extends ProtocolTypes> extends EnginePart<P> {
   restore(state: SnapshotOf<Environment<P>>): void {
     this.actions.restore(state.actions);
     this.churn.restore(state.churn);
+    this.clients.restore(state.clients);
     this.workloads.restore(state.workloads);
     this.workloads.unserved.restore(state.unserved);
   }

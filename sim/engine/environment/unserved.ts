@@ -2,6 +2,7 @@ import { firstIndex, sumOf } from '../../base/collections.ts';
 import { isCorrected } from '../../contract/corrections.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { OperationSpec } from '../../contract/system.ts';
+import { meanUs } from '../../random/equilibrium.ts';
 import { isInWindow, measuredTime } from '../../scenario/measured.ts';
 import type { Selector, TimeWindow, WorkloadPlan } from '../../scenario/plan.ts';
 import { AppendLog } from '../measure/append-log.ts';
@@ -9,6 +10,7 @@ import type { SnapshotOf } from '../part.ts';
 import { EnginePart } from '../part.ts';
 import { CLOSED, ProcessCursor, type ProcessRecord } from '../processes/process-record.ts';
 import { matches } from '../processes/selection.ts';
+import { RETRY_US } from './clients.ts';
 import { pickAmong } from './sampling.ts';
 
 export interface UnservedCount {
@@ -144,7 +146,7 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
     const { members, processes, nowUs } = this.engine;
     const { arrivals, fromUs, untilUs, operation } = workload;
     const { users } = this.plan.system.operations[operation];
-    const everyUs = arrivals.kind === 'rate' ? 1e6 / arrivals.perSecond : arrivals.us;
+    const everyUs = findMeanGapUs(arrivals);
     const part = window ?? this.measured;
     const countUntil = (sinceUs: number, endUs: number) =>
       Math.max(0, Math.floor((Math.min(nowUs, untilUs, endUs) - sinceUs) / everyUs));
@@ -164,6 +166,12 @@ export class Unserved<P extends ProtocolTypes> extends EnginePart<P> {
     this.log.restore(log);
     this.random.restore(random);
   }
+}
+
+/** The mean time between two requests that no process accepts. */
+function findMeanGapUs(arrivals: WorkloadPlan['arrivals']): number {
+  if (arrivals.kind === 'closed') return Math.max(meanUs(arrivals.think), RETRY_US) / arrivals.clients;
+  return arrivals.kind === 'rate' ? 1e6 / arrivals.perSecond : arrivals.us;
 }
 
 function addCount(counts: readonly UnservedCount[], added: UnservedCount): readonly UnservedCount[] {

@@ -55,10 +55,12 @@ export class Operations<P extends ProtocolTypes> extends EnginePart<P> {
     const { fingerprint, counters, observer, measurements } = this.engine;
     measurements.progress?.onEnd(record);
     measurements.correctResults?.onEnd(record);
+    measurements.windows.load.onEnd(record);
     const { verdict, formerly, measures } = record.judgement;
     fingerprint.mix(counters.tally(formerly ?? verdict).hash);
     if (measures !== undefined) for (const name in measures) fingerprint.mixNumber(measures[name]);
     observer?.ended?.(record as OperationRecord);
+    this.engine.environment.clients.onEnded(record);
   }
 
   /** It follows from the run, so it is not part of the fingerprint. */

@@ -1,6 +1,6 @@
 import type { Effect } from '../../contract/effect.ts';
 import type { Input } from '../../contract/input.ts';
-import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { OperationId, ProtocolTypes } from '../../contract/protocol-types.ts';
 
 /** The effects that come after a write to a slow disk. */
 export interface RestOfStep<P extends ProtocolTypes> {
@@ -10,15 +10,35 @@ export interface RestOfStep<P extends ProtocolTypes> {
   readonly confirmedState: P['State'];
 }
 
-type Held<P extends ProtocolTypes> = Input<P> | RestOfStep<P>;
+export type Held<P extends ProtocolTypes> = Input<P> | RestOfStep<P>;
+
+/** How an input reached a process with a service time. */
+export interface Arrival {
+  /** The event in which the input arrived, and the operation that led to that event. */
+  readonly sequence: number;
+  readonly operation: OperationId;
+  readonly atUs: number;
+  /** Null for an input that needs no service, such as a timer. */
+  readonly serviceUs: number | null;
+}
+
+interface Entry<P extends ProtocolTypes> {
+  readonly input: Held<P>;
+  readonly timerId: number;
+  readonly arrival?: Arrival | undefined;
+}
+
+export interface QueuedInput<P extends ProtocolTypes> extends Arrival {
+  readonly input: Input<P>;
+}
 
 /**
- * The inputs that wait for a paused process or for its slow disk, in order. The backlog of a server
- * can be long, so no change reads all of it.
+ * The inputs that wait for a paused or busy process, or for its slow disk, in order. The backlog of
+ * a server can be long, so no change reads all of it.
  */
 export class HeldInputs<P extends ProtocolTypes> {
   /** By position, from `head` to before `tail`. A cancelled timer leaves a gap, but not at `head`. */
-  private readonly entries = new Map<number, { readonly input: Held<P>; readonly timerId: number }>();
+  private readonly entries = new Map<number, Entry<P>>();
   /** The positions of the timers, by kind and id. */
   private readonly timers = new Map<string, number>();
   private head = 0;
@@ -28,13 +48,28 @@ export class HeldInputs<P extends ProtocolTypes> {
     return this.entries.get(this.head)?.input;
   }
 
+  get firstArrival(): Arrival | undefined {
+    return this.entries.get(this.head)?.arrival;
+  }
+
+  /** The number of inputs. */
+  get length(): number {
+    return this.entries.size - Number(this.first?.kind === 'rest');
+  }
+
+  /** The inputs of a process with a service time, in order. */
+  *queued(): Generator<QueuedInput<P>> {
+    for (const { input, arrival } of this.entries.values())
+      if (arrival !== undefined) yield { ...arrival, input: input as Input<P> };
+  }
+
   get isEmpty(): boolean {
     return this.entries.size === 0;
   }
 
-  push(input: Held<P>, timerId: number): void {
+  push(input: Held<P>, timerId: number, arrival?: Arrival): void {
     if (input.kind === 'timer') this.timers.set(toKey(input.timer.kind, timerId), this.tail);
-    this.entries.set(this.tail++, { input, timerId });
+    this.entries.set(this.tail++, { input, timerId, arrival });
   }
 
   unshift(input: RestOfStep<P>): void {
@@ -66,7 +101,7 @@ export class HeldInputs<P extends ProtocolTypes> {
 
   copy(): HeldInputs<P> {
     const copy = new HeldInputs<P>();
-    for (const { input, timerId } of this.inOrder()) copy.push(input, timerId);
+    for (const { input, timerId, arrival } of this.inOrder()) copy.push(input, timerId, arrival);
     return copy;
   }
 

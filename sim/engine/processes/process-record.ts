@@ -86,7 +86,7 @@ const UNSEEDED = { a: 0, b: 0, c: 0, d: 0 };
 export const CLOSED = 0;
 /** The process is live and receives inputs at once. */
 export const OPEN = 1;
-/** The process is live, but inputs wait: it is paused, or still handles inputs from a pause. */
+/** The process is live, but inputs wait: it has a service time, is paused, or still handles inputs from a pause. */
 export const HOLDING = 2;
 
 /**
@@ -238,8 +238,8 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
   }
 
   /**
-   * Inputs that wait because of a pause or a slow disk. Null if none can wait; not null during a
-   * pause.
+   * Inputs that wait because of a pause, a slow disk or a service time. Null if none can wait; not
+   * null during a pause, or with a service time.
    */
   get held(): HeldInputs<P> | null {
     return this.waiting;
@@ -283,7 +283,7 @@ export class ProcessRecord<P extends ProtocolTypes = ProtocolTypes> implements P
       this.faults === saved.faults &&
       this.disk === saved.disk &&
       this.write === saved.write &&
-      this.held === saved.held
+      (this.held === saved.held || (this.held?.isEmpty === true && saved.held?.isEmpty === true))
     );
   }
 

@@ -8,6 +8,7 @@ import { asksForMetric } from '../../scenario/measured.ts';
 import { valuesReport } from '../metrics.ts';
 import { operationsReport } from '../operations.ts';
 import { findChangedFinding } from './found-run.ts';
+import { findBlockedClients, findInstantLoops, findSaturatedProcesses } from './load.ts';
 import { findMissingFields } from './missing-fields.ts';
 import { findDiedOut, findMixedLatencies, findNoSuccess, findOverdue, findPending, findUnended } from './results.ts';
 import type { AssessedRun } from './run.ts';
@@ -73,6 +74,7 @@ const ROWS = {
   'refused API': { topic: 'untested', find: findRefusedApis, minShareOfRuns: 0 },
   'died out': { topic: 'stall', find: findDiedOut },
   'saturated link': { topic: 'cause', find: findSaturatedLinks, isOverload: true },
+  'saturated process': { topic: 'cause', find: findSaturatedProcesses, isOverload: true },
   timeouts: { topic: 'cause', find: findTimeouts },
   settings: { topic: 'cause', find: findSystemSymptoms, unless: ['timeouts'] },
   'unused sessions': { topic: 'scenario', find: findUnusedSessions },
@@ -82,6 +84,8 @@ const ROWS = {
   'missing field': { topic: 'untested', find: findMissingFields },
   'no success': { topic: 'stall', find: findNoSuccess, except: { report: 'Its last lines say so, and `noSuccess`.' } },
   overdue: { topic: 'stall', find: findOverdue },
+  'blocked clients': { topic: 'stall', find: findBlockedClients },
+  'instant loop': { topic: 'metric', find: findInstantLoops },
   pending: { topic: 'metric', find: findPending },
   unended: { topic: 'metric', find: findUnended },
   'mixed latency': { topic: 'metric', find: findMixedLatencies },

@@ -81,6 +81,15 @@ export const supervise = oneOrMore(superviseEntry, 'a map with nodes and after')
   'Supervisors, such as systemd: these processes restart after each crash.',
 );
 
+const processingEntry = settings({
+  nodes: zSelector.prefault('all').describe('The processes that have this service time.'),
+  time: zDistribution.describe('The service time of each received message, and of each operation of a client.'),
+}).meta({ id: 'processing' });
+
+export const processing = oneOrMore(processingEntry, 'a map with nodes and time').describe(
+  'Service times: these processes handle one message at a time, in order of arrival. The last matching entry counts.',
+);
+
 const zipf = settings({
   zipf: z
     .number()
@@ -111,7 +120,27 @@ const workloadShape = {
   count: z.int().min(1).optional().meta(shared('count', 'The maximum number of operations; default: no limit.')),
 };
 
-export type WorkloadSettings = z.output<z.ZodObject<typeof workloadShape, z.core.$strict>> &
+const MAX_CLIENTS = 100_000;
+
+/** An operation's own argument with one of these names takes precedence. */
+const closedLoopShape = {
+  clients: z
+    .int()
+    .min(1)
+    .max(MAX_CLIENTS)
+    .optional()
+    .meta(
+      shared(
+        'clients',
+        'A closed loop: the number of clients, each of which waits for its result; in place of `rate`.',
+      ),
+    ),
+  think: zDistribution
+    .optional()
+    .meta(shared('think', 'With `clients`: the time from a result to the next request; default: 0.')),
+};
+
+export type WorkloadSettings = z.output<z.ZodObject<typeof workloadShape & typeof closedLoopShape, z.core.$strict>> &
   Readonly<Record<string, unknown>>;
 
 const WITH = 'with';
@@ -126,7 +155,7 @@ export function workloadEntry(system: System) {
   const shape = Object.fromEntries(
     client.map(([name, spec]) => {
       const own = withoutClashes(spec.arguments.shape, [WITH], `${system.name}: ${name}`);
-      const entry = settings({ ...workloadShape, ...argumentsShape(own) });
+      const entry = settings({ ...workloadShape, ...closedLoopShape, ...argumentsShape(own) });
       return [name, entry.optional().describe(spec.description)];
     }),
   );
@@ -146,8 +175,13 @@ function argumentsShape(own: z.core.$ZodLooseShape): Record<string, z.ZodType> {
   return { ...free, [WITH]: settings(Object.fromEntries(taken)).optional().describe(`The operation's own ${names}.`) };
 }
 
-/** The arguments of the operation in a workload entry. */
-export function operationArguments(load: WorkloadSettings): Readonly<Record<string, unknown>> {
-  const free = Object.entries(load).filter(([key]) => !WORKLOAD_KEYS.includes(key));
+/** The arguments of the operation in a workload entry. @param own the operation's schema. */
+export function operationArguments(
+  load: WorkloadSettings,
+  own: z.core.$ZodLooseShape,
+): Readonly<Record<string, unknown>> {
+  const free = Object.entries(load).filter(
+    ([key]) => !WORKLOAD_KEYS.includes(key) && (key in own || !Object.hasOwn(closedLoopShape, key)),
+  );
   return { ...Object.fromEntries(free), ...(load[WITH] as object | undefined) };
 }

@@ -3,7 +3,7 @@ import type { System, Traits } from '../../contract/system.ts';
 import { COMMON_VARIANT } from '../common-names.ts';
 import { expecting } from '../errors/expectation.ts';
 import { timetableEntries } from './actions.ts';
-import { churn, supervise, workloadEntry } from './activity.ts';
+import { churn, processing, supervise, workloadEntry } from './activity.ts';
 import { MAX_NODES } from './bounds.ts';
 import { expectEntry } from './expect.ts';
 import { hunt } from './hunt.ts';
@@ -72,6 +72,7 @@ export function scenarioSchema(system: System) {
       .prefault([])
       .describe('Fault injection, at fixed times (`at`) or at random (`rate`).'),
     script: oneOrMore(action, 'an action').prefault([]).describe('Operations, single steps and faults at fixed times.'),
+    processing: processing.prefault([]),
     supervise: supervise.prefault([]),
     expect: oneOrMore(expectation, 'a property or metric with its expectation')
       .prefault([])

@@ -44,7 +44,7 @@ export function checkNames(plan: Plan, settings: ScenarioSettings, draft: Scenar
 
 // --- Selectors ---
 
-const SECTIONS = ['network', 'churn', 'workload', 'faults', 'script', 'supervise', 'play'] as const;
+const SECTIONS = ['network', 'churn', 'workload', 'faults', 'script', 'supervise', 'processing', 'play'] as const;
 
 interface TermUse {
   readonly term: SelectorTerm;
@@ -84,7 +84,7 @@ function refuseTerm(term: SelectorTerm, path: Path, names: ProcessNames, { root,
 /** These sections evaluate a selector only when a process starts or has ended. */
 function isChosenOnce(path: Path, { workload }: Plan): boolean {
   const [section, index] = path;
-  if (section !== 'workload') return section === 'network' || section === 'churn' || section === 'supervise';
+  if (section !== 'workload') return ['network', 'churn', 'supervise', 'processing'].includes(String(section));
   // A single entry has no index.
   return path.at(-1) === 'of' || workload[Number(index) || 0].perNode;
 }

@@ -7,7 +7,7 @@ import { operationArguments, type WorkloadSettings } from '../language/activity.
 import { MAX_SAMPLES } from '../language/bounds.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import { WITHOUT_REST } from '../language/selectors.ts';
-import type { Plan, WorkloadPlan } from '../plan.ts';
+import type { ClosedLoop, Plan, WorkloadPlan } from '../plan.ts';
 import { type Configuration, completePlan, configureSystem, type PlanParts } from '../plan-of.ts';
 import { hasRest, type Selector } from '../selector.ts';
 import type { Path } from '../syntax/tree.ts';
@@ -60,6 +60,7 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     churn,
     workload,
     supervise: [settings.supervise].flat().map(({ nodes, after }) => ({ who: nodes, afterUs: after })),
+    processing: [settings.processing].flat().map(({ nodes, time }) => ({ who: nodes, time })),
     expect: [...expected, ...requiredExpectations(system, expected, draft)],
     overdue: settings.overdue,
     errorBudget: settings.errorBudget,
@@ -75,12 +76,8 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     [workload[0]?.isCommon ? COMMON_REQUEST : workload[0]?.operation, 'by'],
     draft,
   );
-  checkRest(
-    plan.supervise.map(({ who }) => who),
-    ['supervise'],
-    ['nodes'],
-    draft,
-  );
+  for (const key of ['supervise', 'processing'] as const)
+    checkRest(plan[key]?.map(({ who }) => who) ?? [], [key], ['nodes'], draft);
   checkRest(
     plan.network.access.map(({ who }) => who),
     ['network', 'access'],
@@ -150,10 +147,11 @@ function workloadPlan(entry: LoadByOperation, path: Path, system: System, draft:
   const [operation] = Object.keys(entry);
   const settings = entry[operation];
   const here = [...path, operation];
-  const { name, ...resolved } = resolveOperation(system, operation, operationArguments(settings));
+  const own = system.operations[operation]?.arguments.shape ?? {};
+  const { name, ...resolved } = resolveOperation(system, operation, operationArguments(settings, own));
   return {
     operation: name,
-    arrivals: arrivals(settings, here, draft),
+    arrivals: planClosedLoop(settings, own, here, draft) ?? arrivals(settings, here, draft),
     perNode: settings.per === 'node',
     issuers: settings.by,
     keys: settings.keys === 'uniform' ? { kind: 'uniform' } : { kind: 'zipf', exponent: settings.keys.zipf },
@@ -162,6 +160,19 @@ function workloadPlan(entry: LoadByOperation, path: Path, system: System, draft:
     ...resolved,
     place: draft.locate(path),
   };
+}
+
+/** Null without `clients`. @param own the arguments of the operation, which may have the same names. */
+function planClosedLoop(load: WorkloadSettings, own: object, path: Path, draft: ScenarioDraft): ClosedLoop | null {
+  const clients = 'clients' in own ? undefined : load.clients;
+  const think = 'think' in own ? undefined : load.think;
+  if (clients === undefined) {
+    if (think !== undefined) draft.contradiction([...path, 'think'], '`think` only together with `clients`');
+    return null;
+  }
+  if ((load.rate ?? load.every) !== undefined)
+    draft.contradiction(path, 'only one of `clients` (a closed loop), `rate` and `every`');
+  return { kind: 'closed', clients, think: think ?? { kind: 'constant', us: 0 } };
 }
 
 function arrivals(

@@ -96,6 +96,7 @@ export function scenarioYaml(scenario: RawMap, head: readonly string[] = []): st
 /** The order of the keys. */
 const ORDER = [
   ...['system', 'title', 'variant', 'traits', 'seed', 'duration', 'nodes', 'participants', 'config', 'network'],
+  'processing',
   ...['churn', 'workload', 'supervise', 'faults', 'script', 'expect', 'hunt', 'check', 'sample', 'measure'],
 ];
 
@@ -110,7 +111,15 @@ function seedValue(seed: unknown): unknown {
 }
 
 /** The sections with a list of entries, or a single entry in its place. */
-export const LISTS: ReadonlySet<string> = new Set(['faults', 'script', 'workload', 'expect', 'supervise', 'churn']);
+export const LISTS: ReadonlySet<string> = new Set([
+  'faults',
+  'script',
+  'workload',
+  'expect',
+  'supervise',
+  'churn',
+  'processing',
+]);
 
 /** Whether a node is written on one line. */
 function inFlow(path: readonly unknown[]): boolean {

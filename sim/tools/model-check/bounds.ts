@@ -38,8 +38,8 @@ function atMost(count: number, noun: string): string {
 }
 
 /**
- * The expectations that no single state can violate (liveness, `sometimes`, metrics), and the faults
- * before `--after` that the model cannot continue.
+ * The expectations that no single state can violate (liveness, `sometimes`, metrics), the faults
+ * before `--after` that the model cannot continue, and service times.
  */
 export function listUnchecked({ plan, nowUs }: Model): readonly string[] {
   const expectations = plan.expect.filter(({ requirement }) => truthInEachState(requirement.kind) === null);
@@ -47,5 +47,8 @@ export function listUnchecked({ plan, nowUs }: Model): readonly string[] {
   return [
     ...expectations.map(({ text }) => text),
     ...faults.map(({ label }) => `any effect of "${label}" after ${formatDuration(nowUs)}`),
+    ...(plan.processing === undefined
+      ? []
+      : ['the service times of "processing": in the search, a step takes no time']),
   ];
 }

@@ -158,7 +158,8 @@ function stateAfter(plan: Plan, afterUs: number, left: RemainingBudget): ModelSt
     return { ...known, state: record.state, fired: {}, requestCount: 0, ...(restarts && { restarts }) };
   });
   const pending = simulation.world.inFlight().length + connections.table.slots.filter((place) => place !== null).length;
-  if (pending > 0 || simulation.world.pending().length > 0) {
+  const isBusy = processes.some(({ address }) => simulation.queueOf(address)?.length);
+  if (pending > 0 || isBusy || simulation.world.pending().length > 0) {
     throw new CheckError(
       `--after ${formatDuration(afterUs)}: a message, request or operation is in progress then; choose a time when none is`,
     );

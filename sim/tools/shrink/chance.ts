@@ -13,6 +13,12 @@ export function countRates(scenario: RawMap): number {
   return rated.length + Number(hasRandomPackets(scenario));
 }
 
+/** The clients of an entry of the workload; 0 unless it is a closed loop. */
+export function countClients(entry: RawMap): number {
+  const load = asRawMap(Object.values(entry)[0]);
+  return hasRate(load) ? 0 : Number(load.clients ?? 0);
+}
+
 const listFaultRates = (scenario: RawMap) => entriesOf(scenario, 'faults').filter(hasRate);
 
 export function countDistributions(value: unknown): number {
@@ -34,6 +40,7 @@ export function describeChance(scenario: RawMap, plan: Plan): readonly string[] 
     hasRandom('duplicate', scenario) && 'random duplicates',
     asRawMap(scenario.network).bursts !== undefined && 'bursts of loss',
     countDistributions([scenario.network, scenario.faults]) > 0 && 'random latency',
+    countDistributions(scenario.processing) > 0 && 'random service times',
   ];
   return [...new Set(texts.filter((text) => text !== false))];
 }

@@ -34,7 +34,7 @@ import {
 import { planFromRaw, runPlan, runScenario, ScenarioError } from '../hunt/run.ts';
 import { type HasTime, OutOfTime, unlessOutOfTime } from '../hunt/time-limit.ts';
 import type { Candidate, FailingScenario } from './candidate.ts';
-import { countDistributions, countRates } from './chance.ts';
+import { countClients, countDistributions, countRates } from './chance.ts';
 import { Limits } from './limits.ts';
 import { readCalmUs } from './network.ts';
 import { SameBug } from './same-bug.ts';
@@ -275,6 +275,7 @@ function reproduce(
 export function readingCost(scenario: RawMap, events: number): number {
   const drawn =
     RATE_COST * countRates(scenario) +
+    ENTRY_COST * sumOf(entriesOf(scenario, 'workload'), countClients) +
     RANDOM_TARGET_COST * listRandomTargets(scenario).length +
     ANONYMOUS_JOIN_COST * countAnonymousJoins(scenario) +
     DISTRIBUTION_COST * (countDistributions(scenario.network) + countDistributions(scenario.config));

@@ -29,6 +29,7 @@ import { isNoisyAt } from '../hunt/missed-deadline.ts';
 import { planFromRaw } from '../hunt/run.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
 import type { Candidate, FailingScenario } from './candidate.ts';
+import { countClients } from './chance.ts';
 import { explicitFaults } from './fault-rates.ts';
 import { integerSettings } from './limits.ts';
 import { materializeOperations } from './materialize.ts';
@@ -82,6 +83,7 @@ export function stepsFor(
   const isTunable = system?.margins !== undefined;
   const operations = step('operations written out', few, (_, failing) => explicitOperations(failing, systems, hasTime));
   return [
+    step('fewer clients', few, fewerClients),
     { name: 'a small run', candidates: (failing) => smallRuns(failing, original, patience) },
     step('shorter', 0, (_, failing) => shorterRuns(failing)),
     // Without other seeds, a changed rate rarely keeps the failure. A script does, and is cheap.
@@ -160,7 +162,7 @@ function* withoutParts(scenario: RawMap): Generator<RawMap> {
     yield key === 'network' ? withPlainNetwork(scenario) : withKey(scenario, key, undefined);
 }
 
-const PARTS = ['churn', 'faults', 'workload', 'script', 'network', 'title', 'sample', 'measure', 'check'];
+const PARTS = ['churn', 'faults', 'workload', 'script', 'processing', 'network', 'title', 'sample', 'measure', 'check'];
 
 /** Reduces the settings that are whole numbers, including defaults. */
 function* smallerNumbers(scenario: RawMap, system: System): Generator<RawMap> {
@@ -205,6 +207,13 @@ function* explicitOperations(
 }
 
 const FEW = [1, 2, 3, 4, 6, 10, 20, 40];
+
+function fewerClients(scenario: RawMap): Iterable<RawMap> {
+  return varyEachEntry(scenario, 'workload', (entry) => {
+    const [name] = Object.keys(entry);
+    return smallerThan(countClients(entry), 1).map((clients) => withPath(entry, [name, 'clients'], clients));
+  });
+}
 
 function lowerRates(scenario: RawMap): Iterable<RawMap> {
   return varyEachEntry(scenario, 'workload', (entry) => {

@@ -2,7 +2,7 @@
 
 import type { Address } from '../../contract/protocol-types.ts';
 import type { RecordedCopy, RecordedPacket } from '../../engine/recorded-draws.ts';
-import type { RunStep } from '../../steps/recorder.ts';
+import { arrivalEventOf, type RunStep } from '../../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { toExplainedStep } from './messages.ts';
 import { DELAY_SEEDS, type ExplainedStep, type Pausable } from './question.ts';
@@ -42,12 +42,13 @@ export function findDuplicates({ draws, steps }: CounterfactualRunner): readonly
 
 /** For a step that delivers a datagram again: the step that delivered it first. */
 export function findFirstDelivery(step: RunStep, steps: readonly RunStep[]): RunStep | undefined {
-  const { kind, cause, process, subject } = step.event;
+  const { kind, cause, process, subject } = arrivalEventOf(step);
   if (kind !== 'datagram') return undefined;
   const first = steps.find(
     ({ event }) => event.subject === subject && event.cause === cause && event.process === process,
   );
-  return first === step ? undefined : first;
+  if (first?.event === arrivalEventOf(step)) return undefined;
+  return first && (steps.find(({ arrival }) => arrival === first.event) ?? first);
 }
 
 /**
@@ -107,10 +108,10 @@ function medianDelayUs(packets: readonly RecordedPacket[]): number {
 
 /** Finds the step in which a process got a packet's message, by the sequence number of its arrival. */
 function indexArrivals(steps: readonly RunStep[]) {
-  const bySequence = new Map(steps.map((step) => [step.event.sequence, step]));
+  const bySequence = new Map(steps.map((step) => [arrivalEventOf(step).sequence, step]));
   return ({ message }: RecordedPacket, sequence: number): ExplainedStep | undefined => {
     const step = bySequence.get(sequence);
-    if (step === undefined || step.event.subject !== message) return undefined;
+    if (step === undefined || arrivalEventOf(step).subject !== message) return undefined;
     // A paused process gets its input in a later step.
     return toExplainedStep(step) ?? (step.facts.length === 1 ? { step, fact: step.facts[0] } : undefined);
   };

@@ -7,7 +7,7 @@
 import { pushAll } from '../../base/collections.ts';
 import { isTcpSegment } from '../../contract/sockets.ts';
 import type { Plan } from '../../scenario/plan.ts';
-import { isFiring, type RunStep } from '../../steps/recorder.ts';
+import { arrivalEventOf, isFiring, type RunStep } from '../../steps/recorder.ts';
 import { valueText } from '../../steps/text.ts';
 import { ENGINE_BUG, type Failure } from '../hunt/failure.ts';
 import { type HasTime, unlessOutOfTime } from '../hunt/time-limit.ts';
@@ -211,10 +211,13 @@ function toTraceLines(all: TraceSteps['steps']): readonly TraceLine[] {
 }
 
 /** Only if no fault comes between the two, and the reply is not the faulty step. */
-function findReply({ step: { event } }: ExplainedStep, later: TraceSteps['steps']) {
+function findReply({ step: request }: ExplainedStep, later: TraceSteps['steps']) {
+  const event = arrivalEventOf(request);
   if (event.kind !== 'request' || (event.subject !== null && isTcpSegment(event.subject))) return undefined;
   const next = later.find(
-    ({ step, fact }) => fact.what === 'fault' || (step.event.cause === event.sequence && step.event.kind === 'reply'),
+    ({ step, fact }) =>
+      fact.what === 'fault' ||
+      (arrivalEventOf(step).cause === request.event.sequence && arrivalEventOf(step).kind === 'reply'),
   );
   return next?.fact.what === 'input' && next.response !== undefined && !next.isFaulty ? next : undefined;
 }

@@ -5,9 +5,11 @@
  * delays, and when a user injects the change by hand.
  */
 
+import { minOf } from '../../base/collections.ts';
 import { SECOND } from '../../base/time.ts';
 import type { RecordedAction, RecordedCopy, RecordedPacket } from '../../engine/recorded-draws.ts';
 import type { Action } from '../../scenario/plan.ts';
+import { arrivalEventOf } from '../../steps/recorder.ts';
 import { findDuplicates } from './arrivals.ts';
 import type { CounterfactualRunner, RerunOutcome } from './counterfactual-runner.ts';
 import { DELAY_SEEDS, type ExplainedStep, type Pausable, processesOf, type Sentence } from './question.ts';
@@ -216,11 +218,13 @@ function mayLastUntil({ recorded, fact }: CandidateCause, us: number): boolean {
 }
 
 /** The first event that changes if the candidate is removed. */
-const firstEventOf = ({ sentInEvent, step }: CandidateCause) => sentInEvent ?? step.event.number;
+const firstEventOf = ({ sentInEvent, step }: CandidateCause) => sentInEvent ?? arrivalEventOf(step).number;
 
 export function undoInjection(cause: Cause): Sentence['without'] {
   const actions = cause.flatMap(({ undo }) => undo ?? []);
-  return actions.length < cause.length ? undefined : { afterEvent: cause[0].step.event.number - 1, actions };
+  return actions.length < cause.length
+    ? undefined
+    : { afterEvent: minOf(cause.map(({ step }) => arrivalEventOf(step).number)) - 1, actions };
 }
 
 /**
@@ -248,7 +252,7 @@ function collectCandidates(runner: CounterfactualRunner): readonly CandidateCaus
   const done = [...actions].flatMap(([recorded, { step, fact }]): CandidateCause[] => {
     const isOwn =
       fact.what === 'input' &&
-      step.event.sequence === own?.startSequence &&
+      arrivalEventOf(step).sequence === own?.startSequence &&
       (step.injection === undefined || ('id' in fact.input && fact.input.id === own.id));
     if (isOwn || recorded.kind === 'heal') return [];
     const undo = recorded.sequence < 0 ? null : ({ kind: 'skip', sequence: recorded.sequence } as const);
@@ -272,7 +276,7 @@ function collectCandidates(runner: CounterfactualRunner): readonly CandidateCaus
       kind: 'duplicate',
       recorded: copy,
       sentInEvent: packet.event,
-      undo: { kind: 'lose', sequence: second.step.event.sequence },
+      undo: { kind: 'lose', sequence: arrivalEventOf(second.step).sequence },
     }),
   );
   return [...done, ...lost, ...duplicated].sort(byTime);

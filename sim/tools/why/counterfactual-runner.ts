@@ -65,6 +65,8 @@ export class CounterfactualRunner {
   private readonly hasTime: HasTime;
   private readonly recorder = new StepRecorder(this, this.history);
   private readonly checkpoints: Checkpoint[] = [];
+  /** The scenario event of each operation that has waited for its service. */
+  private readonly queuedActions = new Map<unknown, RecordedAction | undefined>();
   private isRecording = true;
   /** The last step of `replayStep`. */
   private replayed: RunStep | null = null;
@@ -350,7 +352,9 @@ export class CounterfactualRunner {
     if (step.facts.length === 1) this.steps.push(step);
     const isAct =
       fact.what === 'fault' ? fact.changed > 0 || fact.lasts : fact.what === 'input' && fact.input.kind === 'operation';
-    const { currentAction: action } = this.draws;
+    const { currentAction } = this.draws;
+    if (fact.what === 'queued' && fact.input.kind === 'operation') this.queuedActions.set(fact.input, currentAction);
+    const action = (fact.what === 'input' && this.queuedActions.get(fact.input)) || currentAction;
     if (action === undefined || this.actions.has(action) || isFiring(fact)) return;
     if (isAct) this.actions.set(action, { step, fact });
     else if (fact.what === 'fault') this.idleFaults.push(action);

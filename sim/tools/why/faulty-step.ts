@@ -8,7 +8,7 @@ import type { Effect } from '../../contract/effect.ts';
 import type { Address, Kinded } from '../../contract/protocol-types.ts';
 import type { World } from '../../contract/world.ts';
 import type { Plan } from '../../scenario/plan.ts';
-import type { RunStep } from '../../steps/recorder.ts';
+import { arrivalEventOf, type RunStep } from '../../steps/recorder.ts';
 import { effectText, type TextContext, valueText } from '../../steps/text.ts';
 import { findDifferences } from '../compare/differences.ts';
 import { type FieldChange, findFieldChanges, formatChange, formatValue, tracedFields } from './changes.ts';
@@ -90,7 +90,8 @@ function compareStep(runner: CounterfactualRunner, step: RunStep, fixed: Plan['c
 }
 
 /** The text of the message of a step, if its sender gives it another content with the fix. */
-function findFixedMessage(runner: CounterfactualRunner, { event }: RunStep, fixed: Plan['config']): string | null {
+function findFixedMessage(runner: CounterfactualRunner, step: RunStep, fixed: Plan['config']): string | null {
+  const event = arrivalEventOf(step);
   const sending = runner.steps.find((each) => each.event.sequence === event.cause);
   if (event.peer < 0 || event.subject === null || sending === undefined || sending.event.kind === 'start') return null;
   const isMessage = ({ kind, target }: Effect) =>

@@ -4,7 +4,7 @@
  */
 
 import { MODIFIED } from '../../contract/modification.ts';
-import type { RunStep } from '../../steps/recorder.ts';
+import { arrivalEventOf, type RunStep } from '../../steps/recorder.ts';
 import { findFirstDelivery, type LateMessage } from './arrivals.ts';
 import { byTime, type Cause } from './causes.ts';
 import { isModified } from './change-lines.ts';
@@ -195,7 +195,7 @@ export class Findings {
     // A step can have a second line, for a message that it sent in vain.
     if (isAboutMessage(fact)) return described;
     const faulty = fact === this.faultyStep?.fact ? this.faultyStep : null;
-    const lateness = isLate ? ` (late: sent at ${time(step.event.bornUs)})` : '';
+    const lateness = isLate ? ` (late: sent at ${time(arrivalEventOf(step).bornUs)})` : '';
     const breaks = isFirst && step === this.breakingStep ? ' (breaks the property)' : '';
     const details = faulty?.details ?? (isFirst ? this.details?.describe(step) : []);
     return {

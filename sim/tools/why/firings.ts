@@ -1,6 +1,6 @@
 /** An aimed fault is armed by an event of the scenario, and fires later, in the step of a process. */
 
-import { isFiring, type RunStep } from '../../steps/recorder.ts';
+import { arrivalEventOf, isFiring, type RunStep } from '../../steps/recorder.ts';
 import type { ExplainedStep } from './question.ts';
 
 export interface Firing {
@@ -24,5 +24,8 @@ export function findFirings({ step: arming, fact }: ExplainedStep, steps: readon
 /** @param kind that of the late message; undefined for a crash. */
 function findLateArrival(sending: RunStep, kind: string | undefined, steps: readonly RunStep[]): RunStep | undefined {
   if (kind === undefined) return undefined;
-  return steps.findLast(({ event }) => event.cause === sending.event.sequence && event.subject?.kind === kind);
+  return steps.findLast((step) => {
+    const { cause, subject } = arrivalEventOf(step);
+    return cause === sending.event.sequence && subject?.kind === kind;
+  });
 }

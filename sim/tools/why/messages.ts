@@ -5,7 +5,7 @@
 import { minOf } from '../../base/collections.ts';
 import type { Reason } from '../../contract/system.ts';
 import type { RecordedPacket } from '../../engine/recorded-draws.ts';
-import { actorOf, type Fact, isFiring, type RunStep } from '../../steps/recorder.ts';
+import { actorOf, arrivalEventOf, type Fact, isFiring, type RunStep } from '../../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { ExplainedStep, Pausable } from './question.ts';
 
@@ -132,7 +132,10 @@ export function findInvocations(shown: readonly ExplainedStep[], steps: readonly
   const ended = shown.flatMap(({ step }) =>
     step.facts.flatMap((fact) => (fact.what === 'ended' && fact.record.outcome !== null ? fact.record.id : [])),
   );
-  return steps.filter(({ facts }) => facts.some((fact) => fact.what === 'began' && ended.includes(fact.record.id)));
+  const begins = (fact: Fact) => fact.what === 'began' && ended.includes(fact.record.id);
+  const serves = (fact: Fact) =>
+    fact.what === 'input' && fact.input.kind === 'operation' && ended.includes(fact.input.id);
+  return steps.filter(({ facts, arrival }) => facts.some(arrival === undefined ? begins : serves));
 }
 
 /**
@@ -154,8 +157,9 @@ export function* findNecessaryMessages(
     runner.steps.filter(({ event }) => event.number <= runner.failedEvent),
     concerned,
   )) {
-    const [packet, link] = [packets.get(step.event.sequence), toExplainedStep(step)];
-    const isItsArrival = packet?.message != null && packet.message === step.event.subject;
+    const { sequence, subject } = arrivalEventOf(step);
+    const [packet, link] = [packets.get(sequence), toExplainedStep(step)];
+    const isItsArrival = packet?.message != null && packet.message === subject;
     if (isItsArrival && link !== null && packet.us >= fromUs && arrivals.size < max) arrivals.set(packet, link);
   }
   function* areNeeded(some: readonly RecordedPacket[]): Pausable<boolean> {

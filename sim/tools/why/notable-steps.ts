@@ -4,6 +4,7 @@
  */
 
 import type { Fact, RunStep } from '../../steps/recorder.ts';
+import { arrivalEventOf } from '../../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { followItem, type Item, mentions } from './item.ts';
 import type { Loop } from './lasso.ts';
@@ -161,7 +162,9 @@ function findNotableDrops(patterns: readonly Pattern[], item: Item, runner: Coun
 /** The timers and failed requests that changed a state and sent one of these messages. */
 function findTriggers(shown: readonly ExplainedStep[], changing: readonly Pattern[]): readonly ExplainedStep[] {
   const causes = new Set(
-    shown.filter(({ fact }) => fact.what === 'input' && 'from' in fact.input).map(({ step }) => step.event.cause),
+    shown
+      .filter(({ fact }) => fact.what === 'input' && 'from' in fact.input)
+      .map(({ step }) => arrivalEventOf(step).cause),
   );
   const isTrigger = (each: ExplainedStep) =>
     causes.has(each.step.event.sequence) && ['timer', 'failure'].includes(inputKindOf(each) ?? '');

@@ -6,7 +6,7 @@
 import type { EffectSource } from '../../contract/machine.ts';
 import type { Modification } from '../../contract/modification.ts';
 import { userFrames } from '../../engine/contract-violation.ts';
-import type { RunStep } from '../../steps/recorder.ts';
+import { arrivalEventOf, type RunStep } from '../../steps/recorder.ts';
 import { isModified, locateChanges } from './change-lines.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { locateHandler } from './handler-line.ts';
@@ -86,7 +86,8 @@ function selectHandlers(sources: readonly EffectSource[]): readonly (readonly st
 const byImportance = (one: EffectSource, other: EffectSource) =>
   Object.keys(VERBS).indexOf(one.kind) - Object.keys(VERBS).indexOf(other.kind);
 
-function* locateOrigin({ event }: RunStep, runner: CounterfactualRunner): Pausable<readonly string[]> {
+function* locateOrigin(step: RunStep, runner: CounterfactualRunner): Pausable<readonly string[]> {
+  const event = arrivalEventOf(step);
   const cause = event.subject === null ? undefined : runner.steps.find((each) => each.event.sequence === event.cause);
   if (cause === undefined) return [];
   const isTimer = event.kind === 'timer';

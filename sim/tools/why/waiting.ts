@@ -1,7 +1,7 @@
 /** What a pending operation waits for: open requests, messages in flight, and timers. */
 
 import { formatDuration } from '../../base/time.ts';
-import type { Address } from '../../contract/protocol-types.ts';
+import type { Address, OperationId } from '../../contract/protocol-types.ts';
 import type { OperationRecord } from '../../contract/world.ts';
 import type { PendingWork } from '../../engine/pending-work.ts';
 import type { Simulation } from '../../engine/simulation.ts';
@@ -20,10 +20,21 @@ export function describeWaiting({ id, issuer, startUs }: OperationRecord, run: S
     .reverse();
   if (work.length > MAX_LISTED)
     waits.push(`Earlier messages and timers that it waits for: ${work.length - MAX_LISTED}`);
+  waits.unshift(...describeQueues(id, run).slice(0, MAX_LISTED));
   if (status === 'paused') waits.unshift(`${name} is paused`);
   if (waits.length === 0)
     waits.push('It has no open request, message or timer of its own: it is queued, or its messages were lost');
   return [...waits, `${name} received the operation at ${formatDuration(startUs)}`];
+}
+
+function describeQueues(id: OperationId, run: Simulation): readonly string[] {
+  return [...run.servers.keys()].flatMap((address) => {
+    const queue = [...(run.queueOf(address)?.queued() ?? [])];
+    const index = queue.findIndex(({ operation }) => operation === id);
+    return index < 0
+      ? []
+      : `It is number ${index + 1} of ${queue.length} in the queue of ${run.world.process(address).name}`;
+  });
 }
 
 function describeWork({ kind, from, to, subject, dueUs }: PendingWork, run: Simulation): string {

@@ -13,7 +13,8 @@ const MAX_EVENTS = 200_000;
  */
 export function* findCauseWarnings({ run, plan }: CounterfactualRunner): Pausable<readonly Warning[]> {
   const isUnexplained = plan.system.warnings !== undefined && run.lastDisturbanceUs === null;
-  const mayWarn = run.spuriousTimeouts.length > 0 || run.counters.countsBytes || isUnexplained;
+  const mayWarn =
+    run.spuriousTimeouts.length > 0 || run.counters.countsBytes || plan.processing !== undefined || isUnexplained;
   if (!mayWarn || run.events > MAX_EVENTS / 2 || run.breakdown !== null) return findWarnings(run, 'why');
   const whole = new Simulation({ ...plan, expect: [] }, { gauges: false });
   while (whole.events < MAX_EVENTS && whole.runUntil(plan.durationUs, SLICE) === SLICE) yield;

@@ -115,6 +115,7 @@ const SCENARIOS: readonly Json[] = [
   { faults: { at, degrade: { from: 'n1', to: 'n2', latency: '99ms' } } },
   { faults: { at, skew: { nodes: 'n1', by: '1s', drift: 100_000, for: '3s' } } },
   { faults: { at, join: { count: 2 } } },
+  { processing: { nodes: 'n1', time: '5ms' }, workload: { lookup: { clients: 2, think: '200ms' } } },
 ];
 
 /** Words that are not in SCENARIOS, or that change nothing. */

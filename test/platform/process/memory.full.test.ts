@@ -41,11 +41,18 @@ test.each(['run', 'verify', 'shrink', 'hunt'])(
   async (command) => {
     const { code, err } = await inSmallHeap(command, hoarding, '--systems', hoarder);
     expect(err).toMatch(
-      /^Out of memory: the run needs more than the \d+ MiB that it may use\.\n {2}Try .*\n {2}hint: .*\n$/,
+      /^Out of memory: the run needs more than the \d+ MiB that it may use\.\n {2}Try .*\n {2}If .*\n {2}hint: .*\n$/,
     );
     expect(code).toBe(2);
   },
 );
+
+test('a queue that only grows ends the run with a plain message', async () => {
+  const sets = ['nodes=2', 'duration=1h', 'workload.lookup.rate=10000/s', 'processing.time=1s'];
+  const { code, err } = await inSmallHeap(ring, ...sets.flatMap((set) => ['--set', set]));
+  expect(err).toMatch(/^Out of memory: .*the queue of an overloaded process/s);
+  expect(code).toBe(2);
+});
 
 test('a study names the runs whose threads ran out of memory', async () => {
   const options = [

@@ -46,6 +46,7 @@ describe('memory', () => {
     heap(100);
     expect(outOfMemory().message).toBe(`Out of memory: the run needs more than the 100 MiB that it may use.
   Try fewer nodes or a shorter run, or look for a state that grows without bound.
+  If the queue of an overloaded process grows, lower the rate of the workload.
   hint: ${allows(200, '2.0 GiB')}`);
   });
 

@@ -16,23 +16,36 @@ const QUERIES_S = 8;
 const LAST_ANSWER_S = 3;
 /** The share of late operations that may go wrong in a network that still loses packets. */
 const LOSS_TOLERANCE = 0.25;
+const CLOSED_LOOP = { rate: undefined, every: undefined, clients: 2, think: { exponential: '2s' } };
 
 function toTarget({ members, grown, write }: Column, { member, servers, fromS, untilS }: Hit): Target {
   return { nodes: [member, ...servers], member, members, grown, write: write(member), fromS, untilS };
 }
 
-/** The scenario, in JSON: save it as a file to run a failing case. */
-export function writeScenario(name: string, seed: number, hits: readonly Hit[], network = {}): string {
+/**
+ * The scenario, in JSON: save it as a file to run a failing case.
+ * @param isLoaded with service times and closed-loop clients.
+ */
+export function writeScenario(
+  name: string,
+  seed: number,
+  hits: readonly Hit[],
+  network = {},
+  isLoaded = false,
+): string {
   const column = COLUMNS[name];
   const parts = hits.map((hit) => ({ row: ROWS[hit.row], target: toTarget(column, hit) }));
   const recoveredS = FAULTS_END_S + column.recoveryS;
   const during = (operations: Column['queries'], fromS: number, untilS: number) =>
-    Object.entries(operations).map(([name, args]) => ({ [name]: { ...args, from: `${fromS}s`, until: `${untilS}s` } }));
+    Object.entries(operations).map(([name, args]) => ({
+      [name]: { ...args, ...(isLoaded && CLOSED_LOOP), from: `${fromS}s`, until: `${untilS}s` },
+    }));
   return JSON.stringify({
     ...{ system: column.system, seed, duration: `${recoveredS + QUERIES_S + LAST_ANSWER_S}s`, ...column.scenario },
     network: Object.assign({ latency: '20ms', ...network }, ...parts.map(({ row, target }) => row.network?.(target))),
     // Gauges and frequent checks cost more than these small runs.
     sample: '1m',
+    ...(isLoaded && { processing: { time: { exponential: '1ms' } } }),
     check: isFull || hits.length > 1 ? 'event' : '2s',
     data: Object.assign({}, ...parts.map(({ row }) => row.data)),
     faults: parts.flatMap(({ row, target }) => row.faults?.(target) ?? []),
@@ -45,8 +58,8 @@ export function writeScenario(name: string, seed: number, hits: readonly Hit[], 
   });
 }
 
-export function simulate(name: string, seed: number, hits: readonly Hit[], network = {}): Simulation {
-  const text = writeScenario(name, seed, hits, network);
+export function simulate(name: string, seed: number, hits: readonly Hit[], network = {}, isLoaded = false): Simulation {
+  const text = writeScenario(name, seed, hits, network, isLoaded);
   const loaded = loadScenario(text, { file: 'cell.json', systems });
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems, text));
 

@@ -89,6 +89,12 @@ describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
     expect(damage, writeScenario(name, SEED, hits, SLOW_LINKS)).toEqual([]);
   });
 
+  test.each(limited)('%s, with service times and closed-loop clients', (row) => {
+    const hits = [{ row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24 }];
+    const damage = findDamage(name, hits, simulate(name, SEED, hits, {}, true));
+    expect(withoutExpected(damage, findLimits(column, hits)), writeScenario(name, SEED, hits, {}, true)).toEqual([]);
+  });
+
   const shown = name in MAIN_COLUMNS ? limits.filter(({ example }) => example !== undefined) : [];
   test.each(shown)('reports: $name', ({ example, reports }) => {
     expect(Object.keys(findDamage(name, example, simulate(name, SEED, example)))).toContain(reports[0]);

@@ -25,7 +25,7 @@ const target = {
   untilS: 4,
 };
 
-function planOf(row: Row, system = ledger) {
+function planOf(row: Row & { readonly scenario?: object }, system = ledger) {
   const network = JSON.parse(JSON.stringify({ latency: '20ms', ...row.network?.(target) }));
   // These runs are shorter than those of the matrix.
   if ('calm' in network) network.calm = `${target.untilS}s`;
@@ -34,6 +34,7 @@ function planOf(row: Row, system = ledger) {
     faults: row.faults?.(target) ?? [],
     script: row.script?.(target) ?? [],
     workload: { add: { every: '400ms' } },
+    ...row.scenario,
   };
   return planFromRaw(scenario, new Map([['ledger', system]]));
 }
@@ -64,8 +65,12 @@ function findNextClientEvent(row: Row): number {
 const WITHOUT_EFFECT = ['scale', 'local', 'bursts'];
 const rows = Object.keys(ROWS).filter((name, index) => !WITHOUT_EFFECT.includes(name) && (isFull || index % 4 === 0));
 
-test.each(rows)('%s', (name) => {
-  const row = ROWS[name];
+const LOAD = { processing: { time: { exponential: '10ms' } }, workload: { add: { clients: 2, think: '400ms' } } };
+
+test.each([
+  ...rows.map((name) => [name, ROWS[name]]),
+  ['a crash with service times and closed-loop clients', { ...ROWS.crash, scenario: LOAD }],
+])('%s', (_, row) => {
   const { simulation, recording } = record(row);
   expect(findFailures(simulation)).toEqual([]);
   expect(simulation.fingerprint).not.toBe(record({}).simulation.fingerprint);

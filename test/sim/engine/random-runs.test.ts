@@ -65,7 +65,8 @@ describe('a run', () => {
         expect(state).toMatchObject({ unasked: 0, ghosts: 0 });
         // During a pause or a slow write, requests and responses wait.
         const mayWait = [...plan.actions, ...plan.faultRates].some(({ action }) => action.kind === 'disk');
-        if (status === 'up' && !mayWait) expect(run.requestsOf(address)).toHaveLength(Object.keys(state.open).length);
+        if (status === 'up' && !mayWait && !run.queueOf(address)?.length)
+          expect(run.requestsOf(address)).toHaveLength(Object.keys(state.open).length);
       }
     }, 2 * numRuns);
   });

@@ -31,6 +31,10 @@ export function observableState<P extends ProtocolTypes>(run: Simulation<P>) {
       all.map((column) => [column.operation, column.name, ...concatValues([column])]),
     ),
     judge: { state: run.judged, corrected: ended.corrected, watches: run.watches },
+    servers: [...run.servers].map(([address, { end, ...server }]) => {
+      return { ...server, endUs: end?.timeUs, queue: [...(run.queueOf(address)?.queued() ?? [])] };
+    }),
+    clients: run.plan.workload.map((_, index) => run.clientsOf(index)),
     faults: run.faults,
     injections: run.injections,
     environment: { churn: run.churn, lastDisturbanceUs: run.lastDisturbanceUs, shortTimeouts: run.shortTimeouts },

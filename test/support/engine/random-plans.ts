@@ -190,7 +190,7 @@ export interface RandomParts extends PlanParts {
   readonly watched?: readonly string[];
 }
 
-export const anyParts = record({
+const plainParts = record({
   optional: fc.subarray(Object.values(OPTIONAL).flatMap(Object.keys)),
   watched: fc.subarray(Object.keys(PROPERTIES)),
   seed: nat(1_000_000),
@@ -205,6 +205,18 @@ export const anyParts = record({
   check: constantFrom('event', 'auto', 4 * STEP_US),
   strict: constantFrom(false, false, false, true),
   measureFromUs: constantFrom(0, 8 * STEP_US),
+}) as fc.Arbitrary<RandomParts>;
+
+const load = record({
+  processing: some(record({ who: selector, time: oneof(delay, kind('exponential', { meanUs: constant(4_000) })) }), 2),
+  loop: tuple(workload, kind('closed', { clients: between(1, 2), think: kind('constant', { us: stepsUs(1, 2) }) })),
+});
+
+/** Some plans also have service times and closed-loop clients. */
+export const anyParts = tuple(plainParts, fc.option(load, { freq: 2 })).map(([parts, added]) => {
+  if (added === null) return parts;
+  const [entry, arrivals] = added.loop;
+  return { ...parts, processing: added.processing, workload: [...parts.workload, { ...entry, arrivals }] };
 }) as fc.Arbitrary<RandomParts>;
 
 export function randomPlan({

@@ -1,0 +1,85 @@
+/** Warnings about service times and closed-loop clients. */
+import { maxOf } from '../../base/collections.ts';
+import { counted, formatNumber, formatShare } from '../../base/format.ts';
+import { formatDuration, MILLISECOND } from '../../base/time.ts';
+import type { Symptom } from '../../contract/advice.ts';
+import { INSTANT_PAUSE_US } from '../../engine/environment/clients.ts';
+import type { Server } from '../../engine/processes/processing.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+import type { AssessedRun } from './run.ts';
+
+const SATURATED_UTILIZATION = 0.9;
+/** A busy period with fewer services, or a smaller share of the run, is only a burst. */
+const MIN_SERVICES = 100;
+const MIN_SHARE_OF_RUN = 0.2;
+/** A client is blocked if it has waited this many times longer than for any result. */
+const BLOCKED_FACTOR = 10;
+/** The first few operations of a run may all be local by chance. */
+const MIN_INSTANT = 10;
+
+const formatRounded = (us: number) =>
+  formatDuration(us < MILLISECOND ? Math.round(us) : Math.round(us / MILLISECOND) * MILLISECOND);
+
+/** Names the busiest of the saturated processes. */
+export function findSaturatedProcesses({ simulation }: AssessedRun): readonly Symptom[] {
+  const [first, ...others] = [...simulation.servers]
+    .sort(([, a], [, b]) => b.busyUs - a.busyUs)
+    .flatMap(([address, server]) => {
+      const how = describeSaturation(server, simulation);
+      return how === null ? [] : `${simulation.world.process(address).name} was saturated: ${how}.`;
+    });
+  if (first === undefined) return [];
+  const more =
+    others.length === 1 ? 'So was 1 other process.' : `So were ${formatNumber(others.length)} other processes.`;
+  const evidence = others.length === 0 ? first : `${first} ${more}`;
+  return [{ subject: '', evidence, remedy: 'It needs less load, or a shorter time in `processing`.' }];
+}
+
+/** Null unless the server was nearly always busy, or for a long time, or so long that requests timed out. */
+function describeSaturation(server: Server, { nowUs, spuriousTimeouts }: Simulation): string | null {
+  const { busyUs, upUs, served, waitedUs, longest } = server;
+  if (served >= MIN_SERVICES && busyUs > SATURATED_UTILIZATION * upUs)
+    return `it was busy ${formatShare(busyUs / upUs, 0)} of the time, with a mean queueing delay of ${formatRounded(waitedUs / served)}`;
+  if (longest === null) return null;
+  const { fromUs, untilUs, maxWaitUs } = longest;
+  const isLong = longest.served >= MIN_SERVICES && untilUs - fromUs > MIN_SHARE_OF_RUN * nowUs;
+  const causesTimeouts = spuriousTimeouts.some(({ held, timeoutUs }) => held > 0 && maxWaitUs > timeoutUs / 2);
+  if (!isLong && !causesTimeouts) return null;
+  return `it was never idle from ${formatRounded(fromUs)} to ${formatRounded(untilUs)}, with a queueing delay of up to ${formatRounded(maxWaitUs)}`;
+}
+
+/** A client has no timeout, so an operation that never ends takes it out of the loop. */
+export function findBlockedClients({ simulation, statistics }: AssessedRun, isOverloaded: boolean): readonly Symptom[] {
+  const { nowUs, plan } = simulation;
+  return listLoops(simulation).flatMap(({ operation, plural, waiting, ended, longestUs }) => {
+    const { overdueAfterUs = Infinity } = statistics.operations.find((each) => each.operation === operation) ?? {};
+    if (overdueAfterUs === null || (isOverloaded && ended === 0)) return [];
+    const limitUs = Math.max(BLOCKED_FACTOR * longestUs, Math.min(overdueAfterUs, MIN_SHARE_OF_RUN * plan.durationUs));
+    const startsUs = waiting.map(({ startUs }) => startUs).filter((startUs) => nowUs - startUs > limitUs);
+    if (startsUs.length === 0) return [];
+    return {
+      subject: plural,
+      evidence: `${plural}: ${counted(startsUs.length, 'client')} got no result, and made no request after ${formatRounded(maxOf(startsUs))}. So the load is lower than \`clients\` says.`,
+      remedy: 'Clients have no timeout: give the operation one, or use `rate`.',
+    };
+  });
+}
+
+export function findInstantLoops({ simulation }: AssessedRun): readonly Symptom[] {
+  return listLoops(simulation)
+    .filter(({ instant, ended }) => instant > Math.max(MIN_INSTANT, ended / 2))
+    .map(({ plural, instant, ended }) => ({
+      subject: plural,
+      evidence: `${formatShare(instant / ended, 0)} of the ${plural} took no time, and their clients have no think time. So their rate means nothing: it comes from a forced pause of ${formatDuration(INSTANT_PAUSE_US)}.`,
+      remedy: 'Add `think` or `processing`.',
+    }));
+}
+
+function listLoops(simulation: Simulation) {
+  const { workload, system } = simulation.plan;
+  return workload.flatMap(({ operation, arrivals }, index) =>
+    arrivals.kind === 'closed'
+      ? { operation, plural: system.operations[operation].plural, ...simulation.clientsOf(index) }
+      : [],
+  );
+}

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { collectStatistics, lookUpMetric } from '../../../../sim/report/metrics.ts';
+import { calls, runCalls } from '../../../support/systems/calls.ts';
+
+test('an overloaded server has its capacity as throughput, although the cool-down ends every call', () => {
+  const { metric } = runCalls({ every: '5ms' }, { duration: '2s', 'cool-down': '5s', measure: { from: '1s' } });
+  expect(metric('calls pending')).toBe(0);
+  expect(metric('calls per second')).toBe(100);
+  expect(metric('utilization')).toBe(1);
+});
+
+test('each period of a series has its own throughput, utilization and queueing delay', () => {
+  const { run } = runCalls({ clients: 3, from: '1s' }, { duration: '3s', measure: { every: '1s' } });
+  const read = (fromUs: number) => {
+    const statistics = collectStatistics(
+      run,
+      run.plan.measure.periods.findLast((each) => each.fromUs === fromUs),
+    );
+    return ['calls per second', 'utilization', 'queueing delay'].map(
+      (name) => lookUpMetric(statistics, name, null).value,
+    );
+  };
+  expect(read(0).slice(0, 2)).toEqual([0, 0]);
+  expect(read(2e6)).toEqual([100, 1, 20_000]);
+});
+
+test('utilization is a share of the time in which the process was up', () => {
+  const { metric } = runCalls({ clients: 1, think: '30ms' }, { faults: { at: '2s', crash: 0 } });
+  expect(metric('utilization')).toBe(0.25);
+});
+
+test('wrong results add nothing to the throughput', () => {
+  const judge = { ...calls.judge, verdict: () => ({ verdict: 'wrong' }), verdicts: { wrong: { good: false } } };
+  expect(runCalls({ clients: 1 }, { duration: '1s' }, { ...calls, judge }).metric('calls per second')).toBe(0);
+});
+
+test("a system's own metrics keep the names of the metrics of load", () => {
+  const own = { unit: '', description: '' };
+  const system = {
+    ...calls,
+    metrics: { utilization: own, 'calls per second': own },
+    summary: () => ({ utilization: 7, 'calls per second': 8 }),
+  };
+  const { metric } = runCalls({ clients: 1 }, { duration: '1s' }, system);
+  expect([metric('utilization'), metric('utilization', 'max'), metric('calls per second')]).toEqual([7, null, 8]);
+});
