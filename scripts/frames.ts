@@ -1,11 +1,13 @@
 /**
  * Draws the dashboard and quotes what commands print, for the README and `docs/`. `npm run frames`
- * writes both between their markers, and `npm run frames -- --check` checks that they are up to date.
+ * writes both between their markers, and redraws the sequence diagrams.
+ * `npm run frames -- --check` checks that they are up to date.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { systems } from '../protocols/registry.ts';
 import { loadScenario } from '../sim/scenario/load.ts';
 import { frameText } from '../tui/index.ts';
+import { DIAGRAMS, drawDiagram } from './diagrams/diagrams.ts';
 import { pageFiles, textBlock, withOutputs } from './quoted-outputs.ts';
 
 interface Frame {
@@ -27,9 +29,9 @@ const FRAMES: Readonly<Record<string, Frame>> = {
 };
 
 const changed: string[] = [];
-for (const file of pageFiles()) {
+for (const file of [...pageFiles(), ...Object.keys(DIAGRAMS)]) {
   const before = readFileSync(file, 'utf8');
-  const after = await withOutputs(withFrames(before, file), file);
+  const after = file in DIAGRAMS ? drawDiagram(DIAGRAMS[file]) : await withOutputs(withFrames(before, file), file);
   if (after === before) continue;
   changed.push(file);
   if (!process.argv.includes('--check')) writeFileSync(file, after);

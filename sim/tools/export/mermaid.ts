@@ -14,11 +14,11 @@ const MAX_ROWS = 60;
 const MAX_PROCESSES = 8;
 const MAX_CHARACTERS = 60;
 
-const ARROWS = { datagram: '-)', request: '->>', reply: '-->>' } as const;
-const LOST = '-x';
+export const ARROWS = { datagram: '-)', request: '->>', reply: '-->>' } as const;
+export const LOST = '-x';
 
 /** A message or a note of the diagram. */
-interface Statement {
+export interface Statement {
   readonly us: number;
   /** The sender and the receiver, one process for a note, or none for a note over all. */
   readonly processes: readonly Address[];
@@ -67,7 +67,7 @@ function busiestProcesses(rows: readonly Statement[]): readonly Address[] {
   return byCount.map(([process]) => process).sort((a, b) => a - b);
 }
 
-function collectStatements(
+export function collectStatements(
   { steps, losses, incidents, operations }: Timeline,
   simulation: Simulation,
 ): readonly Statement[] {

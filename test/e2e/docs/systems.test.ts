@@ -2,6 +2,25 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { simulate } from '../../../lib/test.ts';
 import { systems } from '../../../protocols/registry.ts';
+import { DIAGRAMS, drawDiagram } from '../../../scripts/diagrams/diagrams.ts';
+
+test.each(Object.entries(DIAGRAMS))('%s shows the messages of its run; npm run frames updates it', (file, diagram) => {
+  expect(readFileSync(file, 'utf8')).toBe(drawDiagram(diagram));
+});
+
+test('one crash cuts the ring of the described Chord for good, as its page says, but not that of the paper', () => {
+  const countWrong = (variant) =>
+    simulate(systems.get('chord'), {
+      variant,
+      duration: '3m',
+      config: { idBits: 6, ids: [0, 16, 20, 32, 48] },
+      faults: { at: '10s', crash: 16 },
+      script: { at: '170s', lookup: { node: 0, key: 18 } },
+    })
+      .finish()
+      .operations.filter(({ judgement }) => judgement.verdict !== 'correct').length;
+  expect(['described', 'paper'].map(countWrong)).toEqual([1, 0]);
+});
 
 test.each([...systems])('the example on the page of %s runs, and its results are right', (name, system) => {
   const page = readFileSync(`docs/systems/${name}.md`, 'utf8');
