@@ -21,6 +21,7 @@ interface Picture {
 
 const PICTURES: readonly Picture[] = [
   { name: 'chord', scenario: 'scenarios/chord-come-and-go.yaml', at: '1:43.645', click: '[data-address="8"] .hit' },
+  { name: 'web-ui', scenario: 'scenarios/demo/superpeer.yaml', at: '0:09.5' },
   { name: 'why', scenario: 'scenarios/chord-come-and-go.yaml', key: 'y' },
   { name: 'supernode', scenario: 'scenarios/supernode-crossed-answers.yaml' },
   { name: 'superpeer', scenario: 'scenarios/superpeer-crash.yaml' },

@@ -1,6 +1,6 @@
 /**
- * `npm run animation`: films two commands of the README as animated SVGs, from the dashboard's first
- * frame until it stops.
+ * `npm run animation`: films two demonstrations as animated SVGs. Each begins on its last frame, which
+ * has the result, and then plays from the start.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { systems } from '../../protocols/registry.ts';
@@ -13,7 +13,7 @@ import { animateFrames, type TimedFrame } from './svg.ts';
 
 const SIZE = { columns: 80, rows: 24 };
 const FRAME_MS = 250;
-const LAST_FRAME_MS = 4000;
+const RESULT_MS = 3000;
 
 writeAnimation('docs/pictures/dashboard.svg', film('scenarios/demo/chord.yaml'));
 writeAnimation('docs/pictures/indexes.svg', film('scenarios/demo/superpeer.yaml'));
@@ -29,7 +29,8 @@ function film(file: string): readonly TimedFrame[] {
     session.driver.elapse(FRAME_MS, () => false);
     settle(session);
   }
-  return [...frames, { rows: renderFrame(dashboard), ms: LAST_FRAME_MS }];
+  const result = { rows: renderFrame(dashboard), ms: RESULT_MS };
+  return [result, ...frames, result];
 }
 
 function open(file: string, clock: CastClock): Controls {

@@ -39,6 +39,7 @@ const SCRIPTS = Object.keys(JSON.parse(read('package.json')).scripts);
 const FOREIGN = new Set([
   'NA',
   'beforeExit',
+  'test/ring.test.ts',
   'rejectionHandled',
   '--answers',
   '--verbose',

@@ -80,5 +80,5 @@ test('CHANGELOG.md has the version of package.json', () => {
 });
 
 test('the README shows the scenario whose output it quotes', () => {
-  expect(read('README.md')).toContain(`\`\`\`yaml\n${read('docs/examples/crash.yaml')}\`\`\``);
+  expect(read('README.md')).toContain(`\`\`\`yaml\n${read('docs/examples/churn.yaml')}\`\`\``);
 });

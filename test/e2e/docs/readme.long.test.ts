@@ -1,0 +1,21 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { command } from '../../support/cli/commands.ts';
+
+const readme = readFileSync('README.md', 'utf8');
+const sessions = /```console\n([^`]*)/
+  .exec(readme)[1]
+  .split('$ ./peerscope ')
+  .slice(1)
+  .map((text) => text.trim().split('\n'));
+const joinWords = (text: string) => text.trim().replace(/\s+/g, ' ');
+
+test.each(sessions)('the README quotes only what "peerscope %s" prints', async (line, ...quoted) => {
+  const { out } = await command(line.split(' '));
+  expect(quoted).not.toEqual([]);
+  for (const text of quoted) expect(joinWords(out)).toContain(joinWords(text));
+});
+
+test("the README's property test is the one that this suite runs", () => {
+  expect(readme).toContain(readFileSync('test/e2e/docs/readme-example.long.test.ts', 'utf8'));
+});
