@@ -22,3 +22,7 @@ export function isStrictSearch(
 
 export const NOT_STRICT =
   'The contract rules "no mutation" and "plain data" were not checked: --set strict=true checks them.';
+
+/** For two runs of a user's system that should be the same. No strict check finds these mistakes. */
+export const HIDDEN_STATE =
+  'Most likely the system keeps data outside its states, such as a variable of its module, or it calls Math.random or Date. Use the state, ctx.random and ctx.nowUs.';

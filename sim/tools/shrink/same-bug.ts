@@ -5,12 +5,16 @@
  * A liveness failure gets control experiments. If the original passes without its faults, or without
  * its faults and operations, the smaller scenario must pass without them too. Otherwise it fails
  * because it is too small or too short, and no longer because of what happens in it.
+ *
+ * A modified system gets one more: without the modification, the smaller scenario must pass if the
+ * original does, and fail if the original does. So `why` blames the modification in both or in neither.
  */
 
+import { isModified, MODIFIED } from '../../contract/modification.ts';
 import { isProgress } from '../../contract/progress.ts';
 import type { System } from '../../contract/system.ts';
 import type { Plan } from '../../scenario/plan.ts';
-import { type RawMap, withKeys } from '../../scenario/syntax/raw.ts';
+import { type RawMap, withKeys, withPath } from '../../scenario/syntax/raw.ts';
 import { planFromRaw, runScenario, ScenarioError } from '../hunt/run.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
 import type { FailingScenario } from './candidate.ts';
@@ -28,6 +32,8 @@ const withoutFaults = (scenario: RawMap) =>
   withoutRandomPackets(withKeys(scenario, { faults: undefined, churn: undefined }));
 
 const idle = (scenario: RawMap) => withKeys(withoutFaults(scenario), { workload: undefined, script: undefined });
+
+const unchanged = (scenario: RawMap) => withPath(scenario, ['traits', MODIFIED], false);
 
 export class SameBug {
   private readonly original: FailingScenario;
@@ -49,7 +55,12 @@ export class SameBug {
   /** @throws OutOfTime */
   isShownBy(candidate: FailingScenario): boolean {
     const plan = planFromRaw(candidate.scenario, this.environment.systems);
+    if (isModified(this.plan) && !this.keepsDifference(candidate.scenario)) return false;
     return this.hitsNoHarder(candidate, plan) && (!this.isLiveness || this.passesControls(candidate.scenario, plan));
+  }
+
+  private keepsDifference(scenario: RawMap): boolean {
+    return this.fails(unchanged(scenario)) === this.fails(unchanged(this.original.scenario));
   }
 
   private hitsNoHarder({ failure }: FailingScenario, plan: Plan): boolean {

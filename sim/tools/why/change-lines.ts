@@ -3,15 +3,10 @@
  * system's handler, so this replays the step and watches the arguments of the change itself.
  */
 import { watchReads } from '../../base/watch-reads.ts';
-import { MODIFIED, type ModifiedConfig } from '../../contract/modification.ts';
+import type { ModifiedConfig } from '../../contract/modification.ts';
 import { userFrames } from '../../engine/contract-violation.ts';
-import type { Plan } from '../../scenario/plan.ts';
 import type { RunStep } from '../../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
-
-export function isModified({ system, made }: Plan): boolean {
-  return system.modification !== undefined && made?.traits[MODIFIED] === true;
-}
 
 /** By the name of each change: the stack at its last use of an argument, or else that of `modify`. */
 export function locateChanges(step: RunStep, runner: CounterfactualRunner): ReadonlyMap<string, readonly string[]> {

@@ -37,6 +37,7 @@ import { findReadFields } from './read-fields.ts';
 import { openingSentences, sentence } from './sentences.ts';
 import { findSourceLines } from './source-lines.ts';
 import { findExceptions, StepDetails, type Subject } from './step-details.ts';
+import { findUnchangedFailure } from './unchanged.ts';
 import { validateRun } from './validate.ts';
 import { findCauseWarnings } from './warnings.ts';
 
@@ -229,7 +230,9 @@ function* searchCounterfactuals(
     findings.causes.set(cause, 0);
     if (cause.length === 1) findings.causes.set(cause, yield* search.harmlessUs(cause[0]));
   }
-  findings.fix = yield* findFix(runner, plan);
+  const unchangedFailure = yield* findUnchangedFailure(runner, plan);
+  if (unchangedFailure !== null) findings.opening.push(sentence(unchangedFailure));
+  findings.fix = yield* findFix(runner, plan, unchangedFailure === null);
   yield* search.search(report);
   const fixed = findings.fix?.violates === null ? withTraits(runner.plan, findings.fix.traits) : null;
   if (fixed !== null) findings.faultyStep = yield* findFaultyStep(runner, fixed.config);

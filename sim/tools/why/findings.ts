@@ -3,11 +3,10 @@
  * then the conditions.
  */
 
-import { MODIFIED } from '../../contract/modification.ts';
+import { isModified, MODIFIED } from '../../contract/modification.ts';
 import { arrivalEventOf, type RunStep } from '../../steps/recorder.ts';
 import { findFirstDelivery, type LateMessage } from './arrivals.ts';
 import { byTime, type Cause } from './causes.ts';
-import { isModified } from './change-lines.ts';
 import { causeSentence, lateSentence, leadSentence } from './conditions.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { FaultyStep } from './faulty-step.ts';

@@ -1,10 +1,9 @@
 /** Finds the traits of a system that would have prevented a failure. */
-import { MODIFIED } from '../../contract/modification.ts';
+import { isModified, MODIFIED } from '../../contract/modification.ts';
 import { SetupError, type System, type Traits } from '../../contract/system.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import { setupOf } from '../../scenario/plan-of.ts';
 import { minimizeSubset } from './causes.ts';
-import { isModified } from './change-lines.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { DELAY_SEEDS, type Pausable } from './question.ts';
 import { findSideEffect } from './side-effects.ts';
@@ -28,13 +27,18 @@ export interface Fix {
  * One trait, or the fewest that prevent it together, and violate nothing else. If there are none,
  * the first that prevent it at the cost of another property; or null.
  * @param original the plan with all its expectations.
+ * @param suspectsModification false if the unchanged system fails too.
  */
-export function* findFix(runner: CounterfactualRunner, original: Plan): Pausable<Fix | null> {
+export function* findFix(
+  runner: CounterfactualRunner,
+  original: Plan,
+  suspectsModification = true,
+): Pausable<Fix | null> {
   const { plan, question, fromUs } = runner;
   // A run with other traits must be played from the start.
   if (fromUs > 0 || question.kind === 'message') return null;
   const failed = question.kind === 'answer' ? question.record.judgement?.verdict : question.name;
-  const undo: readonly Trait[] = isModified(plan) ? [[MODIFIED, false]] : [];
+  const undo: readonly Trait[] = isModified(plan) && suspectsModification ? [[MODIFIED, false]] : [];
   const suspects = [...undo, ...candidateTraits(plan, failed ?? '')];
   const rejected: Fix[] = [];
   function* isFix(traits: readonly Trait[]): Pausable<boolean> {

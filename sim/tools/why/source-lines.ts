@@ -4,10 +4,10 @@
  */
 
 import type { EffectSource } from '../../contract/machine.ts';
-import type { Modification } from '../../contract/modification.ts';
+import { isModified, type Modification, runsUserCode } from '../../contract/modification.ts';
 import { userFrames } from '../../engine/contract-violation.ts';
 import { arrivalEventOf, type RunStep } from '../../steps/recorder.ts';
-import { isModified, locateChanges } from './change-lines.ts';
+import { locateChanges } from './change-lines.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { locateHandler } from './handler-line.ts';
 import { kindOf } from './patterns.ts';
@@ -37,7 +37,7 @@ export function* findSourceLines(
   details: StepDetails,
   found: Map<RunStep, string>,
 ): Pausable<void> {
-  if (runner.plan.system.isBuiltIn && !isModified(runner.plan)) return;
+  if (!runsUserCode(runner.plan)) return;
   const hasChanges = (step: RunStep) => actorsOf(step).some((each) => details.changesIn(step, each).length > 0);
   const seen = new Set<string>();
   for (const step of steps) {

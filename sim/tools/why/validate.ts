@@ -5,6 +5,7 @@
  */
 
 import { formatDuration } from '../../base/time.ts';
+import { HIDDEN_STATE } from '../../contract/strictness.ts';
 import { type ContractRule, formatContractViolation } from '../../engine/contract-violation.ts';
 import { Simulation } from '../../engine/simulation.ts';
 import { findDifferences } from '../compare/differences.ts';
@@ -20,9 +21,6 @@ const ADVICE: Partial<Record<ContractRule, string>> = {
   'no mutation':
     'Mutating a state also changes the checkpoints. Return a copy, such as { ...state, list: [...state.list, item] }',
 };
-
-const LIKELY_MISTAKE =
-  'Most likely the system keeps data outside its states, such as a variable of its module, or it calls Math.random or Date. Use the state, ctx.random and ctx.nowUs';
 
 /** A strict run is slow, and a system that violates these rules nearly always does so early. */
 const MAX_STRICT_EVENTS = 100_000;
@@ -40,7 +38,7 @@ export function* validateRun(runner: CounterfactualRunner, hasRecurred: boolean)
   if (difference === null) return [];
   return [
     sentence(`No cause can be found, because a replay with no change differs: ${difference}`),
-    sentence(LIKELY_MISTAKE),
+    sentence(HIDDEN_STATE),
   ];
 }
 

@@ -1,0 +1,66 @@
+/**
+ * The control experiment for a modified system: the same scenario without the modification. Almost
+ * any change moves a failure to another operation or time, so it is not enough that the failure of
+ * the question disappears. The modification is the bug only if the unchanged system passes.
+ */
+import { isModified, MODIFIED } from '../../contract/modification.ts';
+import { Simulation } from '../../engine/simulation.ts';
+import { collectStatistics } from '../../report/metrics.ts';
+import { evaluateExpectations } from '../../report/results.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { type CounterfactualRunner, MAX_RECORDED_EVENTS } from './counterfactual-runner.ts';
+import { withTraits } from './fixes.ts';
+import type { Pausable, WhyQuestion } from './question.ts';
+
+/** Longer runs are compared up to this event, far beyond any failure for which traits are tried. */
+const MAX_EVENTS = 5 * MAX_RECORDED_EVENTS;
+
+/**
+ * A sentence on how the unchanged system fails too; null if it passes, or if nothing is modified.
+ * @param plan the original, with all its expectations.
+ */
+export function* findUnchangedFailure(runner: CounterfactualRunner, plan: Plan): Pausable<string | null> {
+  const { question, fromUs } = runner;
+  const control = isModified(plan) && fromUs === 0 ? withTraits(plan, [[MODIFIED, false]]) : null;
+  if (control === null) return null;
+  const unchanged = yield* play(runner, control);
+  const symptom = findSymptom(unchanged, question);
+  const failedThere = listFailed(unchanged, question);
+  if (symptom === null && (question.kind === 'answer' || failedThere.length === 0)) return null;
+  // The scenario may allow a few wrong results, or a violation for some time.
+  const failedHere = listFailed(yield* play(runner, plan), question);
+  const shared = failedHere.find((text) => failedThere.includes(text));
+  const failure = failedHere.length === 0 ? symptom : shared && `"${shared}" fails`;
+  return failure ? `The unchanged system fails too: With traits.${MODIFIED}=false, ${failure}` : null;
+}
+
+function* play(runner: CounterfactualRunner, plan: Plan): Pausable<Simulation> {
+  const run = new Simulation(plan, { gauges: false });
+  yield* runner.playUntil(run, plan.durationUs, MAX_EVENTS);
+  return run;
+}
+
+/** The failed expectations that the question may be about. */
+function listFailed(run: Simulation, question: WhyQuestion): readonly string[] {
+  return evaluateExpectations(run, collectStatistics(run))
+    .filter(({ result, subject }) => result === 'failed' && (question.kind !== 'property' || subject === question.name))
+    .map(({ text }) => text);
+}
+
+/** An event of the run that is of the same kind as the failure, whatever the scenario expects. */
+function findSymptom(run: Simulation, question: WhyQuestion): string | null {
+  if (question.kind === 'message') return null;
+  if (question.kind === 'property') {
+    const monitor = run.watches.find(({ name }) => name === question.name);
+    const isViolated = monitor?.holds === false || monitor?.lastBreak != null || run.breakdown?.rule === question.name;
+    return isViolated ? `"${question.name}" is violated` : null;
+  }
+  const { operation, judgement, startUs } = question.record;
+  // An operation that began just before the end has not had its time.
+  const overdue = run.world.pending().filter((each) => run.nowUs - each.startUs >= question.us - startUs);
+  const similar = (judgement === null ? overdue : run.history).find(
+    (each) => each.operation.kind === operation.kind && each.judgement?.verdict === judgement?.verdict,
+  );
+  const result = judgement === null ? 'no response' : `the verdict "${judgement.verdict}"`;
+  return similar === undefined ? null : `operation #${similar.id} gets ${result}`;
+}

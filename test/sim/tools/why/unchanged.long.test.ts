@@ -1,0 +1,71 @@
+/** `why` and `shrink` compare a modified system with the unchanged one. */
+import { expect, test } from 'vitest';
+import { modify } from '../../../../lib/index.ts';
+import { chord, gossip } from '../../../../lib/systems.ts';
+import { explainRun, textsOf } from '../../../../session/explain.ts';
+import { planFromRaw, runScenario } from '../../../../sim/tools/hunt/run.ts';
+import { eventBudget } from '../../../../sim/tools/hunt/time-limit.ts';
+import { firstFailure, Shrinker } from '../../../../sim/tools/shrink/shrinker.ts';
+
+/** Harmless: forwards each new version at once. */
+function metadata(state, input, ctx, original) {
+  const { origin, version } = input.message.carried.metadata;
+  if (state.store.some((entry) => entry.origin === origin && entry.metadata.version < version))
+    ctx.send(ctx.random.pick(state.store).origin, input.message);
+  return original(state, input, ctx);
+}
+
+/** A bug: remembers the owner of each key for ever. */
+const rules = {
+  knownOwner: (state, target, ctx, original) => state.owners[target.key] ?? original(state, target, ctx),
+  finish(state, result, ctx, original) {
+    const owners = result.goal.kind === 'lookup' ? { ...state.owners, [result.key]: result.owner } : state.owners;
+    return original({ ...state, owners }, result, ctx);
+  },
+};
+
+const systems = new Map([
+  ['eager', modify(gossip, { name: 'eager', messages: { peer: { metadata } } })],
+  ['caching', modify(chord, { name: 'caching', state: { owners: {} }, rules })],
+]);
+const ALWAYS_CORRECT = [{ 'correct results': 'always' }];
+
+async function explain(scenario, what?: string): Promise<string> {
+  const limits = { startLimits: () => [eventBudget(30_000)] };
+  return textsOf((await explainRun(planFromRaw(scenario, systems), what, limits)).sentences).join('\n');
+}
+
+test.each([
+  [ALWAYS_CORRECT, undefined],
+  [ALWAYS_CORRECT, 'correct results'],
+  [[], undefined],
+])('why does not blame a change for stale results that gossip has too: expect %j, about %s', async (expected, what) => {
+  const workload = [{ addFile: { rate: '0.5/s' } }, { filesOf: { rate: '1/s', from: '30s' } }];
+  const scenario = { system: 'eager', nodes: 5, duration: '50s', config: { t1: '5s' }, workload, expect: expected };
+  const text = await explain(scenario, what);
+  expect(text).toContain('The unchanged system fails too');
+  expect(text).not.toContain('Bug: The modification');
+});
+
+/** The owner of key 20 crashes at 2 s. The unchanged Chord is wrong only until it has stabilized. */
+const lookUpAt = (...times: readonly string[]) => ({
+  system: 'caching',
+  duration: '20s',
+  config: { idBits: 6, ids: [0, 16, 32, 48], successors: 3, stabilize: '2s' },
+  faults: [{ at: '2s', crash: '32' }],
+  script: times.map((at) => ({ at, lookup: { node: '0', key: 20 } })),
+  expect: ALWAYS_CORRECT,
+});
+
+test('why blames a change for a missed bound that the unchanged system meets with one wrong result', async () => {
+  const scenario = { ...lookUpAt('1s', '2001ms', '15s'), expect: [{ 'lookups correct': { 'at least': '60%' } }] };
+  expect(await explain(scenario, '2')).toContain('Bug: The modification');
+});
+
+test('the unchanged system still passes the scenario that shrink makes of a stale cache', async () => {
+  const options = { systems, hasTime: eventBudget(100_000) };
+  const failing = firstFailure(lookUpAt('1s', '14s', '15s'), options);
+  const { scenario, cost } = await new Shrinker(failing, options).run();
+  expect(cost).toBeLessThan(failing.cost);
+  expect(runScenario({ ...scenario, traits: { modified: false } }, { systems }).failures).toEqual([]);
+});
