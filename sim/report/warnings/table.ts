@@ -10,6 +10,7 @@ import { operationsReport } from '../operations.ts';
 import { findChangedFinding } from './found-run.ts';
 import { findBlockedClients, findInstantLoops, findSaturatedProcesses } from './load.ts';
 import { findMissingFields } from './missing-fields.ts';
+import { findUncalled, findUndeclared } from './modification.ts';
 import { findDiedOut, findMixedLatencies, findNoSuccess, findOverdue, findPending, findUnended } from './results.ts';
 import type { AssessedRun } from './run.ts';
 import { findSaturatedLinks } from './saturation.ts';
@@ -40,6 +41,8 @@ const NO_FILE = 'Only a report reads the comments of a scenario.';
 const TOPICS = {
   /** A reason for bad results. */
   cause: { search: 'A search provokes trouble on purpose.' },
+  /** A bug in the user's code, which may cause bad results as well as an empty pass. */
+  mistake: {},
   /** A part of the system or of the scenario that the run has not tested. */
   untested: { why: NO_CAUSE },
   /** The system has stopped serving, which no invariant notices. */
@@ -82,6 +85,8 @@ const ROWS = {
   'data file': { topic: 'scenario', find: findDoubtfulFiles },
   'partial history': { topic: 'metric', find: findPartialHistory },
   'missing field': { topic: 'untested', find: findMissingFields },
+  'undeclared name': { topic: 'mistake', find: findUndeclared, minShareOfRuns: 0 },
+  'uncalled function': { topic: 'untested', find: findUncalled, minShareOfRuns: 1 },
   'no success': { topic: 'stall', find: findNoSuccess, except: { report: 'Its last lines say so, and `noSuccess`.' } },
   overdue: { topic: 'stall', find: findOverdue },
   'blocked clients': { topic: 'stall', find: findBlockedClients },
