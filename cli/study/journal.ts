@@ -55,7 +55,7 @@ export function readJournals(folders: readonly string[], env: Shell['env']): rea
       const known = lines.get(key);
       if (known !== undefined && known.line.fingerprint !== line.fingerprint)
         throw new InputError(`${location}: this run has another fingerprint than in ${known.location}`);
-      lines.set(key, known ?? { line, location });
+      if (known === undefined || line.unrepeatable) lines.set(key, { line, location });
       if (line.version !== undefined) versions.set(line.code, line.version);
     }
   }

@@ -22,7 +22,8 @@ import { journalName, readJournals, studyJournal, toJournalLine } from './journa
 import { loadStudy } from './load.ts';
 import { describeIgnoredOptions } from './options.ts';
 import { studyProgress } from './progress.ts';
-import { createThreadPool, runMissing } from './runs.ts';
+import { runAndRepeatLast } from './repetition.ts';
+import { createThreadPool } from './runs.ts';
 import { parseShard, selectShare, wholeStudy } from './shard.ts';
 import { resultLines } from './text.ts';
 
@@ -55,7 +56,7 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
       progress?.tick();
     },
   };
-  const signal = await runMissing(runs, shell).finally(() => progress?.finish());
+  const signal = await runAndRepeatLast(runs, texts, shell).finally(() => progress?.finish());
   if (options.json === true) printJson(shell, toJson(results));
   else if (shard === null)
     printLines(shell, [...resultLines(results, palette, width), ...codeLines(findCode(shell)).map(palette.dim)]);

@@ -5,7 +5,10 @@ import { loadSource, type Source } from '../../platform/load/load.ts';
 import { InputError } from '../../platform/process/errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
-import { NondeterminismError } from '../../sim/contract/hosting.ts';
+import { listHostedCode, NondeterminismError } from '../../sim/contract/hosting.ts';
+import { runsUserCode } from '../../sim/contract/modification.ts';
+import { HIDDEN_STATE } from '../../sim/contract/strictness.ts';
+import { Simulation } from '../../sim/engine/simulation.ts';
 import { type ContractViolation, formatContractViolation, formatDuration, type Plan } from '../../sim/index.ts';
 import { datedEventText, textContextOf } from '../../sim/steps/text.ts';
 import { Lockstep, playableFromPlan } from '../../sim/tools/compare/lockstep.ts';
@@ -101,7 +104,9 @@ async function verifySeeds(source: Source, seeds: number, context: VerifyContext
   let events = 0;
   let runs = 0;
   const limits = new Set<string>();
+  const mayLeak = sharesModule(source.plan, shell);
   try {
+    if (mayLeak) await fillModule(source, context);
     for (const seed of chooseSeeds(source.plan.seed, seeds)) {
       if (!goesOn()) break;
       runs++;
@@ -112,12 +117,34 @@ async function verifySeeds(source: Source, seeds: number, context: VerifyContext
       if (track.events >= context.atMost) limits.add(`--events ${context.atMost}`);
       else if (source.limitUs < source.plan.durationUs) limits.add(`--until ${formatDuration(source.limitUs)}`);
       status?.show(() => escapeLine(`${source.file}: seed ${runs} of ${seeds}, ${counted(events, 'event')}`));
-      if (flaw !== null) return { runs, events, flaw: { seed, ...flaw } };
+      if (flaw === null) continue;
+      const hint = mayLeak && flaw.kind === 'DIFFERENT' ? [`  ${HIDDEN_STATE}`] : [];
+      return { runs, events, flaw: { seed, ...flaw, lines: [...flaw.lines, ...hint] } };
     }
     return { runs, events, flaw: null, ...(limits.size > 0 && { limitedBy: [...limits] }) };
   } finally {
     fresh.close();
     status?.leave();
+  }
+}
+
+/** Whether all runs in a process share the variables of a user's module. Hosted code gets new ones. */
+function sharesModule(plan: Plan, shell: Shell): boolean {
+  return findCode(shell)?.kind === 'module' && runsUserCode(plan) && listHostedCode(plan.system).length === 0;
+}
+
+/**
+ * Runs in lockstep and the fresh process all fill a variable of the module alike. So this process
+ * first plays another seed, as a study does, and the scenario's seed, as a rewind does.
+ */
+async function fillModule({ plan, limitUs }: Source, { shell, atMost, goesOn }: VerifyContext): Promise<void> {
+  for (const seed of chooseSeeds(plan.seed, 2).toReversed()) {
+    try {
+      const run = new Simulation({ ...plan, seed }, { gauges: false });
+      while (goesOn() && run.runUntil(limitUs, Math.min(BATCH, atMost - run.events)) === BATCH) await shell.turn();
+    } catch {
+      // The scenario need not suit another seed, and the compared runs report their own errors.
+    }
   }
 }
 

@@ -69,6 +69,9 @@ async function importModule(module: string, file: string): Promise<object> {
   }
 }
 
+/** The function and the file of a stack frame. */
+const LOCATION = /^([^/]* \()?(.*)(?=:\d+:\d+)/;
+
 /** What is wrong, with its place. */
 async function describeLoadError(module: string, error: Error): Promise<string> {
   if (/ES Module|outside a module/.test(error.message)) return 'its package.json needs "type": "module"';
@@ -76,7 +79,7 @@ async function describeLoadError(module: string, error: Error): Promise<string> 
   const wrong = await findSyntaxError(module).catch(() => null);
   if (wrong !== null) return wrong;
   const { systemFrames } = await import('../../sim/engine/contract-violation.ts');
-  const place = systemFrames(error)[0];
+  const place = systemFrames(error)[0]?.replace(LOCATION, (_, name = '', path) => name + formatUserPath(path));
   return place === undefined ? error.message : `${error.message}\n  at ${place}`;
 }
 

@@ -24,6 +24,8 @@ export interface RunResult extends RunTask, RunMeasures {
   readonly fingerprint: string;
   /** Why the run ended early; its values do not count. */
   readonly broke?: string;
+  /** The study has repeated this run in a new thread, with another result. */
+  readonly unrepeatable?: true;
 }
 
 /**

@@ -3,6 +3,7 @@ import { groupBy, sumOf } from '../../base/collections.ts';
 import { counted, formatNumber } from '../../base/format.ts';
 import { formatDuration } from '../../base/time.ts';
 import { formatWarning } from '../../contract/advice.ts';
+import { HIDDEN_STATE } from '../../contract/strictness.ts';
 import { COOL_DOWN } from '../../report/warnings/results.ts';
 import { describeRefusal } from '../../report/warnings/setup.ts';
 import type { Warning } from '../../report/warnings/table.ts';
@@ -39,12 +40,19 @@ export function listWarnings(results: Results): readonly string[] {
   };
   const warned = cells.flatMap((result) => tallyWarnings(result, measures).map((each) => ({ ...each, result })));
   return [
+    ...describeUnrepeatable(results),
     ...warnings,
     ...measures.flatMap((_, index) => explainEmptyCells(results.study, cells, index)),
     ...inRuns('undecided', 'an expectation was undecided, which counts as not met'),
     ...inRuns('expectsNothing', 'the scenario expects nothing, which counts as met'),
     ...Array.from(groupBy(warned, ({ key }) => key).values(), describeCells),
   ];
+}
+
+function describeUnrepeatable(results: Results): readonly string[] {
+  const run = results.runs().find(({ unrepeatable }) => unrepeatable);
+  if (run === undefined) return [];
+  return [`No result can be trusted: a run with seed ${run.seed} was different when it was repeated. ${HIDDEN_STATE}`];
 }
 
 /** Why a measure has no value, or lacks the distribution that the study plots. */

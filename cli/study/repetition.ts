@@ -1,0 +1,46 @@
+/**
+ * A thread executes many runs with one copy of the user's module, so a variable of that module carries
+ * data from run to run. To notice this, a study repeats its last run of such code in a new thread.
+ */
+import { findCode } from '../../platform/load/code.ts';
+import { runsUserCode } from '../../sim/contract/modification.ts';
+import { PlanCache, type RunResult, type RunTask } from '../../sim/tools/study/run.ts';
+import type { EndSignal, Shell } from '../shell/shell.ts';
+import { hasOtherMetrics } from './journal.ts';
+import { createThreadPool, type Runs, runMissing } from './runs.ts';
+
+/**
+ * Like `runMissing`. If the repetition differs, `done` gets that run once more, as `unrepeatable`.
+ * @param texts the scenarios.
+ */
+export async function runAndRepeatLast(runs: Runs, texts: readonly string[], shell: Shell): Promise<EndSignal | null> {
+  if (findCode(shell)?.kind !== 'module') return runMissing(runs, shell);
+  const batches: (readonly RunTask[])[] = [];
+  const results = new Map<string, RunResult>();
+  const missing = () => {
+    const tasks = runs.missing();
+    batches.push(tasks);
+    return tasks;
+  };
+  const done = (result: RunResult) => {
+    results.set(result.run, result);
+    runs.done(result);
+  };
+  const signal = await runMissing({ ...runs, missing, done }, shell);
+  if (signal !== null) return signal;
+
+  const systems = await shell.systems();
+  const plans = texts.map((text) => new PlanCache(text, systems));
+  // A run without a fingerprint was aborted, perhaps for lack of memory.
+  const last = batches
+    .flat()
+    .findLast((task) => results.get(task.run)?.fingerprint && runsUserCode(plans[task.scenario ?? 0].planOf(task)));
+  const pending = last === undefined ? [] : [last];
+  const compare = (again: RunResult) => {
+    const first = results.get(again.run) as RunResult;
+    if (first.fingerprint !== again.fingerprint || hasOtherMetrics(first, again))
+      runs.done({ ...first, unrepeatable: true });
+  };
+  const open = () => createThreadPool(texts, 1, shell);
+  return runMissing({ open, missing: () => pending.splice(0), done: compare }, shell);
+}
