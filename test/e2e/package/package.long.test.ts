@@ -113,6 +113,12 @@ test('a reader changes a rule of Chord and a handler of gossip, with strict type
   expect(run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', reader.folder).out).toBe('');
 });
 
+test.runIf(isFull)('a reader gives Chord a cache and proximity routing, with strict types and no cast', () => {
+  const reader = inNewFolder('improvements');
+  reader.follow(readFileSync(join(installed, 'build/docs/how-to/improve-a-protocol.md'), 'utf8'));
+  expect(run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', reader.folder).out).toBe('');
+});
+
 test.runIf(isFull).each([
   ['tutorials/first-study', /no difference/],
   ['how-to/test-ordinary-code', /Tests +1 passed/],
