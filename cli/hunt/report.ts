@@ -13,6 +13,7 @@ import { withDeclaredKinds } from '../../sim/tools/hunt/coverage.ts';
 import type { SearchVerdict } from '../../sim/tools/hunt/search.ts';
 import type { HuntBase } from '../../sim/tools/hunt/swarm.ts';
 import {
+  describeUntried,
   describeUnused,
   suggestFaults,
   summarizeVariation,
@@ -129,6 +130,7 @@ export function print(
     ...unused.flatMap(warn),
     ...sometimesLines(coverage, seeds, layout),
     ...(showsGaps ? [...gapLines(coverage, layout), ...aimAdviceLines(base, coverage, layout)] : []),
+    ...(showsGaps ? describeUntried(base).flatMap((text) => paragraph(text, 2, width).map(palette.dim)) : []),
     ...(showsGaps ? silenceAdviceLines(varied.faults, layout) : []),
     ...(saved.length > 0 || seeds === 0 ? [] : weaknessLines(couldFail, varied, info, width).map(palette.warning)),
     ...(seeds === count || hasStopped ? [] : [palette.dim('  The same command with --resume continues from here.')]),

@@ -14,9 +14,10 @@ import {
 } from '../../sim/tools/hunt/counterexamples.ts';
 import type { Failure } from '../../sim/tools/hunt/failure.ts';
 import type { Diagnosis } from '../../sim/tools/hunt/missed-deadline.ts';
+import { scenarioForFailure } from '../../sim/tools/hunt/patience.ts';
 import type { CountedRun } from '../../sim/tools/hunt/search.ts';
 import { diagnoseSeed } from '../../sim/tools/hunt/seed.ts';
-import { type HuntBase, runsAsWritten, scenarioForSeed } from '../../sim/tools/hunt/swarm.ts';
+import { type HuntBase, runsAsWritten } from '../../sim/tools/hunt/swarm.ts';
 import { writeNew } from '../files/write.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { OpenJournal } from './journal.ts';
@@ -78,7 +79,7 @@ export class HuntResults {
     for (const failure of result.failures) {
       if (this.files.has(failure.key)) continue;
       const systems = new Map([[system.name, system]]);
-      const scenario = scenarioForSeed(base, String(result.seed), systems);
+      const scenario = scenarioForFailure(base, result.seed, failure, systems);
       const origin = `Found: by a hunt of ${file}, with seed ${result.seed}.`;
       const text = stampFinding(counterexampleYaml(scenario, failure, origin), systems);
       const name = `${counterexampleName(system, failure)}${suffix}`;

@@ -10,10 +10,11 @@ import type { Plan } from '../../sim/scenario/plan.ts';
 import type { RawMap } from '../../sim/scenario/syntax/raw.ts';
 import { scenarioAsWritten } from '../../sim/tools/hunt/as-written.ts';
 import { counterexampleYaml } from '../../sim/tools/hunt/counterexamples.ts';
+import { scenarioForFailure } from '../../sim/tools/hunt/patience.ts';
 import { ScenarioError } from '../../sim/tools/hunt/run.ts';
 import { search as searchSeeds } from '../../sim/tools/hunt/search.ts';
 import { diagnoseSeed, runVariation } from '../../sim/tools/hunt/seed.ts';
-import { createHuntBase, scenarioForSeed } from '../../sim/tools/hunt/swarm.ts';
+import { createHuntBase } from '../../sim/tools/hunt/swarm.ts';
 import { validateFaultTemplates } from '../../sim/tools/hunt/templates.ts';
 import { type Control, eventBudget } from '../../sim/tools/hunt/time-limit.ts';
 import { describeUnused } from '../../sim/tools/hunt/variation-summary.ts';
@@ -49,7 +50,7 @@ export async function search<P extends ProtocolTypes, Settings, N extends Names 
     onProgress: ({ seed }) => onProgress?.({ runs: seed - from + 1 }),
   });
   const found = tally.counterexamples.map(({ firstSeed: seed, failure }) => {
-    const failing = scenarioForSeed(base, String(seed), systems);
+    const failing = scenarioForFailure(base, seed, failure, systems);
     const origin = `Found: by a search, with seed ${seed}.`;
     const scenario = stampFinding(counterexampleYaml(failing, failure, origin), systems);
     const diagnosis = diagnoseSeed(base, { firstSeed: seed, failure }, systems);

@@ -1,13 +1,16 @@
+import packageJson from '../../package.json' with { type: 'json' };
 import { stampFinding } from '../../platform/findings/stamp.ts';
 import { propertiesOf } from '../../sim/contract/progress.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { ProtocolTypes, System } from '../../sim/protocol.ts';
 import { entriesOf, type RawMap, withKey } from '../../sim/scenario/syntax/raw.ts';
-import { counterexampleYaml } from '../../sim/tools/hunt/counterexamples.ts';
+import { type Counterexample, counterexampleYaml, onlyFailing } from '../../sim/tools/hunt/counterexamples.ts';
 import type { Diagnosis } from '../../sim/tools/hunt/missed-deadline.ts';
+import { scenarioForFailure } from '../../sim/tools/hunt/patience.ts';
+import { planFromRaw } from '../../sim/tools/hunt/run.ts';
 import { search } from '../../sim/tools/hunt/search.ts';
 import { diagnoseSeed, runVariation } from '../../sim/tools/hunt/seed.ts';
-import { type HuntBase, scenarioForSeed } from '../../sim/tools/hunt/swarm.ts';
+import type { HuntBase } from '../../sim/tools/hunt/swarm.ts';
 import { eventBudget, unlessOutOfTime, withLimit } from '../../sim/tools/hunt/time-limit.ts';
 import { caveatTexts, type Minimized, minimize, shrinkageText } from '../../sim/tools/shrink/minimize.ts';
 import { firstFailure } from '../../sim/tools/shrink/shrinker.ts';
@@ -16,6 +19,7 @@ import { formatSteps, traceTitle } from '../../sim/tools/why/trace-text.ts';
 import { errorAtCallSite } from './caller.ts';
 import { withChecks } from './checks.ts';
 import { FailureFiles } from './failure-files.ts';
+import { describeLostRoles } from './lost-roles.ts';
 import type { Named, Names } from './names.ts';
 import { findTestFile, runnerTest, type TestFunction } from './runner.ts';
 import { type AnySystem, systemsWith } from './scenario.ts';
@@ -28,7 +32,7 @@ export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings =
   readonly runs?: number;
   /** When to stop, also in the middle of a run. */
   readonly seconds?: number;
-  /** Run only this seed: the message of a failure names it. */
+  /** Run only this seed. A failure names it with the `version` that keeps its run the same. */
   readonly seed?: number;
   /** Default: `test` of Vitest or `node:test`. Use `test.only` or `test.skip` to select tests. */
   readonly test?: TestFunction;
@@ -55,7 +59,7 @@ export function fuzz<P extends ProtocolTypes, Settings, N extends Names = Names>
   const errorHere = errorAtCallSite(fuzz);
   test(name, { timeout: Infinity }, async (context) => {
     const own = withChecks(system, [variations.always ?? [], variations.eventually ?? []]);
-    const { base, warnings: aboutOptions } = loadVariations(own, variations, errorHere);
+    const { base, warnings: aboutOptions, whyUndecided } = loadVariations(own, variations, errorHere);
     warnOnce(aboutOptions, system);
     const systems = systemsWith(own);
     const count = seed === undefined ? (runs ?? (seconds === undefined ? 100 : Infinity)) : 1;
@@ -74,19 +78,23 @@ export function fuzz<P extends ProtocolTypes, Settings, N extends Names = Names>
     const { result, reasons, tally } = await search({ from: seed ?? 1, count, run, turn });
     const files = new FailureFiles(findTestFile(context), name);
     if (result === 'failed') {
-      const found = await minimizeSeed(base, tally.counterexamples[0].firstSeed, systems);
+      const found = await minimizeSeed(base, tally.counterexamples[0], systems);
       const toSeeIt = await files.write(stampFinding(scenarioText(found, name, system), systems), system.name);
       const diagnosis = diagnoseSeed(base, tally.counterexamples[0], systems, REMEDIES);
-      throw errorHere(failureMessage(found, diagnosis, toSeeIt));
+      const lostRoles = describeLostRoles(planFromRaw(found.scenario, systems), found.failure);
+      const repeat = `seed: ${found.seed}, version: '${variations.version ?? packageJson.version}'`;
+      const toRepeatIt = `To repeat only this run, add "${repeat}" to the options of fuzz.`;
+      throw errorHere([...lostRoles, ...formatFailure(found, diagnosis), toRepeatIt, ...toSeeIt].join('\n'));
     }
     files.remove();
+    if (seed !== undefined && variations.version === undefined) warnOnce([UNPINNED_SEED], system);
     warnOnce([...(vacuous ?? []), ...tally.warnings], system);
-    if (result === 'undecided')
-      throw errorHere(
-        `No violation was found, but the test is undecided: ${reasons.map(({ text }) => text).join('; ')}`,
-      );
+    const why = whyUndecided ?? reasons.map(({ text }) => text).join('; ');
+    if (why !== '') throw errorHere(`No violation was found, but the test is undecided: ${why}`);
   });
 }
+
+const UNPINNED_SEED = 'A "seed" may give another run in each release: add the "version" in which it failed.';
 
 /** Lets the test runner do other work between two runs. */
 const turn = () => new Promise<void>((resolve) => setImmediate(resolve));
@@ -94,8 +102,13 @@ const turn = () => new Promise<void>((resolve) => setImmediate(resolve));
 type FuzzFailure = Minimized & { readonly seed: number };
 
 /** The budget counts events, so a seed gives the same result on any host. */
-async function minimizeSeed(base: HuntBase, seed: number, systems: ReadonlyMap<string, System>): Promise<FuzzFailure> {
-  const failing = firstFailure(scenarioForSeed(base, String(seed), systems), { systems, hasTime: () => true });
+async function minimizeSeed(
+  base: HuntBase,
+  { firstSeed: seed, failure }: Counterexample,
+  systems: ReadonlyMap<string, System>,
+): Promise<FuzzFailure> {
+  const scenario = onlyFailing(scenarioForFailure(base, seed, failure, systems), failure);
+  const failing = firstFailure(scenario, { systems, hasTime: () => true });
   if (failing === null) throw new Error(`seed ${seed} fails only sometimes, so the system is not deterministic`);
   return {
     seed,
@@ -119,8 +132,8 @@ function scenarioText<P extends ProtocolTypes, Settings>(
   return counterexampleYaml(known, failure, `Found: by the test "${test}", with seed ${seed}.`);
 }
 
-function failureMessage(found: FuzzFailure, diagnosis: Diagnosis | null, toSeeIt: readonly string[]): string {
-  const { seed, failure, summary, trace, conditions } = found;
+function formatFailure(found: FuzzFailure, diagnosis: Diagnosis | null): readonly string[] {
+  const { failure, summary, trace, conditions } = found;
   const { property, message, text } = failure;
   const steps = toStepTexts(trace);
   const section = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
@@ -136,7 +149,5 @@ function failureMessage(found: FuzzFailure, diagnosis: Diagnosis | null, toSeeIt
     `Expected: ${text}`,
     `${shrinkageText(found)}.`,
     ...caveatTexts(found),
-    `To repeat only this run, add "seed: ${seed}" to the options of fuzz.`,
-    ...toSeeIt,
-  ].join('\n');
+  ];
 }

@@ -1,6 +1,5 @@
 /** Turns the options of `fuzz` into a scenario that varies with each seed, as in `hunt`. */
 
-import { MINUTE, SECOND } from '../../sim/base/time.ts';
 import { PROGRESS } from '../../sim/contract/progress.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { didYouMean } from '../../sim/scenario/errors/problem.ts';
@@ -8,11 +7,15 @@ import type { Aim } from '../../sim/scenario/language/hunt.ts';
 import { formatProblems, loadRawScenario, type Problem } from '../../sim/scenario/load.ts';
 import { durationText, hasRate, type RawMap, readDuration, withKey } from '../../sim/scenario/syntax/raw.ts';
 import { boundedEndUs } from '../../sim/tools/hunt/fair-deadlines.ts';
+import { readOwnDurationUs, withDuration } from '../../sim/tools/hunt/fault-entries.ts';
+import { hasHarshDraws } from '../../sim/tools/hunt/legacy.ts';
 import type { Remedies } from '../../sim/tools/hunt/missed-deadline.ts';
+import { roundToMilliseconds } from '../../sim/tools/hunt/quantities.ts';
 import { createHuntBase, type HuntBase } from '../../sim/tools/hunt/swarm.ts';
 import { describeUnused } from '../../sim/tools/hunt/variation-summary.ts';
 import type { ErrorFactory } from './caller.ts';
 import { type Checks, propertyNames } from './checks.ts';
+import * as legacy from './legacy.ts';
 import type { Names } from './names.ts';
 import {
   type AnySystem,
@@ -22,6 +25,7 @@ import {
   type Scenario,
   systemsWith,
 } from './scenario.ts';
+import { chooseTimes, findLackOfTime } from './times.ts';
 
 /** A rate such as `2/s`, or all that `workload:` can say: `{ rate: '2/s', keys: { zipf: 1.1 } }`. */
 export type Load = string | Readonly<Record<string, unknown>>;
@@ -31,7 +35,7 @@ export interface Variations<P extends ProtocolTypes, Settings, N extends Names =
   extends Omit<Scenario<P, Settings, N>, 'nodes' | 'seed' | 'workload' | 'faults' | 'expect' | 'hunt'> {
   /** The number of processes at the start, or the smallest and the largest number. */
   readonly nodes?: number | readonly [least: number, most: number];
-  /** The mean latency one way, or the smallest and the largest mean. Default: 5ms to 50ms. */
+  /** The mean latency one way, or the smallest and the largest mean, with long tails. Default: no delay above 50ms. */
   readonly latency?: Duration | readonly [least: Duration, most: Duration];
   /** The highest probability that a packet is lost. */
   readonly loss?: number | string;
@@ -62,7 +66,7 @@ export interface Variations<P extends ProtocolTypes, Settings, N extends Names =
    * true. Every system has `'progress'`, and one with a judge has `'correct results'`.
    */
   readonly eventually?: Checks<P, N>;
-  /** How long this may take. Default: 30s. */
+  /** How long this may take. By default, a system that needs more than 30s gets five more minutes. */
   readonly within?: Duration;
 }
 
@@ -78,21 +82,40 @@ const NAMED_FAULTS = {
   partition: { partition: { between: ['any 2', 'rest'], for: '10s' } },
 } as const;
 
+interface LoadedVariations {
+  readonly base: HuntBase;
+  readonly warnings: readonly string[];
+  /** Why these options cannot give a pass; null if they can. */
+  readonly whyUndecided: string | null;
+}
+
 /** @throws Error with all problems of the options. */
 export function loadVariations<P extends ProtocolTypes, Settings>(
   system: AnySystem<P, Settings>,
   options: Variations<P, Settings>,
   errorHere: ErrorFactory,
-): { readonly base: HuntBase; readonly warnings: readonly string[] } {
-  const scenario = buildScenario(system.name, options as Variations<ProtocolTypes, unknown>);
-  const loaded = loadRawScenario(scenario, { file: 'fuzz', systems: systemsWith(system) });
-  if (!loaded.ok) throw errorHere(formatProblems(loaded.problems.map(relocateProblem)));
-  // Nobody wrote this scenario: all its faults are at time 0.
-  const base = { ...createHuntBase(withKey(scenario, 'faults', undefined), loaded.plan), asWritten: null };
+): LoadedVariations {
+  const load = (longestUs: number) => {
+    const scenario = buildScenario(system.name, options as Variations<ProtocolTypes, unknown>, longestUs);
+    const loaded = loadRawScenario(scenario, { file: 'fuzz', systems: systemsWith(system) });
+    if (!loaded.ok) throw errorHere(formatProblems(loaded.problems.map(relocateProblem)));
+    // Nobody wrote this scenario: all its faults are at time 0.
+    const base = { ...createHuntBase(withKey(scenario, 'faults', undefined), loaded.plan), asWritten: null };
+    return { base, plan: loaded.plan };
+  };
+  const isHarsh = hasHarshDraws(options);
+  // The first load tells how much time the faults have. A named fault takes at most two thirds of it.
+  const { base, plan } = load(isHarsh ? Infinity : Math.max(1, roundToMilliseconds((load(1).base.untilUs * 2) / 3)));
+  const patient = isHarsh || options.within !== undefined ? [] : propertyNames(options.eventually ?? []);
+  const lack = findLackOfTime(base, options);
   const ignored = Object.entries(REPLACED_KEYS).flatMap(([key, instead]) =>
     key in options ? `fuzz ignores the option "${key}": use ${instead}.` : [],
   );
-  return { base, warnings: [...ignored, ...describeUnused(base, loaded.plan)] };
+  return {
+    base: { ...base, defaultDeadlines: [...base.defaultDeadlines, ...patient] },
+    warnings: [...ignored, ...describeUnused(base, plan), ...(lack === null ? [] : [lack.text])],
+    whyUndecided: lack?.isTotal && !isHarsh ? lack.text : null,
+  };
 }
 
 /** Keys of a scenario that `fuzz` makes from its own options. */
@@ -122,16 +145,22 @@ function relocateProblem(problem: Problem): Problem {
 const OPTIONS = [
   ...['nodes', 'participants', 'duration', 'variant', 'traits', 'config', 'network', 'churn', 'supervise', 'script'],
   ...['latency', 'loss', 'duplicate', 'faults', 'aim', 'late', 'operations', 'always', 'eventually', 'within'],
-  ...['runs', 'seconds', 'seed', 'test', 'overdue', 'errorBudget', 'writes', 'calm', 'strict', 'processing'],
+  ...['runs', 'seconds', 'seed', 'test', 'overdue', 'errorBudget', 'writes', 'calm', 'strict', 'version', 'processing'],
 ];
 
-function buildScenario(system: string, options: Variations<ProtocolTypes, unknown>): RawMap {
+function expandFault(name: keyof typeof NAMED_FAULTS, longestUs: number): RawMap {
+  const fault = NAMED_FAULTS[name] ?? { [name]: 'any' };
+  return (readOwnDurationUs(fault) ?? 0) > longestUs ? withDuration(fault, longestUs) : fault;
+}
+
+/** @param longestUs how long a named fault may last. */
+function buildScenario(system: string, options: Variations<ProtocolTypes, unknown>, longestUs: number): RawMap {
   const { nodes, latency, loss, duplicate, aim, late, faults = [], operations = {}, writes, ...others } = options;
-  const { always = [], eventually = [], within = '30s', calm = writes && '30s', ...rest } = others;
-  const { duration = defaultDuration(calm, within) } = rest;
-  const templates = faults.map((fault) =>
-    typeof fault === 'string' ? (NAMED_FAULTS[fault] ?? { [fault]: 'any' }) : fault,
-  );
+  const { always = [], eventually = [], within: _within, calm: _calm, ...rest } = others;
+  const templates = faults.map((fault) => (typeof fault === 'string' ? expandFault(fault, longestUs) : fault));
+  const { within, calm, duration } = hasHarshDraws(options)
+    ? legacy.chooseTimes(options)
+    : chooseTimes(options, templates);
   const hasFaults = templates.length > 0 || rest.churn !== undefined || calm !== undefined;
   const workload = [...toWorkload(operations), ...toWorkload(writes ?? {}, { until: calm })];
   const latestUs = (readDuration(duration) ?? 0) - (readDuration(within) ?? 0);
@@ -165,13 +194,6 @@ function toWorkload(loads: Readonly<Record<string, Load | undefined>>, defaults:
   return Object.entries(loads).map(([name, load]) => ({
     [name]: typeof load === 'string' ? { rate: load, ...defaults } : load && { ...defaults, ...load },
   }));
-}
-
-/** A minute, or as long as the faults, the deadline and some operations after it need. */
-function defaultDuration(calm: Duration | undefined, within: Duration): string {
-  const withinUs = readDuration(within) ?? 0;
-  if (calm === undefined && withinUs <= MINUTE) return '1m';
-  return durationText((readDuration(calm) ?? 0) + withinUs + 30 * SECOND);
 }
 
 function toRange<T>(value: T | readonly [T, T] | undefined): readonly [T, T] | undefined {

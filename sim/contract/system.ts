@@ -403,6 +403,8 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
   readonly aboutAnswers?: true;
   /** Why `check` has nothing to test, such as a setting that is off; else null. It is then undecided. */
   whyUntested?(world: World<P>, judgeState: J): string | null;
+  /** Why correct code cannot make it true, such as a repair that is off; else null. A hunt then does not expect it by default. */
+  whyUnreachable?(world: World<P>): string | null;
   /** For a check that allows some time, such as for a failover. A run that ends before is undecided. */
   readonly timeLimit?: TimeLimit<P, J>;
   /** It must always hold, unless the scenario's `expect` says something else about it. */

@@ -7,8 +7,9 @@
 import { formatDuration as at } from '../base/time.ts';
 import type { PropertyMonitor } from '../engine/measure/monitors.ts';
 import { type Deadline, deadlineStartText, deadlineWindow } from '../scenario/deadlines.ts';
+import type { Requirement } from '../scenario/plan.ts';
 import { type Assessment, currentViolationSuffix, provisional } from './assessment.ts';
-import { type Decision, falseIntervals, firstWithin, type RunSoFar } from './requirement.ts';
+import { type Decision, falseIntervals, findInitialTruth, firstWithin, type RunSoFar } from './requirement.ts';
 
 export function assessDeadline(
   requirement: Deadline,
@@ -26,6 +27,9 @@ export function assessDeadline(
   }
   const { sinceUs, deadlineUs } = window;
   const missed = { kind: requirement.kind, status, deadlineUs };
+  const onlyAtFirst = describeLostInitialState(requirement, monitor, run);
+  if (onlyAtFirst !== null)
+    return { standing: status, brief: 'true only at first; use "stable"', finding: onlyAtFirst };
   if (finished && status === 'open') {
     const finding = `the deadline, ${at(deadlineUs)}, is after the end of the run, ${at(nowUs)}`;
     return { standing: status, brief: `due by ${at(deadlineUs)}`, finding };
@@ -41,6 +45,17 @@ export function assessDeadline(
     return { ...provisional(status, since, run, `true ${since}`), ...numbers };
   }
   return { ...assessInTime(requirement, sinceUs, deadlineUs, trueUs), ...numbers };
+}
+
+/** Why an `eventually` is undecided, if only the initial state has met it by the deadline; else null. */
+export function describeLostInitialState(
+  requirement: Requirement,
+  monitor: PropertyMonitor,
+  run: RunSoFar,
+): string | null {
+  const initial = findInitialTruth(requirement, monitor, run);
+  if (initial?.lostUs == null || initial.regainedUs !== null || run.nowUs < initial.deadlineUs) return null;
+  return `true when the period began, but false from ${at(initial.lostUs)} to the deadline; to test convergence, write "stable" for "eventually"`;
 }
 
 type MissedDeadline = Pick<Deadline, 'kind'> & Pick<Decision, 'status'> & { readonly deadlineUs: number };

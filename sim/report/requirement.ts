@@ -28,12 +28,44 @@ export interface Decision {
 }
 
 export function decide(requirement: PropertyRequirement, monitor: PropertyMonitor, run: RunSoFar): Decision {
-  const decision = decideAsSeen(requirement, monitor, run);
+  const decision = discountInitialState(decideAsSeen(requirement, monitor, run), requirement, monitor, run);
   const isPassing = decision.status === 'met' || decision.status === 'holding';
   if (monitor.untested !== undefined && isPassing && !expectsViolation(requirement.kind))
     return { status: 'open', atUs: null };
   if (isPassing && restsOnTimeLimit(requirement, monitor, run)) return { status: 'open', atUs: null };
   return monitor.gaveUp === null || wasSeen(requirement.kind, decision) ? decision : { status: 'open', atUs: null };
+}
+
+/**
+ * Most systems start in a good state, which says nothing about convergence. So if the property of
+ * an `eventually` is true when the period begins, it must stay true, or become true again in time.
+ */
+function discountInitialState(
+  seen: Decision,
+  requirement: PropertyRequirement,
+  monitor: PropertyMonitor,
+  run: RunSoFar,
+): Decision {
+  const initial = findInitialTruth(requirement, monitor, run);
+  if (initial === null) return seen;
+  if (initial.lostUs === null)
+    return run.finished || run.nowUs > initial.deadlineUs ? seen : { ...seen, status: 'holding' };
+  return initial.regainedUs === null ? { status: 'open', atUs: null } : { ...seen, atUs: initial.regainedUs };
+}
+
+/** For an `eventually` whose property is true when the period begins: what became of it by the deadline. */
+export function findInitialTruth(requirement: Requirement, { trueIntervals }: PropertyMonitor, run: RunSoFar) {
+  if (requirement.kind !== 'eventually' || requirement.acceptsInitialState) return null;
+  const window = deadlineWindow(requirement, run);
+  if (window === null || run.nowUs < window.sinceUs) return null;
+  const index = trueIntervals.findLastIndex((each) => firstWithin([each], window.sinceUs, window.sinceUs) !== null);
+  if (index < 0) return null;
+  const inTime = (us: number | null = null) => (us !== null && us <= window.deadlineUs ? us : null);
+  return {
+    ...window,
+    lostUs: inTime(trueIntervals[index].untilUs),
+    regainedUs: inTime(trueIntervals[index + 1]?.fromUs),
+  };
 }
 
 /** Whether the property meets the requirement only in the time in which its own limit keeps it true. */

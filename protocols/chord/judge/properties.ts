@@ -23,6 +23,7 @@ import {
   type Ring,
 } from './ground-truth.ts';
 import type { JudgeState } from './state.ts';
+import { whyFingersStay, whyKeysStay, whyPointersStay, whyTooSmall } from './unreachable.ts';
 
 type ChordProperty = Property<ChordTypes, JudgeState>;
 type RingCheck = (ring: Ring) => Violation | null;
@@ -208,11 +209,13 @@ export const PROPERTIES = {
     description: 'No extended successor list contains a peer twice. This cannot hold in a ring smaller than the list.',
     source: `${TSE}: NoDuplicates`,
     ...ringProperty(noDuplicates),
+    whyUnreachable: whyTooSmall,
   },
   'ordered successor lists': {
     description: 'Of any three entries of an extended successor list, the second lies between the others.',
     source: `${TSE}: OrderedSuccessorLists`,
     ...ringProperty(orderedSuccessorLists),
+    whyUnreachable: whyTooSmall,
   },
   'one live successor': {
     description: 'Every successor list has an entry that is a live member.',
@@ -223,11 +226,13 @@ export const PROPERTIES = {
     description: 'At least r + 1 members are skipped by no adjacent pair of any extended successor list.',
     source: `${TSE}: SufficientPrincipals`,
     ...ringProperty(sufficientPrincipals),
+    whyUnreachable: whyTooSmall,
   },
   'inductive invariant': {
     description: 'One live successor and sufficient principals: what the corrected operations preserve.',
     source: `${TSE}: Invariant`,
     ...ringProperty(inductiveInvariant),
+    whyUnreachable: whyTooSmall,
   },
   'valid ring': {
     description: 'The conjunction of the four necessary invariants.',
@@ -238,12 +243,14 @@ export const PROPERTIES = {
     description: 'Every successor list and predecessor matches the true membership.',
     source: `${CCR}: Ideal`,
     ...ringProperty(idealPointers, tablesTouched),
+    whyUnreachable: whyPointersStay,
     whyUntested: withoutMembers,
   },
   'ideal ring': {
     description: 'Every successor list, predecessor and finger matches the true membership.',
     source: `${CCR}: Ideal; ToN 2003, section IV-E.2`,
     ...ringProperty(idealRing, tablesTouched),
+    whyUnreachable: whyFingersStay,
     whyUntested: withoutMembers,
   },
   'no stored key lost': {
@@ -256,6 +263,7 @@ export const PROPERTIES = {
     description: 'Each file is stored on the owner of its key and on its successors, `replicas` peers in all.',
     source: 'ToN 2003, section IV-A: successor(key)',
     check: checkKeysInPlace,
+    whyUnreachable: whyKeysStay,
     whyUntested: withoutMembers,
     touchedBy: storesTouched,
   },

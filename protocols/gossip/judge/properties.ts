@@ -60,6 +60,10 @@ function withExplanation(check: GossipProperty['check']): Pick<GossipProperty, '
 
 const withoutExpiry = ({ config }: GossipWorld) => (config.expiryUs === null ? 'config.expiry is off' : null);
 const withoutDetector = ({ config }: GossipWorld) => (config.suspicionUs === null ? 'config.suspicion is off' : null);
+const withoutGossip = ({ config, nowUs }: GossipWorld) => {
+  if (config.strategy === 'none') return 'config.strategy is none';
+  return config.t2Us > nowUs ? 'config.t2 is longer than the run' : null;
+};
 
 export const PROPERTIES = {
   'version monotonic': {
@@ -79,6 +83,7 @@ export const PROPERTIES = {
     source: 'liveness: convergence, once folders stop changing and faults stop',
     ...withExplanation(checkUpToDate),
     whyUntested: (_world, { live }) => (live === 0 ? 'no peer is alive' : null),
+    whyUnreachable: withoutGossip,
     touchedBy: storeTouched,
   },
   convergence: {
@@ -150,6 +155,7 @@ export const PROPERTIES = {
         : findWrongSuspicion(world, (holder, origin) => world.alive(origin) && isSuspected(holder, origin)),
     ),
     whyUntested: withoutDetector,
+    whyUnreachable: withoutGossip,
     touchedBy: suspicionsTouched,
   },
   'dead suspected': {

@@ -19,8 +19,8 @@ const WITHIN = new RegExp(
 );
 
 export const REQUIREMENT_EXPECTED =
-  'always, never, sometimes, violated, "permanently violated", "always from 1m until 5m", "eventually by 5m", "stable after 5m", or ' +
-  '"eventually (or stable) within 2m of quiescence (or of the last fault, or of 5m)"';
+  'always, never, sometimes, violated, "permanently violated", "always from 1m until 5m", "stable after 5m", "eventually by 5m", or ' +
+  '"stable (or eventually) within 2m of quiescence (or of the last fault, or of 5m)"';
 
 /** Parses a requirement; null if the text is not one. */
 export function parseRequirement(text: string): RequirementSettings | null {
@@ -63,10 +63,10 @@ export const requirement = z
       'violated',
       'permanently violated',
       'always from 1m until 5m',
-      'eventually by 5m',
-      'eventually within 2m of the last fault',
       'stable after 5m',
       'stable within 2m of quiescence',
       'stable within 2m of the last fault',
+      'eventually by 5m',
+      'eventually within 2m of the last fault',
     ],
   });

@@ -30,6 +30,7 @@ import {
   withKey,
 } from '../../scenario/syntax/raw.ts';
 import { faultNameOf, partsOf, readOwnDurationUs, UP_TO, withDuration, withParts } from './fault-entries.ts';
+import { type Barriers, findRoom } from './fixed-checks.ts';
 
 /** What a hunt may aim, and at what. */
 export interface AimSettings {
@@ -41,6 +42,7 @@ export interface AimSettings {
   readonly crashes: readonly RawMap[];
   /** When all faults have ended. */
   readonly untilUs: number;
+  readonly barriers: Barriers;
   /** The longest extra delay of a message. */
   readonly lateUs: number;
   /** The mean latency of the scenario, as a scale for its disks. */
@@ -126,14 +128,14 @@ function drawSubject(kinds: readonly string[], random: Random): string | undefin
 }
 
 /** Arms an aimed fault earlier, and lets it wait only for that long. */
-function limitWait(entry: RawMap, { untilUs }: AimSettings): RawMap {
+function limitWait(entry: RawMap, { untilUs, barriers }: AimSettings): RawMap {
   const { waitUs: canWait, duration } = FAULTS[faultNameOf(entry)] ?? {};
   const { when, within } = partsOf(entry);
   const waits = isCrash(entry) ? when !== undefined : canWait !== undefined && duration !== undefined;
   if (!waits || within !== undefined) return entry;
   const key = hasRate(entry) ? 'until' : 'at';
   const latestUs = readDuration(entry[key]) ?? 0;
-  const roomUs = (latestUs - (readDuration(entry.from) ?? 0)) / 2;
+  const roomUs = (latestUs - (readDuration(entry.from) ?? findRoom(barriers, entry).fromUs)) / 2;
   const waitUs = Math.max(0, roundDown(Math.min(untilUs / 10, roomUs)));
   return withParts({ ...entry, [key]: durationText(latestUs - waitUs) }, { within: durationText(Math.max(1, waitUs)) });
 }
@@ -143,12 +145,15 @@ function limitWait(entry: RawMap, { untilUs }: AimSettings): RawMap {
  * from another. They take the place of the variation's crashes that have a time.
  */
 function clusterCrashes(faults: readonly RawMap[], settings: AimSettings, random: Random): readonly RawMap[] {
-  const { crashes, untilUs } = settings;
+  const { crashes, barriers } = settings;
+  const rooms = crashes.map((crash) => findRoom(barriers, crash));
+  const fromUs = Math.max(...rooms.map((room) => room.fromUs));
+  const untilUs = Math.min(settings.untilUs, ...rooms.map((room) => room.untilUs));
   const spreadUs = untilUs * random.pick([0.01, 0.05, 0.15]);
   const waitUs = roundDown(untilUs / 10);
   const latestUs = untilUs - spreadUs - waitUs - Math.max(...crashes.map((crash) => readOwnDurationUs(crash) ?? 0));
-  if (latestUs < 0) return faults;
-  const startUs = random.uniform(latestUs / 20, latestUs);
+  if (latestUs < fromUs) return faults;
+  const startUs = random.uniform(Math.max(fromUs, latestUs / 20), latestUs);
   const cluster = crashes.flatMap((template) => {
     const max = maxCrashes(template, startUs, untilUs);
     return indices(max === 0 ? 0 : 1 + random.int(max)).map(() => {

@@ -10,7 +10,7 @@ import { WARNINGS, type Warning } from '../../report/warnings/table.ts';
 import { WarningTally } from '../../report/warnings/tally.ts';
 import { asRawMap, entriesOf, type RawMap, scenarioYaml, withKey } from '../../scenario/syntax/raw.ts';
 import { type Coverage, CoverageTally, listNames } from './coverage.ts';
-import type { Failure, Undecided } from './failure.ts';
+import type { Excuse, Failure, Undecided } from './failure.ts';
 
 /** The result of one seed. */
 export interface SeedResult {
@@ -30,6 +30,8 @@ export interface SeedResult {
   readonly coverage?: Coverage;
   /** For each expectation of a property: why the run did not decide it, or null. */
   readonly open?: Readonly<Record<string, string | null>>;
+  /** Missing if no default deadline was excused. */
+  readonly excused?: readonly Excuse[];
   /** The first wrong result, if no expectation is about results. */
   readonly wrongResult?: string;
 }
@@ -48,6 +50,15 @@ export interface Counterexample {
   readonly times: number;
 }
 
+type Counted<T> = T & { readonly firstSeed: number; readonly times: number };
+
+/** Counts a run under a key, and keeps the value of the smallest seed. */
+function countRun<T>(counts: Map<string, Counted<T>>, key: string, seed: number, value: T): void {
+  const known = counts.get(key);
+  const first = known === undefined || seed < known.firstSeed ? { ...value, firstSeed: seed } : known;
+  counts.set(key, { ...first, times: (known?.times ?? 0) + 1 });
+}
+
 export class HuntTally {
   seeds = 0;
   events = 0;
@@ -60,6 +71,7 @@ export class HuntTally {
   private wrongResults: { readonly runs: number; readonly seed: number; readonly text: string } | null = null;
   private readonly byKey = new Map<string, Counterexample>();
   private readonly byProperty = new Map<string, UndecidedRuns>();
+  private readonly excused = new Map<string, Counted<Excuse>>();
   private readonly open = new Map<string, string | null>();
 
   add(run: SeedResult): void {
@@ -77,17 +89,9 @@ export class HuntTally {
       const first = known === null || seed < known.seed ? { seed, text: run.wrongResult } : known;
       this.wrongResults = { ...first, runs: (known?.runs ?? 0) + 1 };
     }
-    for (const failure of failures) {
-      const known = this.byKey.get(failure.key);
-      const first =
-        known === undefined || seed < known.firstSeed ? { key: failure.key, failure, firstSeed: seed } : known;
-      this.byKey.set(failure.key, { ...first, times: (known?.times ?? 0) + 1 });
-    }
-    for (const each of undecided) {
-      const known = this.byProperty.get(each.property);
-      const first = known === undefined || seed < known.firstSeed ? { ...each, firstSeed: seed } : known;
-      this.byProperty.set(each.property, { ...first, times: (known?.times ?? 0) + 1 });
-    }
+    for (const failure of failures) countRun(this.byKey, failure.key, seed, { key: failure.key, failure });
+    for (const each of undecided) countRun(this.byProperty, each.property, seed, each);
+    for (const each of run.excused ?? []) countRun(this.excused, each.property, seed, each);
   }
 
   /** Some runs draw no fault, and so have no deadline. That is harmless if other runs have one. */
@@ -112,6 +116,10 @@ export class HuntTally {
         `${counted(runs, 'run')} had wrong results, and nothing expects "${CORRECT_RESULTS}". With seed ${seed}, ${text}.`,
       );
     }
+    for (const { property, reason, firstSeed, times } of this.excused.values())
+      warnings.push(
+        `"${property}" missed the default deadline in ${counted(times, 'run')}, which is no failure. With seed ${firstSeed}, ${reason}.`,
+      );
     const idle = listNames(this.coverage.toCoverage(), 'faults', false);
     return idle.length === 0 ? warnings : [...warnings, `Faults that never changed anything: ${idle.join(', ')}.`];
   }

@@ -18,6 +18,7 @@ import {
 } from '../../scenario/syntax/raw.ts';
 import { atVersion } from '../../scenario/version.ts';
 import { faultNameOf, readOwnDurationUs, readTimeToEndUs, UP_TO, withDuration, withParts } from './fault-entries.ts';
+import { type Barriers, findRoom } from './fixed-checks.ts';
 import { clampTime, roundProbability, roundToMilliseconds, scaleDuration, scaleRates } from './quantities.ts';
 
 /** The parts of `HuntBase` that limit faults. */
@@ -25,10 +26,11 @@ interface FaultLimits {
   readonly scenario: RawMap;
   readonly settings: HuntSettings;
   readonly untilUs: number;
+  readonly barriers: Barriers;
 }
 
 /** The faults that a seed may have, with how often each may happen. Their times are drawn. */
-export function faultTemplates({ scenario, settings }: Omit<FaultLimits, 'untilUs'>): readonly RawMap[] {
+export function faultTemplates({ scenario, settings }: Pick<FaultLimits, 'scenario' | 'settings'>): readonly RawMap[] {
   return (settings.faults ?? entriesOf(scenario, 'faults')).map((entry) => {
     const isOnce = (entry.at ?? entry['after-event']) !== undefined && keepsOutages(scenario);
     return typeof entry[UP_TO] === 'number' ? entry : { ...entry, [UP_TO]: settings[UP_TO] ?? (isOnce ? 1 : 2) };
@@ -80,12 +82,13 @@ function drawFaults(template: RawMap, base: FaultLimits, isFullStrength: boolean
   }
   const name = faultNameOf(template);
   const written = { [name]: template[name] };
+  const room = findRoom(base.barriers, template);
   const faults = Array.from({ length: 1 + random.int(template[UP_TO] as number) }, () => {
     // It is drawn in any case, so that the rest of the variation does not depend on the strength.
     const weaker = weakenFault(written, keepsOutages(base.scenario), random);
     const fault = isFullStrength ? written : weaker;
-    const latestUs = Math.max(0, untilUs - readTimeToEndUs(fault));
-    return { atUs: roundToMilliseconds(random.uniform(latestUs / 20, latestUs)), fault };
+    const latestUs = Math.max(room.fromUs, Math.min(untilUs, room.untilUs) - readTimeToEndUs(fault));
+    return { atUs: roundToMilliseconds(random.uniform(Math.max(room.fromUs, latestUs / 20), latestUs)), fault };
   });
   return faults.sort((a, b) => a.atUs - b.atUs).map(({ atUs, fault }) => ({ at: durationText(atUs), ...fault }));
 }

@@ -10,8 +10,9 @@
 import { leavesOf } from '../../base/collections.ts';
 import type { OperationRecord, World } from '../../contract/world.ts';
 import { type ContractViolation, errorText, formatContractViolation } from '../../engine/contract-violation.ts';
-import { type PropertyMonitor, violationAt } from '../../engine/measure/monitors.ts';
+import { violationAt } from '../../engine/measure/monitors.ts';
 import type { Simulation } from '../../engine/simulation.ts';
+import { describeLostInitialState } from '../../report/deadline.ts';
 import { decide, expectsViolation, isDecidedAtTheEnd } from '../../report/requirement.ts';
 import { type Deadline, deadlineWindow } from '../../scenario/deadlines.ts';
 import type { Expectation } from '../../scenario/plan.ts';
@@ -31,6 +32,14 @@ export interface Failure {
   readonly kind: 'safety' | 'liveness';
   /** The `kind` of the violation, if the property gave it one. */
   readonly violationKind?: string;
+  /** There if the failure is that of a longer run, with a default deadline postponed. */
+  readonly isPostponed?: true;
+}
+
+/** A missed default deadline that is no failure. */
+export interface Excuse {
+  readonly property: string;
+  readonly reason: string;
 }
 
 /** The property that fails when the engine throws: a bug in Peerscope, not in the system. */
@@ -58,26 +67,23 @@ export function couldFail(simulation: Simulation): boolean {
   return simulation.plan.expect.some((expectation) => testableRequirement(expectation, simulation) !== null);
 }
 
-/** A property whose check gave up, so that the run neither passed nor failed. */
+/** A property because of which the run neither passed nor failed. */
 export interface Undecided {
   readonly property: string;
-  /** Why it gave up; this names the bound. */
+  /** The reason. If a check gave up, it names the bound. */
   readonly message: string;
 }
 
-/** The expected properties whose checks gave up before they had seen a failure. */
+/** The expected properties whose checks gave up without a failure, or that were true only at first. */
 export function findUndecided(simulation: Simulation): readonly Undecided[] {
-  const isOpen = (name: string, monitor: PropertyMonitor) =>
-    simulation.plan.expect.some(
-      ({ subject, requirement }) =>
-        subject.name === name &&
-        requirement.kind !== 'bounds' &&
-        requirement.kind !== 'sometimes' &&
-        decide(requirement, monitor, simulation).status === 'open',
-    );
   return simulation.watches.flatMap((monitor) => {
-    const { name, gaveUp } = monitor;
-    return gaveUp !== null && isOpen(name, monitor) ? [{ property: name, message: gaveUp.message }] : [];
+    const [message] = simulation.plan.expect.flatMap(({ subject, requirement }) => {
+      if (subject.name !== monitor.name || requirement.kind === 'bounds' || requirement.kind === 'sometimes') return [];
+      if (decide(requirement, monitor, simulation).status !== 'open') return [];
+      const onlyAtFirst = simulation.finished ? describeLostInitialState(requirement, monitor, simulation) : null;
+      return monitor.gaveUp?.message ?? onlyAtFirst ?? [];
+    });
+    return message === undefined ? [] : [{ property: monitor.name, message }];
   });
 }
 

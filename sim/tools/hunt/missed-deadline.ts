@@ -35,9 +35,9 @@ const SCENARIO_REMEDIES: Remedies = {
   writes: 'give them an "until"',
 };
 
-/** The run goes on twice for this long, or for its own duration. */
-const MIN_EXTENSION_US = 5 * MINUTE;
-/** It ends early after this many events, or after five times those of the failure. */
+/** How much more time a slow system gets. For a diagnosis, the run goes on twice for this long. */
+export const extensionUs = (durationUs: number) => Math.max(durationUs, 5 * MINUTE);
+/** The longer run ends early after this many events, or after five times those of the failure. */
 const MIN_EVENTS = 200_000;
 
 /** What the longer run has shown. */
@@ -95,7 +95,7 @@ function runOn(plan: Plan, expectation: Expectation): Sequel | null {
   original.run();
   const window = deadlineWindow(requirement, original);
   if (window === null) return null;
-  const quietUs = plan.durationUs + Math.max(plan.durationUs, MIN_EXTENSION_US);
+  const quietUs = plan.durationUs + extensionUs(plan.durationUs);
   const run = new Simulation({ ...extendPlan(plan, quietUs), expect: [expectation] }, { gauges: false });
   run.runUntil(plan.durationUs);
   const maxEvents = Math.max(MIN_EVENTS, 5 * run.events);

@@ -1,5 +1,6 @@
 /** The run of one seed of a hunt, as a thread makes it. */
 
+import { formatDuration } from '../../base/time.ts';
 import { CORRECT_RESULTS } from '../../contract/correct-results.ts';
 import { isCorrected } from '../../contract/corrections.ts';
 import { isStrictSearch } from '../../contract/strictness.ts';
@@ -12,7 +13,8 @@ import { type Counterexample, onlyFailing, type SeedResult } from './counterexam
 import { type Coverage, CoverageObserver, findFaultCoverage } from './coverage.ts';
 import { type Diagnosis, diagnoseDeadline, type Remedies } from './missed-deadline.ts';
 import { type Mutant, mutateScenario, mutateSystem } from './mutants.ts';
-import { planFromRaw, runPlan, runScenario, type ScenarioRunOptions } from './run.ts';
+import { runPatiently, scenarioForFailure } from './patience.ts';
+import { planFromRaw, runScenario, type ScenarioRunOptions } from './run.ts';
 import { type HuntBase, planForSeed, scenarioForSeed } from './swarm.ts';
 import { findIgnoredResult, hasTooManyWrongResults } from './wrong-results.ts';
 
@@ -53,7 +55,9 @@ export function runVariation(base: HuntBase, seed: number, options: ScenarioRunO
     };
     violatesBound = written !== null && wrongResult !== null && hasTooManyWrongResults(simulation);
   };
-  const { us: _, ...result } = runPlan(plan, { ...options, strict: isStrictSearch(base.scenario, plan), inspect });
+  const draw = () => scenarioForSeed(base, String(seed), options.systems);
+  const strict = isStrictSearch(base.scenario, plan);
+  const { us: _, ...result } = runPatiently(base, plan, draw, { ...options, strict, inspect });
   if (written === null || !violatesBound) return { seed, ...result, ...seen };
   // As a violation of a property, the failure can be shrunk and explained.
   const { failures } = runScenario(onlyFailing(written, { property: CORRECT_RESULTS }), { systems: options.systems });
@@ -102,7 +106,7 @@ export function runMutant(base: HuntBase, seed: number, mutant: Mutant, all: Sys
   const systems = new Map([[system.name, system]]);
   const plan = planFromRaw(scenario, systems);
   const strict = isStrictSearch(base.scenario, { system: original, strict: plan.strict });
-  const { failures } = runPlan(plan, { atMost, strict, gauges: false });
+  const { failures } = runPatiently(base, plan, () => scenario, { systems, atMost, strict, gauges: false });
   return failures[0]?.property ?? null;
 }
 
@@ -113,6 +117,11 @@ export function diagnoseSeed(
   systems: Systems,
   remedies?: Remedies,
 ): Diagnosis | null {
-  if (base.quietClients || failure.kind !== 'liveness') return null;
-  return diagnoseDeadline(planForSeed(base, String(firstSeed), systems), failure, remedies);
+  if (failure.kind !== 'liveness') return null;
+  if (base.quietClients)
+    return failure.isPostponed
+      ? { kind: 'stuck', text: `stuck: it was false also after ${formatDuration(failure.us)}.` }
+      : null;
+  const plan = planFromRaw(scenarioForFailure(base, firstSeed, failure, systems), systems);
+  return diagnoseDeadline(plan, failure, remedies);
 }

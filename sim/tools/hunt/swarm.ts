@@ -3,10 +3,11 @@
  * of each kind.
  *
  * This file makes the scenario of one seed; read it first. `ends.ts` gives each fault its own end,
- * `disturbances.ts` draws the faults,
- * `aims.ts` aims them, `burst.ts` adds operations, `participants.ts` and `prune.ts` decide who takes part,
+ * `disturbances.ts` draws the faults, `fixed-checks.ts` limits their times, `network.ts` draws the network,
+ * `aims.ts` aims the faults, `burst.ts` adds operations, `participants.ts` and `prune.ts` decide who takes part,
  * `run.ts` runs the scenario, `failure.ts` finds its failures and their kinds, `coverage.ts` what it
  * reached, and `counterexamples.ts` counts the failures and writes each one as a scenario.
+ * `patience.ts` lets a slow system pass if the user chose no deadline.
  * `search.ts` is the loop over seeds, and `mutants.ts` measures what a hunt can find.
  *
  * The method is "swarm testing" (Groce et al., ISSTA 2012): each seed leaves out some of the
@@ -31,13 +32,10 @@ import type { Plan } from '../../scenario/plan.ts';
 import { disturbanceEnds } from '../../scenario/planning/actions.ts';
 import {
   asRawMap,
-  durationText,
   entriesOf,
-  isDistribution,
   isRawMap,
   type RawMap,
   readMeanUs,
-  readProbability,
   withKey,
   withPath,
 } from '../../scenario/syntax/raw.ts';
@@ -48,9 +46,12 @@ import { withBurst } from './burst.ts';
 import { drawDisturbances, faultTemplates } from './disturbances.ts';
 import { foldEnds, foldTemplateEnds } from './ends.ts';
 import { boundedEndUs, findSettlingTimes, type SettlingTime, withFairDeadlines } from './fair-deadlines.ts';
+import { type Barriers, findBarriers, NO_BARRIERS, QUIET_SHARE } from './fixed-checks.ts';
+import { hasHarshDraws, hasOldDraws } from './legacy.ts';
+import { DEFAULT_LATENCY, drawNetwork, keptLatency, latencyOf, latencyRange, maxProbability } from './network.ts';
 import { withFewerParticipants } from './participants.ts';
 import { pruneDanglingEntries } from './prune.ts';
-import { clampTime, roundProbability, roundToMilliseconds, scaleRates } from './quantities.ts';
+import { clampTime, scaleRates } from './quantities.ts';
 import { planFromRaw } from './run.ts';
 
 /** A scenario to vary. */
@@ -65,6 +66,9 @@ export interface HuntBase {
   readonly untilUs: number;
   /** Whether the workload ends then too. */
   readonly quietClients: boolean;
+  readonly barriers: Barriers;
+  /** The properties whose deadlines the user has not chosen. */
+  readonly defaultDeadlines: readonly string[];
   /** The scenario of seed 0, with its own seed; null if every seed is a variation. */
   readonly asWritten: RawMap | null;
   /** Whether later seeds run it too. Without the faults of `hunt:` they would test too little. */
@@ -83,7 +87,9 @@ export function createHuntBase(written: RawMap, plan: Plan): HuntBase {
   const given = hunt.parse(normal.hunt ?? {});
   const { durationUs } = plan;
   const { calmUs } = plan.network;
-  const untilUs = given.until ?? calmUs ?? Math.max(0, durationUs - quietTimeUs(plan));
+  const isHarsh = hasHarshDraws(normal);
+  const barriers = isHarsh ? NO_BARRIERS : findBarriers(plan, given);
+  const untilUs = given.until ?? Math.min(barriers.untilUs, calmUs ?? Math.max(0, durationUs - quietTimeUs(plan)));
   const { scenario, pinned, settings } = withOwnEnds(normal, given, plan, untilUs);
   const { hunt: _hunt, seed: _seed, ...rest } = scenario;
   // Faults under `hunt:` have no written times, and may last until `untilUs`.
@@ -99,7 +105,7 @@ export function createHuntBase(written: RawMap, plan: Plan): HuntBase {
   const complete = expects ? rest : withExpectations(rest, plan.system);
   const asWritten = hasOldDraws(scenario) ? null : scenarioAsWritten(written, plan);
   const repeatsAsWritten = asWritten !== null && !hasOnlyHuntFaults(scenario, plan);
-  const aims = aimSettings(scenario, settings, plan.system, untilUs);
+  const aims = aimSettings(scenario, settings, plan.system, untilUs, barriers);
   // A late client operation must not make a final property false.
   return {
     scenario: complete,
@@ -108,6 +114,8 @@ export function createHuntBase(written: RawMap, plan: Plan): HuntBase {
     durationUs,
     untilUs,
     quietClients: !expects,
+    barriers,
+    defaultDeadlines: expects || isHarsh ? [] : listOptionalProperties(plan.system),
     asWritten,
     repeatsAsWritten,
     aims,
@@ -140,10 +148,16 @@ function quietTimeUs({ expect, system, durationUs, overdue }: Plan): number {
   // Progress and results are checked after their deadlines, so they need time for new operations.
   const windowUs = Math.min(DEFAULT_OVERDUE_US, typeof overdue === 'number' ? overdue : Infinity);
   const progress = deadlines(true).map((us) => us + Math.min(windowUs, Math.floor((durationUs - us) / 2)));
-  return Math.max(...(others.length > 0 ? others : [durationUs * 0.4]), ...progress);
+  return Math.max(...(others.length > 0 ? others : [durationUs * QUIET_SHARE]), ...progress);
 }
 
-function aimSettings(scenario: RawMap, settings: HuntSettings, system: System, untilUs: number): AimSettings {
+function aimSettings(
+  scenario: RawMap,
+  settings: HuntSettings,
+  system: System,
+  untilUs: number,
+  barriers: Barriers,
+): AimSettings {
   const network = asRawMap(scenario.network);
   const faults = faultTemplates({ scenario, settings });
   const implied = hasOldDraws(scenario) ? [] : impliedAims(faults, maxProbability('duplicate', network, settings) > 0);
@@ -160,24 +174,21 @@ function aimSettings(scenario: RawMap, settings: HuntSettings, system: System, u
         : Object.keys(system.selectors ?? {}),
     crashes: faults.filter(isCrash),
     untilUs,
+    barriers,
     lateUs: settings.late ?? defaultLateUs(untilUs),
     latencyUs: latencyRange(scenario, settings)?.[1] ?? readMeanUs(DEFAULT_LATENCY),
     forcesCrashes: isCorrected(atVersion(scenario.version), 'huntsForceCrashes'),
   };
 }
 
-/** Before 0.5.0, each seed was a variation, and drew a latency also on a plane or a matrix. */
-function hasOldDraws({ version }: RawMap): boolean {
-  return !isCorrected(atVersion(version), 'huntKeepsScenario');
-}
+const listOptionalProperties = ({ properties }: System) =>
+  Object.keys(properties).filter((name) => !properties[name].isRequired);
 
 /** Adds default expectations: each property that was true must be true at the end. */
 function withExpectations(scenario: RawMap, system: System): RawMap {
-  const everything = Object.keys(system.properties)
-    .filter((name) => !system.properties[name].isRequired)
-    .map((name) => ({
-      [name]: `stable by ${String(scenario.duration)}`,
-    }));
+  const everything = listOptionalProperties(system).map((name) => ({
+    [name]: `stable by ${String(scenario.duration)}`,
+  }));
   return withKey(scenario, 'expect', [...entriesOf(scenario, 'expect'), ...everything]);
 }
 
@@ -253,65 +264,6 @@ function drawVariation(base: HuntBase, seed: string): RawMap {
   const isFullStrength = Number(seed) % 4 === 2 && isCorrected(atVersion(scenario.version), 'huntsUseFullStrength');
   return withFairDeadlines(drawDisturbances(drawn, base, isFullStrength, random), base.settlingTimes);
 }
-
-// --- Network ---
-
-/** The `latency` of a network as written, or its default. A plane or a matrix needs none. */
-export function latencyOf({ latency, plane, matrix }: RawMap): unknown {
-  return latency ?? ((plane ?? matrix) === undefined ? DEFAULT_LATENCY : '0s');
-}
-
-const DEFAULT_LATENCY = '50ms';
-
-/** The scenario's distribution of latency, if it has one that some variations keep. */
-export function keptLatency(scenario: RawMap): unknown {
-  const { latency } = asRawMap(scenario.network);
-  return isDistribution(latency) && !hasOldDraws(scenario) ? latency : undefined;
-}
-
-function drawNetwork(scenario: RawMap, settings: HuntSettings, random: Random): RawMap {
-  const network = asRawMap(scenario.network);
-  const range = latencyRange(scenario, settings);
-  let drawn = range === null ? network : withKey(network, 'latency', drawLatency(range, random));
-  for (const key of ['loss', 'duplicate'] as const) {
-    const max = maxProbability(key, network, settings);
-    if (max > 0) drawn = withKey(drawn, key, random.chance(0.4) ? 0 : roundProbability(random.uniform(0, max)));
-    else drawn = withKey(drawn, key, undefined);
-  }
-  return drawn;
-}
-
-/** The smallest and the largest mean latency; null if all seeds have the same latencies. */
-export function latencyRange(scenario: RawMap, settings: HuntSettings): readonly [number, number] | null {
-  const network = asRawMap(scenario.network);
-  // Regions and rounds set all latencies.
-  if (network.regions !== undefined || network.rounds !== undefined) return null;
-  const meanUs = readMeanUs(hasOldDraws(scenario) ? (network.latency ?? DEFAULT_LATENCY) : latencyOf(network));
-  const range = settings.latency ?? [meanUs / 10, meanUs];
-  return range[1] > 0 ? range : null;
-}
-
-/** The highest probability of losses or duplicates. */
-export function maxProbability(key: 'loss' | 'duplicate', network: RawMap, settings: HuntSettings): number {
-  return settings[key] ?? readProbability(network[key]);
-}
-
-function drawLatency([min, max]: readonly [number, number], random: Random): unknown {
-  const drawnUs = roundToMilliseconds(min + (max - min) * random.pick([0, 0.1, 0.3, 0.6, 1]));
-  const mean = durationText(drawnUs);
-  switch (random.int(4)) {
-    case 0:
-      return mean;
-    case 1:
-      return { uniform: ['0ms', durationText(2 * drawnUs)] };
-    case 2:
-      return { exponential: mean };
-    default:
-      return { lognormal: { median: mean, sigma: 0.5 } };
-  }
-}
-
-// --- Workload ---
 
 function drawWorkload(entries: readonly RawMap[], base: HuntBase, random: Random): readonly RawMap[] {
   const { settings, quietClients, untilUs } = base;

@@ -10,8 +10,10 @@ import type { Plan } from '../../scenario/plan.ts';
 import { asRawMap, durationText, entriesOf, isRawMap, type RawMap } from '../../scenario/syntax/raw.ts';
 import { canHappen, faultTemplates } from './disturbances.ts';
 import { faultNameOf } from './fault-entries.ts';
+import { findRoom } from './fixed-checks.ts';
+import { findDelayLimitUs, keptLatency, latencyRange, maxProbability } from './network.ts';
 import { withFewerParticipants } from './participants.ts';
-import { type HuntBase, keptLatency, latencyRange, maxProbability } from './swarm.ts';
+import type { HuntBase } from './swarm.ts';
 
 /** Quantities are written as in a scenario. */
 export interface VariationSummary {
@@ -89,6 +91,24 @@ export function describeUnused(base: HuntBase, { expect }: Plan): readonly strin
       (key) => `\`hunt.latency\` has no effect, because \`${key}\` sets all latencies.`,
     ),
   ];
+}
+
+/** What the variations leave out because the scenario does not allow it, and how to ask for it. */
+export function describeUntried(base: HuntBase): readonly string[] {
+  const { scenario, settings, barriers, durationUs } = base;
+  const range = latencyRange(scenario, settings);
+  const limitUs = findDelayLimitUs(scenario, settings);
+  const untried: string[] = [];
+  if (range !== null && limitUs < Infinity)
+    untried.push(
+      `Not tried: latencies above ${durationText(limitUs)}. To add a long tail, write \`latency: [${range.map(durationText).join(', ')}]\` under \`hunt:\`.`,
+    );
+  const rooms = faultTemplates(base).map((template) => findRoom(barriers, template));
+  if (rooms.some(({ fromUs, untilUs }) => fromUs > 0 || Math.min(untilUs, barriers.untilUs) < durationUs))
+    untried.push(
+      'Not tried: faults closer to a check at a fixed time. To let them move freely, write their latest end as `until` under `hunt:`.',
+    );
+  return untried;
 }
 
 /** Which participants are needed depends on the whole scenario, so a few draws are sampled. */

@@ -11,7 +11,7 @@ import { hunt } from '../../scenario/language/hunt.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import { disturbanceEnds } from '../../scenario/planning/actions.ts';
 import { asRawMap, entriesOf, type RawMap, readMeanUs } from '../../scenario/syntax/raw.ts';
-import { latencyOf } from '../hunt/swarm.ts';
+import { latencyOf } from '../hunt/network.ts';
 import type { HasTime } from '../hunt/time-limit.ts';
 import { recordChurn } from './materialize.ts';
 import { longestOutages, recoveryTimeUs } from './outages.ts';

@@ -1,0 +1,46 @@
+/** The phases of a run of `fuzz`: first the faults, then the time to recover. */
+import { MILLISECOND, MINUTE, SECOND } from '../../sim/base/time.ts';
+import { durationText, entriesOf, hasRate, type RawMap, readDuration } from '../../sim/scenario/syntax/raw.ts';
+import { faultTemplates } from '../../sim/tools/hunt/disturbances.ts';
+import { faultNameOf, readTimeToEndUs } from '../../sim/tools/hunt/fault-entries.ts';
+import type { HuntBase } from '../../sim/tools/hunt/swarm.ts';
+import type { Duration } from './scenario.ts';
+
+export interface Times {
+  readonly within: Duration;
+  readonly calm: Duration | undefined;
+  readonly duration: Duration;
+}
+
+export type TimeOptions = Partial<Times> & { readonly writes?: object };
+
+/** The default length of each phase. */
+const PHASE_US = 30 * SECOND;
+
+/** Fills in the times that the user has not chosen, so that each fault can begin at many times. */
+export function chooseTimes(options: TimeOptions, faults: readonly RawMap[]): Times {
+  const faultsUs = Math.max(PHASE_US, ...faults.map((fault) => 2 * readTimeToEndUs(fault)));
+  const { writes, calm = writes && durationText(faultsUs) } = options;
+  const givenUs = calm === undefined && faults.length > 0 ? readDuration(options.duration) : null;
+  const { within = durationText(Math.min(PHASE_US, Math.floor((givenUs ?? Infinity) / 2))) } = options;
+  const withinUs = readDuration(within) ?? 0;
+  // After a calm phase, operations go on beyond the deadline.
+  const neededUs =
+    calm === undefined ? Math.max(MINUTE, faultsUs + withinUs) : (readDuration(calm) ?? 0) + withinUs + PHASE_US;
+  return { within, calm, duration: options.duration ?? durationText(neededUs) };
+}
+
+/** Null if the faults have enough time. `isTotal`: they have none, so a pass would mean nothing. */
+export function findLackOfTime(base: HuntBase, { calm }: TimeOptions) {
+  const { untilUs, durationUs, scenario } = base;
+  const faults = faultTemplates(base);
+  if (faults.length + entriesOf(scenario, 'churn').length === 0) return null;
+  const remedy = calm === undefined ? 'Set a longer "duration", or a shorter "within".' : 'Set a later "calm".';
+  if (untilUs < MILLISECOND) return { isTotal: true, text: `fuzz has no time for faults. ${remedy}` };
+  const isBrief = calm === undefined && untilUs < durationUs / 10;
+  const cramped = faults.filter((fault) => isBrief || (!hasRate(fault) && readTimeToEndUs(fault) >= untilUs));
+  if (cramped.length === 0) return null;
+  const names = [...new Set(cramped.map(faultNameOf))].join(', ');
+  const text = `fuzz has too little time for ${names}: faults must end by ${durationText(untilUs)}. ${remedy}`;
+  return { isTotal: false, text };
+}
