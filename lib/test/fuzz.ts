@@ -59,7 +59,7 @@ export function fuzz<P extends ProtocolTypes, Settings, N extends Names = Names>
   const errorHere = errorAtCallSite(fuzz);
   test(name, { timeout: Infinity }, async (context) => {
     const own = withChecks(system, [variations.always ?? [], variations.eventually ?? []]);
-    const { base, warnings: aboutOptions, whyUndecided } = loadVariations(own, variations, errorHere);
+    const { base, warnings: aboutOptions } = loadVariations(own, variations, errorHere);
     warnOnce(aboutOptions, system);
     const systems = systemsWith(own);
     const count = seed === undefined ? (runs ?? (seconds === undefined ? 100 : Infinity)) : 1;
@@ -89,8 +89,10 @@ export function fuzz<P extends ProtocolTypes, Settings, N extends Names = Names>
     files.remove();
     if (seed !== undefined && variations.version === undefined) warnOnce([UNPINNED_SEED], system);
     warnOnce([...(vacuous ?? []), ...tally.warnings], system);
-    const why = whyUndecided ?? reasons.map(({ text }) => text).join('; ');
-    if (why !== '') throw errorHere(`No violation was found, but the test is undecided: ${why}`);
+    if (result === 'undecided')
+      throw errorHere(
+        `No violation was found, but the test is undecided: ${reasons.map(({ text }) => text).join('; ')}`,
+      );
   });
 }
 

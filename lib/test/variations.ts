@@ -82,19 +82,12 @@ const NAMED_FAULTS = {
   partition: { partition: { between: ['any 2', 'rest'], for: '10s' } },
 } as const;
 
-interface LoadedVariations {
-  readonly base: HuntBase;
-  readonly warnings: readonly string[];
-  /** Why these options cannot give a pass; null if they can. */
-  readonly whyUndecided: string | null;
-}
-
 /** @throws Error with all problems of the options. */
 export function loadVariations<P extends ProtocolTypes, Settings>(
   system: AnySystem<P, Settings>,
   options: Variations<P, Settings>,
   errorHere: ErrorFactory,
-): LoadedVariations {
+): { readonly base: HuntBase; readonly warnings: readonly string[] } {
   const load = (longestUs: number) => {
     const scenario = buildScenario(system.name, options as Variations<ProtocolTypes, unknown>, longestUs);
     const loaded = loadRawScenario(scenario, { file: 'fuzz', systems: systemsWith(system) });
@@ -104,17 +97,17 @@ export function loadVariations<P extends ProtocolTypes, Settings>(
     return { base, plan: loaded.plan };
   };
   const isHarsh = hasHarshDraws(options);
-  // The first load tells how much time the faults have. A named fault takes at most two thirds of it.
-  const { base, plan } = load(isHarsh ? Infinity : Math.max(1, roundToMilliseconds((load(1).base.untilUs * 2) / 3)));
+  // A first load tells how much time the faults have. A named fault takes at most two thirds of it.
+  const { base, plan } = load(isHarsh ? Infinity : roundToMilliseconds((load(0).base.untilUs * 2) / 3));
   const patient = isHarsh || options.within !== undefined ? [] : propertyNames(options.eventually ?? []);
   const lack = findLackOfTime(base, options);
+  if (lack?.isTotal && !isHarsh) throw errorHere(lack.text);
   const ignored = Object.entries(REPLACED_KEYS).flatMap(([key, instead]) =>
     key in options ? `fuzz ignores the option "${key}": use ${instead}.` : [],
   );
   return {
     base: { ...base, defaultDeadlines: [...base.defaultDeadlines, ...patient] },
     warnings: [...ignored, ...describeUnused(base, plan), ...(lack === null ? [] : [lack.text])],
-    whyUndecided: lack?.isTotal && !isHarsh ? lack.text : null,
   };
 }
 
@@ -150,7 +143,9 @@ const OPTIONS = [
 
 function expandFault(name: keyof typeof NAMED_FAULTS, longestUs: number): RawMap {
   const fault = NAMED_FAULTS[name] ?? { [name]: 'any' };
-  return (readOwnDurationUs(fault) ?? 0) > longestUs ? withDuration(fault, longestUs) : fault;
+  if ((readOwnDurationUs(fault) ?? 0) <= longestUs) return fault;
+  // `for: 0s` is invalid. A scenario without time for faults is loaded, but never run.
+  return longestUs === 0 ? NAMED_FAULTS.crash : withDuration(fault, longestUs);
 }
 
 /** @param longestUs how long a named fault may last. */

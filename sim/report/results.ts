@@ -6,6 +6,7 @@ import type { Simulation } from '../engine/simulation.ts';
 import { formatQuery } from '../scenario/language/measures.ts';
 import { asksForMetric, measuredTime } from '../scenario/measured.ts';
 import type { Expectation, MetricQuery, Statistic, TimeWindow } from '../scenario/plan.ts';
+import { combineReadings, listReadings } from './ambiguous-bound.ts';
 import { describeLimit, isBetweenChecks } from './coverage.ts';
 import { type Evaluation, type ExpectationOutcome, evaluate, type MetricValue } from './expectation.ts';
 import { collectStatistics, lookUpMetric, ON_AVERAGE, type RunStatistics } from './metrics.ts';
@@ -36,7 +37,7 @@ export function evaluateExpectations(simulation: Simulation, measured: RunStatis
     workloadEndUs,
     watch: (name: string) => watches.find((monitor) => monitor.name === name),
   };
-  return plan.expect.map((expectation) => {
+  const assess = (expectation: Expectation): ExpectationResult => {
     const { window } = expectation;
     const statistics = window === undefined ? measured : collectStatistics(simulation, window);
     const metric = (name: string, statistic: Statistic | null, max: number | null) =>
@@ -51,6 +52,12 @@ export function evaluateExpectations(simulation: Simulation, measured: RunStatis
     const couldNotFail = isDone ? whyItCouldNotFail(expectation, evaluation, simulation, statistics) : null;
     const limitedBy = describeLimit(expectation, simulation);
     return { ...evaluation, couldNotFail, ...(limitedBy !== null && { limitedBy }) };
+  };
+  return plan.expect.map((expectation) => {
+    const asWritten = assess(expectation);
+    const holds = asWritten.standing === 'met' || asWritten.standing === 'holding';
+    const readings = holds ? listReadings(expectation, plan) : null;
+    return readings === null ? asWritten : combineReadings(readings.map(assess));
   });
 }
 

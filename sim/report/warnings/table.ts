@@ -5,6 +5,7 @@
 import type { Symptom } from '../../contract/advice.ts';
 import type { Simulation } from '../../engine/simulation.ts';
 import { asksForMetric } from '../../scenario/measured.ts';
+import { findAmbiguousBounds } from '../ambiguous-bound.ts';
 import { valuesReport } from '../metrics.ts';
 import { operationsReport } from '../operations.ts';
 import { findChangedFinding } from './found-run.ts';
@@ -73,6 +74,7 @@ const ROWS = {
     find: findChangedFinding,
     except: { ui: NO_FILE, study: NO_FILE, library: NO_FILE },
   },
+  'ambiguous bound': { topic: 'scenario', find: ({ simulation }) => findAmbiguousBounds(simulation.plan) },
   'not joined': { topic: 'scenario', find: findNotJoined },
   'refused API': { topic: 'untested', find: findRefusedApis, minShareOfRuns: 0 },
   'died out': { topic: 'stall', find: findDiedOut },

@@ -20,10 +20,12 @@ interface Limits {
   /** The mean latency of the variation, and the highest loss that the hunt allows. */
   readonly latencyUs: number;
   readonly maxLoss: number;
+  /** The latency for a variation with a burst, if delays may have no tail. */
+  readonly reordering: RawMap | undefined;
 }
 
 export function withBurst(scenario: RawMap, times: readonly SettlingTime[], limits: Limits, random: Random): RawMap {
-  const { loads, latencyUs, maxLoss } = limits;
+  const { loads, latencyUs, maxLoss, reordering } = limits;
   if (times.length === 0 || random.chance(0.5)) return scenario;
   const { endUs } = random.pick(times);
   const lengthUs = roundToMilliseconds((latencyUs || DEFAULT_DELAY_US) * random.pick([5, 10, 20]));
@@ -41,6 +43,7 @@ export function withBurst(scenario: RawMap, times: readonly SettlingTime[], limi
   });
   if (burst.length === 0) return scenario;
   // A retransmission is the most likely way for one message to overtake another.
-  const network = maxLoss > 0 ? { ...asRawMap(scenario.network), loss: maxLoss } : scenario.network;
+  const lossy = maxLoss > 0 ? { ...asRawMap(scenario.network), loss: maxLoss } : scenario.network;
+  const network = reordering === undefined ? lossy : { ...asRawMap(lossy), latency: reordering };
   return withKeys(scenario, { network, workload: [...entriesOf(scenario, 'workload'), ...burst] });
 }

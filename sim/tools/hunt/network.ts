@@ -86,8 +86,18 @@ function drawLatency([min, max]: readonly [number, number], limitUs: number, ran
   const plain = [mean, { uniform: ['0ms', durationText(Math.min(2 * meanUs, limitUs))] }];
   if (limitUs === Infinity)
     return random.pick([...plain, { exponential: mean }, { lognormal: { median: mean, sigma: SIGMA } }]);
-  // Without a tail, messages overtake each other most often if each is either very fast or very slow.
-  const slowUs = Math.min(limitUs, Math.floor(2 * max));
-  const [fast, slow] = [roundToMilliseconds(slowUs / 50), slowUs].map(durationText);
+  const [fast, slow] = listExtremes(max, limitUs);
   return random.pick([...plain, { empirical: [fast, slow] }, { empirical: [fast, mean, slow] }]);
+}
+
+/** Without a tail, messages overtake each other most often if each is either very fast or very slow. */
+function listExtremes(meanUs: number, limitUs: number): readonly string[] {
+  const slowUs = Math.min(limitUs, Math.floor(2 * meanUs));
+  return [roundToMilliseconds(slowUs / 50), slowUs].map(durationText);
+}
+
+/** The latency that reorders most messages within the limit; undefined if there is no limit. */
+export function findReorderingLatency(scenario: RawMap, settings: HuntSettings): RawMap | undefined {
+  const [range, limitUs] = [latencyRange(scenario, settings), findDelayLimitUs(scenario, settings)];
+  return range === null || limitUs === Infinity ? undefined : { empirical: listExtremes(range[1], limitUs) };
 }

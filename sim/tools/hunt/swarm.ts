@@ -48,7 +48,7 @@ import { foldEnds, foldTemplateEnds } from './ends.ts';
 import { boundedEndUs, findSettlingTimes, type SettlingTime, withFairDeadlines } from './fair-deadlines.ts';
 import { type Barriers, findBarriers, NO_BARRIERS, QUIET_SHARE } from './fixed-checks.ts';
 import { hasHarshDraws, hasOldDraws } from './legacy.ts';
-import { DEFAULT_LATENCY, drawNetwork, keptLatency, latencyOf, latencyRange, maxProbability } from './network.ts';
+import { DEFAULT_LATENCY, drawNetwork, findReorderingLatency, keptLatency, latencyOf, latencyRange, maxProbability } from './network.ts';
 import { withFewerParticipants } from './participants.ts';
 import { pruneDanglingEntries } from './prune.ts';
 import { clampTime, scaleRates } from './quantities.ts';
@@ -250,6 +250,7 @@ function drawVariation(base: HuntBase, seed: string): RawMap {
   for (const [path, values] of Object.entries(settings.vary ?? {}))
     drawn = withPath(drawn, path.split('.'), random.pick(values));
   const kept = Number(seed) % KEPT_LATENCY_PERIOD === 0 ? keptLatency(drawn) : undefined;
+  const reordering = kept === undefined ? findReorderingLatency(drawn, settings) : undefined;
   const maxLoss = maxProbability('loss', asRawMap(drawn.network), settings);
   drawn = withKey(drawn, 'network', drawNetwork(drawn, settings, random));
   // After the draws, so that the rest of the variation is the same with and without it.
@@ -258,7 +259,7 @@ function drawVariation(base: HuntBase, seed: string): RawMap {
   drawn = withKey(drawn, 'workload', drawWorkload(loads, base, random));
   if (isCorrected(atVersion(scenario.version), 'huntsDrawBursts')) {
     const latencyUs = readMeanUs(latencyOf(asRawMap(drawn.network)));
-    drawn = withBurst(drawn, base.settlingTimes, { loads, latencyUs, maxLoss }, new Stream(seedOf(seed, 'burst')));
+    drawn = withBurst(drawn, base.settlingTimes, { loads, latencyUs, maxLoss, reordering }, new Stream(seedOf(seed, 'burst')));
   }
   // A weakened fault is often shorter than any timeout. So the seeds 2, 6, 10, … weaken none.
   const isFullStrength = Number(seed) % 4 === 2 && isCorrected(atVersion(scenario.version), 'huntsUseFullStrength');

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { copies } from '../../support/systems/copies.ts';
 import { explain, minimize, modelCheck, search } from '../../../lib/index.ts';
 import { simulate } from '../../../lib/test.ts';
 import { greeters } from '../../support/systems/greeters.ts';
@@ -45,4 +46,13 @@ test.each([
   [modelCheck, { nodes: 2 }, {}, 'no invariant'],
 ])('%o rejects wrong input (%#)', async (work, scenario, options, message) => {
   await expect(work(greeters, scenario, options)).rejects.toThrow(message);
+});
+
+test('a search is undecided if in some runs only the initial state meets an `eventually`', async () => {
+  const script = [{ at: '1s', write: { node: 0 } }];
+  const scenario = { nodes: 3, script, expect: [{ converged: 'eventually by 30s' }], hunt: { loss: '90%' } };
+  expect(await search(copies, scenario, { runs: 10 })).toMatchObject({
+    result: 'undecided',
+    reasons: [{ text: expect.stringContaining('"stable"') }],
+  });
 });

@@ -6,6 +6,8 @@ import { ping } from '../../../docs/examples/ping.ts';
 import { type RegisterTypes, register } from '../../../docs/examples/register.ts';
 import type { TestFunction } from '../../../lib/test/runner.ts';
 import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
+import { superpeer } from '../../../lib/systems.ts';
+import packageJson from '../../../package.json' with { type: 'json' };
 import { portableRelative } from '../../../platform/process/paths.ts';
 import { readMeanUs } from '../../../sim/scenario/syntax/raw.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
@@ -57,11 +59,11 @@ describe.runIf(isLong)('a register that accepts half of the replicas', () => {
       .replace('npm run sim --', 'npx peerscope')
       .replace('docs/examples/', '')
       .replace(/page: \S+/, 'page: xdg-open');
-    expect(theirs).toBe(quoted);
+    expect(theirs).toBe(quoted.replace(/version: '.+'/, `version: '${packageJson.version}'`));
     expect(readFileSync(join(folder, '__failures__/clients-see-one-register.html'), 'utf8')).toContain('halfIsEnough');
 
-    const [, seed] = /"seed: (\d+)"/.exec(message) ?? [];
-    expect(await fuzzed({ variant: 'half', seed: Number(seed) })).toBe(message);
+    const [, seed, version] = /"seed: (\d+), version: '(.+)'"/.exec(message) ?? [];
+    expect(await fuzzed({ variant: 'half', seed: Number(seed), version })).toBe(message);
   });
 
   test('leaves a scenario that fails, until the test passes', async () => {
@@ -120,12 +122,40 @@ describe('convergence', () => {
 
   test('of a slow system fails with an option that makes the test pass', async () => {
     const config = { delay: '40s' };
-    const [, within] = /slow: .* within: '(\w+)'/.exec((await converge({ config })) ?? '') ?? [];
+    const [, within] = /slow: .* within: '(\w+)'/.exec((await converge({ config, within: '30s' })) ?? '') ?? [];
     expect(await converge({ config, within })).toBeNull();
+  });
+
+  test('of a slow system passes if the test chose no deadline', async () => {
+    expect(await converge({ config: { delay: '2m' } })).toBeNull();
+  });
+
+  test.each([['crash'], ['partition']])('is not tested if the options leave no time for a %s', async (fault) => {
+    const options = { writes: undefined, nodes: 3, faults: [fault], duration: '1m', within: '1m', runs: 3 };
+    expect(await converge(options)).toMatch(/^fuzz has no time for faults/);
   });
 
   test('fails if a partition of two nodes loses the last write', async () => {
     const writes = { write: { every: '5s', until: '15s' } };
     expect(await converge({ writes, faults: ['partition'] })).toMatch(/^converged: .*\nstuck/);
+  });
+});
+
+describe.runIf(isLong)('superpeers with crashes', () => {
+  const crash = (options: FuzzOptions) =>
+    failureOf((test) =>
+      fuzz('crashes', superpeer, { nodes: 3, config: { superpeers: 1, balancer: false }, faults: ['crash'], runs: 15, within: '1m', ...options, test }),
+    );
+
+  test('as described, keep a dead peer beyond a deadline of one minute', async () => {
+    expect(await crash({ variant: 'described', eventually: ['indexes accurate'] })).toMatch(/^indexes accurate/);
+  });
+
+  test('fail without any superpeer, which the message says first, with a fault that spares one', async () => {
+    const options = { variant: 'hardened', operations: { search: '0.5/s' }, calm: '10s', eventually: ['progress'] };
+    const message = await crash(options);
+    expect(message).toMatch(/^Every superpeer/);
+    const [spared] = /\{.+?\}/.exec(message);
+    expect(await crash({ ...options, faults: [parse(spared)] })).toBeNull();
   });
 });

@@ -1,5 +1,6 @@
 // Every kind of expectation is met by one lamp, and broken by another. The titles are the list of kinds.
 
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ENGINE_VERDICTS } from '../../../sim/contract/engine-verdicts.ts';
 import type { System } from '../../../sim/index.ts';
@@ -99,6 +100,36 @@ const rows = Object.values(EXPECTATIONS).flatMap((kind) => Object.entries(kind))
 test.each(rows)('%s', (expectation, [good, met, mutant, broken]) => {
   expect(resultOf(good, expectation)).toBe(`passed: ${met}`);
   expect(resultOf(mutant, expectation)).toBe(`failed: ${broken}`);
+});
+
+describe('each requirement in the reference', () => {
+  const page = readFileSync('docs/reference/scenario.md', 'utf8');
+  const readForms = (heading: string) => {
+    const [, , ...table] = page.slice(page.indexOf(`| ${heading} |`)).split('\n\n')[0].split('\n');
+    return table.flatMap((row) => row.split('|')[1].match(/`.+?`/g)).map((form) => form.slice(1, -1));
+  };
+  const starts = readForms('`within 2m of …`');
+  const forms = new Set(readForms('requirement').flatMap((form) => starts.map((start) => form.replace('…', start))));
+  const breakers = { sometimes: lamp(0), violated: steady, 'permanently violated': steady };
+
+  // Like most broken systems, this lamp is in a good state at first.
+  test.each([...forms, 'always after 1m', 'always until 1m'])('does not pass with a broken lamp: %s', (form) => {
+    expect(resultOf(breakers[form] ?? lamp(1), `is on: ${form}`)).toMatch(/^(failed|undecided)/);
+  });
+});
+
+test.each([
+  ['eventually by 5m', [], /^passed/],
+  ['eventually by 5m', [301], /^passed/],
+  ['eventually by 5m', [10, 300], /^passed: true at 5m/],
+  ['eventually by 5m', [10, 301], /^undecided: .*"stable"/],
+  ['eventually within 2m of the last fault', [181], /^undecided: .*"stable"/],
+])('"%s" of a lamp that is on at first, and switches at the seconds %j: %s', (form, seconds, result) => {
+  expect(resultOf(lamp(...seconds), `is on: ${form}`)).toMatch(result);
+});
+
+test('in version 0.9.0, the initial state meets `eventually`', () => {
+  expect(resultOf(lamp(10), 'is on: eventually by 5m', 'version: 0.9.0')).toMatch(/^passed/);
 });
 
 /** The latencies of the slow lamp are 1, 2, 3 and 4 minutes. */

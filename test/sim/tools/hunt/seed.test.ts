@@ -17,7 +17,7 @@ test('a seed loads a valid variation only once, and reads no gauges', () => {
   const greeters = systems.get('greeters') as System;
   const [configure, gauges] = [vi.fn(greeters.configure), vi.fn(() => ({}))];
   const watched = new Map([['greeters', { ...greeters, configure, gauges }]]);
-  const scenario = scenarioWith('faults: [ { at: 2s, crash: any } ]');
+  const scenario = scenarioWith('faults: [ { at: 2s, crash: any } ], expect: { all are up: stable by 10s }');
   planFromRaw(scenario, watched);
   const callsPerLoad = configure.mock.calls.length;
   configure.mockClear();

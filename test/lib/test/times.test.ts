@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { systemsWith } from '../../../lib/test/scenario.ts';
+import { loadVariations } from '../../../lib/test/variations.ts';
+import { indices } from '../../../sim/base/collections.ts';
+import { planForSeed } from '../../../sim/tools/hunt/swarm.ts';
+import { copies } from '../../support/systems/copies.ts';
+
+const load = (options: object) =>
+  loadVariations(copies, { nodes: 3, faults: ['crash', 'partition'], eventually: ['converged', 'progress'], ...options }, Error);
+
+function listFaultTimesUs(options: object): number[] {
+  const { base } = load(options);
+  return indices(15).flatMap((seed) => planForSeed(base, String(seed), systemsWith(copies)).actions.map(({ atUs }) => atUs));
+}
+
+const LONG_PAUSE = [{ pause: { nodes: 'any', for: '2m' } }];
+
+test.each([
+  ...['1s', '29s', '30s', '31s', '50s', '59s', '1m', '61s', '5m'].map((within) => ({ within })),
+  ...['5s', '10s', '29s', '30s', '31s', '1m'].map((calm) => ({ calm })),
+  ...['10s', '30s', '31s', '40s', '59s', '1m', '61s'].map((duration) => ({ duration })),
+  { within: '1m', calm: '30s' },
+  { within: '1m', duration: '80s' },
+  { faults: LONG_PAUSE },
+  { faults: LONG_PAUSE, writes: { write: '1/s' } },
+])('with %j, the faults of fuzz happen at many different times', (options) => {
+  const timesUs = listFaultTimesUs(options);
+  expect(new Set(timesUs).size).toBeGreaterThan(0.9 * timesUs.length);
+  expect(Math.max(...timesUs)).toBeGreaterThan(1e6);
+});
+
+test.each([
+  [{ within: '1m', duration: '61s' }, 'duration'],
+  [{ calm: '20s', faults: [{ pause: { nodes: 'any', for: '20s' } }] }, 'calm'],
+])('with %j, fuzz warns that its faults lack time, and names "%s"', (options, remedy) => {
+  expect(load(options).warnings).toEqual([expect.stringContaining(`"${remedy}"`)]);
+});
+
+test('version 0.9.0 keeps all faults at time 0 with a deadline of a minute', () => {
+  expect(new Set(listFaultTimesUs({ version: '0.9.0', within: '1m', faults: ['crash'] }))).toEqual(new Set([0]));
+});
