@@ -28,7 +28,9 @@ export function withBurst(scenario: RawMap, times: readonly SettlingTime[], limi
   const { loads, latencyUs, maxLoss, reordering } = limits;
   if (times.length === 0 || random.chance(0.5)) return scenario;
   const { endUs } = random.pick(times);
-  const lengthUs = roundToMilliseconds((latencyUs || DEFAULT_DELAY_US) * random.pick([5, 10, 20]));
+  // Without a tail, operations race only if they are closer together than the longest delay.
+  const delays = random.pick(reordering === undefined ? [5, 10, 20] : [2, 4, 8]);
+  const lengthUs = roundToMilliseconds((latencyUs || DEFAULT_DELAY_US) * delays);
   const fromUs = endUs - lengthUs;
   const window = { from: durationText(Math.max(0, fromUs)), until: durationText(endUs) };
   const isRunning = ({ rate, count, from, until }: RawMap) =>

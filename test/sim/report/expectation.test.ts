@@ -306,7 +306,9 @@ function twin(requirement: Requirement, looked: readonly Look[], endUs: number):
     case 'eventually': {
       const sinceUs = requirement.since.kind === 'instant' ? requirement.since.us : 0;
       const deadlineUs = sinceUs + requirement.withinUs;
-      if (finds(true, sinceUs, Math.min(deadlineUs, endUs))) return 'passed';
+      const becomesTrue = all.some(({ timeUs, holds }) => holds && timeUs > sinceUs && timeUs <= deadlineUs);
+      if (becomesTrue || all.findLast(({ timeUs }) => timeUs <= deadlineUs).holds) return 'passed';
+      if (finds(true, sinceUs, sinceUs)) return 'undecided';
       return deadlineUs > endUs ? 'undecided' : 'failed';
     }
     case 'stable': {

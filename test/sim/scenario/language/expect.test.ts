@@ -1,7 +1,7 @@
 import { mistakesIn } from '../expect-problems.ts';
 
 const REQUIREMENT =
-  'always, never, sometimes, violated, "permanently violated", "always from 1m until 5m", "eventually by 5m", "stable after 5m", or "eventually (or stable) within 2m of quiescence (or of the last fault, or of 5m)"';
+  'always, never, sometimes, violated, "permanently violated", "always from 1m until 5m", "stable after 5m", "eventually by 5m", or "stable (or eventually) within 2m of quiescence (or of the last fault, or of 5m)"';
 const BOUNDS = 'bounds, such as { at least: 5 }, { at most: 5 }, { between: [3, 5] } or { exactly: 5 }';
 const STATISTICS = 'bounds for its statistics, such as { mean: { between: [3, 5] }, p99: { at most: 9 } }';
 const END = 'increase the duration, or end faults and churn earlier (until)';
