@@ -48,7 +48,15 @@ import { foldEnds, foldTemplateEnds } from './ends.ts';
 import { boundedEndUs, findSettlingTimes, type SettlingTime, withFairDeadlines } from './fair-deadlines.ts';
 import { type Barriers, findBarriers, NO_BARRIERS, QUIET_SHARE } from './fixed-checks.ts';
 import { hasHarshDraws, hasOldDraws } from './legacy.ts';
-import { DEFAULT_LATENCY, drawNetwork, findReorderingLatency, keptLatency, latencyOf, latencyRange, maxProbability } from './network.ts';
+import {
+  DEFAULT_LATENCY,
+  drawNetwork,
+  findReorderingLatency,
+  keptLatency,
+  latencyOf,
+  latencyRange,
+  maxProbability,
+} from './network.ts';
 import { withFewerParticipants } from './participants.ts';
 import { pruneDanglingEntries } from './prune.ts';
 import { clampTime, scaleRates } from './quantities.ts';
@@ -259,7 +267,12 @@ function drawVariation(base: HuntBase, seed: string): RawMap {
   drawn = withKey(drawn, 'workload', drawWorkload(loads, base, random));
   if (isCorrected(atVersion(scenario.version), 'huntsDrawBursts')) {
     const latencyUs = readMeanUs(latencyOf(asRawMap(drawn.network)));
-    drawn = withBurst(drawn, base.settlingTimes, { loads, latencyUs, maxLoss, reordering }, new Stream(seedOf(seed, 'burst')));
+    drawn = withBurst(
+      drawn,
+      base.settlingTimes,
+      { loads, latencyUs, maxLoss, reordering },
+      new Stream(seedOf(seed, 'burst')),
+    );
   }
   // A weakened fault is often shorter than any timeout. So the seeds 2, 6, 10, … weaken none.
   const isFullStrength = Number(seed) % 4 === 2 && isCorrected(atVersion(scenario.version), 'huntsUseFullStrength');

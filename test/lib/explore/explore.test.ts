@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { copies } from '../../support/systems/copies.ts';
 import { explain, minimize, modelCheck, search } from '../../../lib/index.ts';
 import { simulate } from '../../../lib/test.ts';
+import { copies } from '../../support/systems/copies.ts';
 import { greeters } from '../../support/systems/greeters.ts';
 
 const QUIET = { nodes: 2, duration: '3s', expect: [{ 'all are up': 'always' }] };

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { ping } from '../../../docs/examples/ping.ts';
 import { type RegisterTypes, register } from '../../../docs/examples/register.ts';
+import { superpeer } from '../../../lib/systems.ts';
 import type { TestFunction } from '../../../lib/test/runner.ts';
 import { type FuzzOptions, fuzz, simulate } from '../../../lib/test.ts';
-import { superpeer } from '../../../lib/systems.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { portableRelative } from '../../../platform/process/paths.ts';
 import { readMeanUs } from '../../../sim/scenario/syntax/raw.ts';
@@ -144,7 +144,15 @@ describe('convergence', () => {
 describe.runIf(isLong)('superpeers with crashes', () => {
   const crash = (options: FuzzOptions) =>
     failureOf((test) =>
-      fuzz('crashes', superpeer, { nodes: 3, config: { superpeers: 1, balancer: false }, faults: ['crash'], runs: 15, within: '1m', ...options, test }),
+      fuzz('crashes', superpeer, {
+        nodes: 3,
+        config: { superpeers: 1, balancer: false },
+        faults: ['crash'],
+        runs: 15,
+        within: '1m',
+        ...options,
+        test,
+      }),
     );
 
   test('as described, keep a dead peer beyond a deadline of one minute', async () => {

@@ -6,11 +6,17 @@ import { planForSeed } from '../../../sim/tools/hunt/swarm.ts';
 import { copies } from '../../support/systems/copies.ts';
 
 const load = (options: object) =>
-  loadVariations(copies, { nodes: 3, faults: ['crash', 'partition'], eventually: ['converged', 'progress'], ...options }, Error);
+  loadVariations(
+    copies,
+    { nodes: 3, faults: ['crash', 'partition'], eventually: ['converged', 'progress'], ...options },
+    Error,
+  );
 
 function listFaultTimesUs(options: object): number[] {
   const { base } = load(options);
-  return indices(15).flatMap((seed) => planForSeed(base, String(seed), systemsWith(copies)).actions.map(({ atUs }) => atUs));
+  return indices(15).flatMap((seed) =>
+    planForSeed(base, String(seed), systemsWith(copies)).actions.map(({ atUs }) => atUs),
+  );
 }
 
 const LONG_PAUSE = [{ pause: { nodes: 'any', for: '2m' } }];

@@ -105,7 +105,10 @@ test.each(rows)('%s', (expectation, [good, met, mutant, broken]) => {
 describe('each requirement in the reference', () => {
   const page = readFileSync('docs/reference/scenario.md', 'utf8');
   const readForms = (heading: string) => {
-    const [, , ...table] = page.slice(page.indexOf(`| ${heading} |`)).split('\n\n')[0].split('\n');
+    const [, , ...table] = page
+      .slice(page.indexOf(`| ${heading} |`))
+      .split('\n\n')[0]
+      .split('\n');
     return table.flatMap((row) => row.split('|')[1].match(/`.+?`/g)).map((form) => form.slice(1, -1));
   };
   const starts = readForms('`within 2m of …`');

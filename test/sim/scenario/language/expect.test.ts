@@ -30,7 +30,7 @@ mistakesIn('expectations', [
   [
     'a mistyped bound',
     'expect:\n  - pings correct: { at leats: 99% }',
-    '5:22 expect.0.pings correct.at leats: found unknown key "at leats", expected one of: at least, at most, between, exactly, from, until (did you mean "at least"?)',
+    '5:22 expect.0.pings correct.at leats: found unknown key "at leats", expected one of: at least, at most, between, exactly, from, until, count (did you mean "at least"?)',
   ],
   [
     'bounds of nothing',
@@ -60,7 +60,7 @@ mistakesIn('expectations', [
   [
     'a single value as a distribution',
     'expect:\n  - pings correct: { mean: { at least: 99% } }',
-    '5:22 expect.0.pings correct.mean: found unknown key "mean", expected one of: at least, at most, between, exactly, from, until',
+    '5:22 expect.0.pings correct.mean: found unknown key "mean", expected one of: at least, at most, between, exactly, from, until, count',
   ],
   [
     'a duration without a unit in a bound',

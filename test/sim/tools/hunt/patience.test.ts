@@ -17,9 +17,12 @@ test('without a deadline, a slow system passes with a note', async () => {
   });
 });
 
-test.each([{ expect: [{ converged: 'stable by 1m' }] }, { version: '0.9.0' }])('a slow system fails with %j', async (more) => {
-  expect(await search(copies, { ...SLOW, ...more }, { runs: 3 })).toMatchObject({ result: 'failed' });
-});
+test.each([{ expect: [{ converged: 'stable by 1m' }] }, { version: '0.9.0' }])(
+  'a slow system fails with %j',
+  async (more) => {
+    expect(await search(copies, { ...SLOW, ...more }, { runs: 3 })).toMatchObject({ result: 'failed' });
+  },
+);
 
 describe('a slow system that gets stuck after a lost message', () => {
   const stuck = { ...SLOW, script: [...SLOW.script, { at: '2s', isolate: 1 }] };
