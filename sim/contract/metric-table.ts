@@ -65,6 +65,17 @@ export function findShare(system: System, name: string): (OperationMetric & { ki
   return metric?.kind === 'share' ? metric : null;
 }
 
+/** The results that a metric counts. If they are good, each bad result lowers it. Null for other metrics. */
+export function findCounted(
+  system: System,
+  name: string,
+): { operation: string; verdicts: readonly string[]; isGood: boolean } | null {
+  const metric = findMetric(system, name);
+  if (metric?.kind === 'firstBad') return { operation: metric.operation, verdicts: [], isGood: true };
+  if (metric?.kind === 'pending') return { operation: metric.operation, verdicts: ['pending'], isGood: false };
+  return metric?.countsBad === undefined ? findShare(system, name) : { ...metric.countsBad, isGood: false };
+}
+
 /** The operations whose latency a metric is, and whether only good results count. Null for other metrics. */
 export function findLatency(system: System, name: string): { operations: readonly string[]; onlyGood: boolean } | null {
   const own = system.perRequest?.[name];

@@ -24,6 +24,8 @@ export interface MetricDefinition {
   readonly curve?: string;
   /** The property that must be watched during the run, or there is no such number. */
   readonly watches?: string;
+  /** For a metric that counts bad results: which ones. A hunt and `why` then treat a bound on it like one on their share. */
+  readonly countsBad?: { readonly operation: string; readonly verdicts: readonly string[] };
   /** A clause for the user of a run in which it has no value, such as the name of another metric. */
   readonly ifMissing?: string;
   /** `hops`, `us`, `1/s`, … ; `us` is shown as a duration, `ratio` as a percentage. */
@@ -65,6 +67,21 @@ export interface RunSummary<P extends ProtocolTypes, J> {
   readonly lastDisturbanceUs: number | null;
   /** The sum of the up times of all processes, in virtual time. */
   readonly processUpUs: number;
+}
+
+/** What tells a symptom of the settings from the effect of a fault. */
+export interface FaultHistory<P extends ProtocolTypes> {
+  /** The completed operations of the measured time that met no fault or churn, and began 15 s or more after the last. */
+  listUndisturbed(): readonly OperationRecord<P>[];
+  /** For how long a fault of the network or a pause has been in effect since this time. */
+  measureFaultyUs(fromUs: number): number;
+  /** The probability that this link loses a packet now, by its settings and by `degrade`. */
+  measureLoss(from: Address, to: Address): number;
+}
+
+/** The data for a system's `warnings`. */
+export interface RunWithFaults<P extends ProtocolTypes, J> extends RunSummary<P, J> {
+  readonly faults: FaultHistory<P>;
 }
 
 /** A metric with a value for each process, which reports show as a distribution. */

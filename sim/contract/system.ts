@@ -6,7 +6,7 @@ import type { Describe, StateChange, StateChangeContext, ViewFocus } from './des
 import type { Effect } from './effect.ts';
 import type { Machine } from './machine.ts';
 import type { MessageTable } from './messages.ts';
-import type { MetricDefinition, PerNodeMetric, PerRequestMetric, RunSummary } from './metrics.ts';
+import type { MetricDefinition, PerNodeMetric, PerRequestMetric, RunSummary, RunWithFaults } from './metrics.ts';
 import type { Modification } from './modification.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
 import type { Scene, SceneFocus } from './scene.ts';
@@ -44,7 +44,7 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
    * Settings that do not suit the run so far, each with its remedy, as data or as text. Must be fast.
    * Warnings about links and timeouts take precedence.
    */
-  warnings?(run: RunSummary<P, J>): readonly (Symptom | string)[];
+  warnings?(run: RunWithFaults<P, J>): readonly (Symptom | string)[];
   readonly variants: Readonly<Record<string, Variant>>;
   readonly defaultVariant: string;
   /**

@@ -38,6 +38,7 @@ const PARTS = [
   'environment',
   'aimedFaults',
   'history',
+  'disturbances',
   'measurements',
   'injections',
 ] as const;

@@ -1,6 +1,6 @@
 import type { Effect } from '../contract/effect.ts';
 import type { Output } from '../contract/hosting.ts';
-import type { RunSummary } from '../contract/metrics.ts';
+import type { RunWithFaults } from '../contract/metrics.ts';
 import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { InFlight, OperationRecord, ProcessStatus, World } from '../contract/world.ts';
 import { withCoolDown } from '../scenario/cool-down.ts';
@@ -325,7 +325,7 @@ export class Simulation<P extends ProtocolTypes = ProtocolTypes> {
   }
 
   /** The summary of the run so far. */
-  summary(): RunSummary<P, unknown> {
+  summary(): RunWithFaults<P, unknown> {
     return this.engine.measurements.windows.summary();
   }
 

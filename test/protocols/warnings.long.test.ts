@@ -1,8 +1,10 @@
 /** The five systems beyond their defaults, in the situations that the map of the neighbourhood lacks. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runWith } from '../support/protocols/advice.ts';
 
 const GOSSIP = 'system: gossip, duration: 200s, workload: { whoHas: { rate: 5/s, from: 160s } }';
+const LINE = `system: superpeer, duration: 40s, nodes: 6, config: { superpeers: 6, topology: line },
+  workload: { search: { rate: 3/s, from: 5s } }`;
 
 test.each([
   [`${GOSSIP}, nodes: 48`, /expire faster.*maxAge.*push-pull/],
@@ -30,6 +32,8 @@ test.each([
       network: { latency: 200ms }, workload: { search: { rate: 10/s, from: 10s } }`,
     /searchDeadline/,
   ],
+  [LINE, /TTL of 1.* 5 hops apart.*ttl=5/],
+  [LINE.replace('line', 'ring'), /TTL of 1.*ttl=3/],
 ])('a warning names the cause, and its advice works: %s', (scenario, cause) => {
   const { good, warnings, advice } = runWith(`{ ${scenario} }`);
   expect(good).toBeLessThan(0.95);
@@ -43,6 +47,10 @@ test.each([
   'faults: { at: 1s, isolate: any }',
   'faults: { at: 1s, isolate: { nodes: any, for: 195s } }',
   'faults: { at: 190s, crash: { nodes: any, restart: after 5s } }',
+  'nodes: 6, faults: { at: 5s, degrade: { nodes: n1, loss: 100% } }',
+  'nodes: 6, network: { links: [{ between: [n1, all], loss: 100% }] }',
+  'nodes: 5, config: { topology: line, strategy: push-pull }, network: { links: [{ between: [n1, n2], loss: 100% }] }',
+  'nodes: 6, faults: { at: 5s, pause: { nodes: n1, for: 194s } }',
   'nodes: 4, config: { topology: [[1, 2], [3, 4]] }',
   'nodes: 5, config: { topology: line, strategy: push-pull }, faults: { at: 1s, crash: 2 }',
 ])('gossip blames no setting for %s', (lines) => {
@@ -57,4 +65,33 @@ test.each([
     network: { ${network} }, workload: { publish: { rate: ${rate}, from: 5s } } }`;
   expect(runWith(scenario).good).toBeGreaterThan(0.995);
   expect(runWith(scenario, ['version=0.8.0']).good).toBeLessThan(0.99);
+});
+
+describe.each([
+  [
+    'rpcTimeout',
+    60,
+    'system: chord, duration: 1m, nodes: 16, network: { latency: 80ms, loss: 3% }, workload: { lookup: { rate: 3/s } }',
+  ],
+  [
+    'lookupRetries',
+    50,
+    `system: chord, duration: 50s, nodes: 12, config: { routing: recursive, rpcTimeout: 5s, lookupRetries: 0 },
+      network: { loss: 10% }, workload: { lookup: { rate: 3/s } }`,
+  ],
+  [
+    'forward',
+    40,
+    `system: superpeer, variant: hardened, duration: 40s, config: { forward: sequential },
+      network: { latency: 200ms }, workload: { search: { rate: 5/s, from: 10s } }`,
+  ],
+  ['ttl', 40, LINE],
+  ['t1', 200, `${GOSSIP}, nodes: 10, config: { strategy: push-pull, expiry: 15s }`],
+])('the advice to change %s', (setting, seconds, scenario) => {
+  test.each([`at: ${seconds - 1}s, crash: 9`, `at: ${seconds - 1}s, isolate: 9`, 'at: 2s, crash: 9'])(
+    'survives the unrelated fault { %s }',
+    (fault) => {
+      expect(runWith(`{ ${scenario}, faults: { ${fault} } }`).advice.join()).toContain(`config.${setting}=`);
+    },
+  );
 });

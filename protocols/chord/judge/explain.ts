@@ -9,11 +9,20 @@ import { isLiveMember, liveMembers } from './ground-truth.ts';
 export const flaws: Flaws = {
   keepsSuccessorList: {
     sentence: 'A node has one successor pointer, and no successor list.',
-    breaks: ['at least one ring', 'at most one ring', 'connected appendages', 'ideal ring', 'ideal pointers'],
+    breaks: [
+      'at least one ring',
+      'at most one ring',
+      'connected appendages',
+      'ideal ring',
+      'ideal pointers',
+      'wrong',
+      'stale',
+      'failed',
+    ],
   },
   stabilizes: {
     sentence: 'Nodes do not stabilize: each change updates the tables once, and an update that is lost stays lost.',
-    breaks: ['ideal ring', 'ideal pointers'],
+    breaks: ['ideal ring', 'ideal pointers', 'wrong', 'stale', 'failed'],
   },
   replicates: {
     sentence: 'Files are not replicated: only their owner stores them.',

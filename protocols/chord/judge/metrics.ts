@@ -170,12 +170,12 @@ const TABLE: Readonly<Record<string, Metric>> = {
   'failed lookups per 10,000': {
     unit: 'lookups',
     description: 'Lookups without a result, per 10,000 completed lookups.',
-    summary: (run) => lookupsPer10000(run, ['failed']),
+    ...countPer10000(['failed']),
   },
   'incorrect lookups per 10,000': {
     unit: 'lookups',
     description: 'Lookups with a wrong or stale result, per 10,000 completed lookups.',
-    summary: (run) => lookupsPer10000(run, ['wrong', 'stale']),
+    ...countPer10000(['wrong', 'stale']),
   },
   'convergence time': {
     unit: 'us',
@@ -201,6 +201,10 @@ export const REPORT_ORDER: ReportOrder = { 'maintenance messages': ['maintenance
 
 function countMaintenance(run: Run): number {
   return countSent(kindsFor(run.messages ?? MESSAGES, 'maintenance'), run.sentByKind);
+}
+
+function countPer10000(verdicts: readonly string[]): Pick<Metric, 'countsBad' | 'summary'> {
+  return { countsBad: { operation: 'lookup', verdicts }, summary: (run) => lookupsPer10000(run, verdicts) };
 }
 
 function lookupsPer10000(run: Run, verdicts: readonly string[]): number {

@@ -1,9 +1,18 @@
 /**
  * Warns if entries expire faster than they spread. The evidence is that live peers have no usable
- * entry of other live peers. The start of a run and faults have the same symptom, so those must lie
- * far enough back, unless an estimate confirms that the strategy is too slow for this network.
+ * entry of other live peers. A peer's start, a cut link and a long fault have the same symptom. So new
+ * peers and cut links do not count, and the faults must be short or lie far enough back, unless an
+ * estimate confirms that the strategy is too slow for this network.
  */
-import { formatAdvice, formatDuration, memoize, type RunSummary, roundUp } from '../../../sim/protocol.ts';
+import {
+  type Address,
+  allProcesses,
+  formatDuration,
+  memoize,
+  type RunWithFaults,
+  roundUp,
+  type Symptom,
+} from '../../../sim/protocol.ts';
 import { sum } from '../../common/numbers.ts';
 import { liveProcesses } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
@@ -12,7 +21,7 @@ import { isUsable } from '../queries.ts';
 import { ceilLog2 } from '../setup/bounds.ts';
 import type { GossipConfig } from '../setup/config.ts';
 import { isConnected, measureTopology } from '../setup/topology.ts';
-import type { GossipTypes, GossipWorld } from '../types.ts';
+import type { GossipTypes } from '../types.ts';
 import type { JudgeState } from './state.ts';
 
 /** The share of queries that may miss a holder. */
@@ -20,24 +29,45 @@ const MAX_MISS_RATE = 0.03;
 const MAX_SAMPLED_PEERS = 200;
 /** In a complete graph, a share of tanh(c) of the peers knows a version after c contacts: here 98 %. */
 const MIN_CONTACTS = 2.3;
+/** A fault that lasts for less than this share of an entry's lifetime makes few entries expire. */
+const SHORT_FAULT = 0.1;
+/** A link that loses this share of its packets counts as cut. */
+const CUT_LOSS = 0.9;
 
-export function warnings({ world, judged, lastDisturbanceUs }: RunSummary<GossipTypes, JudgeState>): string[] {
+type Run = RunWithFaults<GossipTypes, JudgeState>;
+
+export function warnings(run: Run): Symptom[] {
+  const { world } = run;
   const { config, nowUs } = world;
   const { t1Us, publishers, filesAtStart, catalogue } = config;
   const { setting, us: limitUs } = findAgeLimit(config);
   if (t1Us === null || limitUs === Infinity || config.strategy === 'none' || !measureOverlay(config).isConnected)
     return [];
   const isPredicted = isForwardingTooSlow(config, limitUs - t1Us / 2);
-  // Dead peers may split a sparse overlay.
-  const isWhole = config.topology === 'full' || judged.live === config.peers;
-  const isSettled = isWhole && nowUs - (lastDisturbanceUs ?? 0) >= limitUs + t1Us;
-  if (!isSettled && !(isPredicted && nowUs >= 2 * t1Us)) return [];
-  const missing = measureMissing(world);
+  const lifetimeUs = limitUs + t1Us;
+  if (!isSettled(run, lifetimeUs) && !(isPredicted && nowUs >= 2 * t1Us)) return [];
+  const missing = measureMissing(run, Math.max(0, nowUs - (isPredicted ? 2 * t1Us : lifetimeUs)));
   const holdersPerFile = Math.max(1, (publishers * filesAtStart) / catalogue);
   if (missing * holdersPerFile <= (isPredicted ? 0 : MAX_MISS_RATE)) return [];
-  return [
-    `Entries expire faster than they spread: ${Number((100 * missing).toPrecision(2))}% of the entries of live peers are missing or older than ${setting} (${formatDuration(limitUs)}). ${formatAdvice(chooseRemedy(config, t1Us, limitUs))}`,
-  ];
+  const evidence = `Entries expire faster than they spread: ${Number((100 * missing).toPrecision(2))}% of the entries of live peers are missing or older than ${setting} (${formatDuration(limitUs)}).`;
+  return [{ subject: setting, evidence, remedy: chooseRemedy(config, t1Us, limitUs) }];
+}
+
+/** Whether no fault can explain that entries have expired. */
+function isSettled({ world, faults }: Run, lifetimeUs: number): boolean {
+  const { config, nowUs } = world;
+  const [sinceUs, shortUs] = [nowUs - lifetimeUs, SHORT_FAULT * lifetimeUs];
+  if (sinceUs < 0 || faults.measureFaultyUs(sinceUs) > shortUs) return false;
+  if (config.topology === 'full') return true;
+  // A peer that was down or is cut off may split a sparse overlay.
+  const peers = allProcesses(world);
+  const wasDown = peers.some(({ address, startedAtUs, stoppedAtUs }) => {
+    const untilUs = world.alive(address) ? startedAtUs : nowUs;
+    return untilUs - Math.max(sinceUs, stoppedAtUs ?? 0) > shortUs;
+  });
+  const sample = takeSample(peers);
+  const isCut = sample.some((from) => sample.some((to) => faults.measureLoss(from.address, to.address) >= CUT_LOSS));
+  return !wasDown && !isCut && peers.length >= config.peers;
 }
 
 function findAgeLimit({ traits, maxAgeUs, expiryUs }: GossipConfig) {
@@ -61,18 +91,18 @@ function isForwardingTooSlow(config: GossipConfig, availableUs: number): boolean
   return (hops - 1) * (peers - 1) * t3Us * Math.max(1, neighbours / fanout) > availableUs;
 }
 
-/** The share of pairs of a peer and an origin without a usable entry; 0 during a partition. */
-function measureMissing(world: GossipWorld): number {
+/** The share of pairs in which a peer has no usable entry of an origin that it can reach. Both run since `sinceUs`. */
+function measureMissing({ world, faults }: Run, sinceUs: number): number {
   const { nowUs, config } = world;
-  const up = liveProcesses(world).filter(({ status }) => status === 'up');
-  if (up.some(({ address }) => !world.reachable(address, up[0].address) || !world.reachable(up[0].address, address)))
-    return 0;
-  const holders = takeSample(up);
+  const up = liveProcesses(world).filter(({ status, startedAtUs }) => status === 'up' && startedAtUs <= sinceUs);
   const origins = takeSample(up.filter(({ state }) => state.own.version !== UNPUBLISHED));
+  const reaches = (from: Address, to: Address) => world.reachable(from, to) && faults.measureLoss(from, to) < CUT_LOSS;
+  const holders = takeSample(up);
   const missing = sum(holders, ({ address, state }) =>
-    sum(origins, (origin) => {
-      const entry = find(state.store, origin.address);
-      return origin.address === address || (entry !== undefined && isUsable(entry, nowUs, config)) ? 0 : 1;
+    sum(origins, ({ address: origin }) => {
+      const entry = find(state.store, origin);
+      if (origin === address || (entry !== undefined && isUsable(entry, nowUs, config))) return 0;
+      return Number(reaches(origin, address) && reaches(address, origin));
     }),
   );
   return missing / Math.max(1, origins.length * (holders.length - 1));

@@ -1,16 +1,77 @@
-/** The deadline of a search is a timer, so the warnings about requests do not see it pass. */
-import { counted, formatAdvice, formatDuration, formatNumber, type RunSummary } from '../../../sim/protocol.ts';
+/** Searches that miss a file because of their TTL or their deadline. The warnings about requests see neither. */
+import {
+  type Address,
+  counted,
+  formatDuration,
+  formatNumber,
+  type RunWithFaults,
+  type Symptom,
+  type World,
+} from '../../../sim/protocol.ts';
+import { MAX_TTL } from '../setup/config.ts';
 import type { SuperpeerTypes } from '../types.ts';
 
-const MAX_INCOMPLETE_SHARE = 0.02;
+type Run = RunWithFaults<SuperpeerTypes, unknown>;
 
-export function warnings({ world, countEnded, lastDisturbanceUs }: RunSummary<SuperpeerTypes, unknown>): string[] {
-  const { config } = world;
-  if (!config.traits.keepsDeadline || config.parallel || lastDisturbanceUs !== null) return [];
-  const count = (verdict?: string) => countEnded('search', verdict) + countEnded('download', verdict);
-  const incomplete = count('incomplete');
-  if (incomplete <= Math.max(1, MAX_INCOMPLETE_SHARE * count())) return [];
+const MAX_MISSED_SHARE = 0.02;
+/** In a larger overlay, the diameter is estimated from this many superpeers. */
+const MAX_SOURCES = 32;
+
+export function warnings(run: Run): Symptom[] {
+  return [...findShortTtl(run), ...findShortDeadline(run)];
+}
+
+function countSearches({ countEnded }: Run, verdict?: string): number {
+  return countEnded('search', verdict) + countEnded('download', verdict);
+}
+
+function findShortTtl(run: Run): Symptom[] {
+  const { shape, ttl, traits } = run.world.config;
+  const [missed, all] = [countSearches(run, 'false negative'), countSearches(run)];
+  // Without `marksSearches`, each superpeer forwards a search as a new one.
+  if (shape === 'mesh' || !traits.marksSearches || missed <= MAX_MISSED_SHARE * all) return [];
+  const diameter = measureDiameter(run.world);
+  if (ttl >= diameter) return [];
+  const evidence = `${formatNumber(missed)} of ${counted(all, 'search', 'searches')} missed a file that exists. A TTL of ${ttl} cannot reach the whole overlay: some superpeers are ${diameter} hops apart.`;
   return [
-    `${formatNumber(incomplete)} of ${counted(count(), 'search', 'searches')} were incomplete without a fault. Their sequential lookups must all fit into searchDeadline (${formatDuration(config.searchDeadlineUs)}). ${formatAdvice({ 'config.forward': 'parallel' })}`,
+    { subject: 'ttl', evidence, remedy: diameter <= MAX_TTL ? { 'config.ttl': diameter } : 'Try a denser topology.' },
   ];
+}
+
+/** The longest of the shortest paths between superpeers, as the scenario has linked them. */
+function measureDiameter(world: World<SuperpeerTypes>): number {
+  const { superpeers } = world.config;
+  let diameter = 0;
+  for (let source = 0; source < superpeers; source += Math.ceil(superpeers / MAX_SOURCES))
+    diameter = Math.max(diameter, findFarthest(world, findFarthest(world, source).address).hops);
+  return diameter;
+}
+
+/** A breadth-first search: a map iterates over the entries that are added meanwhile. */
+function findFarthest(world: World<SuperpeerTypes>, source: Address) {
+  const distances = new Map([[source, 0]]);
+  let farthest = { address: source, hops: 0 };
+  for (const [address, hops] of distances) {
+    const { boot } = world.process(address);
+    for (const next of boot.role === 'superpeer' ? boot.neighbours : [])
+      if (!distances.has(next)) distances.set(next, hops + 1);
+    farthest = { address, hops };
+  }
+  return farthest;
+}
+
+function findShortDeadline(run: Run): Symptom[] {
+  const { traits, parallel, searchDeadlineUs, ttl } = run.world.config;
+  if (!traits.keepsDeadline || parallel || countSearches(run, 'incomplete') === 0) return [];
+  const searches = run.faults
+    .listUndisturbed()
+    .filter(({ operation: { kind } }) => kind === 'search' || kind === 'download');
+  // A superpeer that is known to be dead makes a search incomplete too, but without a wait.
+  const late = searches.filter(
+    ({ judgement, startUs, endUs }) =>
+      judgement?.verdict === 'incomplete' && (endUs ?? 0) - startUs >= searchDeadlineUs / ttl,
+  ).length;
+  if (late <= Math.max(1, MAX_MISSED_SHARE * searches.length)) return [];
+  const evidence = `${formatNumber(late)} of ${counted(searches.length, 'search', 'searches')} were incomplete without a recent fault. Their sequential lookups must all fit into searchDeadline (${formatDuration(searchDeadlineUs)}).`;
+  return [{ subject: 'searchDeadline', evidence, remedy: { 'config.forward': 'parallel' } }];
 }

@@ -19,6 +19,7 @@ import { checkParticipants } from './participants.ts';
 import { LATER_TRAITS, VARIANTS } from './variants.ts';
 
 const SHAPES = ['mesh', 'ring', 'line', 'star', 'tree', 'grid', 'random'] as const;
+export const MAX_TTL = 64;
 
 const fileName = z.string().min(1).describe('A resource name.');
 
@@ -89,7 +90,7 @@ export const superpeerSettings = settings({
   ttl: z
     .int()
     .min(1)
-    .max(64)
+    .max(MAX_TTL)
     .default(1)
     .describe(
       'Time to live (TTL): how many times a search is forwarded. With 1 it reaches the neighbours, which search only their own index.',

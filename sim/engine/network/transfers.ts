@@ -314,13 +314,18 @@ export class Transfers<P extends ProtocolTypes> extends EnginePart<P> {
 
   // --- Measuring ---
 
-  /** What the other transfers have left to send is the queue of a link. */
+  /** What the other transfers have left to send is the queue of a link, if that link is their bottleneck. */
   private measureBacklog(transfer: Transfer): void {
     const { network, nowUs } = this.engine;
     for (const link of transfer.links) {
-      let bits = 0;
-      for (const other of this.current)
-        if (other.perSecond > 0 && other.links.some(({ name }) => name === link.name)) bits += other.bits;
+      let [bits, usedPerSecond] = [0, 0];
+      for (const other of this.current) {
+        if (other.perSecond === 0 || !other.links.some(({ name }) => name === link.name)) continue;
+        bits += other.bits;
+        usedPerSecond += other.perSecond / (1 - other.loss);
+      }
+      // Fair shares are rounded down.
+      if (usedPerSecond < 0.99 * link.bitsPerSecond - this.current.length) continue;
       const waitUs = (bits * 1e6) / link.bitsPerSecond;
       if (waitUs >= LONG_WAIT_US) network.path.saturation.add(link, transfer.bytes, waitUs, nowUs);
     }

@@ -8,7 +8,7 @@ import type { OperationsReport } from '../operations.ts';
 import { hasNoSuccess, pendingText } from '../pending.ts';
 import type { AssessedRun } from './run.ts';
 
-export const COOL_DOWN = 'A longer `cool-down` lets them end.';
+const COOL_DOWN = 'A longer `cool-down` lets them end.';
 /** In a run that is too short for the overdue bound, this factor of the longest latency is suspect. */
 const SUSPECT_FACTOR = 10;
 /** From these shares on, there is a warning. */
@@ -63,7 +63,7 @@ export function findUnended({ simulation: { finished, plan }, statistics, isRead
       read.some((each) => each.name === name && each.pendingShare === subject) ? name : [],
     );
     if (value === null || value < NOTABLE.pendingUpdates || metrics.length === 0) return [];
-    const evidence = `${subject}: ${formatShare(value, 1)} at the end, so ${metrics.join(', ')} may still change.`;
+    const evidence = `${subject}: ${formatShare(value, 1)} at the end, so the metrics that rest on them may still change.`;
     return { subject, evidence, remedy: COOL_DOWN, metrics };
   });
 }

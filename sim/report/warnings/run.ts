@@ -1,5 +1,6 @@
 /** What a detector of warnings gets. */
 import { sumOf } from '../../base/collections.ts';
+import type { OperationRecord } from '../../contract/world.ts';
 import type { Simulation } from '../../engine/simulation.ts';
 import type { RunStatistics } from '../metrics.ts';
 
@@ -23,4 +24,12 @@ export function hasBadResults({ statistics }: AssessedRun): boolean {
     const bad = sumOf(verdicts, ({ verdict, good, count }) => (good || verdict === 'aborted' ? 0 : count));
     return bad > MAX_BAD_SHARE * sumOf(verdicts, ({ count }) => count);
   });
+}
+
+/** Whether enough operations were far from all faults, and show that the settings alone do no harm. */
+export function isGoodWithoutFaults({ simulation }: AssessedRun): boolean {
+  const { plan, lastDisturbanceUs } = simulation;
+  const records = lastDisturbanceUs === null ? [] : simulation.summary().faults.listUndisturbed();
+  const isGood = ({ judgement }: OperationRecord) => plan.system.judge.verdicts[judgement?.verdict ?? '']?.good;
+  return records.length >= 1 / MAX_BAD_SHARE && records.every(isGood);
 }

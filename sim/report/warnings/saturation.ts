@@ -55,12 +55,10 @@ export function findSlowLink(timeouts: readonly SpuriousTimeout[], { plan, world
 }
 
 /** The path of its bandwidth in the scenario; null if a fault has set it. */
-function findSetting({ name, bitsPerSecond }: SharedLink, { access, links, bandwidth }: NetworkPlan): string | null {
+function findSetting({ name, bitsPerSecond, entry }: SharedLink, { links, bandwidth }: NetworkPlan): string | null {
   const [direction] = name.split(' ');
-  if (direction === 'up' || direction === 'down')
-    return `network.access.${access.findLastIndex((each) => each[direction] === bitsPerSecond)}.${direction}`;
-  const rule = links.findLastIndex((each) => each.bandwidth === bitsPerSecond);
-  if (rule >= 0) return `network.links.${rule}.bandwidth`;
+  if (direction === 'up' || direction === 'down') return `network.access.${entry}.${direction}`;
+  if (entry >= 0) return links[entry].bandwidth === bitsPerSecond ? `network.links.${entry}.bandwidth` : null;
   return bandwidth === bitsPerSecond ? 'network.bandwidth' : null;
 }
 

@@ -11,8 +11,9 @@ const MIN_AGE_SHARE = 0.1;
 
 export function findSystemSymptoms({ simulation }: AssessedRun, isOverloaded: boolean): readonly Symptom[] {
   if (isOverloaded || simulation.breakdown !== null) return [];
+  const found = simulation.plan.system.warnings?.(simulation.summary()) ?? [];
   // Without its numbers, a text is the same in each run.
-  return (simulation.plan.system.warnings?.(simulation.summary()) ?? []).map((each) =>
+  return found.map((each) =>
     typeof each === 'string' ? { subject: each.replace(/\d+([.,]\d+)*/g, '#'), evidence: each } : each,
   );
 }

@@ -9,15 +9,15 @@ import { roundUp, type Symptom } from '../../contract/advice.ts';
 import type { ShortTimeout } from '../../engine/network/short-timeouts.ts';
 import type { SpuriousTimeout } from '../../engine/network/spurious-timeouts.ts';
 import type { NetworkPlan, Plan } from '../../scenario/plan.ts';
-import { type AssessedRun, hasBadResults } from './run.ts';
+import { type AssessedRun, hasBadResults, isGoodWithoutFaults } from './run.ts';
 import { findSlowLink } from './saturation.ts';
 
 /**
  * The share of a kind of request that must time out: with loss or a random latency, some always do.
  * It is below half, since a forwarded request counts twice, and only the outer one times out.
- * It is lower if results were bad, and lowest if no fault can explain those.
+ * It is lower if results were bad, and lowest unless only faults made them bad.
  */
-const MIN_SHARE = { short: 0.1, harmless: 0.4, harmful: 0.2, withoutFaults: 0.02 };
+const MIN_SHARE = { short: 0.1, harmless: 0.4, withFaults: 0.2, harmful: 0.02 };
 const MIN_COUNT = 3;
 /** The advised timeout is this much longer than the estimated time of a request. */
 const MARGIN = 1.5;
@@ -27,11 +27,13 @@ const RISK = 0.0005;
 export function findTimeouts(run: AssessedRun, isOverloaded: boolean): readonly Symptom[] {
   const { simulation } = run;
   const spurious = isOverloaded ? [] : simulation.spuriousTimeouts;
-  const { plan, counters, shortTimeouts, lastDisturbanceUs } = simulation;
+  const { plan, counters, shortTimeouts } = simulation;
   const sent = counters.sentByKind();
   const short = shortTimeouts.filter(({ message, count }) => count >= MIN_SHARE.short * (sent[message] ?? 0));
   const minShare =
-    MIN_SHARE[hasBadResults(run) ? (lastDisturbanceUs === null ? 'withoutFaults' : 'harmful') : 'harmless'];
+    spurious.length > 0 && hasBadResults(run)
+      ? MIN_SHARE[isGoodWithoutFaults(run) ? 'withFaults' : 'harmful']
+      : MIN_SHARE.harmless;
   const isShort = ({ message }: ShortTimeout) => short.some((each) => each.message === message);
   const others = spurious.filter((each) => !isShort(each) && each.count > minShare * sent[each.message]);
   // One timeout may be chance, unless the late response shows that it was not.

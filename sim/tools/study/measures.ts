@@ -36,7 +36,7 @@ export interface RunMeasures {
   readonly undecided?: true;
   /** There if the run has met its expectations only because it has none. */
   readonly expectsNothing?: true;
-  /** By reason: the metrics that have no value. Journals before 0.10.0 do not say. */
+  /** By reason: the metrics that have no value. */
   readonly missing?: Readonly<Record<string, readonly string[]>>;
   /** Left out if there are none. */
   readonly warnings?: readonly Warning[];
@@ -117,7 +117,7 @@ export function toObservation(run: RunMeasures & { readonly broke?: string }, me
   return { value, trials, isUnended: unended.includes(name) };
 }
 
-/** Why a run has no value of a measure, or no distribution; null if its journal does not say. */
+/** Why a run has no value of a measure, or no distribution; null if the run has ended early. */
 export function explainMissing(run: RunMeasures, { name, metric }: Measure): string | null {
   if (metric === undefined || run.missing === undefined) return null;
   const isShare = parseShareName(name) !== null && !(metric.name in run.values);

@@ -1,17 +1,13 @@
 /** The warnings of a study's runs, grouped by cell. They come from the journal, and no run is repeated. */
 import { groupBy, sumOf } from '../../base/collections.ts';
 import { counted, formatNumber } from '../../base/format.ts';
-import { formatDuration } from '../../base/time.ts';
 import { formatWarning } from '../../contract/advice.ts';
 import { HIDDEN_STATE } from '../../contract/strictness.ts';
-import { COOL_DOWN } from '../../report/warnings/results.ts';
-import { describeRefusal } from '../../report/warnings/setup.ts';
 import type { Warning } from '../../report/warnings/table.ts';
 import { type WarnedRuns, WarningTally } from '../../report/warnings/tally.ts';
 import { EXPECTATIONS_MET, type Measure } from '../../scenario/language/measures.ts';
 import { explainMissing } from './measures.ts';
 import type { CellResult, Results } from './results.ts';
-import type { RunResult } from './run.ts';
 import type { Study } from './study.ts';
 
 const MAX_NAMED_CELLS = 4;
@@ -21,7 +17,7 @@ function tallyWarnings({ runs }: Pick<CellResult, 'runs'>, measures: readonly Me
   const concerns = ({ metrics }: Warning) =>
     metrics?.some((name) => measures.some(({ metric }) => metric?.name === name)) ?? true;
   const tally = new WarningTally();
-  for (const run of runs) tally.add(Number(run.seed), (run.warnings ?? readOldFlags(run)).filter(concerns));
+  for (const run of runs) tally.add(Number(run.seed), (run.warnings ?? []).filter(concerns));
   return tally.all;
 }
 
@@ -86,32 +82,4 @@ function describeCells(cells: readonly (WarnedRuns & { readonly result: CellResu
   const where = nameCells(cells.map((each) => each.result));
   const example = cells.length === 1 ? `seed ${seed}` : `${result.cell.name}, seed ${seed}`;
   return `${kind} in ${warned} of ${all}${where}. With ${example}: ${examples.map(formatWarning).join(' ')}`;
-}
-
-/** What journals before 0.10.0 have in place of `warnings`. */
-interface OldFlags {
-  readonly oldestOverdueUs?: number;
-  readonly biased?: true;
-  readonly noSuccess?: true;
-  readonly diedOut?: true;
-  readonly refusedApis?: readonly string[];
-}
-
-function readOldFlags({
-  oldestOverdueUs = 0,
-  biased,
-  noSuccess,
-  diedOut,
-  refusedApis = [],
-}: RunResult & OldFlags): Warning[] {
-  const flags = [
-    [oldestOverdueUs > 0, 'overdue', `Operations were overdue, the oldest for ${formatDuration(oldestOverdueUs)}.`],
-    [biased, 'pending', `Slow operations are missing from shares and latencies. ${COOL_DOWN}`],
-    [noSuccess, 'no success', 'No operation succeeded.'],
-    [diedOut, 'died out', 'No process was running at the end.'],
-  ] as const;
-  return [
-    ...flags.flatMap(([isSet, kind, evidence]) => (isSet ? { kind, subject: '', evidence } : [])),
-    ...refusedApis.map((api) => ({ kind: 'refused API', ...describeRefusal(api) }) as const),
-  ];
 }

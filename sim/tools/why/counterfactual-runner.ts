@@ -83,7 +83,9 @@ export class CounterfactualRunner {
     const startUs = question.kind === 'answer' ? question.record.startUs - 1 : Infinity;
     this.question = question;
     this.hasTime = hasTime;
-    this.plan = { ...plan, expect: plan.expect.filter(({ subject }) => subject.name === name) };
+    // A metric may watch another property.
+    const measure = plan.measure && { measure: { ...plan.measure, metrics: [] } };
+    this.plan = { ...plan, ...measure, expect: plan.expect.filter(({ subject }) => subject.name === name) };
     this.fromUs = Math.max(
       0,
       Math.min(startUs, Math.floor(question.us * (1 - MAX_RECORDED_EVENTS / (question.event + 1)))),

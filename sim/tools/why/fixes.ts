@@ -1,5 +1,7 @@
 /** Finds the traits of a system that would have prevented a failure. */
+import { CORRECT_RESULTS, isWrongResult } from '../../contract/correct-results.ts';
 import { isModified, MODIFIED } from '../../contract/modification.ts';
+import { isBuiltInProperty } from '../../contract/progress.ts';
 import { SetupError, type System, type Traits } from '../../contract/system.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import { setupOf } from '../../scenario/plan-of.ts';
@@ -79,8 +81,14 @@ function candidateTraits(plan: Plan, failed: string): readonly Trait[] {
   return flaws === undefined
     ? traits
     : Object.entries(flaws).flatMap(([kind, { breaks }]) =>
-        traits.filter(([name]) => name === kind && breaks.includes(failed)),
+        traits.filter(([name]) => name === kind && breaks.some((broken) => covers(failed, broken, plan.system))),
       );
+}
+
+/** A flaw lists verdicts: `correct results` stands for the wrong ones, and `progress` for all bad ones. */
+function covers(failed: string, broken: string, system: System): boolean {
+  if (failed === broken || !isBuiltInProperty(system, failed)) return failed === broken;
+  return failed === CORRECT_RESULTS ? isWrongResult(system, broken) : system.judge.verdicts[broken]?.good === false;
 }
 
 /** Checks with the recorded draws, with perturbed delays, and with fresh draws as a user would. */

@@ -12,10 +12,13 @@ const MAX_EVENTS = 200_000;
  * again, and beyond that failure.
  */
 export function* findCauseWarnings({ run, plan }: CounterfactualRunner): Pausable<readonly Warning[]> {
-  const isUnexplained = plan.system.warnings !== undefined && run.lastDisturbanceUs === null;
   const mayWarn =
-    run.spuriousTimeouts.length > 0 || run.counters.countsBytes || plan.processing !== undefined || isUnexplained;
-  if (!mayWarn || run.events > MAX_EVENTS / 2 || run.breakdown !== null) return findWarnings(run, 'why');
+    run.spuriousTimeouts.length > 0 ||
+    run.counters.countsBytes ||
+    plan.processing !== undefined ||
+    plan.system.warnings !== undefined;
+  if (!mayWarn || run.finished || run.events > MAX_EVENTS / 2 || run.breakdown !== null)
+    return findWarnings(run, 'why');
   const whole = new Simulation({ ...plan, expect: [] }, { gauges: false });
   while (whole.events < MAX_EVENTS && whole.runUntil(plan.durationUs, SLICE) === SLICE) yield;
   return findWarnings(whole, 'why');

@@ -39,3 +39,14 @@ test('a point is provisional if one run has pending operations there', () => {
   expect(plotFile(curves[0])).toMatch(/at 10m[^<]*provisional.*cool-down/);
   expect(plotFile(curves[0])).not.toContain('no value');
 });
+
+test('a plot marks only the point whose runs have a warning, and names its kind', () => {
+  const warnings = [{ kind: 'pending', subject: 'lookups', evidence: '' }];
+  const results = resultsOf(`${TWO_CELLS}measure: lookups wrong`, (set) => ({
+    values: { 'lookups wrong': 0.1 },
+    ...(set.includes('nodes=8') && { warnings }),
+  }));
+  const svg = plotFile(buildPanels(results)[0]);
+  expect(svg.match(/>!</g)).toHaveLength(1);
+  expect(svg).toMatch(/nodes 8[^<]*warning: pending.*with warnings: pending/);
+});

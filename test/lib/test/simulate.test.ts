@@ -4,7 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { lock } from '../../../docs/examples/lock/lock.ts';
 import { ping } from '../../../docs/examples/ping.ts';
 import { register } from '../../../docs/examples/register.ts';
+import { chord } from '../../../lib/systems.ts';
 import { simulate } from '../../../lib/test.ts';
+import { captureWarnings } from '../../support/sim/tools.ts';
 import { LOCK } from '../../support/sim/why.ts';
 
 describe('a run inside a test', () => {
@@ -64,4 +66,17 @@ test('bytes are counted without a bandwidth, and the run stays the same', () => 
   expect(today.messages.bytes).toBe(100 * today.messages.sent);
   expect(earlier.map(({ messages }) => messages.bytes)).toEqual([null, 0]);
   expect(today.simulation.fingerprint).toBe(earlier[0].simulation.fingerprint);
+});
+
+test.each([
+  ['downloads corect', /did you mean "downloads correct"/],
+  ['hit rate', /only if `measure.metrics` names it/],
+])('metric("%s") is null, and a warning names the remedy', (name, remedy) => {
+  const warnings = captureWarnings();
+  expect(
+    simulate({ ...chord }, { nodes: 2, duration: '1s' })
+      .finish()
+      .metric(name),
+  ).toBeNull();
+  expect(warnings).toEqual([expect.stringMatching(remedy)]);
 });

@@ -15,14 +15,18 @@ export class AccessLinks implements PathModel {
 
   constructor(plan: readonly AccessPlan[], saturation: Saturation) {
     this.plan = plan;
-    this.up = new Direction('up', saturation);
-    this.down = new Direction('down', saturation);
+    this.up = new Direction(saturation);
+    this.down = new Direction(saturation);
   }
 
   place(host: number, isIn: (who: Selector) => boolean): void {
     const own = this.plan.filter(({ who }) => isIn(who));
-    this.up.bandwidth[host] = own.findLast(({ up }) => up !== null)?.up ?? null;
-    this.down.bandwidth[host] = own.findLast(({ down }) => down !== null)?.down ?? null;
+    for (const direction of ['up', 'down'] as const) {
+      const entry = this.plan.findLastIndex((each) => own.includes(each) && each[direction] !== null);
+      const bitsPerSecond = this.plan[entry]?.[direction] ?? null;
+      this[direction].links[host] =
+        bitsPerSecond === null ? null : { name: `${direction} ${host}`, bitsPerSecond, entry };
+    }
   }
 
   /** The time that a packet needs to leave its host. */
@@ -37,12 +41,7 @@ export class AccessLinks implements PathModel {
 
   /** The bandwidth limits of a transfer between two hosts. */
   between(from: number, to: number): readonly SharedLink[] {
-    const up = this.up.bandwidth[from];
-    const down = this.down.bandwidth[to];
-    return [
-      ...(up === null ? [] : [{ name: `up ${from}`, bitsPerSecond: up }]),
-      ...(down === null ? [] : [{ name: `down ${to}`, bitsPerSecond: down }]),
-    ];
+    return [this.up.links[from], this.down.links[to]].filter((link) => link !== null);
   }
 
   snapshot() {
@@ -57,35 +56,32 @@ export class AccessLinks implements PathModel {
 
 /** The queues of all hosts in one direction. */
 class Direction {
-  /** Bits per second by host; null for no limit. */
-  bandwidth: (number | null)[] = [];
+  /** By host; null for no limit. */
+  links: (SharedLink | null)[] = [];
   /** By host: when its queue is empty. */
   freeAtUs: number[] = [];
-  private readonly name: string;
   private readonly saturation: Saturation;
 
-  constructor(name: string, saturation: Saturation) {
-    this.name = name;
+  constructor(saturation: Saturation) {
     this.saturation = saturation;
   }
 
   /** When the packet has passed the link. */
   passUs(host: number, bytes: number, nowUs: number): number {
-    const bandwidth = this.bandwidth[host];
-    if (bandwidth === null) return nowUs;
+    const link = this.links[host];
+    if (link === null) return nowUs;
     const startsUs = Math.max(nowUs, this.freeAtUs[host] ?? 0);
-    if (startsUs - nowUs >= LONG_WAIT_US)
-      this.saturation.add({ name: `${this.name} ${host}`, bitsPerSecond: bandwidth }, bytes, startsUs - nowUs, nowUs);
-    this.freeAtUs[host] = startsUs + transmissionUs(bytes, bandwidth);
+    if (startsUs - nowUs >= LONG_WAIT_US) this.saturation.add(link, bytes, startsUs - nowUs, nowUs);
+    this.freeAtUs[host] = startsUs + transmissionUs(bytes, link.bitsPerSecond);
     return this.freeAtUs[host];
   }
 
   snapshot() {
-    return { bandwidth: this.bandwidth.slice(), freeAtUs: this.freeAtUs.slice() };
+    return { links: this.links.slice(), freeAtUs: this.freeAtUs.slice() };
   }
 
-  restore({ bandwidth, freeAtUs }: SnapshotOf<Direction>): void {
-    this.bandwidth = bandwidth.slice();
+  restore({ links, freeAtUs }: SnapshotOf<Direction>): void {
+    this.links = links.slice();
     this.freeAtUs = freeAtUs.slice();
   }
 }

@@ -4,6 +4,8 @@ import { countEach, minOf } from '../../../base/collections.ts';
 export interface SharedLink {
   readonly name: string;
   readonly bitsPerSecond: number;
+  /** The index of its entry in `network.access` or `network.links`; −1 for none. */
+  readonly entry: number;
 }
 
 /**

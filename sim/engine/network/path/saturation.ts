@@ -32,7 +32,7 @@ export class Saturation {
   }
 
   /** A message must wait for at least `LONG_WAIT_US`. */
-  add({ name, bitsPerSecond }: SharedLink, bytes: number, waitUs: number, nowUs: number): void {
+  add({ name, bitsPerSecond, entry }: SharedLink, bytes: number, waitUs: number, nowUs: number): void {
     const last = this.current.get(name);
     const continues =
       last?.bitsPerSecond === bitsPerSecond &&
@@ -45,6 +45,7 @@ export class Saturation {
     const period = {
       name,
       bitsPerSecond,
+      entry,
       fromUs: before.fromUs,
       untilUs: nowUs,
       busyUs: before.busyUs + headUs + ownUs,

@@ -126,3 +126,20 @@ describe.each([NESTED, SATURATED])('the warning about %s', (lines) => {
     expect(texts.join()).not.toContain('race');
   });
 });
+
+test.each([
+  ['access: [{ nodes: server, up: 1kbit/s }, { nodes: client, up: 1kbit/s }]', 'access.0.up'],
+  [
+    'links: [{ between: [proxy, server], bandwidth: 1kbit/s }, { between: [client, server], bandwidth: 1kbit/s }]',
+    'links.0.bandwidth',
+  ],
+])('of two entries with the same bandwidth, the advice names that of the saturated link: %s', (network, entry) => {
+  expect(run(`network: { ${network} }`).advice.join()).toContain(`network.${entry}=`);
+});
+
+test.each(['1.1Mbit/s', '8Mbit/s'])('a downlink of %s behind a slower uplink is not called saturated', (down) => {
+  const access = `[{ nodes: server, up: 1Mbit/s }, { nodes: proxy, down: ${down} }]`;
+  expect(run(`config: { bytes: 100000 }, network: { access: ${access} }`).warnings).toEqual([
+    expect.stringMatching(/^The uplink of server/),
+  ]);
+});

@@ -1,0 +1,60 @@
+/** When the environment has disturbed a run, so that a warning can tell which symptoms no fault explains. */
+import { firstIndex, sumOf } from '../../base/collections.ts';
+import { SECOND } from '../../base/time.ts';
+import type { FaultHistory } from '../../contract/metrics.ts';
+import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { OperationRecord } from '../../contract/world.ts';
+import { EnginePart, type SnapshotOf } from '../part.ts';
+import { AppendLog } from './append-log.ts';
+
+/** The time that a system gets to recover from a disturbance. */
+const SETTLING_US = 15 * SECOND;
+
+interface Disturbance {
+  readonly us: number;
+  /** Whether a fault of the network or a pause is in effect from here to the next disturbance. */
+  readonly lasts: boolean;
+}
+
+export class Disturbances<P extends ProtocolTypes> extends EnginePart<P> implements FaultHistory<P> {
+  /** Saves churn a search through all processes. */
+  mayHavePause = false;
+  private readonly log = new AppendLog<Disturbance>();
+
+  record(): void {
+    const { nowUs, network, processes, aimedFaults } = this.engine;
+    this.mayHavePause &&= processes.some(({ status }) => status === 'paused');
+    this.log.push({ us: nowUs, lasts: this.mayHavePause || network.hasFaults || aimedFaults.hasMessageFaults });
+  }
+
+  listUndisturbed(): readonly OperationRecord<P>[] {
+    const { items } = this.log;
+    return this.engine.history.listUnbiased().filter(({ startUs, endUs, status }) => {
+      const last = items[firstIndex(items.length, (index) => items[index].us > endUs) - 1];
+      return status === 'completed' && (last === undefined || (!last.lasts && last.us + SETTLING_US <= startUs));
+    });
+  }
+
+  measureFaultyUs(fromUs: number): number {
+    const { items } = this.log;
+    const endUs = (index: number) => items[index + 1]?.us ?? this.engine.nowUs;
+    return sumOf(
+      items.map(({ us, lasts }, index) => (lasts ? Math.max(0, endUs(index) - Math.max(us, fromUs)) : 0)),
+      Number,
+    );
+  }
+
+  measureLoss(from: Address, to: Address): number {
+    const { transport, network } = this.engine;
+    return transport.isLocal(from, to) ? 0 : network.meanLoss(from, to);
+  }
+
+  snapshot() {
+    return { log: this.log.snapshot(), mayHavePause: this.mayHavePause };
+  }
+
+  restore({ log, mayHavePause }: SnapshotOf<Disturbances<P>>): void {
+    this.log.restore(log);
+    this.mayHavePause = mayHavePause;
+  }
+}

@@ -1,0 +1,70 @@
+/** For each kind of warning, a small run that has it. */
+import { defineSystem, eachLive } from '../../../lib/protocol.ts';
+import { chord, gossip, superpeer } from '../../../lib/systems.ts';
+import type { System } from '../../../sim/index.ts';
+import type { WarningKind } from '../../../sim/report/warnings/table.ts';
+import { copies } from '../../support/systems/copies.ts';
+import { saboteurs, swallowers } from '../sabotage/systems.ts';
+
+export interface WarnedRun {
+  readonly system: System;
+  /** The scenario without its system and seed. A cause must lead to a bad result, for `why`. */
+  readonly keys: string;
+  /** The metric that the user reads, if the warning is only about some. */
+  readonly metric?: string;
+}
+
+const ask = (more: string): WarnedRun => ({
+  system: saboteurs,
+  keys: `duration: 20s, nodes: 2, workload: { ask: { every: 1s } }, expect: { safe: always }, ${more}`,
+});
+
+const lookUp = (more: string): WarnedRun => ({
+  system: chord,
+  keys: `duration: 15s, nodes: 5, workload: { lookup: { rate: 3/s } }, ${more}`,
+});
+
+const misspelt = {
+  safe: { description: '', check: (world) => eachLive(world, ({ state }) => (state.srved < 0 ? 'is negative' : null)) },
+};
+const historians = defineSystem({
+  ...copies,
+  metrics: { ended: { unit: '', description: '', summary: ({ world }) => world.ended().length } },
+});
+
+export const WARNED_RUNS: Record<WarningKind, WarnedRun> = {
+  'changed finding': ask('\n# Run: version 0.9.0, seed 1, fingerprint 0000000000000000\n config: {}'),
+  'not joined': { system: superpeer, keys: 'duration: 5s, nodes: 2, network: { loss: 100% }' },
+  'refused API': { system: swallowers, keys: 'duration: 5s, nodes: 1, expect: { safe: always }' },
+  'died out': ask('config: { sabotage: dies, after: 2 }'),
+  'saturated link': {
+    system: superpeer,
+    keys: `duration: 25s, nodes: 2, config: { superpeers: 1 }, network: { access: { nodes: superpeer, up: 4kbit/s } },
+      workload: { search: { rate: 15/s, from: 5s } }`,
+  },
+  timeouts: lookUp('network: { latency: 150ms }'),
+  settings: {
+    system: superpeer,
+    keys: 'duration: 15s, nodes: 6, config: { superpeers: 6, topology: line }, workload: { search: { rate: 2/s, from: 5s } }',
+  },
+  'unused sessions': ask('churn: { trace: a.csv }, data: { a.csv: "x,0,50\\ny,0,50\\nz,0,50" }'),
+  'shared host': {
+    system: saboteurs,
+    keys: 'duration: 5s, participants: { a: { host: h }, b: { host: h } }, workload: { ask: { every: 1s } }, faults: { at: 1s, isolate: a }',
+  },
+  'data file': ask('churn: { trace: a.csv }, data: { a.csv: "ana,0,50\\nAna,0,50" }'),
+  'partial history': { system: historians, keys: 'duration: 101s, nodes: 1, workload: { echo: { every: 1ms } }' },
+  'missing field': { ...ask('config: {}'), system: { ...saboteurs, properties: misspelt } },
+  'no success': ask('config: { sabotage: refuses }'),
+  overdue: ask('config: { sabotage: hangs, after: 1 }'),
+  pending: ask('config: { sabotage: hangs, after: 1 }, overdue: 1m'),
+  unended: {
+    system: gossip,
+    keys: 'duration: 5s, nodes: 8, config: { strategy: rumor }, measure: { metrics: residue }',
+    metric: 'residue',
+  },
+  'mixed latency': {
+    ...lookUp('network: { latency: 150ms }, measure: { metrics: lookups latency }'),
+    metric: 'lookups latency',
+  },
+};

@@ -1,0 +1,54 @@
+/** Each row of the table of warnings reaches each tool with the same text, or the table says why not. */
+import { afterAll, describe, expect, test } from 'vitest';
+import { estimateRows } from '../../../cli/study/tables.ts';
+import { explain, search } from '../../../lib/index.ts';
+import { simulate } from '../../../lib/test.ts';
+import { stopProcesses } from '../../../real/hosted/processes.ts';
+import { computeStatistics } from '../../../session/view/statistics.ts';
+import { formatWarning } from '../../../sim/contract/advice.ts';
+import { findException, findWarnings, WARNINGS } from '../../../sim/report/warnings/table.ts';
+import { listWarnings } from '../../../sim/tools/study/warnings.ts';
+import { captureWarnings, runOnce, runStudy, toScenario } from '../../support/sim/tools.ts';
+import { WARNED_RUNS } from './warned-runs.ts';
+
+afterAll(stopProcesses);
+
+/** What the user of each tool reads. */
+const TOOLS = {
+  report: ({ json }) => json.warnings,
+  ui: ({ simulation }) => computeStatistics(simulation).warnings,
+  study({ system, text, kind, metric = 'expectations met' }) {
+    const results = runStudy(system, text, { measure: metric });
+    expect(estimateRows(results)[1].at(-1)).toContain(kind);
+    return listWarnings(results);
+  },
+  library({ system, text, metric }) {
+    const printed = captureWarnings();
+    // A copy, because each warning is printed only once for a system.
+    const run = simulate({ ...system }, text).finish();
+    void (metric === undefined ? run.failures : run.metric(metric));
+    return printed;
+  },
+  why: async ({ system, text }) => explain(system, text, { events: 30_000 }),
+  async search({ system, text }) {
+    captureWarnings();
+    return (await search(system, text, { runs: 1 })).warnings;
+  },
+};
+
+describe('a warning reaches each tool that the table does not except', () => {
+  test.each(Object.keys(WARNINGS))('%s', async (kind) => {
+    expect(WARNED_RUNS, 'each kind needs a run in warned-runs.ts').toHaveProperty([kind]);
+    const { system, keys, metric } = WARNED_RUNS[kind];
+    const text = toScenario(system, keys);
+    const { simulation, json } = runOnce(system, text);
+    const found = [...(json.warningDetails ?? []), ...findWarnings(simulation, 'study')];
+    expect(found.map((each) => each.kind)).toContain(kind);
+    const sentence = JSON.stringify(formatWarning(found.find((each) => each.kind === kind))).slice(1, -1);
+    for (const [tool, read] of Object.entries(TOOLS)) {
+      if (findException(kind, tool) !== null) continue;
+      const shown = await read({ system, text, kind, metric, simulation, json });
+      expect.soft(JSON.stringify(shown), tool).toContain(sentence);
+    }
+  });
+});

@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { chord } from '../../../../protocols/chord/index.ts';
+import { buildCurves } from '../../../../sim/tools/study/curves.ts';
+import { buildPanels } from '../../../../sim/tools/study/panels.ts';
+import { listWarnings } from '../../../../sim/tools/study/warnings.ts';
+import { runStudy, toScenario } from '../../../support/sim/tools.ts';
+
+const RING = toScenario(chord, 'nodes: 5, duration: 15s, workload: { lookup: { rate: 3/s, until: 10s } }');
+const STORE = toScenario(chord, 'nodes: 4, duration: 10s, workload: { upload: { every: 1s, count: 8 } }');
+
+test('only the cell that collapses is marked, and only its latency as mixed', () => {
+  const vary = { 'network.latency': ['50ms', '150ms'] };
+  const results = runStudy(chord, RING, { vary, repeat: 2, measure: ['lookups latency mean', 'lookups correct'] });
+  expect(buildPanels(results).map(({ rows }) => rows.map(({ marks }) => marks))).toEqual([
+    [[], ['mixed latency', 'timeouts']],
+    [[], ['timeouts']],
+  ]);
+  expect(listWarnings(results)).toContainEqual(expect.stringMatching(/2 of 2 runs.*150ms.*rpcTimeout/));
+});
+
+test.each([
+  ['path length', /"request path length"/],
+  ['members histogram', /no histogram.*single number/],
+  ['maintenance rate p99', /single number/],
+  ['lookups correct', /no lookups have ended/],
+])('a study says why "%s" has no value', (measure, why) => {
+  expect(listWarnings(runStudy(chord, STORE, { measure }))).toEqual([expect.stringMatching(why)]);
+});
+
+test('eight uploads to four peers have eight path lengths, and a histogram of keys whose mean is two', () => {
+  const results = runStudy(chord, STORE, { measure: ['request path length count', 'keys per peer histogram'] });
+  expect(results.cells()[0].estimates[0].mean).toBe(8);
+  expect(buildCurves(results)[0].rows.reduce((sum, { x, estimate }) => sum + x * estimate.mean, 0)).toBeCloseTo(2);
+});
+
+test('`expectations met` has a value if the study sets the expectations', () => {
+  const results = runStudy(chord, STORE, { set: { expect: { members: 3 } }, measure: 'expectations met' });
+  expect(results.cells()[0].estimates[0].mean).toBe(0);
+});
