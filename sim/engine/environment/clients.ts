@@ -32,7 +32,7 @@ export interface Turn {
   readonly number: number;
 }
 
-interface WaitingClient {
+export interface WaitingClient {
   readonly next: Turn;
   readonly thinkUs: number;
   /** In a counterfactual run: starts the next turn on time, if the operation has not ended by then. */
