@@ -30,7 +30,12 @@ const PICTURES: readonly Picture[] = [
 ];
 
 /** The plot that the manual shows of each study in `scenarios/studies/comparison`. */
-const COMPARISONS = { churn: 'hit-rate', size: 'bytes-sent-per-node-per-second', failure: 'hit-rate-over-time' };
+const COMPARISONS = {
+  churn: 'hit-rate',
+  size: 'messages-received-per-node-per-second-max',
+  demand: 'messages-sent-per-node-per-second',
+  failure: 'hit-rate-over-time',
+};
 
 const names = process.argv.slice(2);
 const isWanted = (name: string) => names.length === 0 || names.includes(name);

@@ -50,7 +50,7 @@ function verdictLines({ plural, verdicts }: OperationsReport, layout: ReportLayo
 function colourVerdict(report: VerdictReport, { palette }: ReportLayout): string {
   const { verdict, good, judged } = report;
   if (judged === false) return verdictName(report);
-  if (good) return palette.good(verdict);
+  if (good) return palette.good(verdictName(report));
   return verdict === 'aborted' ? verdict : palette.bad(verdict);
 }
 

@@ -18,7 +18,12 @@ const COUNTING_UNITS = ['', 'count', 'contacts', 'peers', 'messages'];
 
 /** Who took part, what happened to them, and what clients asked. */
 export function overviewLines(report: Report, { width }: ReportLayout): readonly string[] {
-  const sentences = [participantsText(report), workloadText(report), ...repeatedFaults(report)];
+  const sentences = [
+    participantsText(report),
+    report.run.nodesMeaning ?? '',
+    workloadText(report),
+    ...repeatedFaults(report),
+  ];
   return paragraph(sentences.filter((sentence) => sentence !== '').join(' '), 2, width);
 }
 

@@ -4,6 +4,7 @@ import { counted } from '../../sim/base/format.ts';
 import type { ResponseText } from '../../sim/contract/describe.ts';
 import { NOT_JUDGED } from '../../sim/contract/no-judge.ts';
 import { formatDuration } from '../../sim/index.ts';
+import { verdictName } from '../../sim/report/operations.ts';
 import type { Report } from '../../sim/report/report.ts';
 import type { ActionLine, AnswerLine, TranscriptLine } from '../../sim/report/transcript.ts';
 import { hangingIndent, paragraph, type ReportLayout, table, widthOf } from './layout.ts';
@@ -100,7 +101,9 @@ function verdictLabel({ verdict, good, judged, endUs }: AnswerLine, { palette }:
   if (endUs === null) return palette.warning('… no response yet');
   if (judged === false) return palette.dim(`– ${NOT_JUDGED}`);
   if (good === null) return palette.dim(`– ${verdict ?? 'done'}`);
-  return good ? palette.good(`✓ ${verdict}`) : palette.bad(`✗ ${verdict?.toUpperCase()}`);
+  return good
+    ? palette.good(`✓ ${verdictName({ verdict: verdict ?? '', good })}`)
+    : palette.bad(`✗ ${verdict?.toUpperCase()}`);
 }
 
 function answerText(

@@ -81,6 +81,8 @@ export interface System<P extends ProtocolTypes = ProtocolTypes, J = unknown, Se
   requestedFiles?(config: P['Config']): readonly string[];
   /** For a system that finds files: its own names for `request`, its `file`, and `variant: comparison`. */
   readonly commonNames?: { readonly request: string; readonly file: string; readonly variant: string };
+  /** A sentence for reports and editors, if a reader could mistake what the scenario's `nodes` counts. */
+  readonly nodesMeaning?: string;
   /** Purpose, size and text of each message. Default: 100 bytes, shown as JSON. */
   readonly messages?: MessageTable<P['Message']>;
   /** Whether this datagram bypasses the network and its faults, as if it stayed on one host. */
@@ -311,6 +313,11 @@ export interface OperationSpec<P extends ProtocolTypes, J = unknown> {
    * since a process may just be busy.
    */
   users?(process: ProcessView<P>): boolean;
+  /**
+   * False if a process that is `issuable` would only fail the operation at once, because it has not
+   * joined. The common `request` then counts as unserved, as in other systems. Default: true.
+   */
+  isReady?(process: ProcessView<P>): boolean;
   /** For the report: what such a process was while `issuable` was false. Default: `not ready`. */
   readonly notReady?: string;
   /**

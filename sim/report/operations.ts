@@ -68,8 +68,9 @@ export interface VerdictReport {
   readonly judged?: false;
 }
 
-/** The name of a verdict in the report, for people. */
-export function verdictName({ verdict, judged }: Pick<VerdictReport, 'verdict' | 'judged'>): string {
+/** The name of a verdict in the report, for people. Most systems count a stale result as wrong. */
+export function verdictName({ verdict, good, judged }: Pick<VerdictReport, 'verdict' | 'good' | 'judged'>): string {
+  if (good && verdict === 'stale') return 'stale but allowed';
   return judged === false ? NOT_JUDGED : verdict;
 }
 

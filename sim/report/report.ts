@@ -99,6 +99,8 @@ export interface RunReport {
   readonly processes: Readonly<Record<ProcessStatus | 'created', number>>;
   /** The same number by role. */
   readonly roles: Readonly<Record<string, number>>;
+  /** What the scenario's `nodes` counts, if it has that key and the system explains it. */
+  readonly nodesMeaning?: string;
   readonly lastDisturbanceUs: number | null;
 }
 
@@ -198,6 +200,7 @@ function runReport(simulation: Simulation, about: RunMetadata): RunReport {
     fingerprint,
     processes,
     roles,
+    ...(plan.nodes !== null && plan.system.nodesMeaning !== undefined && { nodesMeaning: plan.system.nodesMeaning }),
     lastDisturbanceUs,
   };
 }

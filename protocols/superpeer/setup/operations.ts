@@ -4,6 +4,7 @@ import { MINUTE, type OperationDraw, SetupError, settings } from '../../../sim/p
 import { drawFree } from '../../common/draw.ts';
 import { operationsAtRole } from '../../common/operations.ts';
 import type { JudgeState } from '../judge/state.ts';
+import { livePartners } from '../peer-partners.ts';
 import type { SuperpeerTypes } from '../types.ts';
 
 type Draw = OperationDraw<SuperpeerTypes, JudgeState>;
@@ -21,6 +22,8 @@ export const OPERATIONS = {
   search: atPeer({
     plural: 'searches',
     description: 'Search for a peer that has the resource.',
+    isReady: ({ state }) => state.role === 'peer' && livePartners(state).length > 0,
+    notReady: 'without a superpeer',
     arguments: nameArguments,
     fields: nameFields,
     make: (args, draw) => ({ kind: 'search', name: nameFrom(args, draw) }),

@@ -9,6 +9,9 @@ import { drawClasses } from '../processes/classes.ts';
 import type { ListedFault, ProcessRecord } from '../processes/process-record.ts';
 import { matches } from '../processes/selection.ts';
 
+/** The arguments of a host's crash by churn. Churn ends this fault itself, so any other may outlast it. */
+export const CHURN_HOST_CRASH = { kind: 'crashHost' };
+
 /**
  * Faults that last on a process or a host. Each target has a list of its active faults, which is
  * part of its checkpoint. Whenever the list changes, the kind of fault computes the target's
@@ -45,7 +48,8 @@ export class ActiveFaults<P extends ProtocolTypes> extends EnginePart<P> {
     // A crash ends with the first restart: that of a service manager, or its own.
     const delaysUs = [stopsProcess(kind) ? this.supervisorDelayUs(process) : null, forUs].filter((us) => us !== null);
     const fault = { ...started, untilUs: engine.nowUs + Math.min(...delaysUs) };
-    const extendsEffect = this.composes && earlier.every(({ untilUs }) => untilUs < fault.untilUs);
+    const extendsEffect =
+      this.composes && earlier.every((each) => each.untilUs < fault.untilUs || each.args === CHURN_HOST_CRASH);
     if (!hasChanged && !extendsEffect) return false;
     this.replace(kind, process, [...earlier, fault]);
     const [event, extra] = stopsProcess(kind) ? [RESTART, process.incarnation] : [ACTION_END, 0];

@@ -51,6 +51,11 @@ export class FileRequests<P extends ProtocolTypes> extends EnginePart<P> {
     return live ? !isLeaving : this.engine.members.selfExited.includes(address);
   }
 
+  canAsk(operation: string, process: ProcessRecord<P>): boolean {
+    const spec = this.plan.system.operations[operation];
+    return process.live && spec.issuable?.(process) !== false && spec.isReady?.(process) !== false;
+  }
+
   /** For a script, in which `any` and `all` mean peers that are up. */
   drawPeers(selector: Selector, random: Stream): Selector {
     const current = this.peers.map((peer) => this.findCurrent(peer));

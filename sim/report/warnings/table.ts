@@ -10,6 +10,7 @@ import { valuesReport } from '../metrics.ts';
 import { operationsReport } from '../operations.ts';
 import { findChangedFinding } from './found-run.ts';
 import { findBlockedClients, findInstantLoops, findSaturatedProcesses } from './load.ts';
+import { findAmbiguousJoins, findUnsharedRequests } from './misreadings.ts';
 import { findMissingFields } from './missing-fields.ts';
 import { findUncalled, findUndeclared } from './modification.ts';
 import { findDiedOut, findMixedLatencies, findNoSuccess, findOverdue, findPending, findUnended } from './results.ts';
@@ -83,6 +84,7 @@ const ROWS = {
   timeouts: { topic: 'cause', find: findTimeouts },
   settings: { topic: 'cause', find: findSystemSymptoms, unless: ['timeouts'] },
   'unused sessions': { topic: 'scenario', find: findUnusedSessions },
+  'ambiguous join': { topic: 'scenario', find: findAmbiguousJoins },
   'shared host': { topic: 'scenario', find: findSharedHosts },
   'data file': { topic: 'scenario', find: findDoubtfulFiles },
   'partial history': { topic: 'metric', find: findPartialHistory, except: { library: 'It keeps all operations.' } },
@@ -94,6 +96,7 @@ const ROWS = {
   'blocked clients': { topic: 'stall', find: findBlockedClients },
   'instant loop': { topic: 'metric', find: findInstantLoops },
   pending: { topic: 'metric', find: findPending },
+  'unshared files': { topic: 'metric', find: findUnsharedRequests },
   unended: { topic: 'metric', find: findUnended },
   'mixed latency': { topic: 'metric', find: findMixedLatencies },
 } satisfies Record<string, WarningRow>;

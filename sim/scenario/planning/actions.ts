@@ -67,7 +67,9 @@ export function planActions(entry: ActionSettings, path: Path, system: System, d
   const atUs = entry.at ?? 0;
   // A user can inject an action at the very end of a run.
   if (afterEvent === null || atUs > draft.durationUs) draft.instant([...path, 'at'], atUs);
-  return { actions: described.map((action) => ({ atUs, afterEvent, ...action })), faultRates: [] };
+  const isAmbiguousJoin = typeof entry.join === 'number' && entry.join > 1 && draft.has(['config', 'ids']);
+  const spelling = isAmbiguousJoin && { isAmbiguousJoin };
+  return { actions: described.map((action) => ({ atUs, afterEvent, ...spelling, ...action })), faultRates: [] };
 }
 
 function planRepetition({ rate = 0, every: everyUs, from, until }: ActionSettings, path: Path, draft: ScenarioDraft) {

@@ -180,6 +180,8 @@ const SETTINGS: ReadonlySet<PropertyKey> = new Set(['config', 'network']);
 function requiredScore(vacancy: Vacancy, root: Tree, from: Path): number | null {
   const { path, added } = vacancy;
   if (startsWith(path, from)) return null;
+  // A `name` at the top is the scenario's title. In an operation or a join, it would change the run.
+  if (from.length === 1 && path.length > 2 && similarity(String(from[0]), 'title', '').score >= SYNONYM) return null;
   // The descriptions of sections and faults all have the same common words.
   const isGeneral = path.length === 1 ? path[0] !== 'config' : path[0] === 'faults';
   if (isBeside(path, from)) return isGeneral ? CLOSE : LIKELY;

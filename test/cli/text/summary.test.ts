@@ -1,6 +1,12 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { joinWithAnd, numberLines, overviewLines, verdictCountLines } from '../../../cli/text/summary.ts';
+import { systems } from '../../../protocols/registry.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { REPORT, textOf } from './sections.ts';
+
+const folder = temporaryFolder();
 
 test('the story adds up the churn of all entries', () => {
   const churn = [1, 10].map((n) => ({ joins: n, leaves: 2 * n, crashes: 3 * n, returns: 4 * n, notJoined: 5 * n }));
@@ -134,4 +140,19 @@ test.each([
 
 test('lists of words', () => {
   expect([[], ['a'], ['a', 'b'], ['a', 'b', 'c']].map(joinWithAnd)).toEqual(['', 'a', 'a and b', 'a, b and c']);
+});
+
+test('a stale result is called allowed only where the judge counts it as good', () => {
+  const counts = (good: boolean) =>
+    textOf(verdictCountLines, { operations: [operation('reads', 2, { verdicts: [verdict('stale', 2, good)] })] });
+  expect(counts(true)).toContain('2 stale but allowed');
+  expect(counts(false)).not.toContain('allowed');
+});
+
+test('the report of news says what `nodes` counts, if the scenario has that key', async () => {
+  const file = join(folder, 'news.yaml');
+  writeFileSync(file, 'system: news\nduration: 1s');
+  const report = async (set: string) => (await sim([file, '--set', set], { systems })).out;
+  expect(await report('nodes=3')).toMatch(/3\s+clients.*`nodes`\s+counts\s+the\s+clients/s);
+  expect(await report('config.users=3')).not.toContain('`nodes`');
 });

@@ -48,6 +48,12 @@ export const WARNED_RUNS: Record<WarningKind, WarnedRun> = {
     keys: 'duration: 15s, nodes: 6, config: { superpeers: 6, topology: line }, workload: { search: { rate: 2/s, from: 5s } }',
   },
   'unused sessions': ask('churn: { trace: a.csv }, data: { a.csv: "x,0,50\\ny,0,50\\nz,0,50" }'),
+  'ambiguous join': { system: chord, keys: 'duration: 5s, config: { ids: [1, 8] }, script: { at: 1s, join: 3 }' },
+  'unshared files': {
+    system: gossip,
+    keys: 'duration: 5s, nodes: 2, workload: { request: { every: 1s, file: none } }, measure: { metrics: hit rate }',
+    metric: 'hit rate',
+  },
   'shared host': {
     system: saboteurs,
     keys: 'duration: 5s, participants: { a: { host: h }, b: { host: h } }, workload: { ask: { every: 1s } }, faults: { at: 1s, isolate: a }',

@@ -4,6 +4,7 @@ import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
 import { at, constant, planFor, S } from '../../../support/engine/scripted-runs.ts';
 import { type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { mean } from '../../../support/engine/statistics.ts';
+import { loadText } from '../../../support/load-text.ts';
 
 /** Who came and went: `12.5 6 started`. */
 function comings(
@@ -184,4 +185,45 @@ test.each([
   const sessions = { length: constant(0.001), downtime: constant(1_000), crashes: 1, equilibrium: true };
   const { world } = new Simulation(planFor({ nodes: 3, churn: [{ sessions, keep }] }));
   expect([0, 1, 2].filter((address) => world.alive(address))).toHaveLength(live);
+});
+
+describe('churn that crashes hosts', () => {
+  const sessions = (returns: boolean) => `sessions: { length: 6s, downtime: 2s, crashes: 100%, return: ${returns} }`;
+  function runRing(churn: string, more = '') {
+    const text = `system: chord\nduration: 10s\nparticipants: { a: { host: h }, b: { host: h }, p: { count: 4 } }
+churn: { ${churn} }\n${more}`;
+    const simulation = new Simulation(loadText(text).plan);
+    simulation.run();
+    return simulation;
+  }
+  const listStatuses = ({ world }: Simulation) => ['a', 'b'].map((name) => world.named(name).status);
+
+  test.each([sessions(true), 'crashes: 5/s, from: 6s'])('makes requests wait for their timeout, with %s', (churn) => {
+    const waits = (crashHosts: boolean) => {
+      const lookups =
+        'network: { latency: 10ms }\nconfig: { rpcTimeout: 1s }\nworkload: { lookup: { rate: 20/s, from: 6s, until: 7s } }';
+      const { history } = runRing(`nodes: p, crashHosts: ${crashHosts}, ${churn}`, lookups);
+      return history.some(({ startUs, endUs }) => endUs - startUs >= S);
+    };
+    expect([waits(false), waits(true)]).toEqual([false, true]);
+  });
+
+  test.each([
+    [true, ['up', 'up'], { returns: 1, joins: 0 }],
+    [false, ['down', 'up'], { returns: 0, joins: 1 }],
+  ])('restarts the other processes of a host after the downtime, with return: %s', (returns, statuses, tally) => {
+    const simulation = runRing(`nodes: a, crashHosts: true, ${sessions(returns)}`);
+    expect(listStatuses(simulation)).toEqual(statuses);
+    expect(simulation.world.named('b').startedAtUs).toBe(8 * S);
+    expect(simulation.churn).toMatchObject([{ crashes: 1, notJoined: 0, ...tally }]);
+  });
+
+  test('does not restart a host that a fault keeps down', () => {
+    const simulation = runRing(`nodes: a, crashHosts: true, ${sessions(true)}`, 'faults: { at: 7s, crashHost: h }');
+    expect(listStatuses(simulation)).toEqual(['down', 'down']);
+  });
+
+  test('is refused if every session ends in a leave', () => {
+    expect(() => runRing('crashHosts: true, sessions: { length: 6s }')).toThrow('crashes: 100%');
+  });
 });

@@ -28,10 +28,10 @@ function run(system: string, text: string) {
 }
 
 test.each([
-  'workload: { request: { rate: 3/s } }',
-  'workload: { request: { rate: 0.5/s, per: node, keys: { zipf: 1.2 } } }',
-  'workload: { request: { every: 2s, per: node, by: any 50%, count: 30 } }',
-  'workload: [ request: { rate: 1/s, by: any 2, file: a }, request: { rate: 1/s, by: rest } ]',
+  'workload: { request: { from: 1s, rate: 3/s } }',
+  'workload: { request: { from: 1s, rate: 0.5/s, per: node, keys: { zipf: 1.2 } } }',
+  'workload: { request: { from: 1s, every: 2s, per: node, by: any 50%, count: 30 } }',
+  'workload: [ request: { from: 1s, rate: 1/s, by: any 2, file: a }, request: { from: 1s, rate: 1/s, by: rest } ]',
   'script: [ { at: 3s, request: { node: any 3 } }, { at: 4s, request: { node: all, file: nowhere } } ]',
 ])('all four systems get the same requests from %s', (text) => {
   const [first, ...others] = SYSTEMS.map((system) => run(system, text).requests);
@@ -44,11 +44,12 @@ test.each(['rate: 8/s', 'rate: 1/s, per: node'])(
   (rate) => {
     const text = `${CHURN}\nnetwork: { latency: 80ms }\nworkload: { request: { ${rate}, keys: { zipf: 1 } } }`;
     const [chord, supernode, superpeer, { requests }] = SYSTEMS.map((system) => run(system, text));
-    expect([supernode.requests, superpeer.requests]).toEqual([requests, requests]);
-    expect(requests).toEqual(expect.arrayContaining(chord.requests));
-    expect(chord.counts.unservedCauses).toEqual([
-      { cause: expect.stringContaining('joining'), count: requests.length - chord.requests.length },
-    ]);
+    expect(supernode.requests).toEqual(requests);
+    for (const { requests: served, counts } of [chord, superpeer]) {
+      expect(requests).toEqual(expect.arrayContaining(served));
+      expect(counts.unserved).toBeGreaterThan(0);
+      expect(served.length + counts.unserved).toBe(requests.length);
+    }
   },
 );
 

@@ -53,6 +53,8 @@ describe('a guess gets one corrected line, which loads', () => {
 
 test.each([
   ['superpeer', 'faults: { at: 5s, crash: superpeer1 }', '"superpeer-1"'],
+  ['chord', 'name: my ring\nworkload: { lookup: { rate: 1/s } }', '"title"'],
+  ['gossip', 'name: mine\nfaults: { at: 5s, join: { count: 1 } }', '"title"'],
   ['chord', 'faults: { at: 5s, crash: n1-n4 }', '"1-4"'],
   ['chord', 'expect: { lookups incorrect: 0 }', '"lookups wrong"'],
   ['chord', 'expect: { lookups latency: { at most: 1s } }', null],

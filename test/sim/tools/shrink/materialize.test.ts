@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { z } from 'zod';
+import { systems } from '../../../../protocols/registry.ts';
 import {
   defineMachine,
   defineSystem,
@@ -102,4 +103,22 @@ churn: { sessions: { length: { exponential: 1m }, downtime: 10s, crashes: 50% } 
   )!;
   expect(written.churn).toBeUndefined();
   expect(lives(planOf(written))).toEqual(lives(plan));
+});
+
+test('common requests become operations of the system, and silent churn becomes faults of hosts', () => {
+  const scenario = {
+    system: 'gossip',
+    duration: '4s',
+    participants: { ana: { files: ['a'] }, bob: {} },
+    workload: { request: { every: '1s', by: 'bob', count: 1 } },
+    churn: { nodes: 'ana', crashHosts: true, sessions: { length: '2s', downtime: '1s', crashes: 1 } },
+  };
+  const plan = planFromRaw(scenario, systems);
+  const { script } = materializeOperations(scenario, plan, 4 * SECOND, 'request', () => true);
+  expect(script).toMatchObject([{ whoHas: { node: 'bob', file: 'a' } }]);
+  const churn = recordChurn(plan, 4 * SECOND, () => true);
+  expect(materializeChurn(scenario, churn).faults).toEqual([
+    { at: '2s', crashHost: 'ana' },
+    { at: '3s', restartHost: 'ana' },
+  ]);
 });

@@ -1,0 +1,14 @@
+study: Do other settings turn the ranking under churn?
+scenario:
+  Chord: { file: common.yaml, set: { config: { republish: 30s } } }
+  Chord, 1 copy: { file: common.yaml, set: { config: { replicas: 1, republish: 30s } } }
+  Chord, 1 copy, no republishing: { file: common.yaml, set: { config: { replicas: 1 } } }
+  supernodes, no retries: { file: common.yaml, set: { system: supernode, config: { supernodes: 4, retries: 0, searchTimeout: 150ms } } }
+  gossip, fresh lists: { file: common.yaml, set: { system: gossip, config: { strategy: push-pull, t1: 2s, t2: 500ms, maxAge: 6s } } }
+set: { measure.until: 6m }
+vary:
+  holders:
+    one: { participants.peers.count: 32 }
+    two: { participants.peers.count: 16, participants.twins: { count: 16, files: ["file-{n}"] } }
+repeat: 5
+measure: [hit rate, dead holder rate, request latency, bytes sent per node per second]

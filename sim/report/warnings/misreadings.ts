@@ -1,0 +1,35 @@
+/** Numbers that are right, but that a reader is likely to take for something else. */
+import { sumOf } from '../../base/collections.ts';
+import { counted, formatNumber } from '../../base/format.ts';
+import type { Symptom } from '../../contract/advice.ts';
+import { countValues } from '../../engine/measure/columns.ts';
+import { HIT_RATE } from '../../scenario/common-names.ts';
+import { asksForMetric } from '../../scenario/measured.ts';
+import type { AssessedRun } from './run.ts';
+
+/** The hit rate has no value for a request whose file nobody shares. */
+export function findUnsharedRequests({ simulation, statistics, isRead }: AssessedRun): readonly Symptom[] {
+  const { plan } = simulation;
+  const kinds = plan.system.perRequest?.[HIT_RATE]?.operations;
+  if (kinds === undefined || !isRead(HIT_RATE) || !asksForMetric(plan, HIT_RATE)) return [];
+  const requests = statistics.operations.filter(({ operation }) => kinds.includes(operation));
+  const rated = countValues(simulation.requestsIn().ended.measures.all.filter(({ name }) => name === HIT_RATE));
+  const leftOut = sumOf(requests, ({ completed, aborted }) => completed + aborted) - rated;
+  if (leftOut === 0) return [];
+  const total = sumOf(requests, ({ begun, unserved }) => begun + unserved);
+  const evidence = `The hit rate leaves out ${formatNumber(leftOut)} of ${counted(total, 'request')}, because no peer shared the file.`;
+  return [{ subject: HIT_RATE, evidence, metrics: [HIT_RATE] }];
+}
+
+/** Where identifiers name the peers, `crash: 14` means peer 14, but `join: 26` is a number of peers. */
+export function findAmbiguousJoins({ simulation: { plan } }: AssessedRun): readonly Symptom[] {
+  if (!Object.hasOwn(plan.system.membership.joinArguments.shape, 'id')) return [];
+  const counts = plan.actions.flatMap(({ action, isAmbiguousJoin }) =>
+    isAmbiguousJoin && action.kind === 'join' ? action.count : [],
+  );
+  return [...new Set(counts)].map((count) => ({
+    subject: `join: ${count}`,
+    evidence: `\`join: ${count}\` adds ${count} peers.`,
+    remedy: `To add peer ${count}, write \`join: { id: ${count} }\`. If you mean their number, write \`join: { count: ${count} }\`.`,
+  }));
+}

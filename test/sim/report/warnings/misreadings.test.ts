@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { Simulation } from '../../../../sim/index.ts';
+import { loadText } from '../../../support/load-text.ts';
+import { collectWarnings } from '../../../support/sim/warnings.ts';
+
+function listWarnings(text: string) {
+  const simulation = new Simulation(loadText(`duration: 9s\n${text}`).plan);
+  simulation.run();
+  return collectWarnings(simulation);
+}
+
+test.each(['chord', 'supernode', 'superpeer', 'gossip'])(
+  'in %s, a warning counts the measured requests for a file that nobody has',
+  (system) => {
+    const ask = (files: string[]) =>
+      listWarnings(`system: ${system}\nparticipants: { p: { count: 3, files: ["f{n}"] } }
+script: [${files.map((file, i) => `{ at: ${i + 2}s, request: { file: ${file} } }`)}]
+measure: { from: 3s, metrics: hit rate }`).filter((text) => text.includes('hit rate'));
+    expect(ask(['none', 'f1', 'none', 'f2'])).toEqual([expect.stringContaining('1 of 3 requests')]);
+    expect(ask(['none', 'f1'])).toEqual([]);
+  },
+);
+
+const RING = 'config: { idBits: 6, ids: [1, 8, 14] }';
+
+test.each([
+  [RING, '3', [expect.stringMatching(/adds 3 peers.*join: \{ id: 3 \}/)]],
+  [RING, '{ count: 3 }', []],
+  [RING, '{ id: 3 }', []],
+  ['nodes: 3', '3', []],
+])('a join is explained only if its number could name a peer: %s, join: %s', (ring, join, warnings) => {
+  expect(listWarnings(`system: chord\n${ring}\nscript: { at: 1s, join: ${join} }`)).toEqual(warnings);
+});
