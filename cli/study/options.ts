@@ -12,6 +12,7 @@ import {
   type ValueSource,
   withoutTree,
 } from '../../sim/scenario/syntax/tree.ts';
+import { isShortVersion } from '../../sim/scenario/syntax/yaml.ts';
 import { isRange } from '../../sim/tools/study/range.ts';
 import { SCENARIO_FACTOR } from '../../sim/tools/study/scenarios.ts';
 import type { Study } from '../../sim/tools/study/study.ts';
@@ -95,7 +96,9 @@ const parseLevels: Read = (option, text) => parseValue(option, text.startsWith('
 
 const parseValue: Read = (option, text) => {
   try {
-    return parse(text);
+    // The failsafe schema reads each value as text.
+    const hasShortVersion = text.match(/[\d.]+/g)?.some((word) => isShortVersion(option.split(' ')[1] ?? '', word));
+    return parse(text, { schema: hasShortVersion ? 'failsafe' : 'core' });
   } catch (error) {
     throw invalidOption(option, text, `YAML: ${(error as Error).message}`);
   }

@@ -2,6 +2,7 @@
 
 import { type Document, isMap, isSeq, type Node, parse, parseDocument, visit } from 'yaml';
 import { durationText } from '../../sim/scenario/language/quantities.ts';
+import { isShortVersion } from '../../sim/scenario/syntax/yaml.ts';
 import { overridesFor, type Timeline } from '../playback/timeline.ts';
 
 /** How the run differs from the scenario's file. */
@@ -25,7 +26,8 @@ export function branchScenario(text: string, timeline: Timeline, edits: Edits): 
       .slice(0, equals)
       .split('.')
       .map((key) => key.trim());
-    const value: unknown = parse(override.slice(equals + 1));
+    const written = override.slice(equals + 1);
+    const value: unknown = isShortVersion(path.join('.'), written) ? written : parse(written);
     if (value === null) document.deleteIn(path);
     else document.setIn(withIndices(document, path), value);
   }

@@ -51,7 +51,7 @@ export function treeFromOverride(text: string, path: string, problems: Problems)
 }
 
 /** Whether this is a version such as `0.10` in a scenario or a study. YAML would read the number 0.1. */
-function isShortVersion(path: string, written: string): boolean {
+export function isShortVersion(path: string, written: string): boolean {
   return /^\d+\.\d+0$/.test(written) && /^((scenario\..+\.)?set\.|vary\.)?version(\.\d+)?$/.test(path);
 }
 

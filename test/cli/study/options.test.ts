@@ -62,3 +62,8 @@ test('a --set that a factor overrides gets a warning', async () => {
   const options = { set: ['nodes=9', 'network.loss=2%'] };
   expect(describeIgnoredOptions(options, (await load(options)).study)).toEqual([expect.stringContaining('nodes')]);
 });
+
+test('the version 0.10 in an option is not the number 0.1', async () => {
+  expect((await load({ set: ['version=0.10'] })).plain.set.version).toBe('0.10');
+  expect((await load({ vary: ['version=0.9,0.10'] })).plain.vary.version).toEqual(['0.9', '0.10']);
+});
