@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { menu } from '../../../cli/list/menu.ts';
+import { buildMenu } from '../../../cli/list/menu-items.ts';
 import { runProgram } from '../../../cli/program.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { withColourNames } from '../../support/cli/colours.ts';
@@ -107,6 +108,16 @@ news-dai: expected a name from the menu, or the name of a scenario
   hint: did you mean news-day?
 what else: expected a name from the menu, or the name of a scenario
 `);
+});
+
+test('the hidden numbers are those that the menu of version 0.9.0 showed', async () => {
+  const { result } = await withShell(buildMenu, { env, systems });
+  const items = result.groups.flatMap((group) => group.items).sort((a, b) => a.number - b.number);
+  expect(items.slice(0, 19).map(({ name }) => name)).toEqual(
+    `originals/supernode supernode-crossed-answers originals/chord chord-churn originals/superpeer superpeer-search
+    originals/news news-day originals/gossip gossip-spread course famous web textbook
+    demo/supernode demo/chord demo/superpeer demo/news demo/gossip`.split(/\s+/),
+  );
 });
 
 const DOWN = '\u001b[B';
