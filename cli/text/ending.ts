@@ -75,13 +75,13 @@ function countResults({ expectations, symptoms }: Report, wanted: ExpectationOut
 
 /** A failure needs no introduction. Otherwise the lines say what there is to explain. */
 function whyLines(report: Report, { width }: ReportLayout): readonly string[] {
-  const { why, operations, breakdown, result } = report;
+  const { why, operations, breakdown, symptoms } = report;
   if (breakdown !== null || countResults(report, 'failed') > 0) return why === null ? [] : [`Why? ${why}`];
   const bad = describeBadResults(operations);
-  if (why === null) return wrapText(bad, width);
+  // After a fix, the command would explain a missed bound, although nothing is wrong with it.
+  if (why === null || symptoms !== undefined) return wrapText(bad, width);
   // The command names the first operation that the judge rated bad, also in the warm-up.
   const isFirst =
-    result !== 'failed' &&
     operations.every(({ warmUp }) => !warmUp?.bad) &&
     operations.some(({ verdicts }) => verdicts.some(({ verdict, good }) => !good && !(verdict in ENGINE_VERDICTS)));
   return [...wrapText(`${bad} To explain ${isFirst ? 'the first' : 'what went wrong'}:`, width), `  ${why}`];

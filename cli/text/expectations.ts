@@ -22,7 +22,7 @@ interface Row extends ExpectationResult {
 export function expectationLines(report: Report, layout: ReportLayout): readonly string[] {
   // If the run ended early, the last lines say why expectations are undecided.
   const isClear = ({ status }: Row) =>
-    status === 'passed' || status === 'gone' || (status === 'undecided' && report.run.ending !== 'complete');
+    status === 'undecided' ? report.run.ending !== 'complete' : status !== 'failed';
   return listRows(report).flatMap((row) =>
     isClear(row) && !layout.details ? shortLines(row, layout) : wholeLines(row, report.scenario.file, layout),
   );
@@ -33,7 +33,7 @@ export function failureLines(report: Report, layout: ReportLayout): readonly str
   return listRows(report)
     .filter(({ status }) => status !== 'passed')
     .flatMap((row) =>
-      row.status === 'gone' ? shortLines(row, layout) : wholeLines(row, report.scenario.file, layout),
+      row.status === row.result ? wholeLines(row, report.scenario.file, layout) : shortLines(row, layout),
     );
 }
 

@@ -11,8 +11,8 @@ import type { ExpectationResult } from './results.ts';
 import { isBugAbsent } from './violations.ts';
 
 /**
- * `gone`: the expected symptom did not occur. `differs`: a metric has another value than with the
- * bug, and nothing says which is better. Null: no failure, or a real one.
+ * `gone`: the expected symptom did not occur. `differs`: the symptom is only rarer, or a metric has
+ * another value than with the bug. Null: no failure, or a real one.
  */
 export type SymptomChange = 'gone' | 'differs' | null;
 
@@ -57,8 +57,9 @@ function classifyFailure(
   if (measured === null) return null;
   const share = findShare(system, subject.name);
   const isTooHigh = measured > (requirement.max ?? Infinity);
-  if (share !== null) return (isTooHigh ? SUCCESS_SHARES.includes(share.word) : !share.isGood) ? 'gone' : null;
   // An upper bound alone limits a cost, with or without the bug.
-  if (!requirement.min) return null;
-  return measured === 0 ? 'gone' : 'differs';
+  if (share === null && !requirement.min) return null;
+  const isWorse = share !== null && (isTooHigh ? !SUCCESS_SHARES.includes(share.word) : share.isGood);
+  if (isWorse) return null;
+  return measured === (share?.isGood ? 1 : 0) ? 'gone' : 'differs';
 }

@@ -37,9 +37,9 @@ test.each([
 });
 
 test('after a fix, the text marks the symptoms as gone and explains the exit code, and the JSON still fails', () => {
-  const report = clerksReport(`expect: [ open: violated, asks wrong: { at least: 1% } ]\n${script(ask('1s'))}`);
-  expect(reportText(report, LAYOUT)).toMatch(/gone +open.*gone +asks wrong.*did not occur\.\nExit code 1, because/s);
-  expect(reportText(report, LAYOUT)).not.toMatch(/failed/i);
+  const report = clerksReport(`expect: [ open: violated, asks correct: 0% ]\n${script(ask('1s'))}`);
+  expect(reportText(report, LAYOUT)).toMatch(/gone +open.*gone +asks correct.*did not occur\.\nExit code 1, because/s);
+  expect(reportText(report, LAYOUT)).not.toMatch(/failed|why/i);
   expect(reportToJson(report)).toMatchObject({ result: 'failed', bugAbsent: true });
   expect(reportToJson(report)).not.toHaveProperty('symptoms');
 });

@@ -7,7 +7,8 @@ const listSymptoms = (expectations: string, ...entries: string[]) =>
 
 test.each([
   ['asks stale: { at least: 1% }', 'gone'],
-  ['asks correct: { at most: 10% }', 'gone'],
+  ['asks correct: { at most: 10% }', 'differs'],
+  ['asks wrong: { at least: 90% }', 'differs'],
   ['asks pending: 3', 'gone'],
   ['doors: 2', 'differs'],
   ['asks correct: { at least: 99% }', null],
