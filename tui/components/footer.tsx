@@ -1,5 +1,6 @@
 /** The last row: a notice if there is one, and the keys that act now. */
 import { findFailure } from '../../session/view/highlights.ts';
+import { SECOND } from '../../sim/base/time.ts';
 import { type ActionName, findBinding, findLessonAction, keyLabel } from '../keys/bindings.ts';
 import { isReading } from '../keys/press.ts';
 import type { Ui } from '../model/ui.ts';
@@ -15,6 +16,9 @@ const TONES: Readonly<Record<'info' | 'good' | 'warn' | 'bad', Style>> = {
   warn: WARN,
   bad: BAD,
 };
+
+/** If more of the run is left, the footer offers the key that skips the wait. */
+const LONG_WAIT_US = 20 * SECOND;
 
 export function Footer({ ui, view, size }: PanelProps) {
   const always = [
@@ -63,8 +67,10 @@ function availableActions(ui: Ui, view: PanelProps['view']): readonly ActionName
   const request: readonly ActionName[] =
     followed === null && view.timeline.id === 0 && ui.pace.speed.kind !== 'hops' ? [] : ['next step'];
   const operation: readonly ActionName[] = view.operations.length === 0 ? [] : ['operation'];
+  const isEndFar = !view.isCalm && view.about.durationUs - view.nowUs > LONG_WAIT_US;
+  const end: readonly ActionName[] = isEndFar && ui.pace.speed.kind !== 'hops' ? ['to the end'] : [];
   const demonstration: readonly ActionName[] =
-    ui.lesson === null ? [...request, ...operation, 'what if', ...why, 'hop by hop'] : [];
+    ui.lesson === null ? [...end, ...request, ...operation, 'what if', ...why, 'hop by hop'] : [];
   if (ui.explanation !== null) return ['close', 'without cause', 'next wrong answer', 'event back', 'play or pause'];
   if (ui.main !== 'picture' && ui.lesson === null)
     return ['close', 'play or pause', 'event forward', 'event back', ...why, ...node, 'what if', 'filter'];

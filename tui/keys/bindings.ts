@@ -44,7 +44,7 @@ const GROUPS = [
       bind('!', 'next wrong answer', 'go to failure', 'To the next wrong result or violation.'),
       bind('g', 'go to', 'go to', 'Go to a time, an event, the start or the end.'),
       bind('home', 'to the start', 'start', 'To the start of the run.'),
-      bind('end', 'to the end', 'end', 'To the end of the run.'),
+      bind('end', 'to the end', 'finish', 'To the end of the run.'),
       bind('+ =', 'faster', 'faster', 'Faster.'),
       bind('- _', 'slower', 'slower', 'Slower, down to one event a second.'),
       bind(
