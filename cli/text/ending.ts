@@ -77,14 +77,16 @@ function countResults({ expectations, symptoms }: Report, wanted: ExpectationOut
 function whyLines(report: Report, { width }: ReportLayout): readonly string[] {
   const { why, operations, breakdown, symptoms } = report;
   if (breakdown !== null || countResults(report, 'failed') > 0) return why === null ? [] : [`Why? ${why}`];
+  const unserved = sumOf(operations, (entry) => entry.unserved);
+  const lines = unserved === 0 ? [] : [`${counted(unserved, 'request was', 'requests were')} unserved.`];
   const bad = describeBadResults(operations);
   // After a fix, the command would explain a missed bound, although nothing is wrong with it.
-  if (why === null || symptoms !== undefined) return wrapText(bad, width);
+  if (why === null || symptoms !== undefined) return [...lines, ...wrapText(bad, width)];
   // The command names the first operation that the judge rated bad, also in the warm-up.
   const isFirst =
     operations.every(({ warmUp }) => !warmUp?.bad) &&
     operations.some(({ verdicts }) => verdicts.some(({ verdict, good }) => !good && !(verdict in ENGINE_VERDICTS)));
-  return [...wrapText(`${bad} To explain ${isFirst ? 'the first' : 'what went wrong'}:`, width), `  ${why}`];
+  return [...lines, ...wrapText(`${bad} To explain ${isFirst ? 'the first' : 'what went wrong'}:`, width), `  ${why}`];
 }
 
 /** `3 of 2,997 lookups were wrong.` It counts the operations that began; empty if none had a bad verdict. */
