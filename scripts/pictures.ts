@@ -29,12 +29,14 @@ const PICTURES: readonly Picture[] = [
   { name: 'gossip', scenario: 'scenarios/gossip-spread.yaml', at: '3:29.000', isDark: true },
 ];
 
-/** The plot that the manual shows of each study in `scenarios/studies/comparison`. */
+/** The plots that the manual shows of `scenarios/studies/comparison`. A name begins with its study. */
 const COMPARISONS = {
   churn: 'hit-rate',
   size: 'messages-received-per-node-per-second-max',
   demand: 'messages-sent-per-node-per-second',
   failure: 'hit-rate-over-time',
+  load: 'requests-per-second',
+  'load-latency': 'request-latency',
 };
 
 const names = process.argv.slice(2);
@@ -72,8 +74,9 @@ try {
     console.log('docs/pictures/study.png');
   }
   for (const [name, plot] of Object.entries(COMPARISONS).filter(([name]) => isWanted(`comparison-${name}`))) {
-    const out = join(folder, name);
-    execFileSync('node', ['scripts/sim.mjs', 'study', `studies/comparison/${name}`, '--out', out], { stdio: 'ignore' });
+    const [study] = name.split('-');
+    const out = join(folder, study);
+    execFileSync('node', ['scripts/sim.mjs', 'study', `studies/comparison/${study}`, '--out', out], { stdio: 'ignore' });
     copyFileSync(join(out, `plot-${plot}.svg`), `docs/pictures/comparison-${name}.svg`);
     console.log(`docs/pictures/comparison-${name}.svg`);
   }

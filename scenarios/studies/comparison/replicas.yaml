@@ -1,4 +1,4 @@
-# Every peer needs 5ms for each message. One client measures the latency of a write, and 32 the capacity of the ring.
+# Every peer needs 5ms for each message. One client meets almost no queue; 32 bring the busiest peer close to saturation.
 study: What do replicas cost in Chord's write throughput?
 scenario: common.yaml
 set:

@@ -42,6 +42,12 @@ export const WARNED_RUNS: Record<WarningKind, WarnedRun> = {
     keys: `duration: 25s, nodes: 2, config: { superpeers: 1 }, network: { access: { nodes: superpeer, up: 4kbit/s } },
       workload: { search: { rate: 15/s, from: 5s } }`,
   },
+  'saturated process': { system: chord, keys: 'duration: 5s, nodes: 3, processing: { time: 100ms }, workload: { lookup: { clients: 20 } }' },
+  'blocked clients': {
+    system: saboteurs,
+    keys: 'duration: 20s, nodes: 2, config: { sabotage: hangs, after: 1 }, workload: { ask: { clients: 2, think: 1s } }, expect: { safe: always }',
+  },
+  'instant loop': { system: gossip, keys: 'duration: 100ms, nodes: 2, workload: { whoHas: { clients: 1 } }' },
   timeouts: lookUp('network: { latency: 150ms }'),
   settings: {
     system: superpeer,
