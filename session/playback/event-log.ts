@@ -17,7 +17,7 @@ import {
   type Plan,
   type Simulation,
 } from '../../sim/index.ts';
-import { type Fact, type FactOf, type StepReader, StepRecorder, type RunStep } from '../../sim/steps/recorder.ts';
+import { type Fact, type FactOf, type RunStep, type StepReader, StepRecorder } from '../../sim/steps/recorder.ts';
 import { dropCause, stallText } from '../../sim/steps/text.ts';
 import { describeJoin, EventMarkers } from './event-markers.ts';
 import { comparePositions, type Position } from './timeline.ts';

@@ -42,7 +42,10 @@ export const WARNED_RUNS: Record<WarningKind, WarnedRun> = {
     keys: `duration: 25s, nodes: 2, config: { superpeers: 1 }, network: { access: { nodes: superpeer, up: 4kbit/s } },
       workload: { search: { rate: 15/s, from: 5s } }`,
   },
-  'saturated process': { system: chord, keys: 'duration: 5s, nodes: 3, processing: { time: 100ms }, workload: { lookup: { clients: 20 } }' },
+  'saturated process': {
+    system: chord,
+    keys: 'duration: 5s, nodes: 3, processing: { time: 100ms }, workload: { lookup: { clients: 20 } }',
+  },
   'blocked clients': {
     system: saboteurs,
     keys: 'duration: 20s, nodes: 2, config: { sabotage: hangs, after: 1 }, workload: { ask: { clients: 2, think: 1s } }, expect: { safe: always }',
