@@ -69,8 +69,7 @@ export function dispatch(context: SessionContext, lesson: LessonController, acti
       branches.branchWithoutCause(context, action.cause);
       return null;
     case 'whatIf':
-      branches.whatIf(context, action);
-      return null;
+      return branches.whatIf(context, action);
     case 'repeat': {
       branches.repeat(context, action.injections);
       const { notice } = context.feedback;

@@ -185,6 +185,8 @@ export class Controls {
       if (command.kind === 'lesson' && this.ui.lesson?.state.leaves) this.perform({ kind: 'quit' }, null);
       if (refusal !== null && overlay?.kind === 'prompt') {
         this.screen = { ...this.screen, overlay: { kind: 'prompt', prompt: withRefusal(overlay.prompt, refusal) } };
+      } else if (refusal !== null) {
+        this.session.warn(refusal);
       }
     }
   }

@@ -21,10 +21,10 @@ export function explainNoBranches(plan: Plan): string | null {
   return reason === null ? null : `"What if" is not possible: ${reason}.`;
 }
 
-export function whatIf(context: SessionContext, { action, atLastEvent }: ActionOfKind<'whatIf'>): void {
+export function whatIf(context: SessionContext, { action, atLastEvent }: ActionOfKind<'whatIf'>): Refusal | null {
   // An older request of the user must not hide that of a scenario's button.
   if (action.kind === 'operation') context.follower.disown();
-  injectByHand(context, action, toScriptEntry(action, context.options.plan.system.operations), atLastEvent);
+  return injectByHand(context, action, toScriptEntry(action, context.options.plan.system.operations), atLastEvent);
 }
 
 /** An injection that finds nothing to act on in this run, such as a write without a leader, is left out. */
@@ -79,12 +79,13 @@ export function operate(context: SessionContext, request: ActionOfKind<'operate'
   }
   const action = { kind: 'operation', name, node: [{ kind: 'name', name: peer }], arguments: parsed.data } as const;
   const id = player.simulation.begun;
-  try {
-    injectByHand(context, action, toScriptEntry({ ...action, arguments: given }, operations), atLastEvent);
-  } catch (error) {
-    if (!(error instanceof SetupError)) throw error;
-    return toRefusal(error);
-  }
+  const refusal = injectByHand(
+    context,
+    action,
+    toScriptEntry({ ...action, arguments: given }, operations),
+    atLastEvent,
+  );
+  if (refusal !== null) return refusal;
   // Nothing has changed, or it was a single step of the protocol, which has no result.
   if (player.simulation.begun === id) return null;
   if (atLastEvent !== true) context.explainer.dismiss();
@@ -106,14 +107,25 @@ export function operate(context: SessionContext, request: ActionOfKind<'operate'
   return null;
 }
 
-function injectByHand(context: SessionContext, action: Action, entry: Injection['entry'], atLastEvent = false): void {
+function injectByHand(
+  context: SessionContext,
+  action: Action,
+  entry: Injection['entry'],
+  atLastEvent = false,
+): Refusal | null {
   const { player } = context;
   const label = actionLabel(action);
-  reportInjection(context, label, () =>
-    atLastEvent
-      ? player.injectAtLastEvent(action, label, entry)
-      : player.inject(action, label, entry, findAftermathEndUs(context)),
-  );
+  try {
+    reportInjection(context, label, () =>
+      atLastEvent
+        ? player.injectAtLastEvent(action, label, entry)
+        : player.inject(action, label, entry, findAftermathEndUs(context)),
+    );
+    return null;
+  } catch (error) {
+    if (error instanceof SetupError) return toRefusal(error);
+    throw error;
+  }
 }
 
 function reportInjection(context: SessionContext, given: string, inject: () => InjectionResult): void {

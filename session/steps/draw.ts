@@ -35,9 +35,15 @@ export function drawRepair(current: RepairStep, { events }: Simulation, texts: T
 /** The heading of the list. @param progress what the scene itself says of the changes. */
 export function headRepair({ cause, omitted }: Repair, { events }: Simulation, progress?: RichText): RichText {
   const count = omitted.findLastIndex((event) => event <= events) + 1;
-  const context = cause === null ? 'in the background' : `after ${cause.isFault ? 'the fault: ' : ''}${cause.text}`;
   const note: RichText = count === 0 ? [] : [[` (${counted(count, 'step')} omitted)`, 'quiet']];
-  return [...(progress ?? [context]), ...note];
+  return [...(progress ?? [nameCause(cause)]), ...note];
+}
+
+function nameCause(cause: Cause | null): string {
+  if (cause === null) return 'in the background';
+  // Under churn, a change may also follow from an earlier join or crash.
+  if (cause.isChurn) return `under churn; latest: ${cause.text}`;
+  return cause.isFault ? `after the fault: ${cause.text}` : `after ${cause.text}`;
 }
 
 const announce = ({ text, isFault }: Cause): RichText => (isFault ? [['Fault: ', 'wrong'], text] : [text]);

@@ -65,7 +65,7 @@ describe('a search that has not ended', () => {
     [{ kind: 'goTo', timeUs: 0 }, false],
     [{ kind: 'goToEvent', event: 5 }, false],
     [{ kind: 'hold', answer: 0 }, false],
-    [{ kind: 'playStep', direction: -1 }, false],
+    [{ kind: 'playStep', direction: 1 }, false],
     [{ kind: 'why' }, false],
     [{ kind: 'whatIf', action: crashOf('greeter-0') }, false],
     [{ kind: 'switchTo', timeline: 0 }, false],

@@ -58,9 +58,9 @@ describe('a cast', () => {
     expect(times).toEqual([...times].sort((a, b) => a - b));
     expect(new Set(events.map(([, code]) => code))).toEqual(new Set(['o', 'm']));
     const chapters = events.filter(([, code]) => code === 'm').map(([, , label]) => label);
-    expect(chapters).toContain('join 40');
+    expect(chapters).toContain('40 nodes join');
     expect(chapters).toContain('all up is temporarily false');
-    const joined = events.find(([, code, label]) => code === 'm' && label === 'join 40');
+    const joined = events.find(([, code, label]) => code === 'm' && label === '40 nodes join');
     expect(joined?.[0]).toBeGreaterThan(0.7);
     expect(joined?.[0]).toBeLessThan(1.5);
   });

@@ -15,7 +15,9 @@ export function StepList({ page: { scene, peers, followedId, isCalm } }: { reado
     return null;
   const nameOf = (address: number) => peers[address]?.name ?? `#${address}`;
   const actors = isCalm ? listActors(scene) : [];
-  const tables = (scene.tables ?? []).filter(({ process }) => actors.includes(process));
+  const tables = (scene.tables ?? []).filter(
+    ({ process }) => actors.includes(process) && peers[process].status === 'up',
+  );
   return (
     <section className="step-list">
       <h2>{t('Steps')}</h2>

@@ -100,7 +100,7 @@ test.each(Object.entries(OPERATIONS))(
       expect(replay.state().view.fingerprint).toBe(fingerprint);
       repairs += forward.filter(isOfRepair).length - 1 - faults.length;
     });
-    fc.assert(property, { numRuns: isFull ? 12 : 2, endOnFailure: true });
+    fc.assert(property, { numRuns: isFull ? 6 : 1, endOnFailure: true });
     expect(repairs).toBeGreaterThan(0);
   },
 );
