@@ -106,3 +106,12 @@ fuzz('the reads of news become correct after faults', news, {
   eventually: ['correct results', 'progress'],
   runs,
 });
+
+fuzz('a small Chord ring becomes ideal and correct without a calm phase', chord, {
+  nodes: [5, 10],
+  config: { idBits: 8 },
+  faults: ['crash', 'join'],
+  operations: { lookup: '1/s' },
+  eventually: ['ideal ring', 'correct results'],
+  runs,
+});
