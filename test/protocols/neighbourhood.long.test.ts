@@ -3,6 +3,7 @@
  * names a remedy that makes them so. `PEERSCOPE_MAP=1` prints the share of good results in each cell.
  */
 import { describe, expect, test } from 'vitest';
+import { SECOND } from '../../sim/base/time.ts';
 import { CORRECTIONS } from '../../sim/contract/corrections.ts';
 import { isFull, sample } from '../support/long.ts';
 import { runWith } from '../support/protocols/advice.ts';
@@ -29,11 +30,15 @@ describe.each(ROWS)('$name', (row) => {
     SEEDS.reduce((sum, seed) => sum + runWith(scenario, [...edits, `seed=${seed}`]).good, 0) / SEEDS.length;
 
   test.each(cells.map((cell) => [cell.join(' '), cell] as const))('%s', { timeout: 600_000 }, (name, cell) => {
-    const { good, advice } = runWith(scenario, cell);
+    const { good, advice, simulation } = runWith(scenario, cell);
     const advised = advice.length === 0 ? good : runWith(scenario, [...cell, ...advice]).good;
     if (process.env.PEERSCOPE_MAP)
       process.stdout.write(`${system} ${name}\t${good}\t${advised}\t${advice.join(' ')}\n`);
     expect(advised, `good results with the advice [${advice}]`).toBeGreaterThanOrEqual(NEARLY_ALL);
+    if (good < NEARLY_ALL && cell[0] === 'nodes=16') {
+      const lateCrash = `faults={ at: ${simulation.nowUs - SECOND}us, crash: any }`;
+      expect(runWith(scenario, [...cell, lateCrash]).advice, 'the advice after a late crash').not.toEqual([]);
+    }
 
     for (const version of good < 1 - CLEARLY_WORSE ? listVersions(system) : []) {
       const earlier = [...cell, `version=${version}`];
