@@ -16,7 +16,13 @@ interface Disturbance {
   readonly lasts: boolean;
 }
 
-export class Disturbances<P extends ProtocolTypes> extends EnginePart<P> implements FaultHistory<P> {
+export class Disturbances<P extends ProtocolTypes> extends EnginePart<P> {
+  /** What a system sees: unlike this part, it does not lead to the engine. */
+  readonly history: FaultHistory<P> = {
+    listUndisturbed: () => this.listUndisturbed(),
+    measureFaultyUs: (fromUs) => this.measureFaultyUs(fromUs),
+    measureLoss: (from, to) => this.measureLoss(from, to),
+  };
   /** Saves churn a search through all processes. */
   mayHavePause = false;
   private readonly log = new AppendLog<Disturbance>();
@@ -27,7 +33,7 @@ export class Disturbances<P extends ProtocolTypes> extends EnginePart<P> impleme
     this.log.push({ us: nowUs, lasts: this.mayHavePause || network.hasFaults || aimedFaults.hasMessageFaults });
   }
 
-  listUndisturbed(): readonly OperationRecord<P>[] {
+  private listUndisturbed(): readonly OperationRecord<P>[] {
     const { items } = this.log;
     return this.engine.history.listUnbiased().filter(({ startUs, endUs, status }) => {
       const last = items[firstIndex(items.length, (index) => items[index].us > endUs) - 1];
@@ -35,7 +41,7 @@ export class Disturbances<P extends ProtocolTypes> extends EnginePart<P> impleme
     });
   }
 
-  measureFaultyUs(fromUs: number): number {
+  private measureFaultyUs(fromUs: number): number {
     const { items } = this.log;
     const endUs = (index: number) => items[index + 1]?.us ?? this.engine.nowUs;
     return sumOf(
@@ -44,7 +50,7 @@ export class Disturbances<P extends ProtocolTypes> extends EnginePart<P> impleme
     );
   }
 
-  measureLoss(from: Address, to: Address): number {
+  private measureLoss(from: Address, to: Address): number {
     const { transport, network } = this.engine;
     return transport.isLocal(from, to) ? 0 : network.meanLoss(from, to);
   }

@@ -60,7 +60,8 @@ export const availableMeasures = memoize((system: System): ReadonlyMap<string, M
 });
 
 /** The statistics that a metric may have. Whether they have values depends on the run. */
-export function listStatistics({ shape }: Metric): readonly Statistic[] {
+export function listStatistics({ kind, shape }: Metric): readonly Statistic[] {
+  if (kind === 'share') return ['count'];
   return shape === 'number' ? [] : (Object.keys(STATISTICS) as Statistic[]);
 }
 

@@ -112,8 +112,9 @@ export function toObservation(run: RunMeasures & { readonly broke?: string }, me
   const { values, unended = [] } = run;
   const { shareOf, key: name = measure.name } = measure;
   const trials = name === EXPECTATIONS_MET.name ? 1 : shareOf === undefined ? null : measureValue(values, shareOf);
-  // A gauge without a last value may still have a mean.
-  const value = name in values || findReason(run, name) === undefined ? measureValue(values, name) : null;
+  // Without its own value, a gauge must not fall back to its mean, nor a share's count to 0.
+  const source = measure.metric?.kind === 'share' ? measure.metric.name : name;
+  const value = name in values || findReason(run, source) === undefined ? measureValue(values, name) : null;
   return { value, trials, isUnended: unended.includes(name) };
 }
 

@@ -7,7 +7,7 @@ import { sumOf } from '../../../sim/base/collections.ts';
 import { isWrongResult } from '../../../sim/contract/correct-results.ts';
 import { findCounted, listMetrics, type Metric } from '../../../sim/contract/metric-table.ts';
 import type { Report } from '../../../sim/report/report.ts';
-import { formatQuery } from '../../../sim/scenario/language/measures.ts';
+import { formatQuery, listStatistics } from '../../../sim/scenario/language/measures.ts';
 import { toObservation } from '../../../sim/tools/study/measures.ts';
 import { listWarnings } from '../../../sim/tools/study/warnings.ts';
 import { sample } from '../../support/long.ts';
@@ -35,8 +35,8 @@ function readJson({ operations, measures, values, run }: Report, metric: Metric,
   return {
     ...entry,
     judged: sumOf(entry.verdicts, ({ count }) => count),
-    share: sumOf(entry.verdicts, ({ verdict, good, share }) =>
-      verdict === metric.word || (metric.word === 'good' && good) ? share : 0,
+    share: sumOf(entry.verdicts, ({ verdict, good, share, count }) =>
+      verdict === metric.word || (metric.word === 'good' && good) ? (statistic === 'count' ? count : share) : 0,
     ),
     latency: (metric.onlyGood ? entry.correctLatency : entry.latency)?.[statistic ?? 'mean'] ?? null,
     firstBad: entry.firstBadUs ?? run.reachedUs,
@@ -50,7 +50,10 @@ describe.each([...systems])('each metric of %s', (name, system) => {
   const keys = `duration: 40s, sample: 4s, processing: { time: 1ms }, nodes: 5, faults: { at: 8s, crash: 4 }, workload: [${workload}]`;
   const metrics = listMetrics(system);
   const queries = metrics.flatMap((metric) =>
-    (metric.shape === 'number' ? [null] : [null, 'p99']).map((statistic) => ({ ...metric, statistic })),
+    [null, ...listStatistics(metric).filter((each, _, all) => each === 'p99' || all.length === 1)].map((statistic) => ({
+      ...metric,
+      statistic,
+    })),
   );
   const names = [...new Set(queries.map(formatQuery))];
   const measured = toScenario(

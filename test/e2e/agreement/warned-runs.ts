@@ -1,4 +1,6 @@
 /** For each kind of warning, a small run that has it. */
+
+import { modify } from '../../../lib/index.ts';
 import { defineSystem, eachLive } from '../../../lib/protocol.ts';
 import { chord, gossip, superpeer } from '../../../lib/systems.ts';
 import type { System } from '../../../sim/index.ts';
@@ -34,13 +36,14 @@ const historians = defineSystem({
 
 export const WARNED_RUNS: Record<WarningKind, WarnedRun> = {
   'changed finding': ask('\n# Run: version 0.9.0, seed 1, fingerprint 0000000000000000\n config: {}'),
+  'ambiguous bound': lookUp('expect: { lookups wrong: { at most: 5 } }'),
   'not joined': { system: superpeer, keys: 'duration: 5s, nodes: 2, network: { loss: 100% }' },
   'refused API': { system: swallowers, keys: 'duration: 5s, nodes: 1, expect: { safe: always }' },
   'died out': ask('config: { sabotage: dies, after: 2 }'),
   'saturated link': {
-    system: superpeer,
-    keys: `duration: 25s, nodes: 2, config: { superpeers: 1 }, network: { access: { nodes: superpeer, up: 4kbit/s } },
-      workload: { search: { rate: 15/s, from: 5s } }`,
+    system: copies,
+    keys: `duration: 15s, nodes: 2, network: { access: { up: 1kbit/s } }, workload: { write: { every: 200ms } },
+      script: { at: 1s, echo: { node: 0, reply: wrong } }`,
   },
   'saturated process': {
     system: chord,
@@ -69,6 +72,17 @@ export const WARNED_RUNS: Record<WarningKind, WarnedRun> = {
   },
   'data file': ask('churn: { trace: a.csv }, data: { a.csv: "ana,0,50\\nAna,0,50" }'),
   'partial history': { system: historians, keys: 'duration: 101s, nodes: 1, workload: { echo: { every: 1ms } }' },
+  'undeclared name': {
+    ...lookUp('network: { latency: 150ms }, expect: { at least one ring: sometimes }'),
+    system: modify(chord, {
+      name: 'marking',
+      rules: { stabilize: (state, ctx, original) => original({ ...state, seen: 1 }, ctx) },
+    }),
+  },
+  'uncalled function': {
+    ...lookUp('expect: { at least one ring: always }'),
+    system: modify(chord, { name: 'idle', timers: { peer: { tick: (state) => state } } }),
+  },
   'missing field': { ...ask('config: {}'), system: { ...saboteurs, properties: misspelt } },
   'no success': ask('config: { sabotage: refuses }'),
   overdue: ask('config: { sabotage: hangs, after: 1 }'),

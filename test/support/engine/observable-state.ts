@@ -8,7 +8,7 @@ import type { ProtocolTypes, Simulation } from '../../../sim/index.ts';
 export function observableState<P extends ProtocolTypes>(run: Simulation<P>) {
   const { world, counters, series, ended, nowUs, events, finished, fingerprint } = run;
   const { sent, duplicated, delivered, dropped, droppedBy, retransmitted, bytes } = counters;
-  const { world: _, countEnded: __, messages: ___, faults: ____, ...summary } = run.summary();
+  const { world: _, countEnded: __, messages: ___, faults, ...summary } = run.summary();
   const { streams, members, queue } = run.snapshot();
   const addresses = Array.from({ length: world.size }, (_, address) => address);
   return structuredClone({
@@ -40,5 +40,6 @@ export function observableState<P extends ProtocolTypes>(run: Simulation<P>) {
     environment: { churn: run.churn, lastDisturbanceUs: run.lastDisturbanceUs, shortTimeouts: run.shortTimeouts },
     series: { timesUs: series.timesUs, values: series.values },
     summary,
+    faultyUs: faults.measureFaultyUs(0),
   });
 }
