@@ -10,6 +10,7 @@ import { sumOf } from '../../sim/base/collections.ts';
 import type { EffectList } from '../../sim/contract/context.ts';
 import {
   bytesOf,
+  type Effect,
   type Kinded,
   type Machine,
   type MessageTable,
@@ -84,6 +85,12 @@ export function lacksTimer(system: System, kind: string): boolean {
 
 const SENDING_EFFECTS = ['send', 'multicast', 'request', 'reply'];
 
+/** The effects of the step so far that send a message. A test's own context may not record them. */
+export function listSent(ctx: object): readonly Effect[] {
+  const { rows = [], count } = ctx as Partial<EffectList<ProtocolTypes>>;
+  return rows.slice(0, count).filter(({ kind }) => SENDING_EFFECTS.includes(kind));
+}
+
 /** Counts the bytes of a step from its effects, whoever has asked for them. */
 function countGossipTraffic(
   machine: Machine<GossipTypes>,
@@ -92,8 +99,7 @@ function countGossipTraffic(
 ): Machine<GossipTypes> {
   const table = { ...base.messages, ...datagrams };
   const countBytes = (bytesBefore: number, next: PeerState, ctx: object): PeerState => {
-    const { rows = [], count } = ctx as Partial<EffectList<ProtocolTypes>>;
-    const sent = rows.slice(0, count).filter(({ kind }) => SENDING_EFFECTS.includes(kind));
+    const sent = listSent(ctx);
     if (sent.length === 0) return next;
     return { ...next, bytesSent: bytesBefore + sumOf(sent, ({ value }) => bytesOf(table, value as Kinded)) };
   };

@@ -4,8 +4,8 @@
  * off, because `why` turns the trait off while they are in flight.
  */
 import { type Change, describeMistake, type ModifiedContext, type Use } from '../../sim/contract/modification.ts';
-import type { Input, Machine, MessageTable, ProtocolTypes, Role, System } from '../../sim/protocol.ts';
-import { findBuiltIn, lacksTimer } from './built-in.ts';
+import type { Input, Kinded, Machine, MessageTable, ProtocolTypes, Role, System } from '../../sim/protocol.ts';
+import { findBuiltIn, lacksTimer, listSent } from './built-in.ts';
 import { replace } from './replace.ts';
 
 /** What one call of `modify` adds to all roles. */
@@ -42,8 +42,6 @@ export function modifyRole(base: System, role: string, changes: RoleChanges, add
       ctx.recordUse?.('handler', `timers.${role}.${input.timer.kind}`);
     } else if ('message' in input) {
       const { kind } = input.message;
-      if (input.kind !== 'datagram' && isAdded(input))
-        throw new TypeError(`"${kind}" is a datagram: send it with ctx.send, not with ctx.${input.kind}`);
       const handler = onMessage.get(kind);
       if (handler !== undefined) return handler(state, input, ctx);
       if (isAdded(input)) ctx.recordUse?.('handler', `messages.${role}.${kind}`);
@@ -53,8 +51,28 @@ export function modifyRole(base: System, role: string, changes: RoleChanges, add
   const start: Machine<ProtocolTypes>['start'] = (boot, durable, ctx) =>
     onStart(addFields(machine.start(boot, durable, ctx), added.state, role), ctx);
 
-  const modified: Role['machine'] = { ...machine, start, handle };
+  const modified = checkSending({ ...machine, start, handle }, added.datagrams);
   return { ...base.roles[role], machine: builtIn.countTraffic?.(modified, base, added.datagrams) ?? modified };
+}
+
+/** Refuses an added datagram in a request or a reply, or without the address of its receiver. */
+function checkSending(machine: Role['machine'], datagrams: MessageTable): Role['machine'] {
+  if (Object.keys(datagrams).length === 0) return machine;
+  const check = (state: unknown, ctx: object) => {
+    for (const { kind: effect, target, value } of listSent(ctx)) {
+      const kind = (value as Kinded | null)?.kind ?? '';
+      if (!Object.hasOwn(datagrams, kind)) continue;
+      if (effect === 'request' || effect === 'reply')
+        throw new TypeError(`"${kind}" is a datagram: send it with ctx.send, not with ctx.${effect}`);
+      if (!Number.isInteger(target))
+        throw new TypeError(`"${kind}" was sent to ${JSON.stringify(target)}, expected an address: a whole number`);
+    }
+    return state;
+  };
+  return {
+    start: (boot, durable, ctx) => check(machine.start(boot, durable, ctx), ctx),
+    handle: (state, input, ctx) => check(machine.handle(state, input, ctx), ctx),
+  };
 }
 
 /** Only a process that has started shows which fields its role has. */

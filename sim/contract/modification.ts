@@ -77,7 +77,7 @@ export function describeMistake({ kind, name }: Use): { readonly evidence: strin
     case 'handler':
       return {
         evidence: `The role ${role} has no handler for the ${section === 'timers' ? 'timer' : 'datagram'} "${input}".`,
-        remedy: `Add one in modify: ${section}: { ${role}: { ${input}(…) { … } } }.`,
+        remedy: `Handle it in modify, with ${section}: { ${role}: { ${input}(…) { … } } }, unless it was meant for another role.`,
       };
     case 'function': {
       const remedies: Readonly<Record<string, string>> = {

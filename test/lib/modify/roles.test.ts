@@ -108,6 +108,7 @@ test.each([
   ['timers: { peer: { tick(', chord, { name, start: { peer: setTick } }],
   ['datagrams: { hint:', gossip, startWith((ctx) => ctx.send(0, { kind: 'hint' }))],
   ['send it with ctx.send', chord, startWith((ctx) => ctx.request(0, { kind: 'hint' }, {}, SECOND), { datagrams })],
+  ['expected an address', chord, startWith((ctx) => ctx.send(undefined, { kind: 'hint' }), { datagrams })],
 ])('a mistake that ends the run names its remedy: %s', (message, system, changes) => {
   expect(() => play(modify(system, changes))).toThrow(message);
 });
