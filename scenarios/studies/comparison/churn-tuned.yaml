@@ -1,3 +1,4 @@
+# Chord's files have their default size of 1MB here, to show what storing them costs.
 study: Do other settings turn the ranking under churn?
 scenario:
   Chord: { file: common.yaml, set: { config: { republish: 30s } } }

@@ -3,10 +3,10 @@
 study: Which system finds a file under churn, and at what cost?
 scenario:
   Chord: { file: common.yaml, set: { config: { republish: 30s, files: { size: 100B } } } }
-  Chord, 1 copy: { file: common.yaml, set: { config: { replicas: 1, republish: 30s, files: { size: 100B } } } }
   supernodes: { file: common.yaml, set: { system: supernode, config.supernodes: 4 } }
   superpeers: { file: common.yaml, set: { system: superpeer, config.superpeers: 4 } }
   gossip: { file: common.yaml, set: { system: gossip, config.strategy: push-pull } }
+  Chord, 1 copy: { file: common.yaml, set: { config: { replicas: 1, republish: 30s, files: { size: 100B } } } }
 set: { measure.until: 6m }
 vary:
   mean session: { churn.sessions.length.exponential: [30s, 1m, 2m, 8m] }
