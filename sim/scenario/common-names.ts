@@ -31,16 +31,17 @@ export function resolveOperation(
   name: string,
   args: Arguments = {},
 ): { readonly name: string; readonly arguments: Arguments; readonly isCommon?: true } {
-  if (name !== COMMON_REQUEST || commonNames === undefined || Object.hasOwn(operations, name))
-    return { name, arguments: args };
+  // A system that is derived from another may have replaced its operations.
+  const hasRequest = commonNames !== undefined && Object.hasOwn(operations, commonNames.request);
+  if (name !== COMMON_REQUEST || !hasRequest || Object.hasOwn(operations, name)) return { name, arguments: args };
   const own = args.file === undefined ? {} : { [commonNames.file]: args.file };
   return { name: commonNames.request, arguments: own, isCommon: true };
 }
 
 /** The system's own name for a variant as a scenario writes it. */
-export function resolveVariant(system: System, name = system.defaultVariant): string {
-  if (name !== COMMON_VARIANT || Object.hasOwn(system.variants, name)) return name;
-  return system.commonNames?.variant ?? name;
+export function resolveVariant({ commonNames, variants }: System, name: string): string {
+  if (name !== COMMON_VARIANT || commonNames === undefined || Object.hasOwn(variants, name)) return name;
+  return Object.hasOwn(variants, commonNames.variant) ? commonNames.variant : name;
 }
 
 /** The role of ordinary peers, as opposed to servers: the default role of participants. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { System, Traits } from '../../contract/system.ts';
-import { COMMON_VARIANT } from '../common-names.ts';
+import { COMMON_VARIANT, resolveVariant } from '../common-names.ts';
 import { expecting } from '../errors/expectation.ts';
 import { timetableEntries } from './actions.ts';
 import { churn, processing, supervise, workloadEntry } from './activity.ts';
@@ -142,10 +142,11 @@ function overdue(system: System) {
     );
 }
 
-function listVariants({ variants, commonNames }: System): Readonly<Record<string, { readonly description: string }>> {
-  if (commonNames === undefined || Object.hasOwn(variants, COMMON_VARIANT)) return variants;
-  const description = `The variant by which systems are compared: here, ${commonNames.variant}.`;
-  return { ...variants, [COMMON_VARIANT]: { description } };
+function listVariants(system: System): Readonly<Record<string, { readonly description: string }>> {
+  const own = resolveVariant(system, COMMON_VARIANT);
+  if (own === COMMON_VARIANT) return system.variants;
+  const description = `The variant by which systems are compared: here, ${own}.`;
+  return { ...system.variants, [COMMON_VARIANT]: { description } };
 }
 
 function variantsText(system: System): string {
