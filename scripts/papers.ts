@@ -53,9 +53,9 @@ function readReference(file: string): string {
   return source.includes('program') ? 'another program' : 'a formula';
 }
 
-/** The last column of the results that have a band. */
+/** The column `within the band`, which only the warnings follow. */
 function readVerdicts(file: string): readonly string[] {
-  return [...readFileSync(file, 'utf8').matchAll(/,(yes|inconclusive|no)$/gm)].map(([, verdict]) => verdict);
+  return [...readFileSync(file, 'utf8').matchAll(/,(yes|inconclusive|no),[^,\n]*$/gm)].map(([, verdict]) => verdict);
 }
 
 function countVerdicts(verdicts: readonly string[]): readonly string[] {
