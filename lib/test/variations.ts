@@ -51,9 +51,9 @@ export interface Variations<P extends ProtocolTypes, Settings, N extends Names =
   /** The longest extra delay of an aimed message or duplicate. */
   readonly late?: Duration;
   /** The workload: client operations and their rates, such as `{ lookup: '2/s' }`. */
-  readonly operations?: { readonly [Name in OperationName<P>]?: Load };
+  readonly operations?: { readonly [Name in OperationName<P> | 'request']?: Load };
   /** Operations that stop when the calm phase begins, so that replicas can converge. */
-  readonly writes?: { readonly [Name in OperationName<P>]?: Load };
+  readonly writes?: { readonly [Name in OperationName<P> | 'request']?: Load };
   /**
    * When the calm phase begins: faults, loss, duplicates, latencies above the mean and `writes` end,
    * and `within` counts from here. Default: 30s if there are `writes`, and otherwise never.

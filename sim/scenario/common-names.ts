@@ -38,6 +38,16 @@ export function resolveOperation(
   return { name: commonNames.request, arguments: own, isCommon: true };
 }
 
+type Bounds = number | Readonly<Record<string, number | undefined>> | undefined;
+
+/** Bounds by operation, under the system's own names. */
+export function resolveBounds(system: System, bounds: Bounds): Bounds {
+  if (typeof bounds !== 'object') return bounds;
+  return Object.fromEntries(
+    Object.entries(bounds).map(([name, bound]) => [resolveOperation(system, name).name, bound]),
+  );
+}
+
 /** The system's own name for a variant as a scenario writes it. */
 export function resolveVariant({ commonNames, variants }: System, name: string): string {
   if (name !== COMMON_VARIANT || commonNames === undefined || Object.hasOwn(variants, name)) return name;

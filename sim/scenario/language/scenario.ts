@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { System, Traits } from '../../contract/system.ts';
-import { COMMON_VARIANT, resolveVariant } from '../common-names.ts';
+import { COMMON_VARIANT, listClientOperations, resolveOperation, resolveVariant } from '../common-names.ts';
 import { expecting } from '../errors/expectation.ts';
 import { timetableEntries } from './actions.ts';
 import { churn, processing, supervise, workloadEntry } from './activity.ts';
@@ -110,11 +110,11 @@ function participantsKey(system: System): Record<string, z.ZodType> {
 }
 
 /** A map from the names of operations to a bound. */
-function boundsByOperation({ operations }: System, bound: z.ZodType<number>) {
-  const names = Object.keys(operations).filter((name) => operations[name].step !== true);
-  const byName = names.map(
-    (name) => [name, bound.optional().describe(`The bound for ${operations[name].plural}.`)] as const,
-  );
+function boundsByOperation(system: System, bound: z.ZodType<number>) {
+  const byName = listClientOperations(system).map(([name]) => {
+    const { plural } = system.operations[resolveOperation(system, name).name];
+    return [name, bound.optional().describe(`The bound for ${plural}.`)] as const;
+  });
   return settings(Object.fromEntries(byName));
 }
 

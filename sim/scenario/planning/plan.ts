@@ -1,7 +1,7 @@
 import { formatDuration } from '../../base/time.ts';
 import type { Traits } from '../../contract/system.ts';
 import { SetupError, type System } from '../../contract/system.ts';
-import { COMMON_REQUEST, resolveOperation, resolveVariant } from '../common-names.ts';
+import { COMMON_REQUEST, resolveBounds, resolveOperation, resolveVariant } from '../common-names.ts';
 import { plannedWorkloadEndUs } from '../deadlines.ts';
 import { operationArguments, type WorkloadSettings } from '../language/activity.ts';
 import { MAX_SAMPLES } from '../language/bounds.ts';
@@ -62,8 +62,8 @@ export function planFromSettings(system: System, settings: ScenarioSettings, dra
     supervise: [settings.supervise].flat().map(({ nodes, after }) => ({ who: nodes, afterUs: after })),
     processing: [settings.processing].flat().map(({ nodes, time }) => ({ who: nodes, time })),
     expect: [...expected, ...requiredExpectations(system, expected, draft)],
-    overdue: settings.overdue,
-    errorBudget: settings.errorBudget,
+    overdue: resolveBounds(system, settings.overdue),
+    errorBudget: resolveBounds(system, settings.errorBudget),
     check: settings.check,
     strict: settings.strict,
     ...(settings.sample === undefined ? {} : { sampleUs: settings.sample }),

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { systems } from '../../../protocols/registry.ts';
+import { loadScenario } from '../../../sim/scenario/load.ts';
+
+test.each([
+  ['chord', 'download'],
+  ['supernode', 'find'],
+  ['superpeer', 'search'],
+  ['gossip', 'whoHas'],
+])('in %s, `overdue` and `errorBudget` for `request` apply to the operation %s', (system, own) => {
+  const text = `{ system: ${system}, nodes: 8, duration: 1m, overdue: { request: 2s }, errorBudget: { request: 5% } }`;
+  const { plan } = loadScenario(text, { file: 'bounds.yaml', systems });
+  expect([plan.overdue, plan.errorBudget]).toEqual([{ [own]: 2_000_000 }, { [own]: 0.05 }]);
+});
