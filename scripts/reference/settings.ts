@@ -2,7 +2,6 @@
 import { stringify } from 'yaml';
 import { type ZodType, z } from 'zod';
 import type { System } from '../../sim/index.ts';
-import { formatCorrections } from './corrections.ts';
 import { code, formatTable, formatText, GENERATED, joinBlocks } from './markdown.ts';
 
 /** The parts of JSON Schema that the page shows. */
@@ -35,10 +34,12 @@ metrics for \`expect\`. [Units](scenario.md#units) says how to write durations, 
 
 On the command line, \`--set config.successors=4\` changes a setting, and \`--set traits.rectifies=true\` a trait.`;
 
+const CORRECTIONS = '## Corrections\n\n[Corrections](corrections.md) lists what an earlier `version` changes.';
+
 export function formatSettingsPage(systems: readonly System[]): string {
   const contents = systems.map(({ name }) => `[${name}](#${name})`).join(' · ');
   const head = ['# Settings of the systems', GENERATED, INTRODUCTION, contents];
-  return `${joinBlocks(...head, ...systems.map(formatSystem), formatCorrections())}\n`;
+  return `${joinBlocks(...head, ...systems.map(formatSystem), CORRECTIONS)}\n`;
 }
 
 function formatSystem(system: System): string {

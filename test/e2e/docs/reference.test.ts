@@ -2,12 +2,16 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { formatCommandsPage } from '../../../scripts/reference/commands.ts';
+import { formatCorrectionsPage } from '../../../scripts/reference/corrections.ts';
 import { formatSettingsPage } from '../../../scripts/reference/settings.ts';
 
 const settingsPage = formatSettingsPage([...systems.values()]);
 
 test('the page of commands is up to date', () =>
   expect(formatCommandsPage()).toMatchFileSnapshot('../../../docs/reference/commands.md'));
+
+test('the page of corrections is up to date', () =>
+  expect(formatCorrectionsPage()).toMatchFileSnapshot('../../../docs/reference/corrections.md'));
 
 test('the page of settings is up to date', () =>
   expect(settingsPage).toMatchFileSnapshot('../../../docs/reference/settings.md'));
