@@ -3,9 +3,10 @@ import { expect, test } from 'vitest';
 import { modify } from '../../../../lib/index.ts';
 import { chord, gossip } from '../../../../lib/systems.ts';
 import { explainRun, textsOf } from '../../../../session/explain.ts';
-import { planFromRaw, runScenario } from '../../../../sim/tools/hunt/run.ts';
+import { planFromRaw } from '../../../../sim/tools/hunt/run.ts';
 import { eventBudget } from '../../../../sim/tools/hunt/time-limit.ts';
-import { firstFailure, Shrinker } from '../../../../sim/tools/shrink/shrinker.ts';
+import { SameBug } from '../../../../sim/tools/shrink/same-bug.ts';
+import { firstFailure } from '../../../../sim/tools/shrink/shrinker.ts';
 
 /** Harmless: forwards each new version at once. */
 function metadata(state, input, ctx, original) {
@@ -62,10 +63,12 @@ test('why blames a change for a missed bound that the unchanged system meets wit
   expect(await explain(scenario, '2')).toContain('Bug: The modification');
 });
 
-test('the unchanged system still passes the scenario that shrink makes of a stale cache', async () => {
-  const options = { systems, hasTime: eventBudget(100_000) };
-  const failing = firstFailure(lookUpAt('1s', '14s', '15s'), options);
-  const { scenario, cost } = await new Shrinker(failing, options).run();
-  expect(cost).toBeLessThan(failing.cost);
-  expect(runScenario({ ...scenario, traits: { modified: false } }, { systems }).failures).toEqual([]);
+test.each([
+  ['15s', '14s', true],
+  ['15s', '2001ms', false],
+  ['2001ms', '15s', false],
+])('shrink keeps whether the unchanged system passes: a stale lookup at %s may move to %s: %s', (from, to, isKept) => {
+  const options = { systems, hasTime: () => true, withDeadlines: (scenario) => scenario };
+  const [original, candidate] = [from, to].map((at) => firstFailure(lookUpAt('1s', at), options));
+  expect(new SameBug(original, planFromRaw(original.scenario, systems), options).isShownBy(candidate)).toBe(isKept);
 });
