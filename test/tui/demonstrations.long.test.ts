@@ -154,7 +154,7 @@ test.each([
   ['heal as no fault', 'chord', 'x i enter ) x h', /Steps after heal/],
   ['retries as one row', 'news', 'x c w e s t enter o enter enter', /it is down ×25/],
   ['the crash in the explanation', 'superpeer', 'x c s o u enter o enter enter y', /Why\?.*south has crashed/s],
-  ['the list that answers, whoever is selected', 'gossip', 's i d a enter o enter', /Steps.*list zoe/s],
+  ['the list that answers a selected client', 'gossip', 's i d a enter o enter', /Steps.*list zoe/s],
 ])('a demonstration shows %s', (_, system, keys, shown) => {
   const tour = openTour(`demo/${system}`);
   for (const key of ['end', ...keys.split(' ')]) tour.play(key);

@@ -42,7 +42,9 @@ export function scene(world: Gossip, judgeState: JudgeState, focus: Focus): Scen
   const asked = isTelling ? findRelevantOrigin(followed, world) : undefined;
   const more = asked === undefined ? [...named] : [...named, asked];
   const known = viewWith(world, judgeState, selected ?? 0, more, picture === 'lists' ? world.inFlight() : []);
-  const update = chooseUpdate(known, [asked, selected, picture === 'spread' && findFailedOrigin(known, world)]);
+  // A user selects a peer to start a request there, which is no choice of an origin.
+  const origins = selected === followed?.issuer ? [asked, selected] : [selected, asked];
+  const update = chooseUpdate(known, [...origins, picture === 'spread' && findFailedOrigin(known, world)]);
   const peer = known.peers.find(({ address }) => address === selected);
   // Once a change of files is published, the headline says how far it has spread.
   const isChange = followed?.operation.kind === 'addFile' || followed?.operation.kind === 'removeFile';
