@@ -143,7 +143,9 @@ export class StepPacer extends Pacer {
     const { simulation } = this.player;
     const { nowUs } = simulation;
     const isOver = () => (step !== null && this.hasReached(step)) || isTimeUp();
-    const untilUs = Math.min(nowUs + Math.ceil(ms * usPerMs), step?.timeUs ?? Infinity);
+    // A system that is not deterministic can miss a step of the hidden run, and must not wait for it.
+    const stopUs = step !== null && step.timeUs > nowUs ? step.timeUs : Infinity;
+    const untilUs = Math.min(nowUs + Math.ceil(ms * usPerMs), stopUs);
     if (!this.findFlight(step)) this.playUntil(untilUs, () => isOver() || this.findFlight(step) !== undefined);
     const flight = this.findFlight(step);
     let leftMs = Math.max(0, ms - (simulation.nowUs - nowUs) / usPerMs);
