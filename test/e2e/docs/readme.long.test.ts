@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { command } from '../../support/cli/commands.ts';
+import '../../../docs/examples/ring.test.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 const sessions = /```console\n([^`]*)/
@@ -17,5 +18,5 @@ test.each(sessions)('the README quotes only what "peerscope %s" prints', async (
 });
 
 test("the README's property test is the one that this suite runs", () => {
-  expect(readme).toContain(readFileSync('test/e2e/docs/readme-example.long.test.ts', 'utf8'));
+  expect(readme).toContain(readFileSync('docs/examples/ring.test.ts', 'utf8'));
 });
