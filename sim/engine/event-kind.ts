@@ -1,6 +1,6 @@
 /** The kinds of events, and which part of the engine handles each. */
 import type { Engine } from './engine.ts';
-import type { Turn } from './environment/clients.ts';
+import type { Turn } from './environment/turn.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 
 interface EventKind {

@@ -6,12 +6,13 @@
  * Otherwise any change would shift all later operations, and the one in question would never begin.
  */
 import { MILLISECOND } from '../../base/time.ts';
-import type { Address, OperationId, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { OperationId, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { OperationRecord } from '../../contract/world.ts';
 import type { ClosedLoop } from '../../scenario/plan.ts';
 import { WORKLOAD } from '../event-kind.ts';
 import { ScheduledEvent } from '../event-queue.ts';
 import { EnginePart, type SnapshotOf } from '../part.ts';
+import type { Turn } from './turn.ts';
 
 /** The least pause of a client whose request no process has accepted. */
 export const RETRY_US = 100 * MILLISECOND;
@@ -19,18 +20,6 @@ export const RETRY_US = 100 * MILLISECOND;
 export const INSTANT_PAUSE_US = MILLISECOND;
 /** An event with a sequence number from here on follows all ordinary events of its instant. */
 const LAST_SEQUENCE = 1e15;
-
-/** One request of one client. */
-export interface Turn {
-  /** The index of the workload. */
-  readonly index: number;
-  /** With `per: node`, the client's process and its incarnation; else −1 and 0. */
-  readonly address: Address;
-  readonly incarnation: number;
-  readonly client: number;
-  /** Counts the turns of the client. */
-  readonly number: number;
-}
 
 export interface WaitingClient {
   readonly next: Turn;

@@ -8,7 +8,8 @@ import { EnginePart } from '../part.ts';
 import type { ProcessRecord } from '../processes/process-record.ts';
 import { Actions } from './actions.ts';
 import { Churn, type EndedSession } from './churn.ts';
-import { Clients, formatTurn, type Turn } from './clients.ts';
+import { Clients, formatTurn } from './clients.ts';
+import type { Turn } from './turn.ts';
 import type { UnservedCount } from './unserved.ts';
 import { Workloads } from './workloads.ts';
 
