@@ -49,15 +49,25 @@ export function warnings(run: Run): Symptom[] {
   const missing = measureMissing(run, Math.max(0, nowUs - (isPredicted ? 2 * t1Us : lifetimeUs)));
   const holdersPerFile = Math.max(1, (publishers * filesAtStart) / catalogue);
   if (missing * holdersPerFile <= (isPredicted ? 0 : MAX_MISS_RATE)) return [];
-  const evidence = `Entries expire faster than they spread: ${Number((100 * missing).toPrecision(2))}% of the entries of live peers are missing or older than ${setting} (${formatDuration(limitUs)}).`;
+  const limit = `${setting} (${formatDuration(limitUs)})`;
+  // A partition that has just healed may account for most of the missing entries.
+  const reason = hadLongFault(run, lifetimeUs)
+    ? `by an estimate, forwarding among ${config.peers} peers is too slow for ${limit}, also without the recent faults`
+    : `${Number((100 * missing).toPrecision(2))}% of the entries of live peers are missing or older than ${limit}`;
+  const evidence = `Entries expire faster than they spread: ${reason}.`;
   return [{ subject: setting, evidence, remedy: chooseRemedy(config, t1Us, limitUs) }];
 }
 
+function hadLongFault({ world, faults }: Run, lifetimeUs: number): boolean {
+  return faults.measureFaultyUs(world.nowUs - lifetimeUs) > SHORT_FAULT * lifetimeUs;
+}
+
 /** Whether no fault can explain that entries have expired. */
-function isSettled({ world, faults }: Run, lifetimeUs: number): boolean {
+function isSettled(run: Run, lifetimeUs: number): boolean {
+  const { world, faults } = run;
   const { config, nowUs } = world;
   const [sinceUs, shortUs] = [nowUs - lifetimeUs, SHORT_FAULT * lifetimeUs];
-  if (sinceUs < 0 || faults.measureFaultyUs(sinceUs) > shortUs) return false;
+  if (sinceUs < 0 || hadLongFault(run, lifetimeUs)) return false;
   if (config.topology === 'full') return true;
   // A peer that was down or is cut off may split a sparse overlay.
   const peers = allProcesses(world);
