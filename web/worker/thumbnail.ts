@@ -8,7 +8,7 @@ import { type PageState, toPageState } from './page-state.ts';
 import { createSession } from './session.ts';
 import type { WorkerState } from './state.ts';
 
-/** A scenario is shown halfway through, but a long one at this time. */
+/** A scenario is shown halfway through, and a demonstration at its end; but a long one at this time. */
 const MAX_TIME_US = 90_000_000;
 
 export function thumbnail({ run }: { readonly run: RunData }, { systems, clock }: WorkerState): PageState {
@@ -19,7 +19,7 @@ export function thumbnail({ run }: { readonly run: RunData }, { systems, clock }
   const session = createSession({ ...loaded, replay }, run, null, clock, () => {});
   try {
     if (stops.length > 0) goToStep(session, stops);
-    else goToMiddle(session);
+    else goToTypicalTime(session);
     return toPageState(session.getSnapshot(), '');
   } finally {
     session.driver.stop();
@@ -37,7 +37,8 @@ function goToStep(session: Session, stops: readonly Bookmark[]): void {
   if (timeline != null) session.visit(timeline, position, position.timeUs);
 }
 
-function goToMiddle(session: Session): void {
-  session.act({ kind: 'goTo', timeUs: Math.min(session.player.limitUs / 2, MAX_TIME_US) });
+function goToTypicalTime(session: Session): void {
+  const share = session.getSnapshot().view.isCalm ? 1 : 0.5;
+  session.act({ kind: 'goTo', timeUs: Math.min(session.player.limitUs * share, MAX_TIME_US) });
   session.player.finishSeek();
 }
