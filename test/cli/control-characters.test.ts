@@ -132,7 +132,7 @@ test.runIf(isLong && hasTmux)(
     const path = join(folder, 'plain.yaml');
     writeFileSync(path, readFileSync(scenario, 'utf8'));
     const program = `'${process.execPath}' scripts/sim.mjs`;
-    const terminal = new TmuxTerminal({ columns: 120, rows: 60 }, `${program} ${path} --at 2m --view log`);
+    const terminal = new TmuxTerminal({ columns: 120, rows: 60 }, `${program} ${path} --at 2m --view log --details`);
     try {
       const before = await terminal.fact('pane_title');
       await terminal.until(/A title\\u001b\]0;/);

@@ -27,7 +27,8 @@ function look({ dashboard, session }: DashboardHarness): void {
   const rows = plainRows(dashboard);
   expect(rows).toHaveLength(size.rows);
   for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(size.columns);
-  expect(rows[0]).toContain(session.getSnapshot().view.about.system);
+  // A demonstration names its system only in its title.
+  expect(rows[0].toLowerCase()).toContain(session.getSnapshot().view.about.system);
   expect(rows.at(-1)).toContain('q quit');
 }
 
@@ -110,6 +111,6 @@ it('chord-churn opens at 80 × 24 with a whole ring, its description, its curves
   const { dashboard, session, screen } = openDashboard(plan, { scenario, introduces: true, size: SIZES[1] });
   session.player.forward(10e6);
   expect(plainRows(dashboard).filter((row) => /^ {2}.{0,45}●/.test(row)).length).toBeGreaterThanOrEqual(10);
-  expect(screen()).toMatch(/About \d+ more lines.*converges.*members +64 ▄.*stale successors/s);
+  expect(screen()).toMatch(/About \d+ more lines.*converges.*members +64 ▆.*stale successors/s);
   expect(screen()).toMatch(/\[1 Picture\] 2 .* 9 Events/);
 });

@@ -182,7 +182,7 @@ describe('a published figure', () => {
 
   test('is outside of its band if no run has a value', () => {
     const results = resultsOf(PUBLISHED, () => ({ values: {} }));
-    expect(estimateRows(results)[1].slice(-4)).toEqual([0, -1, 1, 'no']);
+    expect(estimateRows(results)[1].slice(-5)).toEqual([0, -1, 1, 'no', '']);
     expect(withColourNames(panelLines(buildPanels(results)[0], plain, 40).join('\n'))).toMatch(/\n +0 +– +✗ 0 +○$/);
   });
 });

@@ -14,4 +14,4 @@ workload:
   - info: { rate: 1/5s }
   - files: { rate: 1/5s }
 expect: [ { ideal ring: sometimes } ]
-measure: { metrics: [hit rate, dead holder rate, request latency] }
+measure: { metrics: [hit rate, dead holder rate, request latency, request path length] }
