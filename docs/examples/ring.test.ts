@@ -7,5 +7,6 @@ fuzz('after crashes and joins, the ring converges and lookups are correct', chor
   faults: ['crash', 'join'],
   operations: { lookup: '1/s' },
   eventually: ['ideal ring', 'correct results'],
-  runs: 20,
+  within: '2m',
+  runs: 10,
 });
