@@ -62,7 +62,7 @@ test("each link of a study's plots opens a run of its journal", async () => {
   }
 });
 
-test('a program prints the same', async () => {
+test('a program that was written for the library of 0.9.0 prints what it printed then', async () => {
   const print = vi.spyOn(console, 'log').mockImplementation(() => {});
   await import(join(RELEASES, '0.9.0/program/run.ts'));
   expect(print.mock.calls.map((values) => `${values.join(' ')}\n`).join('')).toBe(read('program/run.expected.txt'));

@@ -50,7 +50,7 @@ test('verify finds a difference in each system that has a variable in its module
   expect(code).toBe(3);
 });
 
-test('a study warns of a variable in the module, also through the journal of a shard', async () => {
+test('a study warns if a module variable carries state between runs, also when the study runs in shards', async () => {
   await run('study study.yaml --systems systems.js --workers 1 --out out --shard 1/1');
   const { out } = await run('study study.yaml --systems systems.js --out out --json');
   expect(JSON.parse(out).warnings[0]).toContain('a variable of its module');

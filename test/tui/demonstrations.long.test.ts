@@ -119,7 +119,7 @@ test.each(DEMONSTRATIONS)('demo/$system shows its idea and its repair, and so do
 });
 
 test.each(DEMONSTRATIONS)(
-  'demo/$system rests on its result, and one key leads from its fault to its recovery',
+  'demo/$system stops on the result of its request, and one key leads from its fault to its recovery',
   (demo) => {
     const { play, press, screen, headline, view } = openTour(`demo/${demo.system}`);
     play('end');

@@ -16,7 +16,7 @@ const metrics = { ...greeters.metrics, novel: { unit: '', description: 'A new me
 test.each([
   ['new', (old: object) => ({ ...old, novel: 1 }), /measures .*novel.*\n.*perRequest/],
   ['removed', () => undefined, /measures .*\n.*perRequest/],
-])('a replay names a %s measure of the judge as a cause of its difference', async (_, change, cause) => {
+])('if a replay differs because the system has a %s metric, the error names that cause', async (_, change, cause) => {
   const verdict = (...args: unknown[]) => {
     const judgement = greeters.judge.verdict(...args);
     return { ...judgement, measures: change(judgement.measures) };

@@ -6,11 +6,11 @@ import { compareTranscript, copiedFolder } from '../transcript.ts';
 it('dashboard', () =>
   compareTranscript(`${import.meta.dirname}/testdata/dashboard.txt`, { env: copiedFolder({ keys: 'at 1s\nq\n' }) }));
 
-describe('after the user quits', () => {
+describe('the report after the user quits the dashboard', () => {
   const env = copiedFolder({ early: 'at 1s\nq\n', late: 'at 9s\nq\n', end: 'end\nq\n' });
   const quit = (line: string) => answerTo(`${line} --cast a.cast --force`, { env });
 
-  it('early, the text is short, and its command gives the report of the whole run', async () => {
+  it('is short before the end of the run, and has a command that gives the whole report', async () => {
     const text = await quit('fails.yaml --seed 5 --set nodes=3 --keys early');
     expect(text).toMatch(/Stopped at 1\S*s of 10s\. No expectation has failed so far\..*\[exit 0\]$/s);
     expect(text.split('\n').length).toBeLessThan(12);
@@ -20,13 +20,13 @@ describe('after the user quits', () => {
     );
   });
 
-  it('following a failure, the text has the failed expectation', async () => {
+  it('names an expectation that has already failed', async () => {
     expect(await quit('fails.yaml --keys late')).toMatch(
       /FAILED +all are up.*1 expectation has failed so far.*\[exit 1\]$/s,
     );
   });
 
-  it('with --details, the text has all tables', async () => {
+  it('has all tables with --details', async () => {
     expect(await quit('fails.yaml --keys early --details')).toContain('\nMessages\n');
   });
 });

@@ -56,7 +56,7 @@ describe.each([
     expect(read(copy)).toContain('# mine');
   });
 
-  test('runs from an edited copy, and still protects that copy afterwards', async () => {
+  test('runs from a copy that the user has edited, and later still refuses to overwrite that copy', async () => {
     edit(copy, '60s', '30s');
     await prepare(out, { file: `${out}/study.yaml` });
     await expect(prepare(out)).rejects.toThrow(/scenario\.yaml was edited/);

@@ -36,7 +36,7 @@ test.each([
   );
 });
 
-test('after a fix, the text marks the symptoms as gone and explains the exit code, and the JSON still fails', () => {
+test('if a scenario expects a bug that is fixed, the text says that the bug is gone, and the JSON result stays failed', () => {
   const report = clerksReport(`expect: [ open: violated, asks correct: 0% ]\n${script(ask('1s'))}`);
   expect(reportText(report, LAYOUT)).toMatch(/gone +open.*gone +asks correct.*did not occur\.\nExit code 1, because/s);
   expect(reportText(report, LAYOUT)).not.toMatch(/failed|why/i);

@@ -86,10 +86,13 @@ test.each([
   ['gossip', 'entry messages', 'metadata', {}, (processes) => 10 * processes],
   ['superpeer', 'messages per search', 'search', search('search'), (processes) => 10 * processes],
   ['supernode', 'datagrams per search', 'search', search('find'), (processes) => 10 * processes],
-])('%s counts ten added datagrams of each process in "%s"', (system, metric, purpose, scenario, expected) => {
-  const [before, after] = [systems[system], addTicks(systems[system], purpose)].map((each) => play(each, scenario));
-  expect(after.metric(metric) - before.metric(metric)).toBeCloseTo(expected(after.simulation.world.size));
-});
+])(
+  'in %s, the datagrams that a modification sends count in the metric "%s"',
+  (system, metric, purpose, scenario, expected) => {
+    const [before, after] = [systems[system], addTicks(systems[system], purpose)].map((each) => play(each, scenario));
+    expect(after.metric(metric) - before.metric(metric)).toBeCloseTo(expected(after.simulation.world.size));
+  },
+);
 
 const startWith = (act, more = {}) => ({
   name,

@@ -157,7 +157,7 @@ test.each([
   ['unable to respond', 'faults: { at: 20s, degrade: { from: p-1, to: p-2, loss: 100% } }', 0],
   ['paused', 'faults: { at: 20s, pause: { nodes: p-1, for: 5s } }', 0],
   ['behind a NAT', 'network: { nat: { nodes: p-1, timeout: 200ms } }', 0],
-])('the hit rate if gossip names a live holder that is %s', (_, more, hits) => {
+])('a result of gossip is a hit only if its holder is reachable: the holder is %s', (_, more, hits) => {
   const { read, simulation } = run(`${GOSSIP}config: { strategy: push-pull }\n${more}
 script: { at: 21s, request: { node: p-2, file: f1 } }\nmeasure: { metrics: hit rate }`);
   expect(simulation.history[0].outcome.holders).toHaveLength(1);

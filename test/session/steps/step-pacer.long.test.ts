@@ -124,7 +124,7 @@ test('under churn, requests and repairs take turns', () => {
   expect(frames.join()).toMatch(/\d steps? omitted/);
 });
 
-test('three quick keys go as far as three slow ones', () => {
+test('three presses of the step key advance equally far, whether or not each step has finished playing', () => {
   const [slow, quick] = [open(BUSY_RING), open(BUSY_RING)];
   for (let i = 0; i < 3; i++) {
     pressStep(slow, 1);

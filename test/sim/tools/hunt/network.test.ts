@@ -31,7 +31,7 @@ test.each(['network: { latency: { exponential: 50ms } }', 'version: 0.9.0'])('de
   expect(Math.max(...sampleDelays(keys).flat())).toBeGreaterThan(100);
 });
 
-test('a hunt names the setting that adds a tail to its delays', () => {
+test('a search with bounded message delays names the setting that allows longer ones', () => {
   const [, setting] = /`(.+?)`/.exec(describeUntried(baseOf(scenarioWith('')))[0]);
   expect(Math.max(...sampleDelays(`hunt: { ${setting} }`).flat())).toBeGreaterThan(100);
 });

@@ -18,7 +18,7 @@ test('without a deadline, a slow system passes with a note', async () => {
 });
 
 test.each([{ expect: [{ converged: 'stable by 1m' }] }, { version: '0.9.0' }])(
-  'a slow system fails with %j',
+  'a system that converges slowly fails a search if the scenario has %j',
   async (more) => {
     expect(await search(copies, { ...SLOW, ...more }, { runs: 3 })).toMatchObject({ result: 'failed' });
   },

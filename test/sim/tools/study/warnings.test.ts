@@ -8,7 +8,7 @@ import { runStudy, toScenario } from '../../../support/sim/tools.ts';
 const RING = toScenario(chord, 'nodes: 5, duration: 15s, workload: { lookup: { rate: 3/s, until: 10s } }');
 const STORE = toScenario(chord, 'nodes: 4, duration: 10s, workload: { upload: { every: 1s, count: 8 } }');
 
-test('only the cell that collapses is marked, and only its latency as mixed', () => {
+test('a study marks only the cell whose lookups fail, and warns that its latency includes failures', () => {
   const vary = { 'network.latency': ['50ms', '150ms'] };
   const results = runStudy(chord, RING, { vary, repeat: 2, measure: ['lookups latency mean', 'lookups correct'] });
   expect(buildPanels(results).map(({ rows }) => rows.map(({ marks }) => marks))).toEqual([
@@ -27,7 +27,7 @@ test.each([
   expect(listWarnings(runStudy(chord, STORE, { measure }))).toEqual([expect.stringMatching(why)]);
 });
 
-test('eight uploads to four peers have eight path lengths, and a histogram of keys whose mean is two', () => {
+test('a study measures one path length for each upload, and the distribution of keys over the peers', () => {
   const results = runStudy(chord, STORE, { measure: ['request path length count', 'keys per peer histogram'] });
   expect(results.cells()[0].estimates[0].mean).toBe(8);
   expect(buildCurves(results)[0].rows.reduce((sum, { x, estimate }) => sum + x * estimate.mean, 0)).toBeCloseTo(2);
