@@ -49,7 +49,7 @@ test.each(['run', 'verify', 'shrink', 'hunt'])(
 
 test('a queue that only grows ends the run with a plain message', async () => {
   const sets = ['nodes=2', 'duration=1h', 'workload.lookup.rate=10000/s', 'processing.time=1s'];
-  const { code, err } = await inSmallHeap(ring, ...sets.flatMap((set) => ['--set', set]));
+  const { code, err } = await inSmallHeap(ring, '--quiet', ...sets.flatMap((set) => ['--set', set]));
   expect(err).toMatch(/^Out of memory: .*the queue of an overloaded process/s);
   expect(code).toBe(2);
 });
