@@ -76,7 +76,9 @@ try {
   for (const [name, plot] of Object.entries(COMPARISONS).filter(([name]) => isWanted(`comparison-${name}`))) {
     const [study] = name.split('-');
     const out = join(folder, study);
-    execFileSync('node', ['scripts/sim.mjs', 'study', `studies/comparison/${study}`, '--out', out], { stdio: 'ignore' });
+    execFileSync('node', ['scripts/sim.mjs', 'study', `studies/comparison/${study}`, '--out', out], {
+      stdio: 'ignore',
+    });
     copyFileSync(join(out, `plot-${plot}.svg`), `docs/pictures/comparison-${name}.svg`);
     console.log(`docs/pictures/comparison-${name}.svg`);
   }

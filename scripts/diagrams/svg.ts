@@ -24,6 +24,7 @@ export function drawSequence(lanes: readonly string[], rows: readonly Statement[
     return time + (to === undefined ? drawNote(row.text, from, y) : drawMessage(row, from, to, y));
   });
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}">
+<title>The messages between ${lanes.join(', ')}</title>
 <style>${STYLE}</style>
 <rect width="${WIDTH}" height="${height}" rx="6" fill="#fff"/>
 ${[...lifelines, ...events].join('\n')}
