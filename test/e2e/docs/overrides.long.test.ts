@@ -12,7 +12,7 @@ const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)];
 /** The arguments of a run for each level. Files in `out/` come from other commands, and `bench/` is too large. */
 const runs = all(
   manual,
-  /\.\/peerscope (?:diff |study |why )?(?!out\/|bench\/)(\S+)(.* --(?:set|vary) [^`#\n]*)/g,
+  /\.\/peerscope (?:diff |hunt |study |why )?(?!out\/|bench\/)(\S+)(.* --(?:set|vary) [^`#\n]*)/g,
 ).flatMap(([, scenario, options]) => {
   const set = all(options, /--(?:set|systems) (?:"[^"]*"|\S+)/g).map(([option]) => option);
   const levels = all(options, /--vary "?(\S+)=([^\s"]+)/g).flatMap(([, path, values]) =>
