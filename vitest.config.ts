@@ -99,7 +99,8 @@ export default defineConfig(({ mode }) => ({
           env: envFor(mode),
           alias: hasLongTests(mode) ? BUNDLED_MODULES : {},
           isolate: false,
-          execArgv: V8_FLAGS,
+          // The core tests provoke warnings on purpose, which would alarm a newcomer.
+          execArgv: runsOnlyCore(mode) ? [...V8_FLAGS, '--disable-warning=PeerscopeWarning'] : V8_FLAGS,
           include: listTests(mode).filter((file) => !ALONE.includes(file)),
         },
       },
