@@ -126,7 +126,7 @@ test('the outputs of the process allow colours and cleared lines, and no other c
 });
 
 test.runIf(isLong && hasTmux)(
-  'the dashboard, and the report behind it, leave the title of a real terminal alone',
+  "escape sequences in a scenario do not change the terminal's title, in the dashboard or its report",
   async () => {
     // The shell of the test would read the file's own name.
     const path = join(folder, 'plain.yaml');

@@ -30,7 +30,7 @@ test('each command takes the same arguments and flags', async () => {
 });
 
 test.each(['0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0'])(
-  'each command takes the options of version %s',
+  'each command still accepts the options that it had in version %s',
   async (version) => {
     await inShell(async (shell) => {
       const now = commandsIn(createProgram(shell, () => {}));

@@ -10,7 +10,7 @@ import { isLong } from '../support/long.ts';
 describe.each([
   ['0.4.0', 'hunt', [4, 8]],
   ['0.9.0', 'findings', [1, 2, 3]],
-])('version %s', (version, folder, changed) => {
+])('a hunt with `version: %s`', (version, folder, changed) => {
   const [header, ...results] = readFileSync(
     new URL(`old/${version}/${folder}/out/journal.ndjson`, import.meta.url),
     'utf8',
@@ -20,7 +20,10 @@ describe.each([
     .map((line) => JSON.parse(line));
   const base = hunted(`${header.scenario}version: ${version}\n`);
 
-  test.each(results.filter(({ seed }) => isLong || changed.includes(seed)))('seed $seed', ({ seed, fingerprint }) => {
-    expect(runScenario(scenarioForSeed(base, String(seed), systems), { systems }).fingerprint).toBe(fingerprint);
-  });
+  test.each(results.filter(({ seed }) => isLong || changed.includes(seed)))(
+    'repeats the run that this version recorded for seed $seed',
+    ({ seed, fingerprint }) => {
+      expect(runScenario(scenarioForSeed(base, String(seed), systems), { systems }).fingerprint).toBe(fingerprint);
+    },
+  );
 });

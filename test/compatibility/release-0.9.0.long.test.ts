@@ -17,7 +17,7 @@ const WITH_CODE = Object.entries(JSON.parse(read('expected.json'))).filter(([, e
 
 // The recordings below are of the same scenarios.
 test.each(eachNth(4, WITH_CODE))(
-  '%s gives the same run and means under its version',
+  '%s, pinned to version 0.9.0, gives the fingerprint and the mean values that this release gave',
   async (path, { with: options, ...expected }) => {
     const [where, file] = path.split('/');
     const { code, out } = await run(where, `${file} ${options} ${PIN} --json`);
@@ -30,12 +30,12 @@ test.each(eachNth(4, WITH_CODE))(
 test.each([
   ...list('modify', '.recording').map((file) => ['modify', file, 'changes.ts']),
   ['own', 'shelf.recording', 'shelf.ts'],
-])('%s/%s replays with %s', async (where, file, module) => {
+])("%s/%s of version 0.9.0 still replays with the user's module %s", async (where, file, module) => {
   expect(await run(where, `replay ${file} --systems ${module}`)).toMatchObject({ code: 0 });
 });
 
 test.each(eachNth(5, FIVE_SYSTEMS))(
-  'the key script of the %s demonstration makes the same four actions',
+  'a key script that version 0.9.0 ran in the %s demonstration still records the same four actions',
   async (name) => {
     await run('demos', `${name}.yaml ${PIN} --paused --keys ${name}.keys --cast ${name}.cast --record ${name}.again`);
     const [now, old] = ['again', 'recording'].map((end) => read(`demos/${name}.${end}`).match(/action: .*/g));
@@ -44,19 +44,19 @@ test.each(eachNth(5, FIVE_SYSTEMS))(
   },
 );
 
-test('a finished hunt runs nothing again, or says why it cannot continue', async () => {
+test('resuming a finished hunt of version 0.9.0 leaves its journal unchanged', async () => {
   const journal = read('findings/out/journal.ndjson');
   const { code, out, err } = await run('findings', 'hunt hunt.yaml --seeds 4 --out out --resume --quiet');
   expect(out + err).toContain(code === 2 ? 'because it has other runs' : '4 seeds');
   expect(read('findings/out/journal.ndjson')).toBe(journal);
 });
 
-test('the result of a hunt keeps its keys', async () => {
+test('the JSON result of a hunt has all keys that it had in version 0.9.0', async () => {
   const { out } = await run('findings', `hunt hunt.yaml ${PIN} --seeds 4 --out new --workers 1 --json`);
   expect(missingKeys(JSON.parse(read('outputs/hunt.json')), JSON.parse(out))).toEqual([]);
 });
 
-test('each run in a journal of three scenarios is verified', async () => {
+test('`verify` reproduces each run of a study of three scenarios that version 0.9.0 stored', async () => {
   const { code, out } = await run('study', 'verify out --sample 12');
   expect(out).not.toContain('older code');
   expect(code).toBe(0);
@@ -79,12 +79,12 @@ test.each(
     ['systems.yaml', 'new'],
     ['out/study.yaml', 'again'],
   ]),
-)('the study %s writes the same files, values and keys', async (file, target) => {
+)('the study %s writes the files, values and JSON keys that it wrote in version 0.9.0', async (file, target) => {
   const result = await expectSameTables(file, 'out', target);
   expect(missingKeys(JSON.parse(read('outputs/study.json')), result)).toEqual([]);
   expect(list(`study/${target}`)).toEqual(expect.arrayContaining(read('study/files.txt').match(/.+/g)));
 });
 
-test('a study with pending operations and an inconclusive result writes the same values', async () => {
+test('a study with pending operations and an inconclusive result writes the values of version 0.9.0', async () => {
   await expectSameTables('list.yaml', 'list', 'new-list');
 });

@@ -19,7 +19,7 @@ const listRecordings = (name: string) =>
   readdirSync(join(folder, name)).flatMap((file) => (file.endsWith('.recording') ? `${name}/${file}` : []));
 
 test.each(Object.entries(JSON.parse(read('expected.json'))).filter(([, expected]) => !expected.with))(
-  '%s gives the same run and means under its version',
+  '%s, pinned to its version, gives the fingerprint and the mean values that release 0.9.0 gave',
   async (file, expected) => {
     const { code, out } = await run(`${file} --json --set version=${parse(read(file)).version ?? '0.9.0'}`);
     const report = JSON.parse(out);
@@ -28,31 +28,31 @@ test.each(Object.entries(JSON.parse(read('expected.json'))).filter(([, expected]
   },
 );
 
-test.each(['recordings', 'demos'].flatMap(listRecordings))('%s replays', async (file) => {
+test.each(['recordings', 'demos'].flatMap(listRecordings))('%s of version 0.9.0 still replays', async (file) => {
   expect(await run(`replay ${file}`)).toMatchObject({ code: 0 });
 });
 
 test.each([
   ['superpeer', 'report'],
   ['pending', 'pending'],
-])('the report of %s.yaml keeps its keys', async (scenario, output) => {
+])('the JSON report of %s.yaml has all keys that it had in version 0.9.0', async (scenario, output) => {
   const { out } = await run(`scenarios/${scenario}.yaml --set version=0.9.0 --json`);
   expect(missingKeys(JSON.parse(read(`outputs/${output}.json`)), JSON.parse(out))).toEqual([]);
 });
 
-test('the finding still violates its property', async () => {
+test('a failing scenario that a hunt of version 0.9.0 saved still violates its property', async () => {
   const { out } = await run('findings/out/supernode-no-wrong-location.yaml --json');
   expect(JSON.parse(out).expectations).toContainEqual(
     expect.objectContaining({ text: expect.stringContaining('no wrong location'), result: 'failed' }),
   );
 });
 
-test('the submissions of lesson 10 get the same grades', async () => {
+test('submissions for lesson 10 get the grades that version 0.9.0 gave them', async () => {
   await run('replay submissions --grades grades.csv');
   expect(parseCsv(read('grades.csv'))).toMatchObject(parseCsv(read('outputs/grades.csv')));
 });
 
-test("each link of a study's plots opens a run of its journal", async () => {
+test('each link in the plots of a study of version 0.9.0 still opens a run with a recorded fingerprint', async () => {
   for (const link of read('links/study.txt').match(/(?<=#).+/g)) {
     const { scenario, seed, overrides } = pinVersion(await decodeRun(link));
     const { plan } = loadScenario(scenario.text, { file: scenario.file, systems, seed, overrides });

@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.close());
 
-test('the site has each page and picture', async () => {
+test('the web site still serves the URL of each page and picture of earlier versions', async () => {
   const lists = [
     textOf('addresses.txt'),
     ...['0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0'].map((version) =>

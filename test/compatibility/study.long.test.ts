@@ -39,7 +39,7 @@ const STUDIES = readdirSync(RELEASES, { recursive: true, encoding: 'utf8' })
   .map(dirname);
 
 test.each(isFull ? STUDIES : ['0.8.0/corrected-study'])(
-  '`verify` passes %s, and fails after a fingerprint is altered',
+  '`verify` reproduces the stored study %s, and fails after one of its fingerprints is altered',
   async (study) => {
     const copy = join(folder, study);
     cpSync(join(RELEASES, study), copy, { recursive: true });
@@ -51,7 +51,7 @@ test.each(isFull ? STUDIES : ['0.8.0/corrected-study'])(
   },
 );
 
-test('a study whose runs a correction changes says so, and its hint gives the old results', async () => {
+test('an old study warns if a bug fix has changed its runs, and gives a command for the old results', async () => {
   const original = join(RELEASES, '0.8.0/corrected-study');
   cpSync(original, join(folder, 'again'), { recursive: true });
   const { err } = await runIn(folder, 'study', 'again/study.yaml', '--out', 'again', '--workers', '1');

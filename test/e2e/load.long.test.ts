@@ -35,7 +35,7 @@ async function why(scenario: object): Promise<string> {
   return (await command(['why', join(folder, 'why.yaml')])).out.replace(/\s+/g, ' ');
 }
 
-test('why finds the one fault that makes a lookup stale', async () => {
+test('under load, `why` blames the crash that makes a lookup stale, and not an unrelated pause', async () => {
   const out = await why(RING);
   expect(out).toContain('At 500ms: crash n3.');
   expect(out).not.toContain('pause');
@@ -51,23 +51,23 @@ const OVERLOAD = {
   expect: { 'ideal ring': 'always' },
 };
 
-test('why names the saturated process if load alone breaks the ring', async () => {
+test('`why` names the saturated process if load alone breaks the ring', async () => {
   expect(await why(OVERLOAD)).toMatch(/n\d was saturated/);
 });
 
-test('the first candidate of shrink has one client', () => {
+test('shrinking an overloaded run first tries a workload with a single client', () => {
   const context = { systems, original: OVERLOAD, patience: 1, hasTime: () => true };
   const failing = firstFailure(OVERLOAD, context);
   const [{ scenario }] = stepsFor(failing, context)[0].candidates(failing);
   expect(planOf(scenario).workload[0].arrivals.clients).toBe(1);
 });
 
-test('check says that it ignores service times', async () => {
+test('the model checker says that it ignores service times', async () => {
   const { out } = await command(['check', 'check/supernode-crossed', '--depth', '1', '--set', 'processing.time=5ms']);
   expect(out).toMatch(/not checked: .*"processing"/);
 });
 
-test('live refuses service times, and accepts clients', () => {
+test("a live network refuses a scenario's service times, but accepts its closed-loop clients", () => {
   expect(findRefusals(planCalls({ clients: 2 })).map(({ what }) => what)).toEqual([
     expect.stringContaining('"processing"'),
   ]);
@@ -81,7 +81,7 @@ test('a study warns if its scenarios differ in their service times', () => {
   expect(compare({ time: '1ms' })).toEqual([expect.stringContaining('`processing`')]);
 });
 
-test('the panel of a process has its queue, oldest input first', () => {
+test('the inspector lists the queued inputs of a process, oldest first', () => {
   const run = new Simulation(planCalls({ clients: 5 }));
   run.runUntil(34_000);
   const { length, first } = describeQueue(run, 0);
@@ -89,7 +89,7 @@ test('the panel of a process has its queue, oldest input first', () => {
   expect(describeQueue(run, 1)).toBeNull();
 });
 
-test('the picture of a request has each of its queued messages once, and none of other clients', () => {
+test('the trace of a request has each of its queued messages once, and no message of another client', () => {
   const player = new Player(planCalls({ clients: 3, count: 3 }, { processing: { time: '10ms' } }));
   player.forward(1e6, 1000);
   const trace = traceRequest(player.simulation.history[1], player.log.entries);
@@ -100,7 +100,7 @@ test('the picture of a request has each of its queued messages once, and none of
 });
 
 test.each(['chord', 'supernode', 'superpeer', 'gossip'])(
-  'the clients of the common request outlive a crash of their peer in %s',
+  'in %s, closed-loop clients request files again after their peer has crashed and restarted',
   (system) => {
     const overrides = [
       ...[`system=${system}`, 'duration=20s', 'cool-down=0', 'churn=', 'participants.peers.count=4', 'measure={}'],

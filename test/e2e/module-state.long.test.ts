@@ -43,7 +43,7 @@ writeFiles(folder, {
 
 const run = (line: string) => simProcess(line.split(' '), undefined, '', folder);
 
-test('verify finds a difference in each system that has a variable in its module, and in no other', async () => {
+test('`verify` finds nondeterminism in exactly the systems that keep state in a module variable', async () => {
   const { code, out } = await run('verify cache.yaml memo.yaml pure.yaml --systems systems.js --seeds 1 --json');
   expect(JSON.parse(out).map(({ flaw }) => flaw?.kind)).toEqual(['DIFFERENT', 'DIFFERENT', undefined]);
   expect(out).toContain('a variable of its module');
@@ -56,6 +56,6 @@ test('a study warns if a module variable carries state between runs, also when t
   expect(JSON.parse(out).warnings[0]).toContain('a variable of its module');
 });
 
-test('an error in a module names its path from the working directory', async () => {
+test("an error in a user's module names the file by its path relative to the working directory", async () => {
   expect((await run('cache.yaml --systems misspelt.js')).err).toMatch(/^misspelt\.js: .*\n {2}at misspelt\.js:4:/s);
 });

@@ -48,7 +48,7 @@ const listFiles = (folder: string) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => statSync(join(folder, name)).isFile());
 
 test.each(isFull ? [...QUICK, ...SLOW] : QUICK)(
-  "a user's files survive `%s`",
+  "`peerscope %s` does not overwrite a user's file that has the name of an output",
   async (line) => {
     const folder = mkdtempSync(join(root, 'home-'));
     writeFiles(folder, INPUTS);
@@ -74,7 +74,7 @@ test.each(isFull ? [...QUICK, ...SLOW] : QUICK)(
   300_000,
 );
 
-test("each command is tested with a user's files, or writes nothing", async () => {
+test("each command that writes files has a test that it does not overwrite a user's files", async () => {
   const { result } = await withShell((shell) => commandsIn(createProgram(shell, () => {})));
   const known = [...QUICK, ...SLOW, ...WRITE_NOTHING].flatMap((line) => line.split('; '));
   const untested = Object.keys(result).filter((name) => !known.some((line) => `peerscope ${line}`.startsWith(name)));

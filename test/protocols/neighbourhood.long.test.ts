@@ -23,27 +23,30 @@ function listVersions(system: string): string[] {
   );
 }
 
-describe.each(ROWS)('$name', (row) => {
-  const { system, scenario } = row;
-  const cells = sample(row.cells, row, ROWS).filter((cell) => isFull || !/=(64|200)$/.test(cell[0]));
-  const meanGood = (edits: readonly string[]) =>
-    SEEDS.reduce((sum, seed) => sum + runWith(scenario, [...edits, `seed=${seed}`]).good, 0) / SEEDS.length;
+describe.each(ROWS)(
+  '$name gives 95 percent good results, as it is or with the settings that its warnings suggest',
+  (row) => {
+    const { system, scenario } = row;
+    const cells = sample(row.cells, row, ROWS).filter((cell) => isFull || !/=(64|200)$/.test(cell[0]));
+    const meanGood = (edits: readonly string[]) =>
+      SEEDS.reduce((sum, seed) => sum + runWith(scenario, [...edits, `seed=${seed}`]).good, 0) / SEEDS.length;
 
-  test.each(cells.map((cell) => [cell.join(' '), cell] as const))('%s', { timeout: 600_000 }, (name, cell) => {
-    const { good, advice, simulation } = runWith(scenario, cell);
-    const advised = advice.length === 0 ? good : runWith(scenario, [...cell, ...advice]).good;
-    if (process.env.PEERSCOPE_MAP)
-      process.stdout.write(`${system} ${name}\t${good}\t${advised}\t${advice.join(' ')}\n`);
-    expect(advised, `good results with the advice [${advice}]`).toBeGreaterThanOrEqual(NEARLY_ALL);
-    if (good < NEARLY_ALL && cell[0] === 'nodes=16') {
-      const lateCrash = `faults={ at: ${simulation.nowUs - SECOND}us, crash: any }`;
-      expect(runWith(scenario, [...cell, lateCrash]).advice, 'the advice after a late crash').not.toEqual([]);
-    }
+    test.each(cells.map((cell) => [cell.join(' '), cell] as const))('%s', { timeout: 600_000 }, (name, cell) => {
+      const { good, advice, simulation } = runWith(scenario, cell);
+      const advised = advice.length === 0 ? good : runWith(scenario, [...cell, ...advice]).good;
+      if (process.env.PEERSCOPE_MAP)
+        process.stdout.write(`${system} ${name}\t${good}\t${advised}\t${advice.join(' ')}\n`);
+      expect(advised, `good results with the advice [${advice}]`).toBeGreaterThanOrEqual(NEARLY_ALL);
+      if (good < NEARLY_ALL && cell[0] === 'nodes=16') {
+        const lateCrash = `faults={ at: ${simulation.nowUs - SECOND}us, crash: any }`;
+        expect(runWith(scenario, [...cell, lateCrash]).advice, 'the advice after a late crash').not.toEqual([]);
+      }
 
-    for (const version of good < 1 - CLEARLY_WORSE ? listVersions(system) : []) {
-      const earlier = [...cell, `version=${version}`];
-      if (runWith(scenario, earlier).good - good > CLEARLY_WORSE)
-        expect(meanGood(earlier) - meanGood(cell), `the lead of ${version}`).toBeLessThanOrEqual(CLEARLY_WORSE);
-    }
-  });
-});
+      for (const version of good < 1 - CLEARLY_WORSE ? listVersions(system) : []) {
+        const earlier = [...cell, `version=${version}`];
+        if (runWith(scenario, earlier).good - good > CLEARLY_WORSE)
+          expect(meanGood(earlier) - meanGood(cell), `the lead of ${version}`).toBeLessThanOrEqual(CLEARLY_WORSE);
+      }
+    });
+  },
+);

@@ -87,9 +87,9 @@ describe.each([
   ],
   ['ttl', 40, LINE],
   ['t1', 200, `${GOSSIP}, nodes: 10, config: { strategy: push-pull, expiry: 15s }`],
-])('the advice to change %s', (setting, seconds, scenario) => {
+])('a warning that advises changing the setting %s', (setting, seconds, scenario) => {
   test.each([`at: ${seconds - 1}s, crash: 9`, `at: ${seconds - 1}s, isolate: 9`, 'at: 2s, crash: 9'])(
-    'survives the unrelated fault { %s }',
+    'is still given if the run also has the unrelated fault { %s }',
     (fault) => {
       expect(runWith(`{ ${scenario}, faults: { ${fault} } }`).advice.join()).toContain(`config.${setting}=`);
     },

@@ -40,7 +40,7 @@ test('one line counts the skipped tests by reason', () => {
   expect(report([1, 1], {}, -1, results).at(-1)).toMatch(/^Skipped tests: 2 for lack of git; 2 .*test:all/);
 });
 
-test('only a run of the core ends with the command for all short tests', () => {
+test('the test summary suggests `npm run test:short` only if just the core tests ran', () => {
   expect(report([1, 1]).join()).not.toContain('test:short');
   expect(report([1, 1], { isOnlyCore: true }, -1, [{ state: 'skipped' }]).at(-1)).toMatch(/npm run test:short$/);
 });

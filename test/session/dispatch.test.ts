@@ -58,7 +58,7 @@ describe('a run that plays', () => {
   );
 });
 
-describe('a search that has not ended', () => {
+describe('a running seek to the next event marker', () => {
   it.each<[SessionAction, boolean]>([
     [{ kind: 'halt' }, false],
     [{ kind: 'step', events: 1 }, false],
@@ -72,7 +72,7 @@ describe('a search that has not ended', () => {
     [{ kind: 'compare', timeline: 0 }, false],
     [marker(-1, 'faults'), false],
     [{ kind: 'select', peer: 0 }, true],
-  ])('after %j goes on: %s', (action, searching) => {
+  ])('continues after the action %j: %s', (action, searching) => {
     const { session, state, act, goTo } = open(GREETINGS);
     goTo(2.5);
     act(CRASH);
@@ -81,7 +81,7 @@ describe('a search that has not ended', () => {
     expect(state().searching).toBe(searching);
   });
 
-  it('also ends if there is no request to step through, or a bookmark is at hand', () => {
+  it('is cancelled by a step key even if the run has no request, and by a jump to a bookmark', () => {
     for (const action of [{ kind: 'playStep', direction: 1 } as const, marker(-1)]) {
       const { session, state, act, goTo } = open(QUIET);
       act(bookmark('Start'));

@@ -11,11 +11,14 @@ const CRASH = ['x', 'c', '3', 'enter'];
 test.each([
   ['version 0.7.0', 9.5e6, 40e6],
   ['# an old script', 8e6, 15e6],
-])('after "%s", a crash at 9.5 s happens at %i us, and the run ends at %i us', (script, nowUs, durationUs) => {
-  const { press, view } = openTour('supernode', [], { script: parseScript(script, 'keys.txt').script });
-  press(...at('9.5s'), ...CRASH);
-  expect(view()).toMatchObject({ nowUs, about: { durationUs } });
-});
+])(
+  'in a key script that begins with "%s", a crash injected at 9.5 s happens at %i us, and the run ends at %i us',
+  (script, nowUs, durationUs) => {
+    const { press, view } = openTour('supernode', [], { script: parseScript(script, 'keys.txt').script });
+    press(...at('9.5s'), ...CRASH);
+    expect(view()).toMatchObject({ nowUs, about: { durationUs } });
+  },
+);
 
 test('after the tour, seven keys search for another file at another node, in about a second for each hop', () => {
   const { play, headline } = openTour('supernode');

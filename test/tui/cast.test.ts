@@ -34,7 +34,7 @@ async function castOf(keys: string): Promise<{ readonly text: string; readonly f
 /** Several tests read the same cast. */
 const cast = castOf(KEYS);
 
-describe('a cast', () => {
+describe('a terminal recording made with --cast', () => {
   it.runIf(isLong)('is the same byte for byte, and ends with the run as it is without a dashboard', async () => {
     const [first, second] = [await cast, await castOf(KEYS)];
     expect(second.text).toBe(first.text);
@@ -43,7 +43,7 @@ describe('a cast', () => {
     expect(first.fingerprint).toBe(bare.fingerprint);
   });
 
-  it('is an asciicast of version 2: a head, frames in order of time, chapters', async () => {
+  it('is an asciicast of version 2, with a header, frames in order of time, and chapter markers', async () => {
     const { text } = await cast;
     const lines = text.trimEnd().split('\n');
     expect(JSON.parse(lines[0])).toEqual({

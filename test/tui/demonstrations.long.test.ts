@@ -84,42 +84,45 @@ function listMissing(given: readonly string[], replayed: readonly string[]) {
   });
 }
 
-test.each(DEMONSTRATIONS)('demo/$system shows its idea and its repair, and so does its replay', (demo) => {
-  const tour = openTour(`demo/${demo.system}`);
-  const { view, clock } = tour;
-  const seen = tour.watch();
-  const answers = [];
-  const play = (...keys) => {
-    tour.play(...keys);
-    clock.pass(100);
-    if (keys.includes('o')) answers.push(seen.at(-1));
-    return seen.at(-1);
-  };
-  const { world } = tour.session.player.simulation;
-  expect(new Set(view().peers.map(({ address }) => world.process(address).host)).size).toBe(world.size);
-  play('space');
-  expect(tour.screen()).not.toContain('✗');
-  expect(play(...ASK)).toMatch(demo.route);
-  expect(play('x', 'c', ...keysOf(demo.victim), 'enter', ...ASK)).toMatch(demo.detour);
-  play('space');
-  const recovery = seen.find((frame) => frame.startsWith('Recovered'));
-  expect(
-    recovery
-      .split('\n')
-      .slice(1, -1)
-      .map((row) => row.split(': ').at(-1)),
-  ).toEqual(demo.repair);
-  expect(play(...ASK)).toMatch(demo.healed);
-  expect(clock.now()).toBeLessThan(120_000);
+test.each(DEMONSTRATIONS)(
+  'the demonstration of $system shows a request, and the repair after a crash, both live and replayed',
+  (demo) => {
+    const tour = openTour(`demo/${demo.system}`);
+    const { view, clock } = tour;
+    const seen = tour.watch();
+    const answers = [];
+    const play = (...keys) => {
+      tour.play(...keys);
+      clock.pass(100);
+      if (keys.includes('o')) answers.push(seen.at(-1));
+      return seen.at(-1);
+    };
+    const { world } = tour.session.player.simulation;
+    expect(new Set(view().peers.map(({ address }) => world.process(address).host)).size).toBe(world.size);
+    play('space');
+    expect(tour.screen()).not.toContain('✗');
+    expect(play(...ASK)).toMatch(demo.route);
+    expect(play('x', 'c', ...keysOf(demo.victim), 'enter', ...ASK)).toMatch(demo.detour);
+    play('space');
+    const recovery = seen.find((frame) => frame.startsWith('Recovered'));
+    expect(
+      recovery
+        .split('\n')
+        .slice(1, -1)
+        .map((row) => row.split(': ').at(-1)),
+    ).toEqual(demo.repair);
+    expect(play(...ASK)).toMatch(demo.healed);
+    expect(clock.now()).toBeLessThan(120_000);
 
-  expect(tour.recordAndReplay().divergence).toBeNull();
-  const isPaced = (frame: string) =>
-    /: sent$/m.test(frame) || answers.includes(frame) || demo.repair.some((text) => frame.endsWith(text));
-  expect(listMissing(seen.filter(isPaced), tour.watchReplay())).toEqual([]);
-});
+    expect(tour.recordAndReplay().divergence).toBeNull();
+    const isPaced = (frame: string) =>
+      /: sent$/m.test(frame) || answers.includes(frame) || demo.repair.some((text) => frame.endsWith(text));
+    expect(listMissing(seen.filter(isPaced), tour.watchReplay())).toEqual([]);
+  },
+);
 
 test.each(DEMONSTRATIONS)(
-  'demo/$system stops on the result of its request, and one key leads from its fault to its recovery',
+  'the demonstration of $system stops on the result of its request, and the step key leads from a crash to recovery',
   (demo) => {
     const { play, press, screen, headline, view } = openTour(`demo/${demo.system}`);
     play('end');
@@ -145,17 +148,32 @@ test.each(DEMONSTRATIONS)(
 );
 
 test.each([
-  ['the successor list of a detour', 'chord', 'x c 5 2 enter o enter enter', /36: 45 57 .*from its successor list/s],
-  ['the mechanism of a change', 'chord', 'x c 5 2 enter ) ) )', /stabilize.*45 makes 57 its successor/],
-  ['the repair after an explanation', 'supernode', 'x c enter o enter enter y escape )', /1 missed check/],
-  ['who joins at a chosen identifier', 'chord', 'x j 4 0 enter )', /Steps after 40 joins.*45 its successor/s],
-  ['that an identifier is in use', 'chord', 'x j 4 5 enter', /node 45 has this identifier/],
-  ['the range of identifiers', 'chord', 'x j 6 4 enter', /expected an identifier from 0 to 63/],
-  ['heal as no fault', 'chord', 'x i enter ) x h', /Steps after heal/],
-  ['retries as one row', 'news', 'x c w e s t enter o enter enter', /it is down ×25/],
-  ['the crash in the explanation', 'superpeer', 'x c s o u enter o enter enter y', /Why\?.*south has crashed/s],
-  ['the list that answers a selected client', 'gossip', 's i d a enter o enter', /Steps.*list zoe/s],
-])('a demonstration shows %s', (_, system, keys, shown) => {
+  [
+    'the successor list that routes a lookup around a crash',
+    'chord',
+    'x c 5 2 enter o enter enter',
+    /36: 45 57 .*from its successor list/s,
+  ],
+  ['that stabilization changed a successor', 'chord', 'x c 5 2 enter ) ) )', /stabilize.*45 makes 57 its successor/],
+  ['the steps of a repair after `why` is closed', 'supernode', 'x c enter o enter enter y escape )', /1 missed check/],
+  ['the join of a peer with a typed identifier', 'chord', 'x j 4 0 enter )', /Steps after 40 joins.*45 its successor/s],
+  ['an error if a joining peer gets a used identifier', 'chord', 'x j 4 5 enter', /node 45 has this identifier/],
+  [
+    'the valid range if a typed identifier is too large',
+    'chord',
+    'x j 6 4 enter',
+    /expected an identifier from 0 to 63/,
+  ],
+  ['the end of a partition as "heal", not as a fault', 'chord', 'x i enter ) x h', /Steps after heal/],
+  ['repeated retries as one row with a count', 'news', 'x c w e s t enter o enter enter', /it is down ×25/],
+  [
+    'the crash that explains a failed search',
+    'superpeer',
+    'x c s o u enter o enter enter y',
+    /Why\?.*south has crashed/s,
+  ],
+  ['the gossiped file list that answers a selected peer', 'gossip', 's i d a enter o enter', /Steps.*list zoe/s],
+])('the dashboard of a demonstration shows %s', (_, system, keys, shown) => {
   const tour = openTour(`demo/${system}`);
   for (const key of ['end', ...keys.split(' ')]) tour.play(key);
   finishExplaining(tour);

@@ -106,7 +106,7 @@ it.each(SINGLE_RUNS.filter((file) => isFull || !file.includes('/papers/')))(
   },
 );
 
-it('chord-churn opens at 80 × 24 with a whole ring, its description, its curves and tabs that are apart', () => {
+it('at 80 × 24, the dashboard of chord-churn shows the whole ring, its description, sparklines and all tabs', () => {
   const { plan, scenario } = shipped('chord-churn');
   const { dashboard, session, screen } = openDashboard(plan, { scenario, introduces: true, size: SIZES[1] });
   session.player.forward(10e6);

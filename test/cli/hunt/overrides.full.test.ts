@@ -24,7 +24,7 @@ async function listRuns(out: string, ...overrides: readonly string[]) {
     .sort();
 }
 
-test('options that repeat values of the scenario change no run of a hunt', async () => {
+test('a hunt makes the same runs if --set only repeats values that the scenario already has', async () => {
   writeFiles(env.INIT_CWD, { 'ring.yaml': SCENARIO });
   const written = await listRuns('written');
   expect(written).toHaveLength(6);

@@ -55,7 +55,7 @@ describe('list', () => {
   });
 });
 
-test('on a terminal, the shipped scenarios fit one screen and begin with the demonstrations', async () => {
+test('on a terminal, the list of shipped scenarios fits one screen and begins with the demonstrations', async () => {
   const lines = (await answerTo('list --no-color', { env: envIn('empty'), isTerminal: true })).split('\n');
   expect(lines.slice(1, 6).map((line) => /demo\/(\w+)/.exec(line)?.[1])).toEqual([...systems.keys()]);
   expect(lines.length).toBeLessThan(24);
@@ -65,11 +65,14 @@ test('on a terminal, the shipped scenarios fit one screen and begin with the dem
 test.runIf(isLong).each([
   ['list', false],
   ['list --all', true],
-])('"%s" has every lesson and scenario (on a terminal: %s)', async (line, isTerminal) => {
-  expect(await answerTo(line, { env: envIn('empty'), systems, isTerminal })).toMatch(
-    /a-key-finds-its-peer.*chord-nat\.yaml/s,
-  );
-});
+])(
+  '`peerscope %s` prints the full list of lessons and scenarios (output is a terminal: %s)',
+  async (line, isTerminal) => {
+    expect(await answerTo(line, { env: envIn('empty'), systems, isTerminal })).toMatch(
+      /a-key-finds-its-peer.*chord-nat\.yaml/s,
+    );
+  },
+);
 
 test("a project's own scenarios are listed in full on a terminal", async () => {
   expect(await answerTo('list', { env: envIn('project'), isTerminal: true })).toContain('scenarios/a/deep.yml');

@@ -17,7 +17,7 @@ const setting: Setting = { systems, env: { INIT_CWD: root } };
 /** The beginning of a run, without the dashboard. */
 const start = ['--until', '1s', '--no-tui'];
 
-describe('without arguments', () => {
+describe('the menu that opens without arguments', () => {
   test('shows a menu', () => compareTranscript(`${import.meta.dirname}/testdata/menu.txt`, setting));
 
   test('describes each item in full, in 80 columns', async () => {
@@ -98,7 +98,7 @@ test('the web UI is an item', async () => {
   expect((await opened(['web'])).result).toEqual({ kind: 'web' });
 });
 
-test('a wrong answer gets a hint only if it is near a name', async () => {
+test('the menu suggests a scenario only if the typed text is close to its name', async () => {
   const { result, err } = await opened(['0', 'chord-chrn', 'news-dai', 'what else', '02-a-peer-joins']);
   expect(result).toMatchObject({ file: 'scenarios/lessons/02-a-peer-joins.recording', kind: 'lesson' });
   expect(err).toBe(`0: expected a name from the menu, or the name of a scenario
@@ -110,7 +110,7 @@ what else: expected a name from the menu, or the name of a scenario
 `);
 });
 
-test('the hidden numbers are those that the menu of version 0.9.0 showed', async () => {
+test('each menu item keeps the number that selected it in version 0.9.0, although numbers are not shown', async () => {
   const { result } = await withShell(buildMenu, { env, systems });
   const items = result.groups.flatMap((group) => group.items).sort((a, b) => a.number - b.number);
   expect(items.slice(0, 19).map(({ name }) => name)).toEqual(

@@ -25,7 +25,7 @@ test.each([
   expect(outcome).toMatchObject({ code: 3, err: expect.stringMatching(cause) });
 });
 
-test('a recording replays after its system has got a metric with `perRequest`', async () => {
+test('a recording still replays after a `perRequest` metric is added to its system', async () => {
   const perRequest = { novel: { operations: ['greet'], value: () => 1 } };
   expect(await replayWith({ metrics, perRequest })).toMatchObject({ code: 0 });
 });

@@ -28,7 +28,7 @@ const env = copiedFolder({
 });
 
 describe('the dashboard', () => {
-  test('whose window is closed says in its report that it was interrupted', async () => {
+  test('reports the run as interrupted if its terminal window is closed', async () => {
     const text = await onScreen('few.yaml --paused', { env }, true);
     expect(text).toMatch(/\nInterrupted at 0us of 10s\..*\[exit 143\]$/s);
   });

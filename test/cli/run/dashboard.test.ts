@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { answerTo } from '../sessions.ts';
 import { compareTranscript, copiedFolder } from '../transcript.ts';
 
-it('dashboard', () =>
+it("the dashboard's command lines print what the transcript testdata/dashboard.txt has", () =>
   compareTranscript(`${import.meta.dirname}/testdata/dashboard.txt`, { env: copiedFolder({ keys: 'at 1s\nq\n' }) }));
 
 describe('the report after the user quits the dashboard', () => {
   const env = copiedFolder({ early: 'at 1s\nq\n', late: 'at 9s\nq\n', end: 'end\nq\n' });
   const quit = (line: string) => answerTo(`${line} --cast a.cast --force`, { env });
 
-  it('is short before the end of the run, and has a command that gives the whole report', async () => {
+  it('is short if the run has not ended, and names a command that prints the full report', async () => {
     const text = await quit('fails.yaml --seed 5 --set nodes=3 --keys early');
     expect(text).toMatch(/Stopped at 1\S*s of 10s\. No expectation has failed so far\..*\[exit 0\]$/s);
     expect(text.split('\n').length).toBeLessThan(12);

@@ -10,14 +10,14 @@ test.each([
   ['saved --quiet', {}],
   ['saved --json', {}],
   ['lessons/01-a-key-finds-its-peer --quiet', { systems }],
-])('the main command replays "%s" as `replay` does', async (line, setting) => {
+])('`peerscope %s`, which names a recording, prints the same as the command `replay`', async (line, setting) => {
   const answer = await answerTo(line, { env, ...setting });
   expect(answer).toMatch(/\[exit 0\]$/);
   expect(answer).toBe(await answerTo(`replay ${line}`, { env, ...setting }));
 });
 
 test.each(['saved --seed 2', 'saved --trace t.ndjson', 'saved greet.yaml', 'hunt saved'])(
-  '"%s" needs a scenario, so its error names `replay`',
+  '`peerscope %s` names a recording where a scenario is needed, so the error suggests `replay`',
   async (line) => {
     expect(await answerTo(line, { env })).toMatch(/saved is a recording.*hint: .* replay .*\[exit 2\]$/s);
   },

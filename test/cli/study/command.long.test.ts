@@ -68,7 +68,7 @@ function cutAfter(lines: number, journal: string): void {
 describe('a study', () => {
   const [one, shards] = ['one', 'shards'].map((name) => join(folder, name));
 
-  test('has the same folder with one thread, and from two shards of which one was killed', async () => {
+  test('writes the same files in one thread as in two shards, one of which is killed and resumed', async () => {
     const second = join(shards, 'journal-2-of-2.ndjson');
     const [{ code, out }] = await Promise.all([
       simProcess(['study', file, '--out', one, '--workers', '1']),

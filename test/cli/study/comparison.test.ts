@@ -14,7 +14,7 @@ import { resultsOf } from '../../support/sim/study-results.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
 
-test('a published value without a band is shown, but not judged', () => {
+test('a study shows a published value that has no tolerance band, but gives no verdict on it', () => {
   const results = resultsOf('repeat: 1\npublished: [[time-outs], [7]]', () => ({ values: { 'time-outs': 1 } }));
   expect(estimateRows(results)[1].slice(-5, -1)).toEqual([7, null, null, null]);
   expect(comparisonLines(results, palette, 80)).toEqual([
@@ -33,7 +33,7 @@ function resultsWith(published: string): Results {
   return results;
 }
 
-test('a figure outside its band is marked everywhere, and the command fails', async () => {
+test('a result outside its published tolerance band is marked in each output, and fails the study', async () => {
   const table = '[[nodes, path length, within, path length = 3, within], [8, 1.5, 0.2, 50%, 10%]]';
   const results = resultsWith(table);
   await inShell(async (shell) => {
@@ -65,11 +65,14 @@ test.each([
   ['[4.5, 9]', '', 'no', 1],
   ['[-9, -0.5]', '', 'no', 1],
   ['[4.4, 9]', 'set: { version: 0.8.0 }', 'no', 1],
-])('with sampling error, the band %s %s gives "%s"', (band, more, verdict, code) => {
-  let value = 0;
-  const study = `repeat: 3\npublished: [[time-outs, within], [0, ${band}]]\n${more}`;
-  const results = resultsOf(study, () => ({ values: { 'time-outs': ++value } }));
-  expect([estimateRows(results)[1].at(-2), exitCodeFor(results)]).toEqual([verdict, code]);
-  const text = comparisonLines(results, palette, 200).join(' ');
-  expect(/0 within, 1 inconclusive, 0 outside.*\(inconclusive\)/.test(text)).toBe(verdict === 'inconclusive');
-});
+])(
+  'for a result of 2 ± 2.48, the verdict on being within the tolerance band %s %s is "%s"',
+  (band, more, verdict, code) => {
+    let value = 0;
+    const study = `repeat: 3\npublished: [[time-outs, within], [0, ${band}]]\n${more}`;
+    const results = resultsOf(study, () => ({ values: { 'time-outs': ++value } }));
+    expect([estimateRows(results)[1].at(-2), exitCodeFor(results)]).toEqual([verdict, code]);
+    const text = comparisonLines(results, palette, 200).join(' ');
+    expect(/0 within, 1 inconclusive, 0 outside.*\(inconclusive\)/.test(text)).toBe(verdict === 'inconclusive');
+  },
+);

@@ -180,7 +180,7 @@ describe('a published figure', () => {
     ]);
   });
 
-  test('is outside of its band if no run has a value', () => {
+  test('counts as outside its tolerance band if no run of the study measured a value', () => {
     const results = resultsOf(PUBLISHED, () => ({ values: {} }));
     expect(estimateRows(results)[1].slice(-5)).toEqual([0, -1, 1, 'no', '']);
     expect(withColourNames(panelLines(buildPanels(results)[0], plain, 40).join('\n'))).toMatch(/\n +0 +– +✗ 0 +○$/);

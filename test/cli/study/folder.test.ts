@@ -33,7 +33,7 @@ describe.each([
   beforeEach(async () => void (await prepare('new')));
   const copy = `${out}/scenario.yaml`;
 
-  test('updates its copies after their sources have changed', async () => {
+  test('updates its saved copies of the study and scenario files after the originals have changed', async () => {
     edit('ring.yaml', '60s', '30s');
     edit('study.yaml', 'repeat: 8', 'repeat: 3');
     await prepare(out);
@@ -44,43 +44,46 @@ describe.each([
   test.each([
     ['60s', '30s'],
     ['nodes: 8', 'nodes: 9'],
-  ])('refuses to replace a copy in which the user has changed "%s"', async (from, to) => {
+  ])('refuses to overwrite its saved copy of the scenario if the user has edited "%s" there', async (from, to) => {
     edit(copy, from, to);
     await expect(prepare(out)).rejects.toThrow(/scenario\.yaml was edited/);
     expect(read(copy)).toContain(to);
   });
 
-  test('keeps a comment that the user has added to a copy', async () => {
+  test('keeps a comment that the user has added to its saved copy of the scenario', async () => {
     appendFileSync(join(home, copy), '# mine\n');
     await prepare(out);
     expect(read(copy)).toContain('# mine');
   });
 
-  test('runs from a copy that the user has edited, and later still refuses to overwrite that copy', async () => {
+  test('can run from an edited copy of the scenario, and later still refuses to overwrite that copy', async () => {
     edit(copy, '60s', '30s');
     await prepare(out, { file: `${out}/study.yaml` });
     await expect(prepare(out)).rejects.toThrow(/scenario\.yaml was edited/);
   });
 
-  test.each([{ force: true }, { typed: 'y\n' }])('replaces an edited copy with %j', async (consent) => {
-    edit(copy, '60s', '30s');
-    await prepare(out, consent);
-    expect(read(copy)).toBe(read('ring.yaml'));
-  });
+  test.each([{ force: true }, { typed: 'y\n' }])(
+    'overwrites an edited copy of the scenario if the user consents with %j',
+    async (consent) => {
+      edit(copy, '60s', '30s');
+      await prepare(out, consent);
+      expect(read(copy)).toBe(read('ring.yaml'));
+    },
+  );
 });
 
-test('an old citation in which the authors have entered their names is protected', async () => {
+test('a study refuses to overwrite a CITATION.cff in which the authors have entered their names', async () => {
   edit('results/CITATION.cff', 'The authors of the study', 'A laboratory');
   await expect(prepare('results')).rejects.toThrow(/CITATION\.cff was edited/);
 });
 
-test('a study writes nothing if the user declines', async () => {
+test('a study writes nothing if the user declines to overwrite an existing file', async () => {
   writeFiles(home, { 'thesis/results.csv': 'mine' });
   await expect(prepare('thesis', { typed: 'n\n' })).rejects.toThrow(/--force/);
   expect(readdirSync(join(home, 'thesis'))).toEqual(['results.csv']);
 });
 
-test('a study does not take over the journal of a hunt', async () => {
+test('a study refuses an output folder that has the journal of a hunt', async () => {
   cpSync(join(OLD, '../hunt/out'), join(home, 'hunt'), { recursive: true });
   await expect(prepare('hunt')).rejects.toThrow(/journal\.ndjson/);
 });

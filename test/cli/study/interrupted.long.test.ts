@@ -75,7 +75,7 @@ test('a shard fails if a run broke', async () => {
 });
 
 describe('`verify --sample`', () => {
-  test('takes runs evenly from those of this scenario, and the line of this code for each', async () => {
+  test("samples the study's own runs evenly from its journal, preferring those of the current code", async () => {
     const forged = ALL.map((line) => ({ ...line, fingerprint: 'forged' }));
     const strangers = [
       { ...ALL[0], run: 'another' },
@@ -107,7 +107,7 @@ Not checked: 2 runs of a scenario that is not in the folder, or was edited.
     ['a later version', 2, { fingerprint: 'other', version: '99.0.0' }, /^Not checked: 1 run .*\n$/],
     ['an earlier version', 3, { fingerprint: 'other', version: '0.9.0' }, /1 difference/],
     ['a version with other metrics', 0, { values: { lookups: -1 } }, /other metrics: 1 run/],
-  ])('with only a differing run of %s has exit code %i', async (_, exit, change, text) => {
+  ])('of a single stored run that differs, and comes from %s, has exit code %i', async (_, exit, change, text) => {
     writeFolder('single', [{ ...ALL[0], code: 'other', ...change }]);
     expect(await command('verify single --sample 1')).toMatchObject({ code: exit, out: expect.stringMatching(text) });
   });

@@ -61,7 +61,7 @@ describe('journals', () => {
     );
   });
 
-  test('keep the lines of other studies and other code behind their own', () => {
+  test('are sorted so that entries of other studies or other code versions follow those of the current study', () => {
     const results = resultsOf('repeat: 2', () => ({ values: {} }));
     const [one, two] = results.runs().map((run) => ({ format: 1, ...run, code: 'new', version: packageJson.version }));
     const others = [line('x', 'new'), { ...one, code: 'old' }];

@@ -47,7 +47,7 @@ describe('a study', () => {
   test.each([
     ['{"study":"Why?","scenario":"greet.yml"}', 'Why?'],
     ['{"system":"greeters","duration":"2s","workload":{"greet":{"rate":"1/s"}}}', 'generated, repeated'],
-  ])('may be the JSON %s', async (text, question) => {
+  ])('loads from a file that is written as JSON: %s', async (text, question) => {
     write('generated.yaml', text);
     expect((await loaded({ file: 'generated.yaml' })).study.question).toBe(question);
   });

@@ -34,11 +34,14 @@ const repetitions = fc.record(
   { requiredKeys: [] },
 );
 
-test.prop([repetitions], { numRuns: 15 })('options that repeat values of a study change no run', async (options) => {
-  const [written, repeated] = [await load({}), await load(options)];
-  expect(repeated.plain).toEqual(STUDY);
-  expect(new Results(repeated.study).missing()).toEqual(new Results(written.study).missing());
-});
+test.prop([repetitions], { numRuns: 15 })(
+  'a study makes the same runs if its command-line options only repeat values of its file',
+  async (options) => {
+    const [written, repeated] = [await load({}), await load(options)];
+    expect(repeated.plain).toEqual(STUDY);
+    expect(new Results(repeated.study).missing()).toEqual(new Results(written.study).missing());
+  },
+);
 
 test.each([
   [{ set: ['duration=5s'] }, { set: { ...STUDY.set, duration: '5s' } }],
@@ -49,21 +52,21 @@ test.each([
   [{ repeat: '{ until: 1% }' }, { repeat: { ...STUDY.repeat, until: '1%' } }],
   [{ repeat: '7' }, { repeat: 7 }],
   [{ measure: ['farewells'] }, { measure: { metrics: ['farewells'], from: '1s' } }],
-])('the option %j overrides only what it names', async (options, changed) => {
+])('the command-line option %j overrides only the part of the study file that it names', async (options, changed) => {
   expect((await load(options)).plain).toEqual({ ...STUDY, ...changed });
 });
 
-test('an error in the settings of a study keeps its line beside --set', async () => {
+test('an error in the settings of a study file has its line and column, also if --set is given', async () => {
   const study = { study: 'Why?', scenario: 'greet.yaml', set: { duration: 'soon' } };
   await expect(load({ set: ['nodes=2'] }, study)).rejects.toThrow(/^study\.yaml:4:3: /);
 });
 
-test('a --set that a factor overrides gets a warning', async () => {
+test('a study warns if --set names a key that the study varies', async () => {
   const options = { set: ['nodes=9', 'network.loss=2%'] };
   expect(describeIgnoredOptions(options, (await load(options)).study)).toEqual([expect.stringContaining('nodes')]);
 });
 
-test('the version 0.10 in an option is not the number 0.1', async () => {
+test('--set and --vary read `version=0.10` as the version 0.10, and not as the number 0.1', async () => {
   expect((await load({ set: ['version=0.10'] })).plain.set.version).toBe('0.10');
   expect((await load({ vary: ['version=0.9,0.10'] })).plain.vary.version).toEqual(['0.9', '0.10']);
 });

@@ -28,7 +28,7 @@ test.each([
   expect(plotFile(buildPanels(results)[0])).toContain(note);
 });
 
-test('a point is provisional if one run has pending operations there', () => {
+test('a plot of a time series calls a point provisional if a run has unfinished operations in that period', () => {
   const results = resultsOf('repeat: 2\nmeasure: { metrics: lookups wrong, every: 5m }', (_, seed) => ({
     values: {},
     series: { 'lookups wrong': [null, 0.1, 0.2] },
@@ -40,7 +40,7 @@ test('a point is provisional if one run has pending operations there', () => {
   expect(plotFile(curves[0])).not.toContain('no value');
 });
 
-test('a plot marks only the point whose runs have a warning, and names its kind', () => {
+test("a study's plot marks only the point whose runs have a warning, and names the kind of warning", () => {
   const warnings = [{ kind: 'pending', subject: 'lookups', evidence: '' }];
   const results = resultsOf(`${TWO_CELLS}measure: lookups wrong`, (set) => ({
     values: { 'lookups wrong': 0.1 },

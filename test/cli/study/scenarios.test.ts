@@ -56,7 +56,7 @@ test('different systems have the common metrics by default, also with --vary', a
   expect(measures.map(({ name }) => name)).toEqual(['hit rate', 'dead holder rate', 'request latency']);
 });
 
-test('a scenario with common keys can vary the system and the request rate, without a warning', async () => {
+test('a study varies the system and request rate of a system-independent scenario without a warning', async () => {
   const vary = ['system=chord,supernode,superpeer,gossip', 'workload.request.rate=1/s,2/s'];
   const { cells, factors, measures, warnings } = await load('', { file: 'common.yaml', vary });
   expect(factors.map(({ name }) => name)).toEqual(['workload.request.rate', 'system']);
@@ -65,7 +65,7 @@ test('a scenario with common keys can vary the system and the request rate, with
   expect(warnings).toEqual([]);
 });
 
-test("a study warns that the systems' own operations have different popular files under Zipf", async () => {
+test('a study warns that system-specific Zipf workloads make other files popular in each system', async () => {
   const entry = (file: string, name: string) => `{ file: ${file}, set: { workload.${name}.keys: { zipf: 1 } } }`;
   const { warnings } = await load(
     `scenario: { a: ${entry('ring.yaml', 'download')}, b: ${entry('rumor.yaml', 'whoHas')} }`,

@@ -19,7 +19,7 @@ const env = copiedFolder({ ...ownGreeters, 'few.yaml': STUDY });
 const setting: Setting = { env, systems: new Map() };
 const journalIn = (out: string) => join(env.INIT_CWD, out, 'journal.ndjson');
 
-test('threads make the runs, and `verify --sample` finds those that differ', async () => {
+test('`verify --sample` finds altered entries in the journal of a study that ran in worker threads', async () => {
   const { code, err } = await sim(['study', 'few.yaml', '--out', 'threads', '--workers', '1'], setting);
   expect(code).toBe(0);
   expect(err).toMatch(/^\[#{24}\] 4 of 4 runs, [\d,.]+\/s\nthreads\/report\.html has/);
@@ -37,10 +37,10 @@ Not checked: 1 run of code that this version cannot repeat.
   });
 });
 
-describe('several studies', () => {
+describe('`verify` with several studies', () => {
   const env = { INIT_CWD: temporaryFolder() };
 
-  test('of several studies the first that differs gives the exit code; an unknown version is only counted', async () => {
+  test('fails if one study differs, and reports runs of an unknown version as not checked', async () => {
     replace(os, 'availableParallelism', () => () => 1);
     const code = await codeHash(null);
     const plans = new PlanCache(SCENARIO, systems);

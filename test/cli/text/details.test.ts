@@ -6,7 +6,7 @@ import { distributionLines, operationLines } from '../../../cli/text/operations.
 import { valueLines } from '../../../cli/text/values.ts';
 import { linesOf, textOf } from './sections.ts';
 
-test('a histogram has gaps for empty bins, and equal values have none', () => {
+test('a report draws empty histogram bins as gaps, and draws no histogram if all values are equal', () => {
   const measure = (name: string, min: number, counts: readonly number[]) => ({
     ...{ name, unit: 'hops', description: 'Its meaning.' },
     distribution: { count: 1200, mean: 2, min, p1: 1, p50: 2, p90: 3, p99: 4, max: 5, histogram: { counts } },

@@ -21,7 +21,7 @@ test.each([
   [[HOLDS, UNDECIDED], '2s', 'Stopped at 2s of 10s. No expectation has failed so far. 2 are undecided.'],
   [[HOLDS, FAILS], '2s', 'Stopped at 2s of 10s. 1 expectation has failed so far. 1 is undecided.'],
   [['open: violated', FAILS], '10s', 'The bug that this scenario shows did not occur. But 1 other expectation failed.'],
-])('with the expectations %j, a run until %s ends with "%s"', (expectations, until, text) => {
+])('with the expectations %j, the report of a run until %s ends with "%s"', (expectations, until, text) => {
   expect(lastPart(printRun(expectations.join(), undefined, until))).toBe(text);
 });
 
@@ -29,12 +29,15 @@ test.each([
   [['wrong'], '1 of 2 asks was wrong.'],
   [['wrong', 'fair', 'wrong'], '2 of 4 asks were wrong.'],
   [['stale', 'wrong'], '2 of 3 asks were not correct.'],
-])('a run that passes with the verdicts %j counts the bad ones, and offers to explain the first', (verdicts, text) => {
-  const entries = ['correct', ...verdicts].map((verdict, index) => ask(`${index + 1}s`, '1ms', verdict));
-  expect(lastPart(printRun(HOLDS, entries))).toBe(
-    `The expectation holds.\n${text} To explain the first:\n  peerscope why a.yaml --seed 1 1`,
-  );
-});
+])(
+  'the report of a passing run with the verdicts %j counts the incorrect results, and offers `why` for the first',
+  (verdicts, text) => {
+    const entries = ['correct', ...verdicts].map((verdict, index) => ask(`${index + 1}s`, '1ms', verdict));
+    expect(lastPart(printRun(HOLDS, entries))).toBe(
+      `The expectation holds.\n${text} To explain the first:\n  peerscope why a.yaml --seed 1 1`,
+    );
+  },
+);
 
 test('if a scenario expects a bug that is fixed, the text says that the bug is gone, and the JSON result stays failed', () => {
   const report = clerksReport(`expect: [ open: violated, asks correct: 0% ]\n${script(ask('1s'))}`);

@@ -47,7 +47,7 @@ describe('expectations', () => {
     expectation('nowhere', 'failed', { line: null }),
   ];
 
-  test('have their findings if they do not hold, or with details', () => {
+  test('are printed with what was observed if they do not hold, or if --details is given', () => {
     const texts = [false, true].map((details) => sectionOf('Expectations', { expectations }, { details }));
     expect(texts.join('\n\n')).toMatchInlineSnapshot(`
       "<heading>Expectations</>

@@ -113,7 +113,7 @@ test('the numbers of a long run are its median times and its first two means', (
   expect(textOf(numberLines, without)).toBe('  1 event, 1 message; fingerprint f');
 });
 
-test('each pending operation is counted once, as overdue or as unfinished', () => {
+test('a report counts each pending operation once, as overdue or as unfinished', () => {
   const finds = operation('finds', 4, {
     pending: 3,
     overdue: 1,
@@ -124,7 +124,7 @@ test('each pending operation is counted once, as overdue or as unfinished', () =
   );
 });
 
-test('the overview counts the operations of the warm-up apart', () => {
+test('a report counts the operations of the warm-up period separately from the measured operations', () => {
   expect(story([operation('finds', 4, { warmUp: { begun: 7 } })])).toMatch(/4 finds\. 7 more began in the warm-up/);
 });
 
@@ -133,7 +133,7 @@ test.each([
   ['versions behind', 'versions', '0.5 versions behind per operation'],
   ['fan-out', 'peers', 'fan-out 0.5 peers'],
   ['hits', 'ratio', 'hits 50%'],
-])('the mean of "%s" in %s reads "%s"', (name, unit, text) => {
+])('a report prints the mean of the metric "%s", whose unit is %s, as "%s"', (name, unit, text) => {
   const measures = [{ name, unit, distribution: { mean: 0.5 } }];
   expect(textOf(numberLines, { transcript: { leftOut: 1 }, measures })).toContain(`mean: ${text}\n`);
 });
@@ -142,14 +142,14 @@ test('lists of words', () => {
   expect([[], ['a'], ['a', 'b'], ['a', 'b', 'c']].map(joinWithAnd)).toEqual(['', 'a', 'a and b', 'a, b and c']);
 });
 
-test('a stale result is called allowed only where the judge counts it as good', () => {
+test('a report labels a stale result "allowed" only if the system\'s test oracle accepts stale results', () => {
   const counts = (good: boolean) =>
     textOf(verdictCountLines, { operations: [operation('reads', 2, { verdicts: [verdict('stale', 2, good)] })] });
   expect(counts(true)).toContain('2 stale but allowed');
   expect(counts(false)).not.toContain('allowed');
 });
 
-test('the report of news says what `nodes` counts, if the scenario has that key', async () => {
+test('the report of a news cluster says that `nodes` counts the clients, if the scenario sets `nodes`', async () => {
   const file = join(folder, 'news.yaml');
   writeFileSync(file, 'system: news\nduration: 1s');
   const report = async (set: string) => (await sim([file, '--set', set], { systems })).out;

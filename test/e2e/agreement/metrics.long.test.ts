@@ -67,7 +67,7 @@ describe.each([...systems])('each metric of %s', (name, system) => {
     return { values: Object.fromEntries(entries), results };
   }
 
-  test('has the same value in the JSON, an expectation, a study and simulate, or each says why it has none', () => {
+  test('has one value in the JSON report, expectations, studies and the library, or each says why it has none', () => {
     const warnings = captureWarnings();
     const bounds = queries.map(({ name, statistic, shape }) => {
       const bound = { 'at least': 0 };
@@ -113,7 +113,7 @@ describe('a bound on wrong results that fails in a run', () => {
     return counted.verdicts.some((verdict) => isWrongResult(chord, verdict)) ? `"${name}": 0` : [];
   });
 
-  test('also fails in a hunt, and why explains an operation', async () => {
+  test('also fails in a hunt, and `why` explains one of the wrong operations', async () => {
     captureWarnings();
     const failing = bounds
       .map((bound) => toScenario(chord, `${keys}, expect: [${bound}, at least one ring: always]`))

@@ -36,8 +36,8 @@ const TOOLS = {
   },
 };
 
-describe('a warning reaches each tool that the table does not except', () => {
-  test.each(Object.keys(WARNINGS))('%s', async (kind) => {
+describe('all tools show a warning with the same text, unless the table of warnings exempts a tool', () => {
+  test.each(Object.keys(WARNINGS))('the warning of the kind "%s"', async (kind) => {
     expect(WARNED_RUNS, 'each kind needs a run in warned-runs.ts').toHaveProperty([kind]);
     const { system, keys, metric } = WARNED_RUNS[kind];
     const text = toScenario(system, keys);

@@ -7,13 +7,13 @@ import { formatSettingsPage } from '../../../scripts/reference/settings.ts';
 
 const settingsPage = formatSettingsPage([...systems.values()]);
 
-test('the page of commands is up to date', () =>
+test('the reference page of commands matches the page that is generated from the source', () =>
   expect(formatCommandsPage()).toMatchFileSnapshot('../../../docs/reference/commands.md'));
 
-test('the page of corrections is up to date', () =>
+test('the reference page of corrected results matches the page that is generated from the source', () =>
   expect(formatCorrectionsPage()).toMatchFileSnapshot('../../../docs/reference/corrections.md'));
 
-test('the page of settings is up to date', () =>
+test('the reference page of settings matches the page that is generated from the source', () =>
   expect(settingsPage).toMatchFileSnapshot('../../../docs/reference/settings.md'));
 
 test.each([...systems])('each setting of %s has a row with its values and its meaning', (name, { settings }) => {

@@ -8,7 +8,7 @@ test.each(Object.entries(DIAGRAMS))('%s shows the messages of its run; npm run f
   expect(readFileSync(file, 'utf8')).toBe(drawDiagram(diagram));
 });
 
-test('one crash cuts the ring of the described Chord for good, as its page says, but not that of the paper', () => {
+test("one crash permanently breaks a ring of Chord's variant `described`, but not of the variant `paper`", () => {
   const countWrong = (variant) =>
     simulate(systems.get('chord'), {
       variant,

@@ -113,11 +113,14 @@ test('a reader changes a rule of Chord and a handler of gossip, with strict type
   expect(run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', reader.folder).out).toBe('');
 });
 
-test.runIf(isFull)('a reader gives Chord a cache and proximity routing, with strict types and no cast', () => {
-  const reader = inNewFolder('improvements');
-  reader.follow(readFileSync(join(installed, 'build/docs/how-to/improve-a-protocol.md'), 'utf8'));
-  expect(run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', reader.folder).out).toBe('');
-});
+test.runIf(isFull)(
+  'the guide that adds a cache and proximity routing to Chord runs from the package, with strict types',
+  () => {
+    const reader = inNewFolder('improvements');
+    reader.follow(readFileSync(join(installed, 'build/docs/how-to/improve-a-protocol.md'), 'utf8'));
+    expect(run(process.execPath, join(root, 'node_modules/typescript/bin/tsc'), '-p', reader.folder).out).toBe('');
+  },
+);
 
 test.runIf(isFull).each([
   ['tutorials/first-study', /no difference/],

@@ -20,11 +20,11 @@ test("`npm test` runs the guarantees of all five systems and the README's scenar
   expect(files.filter((file) => file.startsWith('test/web/'))).toEqual([]);
 });
 
-test.each(['test/web', '-t title'])('`npm test -- %s` selects from all short tests', (args) => {
+test.each(['test/web', '-t title'])('`npm test -- %s` filters all short tests, and not only the core tests', (args) => {
   expect(listFiles('test', ...args.split(' '))).toEqual(listFiles('short'));
 });
 
-test('`.ci/run` runs each file but the full tests, and so do `npm test` and `test:long` together', () => {
+test('`.ci/run` runs each test file except *.full.test.ts, and so do `npm test` and `test:long` together', () => {
   const expected = readdirSync('test', { recursive: true, encoding: 'utf8' })
     .map((name) => `test/${name.replaceAll('\\', '/')}`)
     .filter((file) => /(?<!\.full)\.test\.tsx?$/.test(file) && !file.includes('/projects/'));

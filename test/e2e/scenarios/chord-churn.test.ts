@@ -6,7 +6,7 @@ import pinned from './fingerprints.json' with { type: 'json' };
 
 const FILE = 'scenarios/chord-churn.yaml';
 
-test("the README's scenario passes with its pinned fingerprint, and its report ends with its wrong lookups", async () => {
+test("the README's scenario passes with its pinned fingerprint, and its report counts the wrong lookups", async () => {
   const { code, out } = await sim([FILE, '--quiet'], { systems, env: { INIT_CWD: root } });
   expect(out).toContain(`fingerprint ${pinned[FILE].fingerprint}`);
   expect(out).toMatch(/hold\.\n8 requests were unserved\.\n3 of 2,997 lookups were wrong\..*\n.* why .*\n$/);

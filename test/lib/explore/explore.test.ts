@@ -48,7 +48,7 @@ test.each([
   await expect(work(greeters, scenario, options)).rejects.toThrow(message);
 });
 
-test('a search is undecided if in some runs only the initial state meets an `eventually`', async () => {
+test('fuzzing is undecided if in some runs an `eventually` property holds only in the initial state', async () => {
   const script = [{ at: '1s', write: { node: 0 } }];
   const scenario = { nodes: 3, script, expect: [{ converged: 'eventually by 30s' }], hunt: { loss: '90%' } };
   expect(await search(copies, scenario, { runs: 10 })).toMatchObject({

@@ -39,38 +39,41 @@ const play = (system, scenario = {}) =>
 const listStates = ({ simulation: { world } }) =>
   Array.from({ length: world.size }, (_, address) => world.process(address).state);
 
-describe.each(Object.entries(systems))('%s with an added field, setting, timer and datagram', (_, system) => {
-  const ticking = addTicks(system);
+describe.each(Object.entries(systems))(
+  '%s, modified with an added state field, setting, timer and datagram,',
+  (_, system) => {
+    const ticking = addTicks(system);
 
-  test('counts ten ticks in each process, and shows the count in the inspector', () => {
-    const states = listStates(play(ticking, { config: { step: 3 } }));
-    expect(new Set(states.map((state) => ticking.describe.state(state).tocks))).toEqual(new Set([30]));
-  });
+    test('runs the added timer and handler in each process, and shows the added field in the inspector', () => {
+      const states = listStates(play(ticking, { config: { step: 3 } }));
+      expect(new Set(states.map((state) => ticking.describe.state(state).tocks))).toEqual(new Set([30]));
+    });
 
-  test('runs as the built-in system without the trait', () => {
-    const { simulation } = play(ticking, { traits: { modified: false } });
-    expect(simulation.fingerprint).toBe(play(system).simulation.fingerprint);
-  });
-});
+    test('has the fingerprint of the built-in system if the modification is switched off', () => {
+      const { simulation } = play(ticking, { traits: { modified: false } });
+      expect(simulation.fingerprint).toBe(play(system).simulation.fingerprint);
+    });
+  },
+);
 
 test.each([
   ['chord-ring', { routing: 'recursive' }],
   ['news-double-publish', {}],
   ['supernode-search', {}],
   ['superpeer-search', {}],
-])('the built-in handlers keep an added field in %s', (file, config) => {
+])('in the scenario %s, the built-in handlers preserve a state field that a modification adds', (file, config) => {
   const { system, expect: _, ...scenario } = parse(readFileSync(`scenarios/${file}.yaml`, 'utf8'));
   const marked = modify(systems[system], { name, state: { mark: 7 } });
   const run = simulate(marked, { ...scenario, config: { ...scenario.config, ...config } }).finish();
   expect(new Set(listStates(run).flatMap((state) => (state === null ? [] : [state.mark])))).toEqual(new Set([7]));
 });
 
-test('a restart resets the added fields, and calls start again', () => {
+test('a restart resets the state fields that a modification adds, and calls its `start` again', () => {
   const faults = [{ at: '5100ms', crash: { nodes: 'n0', restart: 'after 2s' } }];
   expect(listStates(play(addTicks(gossip), { nodes: 2, faults })).map(({ tocks }) => tocks)).toEqual([3, 10]);
 });
 
-test('a second modification reads the additions of the first, and wraps its handlers', () => {
+test('a second modification of a system can read the fields of the first, and wrap its handlers', () => {
   const tock = (state, input, ctx, original) =>
     original({ ...state, scaled: state.tocks * ctx.config.own.scale }, input, ctx);
   const additions = { state: { scaled: 0 }, settings: { scale: z.int().default(100) } };
@@ -112,6 +115,6 @@ test.each([
   ['datagrams: { hint:', gossip, startWith((ctx) => ctx.send(0, { kind: 'hint' }))],
   ['send it with ctx.send', chord, startWith((ctx) => ctx.request(0, { kind: 'hint' }, {}, SECOND), { datagrams })],
   ['expected an address', chord, startWith((ctx) => ctx.send(undefined, { kind: 'hint' }), { datagrams })],
-])('a mistake that ends the run names its remedy: %s', (message, system, changes) => {
+])('an invalid modification of a system throws an error that contains "%s"', (message, system, changes) => {
   expect(() => play(modify(system, changes))).toThrow(message);
 });

@@ -107,7 +107,7 @@ fuzz('the reads of news become correct after faults', news, {
   runs,
 });
 
-fuzz('a small Chord ring becomes ideal and correct without a calm phase', chord, {
+fuzz('a small Chord ring converges and gives correct lookups, although the test sets no fault-free period', chord, {
   nodes: [5, 10],
   config: { idBits: 8 },
   faults: ['crash', 'join'],

@@ -48,8 +48,8 @@ const fuzzed = (more: FuzzOptions<RegisterTypes>) =>
   );
 
 // Each failure writes an HTML file, which takes seconds.
-describe.runIf(isLong)('a register that accepts half of the replicas', () => {
-  test('fails as docs/how-to/test-a-protocol.md quotes it, and again with only that seed', async () => {
+describe.runIf(isLong)('a fuzz test of a register whose quorum is only half of the replicas', () => {
+  test('fails with the message that the manual quotes, and fails again if only that seed runs', async () => {
     const message = (await fuzzed({ variant: 'half' })) ?? '';
     const page = readFileSync('docs/how-to/test-a-protocol.md', 'utf8');
     const [, quoted] = /```text\n([\s\S]*?)\n```/.exec(page) ?? [];
@@ -120,20 +120,23 @@ describe('convergence', () => {
       }),
     );
 
-  test('of a slow system fails with an option that makes the test pass', async () => {
+  test('of a slow system misses a short deadline, and the failure suggests a deadline that passes', async () => {
     const config = { delay: '40s' };
     const [, within] = /slow: .* within: '(\w+)'/.exec((await converge({ config, within: '30s' })) ?? '') ?? [];
     expect(await converge({ config, within })).toBeNull();
   });
 
-  test('of a slow system passes if the test chose no deadline', async () => {
+  test('of a slow system passes a fuzz test that sets no deadline', async () => {
     expect(await converge({ config: { delay: '2m' } })).toBeNull();
   });
 
-  test.each([['crash'], ['partition']])('is not tested if the options leave no time for a %s', async (fault) => {
-    const options = { writes: undefined, nodes: 3, faults: [fault], duration: '1m', within: '1m', runs: 3 };
-    expect(await converge(options)).toMatch(/^fuzz has no time for faults/);
-  });
+  test.each([['crash'], ['partition']])(
+    'is not reported as tested if the options of `fuzz` leave no time to inject a %s',
+    async (fault) => {
+      const options = { writes: undefined, nodes: 3, faults: [fault], duration: '1m', within: '1m', runs: 3 };
+      expect(await converge(options)).toMatch(/^fuzz has no time for faults/);
+    },
+  );
 
   test('fails if a partition of two nodes loses the last write', async () => {
     const writes = { write: { every: '5s', until: '15s' } };
@@ -141,7 +144,7 @@ describe('convergence', () => {
   });
 });
 
-describe.runIf(isLong)('superpeers with crashes', () => {
+describe.runIf(isLong)('a fuzz test of superpeers with crashes', () => {
   const crash = (options: FuzzOptions) =>
     failureOf((test) =>
       fuzz('crashes', superpeer, {
@@ -155,11 +158,11 @@ describe.runIf(isLong)('superpeers with crashes', () => {
       }),
     );
 
-  test('as described, keep a dead peer beyond a deadline of one minute', async () => {
+  test('finds that the variant `described` still indexes a dead peer after one minute', async () => {
     expect(await crash({ variant: 'described', eventually: ['indexes accurate'] })).toMatch(/^indexes accurate/);
   });
 
-  test('fail without any superpeer, which the message says first, with a fault that spares one', async () => {
+  test('says first that all superpeers were down, and suggests a fault that spares one', async () => {
     const options = { variant: 'hardened', operations: { search: '0.5/s' }, calm: '10s', eventually: ['progress'] };
     const message = await crash(options);
     expect(message).toMatch(/^Every superpeer/);

@@ -71,12 +71,15 @@ test('bytes are counted without a bandwidth, and the run stays the same', () => 
 test.each([
   ['downloads corect', /did you mean "downloads correct"/],
   ['hit rate', /only if `measure.metrics` names it/],
-])('metric("%s") is null, and a warning names the remedy', (name, remedy) => {
-  const warnings = captureWarnings();
-  expect(
-    simulate({ ...chord }, { nodes: 2, duration: '1s' })
-      .finish()
-      .metric(name),
-  ).toBeNull();
-  expect(warnings).toEqual([expect.stringMatching(remedy)]);
-});
+])(
+  'metric("%s") returns null for a misspelled or unmeasured metric, and a warning says how to get a value',
+  (name, remedy) => {
+    const warnings = captureWarnings();
+    expect(
+      simulate({ ...chord }, { nodes: 2, duration: '1s' })
+        .finish()
+        .metric(name),
+    ).toBeNull();
+    expect(warnings).toEqual([expect.stringMatching(remedy)]);
+  },
+);

@@ -29,7 +29,7 @@ test.each([
   { within: '1m', duration: '80s' },
   { faults: LONG_PAUSE },
   { faults: LONG_PAUSE, writes: { write: '1/s' } },
-])('with %j, the faults of fuzz happen at many different times', (options) => {
+])('with the options %j, `fuzz` injects its faults at many different times', (options) => {
   const timesUs = listFaultTimesUs(options);
   expect(new Set(timesUs).size).toBeGreaterThan(0.9 * timesUs.length);
   expect(Math.max(...timesUs)).toBeGreaterThan(1e6);
@@ -38,10 +38,13 @@ test.each([
 test.each([
   [{ within: '1m', duration: '61s' }, 'duration'],
   [{ calm: '20s', faults: [{ pause: { nodes: 'any', for: '20s' } }] }, 'calm'],
-])('with %j, fuzz warns that its faults lack time, and names "%s"', (options, remedy) => {
-  expect(load(options).warnings).toEqual([expect.stringContaining(`"${remedy}"`)]);
-});
+])(
+  'with the options %j, `fuzz` warns that little time is left for faults, and names the option "%s"',
+  (options, remedy) => {
+    expect(load(options).warnings).toEqual([expect.stringContaining(`"${remedy}"`)]);
+  },
+);
 
-test('version 0.9.0 keeps all faults at time 0 with a deadline of a minute', () => {
+test('pinned to version 0.9.0, `fuzz` with a deadline of a minute still injects all faults at time 0', () => {
   expect(new Set(listFaultTimesUs({ version: '0.9.0', within: '1m', faults: ['crash'] }))).toEqual(new Set([0]));
 });

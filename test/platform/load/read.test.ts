@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 const at = (name: string) => join(folder, name);
 
-describe('reading', () => {
+describe('reading files', () => {
   const withSize = (bytes: number) => {
     fs.truncateSync(at('old'), bytes);
     return at('old');
@@ -43,7 +43,7 @@ describe('reading', () => {
     );
   });
 
-  test('tells recordings and pages from other files', () => {
+  test('does not take another file for a recording, and reports an HTML file whose embedded run is damaged', () => {
     expect([isRecording(at('old'), {}), isRecording(at('none'), {})]).toEqual([false, false]);
     const page = (run: string) =>
       Buffer.from(`<!doctype html><script type="application/json" id="run">${run}</script>`);

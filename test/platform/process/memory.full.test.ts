@@ -37,7 +37,7 @@ export const hoarder = defineSystem({ name: 'hoarder', roles: { node } });`,
 const hoarding = written('hoarder.yaml', 'system: hoarder\nduration: 1s\nnodes: 1\n');
 
 test.each(['run', 'verify', 'shrink', 'hunt'])(
-  '%s says plainly that a handler has filled the memory',
+  '`peerscope %s` prints an out-of-memory error without a stack trace if a handler fills the heap',
   async (command) => {
     const { code, err } = await inSmallHeap(command, hoarding, '--systems', hoarder);
     expect(err).toMatch(
@@ -47,7 +47,7 @@ test.each(['run', 'verify', 'shrink', 'hunt'])(
   },
 );
 
-test('a queue that only grows ends the run with a plain message', async () => {
+test('if the queue of an overloaded process fills the heap, the out-of-memory error names that cause', async () => {
   const sets = ['nodes=2', 'duration=1h', 'workload.lookup.rate=10000/s', 'processing.time=1s'];
   const { code, err } = await inSmallHeap(ring, '--quiet', ...sets.flatMap((set) => ['--set', set]));
   expect(err).toMatch(/^Out of memory: .*the queue of an overloaded process/s);

@@ -41,7 +41,7 @@ describe('memory', () => {
     ]);
   });
 
-  test('that has run out is told with the limit', () => {
+  test('exhaustion is reported with the heap limit, and with how to raise it', () => {
     machine(2048);
     heap(100);
     expect(outOfMemory().message).toBe(`Out of memory: the run needs more than the 100 MiB that it may use.

@@ -157,12 +157,15 @@ test.each([
   ['unable to respond', 'faults: { at: 20s, degrade: { from: p-1, to: p-2, loss: 100% } }', 0],
   ['paused', 'faults: { at: 20s, pause: { nodes: p-1, for: 5s } }', 0],
   ['behind a NAT', 'network: { nat: { nodes: p-1, timeout: 200ms } }', 0],
-])('a result of gossip is a hit only if its holder is reachable: the holder is %s', (_, more, hits) => {
-  const { read, simulation } = run(`${GOSSIP}config: { strategy: push-pull }\n${more}
+])(
+  'the hit rate of gossip counts a result only if the peer with the file is reachable: that peer is %s',
+  (_, more, hits) => {
+    const { read, simulation } = run(`${GOSSIP}config: { strategy: push-pull }\n${more}
 script: { at: 21s, request: { node: p-2, file: f1 } }\nmeasure: { metrics: hit rate }`);
-  expect(simulation.history[0].outcome.holders).toHaveLength(1);
-  expect(read('hit rate')).toBe(hits);
-});
+    expect(simulation.history[0].outcome.holders).toHaveLength(1);
+    expect(read('hit rate')).toBe(hits);
+  },
+);
 
 test('a run measures them only if it names them, and stays the same run', () => {
   const [plain, asked] = ['', 'expect: { hit rate: 100% }'].map((more) => run(`${GOSSIP}script: ${ASK}\n${more}`));

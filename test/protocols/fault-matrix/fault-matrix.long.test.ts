@@ -78,7 +78,7 @@ describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
 
   const faults = rows.filter((row) => row in FAULT_ROWS);
   const limited = name in MAIN_COLUMNS ? sample(faults, name, Object.keys(MAIN_COLUMNS)) : [];
-  test.each(limited)('%s, with limited bandwidth', (row) => {
+  test.each(limited)('with limited bandwidth, recovers from the fault "%s" within its documented limits', (row) => {
     const aim = findTransfer(name, SEED, SLOW_LINKS);
     const hits = [{ row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24, ...aim }];
     const simulation = simulate(name, SEED, hits, SLOW_LINKS);
@@ -89,11 +89,14 @@ describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
     expect(damage, writeScenario(name, SEED, hits, SLOW_LINKS)).toEqual([]);
   });
 
-  test.each(limited)('%s, with service times and closed-loop clients', (row) => {
-    const hits = [{ row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24 }];
-    const damage = findDamage(name, hits, simulate(name, SEED, hits, {}, true));
-    expect(withoutExpected(damage, findLimits(column, hits)), writeScenario(name, SEED, hits, {}, true)).toEqual([]);
-  });
+  test.each(limited)(
+    'with service times and closed-loop clients, recovers from the fault "%s" within its documented limits',
+    (row) => {
+      const hits = [{ row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24 }];
+      const damage = findDamage(name, hits, simulate(name, SEED, hits, {}, true));
+      expect(withoutExpected(damage, findLimits(column, hits)), writeScenario(name, SEED, hits, {}, true)).toEqual([]);
+    },
+  );
 
   const shown = name in MAIN_COLUMNS ? limits.filter(({ example }) => example !== undefined) : [];
   test.each(shown)('reports: $name', ({ example, reports }) => {

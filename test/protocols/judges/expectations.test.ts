@@ -102,7 +102,7 @@ test.each(rows)('%s', (expectation, [good, met, mutant, broken]) => {
   expect(resultOf(mutant, expectation)).toBe(`failed: ${broken}`);
 });
 
-describe('each requirement in the reference', () => {
+describe('each form of expectation in the scenario reference', () => {
   const page = readFileSync('docs/reference/scenario.md', 'utf8');
   const readForms = (heading: string) => {
     const [, , ...table] = page
@@ -116,9 +116,12 @@ describe('each requirement in the reference', () => {
   const breakers = { sometimes: lamp(0), violated: steady, 'permanently violated': steady };
 
   // Like most broken systems, this lamp is in a good state at first.
-  test.each([...forms, 'always after 1m', 'always until 1m'])('does not pass with a broken lamp: %s', (form) => {
-    expect(resultOf(breakers[form] ?? lamp(1), `is on: ${form}`)).toMatch(/^(failed|undecided)/);
-  });
+  test.each([...forms, 'always after 1m', 'always until 1m'])(
+    'does not pass on a test system that violates it: "%s"',
+    (form) => {
+      expect(resultOf(breakers[form] ?? lamp(1), `is on: ${form}`)).toMatch(/^(failed|undecided)/);
+    },
+  );
 });
 
 test.each([
@@ -127,11 +130,14 @@ test.each([
   ['eventually by 5m', [10, 300], /^passed: true at 5m/],
   ['eventually by 5m', [10, 301], /^undecided: .*"stable"/],
   ['eventually within 2m of the last fault', [181], /^undecided: .*"stable"/],
-])('"%s" of a lamp that is on at first, and switches at the seconds %j: %s', (form, seconds, result) => {
-  expect(resultOf(lamp(...seconds), `is on: ${form}`)).toMatch(result);
-});
+])(
+  'the expectation "%s", on a property that is true at first and flips at the seconds %j, is %s',
+  (form, seconds, result) => {
+    expect(resultOf(lamp(...seconds), `is on: ${form}`)).toMatch(result);
+  },
+);
 
-test('in version 0.9.0, the initial state meets `eventually`', () => {
+test('pinned to version 0.9.0, `eventually` passes if the property holds only in the initial state', () => {
   expect(resultOf(lamp(10), 'is on: eventually by 5m', 'version: 0.9.0')).toMatch(/^passed/);
 });
 

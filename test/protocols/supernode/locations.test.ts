@@ -53,7 +53,7 @@ test.each(['', 'http://host/', 'ftp://host:1/files/a', 'http://h:1/files/a/b', '
   },
 );
 
-test('a wrong file name is refused', () => {
+test('a file name that is empty, has a slash or is invalid Unicode is refused', () => {
   expect(() => fileNames(['a', 'b/c'])).toThrow('"b/c" is no file name; expected a name without /');
   for (const name of ['', '\ud800']) expect(() => fileNames([name])).toThrow('is no file name');
 });

@@ -70,7 +70,7 @@ const LOAD = { processing: { time: { exponential: '10ms' } }, workload: { add: {
 test.each([
   ...rows.map((name) => [name, ROWS[name]]),
   ['a crash with service times and closed-loop clients', { ...ROWS.crash, scenario: LOAD }],
-])('%s', (_, row) => {
+])('a fault changes a run of hosted code, which stays deterministic and replays without the code: %s', (_, row) => {
   const { simulation, recording } = record(row);
   expect(findFailures(simulation)).toEqual([]);
   expect(simulation.fingerprint).not.toBe(record({}).simulation.fingerprint);

@@ -24,7 +24,7 @@ function arrangeHubs(hubs: number, files: number, viewport = PROJECTOR) {
   return arrangeScene(sceneWith({ form: 'circle', marks, indexes, links }), viewport, 1, WORDS);
 }
 
-it('on a projector, up to four indexes stand in the picture, and cover no node and no other index', () => {
+it("at a projector's size, the picture has up to four index tables, which cover no node and no other table", () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 4 }), fc.nat(6), (hubs, files) => {
       const { tables, nodes, texts } = arrangeHubs(hubs, files);
@@ -40,12 +40,12 @@ it('on a projector, up to four indexes stand in the picture, and cover no node a
   );
 });
 
-it('a long index marks the sought entry, and counts the omitted entries', () => {
+it('the table of a long index highlights the entry that was searched for, and counts the omitted entries', () => {
   const { rows } = arrangeHubs(1, 30).tables[0].table;
   expect(rows[0]).toEqual({ cells: ['0.txt', 'p0'], isUsed: true });
   expect(rows.at(-1).cells[0]).toBe(`${30 - (rows.length - 1)} more`);
 });
 
-it('a picture that is too small for all indexes has none of them', () => {
+it('a picture that is too small for all index tables shows none of them', () => {
   expect(arrangeHubs(4, 4, { ...PROJECTOR, width: 30, height: 24 }).tables).toEqual([]);
 });

@@ -72,7 +72,7 @@ test('without a scene, the fields of the state are followed', () => {
   );
 });
 
-test('a quiet ring of 30 leaves out no new successor', () => {
+test('after ten crashes in an idle ring of 30, the list of repair steps has every change of a successor', () => {
   const text = ring(30).replace('[n1, n2]', 'any 10').replace('20s', '8s');
   const { steps } = open(text, { speed: HOPS }).goTo(8).view.scene;
   const told = steps.flatMap(({ result = '' }) =>
@@ -81,7 +81,7 @@ test('a quiet ring of 30 leaves out no new successor', () => {
   expect(told).toEqual(listNewPointers(text, ({ successors }) => successors[0]).found);
 });
 
-test('in a large ring, the listed and the omitted steps add up to all changes', () => {
+test('after crashes in a large ring, the listed and the omitted repair steps add up to all pointer changes', () => {
   const text = ring(50).replace('[n1, n2]', 'any 20').replace('20s', '8s');
   const { steps, detail } = open(text, { speed: HOPS }).goTo(8).view.scene;
   const omitted = Number(/(\d+) steps omitted/.exec(plainText(detail))[1]);
@@ -91,7 +91,7 @@ test('in a large ring, the listed and the omitted steps add up to all changes', 
   expect(steps.length + omitted).toBe(all.length);
 });
 
-test('the last step has the time at which a monitor finds the ring ideal again', () => {
+test('the last repair step gives the time at which the property "ideal ring" holds again', () => {
   const text = `${ring(5).replace('20s', '2m')}config: { idBits: 6 }\nexpect: { ideal ring: eventually by 2m }`;
   const { sentence, chapters } = open(text, { speed: HOPS }).goTo(120).view;
   const { timeUs } = chapters.findLast(({ kind }) => kind === 'restored');
@@ -103,7 +103,7 @@ test.each([
   ['peers have shut down', 'superpeer', 'crash: south'],
   ['a partition lasts', 'supernode', 'isolate: zoe'],
   ['the database is down', 'news', 'crash: database'],
-])('no step claims a recovery if %s', (_, system, fault) => {
+])('the list of repair steps does not say "Recovered" if %s', (_, system, fault) => {
   const demo = readFileSync(`scenarios/demo/${system}.yaml`, 'utf8')
     .replace('hardened', 'described')
     .replace('12s', '30s');
@@ -122,7 +122,7 @@ test.each([
   expect(clock.now()).toBeLessThan(7500);
 });
 
-test('a seek gives the list that playing gives, and before the fault it is empty', () => {
+test('seeking to a time gives the same list of repair steps as playing to it, and no steps before the fault', () => {
   const { state, goTo } = watch(ring(5));
   expect(open(ring(5), { speed: HOPS }).goTo(20).view.scene.steps).toEqual(state().view.scene.steps);
   expect(goTo(1).view.scene.steps).toEqual([]);

@@ -119,7 +119,7 @@ describe('the followed request', () => {
   });
 });
 
-describe('a held request', () => {
+describe('the request that a user steps through', () => {
   const HELLO = 'held: 1 of 2: greeter-0 → greeter-1: hello';
   const WELCOME = 'held: 2 of 2: greeter-1 → greeter-0: welcome';
 
@@ -179,7 +179,7 @@ describe('a held request', () => {
     expect(act(action).view.held).toBeNull();
   });
 
-  it('can be one that is under way in a key script of 0.9.0, with the messages that lie ahead', () => {
+  it('can be unfinished in a key script of version 0.9.0: the step key plays its next message', () => {
     const { act, goTo } = open(GREETINGS, { script: { version: '0.9.0' } });
     expect(glance(act(step(1)))).toBe('trunk 3 at 0 | info: No operation has begun yet.');
     goTo(1.03);

@@ -13,16 +13,16 @@ test.each([
   [[0, 0, 4, 4, 10, 10], 3, '▁▃▆'],
   [[], 3, ''],
   [[1, 2], 0, ''],
-])('the bars of %j in %i columns are %j', (values, columns, bars) => {
+])('the sparkline of %j in %i columns is %j', (values, columns, bars) => {
   expect(sparkline(values, columns)).toBe(bars);
 });
 
-test('a share of a few percent has a low bar, even if it is the largest', () => {
+test('a sparkline draws a ratio of a few percent as a low bar, even if that ratio is the largest value', () => {
   expect([0.03, 1].map((peak) => sparkline([0, peak], 2, 'ratio'))).toEqual(['▁▂', '▁▆']);
 });
 
 test.prop([fc.integer({ min: 3, max: 2000 }), fc.nat(), fc.integer({ min: 2, max: 60 }), fc.constantFrom(0, 1)])(
-  'a peak or a dip of one sample stays visible in a run of any length',
+  'a sparkline shows a peak or a dip of one sample, however many samples it has',
   (length, at, columns, usual) => {
     const values = new Array(length).fill(usual).with(at % length, 1 - usual);
     expect(new Set(sparkline(values, columns))).toEqual(new Set('▁▆'));

@@ -22,11 +22,14 @@ test.each([
   ['sessions', 4, 'a,1,2,5\nb,3,4,6', { columns: { participant: 1 } }],
   ['sessions', 4, 'node,up,down,\na,1,2,5\nb,3,4,6', {}],
   ['sessions', 4, '1,a,join\n2,a,leave,b', {}],
-])('the reader of %s warns that it skips column %i of %j, until `columns` agrees', (kind, column, text, options) => {
-  const { warnings, ...read } = READERS[kind](text, options);
-  expect(warnings).toEqual([expect.stringContaining(`Column ${column} has no name`)]);
-  expect(READERS[kind](text, parse(warnings[0].split('`')[1]))).toEqual({ ...read, warnings: [] });
-});
+])(
+  'reading a %s file warns that the unnamed column %i of %j is skipped, unless `columns` is set as suggested',
+  (kind, column, text, options) => {
+    const { warnings, ...read } = READERS[kind](text, options);
+    expect(warnings).toEqual([expect.stringContaining(`Column ${column} has no name`)]);
+    expect(READERS[kind](text, parse(warnings[0].split('`')[1]))).toEqual({ ...read, warnings: [] });
+  },
+);
 
 test.each([
   ['topology', 'from,to,weight\na,b,1\nb,c,2'],
@@ -36,6 +39,6 @@ test.each([
   ['topology', "a b {'x': 1, 'y': 2, 'z': 3}\nb c {}"],
   ['delays', 'a b 7\nb c 8'],
   ['sessions', 'a 2 1 2 3 4\nb 1 5 6'],
-])('the reader of %s has no warning about the columns of %j', (kind, text) => {
+])('reading the %s file %j gives no warning about a skipped column', (kind, text) => {
   expect(READERS[kind](text, {}).warnings).toEqual([]);
 });

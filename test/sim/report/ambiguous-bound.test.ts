@@ -20,13 +20,16 @@ test.each([
   [6, 10, '{ at most: 5, until: 30s }', 'failed'],
   [5, 10, '{ count: { at most: 5 } }', 'passed'],
   [6, 200, '{ count: { at most: 5 } }', 'failed'],
-])('with %i wrong results of %i, the bound %s is %s, and a search agrees', async (wrong, all, bound, result) => {
-  const scenario = createScenario(wrong, all, bound);
-  expect(simulate(copies, scenario).finish().report.expectations).toMatchObject([{ result, couldNotFail: null }]);
-  expect((await search(copies, scenario, { runs: 1 })).result === 'failed').toBe(result === 'failed');
-});
+])(
+  'with %i wrong results of %i, the expectation %s on wrong results is %s, and fuzzing agrees',
+  async (wrong, all, bound, result) => {
+    const scenario = createScenario(wrong, all, bound);
+    expect(simulate(copies, scenario).finish().report.expectations).toMatchObject([{ result, couldNotFail: null }]);
+    expect((await search(copies, scenario, { runs: 1 })).result === 'failed').toBe(result === 'failed');
+  },
+);
 
-test('in version 0.9.0, every run meets a bound above 100%', () => {
+test('pinned to version 0.9.0, `at most: 5` on a share means 500%, so the expectation passes', () => {
   const scenario = { ...createScenario(6, 10, '{ at most: 5 }'), version: '0.9.0' };
   expect(simulate(copies, scenario).finish().report.result).toBe('passed');
 });
@@ -34,8 +37,11 @@ test('in version 0.9.0, every run meets a bound above 100%', () => {
 test.each([
   ['{ at most: 5 }', ['failed', 'passed']],
   ['{ at least: 20 }', ['passed', 'failed']],
-])('the warning about %s has valid spellings for a share and for a count', (bound, results) => {
-  const run = (text: string) => simulate(copies, createScenario(3, 10, text)).finish();
-  const [{ remedy }] = findWarnings(run(bound).simulation, 'report');
-  expect(remedy.match(/\{.+?\}(?= for)/g).map((text) => run(text).report.result)).toEqual(results);
-});
+])(
+  'the warning that the bound %s is ambiguous suggests valid spellings for a percentage and for a count',
+  (bound, results) => {
+    const run = (text: string) => simulate(copies, createScenario(3, 10, text)).finish();
+    const [{ remedy }] = findWarnings(run(bound).simulation, 'report');
+    expect(remedy.match(/\{.+?\}(?= for)/g).map((text) => run(text).report.result)).toEqual(results);
+  },
+);

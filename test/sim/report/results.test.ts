@@ -45,7 +45,7 @@ describe('a metric', () => {
     expect(found).toEqual(rows);
   }
 
-  test('of a busy run', () => {
+  test('has the expected value and unit in a scripted run with many verdicts and a crash', () => {
     has(BUSY, [
       ['asks', null, { value: 10, unit: '' }],
       ['asks judged', null, { value: 10, unit: '' }],

@@ -16,19 +16,22 @@ test.each([
   ['age: { at most: 1s }', null],
   ['closed: always', null],
   ['open: always', null],
-])('if the expected violation is gone and half of the results are wrong, "%s" is marked %s', (expectation, mark) => {
-  expect(listSymptoms(`open: violated, ${expectation}`, CORRECT, WRONG)).toEqual(['gone', mark]);
-});
+])(
+  'if a scenario expects a bug that does not occur, and half of the results are wrong, its expectation "%s" is %s',
+  (expectation, mark) => {
+    expect(listSymptoms(`open: violated, ${expectation}`, CORRECT, WRONG)).toEqual(['gone', mark]);
+  },
+);
 
 test.each(['asks wrong: { at least: 90% }', 'asks correct: 0%'])(
-  'a bug that only "%s" shows is gone if no result is wrong, but not if fewer are',
+  'a bug that a scenario expects with "%s" is reported as gone if no result is wrong, but not if some are',
   (expectation) => {
     expect(listSymptoms(expectation, CORRECT)).toEqual(['gone']);
     expect(listSymptoms(expectation, CORRECT, WRONG)).toBeUndefined();
   },
 );
 
-test('a bug is not gone while its violation occurs, or if no operation succeeds', () => {
+test('an expected bug is not reported as gone if its violation still occurs, or if no operation succeeds', () => {
   expect(listSymptoms('open: violated, asks wrong: { at least: 1% }', CORRECT, does('3s', 'close'))).toBeUndefined();
   expect(listSymptoms('asks stale: { at least: 1% }', WRONG)).toBeUndefined();
 });

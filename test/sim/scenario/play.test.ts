@@ -290,7 +290,7 @@ test('a trial with changes by hand is the run of their branch', () => {
   expect(live).toBe(7);
 });
 
-test('says where a mistake is', () => {
+test('an error in the `play` section of a scenario has its location', () => {
   const mistakes = [
     ['config.fixFingers]', 'config.fixFinger]'],
     ['[1s, 5s]', '[1s, 5s, soon]'],

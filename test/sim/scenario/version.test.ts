@@ -23,12 +23,15 @@ test('a version is earlier by its first number, whatever follows', () => {
   expect([isEarlier('0.9.9', '1.0.0'), isEarlier('2.0.0', '1.9.9')]).toEqual([true, false]);
 });
 
-test.each(['0.1', '0.8', '0.10'])('version %s, which YAML reads as a number, means its first release', (short) => {
-  const listUncorrected = (line: string, ...overrides: string[]) =>
-    loadScenario(`system: chord\nnodes: 2\nduration: 1s\n${line}`, { file: 'a.yaml', systems, overrides }).plan
-      .uncorrected;
-  const expected = listUncorrected(`version: ${short}.0`);
-  expect(listUncorrected(`version: ${short}`)).toEqual(expected);
-  expect(listUncorrected('', `version=${short}`)).toEqual(expected);
-  expect(listUncorrected('version: 0.5')).not.toEqual(expected);
-});
+test.each(['0.1', '0.8', '0.10'])(
+  '`version: %s`, which YAML reads as a number, selects the release with the patch number 0',
+  (short) => {
+    const listUncorrected = (line: string, ...overrides: string[]) =>
+      loadScenario(`system: chord\nnodes: 2\nduration: 1s\n${line}`, { file: 'a.yaml', systems, overrides }).plan
+        .uncorrected;
+    const expected = listUncorrected(`version: ${short}.0`);
+    expect(listUncorrected(`version: ${short}`)).toEqual(expected);
+    expect(listUncorrected('', `version=${short}`)).toEqual(expected);
+    expect(listUncorrected('version: 0.5')).not.toEqual(expected);
+  },
+);

@@ -104,11 +104,14 @@ test('the footer has as many keys as fit', async () => {
 test.each([
   [10, true],
   [600, false],
-])('%i s into a run of ten minutes, a footer of 80 columns offers the key to its end: %s', (seconds, isOffered) => {
-  const now = { ...view, nowUs: seconds * 1e6, about: { ...view.about, durationUs: 600e6 } };
-  const footer = unstyled(renderPart(Footer, { ui, view: now, size: { columns: 80, rows: 24 } }, 80));
-  expect(/end +finish/.test(footer)).toBe(isOffered);
-});
+])(
+  'the footer of 80 columns offers the key `end` only until the run has ended (%i s of 600 s: %s)',
+  (seconds, isOffered) => {
+    const now = { ...view, nowUs: seconds * 1e6, about: { ...view.about, durationUs: 600e6 } };
+    const footer = unstyled(renderPart(Footer, { ui, view: now, size: { columns: 80, rows: 24 } }, 80));
+    expect(/end +finish/.test(footer)).toBe(isOffered);
+  },
+);
 
 test('what a scenario is about scrolls in a low panel', async () => {
   const parts = [

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseScript } from '../../../tui/keys/script.ts';
 
 describe('the file of --keys', () => {
-  it('is keys, texts, waits and times, with remarks', () => {
+  it('is parsed into key presses, typed text, waits and jumps in time, and may have comments', () => {
     const text = '# a demonstration\nspace\n\nat 1m20s\nx\nwait 500ms\n/\ntype n 3\n#\n';
     expect(parseScript(text, 'keys.txt')).toEqual({
       ok: true,
@@ -21,7 +21,7 @@ describe('the file of --keys', () => {
     });
   });
 
-  it('accepts the names and symbols of the table of keys', () => {
+  it('accepts the key names and symbols that the manual uses, such as esc and ←', () => {
     const keys = parseScript('esc\npgup\npgdn\n←\n⏎\n⇧tab', 'k').steps.map(({ key }) => key);
     expect(keys).toEqual(['escape', 'pageup', 'pagedown', 'left', 'enter', 'shift+tab']);
   });

@@ -91,7 +91,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       await page.locator('#picture:not(.closer)').waitFor();
     });
 
-    it('holds an answer by a click, and goes through its messages', async () => {
+    it('selects a request when its result is clicked, and steps through the messages of that request', async () => {
       await show(JOINING, '0:10.0');
       await page.locator('.answers li > button').last().click();
       await reads('.held p', /^(\d) of \1: /);

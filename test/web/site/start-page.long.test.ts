@@ -36,7 +36,7 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     await isPlaying(page, true);
   });
 
-  it('begins with the demonstrations, where a projector shows a wide picture and the sought index entry', async () => {
+  it('lists the demonstrations first; at 1280 × 720, a search shows its index entry in a wide picture', async () => {
     const page = await open('index.html', { reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
     await page.locator('.card').first().waitFor();
     const links = await page.locator('main a').evaluateAll((all) => all.slice(0, 5).map(({ href }) => href));

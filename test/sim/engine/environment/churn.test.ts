@@ -187,7 +187,7 @@ test.each([
   expect([0, 1, 2].filter((address) => world.alive(address))).toHaveLength(live);
 });
 
-describe('churn that crashes hosts', () => {
+describe('churn that crashes whole hosts', () => {
   const sessions = (returns: boolean) => `sessions: { length: 6s, downtime: 2s, crashes: 100%, return: ${returns} }`;
   function runRing(churn: string, more = '') {
     const text = `system: chord\nduration: 10s\nparticipants: { a: { host: h }, b: { host: h }, p: { count: 4 } }
@@ -198,7 +198,7 @@ churn: { ${churn} }\n${more}`;
   }
   const listStatuses = ({ world }: Simulation) => ['a', 'b'].map((name) => world.named(name).status);
 
-  test.each([sessions(true), 'crashes: 5/s, from: 6s'])('makes requests wait for their timeout, with %s', (churn) => {
+  test.each([sessions(true), 'crashes: 5/s, from: 6s'])('makes requests time out, not fail at once: %s', (churn) => {
     const waits = (crashHosts: boolean) => {
       const lookups =
         'network: { latency: 10ms }\nconfig: { rpcTimeout: 1s }\nworkload: { lookup: { rate: 20/s, from: 6s, until: 7s } }';
@@ -223,7 +223,7 @@ churn: { ${churn} }\n${more}`;
     expect(listStatuses(simulation)).toEqual(['down', 'down']);
   });
 
-  test('is refused if every session ends in a leave', () => {
+  test('is refused as a scenario error if every session ends in a graceful leave', () => {
     expect(() => runRing('crashHosts: true, sessions: { length: 6s }')).toThrow('crashes: 100%');
   });
 });

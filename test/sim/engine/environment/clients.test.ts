@@ -10,19 +10,19 @@ const startsMs = ({ history }: Simulation) => history.map(({ startUs }) => start
 const CRASH = { faults: { at: '5ms', crash: { nodes: 1, restart: 'after 20ms' } } };
 
 test.each([
-  ['a client thinks before each request', { clients: 1, think: '20ms', count: 3 }, {}, [20, 50, 80]],
+  ['a client waits for its think time before each request', { clients: 1, think: '20ms', count: 3 }, {}, [20, 50, 80]],
   ['each client waits for its own result', { clients: 2, count: 4 }, {}, [0, 0, 10, 20]],
-  ['clients keep to `from` and `until`', { clients: 1, from: '100ms', until: '125ms' }, {}, [100, 110, 120]],
+  ['requests start between `from` and `until`', { clients: 1, from: '100ms', until: '125ms' }, {}, [100, 110, 120]],
   [
     '`per: node` gives each process its clients',
     { clients: 2, per: 'node', by: '1-2', count: 5 },
     { nodes: 3 },
     [0, 0, 0, 0, 10],
   ],
-  ['a client without a process tries again after 100 ms', { clients: 1, count: 3 }, CRASH, [0, 105, 115]],
+  ['a client that finds no live process retries after 100 ms', { clients: 1, count: 3 }, CRASH, [0, 105, 115]],
   ['the clients of a process restart with it', { clients: 1, per: 'node', count: 3 }, CRASH, [0, 25, 35]],
-  ['time advances although calls take none', { clients: 1, count: 3 }, { processing: [] }, [0, 1, 2]],
-])('%s', (_, load, more, expected) => {
+  ['virtual time advances even if requests take no time', { clients: 1, count: 3 }, { processing: [] }, [0, 1, 2]],
+])('closed-loop workload: %s', (_, load, more, expected) => {
   expect(startsMs(runCalls(load, more).run)).toEqual(expected);
 });
 
@@ -30,11 +30,11 @@ test.each([
   [{ clients: 2, rate: '1/s' }, /only one of `clients`/],
   [{ rate: '1/s', think: '1s' }, /`think` only together with `clients`/],
   [{ clients: 0 }, /workload\.call\.clients/],
-])('the workload %j is refused', (load, message) => {
+])('the invalid closed-loop workload %j is refused', (load, message) => {
   expect(() => planCalls(load)).toThrow(message);
 });
 
-test('an operation keeps its own arguments named `clients` and `think`', () => {
+test('a workload passes `clients` and `think` on to an operation that has arguments of these names', () => {
   const operations = defineOperations({
     call: { description: '', arguments: { clients: z.int().default(1), think: z.string().default('') } },
   });
@@ -59,14 +59,14 @@ describe('a counterfactual run from a checkpoint', () => {
     return { run, tape, recorded, rewind };
   }
 
-  test('is the recorded run if nothing changes', () => {
+  test('has the fingerprint of the recorded run if nothing is changed', () => {
     const { run, recorded, rewind } = record({ clients: 3 });
     rewind();
     run.run();
     expect(run.fingerprint).toBe(recorded.fingerprint);
   });
 
-  test('starts each operation at its recorded time, although results come later', () => {
+  test('starts each closed-loop operation at its recorded time, even if an added pause delays the results', () => {
     const { run, recorded, rewind } = record({ clients: 3 });
     rewind();
     run.inject(fault('pause', { nodes: 0, for: '2s' }), 'pause');

@@ -33,14 +33,14 @@ test.each([
   'workload: { request: { from: 1s, every: 2s, per: node, by: any 50%, count: 30 } }',
   'workload: [ request: { from: 1s, rate: 1/s, by: any 2, file: a }, request: { from: 1s, rate: 1/s, by: rest } ]',
   'script: [ { at: 3s, request: { node: any 3 } }, { at: 4s, request: { node: all, file: nowhere } } ]',
-])('all four systems get the same requests from %s', (text) => {
+])('all four file-sharing systems get the same file requests from %s', (text) => {
   const [first, ...others] = SYSTEMS.map((system) => run(system, text).requests);
   expect(first.length).toBeGreaterThan(10);
   expect(others).toEqual([first, first, first]);
 });
 
 test.each(['rate: 8/s', 'rate: 1/s, per: node'])(
-  'under churn and Zipf with %s, the requests are the same, and those at a joining peer are unserved',
+  'under churn, a Zipf workload with %s gives each system the same requests; a peer that is still joining serves none',
   (rate) => {
     const text = `${CHURN}\nnetwork: { latency: 80ms }\nworkload: { request: { ${rate}, keys: { zipf: 1 } } }`;
     const [chord, supernode, superpeer, { requests }] = SYSTEMS.map((system) => run(system, text));
@@ -53,28 +53,28 @@ test.each(['rate: 8/s', 'rate: 1/s, per: node'])(
   },
 );
 
-test('under Zipf, the file that the scenario names first is the most popular', () => {
+test('in a Zipf workload, the file that the scenario names first is the most popular', () => {
   const { requests } = run('chord', 'workload: { request: { rate: 1/s, keys: { zipf: 20 } } }');
   expect(new Set(requests.map(({ file }) => file))).toEqual(new Set(['z']));
 });
 
 const EACH_SECOND = 'workload: { request: { every: 1s, per: node } }';
 
-test('the requests of a crashed peer are skipped', () => {
+test('a workload skips the file requests of a peer that has crashed', () => {
   const { counts } = run('gossip', `${EACH_SECOND}\nfaults: { at: 5s, crash: zoe }`);
   expect(counts).toMatchObject({ begun: 7 * 20 + 5, skipped: 15, unserved: 0 });
 });
 
-test('a peer that replaces a participant makes its requests', () => {
+test('under churn, a new peer takes over the file requests of the peer that it replaces', () => {
   const { counts } = run('supernode', `${EACH_SECOND}\nchurn: { sessions: { length: 6s, crashes: 100% } }`);
   expect(counts).toMatchObject({ begun: 8 * 20, skipped: 0 });
 });
 
-test('a participant with virtual nodes makes the requests of one peer', () => {
+test('a Chord participant with several virtual nodes makes as many file requests as one peer', () => {
   expect(run('chord', `${EACH_SECOND}\nconfig: { virtualNodes: 2 }`).counts.begun).toBe(8 * 20);
 });
 
-test('each request at a peer that has shut itself down is unserved once', () => {
+test('each file request at a peer that has shut itself down is counted once, as unserved', () => {
   const { counts } = run(
     'superpeer',
     `${EACH_SECOND}\ntraits: { rehomes: false }\nfaults: { at: 3s, crash: superpeer-1 }`,
@@ -83,7 +83,7 @@ test('each request at a peer that has shut itself down is unserved once', () => 
   expect(counts.begun + counts.unserved).toBe(8 * 20);
 });
 
-test('a run with requests and crashed hosts continues from a checkpoint as before', () => {
+test('a run with file requests and crashed hosts has the same fingerprint after a checkpoint is restored', () => {
   const simulation = start(
     'gossip',
     `${CHURN.replace('{', '{ crashHosts: true,')}\nworkload: { request: { rate: 3/s } }`,
@@ -97,7 +97,7 @@ test('a run with requests and crashed hosts continues from a checkpoint as befor
   expect(simulation.fingerprint).toBe(fingerprint);
 });
 
-test('the common variant is the paper for Chord, and hardened for the others', () => {
+test('`variant: comparison` selects the variant `paper` of Chord, and `hardened` of the other systems', () => {
   expect(SYSTEMS.map((system) => start(system, '').plan.variant)).toEqual([
     'paper',
     'hardened',

@@ -35,15 +35,18 @@ test.each(
   expectNear(throughput, rho / SERVICE_S);
 });
 
-test.each([1, 10, 30])("a closed loop of %d agrees with mean-value analysis and Little's law", (clients) => {
-  const thinkS = 0.1;
-  const theory = { responseS: 0, throughput: 0 };
-  for (let n = 1; n <= clients; n++) {
-    theory.responseS = SERVICE_S * (1 + theory.throughput * theory.responseS);
-    theory.throughput = n / (theory.responseS + thinkS);
-  }
-  const { throughput, responseS } = measure({ clients, think: { exponential: '100ms' } }, EXPONENTIAL);
-  expectNear(responseS, theory.responseS);
-  expectNear(throughput, theory.throughput);
-  expectNear(throughput * (responseS + thinkS), clients);
-});
+test.each([1, 10, 30])(
+  "a server with %d closed-loop clients agrees with mean-value analysis and Little's law",
+  (clients) => {
+    const thinkS = 0.1;
+    const theory = { responseS: 0, throughput: 0 };
+    for (let n = 1; n <= clients; n++) {
+      theory.responseS = SERVICE_S * (1 + theory.throughput * theory.responseS);
+      theory.throughput = n / (theory.responseS + thinkS);
+    }
+    const { throughput, responseS } = measure({ clients, think: { exponential: '100ms' } }, EXPONENTIAL);
+    expectNear(responseS, theory.responseS);
+    expectNear(throughput, theory.throughput);
+    expectNear(throughput * (responseS + thinkS), clients);
+  },
+);

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { collectStatistics, lookUpMetric } from '../../../../sim/report/metrics.ts';
 import { calls, runCalls } from '../../../support/systems/calls.ts';
 
-test('an overloaded server has its capacity as throughput, although the cool-down ends every call', () => {
+test('the throughput of an overloaded server is its capacity, although its backlog completes in the cool-down', () => {
   const { metric } = runCalls({ every: '5ms' }, { duration: '2s', 'cool-down': '5s', measure: { from: '1s' } });
   expect(metric('calls pending')).toBe(0);
   expect(metric('calls per second')).toBe(100);
   expect(metric('utilization')).toBe(1);
 });
 
-test('each period of a series has its own throughput, utilization and queueing delay', () => {
+test('each period of a time series has its own throughput, utilization and queueing delay', () => {
   const { run } = runCalls({ clients: 3, from: '1s' }, { duration: '3s', measure: { every: '1s' } });
   const read = (fromUs: number) => {
     const statistics = collectStatistics(
@@ -34,7 +34,7 @@ test('wrong results add nothing to the throughput', () => {
   expect(runCalls({ clients: 1 }, { duration: '1s' }, { ...calls, judge }).metric('calls per second')).toBe(0);
 });
 
-test("a system's own metrics keep the names of the metrics of load", () => {
+test("a system's own metric takes precedence over a built-in load metric of the same name", () => {
   const own = { unit: '', description: '' };
   const system = {
     ...calls,

@@ -15,9 +15,9 @@ test.each([
   ['messages are served one after the other', [TWO], [150, 250]],
   ['an operation takes the service time too', [TWO, does(60, 1)], [150, 250, 350]],
   ['a timer of an idle process fires on time', [does(0, 1, alarm(1, 5 * MS))], [100, 105]],
-  ['a timer waits for its turn, and takes no time', [TWO, does(0, 1, alarm(1, 5 * MS))], [100, 200, 300, 300]],
+  ['a timer waits in the queue, and needs no service time', [TWO, does(0, 1, alarm(1, 5 * MS))], [100, 200, 300, 300]],
   [
-    'a service continues where a pause has stopped it',
+    'a pause suspends the service of a message, which then continues',
     [TWO, at(80, 'pause', { nodes: 'p1', for: '1s' })],
     [1150, 1250],
   ],
@@ -27,7 +27,7 @@ test.each([
     [200],
   ],
   [
-    'no service begins during a slow write',
+    'no message is served while a slow disk write is in progress',
     [at(0, 'disk', { nodes: 'p1', latency: '1s' }), does(0, 1, effect('save', { value: { boots: 1 } })), TWO],
     [100, 1200, 1300],
   ],
@@ -46,7 +46,7 @@ test('messages are handled in order of arrival, whatever their service times', (
   ).toEqual(numbers);
 });
 
-test('the last matching entry gives the service time, also to a process that joins', () => {
+test('the last matching entry of `processing` sets the service time, also of a process that joins later', () => {
   const processing = [
     { who: who('all'), time: constant(10) },
     { who: who('p1'), time: constant(30) },

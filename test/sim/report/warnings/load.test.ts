@@ -7,10 +7,10 @@ const warn = (load: object, more = {}) =>
   findWarnings(runCalls(load, more).run, 'report').filter(({ kind }) => KINDS.includes(kind));
 
 test.each([
-  ['a server at 60%', [], { rate: '60/s' }, {}],
+  ['a server at 60% utilization', [], { rate: '60/s' }, {}],
   ['a short burst', [], { every: '1ms', count: 30 }, {}],
   ['the backlog of a pause', [], { rate: '20/s' }, { faults: { at: '1s', pause: { nodes: 0, for: '3s' } } }],
-  ['a server at 95%', ['saturated process'], { every: '10500us' }, {}],
+  ['a server at 95% utilization', ['saturated process'], { every: '10500us' }, {}],
   ['an overload that ends', ['saturated process'], { rate: '200/s', until: '2s' }, {}],
   ['clients in a long queue', ['saturated process'], { clients: 400 }, {}],
   [
@@ -19,13 +19,13 @@ test.each([
     { clients: 4 },
     { network: { loss: '20%' }, measure: { from: '8s' } },
   ],
-  ['a loop without any delay', ['instant loop'], { clients: 1, count: 50 }, { processing: [] }],
-  ['a loop with only a think time', [], { clients: 1, think: '100ms' }, { processing: [] }],
-])('the warnings about %s are %j', (_, kinds, load, more) => {
+  ['closed-loop clients without any delay', ['instant loop'], { clients: 1, count: 50 }, { processing: [] }],
+  ['closed-loop clients with only a think time', [], { clients: 1, think: '100ms' }, { processing: [] }],
+])('a run with %s has the load warnings %j', (_, kinds, load, more) => {
   expect(warn(load, more).map(({ kind }) => kind)).toEqual(kinds);
 });
 
-test('the warning names the bottleneck, and not the other process with a service time', () => {
+test('the saturation warning names the bottleneck, and not another process that has a service time', () => {
   const { run } = runCalls({ clients: 5 }, { processing: [{ time: '1ms' }, { nodes: 1, time: '10ms' }] });
   const [{ evidence }] = findWarnings(run, 'report');
   expect(evidence).toContain(`${run.world.process(1).name} was saturated`);

@@ -28,6 +28,9 @@ test.each([
   [RING, '{ count: 3 }', []],
   [RING, '{ id: 3 }', []],
   ['nodes: 3', '3', []],
-])('a join is explained only if its number could name a peer: %s, join: %s', (ring, join, warnings) => {
-  expect(listWarnings(`system: chord\n${ring}\nscript: { at: 1s, join: ${join} }`)).toEqual(warnings);
-});
+])(
+  'a warning says that `join: N` adds N peers only if N could be meant as an identifier: %s, join: %s',
+  (ring, join, warnings) => {
+    expect(listWarnings(`system: chord\n${ring}\nscript: { at: 1s, join: ${join} }`)).toEqual(warnings);
+  },
+);

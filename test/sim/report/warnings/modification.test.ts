@@ -32,20 +32,20 @@ test.each([
     supernode,
     { start: { node: setTick }, timers: { supernode: { tick: keep } } },
   ],
-])('a modification with %s gets the warnings %j', (_, expected, system, changes) => {
+])("a user's modification of a system with %s gets the warnings %j", (_, expected, system, changes) => {
   const run = start(system, changes);
   run.run();
   expect([run.breakdown, listWarnings(run)]).toEqual([null, expected]);
 });
 
-test('a function is not reported as uncalled before the end of the run, or without the trait', () => {
+test("a modification's function is not reported as uncalled before the run ends, or if the modification is off", () => {
   const [early, off] = [start(chord, idleTimer), start(chord, idleTimer, { traits: { modified: false } })];
   early.runUntil(SECOND);
   off.run();
   expect([early, off].flatMap(listWarnings)).toEqual([]);
 });
 
-test('a rewind takes back the warning of an undeclared field', () => {
+test('the warning that a modification wrote an undeclared field is gone after a rewind to the start', () => {
   const run = start(chord, { rules: writeSeen });
   const checkpoint = run.snapshot();
   run.run();

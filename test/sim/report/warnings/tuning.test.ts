@@ -104,7 +104,7 @@ test('the fault that limits a link is named', () => {
 });
 
 describe.each([NESTED, SATURATED])('the warning about %s', (lines) => {
-  test('follows a rewind', () => {
+  test('disappears after a rewind to the start, and returns when the run is repeated', () => {
     const { simulation, warnings } = run(lines);
     const again = new Simulation(simulation.plan);
     const start = again.snapshot();
@@ -133,13 +133,19 @@ test.each([
     'links: [{ between: [proxy, server], bandwidth: 1kbit/s }, { between: [client, server], bandwidth: 1kbit/s }]',
     'links.0.bandwidth',
   ],
-])('of two entries with the same bandwidth, the advice names that of the saturated link: %s', (network, entry) => {
-  expect(run(`network: { ${network} }`).advice.join()).toContain(`network.${entry}=`);
-});
+])(
+  'if two links have the same bandwidth, the warning advises changing the setting of the saturated link: %s',
+  (network, entry) => {
+    expect(run(`network: { ${network} }`).advice.join()).toContain(`network.${entry}=`);
+  },
+);
 
-test.each(['1.1Mbit/s', '8Mbit/s'])('a downlink of %s behind a slower uplink is not called saturated', (down) => {
-  const access = `[{ nodes: server, up: 1Mbit/s }, { nodes: proxy, down: ${down} }]`;
-  expect(run(`config: { bytes: 100000 }, network: { access: ${access} }`).warnings).toEqual([
-    expect.stringMatching(/^The uplink of server/),
-  ]);
-});
+test.each(['1.1Mbit/s', '8Mbit/s'])(
+  "a downlink of %s is not reported as saturated if the sender's slower uplink is the bottleneck",
+  (down) => {
+    const access = `[{ nodes: server, up: 1Mbit/s }, { nodes: proxy, down: ${down} }]`;
+    expect(run(`config: { bytes: 100000 }, network: { access: ${access} }`).warnings).toEqual([
+      expect.stringMatching(/^The uplink of server/),
+    ]);
+  },
+);

@@ -155,7 +155,7 @@ function withCatalogueOnly() {
   return { systems: new Map([['supernode', { ...base, operations }]]) };
 }
 
-test('a file that another action brings', () => {
+test('a script may name a file that a join or an addResource adds, but not a misspelling of that file', () => {
   const find = (resource: string) =>
     mistakesIn(
       `system: supernode
@@ -171,7 +171,7 @@ script:
   expect(find('tarea.tx')).toEqual(['4:33 script.0.find.resource: there is no file "tarea.tx" in the catalogue']);
 });
 
-test('a file that nearly has the name', () => {
+test('the error for an unknown file suggests a file with a similar name', () => {
   const text = `system: supernode
 duration: 1m
 participants: { ana: { files: [ tarea.txt ] }, luis: }

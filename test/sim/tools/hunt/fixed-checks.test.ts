@@ -22,21 +22,21 @@ test.each([
   'expect: { all are up: always from 1m }',
   'expect: { progress: always }, workload: { greet: { rate: 1/s, from: 1m } }',
   'expect: { progress: always }, script: { at: 1m, greet: { node: 0 } }',
-])('a fault moves only away from the check of %s, and the hunt says so', (check) => {
+])('a hunt never moves a fault later, towards the fixed time of a check, and reports this limit: %s', (check) => {
   const times = listFaultTimes(`${EARLY}, ${check}`);
   expect(Math.max(...times)).toBeLessThanOrEqual(15);
   expect(new Set(times).size).toBeGreaterThan(20);
   expect(describeUntried(baseOf(scenarioWith(`${EARLY}, ${check}`))).join()).toContain('`until`');
 });
 
-test('faults stay on their sides of a check between them', () => {
+test('a hunt never moves a fault into or across the time window of an expectation', () => {
   const faults = `faults: [${crashAt('10s')}, ${crashAt('3m')}]`;
   const times = listFaultTimes(`duration: 10m, ${faults}, expect: { all are up: always from 1m until 2m }`);
   expect(times.filter((second) => second > 15 && second <= 120)).toEqual([]);
   expect(Math.max(...times)).toBeGreaterThan(240);
 });
 
-test('faults under `hunt` end well before a fixed deadline', () => {
+test('the random faults that a hunt adds occur well before the fixed deadline of an expectation', () => {
   expect(Math.max(...listFaultTimes(`duration: 10m, ${STABLE}, hunt: { faults: [crash: any] }`))).toBeLessThan(40);
 });
 
@@ -45,6 +45,6 @@ test.each([
   'expect: { all are up: stable within 1m of the last fault }',
   `${STABLE}, hunt: { until: 5m }`,
   `${STABLE}, version: 0.9.0`,
-])('a fault also moves to later times with %s', (keys) => {
+])('a hunt may move a scripted fault to a much later time if the scenario has %s', (keys) => {
   expect(Math.max(...listFaultTimes(`${EARLY}, ${keys}`))).toBeGreaterThan(120);
 });

@@ -21,17 +21,23 @@ test.each([
   ['latency: { constant: 1.6ms }', 1.6],
   ['latency: { uniform: [20ms, 80ms] }', 80],
   ['latency: { empirical: [10ms, 90ms, 50ms] }', 90],
-])('variations of the network { %s } reorder messages, with delays of up to %d ms', (network, longest) => {
-  const delays = sampleDelays(`network: { ${network} }`);
-  expect(Math.max(...delays.flat())).toBe(longest);
-  expect(delays.filter((run) => Math.max(...run) > 10 * Math.min(...run)).length).toBeGreaterThan(5);
-});
+])(
+  'a hunt varies the delays of the network { %s } enough to reorder messages, but only up to %d ms',
+  (network, longest) => {
+    const delays = sampleDelays(`network: { ${network} }`);
+    expect(Math.max(...delays.flat())).toBe(longest);
+    expect(delays.filter((run) => Math.max(...run) > 10 * Math.min(...run)).length).toBeGreaterThan(5);
+  },
+);
 
-test.each(['network: { latency: { exponential: 50ms } }', 'version: 0.9.0'])('delays have a tail with %s', (keys) => {
-  expect(Math.max(...sampleDelays(keys).flat())).toBeGreaterThan(100);
-});
+test.each(['network: { latency: { exponential: 50ms } }', 'version: 0.9.0'])(
+  'a hunt draws long-tailed message delays if the scenario has %s',
+  (keys) => {
+    expect(Math.max(...sampleDelays(keys).flat())).toBeGreaterThan(100);
+  },
+);
 
-test('a search with bounded message delays names the setting that allows longer ones', () => {
+test('a hunt with bounded message delays names the setting that allows longer delays', () => {
   const [, setting] = /`(.+?)`/.exec(describeUntried(baseOf(scenarioWith('')))[0]);
   expect(Math.max(...sampleDelays(`hunt: { ${setting} }`).flat())).toBeGreaterThan(100);
 });

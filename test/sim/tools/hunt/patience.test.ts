@@ -10,7 +10,7 @@ import { copies } from '../../../support/systems/copies.ts';
 /** The write reaches the replica a minute after the end of the run. */
 const SLOW = { nodes: 2, duration: '1m', config: { delay: '2m' }, script: [{ at: '1s', write: { node: 0 } }] };
 
-test('without a deadline, a slow system passes with a note', async () => {
+test('a system that converges slowly passes fuzzing with a warning if the scenario sets no deadline', async () => {
   expect(await search(copies, SLOW, { runs: 3 })).toMatchObject({
     result: 'passed',
     warnings: [expect.stringMatching(/"converged".* 2 runs.* slow.* 2m1/)],
@@ -18,7 +18,7 @@ test('without a deadline, a slow system passes with a note', async () => {
 });
 
 test.each([{ expect: [{ converged: 'stable by 1m' }] }, { version: '0.9.0' }])(
-  'a system that converges slowly fails a search if the scenario has %j',
+  'a system that converges slowly fails fuzzing if the scenario has %j',
   async (more) => {
     expect(await search(copies, { ...SLOW, ...more }, { runs: 3 })).toMatchObject({ result: 'failed' });
   },
@@ -28,7 +28,7 @@ describe('a slow system that gets stuck after a lost message', () => {
   const stuck = { ...SLOW, script: [...SLOW.script, { at: '2s', isolate: 1 }] };
   const find = async () => (await search(copies, stuck, { runs: 3 })).counterexample;
 
-  test('fails without a deadline, also in a plain run of the finding', async () => {
+  test('fails fuzzing even without a deadline, and the saved scenario fails in a normal run too', async () => {
     const { diagnosis, scenario } = await find();
     expect(diagnosis.kind).toBe('stuck');
     expect(simulate(copies, scenario).finish().report.result).toBe('failed');
@@ -39,7 +39,7 @@ describe('a slow system that gets stuck after a lost message', () => {
     expect(size.after).toEqual({ faults: 1, operations: 1 });
   });
 
-  test('is explained by the fault, without which it is only slow', async () => {
+  test('is explained by `why` with the fault that loses the message', async () => {
     const { causes } = await explain(copies, (await find()).scenario);
     expect(JSON.stringify(causes)).toContain('isolate');
   });
@@ -48,11 +48,14 @@ describe('a slow system that gets stuck after a lost message', () => {
 test.each([
   ['value', 'converged'],
   ['unused', null],
-])('in a slow system, a mutant that sends no "%s" message violates %s', (name, violated) => {
-  const [scenario, systems] = [{ system: 'copies', ...SLOW }, new Map([['copies', copies]])];
-  const base = createHuntBase(scenario, planFromRaw(scenario, systems));
-  expect(runMutant(base, 1, { kind: 'drop message', name }, systems, Infinity)).toBe(violated);
-});
+])(
+  'mutation testing tells a stuck system from a slow one: dropping all "%s" messages violates the property %s',
+  (name, violated) => {
+    const [scenario, systems] = [{ system: 'copies', ...SLOW }, new Map([['copies', copies]])];
+    const base = createHuntBase(scenario, planFromRaw(scenario, systems));
+    expect(runMutant(base, 1, { kind: 'drop message', name }, systems, Infinity)).toBe(violated);
+  },
+);
 
 test.each([
   ['strategy', 'none', gossip],
@@ -60,9 +63,12 @@ test.each([
   ['fixFingers', 'off', chord],
   ['maintenance', 'off', chord],
   ['successors', 5, chord],
-])('default expectations do not demand what config.%s: %s rules out', async (key, value, system) => {
-  const scenario = { nodes: 6, config: { [key]: value }, faults: [{ at: '5s', crash: 'any' }] };
-  const { reasons, warnings } = await search(system, scenario, { runs: 3 });
-  expect(reasons).toEqual([]);
-  expect(warnings.join()).toContain(`config.${key}`);
-});
+])(
+  'fuzzing skips, with a warning, the default expectations that config.%s: %s makes impossible',
+  async (key, value, system) => {
+    const scenario = { nodes: 6, config: { [key]: value }, faults: [{ at: '5s', crash: 'any' }] };
+    const { reasons, warnings } = await search(system, scenario, { runs: 3 });
+    expect(reasons).toEqual([]);
+    expect(warnings.join()).toContain(`config.${key}`);
+  },
+);

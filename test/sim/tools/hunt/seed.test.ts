@@ -13,7 +13,7 @@ test.each([0, 1, 2, 3, 4, 5])('seed %i is the run of the scenario that a hunt wo
   expect(runSeed(base, seed, systems, Infinity)).toMatchObject({ fingerprint: saved.fingerprint });
 });
 
-test('a seed loads a valid variation only once, and reads no gauges', () => {
+test('a hunt loads the scenario of a seed only once, and does not sample gauges in its run', () => {
   const greeters = systems.get('greeters') as System;
   const [configure, gauges] = [vi.fn(greeters.configure), vi.fn(() => ({}))];
   const watched = new Map([['greeters', { ...greeters, configure, gauges }]]);

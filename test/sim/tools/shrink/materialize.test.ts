@@ -105,7 +105,7 @@ churn: { sessions: { length: { exponential: 1m }, downtime: 10s, crashes: 50% } 
   expect(lives(planOf(written))).toEqual(lives(plan));
 });
 
-test('common requests become operations of the system, and silent churn becomes faults of hosts', () => {
+test("shrinking writes generic file requests as the system's own operations, and host churn as scripted faults", () => {
   const scenario = {
     system: 'gossip',
     duration: '4s',

@@ -7,12 +7,12 @@ test.each([
   '{ study: Why?,\n  set: { system: chord } }',
   "---\n  'study' : >\n    Why?\n",
   '{ "study": "Why?", "scenario": [',
-])('%j is a study', (text) => {
+])('a file with the text %j is detected as a study, and not as a scenario', (text) => {
   expect(findStudyQuestion(text)).toBe('Why?');
   expect(isScenarioText(text)).toBe(false);
 });
 
 test.each(['system: chord\ntitle: "a study: b"', '{"system":"chord","participants":{"study":{}}}'])(
-  '%j is a scenario',
+  'a file with the text %j is detected as a scenario, although the word "study" occurs',
   (text) => expect(isScenarioText(text)).toBe(true),
 );

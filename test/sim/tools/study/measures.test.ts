@@ -48,7 +48,7 @@ test('an unknown measure gets all near names, and no hint if there is none', () 
 
 const greeters = SYSTEMS.get('greeters') as System;
 
-test('a measure has the unit and the words of its metric', () => {
+test('each measure of a study has the unit and the description of its metric', () => {
   const known = availableMeasures(greeters);
   const names = [
     'expectations met',

@@ -9,7 +9,7 @@ const only = (system: System) => new Map([['greeters', system]]);
 const runWith = (set: readonly string[], system = greeters) =>
   executeTask({ run: 'a', seed: '1', set }, new PlanCache(SCENARIO, only(system)));
 
-describe('a run', () => {
+describe('the result of one run of a study', () => {
   test('says whether the expectations hold, unless they were replaced', () => {
     const edits = [[], ['faults={ at: 1s, crash: any }'], ['nodes=3', 'expect=null']];
     expect(edits.map((set) => runWith(set).values['expectations met'])).toEqual([1, 0, undefined]);
@@ -21,7 +21,7 @@ describe('a run', () => {
     expect(run).toMatchObject({ undecided: true, values: { 'expectations met': 0 } });
   });
 
-  test('has no value for what did not happen', () => {
+  test('has no latency if no operation completed, and gives that reason', () => {
     const run = runWith([]);
     expect(Object.keys(run)).toEqual(['run', 'seed', 'set', 'events', 'fingerprint', 'values', 'missing']);
     expect(run.missing['no greetings were completed']).toEqual(['greetings latency']);
@@ -37,7 +37,7 @@ describe('a run', () => {
     });
   });
 
-  test('that throws has the message, and the events so far', () => {
+  test('has the error message and the count of events so far if the system throws', () => {
     const broken = {
       run: 'a',
       seed: '1',

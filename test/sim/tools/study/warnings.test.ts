@@ -8,7 +8,7 @@ import { runStudy, toScenario } from '../../../support/sim/tools.ts';
 const RING = toScenario(chord, 'nodes: 5, duration: 15s, workload: { lookup: { rate: 3/s, until: 10s } }');
 const STORE = toScenario(chord, 'nodes: 4, duration: 10s, workload: { upload: { every: 1s, count: 8 } }');
 
-test('a study marks only the cell whose lookups fail, and warns that its latency includes failures', () => {
+test('a study marks only the parameter value whose lookups fail, and warns that its latency includes failures', () => {
   const vary = { 'network.latency': ['50ms', '150ms'] };
   const results = runStudy(chord, RING, { vary, repeat: 2, measure: ['lookups latency mean', 'lookups correct'] });
   expect(buildPanels(results).map(({ rows }) => rows.map(({ marks }) => marks))).toEqual([
@@ -23,7 +23,7 @@ test.each([
   ['members histogram', /no histogram.*single number/],
   ['maintenance rate p99', /single number/],
   ['lookups correct', /no lookups have ended/],
-])('a study says why "%s" has no value', (measure, why) => {
+])('if the metric "%s" has no value in a study, a warning says why', (measure, why) => {
   expect(listWarnings(runStudy(chord, STORE, { measure }))).toEqual([expect.stringMatching(why)]);
 });
 
@@ -33,7 +33,7 @@ test('a study measures one path length for each upload, and the distribution of 
   expect(buildCurves(results)[0].rows.reduce((sum, { x, estimate }) => sum + x * estimate.mean, 0)).toBeCloseTo(2);
 });
 
-test('`expectations met` has a value if the study sets the expectations', () => {
+test('the metric `expectations met` has a value if the expectations are set in the study file', () => {
   const results = runStudy(chord, STORE, { set: { expect: { members: 3 } }, measure: 'expectations met' });
   expect(results.cells()[0].estimates[0].mean).toBe(0);
 });

@@ -23,8 +23,11 @@ test.each([
     chord,
     'nodes: 4, faults: { at: 1s, crash: n2 }, workload: { lookup: { every: 1s, from: 35s } }',
   ],
-])('why names a known design flaw for "%s": %s', async (about, trait, system, keys) => {
-  const scenario = `{ system: ${system.name}, variant: described, seed: 1, duration: 1m, ${keys},
+])(
+  'if a known design flaw violates "%s", `why` names the feature flag that fixes it: %s',
+  async (about, trait, system, keys) => {
+    const scenario = `{ system: ${system.name}, variant: described, seed: 1, duration: 1m, ${keys},
     expect: { ${about}: stable within 30s of the last fault } }`;
-  expect(JSON.stringify(await explain(system, scenario, { about, events: 100_000 }))).toContain(trait);
-});
+    expect(JSON.stringify(await explain(system, scenario, { about, events: 100_000 }))).toContain(trait);
+  },
+);

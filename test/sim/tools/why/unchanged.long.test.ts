@@ -40,13 +40,16 @@ test.each([
   [ALWAYS_CORRECT, undefined],
   [ALWAYS_CORRECT, 'correct results'],
   [[], undefined],
-])('why does not blame a change for stale results that gossip has too: expect %j, about %s', async (expected, what) => {
-  const workload = [{ addFile: { rate: '0.5/s' } }, { filesOf: { rate: '1/s', from: '30s' } }];
-  const scenario = { system: 'eager', nodes: 5, duration: '50s', config: { t1: '5s' }, workload, expect: expected };
-  const text = await explain(scenario, what);
-  expect(text).toContain('The unchanged system fails too');
-  expect(text).not.toContain('Bug: The modification');
-});
+])(
+  '`why` does not blame a modification for stale results that unmodified gossip has too (case %$)',
+  async (expected, what) => {
+    const workload = [{ addFile: { rate: '0.5/s' } }, { filesOf: { rate: '1/s', from: '30s' } }];
+    const scenario = { system: 'eager', nodes: 5, duration: '50s', config: { t1: '5s' }, workload, expect: expected };
+    const text = await explain(scenario, what);
+    expect(text).toContain('The unchanged system fails too');
+    expect(text).not.toContain('Bug: The modification');
+  },
+);
 
 /** The owner of key 20 crashes at 2 s. The unchanged Chord is wrong only until it has stabilized. */
 const lookUpAt = (...times: readonly string[]) => ({
@@ -58,7 +61,7 @@ const lookUpAt = (...times: readonly string[]) => ({
   expect: ALWAYS_CORRECT,
 });
 
-test('why blames a change for a missed bound that the unchanged system meets with one wrong result', async () => {
+test("`why` blames a user's modification for a failed expectation that the unmodified system meets", async () => {
   const scenario = { ...lookUpAt('1s', '2001ms', '15s'), expect: [{ 'lookups correct': { 'at least': '60%' } }] };
   expect(await explain(scenario, '2')).toContain('Bug: The modification');
 });
@@ -67,8 +70,11 @@ test.each([
   ['15s', '14s', true],
   ['15s', '2001ms', false],
   ['2001ms', '15s', false],
-])('shrink keeps whether the unchanged system passes: a stale lookup at %s may move to %s: %s', (from, to, isKept) => {
-  const options = { systems, hasTime: () => true, withDeadlines: (scenario) => scenario };
-  const [original, candidate] = [from, to].map((at) => firstFailure(lookUpAt('1s', at), options));
-  expect(new SameBug(original, planFromRaw(original.scenario, systems), options).isShownBy(candidate)).toBe(isKept);
-});
+])(
+  'shrinking must not change whether the unmodified system passes: moving a lookup from %s to %s is accepted: %s',
+  (from, to, isKept) => {
+    const options = { systems, hasTime: () => true, withDeadlines: (scenario) => scenario };
+    const [original, candidate] = [from, to].map((at) => firstFailure(lookUpAt('1s', at), options));
+    expect(new SameBug(original, planFromRaw(original.scenario, systems), options).isShownBy(candidate)).toBe(isKept);
+  },
+);
