@@ -28,7 +28,6 @@ describe('the packages', () => {
 
   test('of a run are named in scripts/run, without a version of their own', () => {
     for (const [name, version] of Object.entries(JSON.parse(read('scripts/run/package.json')).dependencies)) {
-      expect(name).toEqual(name);
       expect(version).toBe('*');
       expect(declared[name]).toEqual(expect.any(String));
     }
