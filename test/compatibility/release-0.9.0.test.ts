@@ -52,7 +52,7 @@ test('submissions for lesson 10 get the grades that version 0.9.0 gave them', as
   expect(parseCsv(read('grades.csv'))).toMatchObject(parseCsv(read('outputs/grades.csv')));
 });
 
-test('each link in the plots of a study of version 0.9.0 still opens a run with a recorded fingerprint', async () => {
+test('each link in the plots of a study of version 0.9.0 still reproduces a run that this study recorded', async () => {
   for (const link of read('links/study.txt').match(/(?<=#).+/g)) {
     const { scenario, seed, overrides } = pinVersion(await decodeRun(link));
     const { plan } = loadScenario(scenario.text, { file: scenario.file, systems, seed, overrides });

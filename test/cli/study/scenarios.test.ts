@@ -65,7 +65,7 @@ test('a study varies the system and request rate of a system-independent scenari
   expect(warnings).toEqual([]);
 });
 
-test('a study warns that system-specific Zipf workloads make other files popular in each system', async () => {
+test('a study warns if system-specific Zipf workloads make different files popular in each system', async () => {
   const entry = (file: string, name: string) => `{ file: ${file}, set: { workload.${name}.keys: { zipf: 1 } } }`;
   const { warnings } = await load(
     `scenario: { a: ${entry('ring.yaml', 'download')}, b: ${entry('rumor.yaml', 'whoHas')} }`,

@@ -24,7 +24,7 @@ function arrangeHubs(hubs: number, files: number, viewport = PROJECTOR) {
   return arrangeScene(sceneWith({ form: 'circle', marks, indexes, links }), viewport, 1, WORDS);
 }
 
-it("at a projector's size, the picture has up to four index tables, which cover no node and no other table", () => {
+it("at a projector's size, the web UI draws up to four index tables, which cover no node and no other table", () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 4 }), fc.nat(6), (hubs, files) => {
       const { tables, nodes, texts } = arrangeHubs(hubs, files);

@@ -72,7 +72,7 @@ test('without a scene, the fields of the state are followed', () => {
   );
 });
 
-test('after ten crashes in an idle ring of 30, the list of repair steps has every change of a successor', () => {
+test('after ten crashes in an idle ring of 30, the UIs\' panel "Steps" lists every change of a successor', () => {
   const text = ring(30).replace('[n1, n2]', 'any 10').replace('20s', '8s');
   const { steps } = open(text, { speed: HOPS }).goTo(8).view.scene;
   const told = steps.flatMap(({ result = '' }) =>
@@ -81,7 +81,7 @@ test('after ten crashes in an idle ring of 30, the list of repair steps has ever
   expect(told).toEqual(listNewPointers(text, ({ successors }) => successors[0]).found);
 });
 
-test('after crashes in a large ring, the listed and the omitted repair steps add up to all pointer changes', () => {
+test('after crashes in a large ring, the panel "Steps" lists each pointer change or counts it as omitted', () => {
   const text = ring(50).replace('[n1, n2]', 'any 20').replace('20s', '8s');
   const { steps, detail } = open(text, { speed: HOPS }).goTo(8).view.scene;
   const omitted = Number(/(\d+) steps omitted/.exec(plainText(detail))[1]);
@@ -91,7 +91,7 @@ test('after crashes in a large ring, the listed and the omitted repair steps add
   expect(steps.length + omitted).toBe(all.length);
 });
 
-test('the last repair step gives the time at which the property "ideal ring" holds again', () => {
+test('the UIs\' line "Recovered after …" gives the time from a crash until the ring is ideal again', () => {
   const text = `${ring(5).replace('20s', '2m')}config: { idBits: 6 }\nexpect: { ideal ring: eventually by 2m }`;
   const { sentence, chapters } = open(text, { speed: HOPS }).goTo(120).view;
   const { timeUs } = chapters.findLast(({ kind }) => kind === 'restored');
@@ -103,7 +103,7 @@ test.each([
   ['peers have shut down', 'superpeer', 'crash: south'],
   ['a partition lasts', 'supernode', 'isolate: zoe'],
   ['the database is down', 'news', 'crash: database'],
-])('the list of repair steps does not say "Recovered" if %s', (_, system, fault) => {
+])('the UIs do not say "Recovered" after a fault if %s', (_, system, fault) => {
   const demo = readFileSync(`scenarios/demo/${system}.yaml`, 'utf8')
     .replace('hardened', 'described')
     .replace('12s', '30s');
@@ -122,7 +122,7 @@ test.each([
   expect(clock.now()).toBeLessThan(7500);
 });
 
-test('seeking to a time gives the same list of repair steps as playing to it, and no steps before the fault', () => {
+test('the panel "Steps" is the same after a seek as after playing to that time, and empty before the fault', () => {
   const { state, goTo } = watch(ring(5));
   expect(open(ring(5), { speed: HOPS }).goTo(20).view.scene.steps).toEqual(state().view.scene.steps);
   expect(goTo(1).view.scene.steps).toEqual([]);

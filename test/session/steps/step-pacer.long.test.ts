@@ -108,7 +108,7 @@ test.each(Object.entries(OPERATIONS))(
 const BUSY_RING =
   'system: chord\nnodes: 8\nduration: 45s\nconfig: { idBits: 6 }\nworkload: { lookup: { rate: 3/s } }\n';
 
-test('the step key shows the whole repair of a scripted fault before further requests, also at real-time speed', () => {
+test('the step key shows the whole recovery from a scripted crash before further requests, also in real time', () => {
   const text = `${BUSY_RING}faults: { at: 2s, crash: n3 }`;
   const run = open(text);
   const kinds = stepToEnd(run).map((frame) => (/Recovered/.test(frame) ? '!' : isOfRepair(frame) ? 'c' : 'r'));
@@ -118,7 +118,7 @@ test('the step key shows the whole repair of a scripted fault before further req
   expect(run.state()).toMatchObject({ view: { fingerprint: plain.fingerprint }, pace: { speed: { kind: 'time' } } });
 });
 
-test('under churn, the step key alternates between the steps of requests and of repairs', () => {
+test('under churn, the step key alternates between showing requests and showing the repair of the ring', () => {
   const frames = stepToEnd(open(`${BUSY_RING}churn: { joins: 0.3/s, crashes: 0.1/s }`, { speed: HOPS }));
   expect(frames.map((frame) => (isOfRepair(frame) ? 'c' : 'r')).join('')).toMatch(/(r+c+){6}/);
   expect(frames.join()).toMatch(/\d steps? omitted/);
@@ -134,7 +134,7 @@ test('three presses of the step key advance equally far, whether or not each ste
   expect(look(quick)).toBe(look(slow));
 });
 
-test('the key "slower" doubles the playback time of a repair, and "faster" halves it', () => {
+test('the key "slower" doubles the playback time of the recovery from a crash, and "faster" halves it', () => {
   const [usual, slower, faster] = [HOPS, nextSpeed(HOPS, -1), nextSpeed(HOPS, 1)].map((speed) => {
     const { driver } = open('{ system: chord, nodes: 5, duration: 9s, faults: { at: 1s, crash: n3 } }', {
       speed,

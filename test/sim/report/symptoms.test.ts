@@ -17,7 +17,7 @@ test.each([
   ['closed: always', null],
   ['open: always', null],
 ])(
-  'if a scenario expects a bug that does not occur, and half of the results are wrong, its expectation "%s" is %s',
+  'if an expected violation does not occur but half of the results are wrong, the report labels "%s" as %s',
   (expectation, mark) => {
     expect(listSymptoms(`open: violated, ${expectation}`, CORRECT, WRONG)).toEqual(['gone', mark]);
   },

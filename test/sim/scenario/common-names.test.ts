@@ -7,7 +7,7 @@ test.each([
   ['supernode', 'find'],
   ['superpeer', 'search'],
   ['gossip', 'whoHas'],
-])('in %s, `overdue` and `errorBudget` of the generic operation `request` apply to %s', (system, own) => {
+])('in %s, a deadline and an error budget for the generic `request` apply to %s', (system, own) => {
   const text = `{ system: ${system}, nodes: 8, duration: 1m, overdue: { request: 2s }, errorBudget: { request: 5% } }`;
   const { plan } = loadScenario(text, { file: 'bounds.yaml', systems });
   expect([plan.overdue, plan.errorBudget]).toEqual([{ [own]: 2_000_000 }, { [own]: 0.05 }]);

@@ -45,6 +45,6 @@ test.each([
   'expect: { all are up: stable within 1m of the last fault }',
   `${STABLE}, hunt: { until: 5m }`,
   `${STABLE}, version: 0.9.0`,
-])('a hunt may move a scripted fault to a much later time if the scenario has %s', (keys) => {
+])('a hunt may move a scripted fault much later if no fixed deadline restricts it: %s', (keys) => {
   expect(Math.max(...listFaultTimes(`${EARLY}, ${keys}`))).toBeGreaterThan(120);
 });

@@ -31,7 +31,7 @@ test.each([
 );
 
 test.each(['network: { latency: { exponential: 50ms } }', 'version: 0.9.0'])(
-  'a hunt draws long-tailed message delays if the scenario has %s',
+  'a hunt draws long-tailed delays if the latency has a tail, or with the behaviour of 0.9.0: %s',
   (keys) => {
     expect(Math.max(...sampleDelays(keys).flat())).toBeGreaterThan(100);
   },

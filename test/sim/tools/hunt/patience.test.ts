@@ -18,7 +18,7 @@ test('a system that converges slowly passes fuzzing with a warning if the scenar
 });
 
 test.each([{ expect: [{ converged: 'stable by 1m' }] }, { version: '0.9.0' }])(
-  'a system that converges slowly fails fuzzing if the scenario has %j',
+  'a system that converges slowly fails fuzzing if the scenario, or its pinned version, fixes a deadline: %j',
   async (more) => {
     expect(await search(copies, { ...SLOW, ...more }, { runs: 3 })).toMatchObject({ result: 'failed' });
   },
