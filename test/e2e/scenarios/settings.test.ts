@@ -51,6 +51,7 @@ const SETTINGS: Readonly<Record<string, Settings>> = {
       checkPredecessor: '1s',
       ping: '1s',
       repair: '2s',
+      republish: '2s',
       maintenance: { until: '6s' },
       refresh: 'one',
       tellOldPredecessor: true,
@@ -310,15 +311,16 @@ function withSetting(config: Json, [key, ...rest]: readonly string[], value: unk
   return { ...config, [key]: inner };
 }
 
+test.each([...systems])('each setting of %s has a value to test in this file', (name, system) => {
+  const { values } = entryOf(SETTINGS, 'SETTINGS', name);
+  const schema = z.toJSONSchema(system.settings, { io: 'input', unrepresentable: 'any' }) as Json;
+  expect(Object.keys(values), `give each setting a value in ${import.meta.filename}`).toEqual(pathsIn(schema));
+});
+
 describe.each(eachNth(5, [...systems]))('%s', (name, system) => {
   const { base, values, needs = {} } = entryOf(SETTINGS, 'SETTINGS', name);
-  const schema = z.toJSONSchema(system.settings, { io: 'input', unrepresentable: 'any' }) as Json;
   const scenario = (config: Json, more: Json = {}) => JSON.stringify({ system: name, ...base, ...more, config });
   const usual = base.config as Json | undefined;
-
-  test('has all its settings here', () => {
-    expect(Object.keys(values), `give each setting a value in ${import.meta.filename}`).toEqual(pathsIn(schema));
-  });
 
   const runs = new Map<string, Simulation>();
   const runOf = (text: string) => {
