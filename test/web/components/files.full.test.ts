@@ -1,5 +1,5 @@
 /** What stands beside the picture, what one takes away, and what one opens in a page, in a real browser. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
@@ -101,7 +101,11 @@ describe.skipIf(executablePath === undefined)('a page', () => {
     await page.getByRole('button', { name: /^crash / }).click();
     await page.getByRole('button', { name: 'Back to the run' }).waitFor();
     const fingerprint = await fingerprintOf(page);
-    const file = await saved(page, 'Recording');
+    const download = await saved(page, 'Recording');
+    expect(basename(download)).toBe(`news-unread-twice-${await eventOf(page)}.recording`);
+    // The current event depends on the width of a plot, so the pinned dialog must not name it.
+    const file = join(folder, 'changed.recording');
+    renameSync(download, file);
     expect(await sim(['replay', file, '--no-tui'], { systems })).toMatchObject({ code: 0 });
 
     // The change would be lost, so the page asks first.

@@ -156,7 +156,7 @@ describe.skipIf(executablePath === undefined)('play', () => {
     await page.getByRole('heading', { name: /^n0 looks up key 76[789]/ }).waitFor();
     await page.mouse.click(place.x, place.y);
     await page.getByRole('button', { name: /^Add a peer with identifier 76[789]$/ }).click();
-    await notice(page, /join \(id 76[789]\)/);
+    await notice(page, / 76[789] joins\./);
     await settled(page);
     await page.getByText('With your manual changes.').waitFor();
     const figures = await page.locator('.play td:last-child').allTextContents();
