@@ -11,7 +11,7 @@ export interface Limit {
   readonly rows: readonly RegExp[];
   /** The properties and verdicts that may report damage. The first one must, and is on the page. */
   readonly reports: readonly string[];
-  /** For two rows: a case that shows it. */
+  /** A case that shows the limit: for two rows, or for one row whose own cell does not show it. */
   readonly example?: readonly Hit[];
 }
 
@@ -228,6 +228,12 @@ const superpeer: Column = {
     lyingDisk('files survive restarts'),
     { name: 'Peers behind a NAT', rows: [/^nat/], reports: ['failed', ANYTHING] },
     { name: 'A paused superpeer', rows: [/^(pause|resume)/], reports: ['registered once'] },
+    {
+      name: 'A false suspicion of the peer that stores an upload',
+      rows: [/^degrade$/],
+      reports: ['lost'],
+      example: [{ row: 'degrade', member: 'peer-1', servers: ['north', 'south'], fromS: 9, untilS: 24 }],
+    },
     {
       name: 'A wrong clock while a peer changes its superpeer',
       rows: [/^skew/, SILENCES],

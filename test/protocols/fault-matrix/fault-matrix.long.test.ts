@@ -72,8 +72,9 @@ describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
     const damage = findDamage(name, [hit], simulation);
     const expected = findLimits(column, [hit]);
     expect(withoutExpected(damage, expected), writeScenario(name, SEED, [hit])).toEqual([]);
-    // With other settings, one small run need not reach the limit.
-    if (name in MAIN_COLUMNS) for (const { reports } of expected) expect(Object.keys(damage)).toContain(reports[0]);
+    // With other settings, one small run need not reach the limit. An example has a test of its own.
+    const certain = name in MAIN_COLUMNS ? expected.filter(({ example }) => example === undefined) : [];
+    for (const { reports } of certain) expect(Object.keys(damage)).toContain(reports[0]);
   });
 
   const faults = rows.filter((row) => row in FAULT_ROWS);
