@@ -79,7 +79,7 @@ describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
 
   const faults = rows.filter((row) => row in FAULT_ROWS);
   const limited = name in MAIN_COLUMNS ? sample(faults, name, Object.keys(MAIN_COLUMNS)) : [];
-  test.each(limited)('with limited bandwidth, recovers from the fault "%s" within its documented limits', (row) => {
+  test.each(limited)('with limited bandwidth, the fault "%s" does only the damage that the manual lists', (row) => {
     const aim = findTransfer(name, SEED, SLOW_LINKS);
     const hits = [{ row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24, ...aim }];
     const simulation = simulate(name, SEED, hits, SLOW_LINKS);
@@ -91,7 +91,7 @@ describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
   });
 
   test.each(limited)(
-    'with service times and closed-loop clients, recovers from the fault "%s" within its documented limits',
+    'with service times and closed-loop clients, the fault "%s" does only the damage that the manual lists',
     (row) => {
       const hits = [{ row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24 }];
       const damage = findDamage(name, hits, simulate(name, SEED, hits, {}, true));

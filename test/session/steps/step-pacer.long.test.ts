@@ -108,7 +108,7 @@ test.each(Object.entries(OPERATIONS))(
 const BUSY_RING =
   'system: chord\nnodes: 8\nduration: 45s\nconfig: { idBits: 6 }\nworkload: { lookup: { rate: 3/s } }\n';
 
-test('the step key shows the whole recovery from a scripted crash before further requests, also in real time', () => {
+test('after a scripted crash, the step key shows the whole recovery before the next lookups of the workload', () => {
   const text = `${BUSY_RING}faults: { at: 2s, crash: n3 }`;
   const run = open(text);
   const kinds = stepToEnd(run).map((frame) => (/Recovered/.test(frame) ? '!' : isOfRepair(frame) ? 'c' : 'r'));

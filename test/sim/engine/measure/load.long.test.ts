@@ -36,7 +36,7 @@ test.each(
 });
 
 test.each([1, 10, 30])(
-  "a server with %d closed-loop clients agrees with mean-value analysis and Little's law",
+  "a server with closed-loop clients (N = %d) agrees with mean-value analysis and Little's law",
   (clients) => {
     const thinkS = 0.1;
     const theory = { responseS: 0, throughput: 0 };
