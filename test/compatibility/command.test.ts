@@ -29,6 +29,17 @@ test('each command takes the same arguments and flags', async () => {
   });
 });
 
+test.each([
+  ['list', '--all'],
+  ['study', '--force'],
+  ['study merge', '--force'],
+])('`%s` still has the switch %s, which came with version 0.10.0', async (command, option) => {
+  await inShell(async (shell) => {
+    expect(commandsIn(createProgram(shell, () => {}))[`peerscope ${command}`].options[option]).toBe('switch');
+    return 0;
+  });
+});
+
 test.each(['0.4.0', '0.5.0', '0.6.0', '0.8.0', '0.9.0'])(
   'each command still accepts the options that it had in version %s',
   async (version) => {
