@@ -25,6 +25,14 @@ test('a finding names the version, and the fingerprint of its report', async () 
   expect(warnings).toEqual([]);
 });
 
+test.each([
+  [499_999, ', seed 7, fingerprint 0123456789abcdef.'],
+  [500_000, `${packageJson.version}.`],
+])('a run of %i events that a search has played is not played again', (events, ending) => {
+  const played = { seed: '7', fingerprint: '0123456789abcdef', events };
+  expect(stampFinding(FINDING, systems, undefined, played)).toContain(`${ending}\n`);
+});
+
 test('without time for a run, it names only the version', () => {
   expect(stampFinding(FINDING, systems, () => false)).toContain(`version ${packageJson.version}.\n`);
 });

@@ -39,7 +39,7 @@ test('what each kind of expectation gives', async () => {
     [GONE, `${MILLION}: violated, all are up: always until 1s`],
     ['config: { breaksAtBeat: 2 }', 'all are up: always'],
   ].flatMap(([keys, expected]) => {
-    const { failures, fingerprint: _, ...trial } = trialOf(`${keys}, expect: [ ${expected} ]`);
+    const { failures, fingerprint: _, played: _played, ...trial } = trialOf(`${keys}, expect: [ ${expected} ]`);
     return [`${keys}; ${expected}`, `  ${inLine(trial)}`, ...failures.map((failure) => `  ${inLine(failure)}`), ''];
   });
   await expect(lines.join('\n')).toMatchFileSnapshot('testdata/expectations.txt');

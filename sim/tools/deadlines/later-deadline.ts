@@ -1,0 +1,46 @@
+/** Moves the deadlines in the text of a scenario, and its end with them. */
+import { MINUTE } from '../../base/time.ts';
+import { isBuiltInProperty } from '../../contract/progress.ts';
+import type { System } from '../../contract/system.ts';
+import { deadlineStartText } from '../../scenario/deadlines.ts';
+import { parseRequirement } from '../../scenario/language/requirement.ts';
+import { durationText, entriesOf, type RawMap, readDuration } from '../../scenario/syntax/raw.ts';
+
+const MIN_EXTENSION_US = 5 * MINUTE;
+
+/** How much more time a slow system gets. */
+export const extensionUs = (durationUs: number) => Math.max(durationUs, MIN_EXTENSION_US);
+
+/** By how many extensions the run grows. A rare wrong result needs many more operations to show again. */
+export const countExtensions = (system: System, property: string) => (isBuiltInProperty(system, property) ? 2 : 1);
+
+/**
+ * The scenario with later deadlines for these properties, and no other expectations.
+ * @param properties all with the same number of extensions.
+ */
+export function postponeDeadlines(scenario: RawMap, properties: readonly string[], system: System): RawMap {
+  const moreUs = extensionUs(readDuration(scenario.duration) ?? 0);
+  return moveDeadlines(scenario, properties, moreUs, moreUs * countExtensions(system, properties[0]));
+}
+
+/** The extension, if `postponeDeadlines` has made this scenario. */
+export function findExtensionUs(scenario: RawMap, property: string, system: System): number {
+  const share = (readDuration(scenario.duration) ?? 0) / (1 + countExtensions(system, property));
+  return extensionUs(Math.floor(share));
+}
+
+/** Moves the deadlines by one time, and the end by another. A deadline that would lie before its start is dropped. */
+export function moveDeadlines(scenario: RawMap, properties: readonly string[], byUs: number, endByUs: number): RawMap {
+  const move = (entry: RawMap, property: string) => {
+    const deadline = parseRequirement(String(entry[property]));
+    if (deadline?.kind !== 'stable') return [];
+    const { since, withinUs } = deadline;
+    const us = (since.kind === 'instant' ? since.us : 0) + withinUs + byUs;
+    if (us <= 0) return [];
+    const start = deadlineStartText(since, durationText);
+    const when = since.kind === 'instant' ? `by ${durationText(us)}` : `within ${durationText(us)} of ${start}`;
+    return [{ [property]: `stable ${when}` }];
+  };
+  const expect = entriesOf(scenario, 'expect').flatMap((entry) => properties.flatMap((each) => move(entry, each)));
+  return { ...scenario, duration: durationText(Math.max(0, (readDuration(scenario.duration) ?? 0) + endByUs)), expect };
+}
