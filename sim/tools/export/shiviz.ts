@@ -17,12 +17,12 @@ type Clock = Readonly<Record<string, number>>;
 
 export function* shivizLines({ steps }: Timeline, context: TextContext): Generator<string> {
   yield* HEAD;
+  const hosts = nameHosts([...new Set(steps.map(({ process }) => process))], context);
   const after = new Map<TimelineStep | null, Clock>();
   const last = new Map<Address, Clock>();
   for (const step of steps) {
     const { us, process, sender } = step;
-    // Its regular expression ends a name at a space.
-    const host = escapeLine(nameOf(process, context)).replace(/\s+/g, '_');
+    const host = hosts.get(process) as string;
     const known = mergeClocks(last.get(process) ?? {}, after.get(sender) ?? {});
     const clock = { ...known, [host]: (known[host] ?? 0) + 1 };
     after.set(step, clock);
@@ -30,6 +30,24 @@ export function* shivizLines({ steps }: Timeline, context: TextContext): Generat
     yield `${host} ${JSON.stringify(clock)}`;
     yield `${formatDuration(us)} ${escapeLine(factText(step.fact, context))}`;
   }
+}
+
+/**
+ * ShiViz ends a name at a space, and keeps its hosts in plain objects, which have a `constructor`.
+ * A name that must change does not take the name of another process.
+ */
+function nameHosts(processes: readonly Address[], context: TextContext): ReadonlyMap<Address, string> {
+  const names = new Set(processes.map((process) => nameOf(process, context)));
+  const hosts = new Map<Address, string>();
+  const taken = new Set<string>();
+  for (const process of processes) {
+    const name = nameOf(process, context);
+    let host = escapeLine(name).replace(/\s+/g, '_');
+    while (host in {} || taken.has(host) || (host !== name && names.has(host))) host += '_';
+    taken.add(host);
+    hosts.set(process, host);
+  }
+  return hosts;
 }
 
 function mergeClocks(own: Clock, received: Clock): Clock {

@@ -3,7 +3,7 @@ import { indices } from '../../../../sim/base/collections.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { mermaidDiagram } from '../../../../sim/tools/export/mermaid.ts';
 import type { Timeline } from '../../../../sim/tools/export/timeline.ts';
-import { EMPTY, operationAt, played, QUIET } from './timelines.ts';
+import { EMPTY, operationAt, played, playedBy, QUIET } from './timelines.ts';
 
 const { simulation: ten } = played(`nodes: 10, ${QUIET}`);
 
@@ -50,4 +50,25 @@ describe('a diagram', () => {
     expect(many.rows).toBe(60);
     expect(many.leftOut).toBe(2);
   });
+});
+
+/** A line as Mermaid reads it. */
+const decode = (line: string) =>
+  line
+    .replace(/(style|classDef).*:\S*#.*;/, (styled) => styled.slice(0, -1))
+    .replace(/ as :?(no)?wrap:/, ' as ')
+    .replace(/\$\$.*\$\$/, 'a formula')
+    .replace(/#(\d+);/g, (_, code) => String.fromCharCode(code));
+
+const LOSS = { us: 0, from: 0, to: 1, message: { kind: 'pull' }, reason: 'lost' };
+
+test.each(['wrap:x', 'nowrap:x', 'long'.repeat(20)])('the name of the participant %s stays whole', (name) => {
+  const { timeline, simulation } = playedBy(name, 'other');
+  const { lines } = mermaidDiagram({ ...timeline, losses: [LOSS] }, simulation);
+  expect(decode(lines[1])).toBe(`  participant p0 as ${name}`);
+});
+
+test.each(['lifestyle:2024#1.txt', 'classDef a:b:c;d', '$$x$$'])('the name of the file %s stays whole', (label) => {
+  const { lines } = mermaidDiagram({ ...EMPTY, incidents: [{ us: 0, label }], operations: [operationAt(0)] }, ten);
+  expect(decode(lines[2]).slice(-label.length)).toBe(label);
 });

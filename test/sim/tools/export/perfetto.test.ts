@@ -36,6 +36,15 @@ describe('for Perfetto', () => {
     ]);
   });
 
+  test('no arrow ends before it starts, also without latency', () => {
+    const [start] = played('nodes: 1').timeline.steps;
+    const input = { kind: 'datagram', from: 0, message: { kind: 'beat' } };
+    const steps = [{ ...start }, { ...start }];
+    steps.push({ ...start, process: 1, fact: { what: 'input', address: 1, input }, sender: steps[1] });
+    const [from, to] = eventsOf({ ...EMPTY, steps }).filter(({ ph }) => ph === 's' || ph === 'f');
+    expect(to.ts).toBeGreaterThan(Number(from.ts));
+  });
+
   test('gauges begin with the timeline, and have only numbers', () => {
     const series = { timesUs: [1, 2, 3, 4], values: new Map([['load', [5, 6, Number.NaN, 8]]]) };
     const simulation = { plan: ten.plan, world: ten.world, series } as unknown as Simulation;

@@ -5,10 +5,10 @@ import { StepRecorder } from '../../../../sim/steps/recorder.ts';
 import { type Timeline, TimelineWriter } from '../../../../sim/tools/export/timeline.ts';
 import { loadText } from '../../../support/load-text.ts';
 
-/** Three seconds of greeters. */
-export function played(keys: string, fromUs = 0) {
+/** Three seconds of a system. */
+export function played(keys: string, fromUs = 0, system = 'greeters') {
   const timeline = new TimelineWriter(fromUs);
-  const { plan } = loadText(`{ system: greeters, duration: 3s, ${keys} }`);
+  const { plan } = loadText(`{ system: ${system}, duration: 3s, ${keys} }`);
   const simulation = new Simulation(plan, { observer: new StepRecorder(timeline) });
   simulation.runUntil(plan.durationUs);
   return { timeline, simulation };
@@ -28,3 +28,7 @@ export const operationAt = (startUs: number, issuer = 0, parts: Partial<Operatio
     judgement: null,
     ...parts,
   }) as OperationRecord;
+
+/** A run with participants of these names. */
+export const playedBy = (...names: string[]) =>
+  played(`participants: ${JSON.stringify(Object.fromEntries(names.map((name) => [name, {}])))}`, 0, 'gossip');
