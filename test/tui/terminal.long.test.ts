@@ -70,7 +70,7 @@ describe.skipIf(!hasTmux).concurrent('on a terminal', () => {
 });
 
 describe.skipIf(!hasTmux)('on a terminal', () => {
-  it('ctrl+z gives the shell its screen, and fg brings the dashboard back, also through npm', () =>
+  it('ctrl+z gives the shell its screen, bg leaves it there, and fg brings the dashboard back, also through npm', () =>
     onTerminal('PS1="ready> " bash --norc -i', SMALL, async (terminal) => {
       const modes = async () => [await terminal.fact('alternate_on'), await terminal.fact('cursor_flag')];
       await terminal.until(/ready>/);
@@ -79,6 +79,9 @@ describe.skipIf(!hasTmux)('on a terminal', () => {
       terminal.press('ctrl+z');
       await terminal.until(/before.*Stopped.*ready>/s);
       expect(await modes()).toEqual(['0', '1']);
+      terminal.press('bg; wait; echo "again $?"', 'enter');
+      await terminal.until(/again \d/);
+      expect([...(await modes()), await terminal.fact('mouse_any_flag')]).toEqual(['0', '1', '0']);
       terminal.press('fg', 'enter');
       await terminal.until((screen) => screen.split('\n').slice(2).join() === before.split('\n').slice(2).join());
       expect(await modes()).toEqual(['1', '0']);
