@@ -37,3 +37,12 @@ test('a factor may have the name of a measure', () => {
   expect(names).toEqual(['time-outs (varied)', 'seed', 'fingerprint', 'events', 'time-outs']);
   expect(runsParquet(results).length).toBeGreaterThan(100);
 });
+
+test.each([
+  ['{ "1.1": { nodes: 4 }, "1.10": { nodes: 5 } }', ['1.1', '1.10']],
+  ['{ "007": { nodes: 4 }, "1e3": { nodes: 5 } }', ['007', '1e3']],
+  ['{ network.loss: [0.0, 0.10] }', [0, 0.1]],
+])('the levels %s are numbers in Parquet only if no label changes by that', (levels, column) => {
+  const results = resultsOf(`vary: { release: ${levels} }\nrepeat: 1\nmeasure: time-outs`, () => ({ values: {} }));
+  expect(runColumns(results)[0].data).toEqual(column);
+});
