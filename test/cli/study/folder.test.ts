@@ -77,6 +77,12 @@ test('a study refuses to overwrite a CITATION.cff in which the authors have ente
   await expect(prepare('results')).rejects.toThrow(/CITATION\.cff was edited/);
 });
 
+test('a study asks before it replaces the files of a recent folder that has lost its checksums', async () => {
+  edit('results/CITATION.cff', '0.4.0', '0.10.0');
+  edit('results/study.yaml', 'repeat: 8', 'repeat: 9');
+  await expect(prepare('results')).rejects.toThrow(/study\.yaml, .*results\.csv.*--force/s);
+});
+
 test('a study writes nothing if the user declines to overwrite an existing file', async () => {
   writeFiles(home, { 'thesis/results.csv': 'mine' });
   await expect(prepare('thesis', { typed: 'n\n' })).rejects.toThrow(/--force/);
