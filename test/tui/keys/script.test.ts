@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseScript } from '../../../tui/keys/script.ts';
+import { findScriptWarning, parseScript } from '../../../tui/keys/script.ts';
 
 describe('the file of --keys', () => {
   it('is parsed into key presses, typed text, waits and jumps in time, and may have comments', () => {
@@ -45,4 +45,13 @@ describe('the file of --keys', () => {
   ])('%j is no line of a script', (text, problem) => {
     expect(parseScript(text, 'k')).toEqual({ ok: false, problems: [problem] });
   });
+});
+
+it('only a script with clicks and no version gets a warning, whose lines end it', () => {
+  const warning = findScriptWarning('space\nclick 3 4', 'keys.txt') ?? '';
+  expect(warning).toMatch(/^keys\.txt:2: /);
+  const lines = warning.match(/version [\d.]+/g) ?? [];
+  expect(lines).toHaveLength(2);
+  for (const text of ['space', ...lines.map((line) => `${line}\nclick 3 4`)])
+    expect(findScriptWarning(text, 'keys.txt')).toBeNull();
 });
