@@ -48,9 +48,10 @@ export interface ModifiedConfig {
 /**
  * What a modification has used in a run: one of its functions, an undeclared field, an undeclared
  * kind of message, or a handler that it lacks. Functions and handlers are named by their paths.
+ * Any code, also outside a modification, may pass an argument too many.
  */
 export interface Use {
-  readonly kind: 'function' | 'field' | 'message' | 'handler';
+  readonly kind: 'function' | 'field' | 'message' | 'handler' | 'argument';
   readonly name: string;
 }
 
@@ -78,6 +79,11 @@ export function describeMistake({ kind, name }: Use): { readonly evidence: strin
       return {
         evidence: `The role ${role} has no handler for the ${section === 'timers' ? 'timer' : 'datagram'} "${input}".`,
         remedy: `Handle it in modify, with ${section}: { ${role}: { ${input}(…) { … } } }, unless it was meant for another role.`,
+      };
+    case 'argument':
+      return {
+        evidence: `ctx.${name} takes one argument, and ignores the second: int(0, n) is always 0.`,
+        remedy: 'Write int(n) for a number from 0 to n − 1, or low + int(high − low).',
       };
     case 'function': {
       const remedies: Readonly<Record<string, string>> = {
