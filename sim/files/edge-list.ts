@@ -33,7 +33,9 @@ export function parseEdgeList(table: Table, options: Options, notes: Notes): Edg
   if (rows.every(endsWithBraces)) return { ...found, ...readBraces(edges), list: { table, header, third: -1 } };
   if (header === undefined && options.columns === undefined) {
     if (isCaida(table)) return { ...found, format: 'AS relationships' };
-    for (const row of rows) checkUnnamedColumns(row);
+    // Lines of different lengths may list neighbours, of which a choice of columns would keep only one.
+    const setting = rows.every((row) => row.cells.length === rows[0].cells.length) ? { setting: COLUMNS } : {};
+    for (const row of rows) checkUnnamedColumns(row, setting);
   }
   const others = (header?.cells ?? ['', '', '']).flatMap((name, index) =>
     ends.includes(index) || (header !== undefined && isUnnamed(name)) ? [] : [index],
@@ -94,9 +96,9 @@ function readNode(row: Row, cell: number): string {
   return /^\d+(\.0+|(\.\d+)?e\+\d+)$/i.test(name) ? String(Number(name)) : name;
 }
 
-function checkUnnamedColumns(row: Row): void {
+function checkUnnamedColumns(row: Row, hint: { readonly setting?: string }): void {
   const found = `${counted(widthOf(row), 'column')} without names`;
-  if (widthOf(row) > 3) refuse({ row, cell: 3, found, expected: 'two nodes, and at most a delay', setting: COLUMNS });
+  if (widthOf(row) > 3) refuse({ row, cell: 3, found, expected: 'two nodes, and at most a delay', ...hint });
   if (isWord(row.cells[2])) refuse({ row, cell: 2, expected: 'a delay after two nodes', setting: COLUMNS });
 }
 

@@ -155,8 +155,13 @@ export function isMatrix(grid: Grid): boolean {
   return refuse({ row: rows[0], found, expected: 'to know which', setting: '`form: matrix` or `form: links`' });
 }
 
-/** A square of 0 and 1. As a list of links, it would have only these two nodes. */
+/**
+ * A square of 0 and 1, which as a list of links would have only these two nodes. Or a square of
+ * weights with a diagonal of 0, if it is too wide for two nodes and a delay.
+ */
 export function isAdjacencyMatrix({ rows, start }: Grid): boolean {
   const isBinary = ({ cells }: Row) => cells.slice(start).every((cell) => /^[01](\.0)?$/.test(cell));
-  return rows.length > 2 && maxWidth(rows) - start === rows.length && rows.every(isBinary);
+  if (rows.length <= 2 || maxWidth(rows) - start !== rows.length) return false;
+  const hasNoLoop = ({ cells }: Row, index: number) => /^0(\.0+)?$/.test(cells[start + index] ?? '');
+  return rows.every(isBinary) || (rows.length > 3 && rows.every(hasNoLoop));
 }

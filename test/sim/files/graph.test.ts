@@ -67,7 +67,6 @@ describe('an edge list', () => {
     ['a count above the links', 'Nodes,3\n1,2\n2,3', { header: true }, '1 2 3: 1-2, 2-3'],
     ['row numbers or nodes', 'id,parent,child\n1,a,b', { columns: { from: 'parent', to: 'child' } }, 'a b: a-b'],
     ['row numbers without a header', '0,a,b\n1,b,c', { columns: { from: 2, to: 3 } }, 'a b c: a-b, b-c'],
-    ['an adjacency matrix', '0 1 1\n1 0 0\n1 0 0', { columns: { from: 1, to: 2 } }, '0 1: 0-1'],
   ])('with %s is refused, until a setting decides', (_, text, options, graph) => {
     expect(read(text)).toMatch(new RegExp(`^refused in line 1: .*\`${Object.keys(options)[0]}`));
     expect(read(text, options)).toBe(graph);
@@ -81,6 +80,15 @@ test.each<[string, GraphOptions, number]>([
   ['0 3\n0 1\n1 2\n2 3', {}, 0],
 ])('%j with %j has %i warnings about a line of counts', (text, options, count) => {
   expect(parseTopology(text, options).warnings).toEqual(Array(count).fill(expect.stringMatching(/Line 1.*`header/)));
+});
+
+test.each([
+  ['an adjacency matrix', '0 1 1\n1 0 0\n1 0 0'],
+  ['a matrix of weights', '0 5 0 2\n5 0 3 0\n0 3 0 7\n2 0 7 0'],
+  ['a matrix of weights with names', ',a,b,c,d\na,0,5,0,2\nb,5,0,3,0\nc,0,3,0,7\nd,2,0,7,0'],
+  ['a list of neighbours', '1 2 3 4\n2 1\n3 1 4\n4 1 3\n5 4'],
+])('%s is refused without the advice to read two of its columns as links', (_, text) => {
+  expect(read(text)).toMatch(/^refused in line 1: [^`]*$/);
 });
 
 const EDGE = 'edge [ source 1 target 2 ]';
