@@ -128,3 +128,50 @@ test.each([
 ])('%j has one event with %j', (text, options) => {
   expect(read(text, options)).toBe('b 0 5');
 });
+
+describe('a table with a column of states', () => {
+  const table = (name: string, ...states: string[]) =>
+    `node,start,end,${name}\na,0,60,${states[0]}\na,60,70,${states[1]}\nb,0,90,${states[1]}`;
+
+  test.each([
+    ['state', 'up', 'down'],
+    ['Node Status', 'Online', 'OFFLINE'],
+    ['type', 'uptime', 'outage'],
+    ['available', '1', '0'],
+    ['is_up', 'True', 'False'],
+    ['is_down', 'no', 'yes'],
+  ])('%s: a period that is %s is a session, and one that is %s is none', (...column) => {
+    expect(read(table(...column))).toBe('a 0 60, b');
+  });
+
+  test.each([
+    ['state', 'up', 'up'],
+    ['status', 'ok', 'running'],
+    ['status', '1', '1'],
+    ['available', '1', 'true'],
+    ['status', 'left', 'crashed'],
+    ['end_reason', 'crash', 'offline'],
+    ['files', '1', '0'],
+  ])('%s with %s and %s has only sessions', (...column) => {
+    expect(read(table(...column))).toBe('a 0 60 60 70, b 0 90');
+  });
+
+  test.each([
+    ['an unknown state', table('state', 'degraded', 'down')],
+    ['numbers that may be exit codes', table('status', '1', '0')],
+    ['only outages', table('state', 'down', 'down')],
+    ['a state that may be the one after the session', 'node,start,end,status\na,0,60,offline\nb,5,NA,online'],
+    ['an outage within a session', 'node,start,end,state\na,0,60,up\na,10,20,down'],
+  ])('is refused with %s', (_, text) => {
+    expect(read(text)).toMatch(/^refused in line \d/);
+  });
+
+  test('counts its dates from the first period, also if that is downtime', () => {
+    const text = 'node,start,end,state\na,1634551200,1634551210,down\na,1634551210,1634551260,up';
+    expect(read(text)).toBe('a 10 60');
+  });
+
+  test('has only sessions under an earlier version', () => {
+    expect(read(table('state', 'up', 'down'), { uncorrected: ['tracesHaveStates'] })).toBe('a 0 60 60 70, b 0 90');
+  });
+});

@@ -64,6 +64,13 @@ test.each([
   expect(countCrashes(run(`nodes: 3\n${trace}\n${more}`))).toEqual([crashes]);
 });
 
+test('a participant whose only state in a trace is down never starts', () => {
+  const { world } = run(
+    'nodes: 2\nchurn: { trace: s }\ndata: { s: "host,state,start,end\\na,up,0,600\\nb,down,0,600" }',
+  );
+  expect(world.live).toHaveLength(1);
+});
+
 test('a trace of events applies to its class, and says who crashes', () => {
   const { world } = run(`nodes: 5\nchurn: { nodes: '2-4', trace: s }\ndata: { s: "1,a,crash\\n2,b,leave" }`);
   expect(indices(5).map((address) => world.process(address).status)).toEqual(['up', 'up', 'down', 'gone', 'up']);
