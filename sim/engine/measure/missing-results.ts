@@ -30,7 +30,7 @@ export interface Missing {
   readonly count?: number;
 }
 
-interface Tally {
+export interface Tally {
   /** The end of the settling time. A fault may move it, and so leave out all earlier operations. */
   readonly fromUs: number;
   readonly total: number;
