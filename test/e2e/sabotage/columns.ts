@@ -31,11 +31,11 @@ const systems = new Map(Object.entries(own));
 const pathOf = (name: string) => fileURLToPath(new URL(name, import.meta.url));
 const scenarioOf = (row: Circumstance) => ({ ...SCENARIO, ...row.scenario });
 
-function withProgress(row: Circumstance): Circumstance {
+export function withProgress(row: Circumstance, property = 'progress'): Circumstance {
   const scenario = scenarioOf(row);
   return {
     ...row,
-    scenario: { ...scenario, expect: [...scenario.expect, { progress: 'stable within 10s of quiescence' }] },
+    scenario: { ...scenario, expect: [...scenario.expect, { [property]: 'stable within 10s of quiescence' }] },
   };
 }
 
@@ -52,7 +52,7 @@ async function command(line: string, row: Circumstance, edits = {}, ...more: str
 function live(row: Circumstance) {
   const { system, config } = scenarioOf(row);
   // The default timeout is 100 ms of real time at this speed. On a busy host, that starts a retry storm.
-  const edits = system === 'saboteurs' ? { config: { ...config, timeoutUs: 10_000_000 } } : {};
+  const edits = /saboteurs/i.test(system) ? { config: { ...config, timeoutUs: 10_000_000 } } : {};
   return command('live s.yaml --no-multicast --speed 10', withProgress(row), edits);
 }
 
@@ -69,8 +69,15 @@ function runAsProcess(args: readonly string[], cwd: string): Promise<{ code: num
 }
 
 async function fuzzed(row: Circumstance, eventually: readonly string[]) {
-  const { system, workload, expect: _, ...rest } = scenarioOf(row);
-  const options = { ...rest, operations: Object.assign({}, ...workload), runs: 3, within: '10s', always: ['safe'] };
+  const { system, workload, expect: expected, ...rest } = scenarioOf(row);
+  const always = Object.keys(expected[0] ?? SCENARIO.expect[0]);
+  const options = {
+    ...rest,
+    operations: Object.assign({}, ...workload),
+    runs: 3,
+    within: '10s',
+    always,
+  };
   const texts: string[] = [];
   const warnings = vi.spyOn(process, 'emitWarning').mockImplementation((text) => void texts.push(String(text)));
   try {
@@ -101,7 +108,7 @@ function check(row: Circumstance) {
 
 function maelstrom(row: Circumstance) {
   const { system, config } = scenarioOf(row);
-  const { sabotage = system === 'swallowers' ? 'swallows' : 'none', after = 0 } = config;
+  const { sabotage = { swallowers: 'swallows', halfSaboteurs: 'half' }[system] ?? 'none', after = 0 } = config;
   const line = 'maelstrom test -w unique-ids --node-count 2 --rate 2 --time-limit 60 --shrink-seconds 0 --quiet';
   return command(line, row, {}, '--bin', pathOf('./testdata/ids.cjs'), sabotage, String(after));
 }

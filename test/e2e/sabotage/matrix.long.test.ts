@@ -6,7 +6,7 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { stopProcesses } from '../../../real/hosted/processes.ts';
 import { isFull, sample } from '../../support/long.ts';
-import { type Circumstance, COLUMNS } from './columns.ts';
+import { type Circumstance, COLUMNS, withProgress } from './columns.ts';
 
 afterAll(stopProcesses);
 
@@ -32,6 +32,34 @@ const stalls = (violation: RegExp, warning: RegExp) => ({
   study: warns(warning),
   check: warns(/of 2 operations succeeded/),
   verify: 'It compares runs, and judges none: a stalled system is deterministic too.',
+});
+
+const LEFT_OUT = warns(/leave out \d+ operations without a result, because nothing expects "progress"/);
+const FAILS_HALF = {
+  ...everywhere(fails(/ended without a result/)),
+  run: warns(/\d+ of \d+ \w+ were not correct/),
+  hunt: LEFT_OUT,
+  fuzz: LEFT_OUT,
+  study: LEFT_OUT,
+  check: warns(/1 of 2 operations succeeded/),
+  verify: 'It compares runs, and judges none.',
+  'maelstrom test': warns(/availability 5\d/),
+};
+
+/** A built-in system that fails half of these operations, with one of its invariants. */
+const halfOf = (system: string, operation: string, invariant: string) => ({
+  scenario: {
+    system,
+    nodes: 3,
+    workload: [{ [operation]: { every: '1s', from: '5s' } }],
+    expect: [{ [invariant]: 'always' }],
+  },
+  cells: {
+    ...FAILS_HALF,
+    check: 'The row of the small system covers it, since it counts the successes in the same way for each system.',
+    'live + progress': 'The row of the small system covers it.',
+    'maelstrom test': 'It tests programs, and no built-in system.',
+  },
 });
 
 const CORRECT = { ...everywhere(PASSES), hunt: warns(/No violation in 3 runs/) };
@@ -69,6 +97,12 @@ const ROWS: Record<string, Circumstance & { readonly cells: Record<Column, Cell>
       'maelstrom test': fails(/no generate succeeded/),
     },
   },
+  'fails half of its operations': { scenario: { system: 'halfSaboteurs' }, cells: FAILS_HALF },
+  'is Chord, and fails half of its lookups': halfOf('halfChord', 'lookup', 'at least one ring'),
+  'is gossip, and fails half of its queries': halfOf('halfGossip', 'whoHas', 'no fabrication'),
+  'is the news cluster, and fails half of its reads': halfOf('halfNews', 'read', 'no publish appears twice'),
+  'has supernodes, and fails half of its searches': halfOf('halfSupernode', 'search', 'no wrong location'),
+  'has superpeers, and fails half of its searches': halfOf('halfSuperpeer', 'search', 'no wrong peer'),
   "throws on a peer's message": {
     scenario: { config: { sabotage: 'throws' } },
     cells: everywhere(fails(/on purpose/)),
@@ -163,4 +197,11 @@ describe.each(Object.entries(ROWS))('a system that %s', (name, row) => {
       });
     });
   }
+});
+
+describe.each(Object.entries(ROWS).filter(([name]) => name.includes('fails half')))('a system that %s', (_, row) => {
+  test('also violates "correct results" alone', async () => {
+    const { code, text } = await COLUMNS.run(withProgress(row, 'correct results'));
+    expect({ code, text }).toEqual({ code: 1, text: expect.stringMatching(/ended\s+without\s+a\s+result/) });
+  });
 });

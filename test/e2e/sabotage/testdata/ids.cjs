@@ -9,7 +9,7 @@ node.serve({
     const id = [node.name, asked];
     const sabotage = asked++ < after ? 'none' : node.bug;
     if (sabotage === 'hangs') return null;
-    if (sabotage === 'refuses') return node.error(11);
+    if (sabotage === 'refuses' || (sabotage === 'half' && asked % 2 === 0)) return node.error(11);
     if (sabotage === 'dies') process.exit(0);
     try {
       if (sabotage === 'swallows') require('node:child_process').execSync('true');
