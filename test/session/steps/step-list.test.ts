@@ -88,7 +88,7 @@ test('after crashes in a large ring, the panel "Steps" lists each pointer change
   const all = [({ successors }) => successors[0], ({ predecessor }) => predecessor].flatMap(
     (read) => listNewPointers(text, read).found,
   );
-  expect(steps.length + omitted).toBe(all.length);
+  expect(steps.filter(({ isSummary }) => !isSummary).length + omitted).toBe(all.length);
 });
 
 test('the UIs\' line "Recovered after …" gives the time from a crash until the ring is ideal again', () => {
