@@ -78,6 +78,40 @@ describe.skipIf(executablePath === undefined)('a run in the browser', () => {
     await page.close();
   });
 
+  it("in a demonstration, a presenter's remote plays the steps of a partition, and a button heals it", async () => {
+    const tab = await newTab(browser);
+    const { page } = tab;
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await open(tab, await written('demo/superpeer', folder), '#0:11.0');
+    const button = (name: RegExp) => page.getByRole('button', { name });
+    const pressFor = async (key: string, rows: number) => {
+      await page.keyboard.press(key);
+      await soon(async () => expect(await page.locator('.step-list li').count()).toBe(rows));
+      await button(/^Play$/).waitFor();
+    };
+    const [stage, steps] = await Promise.all(['.stage', '.step-list'].map((each) => page.locator(each).boundingBox()));
+    expect([stage.x, steps.x > stage.width]).toEqual([0, true]);
+    expect([await button(/Next step|event forward/).count(), await page.locator('.detail').count()]).toEqual([1, 0]);
+
+    await page.locator('#picture [aria-label^=north]').click({ force: true });
+    await button(/let north leave/).waitFor();
+    expect(await button(/heal/).count()).toBe(0);
+    await button(/partition north/).click();
+    await button(/heal/).waitFor();
+    for (const [index, key] of ['PageDown', 'ArrowRight', 'PageDown'].entries()) await pressFor(key, index + 1);
+    await pressFor('PageUp', 2);
+    await pressFor('ArrowLeft', 1);
+
+    const event = await eventOf(page);
+    await page.keyboard.press('.');
+    await soon(async () => expect(await eventOf(page)).toBe(event + 1));
+    await page.getByRole('slider').press('ArrowLeft');
+    await soon(async () => expect(await eventOf(page)).toBe(event));
+    await button(/heal/).click();
+    await page.locator('.step-list h2', { hasText: 'after heal' }).waitFor();
+    await page.close();
+  });
+
   it('explains, steps back and on, plays, crashes a process, and returns', async () => {
     const { page, problems } = desktop;
     await open(desktop, await writtenFromText(JOINING, folder));

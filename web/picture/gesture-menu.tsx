@@ -2,8 +2,10 @@
 import { type CSSProperties, useEffect, useEffectEvent, useRef } from 'react';
 import type { SessionAction } from '../../session/action.ts';
 import type { Point } from '../../session/picture/scene-layout.ts';
-import { crash, isolate, restart } from '../../session/view/what-if-menu.ts';
-import { t } from '../language/t.ts';
+import { crash, HEAL, isolate, isPartitioned, leave, restart } from '../../session/view/what-if-menu.ts';
+import { capitalize } from '../../sim/base/format.ts';
+import type { Action } from '../../sim/index.ts';
+import { t, tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
 import type { GestureProps, MenuTarget } from './gestures.ts';
 import type { PictureView } from './viewport.ts';
@@ -48,7 +50,8 @@ export function GestureMenu({ page, view, act, target, close }: GestureMenuProps
 }
 
 /** The operations of the scenario's `play.menu`, and the faults. */
-function processItems({ peers, processMenu }: PageState, address: number): readonly MenuItem[] {
+function processItems(page: PageState, address: number): readonly MenuItem[] {
+  const { peers, processMenu } = page;
   const peer = peers.at(address);
   if (peer === undefined || peer.status === 'gone') return [];
   const { name } = peer;
@@ -60,8 +63,12 @@ function processItems({ peers, processMenu }: PageState, address: number): reado
     ),
     [t('Crash {peer}', { peer: name }), { kind: 'whatIf', action: crash([peer]) }],
     [t('Isolate {peer}', { peer: name }), { kind: 'whatIf', action: isolate([peer]) }],
+    ...(peer.status === 'up' ? [toItem(`let ${name} leave`, leave([peer]))] : []),
+    ...(isPartitioned(page) ? [toItem(HEAL.text, HEAL.does)] : []),
   ];
 }
+
+const toItem = (text: string, action: Action): MenuItem => [capitalize(tRun(text)), { kind: 'whatIf', action }];
 
 /** The selected peer is the client of the lookup, or else the first live one. */
 function ringItems({ scene: { places, marks }, peers, selected }: PageState, identifier: number): readonly MenuItem[] {

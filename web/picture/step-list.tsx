@@ -8,7 +8,12 @@ import { StyledText } from './shapes.tsx';
 /** More rows would slow down each frame. The log has all events. */
 const MAX_ROWS = 60;
 
-export function StepList({ page: { scene, peers, followedId, isCalm } }: { readonly page: PageState }) {
+/** Whether the heading says which faults the steps follow, as in the dashboard. */
+export const hasCauseInHeading = ({ scene, isCalm }: PageState) =>
+  isCalm && scene.showsChanges === true && scene.steps !== undefined;
+
+export function StepList({ page }: { readonly page: PageState }) {
+  const { scene, peers, followedId, isCalm } = page;
   const groups = groupSteps(scene.steps ?? []).slice(-MAX_ROWS);
   // An empty list keeps its room between two requests.
   if (scene.steps === undefined || (groups.length === 0 && followedId === undefined && !scene.showsChanges))
@@ -20,18 +25,26 @@ export function StepList({ page: { scene, peers, followedId, isCalm } }: { reado
   );
   return (
     <section className="step-list">
-      <h2>{t('Steps')}</h2>
+      <h2>
+        {t('Steps')}
+        {hasCauseInHeading(page) && (
+          <small>
+            {' '}
+            <StyledText words={scene.detail} />
+          </small>
+        )}
+      </h2>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
       <div tabIndex={0}>
         <ol>
           {groups.map((group, index) => {
-            const [{ number, fate, isWrong, isSummary }] = group;
+            const [{ number, fate, isWrong, isSummary, tone }] = group;
             const isCurrent = fate === 'sent' || (scene.showsChanges && index === groups.length - 1);
             const [from, to, what, result] = describeGroup(group, scene, nameOf);
             return (
               <li
                 key={index}
-                className={isSummary ? 'recovered' : isWrong ? 'lost' : fate}
+                className={isSummary ? `ending ${tone}-ending` : isWrong ? 'lost' : fate}
                 aria-current={isCurrent ? 'step' : undefined}
               >
                 <span>{number}.</span>
