@@ -24,7 +24,7 @@ import type { Shell } from '../shell/shell.ts';
 const SCENARIO = /\.ya?ml$/;
 
 /** Has a folder for each earlier release, with the tasks that have changed since. */
-const ARCHIVE = join(PROJECT, 'archive');
+const ARCHIVE = join(PROJECT, 'cli/lesson/archive');
 
 /**
  * @param against a file or a folder. Default: the shipped lessons and scenarios, and the famous bugs.

@@ -24,7 +24,7 @@ export type AssignedScenario = Omit<RecordingOrigin, 'engine'> &
 export type AssignedLesson = Recording & Archived;
 
 interface Archived {
-  /** Only for an earlier form of a shipped task, from the folder `archive`. */
+  /** Only for an earlier form of a shipped task, from the folder `cli/lesson/archive`. */
   readonly archived?: {
     /** The last release that had this form. */
     readonly release: string;

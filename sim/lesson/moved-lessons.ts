@@ -21,7 +21,7 @@ export interface ProgressMove {
   readonly isComplete: boolean;
 }
 
-/** By the id of today's lesson. `archive/README.md` says when to add one. */
+/** By the id of today's lesson. `cli/lesson/archive/README.md` says when to add one. */
 export const MOVES: Readonly<Partial<Record<string, ProgressMove>>> = {
   '9ee17da32efc7bbc': {
     lesson: '01-a-key-finds-its-peer',
