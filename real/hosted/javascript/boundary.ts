@@ -52,7 +52,7 @@ export interface Setup {
 /** What `wasm-guard.ts` adds to the exports of a module. */
 export const WASM_EXPORTS = { table: 'peerscope:guard', start: 'peerscope:start' } as const;
 
-export type Step = Parameters<Process['step']>;
+export type StepArguments = Parameters<Process['step']>;
 
 /** What Peerscope gives a realm. Its functions are synchronous, and never make a promise. */
 export interface Outside extends Setup, Launch {
@@ -72,12 +72,12 @@ export interface Outside extends Setup, Launch {
   /** A valid module with counters in its loops, or null if they cannot be added. */
   guardWebAssembly(wasm: Uint8Array): Uint8Array | null;
   /** Ends this step, and blocks until the next one. Only a realm with a thread of its own has it. */
-  readonly block: ((output: Output) => Step) | null;
+  readonly block: ((output: Output) => StepArguments) | null;
 }
 
 /** What a realm gives Peerscope. */
 export interface Inside {
-  step(...step: Step): Output;
+  step(...step: StepArguments): Output;
   /** Called for each new promise during a step. Only `then` and `await` give it a parent. */
   onCreated(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void;
   /** Called for each promise that is resolved or rejected during a step. */

@@ -1,7 +1,7 @@
 /** The entry of the threads that `thread.ts` starts. */
 import { type MessagePort, workerData } from 'node:worker_threads';
 import type { Launch, Output } from '../program.ts';
-import type { BundledFile, Setup, Step } from './boundary.ts';
+import type { BundledFile, Setup, StepArguments } from './boundary.ts';
 import { Mailbox } from './mailbox.ts';
 import { startRealm } from './realm.ts';
 
@@ -17,10 +17,10 @@ export interface ThreadData {
 const { files, setup, launch, prelude, port, counts } = workerData as ThreadData;
 const mailbox = new Mailbox(port, counts, 1);
 
-function block(output: Output): Step {
+function block(output: Output): StepArguments {
   mailbox.send(output);
-  return mailbox.receive<Step>()!;
+  return mailbox.receive<StepArguments>()!;
 }
 
 const realm = startRealm(files, setup, launch, { block, prelude });
-for (let step = mailbox.receive<Step>()!; ; ) step = block(realm.step(...step));
+for (let step = mailbox.receive<StepArguments>()!; ; ) step = block(realm.step(...step));
