@@ -388,21 +388,31 @@ export type StoreTag = StorePurpose & { readonly transfer?: number };
 type StorePurpose =
   /** @property redirects how many more neighbours may be named in place of the peer `at`. */
   | { readonly kind: 'store'; readonly found: StoreLookup; readonly at: Peer; readonly redirects: number }
-  /** The copies of a file whose owner is the uploader itself. */
-  | { readonly kind: 'storeCopies'; readonly found: StoreLookup; readonly copying?: Copying }
-  /** The copies that a request waits for. */
-  | { readonly kind: 'chain'; readonly request: RequestId; readonly copying?: Copying }
+  | (Waiter & { readonly copying: Copying })
   | { readonly kind: 'restore'; readonly to: Peer; readonly drop: readonly SharedFile[] }
   /** @property next the peers to ask if none of the `tried` peers takes the files. */
   | { readonly kind: 'handOver'; readonly next: readonly Peer[]; readonly tried: readonly Address[] };
 
-/** The progress of an owner that sends each copy itself. */
-export interface Copying {
+/** Who waits for the replicas of a file. */
+export type Waiter =
+  /** The peer's own upload, if it is the owner itself. */
+  | { readonly kind: 'storeCopies'; readonly found: StoreLookup }
+  /** The request of another peer. */
+  | { readonly kind: 'chain'; readonly request: RequestId };
+
+/** The progress of a peer that makes replicas. */
+export type Copying = {
   readonly files: readonly SharedFile[];
-  /** How many peers have the files so far. */
+  /** How many peers should have the files, and how many have them so far; both include this peer. */
+  readonly copies: number;
   readonly holders: number;
+  /** The peers that it has not asked yet, in order of preference. */
   readonly rest: readonly Peer[];
-}
+} /** One successor gets the files and passes them on. */ & (
+  | { readonly kind: 'chain'; readonly first: Address }
+  /** The owner sends each copy itself, and acknowledges at `dueUs` at the latest. */
+  | { readonly kind: 'direct'; readonly dueUs: number }
+);
 
 /**
  * After a time-out of these requests, the peer notes that it declared the receiver failed. A dead

@@ -21,6 +21,8 @@ export interface SharedFile {
   readonly bytes: number;
   /** Orders the uploads of a name; at least 1. A file that no client has uploaded has none. */
   readonly version?: number;
+  /** Stands for the contents: the client's operation that wrote them. Only the judge reads it. */
+  readonly upload?: OperationId;
 }
 
 /** A peer's own directory, which survives a crash. All lists are sorted by key and name. */

@@ -1,6 +1,6 @@
 /** The bugs that earlier versions had in storing files. Only runs of those versions use them. */
 
-import type { Address } from '../../../sim/protocol.ts';
+import type { Address, OperationId } from '../../../sim/protocol.ts';
 import { before } from '../../common/versioned.ts';
 import type { Peer, SharedFile } from '../state.ts';
 import type { ChordContext } from '../types.ts';
@@ -32,3 +32,14 @@ export const hasMoreReplicas = before('downloadsTryAllReplicas', () => false);
 
 /** Repair went on behind padding with the peer's own identifier. */
 export const hasOwnId = before('repairEndsAtPadding', (peer: Peer, me: Peer) => peer.address === me.address);
+
+// No peer took the place of a failed one, and an owner acknowledged when one copy had timed out.
+export const withSubstitutes = before('copiesSkipDeadPeers', (peers: readonly Peer[], needed: number) =>
+  peers.slice(0, needed),
+);
+export const timeLeftUs = before('copiesSkipDeadPeers', (_dueUs: number, oneCopyUs: number) => oneCopyUs);
+
+// The judge knew an upload only by its size, and its properties knew a file only by its name.
+export const withContentsOf = before('judgeTellsUploadsApart', (_upload: OperationId, file: SharedFile) => file);
+export const identifyStored = before('judgeTellsUploadsApart', ({ name }: Pick<SharedFile, 'name'>) => name);
+export const isCurrentCopy = before('judgeTellsUploadsApart', () => true);

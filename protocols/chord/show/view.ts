@@ -228,7 +228,7 @@ function selectedView(ring: Ring, address: Address): SelectedView {
       const right = members[successorIndex(members, start)] ?? me;
       return { index, start, to: peer === null ? null : pointer(ring, peer, right) };
     }),
-    files: store.map(({ version: _, ...file }) => ({ ...file, own: isResponsible(state, file.key) === true })),
+    files: store.map(({ key, name, bytes }) => ({ key, name, bytes, own: isResponsible(state, key) === true })),
     shared: directory.shared.map((file) => file.name),
     downloaded: directory.downloaded.map((file) => file.name),
   };

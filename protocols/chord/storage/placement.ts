@@ -1,5 +1,6 @@
 /** Which peers keep the replicas of a key. */
-import { isOther, type Peer } from '../state.ts';
+import type { Address } from '../../../sim/protocol.ts';
+import { isKnown, isOther, type Peer } from '../state.ts';
 
 /**
  * The `replicas` − 1 peers that keep copies of an owner's keys: its next successors. Peers on one
@@ -17,6 +18,13 @@ export function replicaHolders(owner: Peer, successors: readonly Peer[], replica
     hosts.push(peer.host);
   }
   return [...preferred, ...spare].slice(0, replicas - 1);
+}
+
+/** The successors that may continue a chain of replicas. The chain ends before its first holder. */
+export function chainSuccessors(me: Peer, successors: readonly Peer[], first: Address): readonly Peer[] {
+  const known = successors.filter(isKnown);
+  const end = known.findIndex((peer) => !isOther(me, peer) || peer.address === first);
+  return end < 0 ? known : known.slice(0, end);
 }
 
 /** Whether `replicaHolders` may skip one of these peers. */

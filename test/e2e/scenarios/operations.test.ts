@@ -34,6 +34,7 @@ const ANSWERS: Readonly<Record<string, Story>> = {
       ['info: { node: 200 }', 'predecessor 100; successor 10; successor 2 100; files a.txt'],
       ['files: { node: 200 }', 'a.txt 150 stored for the ring'],
       ['upload: { node: 10, file: b.txt, key: 150, add: true }', 'stored b.txt at 200'],
+      ['upload: { node: 10, items: 1 }', 'stored item-0 at 200'],
     ],
   },
   gossip: {

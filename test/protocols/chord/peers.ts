@@ -40,7 +40,7 @@ export function abbreviate(text: string): string {
     .replaceAll(/\{id: (\d+), address: \1\}/g, 'n$1')
     .replaceAll(/\{id: (\d+), address: -1\}/g, 'pad$1')
     .replaceAll(/\{key: (\d+), name: f\1, bytes: 1000\}/g, 'file$1')
-    .replaceAll(/\{key: (\d+), name: f\1, bytes: 1000, version: (\d+)\}/g, 'file$1v$2');
+    .replaceAll(/\{key: (\d+), name: f\1, bytes: 1000, (?:upload: \d+, )?version: (\d+)\}/g, 'file$1v$2');
 }
 
 /** A process and its boot on one line, with identifiers for peers and names for files. */

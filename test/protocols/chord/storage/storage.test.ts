@@ -79,14 +79,11 @@ describe('upload and download', () => {
     expect(ring.verdict).toBe('lost');
   });
 
-  test('a download from a replica that missed the last upload is stale', () => {
-    const ring = ringWith().at(5, 'upload', { ...fileArgs(20), size: 1 });
-    ring.fail(35);
-    ring.at(5, 'upload', { ...fileArgs(20), size: 2 });
-    expect(ring.at(5, 'download', fileArgs(20)).verdict).toBe('correct');
-    ring.fail(25);
-    expect(ring.at(5, 'download', fileArgs(20)).last.outcome.file.bytes).toBe(1);
-    expect(ring.verdict).toBe('stale');
+  test.each([[[35]], [[45]], [[35, 45]]])('the next successors get the replicas of the dead peers %j', (dead) => {
+    const ring = Ring.manual('paper', 6, [...IDS, 60], { successors: 4, replicas: 3 });
+    for (const id of dead) ring.fail(id);
+    expect(ring.at(15, 'upload', fileArgs(20)).last.outcome).toMatchObject({ kind: 'stored', holders: 3 });
+    expect(holders(ring, 20)).toEqual([25, 35, 45, 55, 60].filter((id) => !dead.includes(id)).slice(0, 3));
   });
 
   test('a transfer takes size over bandwidth', () => {

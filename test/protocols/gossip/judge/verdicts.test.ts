@@ -148,3 +148,29 @@ test.each([
   expect(verdictsOf(scenario)).toEqual({ fresh: 1, [verdictOnceSaved]: 1 });
   expect(verdictsOf(`version: 0.5.0, ${scenario}`)).toEqual({ [verdictOnceSaved]: 2 });
 });
+
+describe('a version from before a restart, with the number of the newest version,', () => {
+  /** n0 has n1's version 0 of 0 s. n1 has restarted at 10 s, and made another version 0. */
+  function afterRestart() {
+    const fixture = new JudgeFixture().publish(1, ['a']).tell(1, 0);
+    return fixture.at(10).restart(1).publish(1, ['a', 'b']);
+  }
+
+  test('is one version behind, and as old as it really is', () => {
+    expect(afterRestart().rate(0, WHO_HAS, holders(source(1)))).toMatchObject({
+      verdict: 'stale',
+      measures: { 'versions behind': 1, 'answer age': 10 * SECOND },
+    });
+  });
+
+  test('does not count for the quorum of a write', () => {
+    const fixture = afterRestart();
+    const copyOf = (metadata) => ({ copies: [{ origin: 1, metadata }] });
+    fixture.patch(1, copyOf(fixture.stateOf(1).own)).patch(0, copyOf(fixture.held(0, 1)));
+    const written = { kind: 'files', source: source(1), files: ['a', 'b'] } as const;
+    expect(fixture.rate(1, { kind: 'publish', quorum: 2 }, written)).toEqual({
+      verdict: 'lost',
+      why: 'only 1 of 2 peers have saved it',
+    });
+  });
+});

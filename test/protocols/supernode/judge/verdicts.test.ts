@@ -1,6 +1,7 @@
 /** The verdicts, at the exact moments where they change. */
 
 import { describe, expect, test } from 'vitest';
+import { supernode } from '../../../../protocols/supernode/index.ts';
 import { findLocation, isServing, servesNow } from '../../../../protocols/supernode/judge/ground-truth.ts';
 import { MILLISECOND as MS, SECOND } from '../../../../sim/index.ts';
 import { idFor, sought } from '../runs.ts';
@@ -119,4 +120,36 @@ test('an operation without an outcome has failed', () => {
 test('a supernode has no list of its own files', () => {
   const why = 'this is not the list of resources of supernode-1';
   expect(moment(0).rate(0, { kind: 'list' }, { kind: 'listed', files: [] })).toEqual({ verdict: 'wrong', why });
+});
+
+describe.each([
+  ['today', '', { added: 'lost', removed: 'stale', listed: 'wrong' }],
+  ['in version 0.10.0', 'version: 0.10.0,', { added: 'correct', removed: 'correct', listed: 'correct' }],
+])('of two files with the same content, %s,', (_, version, expected) => {
+  const copy = { name: 'copy', content: 'content of a' };
+  const file = { id: idFor('a'), name: 'copy' };
+  const add = "{ at: 1s, addResource: { node: zoe, resource: copy, content: 'content of a' } }";
+  /** The moment when zoe has made the change at 2s, and her supernode has not heard of it. */
+  const justAfter = (script: string) => moment(2 * SECOND + MS, script, version);
+
+  test(`an addition that is not in the index is ${expected.added}`, () => {
+    const { rate } = justAfter(add.replace('1s', '2s'));
+    expect(rate(ZOE, { kind: 'addResource', file: copy }, { kind: 'added', ...file }).verdict).toBe(expected.added);
+  });
+
+  test(`a removal that is not in the index is ${expected.removed}`, () => {
+    const { world, judged } = justAfter(`${add}, { at: 2s, removeResource: { node: zoe, resource: copy } }`);
+    const record = { ...world.pending()[0], outcome: { kind: 'removed', ...file } };
+    expect(supernode.judge.verdict(judged, judged, record, world).verdict).toBe(expected.removed);
+  });
+
+  test(`a list with the name of the other file is ${expected.listed}`, () => {
+    expect(justAfter('').rate(ZOE, { kind: 'list' }, { kind: 'listed', files: [file] }).verdict).toBe(expected.listed);
+  });
+});
+
+test('a node that restarts with the earlier content of a file violates `files survive restarts`', () => {
+  const script = `{ at: 1s, disk: { nodes: zoe, writes: lost } }, { at: 2s, removeResource: { node: zoe, resource: a } },
+    { at: 3s, addResource: { node: zoe, resource: a, content: new } }, { at: 4s, crash: { nodes: zoe, restart: after 1s } }`;
+  expect(moment(6 * SECOND, script).judged.lostWrite?.message).toBe('zoe restarted with other contents of a');
 });
