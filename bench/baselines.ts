@@ -4,7 +4,7 @@ import { buildSync } from 'esbuild';
 import { execute, ROOT } from './installation.ts';
 import { measureCommand, type Sample, type Setup } from './measure.ts';
 
-/** PHOLD and push-pull averaging, for Peerscope and for PeerSim; and PeerSim's Chord. */
+/** PHOLD and push-pull averaging, for Peerscope and for PeerSim; and two models of Chord for PeerSim. */
 export const MODELS = join(ROOT, 'bench/scenarios/models');
 
 /** Measures a script of `bench/`. Bundling it is not counted. */
@@ -17,7 +17,7 @@ export function measureScript(file: string, args: readonly string[], setup: Setu
 /** Measures a model in PeerSim's event-driven engine. Compiling it is not counted. */
 export function measurePeerSim(jars: string, model: string, args: readonly string[], setup: Setup): Promise<Sample> {
   const classPath = `${setup.scratch}:${jars}/*`;
-  execute(MODELS, 'javac', '-cp', classPath, '-d', setup.scratch, 'Phold.java', 'Chord.java');
+  execute(MODELS, 'javac', '-cp', classPath, '-d', setup.scratch, 'Phold.java', 'Chord.java', 'FullChord.java');
   return measureProgram(['java', '-cp', classPath, 'peersim.Simulator', join(MODELS, `${model}.cfg`), ...args], setup);
 }
 

@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { cpus, loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { InvalidArgumentError, Option, program } from '@commander-js/extra-typings';
+import { measurePeerSim } from './baselines.ts';
 import { type Contender, describeDifferentWork, measureInTurn } from './compare.ts';
 import { measureGrowth } from './growth.ts';
 import { execute, findCommit, type Installation, install, ROOT, STARTS } from './installation.ts';
@@ -61,10 +62,11 @@ async function measureRow({ measure, warmUp = [], baseline, inPeerSim }: Row): P
     }),
   );
   if (peersim !== undefined && inPeerSim !== undefined)
-    contenders.push({
-      name: 'PeerSim',
-      measure: () => withSetup(installations[0], (setup) => inPeerSim(peersim, setup)),
-    });
+    for (const [name, [model, ...args]] of Object.entries(inPeerSim))
+      contenders.push({
+        name,
+        measure: () => withSetup(installations[0], (setup) => measurePeerSim(peersim, model, args, setup)),
+      });
   else if (baseline !== undefined)
     contenders.push({ name: baseline.name, measure: () => withSetup(installations[0], baseline.measure) });
   const all = await measureInTurn(contenders, pairs);

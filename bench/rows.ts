@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { MODELS, measurePeerSim, measureScript } from './baselines.ts';
+import { MODELS, measureScript } from './baselines.ts';
 import { ROOT } from './installation.ts';
 import { measureCommand, type Sample, type Setup } from './measure.ts';
 
@@ -20,8 +20,8 @@ export interface Row {
   readonly warmUp?: readonly string[];
   /** A simpler program that does comparable work. */
   readonly baseline?: { readonly name: string; readonly measure: (setup: Setup) => Promise<Sample> };
-  /** Takes the place of the baseline if the jars of PeerSim are given. */
-  readonly inPeerSim?: (jars: string, setup: Setup) => Promise<Sample>;
+  /** By the name of its column: a model and its arguments. These replace the baseline if PeerSim's jars are given. */
+  readonly inPeerSim?: Readonly<Record<string, readonly [model: string, ...args: string[]]>>;
 }
 
 const toPath = (name: string) => join(ROOT, 'bench/scenarios', name);
@@ -37,7 +37,8 @@ export const ROWS: readonly Row[] = [
   { name: 'small', description: 'chord-ring', measure: run('chord-ring') },
   { name: 'churn', description: 'chord-churn', measure: run('chord-churn') },
   { name: 'why', description: 'why chord-churn', measure: measureWhy },
-  { name: 'study', description: 'a study of chord-churn, 6 runs', ...study(6) },
+  { name: 'small-study', description: 'a study of chord-ring, 3 runs', ...study('chord-ring', 3) },
+  { name: 'study', description: 'a study of chord-churn, 6 runs', ...study('chord-churn', 6) },
   { name: 'gossip', description: 'a hunt of gossip, 50 seeds', ...hunt(['hunt/gossip'], 50) },
   { name: 'storm', description: "a hunt of Raft's storm, 150 seeds", ...hunt(['famous/raft/storm'], 150) },
   {
@@ -46,7 +47,7 @@ export const ROWS: readonly Row[] = [
     measure: run(LARGE),
     warmUp: SHRUNK,
     baseline: { name: 'plain loop', measure: (setup) => measureScript('plain-chord.ts', [], setup) },
-    inPeerSim: (jars, setup) => measurePeerSim(jars, 'chord', [], setup),
+    inPeerSim: { 'equal model': ['full-chord'], 'lean model': ['chord'] },
   },
   createModelRow('phold', 10_000, 300),
   createModelRow('average', 10_000, 100),
@@ -62,7 +63,7 @@ export const ROWS: readonly Row[] = [
       },
       { name: 'long-hunt', description: 'a hunt of gossip, 2,000 seeds', ...hunt(['hunt/gossip'], 2000) },
       { name: 'long-storm', description: "a hunt of Raft's storm, 500 seeds", ...hunt(['famous/raft/storm'], 500) },
-      { name: 'long-study', description: 'a study of chord-churn, 100 runs', ...study(100) },
+      { name: 'long-study', description: 'a study of chord-churn, 100 runs', ...study('chord-churn', 100) },
       {
         name: 'news',
         description: 'news with one busy area, for 40 minutes',
@@ -162,8 +163,8 @@ function hunt(args: readonly string[], seeds: number) {
   return sweep(['hunt', ...args, '--from', '1', '--seeds', String(seeds)], ['--seeds', '2']);
 }
 
-function study(runs: number) {
-  return sweep(['study', 'chord-churn', '--repeat', String(runs)], ['--repeat', '2']);
+function study(scenario: string, runs: number) {
+  return sweep(['study', scenario, '--repeat', String(runs)], ['--repeat', '2']);
 }
 
 /** A command with many runs, on one thread for each core. Its journal says what it did. */
@@ -193,7 +194,7 @@ function createModelRow(model: string, nodes: number, seconds: number): Row {
       name: 'bare loop',
       measure: (setup) => measureScript('bare-loop.ts', [model, `${nodes}`, `${seconds}`], setup),
     },
-    inPeerSim: (jars, setup) => measurePeerSim(jars, model, [`NODES=${nodes}`, `SECONDS=${seconds}`], setup),
+    inPeerSim: { PeerSim: [model, `NODES=${nodes}`, `SECONDS=${seconds}`] },
   };
 }
 

@@ -2,7 +2,7 @@
 import { compareMetric, medianMetric, type Series } from './compare.ts';
 
 const NAME_WIDTH = 24;
-const VALUE_WIDTH = 11;
+const VALUE_WIDTH = 13;
 const RATIO_WIDTH = 24;
 
 /** The first series is that of this tree. Each other one is followed by the ratio to it. */

@@ -5,7 +5,7 @@ import peersim.edsim.*;
 /**
  * The messages of ../chord-large.yaml: an ideal ring with recursive lookups and the three periodic
  * tasks. It has no timeouts, retries or statistics, and reuses a message for its response.
- * Times are in milliseconds.
+ * FullChord.java gives the answers that Peerscope gives. Times are in milliseconds.
  */
 public class Chord implements EDProtocol {
   static final int BITS = 24, KEYS = 1 << BITS, LATENCY = 50, NO_FINGER = -1;
