@@ -2,7 +2,7 @@ import { sumOf } from '../../base/collections.ts';
 
 const CHUNK = 1024;
 
-/** Numbers of one kind of operation, in order of their ends. Checkpoints share its chunks. */
+/** Numbers in order, usually of one kind of operation. Checkpoints share its chunks. */
 export class Column {
   readonly operation: string;
   /** A verdict, or the name of a measure. */
@@ -21,8 +21,12 @@ export class Column {
     this.chunks[this.chunks.length - 1][place] = value;
   }
 
-  parts(): Float64Array[] {
-    return this.chunks.map((chunk, i) => chunk.subarray(0, this.length - i * CHUNK));
+  /** Views of the numbers from this index on. They stay valid after a restore. */
+  parts(from = 0): Float64Array[] {
+    const first = Math.floor(from / CHUNK);
+    return this.chunks
+      .slice(first)
+      .map((chunk, i) => chunk.subarray(i === 0 ? from % CHUNK : 0, this.length - (first + i) * CHUNK));
   }
 
   snapshot(): ColumnState {
@@ -49,9 +53,13 @@ export function countValues(columns: readonly Column[]): number {
 }
 
 export function concatValues(columns: readonly Column[]): Float64Array {
-  const numbers = new Float64Array(countValues(columns));
+  return concatParts(columns.flatMap((column) => column.parts()));
+}
+
+export function concatParts(parts: readonly Float64Array[]): Float64Array {
+  const numbers = new Float64Array(sumOf(parts, ({ length }) => length));
   let at = 0;
-  for (const part of columns.flatMap((column) => column.parts())) {
+  for (const part of parts) {
     numbers.set(part, at);
     at += part.length;
   }

@@ -9,7 +9,7 @@ import { FAULTS } from '../../../sim/faults/kinds.ts';
 import type { Simulation } from '../../../sim/index.ts';
 import { network } from '../../../sim/scenario/language/network.ts';
 import { isFull, sample } from '../../support/long.ts';
-import { FAULTS_END_S, findDamage, findTransfer, simulate, writeScenario } from './cell.ts';
+import { countActiveClients, FAULTS_END_S, findDamage, findTransfer, simulate, writeScenario } from './cell.ts';
 import { ANYTHING, COLUMNS, type Column, type Limit, MAIN_COLUMNS } from './columns.ts';
 import { FAULT_ROWS, type Hit, NETWORK_ROWS, ROWS } from './rows.ts';
 
@@ -96,6 +96,14 @@ describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
       const hits = [{ row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24 }];
       const damage = findDamage(name, hits, simulate(name, SEED, hits, {}, true));
       expect(withoutExpected(damage, findLimits(column, hits)), writeScenario(name, SEED, hits, {}, true)).toEqual([]);
+    },
+  );
+
+  test.each(name in MAIN_COLUMNS ? [...new Set(['crash for good', ...limited])] : [])(
+    'closed-loop clients obey Little\'s law under the fault "%s"',
+    (row) => {
+      const hit = { row, member: members[0], servers: [servers[0]], fromS: 8, untilS: 24 };
+      expect(countActiveClients(name, SEED, hit, 4)).toBeCloseTo(4, 1);
     },
   );
 

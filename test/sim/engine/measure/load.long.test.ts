@@ -50,3 +50,15 @@ test.each([1, 10, 30])(
     expectNear(throughput * (responseS + thinkS), clients);
   },
 );
+
+test('the percentiles of the queueing delay of M/M/1 follow P(wait > t) = ρ · exp(−μ(1 − ρ)t)', () => {
+  const rho = 0.5;
+  const more = { duration: DURATION, processing: { nodes: 0, time: EXPONENTIAL }, measure: { from: '10s' } };
+  const { metric } = runCalls({ rate: `${100 * rho}/s` }, more);
+  for (const [statistic, tail] of Object.entries({ p90: 0.1, p99: 0.01 }))
+    expectNear(
+      metric('queueing delay', statistic) / 1e6,
+      (SERVICE_S * Math.log(rho / tail)) / (1 - rho),
+      2 * TOLERANCE,
+    );
+});
