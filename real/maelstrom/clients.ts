@@ -1,6 +1,9 @@
 /**
  * The clients of one node. They are part of its state machine, so no fault comes between them and
  * their node. Client number `slot * nodes + address` sits in that slot of the node with that address.
+ *
+ * Final reads come from a timer, not from the workload: `shrink` would move such a request before
+ * the recovery, and blame a correct program.
  */
 import { type Context, formatDuration, isCorrected, MILLISECOND } from '../../sim/protocol.ts';
 import { clip, formatJson, type JsonObject, parseJson } from './json.ts';

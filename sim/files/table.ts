@@ -126,6 +126,7 @@ const MAX_LINES_IN_CELL = 100;
 
 // --- Cells ---
 
+/** Not `parse`: it needs `new Function`, which the web UI's content security policy forbids. */
 const FORMATS: ReadonlyMap<Separator, { parseRows(text: string): string[][] }> = new Map(
   Object.values(SEPARATORS).map((separator) => [separator, dsvFormat(separator)]),
 );

@@ -1,6 +1,7 @@
 /**
  * The picture of a card: a moment of the run that the card leads to. A worker simulates the run
- * when the card comes into view, so the picture cannot go out of date.
+ * when the card comes into view, so the picture cannot go out of date. Simulating at build time
+ * would make each start of `web` wait for all lessons.
  */
 import { useEffect, useRef, useState } from 'react';
 import type { RichText } from '../../sim/index.ts';

@@ -2,6 +2,11 @@
  * The steps that a script or the model checker runs one by one (Zave, CCR 2012, section 2). They
  * split the paper's round: `stabilize` changes only the successor, `reconcile` only the rest of the
  * list, and `update` drops a dead successor. Their requests have the tag `round: false`.
+ *
+ * Run periodically, these steps would lose a live successor in each round that meets a dead
+ * predecessor. So a round does more: it puts the new head before the old one, and with
+ * `refresh: list` it reconciles at once. A member that knows only dead peers joins again but keeps
+ * responding, or its neighbours would declare it failed too.
  */
 
 import { between } from '../identifiers.ts';

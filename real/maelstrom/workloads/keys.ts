@@ -4,7 +4,10 @@
  */
 import type { Draw } from './workload.ts';
 
-/** Each slot is half as likely as the one before, so that requests often meet. */
+/**
+ * Each slot is half as likely as the one before, so that requests often meet. In Maelstrom, the
+ * highest key is the most frequent one instead.
+ */
 export function drawSlot({ random, keyCount }: Draw): number {
   let slot = 0;
   while (random.chance(0.5)) slot++;

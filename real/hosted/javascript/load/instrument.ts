@@ -2,6 +2,9 @@
  * Puts a call of `$tick()` at the start of each loop body and each function, so that
  * `inside/guard.ts` can end an endless loop, also one of promises or callbacks. On the same walk
  * it finds the imports, and replaces `import()` and `import.meta`, which a function cannot have.
+ *
+ * Node's own timeout starts a thread for each step, which is slow, and cannot name the line. It
+ * remains for the first step, and for WebAssembly that `wasm-guard.ts` cannot decode.
  */
 import type { AnyNode, Function as FunctionNode, Program, Statement } from 'acorn';
 import { ancestor } from 'acorn-walk';
