@@ -79,7 +79,7 @@ export interface Lookup<G extends Goal = Goal> {
    * (recursive).
    */
   readonly timeouts: number;
-  /** Answers that turned out dead (verify). */
+  /** Answers that turned out dead (verify). To fit the published results, they are not `timeouts`. */
   readonly deadAnswers: number;
   /** Peers that did not answer, or were the first hops of attempts that were given up. */
   readonly avoid: AvoidList;
