@@ -11,7 +11,7 @@ test('a read returns what another replica has written', () => {
       { at: '2s', read: { node: 'replica-1' } },
     ],
   }).finish();
-  expect(run.operations[1].outcome).toEqual({ kind: 'value', value: 7 });
+  expect(run.operations[1]?.outcome).toEqual({ kind: 'value', value: 7 });
   expect(run.node('replica-2').state.stored.value).toBe(7);
 });
 
