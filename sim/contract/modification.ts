@@ -14,7 +14,7 @@ export interface Modification {
   readonly changes: readonly Change[];
 }
 
-/** A user's function in a modification: a rule, a start, or the handler of a message or timer. */
+/** A user's function in a modification: a rule, a start, or the handler of an input. */
 export interface Change {
   readonly name: string;
   /** Its keys in the argument of `modify`: `messages.peer.ping`. */
@@ -91,6 +91,10 @@ export function describeMistake({ kind, name }: Use): { readonly evidence: strin
         start: `Check that the scenario has a process with the role ${role}.`,
         timers: `Set the timer with ctx.setTimer, such as in start.${role}, and let the run last until it fires.`,
         messages: `Check that the role ${role} receives "${input}" with these settings and this workload.`,
+        operations: `Check that the workload or the script gives "${input}" to a process with the role ${role}.`,
+        builtInTimers: `Check that the role ${role} sets the timer "${input}" with this variant and these settings.`,
+        failures: `Add a fault, such as a crash, that makes a request of the role ${role} fail.`,
+        leave: `Let a process with the role ${role} leave, in the script or by churn.`,
       };
       return { evidence: `The modification's ${name} was never called.`, remedy: remedies[section] };
     }

@@ -114,6 +114,14 @@ test.each([
   ['datagrams.hint.purpose', chord, { name, datagrams: { hint: { purpose: 'maintainance', bytes: 1 } } }],
   ['datagrams.hint.bytes', chord, { name, datagrams: { hint: { purpose: 'maintenance' } } }],
   ['the system already has "evaluate"', systems.supernode, { name, timers: { supernode: { evaluate() {} } } }],
+  ['use "builtInTimers"', gossip, { name, timers: { peer: { cycle() {} } } }],
+  ['A new timer belongs in "timers"', gossip, { name, builtInTimers: { peer: { tick() {} } } }],
+  [
+    'operations.peer: found "add", expected one of these: addFile',
+    gossip,
+    { name, operations: { peer: { add() {} } } },
+  ],
+  ['failures.peer: expected a function', chord, { name, failures: { peer: { ping() {} } } }],
   ['timers: found "tick", expected one of the roles', chord, { name, timers: { tick() {} } }],
   ['start: expected an object with one of the roles: peer', chord, { name, start() {} }],
 ])('wrong arguments: %s', (message, system, changes) => {

@@ -91,3 +91,21 @@ fuzz('settings and properties', counting, { always: ['ordered ring'], config: { 
 simulate(counting, { config: { least: 2 } });
 // @ts-expect-error: another type for a field
 modify(chord, { name, state: { count: 0 }, start: { peer: (state) => ({ ...state, count: 'one' }) } });
+
+modify(counting, {
+  name,
+  operations: {
+    peer: { lookup: (state, input, ctx, original) => original({ ...state, count: input.id }, input, ctx) },
+  },
+  builtInTimers: { peer: { tick: (state, input, ctx, original) => original(state, input, ctx) } },
+  failures: { peer: (state, { to, tag }) => ({ ...state, count: tag.kind === 'checkPredecessor' ? to : 0 }) },
+  leave: { peer: (state, input, ctx, original) => original(state, input, ctx) },
+});
+modify(gossip, {
+  name,
+  operations: { peer: { addFile: (state, { operation }) => ({ ...state, folder: [operation.file] }) } },
+});
+// @ts-expect-error: the field of another operation
+modify(gossip, { name, operations: { peer: { publish: (state, { operation }) => (operation.file ? state : state) } } });
+// @ts-expect-error: the timer of another system
+modify(gossip, { name, builtInTimers: { peer: { stabilize: (state) => state } } });
