@@ -38,3 +38,10 @@ export function publishChange({ recordings, driver }: SessionContext): void {
   recordings?.update();
   driver.redraw();
 }
+
+/** At the target of a seek, the run is paused, and the picture follows an operation of that time. */
+export function prepareSeek({ driver, follower, pacer }: SessionContext): void {
+  driver.pauseIfPlaying();
+  follower.release();
+  if (driver.pace.speed.kind === 'hops') pacer.showSteps();
+}

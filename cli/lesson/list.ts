@@ -10,6 +10,7 @@ import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { arrangeCourse, type LessonDetails } from '../../sim/lesson/course.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
+import { isLecture } from '../../sim/recording/lecture.ts';
 import { parseHeader } from '../../sim/scenario/syntax/header.ts';
 import type { Shell } from '../shell/shell.ts';
 import { type Layout, table } from '../text/layout.ts';
@@ -31,7 +32,7 @@ export function listLessons(dir: string, env: Shell['env']): readonly ListedLess
   return listFolder(resolveUserPath(folder, env), /\.recording$/).flatMap((name) => {
     const file = portableJoin(folder, name);
     const recording = orNull(() => loadRecording(file, env));
-    if (recording === null) return [];
+    if (recording === null || isLecture(recording)) return [];
     const lesson = createLesson(recording, '');
     if (lesson.stops.length === 0) return [];
     const shows = capitalize(parseHeader(recording.scenario.text).shows ?? '');

@@ -16,6 +16,7 @@ import { type ListedLesson, lessonLines, listLessons } from '../lesson/list.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
+import { lectureLines, listLectures } from './lectures.ts';
 import { overviewLines } from './overview.ts';
 
 export async function list(
@@ -33,13 +34,19 @@ export async function list(
   const files = findScenarios(dir, env);
   const systems = await shell.systems();
   const lessons = listLessons(dir, env);
+  const lectures = listLectures(dir, env);
   const entries = files.map((file) => describeScenario(file, systems, env));
   if (json === true) {
-    printJson(shell, { lessons: lessons.map((lesson) => describeLesson(lesson, lessons)), scenarios: entries });
+    printJson(shell, {
+      lessons: lessons.map((lesson) => describeLesson(lesson, lessons)),
+      lectures,
+      scenarios: entries,
+    });
     return EXIT.ok;
   }
   const layout = layoutFor(shell, color);
   for (const line of lessonLines(lessons, layout, commandName(env))) out.write(`${line}\n`);
+  for (const line of lectureLines(lectures, layout, commandName(env))) out.write(`${line}\n`);
   for (const entry of entries) out.write(`${entryText(escapeDeep(entry), layout)}\n`);
   if (entries.length === 0) out.write(`There is no scenario (*.yaml) in ${dir}.\n`);
   return EXIT.ok;

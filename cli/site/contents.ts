@@ -10,6 +10,7 @@ import { listHostedCode } from '../../sim/contract/hosting.ts';
 import type { System } from '../../sim/index.ts';
 import { arrangeCourse } from '../../sim/lesson/course.ts';
 import { createLesson, type Lesson } from '../../sim/lesson/lesson.ts';
+import { isLecture } from '../../sim/recording/lecture.ts';
 import { RecordingError, readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import type { Contents, LessonEntry } from '../../web/site/contents.ts';
@@ -20,8 +21,9 @@ export interface SiteRun {
   readonly name: string;
   readonly title: string;
   readonly system: string;
-  /** Null for a scenario. */
+  /** Null for a scenario or a lecture. */
   readonly lesson: Lesson | null;
+  readonly isLecture: boolean;
   readonly run: RunData;
 }
 
@@ -67,12 +69,14 @@ export function loadSiteRun(file: string, bytes: Uint8Array, systems: Systems): 
     throw new InputError(
       `${file}: a browser cannot run ${hosted[1].name}\n  hint: publish a recording in its place, from --record`,
     );
-  const lesson = recording && createLesson(recording, headline(loaded.scenario));
+  const hasLecture = recording !== null && isLecture(recording);
+  const lesson = recording && !hasLecture ? createLesson(recording, headline(loaded.scenario)) : null;
   return {
     name: file.replace(/\.\w+$/, ''),
     title: lesson?.title ?? headline(loaded.scenario),
     system: loaded.plan.system.name,
     lesson: lesson?.stops.length ? lesson : null,
+    isLecture: hasLecture,
     run,
   };
 }

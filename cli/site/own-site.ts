@@ -81,10 +81,14 @@ function findReplaced([name, { lesson }]: readonly [string, SiteRun]): readonly 
 /** Lessons with a number come first, in its order. */
 function buildContents(runs: readonly (readonly [string, SiteRun])[]): OwnContents {
   const rank = ({ lesson }: SiteRun) => lesson?.details.number ?? Number.MAX_SAFE_INTEGER;
-  const entries = (areLessons: boolean) =>
+  const entries = (accepts: (run: SiteRun) => boolean) =>
     runs
-      .filter(([, { lesson }]) => (lesson !== null) === areLessons)
+      .filter(([, run]) => accepts(run))
       .toSorted(([, a], [, b]) => rank(a) - rank(b))
       .map(([name, { title }]) => ({ title, address: encodePath(runPath(name)) }));
-  return { lessons: entries(true), scenarios: entries(false) };
+  return {
+    lessons: entries(({ lesson }) => lesson !== null),
+    lectures: entries(({ isLecture }) => isLecture),
+    scenarios: entries(({ lesson, isLecture }) => lesson === null && !isLecture),
+  };
 }

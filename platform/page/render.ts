@@ -5,6 +5,7 @@ import { Player } from '../../session/playback/player.ts';
 import type { RunData } from '../../session/run-data.ts';
 import { listHostedCode } from '../../sim/contract/hosting.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
+import { isLecture } from '../../sim/recording/lecture.ts';
 import { checkFileSize, recordingText } from '../../sim/recording/write.ts';
 import type { Source } from '../load/load.ts';
 import type { LoadedRecording } from '../load/recording.ts';
@@ -47,7 +48,7 @@ async function scenarioRun(source: Source, pace: Pace): Promise<RunData> {
 
 async function recordingRun({ recording, plan, scenario }: LoadedRecording, pace: Pace): Promise<RunData> {
   const { engine, seed, overrides } = recording;
-  const event = createLesson(recording, scenario.title).stops.length > 0 ? null : 0;
+  const event = isLecture(recording) || createLesson(recording, scenario.title).stops.length > 0 ? null : 0;
   const prepared = recording.outputs && { explanations: await explainRecording(plan, recording, pace) };
   const text = recordingText(recording);
   return runData(recording.scenario, { engine, seed, overrides, recording: text, event, ...prepared });

@@ -10,7 +10,7 @@ import { type Choices, lacksQuestion, type Recording } from '../../sim/recording
 import { recordingText } from '../../sim/recording/write.ts';
 import { TRUNK } from '../playback/timeline.ts';
 import { type Bookmark, collectCues } from '../recording/cues.ts';
-import { readCues } from '../recording/recording-session.ts';
+import { readCues } from '../recording/parts.ts';
 import type { Draft, DraftStop } from './draft.ts';
 import { type AnswerError, parseDraftAnswer, toDraftAnswer } from './draft-answer.ts';
 import {

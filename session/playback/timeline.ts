@@ -52,6 +52,11 @@ export function timelineText({ name }: Timeline): string {
   return /\d$/.test(name) ? name : `the ${name}`;
 }
 
+/** `branch 1 (crash 52, heal)`. */
+export function describeChanges({ name, injections }: Timeline): string {
+  return `${name} (${injections.map(({ label }) => label).join(', ')})`;
+}
+
 const COOL_DOWN = 'cool-down=';
 
 export function readCoolDownUs(overrides: readonly string[]): number {
@@ -65,7 +70,10 @@ export function withoutCoolDown(overrides: readonly string[]): readonly string[]
 }
 
 /** The overrides with which the scenario lasts as long as this timeline. */
-export function overridesFor({ coolDownUs }: Timeline, overrides: readonly string[]): readonly string[] {
+export function overridesFor(
+  { coolDownUs }: Pick<Timeline, 'coolDownUs'>,
+  overrides: readonly string[],
+): readonly string[] {
   return coolDownUs === undefined ? overrides : [...withoutCoolDown(overrides), COOL_DOWN + durationText(coolDownUs)];
 }
 
@@ -105,4 +113,9 @@ export function lastCommonPosition(a: Timeline, b: Timeline): Position {
   while (shared < a.injections.length && a.injections[shared] === b.injections[shared]) shared++;
   const next = (timeline: Timeline) => timeline.injections[shared]?.afterEvent ?? Infinity;
   return { event: Math.min(next(a), next(b)), injections: shared };
+}
+
+/** Whether a timeline has all injections of another one. */
+export function includesChanges(timeline: Timeline, other: Timeline): boolean {
+  return other.injections.every((injection) => timeline.injections.includes(injection));
 }

@@ -2,6 +2,7 @@
 import type { BookmarkText, Cue } from '../../sim/recording/recorder.ts';
 import type { EventMarker } from '../playback/event-markers.ts';
 import { comparePositions, lastCommonPosition, type Position, type Timeline } from '../playback/timeline.ts';
+import { compareMoments, type Moment } from '../steps/step.ts';
 
 /** A position that the user has marked. */
 export type Bookmark = EventMarker & {
@@ -14,6 +15,8 @@ export type Bookmark = EventMarker & {
 export interface PlacedBookmark {
   readonly timeline: Timeline;
   readonly marker: Bookmark;
+  /** The timelines from this id on were created after the bookmark. */
+  readonly nextTimeline: number;
 }
 
 /** The bookmarks on a timeline, in order, including those from before it branched off. */
@@ -22,6 +25,21 @@ export function bookmarksOn(timeline: Timeline, bookmarks: readonly PlacedBookma
     .filter(({ timeline: own, marker }) => comparePositions(marker, lastCommonPosition(own, timeline)) <= 0)
     .map(({ marker }) => marker)
     .sort((a, b) => comparePositions(a, b) || a.timeUs - b.timeUs);
+}
+
+/** For a lecture: a branch does not get a bookmark that was set on another timeline after its creation. */
+export function bookmarksShownOn(timeline: Timeline, bookmarks: readonly PlacedBookmark[]): readonly Bookmark[] {
+  const isShown = ({ timeline: own, marker, nextTimeline }: PlacedBookmark) =>
+    own.id === timeline.id || (timeline.id >= nextTimeline && compareMoments(marker, findFork(own, timeline)) <= 0);
+  return bookmarksOn(timeline, bookmarks.filter(isShown));
+}
+
+/** The moment before the first injection in which two timelines differ. */
+export function findFork(a: Timeline, b: Timeline): Moment {
+  const position = lastCommonPosition(a, b);
+  const next = [a, b].map(({ injections }) => injections[position.injections]);
+  const times = next.map((each) => (each?.afterEvent === position.event ? (each.atUs ?? 0) : Infinity));
+  return { ...position, timeUs: Math.min(...times) };
 }
 
 /** @param frontier the furthest position that was executed. Nothing after it is recorded. */

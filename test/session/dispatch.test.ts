@@ -278,16 +278,20 @@ describe('a visit of an author', () => {
 });
 
 describe('the end of a session', () => {
-  it('returns to the furthest event of the trunk, and draws no more', () => {
-    const { session, clock, act, goTo } = open(GREETINGS);
+  it.each([
+    ['of the branch on the screen', undefined, { name: 'branch 1', events: 13, injections: 1 }],
+    ['of the trunk for an old key script', { version: '0.10.0' }, { name: 'trunk', events: 17, injections: 0 }],
+  ])('returns to the furthest event %s, and draws no more', (_, script, expected) => {
+    const { session, clock, act, goTo } = open(GREETINGS, { script });
     goTo(4.5);
     goTo(2.5);
     act(CRASH, PLAY);
-    const { simulation, ...rest } = session.finish('stopped');
-    expect(simulation.events).toBe(17);
-    expect(simulation.injections.length).toBe(0);
+    const { simulation, reported, ...rest } = session.finish('stopped');
+    expect({ name: reported.name, events: simulation.events, injections: simulation.injections.length }).toEqual(
+      expected,
+    );
     expect(clock.isIdle).toBe(true);
-    expect(rest).toEqual({ made: null, problem: null, replay: null, lesson: null });
+    expect(rest).toEqual({ unreported: [], omitted: [], made: null, problem: null, replay: null, lesson: null });
   });
 
   it('has the recording and its timeline, or why there is none', () => {

@@ -8,7 +8,7 @@ import { inLine, linesOf } from '../support/lines-of.ts';
 
 /** What every screen shows, without the parts of `partLines`. */
 export function screenLines(state: SessionState): readonly string[] {
-  const { view, pace, selected, lesson, notice, alert, explanation, seekProgress, ...activity } = state;
+  const { view, pace, selected, lesson, lecture, notice, alert, explanation, seekProgress, ...activity } = state;
   const next = notice?.next === undefined ? '' : `, next ${inLine(notice.next)}`;
   return [
     `${view.timeline.name}, event ${view.events} at ${view.nowUs / 1e6} s${view.finished ? ', the end' : ''}`,
@@ -21,6 +21,9 @@ export function screenLines(state: SessionState): readonly string[] {
       : [
           `lesson: ${inLine({ stop: lesson.state.stop, isOver: lesson.state.isOver, from: lesson.from, opened: lesson.opened })}`,
         ]),
+    ...(lecture === null
+      ? []
+      : [`lecture: ${inLine({ ...lecture, bookmarks: lecture.bookmarks.map(({ title }) => title) })}`]),
     ...(notice === null ? [] : [`notice (${notice.tone}): ${notice.text}${next}`]),
     ...(alert === null ? [] : linesOf('finding', alert)),
     ...(explanation === null ? [] : [`why: ${explanation.question}`]),

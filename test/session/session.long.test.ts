@@ -123,12 +123,17 @@ describe.each([
     );
   });
 
-  it('the session ends on the unchanged trunk, and completes its recording', () => {
+  it('the session ends on the timeline of the screen, and completes its recording', () => {
     fc.assert(
       fc.property(anySteps(), (steps) => {
-        const { simulation, problem } = walk(steps).session.finish('stopped');
+        const { session } = walk(steps);
+        const { timeline } = session.player;
+        const { injections: seen } = session.player.furthestMoment(timeline);
+        const { simulation, problem } = session.finish('stopped');
         expect(problem).toBeNull();
-        expect(simulation.injections).toEqual([]);
+        expect(simulation.injections.map(({ action }) => action)).toEqual(
+          timeline.injections.slice(0, seen).map(({ action }) => action),
+        );
       }),
       { numRuns: runs(numRuns) },
     );

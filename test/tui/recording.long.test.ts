@@ -83,9 +83,14 @@ describe.skipIf(!hasTmux)('on a terminal', () => {
       expect(fresh.stdout).toContain(`fingerprint ${shown}`);
     });
     await onTerminal(`${SIM} replay ${path} --speed max`, SMALL, async (terminal) => {
-      await terminal.until(says(/This is the recorded run: all \d+ fingerprints/, ' recording ', '00:30.000 '));
+      await terminal.until(says('A recorded lecture.', ' recording ', '‖ paused'));
+      for (const pause of ['What if n1 crashes?', 'It is gone.', 'That was it.']) {
+        terminal.press('space');
+        await terminal.until(says(pause));
+      }
+      await terminal.until(says('00:30.000 ', 'The end'));
       terminal.press('q');
-      await whenLeft(terminal, 0);
+      expect(await whenLeft(terminal, 0)).toContain('The same run');
     });
   });
 

@@ -10,7 +10,13 @@ export function LectureNote({ lecture }: { readonly lecture: LectureView }) {
       {lecture.bookmarks.map(({ title, note, ask }) => (
         <div key={[title, note, ask].join()}>
           <p>
-            <strong>{t(title)}</strong> {note && <Markup text={note} />}
+            <strong>{t(title)}</strong>
+            {note && (
+              <>
+                {' '}
+                · <Markup text={note} />
+              </>
+            )}
           </p>
           {ask && (
             <p className="ask">
@@ -26,6 +32,7 @@ export function LectureNote({ lecture }: { readonly lecture: LectureView }) {
 
 function describeBoundary({ part, parts, boundary }: LectureView): string | null {
   const values = { n: part ?? 0, all: parts };
+  if (boundary === 'start of lecture') return t('A recorded lecture. Space plays to the next bookmark.');
   if (boundary === 'start of part') return t('Part {n} of {all} branches off here.', values);
   if (boundary === 'end of part') return t('End of part {n} of {all}.', values);
   return boundary && t('End of the lecture.');

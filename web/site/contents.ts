@@ -36,6 +36,7 @@ export interface GalleryEntry extends ScenarioEntry {
 /** What the start page of a user's folder lists under its text. */
 export interface OwnContents {
   readonly lessons: readonly ScenarioEntry[];
+  readonly lectures: readonly ScenarioEntry[];
   readonly scenarios: readonly ScenarioEntry[];
 }
 

@@ -7,10 +7,11 @@ export function OwnLists() {
   const lists = document.querySelector('.own-lists');
   const data = document.querySelector('script#own-contents');
   if (lists === null || data === null) return null;
-  const { lessons, scenarios } = JSON.parse(data.textContent) as OwnContents;
+  const { lessons, lectures, scenarios } = JSON.parse(data.textContent) as OwnContents;
   return createPortal(
     <div lang={language()}>
       <List title={t('Lessons')} entries={lessons} />
+      <List title={t('Lectures')} entries={lectures} />
       <List title={t('Scenarios')} entries={scenarios} />
     </div>,
     lists,

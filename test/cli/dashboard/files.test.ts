@@ -63,7 +63,7 @@ describe('saving', () => {
       const made = { path: 'new.recording', timeline: 'trunk', recording: recorder.recording('stopped') };
       expect(() => reportRecorded({ made, problem: new Error('oh') } as never, shell)).toThrow('oh');
       reportRecorded({ made: null, problem: new InputError('in the report') } as never, shell);
-      reportRecorded({ made, problem: null } as never, shell);
+      reportRecorded({ made, omitted: [], problem: null } as never, shell);
       return 0;
     }).then(({ out }) =>
       expect(out).toMatch(

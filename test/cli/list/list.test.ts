@@ -27,6 +27,7 @@ describe('list', () => {
     expect(code).toBe(0);
     expect(JSON.parse(out)).toEqual({
       lessons: [],
+      lectures: [],
       scenarios: [
         { file: 'scenarios/a/deep.yml', ...good },
         { file: 'scenarios/b.yaml', ...good },

@@ -38,7 +38,7 @@ function open(recording?: Recording) {
     playing: false,
     recordings: {
       origin: { engine: '0.5.0', scenario: { file: 'test', text }, seed: null, overrides: [] },
-      ...{ open: () => null, exists: () => false, record: null },
+      ...{ open: () => ({ write() {} }), exists: () => false, record: null },
       replay: recording ? { file: 'test', recording, lesson: null } : null,
     },
     fail(error) {
@@ -79,4 +79,13 @@ test('a recording of a branch plays without the code up to its end, and says wha
   expect([isFinal, steps.length > 0]).toEqual([true, true]);
   expect(sentences.map(({ text }) => text).join()).toContain('No causes were searched for');
   expect(session.finish('stopped').replay?.divergence).toBeNull();
+});
+
+test('a recording has one branch, and says so while the user can still return to the other one', () => {
+  const { session, act } = open();
+  act({ kind: 'record', path: 'a', mayReplace: true }, goTo(1), crash, { kind: 'switchTo', timeline: 0 });
+  expect(session.getSnapshot().notice).toMatchObject({ tone: 'warn', text: expect.stringContaining('branch 1') });
+  act({ kind: 'switchTo', timeline: 1 });
+  const { omitted, made } = session.finish('stopped');
+  expect([omitted, made.recording.moments.length]).toEqual([[], 1]);
 });

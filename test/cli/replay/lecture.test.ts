@@ -1,0 +1,112 @@
+/** A lecture on the command line: the report after `q`, and the commands that read its recording. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { loadSiteRun } from '../../../cli/site/contents.ts';
+import { withDigest, withoutDigest } from '../../../sim/recording/digest.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../support/cli/outside.ts';
+import { systems } from '../../support/systems/greeters.ts';
+
+const folder = temporaryFolder();
+const run = (line: string) => sim(line.split(' '), { env: { INIT_CWD: folder } });
+const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+
+const crash = (name: string) => `x\nc\ntype ${name}\nenter\ng\ntype 3s\nenter\n`;
+const mark = (text: string) => `b\ntype ${text}\nenter\n`;
+/** The first crash is harmless, and the second one makes the greeting fail. */
+const CLASS = `${mark('Start')}${crash('greeter-2')}${mark('One | | Why?')}t\n${crash('greeter-1')}${mark('Two')}`;
+
+const teach = (keys: string, file: string) =>
+  run(`few.yaml --at 1s --keys ${keys} --cast a.cast --force --record ${file}.recording`);
+
+let taught: Awaited<ReturnType<typeof run>>;
+
+beforeAll(async () => {
+  writeFiles(folder, {
+    'few.yaml': `system: greeters
+nodes: 3
+duration: 4s
+script: { at: 2s, greet: { node: greeter-0, target: 1 } }
+expect: [{ all are up: always }]
+`,
+    class: `version 0.11.0\n${CLASS}q\n`,
+    back: `version 0.11.0\n${crash('greeter-2')}t\nq\n`,
+    old: `version 0.10.0\n${crash('greeter-2')}t\nq\n`,
+  });
+  taught = await teach('class', 'class');
+});
+
+describe('the report after q', () => {
+  test('is of the branch on the screen, and names the other branch', () => {
+    expect(taught.out).toMatch(/^Results of branch 2, with crash greeter-1 at 1s:/);
+    expect(taught.out).toMatch(/FAILED +all are up/);
+    expect(taught.out).toContain('does not include:\n  branch 1 (crash greeter-2)');
+    expect(taught.code).toBe(0);
+  });
+
+  test('on the trunk says that the recording has the crash and the report has not', async () => {
+    const { out } = await teach('back', 'back');
+    expect(out).toContain('does not include:\n  branch 1 (crash greeter-2)');
+    expect(out).toContain('part 1: crash greeter-2');
+  });
+
+  test('of an old key script stays as it was, and a warning names what the recording lacks', async () => {
+    const { out, err } = await teach('old', 'old');
+    expect(out).not.toContain('greeter-2');
+    expect(err).toBe('Not recorded: branch 1 (crash greeter-2)\n');
+  });
+});
+
+describe('replay', () => {
+  test('reports each branch', async () => {
+    const { out, code } = await run('replay class.recording --quiet');
+    expect(out.match(/^Results of .*/gm)).toEqual([
+      'Results of part 1, with crash greeter-2 at 1s:',
+      'Results of part 2, with crash greeter-1 at 1s:',
+    ]);
+    expect(code).toBe(0);
+  });
+
+  test('--json has each part, and the main branch at its top level', async () => {
+    const { parts, fingerprint } = JSON.parse((await run('replay class.recording --json')).out);
+    expect(parts).toMatchObject([
+      { same: true, injections: [{ label: 'crash greeter-2', us: 1e6 }], result: 'failed' },
+      { same: true, injections: [{ label: 'crash greeter-1', us: 1e6 }], result: 'failed', fingerprint },
+    ]);
+  });
+
+  test('--lesson in line mode has each bookmark once', async () => {
+    const { out } = await run('replay class.recording --lesson');
+    expect(out.match(/(?<=^Step \d of \d: ).*/gm)).toEqual(['Start', 'One', 'Two']);
+  });
+
+  test('finds a difference in a branch that is not the main one, and --rewrite records it', async () => {
+    const changed = withoutDigest(read('class.recording')).replace('"greeter-2"', '"greeter-0"');
+    writeFiles(folder, { 'changed.rec': withDigest(changed) });
+    expect(await run('replay changed.rec --quiet')).toMatchObject({
+      code: 3,
+      err: expect.stringContaining('changed.rec, part 1: the run differs'),
+    });
+    expect((await run('replay changed.rec --rewrite')).out).toContain('the run has changed');
+    expect(JSON.parse((await run('replay changed.rec --json')).out).parts).toMatchObject([
+      { same: true },
+      { same: true },
+    ]);
+  });
+});
+
+test('list and site do not count a lecture as a lesson, unless it has the key lesson', async () => {
+  const text = read('class.recording');
+  const lesson = withDigest(withoutDigest(text).replace('\nlecture:', '\nlesson: { title: Crashes }\nlecture:'));
+  writeFiles(folder, { 'course/lessons/a.recording': text, 'course/lessons/b.recording': lesson });
+  expect(JSON.parse((await run('list course --json')).out)).toMatchObject({
+    lectures: [{ file: 'course/lessons/a.recording' }],
+    lessons: [{ file: 'course/lessons/b.recording' }],
+  });
+  const load = (each: string) => loadSiteRun('a.recording', new TextEncoder().encode(each), systems);
+  expect([text, lesson].map(load)).toMatchObject([
+    { isLecture: true, lesson: null },
+    { isLecture: false, lesson: { title: 'Crashes' } },
+  ]);
+});

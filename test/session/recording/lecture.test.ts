@@ -1,0 +1,268 @@
+/** A recorded session replays as the lecture that the teacher gave. */
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { SessionAction } from '../../../session/action.ts';
+import { parseOperation } from '../../../session/operations/arguments.ts';
+import { HOPS, initialSpeed, REAL_TIME, type Speed } from '../../../session/playback/speed.ts';
+import type { Injection } from '../../../session/playback/timeline.ts';
+import type { SessionOptions } from '../../../session/session.ts';
+import type { SessionState } from '../../../session/state.ts';
+import { listBranches } from '../../../sim/recording/lecture.ts';
+import type { Recording } from '../../../sim/recording/recording.ts';
+import { runs } from '../../support/long.ts';
+import { diskWith, playing } from '../../support/ui/memory-disk.ts';
+import { BEATS, bookmark, crashOf, GREETINGS, loaded, open } from '../open.ts';
+import { loadPlan } from '../recorded.ts';
+
+const FILE = 'a.recording';
+const NEXT = { kind: 'playStep', direction: 1 } as const;
+const BACK = { kind: 'playStep', direction: -1 } as const;
+const PLAY = { kind: 'play' } as const;
+const TO_TRUNK = { kind: 'switchTo', timeline: 0 } as const;
+const goTo = (seconds: number) => ({ kind: 'goTo', timeUs: seconds * 1e6 }) as const;
+const crash = (name: string) => ({ kind: 'whatIf', action: crashOf(name) }) as const;
+
+function openPatiently(text: string, changes: Partial<SessionOptions>) {
+  const opened = open(text, changes);
+  const { session, wait } = opened;
+  /** Does each action, and waits until the run stands still. */
+  const act = (...actions: readonly SessionAction[]) => {
+    for (const action of actions) {
+      session.act(action);
+      do wait(500);
+      while (session.driver.isBusy);
+    }
+    return opened.state();
+  };
+  return { ...opened, act };
+}
+
+function teach(text: string, changes: Partial<SessionOptions> = {}) {
+  const disk = diskWith({ scenario: loaded(text).scenario, record: FILE });
+  const opened = openPatiently(text, { recordings: disk, ...changes });
+  if (changes.atUs) opened.goTo(changes.atUs / 1e6);
+  const quit = () => {
+    expect(opened.session.finish('stopped').problem).toBeNull();
+    return disk.read(FILE);
+  };
+  return { ...opened, disk, quit };
+}
+
+function record(actions: readonly SessionAction[], changes: Partial<SessionOptions> = {}, text = GREETINGS): Recording {
+  const { act, quit } = teach(text, changes);
+  act(...actions);
+  return quit();
+}
+
+function replay(recording: Recording, speed: Speed = REAL_TIME) {
+  const { text } = recording.scenario;
+  return openPatiently(text, {
+    plan: loadPlan(recording),
+    recordings: playing(recording, loaded(text).scenario),
+    speed,
+  });
+}
+
+/** The state at the opening, and at each pause up to the end of the lecture. */
+function listPauses(recording: Recording, key: SessionAction, speed?: Speed): readonly SessionState[] {
+  const { act, state } = replay(recording, speed);
+  const pauses = [state()];
+  while (state().lecture?.boundary !== 'end of lecture' && pauses.length < 400) pauses.push(act(key));
+  expect(state()).toMatchObject({ differs: false, lecture: { boundary: 'end of lecture' } });
+  return pauses;
+}
+
+/** Part, time, bookmarks and boundary. */
+const summarize = ({ lecture, view }: SessionState) =>
+  [
+    lecture?.part,
+    `${view.nowUs / 1e6}s`,
+    ...(lecture?.bookmarks.map(({ title }) => title) ?? []),
+    lecture?.boundary ?? [],
+  ]
+    .flat()
+    .join(' ');
+
+const TWO_PARTS = [
+  ...[goTo(1.5), bookmark('Predict'), crash('greeter-1'), goTo(2.5), bookmark('Refused'), goTo(3.5)],
+  ...[TO_TRUNK, bookmark('Again'), crash('greeter-0'), goTo(4.5)],
+];
+
+describe('the replay of a lecture', () => {
+  it.each([REAL_TIME, HOPS, { kind: 'max' } as const])('pauses at each bookmark once, at the speed $kind', (speed) => {
+    expect(listPauses(record(TWO_PARTS), PLAY, speed).map(summarize)).toEqual([
+      '1 0s start of lecture',
+      '1 1.5s Predict',
+      '1 2.5s Refused',
+      '1 3.5s end of part',
+      '2 1.5s Again start of part',
+      '2 4.5s end of lecture',
+    ]);
+  });
+
+  it('keeps the order of the branches, whichever is on the screen at the end', () => {
+    const last = [TO_TRUNK, { kind: 'switchTo', timeline: 1 }] as const;
+    const [expected, ...others] = [[], ...last.map((action) => [action])].map((end) =>
+      listPauses(record([...TWO_PARTS, ...end]), PLAY).map(summarize),
+    );
+    expect(others).toEqual([expected, expected]);
+  });
+
+  it('shows the trunk where the teacher did', () => {
+    const actions = [
+      goTo(1.5),
+      crash('greeter-1'),
+      TO_TRUNK,
+      goTo(5),
+      bookmark('Unharmed'),
+      goTo(2),
+      crash('greeter-0'),
+    ];
+    const parts = listPauses(record(actions), PLAY).map(({ view }) => view.timeline.injections[0]?.label ?? 'trunk');
+    expect([...new Set(parts)]).toEqual(['crash greeter-1', 'trunk', 'crash greeter-0']);
+  });
+
+  it.each([
+    ['before an injection of that instant', [crash('greeter-1'), goTo(5)], 4.5],
+    ['although the first injection is later', [goTo(5), crash('greeter-1'), goTo(6)], 4.5],
+    ['although nothing was injected', [goTo(6)], 4.5],
+    ['or at an earlier injection', [goTo(2.5), crash('greeter-1'), goTo(6)], 2.5],
+  ])('opens where the teacher began, %s', (_, actions, seconds) => {
+    const { state, session } = replay(record(actions, { atUs: 4.5e6 }));
+    expect(summarize(state())).toBe(`1 ${seconds}s start of lecture`);
+    expect(session.player.position.injections).toBe(0);
+  });
+
+  it('has the speed with which the teacher began', () => {
+    expect(initialSpeed(loaded(GREETINGS).scenario, record(TWO_PARTS, { speed: HOPS }))).toEqual(HOPS);
+  });
+
+  it('goes back from the start of a part to the end of the previous one', () => {
+    const { act } = replay(record(TWO_PARTS));
+    expect(summarize(act(PLAY, PLAY, PLAY, PLAY, BACK))).toBe('1 3.5s end of part');
+  });
+
+  it('shows in a later part what happened before its fork', () => {
+    const { view } = listPauses(record(TWO_PARTS), PLAY)[4];
+    expect(view.answers.map(({ startUs }) => startUs)).toEqual([1e6]);
+  });
+
+  it('does not give away the result of an injection that follows a bookmark at once', () => {
+    const { act } = replay(record([goTo(1.03), bookmark('Predict'), crash('greeter-0'), goTo(2)]));
+    expect(act(PLAY).view.answers).toEqual([]);
+  });
+
+  it('returns from any branch of the class to the moment at which the class left', () => {
+    const { act } = replay(record(TWO_PARTS));
+    const left = act(PLAY);
+    expect(act(crash('greeter-2'), goTo(4), goTo(2), crash('greeter-0')).lecture?.part).toBeNull();
+    expect(act(TO_TRUNK)).toMatchObject({ lecture: left.lecture, view: { fingerprint: left.view.fingerprint } });
+    expect(summarize(act(PLAY))).toBe('1 2.5s Refused');
+  });
+
+  it('seeks a distant moment in slices, and no key cuts the seek short', () => {
+    const { act, session } = replay(record([crash('greeter-1'), goTo(901)], { atUs: 900e6 }, BEATS));
+    expect(session.player.isSeeking).toBe(true);
+    expect(summarize(act(NEXT))).toBe('1 900s start of lecture');
+  });
+
+  it('is saved again as a whole, also before its parts were played', () => {
+    const recording = record(TWO_PARTS);
+    const saved = replay(recording).session.recordings?.lectureSoFar() as Recording;
+    const listRuns = (each: Recording) =>
+      listBranches(each, loadPlan(each)).map(({ recording: { moments, ended } }) => [moments, ended.fingerprint]);
+    expect(listRuns(saved)).toEqual(listRuns(recording));
+  });
+});
+
+describe('a recording', () => {
+  it('has a branch that the teacher has left, also if the process is killed', () => {
+    const { act, wait, disk } = teach(GREETINGS);
+    act(goTo(1.5), crash('greeter-1'), TO_TRUNK);
+    wait(2_000);
+    expect(disk.read(FILE).lecture?.earlier).toMatchObject([{ moments: [{ label: 'crash greeter-1' }] }]);
+  });
+
+  it('is no lecture if the user has only watched', () => {
+    expect(record([goTo(5)]).lecture).toBeUndefined();
+  });
+
+  it('of a key script before 0.11.0 has one branch, and the session names the others', () => {
+    const { act, session, disk } = teach(GREETINGS, { script: { version: '0.10.0' } });
+    act(...TWO_PARTS);
+    expect(session.finish('stopped').omitted.map(({ name }) => name)).toEqual(['branch 1']);
+    expect(disk.read(FILE).lecture).toBeUndefined();
+  });
+});
+
+describe('a random lecture in a demonstration', () => {
+  const demo = fc.constantFrom('chord', 'supernode', 'superpeer', 'news', 'gossip');
+  const kind = fc.constantFrom(
+    ...['crash', 'crash', 'request', 'request', 'select', 'switch', 'back', 'back'],
+    ...['next', 'next', 'next', 'next', 'next', 'bookmark', 'bookmark', 'bookmark', 'bookmark'],
+  );
+  const moves = fc.array(fc.tuple(kind, fc.nat(20)), { minLength: 12, maxLength: 24, size: 'max' });
+  const keyAndSpeed = fc.constantFrom<[SessionAction, Speed]>([NEXT, HOPS], [PLAY, HOPS], [PLAY, { kind: 'max' }]);
+
+  function toAction([kind, n]: readonly [string, number], title: string, { view }: SessionState): SessionAction {
+    const peer = view.peers[n % view.peers.length];
+    if (kind === 'crash') return crash(peer.name);
+    if (kind === 'select') return { kind: 'select', peer: n % 2 === 0 ? null : peer.address };
+    if (kind === 'switch') return { kind: 'switchTo', timeline: n % view.timelines.length };
+    if (kind === 'bookmark') return bookmark(title);
+    const typed = kind === 'request' && parseOperation(view.suggestions.proposeOperation(peer.address));
+    if (typeof typed === 'object') return { kind: 'operate', peer: peer.name, ...typed };
+    return kind === 'back' ? BACK : NEXT;
+  }
+
+  const toScreen = ({ view, selected }: SessionState) => ({
+    fingerprint: view.fingerprint,
+    us: view.nowUs,
+    headline: view.sentence,
+    isOwn: view.isOwn,
+    selected,
+  });
+
+  it('shows each injection, and has the live fingerprint and headline at each bookmark', () => {
+    fc.assert(
+      fc.property(
+        demo,
+        fc.nat(12),
+        moves,
+        keyAndSpeed,
+        fc.constantFrom(HOPS, REAL_TIME),
+        (name, startS, moves, [key, speed], liveSpeed) => {
+          const live = teach(readFileSync(`scenarios/demo/${name}.yaml`, 'utf8'), {
+            speed: liveSpeed,
+            atUs: startS * 1e6,
+          });
+          const marked = new Map<string, unknown>();
+          for (const [index, move] of moves.entries()) {
+            const action = toAction(move, `mark ${index}`, live.state());
+            const state = live.act(action);
+            if (action.kind === 'bookmark') marked.set(action.title, toScreen(state));
+          }
+          const injected = live.session.player.timelines.flatMap(({ injections }) => injections);
+          const recording = live.quit();
+          fc.pre(marked.size > 0);
+
+          const pauses = listPauses(recording, key, speed);
+          const shown = pauses.flatMap((state) => state.lecture?.bookmarks.map(({ title }) => title) ?? []);
+          expect(shown.toSorted()).toEqual([...marked.keys()].sort());
+          // Of several bookmarks at one moment, the last one decides the selection.
+          for (const state of pauses) {
+            const title = state.lecture?.bookmarks.at(-1)?.title;
+            if (title !== undefined) expect(toScreen(state), title).toEqual(marked.get(title));
+          }
+          const toKey = ({ label, atUs }: Injection) => `${label} at ${atUs}`;
+          const played = pauses.flatMap(({ view }) =>
+            view.timeline.injections.filter(({ atUs = 0 }) => atUs <= view.nowUs),
+          );
+          expect(new Set(played.map(toKey))).toEqual(new Set(injected.map(toKey)));
+        },
+      ),
+      { numRuns: runs(9), endOnFailure: true },
+    );
+  });
+});

@@ -1,0 +1,33 @@
+/** A lecture in the dashboard at 80 × 24. */
+import { expect, test } from 'vitest';
+import { keysOf } from '../../support/ui/dashboard.ts';
+import { playing } from '../../support/ui/memory-disk.ts';
+import { openTour } from '../lecture.ts';
+
+/** @returns the screen at the teacher's bookmark, and the replay at the same bookmark. */
+function teachAndReplay(bookmark: string, ...keys: readonly string[]) {
+  const live = openTour('demo/chord');
+  live.play('space');
+  for (const each of [['x', 'c', ...keysOf('52'), 'enter'], [')'], [')'], [')'], keys]) live.play(...each);
+  const screen = live.screen().split('\n');
+  live.press('b', ...keysOf(bookmark), 'enter');
+  const recording = live.session.recordings.lectureSoFar();
+  const replay = openTour('demo/chord', recording.overrides, { recordings: playing(recording) });
+  replay.play('space');
+  replay.clock.pass(100);
+  return [screen, replay.screen().split('\n')];
+}
+
+test.each([[[]], [['n']], [['3']]])('a bookmark has the live screen after the keys %j, with its note below', (keys) => {
+  const [live, replayed] = teachAndReplay('Vote | Hands up | Who notices next?', ...keys);
+  // A title has the marker of the focus, and the first row has the name of the timeline.
+  const toPanels = (rows: readonly string[]) => rows.slice(1, 22).map((row) => row.replace(/^▸| ─.*/g, ' '));
+  expect(toPanels(replayed)).toEqual(toPanels(live));
+  expect(replayed.slice(22).join('\n')).toMatch(/Vote +Hands up\n.*Who notices next\?/);
+});
+
+test('a long note hides neither the current step nor the question', () => {
+  const [live, replayed] = teachAndReplay(`Long | ${'word '.repeat(50)}| Who notices next?`);
+  expect(replayed).toContain(live.find((row) => /^ ▸\d/.test(row)));
+  expect(replayed.at(-1)).toContain('Who notices next?');
+});
