@@ -31,7 +31,15 @@ export type SessionAction =
    * Explains an answer (by its number) or a message (by its sequence number). Without either, the
    * held request, the user's own one, or the last thing that went wrong before now.
    */
-  | { readonly kind: 'why'; readonly answer?: OperationId; readonly message?: number; readonly property?: string }
+  | {
+      readonly kind: 'why';
+      readonly answer?: OperationId;
+      readonly message?: number;
+      readonly property?: string;
+      /** The text of a failed expectation that has no event, such as a bound. */
+      readonly expectation?: string;
+      readonly unserved?: true;
+    }
   /** Starts a branch without a cause of the explanation, counted from 0. Default: the next one. */
   | { readonly kind: 'without'; readonly cause?: number }
   /** Removes the notice and the alert of the last action, and closes the explanation. */

@@ -19,12 +19,13 @@ const RING = {
 test.each([
   { 'lookups correct': { 'at least': '99%', from: '70s' } },
   { 'lookups stale': { 'at most': '1%', from: '70s' } },
-])('the report and `why` choose the same operation in the window of %j', async (bound) => {
+])('the command of the report leads to an operation in the window of %j', async (bound) => {
   const scenario = { ...RING, expect: [bound] };
   const run = simulate(chord, scenario).finish();
-  const id = Number(run.report.why?.split(' ').at(-1));
+  const about = /lookups \w+/.exec(run.report.why)[0];
+  const { summary } = await explain(chord, scenario, { about, events: 0 });
+  const id = Number(/Example: Operation #(\d+)/.exec(summary.join())[1]);
   expect(run.operations.find((each) => each.id === id)?.startUs).toBeGreaterThanOrEqual(70 * SECOND);
-  expect((await explain(chord, scenario, { events: 0 })).question).toContain(`#${id} `);
 });
 
 test.each([
@@ -41,8 +42,8 @@ const STAR = {
 };
 
 test('a crash is necessary, although later requests had no process to go to', async () => {
-  const { conditions } = await explain(superpeer, { ...STAR, faults: [{ at: '10s', crash: 'superpeer-1' }] });
-  expect(conditions).toContain('At 10s: crash superpeer-1.');
+  const { causes } = await explain(superpeer, { ...STAR, faults: [{ at: '10s', crash: 'superpeer-1' }] });
+  expect(causes).toMatchObject([{ text: expect.stringContaining('crash superpeer-1 (at 10s)') }]);
 });
 
 test('"no fault is necessary" only if the scenario also fails without its faults', async () => {

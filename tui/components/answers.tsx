@@ -1,6 +1,6 @@
 /** The requests of clients with their results, the latest first. A wrong one says why. */
 
-import { countAnswers } from '../../session/view/statistics.ts';
+import { countAnswers, listUnserved } from '../../session/view/statistics.ts';
 import { shortDuration, type ViewModel } from '../../session/view/view-model.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import { hasJudge, isUnjudged, NOT_JUDGED } from '../../sim/contract/no-judge.ts';
@@ -25,7 +25,8 @@ export function Answers(props: PanelProps) {
   const { ui, view, size } = props;
   const cursor = ui.focus === 'answers' ? Math.min(scrollOf(ui, 'answers'), view.answers.length - 1) : -1;
   const first = Math.max(0, cursor - Math.floor(size.rows / 3));
-  const lines: Row[] = [];
+  // The requests with a result keep at least half of the rows.
+  const lines = first === 0 ? unservedRows(view, size.columns).slice(0, Math.floor(size.rows / 2)) : [];
   let chosen = -1;
   for (const [index, record] of view.answers.slice(first).entries()) {
     const own = requestRows(record, view, size.columns);
@@ -40,9 +41,17 @@ export function Answers(props: PanelProps) {
   ] as const;
   return (
     <Panel {...props} name="answers" title="Requests" note={countSpans(props)} keys={keys}>
-      {view.answers.length === 0 && <TextRow spans={[[' No results yet.', MUTED]]} />}
+      {view.answers.length + lines.length === 0 && <TextRow spans={[[' No results yet.', MUTED]]} />}
       <Lines lines={lines} columns={size.columns} cursor={chosen} />
     </Panel>
+  );
+}
+
+function unservedRows({ statistics }: ViewModel, columns: number): Row[] {
+  return listUnserved(statistics).flatMap(({ what, cause, count }) =>
+    wrap(`${formatNumber(count)} ${what} unserved: ${cause}`, columns - 3).map(
+      (line, index): Row => [[`${index === 0 ? ` ${RATING_SYMBOLS.wrong[0]} ` : '   '}${line}`, BAD]],
+    ),
   );
 }
 

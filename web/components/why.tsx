@@ -26,8 +26,11 @@ export function Why({ page, act }: { readonly page: PageState; readonly act: Act
       {language() !== ENGLISH && <p className="hint">{t('Explanations are in English.')}</p>}
       <h1 lang={ENGLISH}>{question}</h1>
       <div className="reason" lang={ENGLISH} aria-live="polite">
-        {summary.map(({ text }, index) => (
-          <p key={text}>{index === 0 ? <strong>{text}</strong> : text}</p>
+        {summary.map((each, index) => (
+          <p key={each.text}>
+            {index === 0 ? <strong>{each.text}</strong> : each.text}
+            <ReplayButton sentence={each} explanation={explanation} act={act} />
+          </p>
         ))}
       </div>
       <Counterexample {...explanation} />
@@ -68,27 +71,38 @@ function Counterexample({ steps, diagram, isFailure }: Explanation) {
 
 function Conditions({ explanation, act }: { readonly explanation: Explanation; readonly act: Act }) {
   const { conditions, isFinal } = explanation;
-  const causes = conditions.filter(({ without }) => without !== undefined);
   return (
     <>
       {conditions.length > 0 && <h2>{t('Conditions')}</h2>}
       <ul className="causes" aria-live="polite" aria-busy={!isFinal}>
         {conditions.map((each) => (
           <li key={each.text}>
-            <span lang={ENGLISH}>{each.text}</span>{' '}
-            {causes.includes(each) && (
-              <button
-                type="button"
-                className="link"
-                onClick={() => act({ kind: 'without', cause: causes.indexOf(each) })}
-              >
-                {t('Replay without this')}
-              </button>
-            )}
+            <span lang={ENGLISH}>{each.text}</span>
+            <ReplayButton sentence={each} explanation={explanation} act={act} />
           </li>
         ))}
         {!isFinal && <li>{t('Looking for more causes…')}</li>}
       </ul>
+    </>
+  );
+}
+
+interface ReplayButtonProps {
+  readonly sentence: Explanation['summary'][number];
+  readonly explanation: Explanation;
+  readonly act: Act;
+}
+
+/** Nothing unless the sentence names an event that a branch can leave out. */
+function ReplayButton({ sentence, explanation: { summary, conditions }, act }: ReplayButtonProps) {
+  const cause = [...summary, ...conditions].filter(({ without }) => without !== undefined).indexOf(sentence);
+  if (cause < 0) return null;
+  return (
+    <>
+      {' '}
+      <button type="button" className="link" lang={language()} onClick={() => act({ kind: 'without', cause })}>
+        {t('Replay without this')}
+      </button>
     </>
   );
 }

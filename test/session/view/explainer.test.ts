@@ -113,6 +113,35 @@ describe('why', () => {
   });
 });
 
+describe('a failure without an event', () => {
+  const BOUND = 'greetings correct: at least 90%';
+  const MISSED = `${GREETINGS}expect: [ greetings correct: { at least: 90% } ]\n`;
+  const UNSERVED = `${greetings(['4s', 2, 0])}faults: [ { at: 3s, crash: greeter-2 } ]\n`;
+
+  it.each<[string, string, number, SessionAction, string]>([
+    ['a missed bound', MISSED, 10, { kind: 'why' }, `Why did "${BOUND}" fail?`],
+    ['a chosen bound', MISSED, 10, { kind: 'why', expectation: BOUND }, `Why did "${BOUND}" fail?`],
+    ['an unserved request', UNSERVED, 5, { kind: 'why' }, 'Why were greetings unserved?'],
+  ])('is explained where the run is: %s', (_, text, seconds, action, question) => {
+    const { session, state, goTo, wait } = open(text);
+    goTo(seconds);
+    session.act(action);
+    expect(state().explanation).toMatchObject({ question, isFinal: false });
+    expect(state().explanation?.sentences.at(-1)?.text).toMatch(/^Control experiments: 0 of/);
+    const { explanation, view } = wait(100);
+    expect(explanation?.sentences[0].text).toMatch(/^Cause: crash greeter-2 \(at 3s\)/);
+    expect(view.nowUs).toBe(seconds * 1e6);
+  });
+
+  it('is not disturbed if the user goes back during the analysis', () => {
+    const { session, goTo, wait } = open(MISSED);
+    goTo(10);
+    session.act({ kind: 'why' });
+    session.act({ kind: 'goTo', timeUs: 0 });
+    expect(wait(100).explanation?.sentences[0].text).toContain('100% instead of 75%');
+  });
+});
+
 it('draws the question first, and the steps later', () => {
   const { session, clock, state, goTo } = open(GREETINGS);
   goTo(7);

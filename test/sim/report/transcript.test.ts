@@ -7,7 +7,7 @@ describe('the transcript', () => {
   function told(lines: string, answers: TranscriptChoice['answers'] = 'some', only: readonly string[] = []) {
     const transcript = buildTranscript(clerksRun(lines), { answers, only });
     const texts = transcript.lines.map((line) =>
-      line.kind === 'answer'
+      'verdict' in line
         ? `${Math.floor(line.startUs / 1e6)}s ${line.verdict}`
         : `${line.kind}: ${line.what}${line.nothingBecause === null ? '' : `, but ${line.nothingBecause}`}`,
     );
@@ -54,14 +54,16 @@ describe('the transcript', () => {
       'step: shout at 0',
       'action: crash 1',
       'action: ask (takes 1000, verdict fair) at 1, but clerk-1 was not running',
+      '5s unserved',
       'action: crash 1, but clerk-1 was not running',
       0,
     ]);
   });
 
   test('has only answers if it is about wrong ones, or about some processes', () => {
-    expect(told(MIXED, 'wrong')).toEqual(['1s wrong', 1]);
-    expect(told(MIXED, 'all', ['clerk-1'])).toEqual(['2s aborted', 1]);
+    expect(told(MIXED, 'wrong')).toEqual(['1s wrong', '5s unserved', 1]);
+    expect(told(MIXED, 'all', ['clerk-1'])).toEqual(['2s aborted', '5s unserved', 1]);
+    expect(told(MIXED, 'wrong', ['clerk-0'])).toEqual(['1s wrong', 1]);
     expect(told(MIXED, 'none')).toEqual([2]);
   });
 

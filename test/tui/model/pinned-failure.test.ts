@@ -73,6 +73,8 @@ test.each([
     run.clock.pass(7000);
     expect(run.screen().split('\n')[1]).not.toContain('why');
     run.press('end');
-    expect(/✗ 1 of 1 check failed.*explain the first/.test(run.screen())).toBe(hasFailed);
+    expect(/✗ 1 of 1 check failed.*explain why/.test(run.screen())).toBe(hasFailed);
+    run.press('y');
+    expect(run.screen().includes('Why did "greetings in vain')).toBe(hasFailed);
   },
 );
