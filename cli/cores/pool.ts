@@ -1,11 +1,13 @@
 /**
  * Runs tasks in worker threads. If a thread crashes, another one retries its task; a task that
  * crashes three threads gets the result of `fatal`. Results do not depend on the number or speed of
- * threads.
+ * threads. A thread that ends while it loads is not replaced, and without any thread all tasks fail.
  */
 
 import { availableParallelism } from 'node:os';
 import { Piscina } from 'piscina';
+import { InputError } from '../../platform/process/errors.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
 import { parseInteger } from '../commands/options.ts';
 import { MODULE_OPTIONS } from '../shell/modules.ts';
 import { type EndSignal, type Shell, withSignalHandler } from '../shell/shell.ts';
@@ -30,6 +32,9 @@ export class Pool<Task, Result> {
   private readonly workers: number;
   private readonly fatal: PoolOptions<Task, Result>['fatal'];
   private closing: Promise<void> | null = null;
+  /** Why the last thread that reported an error has ended. */
+  private lastError: Error | null = null;
+  private hasLostAllThreads = false;
 
   constructor({ workers, worker, data, fatal }: PoolOptions<Task, Result>) {
     this.workers = workers;
@@ -41,10 +46,12 @@ export class Pool<Task, Result> {
       execArgv: [...MODULE_OPTIONS],
       workerData: data,
     });
-    // A result that arrives after `close` has no task any more, which Piscina reports as an error.
+    // The error of a thread without a task, or a result that arrives after `close`.
     this.piscina.on('error', (error) => {
-      if (this.closing === null) throw error;
+      this.lastError = error;
     });
+    // Piscina would leave the queued tasks unsettled. A replacement or a retry comes before the check.
+    this.piscina.on('workerDestroy', () => setImmediate(() => this.closeIfEmpty()));
   }
 
   /** Runs tasks until none is left or the pool is closed, and waits for the last ones. */
@@ -52,7 +59,7 @@ export class Pool<Task, Result> {
     const iterator = tasks[Symbol.iterator]();
     // Two tasks for each thread, so that no thread waits.
     const lane = async () => {
-      for (let next = iterator.next(); !next.done && this.closing === null; next = iterator.next()) {
+      for (let next = iterator.next(); !next.done; next = iterator.next()) {
         const result = await this.runOne(next.value);
         if (result === null) return;
         done(result);
@@ -68,19 +75,30 @@ export class Pool<Task, Result> {
     return this.closing;
   }
 
-  /** Runs one task. Null if the pool was closed in the meantime. */
+  /** Runs one task. Null if the pool was closed in the meantime. @throws InputError if no thread is left. */
   async runOne(task: Task): Promise<Result | null> {
-    for (let attempt = 1; ; attempt++) {
-      if (this.closing !== null) return null;
+    for (let attempt = 1; this.closing === null; attempt++) {
       try {
         return await this.piscina.run(task);
       } catch (error) {
-        if (this.closing !== null) return null;
+        if (this.closing !== null) break;
         if (!isThreadCrash(error)) throw error;
         this.crashes++;
+        this.lastError = error as Error;
         if (attempt === MAX_ATTEMPTS) return this.fatal(task, `its worker thread crashed: ${(error as Error).message}`);
       }
     }
+    if (!this.hasLostAllThreads) return null;
+    const why = this.lastError === null ? '' : `: ${escapeLine(String(this.lastError.message))}`;
+    throw new InputError(
+      `No worker thread is left, because they end while they load${why}\n  hint: a thread needs enough memory, and loading the system's module must not end it`,
+    );
+  }
+
+  private closeIfEmpty(): void {
+    if (this.closing !== null || this.piscina.threads.length > 0) return;
+    this.hasLostAllThreads = true;
+    void this.close();
   }
 }
 

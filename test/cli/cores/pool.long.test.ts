@@ -35,3 +35,10 @@ test('a result that is on its way when the pool closes is dropped', async () => 
   await pool.close();
   expect(await late).toBeNull();
 });
+
+test.each([1, 2])('the tasks fail if all %i threads end while they load', async (workers) => {
+  const exiting = join(import.meta.dirname, 'exiting-worker.mjs');
+  const pool = new Pool<string, string>({ workers, worker: exiting, data: null, fatal: (task) => task });
+  await expect(pool.run(['a', 'b', 'c'], () => {})).rejects.toThrow('No worker thread is left');
+  await expect(pool.runOne('d')).rejects.toMatchObject({ name: 'InputError' });
+});

@@ -34,7 +34,7 @@ test('each finding gets a page, and an explanation unless its thread has died', 
     'found/greeters-all-are-up.yaml\nWhy was "all are up" violated',
   ]);
   expect(readdirSync(join(env.INIT_CWD, 'found')).filter((name) => name.endsWith('.html'))).toHaveLength(2);
-  expect(textOf('found/journal.ndjson')).toContain('"key":"no defect: the thread crashes"');
+  expect(textOf('found/journal.ndjson').match(/"seed":\d+/g)).toEqual(['"seed":1']);
 });
 
 test('a log gets a line of progress every ten seconds, and a journal whose runs have changed is not resumed', async () => {

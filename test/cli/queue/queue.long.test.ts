@@ -116,6 +116,22 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     expect(await findOtherVersion('new', server)).toBeNull();
   });
 
+  test('a run that was aborted for an earlier study is executed again', async () => {
+    const { server, open } = await connected();
+    const finished = { ...TASK, events: 1, fingerprint: 'f', values: {} };
+    const attempts = [abortedResult(TASK, 'out of memory'), finished];
+    // The first study must get its result by the event, not by its first look at the queue.
+    const first = await open();
+    const results: RunResult[] = [];
+    const waits = heldWaits();
+    const running = first.run([TASK], (result) => results.push(result));
+    await eventually('the run is in the queue', () => waits.length > 0);
+    kept(server.worker(queueName('code'), async () => JSON.stringify(attempts.shift()), 1));
+    await running;
+    await (await open()).run([TASK], (result) => results.push(result));
+    expect(results.map(({ fingerprint }) => fingerprint)).toEqual(['', 'f']);
+  });
+
   test('the list of codes leaves no connection open', async () => {
     const { server } = await connected();
     const made = vi.spyOn(server, 'queue');

@@ -6,7 +6,7 @@ import { codeHash } from '../../../cli/cores/code-hash.ts';
 import type { JournalLine } from '../../../cli/study/journal.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { Results } from '../../../sim/tools/study/results.ts';
-import { executeTask, PlanCache } from '../../../sim/tools/study/run.ts';
+import { abortedResult, executeTask, PlanCache } from '../../../sim/tools/study/run.ts';
 import { decodeRun } from '../../../web/link.ts';
 import { type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { HEAD, SCENARIO, studyWith } from '../../support/sim/studies.ts';
@@ -72,6 +72,15 @@ describe('a study that is interrupted', () => {
 test('a shard fails if a run broke', async () => {
   writeFolder('broken', [{ ...ALL[0], broke: 'no way' }, ...ALL.slice(1)]);
   expect((await command('study small.yaml --out broken --quiet --shard 1/1')).code).toBe(1);
+});
+
+test('an aborted run in an old journal is no difference, and the study repeats it', async () => {
+  const { run, seed, set } = ALL[0];
+  writeFolder('aborted', [{ code, ...abortedResult({ run, seed, set }, 'out of memory') }, ALL[1]]);
+  expect((await command('verify aborted --sample 2')).out).toBe('1 of 1 run repeated: no difference.\n');
+  writeFolder('aborted', [{ code, ...abortedResult({ run, seed, set }, 'out of memory') }, ...ALL.slice(1)]);
+  expect((await command('study small.yaml --out aborted --workers 1 --quiet --shard 1/1')).code).toBe(0);
+  expect(readFileSync(pathOf('aborted/journal-1-of-1.ndjson'), 'utf8')).toContain(ALL[0].fingerprint);
 });
 
 describe('`verify --sample`', () => {

@@ -11,7 +11,7 @@ export function resultsOf(text: string, numbersOf: NumbersOf): Results {
   const results = new Results(studyWith(text));
   for (const task of results.missing()) {
     const numbers = numbersOf(task.set.join(), Number(task.seed));
-    results.add({ ...task, events: 1, fingerprint: '', ...numbers });
+    results.add({ ...task, events: 1, fingerprint: numbers.broke === undefined ? '' : 'broken', ...numbers });
   }
   return results;
 }
