@@ -68,7 +68,7 @@ test('a participant whose only state in a trace is down never starts', () => {
   const { world } = run(
     'nodes: 2\nchurn: { trace: s }\ndata: { s: "host,state,start,end\\na,up,0,600\\nb,down,0,600" }',
   );
-  expect(world.live).toHaveLength(1);
+  expect(indices(2).map((address) => world.process(address).status === 'up')).toEqual([true, false]);
 });
 
 test('a trace of events applies to its class, and says who crashes', () => {
