@@ -1,5 +1,6 @@
 /**
- * Measures one whole command, with all its threads and child processes. Needs Linux with GNU time
+ * Measures one whole command, with all its threads and the child processes that it waits for.
+ * The processor time of esbuild's process shows only in the wall time. Needs Linux with GNU time
  * and util-linux (`taskset`, `script`).
  */
 import { spawn } from 'node:child_process';
