@@ -42,7 +42,7 @@ export class Column {
 }
 
 /** Includes the column itself, because other branches may have other columns. */
-interface ColumnState {
+export interface ColumnState {
   readonly column: Column;
   readonly length: number;
   readonly chunks: readonly Float64Array[];
