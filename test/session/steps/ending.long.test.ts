@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { plainText } from '../../../session/picture/legend.ts';
 import { HOPS } from '../../../session/playback/speed.ts';
-import { findChoice } from '../../../session/view/what-if-menu.ts';
+import { cutLink, findChoice } from '../../../session/view/what-if-menu.ts';
 import { type Action, allProcesses, Simulation } from '../../../sim/index.ts';
 import { withCoolDown } from '../../../sim/scenario/cool-down.ts';
 import { eachNth } from '../../support/long.ts';
@@ -27,11 +27,10 @@ function openClass(text: string, options = {}) {
   /** @param key that of the menu "What if". */
   const inject = (key: string, name: string) => {
     const { view } = state();
-    const selected = view.peers.find((peer) => peer.name === name).address;
-    session.act({
-      kind: 'whatIf',
-      action: findChoice(key, { selected, marked: [], message: null }, view).does as Action,
-    });
+    const peer = view.peers.find((each) => each.name === name);
+    const { does } = findChoice(key, { selected: peer.address, marked: [], message: view.flights[0]?.sequence }, view);
+    const action = does === 'cut' ? cutLink(peer, view.peers.at(peer.address - 1)) : (does as Action);
+    session.act({ kind: 'whatIf', action });
   };
   const stepToEnding = () => {
     for (let count = 0; count < MAX_STEPS; count++) {
@@ -70,19 +69,22 @@ function listVerdicts(system: string, { session: { player } }: ReturnType<typeof
 }
 
 /** The keys of a fault and of its end. */
-const FAULTS = { crash: 'cr', pause: 'zz', isolate: 'ih', partition: 'gh', leave: 'l', join: 'j' };
+const FAULTS = { crash: 'cr', pause: 'zz', isolate: 'ih', partition: 'gh', cut: 'kh', leave: 'l', join: 'j' };
 const CASES = Object.keys(IN_ORDER).flatMap((system) =>
   allProcesses(new Simulation(loaded(readDemo(system)).plan).world).flatMap(({ name }, index) =>
-    Object.keys(FAULTS).flatMap((fault) => (fault === 'join' && index > 0 ? [] : { system, name, fault })),
+    Object.keys(FAULTS).flatMap((fault) =>
+      // A join needs no node, and gossip has a fixed membership.
+      fault === 'join' && (index > 0 || system === 'gossip') ? [] : { system, name, fault },
+    ),
   ),
 );
 
-test.each(eachNth(13, CASES))('in demo/$system, the steps after $fault $name have a true ending', (each) => {
+test.each(eachNth(17, CASES))('in demo/$system, the steps after $fault $name have a true ending', (each) => {
   const run = openClass(readDemo(each.system));
   for (const [index, key] of [...FAULTS[each.fault]].entries()) {
     run.inject(key, each.name);
     const ending = run.stepToEnding();
-    if (index === 0 && 'zig'.includes(key)) {
+    if (index === 0 && 'zigk'.includes(key)) {
       expect(ending).toMatch(key === 'z' ? `${each.name} is paused` : /^The fault still lasts.*partitioned/);
     } else {
       expect(ending).toMatch(/^(Recovered|Not recovered|No harm|Nothing is left to repair).*: \w/);
@@ -90,6 +92,19 @@ test.each(eachNth(13, CASES))('in demo/$system, the steps after $fault $name hav
     }
   }
 });
+
+test.each(eachNth(3, Object.keys(IN_ORDER)))(
+  'in demo/%s, the steps after a dropped message have a true ending',
+  (system) => {
+    const run = openClass(readDemo(system));
+    let { view } = run.goTo(9);
+    while (view.flights.length === 0) ({ view } = run.act({ kind: 'step', events: 1 }));
+    run.inject('m', view.peers[0].name);
+    const ending = run.stepToEnding();
+    expect(ending).toMatch(/^(Recovered|Not recovered|No harm)/);
+    expect(listVerdicts(system, run), ending).toEqual(Array(4).fill(!ending.startsWith('Not recovered')));
+  },
+);
 
 test.each([
   ['supernode', 'c', 'south', /^Not recovered after \d+s: .*zoe/],

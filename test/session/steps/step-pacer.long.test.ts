@@ -71,7 +71,9 @@ test.each(Object.entries(OPERATIONS))(
     let repairs = 0;
     const property = fc.property(anyCase, ({ nodes, seed, faults, victim }) => {
       const script = faults.map(({ ms, action }) => `{ at: ${ms}ms, ${action} }`);
-      const text = `{ system: ${system}, nodes: ${nodes}, seed: ${seed}, duration: 7s, workload: { ${operation}: { rate: 1/s } }, script: [${script}] }`;
+      // A branch grows until its ending, which in gossip takes minutes of virtual time.
+      const size = system === 'gossip' ? Math.min(nodes, isFull ? 12 : 6) : nodes;
+      const text = `{ system: ${system}, nodes: ${size}, seed: ${seed}, duration: 7s, workload: { ${operation}: { rate: 1/s } }, script: [${script}] }`;
       const disk = diskWith({ scenario: loaded(text).scenario });
       const run = open(text, { speed: HOPS, recordings: disk });
       const live = run.goTo(3.0005).view.peers.filter(({ status }) => status === 'up');
