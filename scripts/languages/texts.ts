@@ -19,12 +19,13 @@ export type Texts = Readonly<Record<Exclude<SectionName, 'run'>, readonly string
 export function englishTexts(runs: readonly SiteRun[]): Texts {
   const unjudged = { [NOT_JUDGED]: { description: NOT_JUDGED_MEANING } };
   const verdicts = [ENGINE_VERDICTS, unjudged, ...[...systems.values()].map(({ judge }) => judge.verdicts)];
+  const lectures = runs.flatMap(({ isLecture, run }) => (isLecture ? (run.recording ?? []) : []));
   const once = (texts: readonly string[]) => [...new Set(texts)];
   return {
     page: once(sourcesIn('web').flatMap(callsIn)),
     verdicts: once(verdicts.flatMap(Object.entries).flatMap(([name, { description }]) => [name, description])),
     titles: once(runs.map(({ title }) => title)),
-    lessons: once([...listedLessons(runs).flatMap(textsOfLesson), ...runs.flatMap(({ run }) => textsOfPlay(run))]),
+    lessons: once([...[...listedLessons(runs), ...lectures].flatMap(textsOfLesson), ...runs.flatMap(({ run }) => textsOfPlay(run))]),
   };
 }
 
