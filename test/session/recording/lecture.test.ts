@@ -143,6 +143,12 @@ describe('the replay of a lecture', () => {
     expect(summarize(act(PLAY, PLAY, PLAY, PLAY, BACK))).toBe('1 3.5s end of part');
   });
 
+  it('goes to the start of a part that the user chooses', () => {
+    const { act } = replay(record(TWO_PARTS, { atUs: 1e6 }));
+    const starts = [2, 1].map((timeline) => summarize(act({ kind: 'switchTo', timeline })));
+    expect(starts).toEqual(['2 1.5s Again start of part', '1 1s start of lecture']);
+  });
+
   it('shows in a later part what happened before its fork', () => {
     const { view } = listPauses(record(TWO_PARTS), PLAY)[4];
     expect(view.answers.map(({ startUs }) => startUs)).toEqual([1e6]);
