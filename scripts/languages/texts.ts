@@ -25,7 +25,10 @@ export function englishTexts(runs: readonly SiteRun[]): Texts {
     page: once(sourcesIn('web').flatMap(callsIn)),
     verdicts: once(verdicts.flatMap(Object.entries).flatMap(([name, { description }]) => [name, description])),
     titles: once(runs.map(({ title }) => title)),
-    lessons: once([...[...listedLessons(runs), ...lectures].flatMap(textsOfLesson), ...runs.flatMap(({ run }) => textsOfPlay(run))]),
+    lessons: once([
+      ...[...listedLessons(runs), ...lectures].flatMap(textsOfLesson),
+      ...runs.flatMap(({ run }) => textsOfPlay(run)),
+    ]),
   };
 }
 

@@ -89,3 +89,13 @@ test('a recording has one branch, and says so while the user can still return to
   const { omitted, made } = session.finish('stopped');
   expect([omitted, made.recording.moments.length]).toEqual([[], 1]);
 });
+
+test('without the code a lecture has no steps, so their key plays to the next bookmark', () => {
+  const live = open();
+  const mark = { kind: 'bookmark', title: 'Here', note: '', ask: null, panel: null } as const;
+  const fingerprint = live.act(goTo(0.2), crash, goTo(0.6), mark);
+  live.act(goTo(1));
+  const { session, act } = open(live.session.recordings.lectureSoFar());
+  expect(act({ kind: 'playStep', direction: 1 })).toBe(fingerprint);
+  expect(session.getSnapshot().lecture.bookmarks).toMatchObject([{ title: 'Here' }]);
+});

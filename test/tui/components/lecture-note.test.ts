@@ -31,3 +31,12 @@ test('a long note hides neither the current step nor the question', () => {
   expect(replayed).toContain(live.find((row) => /^ ▸\d/.test(row)));
   expect(replayed.at(-1)).toContain('Who notices next?');
 });
+
+test('q warns once if the recording lacks a branch', () => {
+  const { play, screen, dashboard } = openTour('demo/chord', [], { warns: true, script: { version: '0.10.0' } });
+  play('R', 'a', 'enter', 'x', 'c', ...keysOf('52'), 'enter', 't');
+  play('q');
+  expect([dashboard.ui.isQuitting, screen().includes('Not recorded: branch 1')]).toEqual([false, true]);
+  play('q');
+  expect(dashboard.ui.isQuitting).toBe(true);
+});
