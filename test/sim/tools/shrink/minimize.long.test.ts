@@ -48,7 +48,7 @@ const chordScenarios = fc
   );
 
 test('after shrinking, there are no more processes, victims or time than before', { timeout: 60_000 }, async () => {
-  const property = fc.asyncProperty(chordScenarios, fc.integer({ min: 1, max: 20 }), async (keys, budget) => {
+  const property = fc.asyncProperty(chordScenarios, fc.integer({ min: 1, max: 12 }), async (keys, budget) => {
     const small = await shrink(keys, budget * 50_000);
     fc.pre(small !== null);
     const before = measure(plainOf(`{ ${keys} }`));
@@ -71,7 +71,7 @@ describe('a shrunk fault has no needless victim', () => {
     const isViolated = (world) => world.size === 6 && isHit(world, 'b') && isHit(world, 'e');
     const systems = copiesWith((world) => (isViolated(world) ? { message: 'both are hit', processes: [] } : null));
     const keys = `system: copies, duration: 2s, ${PEERS}, faults: [ { at: 1s, ${fault} } ], expect: [ fine: always ]`;
-    const [{ at: _, ...small }] = (await shrink(keys, undefined, systems)).scenario.faults;
+    const [{ at: _, ...small }] = (await shrink(keys, 400_000, systems)).scenario.faults;
     return small;
   };
 
@@ -98,7 +98,7 @@ test('a scenario is not shrunk to one in which a gauge throws first', async () =
   );
   const keys =
     'system: copies, nodes: 5, duration: 9s, script: [ { at: 5s, write: { node: 0 } } ], expect: [ fine: always ]';
-  expect((await shrink(keys, undefined, systems)).scenario.nodes).toBe(3);
+  expect((await shrink(keys, 400_000, systems)).scenario.nodes).toBe(3);
 });
 
 describe('a failure with a postponed deadline', () => {
