@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { explain } from '../../lib/explore/explore.ts';
-import { chord, superpeer } from '../../lib/systems.ts';
+import { chord, news, superpeer } from '../../lib/systems.ts';
 import { simulate } from '../../lib/test.ts';
 import { SECOND } from '../../sim/index.ts';
 import { runs } from '../support/long.ts';
@@ -62,5 +62,19 @@ test('"no fault is necessary" only if the scenario also fails without its faults
       expect(conditions.join(' ')).not.toContain('No fault');
     }),
     { numRuns: runs(9) },
+  );
+});
+
+test.each([
+  ['progress', news, 'database', 'read'],
+  ['correct results', superpeer, 'superpeer-1', 'search'],
+])('a violation of "%s" has its cause, and the steps of the failed client', async (name, system, crash, operation) => {
+  const workload = [{ [operation]: { rate: '1/s', from: '2s' } }];
+  const scenario = { nodes: 6, duration: '40s', workload, faults: [{ at: '10s', crash }] };
+  const { summary, steps } = await explain(system, { ...scenario, expect: [{ [name]: 'stable after 25s' }] });
+  const [, client] = /Violation: \w+ at (\S+)/.exec(summary.join('\n'));
+  expect(summary.slice(0, 2).join()).toContain(`Cause: crash ${crash}`);
+  expect(steps.some(({ text, details }) => text.includes(client) && /retry|shuts down/.test(text + details))).toBe(
+    true,
   );
 });
