@@ -43,7 +43,7 @@ test.each([
   ['a server that was overloaded before the pause', false, { clients: 5 }, pause],
   ['an overload that begins just after the pause', false, { clients: 5, from: '16s' }, pause],
   ['a fault that has not ended', false, { every: '11ms' }, [pause, { at: '11s', pause: 2 }]],
-])('for %s, "the saturation outlasted its cause" is %s', (_, expected, load, faults) => {
+])('for %s, "the saturation outlasted the fault" is %s', (_, expected, load, faults) => {
   const [{ evidence }] = warn(load, { nodes: 3, duration: '35s', faults });
-  expect(evidence.includes('outlasted its cause')).toBe(expected);
+  expect(evidence.includes('outlasted')).toBe(expected);
 });
