@@ -7,7 +7,7 @@ import { formatRowTimes } from './row-times.ts';
 import type { SequenceDiagram, SequenceRow } from './sequence.ts';
 
 export function verdictLine(check: Check | null): LessonLine {
-  if (check === null) return { text: 'No checks in this scenario', tone: 'dim' };
+  if (check === null) return { text: 'No expectations in this scenario', tone: 'dim' };
   const { status } = check;
   // Without quotes, `Violated: no entry lost` reads as if nothing was lost.
   const name = `"${check.name}"`;

@@ -25,6 +25,23 @@ test('the links of a view are in the picture', async () => {
 test('--view takes the same panels', async () => {
   const { err } = await runIn(folder, join(OLD, 'scenarios/chord.yaml'), '--cast', 'a.cast', '--view', 'none');
   const [, names = ''] = /expected one of (.*)/.exec(err) ?? [];
-  const old = ['picture', 'answers', 'why', 'log', 'space-time', 'metrics', 'inspector', 'branches'];
+  const old = ['picture', 'why', 'log', 'space-time', 'metrics', 'inspector', 'branches'];
   expect(differences(old, names.split(', '))).toEqual([]);
+  expect(names).not.toMatch(/answers|checks/);
+});
+
+test.each([
+  ['answers', 'requests', 'Requests'],
+  ['checks', 'expectations', 'Expectations'],
+])('--view %s still opens the panel that is now called %s', async (old, name, title) => {
+  writeFileSync(join(folder, 'quit.txt'), 'q\n');
+  const castOf = async (panel: string) => {
+    const args = `--keys quit.txt --cast view.cast --force --paused --view ${panel}`.split(' ');
+    const systems = new Map([['lamp', lamp as System]]);
+    expect(await sim([scenario, ...args], { systems, env: { INIT_CWD: folder } })).toMatchObject({ err: '' });
+    return readFileSync(join(folder, 'view.cast'), 'utf8');
+  };
+  const cast = await castOf(old);
+  expect(cast).toContain(`▸${title}`);
+  expect(cast).toBe(await castOf(name));
 });

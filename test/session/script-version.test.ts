@@ -14,7 +14,11 @@ test.each([
   ['the key "slower" switches from hop-by-hop playback to a fixed speed', ['-'], /paused ×0.3/],
   ['injecting a join does not ask for an identifier', ['x', 'j'], /branch 1/],
   ['the key for the previous step goes back within the last request', ['x', 'c', 'enter', '('], /6 of 6: 57 → 2/],
-  ['the tabs of a demonstration are drawn above the panel of checks', ['click 3 38'], /\[1 Picture\].*\n Checks/],
+  [
+    'the tabs of a demonstration are drawn above the row of expectations',
+    ['click 3 38'],
+    /\[1 Picture\].*\n Expectations/,
+  ],
 ])('a key script of version 0.9.0 gets the dashboard of that version: %s', (_, keys, shown) => {
   const { press, screen } = openScenario('demo/chord', { speed: HOPS, script: { version: '0.9.0', hasClicks: true } });
   press(...at('5s'), ...keys);

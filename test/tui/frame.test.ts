@@ -40,7 +40,7 @@ describe('a frame', () => {
     ['7', '▸Requests'],
     ['8', '▸About'],
     ['9', '▸Events'],
-    ['e', '▸Checks'],
+    ['e', '▸Expectations'],
     ['y', 'Why did operation'],
     ['d', 'From greeting to answer'],
     ['g', 'Go to'],

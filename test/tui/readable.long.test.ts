@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainText } from '../../session/picture/legend.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
-import { briefResult } from '../../tui/components/answers.tsx';
+import { briefResult } from '../../tui/components/requests.tsx';
 import type { Ui } from '../../tui/model/ui.ts';
 import { isDrawnWithBoxes } from '../../tui/picture/boxes/boxes.ts';
 import { arrangeBoxes, arrangePicture } from '../../tui/picture/picture.ts';
@@ -83,7 +83,7 @@ test.each(SCENARIOS)('%s: no label over another, no response without its result,
       expect(screen.filter((row) => widthOf(row) > size.columns)).toEqual([]);
       for (const panel of splitPanels(screen, dashboard.ui, view())) {
         if (panel.name === 'picture') expectWholeLabels(panel.lines, panel.size, dashboard.ui, view());
-        if (panel.name === 'answers') expectWholeResults(panel.lines, view());
+        if (panel.name === 'requests') expectWholeResults(panel.lines, view());
       }
     }),
     // The run only goes forward, so a smaller case would be at another moment.

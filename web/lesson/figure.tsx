@@ -90,7 +90,7 @@ function PaneHeading({ pane, label }: { readonly pane: PaneView; readonly label:
 }
 
 function verdictText(check: Check | null): string {
-  if (check === null) return t('No checks in this scenario');
+  if (check === null) return t('No expectations in this scenario');
   const name = `"${tRun(check.name)}"`;
   switch (check.status) {
     case 'violated':

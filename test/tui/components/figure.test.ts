@@ -20,7 +20,7 @@ test('at 80×24, both verdicts stand above the other run, and a key shows the fi
   expect(screen()).toMatch(/Without idempotency keys.*✗ Violated.*▸ With idempotency keys.*✓ Holds so far/s);
   expect(screen()).toContain('1 correct');
   expect(screen()).not.toContain(DUPLICATE);
-  expect(screen()).not.toMatch(/\(duplicate\)|Checks/);
+  expect(screen()).not.toMatch(/\(duplicate\)|Expectations/);
   press('o');
   expect(screen()).toContain('1 duplicate');
   expect(screen().split(DUPLICATE)).toHaveLength(3);

@@ -45,8 +45,8 @@ test.each([
 });
 
 test.each([
-  ['greetings correct: { at least: 10% }', /✓ 1 of 1 check passed +despite 2 failed requests +y +explain the first/],
-  ['greetings correct: { at least: 90% }', /✗ 1 of 1 check failed +with 2 failed requests/],
+  ['greetings correct: { at least: 10% }', /✓ 1 expectation passed +despite 2 failed requests +y +explain the first/],
+  ['greetings correct: { at least: 90% }', /✗ 1 of 1 expectation failed +with 2 failed requests/],
 ])('at the end, with the check %s, the headline has the verdict', (check, verdict) => {
   const { press, screen } = openScenario(`${SCENARIO}expect: [ { ${check} } ]\n`, { size: SMALL });
   press('end');
@@ -73,7 +73,7 @@ test.each([
     run.clock.pass(7000);
     expect(run.screen().split('\n')[1]).not.toContain('why');
     run.press('end');
-    expect(/✗ 1 of 1 check failed.*explain why/.test(run.screen())).toBe(hasFailed);
+    expect(/✗ 1 of 1 expectation failed.*explain why/.test(run.screen())).toBe(hasFailed);
     run.press('y');
     expect(run.screen().includes('Why did "greetings in vain')).toBe(hasFailed);
   },

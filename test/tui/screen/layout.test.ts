@@ -28,20 +28,20 @@ const sizesFrom = (columns: number, rows: number) =>
   fc.record({ columns: fc.integer({ min: columns, max: 260 }), rows: fc.integer({ min: rows, max: 90 }) });
 
 test.each<[number, number, Partial<Ui>, string]>([
-  [80, 24, {}, 'picture | answers over events'],
+  [80, 24, {}, 'picture | requests over events'],
   [60, 24, {}, 'picture'],
-  [60, 40, {}, 'picture over answers'],
+  [60, 40, {}, 'picture over requests'],
   [80, 24, { selected: 0 }, 'picture | node'],
-  [120, 40, { selected: 0 }, 'picture | node over answers'],
+  [120, 40, { selected: 0 }, 'picture | node over requests'],
   [80, 24, { showsFocus: true }, 'picture over log'],
-  [120, 40, { showsFocus: true }, 'picture over log | answers over events'],
+  [120, 40, { showsFocus: true }, 'picture over log | requests over events'],
   [80, 24, { main: 'log' }, 'log'],
-  [120, 40, { main: 'log' }, 'log | picture over answers'],
+  [120, 40, { main: 'log' }, 'log | picture over requests'],
   [120, 40, { large: true }, 'picture'],
   [80, 24, { explanation: {} as Ui['explanation'] }, 'picture | why'],
   [60, 24, lesson(false, {}), 'picture over lesson'],
   [120, 40, { ...lesson(true, {}), figure: { kind: 'exercise' } as Ui['figure'] }, 'picture | lesson'],
-  [80, 24, { introduces: true }, 'picture | about over answers over events'],
+  [80, 24, { introduces: true }, 'picture | about over requests over events'],
 ])('%i × %i with %j: %s', (columns, rows, wishes, names) => {
   const layout = arrange({ columns, rows }, wishes);
   expect(layout.columns.map(({ panels }) => panels.map(({ name }) => name).join(' over ')).join(' | ')).toBe(names);
@@ -52,16 +52,16 @@ const TABLES = { scene: { showsAllTables: true, tables: [{ rows: [{ cells: ['1',
 
 test.each<[string, number, Partial<Ui>, object, string]>([
   ['empty panels yield their room', 24, {}, { answers: [], wrongResults: [] }, 'picture'],
-  ['so does one of them', 24, {}, { wrongResults: [] }, 'picture | answers'],
+  ['so does one of them', 24, {}, { wrongResults: [] }, 'picture | requests'],
   ['boxes get the whole width', 24, {}, BOXES, 'picture'],
   ['a selection does not move boxes', 24, { selected: 0 }, BOXES, 'picture'],
-  ['boxes leave the rows that they do not need', 44, {}, BOXES, 'picture over answers over events'],
+  ['boxes leave the rows that they do not need', 44, {}, BOXES, 'picture over requests over events'],
   [
     'the description does not hide routing tables',
     24,
     { introduces: true },
     TABLES,
-    'picture | node over about over answers over events',
+    'picture | node over about over requests over events',
   ],
 ])('%s', (_, rows, wishes, parts, names) => {
   const { columns } = arrange({ columns: 80, rows }, wishes, 90, parts);
@@ -118,8 +118,8 @@ test('each panel that tab visits is shown, and the log has room for its lines', 
 });
 
 test.each([
-  [120, 40, 'picture log answers metrics events'],
-  [80, 24, 'picture answers metrics events log'],
+  [120, 40, 'picture log requests metrics events'],
+  [80, 24, 'picture requests metrics events log'],
 ])('at %i × %i, tab visits %s', (columns, rows, names) => {
   expect(focusOrder({ columns, rows }, uiOf({ columns, rows })).join(' ')).toBe(names);
 });

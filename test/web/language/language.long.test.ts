@@ -51,6 +51,13 @@ describe('the translation files', () => {
     expect(findings.filter(({ kind, section }) => kind === 'wrong' || section !== 'titles')).toEqual([]);
     expect(leftInPictures(lesson, translations)).toEqual([]);
   });
+
+  it.each(shipped)('%s translates the headline of a fault, and keeps its colour', (code, translations) => {
+    setLanguage(code, translations);
+    const headline = translateRichText([['Fault: ', 'wrong'], 'crash max']);
+    expect(headline).toContainEqual([expect.stringMatching(/^(Fallo|Falha):/), 'wrong']);
+    expect(JSON.stringify(headline)).not.toMatch(/Fault|crash/);
+  });
 });
 
 it('a page that stands alone has the texts of its own run, and not those of all others', () => {

@@ -19,7 +19,7 @@ const GROUPS = [
   { rating: null, symbol: ['…', MUTED], word: () => 'pending' },
 ] as const;
 
-function groupChecks(expectations: readonly ExpectationStatus[]) {
+function groupExpectations(expectations: readonly ExpectationStatus[]) {
   const groups = GROUPS.map((group) => ({
     ...group,
     own: expectations.filter(({ rating }) => rating === group.rating),
@@ -27,13 +27,13 @@ function groupChecks(expectations: readonly ExpectationStatus[]) {
   return groups.filter(({ own }) => own.length > 0);
 }
 
-export function ChecksSummary({ ui, view, size }: PanelProps) {
-  const groups = groupChecks(showsOtherRun(ui.figure) ? [] : view.expectations);
+export function ExpectationsSummary({ ui, view, size }: PanelProps) {
+  const groups = groupExpectations(showsOtherRun(ui.figure) ? [] : view.expectations);
   const counts = groups.map(({ symbol: [glyph, style], word, own }): Span[] => [
     [`${glyph} ${own.length} ${word(own.length)}${style === GOOD && !view.finished ? ' so far' : ''}`, style],
   ]);
   if (view.warnings.length > 0)
-    counts.unshift([[`! ${counted(view.warnings.length, 'warning')} (${keyLabel('show checks')})`, WARN]]);
+    counts.unshift([[`! ${counted(view.warnings.length, 'warning')} (${keyLabel('show expectations')})`, WARN]]);
   const [worst] = groups;
   const isViolated = worst?.rating === 'wrong' || worst?.rating === 'shown';
   // Otherwise a green count beside a red result would look like a contradiction.
@@ -47,12 +47,16 @@ export function ChecksSummary({ ui, view, size }: PanelProps) {
     return (
       <SplitRow
         columns={size.columns}
-        left={[[isInLesson ? '' : ' No checks in this scenario', FAINT]]}
+        left={[[isInLesson ? '' : ' No expectations in this scenario', FAINT]]}
         right={right}
       />
     );
-  const left = fitGroups([[[' Checks', STRONG]], ...counts], size.columns);
-  const hint = isInLesson || view.warnings.length > 0 ? [] : keySpans([[keyLabel('show checks'), 'list']]).slice(1);
+  const labelled = (label: string, columns: number) => fitGroups([[[label, STRONG]], ...counts], columns);
+  // The label is shortened before a count is left out.
+  const whole = labelled(' Expectations', Infinity);
+  const left = spansWidth(whole) <= size.columns ? whole : labelled(' Expect', size.columns);
+  const hint =
+    isInLesson || view.warnings.length > 0 ? [] : keySpans([[keyLabel('show expectations'), 'list']]).slice(1);
   // The number of the event matters only to a user who steps.
   const position = ui.pace.playing && remark !== '' ? [] : right;
   const room = size.columns - spansWidth(position) - 1;
@@ -64,12 +68,12 @@ export function ChecksSummary({ ui, view, size }: PanelProps) {
   );
 }
 
-export function Checks(props: PanelProps) {
+export function Expectations(props: PanelProps) {
   const { ui, view, size } = props;
   const warnings = view.warnings.flatMap((text) =>
     wrap(text, size.columns - 3).map((line, row): Span[] => [[`${row === 0 ? '!' : ' '} ${line}`, WARN]]),
   );
-  const checks = groupChecks(view.expectations).flatMap(({ symbol: [glyph, style], own }) =>
+  const expectations = groupExpectations(view.expectations).flatMap(({ symbol: [glyph, style], own }) =>
     own.flatMap(({ text, note, rating }) => [
       ...wrap(text, size.columns - 3).map((line, row): Span[] => [
         [row === 0 ? `${glyph} ` : '  ', style],
@@ -78,18 +82,18 @@ export function Checks(props: PanelProps) {
       ...(note === '' ? [] : wrap(note, size.columns - 5).map((line): Span[] => [[`    ${line}`, MUTED]])),
     ]),
   );
-  const lines = [...warnings, ...checks];
+  const lines = [...warnings, ...expectations];
   return (
     <Panel
       {...props}
-      name="checks"
-      title="Checks"
-      note={[['the expectations of the scenario', MUTED]]}
+      name="expectations"
+      title="Expectations"
+      note={[['what the scenario requires', MUTED]]}
       keys={[['↑↓', 'scroll']]}
     >
       <ScrollView
-        lines={lines.length === 0 ? [[['It has none.', MUTED]]] : lines}
-        first={scrollOf(ui, 'checks')}
+        lines={lines.length === 0 ? [[['The scenario has no expectations.', MUTED]]] : lines}
+        first={scrollOf(ui, 'expectations')}
         size={size}
       />
     </Panel>
