@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainText } from '../../session/picture/legend.ts';
+import { listUnserved } from '../../session/view/statistics.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { briefResult } from '../../tui/components/requests.tsx';
 import type { Ui } from '../../tui/model/ui.ts';
@@ -56,7 +57,9 @@ function expectWholeLabels(lines: readonly string[], size: Size, ui: Ui, view: V
 
 function expectWholeResults(lines: readonly string[], view: ViewModel): void {
   const withoutSpaces = (text: string) => text.replace(/\s/g, '');
-  const requests = `\n${lines.join('\n')}`.split(/\n [✓✗–·] /).slice(1);
+  const entries = `\n${lines.join('\n')}`.split(/\n [✓✗–·] /).slice(1);
+  // The counts of unserved requests stand above the list, and have no results.
+  const requests = entries.slice(listUnserved(view.statistics).length);
   for (const [index, shown] of requests.entries()) {
     const record = view.answers[index];
     const results = [
