@@ -37,6 +37,7 @@ export const hasOwnId = before('repairEndsAtPadding', (peer: Peer, me: Peer) => 
 export const withSubstitutes = before('copiesSkipDeadPeers', (peers: readonly Peer[], needed: number) =>
   peers.slice(0, needed),
 );
+export const chainTimeoutUs = before('copiesSkipDeadPeers', () => 0);
 export const timeLeftUs = before('copiesSkipDeadPeers', (_dueUs: number, oneCopyUs: number) => oneCopyUs);
 
 // The judge knew an upload only by its size, and its properties knew a file only by its name.

@@ -1,6 +1,8 @@
 // Files: where they are put, found, copied, handed over and lost.
 
 import { describe, expect, test } from 'vitest';
+import { chord } from '../../../../lib/systems.ts';
+import { simulate } from '../../../../lib/test.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { Ring } from '../ring.ts';
 
@@ -85,6 +87,19 @@ describe('upload and download', () => {
     expect(ring.at(15, 'upload', fileArgs(20)).last.outcome).toMatchObject({ kind: 'stored', holders: 3 });
     expect(holders(ring, 20)).toEqual([25, 35, 45, 55, 60].filter((id) => !dead.includes(id)).slice(0, 3));
   });
+
+  test.each(['10ms', '50ms', '100ms'])(
+    'with a latency of %s, an uploader waits while the owner skips a silent successor',
+    (latency) => {
+      const script = [
+        { at: '1s', crashHost: '30' },
+        { at: '1s', upload: { node: '10', file: 'a', key: 15 } },
+      ];
+      const config = { idBits: 6, ids: [10, 20, 30, 40, 50], replicas: 3, maintenance: 'off' };
+      const [upload] = simulate(chord, { duration: '20s', network: { latency }, config, script }).finish().operations;
+      expect(upload.outcome).toMatchObject({ kind: 'stored', at: { id: 20 }, holders: 3 });
+    },
+  );
 
   test('a transfer takes size over bandwidth', () => {
     const ring = ringWith({ bandwidth: '8Mbit/s', replicas: 1 });
