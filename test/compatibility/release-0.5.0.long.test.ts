@@ -38,8 +38,9 @@ test('the result of `maelstrom test` keeps its keys', async () => {
   const { code, out } = await run('maelstrom', `maelstrom test -w broadcast --bin broadcast.cjs ${options}`);
   expect(code).toBe(1);
   const old = JSON.parse(read('maelstrom/broadcast.result.json'));
-  // Which settings a shrunk scenario still needs is a result of the search, and no part of the format.
+  // Which settings and sides a shrunk scenario still needs is a result of the search, and no part of the format.
   old.shrunk.scenario.config = {};
+  old.shrunk.scenario.faults[0].partition.between = [];
   expect(missingKeys(old, JSON.parse(out))).toEqual([]);
 });
 

@@ -90,12 +90,12 @@ describe.skipIf(!hasTmux)('on a terminal', () => {
       expect(await modes()).toEqual(['0', '1']);
     }));
 
-  it('q on a branch warns, and the report says what it leaves out', () =>
+  it('q on a branch warns, and the report is of that branch', () =>
     onTerminal(`${SIM} chord-ring --at 30s`, SMALL, async (terminal) => {
       await terminal.until(/‖ paused.*30\.0.*q quit/s);
       terminal.press('n', 'x', 'c', 'q');
       await terminal.until(/This branch is not saved/);
       terminal.press('q');
-      expect(await terminal.left(0)).toMatch(/branch 1:\n +crash /);
+      expect(await terminal.left(0)).toMatch(/Results of branch 1, with crash n0 /);
     }));
 });

@@ -113,7 +113,7 @@ test("a user's folder is built, with its lessons in their order, and its mistake
     <body>
     <script src="./manual.js"></script>
     <header class="top"><a class="home" href="./index.html">Peerscope</a><div id="tools" data-own></div></header>
-    <main class="text"><h1>r&#38;d</h1><div class="own-lists"></div><script type="application/json" id="own-contents">{"lessons":[{"title":"First","address":"lessons/c.html"},{"title":"Second","address":"lessons/b.html"},{"title":"Extra","address":"lessons/a.html"}],"scenarios":[{"title":"Who keeps the file?","address":"scenarios/ring.html"}]}</script></main>
+    <main class="text"><h1>r&#38;d</h1><div class="own-lists"></div><script type="application/json" id="own-contents">{"lessons":[{"title":"First","address":"lessons/c.html"},{"title":"Second","address":"lessons/b.html"},{"title":"Extra","address":"lessons/a.html"}],"lectures":[],"scenarios":[{"title":"Who keeps the file?","address":"scenarios/ring.html"}]}</script></main>
     </body>
     </html>
     "
