@@ -97,7 +97,7 @@ describe.skipIf(executablePath === undefined)('a page', () => {
 
   it('saves a recording with the changes, which "replay" accepts and a page opens', async () => {
     const { page, problems } = opened;
-    await page.locator('.peer:has(.dot.up) .hit').first().click({ force: true });
+    await page.locator('.peer:has(.dot.up) .hit').last().click({ force: true });
     await page.getByRole('button', { name: /^crash / }).click();
     await page.getByRole('button', { name: 'Back to the run' }).waitFor();
     const fingerprint = await fingerprintOf(page);
@@ -117,8 +117,14 @@ describe.skipIf(executablePath === undefined)('a page', () => {
     await page.getByRole('button', { name: 'Open it' }).click();
     await soon(async () => expect(await fingerprintOf(page)).not.toBe(fingerprint));
     await page.getByLabel('Speed').selectOption('full speed');
-    await page.getByRole('button', { name: 'Play', exact: true }).click();
-    await soon(async () => expect(await fingerprintOf(page)).toBe(fingerprint));
+    // The recording also has the branch of the test before, and pauses after that part.
+    const play = page.getByRole('button', { name: 'Play', exact: true });
+    await soon(async () => {
+      await play.waitFor();
+      const reached = await fingerprintOf(page);
+      if (reached !== fingerprint) await play.click();
+      expect(reached).toBe(fingerprint);
+    });
     expect(problems).toEqual([]);
   });
 
