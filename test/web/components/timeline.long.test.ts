@@ -59,7 +59,10 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       seconds.map((each, index) => marker(each, 'outcome', `wrong ${index}`, index === 0 ? 'a' : null));
     await harness.look('all', TIMELINE, timeline({ nowUs: 50e6 }, { markers, wrong: wrong(20, 34) }));
     await harness.clickAll();
-    await harness.look('many wrong answers', TIMELINE, timeline({}, { wrong: wrong(20, 20.3, 20.5, 32) }), '.below');
+    await harness.show(TIMELINE, timeline({}, { wrong: wrong(20, 20.3, 20.5, 32) }));
+    // Which markers overlap depends on the width of the track, which the browser reports with a frame.
+    await harness.run('new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))');
+    harness.note('many wrong answers', await harness.outline('.below'));
     await harness.look('two near ones', TIMELINE, timeline({}, { wrong: wrong(20, 32) }), '.below');
     await harness.look(
       'no fault',
