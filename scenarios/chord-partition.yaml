@@ -2,9 +2,9 @@
 #   the paper, whose stabilization never finds the other ring.
 # Look at: each side closes a ring of its own, so key 20 has two owners: 23 and 36. After the heal, a peer probes a
 #   successor that it declared failed, and stabilization then joins the rings.
-# Expect: there are two rings, and in the end one ideal ring. With `--set config.reunite=off` the ring stays
+# Expect: one lookup is wrong, and in the end there is one ideal ring. With `--set config.reunite=off` the ring stays
 #   split.
-title: A ring splits and merges
+title: A Chord ring splits and merges
 system: chord
 seed: 3
 duration: 90s
@@ -16,5 +16,6 @@ script:
   - { at: 29s, lookup: { node: 52, key: 20 } }
   - { at: 85s, lookup: { node: 52, key: 20 } }
 expect:
-  - at most one ring: violated
+  - lookups wrong: { count: { exactly: 1 } }
+  - at most one ring: stable within 50s of the last fault
   - ideal ring: stable within 50s of the last fault
