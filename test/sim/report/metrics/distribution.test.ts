@@ -1,8 +1,8 @@
 import { describe, expect } from 'vitest';
-import { PERCENTILES, type Percentile } from '../../../sim/base/percentiles.ts';
-import { summarizeDistribution } from '../../../sim/report/metrics/distribution.ts';
-import { runs } from '../../support/long.ts';
-import { fc, it, test } from '../../support/property.ts';
+import { PERCENTILES, type Percentile } from '../../../../sim/base/percentiles.ts';
+import { summarizeDistribution } from '../../../../sim/report/metrics/distribution.ts';
+import { runs } from '../../../support/long.ts';
+import { fc, it, test } from '../../../support/property.ts';
 
 /** The obvious way: sort, and take the value of that rank. */
 function twin(values: readonly number[], tenths: number): number {

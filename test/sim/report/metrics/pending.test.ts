@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../lib/test.ts';
-import { chord } from '../../../protocols/chord/index.ts';
-import { SECOND } from '../../../sim/base/time.ts';
-import { saboteurs } from '../../support/systems/saboteurs.ts';
+import { simulate } from '../../../../lib/test.ts';
+import { chord } from '../../../../protocols/chord/index.ts';
+import { SECOND } from '../../../../sim/base/time.ts';
+import { saboteurs } from '../../../support/systems/saboteurs.ts';
 
 /** Three operations succeed. At the end, the other two have waited for 40s and 3s. */
 const report = (more: object) =>

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { describeMetric } from '../../../sim/report/metrics/operations.ts';
-import { collectStatistics } from '../../../sim/report/metrics/statistics.ts';
-import { lookUpMetric, measureMetric } from '../../../sim/report/metrics/value.ts';
-import type { Statistic } from '../../../sim/scenario/plan.ts';
-import { ask, clerks, clerksReport, clerksRun, does, script } from '../../support/systems/clerks.ts';
+import { describeMetric } from '../../../../sim/report/metrics/operations.ts';
+import { collectStatistics } from '../../../../sim/report/metrics/statistics.ts';
+import { lookUpMetric, measureMetric } from '../../../../sim/report/metrics/value.ts';
+import type { Statistic } from '../../../../sim/scenario/plan.ts';
+import { ask, clerks, clerksReport, clerksRun, does, script } from '../../../support/systems/clerks.ts';
 
 /** Two seconds of warm-up. The second clerk crashes at 1.5s and at 6s, and is away in between for a while. */
 const BUSY = `measure: { from: 2s }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { search } from '../../../lib/index.ts';
-import { simulate } from '../../../lib/test.ts';
-import { findWarnings } from '../../../sim/report/warnings/table.ts';
-import { copies } from '../../support/systems/copies.ts';
+import { search } from '../../../../lib/index.ts';
+import { simulate } from '../../../../lib/test.ts';
+import { findWarnings } from '../../../../sim/report/warnings/table.ts';
+import { copies } from '../../../support/systems/copies.ts';
 
 function createScenario(wrong: number, all: number, bound: string) {
   const echo = (reply: string, count: number) => ({ echo: { every: '100ms', count, reply } });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ask, clerksReport, does, script } from '../../support/systems/clerks.ts';
+import { ask, clerksReport, does, script } from '../../../support/systems/clerks.ts';
 
 describe('an expectation could not have failed', () => {
   const ANYWAY = 'every possible value is within the bounds';

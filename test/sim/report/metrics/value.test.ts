@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { summarizeDistribution } from '../../../sim/report/metrics/distribution.ts';
-import type { OperationsReport } from '../../../sim/report/metrics/operations.ts';
-import type { RunStatistics } from '../../../sim/report/metrics/statistics.ts';
-import { lookUpMetric } from '../../../sim/report/metrics/value.ts';
+import { summarizeDistribution } from '../../../../sim/report/metrics/distribution.ts';
+import type { OperationsReport } from '../../../../sim/report/metrics/operations.ts';
+import type { RunStatistics } from '../../../../sim/report/metrics/statistics.ts';
+import { lookUpMetric } from '../../../../sim/report/metrics/value.ts';
 
 function operations(
   plural: string,

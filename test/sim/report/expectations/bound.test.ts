@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { compareWithBound } from '../../../sim/report/expectations/bound.ts';
-import type { MetricValue } from '../../../sim/report/metrics/value.ts';
+import { compareWithBound } from '../../../../sim/report/expectations/bound.ts';
+import type { MetricValue } from '../../../../sim/report/metrics/value.ts';
 
 describe('bounds on a metric', () => {
   function assess(min: number | null, max: number | null, measured: MetricValue, nowUs = 10, fault: number | null = 3) {

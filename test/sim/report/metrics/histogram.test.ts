@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { binsOf, buildHistogram } from '../../../sim/report/metrics/histogram.ts';
-import { histogramRows, listDistributions } from '../../../sim/report/tables.ts';
-import { ask, clerksReport, script } from '../../support/systems/clerks.ts';
+import { binsOf, buildHistogram } from '../../../../sim/report/metrics/histogram.ts';
+import { histogramRows, listDistributions } from '../../../../sim/report/tables.ts';
+import { ask, clerksReport, script } from '../../../support/systems/clerks.ts';
 
 describe('a histogram', () => {
   const of = (...values: readonly number[]) => buildHistogram(Float64Array.from(values));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ask, clerksReport, does, script } from '../../support/systems/clerks.ts';
+import { ask, clerksReport, does, script } from '../../../support/systems/clerks.ts';
 
 const [CORRECT, WRONG] = [ask('1s'), ask('2s', '1ms', 'wrong')];
 const listSymptoms = (expectations: string, ...entries: string[]) =>

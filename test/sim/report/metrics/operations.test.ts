@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { Simulation } from '../../../sim/index.ts';
-import { collectStatistics } from '../../../sim/report/metrics/statistics.ts';
-import { ask, clerks, clerksPlan, clerksReport, script } from '../../support/systems/clerks.ts';
+import { Simulation } from '../../../../sim/index.ts';
+import { collectStatistics } from '../../../../sim/report/metrics/statistics.ts';
+import { ask, clerks, clerksPlan, clerksReport, script } from '../../../support/systems/clerks.ts';
 
 /** Two seconds of warm-up. The second clerk crashes at 1.5s and at 6s, and is away in between for a while. */
 const BUSY = `measure: { from: 2s }

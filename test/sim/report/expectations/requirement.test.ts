@@ -6,9 +6,9 @@ import {
   firstWithin,
   type PropertyRequirement,
   trueSince,
-} from '../../../sim/report/expectations/requirement.ts';
-import { runs } from '../../support/long.ts';
-import { fc, it, test } from '../../support/property.ts';
+} from '../../../../sim/report/expectations/requirement.ts';
+import { runs } from '../../../support/long.ts';
+import { fc, it, test } from '../../../support/property.ts';
 import { type Look, looks, watchOf } from './looks.ts';
 
 const at = (...pairs: [number, boolean][]) => watchOf(pairs.map(([timeUs, holds]) => ({ timeUs, holds })));

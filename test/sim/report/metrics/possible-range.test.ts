@@ -1,10 +1,10 @@
 /** The oracle is the same run with a longer cool-down. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Simulation } from '../../../sim/index.ts';
-import { reportOf } from '../../../sim/report/report.ts';
-import { loadText } from '../../support/load-text.ts';
-import { isLong } from '../../support/long.ts';
+import { Simulation } from '../../../../sim/index.ts';
+import { reportOf } from '../../../../sim/report/report.ts';
+import { loadText } from '../../../support/load-text.ts';
+import { isLong } from '../../../support/long.ts';
 
 function report(scenario: object) {
   const run = new Simulation(loadText(JSON.stringify(scenario)).plan);

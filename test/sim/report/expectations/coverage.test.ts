@@ -1,9 +1,9 @@
 /** A check that gave up or saw nothing does not pass, and a result names the bound that limits it. */
 import { describe, expect, test } from 'vitest';
-import { Simulation, type System } from '../../../sim/index.ts';
-import { reportOf } from '../../../sim/report/report.ts';
-import { loadText } from '../../support/load-text.ts';
-import { counters, countersWith, GAVE_UP, TWO_REQUESTS } from '../../support/systems/counters.ts';
+import { Simulation, type System } from '../../../../sim/index.ts';
+import { reportOf } from '../../../../sim/report/report.ts';
+import { loadText } from '../../../support/load-text.ts';
+import { counters, countersWith, GAVE_UP, TWO_REQUESTS } from '../../../support/systems/counters.ts';
 
 function report(system: System, lines: string, keepFirst = Infinity) {
   const { plan } = loadText(TWO_REQUESTS + lines, { systems: new Map([['counters', system]]) });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Simulation } from '../../../sim/index.ts';
-import { loadText } from '../../support/load-text.ts';
+import { Simulation } from '../../../../sim/index.ts';
+import { loadText } from '../../../support/load-text.ts';
 
 const CHORD = 'system: chord\nnodes: 2\n';
 const LOOKUP = '{ at: 4s, lookup: { node: n0 } }';
