@@ -44,3 +44,7 @@ export const timeLeftUs = before('copiesSkipDeadPeers', (_dueUs: number, oneCopy
 export const withContentsOf = before('judgeTellsUploadsApart', (_upload: OperationId, file: SharedFile) => file);
 export const identifyStored = before('judgeTellsUploadsApart', ({ name }: Pick<SharedFile, 'name'>) => name);
 export const isCurrentCopy = before('judgeTellsUploadsApart', () => true);
+
+// A download ignored a key without a name, and a name without a key always meant its hash.
+export const findNameOfKey = before('downloadsUseKeys', () => undefined);
+export const findKeyOfName = before('downloadsUseKeys', (hash: number) => hash);
