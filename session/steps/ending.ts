@@ -4,8 +4,11 @@ import { allProcesses, type Simulation } from '../../sim/index.ts';
 import { listCuts } from '../picture/scene-parts.ts';
 
 export interface Ending {
-  /** `unchecked`: the system has no `describeRecovery`, so neither harm nor recovery is known. */
-  readonly kind: 'recovered' | 'not recovered' | 'harmless' | 'lasts' | 'unchecked';
+  /**
+   * `intact`: the state of the system needed no repair. Requests may still have failed.
+   * `unchecked`: the system has no `describeRecovery`, so neither damage nor recovery is known.
+   */
+  readonly kind: 'recovered' | 'not recovered' | 'intact' | 'lasts' | 'unchecked';
   /** What is in order, what stays broken, or which fault lasts. */
   readonly detail?: string | undefined;
 }
@@ -33,7 +36,7 @@ export function assessEnding(simulation: Simulation, wasDamaged: boolean): Endin
     return { kind: 'not recovered', detail: plan.system.describeDamage?.(world, judged) ?? undefined };
   if (wasDamaged) return { kind: 'recovered', detail: recovery };
   if (simulation.hasLinkFaults) return { kind: 'lasts', detail: 'links are degraded' };
-  return { kind: 'harmless', detail: recovery.replace(/ again$/, '') };
+  return { kind: 'intact', detail: recovery };
 }
 
 /** How long a repair can be silent and still go on: the system's time limits and its slowest timer decide. */

@@ -87,7 +87,7 @@ test.each(eachNth(17, CASES))('in demo/$system, the steps after $fault $name hav
     if (index === 0 && 'zigk'.includes(key)) {
       expect(ending).toMatch(key === 'z' ? `${each.name} is paused` : /^The fault still lasts.*partitioned/);
     } else {
-      expect(ending).toMatch(/^(Recovered|Not recovered|No harm|Nothing is left to repair).*: \w/);
+      expect(ending).toMatch(/^(Recovered|Not recovered|Nothing is left to repair).*: \w/);
       expect(listVerdicts(each.system, run), ending).toEqual(Array(4).fill(!ending.startsWith('Not recovered')));
     }
   }
@@ -101,7 +101,7 @@ test.each(eachNth(3, Object.keys(IN_ORDER)))(
     while (view.flights.length === 0) ({ view } = run.act({ kind: 'step', events: 1 }));
     run.inject('m', view.peers[0].name);
     const ending = run.stepToEnding();
-    expect(ending).toMatch(/^(Recovered|Not recovered|No harm)/);
+    expect(ending).toMatch(/^(Recovered|Not recovered|Nothing is left to repair)/);
     expect(listVerdicts(system, run), ending).toEqual(Array(4).fill(!ending.startsWith('Not recovered')));
   },
 );
@@ -109,7 +109,7 @@ test.each(eachNth(3, Object.keys(IN_ORDER)))(
 test.each([
   ['supernode', 'c', 'south', /^Not recovered after \d+s: .*zoe/],
   ['news', 'c', 'database', /^Not recovered .*database/],
-  ['news', 'c', 'east', /^No harm/],
+  ['news', 'c', 'east', /^Nothing is left to repair/],
   ['chord', 'z', '9', /^The fault still lasts .*: 9 is paused/],
 ])('in demo/%s, the ending of the fault "%s %s" names how the system stands', (system, key, name, expected) => {
   const run = openClass(readDemo(system));
