@@ -1,5 +1,6 @@
 /** `export`: writes a run for other tools. */
 
+import { resolveLesson } from '../../platform/load/find.ts';
 import { loadRun } from '../../platform/load/run.ts';
 import { InputError, invalidOption } from '../../platform/process/errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
@@ -13,6 +14,7 @@ import { filterTimeline, type Timeline, TimelineWriter } from '../../sim/tools/e
 import type { ExportOptions } from '../commands/tools.ts';
 import { LineFile } from '../files/line-file.ts';
 import { Outputs, type OutputTarget } from '../files/outputs.ts';
+import { warnOfUnusedParts } from '../replay/unused-parts.ts';
 import { checkNames, transcriptChoice } from '../run/answers.ts';
 import { playAll, withRunErrors } from '../run/drive.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
@@ -44,10 +46,12 @@ type Format = keyof typeof FORMATS;
 
 const BATCH = 5_000;
 
-export async function exportRun(file: string, options: ExportOptions, shell: Shell): Promise<ExitCode> {
+export async function exportRun(given: string, options: ExportOptions, shell: Shell): Promise<ExitCode> {
   const wanted = (Object.keys(FORMATS) as Format[]).filter((format) => options[format] !== undefined);
   if (wanted.length === 0) throw new InputError('Which format? Add --perfetto, --shiviz or --mermaid with a file');
-  const { make, limitUs, seed } = await loadRun(file, options, shell);
+  const file = resolveLesson(given, shell.env);
+  const { make, limitUs, seed, recording } = await loadRun(file, options, shell);
+  warnOfUnusedParts(file, recording, 'export', shell);
   const outputs = new Outputs({ 'the file itself': file }, options, shell);
   const targets = new Map<Format, OutputTarget>();
   for (const format of wanted) {

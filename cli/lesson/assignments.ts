@@ -5,7 +5,7 @@ import { readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { withDataFiles } from '../../platform/load/data-files.ts';
 import { FAMOUS } from '../../platform/load/famous.ts';
-import { shippedScenarioPath } from '../../platform/load/find.ts';
+import { resolveLesson, shippedScenarioPath } from '../../platform/load/find.ts';
 import { isFolder, readScenario } from '../../platform/load/read.ts';
 import { loadRecording } from '../../platform/load/read-recording.ts';
 import { InputError, orNull } from '../../platform/process/errors.ts';
@@ -36,7 +36,7 @@ export function loadAssignments(against: string | undefined, env: Shell['env']):
     return withArchive(createAssignments(shipped, false));
   }
   const own = createAssignments(
-    isFolder(against, env) ? readFolder(against, env) : [readAssignment(against, env)],
+    isFolder(against, env) ? readFolder(against, env) : [readAssignment(resolveLesson(against, env), env)],
     true,
   );
   if (own.lessons.length + own.scenarios.length > 0) return withArchive(own);

@@ -96,6 +96,32 @@ describe('replay', () => {
   });
 });
 
+describe('a command that reads one run', () => {
+  const PARTS = 'uses only part 2 (crash greeter-1), and leaves out part 1 (crash greeter-2)';
+
+  test.each([
+    'diff class.recording',
+    'diff few.yaml class.recording',
+    'export class.recording --mermaid a.mmd',
+    'replay class.recording --submit ana.recording --name Ana',
+  ])('names the parts once: %s', async (line) => {
+    expect((await run(line)).err.split(PARTS)).toHaveLength(2);
+  });
+
+  test('names the parts when the lecture becomes a lesson', async () => {
+    writeFiles(folder, { 'b.rec': read('class.recording').replace('\nlecture:', '\nlesson: { title: A }\nlecture:') });
+    for (const flag of ['--rewrite', '--lesson']) expect((await run(`replay b.rec ${flag}`)).err).toContain(PARTS);
+  });
+});
+
+test('--rewrite names a bookmark whose copies differ, and a replay still shows it once', async () => {
+  const text = read('class.recording');
+  writeFiles(folder, { 'same.rec': text, 'edited.rec': text.replace(/( *)- bookmark: Start/, '$&\n$1  note: New.') });
+  expect((await run('replay same.rec --rewrite')).err).toBe('');
+  expect((await run('replay edited.rec --rewrite')).err).toContain('bookmark "Start" differ');
+  expect((await run('replay edited.rec --lesson')).out.match(/: Start$/gm)).toHaveLength(1);
+});
+
 test('list and site do not count a lecture as a lesson, unless it has the key lesson', async () => {
   const text = read('class.recording');
   const lesson = withDigest(withoutDigest(text).replace('\nlecture:', '\nlesson: { title: Crashes }\nlecture:'));
