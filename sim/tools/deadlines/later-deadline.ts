@@ -4,6 +4,7 @@ import { isBuiltInProperty } from '../../contract/progress.ts';
 import type { System } from '../../contract/system.ts';
 import { deadlineStartText } from '../../scenario/deadlines.ts';
 import { parseRequirement } from '../../scenario/language/requirement.ts';
+import { replaceRawExpectations } from '../../scenario/replace-expectations.ts';
 import { durationText, entriesOf, type RawMap, readDuration } from '../../scenario/syntax/raw.ts';
 
 const MIN_EXTENSION_US = 5 * MINUTE;
@@ -42,5 +43,6 @@ export function moveDeadlines(scenario: RawMap, properties: readonly string[], b
     return [{ [property]: `stable ${when}` }];
   };
   const expect = entriesOf(scenario, 'expect').flatMap((entry) => properties.flatMap((each) => move(entry, each)));
-  return { ...scenario, duration: durationText(Math.max(0, (readDuration(scenario.duration) ?? 0) + endByUs)), expect };
+  const durationUs = Math.max(0, (readDuration(scenario.duration) ?? 0) + endByUs);
+  return { ...replaceRawExpectations(scenario, expect), duration: durationText(durationUs) };
 }

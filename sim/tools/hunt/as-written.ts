@@ -4,7 +4,8 @@ import { type HuntSettings, hunt } from '../../scenario/language/hunt.ts';
 import { toNormalForm } from '../../scenario/normal-form.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import { disturbanceEnds } from '../../scenario/planning/actions.ts';
-import { asRawMap, durationText, entriesOf, type RawMap, withEntries, withKey } from '../../scenario/syntax/raw.ts';
+import { replaceRawExpectations } from '../../scenario/replace-expectations.ts';
+import { asRawMap, durationText, entriesOf, type RawMap, withKey } from '../../scenario/syntax/raw.ts';
 
 /**
  * The normal form without what only a hunt uses. If all faults are under `hunt:`, the deadlines after
@@ -16,7 +17,8 @@ export function scenarioAsWritten(written: RawMap, plan: Plan): RawMap {
   const plain = withKey(scenario, 'hunt', shrinkRanges(hunt.parse(scenario.hunt ?? {})));
   if (!hasOnlyHuntFaults(scenario, plan)) return plain;
   const countsFromFault = (text: unknown) => typeof text === 'string' && /last\s+fault\s*$/.test(text);
-  return withEntries(plain, ['expect'], (entry) => (Object.values(entry).some(countsFromFault) ? null : entry));
+  const kept = entriesOf(plain, 'expect').filter((entry) => !Object.values(entry).some(countsFromFault));
+  return replaceRawExpectations(plain, kept);
 }
 
 /** Whether there are faults under `hunt:`, and a plain run has neither faults nor churn. */
