@@ -1,0 +1,62 @@
+/**
+ * A kind of operation in the workload that never succeeded, or was mostly skipped. That is no failure:
+ * a full disk or a missing quorum rightly refuses every write.
+ */
+import { formatNumber } from '../../base/format.ts';
+import type { Symptom } from '../../contract/advice.ts';
+import { measuredTime } from '../../scenario/measured.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { hasNoSuccess, type OperationsReport } from '../metrics/operations.ts';
+import type { AssessedRun } from './run.ts';
+
+/** Operations are mostly skipped from this number on, and from this multiple of those that began. */
+const SKIPPED = { count: 20, factor: 2 };
+
+export function findIdleWorkloads({ simulation, statistics, properties = [] }: AssessedRun): readonly Symptom[] {
+  const { plan, finished } = simulation;
+  if (!finished || hasNoSuccess(statistics.operations)) return [];
+  const hasVerdict = plan.expect.length + properties.length > 0;
+  return statistics.operations.flatMap((entry) => {
+    const { operation: subject, plural, skipped, begun } = entry;
+    if (!isInWorkload(subject, plan)) return [];
+    if (isMostlySkipped(entry, plan)) {
+      const counts = `${formatNumber(skipped)} ${plural} were skipped, and ${formatNumber(begun)} began`;
+      return { subject, evidence: `${counts}: the clients had nothing to request. So the load is lower than written.` };
+    }
+    if (!hasVerdict || hasSuccess(entry)) return [];
+    return { subject, evidence: `No ${subject} succeeded: ${describeEndings(entry)}.` };
+  });
+}
+
+/** The kinds of operations that this run has tested. A search warns only of those that no run has. */
+export function listTestedOperations(plan: Plan, operations: readonly OperationsReport[]): readonly string[] {
+  return operations.flatMap((entry) => (hasSuccess(entry) && !isMostlySkipped(entry, plan) ? entry.operation : []));
+}
+
+function isInWorkload(operation: string, plan: Plan): boolean {
+  const { untilUs } = measuredTime(plan);
+  return plan.workload.some((load) => load.operation === operation && load.fromUs < untilUs);
+}
+
+/** A watch need not end. */
+function hasSuccess({ verdicts, warmUp, overdueAfterUs }: OperationsReport): boolean {
+  return verdicts.some(({ good }) => good) || (warmUp?.begun ?? 0) > (warmUp?.bad ?? 0) || overdueAfterUs === null;
+}
+
+function isMostlySkipped({ operation, skipped, begun, warmUp }: OperationsReport, { workload }: Plan): boolean {
+  // A closed loop tries again, and the common `request` skips peers that are down on purpose.
+  const loads = workload.filter((load) => load.operation === operation);
+  if (loads.some(({ arrivals, isCommon }) => arrivals.kind !== 'rate' || isCommon)) return false;
+  return skipped >= Math.max(SKIPPED.count, SKIPPED.factor * (begun + (warmUp?.begun ?? 0)));
+}
+
+function describeEndings({ verdicts, pending, overdue = 0, skipped, warmUp }: OperationsReport): string {
+  const counts = [
+    ...verdicts,
+    { verdict: 'pending', count: pending - overdue },
+    { verdict: 'skipped', count: skipped },
+    { verdict: 'failed in the warm-up', count: warmUp?.bad ?? 0 },
+  ];
+  const parts = counts.flatMap(({ verdict, count }) => (count > 0 ? `${formatNumber(count)} ${verdict}` : []));
+  return parts.join(', ') || 'none was issued';
+}
