@@ -27,7 +27,9 @@ export const withCountedBytes = (text: string) => text.replace(/(?<=^simulate .*
 /** Each path in a value with its type: `operations.[].latency number`. The entries of a list share a path. */
 export function typesIn(value: unknown, path = ''): readonly string[] {
   if (!isObject(value)) return [`${path} ${value === null ? 'null' : typeof value}`];
-  const entries = Object.entries(value).map(([key, each]) => [Array.isArray(value) ? '[]' : key, each] as const);
+  // The keys of `leftOut` are texts for people.
+  const isList = Array.isArray(value) || path.endsWith('leftOut');
+  const entries = Object.entries(value).map(([key, each]) => [isList ? '[]' : key, each] as const);
   return [...new Set(entries.flatMap(([key, each]) => typesIn(each, path === '' ? key : `${path}.${key}`)))];
 }
 
