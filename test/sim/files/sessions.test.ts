@@ -160,10 +160,36 @@ describe('a table with a column of states', () => {
     ['an unknown state', table('state', 'degraded', 'down')],
     ['numbers that may be exit codes', table('status', '1', '0')],
     ['only outages', table('state', 'down', 'down')],
-    ['a state that may be the one after the session', 'node,start,end,status\na,0,60,offline\nb,5,NA,online'],
     ['an outage within a session', 'node,start,end,state\na,0,60,up\na,10,20,down'],
   ])('is refused with %s', (_, text) => {
     expect(read(text)).toMatch(/^refused in line \d/);
+  });
+
+  const withGap = (name: string, up: string, down: string) => `node,start,end,${name}\na,0,60,${up}\na,65,70,${down}`;
+  const warn = (text: string, options?: SessionOptions) => parseSessions(text, 100 * SECOND, options).warnings;
+
+  test.each([
+    ['failed', withGap('failed', 'false', 'true'), 'a 0 60 65 70', 'a 0 60'],
+    ['vpn', withGap('vpn', 'on', 'off'), 'a 0 60 65 70', 'a 0 60'],
+    ['active', 'node,start,end,active\na,0,60,false\na,65,,true', 'a 0 60 65 100', 'a 65 100'],
+    ['status', 'node,start,end,status\na,0,60,offline\nb,5,NA,online', 'a 0 60, b 5 100', 'a, b 5 100'],
+  ])('ignores the doubtful column `%s` with a warning, unless `states` decides', (name, text, sessions, states) => {
+    expect([undefined, false, true].map((states) => read(text, { states }))).toEqual([sessions, sessions, states]);
+    expect(warn(text)).toEqual([expect.stringContaining(`"${name}"`)]);
+    expect([false, true].flatMap((states) => warn(text, { states }))).toEqual([]);
+  });
+
+  test.each([
+    ['a doubtful column without gaps', table('failed', 'false', 'true'), {}],
+    ['a clear column with gaps', withGap('state', 'online', 'offline'), {}],
+    ['explicit `columns`', withGap('available', '1', '0'), { columns: { participant: 1, up: 2, down: 3 } }],
+    ['a doubtful column in version 0.11.0', withGap('failed', 'no', 'yes'), { uncorrected: ['tracesDoubtStates'] }],
+  ])('has downtime with %s', (_, text, options) => {
+    expect(read(text, options)).toMatch(/^a 0 60(, b)?$/);
+  });
+
+  test('gets a warning if `states: true` finds no downtime', () => {
+    expect(warn(table('estado', 'activo', 'caído'), { states: true })).toEqual([expect.stringContaining('no effect')]);
   });
 
   test('counts its dates from the first period, also if that is downtime', () => {
