@@ -13,13 +13,17 @@ describe('the value of a measure', () => {
     ['a', 1],
     ['b', 3],
     ['c', null],
-    ['c count', 0],
+    ['hop count', null],
     ['discount', null],
     ['b = 1', 0.5],
     ['b = 2', 0],
     ['c = 2', null],
   ])('"%s" is %s', (name, value) => {
-    expect(measureValue(values, name)).toBe(value);
+    expect(measureValue(values, { name })).toBe(value);
+  });
+
+  test('is 0 for the count of a distribution without values', () => {
+    expect(measureValue(values, { name: 'c count', query: { name: 'c', statistic: 'count' } })).toBe(0);
   });
 
   test('has its trials, and a run that broke has none', () => {
