@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { effect } from '../../../support/engine/effects.ts';
-import { at, constant, does, joins, MS, runToEnd } from '../../../support/engine/scripted-runs.ts';
+import { at, constant, does, joins, MS, runToEnd, scriptedWith } from '../../../support/engine/scripted-runs.ts';
 import { alarm, logOf, tell } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
@@ -53,4 +53,20 @@ test('the last matching entry of `processing` sets the service time, also of a p
   ];
   const run = runToEnd({ processing, actions: [joins(0), does(100, 0), does(100, 1), does(100, 2)] });
   expect([0, 1, 2].flatMap((address) => timesMs(run, address))).toEqual([110, 130, 110]);
+});
+
+test('processes that share a processor are served in order of arrival', () => {
+  const populate = (config, setup) =>
+    scriptedWith()
+      .membership.populate(config, setup)
+      .map((spec) => ({ ...spec, host: 'shared' }));
+  const run = runToEnd({
+    system: { membership: { populate, processorOf: () => 'shared' } },
+    processing: [{ who: who('all'), time: constant(100) }],
+    actions: [does(0, 0), does(10, 1), does(20, 0), does(30, 1)],
+  });
+  expect([timesMs(run, 0), timesMs(run, 1)]).toEqual([
+    [100, 300],
+    [200, 400],
+  ]);
 });
