@@ -40,10 +40,10 @@ interface Field {
 /** If the system's `view` is a `CircleView`, that gives the order and the links. */
 export function buildDefaultScene(
   { world, plan, judged }: Simulation,
-  focus: SceneFocus,
-  { trace, lastStep }: { readonly trace: readonly TracedMessage[]; readonly lastStep?: LastStep | undefined },
+  focus: SceneFocus & { readonly trace: readonly TracedMessage[]; readonly lastStep?: LastStep | undefined },
   texts: Texts,
 ): Scene {
+  const { trace, lastStep } = focus;
   const legs = trace.flatMap(({ from, to, kind, message: subject, event }) =>
     kind === 'loss' || event === Infinity ? [] : { from, to, kind, message: subject.kind, subject },
   );

@@ -1,0 +1,58 @@
+/** The default caption of a scene: the followed operation with its result, and its route. */
+import { isUnjudged, NOT_JUDGED } from '../../sim/contract/no-judge.ts';
+import type { Address, Arrow, OperationRecord, RichText } from '../../sim/index.ts';
+import type { Texts } from '../view/texts.ts';
+import { clipText } from './legend.ts';
+
+/** What stands before and after a result, for a UI that has room only for a shorter result. */
+export interface ResultSentence {
+  readonly request: RichText;
+  readonly verdict: RichText;
+  readonly isClipped: boolean;
+}
+
+const MAX_RESULT_LENGTH = 48;
+
+export function describeOperation(
+  followed: OperationRecord,
+  isWrong: boolean,
+  texts: Texts,
+): { text: RichText; parts?: ResultSentence } {
+  const { issuer, operation, outcome, judgement } = followed;
+  const asked: RichText = [[texts.name(issuer), 'followed'], `: ${texts.operation(operation)}`];
+  if (judgement === null) return { text: asked };
+  if (outcome === null) return { text: [...asked, ' → no response (the process stopped)'] };
+  const request = [...asked, ' → '];
+  const result = texts.outcome(outcome);
+  const verdict: RichText = isUnjudged(texts.system, judgement.verdict)
+    ? [[`(${NOT_JUDGED})`, 'quiet']]
+    : [[`(${judgement.verdict})`, isWrong ? 'wrong' : 'right']];
+  return {
+    text: [...request, ...clipText([result], MAX_RESULT_LENGTH), ' ', ...verdict],
+    parts: { request, verdict, isClipped: result.length > MAX_RESULT_LENGTH },
+  };
+}
+
+/**
+ * `ana → agent, gateway ×2; gateway → node`: ana sent a request to the agent and two to the
+ * gateway, which sent one to a node.
+ */
+export function describeRoute(arrows: readonly Arrow[], texts: Texts): RichText {
+  const parts: { readonly from: Address; readonly text: string; readonly isBad: boolean; times: number }[] = [];
+  // The indexes of the parts of the latest sender, by their texts.
+  const latest = new Map<string, number>();
+  for (const { from, to, fate, isWrong } of arrows) {
+    const text = texts.name(to) + { sent: ' …', lost: ' (lost)', arrived: isWrong ? ' ✗' : '' }[fate];
+    if (parts.at(-1)?.from !== from) latest.clear();
+    const same = parts[latest.get(text) ?? parts.length];
+    if (same === undefined)
+      latest.set(text, parts.push({ from, text, isBad: isWrong || fate === 'lost', times: 1 }) - 1);
+    else same.times++;
+  }
+  return parts.flatMap(
+    ({ from, text, isBad, times }, index): RichText => [
+      parts[index - 1]?.from === from ? ', ' : `${index > 0 ? '; ' : ''}${texts.name(from)} → `,
+      [times > 1 ? `${text} ×${times}` : text, isBad ? 'wrong' : 'followed'],
+    ],
+  );
+}
