@@ -38,15 +38,12 @@ export const isCrashDrag = ({ from, to }: Drag) => distance(from, to) >= CRASH_D
 /** A double click resets the zoom, so cutting a link waits this long for a second click. */
 const DOUBLE_CLICK_MS = 300;
 const MOUSE_TOLERANCE = 6;
-const EVENTS = [
-  'pointerdown',
-  'pointermove',
-  'pointerup',
-  'pointercancel',
-  'pointerleave',
-  'click',
-  'dblclick',
-] as const;
+const TOUCH_TOLERANCE = 14;
+/** In pixels: a shorter move is still a click. */
+const CLICK_DISTANCE = 8;
+
+/** `at` is in pixels of the picture, and `peer` is the one under the pointer. */
+type Handler = (input: { readonly event: PointerEvent; readonly at: Point; readonly peer: Peer | null }) => void;
 
 export function useGestures({ picture, page, view, act, isOnMessage }: GestureProps) {
   const [drag, setDrag] = useState<Drag | null>(null);
@@ -57,52 +54,67 @@ export function useGestures({ picture, page, view, act, isOnMessage }: GesturePr
   // No faults can be injected during a lesson or an explanation.
   const isOn = page.lesson === null && page.explanation === null;
 
-  const click = (target: Target | null) => {
+  const press: Handler = ({ event, at, peer }) => {
+    const isLive = peer?.status === 'up' || peer?.status === 'paused';
+    setChosen(null);
+    setDrag(isLive && event.isPrimary && event.button === 0 && view.scale === 1 ? { peer, from: at, to: at } : null);
+  };
+  const move: Handler = ({ event, at, peer }) => {
+    // The capture waits for a real drag, because a captured pointer would not click the peer.
+    if (drag !== null && distance(drag.from, at) > CLICK_DISTANCE) picture.current?.setPointerCapture(event.pointerId);
+    setDrag(drag && { ...drag, to: at });
+    setMouse(event.pointerType === 'mouse' && event.buttons === 0 && peer === null ? at : null);
+  };
+  const reset = () => {
+    setDrag(null);
+    setMouse(null);
+  };
+  const release: Handler = ({ at }) => {
+    if (drag !== null && isCrashDrag({ ...drag, to: at })) act({ kind: 'whatIf', action: crash([drag.peer]) });
+    reset();
+  };
+  const click: Handler = ({ event, at, peer }) => {
+    if (peer !== null && page.processMenu.length > 0) setChosen({ kind: 'process', address: peer.address, at });
+    if (peer !== null || isOnMessage) return;
+    const target = targetAt(at, page, view, event.pointerType === 'touch' ? TOUCH_TOLERANCE : MOUSE_TOLERANCE);
     if (target?.kind === 'identifier') setChosen(target);
     if (target?.kind !== 'link') return;
     clearTimeout(cutting.current);
     cutting.current = setTimeout(act, DOUBLE_CLICK_MS, { kind: 'whatIf', action: cutLink(...target.ends) });
   };
+  const cancelClick = () => {
+    clearTimeout(cutting.current);
+    setChosen(null);
+    reset();
+  };
 
-  const onEvent = useEffectEvent((event: MouseEvent) => {
-    if (!isOn || picture.current === null) return;
-    const { type, clientX, clientY, pointerType, isPrimary, button, buttons } = event as PointerEvent;
-    const { left, top } = picture.current.getBoundingClientRect();
-    const to = { x: clientX - left, y: clientY - top };
-    const address = (event.target as Element).closest('.peer')?.getAttribute('data-address');
-    const peer = address == null ? null : page.peers[Number(address)];
-    if (type === 'pointerdown') {
-      const isLive = peer?.status === 'up' || peer?.status === 'paused';
-      setChosen(null);
-      setDrag(isLive && isPrimary && button === 0 && view.scale === 1 ? { peer, from: to, to } : null);
-    } else if (type === 'pointermove') {
-      // Only now, because a captured pointer would not click the peer.
-      if (drag !== null && distance(drag.from, to) > 8)
-        picture.current.setPointerCapture((event as PointerEvent).pointerId);
-      setDrag(drag && { ...drag, to });
-      setMouse(pointerType === 'mouse' && buttons === 0 && peer === null ? to : null);
-    } else if (type === 'click') {
-      if (peer !== null && page.processMenu.length > 0) setChosen({ kind: 'process', address: peer.address, at: to });
-      if (peer === null && !isOnMessage)
-        click(targetAt(to, page, view, pointerType === 'touch' ? 14 : MOUSE_TOLERANCE));
-    } else {
-      if (type === 'pointerup' && drag !== null && isCrashDrag({ ...drag, to }))
-        act({ kind: 'whatIf', action: crash([drag.peer]) });
-      if (type === 'dblclick') {
-        clearTimeout(cutting.current);
-        setChosen(null);
-      }
-      setDrag(null);
-      setMouse(null);
-    }
+  const handlers: Readonly<Record<string, Handler>> = {
+    pointerdown: press,
+    pointermove: move,
+    pointerup: release,
+    pointercancel: reset,
+    pointerleave: reset,
+    click,
+    dblclick: cancelClick,
+  };
+  const onEvent = useEffectEvent((event: Event) => {
+    if (isOn) handlers[event.type](locate(event as PointerEvent, page));
   });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the types of events never change
   useEffect(() => {
     const listening = new AbortController();
-    for (const type of EVENTS) picture.current?.addEventListener(type, onEvent, listening);
+    for (const type of Object.keys(handlers)) picture.current?.addEventListener(type, onEvent, listening);
     return () => listening.abort();
   }, [picture]);
 
   const isPointing = isOn && mouse !== null && !isOnMessage && chosen === null;
   const pointed = isPointing ? targetAt(mouse, page, view, MOUSE_TOLERANCE) : null;
   return { drag, mouse, pointed, chosen: isOn ? chosen : null, close: () => setChosen(null) };
+}
+
+function locate(event: PointerEvent, { peers }: PageState) {
+  const { left, top } = (event.currentTarget as Element).getBoundingClientRect();
+  const address = (event.target as Element).closest('.peer')?.getAttribute('data-address');
+  const peer = address == null ? null : peers[Number(address)];
+  return { event, at: { x: event.clientX - left, y: event.clientY - top }, peer };
 }
