@@ -8,7 +8,7 @@ import {
   settings,
 } from '../../sim/protocol.ts';
 
-type Issuers<P extends ProtocolTypes, J> = Pick<OperationSpec<P, J>, 'issuable' | 'users'>;
+type Issuers<P extends ProtocolTypes, J> = Pick<OperationSpec<P, J>, 'issuable' | 'users' | 'isCandidate'>;
 
 interface OperationParts<P extends ProtocolTypes, J, Arguments extends ZodObject>
   extends Omit<OperationSpec<P, J>, 'arguments' | 'make'> {
