@@ -19,7 +19,7 @@ export const DEPLOYMENT_SETTINGS = settings({
     .min(1)
     .max(1_000_000)
     .optional()
-    .describe('Number of registered users at the start, each with a client. Default: the scenario’s `nodes`, or 20.'),
+    .describe('Registered users at the start, each with a client. Overrides `nodes`. Default: `nodes`, or 20.'),
   administrators: z
     .int()
     .min(0)
@@ -42,9 +42,7 @@ export const DEPLOYMENT_SETTINGS = settings({
     .min(1)
     .max(10_000)
     .optional()
-    .describe(
-      'Number of services (named commission1, commission2, …), each of which is a group of replicas. Default: 2.',
-    ),
+    .describe('Number of services (named commission1, commission2, …), each a group of replicas. Default: 2.'),
   commissions: z.int().min(1).max(10_000).optional().describe('The former name of `services`, which overrides it.'),
   replicas: z.int().min(1).max(1_000).default(3).describe('Number of replicas of each service.'),
   standby: z
@@ -71,7 +69,7 @@ export const PARTICIPANTS = {
     registered: z
       .boolean()
       .default(true)
-      .describe('Whether the user is registered at the start. If not, the scenario must ask for it: `register`.'),
+      .describe('Whether the user is registered at the start. Otherwise it needs `register`.'),
   }),
   agent: settings({ address }),
   node: settings({
@@ -113,6 +111,7 @@ export interface Deployment {
 }
 
 export const userName = (number: number): string => `user${number}`;
+export const isDefaultUserName = (name: string): boolean => /^user\d+$/.test(name);
 export const replicaName = (commission: string, number: number): string => `${commission}-${number}`;
 export const ARBITER = 'arbiter';
 

@@ -1,6 +1,7 @@
 /** What the judge learns from the log and from the processes that are up. */
 
 import { describe, expect, test } from 'vitest';
+import { simulate } from '../../../../lib/test.ts';
 import { UNKNOWN } from '../../../../protocols/news/database/replication.ts';
 import type { Statement } from '../../../../protocols/news/database/statements.ts';
 import { EMPTY_TABLE, get, keysOf, newsKey, put, remove, scan } from '../../../../protocols/news/database/tables.ts';
@@ -9,6 +10,7 @@ import { findPrimary } from '../../../../protocols/news/judge/ground-truth.ts';
 import { clockUs, EMPTY_JUDGE_STATE, numberKey, tick } from '../../../../protocols/news/judge/state.ts';
 import type { DatabaseState } from '../../../../protocols/news/state.ts';
 import { SECOND } from '../../../../sim/index.ts';
+import { withMachine } from '../../../support/protocols/runs.ts';
 import { JudgeHarness, PUBLISH } from './harness.ts';
 
 const sport = { area: 'sport' };
@@ -266,5 +268,33 @@ describe('a fail-over has seven seconds', () => {
     expect(harness.judged.failovers.broken).toEqual({
       chess: { sinceUs: 13 * SECOND, dueFromUs: 13 * SECOND, hadNode: false },
     });
+  });
+});
+
+describe('a database that gives each item the same id', () => {
+  const reusing = withMachine(news, 'database', (machine) => ({
+    ...machine,
+    handle: (state, input, ctx) => machine.handle({ ...state, tables: { ...state.tables, nextNewsId: 1 } }, input, ctx),
+  }));
+
+  test.each([
+    ['another text', { at: '2s', text: 'two', area: 'sport' }, true],
+    ['the same text', { at: '2s', text: 'one', area: 'sport' }, true],
+    ['an item before the acknowledgement', { at: '1002ms', text: 'two', area: 'sport' }, true],
+    ['an item in another area', { at: '2s', text: 'two', area: 'politics' }, false],
+  ])('then gets %s (%j): a publication is lost: %s', (_, { at, ...second }, isLost) => {
+    const scenario = {
+      variant: 'hardened',
+      nodes: 1,
+      duration: '3s',
+      network: { latency: '5ms' },
+      script: [
+        { at: '1s', publish: { area: 'sport', text: 'one' } },
+        { at, publish: second },
+      ],
+      expect: { 'no acknowledged publish is lost': 'always' },
+    };
+    const fails = (system: typeof news) => simulate(system, scenario).finish().failures.length > 0;
+    expect([fails(news), fails(reusing)]).toEqual([false, isLost]);
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { news } from '../../../../protocols/news/index.ts';
 import { MILLISECOND, planOf, Simulation } from '../../../../sim/index.ts';
+import { runText } from '../../../support/load-text.ts';
 import { isLong } from '../../../support/long.ts';
 import { FIRST } from '../../../support/protocols/first.ts';
 import { JudgeHarness } from '../judge/harness.ts';
@@ -46,12 +47,24 @@ describe('an operation with missing arguments', () => {
     [{ area: 'sport', id: 3 }, ['sport', 3, 'news 3']],
     [{ area: 'sport', id: 9 }, ['sport', 9, null]],
     [{ area: 'sport', id: 9, text: 'news 3' }, ['sport', 9, 'news 3']],
+    [{ area: 'politics', id: 1, text: 'news 2' }, ['politics', 1, 'news 1']],
     [{ area: 'sport', text: 'goal' }, ['sport', 4, 'goal']],
   ])('deleteNews with %j is %j', (args, made) => {
     const harness = new JudgeHarness().publish(2, 'user1', 'politics').publish(1, 'user2');
     for (let i = 0; i < 2; i++) harness.commitFor('user2', { kind: 'publish', area: 'sport', text: 'goal' });
     const expected = made === null ? null : { kind: 'deleteNews', area: made[0], id: made[1], text: made[2] };
     expect(make(harness, 'user1', 'deleteNews', args)).toEqual(expected);
+  });
+
+  test('deleteNews takes the user’s own item if others have published the same text', () => {
+    const harness = new JudgeHarness();
+    for (const [user, area] of [
+      ['user2', 'politics'],
+      ['user1', 'politics'],
+      ['user2', 'sport'],
+    ])
+      harness.commitFor(user, { kind: 'publish', area, text: 'goal' });
+    expect(make(harness, 'user1', 'deleteNews', { text: 'goal' })).toMatchObject({ area: 'politics', id: 2 });
   });
 
   test('is asked only of clients', () => {
@@ -89,5 +102,42 @@ describe('missing arguments are drawn', () => {
     simulation.run();
     expect(simulation.history).toHaveLength(0);
     expect(Object.keys(simulation.skipped).sort()).toEqual(['addArea', 'deleteNews', 'publish', 'read']);
+  });
+});
+
+describe('new users', () => {
+  const run = (keys: string) =>
+    runText(
+      `{ system: news, variant: hardened, nodes: 3, config: { areas: [sport] }, network: { latency: 5ms }, ${keys} }`,
+    );
+  const listResults = ({ history }: Simulation) =>
+    history.map(({ operation, judgement }) => `${operation.kind} ${judgement?.verdict}`);
+
+  test.each(['', 'area: sport'])('keep the readings going under churn (%s)', (area) => {
+    const countLate = (version: string) =>
+      run(
+        `${version} duration: 40s, churn: { nodes: client, sessions: { length: 10s } }, workload: { read: { every: 500ms, from: 20s, ${area} } }`,
+      ).history.filter(({ outcome }) => outcome?.kind === 'news').length;
+    // Of 40 arrivals, at most 9 are the first of a user.
+    expect(countLate('')).toBeGreaterThanOrEqual(30);
+    expect(countLate('version: 0.11.0,')).toBe(0);
+  });
+
+  test.each([
+    ['1', 'user4', ['subscribe correct', 'read correct', 'read correct']],
+    ['{ name: zoe }', 'zoe', ['read refused', 'read refused']],
+  ])('after `join: %s`, two readings by %s are %j', (join, user, results) => {
+    const workload = `{ read: { every: 1s, from: 2s, count: 2, area: sport, by: ${user} } }`;
+    expect(listResults(run(`duration: 8s, script: { at: 1s, join: ${join} }, workload: ${workload}`))).toEqual(results);
+  });
+
+  test('are rightly refused if a script reads at any moment of their registration', () => {
+    const readings = Array.from(
+      { length: 25 },
+      (_, i) => `{ at: ${1001 + 3 * i}ms, read: { node: user4, area: sport } }`,
+    );
+    const keys = `duration: 2s, script: [{ at: 1s, join: 1 }, ${readings}]`;
+    expect(new Set(listResults(run(keys)))).toEqual(new Set(['read refused']));
+    expect(listResults(run(`version: 0.11.0, ${keys}`))).toContain('read wrong');
   });
 });
