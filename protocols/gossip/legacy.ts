@@ -2,6 +2,7 @@
 import { before } from '../common/versioned.ts';
 import { filesOf } from './queries.ts';
 import type { PeerState, Quorum } from './state.ts';
+import { CYCLE } from './timers.ts';
 import type { GossipContext } from './types.ts';
 
 /** A quorum write was kept only in memory. */
@@ -14,3 +15,6 @@ export const listUnasked = before('quorumsTolerateFailures', () => []);
 export const makeOutcome = before('quorumsTolerateFailures', (state: PeerState, quorum: Quorum, ctx: GossipContext) =>
   filesOf(state, quorum.about, ctx),
 );
+
+/** A peer waited a whole period before it pushed a new rumor, also with `phase: random`. */
+export const startCycles = before('pushHasPhase', (ctx: GossipContext) => ctx.setTimer(CYCLE, ctx.config.t2Us));
