@@ -46,3 +46,9 @@ test('if a scenario expects a bug that is fixed, the text says that the bug is g
   expect(reportToJson(report)).toMatchObject({ result: 'failed', bugAbsent: true });
   expect(reportToJson(report)).not.toHaveProperty('symptoms');
 });
+
+test('a single operation is named in words, and not by its key', () => {
+  const report = clerksReport(script(ask('1s', '1ms', 'wrong')));
+  const operations = report.operations.map((entry) => ({ ...entry, operation: 'deleteArea' }));
+  expect(reportText({ ...report, operations }, LAYOUT)).toContain('The only "delete area" request was wrong.');
+});

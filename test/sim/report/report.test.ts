@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Expectation, planOf, Simulation } from '../../../sim/index.ts';
 import { type RunMetadata, reportOf } from '../../../sim/report/report.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
-import { ABOUT, clerksReport } from '../../support/systems/clerks.ts';
+import { ABOUT, ask, clerksReport, script } from '../../support/systems/clerks.ts';
 import { greeters } from '../../support/systems/greeters.ts';
 
 const SECOND = 1_000_000;
@@ -299,4 +299,9 @@ it('the report names the files of the scenario, if it has any', () => {
     nodes: null,
     seed: '1',
   });
+});
+
+it('counts a scripted operation whose only request was unserved', () => {
+  const { operations } = clerksReport(script('{ at: 1s, crash: 1 }', ask('2s', '1ms', 'fair', 1)));
+  expect(operations).toMatchObject([{ begun: 0, verdicts: [{ verdict: 'unserved', count: 1 }] }]);
 });
