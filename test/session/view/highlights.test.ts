@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findFailure, listHighlights } from '../../../session/view/highlights.ts';
+import { findFailure, highlightText, listEventRows, listHighlights } from '../../../session/view/highlights.ts';
 import { EXPECTING, open, QUIET, viewAt } from '../open.ts';
 
 const textsAt = (scenario: string, seconds: number) => {
@@ -31,4 +31,14 @@ test('failures that lie ahead do not count', () => {
     ['violated', 'violated'],
     [undefined, undefined],
   ]);
+});
+
+test('the Events panel lists a reaction above its fault, once, and only after it has happened', () => {
+  const { goTo } = open(`${QUIET}supervise: { nodes: all, after: 2s }\nfaults: [ { at: 1s, crash: greeter-2 } ]`);
+  const rowsAt = (seconds: number) => {
+    const { view } = goTo(seconds);
+    return listEventRows(view).map((row) => highlightText(row, view));
+  };
+  const both = [expect.stringMatching(/^greeter-2: is restarted\D*$/), 'crash greeter-2'];
+  expect([9, 2, 4].map(rowsAt)).toEqual([both, ['crash greeter-2'], both]);
 });

@@ -108,6 +108,7 @@ const notes: Samples<SupernodeNote> = {
   ],
   removed: [{ node: 2, name: 'node-1' }],
   released: [{ node: 2, name: 'node-1' }],
+  failedOver: [{ from: 0, to: 1 }],
   registrationFailed: [{ supernode: 0, reason: 'timeout' }],
   deadLocation: [{ location }],
 };
