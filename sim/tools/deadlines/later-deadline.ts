@@ -5,7 +5,7 @@ import type { System } from '../../contract/system.ts';
 import { deadlineStartText } from '../../scenario/deadlines.ts';
 import { parseRequirement } from '../../scenario/language/requirement.ts';
 import { replaceRawExpectations } from '../../scenario/replace-expectations.ts';
-import { durationText, entriesOf, type RawMap, readDuration } from '../../scenario/syntax/raw.ts';
+import { asRawMap, durationText, entriesOf, type RawMap, readDuration, withPath } from '../../scenario/syntax/raw.ts';
 
 const MIN_EXTENSION_US = 5 * MINUTE;
 
@@ -21,13 +21,13 @@ export const countExtensions = (system: System, property: string) => (isBuiltInP
  */
 export function postponeDeadlines(scenario: RawMap, properties: readonly string[], system: System): RawMap {
   const moreUs = extensionUs(readDuration(scenario.duration) ?? 0);
-  return moveDeadlines(scenario, properties, moreUs, moreUs * countExtensions(system, properties[0]));
+  const later = moveDeadlines(scenario, properties, moreUs, moreUs * countExtensions(system, properties[0]));
+  return moreUs === MIN_EXTENSION_US ? later : withPath(later, ['hunt', 'postponed'], durationText(moreUs));
 }
 
-/** The extension, if `postponeDeadlines` has made this scenario. */
-export function findExtensionUs(scenario: RawMap, property: string, system: System): number {
-  const share = (readDuration(scenario.duration) ?? 0) / (1 + countExtensions(system, property));
-  return extensionUs(Math.floor(share));
+/** The extension that `postponeDeadlines` has noted in a finding. Default: the least one. */
+export function readExtensionUs({ hunt }: RawMap): number {
+  return readDuration(asRawMap(hunt).postponed) ?? MIN_EXTENSION_US;
 }
 
 /** Moves the deadlines by one time, and the end by another. A deadline that would lie before its start is dropped. */

@@ -14,7 +14,9 @@ import { asRawMap, durationText, entriesOf, type RawMap, withKey } from '../../s
  */
 export function scenarioAsWritten(written: RawMap, plan: Plan): RawMap {
   const scenario = toNormalForm(written, plan);
-  const plain = withKey(scenario, 'hunt', shrinkRanges(hunt.parse(scenario.hunt ?? {})));
+  const ranges = shrinkRanges(hunt.parse(scenario.hunt ?? {}));
+  const { postponed } = asRawMap(scenario.hunt);
+  const plain = withKey(scenario, 'hunt', postponed === undefined ? ranges : { ...ranges, postponed });
   if (!hasOnlyHuntFaults(scenario, plan)) return plain;
   const countsFromFault = (text: unknown) => typeof text === 'string' && /last\s+fault\s*$/.test(text);
   const kept = entriesOf(plain, 'expect').filter((entry) => !Object.values(entry).some(countsFromFault));
