@@ -35,6 +35,7 @@ fuzz('the texts converge after loss, isolations and restarts', yjs, {
   duplicate: '5%',
   faults: ['restart', 'pause', 'isolate'],
   operations: { type: { rate: '2/s', until: '5s' } },
+  calm: 'never',
   eventually: ['converged'],
   within: '20s',
 });

@@ -43,10 +43,12 @@ function hasSuccess({ verdicts, warmUp, overdueAfterUs }: OperationsReport): boo
   return verdicts.some(({ good }) => good) || (warmUp?.begun ?? 0) > (warmUp?.bad ?? 0) || overdueAfterUs === null;
 }
 
-function isMostlySkipped({ operation, skipped, begun, warmUp }: OperationsReport, { workload }: Plan): boolean {
+function isMostlySkipped({ operation, skipped, begun, warmUp }: OperationsReport, plan: Plan): boolean {
+  const loads = plan.workload.filter((load) => load.operation === operation);
+  // Skips count in the whole run, and operations only up to the end of the measured time.
+  if (loads.some(({ untilUs }) => untilUs > measuredTime(plan).untilUs)) return false;
   // A closed loop tries again, and the common `request` skips peers that are down on purpose.
-  const loads = workload.filter((load) => load.operation === operation);
-  if (loads.some(({ arrivals, isCommon }) => arrivals.kind !== 'rate' || isCommon)) return false;
+  if (loads.some(({ arrivals, isCommon }) => arrivals.kind === 'closed' || isCommon)) return false;
   return skipped >= Math.max(SKIPPED.count, SKIPPED.factor * (begun + (warmUp?.begun ?? 0)));
 }
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defineSystem } from '../../../../lib/protocol.ts';
 import { simulate } from '../../../../lib/test.ts';
-import { SETTLING, STOPPED } from '../../../../sim/contract/missing-results.ts';
+import { describeLeftOut, SETTLING, STOPPED } from '../../../../sim/contract/missing-results.ts';
 import { copies } from '../../../support/systems/copies.ts';
 import { saboteurs } from '../../../support/systems/saboteurs.ts';
 
@@ -76,6 +76,11 @@ describe('one operation fails at 20s, after the settling time', () => {
     const alone = { script, errorBudget: 0, expect: [{ 'correct results': 'stable after 10s' }] };
     expect(assess(alone)[0].finding).toContain('exceeds its error budget (1 of 2 failed)');
     expect(assess({ ...alone, version: '0.11.0' })[0].result).toBe('passed');
+  });
+
+  test('a pass that packet loss excuses names the error budget as the remedy', () => {
+    const [{ leftOut }] = assess({ script, network: { loss: '1%' } });
+    expect(describeLeftOut(leftOut)).toContain('errorBudget');
   });
 
   test('an excuse does not extend the error budget, or cover a wrong result', () => {
