@@ -19,7 +19,8 @@ export interface DriveOptions {
 
 /** How long a batch should take: short enough for Ctrl-C and for smooth progress. */
 const BATCH_MS = 30;
-const MAX_BATCH = 1_000_000;
+/** Events between two readings of the clock. They are few, because events can become slow at any time. */
+const MAX_SLICE = 32;
 
 /** Plays to the limit or until a signal, and returns the signal or null. Finishes each batch. */
 export async function drive<P extends ProtocolTypes>(
@@ -27,20 +28,25 @@ export async function drive<P extends ProtocolTypes>(
   { limitUs, onTick, file, player = null }: DriveOptions,
   shell: Shell,
 ): Promise<EndSignal | null> {
-  const play = (batch: number) => (player === null ? simulation.runUntil(limitUs, batch) : player.play(limitUs, batch));
+  const play = (count: number) => (player === null ? simulation.runUntil(limitUs, count) : player.play(limitUs, count));
   let isOver = false;
   const signal = await withSignalHandler(shell, async (goesOn) => {
-    for (let batch = 1_000; ; ) {
-      const startedMs = shell.nowMs();
-      isOver = withRunErrors(simulation, file, () => play(batch)) < batch;
+    for (;;) {
+      isOver = withRunErrors(simulation, file, () => playBatch(play, shell));
       await shell.turn();
       if (isOver || !goesOn()) return;
       onTick(simulation);
-      const tookMs = shell.nowMs() - startedMs;
-      batch = Math.min(MAX_BATCH, Math.max(1, Math.round(batch * Math.min(4, BATCH_MS / Math.max(tookMs, 1)))));
     }
   });
   return isOver ? null : signal;
+}
+
+/** Plays for about `BATCH_MS`, and returns whether the run is over. */
+function playBatch(play: (count: number) => number, shell: Shell): boolean {
+  const endMs = shell.nowMs() + BATCH_MS;
+  for (let slice = 1; play(slice) >= slice; slice = Math.min(2 * slice, MAX_SLICE))
+    if (shell.nowMs() >= endMs) return false;
+  return true;
 }
 
 /** Calls each part until it returns false, one after the other. Returns the signal that stopped it, or null. */

@@ -27,17 +27,22 @@ describe('what goes wrong in a run', () => {
   });
 });
 
-test.each([0.001, 0.1, 10])('if an event takes %d ms, a run soon checks for signals every second', async (eventMs) => {
-  const batchesMs: number[] = [];
+test.each([
+  ['fast', () => 0.01],
+  ['slow from the start', () => 400],
+  ['suddenly slow', (nowMs: number) => (nowMs < 200 ? 0.01 : 20)],
+])('a run whose events are %s shows progress and checks for signals every second', async (_, eventMs) => {
+  const ticksMs = [0];
   let nowMs = 0;
-  const runUntil = (_: number, batch: number) => {
-    nowMs += batch * eventMs;
-    return batchesMs.push(batch * eventMs) < 20 ? batch : 0;
+  const runUntil = (_: number, count: number) => {
+    for (let event = 0; event < count; event++) nowMs += eventMs(nowMs);
+    return ticksMs.length <= 20 ? count : 0;
   };
-  const options = { limitUs: 1, onTick: () => {}, file: 'a.yaml' };
+  const options = { limitUs: 1, onTick: () => ticksMs.push(nowMs), file: 'a.yaml' };
   await withShell((shell) => drive({ runUntil } as Simulation, options, { ...shell, nowMs: () => nowMs }));
+  const batchesMs = ticksMs.slice(1).map((ms, at) => ms - ticksMs[at]);
   expect(batchesMs).toHaveLength(20);
-  expect(Math.max(...batchesMs.slice(2))).toBeLessThan(1_000);
+  expect(Math.max(...batchesMs)).toBeLessThan(1_000);
   // Much shorter batches would spend their time between the events.
   expect(batchesMs.at(-1)).toBeGreaterThan(5);
 });

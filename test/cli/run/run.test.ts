@@ -231,7 +231,7 @@ describe('with a small scenario', () => {
     test.each([
       ['long.yaml', /^(<drawn>)+<cleared>4m of virtual time in [^\n]*\n$/],
       ['long.yaml --log', /^$/],
-      ['long.yaml few.yaml', /^(<drawn>)+<cleared>$/],
+      ['long.yaml few.yaml', /^((<drawn>)+<cleared>){2}$/],
       ['long.yaml few.yaml --quiet', /^$/],
     ])('of %s', async (line, shown) => {
       expect(await progressOf(line)).toMatch(shown);
