@@ -7,7 +7,8 @@ export function describeDifference(
   phrases: { readonly added: Phrase; readonly removed: Phrase },
 ): readonly string[] {
   const describe = (all: readonly string[], others: readonly string[], phrase: Phrase) => {
-    const names = all.filter((name) => !others.includes(name));
+    const known = new Set(others);
+    const names = all.filter((name) => !known.has(name));
     return names.length === 0 ? [] : [phrase(names.join(', '))];
   };
   return [...describe(before, after, phrases.removed), ...describe(after, before, phrases.added)];

@@ -3,12 +3,12 @@ import type { Random } from '../../sim/protocol.ts';
 
 /** `count` different items (Floyd's algorithm: one random number for each). */
 export function drawDistinct<T>(all: readonly T[], count: number, random: Random): readonly T[] {
-  const drawn: number[] = [];
+  const drawn = new Set<number>();
   for (let last = all.length - count; last < all.length; last++) {
     const index = random.int(last + 1);
-    drawn.push(drawn.includes(index) ? last : index);
+    drawn.add(drawn.has(index) ? last : index);
   }
-  return drawn.map((index) => all[index]);
+  return Array.from(drawn, (index) => all[index]);
 }
 
 const DRAWS = 8;

@@ -183,7 +183,7 @@ describe('a registry', () => {
   ])('that has holder %d with %s is checked against ana at %j with %s', (holder, keys, homes, has, text) => {
     const found = checkIndexes(
       [[0, registered(EMPTY_REGISTRY, holder, keys)]],
-      [{ holder: 1, homes, items: items(has) }],
+      [{ holder: 1, homes, inventory: { resources: [...has], listItems: () => items(has) } }],
       world,
     );
     expect(found && `${found.message} <${found.processes}>`).toBe(text);
