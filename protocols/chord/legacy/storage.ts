@@ -42,6 +42,13 @@ export const timeLeftUs = before('copiesSkipDeadPeers', (_dueUs: number, oneCopy
 
 // The judge knew an upload only by its size, and its properties knew a file only by its name.
 export const withContentsOf = before('judgeTellsUploadsApart', (_upload: OperationId, file: SharedFile) => file);
+export const confirmLost = before(
+  'judgeTellsUploadsApart',
+  (files: readonly SharedFile[], stores: readonly (readonly SharedFile[])[]) => {
+    const names = new Set(stores.flat().map(({ name }) => name));
+    return files.filter(({ name }) => !names.has(name));
+  },
+);
 export const identifyStored = before('judgeTellsUploadsApart', ({ name }: Pick<SharedFile, 'name'>) => name);
 export const isCurrentCopy = before('judgeTellsUploadsApart', () => true);
 

@@ -2,7 +2,7 @@
 
 import { fingerStart, successorIndex } from '../identifiers.ts';
 import { NONE, type Peer, type PeerState, type SharedFile } from '../state.ts';
-import { byKey, countBefore } from '../storage/files.ts';
+import { byKey, filesInArc } from '../storage/files.ts';
 import { replicaHolders } from '../storage/placement.ts';
 import { withSuccessors } from '../tables.ts';
 import type { Boot } from '../types.ts';
@@ -52,10 +52,4 @@ function idealStore(members: readonly Peer[], { me, index, placed }: Boot, confi
     .filter((owner) => idealHolders(members, owner, config).some(({ address }) => address === me.address))
     .flatMap((owner) => filesInArc(placed, (members.at(owner - 1) as Peer).id, members[owner].id))
     .sort(byKey);
-}
-
-function filesInArc(files: readonly SharedFile[], after: number, last: number): readonly SharedFile[] {
-  const from = countBefore(files, after + 1, '');
-  const to = countBefore(files, last + 1, '');
-  return after < last ? files.slice(from, to) : [...files.slice(0, to), ...files.slice(from)];
 }

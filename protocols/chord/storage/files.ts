@@ -1,4 +1,5 @@
 /** A peer's files as a sorted list: by key, then by name. These functions send no messages. */
+import { groupBy } from '../../../sim/protocol.ts';
 import { type Directory, NONE, type SharedFile } from '../state.ts';
 
 export function byKey(a: SharedFile, b: SharedFile): number {
@@ -22,6 +23,13 @@ export function countBefore(files: readonly SharedFile[], key: number, name: str
 export function fileIn(store: readonly SharedFile[], key: number, name: string): SharedFile | null {
   const file = store[countBefore(store, key, name)];
   return file !== undefined && file.name === name ? file : null;
+}
+
+/** The files of a sorted list whose keys are in (after, last]. */
+export function filesInArc(files: readonly SharedFile[], after: number, last: number): readonly SharedFile[] {
+  const from = countBefore(files, after + 1, '');
+  const to = countBefore(files, last + 1, '');
+  return after < last ? files.slice(from, to) : [...files.slice(0, to), ...files.slice(from)];
 }
 
 /** Whether `kept` is this file, or a later version of it. The size decides a tie. */
@@ -48,14 +56,22 @@ export function asNewest(file: SharedFile, store: readonly SharedFile[]): Shared
 export function withFiles(store: readonly SharedFile[], files: readonly SharedFile[]): readonly SharedFile[] {
   const added = files.filter((file) => !holds(store, file));
   if (added.length === 0) return store;
+  if (added.length === 1) return withFile(store, added[0]);
   // The sort is stable, so a new version comes right after the version that it replaces.
   const all = [...store, ...added].sort(byKey);
   return all.filter((file, i) => i + 1 === all.length || byKey(file, all[i + 1]) !== 0);
 }
 
+function withFile(store: readonly SharedFile[], file: SharedFile): readonly SharedFile[] {
+  const at = countBefore(store, file.key, file.name);
+  return store.toSpliced(at, at < store.length && byKey(store[at], file) === 0 ? 1 : 0, file);
+}
+
 /** The store without these files, but with later versions; the same object if nothing changes. */
 export function withoutFiles(store: readonly SharedFile[], files: readonly SharedFile[]): readonly SharedFile[] {
-  const kept = store.filter((stored) => !files.some((file) => covers(file, stored)));
+  if (files.length === 0) return store;
+  const byName = groupBy(files, ({ name }) => name);
+  const kept = store.filter((stored) => !byName.get(stored.name)?.some((file) => covers(file, stored)));
   return kept.length === store.length ? store : kept;
 }
 

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../../../protocols/chord/index.ts';
 import {
+  findStoredByKey,
+  findStoredByName,
   isStored,
   type JudgeState,
   storedCount,
@@ -34,6 +36,13 @@ describe('the judge remembers', () => {
     ).toEqual([5, 9, 30, 50]);
     expect(storedFiles(judged), 'properties ask after most events').toBe(storedFiles(judged));
     expect([5, 9, 10].map((key) => isStored(judged, file(key), world))).toEqual([true, true, false]);
+  });
+
+  test('the last file of each key and of each name', () => {
+    const stored = (key: number, name: string): Note => ({ kind: 'stored', file: { key, name, bytes: 1 } });
+    const judged = noted(...IDS.flatMap((id) => [stored(5, `f${id}`), stored(id, '5')]));
+    expect([5, 30, 31].map((key) => findStoredByKey(judged, key)?.name)).toEqual(['f63', 'f30', undefined]);
+    expect(['5', 'f30', 'f31'].map((name) => findStoredByName(judged, name)?.key)).toEqual([63, 30, undefined]);
   });
 
   test('each live member that was taken for dead', () => {
