@@ -1,9 +1,11 @@
 /**
- * `npm run bench -- growth`: what an event costs at the usual size, with ten times the nodes, and
- * with ten times the duration. All properties are watched, so that a judge or a property whose cost
- * grows with the run shows here.
+ * `npm run bench -- growth`: what a run costs with ten times the nodes, the duration, the files or
+ * the request rate. All properties are watched, so that a judge or a property whose cost grows with
+ * the run shows here.
  */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parse } from 'yaml';
 import { systems } from '../protocols/registry.ts';
 import { measureInTurn, medianMetric, type Series } from './compare.ts';
 import { ROOT } from './installation.ts';
@@ -21,35 +23,84 @@ const VARIANTS = {
 /** Each scenario has 20 nodes and lasts 3 minutes. */
 const SIZES = { usual: [], '10 × nodes': ['nodes=200'], '10 × duration': ['duration=30m'] };
 
+const FILES = 2_000;
+
+/** The settings for this many files on 20 nodes. The files of news are items, which clients publish. */
+const WITH_FILES: Record<string, (files: number) => readonly string[]> = {
+  supernode: (files) => [`config.filesPerNode=${files / 20}`, `config.catalogue=${files}`],
+  chord: (files) => [`config.files.perPeer=${files / 20}`],
+  superpeer: (files) => [`config.numFiles=${files / 20}`, `config.catalogue=${files}`],
+  news: (files) => [`workload.0.publish.rate=${Math.round(files / 3)}/min`],
+  gossip: (files) => [`config.files=${files / 20}`, `config.catalogue=${files}`],
+};
+
 /** Its time is subtracted: the start of Node, loading, and the report. */
 const EMPTY_RUN = ['duration=1ms', 'workload=[]'];
 
 /** Runs a scenario with these settings. The sample's `work` begins with the number of events. */
 type Run = (file: string, settings: readonly string[]) => Promise<Sample>;
 
-/** The lines of a Markdown table. */
-export async function* measureGrowth(run: Run, rounds: number): AsyncIterable<string> {
-  const formatLine = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
-  yield formatLine(['system', ...Object.keys(SIZES).flatMap((size) => [`${size}: events`, 'µs', 'MiB'])]);
-  yield formatLine(['---', ...Object.keys(SIZES).flatMap(() => ['---:', '---:', '---:'])]);
+/** Yields the lines of a Markdown table. */
+export type GrowthTable = (run: Run, rounds: number) => AsyncIterable<string>;
+
+export const GROWTH = [
+  {
+    name: 'growth',
+    description: 'each system with ten times the nodes, the duration, the files and the request rate',
+    tables: [measureSizes, measureLoads],
+    onRequest: true,
+  },
+  { name: 'growth-load', description: 'only the files and the request rate', tables: [measureLoads], onRequest: true },
+] as const;
+
+const formatLine = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+const toPath = (system: string) => join(ROOT, `bench/scenarios/growth/${system}.yaml`);
+
+async function* measureSizes(run: Run, rounds: number): AsyncIterable<string> {
+  yield* formatHead(Object.keys(SIZES).flatMap((size) => [`${size}: events`, 'µs', 'MiB']));
   for (const [system, variants] of Object.entries(VARIANTS)) {
-    const file = join(ROOT, `bench/scenarios/growth/${system}.yaml`);
-    const expect = Object.keys(systems.get(system)!.properties).map((name) => ({ [name]: 'always' }));
     for (const variant of variants) {
-      const common = [`variant=${variant}`, `expect=${JSON.stringify(expect)}`];
-      const contenders = Object.entries({ empty: EMPTY_RUN, ...SIZES }).map(([name, settings]) => ({
-        name,
-        measure: () => run(file, [...common, ...settings]),
-      }));
+      const contenders = listContenders(run, system, variant, [EMPTY_RUN, ...Object.values(SIZES)]);
       const [empty, ...sizes] = await measureInTurn(contenders, rounds);
       yield formatLine([`${system}, ${variant}`, ...sizes.flatMap((size) => formatCost(size, empty))]);
     }
   }
 }
 
+/** More files need not cause more events, so this table has the time of whole runs. */
+async function* measureLoads(run: Run, rounds: number): AsyncIterable<string> {
+  yield* formatHead([`${FILES.toLocaleString('en')} files`, '10 × files', '10 × request rate']);
+  for (const [system, [, variant]] of Object.entries(VARIANTS)) {
+    const usual = WITH_FILES[system](FILES);
+    const loads = [EMPTY_RUN, usual, WITH_FILES[system](10 * FILES), [multiplyRates(system, 10), ...usual]];
+    const [empty, ...all] = await measureInTurn(listContenders(run, system, variant, loads), rounds);
+    const [first, ...larger] = all.map((load) => netSeconds(load, empty));
+    const cells = larger.map((seconds) => `${seconds.toFixed(1)} s (${(seconds / first).toFixed(1)} ×)`);
+    yield formatLine([`${system}, ${variant}`, `${first.toFixed(1)} s`, ...cells]);
+  }
+}
+
+function listContenders(run: Run, system: string, variant: string, settings: readonly (readonly string[])[]) {
+  const expect = Object.keys(systems.get(system)!.properties).map((name) => ({ [name]: 'always' }));
+  const common = [`variant=${variant}`, `expect=${JSON.stringify(expect)}`];
+  return settings.map((own) => ({ name: own.join(' '), measure: () => run(toPath(system), [...common, ...own]) }));
+}
+
+function multiplyRates(system: string, factor: number): string {
+  const { workload } = parse(readFileSync(toPath(system), 'utf8'));
+  return `workload=${JSON.stringify(workload).replace(/(?<="rate":")[\d.]+/g, (rate) => `${factor * Number(rate)}`)}`;
+}
+
+function formatHead(columns: readonly string[]): readonly string[] {
+  return [formatLine(['system', ...columns]), formatLine(['---', ...columns.map(() => '---:')])];
+}
+
+function netSeconds(series: Series, empty: Series): number {
+  return medianMetric(series, 'processor s') - medianMetric(empty, 'processor s');
+}
+
 function formatCost(size: Series, empty: Series): readonly string[] {
   const [events] = size.samples[0].work.split(' ');
-  const seconds = medianMetric(size, 'processor s') - medianMetric(empty, 'processor s');
-  const eventUs = (1e6 * seconds) / Number(events.replaceAll(',', ''));
+  const eventUs = (1e6 * netSeconds(size, empty)) / Number(events.replaceAll(',', ''));
   return [events, eventUs.toFixed(0), medianMetric(size, 'MiB').toFixed(0)];
 }

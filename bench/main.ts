@@ -6,19 +6,14 @@ import { join, resolve } from 'node:path';
 import { InvalidArgumentError, Option, program } from '@commander-js/extra-typings';
 import { measurePeerSim } from './baselines.ts';
 import { type Contender, describeDifferentWork, measureInTurn } from './compare.ts';
-import { measureGrowth } from './growth.ts';
+import { GROWTH, type GrowthTable } from './growth.ts';
 import { execute, findCommit, type Installation, install, ROOT, STARTS } from './installation.ts';
 import type { Sample, Setup } from './measure.ts';
 import { ROWS, type Row, run, toOverrides } from './rows.ts';
 import { formatTable } from './table.ts';
 
 const WRONG_INPUT = 2;
-const GROWTH = {
-  name: 'growth',
-  description: 'the cost of an event in each system, at ten times the nodes and ten times the duration',
-  onRequest: true,
-} as const;
-const CHOICES = [...ROWS, GROWTH];
+const CHOICES = [...ROWS, ...GROWTH];
 
 const command = program
   .name('npm run bench --')
@@ -46,7 +41,7 @@ for (const row of rows) {
   console.log(`\n${row.name}: ${row.description}`);
   try {
     if ('measure' in row) console.log((await measureRow(row)).join('\n'));
-    else for (const installation of installations) await printGrowth(installation);
+    else for (const installation of installations) await printGrowth(row.tables, installation);
   } catch (error) {
     console.log(`  FAILED: ${(error as Error).message}`);
     process.exitCode = 1;
@@ -76,12 +71,14 @@ async function measureRow({ measure, warmUp = [], baseline, inPeerSim }: Row): P
   return [...formatTable(all), `  ${work}`, ...others];
 }
 
-async function printGrowth(installation: Installation): Promise<void> {
+async function printGrowth(tables: readonly GrowthTable[], installation: Installation): Promise<void> {
   const runScenario = (file: string, settings: readonly string[]) =>
     withSetup(installation, (setup) => run(file)(setup, toOverrides(settings)));
   await withSetup(installation, (setup) => run('chord-ring')(setup, []));
-  console.log(`\n${installation.name}:`);
-  for await (const line of measureGrowth(runScenario, pairs)) console.log(line);
+  for (const measureTable of tables) {
+    console.log(`\n${installation.name}:`);
+    for await (const line of measureTable(runScenario, pairs)) console.log(line);
+  }
 }
 
 async function withSetup(installation: Installation, measure: (setup: Setup) => Promise<Sample>): Promise<Sample> {
@@ -90,7 +87,7 @@ async function withSetup(installation: Installation, measure: (setup: Setup) => 
 }
 
 function describeRow({ name, description, onRequest }: (typeof CHOICES)[number]): string {
-  return `  ${`${name}${onRequest ? ' *' : ''}`.padEnd(16)}${description}`;
+  return `  ${`${name}${onRequest ? ' *' : ''}`.padEnd(19)}${description}`;
 }
 
 function findRow(name: string): (typeof CHOICES)[number] {

@@ -70,6 +70,12 @@ export const ROWS: readonly Row[] = [
         measure: run(toPath('news-busy.yaml')),
         warmUp: BRIEF,
       },
+      ...['supernode', 'superpeer', 'chord'].map((system) => ({
+        name: `${system}-files`,
+        description: `files/${system}.yaml, thousands of files and their expectations`,
+        measure: run(toPath(`files/${system}.yaml`)),
+        warmUp: BRIEF,
+      })),
       { name: 'news-hunt', description: 'a hunt of news, 20 seeds', ...hunt(['hunt/news'], 20) },
       ...['superpeer', 'supernode'].map((system) => ({
         name: `${system}s`,
