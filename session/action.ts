@@ -68,6 +68,8 @@ export type SessionAction =
   | { readonly kind: 'switchTo'; readonly timeline: number }
   /** Compares the current timeline with another one; with its parent if the id is its own. */
   | { readonly kind: 'compare'; readonly timeline: number }
+  /** Deletes a branch with the bookmarks that only it has. Its own branches stay. */
+  | { readonly kind: 'deleteBranch'; readonly timeline: number }
   /** Saves the current branch as a scenario. */
   | { readonly kind: 'save'; readonly path: string; readonly mayReplace: boolean }
   // Recordings and lessons
@@ -79,6 +81,9 @@ export type SessionAction =
       readonly ask: string | null;
       readonly panel: string | null;
     }
+  /** `index` counts the bookmarks of the view. */
+  | { readonly kind: 'goToBookmark'; readonly index: number }
+  | { readonly kind: 'deleteBookmark'; readonly index: number }
   | { readonly kind: 'record'; readonly path: string; readonly mayReplace: boolean }
   | { readonly kind: 'lesson'; readonly step: LessonAction };
 

@@ -40,7 +40,8 @@ export interface Timeline {
   /** 0 is the trunk. */
   readonly id: number;
   readonly name: string;
-  readonly parent: number | null;
+  /** When the parent is deleted, its own parent takes its place. */
+  parent: number | null;
   /** All injections from the start of the run, in order, including those of the parent. */
   readonly injections: readonly Injection[];
   /** Replaces the scenario's cool-down, if the branch outlasts the scenario. */

@@ -32,7 +32,7 @@ export function addParts(player: Player, branches: readonly BranchRun[]): readon
     return {
       timeline,
       isMain,
-      bookmarks: bookmarks.map((marker) => ({ timeline, marker, nextTimeline: player.timelines.length })),
+      bookmarks: bookmarks.map((marker) => ({ timeline, marker, nextTimeline: player.nextTimelineId })),
       end: { event: recording.ended.event, injections: injections.length, timeUs: recording.ended.us },
       checker: new ReplayChecker(recording, plan),
     };

@@ -90,13 +90,13 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
       );
     };
     const add = async (title: string) => {
-      await click('Add a step here');
+      await harness.page.locator('body').dispatchEvent('keydown', { key: 'b' });
       await harness.page.locator('.author[aria-busy=false] form').waitFor();
       await harness.page.getByLabel('Title', { exact: true }).fill(title);
     };
     await open({ event: 20 });
     await harness.run("session.act({ kind: 'select', peer: 0 })");
-    await harness.page.keyboard.press('b');
+    await harness.page.locator('.menu button', { hasText: 'Add a step here' }).dispatchEvent('click');
     await look('a new stop');
     await click('Done');
     await harness.page.getByText('Give the step a title.').waitFor();
@@ -164,7 +164,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await harness.run('localStorage.clear()');
     await open();
     await harness.run("{ Storage.prototype.setItem = () => { throw new Error('full') } }");
-    await harness.page.keyboard.press('b');
+    await harness.page.locator('.menu button', { hasText: 'Add a step here' }).dispatchEvent('click');
     await harness.page.getByText('This browser does not keep the draft.').waitFor();
     await button('Delete').dispatchEvent('click');
     expect(await button('Try the lesson').isDisabled()).toBe(true);

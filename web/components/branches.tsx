@@ -1,5 +1,6 @@
 /** The tree of the run's branches, and the comparison of two of them. */
 
+import { useState } from 'react';
 import type { Difference } from '../../session/view/compare.ts';
 import { formatClock } from '../format.ts';
 import { language, t, tRun } from '../language/t.ts';
@@ -38,7 +39,12 @@ function BranchList({ page, act, parent }: BranchesProps & { readonly parent: nu
   );
 }
 
-function Branch({ branch, act }: { readonly branch: BranchView; readonly act: Act }) {
+interface BranchProps {
+  readonly branch: BranchView;
+  readonly act: Act;
+}
+
+function Branch({ branch, act }: BranchProps) {
   const { id, name, isCurrent, parent, changes, seenUpTo } = branch;
   return (
     <div className={isCurrent ? 'branch current' : 'branch'}>
@@ -56,7 +62,37 @@ function Branch({ branch, act }: { readonly branch: BranchView; readonly act: Ac
           {t('Compare')}
         </button>
       )}
+      {parent !== null && <DeleteButton branch={branch} act={act} />}
     </div>
+  );
+}
+
+function DeleteButton({ branch: { id, name, changes }, act }: BranchProps) {
+  const [asks, setAsks] = useState(false);
+  const confirm = () => {
+    setAsks(false);
+    act({ kind: 'deleteBranch', timeline: id });
+  };
+  return (
+    <>
+      <button type="button" className="link" onClick={() => setAsks(true)}>
+        {t('Delete')}
+      </button>
+      {asks && (
+        <Dialog
+          title={t('Delete {branch} with its bookmarks?', { branch: tRun(name) })}
+          close={t('Cancel')}
+          onClose={() => setAsks(false)}
+          choices={
+            <button type="button" className="main" onClick={confirm}>
+              {t('Delete')}
+            </button>
+          }
+        >
+          <p>{changes.map(({ text }) => tRun(text)).join(', ')}</p>
+        </Dialog>
+      )}
+    </>
   );
 }
 

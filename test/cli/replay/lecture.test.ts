@@ -100,6 +100,7 @@ describe('a command that reads one run', () => {
   const PARTS = 'uses only part 2 (crash greeter-1), and leaves out part 1 (crash greeter-2)';
 
   test.each([
+    'why class.recording',
     'diff class.recording',
     'diff few.yaml class.recording',
     'export class.recording --mermaid a.mmd',

@@ -40,3 +40,25 @@ test('q warns once if the recording lacks a branch', () => {
   play('q');
   expect(dashboard.ui.isQuitting).toBe(true);
 });
+
+test("a presenter's remote leaves a question and returns to it", () => {
+  const live = openTour('demo/chord');
+  live.play('b', ...keysOf('Vote | | Who notices?'), 'enter', 'x', 'c', ...keysOf('52'), 'enter');
+  const recording = live.session.recordings.lectureSoFar();
+  const { play, screen } = openTour('demo/chord', recording.overrides, { recordings: playing(recording) });
+  play('pagedown');
+  expect(screen()).not.toContain('Who notices?');
+  play('pageup');
+  expect(screen()).toContain('Who notices?');
+});
+
+test.each([
+  ['6 D y enter', undefined, [1, 0]],
+  ['D y enter', undefined, [2, 0]],
+  ['6 D enter escape D n enter', undefined, [2, 1]],
+  ['6 D y enter', { version: '0.11.0' }, [2, 1]],
+])('after the keys %s of the script %j, the numbers of timelines and bookmarks are %j', (keys, script, counts) => {
+  const { press, view } = openTour('demo/chord', [], { script });
+  press('x', 'c', ...keysOf('52'), 'enter', 'b', 'enter', ...keys.split(' '));
+  expect([view().timelines.length, view().bookmarks.length]).toEqual(counts);
+});

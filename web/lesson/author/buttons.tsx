@@ -1,5 +1,4 @@
-/** Opens the author's panel: a button in the header, a menu item, and the dashboard's key `b`. */
-import { useKeys } from '../../components/keys.ts';
+/** Opens the author's panel: a button in the header, and a menu item. */
 import { closeMenu } from '../../components/menu.tsx';
 import { t } from '../../language/t.ts';
 import type { PageState } from '../../worker/page-state.ts';
@@ -22,9 +21,8 @@ function useAuthorAction({ lesson }: PageState): { readonly text: string; readon
  * the panel shows the correct answers.
  */
 export function AuthorButton({ page }: Props) {
-  const [{ mode, draft }, author] = useAuthor();
+  const [{ mode, draft }] = useAuthor();
   const { text, does } = useAuthorAction(page);
-  useKeys({ b: page.lesson === null ? author.add : undefined });
   if (mode === 'writing' || (mode === 'closed' && (draft === null || page.lesson !== null))) return null;
   return (
     <button type="button" className={mode === 'trying' ? 'main back' : 'wide adds'} onClick={does}>
