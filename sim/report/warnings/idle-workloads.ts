@@ -2,6 +2,7 @@
  * A kind of operation in the workload that never succeeded, or was mostly skipped. That is no failure:
  * a full disk or a missing quorum rightly refuses every write.
  */
+import { sumOf } from '../../base/collections.ts';
 import { formatNumber } from '../../base/format.ts';
 import type { Symptom } from '../../contract/advice.ts';
 import { measuredTime } from '../../scenario/measured.ts';
@@ -11,15 +12,19 @@ import type { AssessedRun } from './run.ts';
 
 /** Operations are mostly skipped from this number on, and from this multiple of those that began. */
 const SKIPPED = { count: 20, factor: 2 };
+/** Fewer skips than this share of all operations do not change the load. Rare kinds often suit only a few clients. */
+const NEGLIGIBLE_SHARE = 0.02;
 
 export function findIdleWorkloads({ simulation, statistics, properties = [] }: AssessedRun): readonly Symptom[] {
   const { plan, finished } = simulation;
   if (!finished || hasNoSuccess(statistics.operations)) return [];
   const hasVerdict = plan.expect.length + properties.length > 0;
+  const total = sumOf(statistics.operations, ({ begun }) => begun);
   return statistics.operations.flatMap((entry) => {
     const { operation: subject, plural, skipped, begun } = entry;
-    if (!isInWorkload(subject, plan)) return [];
-    if (isMostlySkipped(entry, plan)) {
+    const hasFewSkips = skipped > 0 && skipped < NEGLIGIBLE_SHARE * total;
+    if (!isInWorkload(subject, plan) || (hasFewSkips && begun === 0)) return [];
+    if (!hasFewSkips && isMostlySkipped(entry, plan)) {
       const counts = `${formatNumber(skipped)} ${plural} were skipped, and ${formatNumber(begun)} began`;
       return { subject, evidence: `${counts}: the clients had nothing to request. So the load is lower than written.` };
     }
