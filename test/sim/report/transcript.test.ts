@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { buildTranscript, type TranscriptChoice } from '../../../sim/report/transcript.ts';
+import { Simulation } from '../../../sim/index.ts';
+import { buildTranscript, SOME_ANSWERS, type TranscriptChoice } from '../../../sim/report/transcript.ts';
+import { loadText } from '../../support/load-text.ts';
 import { ask, clerksReport, clerksRun, does, script } from '../../support/systems/clerks.ts';
 
 describe('the transcript', () => {
@@ -77,5 +79,36 @@ describe('the transcript', () => {
 
   test('has no action that has not happened yet', () => {
     expect(clerksReport('faults: { at: 4s, crash: 1 }', '3s').transcript.lines).toEqual([]);
+  });
+});
+
+describe('a fault whose label does not say what it hit', () => {
+  function runWith(fault: string, observer = {}) {
+    const peers = 'participants: { a: { host: rack }, b: { host: rack }, c: {} }';
+    const { plan } = loadText(`{ system: gossip, duration: 2m, ${peers}, faults: [ ${fault} ] }`);
+    const simulation = new Simulation(plan, { observer });
+    simulation.run();
+    return { hit: buildTranscript(simulation, SOME_ANSWERS).lines[0]?.hit, world: simulation.world };
+  }
+
+  test.each([
+    ['crashHost: rack', 'a, b'],
+    ['crashHost: a', 'a, b'],
+    ['crashHost: c', undefined],
+    ['crash: a', undefined],
+  ])('%s adds the names %s', (fault, names) => {
+    expect(runWith(`{ at: 1s, ${fault} }`).hit).toBe(names);
+  });
+
+  test('names the process that it has drawn', () => {
+    const { hit, world } = runWith('{ at: 1s, crash: any }');
+    expect(world.named(hit).status).toBe('down');
+  });
+
+  test('names the sender and the receiver of the message that it has lost', () => {
+    const events = [];
+    runWith('{ at: 100s, crash: c }', { event: (event) => events.push(event) });
+    const { sequence, timeUs, peer } = events.find(({ kind, process }) => kind === 'datagram' && process === 2);
+    expect(runWith(`{ at: ${timeUs - 1}us, lose: ${sequence} }`).hit).toMatch(`${'ab'[peer]} → c: `);
   });
 });
