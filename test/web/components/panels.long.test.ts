@@ -2,6 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../scripts/browser.ts';
+import { toPageState } from '../../../web/worker/page-state.ts';
+import { open, QUIET } from '../../session/open.ts';
 import { soon } from '../../support/ui/browser.ts';
 import { openBusyToy } from '../../support/ui/toy.ts';
 import { Harness } from '../harness.ts';
@@ -126,6 +128,15 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       act,
     });
     await harness.pin('answers');
+  });
+
+  it('the events include reactions, and a click goes to one', async () => {
+    const { session, goTo } = open(`${QUIET}supervise: { nodes: all, after: 2s }\nfaults: { at: 1s, crash: 2 }`);
+    const { events } = goTo(4).view;
+    await harness.show('components/events Events', { page: toPageState(session.getSnapshot(), ''), act });
+    await harness.page.locator('summary').click();
+    await harness.page.getByText('greeter-2: is restarted').click();
+    expect((await harness.calls()).flat()).toContainEqual({ kind: 'goToEvent', event: events });
   });
 
   it('the filter writes its parts into its text', async () => {
