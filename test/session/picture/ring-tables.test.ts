@@ -9,17 +9,21 @@ import { markWith, sceneWith, times } from '../fixtures.ts';
 /** The picture of a window of 1280 × 800. */
 const LAPTOP = { width: 76, height: 52, isTerminal: false, widthOf: ({ length }: string) => length };
 
-function arrangeRing(bits: number, ids: readonly number[], viewport = LAPTOP, usedAt = -1) {
+function arrangeRing(bits: number, ids: readonly number[], viewport = LAPTOP, usedAt = -1, crashed = -1) {
   const sorted = ids.toSorted((a, b) => a - b);
-  const tables = sorted.map(
-    (id): SceneTable => ({
-      process: id,
-      title: 'Finger table',
-      columns: ['i', 'start', 'successor'],
-      rows: times(bits, (i) => ({ cells: [String(i + 1), '10', '20'], isUsed: id === usedAt && i === 0 })),
-    }),
+  const tables = sorted
+    .filter((id) => id !== crashed)
+    .map(
+      (id): SceneTable => ({
+        process: id,
+        title: 'Finger table',
+        columns: ['i', 'start', 'successor'],
+        rows: times(bits, (i) => ({ cells: [String(i + 1), '10', '20'], isUsed: id === usedAt && i === 0 })),
+      }),
+    );
+  const marks = sorted.map((id) =>
+    markWith({ process: id, at: id / 2 ** bits, label: String(id), state: id === crashed ? 'stopped' : 'up' }),
   );
-  const marks = sorted.map((id) => markWith({ process: id, at: id / 2 ** bits, label: String(id) }));
   return arrangeScene(sceneWith({ form: 'ring', marks, tables, showsAllTables: true }), viewport);
 }
 
@@ -69,4 +73,15 @@ it.each([
   expect(Math.min(...tables.map((table) => boxAround(table, table).top))).toBeGreaterThan(
     Math.max(...nodes.map(({ y }) => y)),
   );
+});
+
+it('a crash moves neither the ring nor the tables of the other nodes', () => {
+  const ids = [2, 9, 16, 23, 30, 36, 45, 52, 57, 61];
+  const projector = { ...LAPTOP, width: 88, height: 51.5 };
+  const before = arrangeRing(6, ids, projector);
+  for (const crashed of ids) {
+    const after = arrangeRing(6, ids, projector, -1, crashed);
+    expect(after.ring).toEqual(before.ring);
+    expect(after.tables).toEqual(before.tables.filter(({ table }) => table.process !== crashed));
+  }
 });
