@@ -36,7 +36,8 @@ export function StepList({ page }: { readonly page: PageState }) {
       </h2>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
       <div tabIndex={0}>
-        <ol>
+        {/* A new function for each render, because rows may change while the size of the list does not. */}
+        <ol ref={(list) => (list === null ? undefined : keepRowsWhole(list))}>
           {groups.map((group, index) => {
             const [{ number, fate, isWrong, isSummary, tone }] = group;
             const isCurrent = fate === 'sent' || (scene.showsChanges && index === groups.length - 1);
@@ -58,14 +59,37 @@ export function StepList({ page }: { readonly page: PageState }) {
           })}
         </ol>
       </div>
-      {tables.map(
-        ({ process, extra }) =>
-          extra && (
-            <p key={process}>
-              <b>{tRun(`${extra.title} of ${nameOf(process)}`)}:</b> <StyledText words={extra.words} />
-            </p>
-          ),
+      {tables.length > 0 && (
+        <footer>
+          {tables.map(
+            ({ process, extra }) =>
+              extra && (
+                <p key={process}>
+                  <b>{tRun(`${extra.title} of ${nameOf(process)}`)}:</b> <StyledText words={extra.words} />
+                </p>
+              ),
+          )}
+        </footer>
       )}
     </section>
   );
+}
+
+/**
+ * The list is scrolled to its end. A padding there moves the first row that fits to the top edge.
+ * @returns a function that stops it.
+ */
+function keepRowsWhole(list: HTMLElement): () => void {
+  const scroller = list.parentElement as HTMLElement;
+  const observer = new ResizeObserver(() => {
+    const { top, height } = scroller.getBoundingClientRect();
+    // A low panel hides the bottom of the list.
+    const visible = Math.min(height, (list.closest('.left, .right') ?? scroller).getBoundingClientRect().bottom - top);
+    const rows = [...list.children].map((row) => row.getBoundingClientRect());
+    const tails = rows.map((row) => rows[rows.length - 1].bottom - row.top);
+    const first = tails.findIndex((tail) => tail <= visible + 0.5);
+    list.style.paddingBottom = first > 0 ? `${Math.max(0, height - tails[first])}px` : '';
+  });
+  for (const element of [list, scroller]) observer.observe(element);
+  return () => observer.disconnect();
 }

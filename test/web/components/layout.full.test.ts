@@ -98,6 +98,29 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     expect([...places]).toHaveLength(1);
   });
 
+  it.each([
+    [1280, 720],
+    [1280, 610],
+    [1024, 768],
+  ])('shows the last step, and no part of a row of steps, at %i by %i', async (width, height) => {
+    const text = 'system: news\nduration: 5s\nscript: [ { at: 2s, publish: { node: user1 } } ]';
+    const run = await encodeRun(runData({ file: 'news.yaml', text }, { event: 1000 }));
+    const page = await served.visit(`run.html#${run}`, width, height);
+    await served.holdFirstAnswer();
+    const measureVisibleShares = (rows: Element[]) =>
+      new Promise<number[]>((resolve) => {
+        const observer = new IntersectionObserver((all) => resolve(all.map((each) => each.intersectionRatio)));
+        for (const row of rows) observer.observe(row);
+      });
+    let shares: number[] = [];
+    for (let step = 0; step < 7; step++) {
+      await served.moveBy(')');
+      shares = await page.locator('.step-list li').evaluateAll(measureVisibleShares);
+      expect(shares.filter((share) => share > 0.05 && share < 0.95)).toEqual([]);
+    }
+    expect([shares[0], shares.at(-1)].map(Math.round)).toEqual([0, 1]);
+  });
+
   it('enlarges the answers in full screen', async () => {
     const page = await served.show(1920, 1080);
     const size = async () =>
