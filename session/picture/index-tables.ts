@@ -21,17 +21,18 @@ const ROW_MARKS: Readonly<Record<SceneIndex['rows'][number]['state'], Partial<Sc
   valid: {},
 };
 
-/** The words of an index's table, in the user's language. */
-export interface IndexWords {
+/** The words of indexes and cards, in the user's language. */
+export interface PictureWords {
   readonly title: (name: string) => string;
   readonly more: (count: number) => string;
+  readonly translate: (text: string) => string;
 }
 
 /** Lanes list their indexes themselves. */
 const isSmallIndexScene = ({ form, indexes = [], marks }: ShownScene) =>
   form !== 'lanes' && indexes.length > 0 && indexes.length <= MAX_INDEXES && marks.length <= MAX_NODES;
 
-export function placeIndexes(scene: ShownScene, layout: SceneLayout, words: IndexWords): void {
+export function placeIndexes(scene: ShownScene, layout: SceneLayout, words: PictureWords): void {
   if (!isSmallIndexScene(scene)) return;
   const taken = layout.nodes.flatMap(listOccupiedBoxes);
   const links = (scene.links ?? []).map(({ from, to }) => layout.route(from, to)).filter((curve) => curve !== null);
@@ -53,7 +54,7 @@ export function placeIndexes(scene: ShownScene, layout: SceneLayout, words: Inde
 }
 
 /** An index has the entries of the sought file first, so they are never among the omitted ones. */
-function toTable({ process, rows, size }: SceneIndex, title: string, words: IndexWords): SceneTable {
+function toTable({ process, rows, size }: SceneIndex, title: string, words: PictureWords): SceneTable {
   const shown = rows
     .slice(0, size > MAX_ROWS ? MAX_ROWS - 1 : MAX_ROWS)
     .map(({ file, node, state }): SceneTableRow => ({ cells: [file, node], ...ROW_MARKS[state] }));

@@ -55,6 +55,7 @@ export function Stage({ state, page, act }: StageProps) {
         : { kind: 'select', peer: address },
     );
   };
+  const { tables, cards } = view.layout;
   const isWhole = frame.scale === 1;
   return (
     <div className="stage" ref={box}>
@@ -91,8 +92,8 @@ export function Stage({ state, page, act }: StageProps) {
           <GestureOverlay picture={picture} page={page} view={view} act={act} isOnMessage={near !== null} />
           {!page.playing && <ScreenReaderTable page={page} />}
           <Messages state={state} page={page} view={view} />
-          {/* The buttons would cover the last cells of a grid, or a table. */}
-          <div className="zoom" hidden={isWhole && (page.scene.grid !== undefined || view.layout.tables.length > 0)}>
+          {/* The buttons would cover the last cells of a grid, a table or a card. */}
+          <div className="zoom" hidden={isWhole && (page.scene.grid !== undefined || tables.length + cards.length > 0)}>
             {!isWhole && (
               <button type="button" onClick={showAll}>
                 {t('Show all')}

@@ -2,8 +2,9 @@ import { expect, it } from 'vitest';
 import { arrangeScene } from '../../../session/picture/arrange.ts';
 import { plainText } from '../../../session/picture/legend.ts';
 import { placeFlights } from '../../../session/picture/messages.ts';
-import { placeStepLabels } from '../../../session/picture/step-labels.ts';
+import { nameActors, placeStepLabels } from '../../../session/picture/step-labels.ts';
 import { at, openScenario } from '../../support/ui/open-scenario.ts';
+import { markWith, sceneWith, times } from '../fixtures.ts';
 
 it.each([40, 90])('a message in flight has its words beside it, inside a picture of width %i', (width) => {
   const run = openScenario('originals/gossip');
@@ -22,4 +23,23 @@ it.each([40, 90])('a message in flight has its words beside it, inside a picture
   ]);
   expect(layout.boxOf(labels[0]).left).toBeGreaterThanOrEqual(0);
   expect(Math.abs(labels[0].y - placed[0].y)).toBeLessThan(3);
+});
+
+it.each(['ring', 'circle', 'graph', 'columns'])('a crowded %s names the holders and both ends of the step', (form) => {
+  const marks = times(30, (i) =>
+    markWith({
+      process: i,
+      at: form === 'columns' ? 0 : i / 30,
+      label: `computer-${i}`,
+      shape: i === 16 ? 'diamond' : 'dot',
+    }),
+  );
+  const steps = [{ number: 1, from: 14, to: 29, fate: 'arrived', words: ['hello'] }];
+  const indexes = [{ process: 0, size: 1, rows: [{ file: 'a.txt', node: 'computer-1', state: 'sought' }] }];
+  const scene = sceneWith({ form, marks, steps, indexes });
+  const viewport = { width: 65, height: 51, isTerminal: false, widthOf: ({ length }) => length };
+  const { texts } = arrangeScene({ ...scene, marks: nameActors(scene) }, viewport);
+  expect(texts.map(({ words }) => plainText(words))).toEqual(
+    expect.arrayContaining([1, 14, 16, 29].map((i) => `computer-${i}`)),
+  );
 });

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { arrangeScene } from '../../../session/picture/arrange.ts';
+import { plainText } from '../../../session/picture/legend.ts';
+import { markWith, sceneWith, times } from '../fixtures.ts';
+
+it.each([2, 4, 6])('each of %i lanes in the web UI has the whole names of a file and its holders', (count) => {
+  const lines = [['file-60.txt', ' node-14', ' node-23']];
+  const marks = times(count, (at) => [
+    markWith({ process: at, at, shape: 'square', lines }),
+    markWith({ process: count + at, at }),
+  ]).flat();
+  const viewport = { width: 80, height: 64, isTerminal: false, widthOf: ({ length }) => length };
+  const { texts } = arrangeScene(sceneWith({ form: 'lanes', marks }), viewport);
+  const written = texts.filter(({ isLabel }) => !isLabel).map(({ words }) => plainText(words));
+  expect(written.join('')).toBe('file-60.txt node-14 node-23'.repeat(count));
+});
+
+it.each([1, 2, 3, 4])('%i lanes on a projector name all of 30 members', (count) => {
+  const marks = times(count + 30, (process) =>
+    markWith({ process, at: process % count, label: `node-${process}`, shape: process < count ? 'square' : 'dot' }),
+  );
+  const viewport = { width: 68, height: 54, isTerminal: false, widthOf: ({ length }) => length };
+  const { texts } = arrangeScene(sceneWith({ form: 'lanes', marks }), viewport);
+  expect(texts.filter(({ of }) => of?.node.shape === 'dot')).toHaveLength(30);
+});
