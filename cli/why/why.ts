@@ -1,5 +1,6 @@
 /** `why`: the bug behind a wrong result or a violated property, a counterexample, and its conditions. */
 
+import { resolveLesson } from '../../platform/load/find.ts';
 import { explanationToJson } from '../../session/explain.ts';
 import type { WhyOptions } from '../commands/failures.ts';
 import { showExplanation } from '../findings/explain.ts';
@@ -12,7 +13,7 @@ export async function why(
   options: WhyOptions,
   shell: Shell,
 ): Promise<ExitCode> {
-  const found = explanationToJson(await showExplanation(file, what, options, shell));
+  const found = explanationToJson(await showExplanation(resolveLesson(file, shell.env), what, options, shell));
   // `cure` is the earlier name of `fix`.
   if (options.json === true) printResult(shell, { ...found, cure: found.fix });
   return found.invalid ? EXIT.expectationFailed : EXIT.ok;

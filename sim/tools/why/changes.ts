@@ -1,6 +1,7 @@
 /** What a step changed in a state, field by field: `log [a, b] → [a]`. */
 
 import { formatFlow, formatFlowWithin } from '../../base/flow-style.ts';
+import { counted } from '../../base/format.ts';
 import { nameOf, readableState, type TextContext } from '../../steps/text.ts';
 import { findDifferences } from '../compare/differences.ts';
 
@@ -53,13 +54,18 @@ function formatNested(parent: string, before: object, after: object): string {
   return [...texts, ...(nested.length > MAX_NESTED ? ['…'] : [])].join('; ');
 }
 
+/** An empty slot, as in a finger table, is no entry. */
 function formatListChange(before: readonly unknown[], after: readonly unknown[]): string {
+  const distinct = (entries: readonly unknown[]) => [...new Set(entries)].filter((entry) => entry !== null);
   const parts = [
-    { verb: 'loses', entries: [...new Set(subtract(before, after))] },
-    { verb: 'gains', entries: [...new Set(subtract(after, before))] },
+    { verb: 'loses', entries: distinct(subtract(before, after)) },
+    { verb: 'gains', entries: distinct(subtract(after, before)) },
   ].filter(({ entries }) => entries.length > 0);
   const texts = parts.map(({ verb, entries }) => `${verb} ${formatValue(entries.length > 1 ? entries : entries[0])}`);
-  return texts.join(' and ') || 'is reordered';
+  return (
+    texts.join(' and ') ||
+    (before.length === after.length ? 'is reordered' : `now has ${counted(after.length, 'slot')}`)
+  );
 }
 
 /** Compares by content, and counts equal entries. */

@@ -7,7 +7,7 @@ import { indices, maxOf } from '../../base/collections.ts';
 import { formatFlow, formatFlowWithin } from '../../base/flow-style.ts';
 import { formatDuration } from '../../base/time.ts';
 import type { Address } from '../../contract/protocol-types.ts';
-import { nameOf } from '../../steps/text.ts';
+import { nameOf, type TextContext } from '../../steps/text.ts';
 import { tracedFields } from './changes.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { mentions } from './item.ts';
@@ -36,16 +36,17 @@ const NEW_PATTERN_WEIGHT = 10;
 const MIN_STUCK_SHARE = 0.1;
 
 /**
- * The states of the processes of the violation, and in a small run those of the others. Equal states
- * share a sentence. Call it while the run is at the deadline.
+ * The states of the processes of the violation, and in a small run of a user's system those of the
+ * others. Equal states share a sentence. Call it while the run is at the deadline.
  */
 export function describeStates(runner: CounterfactualRunner, subject: Subject): readonly Sentence[] {
   const { run, context } = runner;
-  const others = runner.isSmall ? indices(run.world.size) : [];
+  const isTelling = (address: Address) => !run.plan.system.isBuiltIn || !run.world.alive(address);
+  const others = runner.isSmall ? indices(run.world.size).filter(isTelling) : [];
   const groups = new Map<string, Address[]>();
   for (const address of new Set([...subject.processes, ...others])) {
     const { state } = run.world.process(address);
-    const text = run.world.alive(address) ? formatState(tracedFields(state, context), subject) : 'not running';
+    const text = run.world.alive(address) ? formatState(selectFields(state, context, subject), subject) : 'not running';
     if (text !== '{}') groups.set(text, [...(groups.get(text) ?? []), address]);
   }
   return [...groups].slice(0, MAX_STATES).map(([text, processes]) => {
@@ -54,15 +55,23 @@ export function describeStates(runner: CounterfactualRunner, subject: Subject): 
   });
 }
 
+/** The five systems list their main fields first, and then their tables and their bookkeeping. */
+function selectFields(state: unknown, context: TextContext, { readFields, item }: Subject) {
+  const entries = Object.entries(tracedFields(state, context));
+  const end = entries.findIndex(([, value], index) => index > 0 && formatFlow(value).length > MAX_FIELD_CHARACTERS);
+  if (!context.system.isBuiltIn || end < 0) return entries;
+  return entries.filter(([field, value], index) => index < end || readFields.has(field) || mentions(value, item));
+}
+
 /** The fields that the property reads come first. Of a large field, only the entries with the item. */
-function formatState(fields: Readonly<Record<string, unknown>>, { readFields, item }: Subject): string {
+function formatState(fields: readonly [string, unknown][], { readFields, item }: Subject): string {
   const narrow = (value: unknown): unknown => {
     if (formatFlow(value).length <= MAX_FIELD_CHARACTERS || !mentions(value, item)) return value;
     if (Array.isArray(value)) return [...value.filter((each) => mentions(each, item)), '...'];
     const entries = Object.entries(value as object).filter(([key, each]) => mentions({ [key]: each }, item));
     return typeof value === 'object' ? Object.fromEntries([...entries, ['...', '...']]) : value;
   };
-  const entries = Object.entries(fields).map(([field, value]) => [field, narrow(value)] as const);
+  const entries = fields.map(([field, value]) => [field, narrow(value)] as const);
   entries.sort(([one], [other]) => Number(readFields.has(other)) - Number(readFields.has(one)));
   return formatFlowWithin(Object.fromEntries(entries), MAX_STATE_CHARACTERS);
 }

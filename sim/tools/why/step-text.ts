@@ -22,6 +22,9 @@ export function stepText({ step, fact }: ExplainedStep, context: TextContext): s
   if (step.event.kind === 'restart' && fact.what === 'event' && fact.event.kind === 'start')
     return `${nameOf(fact.event.process, context)} restarts`;
   if (fact.what !== 'fault') return text;
+  // The label of `lose` has only the number of an event.
+  const lost = step.facts.find((each) => each.what === 'drop' && each.drop.reason === 'removed');
+  if (lost !== undefined) return shortenText(factText(lost, context));
   const lacking = affectedProcesses(step)
     .map((address) => nameOf(address, context))
     .filter((name) => !text.split(/[ ,()]+/).includes(name));
