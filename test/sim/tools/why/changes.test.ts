@@ -12,6 +12,8 @@ test.each<[before: unknown, after: unknown, text: string]>([
   [undefined, 'two words', 'x (none) → "two words"'],
   [MANY, [...MANY, 30], 'x gains 30'],
   [[...MANY, 7], [...MANY.slice(2), 99], 'x loses [0, 1, 7] and gains 99'],
+  [[], ['n3', ...MANY.map(() => null)], 'x gains n3'],
+  [[], MANY.map(() => null), 'x now has 30 slots'],
   [MANY, MANY.toReversed(), 'x is reordered'],
   [{ many: MANY, term: 1 }, { many: MANY, term: 2 }, 'x.term 1 → 2'],
   [{ many: MANY, a: 1, b: 1, c: 1 }, { many: MANY, a: 2, b: 2, c: 2 }, 'x.a 1 → 2; x.b 1 → 2; …'],

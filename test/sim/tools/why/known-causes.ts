@@ -63,4 +63,8 @@ export const KNOWN_CAUSES: readonly (readonly [name: string, causes: readonly st
   ['a setting whose default helps, but not enough', ['config.stabilize: 20s', 'churn'], scenario('chord', 'lookups correct: { at least: 97% }', '', LOOKUPS, 'config: { stabilize: 20s }', 'churn: { joins: 12/min }')],
   ['a narrow link', ['network.bandwidth'], scenario('chord', CORRECT_LOOKUPS, '', LOOKUPS, 'network: { latency: 20ms, duplicate: 1%, bandwidth: 2kbit/s }')],
   ['churn under Chord', ['churn'], scenario('chord', 'lookups correct: { at least: 99% }', '', LOOKUPS, 'churn: { sessions: { length: { exponential: 30s }, downtime: 5s, crashes: 100% } }')],
+  ['the default latency, and not a timeout that would end each lookup', ['network.latency: 50ms'], scenario('chord', 'lookups latency: { mean: { at most: 100ms } }', '', LOOKUPS, 'network: {}', 'config: { rpcTimeout: 1s }')],
+  ['a default period', ['config.healthEvery: 5s (the default)'], scenario('supernode', 'detection time max: { at most: 4s }', '{ at: 20s, crash: node-2 }')],
+  ['a timeout behind a wrong result', ['config.searchTimeout: 100ms', 'network.latency'], scenario('supernode', 'no false negative: always', '', FINDS, 'config: { catalogue: 20, searchTimeout: 100ms }', 'network: { latency: 60ms }')],
+  ['a crash that follows a harmless loss', ['crash supernode-1'], scenario('supernode', 'finds correct: { at least: 90% }', '{ at: 40s, crash: supernode-1 }', FINDS, 'config: { catalogue: 30 }', 'network: { latency: 20ms, loss: 0.3% }')],
 ];
