@@ -111,6 +111,7 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
         { ...quiet, peers: peers(count) },
         {
           ...bare,
+          steps: [],
           marks: peers(count).map(({ address }) =>
             mark(address, address / count, { weight: address < 4 ? address : 0 }),
           ),
