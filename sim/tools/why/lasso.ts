@@ -7,7 +7,7 @@ import { indices, maxOf } from '../../base/collections.ts';
 import { formatFlow, formatFlowWithin } from '../../base/flow-style.ts';
 import { formatDuration } from '../../base/time.ts';
 import type { Address } from '../../contract/protocol-types.ts';
-import { nameOf, type TextContext } from '../../steps/text.ts';
+import { nameOf } from '../../steps/text.ts';
 import { tracedFields } from './changes.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { mentions } from './item.ts';
@@ -46,7 +46,7 @@ export function describeStates(runner: CounterfactualRunner, subject: Subject): 
   const groups = new Map<string, Address[]>();
   for (const address of new Set([...subject.processes, ...others])) {
     const { state } = run.world.process(address);
-    const text = run.world.alive(address) ? formatState(selectFields(state, context, subject), subject) : 'not running';
+    const text = run.world.alive(address) ? formatState(selectFields(state, runner, subject), subject) : 'not running';
     if (text !== '{}') groups.set(text, [...(groups.get(text) ?? []), address]);
   }
   return [...groups].slice(0, MAX_STATES).map(([text, processes]) => {
@@ -56,10 +56,10 @@ export function describeStates(runner: CounterfactualRunner, subject: Subject): 
 }
 
 /** The five systems list their main fields first, and then their tables and their bookkeeping. */
-function selectFields(state: unknown, context: TextContext, { readFields, item }: Subject) {
+function selectFields(state: unknown, { context, plan }: CounterfactualRunner, { readFields, item }: Subject) {
   const entries = Object.entries(tracedFields(state, context));
   const end = entries.findIndex(([, value], index) => index > 0 && formatFlow(value).length > MAX_FIELD_CHARACTERS);
-  if (!context.system.isBuiltIn || end < 0) return entries;
+  if (!plan.system.isBuiltIn || end < 0) return entries;
   return entries.filter(([field, value], index) => index < end || readFields.has(field) || mentions(value, item));
 }
 
