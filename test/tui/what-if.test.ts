@@ -21,7 +21,7 @@ it.each([
   [['x', 'j'], /^join 1$/],
   [['x', 'l'], /^leave greeter-1$/],
   [['x', 'o', ...type('greet target=0')], /^greet \(target 0\) at greeter-1$/],
-  [['m', 'x', 'm'], /^lose message \d+$/],
+  [['m', 'x', 'm'], /^lose message greeter-\d → greeter-\d$/],
 ])('%j is %s, and gives the same run as a saved scenario and as a recording', (keys, labels) => {
   const disk = diskWith({ record: 'a.recording' });
   const { press, view, written, session } = openBusyToy({ recordings: disk });
