@@ -19,7 +19,8 @@ const FILE = 'a.recording';
 const NEXT = { kind: 'playStep', direction: 1 } as const;
 const BACK = { kind: 'playStep', direction: -1 } as const;
 const PLAY = { kind: 'play' } as const;
-const REWIND = { kind: 'play', direction: -1, speed: { kind: 'time', factor: 100 } } as const;
+const FAST: Speed = { kind: 'time', factor: 100 };
+const REWIND = { kind: 'play', direction: -1, speed: FAST } as const;
 const TO_TRUNK = { kind: 'switchTo', timeline: 0 } as const;
 const goTo = (seconds: number) => ({ kind: 'goTo', timeUs: seconds * 1e6 }) as const;
 const crash = (name: string) => ({ kind: 'whatIf', action: crashOf(name) }) as const;
@@ -87,7 +88,7 @@ function walkBack({ act, state }: ReturnType<typeof replay>, key: SessionAction,
   return pauses;
 }
 
-const listPauses = (recording: Recording, key: SessionAction, speed?: Speed) => walk(replay(recording, speed), key);
+const listPauses = (recording: Recording, key: SessionAction, speed = FAST) => walk(replay(recording, speed), key);
 
 const listNotes = (pauses: readonly SessionState[]) =>
   pauses.flatMap(({ lecture }) => lecture?.bookmarks.map(({ note }) => note) ?? []);
