@@ -72,8 +72,22 @@ test('the checks name the same files as a full scan, with churn, overwrites and 
       if (simulation.judged.hasOverwrites) seen.add('overwritten');
     });
   });
-  fc.assert(agrees, { numRuns: 15 });
+  // Shrinking a walk would take a minute.
+  fc.assert(agrees, { numRuns: 15, endOnFailure: true });
   expect([...seen].sort()).toEqual(['in place', 'many lost', 'misplaced', 'overwritten']);
+});
+
+test('each acknowledged overwrite that reaches no store loses a file', () => {
+  const simulation = start('nodes: 3, duration: 1s, config: { files: { perPeer: 1 } }');
+  let { world, judged } = simulation;
+  const counts = judged.placed.map((old, id) => {
+    const file = { ...old, upload: id };
+    const record = { id, issuer: 0, operation: { kind: 'upload', file }, startUs: 0 };
+    judged = chord.judge.observe(judged, { kind: 'began', record }, world);
+    judged = chord.judge.observe(judged, { kind: 'noted', address: 0, note: { kind: 'stored', file } }, world);
+    return check({ world, judged }).lost.length;
+  });
+  expect(counts).toEqual([1, 2, 3]);
 });
 
 test('the checks notice a handler that changes a store in place', () => {
