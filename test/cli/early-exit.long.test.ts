@@ -61,11 +61,13 @@ describe('the clock', () => {
 
   test('lets a long run write its recording on the way', async () => {
     const states: string[] = [];
+    let firstEvent: number;
     const watching = (shell: Shell): Shell => ({
       ...shell,
       turn: () => {
         const { how, event } = readRecording(readFileSync(at('way.recording')), '').ended;
-        states.push(`${how} ${event > 10}`);
+        firstEvent ??= event;
+        states.push(`${how} ${event > firstEvent}`);
         return shell.turn();
       },
     });
