@@ -1,4 +1,5 @@
 /** A teacher records a lecture in the browser, with mistakes, and replays it in both UIs. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
@@ -68,3 +69,18 @@ test.skipIf(executablePath === undefined)(
     expect(tab.problems).toEqual([]);
   },
 );
+
+test.skipIf(executablePath === undefined)('a moved control offers to save the bookmarks of the old run', async () => {
+  const tab = await newTab(await sharedBrowser());
+  const { page } = tab;
+  await open(tab, await written('play/chord', folder), '#0:02.0');
+  await page.keyboard.press('b');
+  await page.getByLabel('Note').fill('Count the peers.');
+  await page.getByLabel('Title').press('Enter');
+  await page.getByRole('slider', { name: 'Peers', exact: true }).press('Home');
+  const save = page.getByRole('dialog').getByRole('button', { name: /^Save/ });
+  const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
+  expect(readFileSync(await download.path(), 'utf8')).toContain('Count the peers.');
+  await save.waitFor({ state: 'detached' });
+  expect(tab.problems).toEqual([]);
+});
