@@ -33,7 +33,10 @@ describe('operations are unserved', () => {
       'alive queries': { unserved: SOME },
     });
     expect(report.result).toBe('failed');
-    expect(report.warnings).toEqual([expect.stringContaining('12 of 12 nodes')]);
+    expect(report.warnings).toEqual([
+      expect.stringContaining('12 of 12 nodes'),
+      expect.stringContaining('No alive queries succeeded'),
+    ]);
   });
 
   test('if their peers have given up, as 14 of 18 did', async () => {

@@ -29,7 +29,7 @@ export function findIdleWorkloads({ simulation, statistics, properties = [] }: A
       return { subject, evidence: `${counts}: the clients had nothing to request. So the load is lower than written.` };
     }
     if (!hasVerdict || hasSuccess(entry)) return [];
-    return { subject, evidence: `No ${subject} succeeded: ${describeEndings(entry)}.` };
+    return { subject, evidence: `No ${plural} succeeded: ${describeEndings(entry)}.` };
   });
 }
 

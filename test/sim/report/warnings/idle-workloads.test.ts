@@ -17,7 +17,7 @@ const echoing = (...echoes: object[]) => ({
 const FAILED = { reply: 'failed' };
 
 test.each([
-  ['always fails', echoing(FAILED), ['No echo succeeded: 10 failed.']],
+  ['always fails', echoing(FAILED), ['No echos succeeded: 10 failed.']],
   ['succeeds once', echoing(FAILED, { count: 1 }), []],
   ['succeeds in the warm-up', { ...echoing({ until: '3s' }), measure: { from: '5s' } }, []],
   ['begins after the measured time', { ...echoing({ from: '6s' }), measure: { until: '5s' } }, []],
