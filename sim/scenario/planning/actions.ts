@@ -80,10 +80,13 @@ function planRepetition({ rate = 0, every: everyUs, from, until }: ActionSetting
       [...path, 'every'],
       `a period below ${formatDuration(window.untilUs)}, or a first time in \`from\``,
     );
-  const fromUs = from ?? everyUs;
-  // The end is excluded: no system could recover from a fault in the last instant of the run.
-  const untilUs = fromUs + Math.floor((window.untilUs - 1 - fromUs) / everyUs) * everyUs;
-  return { perSecond: SECOND / everyUs, everyUs, fromUs, untilUs };
+  return planRegularTimes(everyUs, from ?? everyUs, window.untilUs);
+}
+
+/** The end is excluded: no system could recover from a fault in the last instant of the run. */
+export function planRegularTimes(everyUs: number, fromUs: number, windowEndUs: number) {
+  const untilUs = fromUs + Math.floor((windowEndUs - 1 - fromUs) / everyUs) * everyUs;
+  return { perSecond: SECOND / everyUs, everyUs, windowEndUs, fromUs, untilUs };
 }
 
 /** An aimed fault that waits for an unknown kind of message or selector would test nothing. */
