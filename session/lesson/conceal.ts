@@ -4,6 +4,7 @@ import type { HiddenPart } from '../../sim/recording/recording.ts';
 import { plainText, toneOf } from '../picture/legend.ts';
 import type { ShownNode, ShownScene } from '../picture/scene.ts';
 import { completeBoxes, completeGrid, completeMessages } from '../picture/scene-parts.ts';
+import { CHOSEN } from '../picture/weight.ts';
 import type { ViewModel } from '../view/view-model.ts';
 
 /** @param viewer the process from whose point of view the stop is shown. */
@@ -71,7 +72,7 @@ function sceneSeenBy(viewer: Address, simulation: Simulation): ShownScene | null
   const scene = plan.system.seenBy?.(world, viewer);
   if (scene === undefined) return null;
   const nodes = scene.marks.map((given): ShownNode => {
-    const node = { shape: 'dot', state: 'up', word: '', label: '', tone: 'plain', weight: 3, ...given } as const;
+    const node = { shape: 'dot', state: 'up', word: '', label: '', tone: 'plain', weight: CHOSEN, ...given } as const;
     return { ...node, tone: given.process === viewer ? 'followed' : toneOf(node) };
   });
   const { now = [], detail = [] } = scene;

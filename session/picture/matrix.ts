@@ -3,6 +3,7 @@ import type { Arrow, RichText, SceneCell } from '../../sim/index.ts';
 import { CELLS, clipText } from './legend.ts';
 import type { ShownScene } from './scene.ts';
 import { heading, type Point, type SceneLayout } from './scene-layout.ts';
+import { INVOLVED } from './weight.ts';
 
 /** Below the facts and the names of the columns. */
 const TOP = 4;
@@ -12,7 +13,7 @@ export function matrix({ marks: nodes, axis = [], arrows }: ShownScene, layout: 
   const { width, height, isTerminal, widthOf } = layout.viewport;
   const names = Math.min(width / 3, Math.max(3, ...nodes.map(({ label }) => widthOf(label)))) + (isTerminal ? 1.5 : 4);
   const area = { x: width - names - 4, y: height - TOP - 2 };
-  const rows = groupNeighbours(nodes, area.y / (isTerminal ? 2 : 0.8), ({ weight }) => weight >= 2);
+  const rows = groupNeighbours(nodes, area.y / (isTerminal ? 2 : 0.8), ({ weight }) => weight >= INVOLVED);
   const columns = groupNeighbours(axis, area.x / (isTerminal ? 1 : 0.8), ({ isFollowed }) => isFollowed === true);
   const hasLines = !isTerminal && nodes.some(({ cells }) => cells?.some(({ lines }) => lines !== undefined));
   // If not all columns have room for their lines, the followed one gets it.
