@@ -81,14 +81,6 @@ function splitCells(line: string, separator: Separator): readonly string[] {
   return Array.from(cells, ([, quoted, plain]) => quoted?.replaceAll('""', '"') ?? plain.trim());
 }
 
-/** The column of a cell in its line, from 1. */
-export function columnOf({ text, cells }: TableRow, cell: number): number {
-  let at = 0;
-  for (const before of cells.slice(0, cell)) at = text.indexOf(before, at) + before.length;
-  const found = text.indexOf(cells[cell] ?? '', at);
-  return Math.max(found, 0) + 1;
-}
-
 /** Whether the cell is a marker for a missing value, such as `NA`. */
 export function isEmpty(cell: string): boolean {
   return /^(|-|\?|na|n\/a|nan|null|none|nil|\.)$/i.test(cell);
