@@ -34,6 +34,11 @@ export function bookmarksShownOn(timeline: Timeline, bookmarks: readonly PlacedB
   return bookmarksOn(timeline, bookmarks.filter(isShown));
 }
 
+/** The whole text of a bookmark, as it is typed: `title | note | question`. */
+export function describeBookmark({ title, note = '', ask }: BookmarkText): string {
+  return (ask ? [title, note, ask] : note === '' ? [title] : [title, note]).join(' | ');
+}
+
 /** The moment before the first injection in which two timelines differ. */
 export function findFork(a: Timeline, b: Timeline): Moment {
   const position = lastCommonPosition(a, b);

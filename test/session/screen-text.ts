@@ -8,7 +8,8 @@ import { inLine, linesOf } from '../support/lines-of.ts';
 
 /** What every screen shows, without the parts of `partLines`. */
 export function screenLines(state: SessionState): readonly string[] {
-  const { view, pace, selected, lesson, lecture, notice, alert, explanation, seekProgress, ...activity } = state;
+  const { view, pace, selected, lesson, lecture, notice, alert, explanation, seekProgress, ...rest } = state;
+  const { hasUnsavedEdits: _, ...activity } = rest;
   const next = notice?.next === undefined ? '' : `, next ${inLine(notice.next)}`;
   return [
     `${view.timeline.name}, event ${view.events} at ${view.nowUs / 1e6} s${view.finished ? ', the end' : ''}`,

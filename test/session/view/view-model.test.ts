@@ -10,7 +10,8 @@ import { UNSERVED } from '../../../sim/contract/engine-verdicts.ts';
 import { type Plan, planOf, type Scene, type SceneFocus, type Simulation } from '../../../sim/index.ts';
 import { alarm, doing, scripted } from '../../support/engine/scripted-system.ts';
 import { loadText } from '../../support/load-text.ts';
-import { BEATS, GREETINGS, open, openWith, QUIET, viewAt } from '../open.ts';
+import { BEATS, bookmark, crashOf, GREETINGS, open, openWith, QUIET, viewAt } from '../open.ts';
+import { learning, recordingOf, stopAt } from '../recorded.ts';
 
 describe('messages in flight', () => {
   it('have come part of their way', () => {
@@ -257,4 +258,23 @@ test.each([
   [3_661_000_001, 3_600_000_000, '1:01:01.000001'],
 ])('%i us in a run of %i us is %s', (us, durationUs, text) => {
   expect(clockText(us, durationUs)).toBe(text);
+});
+
+it('has the whole text of each bookmark of this moment, and of each branch', () => {
+  const { act, goTo } = open(GREETINGS);
+  const ask = (question: string) => ({ ...bookmark('Predict'), ask: question });
+  act(bookmark('Earlier'));
+  goTo(1.5);
+  const { view } = act(ask('Who onws it?'), ask('Who owns it?'));
+  expect(view.bookmarksHere).toEqual([
+    { index: 1, text: 'Predict | A note. | Who onws it?' },
+    { index: 2, text: 'Predict | A note. | Who owns it?' },
+  ]);
+  const { timelines } = act({ kind: 'whatIf', action: crashOf('greeter-1') }, bookmark('Crashed')).view;
+  expect(timelines[1].bookmarks).toEqual(['Crashed | A note.']);
+});
+
+it('has only the title of a step of a lesson', () => {
+  const { state } = learning(recordingOf([stopAt(8, 1.5, { title: 'Result', note: 'It is 2.' })]));
+  expect(state().view.bookmarksHere).toEqual([{ index: 0, text: 'Result' }]);
 });
