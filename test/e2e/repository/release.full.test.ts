@@ -26,6 +26,11 @@ async function run(cwd: string, command: string, ...args: readonly string[]) {
 
 const release = (version: string) => run(clone, process.execPath, '--import', 'tsx', 'scripts/release.ts', version);
 
+async function commitChangelog(sections: string): Promise<void> {
+  writeFileSync(join(clone, 'CHANGELOG.md'), `# Changelog\n\n${sections}`);
+  await run(clone, 'git', 'commit', '--all', '--message', 'Describe the release');
+}
+
 beforeAll(async () => {
   await run(folder, 'git', 'clone', '--quiet', root, clone);
   for (const [key, value] of [
@@ -43,6 +48,9 @@ afterAll(() => server.close());
 test('what cannot be released is refused, and nothing changes', async () => {
   expect(await release('next')).toMatchObject({ code: 2, stderr: expect.stringContaining('found "next"') });
   expect(await release('0.1.9')).toMatchObject({ code: 2, stderr: expect.stringContaining('0.1.9 is older than') });
+  await commitChangelog('## 9.8.7\n\n## 9.8.6\n\n- Faster.\n');
+  expect(await release('9.8.7')).toMatchObject({ code: 2, stderr: expect.stringContaining('below "## 9.8.7"') });
+  await commitChangelog('## 9.8.7\n\n- Faster.\n');
   writeFileSync(join(clone, 'README.md'), 'changed');
   expect(await release('9.8.7')).toMatchObject({ code: 2, stderr: expect.stringContaining(' M README.md') });
   await run(clone, 'git', 'checkout', 'README.md');
