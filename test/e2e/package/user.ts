@@ -1,9 +1,11 @@
 /** A user's shell, for tests that install and run Peerscope as people do. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, dirname, join } from 'node:path';
-import { expect } from 'vitest';
+import { setTimeout } from 'node:timers/promises';
+import { expect, inject } from 'vitest';
+import packageJson from '../../../package.json' with { type: 'json' };
 import { eventually } from '../../support/eventually.ts';
 import { root } from '../../support/repository.ts';
 
@@ -74,11 +76,21 @@ export async function cloneInto(folder: string): Promise<void> {
 
 /** Writes the packed package into a folder: the file that `.ci/run` made, or one from a fresh clone. */
 export async function packInto(folder: string): Promise<void> {
-  const packed = process.env.PEERSCOPE_PACKAGE;
-  if (packed !== undefined) return cpSync(packed, join(folder, basename(packed)));
-  const source = join(folder, 'source');
-  await cloneInto(source);
-  await type(source, `npm pack --pack-destination "${folder}"`);
+  const packed = process.env.PEERSCOPE_PACKAGE ?? (await packOnce());
+  cpSync(packed, join(folder, basename(packed)));
+}
+
+/** The first worker that asks packs, and the others wait for it. @returns the file. */
+async function packOnce(): Promise<string> {
+  const [source, done] = ['source', 'done'].map((name) => join(inject('runFolder'), name));
+  const isFirst = mkdirSync(source, { recursive: true }) !== undefined;
+  if (isFirst)
+    await cloneInto(source)
+      .then(() => type(source, 'npm pack'))
+      .finally(() => writeFileSync(done, ''));
+  // The time limit of the test ends this.
+  while (!existsSync(done)) await setTimeout(100);
+  return join(source, `peerscope-${packageJson.version}.tgz`);
 }
 
 /** Every report has one. Its exit code says whether the expectations hold. */
