@@ -1,7 +1,6 @@
 /** What the generated pages of `docs/reference/` share. */
 
-export const GENERATED =
-  '<!-- Generated from the code. To update it: npm test -- test/e2e/docs/reference.test.ts -u -->';
+export const GENERATED = '<!-- Generated from the code. To update it: npm run frames -->';
 
 export const code = (text: string) => `\`${text}\``;
 

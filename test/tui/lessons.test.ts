@@ -1,9 +1,8 @@
 /** A lesson in the dashboard: where its keys lead. `test/session/lesson/` tests how a lesson moves the run. */
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { initialProgress, type LessonProgress } from '../../session/lesson/progress.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
-import { keyText, LESSON_BINDINGS } from '../../tui/keys/bindings.ts';
+import { LESSON_BINDINGS } from '../../tui/keys/bindings.ts';
 import { interpretKey } from '../../tui/keys/press.ts';
 import { promptFor } from '../../tui/model/prompt.ts';
 import type { Ui } from '../../tui/model/ui.ts';
@@ -127,15 +126,6 @@ describe('the keys of a lesson', () => {
     expect(interpretKey('b', ui({ lesson: null }))).toEqual({ type: 'named', name: 'bookmark' });
     const prompt: Ui = ui({ overlay: { kind: 'prompt', prompt: promptFor('seek') } });
     expect(interpretKey('4', prompt)).toEqual({ type: 'typed', text: '4' });
-  });
-
-  it('are all on the page about the dashboard', () => {
-    const page = readFileSync('docs/reference/dashboard.md', 'utf8');
-    const [, between = ''] = /<!-- lesson keys -->\n([\s\S]*?)\n?<!-- \/lesson keys -->/.exec(page) ?? [];
-    const rows = LESSON_BINDINGS.bindings.map(
-      ({ keys, help }) => `| ${keys.map((key) => `\`${keyText(key)}\``).join(' ')} | ${help} |`,
-    );
-    expect(between.trim()).toBe(['| key | what it does |', '| --- | --- |', ...rows].join('\n'));
   });
 
   it('are all in the help, in a lesson only', () => {
