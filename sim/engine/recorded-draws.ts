@@ -82,21 +82,24 @@ export interface Intervention {
  */
 const MATCH_WINDOW_US = 500_000;
 
+/** The last instant at which a key was used, and how often it was used then. */
+interface Counter {
+  instant: number;
+  count: number;
+}
+
 /** The packets with one key: sender, receiver, kind of message, and part of it. */
-interface Flow {
+interface Flow extends Counter {
   readonly kind: string | undefined;
   readonly part: string;
   /** The key as a text, from which unrecorded packets draw. */
   readonly name: string;
   /** The recorded ones, in order. */
   readonly packets: RecordedPacket[];
-  /** The last instant at which one was sent, and how many were sent then. */
-  instant: number;
-  count: number;
 }
 
-/** The service times of the inputs with one key. The other fields are as in `Flow`. */
-interface Services extends Pick<Flow, 'instant' | 'count'> {
+/** The service times of the inputs with one key. */
+interface Services extends Counter {
   readonly inputs: (Pick<RecordedPacket, 'us' | 'number'> & { readonly serviceUs: number })[];
 }
 
@@ -114,8 +117,10 @@ export class RecordedDraws {
   /** By sender and receiver. A key as a string cost a fifth of the time of `why`. */
   private readonly flows = new Map<Address, Map<Address, Flow[]>>();
   private readonly services = new Map<string, Services>();
+  /** By the name of a scenario event. Two restarts of one process may be due at the same instant. */
+  private readonly begun = new Map<string, Counter>();
   private nowUs = -1;
-  /** Counts the instants at which packets were sent, over all re-runs. */
+  /** Counts the instants at which a key was used, over all re-runs. */
   private instant = 0;
   /** The key of the current packet, and its record if there is one. */
   private name = '';
@@ -163,13 +168,19 @@ export class RecordedDraws {
     return drawnUs;
   }
 
-  /** @returns how many packets or inputs with the same key came before, at this instant. */
-  private countAtInstant(flow: Flow | Services, us: number): number {
+  /** @returns how many packets, inputs or events with the same key came before, at this instant. */
+  private countAtInstant(counter: Counter, us: number): number {
     if (us !== this.nowUs) this.instant++;
     this.nowUs = us;
-    if (flow.instant !== this.instant) flow.count = 0;
-    flow.instant = this.instant;
-    return flow.count++;
+    if (counter.instant !== this.instant) counter.count = 0;
+    counter.instant = this.instant;
+    return counter.count++;
+  }
+
+  private nextActionKey(name: string, us: number): string {
+    const counter = this.begun.get(name) ?? { instant: 0, count: 0 };
+    this.begun.set(name, counter);
+    return `${name} ${us} ${this.countAtInstant(counter, us)}`;
   }
 
   private findFlow(from: Address, to: Address, kind: string | undefined, part: string): Flow {
@@ -203,7 +214,7 @@ export class RecordedDraws {
    */
   begin(name: string, sequence: number, { nowUs: us, streams }: EngineView, isUnique = false): boolean {
     const randoms = [streams.workload, streams.churn, streams.faults];
-    const key = sequence < 0 || isUnique ? name : `${name} ${us}`;
+    const key = sequence < 0 || isUnique ? name : this.nextActionKey(name, us);
     if (this.intervention === null) {
       const states = randoms.map((each) => each.snapshot());
       this.actions.set(key, { us, sequence, streams: states, choices: new Map(), kind: '', forUs: null });

@@ -30,6 +30,7 @@ import {
 } from '../../support/engine/scripted-runs.ts';
 import { ask, echo, scripted, tell } from '../../support/engine/scripted-system.ts';
 import { who } from '../../support/engine/selectors.ts';
+import { loadText } from '../../support/load-text.ts';
 import { planIn } from '../../support/sim/why.ts';
 
 const ping = { kind: 'ping' };
@@ -217,6 +218,13 @@ test('one of two faults of the same instant can be left out', () => {
   tape.replayWith({ without: new Set([act]) });
   const { world } = runToEnd(spec, { tape });
   expect([world.alive(0), world.alive(1)]).toEqual([true, false]);
+});
+
+test('two events with one name and one instant each repeat their own draws', () => {
+  const { plan } = loadText(`{ system: chord, nodes: 6, duration: 4s, supervise: [{ nodes: all, after: 1s }],
+    faults: [{ at: 1s, crash: { nodes: any 3, restart: 1s } }] }`);
+  const tape = new RecordedDraws();
+  expect(played(plan, tape).fingerprint).toBe(played(plan, tape, {}).fingerprint);
 });
 
 const sessions = { length: constant(100), downtime: constant(10), crashes: 1 };
