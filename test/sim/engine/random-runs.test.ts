@@ -1,15 +1,14 @@
 /** What holds for every run, whatever its network, faults, churn and workload. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { indices, sumOf } from '../../../sim/base/collections.ts';
 import { type Intervention, RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
-import { DROP_REASONS, type Plan, type ProcessView, Simulation, type SimulationOptions } from '../../../sim/index.ts';
+import { DROP_REASONS, type Plan, Simulation, type SimulationOptions } from '../../../sim/index.ts';
 import { type Fact, StepRecorder } from '../../../sim/steps/recorder.ts';
 import { factText, textContextOf } from '../../../sim/steps/text.ts';
 import { createManifest, TraceWriter } from '../../../sim/trace/writer.ts';
+import { checkCounts, runWithInvariants } from '../../support/engine/invariants.ts';
 import { observableState } from '../../support/engine/observable-state.ts';
 import { anyParts, randomPlan } from '../../support/engine/random-plans.ts';
-import type { RandomTypes } from '../../support/engine/random-system.ts';
 import { isFull } from '../../support/long.ts';
 import { readTrace } from '../../support/sim/trace-reader.ts';
 
@@ -29,46 +28,19 @@ function runToEnd(plan: Plan, options: SimulationOptions = {}): Simulation {
   return run;
 }
 
-function expectConsistentCounts(run: Simulation): void {
-  const { sent, duplicated, delivered, dropped, droppedBy } = run.counters;
-  expect(delivered + dropped + run.countInFlight()).toBe(sent + duplicated);
-  expect(sumOf(Object.values(droppedBy), Number)).toBe(dropped);
-  expect(sumOf(Object.values(run.counters.sentByKind()), Number)).toBe(sent);
-  const ended = run.history.filter(({ status }) => status !== 'pending');
-  expect(sumOf([...run.ended.latencies.all, ...run.ended.warmUp.all], ({ length }) => length)).toBe(ended.length);
-  expect(run.world.pending()).toHaveLength(run.history.length - ended.length);
-}
-
 describe('a run', () => {
-  test('reaches its end, and accounts for each message and operation after each event', () => {
+  test('reaches its end, and keeps the invariants of the engine', () => {
     const reasons = new Set<string>();
     forAnyPlan((plan) => {
-      const run = new Simulation(plan);
-      while (run.step()) {
+      const run = runWithInvariants(plan, (run) => {
         const [message] = run.events % 50 === 0 ? run.world.inFlight() : [];
         if (message !== undefined) run.inject({ kind: 'lose', sequence: message.sequence }, 'lose');
-        if (run.countInFlight() !== run.counters.inFlight) expectConsistentCounts(run);
-      }
+      });
       expect(run).toMatchObject({ nowUs: plan.durationUs, breakdown: null });
-      expectConsistentCounts(run);
       for (const [reason, count] of Object.entries(run.counters.droppedBy)) if (count > 0) reasons.add(reason);
     }, 5 * numRuns);
     // The plans have met each way to lose a message.
     expect(reasons).toEqual(new Set(DROP_REASONS));
-  });
-
-  test('gives each request one reply or failure, and never fires a cancelled timer', () => {
-    forAnyPlan((plan) => {
-      const run = runToEnd(plan);
-      for (const address of indices(run.world.size)) {
-        const { state, status } = run.world.process(address) as ProcessView<RandomTypes>;
-        expect(state).toMatchObject({ unasked: 0, ghosts: 0 });
-        // During a pause or a slow write, requests and responses wait.
-        const mayWait = [...plan.actions, ...plan.faultRates].some(({ action }) => action.kind === 'disk');
-        if (status === 'up' && !mayWait && !run.queueOf(address)?.length)
-          expect(run.requestsOf(address)).toHaveLength(Object.keys(state.open).length);
-      }
-    }, 2 * numRuns);
   });
 
   test('tells an observer each event, drop and verdict', () => {
@@ -135,7 +107,7 @@ describe('a replay with recorded draws', () => {
           delays: { delays: { fromUs: plan.durationUs / 4, seed: 1 } },
         }[kind];
         const run = replay(intervention);
-        expectConsistentCounts(run);
+        checkCounts(run);
         expect(observableState(replay(intervention))).toEqual(observableState(run));
       }),
       { numRuns },

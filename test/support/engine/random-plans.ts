@@ -45,7 +45,12 @@ const delay = oneof(
   kind('pareto', { minimumUs: between(1, 20_000), shape: constant(1.5) }),
 );
 
+const moment = record({ point: constantFrom('saving', 'saved', 'sent', 'received'), subject: constant(null) });
+const aim = { message: constant(null), from: selector, to: side, byUs: stepsUs(1, 6), withinUs: forUs };
+
 export const anyAction = oneof(
+  kind('crash', { who: selector, restartAfterUs: forUs, moment, withinUs: stepsUs(1, 10), force: boolean() }),
+  record({ kind: constantFrom('delayMessage', 'dropMessage', 'duplicateMessage'), ...aim }),
   kind('crash', { who: selector, restartAfterUs: forUs, guard: boolean() }),
   kind('restart', { who: selector }),
   kind('crashHost', { who: selector, restartAfterUs: forUs }),
