@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ControlsOptions } from '../../tui/controls.ts';
 import type { ScriptStep } from '../../tui/keys/script.ts';
-import { runOnTerminal } from '../../tui/terminal.tsx';
+import { runOnTerminal, terminalSize } from '../../tui/terminal.tsx';
 import { eventually } from '../support/eventually.ts';
 import { TestClock } from '../support/ui/clock.ts';
 import { diskWith } from '../support/ui/memory-disk.ts';
@@ -101,4 +101,8 @@ describe('on a terminal', () => {
     await expect(over).rejects.toThrow('a bug');
     expect(disk.files.get('a.recording')).toContain('unfinished');
   });
+});
+
+it.each([0, undefined])('a terminal that reports the size %s has 80 × 24', (none) => {
+  expect(terminalSize(fakeTerminal({ columns: none, rows: none }).terminal.stdout)).toEqual({ columns: 80, rows: 24 });
 });

@@ -1,8 +1,9 @@
-/** The reducer's part for prompts and for the menu "What if?". */
+/** The reducer's part for prompts, deletions, and the menu "What if?". */
 
 import { listNodesFor } from '../../session/operations/nodes.ts';
+import { describeChanges, TRUNK } from '../../session/playback/timeline.ts';
 import { predates } from '../../session/script-version.ts';
-import type { ViewModel } from '../../session/view/view-model.ts';
+import type { TimelineInfo, ViewModel } from '../../session/view/view-model.ts';
 import { findChoice, SELECT_NODE } from '../../session/view/what-if-menu.ts';
 import type { Address } from '../../sim/index.ts';
 import { withKey } from '../keys/bindings.ts';
@@ -78,4 +79,22 @@ export function choose(ui: Ui, key: string, view: ViewModel, node: Address | nul
   if (typeof does === 'object') return withCommands(closed, { kind: 'whatIf', action: does });
   const proposal = plays && node !== null ? view.suggestions.proposeOperation(node) : initialText(does, atNode, view);
   return showPrompt(ui, { ...promptFor(does, proposal), node, plays });
+}
+
+/** Asks about the branch under the cursor, or else about the bookmarks of this moment. */
+export function askToDelete(ui: Ui, { bookmarksHere }: ViewModel, branch: TimelineInfo | null): Transition {
+  const ask = (deletions: NonNullable<Prompt['deletions']>) => showPrompt(ui, { ...promptFor('delete'), deletions });
+  if (branch?.timeline === TRUNK)
+    return showNotice(ui, 'The trunk is the scenario itself. Choose a branch (↓).', 'warn');
+  if (branch !== null) {
+    const { timeline, bookmarks } = branch;
+    const what = [describeChanges(timeline), ...bookmarks.map((text) => `with its bookmark "${text}"`)].join('\n');
+    return ask([{ what, action: { kind: 'deleteBranch', timeline: timeline.id } }]);
+  }
+  const offered = predates(ui.script, 'choice of bookmarks') ? bookmarksHere.slice(-1) : bookmarksHere;
+  if (offered.length === 0)
+    return showNotice(ui, 'No bookmark is here. Go to one with { or }, or choose a branch with 6.');
+  return ask(
+    offered.map(({ index, text }) => ({ what: `the bookmark "${text}"`, action: { kind: 'deleteBookmark', index } })),
+  );
 }

@@ -80,3 +80,10 @@ export function wrap(text: string, columns: number): readonly string[] {
   wrapped.set(key, lines);
   return lines;
 }
+
+/** The same in at most that many rows. If the text goes on, the last row ends with `…`. */
+export function wrapWithin(text: string, columns: number, rows: number): readonly string[] {
+  const lines = wrap(text, columns);
+  if (lines.length <= rows) return lines;
+  return rows < 1 ? [] : [...lines.slice(0, rows - 1), clip(`${lines[rows - 1].trimEnd()}…`, columns)];
+}
