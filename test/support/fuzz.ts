@@ -1,5 +1,8 @@
 import { join } from 'node:path';
+import { systemsWith } from '../../lib/test/scenario.ts';
+import { loadVariations } from '../../lib/test/variations.ts';
 import { fuzz } from '../../lib/test.ts';
+import { runVariation } from '../../sim/tools/hunt/seed.ts';
 import { captureWarnings } from './sim/tools.ts';
 
 /** Runs a `fuzz` test as a runner would. `failure` is null for a pass; the files of a failure go into the folder. */
@@ -13,4 +16,14 @@ export async function runFuzz(system: object, options: object, folder: string) {
     (error: Error) => error.message,
   );
   return { failure, warnings };
+}
+
+/** The failures that `fuzz` finds with the first seed that has any. They are not shrunk, which takes most of its time. */
+export function findFirstFailures(system: object, options: object, runs: number) {
+  const { base } = loadVariations(system, { strict: false, ...options }, (text) => new Error(text));
+  for (let seed = 1; seed <= runs; seed++) {
+    const { failures } = runVariation(base, seed, { systems: systemsWith(system) });
+    if (failures.length > 0) return failures;
+  }
+  return [];
 }

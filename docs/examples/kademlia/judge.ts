@@ -21,6 +21,8 @@ export const judge: Judge<KademliaTypes, JudgeState> = {
     const verdict = found.includes(closest[0]) ? 'correct' : 'misplaced';
     return { verdict, measures: { ...measures, 'closest found': found.length / closest.length } };
   },
+  // A lookup skips a peer whose response is lost, but no loss removes a stored value.
+  allowsUnderLoss: (_stored, { judgement }) => judgement?.verdict !== 'lost',
   verdicts: {
     correct: { good: true, description: 'The value is the right one, or is at the closest peer now.' },
     wrong: { good: false, description: 'The value is an older one.' },

@@ -32,6 +32,8 @@ export interface Tally {
   /** Whether `correct results` has judged a result, and the first wrong one. */
   readonly hasResult: boolean;
   readonly wrong: Violation | null;
+  /** When the first operation began whose result the judge forbids under packet loss. */
+  readonly forbiddenUs: number | null;
   /** The number of operations without a result in the whole run. */
   readonly missing: number;
   readonly leftOut: LeftOut;
@@ -44,7 +46,8 @@ export const NO_COUNTS: Counts = { ended: 0, failed: 0, streak: null, lastFailur
 /** @param missing the earlier operations without a result, which are all left out. */
 export function startTally(fromUs: number, missing: number): Tally {
   const leftOut = missing > 0 ? { [SETTLING]: missing } : {};
-  return { fromUs, kinds: {}, hasSuccess: false, hasResult: false, wrong: null, missing, leftOut, unexcused: null };
+  const judged = { hasResult: false, wrong: null, forbiddenUs: null };
+  return { fromUs, kinds: {}, hasSuccess: false, ...judged, missing, leftOut, unexcused: null };
 }
 
 export function addSuccess(tally: Tally, kind: string): Tally {

@@ -8,7 +8,13 @@
  * violate nothing are *left out*, and are counted by their reason, so that a pass can name them.
  */
 import { formatDuration } from '../../base/time.ts';
-import { CORRECT_RESULTS, describeWrongResult, isWrongResult } from '../../contract/correct-results.ts';
+import {
+  ALLOWED_UNDER_LOSS,
+  CORRECT_RESULTS,
+  describeWrongResult,
+  FORBIDDEN_UNDER_LOSS,
+  isWrongResult,
+} from '../../contract/correct-results.ts';
 import { isCorrected } from '../../contract/corrections.ts';
 import { OVERDUE, UNSERVED } from '../../contract/engine-verdicts.ts';
 import { isMissingResult, type LeftOut, SETTLING, STOPPED } from '../../contract/missing-results.ts';
@@ -16,8 +22,15 @@ import { DEFAULT_OVERDUE_US, PROGRESS } from '../../contract/progress.ts';
 import type { Address, Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { Violation } from '../../contract/violation.ts';
 import type { OperationRecord } from '../../contract/world.ts';
-import { expectsProgress, findErrorBudget, overdueAfterUs, settledFromUs } from '../../scenario/deadlines.ts';
+import {
+  expectsProgress,
+  findErrorBudget,
+  isLossyAt,
+  overdueAfterUs,
+  settledFromUs,
+} from '../../scenario/deadlines.ts';
 import type { Expectation } from '../../scenario/plan.ts';
+import { callSystem } from '../contract-violation.ts';
 import type { Engine } from '../engine.ts';
 import { EnginePart, type SnapshotOf } from '../part.ts';
 import type { EndedRecord } from './history.ts';
@@ -124,9 +137,25 @@ export class Results<P extends ProtocolTypes> extends EnginePart<P> {
     const { tally, engine } = this;
     if (record.startUs < tally.fromUs || record.endUs > this.untilUs) return;
     const isWrong = isWrongResult(engine.plan.system, record.judgement.verdict);
-    const wrong = tally.wrong ?? (isWrong ? describeWrongResult(record, engine.world) : null);
-    this.saved = { ...tally, hasResult: true, wrong };
+    this.saved = { ...tally, hasResult: true, ...(isWrong && tally.forbiddenUs === null && this.countWrong(record)) };
     this.touch();
+  }
+
+  private countWrong(record: EndedRecord<P>): Pick<Tally, 'wrong' | 'forbiddenUs'> {
+    const kind = this.rateUnderLoss(record);
+    return {
+      wrong: this.tally.wrong ?? { ...describeWrongResult(record, this.engine.world), ...(kind && { kind }) },
+      forbiddenUs: kind === FORBIDDEN_UNDER_LOSS ? record.startUs : null,
+    };
+  }
+
+  /** The kind of a wrong result's violation. Only a deadline during packet loss has one. */
+  private rateUnderLoss(record: EndedRecord<P>): string | undefined {
+    const { plan, judgeState, world, nowUs } = this.engine;
+    const isRated = this.isEnforced && isLossyAt(plan.network, nowUs) && isCorrected(plan, 'wrongResultsFailUnderLoss');
+    if (!isRated) return undefined;
+    const allows = () => plan.system.judge.allowsUnderLoss?.(judgeState, record, world) ?? true;
+    return callSystem('the judge', allows) ? ALLOWED_UNDER_LOSS : FORBIDDEN_UNDER_LOSS;
   }
 
   private isNew(startUs: number): boolean {
