@@ -45,9 +45,9 @@ test('operations have a column for each count that is not zero, and a line for t
     operation('lists', 0, { skipped: 1, warmUp: { begun: 7, bad: 1 } }),
   ];
   expect(textOf(operationLines, { operations, measuredFromUs: 2e6 }, { definitions: true })).toMatchInlineSnapshot(`
-    "  <dim></>       <dim>begun</>  <dim>completed</>  <dim>aborted</>  <dim>skipped</>
-      finds    100        100        1        0
-      lists      0          0        0        1
+    "  <dim></>       <dim>issued</>  <dim>completed</>  <dim>aborted</>  <dim>skipped</>
+      finds     100        100        1        0
+      lists       0          0        0        1
       finds: 90 <good>right</> (90%), 9 <bad>wrong</> (9%), 1 aborted (1%)
       finds: 5 began before 2s and are not counted
       lists: 7 began before 2s and are not counted, 1 of them with a bad verdict"

@@ -73,7 +73,7 @@ test('the story names the three most frequent operations, and faults at random t
     '',
     ' Clients issued 4 bs.',
     ' Clients issued 5 operations: 4 bs and 1 a.',
-    ' Clients issued 10 operations: 4 bs, 3 ds, 2 cs and 1 other. Unserved, because of this: 1 more. Unserved, because of that: 2 more.',
+    ' Clients issued 13 operations: 6 ds, 4 bs, 2 cs and 1 other. 1 was unserved, because of this. 2 were unserved, because of that.',
   ]);
   const random = [0, 1].map((struck) => fault(`crash ${struck}`, { isRandom: true, struck }));
   expect(story([], [...random, fault('cut')])).toBe(' At random times: crash 1 (1 time).');
