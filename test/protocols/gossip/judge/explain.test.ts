@@ -28,9 +28,14 @@ describe('the reason', () => {
   test('for what a peer knows of a dead one says when it last heard of it', () => {
     const fixture = new JudgeFixture().publish(0).at(2).tell(0, 1).at(5).stop(0).at(9);
     expect([said(fixture), said(fixture, 2)]).toEqual([
-      ['n0 stopped 4s earlier, without notifying the others.', 'n1 last received its metadata 7s earlier.'],
+      ['n0 stopped 4s earlier, without notifying the others.', 'n1 last received version 0 of n0 7s earlier.'],
       ['n0 stopped 4s earlier, without notifying the others.'],
     ]);
+  });
+
+  test('with `ageTravels` claims only the first arrival, since a peer records no later one', () => {
+    const fixture = new JudgeFixture({}, { variant: 'hardened' }).publish(0).at(2).tell(0, 1).at(5).stop(0).at(9);
+    expect(said(fixture)?.[1]).toMatch(/^n1 first received version [\d.]+ of n0 7s earlier\.$/);
   });
 
   test('for a missing file names an old version only if the latest one has the file', () => {

@@ -63,7 +63,7 @@ describe('an answer', () => {
     const fixture = having().stop(2);
     expect(fixture.rate(0, WHO_HAS, holders(source(2)))).toMatchObject({
       verdict: 'ghost',
-      why: 'names peers that do not have a: n2',
+      why: 'names dead peers: n2',
       measures: { 'ghost holders': 1, 'missing holders': 2 },
     });
     expect(fixture.rate(0, WHO_HAS, holders(source(0)))).toEqual({
@@ -71,6 +71,13 @@ describe('an answer', () => {
       why: 'leaves out peers that have a: n1',
       measures: { 'ghost holders': 0, 'missing holders': 1, 'versions behind': 0 },
     });
+  });
+
+  test('tells dead ghosts from live ones', () => {
+    const { why } = having()
+      .stop(2)
+      .rate(0, { ...WHO_HAS, file: 'z' }, holders(source(1), source(2)));
+    expect(why).toBe('names dead peers: n2, and peers that do not have z: n1');
   });
 
   test('is outdated after `maxAge` and the slack, unless it is wrong anyway', () => {
@@ -100,7 +107,7 @@ describe('an answer', () => {
       'ghost names files that n1 does not have: b',
     ]);
     fixture.stop(1);
-    expect([rate(), rate('a')]).toEqual(['fresh undefined', 'ghost names files that n1 does not have: a']);
+    expect([rate(), rate('a')]).toEqual(['fresh undefined', 'ghost names files of the dead peer n1: a']);
   });
 
   test('about the members may leave out peers without a folder', () => {

@@ -80,7 +80,7 @@ describe('operations and verdicts', () => {
         [4, crash('n0')],
         [5, operation('whoHas', 'n1', { file: 'a' })],
       ],
-      ['ghost', 'names peers that do not have a: n0'],
+      ['ghost', 'names dead peers: n0'],
     ],
     [
       'missing: n2 has not published the file yet',
