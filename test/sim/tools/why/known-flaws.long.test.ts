@@ -31,3 +31,17 @@ test.each([
     expect(JSON.stringify(await explain(system, scenario, { about, events: 100_000 }))).toContain(trait);
   },
 );
+
+test.each([
+  ['searches latency: { p95: { at most: 700ms } }', ['Fix: With traits.asksAtOnce=true']],
+  // No trait makes a message faster than the network.
+  ['searches latency: { p95: { at most: 20ms } }', []],
+])('for the missed bound "%s", `why` tries the known flaws, and finds %j', async (bound, fixes) => {
+  const scenario = `{ system: superpeer, duration: 10s, nodes: 16, config: { superpeers: 8 },
+    workload: { search: { rate: 2/s, from: 3s, until: 7s } }, expect: { ${bound} } }`;
+  expect(
+    JSON.stringify(await explain(superpeer, scenario))
+      .match(/Fix: With [\w.=]+/)
+      ?.slice() ?? [],
+  ).toEqual(fixes);
+});
