@@ -10,6 +10,8 @@ export interface Symptom {
   readonly remedy?: Readonly<Record<string, string | number>> | string;
   /** The metrics that it makes doubtful. Default: all. */
   readonly metrics?: readonly string[];
+  /** The paths of two settings, if one hides the other. A `--set` of only the effective one is deliberate. */
+  readonly conflict?: { readonly ignored: string; readonly effective: string };
 }
 
 export function formatWarning({ evidence, remedy }: Symptom): string {

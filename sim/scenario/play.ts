@@ -45,7 +45,7 @@ export interface Challenge {
   readonly solution: readonly string[];
 }
 
-const pathOf = (edit: string) => edit.split('=')[0].trim();
+export const pathOf = (edit: string) => edit.split('=')[0].trim();
 
 function withoutPaths(overrides: readonly string[], edits: readonly string[]): readonly string[] {
   const paths = new Set(edits.map(pathOf));
