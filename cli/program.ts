@@ -12,6 +12,7 @@ import { RecordingTooLarge } from '../sim/recording/recording.ts';
 import { commandFactory } from './commands/command.ts';
 import { diffCommand, verifyCommand } from './commands/comparing.ts';
 import { checkCommand, type HuntOptions, huntCommand, shrinkCommand, whyCommand } from './commands/failures.ts';
+import { refuseGuessedFlags } from './commands/guessed-flags.ts';
 import { configureMainHelp, RUN_APPENDIX } from './commands/help.ts';
 import { consoleCommand, liveCommand } from './commands/live.ts';
 import { BIN, listGivenOptions, maelstromCommand, maelstromTestCommand } from './commands/maelstrom.ts';
@@ -35,9 +36,13 @@ const YIELDING_COMMANDS = ['run', 'hunt', 'study'];
 export async function runProgram(args: readonly string[], shell: Shell): Promise<ExitCode> {
   try {
     let code: ExitCode = EXIT.ok;
-    const program = createProgram(shell, (ended) => {
-      code = ended;
-    });
+    const program = createProgram(
+      shell,
+      (ended) => {
+        code = ended;
+      },
+      args,
+    );
     const taken = explainSwallowedOptions(args, listAllOptions(program), shell.env);
     if (taken !== null) throw new InputError(taken);
     const corrected = correctPastedDashes(args, (notice) => shell.err.write(`${escapeText(notice)}\n`));
@@ -48,8 +53,8 @@ export async function runProgram(args: readonly string[], shell: Shell): Promise
   }
 }
 
-/** All commands with their options. @param done gets the exit code. */
-export function createProgram(outside: Shell, done: (code: ExitCode) => void): Command {
+/** All commands with their options. @param done gets the exit code. @param args what it will parse. */
+export function createProgram(outside: Shell, done: (code: ExitCode) => void, args: readonly string[] = []): Command {
   let named: readonly string[] = [];
   const shell: Shell = withOwnSystems(
     outside,
@@ -67,6 +72,7 @@ export function createProgram(outside: Shell, done: (code: ExitCode) => void): C
     .option('--systems <module>', 'a module with your own systems (docs/how-to/install.md)')
     .option(...BIN)
     .option('--bin-arg <arg>', 'an argument for that program (repeatable)', collect)
+    .hook('preSubcommand', (_, command) => refuseGuessedFlags(args, command, shell))
     .hook('preAction', (_, command) => {
       const expand = (names: readonly string[]) => names.flatMap((name) => expandWildcards(name, shell.env));
       // Only arguments that take any number of files are lists.
