@@ -5,7 +5,7 @@ import { Replay } from '../../sim/recording/replay.ts';
 import { loadText } from '../support/load-text.ts';
 import { keysOf } from '../support/ui/dashboard.ts';
 import { diskWith } from '../support/ui/memory-disk.ts';
-import { SMALL } from '../support/ui/open-scenario.ts';
+import { at, openScenario, SMALL } from '../support/ui/open-scenario.ts';
 import { openBusyToy, openToy, TOY } from '../support/ui/toy.ts';
 
 /** Replaces the text of a prompt, and submits it. */
@@ -106,5 +106,54 @@ describe('on a branch', () => {
     expect(written.get('mine.yaml')).toBe('precious');
     press('enter');
     expect(written.get('mine.yaml')).toContain('crash: greeter-1');
+  });
+});
+
+describe('a node that has stopped', () => {
+  const stop = (system: string, fault: string, name: string, head = '') =>
+    `system: ${system}\nduration: 30s\n${head}faults: [ { at: 1s, ${fault}: "${name}" } ]\n`;
+  const RING = 'config: { idBits: 5, ids: [3, 11, 19, 27] }\n';
+  const OLD = { script: { version: '0.12.0' } };
+  function pressAfterStop(text: string, name: string, keys: readonly string[], changes = {}) {
+    const run = openScenario(text, changes);
+    const status = () => run.view().peers.find((peer) => peer.name === name)?.status;
+    run.press(...at('10s'));
+    const before = status();
+    run.press(...keys);
+    return { ...run, statuses: [before, status()] };
+  }
+  const restartKeys = (name: string) => ['s', ...type(name), 'x', 'r'];
+
+  it.each([
+    ['chord', 'n1'],
+    ['supernode', 'node-1'],
+    ['superpeer', 'peer-1'],
+    ['news', 'user1'],
+    ['gossip', 'n1'],
+  ])('comes back in %s after it left or crashed, or its host did', (system, name) => {
+    const statuses = ['leave', 'crash', 'crashHost'].map(
+      (fault) => pressAfterStop(stop(system, fault, name), name, restartKeys(name)).statuses,
+    );
+    expect(statuses.map(String)).toEqual(['gone,up', 'down,up', 'down,up']);
+  });
+
+  it.each(['leave', 'crash'])('rejoins the ring by its identifier after a %s', (fault) => {
+    const { statuses, view } = pressAfterStop(stop('chord', fault, '19', RING), '19', ['x', 'j', ...type('19')]);
+    expect([statuses[1], view().peers.length]).toEqual(['up', 4]);
+  });
+
+  it.each([
+    ['leave', restartKeys('19')],
+    ['crashHost', restartKeys('19')],
+    ['leave', ['x', 'j', ...type('19')]],
+    ['crash', ['x', 'j', ...type('19')]],
+  ])('stays away under a key script of 0.12.0: %s, then %j', (fault, keys) => {
+    const { statuses } = pressAfterStop(stop('chord', fault, '19', RING), '19', keys, OLD);
+    expect(statuses[1]).toBe(statuses[0]);
+  });
+
+  it('is not offered a restart that the version of its scenario ignores', () => {
+    const text = stop('chord', 'leave', '19', `version: 0.12.0\n${RING}`);
+    expect(pressAfterStop(text, '19', restartKeys('19')).dashboard.ui.notice?.text).toBe('19 has left permanently');
   });
 });

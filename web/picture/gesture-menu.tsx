@@ -53,9 +53,9 @@ export function GestureMenu({ page, view, act, target, close }: GestureMenuProps
 function processItems(page: PageState, address: number): readonly MenuItem[] {
   const { peers, processMenu } = page;
   const peer = peers.at(address);
-  if (peer === undefined || peer.status === 'gone') return [];
+  if (peer === undefined) return [];
   const { name } = peer;
-  if (peer.status === 'down')
+  if (peer.status === 'down' || peer.status === 'gone')
     return [[t('Restart {peer}', { peer: name }), { kind: 'whatIf', action: restart([peer]) }]];
   return [
     ...processMenu.map(
@@ -63,7 +63,7 @@ function processItems(page: PageState, address: number): readonly MenuItem[] {
     ),
     [t('Crash {peer}', { peer: name }), { kind: 'whatIf', action: crash([peer]) }],
     [t('Isolate {peer}', { peer: name }), { kind: 'whatIf', action: isolate([peer]) }],
-    ...(peer.status === 'up' ? [toItem(`let ${name} leave`, leave([peer]))] : []),
+    toItem(`let ${name} leave`, leave([peer])),
     ...(isPartitioned(page) ? [toItem(HEAL.text, HEAL.does)] : []),
   ];
 }

@@ -247,7 +247,7 @@ function applyAction(
   }
   for (const [position, address] of on.entries()) {
     // A failure guard also counts the earlier targets of this action.
-    if (draft.world.alive(address) && !canAffect(action, address, draft.world, system)) continue;
+    if (draft.world.alive(address) && !canAffect(action, address, draft.world, draft.context.plan)) continue;
     if (action.kind === 'operation') {
       const spec = system.operations[action.name];
       const index = (n: number) => random.int(n);

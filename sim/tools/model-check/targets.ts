@@ -2,11 +2,11 @@
 import { groupBy, indices, memoize } from '../../base/collections.ts';
 import { isCorrected } from '../../contract/corrections.ts';
 import type { Address } from '../../contract/protocol-types.ts';
-import type { System } from '../../contract/system.ts';
 import type { World } from '../../contract/world.ts';
 import { listDraws } from '../../engine/processes/draws.ts';
 import { listMatches, matches, type Population } from '../../engine/processes/matching.ts';
 import { Simulation } from '../../engine/simulation.ts';
+import { canReturn } from '../../faults/crash.ts';
 import { FAULTS } from '../../faults/kinds.ts';
 import type { Action, Plan, Selector } from '../../scenario/plan.ts';
 import { ALL, selectorText } from '../../scenario/selector.ts';
@@ -18,7 +18,7 @@ type Choices = readonly (readonly Address[])[];
 export function listTargets(action: Action, world: World, plan: Plan): Choices {
   if (action.kind === 'join') return [[]];
   const selector = action.kind === 'operation' ? action.node : 'who' in action ? action.who : [];
-  const isAffected = (address: Address) => canAffect(action, address, world, plan.system);
+  const isAffected = (address: Address) => canAffect(action, address, world, plan);
   // A second crash can keep a process down.
   const isTarget = (address: Address) => isAffected(address) || (action.kind === 'crash' && !world.alive(address));
   const drawsStopped = action.kind === 'restart' && isCorrected(plan, 'restartsDrawStopped');
@@ -27,12 +27,12 @@ export function listTargets(action: Action, world: World, plan: Plan): Choices {
     .map((addresses) => addresses.filter(isTarget));
 }
 
-export function canAffect(action: Action, address: Address, world: World, system: System): boolean {
+export function canAffect(action: Action, address: Address, world: World, plan: Plan): boolean {
   const process = world.process(address);
-  const { operations, membership } = system;
+  const { operations, membership } = plan.system;
   if (action.kind === 'operation') return world.alive(address) && (operations[action.name].issuable?.(process) ?? true);
-  if (FAULTS[action.kind].explored === 'restart')
-    return process.status === 'down' || (process.status === 'gone' && membership.returns === true);
+  if (FAULTS[action.kind].explored === 'restart' && 'who' in action)
+    return process.status === 'down' || (process.status === 'gone' && canReturn(process, action.who, plan));
   const isGuarded = 'guard' in action && action.guard;
   return world.alive(address) && (!isGuarded || (membership.mayFail?.(world, address) ?? true));
 }

@@ -45,7 +45,7 @@ faults: [ { at: 1s, pause: greeter-1 }, { at: 1s, crash: greeter-2 } ]`;
   it('allows what fits a paused or crashed node, or none', () => {
     const possible = (selected: number | null) =>
       menu(selected).flatMap(({ key, obstacle }) => (obstacle === null ? key : []));
-    expect([1, 2, null].map((selected) => possible(selected).join(''))).toEqual(['czikgojh', 'rikgjh', 'jh']);
+    expect([1, 2, null].map((selected) => possible(selected).join(''))).toEqual(['czikgojlh', 'rikgjh', 'jh']);
     expect(menu(1)[2]).toMatchObject({ text: 'resume greeter-1', does: { kind: 'resume', who: named('greeter-1') } });
     expect([menu(null)[0].does, menu(null, [], 9_999)[6].does]).toMatchObject([{ who: [] }, { sequence: -1 }]);
   });
