@@ -1,5 +1,6 @@
 /** The messages in flight. They move in every frame, so they are drawn on a canvas. */
 import { useEffect, useRef } from 'react';
+import { hasCrowdedLanes } from '../../session/picture/lanes.ts';
 import { plainText } from '../../session/picture/legend.ts';
 import { MESSAGE_RADIUS, type PlacedFlight, placeFlights } from '../../session/picture/messages.ts';
 import { along, distance, type PlacedText, type Point } from '../../session/picture/scene-layout.ts';
@@ -96,14 +97,19 @@ function drawMessages(
   const messages = positionMessages(page, nowUs, view);
   // In a lesson, the words could give away an answer.
   const steps = page.scene.steps?.filter(({ fate }) => fate === 'sent' && page.lesson === null) ?? [];
+  // Each response to a multicast has a copy for every lane. Only those among the steps are large.
+  const isCrowded = hasCrowdedLanes(page.scene) && page.lesson === null;
+  // A message passes behind a lane's number.
+  const numbered = isCrowded ? view.layout.nodes.filter(({ node }) => node.symbol !== undefined) : [];
   for (const placed of messages) {
     const { flight, position, message } = placed;
-    const isFollowed = flight.isFollowed || steps.some(({ sequence }) => sequence === flight.sequence);
+    const isFollowed = (flight.isFollowed && !isCrowded) || steps.some(({ sequence }) => sequence === flight.sequence);
     context.fillStyle = isFollowed ? followed : other;
     if (message !== undefined) {
       drawLabelledMessage(context, placed, view, style);
       continue;
     }
+    if (numbered.some((node) => distance(node, placed) < 1.5 * node.size)) continue;
     context.beginPath();
     context.arc(position.x, position.y, isFollowed ? 7 : 3, 0, 2 * Math.PI);
     context.fill();

@@ -14,7 +14,7 @@ import {
   type SceneStep,
 } from '../../../sim/protocol.ts';
 import { chooseIndexes, tabulateIndex } from '../../common/index-table.ts';
-import { addressesIn } from '../../common/trie.ts';
+import { addressesIn, sizeOf } from '../../common/trie.ts';
 import { allAddresses, nameOf } from '../../common/world.ts';
 import { resourceName, type SupernodeWorld, servesNow } from '../judge/ground-truth.ts';
 import type { JudgeState } from '../judge/state.ts';
@@ -40,7 +40,7 @@ export function scene(world: SupernodeWorld, judgeState: JudgeState, focus: Focu
     // A crashed supernode knows nothing any more.
     const known = new Map(world.alive(home) ? head.nodes.map((node) => [node.address, node]) : []);
     const search = group.searches.find(({ supernode }) => supernode === home);
-    const lines = world.alive(home) ? indexLines(head, sought, world) : [];
+    const lines = world.alive(home) ? [...countNodes(home, world), ...indexLines(head, sought, world)] : [];
     const asks = search && { waits: search.left, note: search.files.length === 1 ? `${search.files[0].name}?` : '' };
     marks.push({ process: home, at, shape: 'square', isNamed: true, lines, ...asks });
     for (const { address: to, alive } of known.values())
@@ -103,6 +103,12 @@ function nodeStyle(entry: SupernodePicture['nodes'][number] | undefined): Partia
   if (entry === undefined) return { state: 'apart', word: 'not registered' };
   const note = entry.strikes === 0 ? '' : `missed ${entry.strikes}`;
   return entry.alive ? { note } : { note, state: 'stale', word: 'crashed, but still indexed' };
+}
+
+/** In a large network, a reader cannot count the dots, and they may be a sample. */
+function countNodes(supernode: Address, world: SupernodeWorld): readonly RichText[] {
+  const { registrations } = world.process(supernode).state as SupernodeState;
+  return world.size > MAX_NODES_IN_LANE ? [[[counted(sizeOf(registrations), 'node'), 'quiet']]] : [];
 }
 
 type IndexEntry = SupernodePicture['index'][number];
