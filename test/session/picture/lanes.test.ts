@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { arrangeScene } from '../../../session/picture/arrange.ts';
 import { plainText } from '../../../session/picture/legend.ts';
+import { INVOLVED } from '../../../session/picture/weight.ts';
 import { markWith, sceneWith, times } from '../fixtures.ts';
 
 it.each([2, 4, 6])('each of %i lanes in the web UI has the whole names of a file and its holders', (count) => {
@@ -22,4 +23,24 @@ it.each([1, 2, 3, 4])('%i lanes on a projector name all of 30 members', (count) 
   const viewport = { width: 68, height: 54, isTerminal: false, widthOf: ({ length }) => length };
   const { texts } = arrangeScene(sceneWith({ form: 'lanes', marks }), viewport);
   expect(texts.filter(({ of }) => of?.node.shape === 'dot')).toHaveLength(30);
+});
+
+it('8 lanes with 200 members show numbers and counts, and name only the members of the request', () => {
+  const lines = [[['25 nodes', 'quiet']], ['file-60.txt', ' node-14']];
+  const involved = [20, 21, 29];
+  const marks = times(208, (process) =>
+    process < 8
+      ? markWith({ process, at: process, label: `supernode-${process + 1}`, shape: 'square', weight: INVOLVED, lines })
+      : markWith({ process, at: process % 8, label: `n${process}`, weight: involved.includes(process) ? INVOLVED : 0 }),
+  );
+  const viewport = { width: 68, height: 60, isTerminal: false, widthOf: ({ length }) => length };
+  const { texts, nodes } = arrangeScene(sceneWith({ form: 'lanes', marks }), viewport);
+  expect(texts.map(({ words }) => plainText(words)).sort()).toEqual([
+    ...times(8, () => '25 nodes'),
+    'n20',
+    'n21',
+    'n29',
+  ]);
+  expect(nodes.flatMap(({ node }) => node.symbol ?? []).join('')).toBe('12345678');
+  expect(nodes).toHaveLength(208);
 });
