@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { systems } from '../../protocols/registry.ts';
 import { executablePath } from '../../scripts/browser.ts';
 import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
-import { closeTabs, newTab, open, sharedBrowser, written } from '../support/ui/browser.ts';
+import { closeTabs, newTab, open, sharedBrowser, soon, written } from '../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 afterAll(closeTabs);
@@ -83,4 +83,34 @@ test.skipIf(executablePath === undefined)('a moved control offers to save the bo
   expect(readFileSync(await download.path(), 'utf8')).toContain('Count the peers.');
   await save.waitFor({ state: 'detached' });
   expect(tab.problems).toEqual([]);
+});
+
+test.skipIf(executablePath === undefined)('no note is lost unseen, by a reload or a deletion', async () => {
+  const tab = await newTab(await sharedBrowser());
+  const { page } = tab;
+  const asksToStay = () => page.evaluate<boolean>("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
+  const write = async (question: string) => {
+    await page.keyboard.press('b');
+    await page.getByLabel('Title').fill('Predict');
+    await page.getByLabel('Question').fill(question);
+  };
+  await open(tab, await written('demo/superpeer', folder), '#0:11.0');
+  expect(await asksToStay()).toBe(false);
+  await write('Who notices?');
+  expect(await asksToStay()).toBe(true);
+  await page.keyboard.press('Enter');
+  await page.getByTitle('Predict').waitFor();
+  expect(await asksToStay()).toBe(true);
+  await write('Where does ida go?');
+  await page.keyboard.press('Enter');
+
+  await page.getByRole('banner').getByText('File', { exact: true }).click();
+  await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /^Recording/ }).click()]);
+  await soon(async () => expect(await asksToStay()).toBe(false));
+
+  await page.keyboard.press('b');
+  const listed = page.getByRole('dialog').getByText(/^Already here/);
+  await listed.filter({ hasText: 'Who notices?' }).getByRole('button', { name: 'Delete' }).click();
+  await soon(async () => expect(await listed.allInnerTexts()).toEqual([expect.stringContaining('Where does ida go?')]));
+  expect(await asksToStay()).toBe(true);
 });

@@ -67,7 +67,7 @@ function Branch({ branch, act }: BranchProps) {
   );
 }
 
-function DeleteButton({ branch: { id, name, changes }, act }: BranchProps) {
+function DeleteButton({ branch: { id, name, changes, bookmarks }, act }: BranchProps) {
   const [asks, setAsks] = useState(false);
   const confirm = () => {
     setAsks(false);
@@ -90,6 +90,9 @@ function DeleteButton({ branch: { id, name, changes }, act }: BranchProps) {
           }
         >
           <p>{changes.map(({ text }) => tRun(text)).join(', ')}</p>
+          {[...new Set(bookmarks)].map((text) => (
+            <p key={text}>“{text}”</p>
+          ))}
         </Dialog>
       )}
     </>
