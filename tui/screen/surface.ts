@@ -5,7 +5,7 @@
 import { toAscii } from './ascii.ts';
 import { PLAIN, type Span, type Style } from './style.ts';
 import type { Theme } from './theme.ts';
-import { clip, printable, splitGraphemes, widthOf } from './width.ts';
+import { clip, isNarrow, printable, splitGraphemes, widthOf } from './width.ts';
 
 export interface Size {
   readonly columns: number;
@@ -41,6 +41,10 @@ export class Surface {
   text(x: number, y: number, text: string, style: Style = PLAIN, limit = Infinity): number {
     const fitting = limit === Infinity ? text : clip(text, limit);
     let at = Math.floor(x);
+    if (isNarrow(fitting)) {
+      for (let i = 0; i < fitting.length; i++) this.place(at++, y, fitting[i], 1, style);
+      return at;
+    }
     for (const character of splitGraphemes(printable(fitting))) {
       const width = widthOf(character);
       if (width > 0) this.place(at, y, character, width, style);

@@ -3,14 +3,16 @@ import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { escapeLine } from '../../sim/base/escape.ts';
 
-/** Everything printable in ASCII: the usual case, with one column for each character. */
-const ASCII = /^[\x20-\x7e]*$/;
+/** ASCII, lines, blocks, braille and the common symbols: the usual case, with one column for each character. */
+const NARROW = /^[\x20-\x7e·×…←→▸▾●✓✗\u2500-\u259f\u2800-\u28ff]*$/;
+
+export const isNarrow = (text: string) => NARROW.test(text);
 
 /** Of single characters. Pictures ask for the same few again and again. */
 const widths = new Map<string, number>();
 
 export function widthOf(text: string): number {
-  if (ASCII.test(text)) return text.length;
+  if (isNarrow(text)) return text.length;
   return widths.get(text) ?? splitGraphemes(text).reduce((sum, character) => sum + widthOfOne(character), 0);
 }
 
@@ -32,7 +34,7 @@ export function splitGraphemes(text: string): readonly string[] {
 
 /** Names and messages come from files: their control characters are written out. */
 export function printable(text: string): string {
-  return ASCII.test(text) ? text : escapeLine(text);
+  return isNarrow(text) ? text : escapeLine(text);
 }
 
 /** Cut to that many columns, with `…` at the end if anything was cut. */
@@ -85,5 +87,7 @@ export function wrap(text: string, columns: number): readonly string[] {
 export function wrapWithin(text: string, columns: number, rows: number): readonly string[] {
   const lines = wrap(text, columns);
   if (lines.length <= rows) return lines;
-  return rows < 1 ? [] : [...lines.slice(0, rows - 1), clip(`${lines[rows - 1].trimEnd()}…`, columns)];
+  if (rows < 1) return [];
+  const [last] = widthOf(lines[rows - 1]) < columns ? [lines[rows - 1]] : wrap(lines[rows - 1], columns - 1);
+  return [...lines.slice(0, rows - 1), `${last ?? ''}…`];
 }

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
+import stringWidth from 'string-width';
 import { describe, expect, it } from 'vitest';
-import { clip, clipStart, pad, widthOf, wrap } from '../../../tui/screen/width.ts';
+import { clip, clipStart, isNarrow, pad, widthOf, wrap, wrapWithin } from '../../../tui/screen/width.ts';
 import { runs } from '../../support/long.ts';
 
 const anyText = fc.oneof(
@@ -59,4 +60,17 @@ describe('a text', () => {
   it('is broken inside a long word', () => {
     expect([0, 1, 2].map((columns) => wrap('abc', columns))).toEqual([[], ['a', 'b', 'c'], ['ab', 'c']]);
   });
+});
+
+it.each([
+  [3, ['one two', 'three a', 'four']],
+  [2, ['one two', 'three…']],
+  [0, []],
+])('a text within %i rows shows that it goes on', (rows, lines) => {
+  expect(wrapWithin('one two three a four', 7, rows)).toEqual(lines);
+});
+
+it('each character that counts as narrow has one column for Ink', () => {
+  const narrow = Array.from({ length: 0x3000 }, (_, code) => String.fromCharCode(code)).filter(isNarrow);
+  expect(new Set(narrow.map((character) => stringWidth(character)))).toEqual(new Set([1]));
 });
