@@ -2,19 +2,18 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainText } from '../../session/picture/legend.ts';
-import { listUnserved } from '../../session/view/statistics.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { briefResult } from '../../tui/components/requests.tsx';
 import type { Ui } from '../../tui/model/ui.ts';
 import { isDrawnWithBoxes } from '../../tui/picture/boxes/boxes.ts';
 import { arrangeBoxes, arrangePicture } from '../../tui/picture/picture.ts';
-import { arrangePanels } from '../../tui/screen/layout.ts';
 import type { Size } from '../../tui/screen/surface.ts';
 import { widthOf } from '../../tui/screen/width.ts';
 import { SHIPPED, scenariosFor } from '../support/shipped.ts';
 import { plainRows } from '../support/ui/frames.ts';
 import { MIDDLE, openScenario, SMALL } from '../support/ui/open-scenario.ts';
 import { listFlaws } from './picture/boxes/flaws.ts';
+import { splitPanels } from './split-panels.ts';
 
 const SCENARIOS = scenariosFor('readability');
 
@@ -24,20 +23,6 @@ const anySize = fc.oneof(
 );
 
 const checked = { labels: 0, results: 0 };
-
-/** The rows of each panel on the screen, without its heading. */
-function splitPanels(screen: readonly string[], ui: Ui, view: ViewModel) {
-  const { headerRows, columns } = arrangePanels(ui.size, ui, view);
-  return columns.flatMap(({ width, panels }, index) => {
-    const left = index === 0 ? 0 : columns[0].width + 1;
-    let top = headerRows;
-    return panels.map(({ name, rows, sceneRows }) => {
-      top += rows;
-      const lines = screen.slice(top - rows + 1, top).map((row) => row.slice(left, left + width));
-      return { name, lines, size: { columns: width, rows: rows - 1, sceneRows } };
-    });
-  });
-}
 
 /** Each text of the layout is on the screen, whole and in its place. So none covers another. */
 function expectWholeLabels(lines: readonly string[], size: Size, ui: Ui, view: ViewModel): void {
@@ -59,7 +44,7 @@ function expectWholeResults(lines: readonly string[], view: ViewModel): void {
   const withoutSpaces = (text: string) => text.replace(/\s/g, '');
   const entries = `\n${lines.join('\n')}`.split(/\n [✓✗–·] /).slice(1);
   // The counts of unserved requests stand above the list, and have no results.
-  const requests = entries.slice(listUnserved(view.statistics).length);
+  const requests = entries.filter((entry) => !/^[\d,]+ .*unserved/s.test(entry));
   for (const [index, shown] of requests.entries()) {
     const record = view.answers[index];
     const results = [

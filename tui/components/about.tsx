@@ -21,7 +21,7 @@ export function About(props: PanelProps) {
           [keyLabel('show about'), ACCENT],
         ]}
       >
-        <ScrollView lines={lines.slice(0, size.rows)} first={0} size={size} />
+        <ScrollView lines={aboutLines(view.about, size.columns, size.rows)} first={0} size={size} />
       </Panel>
     );
   const note = view.about.parts.length === 0 ? 'the scenario has no description' : 'this scenario';

@@ -1,10 +1,10 @@
-/** A few gauges beside the picture, each with its latest sample and a small curve of the run so far. */
+/** A few gauges beside the picture, each with its value and a small curve of the run so far. */
 import { sparkline } from '../../session/view/sparkline.ts';
 import { formatShare } from '../../sim/base/format.ts';
 import { chooseCurves } from '../screen/lists.ts';
 import { MUTED, type Span, STRONG } from '../screen/style.ts';
 import { pad, widthOf } from '../screen/width.ts';
-import { curveStyle, valueText } from './metrics.tsx';
+import { curveStyle, describeSampleTime, valueText } from './metrics.tsx';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Lines } from './text.tsx';
 
@@ -12,9 +12,8 @@ const MIN_CURVE_COLUMNS = 6;
 
 export function Curves(props: PanelProps) {
   const { view, size } = props;
-  const rows = chooseCurves(view).map(({ name, definition: { unit, curve = name }, values }) => {
-    const last = values.at(-1) ?? Number.NaN;
-    const text = !Number.isFinite(last) ? '–' : unit === 'ratio' ? formatShare(last, 0) : valueText(last, unit);
+  const rows = chooseCurves(view).map(({ name, definition: { unit, curve = name }, values, value }) => {
+    const text = !Number.isFinite(value) ? '–' : unit === 'ratio' ? formatShare(value, 0) : valueText(value, unit);
     return { label: curve, text, values, unit };
   });
   const digits = Math.max(4, ...rows.map(({ text }) => widthOf(text)));
@@ -27,7 +26,7 @@ export function Curves(props: PanelProps) {
     [sparkline(values, cells, unit), curveStyle(row)],
   ]);
   return (
-    <Panel {...props} name="curves" title="Gauges" note={[['since the start', MUTED]]}>
+    <Panel {...props} name="curves" title="Gauges" note={[[describeSampleTime(view) ?? 'since the start', MUTED]]}>
       <Lines lines={lines} columns={size.columns} />
     </Panel>
   );

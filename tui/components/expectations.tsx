@@ -60,7 +60,11 @@ export function ExpectationsSummary({ ui, view, size }: PanelProps) {
   // The number of the event matters only to a user who steps.
   const position = ui.pace.playing && remark !== '' ? [] : right;
   const room = size.columns - spansWidth(position) - 1;
-  const longer = fitGroups([left, ...[name, hint].filter(({ length }) => length > 0)], room);
+  // The name of a violated expectation must not follow the count of those that hold.
+  const at = isViolated ? Number(view.warnings.length > 0) + 1 : counts.length;
+  const named = fitGroups([[[' Expectations', STRONG]], ...counts.toSpliced(at, 0, name)], Infinity);
+  const first = remark !== '' && spansWidth(named) <= room ? named : left;
+  const longer = fitGroups(hint.length > 0 ? [first, hint] : [first], room);
   return longer.length === 0 ? (
     <SplitRow columns={size.columns} left={left} />
   ) : (

@@ -40,12 +40,12 @@ export function Gauges({ page, outline, act }: GaugesProps) {
             .join(' ');
         const at = pointedUs ?? nowUs;
         // Future values are known only from the outline.
-        const value = valueAt(at > nowUs ? whole : gauge, at);
+        const value = at === nowUs ? gauge.value : valueAt(at > nowUs ? whole : gauge, at);
         const text = (number: number) => formatValue(number, definition.unit, 3);
         return (
           <li key={name} title={definition.description}>
             <span>{name}</span>
-            <b>{value === null ? '–' : text(value)}</b>
+            <b>{Number.isFinite(value) ? text(value) : '–'}</b>
             <small>
               {pointedUs === null
                 ? t('0 to {most}', { most: text(max) })
@@ -78,8 +78,7 @@ export function Gauges({ page, outline, act }: GaugesProps) {
   );
 }
 
-/** The last sample up to that time; null if there is none. */
-function valueAt({ timesUs, values }: Gauge, us: number): number | null {
-  const value = values[timesUs.findLastIndex((time) => time <= us)];
-  return Number.isFinite(value) ? value : null;
+/** The last sample up to that time; NaN if there is none. */
+function valueAt({ timesUs, values }: Gauge, us: number): number {
+  return values[timesUs.findLastIndex((time) => time <= us)] ?? Number.NaN;
 }

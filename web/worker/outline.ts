@@ -2,8 +2,8 @@
 import { isWrong } from '../../session/playback/event-markers.ts';
 import { Player } from '../../session/playback/player.ts';
 import type { RunData } from '../../session/run-data.ts';
+import { collectGauges, type Gauge } from '../../session/view/gauges.ts';
 import { Texts } from '../../session/view/texts.ts';
-import { collectGauges, type Gauge } from '../../session/view/view-model.ts';
 import { injectionsOf } from '../../sim/recording/recording.ts';
 import { loadRun } from './load.ts';
 import { type MarkerView, toMarkerView } from './page-state.ts';

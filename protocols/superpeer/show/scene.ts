@@ -12,7 +12,7 @@ import type { SuperpeerState } from '../state.ts';
 import type { SuperpeerTypes } from '../types.ts';
 import { drawAsGraph, isDrawnAsGraph, MAX_SUPERPEERS } from './flood.ts';
 import { describeSteps } from './steps.ts';
-import { type PeerPicture, type SuperpeerView, view } from './view.ts';
+import { isDark, type PeerPicture, type SuperpeerView, view } from './view.ts';
 
 /** One of the two does not know yet that the other is dead, or alive again. */
 const STALE = { kind: 'wrong', word: 'stale link' } as const;
@@ -43,7 +43,7 @@ function drawMesh(
   const { operation = {} } = focus.followed ?? {};
   const sought = 'name' in operation ? String(operation.name) : '';
   const registered = new Set(superpeers.flatMap(({ address, peers }) => (world.alive(address) ? peers : [])));
-  const victims = judgeState.victims.filter((address) => world.process(address).status === 'gone');
+  const victims = judgeState.victims.filter((address) => isDark(address, world));
   const shown = new Set([...registered, ...victims, ...(focus.sample ?? focus.shown).map(({ address }) => address)]);
   const peers = mesh.peers.filter(({ address }) => shown.has(address));
   const marks: SceneNode[] = balancer === null ? [] : [{ process: balancer.address, at: 0, out: 0, shape: 'square' }];

@@ -13,7 +13,7 @@ export interface SuperpeerView {
   readonly peers: readonly PeerPicture[];
   /** The index of the selected superpeer; null if none is selected. */
   readonly index: IndexPicture | null;
-  /** Peers that have shut down because their superpeer was gone. */
+  /** Peers that have shut down because their superpeer was gone, and are not back. */
   readonly dark: number;
 }
 
@@ -92,8 +92,15 @@ export function view(
     balancer,
     peers,
     index: selectedIndex(world, focus, only ? MAX_HOLDERS : Infinity),
-    dark: judgeState.dark.count,
+    dark: judgeState.dark.count === 0 ? 0 : allAddresses(world).filter((address) => isDark(address, world)).length,
   };
+}
+
+/** Whether the peer has shut down without a superpeer, and has not come back. */
+export function isDark(address: Address, world: SuperpeerWorld): boolean {
+  const { status, state } = world.process(address);
+  if (status !== 'gone' || state.role !== 'peer') return false;
+  return state.wasRegistered && state.partners.length > 0 && state.partners.every(({ lost }) => lost);
 }
 
 function selectedIndex(world: SuperpeerWorld, focus: ViewFocus, holders: number): IndexPicture | null {

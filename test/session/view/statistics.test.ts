@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { StatisticsCache } from '../../../session/view/statistics.ts';
+import { countAnswers, StatisticsCache } from '../../../session/view/statistics.ts';
 import { TestClock } from '../../support/ui/clock.ts';
 import { crashOf, GREETINGS, playerOf } from '../open.ts';
 
@@ -11,7 +11,8 @@ describe('figures', () => {
     const statistics = new StatisticsCache(player, clock);
     clock.pass(10_000);
     clock.costMs = lookMs;
-    player.forward(1e6);
+    // No request ends between the two readings.
+    player.forward(1.5e6);
     statistics.read(true);
     clock.costMs = 0;
     clock.pass(ms - lookMs);
@@ -23,6 +24,16 @@ describe('figures', () => {
     expect(isFreshAfter(10, true)).toBe(false);
     expect(isFreshAfter(1_000, true)).toBe(true);
     expect(isFreshAfter(0, false)).toBe(true);
+  });
+
+  it('count each of the first results at once', () => {
+    const player = playerOf(GREETINGS);
+    const statistics = new StatisticsCache(player, new TestClock());
+    const counts = [1.5e6, 2.5e6].map((us) => {
+      player.forward(us);
+      return countAnswers(statistics.read(true)).right;
+    });
+    expect(counts).toEqual([1, 2]);
   });
 
   it('are computed less often if that is slow', () => {

@@ -3,8 +3,9 @@
 import { describe, expect, it, test } from 'vitest';
 import { z } from 'zod';
 import type { Speed } from '../../../session/playback/speed.ts';
+import { collectGauges } from '../../../session/view/gauges.ts';
 import { countAnswers } from '../../../session/view/statistics.ts';
-import { clockText, collectGauges, shortDuration } from '../../../session/view/view-model.ts';
+import { clockText, shortDuration } from '../../../session/view/view-model.ts';
 import { selectedPeer } from '../../../session/view/what-if-menu.ts';
 import { UNSERVED } from '../../../sim/contract/engine-verdicts.ts';
 import { type Plan, planOf, type Scene, type SceneFocus, type Simulation } from '../../../sim/index.ts';

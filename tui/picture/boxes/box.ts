@@ -113,7 +113,7 @@ function listLines(item: Item, columns: number, rows: number): readonly Line[] {
     timeLeft === undefined || rows < 6 ? [] : [[[`${word} ${timerBar(timeLeft, columns < 22 ? 2 : 4)}`, MUTED]]],
   );
   const room = rows - Math.min(1, bars.length);
-  const parts = listParts(item.parts, columns, item.rows.length > 0 ? Math.ceil(room / 2) : room);
+  const parts = listParts(item, columns, item.rows.length > 0 ? Math.ceil(room / 2) : room);
   const lines = [...parts, ...listRows(item, columns, room - parts.length)];
   if (bars.length === 0) return lines;
   return [
@@ -123,7 +123,7 @@ function listLines(item: Item, columns: number, rows: number): readonly Line[] {
 }
 
 /** A row for each process. Those without one share the last row, as symbols. */
-function listParts(parts: readonly ShownNode[], columns: number, rows: number): readonly Line[] {
+function listParts({ parts, merged }: Item, columns: number, rows: number): readonly Line[] {
   const toLine = (node: ShownNode): Line => {
     const margin = widthOf(node.label) + 3 > columns ? '' : ' ';
     return { spans: [[margin, PLAIN], ...nameSpans(node, columns - margin.length)], process: node.process, covers: 1 };
@@ -134,7 +134,8 @@ function listParts(parts: readonly ShownNode[], columns: number, rows: number): 
   const rest = ranked.slice(rows - 1).sort((a, b) => Number(a.state === 'up') - Number(b.state === 'up'));
   const fitting = 2 * rest.length <= columns ? rest : rest.slice(0, Math.max(0, (columns - 5) >> 1));
   const symbols = fitting.map((node): Span => [` ${nodeGlyph(node)}`, styleNode(node)]);
-  const total = ` ${rest.length} ${rows === 1 ? 'nodes' : 'more'}`;
+  // The title counts merged boxes, which may have several nodes each.
+  const total = rows > 1 ? ` ${rest.length} more` : merged.length > 0 ? '' : ` ${rest.length} nodes`;
   const count: Span = [
     fitting === rest ? (2 * rest.length + total.length <= columns ? total : '') : ` +${rest.length - fitting.length}`,
     MUTED,
