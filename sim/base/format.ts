@@ -84,3 +84,8 @@ export function formatTitle({ title, file }: Titled): string {
 export function headline(scenario: Titled): string {
   return formatTitle(scenario).replace(/\.$/, '');
 }
+
+export function formatBandwidth(bitsPerSecond: number): string {
+  if (bitsPerSecond >= 1e6) return `${bitsPerSecond / 1e6}Mbit/s`;
+  return bitsPerSecond >= 1e3 ? `${bitsPerSecond / 1e3}kbit/s` : `${bitsPerSecond}bit/s`;
+}

@@ -1,10 +1,11 @@
+import { formatBandwidth, formatShare } from '../base/format.ts';
 import type { Distribution } from '../random/distributions.ts';
 import { refuse } from '../scenario/errors/expectation.ts';
 import { durationText } from '../scenario/language/quantities.ts';
 import { ends, resolveEnds } from '../scenario/language/selectors.ts';
 import { settings, zBandwidth, zDistribution, zProbability } from '../scenario/language/units.ts';
 import { ALL, selectorEntry, selectorText } from '../scenario/selector.ts';
-import { defineFault } from './fault.ts';
+import { type Degradation, defineFault } from './fault.ts';
 import { duration, FOR, forText, nodes, withoutDefaults } from './parts.ts';
 
 const links = settings({
@@ -18,6 +19,8 @@ const links = settings({
   bandwidth: zBandwidth.optional().describe('Upper limit for the bandwidth of each of these links.'),
   for: duration,
 });
+
+type Harm = Pick<Degradation, 'loss' | 'duplicate' | 'extraLatency' | 'bandwidth'>;
 
 export const degrade = defineFault({
   schema: links
@@ -33,8 +36,10 @@ export const degrade = defineFault({
       return { ...where, ...limit, extraLatency: latency ?? null, loss: loss ?? 0, duplicate: duplicate ?? 0, forUs };
     })
     .meta({ id: 'degrade', description: 'Links become slower, or lose or duplicate packets. Default: all links.' }),
-  label: ({ from, to, bothWays, forUs }) =>
-    `degrade ${selectorText(from)} ${bothWays ? 'and' : 'to'} ${selectorText(to)}${forText(forUs)}`,
+  label({ from, to, bothWays, forUs, ...harm }) {
+    const ends = `${selectorText(from)} ${bothWays ? 'and' : 'to'} ${selectorText(to)}`;
+    return `degrade ${ends}${harmText(harm)}${forText(forUs)}`;
+  },
   entry({ from, to, bothWays, extraLatency, loss, duplicate, bandwidth, forUs }) {
     const [one, other] = [selectorEntry(from), selectorEntry(to)];
     const latency = extraLatency && latencyEntry(extraLatency);
@@ -53,6 +58,18 @@ export const degrade = defineFault({
   },
   keeps: ['between', 'from', 'to'],
 });
+
+/** ` with 20% loss, 50ms extra latency`. */
+function harmText({ loss, duplicate, extraLatency, bandwidth }: Harm): string {
+  const latency = extraLatency?.kind === 'constant' ? durationText(extraLatency.us) : extraLatency?.kind;
+  const parts = [
+    loss > 0 && `${formatShare(loss)} loss`,
+    duplicate > 0 && `${formatShare(duplicate)} duplicates`,
+    latency !== undefined && `${latency} extra latency`,
+    bandwidth !== undefined && `at most ${formatBandwidth(bandwidth)}`,
+  ].filter(Boolean);
+  return parts.length === 0 ? '' : ` with ${parts.join(', ')}`;
+}
 
 function latencyEntry(latency: Distribution): unknown {
   switch (latency.kind) {

@@ -1,6 +1,7 @@
 /** Warns about links that stay saturated: once for each setting that limits them. */
+
 import { groupBy, indices, maxOf } from '../../base/collections.ts';
-import { counted } from '../../base/format.ts';
+import { counted, formatBandwidth } from '../../base/format.ts';
 import { formatDuration, SECOND } from '../../base/time.ts';
 import { roundUp, type Symptom } from '../../contract/advice.ts';
 import type { World } from '../../contract/world.ts';
@@ -69,9 +70,4 @@ function describeLink(name: string, world: World): string {
   const processes = indices(world.size).map((address) => world.process(address));
   const onHost = [...groupBy(processes, ({ host }) => host).values()][Number(second)];
   return `${first}link of ${onHost.length === 1 ? onHost[0].name : `the host ${onHost[0].host}`}`;
-}
-
-function formatBandwidth(bitsPerSecond: number): string {
-  if (bitsPerSecond >= 1e6) return `${bitsPerSecond / 1e6}Mbit/s`;
-  return bitsPerSecond >= 1e3 ? `${bitsPerSecond / 1e3}kbit/s` : `${bitsPerSecond}bit/s`;
 }

@@ -39,7 +39,7 @@ test.each<[Action, unknown, string]>([
   [
     { ...degrade, bothWays: false, loss: 0.5, forUs: 1e6 },
     { degrade: { from: 'n1', to: 'all', loss: 0.5, duplicate: 0, for: '1s' } },
-    'degrade n1 to all for 1s',
+    'degrade n1 to all with 50% loss for 1s',
   ],
   [{ kind: 'join', arguments: {}, count: 1 }, { join: 1 }, 'join 1'],
   [
