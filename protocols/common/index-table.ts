@@ -1,10 +1,17 @@
 /** The indexes of supernodes and superpeers, as tables for a scene, and their changes in words. */
-import { type Address, counted, type Scene, type SceneFocus, SECOND } from '../../sim/protocol.ts';
-import { describeDifference } from './difference.ts';
+import {
+  type Address,
+  counted,
+  NO_CHANGES,
+  type ReportedChange,
+  type Scene,
+  type SceneFocus,
+  SECOND,
+} from '../../sim/protocol.ts';
 import type { Item } from './holder-index.ts';
 import { sum } from './numbers.ts';
 import type { Registry } from './registrations.ts';
-import { addressesIn, entriesOf, get } from './trie.ts';
+import { addressesIn, entriesOf, forEachDifference, get } from './trie.ts';
 
 type Index = NonNullable<Scene['indexes']>[number];
 type Row = Index['rows'][number];
@@ -69,14 +76,20 @@ export function tabulateIndex<I extends Item>(
   return { process, size, rows: rows.slice(0, MAX_ROWS), ...(isLacking && { lacks: sought }) };
 }
 
-/** Who has come or gone; or else who has missed a health check, or that the files have changed. */
-export function describeRegistryChange<I extends Item>(before: Registry<I>, after: Registry<I>): readonly string[] {
-  const listNames = ({ registrations }: Registry<I>) => entriesOf(registrations).map(([, { name }]) => name);
-  const members = describeDifference(listNames(before), listNames(after), {
-    added: (names) => `indexes the files of ${names}`,
-    removed: (names) => `removes ${names} from its index`,
+/** The holders that a registry has lost or gained. */
+export function compareRegistries<I extends Item>(before: Registry<I>, after: Registry<I>): readonly ReportedChange[] {
+  if (before.registrations === after.registrations) return NO_CHANGES;
+  const changes: ReportedChange[] = [];
+  forEachDifference(before.registrations, after.registrations, (subject, old, now) => {
+    const about = Number(subject);
+    if (now === undefined) changes.push({ phrase: 'removes {} from its index', subject, about });
+    if (old === undefined) changes.push({ phrase: 'indexes the files of {}', subject, about, isRoutine: true });
   });
-  if (members.length > 0) return members;
+  return changes;
+}
+
+/** For a step in which no holder has come or gone: that the files have changed, or who has missed a health check. */
+export function describeRegistryDetails<I extends Item>(before: Registry<I>, after: Registry<I>): readonly string[] {
   const countEntries = ({ index }: Registry<I>) => sum(entriesOf(index.byKey), ([, { length }]) => length);
   if (before.index !== after.index && countEntries(before) !== countEntries(after)) return ['updates its index'];
   return addressesIn(after.strikes).flatMap((holder) => {

@@ -2,9 +2,11 @@
 import {
   type Address,
   byAddress,
+  formatChanges,
   type ProcessStatus,
   type ProcessView,
   type ProtocolTypes,
+  type ReportedChange,
   type Violation,
   type World,
 } from '../../sim/protocol.ts';
@@ -82,4 +84,9 @@ export interface ProcessPicture {
   readonly status: ProcessStatus;
   /** Whether the user selected it. */
   readonly selected: boolean;
+}
+
+/** For `describeChange`: the changes of a step in words. */
+export function phraseChanges<P extends ProtocolTypes>(changes: readonly ReportedChange[], world: World<P>): string[] {
+  return formatChanges(changes, (address) => nameOf(address, world));
 }

@@ -25,7 +25,7 @@ import { configure, type SupernodeSettings, supernodeSettings, timeouts } from '
 import { membership } from './setup/membership.ts';
 import { OPERATIONS } from './setup/operations.ts';
 import { VARIANTS } from './setup/variants.ts';
-import { describeChange, describeDamage, describeRecovery } from './show/changes.ts';
+import { compareStates, describeChange, describeDamage, describeRecovery } from './show/changes.ts';
 import { describe } from './show/describe.ts';
 import { scene } from './show/scene.ts';
 import { type SupernodeView, view } from './show/view.ts';
@@ -57,7 +57,7 @@ export const supernode = defineSystem<SupernodeTypes, JudgeState, SupernodeSetti
   metrics: METRICS,
   requestedFiles: ({ catalogue }) => catalogue.map(({ name }) => name),
   messages: MESSAGES,
-  describe,
+  describe: { ...describe, changes: compareStates },
   explain,
   flaws,
   corrections: correctionsOf('supernode'),

@@ -3,6 +3,7 @@
  * its scene is drawn with the process's old and new state, both at the same time on the clock, so
  * that ages and timers make no difference.
  */
+import { formatChanges } from '../../sim/contract/changes.ts';
 import type { StateChange } from '../../sim/contract/describe.ts';
 import { type Address, allProcesses, type Kinded, type Scene, type Simulation, type World } from '../../sim/index.ts';
 import { isRecovery } from '../../sim/scenario/label.ts';
@@ -38,6 +39,8 @@ export function describeChange(
   if (process.state === before) return null;
   const texts = new Texts(system, world);
   const compare = (): StateChange => {
+    const does = formatChanges(system.describe?.changes?.(before, process.state) ?? [], (each) => texts.name(each));
+    if (does.length > 0) return { does };
     if (system.scene === undefined) {
       const fields = treeLines(texts.traceState(process.state), { toggled: [], before: texts.traceState(before) });
       return { does: fields.filter(({ changed }) => changed).map(({ name, value }) => `sets ${name} to ${value}`) };

@@ -29,6 +29,10 @@ describe.each(Object.entries(systems))('%s', (_, system) => {
     expect(fingerprintOf(broken, { modified: false })).toBe(fingerprintOf(system));
   });
 
+  test('has a text for a note of a new kind', () => {
+    expect(modify(system, { name }).describe.note({ kind: 'sawIt', from: 3 })).toBe('sawIt {"from":3}');
+  });
+
   test('keeps the routes of its live network', () => {
     expect(originalOf(modify(system, { name }))).toBe(originalOf(system));
   });

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { find, put, retain, without } from '../../../protocols/gossip/by-origin.ts';
+import { find, findMissing, put, retain, without } from '../../../protocols/gossip/by-origin.ts';
 import { deepFreeze } from '../../../sim/engine/processes/freeze.ts';
 import { fc, test as property } from '../../support/property.ts';
 
@@ -33,4 +33,10 @@ property.prop([fc.array(operation, { maxLength: 40 })])('a table by origin is a 
     expect(table).toEqual([...model.values()].sort((a, b) => a.origin - b.origin));
     for (let origin = 0; origin <= 8; origin++) expect(find(table, origin)).toBe(model.get(origin));
   }
+});
+
+property.prop([fc.array(fc.boolean())])('the missing elements are those that a part of the table lacks', (isKept) => {
+  const table = isKept.map((_, origin) => ({ origin }));
+  const part = table.filter(({ origin }) => isKept[origin]);
+  expect(findMissing(part, table)).toEqual(table.filter(({ origin }) => !isKept[origin]));
 });

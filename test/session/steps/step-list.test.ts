@@ -59,8 +59,20 @@ test("a user's scene needs no words of its own, and a text that follows the cloc
     lines: [[`${world.nowUs}`]],
   }));
   const { found } = listNewPointers(ring(5), ({ predecessor }) => predecessor);
-  expect(watch(ring(5), { scene, describeChange: undefined }).results).toEqual(
+  expect(watch(ring(5), { scene, describeChange: undefined, describe: {} }).results).toEqual(
     found.map(([node, to]) => `${node} now shows after ${to}`),
+  );
+});
+
+test('without `describeChange`, the steps have the words of `describe.changes`', () => {
+  const changes = (before, { predecessor: now }) =>
+    before.predecessor?.address === now?.address
+      ? []
+      : [{ phrase: 'follows {}', subject: 0, object: now?.address ?? 'none' }];
+  const { found } = listNewPointers(ring(5), ({ predecessor }) => predecessor);
+  const scene = circle(() => ({}));
+  expect(watch(ring(5), { scene, describeChange: undefined, describe: { changes } }).results).toEqual(
+    found.map(([node, to]) => `${node} follows ${to}`),
   );
 });
 
