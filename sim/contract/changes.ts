@@ -22,6 +22,7 @@ export interface ReportedChange {
   readonly kind?: string;
 }
 
+/** For `describe.changes`: the result of most steps, without an allocation. */
 export const NO_CHANGES: readonly ReportedChange[] = [];
 
 /** The changes of one step in words. Those with the same phrase share it: "removes a, b from its index". */
