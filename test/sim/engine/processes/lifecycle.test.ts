@@ -67,14 +67,19 @@ describe('a crash', () => {
 });
 
 describe('an exit', () => {
-  test('is final, but the other effects of its step still happen', () => {
+  test('outlasts a restart of all processes, and the other effects of its step still happen', () => {
     const last = does(1, 0, effect('exit'), tell(1, 7), alarm(8, 1), remark(3));
-    const simulation = run([last, at(2, 'restart', 'p0')]);
+    const simulation = run([last, at(2, 'restart', 'all')]);
     expect(statusOf(simulation, 0)).toBe('gone, start 1 at 0ms');
     expect(inputsOf(simulation, 0)).toEqual([]);
     expect(inputsOf(simulation, 1)).toEqual(['0.051 echo 7 from 0']);
     expect(simulation.history[0].status).toBe('completed');
     expect(simulation.judged).toContain('0.001 0 noted 3');
+  });
+
+  test('ends with a restart that names the process', () => {
+    const simulation = run([does(1, 0, effect('exit')), at(2, 'restart', 'p0')]);
+    expect(statusOf(simulation, 0)).toBe('up, start 2 at 2ms');
   });
 
   test('at the start removes the timers of that step', () => {
