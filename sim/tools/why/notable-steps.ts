@@ -65,17 +65,7 @@ export function rankSteps(
     known,
   );
   const triggers = findTriggers([...shown, ...essential], changing).filter(({ fact }) => !known.has(fact));
-  return {
-    essential,
-    optional: [
-      ...triggers.slice(0, MAX_TRIGGERS),
-      ...optional,
-      ...itemSteps,
-      ...decisive,
-      ...rare(idle).filter(isAfterFault),
-      ...drops,
-    ],
-  };
+  return { essential, optional: [...triggers.slice(0, MAX_TRIGGERS), ...optional, ...drops] };
 }
 
 /** `changing` has the patterns that change more than routine fields; those with the rarest field first. */
@@ -138,11 +128,7 @@ function findNotableDrops(patterns: readonly Pattern[], item: Item, runner: Coun
     fact.what === 'drop' &&
     step.event.number >= (lastArrivals.get(`${fact.drop.from} ${fact.drop.to} ${kindOf(fact.drop.message)}`) ?? 0);
   const isLost = ({ fact }: ExplainedStep) => fact.what === 'drop' && fact.drop.reason !== 'dead';
-  const tests = [
-    (each: ExplainedStep) => hasItem(each) && isFinal(each),
-    hasItem,
-    (each: ExplainedStep) => runner.isSmall && isLost(each) && isFinal(each),
-  ];
+  const tests = [hasItem, (each: ExplainedStep) => runner.isSmall && isLost(each) && isFinal(each)];
   const ranked = patterns.map((pattern) => {
     const rank = tests.findIndex((test) => pattern.steps.some(test));
     return { rank, pattern, drop: pattern.steps.find(tests[rank] ?? isLost) ?? pattern.steps[0] };
