@@ -12,11 +12,11 @@ duration: 30s
 nodes: 4
 `;
 
-/** What the run depends on, without places in the file. */
+/** What the run depends on, without where it was written. */
 function planOf(text: string, overrides: readonly string[] = []): unknown {
   const loaded = loadScenario(text, { file: 'test.yaml', systems, overrides });
   if (!loaded.ok) throw new Error(loaded.problems.map(({ expected }) => expected).join('\n'));
-  const { system: _, ...plan } = loaded.plan;
+  const { system: _, overrides: __, ...plan } = loaded.plan;
   return JSON.parse(JSON.stringify(plan, (key, value) => (key === 'place' ? undefined : value)));
 }
 
