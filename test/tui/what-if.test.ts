@@ -157,3 +157,13 @@ describe('a node that has stopped', () => {
     expect(pressAfterStop(text, '19', restartKeys('19')).dashboard.ui.notice?.text).toBe('19 has left permanently');
   });
 });
+
+it('a flat terminal shows each choice that works', () => {
+  const { press, screen, dashboard } = openScenario('demo/chord');
+  press(...at('2s'), 'n', 'x');
+  const working = screen().match(/(?<=│ )[a-z] {2}(?=[a-z])\S+( \S+)*(?= +│)/gm) ?? [];
+  dashboard.resize({ columns: 150, rows: 15 });
+  expect(screen()).not.toContain('higher window');
+  expect(working.filter((choice) => !screen().includes(choice))).toEqual([]);
+  expect(working.length).toBeGreaterThan(5);
+});
