@@ -85,7 +85,7 @@ describe.each(Object.entries(SYSTEMS))('%s', (system, setups) => {
       const lost = findLosses(run);
       const lines = listReported(run);
       expect(findOutdated(lines, run)).toEqual([]);
-      expect(findOutdated(listLatestReactions(run, 120), run)).toEqual([]);
+      expect(findOutdated(listLatestReactions(run), run)).toEqual([]);
       const mentioned = lines.flatMap(listClaims).map(({ topic }) => topic);
       expect([...lost].filter((topic) => !mentioned.includes(topic))).toEqual([]);
     },
