@@ -7,6 +7,7 @@ import { supernode } from '../../../protocols/supernode/index.ts';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { allProcesses } from '../../../sim/protocol.ts';
+import { isLong } from '../../support/long.ts';
 import { fc } from '../../support/property.ts';
 import { planFrom } from '../../support/protocols/scenarios.ts';
 import { travel, travels } from '../../support/protocols/time-travel.ts';
@@ -63,7 +64,7 @@ test.each([
       seen.add(isAccurate);
     });
   });
-  fc.assert(agrees, { numRuns: 5 });
+  fc.assert(agrees, { numRuns: isLong ? 5 : 2 });
   expect(seen.size).toBe(2);
 });
 

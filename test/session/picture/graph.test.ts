@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { arrangeScene } from '../../../session/picture/arrange.ts';
 import { findShape } from '../../../session/picture/graph-shapes.ts';
 import { distance } from '../../../session/picture/scene-layout.ts';
+import { isLong } from '../../support/long.ts';
 import { fc, test as property } from '../../support/property.ts';
 import { arrowWith, markWith, sceneWith, times } from '../fixtures.ts';
 
@@ -57,7 +58,7 @@ const graphs = fc
     fc.tuple(fc.constant(size), fc.array(fc.tuple(fc.nat(size - 1), fc.nat(size - 1)), { maxLength: 60 })),
   );
 
-property.prop([graphs, fc.constantFrom(WEB, TERMINAL)], { numRuns: 15, seed: 1 })(
+property.prop([graphs, fc.constantFrom(WEB, TERMINAL)], { numRuns: isLong ? 15 : 5, seed: 1 })(
   'any graph fits into the picture, and its layout does not depend on the order of its links',
   ([size, edges], viewport) => {
     const place = (some: Edges) => arrange(size, some, viewport).nodes.map(({ x, y }) => ({ x, y }));

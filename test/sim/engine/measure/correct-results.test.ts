@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { explain, minimize, modelCheck } from '../../../../lib/index.ts';
 import { simulate } from '../../../../lib/test.ts';
 import { acceptAll } from '../../../../sim/contract/no-judge.ts';
+import { isLong } from '../../../support/long.ts';
 import { copies } from '../../../support/systems/copies.ts';
 
 const ALWAYS = [{ 'correct results': 'always' }];
@@ -54,7 +55,7 @@ test.each([
   });
 });
 
-test.each(['always', SETTLED, 'stable within 5s of quiescence'])(
+test.each(['always', SETTLED, ...(isLong ? ['stable within 5s of quiescence'] : [])])(
   '%s shrinks to one operation, which is explained',
   async (requirement) => {
     const workload = [{ echo: { rate: '0.5/s', reply: 'wrong' } }];
