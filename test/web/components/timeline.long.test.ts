@@ -22,6 +22,7 @@ const gauge = (name: string, values: number[], unit = '') => ({
   name,
   definition: { unit, description: `What ${name} is.` },
   values,
+  value: values.at(-1) ?? Number.NaN,
   timesUs: values.map((_, index) => index * 20e6),
 });
 
