@@ -174,8 +174,9 @@ const VALUES: readonly unknown[] = [
 ];
 
 describe('an override equals the edit of the text', () => {
+  // A place and the list of overrides say only where a value was written.
   const withoutPlaces = (value: unknown) =>
-    JSON.stringify(value, (key, each) => (key === 'place' || key === 'system' ? null : each));
+    JSON.stringify(value, (key, each) => (['place', 'overrides', 'system'].includes(key) ? undefined : each));
 
   test.runIf(isLong)('at any place, with any value, right or wrong', () => {
     const seen = { right: 0, wrong: 0 };
