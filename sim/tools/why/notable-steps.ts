@@ -65,7 +65,17 @@ export function rankSteps(
     known,
   );
   const triggers = findTriggers([...shown, ...essential], changing).filter(({ fact }) => !known.has(fact));
-  return { essential, optional: [...triggers.slice(0, MAX_TRIGGERS), ...optional, ...drops] };
+  return {
+    essential,
+    optional: [
+      ...triggers.slice(0, MAX_TRIGGERS),
+      ...optional,
+      ...itemSteps,
+      ...decisive,
+      ...rare(idle).filter(isAfterFault),
+      ...drops,
+    ],
+  };
 }
 
 /** `changing` has the patterns that change more than routine fields; those with the rarest field first. */
