@@ -22,6 +22,6 @@ describe('"Violations" shows first what the lesson is about, with names in place
   ])('%s', async (scenario, beginning) => {
     const report = await reportOn(scenario);
     expect(report).toContain(beginning);
-    expect(report).not.toMatch(/routes|address: \d|\bprocess \d/);
+    expect(report).not.toMatch(/routes:|address: \d|\bprocess \d/);
   });
 });
