@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
-import { typesIn } from './compare.ts';
+import { runJson, testStoredRuns } from './stored-runs.ts';
 import { copyOfRelease, runIn } from './support.ts';
 
 const folder = copyOfRelease('0.12.0', temporaryFolder());
@@ -11,23 +11,7 @@ const read = (file: string) => readFileSync(join(folder, file), 'utf8');
 const run = (where: string, line: string) => runIn(join(folder, where), ...line.split(' '));
 const PIN = '--set version=0.12.0';
 
-async function runJson(where: string, line: string, exit = 0) {
-  const { code, out, err } = await run(where, `${line} --json`);
-  expect(code, err).toBe(exit);
-  return JSON.parse(out);
-}
-
-describe.each(Object.entries(JSON.parse(read('runs/expected.json'))))('%s of version 0.12.0', (name, expected) => {
-  test('still replays, without a file beside it', async () => {
-    expect((await runJson('.', `replay runs/${name}.recording`)).fingerprint).toBe(expected.fingerprint);
-  });
-
-  test('gives the fingerprint and the keys that this release gave', async () => {
-    const report = await runJson('runs', `${name}.yaml ${PIN}`, expected.exit);
-    expect(report.run.fingerprint).toBe(expected.fingerprint);
-    expect(typesIn(report)).toEqual(expect.arrayContaining(typesIn(expected.excerpt)));
-  });
-});
+testStoredRuns('0.12.0', folder);
 
 describe('a lecture of version 0.12.0', () => {
   const NOTES = ['Four peers.', 'One ring.', '11 is gone.', '27 is gone.', 'One step later.'];
@@ -54,5 +38,5 @@ describe('a lecture of version 0.12.0', () => {
 
 test('the finding of a hunt of version 0.12.0 still fails, with its fingerprint', async () => {
   const [, fingerprint] = /fingerprint (\w+)/.exec(read('hunt/out/chord-ideal-ring.yaml'));
-  expect((await runJson('hunt', `out/chord-ideal-ring.yaml ${PIN}`, 1)).run.fingerprint).toBe(fingerprint);
+  expect((await runJson(join(folder, 'hunt'), `out/chord-ideal-ring.yaml ${PIN}`, 1)).run.fingerprint).toBe(fingerprint);
 });
