@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { chord } from '../../../lib/systems.ts';
 import { simulate } from '../../../lib/test.ts';
 import { copies } from '../../support/systems/copies.ts';
 
@@ -12,4 +13,23 @@ test.each([
     { at: '2s', write: { node: 0 } },
   ];
   expect(simulate(copies, { nodes: 2, script }).finish().nodes[0].stoppedAtUs).toBe(stoppedAtUs);
+});
+
+test.each([
+  ['laptops', 3, 0],
+  ['bag', 3, 0],
+  ['5-6', 2, 0],
+  [['laptops-1', 'all'], 1, 1],
+  [['servers', 'all'], 0, 0],
+  ['peer', 0, 0],
+  ['any 2', 0, 0],
+])('after three laptops have left, `restart: %s` brings back %i, and in 0.13.0 %i', (restart, today, before) => {
+  const participants = { servers: { count: 5 }, laptops: { count: 3, host: 'bag' } };
+  const faults = [
+    { at: '1s', leave: 'laptops' },
+    { at: '15s', restart },
+  ];
+  const countReturned = (more: object) =>
+    simulate(chord, { participants, faults, duration: '16s', ...more }).finish().simulation.faults[1].changed;
+  expect([countReturned({}), countReturned({ version: '0.13.0' })]).toEqual([today, before]);
 });

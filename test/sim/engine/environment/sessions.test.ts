@@ -74,6 +74,26 @@ testTranscripts('./testdata/sessions.txt', {
     churn: [{ sessions: sessions({ return: true }), ...once }],
     actions: [at(105, 'crashHost', 'p1')],
   },
+  'a process that has left returns as soon as its host is up': {
+    system: { membership: notFirst },
+    churn: [{ sessions: sessions({ crashes: 0, return: true }), ...once }],
+    actions: [at(105, 'crashHost', 'p1'), at(200, 'restartHost', 'p1')],
+  },
+  'a process that was restarted by hand is not replaced': {
+    system: { membership: notFirst },
+    churn: [{ sessions: sessions(), ...once }],
+    actions: [at(105, 'restart', 'p1')],
+  },
+  'a replaced process restarts only by its name': {
+    system: { membership: notFirst },
+    churn: [{ sessions: sessions(), ...once }],
+    actions: [at(120, 'restart', 'all'), at(130, 'restart', 'any'), at(140, 'restart', 'p1')],
+  },
+  'a host starts the processes that their trace has present, and no others': {
+    nodes: 3,
+    churn: [{ trace: trace(0, { p0: [0, 10, 30], p1: [0, 30, 60], p2: [0, 10, 30, 40] }), keep: 0 }],
+    actions: [at(20, 'crashHost', 'all'), at(50, 'restartHost', 'all')],
+  },
   'a process that was restarted by hand does not return again': {
     system: { membership: notFirst },
     churn: [{ sessions: sessions({ return: true }), ...once }],
