@@ -109,7 +109,7 @@ export const chordJudges: Judges = {
     'ideal ring': {
       by: 'a peer whose fingers all name itself',
       machines: changing(({ me, fingers }) => ({ fingers: fingers.map(() => me) })),
-      finds: '10s: 10: its finger 0 is 10',
+      finds: '10s: 10: its finger 1 is 10',
     },
     'no stored key lost': {
       by: 'a peer that forgets its files',
