@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../../protocols/gossip/index.ts';
 import { type Action, MINUTE, SECOND } from '../../../../sim/index.ts';
+import { collectStatistics } from '../../../../sim/report/metrics/statistics.ts';
+import { runText } from '../../../support/load-text.ts';
 import { crash, named, run } from '../../../support/protocols/runs.ts';
 import { script } from '../context.ts';
 
@@ -31,5 +33,15 @@ describe('failure detection', () => {
     // Both suspect each other at 75.1 s; the heartbeats of 100 s arrive at 100.1 s.
     expect(summary).toMatchObject({ detections: 0, 'false suspicions': 2, 'mean mistake time': 25 * SECOND });
     expect(summary['false suspicion rate']).toBeCloseTo(2 / 240, 6);
+  });
+
+  test.each([
+    ['crash: { nodes: n1, restart: after 100s }', '1ms', null],
+    ['crash: { nodes: n1, restart: after 100s }', '1h', null],
+    ['isolate: { nodes: n1, for: 35s }', '1h', 25 * SECOND],
+  ])('after "%s", with clocks %s ahead, the mean mistake time is %s', (fault, skew, value) => {
+    const ended = runText(`system: gossip\nnodes: 2\nduration: 6m\nconfig: ${JSON.stringify(parts.settings)}
+network: { latency: 100ms }\nfaults: [{ at: 0s, skew: { nodes: all, by: ${skew} } }, { at: 57s, ${fault} }]`);
+    expect(collectStatistics(ended).values.find(({ name }) => name === 'mean mistake time')).toMatchObject({ value });
   });
 });
