@@ -32,6 +32,16 @@ write('greet.yml', GREET);
 write('more/greet.yml', `${GREET}nodes: 2\n`);
 
 describe('a study', () => {
+  test.each([
+    { vary: ['network.matrix.file=near.csv,far.csv'] },
+    { vary: ['nodes=2,3'], set: ['network.matrix.file=far.csv'] },
+  ])('embeds the data files of %j', async (options) => {
+    write('more/near.csv', '0,1\n1,0');
+    write('more/far.csv', '0,99\n99,0');
+    const { sources } = await loaded({ file: 'more/greet.yml', ...options });
+    expect(sources[0].text).toContain('0,99');
+  });
+
   test('that sets another system has the measures of that system', async () => {
     write('ring.yaml', 'system: chord\nduration: 2s\nnodes: 4\n');
     const request = { file: 'ring.yaml', set: ['system=gossip'], measure: ['residue'] };
