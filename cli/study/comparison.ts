@@ -32,8 +32,9 @@ export function verdictText(comparisons: readonly Comparison[]): string {
   const same = judged.filter(({ agreement }) => agreement === 'within');
   const open = judged.filter(({ agreement }) => agreement === 'inconclusive').length;
   if (judged.length === 0) return 'The study gives no tolerance bands for the published values.';
+  const isCensored = judged.some(({ result, measure }) => (result.estimates[measure]?.unended ?? 0) > 0);
   if (open > 0)
-    return `Tolerance bands: ${same.length} within, ${open} inconclusive, ${judged.length - same.length - open} outside. A result is inconclusive if its mean is outside the band, but its confidence interval overlaps it:`;
+    return `Tolerance bands: ${same.length} within, ${open} inconclusive, ${judged.length - same.length - open} outside. A result is inconclusive if its mean is outside the band, but its confidence interval overlaps it${isCensored ? ', or if some runs ended before the event' : ''}:`;
   if (judged.length === 1)
     return same.length === 1 ? 'The result is within its tolerance band.' : 'The result is outside its tolerance band:';
   if (same.length === judged.length) return `All ${same.length} results are within their tolerance bands.`;
