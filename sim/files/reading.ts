@@ -51,7 +51,7 @@ export class Notes {
   }
 
   warn(sentence: string): void {
-    this.warnings.push(sentence);
+    if (!this.warnings.includes(sentence)) this.warnings.push(sentence);
   }
 
   /** The line for the report. */

@@ -145,10 +145,8 @@ describe('a table with a column of states', () => {
   });
 
   test.each([
-    ['state', 'up', 'up'],
     ['status', 'ok', 'running'],
     ['status', '1', '1'],
-    ['available', '1', 'true'],
     ['status', 'left', 'crashed'],
     ['end_reason', 'crash', 'offline'],
     ['files', '1', '0'],
@@ -195,6 +193,26 @@ describe('a table with a column of states', () => {
   test('counts its dates from the first period, also if that is downtime', () => {
     const text = 'node,start,end,state\na,1634551200,1634551210,down\na,1634551210,1634551260,up';
     expect(read(text)).toBe('a 10 60');
+  });
+
+  const MONITOR = 'node,state,start,end\na,up,0,10\na,up,10,20\na,up,20,30';
+
+  test.each([
+    [`${MONITOR}\na,down,30,40\na,up,40,50\na,up,50,`, {}, 'a 0 30 40 100'],
+    [`${MONITOR}\na,up,40,50`, {}, 'a 0 30 40 50'],
+    [table('state', 'up', 'up'), {}, 'a 0 70, b 0 90'],
+    [table('available', '1', 'true'), {}, 'a 0 70, b 0 90'],
+    [MONITOR, { states: false }, 'a 0 10 10 20 20 30'],
+    [MONITOR, { uncorrected: ['uptimesAreJoined'] }, 'a 0 10 10 20 20 30'],
+    [MONITOR.replaceAll('up', 'ok'), {}, 'a 0 10 10 20 20 30'],
+    ['a,0,10\na,10,20', {}, 'a 0 10 10 20'],
+  ])('joins only adjacent periods of uptime: %j with %j', (text, options, changes) => {
+    expect(read(text, options)).toBe(changes);
+  });
+
+  test('gets a warning if its periods seem to include their ends', () => {
+    expect(warn(`${MONITOR}\na,up,31,40`)).toEqual([expect.stringContaining('Gaps')]);
+    expect(warn(`${MONITOR}\na,down,30,31\na,up,31,40`)).toEqual([]);
   });
 
   test('has only sessions under an earlier version', () => {
