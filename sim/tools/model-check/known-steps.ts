@@ -41,7 +41,7 @@ export class KnownSteps {
     }
     const { result: transition, draws } = random.record(compute);
     if (this.known.size === MAX_STEPS) this.known.clear();
-    // A hash cannot tell two Maps apart.
+    // The hash of a mutable input may be out of date.
     if (isImmutable(deepFreeze(input))) this.known.set(key, { transition, draws });
     return transition;
   }
