@@ -129,3 +129,15 @@ test('variations shift a regular fault, keep its period, and weaken a share with
   expect(Math.max(...shares)).toBeLessThanOrEqual(50);
   expect(Math.min(...shares)).toBeLessThan(25);
 });
+
+test.each([
+  ['workload', 'workload: { greet: { rate: 1/s, from: 4m } }', 120],
+  ['workload', 'workload: { greet: { rate: 1/s, from: 3m, until: 3m10s } }', 170],
+  ['churn', 'churn: { joins: 1/s, from: 4m }', 120],
+  ['faultRates', 'faults: { rate: 1/s, from: 4m, leave: any }', 120],
+])('a late entry of %s keeps its length, and ends when the faults must: %s', (key, entry, fromSeconds) => {
+  for (const variation of variationsOf(scenarioWith(`duration: 5m, ${entry}`), 3))
+    expect(planFromRaw(variation, systems)[key]).toMatchObject([
+      { fromUs: fromSeconds * SECOND, untilUs: 180 * SECOND },
+    ]);
+});
