@@ -2,6 +2,7 @@
  * Makes a property from a checker of histories. The checker gets each request once, so a long run
  * takes linear time. After a step back, a new checker reads the history from its start.
  */
+import type { OperationClock } from '../../sim/linearizability/span.ts';
 import type { Address, Property, Reason, World } from '../../sim/protocol.ts';
 import type { JsonObject } from './json.ts';
 import { type Config, timeLimitUs } from './settings.ts';
@@ -24,13 +25,16 @@ export interface Checker {
 
 export type Rule = Property<Types, JudgeState>;
 
-export function historyRule(description: string, createChecker: (config: Config) => Checker): Rule {
+export function historyRule(
+  description: string,
+  createChecker: (config: Config, clock: OperationClock) => Checker,
+): Rule {
   const readers = new WeakMap<World<Types>, HistoryReader>();
   const check = (world: World<Types>, { finalReads }: JudgeState) => {
     const ended = world.ended();
     let reader = readers.get(world);
     if (reader === undefined || !reader.continues(ended, finalReads)) {
-      reader = new HistoryReader(createChecker(world.config));
+      reader = new HistoryReader(createChecker(world.config, world));
       readers.set(world, reader);
     }
     return reader.read(ended, world.pending(), finalReads);

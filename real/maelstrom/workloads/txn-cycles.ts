@@ -2,6 +2,7 @@
  * Finds cycles of dependencies while a history grows. A new cycle has a new dependency, so the
  * search starts only from those. They mostly lead to recent transactions, which keeps it short.
  */
+import { type OperationClock, spanOf } from '../../../sim/linearizability/span.ts';
 import { type Anomaly, anomalyOf, type Checker } from '../history.ts';
 import { clip } from '../json.ts';
 import type { Request } from '../types.ts';
@@ -11,10 +12,17 @@ import { type DataType, formatTransaction, type KeyHistory, TransactionHistory }
 /** `real time`: the first transaction had ended before the second began. */
 type Edge = Dependency | { readonly kind: 'real time'; readonly from: Request; readonly to: Request };
 
-/** @param kinds the edges that may form the cycle. */
-export function findCycle(type: DataType, kinds: readonly Edge['kind'][]): Checker {
+/**
+ * @param kinds the dependencies that may form the cycle.
+ * @param realTime the clock, if edges of real time count too.
+ */
+export function findCycle(
+  type: DataType,
+  kinds: readonly Dependency['kind'][],
+  realTime: OperationClock | null = null,
+): Checker {
   const history = new TransactionHistory(type);
-  const graph = new Graph(kinds.includes('real time'));
+  const graph = new Graph(realTime);
   const changed = new Set<KeyHistory>();
   return {
     begin(request) {
@@ -38,15 +46,15 @@ export function findCycle(type: DataType, kinds: readonly Edge['kind'][]): Check
 }
 
 class Graph {
-  private readonly hasRealTime: boolean;
+  private readonly realTime: OperationClock | null;
   /** By the ids of both transactions; one dependency for each pair. */
   private readonly edges = new Map<number, Map<number, Dependency>>();
   /** In the order of their starts. Edges of real time are not stored, since there are too many. */
   private readonly begun: Request[] = [];
   private readonly ended = new Map<number, Request>();
 
-  constructor(hasRealTime: boolean) {
-    this.hasRealTime = hasRealTime;
+  constructor(realTime: OperationClock | null) {
+    this.realTime = realTime;
   }
 
   begin(request: Request): void {
@@ -79,9 +87,10 @@ class Graph {
     for (const { to: from } of reachedBy.values()) {
       if (from.id === first.from.id) return traceBack(from, reachedBy);
       for (const edge of this.edges.get(from.id)?.values() ?? []) reach(edge);
-      const ended = this.hasRealTime ? this.ended.get(from.id) : undefined;
-      const endUs = ended?.outcome?.kind === 'ok' ? (ended.endUs ?? Infinity) : Infinity;
-      while (later > 0 && this.begun[later - 1].startUs > endUs)
+      const ended = this.ended.get(from.id);
+      if (this.realTime === null || ended?.outcome?.kind !== 'ok') continue;
+      const end = spanOf(ended, this.realTime).end ?? Infinity;
+      while (later > 0 && spanOf(this.begun[later - 1], this.realTime).start > end)
         reach({ kind: 'real time', from, to: this.begun[--later] });
     }
     return null;

@@ -62,13 +62,13 @@ export function createTransactionRules(type: DataType): Record<string, Rule> {
 
 /** For lists, a history without a cycle has a serial order. For registers, a search must find one. */
 function createOrderRule(description: string, type: DataType, isStrict: boolean): Rule {
-  const rule = historyRule(description, () =>
-    findCycle(type, ['ww', 'wr', 'rw', ...(isStrict ? (['real time'] as const) : [])]),
+  const rule = historyRule(description, (_config, clock) =>
+    findCycle(type, ['ww', 'wr', 'rw'], isStrict ? clock : null),
   );
   if (type === 'list') return rule;
   return {
     ...rule,
     checkFully: (world, judged) =>
-      rule.check(world, judged) ?? checkSerialOrder([...world.ended(), ...world.pending()], isStrict),
+      rule.check(world, judged) ?? checkSerialOrder([...world.ended(), ...world.pending()], world, isStrict),
   };
 }

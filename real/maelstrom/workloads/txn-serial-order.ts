@@ -6,6 +6,7 @@
  * It runs the transactions one by one, and backtracks. A transaction can run if the versions that
  * it read are current, and no other one that has yet to run read a version that it overwrites.
  */
+import { type OperationClock, spanOf } from '../../../sim/linearizability/span.ts';
 import type { Violation } from '../../../sim/protocol.ts';
 import type { Request } from '../types.ts';
 import { isAmbiguous, type KeyHistory, listTransactions, TransactionHistory } from './txn-history.ts';
@@ -22,8 +23,9 @@ interface Version {
 
 interface Transaction {
   readonly request: Request;
+  readonly start: number;
   /** Infinity if its result is unknown. */
-  readonly endUs: number;
+  readonly end: number;
   /** The versions of others that it read, and its own last version of each key. */
   readonly reads: readonly Version[];
   readonly writes: readonly Version[];
@@ -32,33 +34,39 @@ interface Transaction {
 }
 
 /** @param isStrict whether the order must also agree with real time. */
-export function checkSerialOrder(requests: readonly Request[], isStrict: boolean): Violation | null {
+export function checkSerialOrder(
+  requests: readonly Request[],
+  clock: OperationClock,
+  isStrict: boolean,
+): Violation | null {
   // Real time narrows the search, and most serializable stores respect it.
-  const strict = new Search(listCommitted(requests), true).run();
-  return strict === null || isStrict ? strict : new Search(listCommitted(requests), false).run();
+  const strict = new Search(listCommitted(requests, clock), true).run();
+  return strict === null || isStrict ? strict : new Search(listCommitted(requests, clock), false).run();
 }
 
 /** In the order of their starts. One with an unknown result has committed if one of its writes was read. */
-function listCommitted(requests: readonly Request[]): Transaction[] {
+function listCommitted(requests: readonly Request[], clock: OperationClock): Transaction[] {
   const history = new TransactionHistory('register');
   const versions = new Versions();
   const all = requests
-    .toSorted((a, b) => a.startUs - b.startUs)
+    .toSorted((a, b) => spanOf(a, clock).start - spanOf(b, clock).start)
     .map((request) => ({ request, written: new Set(history.begin(request)), reads: history.end(request) }))
     .map(({ request, written, reads }): Transaction => {
       const external = reads.filter(({ key, ownBefore }) => ownBefore.length === 0 && !isAmbiguous(key));
       const lastWrites = (key: KeyHistory) =>
         [...key.writes.values()].flat().filter(({ writer, isLast }) => writer === request && isLast);
+      const { start, end } = spanOf(request, clock);
       return {
         request,
-        endUs: request.outcome?.kind === 'ok' ? (request.endUs ?? Infinity) : Infinity,
+        start,
+        end: request.outcome?.kind === 'ok' ? (end ?? Infinity) : Infinity,
         reads: [...new Set(external.map(({ key, values }) => versions.find(key, values[0])))],
         writes: [...written].flatMap((key) => lastWrites(key).map(({ value }) => versions.find(key, value))),
         overwritten: null,
       };
     });
   for (const { reads } of all) for (const version of reads) version.readers++;
-  return all.filter(({ endUs, writes }) => endUs < Infinity || writes.some(({ readers }) => readers > 0));
+  return all.filter(({ end, writes }) => end < Infinity || writes.some(({ readers }) => readers > 0));
 }
 
 class Versions {
@@ -127,17 +135,17 @@ class Search {
     const state = waiting.map(({ request }) => request.id).join();
     if (this.tried.has(state)) return [];
     this.tried.add(state);
-    return ready.sort((a, b) => (a.endUs === b.endUs ? 0 : a.endUs - b.endUs));
+    return ready.sort((a, b) => (a.end === b.end ? 0 : a.end - b.end));
   }
 
   /** Those that have not run; if the order is strict, only those that real time allows next. */
   private listWaiting(first: number): Transaction[] {
     const waiting: Transaction[] = [];
-    let endUs = Infinity;
-    for (let index = first; this.all[index]?.request.startUs <= endUs; index++, this.work++) {
+    let end = Infinity;
+    for (let index = first; this.all[index]?.start <= end; index++, this.work++) {
       if (this.all[index].overwritten !== null) continue;
       waiting.push(this.all[index]);
-      if (this.isStrict) endUs = Math.min(endUs, this.all[index].endUs);
+      if (this.isStrict) end = Math.min(end, this.all[index].end);
     }
     return waiting;
   }

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Request } from '../../../real/maelstrom/types.ts';
 import type { DataType, MicroOperation } from '../../../real/maelstrom/workloads/txn-history.ts';
+import { ok, runTest, scriptedProgram } from './harness.ts';
 import { findViolations, OK, REFUSED, toRequest, UNKNOWN } from './transactions.ts';
 
 type Store = Readonly<Record<number, unknown>>;
@@ -138,4 +139,19 @@ test('a cycle is shown with the reason for each edge', () => {
     '  #3 at n0: [["r",1,[2]],["r",0,null]]',
     '    rw: #3 did not yet see 1 of key 0, which #1 wrote',
   ]);
+});
+
+test.each([
+  ['txn-rw-register', 'w'],
+  ['txn-list-append', 'append'],
+])('in %s, a read must see a write that ended earlier in the same microsecond', (workload, write) => {
+  const forgetful = scriptedProgram((m) => [ok(m, { txn: m.body.txn })]);
+  const script = [
+    [write, 0, 1],
+    ['r', 0, null],
+  ].map((step) => ({ at: '1s', txn: { node: 'n0', txn: [step] } }));
+  const options = { workload, nodes: 1, consistencyModels: ['strict-serializable'] };
+  const violated = (more = {}) => Object.keys(runTest(forgetful, options, 1, { workload: [], script, ...more }));
+  expect(violated()).toEqual(['strictly serializable']);
+  expect(violated({ version: '0.13.0' })).toEqual([]);
 });

@@ -1,9 +1,12 @@
 /** The property `linearizable` of a system of your own: what it tells, and how it goes on after a rewind. */
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
+import { simulate } from '../../../lib/test.ts';
 import { indices } from '../../../sim/base/collections.ts';
 import type { OperationRecord, SequentialModel, World } from '../../../sim/index.ts';
 import { linearizable } from '../../../sim/linearizability/linearizable.ts';
 import { isLong } from '../../support/long.ts';
+import { fc, test } from '../../support/property.ts';
+import { laggingStore } from './lagging-store.ts';
 import { type Item, item, register } from './register.ts';
 
 describe('the property', () => {
@@ -69,6 +72,11 @@ describe('the property', () => {
     );
   });
 
+  test('has a hint if a state of the model is null', () => {
+    const property = linearizable({ ...register, initial: null });
+    expect(property.check(worldOf([read(0, 0, 1, null)]), null).message).toContain('hint: the initial state');
+  });
+
   // A million steps take seconds.
   test.runIf(isLong)('gives up if too many operations ran at the same time', () => {
     // Ten writes have 3.6 million orders, and each one leads to another state.
@@ -130,5 +138,31 @@ describe('the property, with a register that counts its steps', () => {
       message: 'no order explains 1 of 1 operations\n  2us … 3us  n1: read at n7 → 5 from n8',
       processes: [],
     });
+  });
+});
+
+describe('the property, with closed-loop clients', () => {
+  const findViolation = (lagMs: number, access: object, more = {}) => {
+    const scenario = { system: 'lagging-store', nodes: 1, duration: '100ms', config: { lagMs }, workload: { access } };
+    return simulate(laggingStore, JSON.stringify({ ...scenario, ...more }))
+      .finish()
+      .violation('linearizable');
+  };
+
+  test.prop([fc.integer({ min: 0, max: 20 }), fc.integer({ min: 1, max: 3 })], { numRuns: 20 })(
+    'fails just if a write is applied after its response, both with `think: 0` and with `think: 1us`',
+    (lagMs, clients) => {
+      const fails = (think) =>
+        findViolation(lagMs, { clients, think }, { expect: { linearizable: 'always' } }) !== null;
+      expect([fails(0), fails('1us')]).toEqual([lagMs > 10, lagMs > 10]);
+    },
+  );
+
+  test('shows the times of a stale read, also if it is first checked at the end', () => {
+    expect(findViolation(15, { clients: 1 })).toMatch(/0us … 10ms .*\n +10ms … 20ms /);
+  });
+
+  test('takes equal times as concurrent in version 0.13.0', () => {
+    expect(findViolation(15, { clients: 1 }, { version: '0.13.0' })).toBeNull();
   });
 });

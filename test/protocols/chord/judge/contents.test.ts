@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../../../protocols/chord/index.ts';
+import { wasReplaced } from '../../../../protocols/chord/judge/contents.ts';
 import { Simulation } from '../../../../sim/index.ts';
 import { loadText } from '../../../support/load-text.ts';
 
@@ -48,6 +49,17 @@ describe('if replica 30 has missed the second upload', () => {
 test('either of two concurrent uploads may remain', () => {
   const { verdict, violation } = run([upload('1s'), upload('1.001s', '20'), DOWNLOAD]);
   expect([verdict, violation('no stored key lost'), violation('keys in place')]).toEqual(['correct', null, null]);
+});
+
+test.each([
+  ['', true],
+  ['version: 0.13.0,', false],
+])('with "%s" the next upload of a closed-loop client replaces its last one: %s', (version, isReplaced) => {
+  const workload = 'workload: { upload: { clients: 1, count: 2, file: a, key: 15 } }';
+  const simulation = new Simulation(loadText(`{ ${version} ${RING}, ${workload} }`).plan);
+  simulation.run();
+  const files = simulation.history.map(({ id, operation }) => ({ ...operation.file, upload: id }));
+  expect(files.map((file) => wasReplaced(file, simulation.judged.contents))).toEqual([isReplaced, false]);
 });
 
 test('a file does not stand in for one with the same name and another key', () => {
