@@ -112,6 +112,28 @@ test('two commands at the same moment install one after the other, and the secon
   remove();
 });
 
+test('the counter of an install counts unpacked packages, and not their empty folders', async () => {
+  const { path, remove } = smallRepository(['scripts'], {
+    'package-lock.json': JSON.stringify({ packages: { 'node_modules/a': a, 'node_modules/b': b } }),
+    'terminal.mjs': 'process.stderr.isTTY = true;',
+    'npm.mjs': `
+      import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+      for (const name of 'ab') mkdirSync('node_modules/' + name, { recursive: true });
+      writeFileSync('node_modules/a/package.json', '{}');
+      setInterval(() => existsSync('seen') && process.exit(), 20);`,
+  });
+  const env = { ...process.env, npm_execpath: join(path, 'npm.mjs') };
+  const args = ['--import', './terminal.mjs', 'scripts/ensure-installed.mjs'];
+  let shown = '';
+  for await (const text of spawn(process.execPath, args, { cwd: path, env }).stderr) {
+    shown += text;
+    if (/[12] of 2/.test(shown)) writeFileSync(join(path, 'seen'), '');
+  }
+  remove();
+  expect(shown).toContain('1 of 2');
+  expect(shown).not.toContain('2 of 2');
+});
+
 test('under Yarn, pnpm or Bun, the install is still done by npm', () => {
   const { path, remove } = smallRepository(['scripts'], {
     'package.json': '{}',
