@@ -60,6 +60,26 @@ describe('on a terminal', () => {
     expect(clock.isIdle).toBe(true);
   });
 
+  const paste = (text: string) => `\u001b[200~${text}\u001b[201~`;
+
+  it('a pasted note of two lines stays in its prompt', async () => {
+    const disk = diskWith({ record: 'a.recording' });
+    const { over, type, stdin } = begin({ recordings: disk });
+    await type('b', 'Bookmark');
+    await type(paste('Hops | So a \r\nquery is fast.\n'), 'fast.');
+    await type('\r', 'Hops');
+    stdin.write('q');
+    (await over).session.finish('stopped');
+    expect(disk.files.get('a.recording')).toContain('So a query is fast.');
+  });
+
+  it('a paste outside a prompt runs no command, and the user is told', async () => {
+    const { over, type, stdin } = begin();
+    await type(paste('3 queries'), 'ignored');
+    stdin.write('q');
+    expect((await over).keys.filter(({ kind }) => kind === 'key')).toEqual([{ kind: 'key', key: 'q' }]);
+  });
+
   it('the screen is drawn whole after ctrl+l, and in a window of another size', async () => {
     const { over, type, stdin, stdout, output, clock } = begin();
     await type('3', 'Log');
