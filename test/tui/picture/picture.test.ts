@@ -102,11 +102,12 @@ it('has glyphs of one column, all different where they mean different things', (
 });
 
 describe('signs', () => {
-  it('cross out what was lost', () => {
+  it('mark a lost message, but not with a cross like a crash', () => {
     const run = openScenario(TOY.replace('20ms', '20ms, loss: 100%'));
-    expect(run.picture().plain()).not.toContain('×');
+    expect(run.picture().plain()).not.toContain('↯');
     run.press(...at('4s'));
-    expect(run.picture().plain()).toContain('×');
+    expect(run.picture().plain()).toMatch(/↯.*↯ lost message/s);
+    expect(run.picture().plain()).not.toContain('×');
   });
 
   it('show the selected message, the selected process and a marked one', () => {
