@@ -269,7 +269,8 @@ const nextHop = (purpose: Purpose): MessageKind<NextHop> => ({
 const nextHopIs = (purpose: Purpose): MessageKind<OfKind<Reply, 'nextHopIs'>> => ({
   purpose,
   bytes: ({ candidates }) => HEADER + 1 + PEER * (1 + candidates.length),
-  text: ({ final, peer }, nameOf) => `${final ? 'the successor is' : 'next is'} ${peerText(peer, nameOf)}`,
+  text: ({ final, peer }, nameOf) =>
+    peer === null ? 'knows no next hop' : `${final ? 'the successor is' : 'next is'} ${peerText(peer, nameOf)}`,
 });
 
 /** `maintenance` keeps ring, fingers and copies right; the others serve clients. */

@@ -23,7 +23,7 @@ const MIN_PITCH_FOR_TWO_LINES = 4.1;
 const DEFAULT_COLUMNS = 10;
 /** Texts are shortened to these lengths before columns are left out. */
 const TEXT_LIMITS = [32, 24, 16, 14, 12, 10, 9, 8, 7];
-const STATE_SIGNS: Partial<Record<ShownGridRow['state'], string>> = { stopped: ' ✕', gone: ' ✕', paused: ' ‖' };
+const STATE_SIGNS: Partial<Record<ShownGridRow['state'], string>> = { stopped: ' ✕', gone: ' ∘', paused: ' ‖' };
 
 const sizesOf = ({ isTerminal }: Viewport) => (isTerminal ? SIZES.terminal : SIZES.web);
 /** Cells without groups have one line. */

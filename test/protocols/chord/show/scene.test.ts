@@ -138,3 +138,9 @@ describe('a scene', () => {
     expect(keysIn(sceneOf({ placed: upTo(33) }, { selected: 16 }))).toBe(16);
   });
 });
+
+test('a member without a successor counts as wrong, and a newcomer does not', () => {
+  const factsOf = (peers: Moment['peers']) => sceneOf({ peers }).facts?.join();
+  expect(factsOf({ 16: { list: [] } })).toContain('1 wrong successor');
+  expect(factsOf({ 0: { list: [17] }, 16: { phase: 'joining', list: [] } })).not.toContain('wrong successor');
+});

@@ -22,8 +22,10 @@ test('the picture has a row for each copy, and as many rows before the first', (
   expect(cellsAt(34)).toEqual(Array(3).fill({ text: 'stop press', state: 'wrong' }));
 });
 
-test('a crashed replica of a small cluster keeps its place', () => {
-  expect(sceneAt(55).marks.filter(({ at, isNamed }) => at === 3 && isNamed)).toHaveLength(1);
+test('a crashed replica of a small cluster keeps its place and its name', () => {
+  const kept = sceneAt(55).marks.filter(({ at, isNamed }) => at === 3 && isNamed);
+  expect(kept).toHaveLength(1);
+  expect(kept[0].label).not.toBe('');
 });
 
 test('the state of the database has its tables as rows by key, and no chunks', () => {
