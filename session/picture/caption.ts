@@ -2,7 +2,7 @@
 import { isUnjudged, NOT_JUDGED } from '../../sim/contract/no-judge.ts';
 import type { Address, Arrow, OperationRecord, RichText } from '../../sim/index.ts';
 import type { Texts } from '../view/texts.ts';
-import { clipText } from './legend.ts';
+import { clipSentence } from './legend.ts';
 
 /** What stands before and after a result, for a UI that has room only for a shorter result. */
 export interface ResultSentence {
@@ -28,7 +28,7 @@ export function describeOperation(
     ? [[`(${NOT_JUDGED})`, 'quiet']]
     : [[`(${judgement.verdict})`, isWrong ? 'wrong' : 'right']];
   return {
-    text: [...request, ...clipText([result], MAX_RESULT_LENGTH), ' ', ...verdict],
+    text: [...request, clipSentence(result, MAX_RESULT_LENGTH), ' ', ...verdict],
     parts: { request, verdict, isClipped: result.length > MAX_RESULT_LENGTH },
   };
 }
