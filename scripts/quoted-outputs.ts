@@ -1,6 +1,7 @@
 /**
  * Pages quote what a command prints: between `<!-- output: ARGUMENTS -->` and `<!-- /output -->`, as
- * `./peerscope ARGUMENTS` prints it into a file.
+ * `./peerscope ARGUMENTS` prints it into a file. `ARGUMENTS | "TEXT" "TEXT"` quotes only the first
+ * line with each text.
  */
 import { readdirSync } from 'node:fs';
 import { runProgram } from '../cli/program.ts';
@@ -18,11 +19,23 @@ const QUOTE = /^<!-- output: (.+) -->$[\s\S]*?^<!-- \/output -->$/gm;
 /** The page with its quotes as the commands print them now. @param file for messages. */
 export async function withOutputs(page: string, file: string): Promise<string> {
   let after = page;
-  for (const [quote, args] of page.matchAll(QUOTE)) {
-    const text = `<!-- output: ${args} -->\n\n${textBlock(await outputOf(args, file))}\n\n<!-- /output -->`;
+  for (const [quote, source] of page.matchAll(QUOTE)) {
+    const [args, wanted] = source.split(' | ');
+    const output = await outputOf(args, file);
+    const quoted = wanted === undefined ? output : selectLines(output, splitWords(wanted), file);
+    const text = `<!-- output: ${source} -->\n\n${textBlock(quoted)}\n\n<!-- /output -->`;
     after = after.replace(quote, () => text);
   }
   return after;
+}
+
+function selectLines(output: string, texts: readonly string[], file: string): string {
+  const lines = texts.map((text) => {
+    const line = output.split('\n').find((each) => each.includes(text));
+    if (line === undefined) throw new Error(`${file}: no line of the output has "${text}":\n${output}`);
+    return line;
+  });
+  return lines.join('\n');
 }
 
 export function textBlock(text: string): string {
