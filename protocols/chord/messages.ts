@@ -380,6 +380,8 @@ export type Tag =
   | { readonly kind: 'compare'; readonly to: Peer; readonly drop: readonly SharedFile[] }
   /** Is the bootstrap peer alive, although the lookup through it has failed? */
   | { readonly kind: 'checkBootstrap'; readonly bootstrap: Peer; readonly attempt: number }
+  /** Whether a peer that has been silent for long responds again. */
+  | { readonly kind: 'checkSuspect'; readonly silent: Peer; readonly attempt: number }
   /** A leaver exits once it has notified its neighbours, one after the other. */
   | { readonly kind: 'farewell'; readonly next: readonly LeaveNotice[] };
 

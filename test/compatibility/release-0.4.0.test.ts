@@ -23,8 +23,11 @@ async function succeed(line: string, env: Readonly<Record<string, string>> = {})
 }
 
 describe('a scenario', () => {
+  // These name no version, and today's Chord sends other probes after their partitions.
+  const corrected = ['scenarios/new-setting-chord.yaml', 'scenarios/version-none.yaml'];
   test.each(Object.entries(JSON.parse(read('expected.json'))))('%s gives the same run', async (file, expected) => {
-    const { code, out } = await sim([file, '--json'], { systems, env: { INIT_CWD: folder } });
+    const version = corrected.includes(file) ? ['--set', 'version=0.4.0'] : [];
+    const { code, out } = await sim([file, ...version, '--json'], { systems, env: { INIT_CWD: folder } });
     const { events, fingerprint } = JSON.parse(out).run;
     expect({ exit: code, events, fingerprint }).toEqual(expected);
   });
@@ -50,7 +53,8 @@ describe('a recording', () => {
   });
 
   test.runIf(isLong)('from a key script has the same branch and bookmark', async () => {
-    await succeed('scenarios/new-setting-chord.yaml --keys keys/branch.keys --cast a.cast --record a.recording');
+    const scenario = 'scenarios/new-setting-chord.yaml --set version=0.4.0';
+    await succeed(`${scenario} --keys keys/branch.keys --cast a.cast --record a.recording`);
     const { moments, ended } = parse(read('recordings/branch.recording'));
     expect(parse(read('a.recording'))).toMatchObject({ moments, ended });
   });

@@ -1,0 +1,74 @@
+// Faults that once left lasting damage. Version 0.13.0 still has it, which shows that each case
+// reaches its bug.
+
+import { expect, test } from 'vitest';
+import { SECOND, Simulation } from '../../../sim/index.ts';
+import { loadText } from '../../support/load-text.ts';
+
+function run(scenario: string): Simulation {
+  const simulation = new Simulation(loadText(`{ ${scenario} }`).plan, { gauges: false });
+  simulation.run();
+  return simulation;
+}
+
+const restart = (node: string, atS: number, after: string) =>
+  `{ at: ${atS}s, crash: { nodes: ${node}, restart: after ${after} } }`;
+const partition = (nodes: string, atS: number, time: string) =>
+  `{ at: ${atS}s, partition: { between: [ '${nodes}', rest ], for: ${time} } }`;
+
+/** With this period, a minute has as many probes as 100 minutes have by default. */
+const FAST_PROBES = 'idBits: 8, reunite: 100ms';
+
+test.each([
+  ['a restart of the only bootstrap peer', `nodes: 1, faults: [ { at: 10s, join: 5 }, ${restart('n0', 12, '10s')} ]`],
+  ['a long partition', `nodes: 6, config: { ${FAST_PROBES} }, faults: ${partition('0-2', 10, '90s')}`],
+  [
+    'a long partition of the variant `correct`',
+    `variant: correct, nodes: 6, config: { ${FAST_PROBES}, successors: 3 }, faults: ${partition('0-2', 10, '90s')}`,
+  ],
+  [
+    'two partitions with different sides',
+    `nodes: 6, seed: 5, config: { ${FAST_PROBES} },
+     faults: [ ${partition('0-1', 10, '30s')}, { at: 40s, isolate: { nodes: '0-2', for: 80s } } ]`,
+  ],
+  [
+    'a rolling restart during a partition',
+    `nodes: 6, config: { reunite: 2s },
+     faults: [ ${partition('0-2', 1, '130s')}, ${[0, 1, 2, 3, 4, 5].map((i) => restart(`n${i}`, 30 + 15 * i, '5s'))} ]`,
+  ],
+])('Chord forms one ring after %s', (_, scenario) => {
+  const isIdeal = (version: string) =>
+    run(`${version} system: chord, duration: 200s, ${scenario}, expect: { ideal pointers: stable by 200s }`).watches[0]
+      .holds;
+  expect([isIdeal(''), isIdeal('version: 0.13.0,')]).toEqual([true, false]);
+});
+
+test('the cost of probing dead peers has a limit, however many have died', () => {
+  const countLateMessages = (dead: number) => {
+    const visit = (i: number) => `{ at: ${4 * i}s, join: { name: v${i} } }, { at: ${4 * i + 2}s, crashHost: v${i} }`;
+    const { plan } = loadText(`{ system: chord, nodes: 1, duration: 5m, config: { stabilize: 500ms, reunite: 1s },
+      faults: [ ${Array.from({ length: dead }, (_, i) => visit(i))} ] }`);
+    const simulation = new Simulation(plan, { gauges: false });
+    simulation.runUntil(240 * SECOND);
+    const before = simulation.counters.sent;
+    simulation.run();
+    return simulation.counters.sent - before;
+  };
+  expect(countLateMessages(48)).toBeLessThan(1.2 * countLateMessages(24));
+});
+
+test.each([
+  ['the primary', '{ at: 10s, isolate: { nodes: second, for: 3s } }, { at: 40s, crash: primary }'],
+  [
+    'a standby that has restarted since',
+    `{ at: 10s, pause: { nodes: first, for: 3s } }, ${restart('second', 15, '10ms')}, { at: 40s, crash: second }`,
+  ],
+])('news survives a crash after the arbiter has granted a late claim of %s', (_, faults) => {
+  const fails = (version: string) =>
+    run(`${version} system: news, variant: hardened, duration: 80s, config: { areas: [ sport ] },
+      participants: { ana: { subscriptions: [ sport ] }, first: { role: database }, second: { role: database } },
+      faults: [ { at: 10s, pause: { nodes: arbiter, for: 10s } }, ${faults} ],
+      script: [ { at: 60s, publish: { node: ana, area: sport, text: after } } ]`).history.at(-1).judgement.verdict ===
+    'failed';
+  expect([fails(''), fails('version: 0.13.0,')]).toEqual([false, true]);
+});
