@@ -105,6 +105,43 @@ test('a restarted node gets init again, and its final read on time whatever its 
   expect(types).toEqual(['init', 'init', 'read']);
 });
 
+test.each([
+  ['wait for the slowest init', {}, true],
+  ['do not wait for a node that has crashed', { faults: [{ at: '1ms', crash: 'n0' }] }, false],
+  ['do not wait in version 0.13.0', { version: '0.13.0' }, false],
+])('requests %s', (_, edits, waits) => {
+  // n0 answers init after a round trip to a service, which takes 400 ms.
+  const program = scriptedProgram((m) => {
+    if (m.body.type === 'init' && m.dest === 'n0') return [{ src: 'n0', dest: 'lin-tso', body: { type: 'ts' } }];
+    if (m.body.type === 'ts_ok') return [{ src: 'n0', dest: 'c0', body: { type: 'init_ok', in_reply_to: 1 } }];
+    return [ok(m, { echo: m.body.echo })];
+  });
+  const run = createRun(program, ECHO, 1, { network: { latency: '200ms' }, ...edits });
+  run.run();
+  expect(run.history[0].startUs >= 400_000).toBe(waits);
+});
+
+test.each([
+  [{}, { ids: [1, 2], keys: ['1', '2'] }],
+  [{ version: '0.13.0' }, { ids: [1, 1], keys: ['2'] }],
+])('with %j, two sends around a restart have these message ids and final polls: %j', (edits, expected) => {
+  const seen = { ids: [], keys: [] };
+  const program = afterInit((m) => {
+    if (m.body.type === 'send') seen.ids.push(m.body.msg_id);
+    else seen.keys.push(...Object.keys(m.body.offsets));
+    return [ok(m, { offset: 0, msgs: {} })];
+  });
+  const script = ['1', '2'].map((key) => ({ at: `${key}s`, send: { node: 'n0', key, msg: 0 } }));
+  const faults = [{ at: '1.2s', crash: { nodes: 'n0', restart: 'after 100ms' } }];
+  createRun(program, { workload: 'kafka', nodes: 1, concurrency: '1' }, 1, {
+    workload: [],
+    script,
+    faults,
+    ...edits,
+  }).run();
+  expect(seen).toEqual(expected);
+});
+
 test('messages per operation count the messages among nodes and services', () => {
   const program = afterInit((m) => {
     if (m.body.type !== 'echo') return [];
