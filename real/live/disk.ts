@@ -25,3 +25,24 @@ export function readSaved<T>(file: string): T | null {
     throw new Error(`${file}: the saved data cannot be read: ${(error as Error).message}`);
   }
 }
+
+/** The kinds of value in the data that JSON cannot restore, such as `Map` or `NaN`, each with a key that has one. */
+export function findJsonLosses(data: unknown): ReadonlyMap<string, string> {
+  const losses = new Map<string, string>();
+  JSON.stringify({ data }, function (this: Record<string, unknown>, key, converted) {
+    // An undefined field reads the same when it is missing. In an array, it becomes null.
+    const isAbsent = this[key] === undefined && !Array.isArray(this);
+    const kind = isAbsent ? null : nameIfNotJson(this[key]);
+    if (kind !== null) losses.set(kind, key);
+    return converted;
+  });
+  return losses;
+}
+
+function nameIfNotJson(value: unknown): string | null {
+  if (value === null || typeof value === 'string' || typeof value === 'boolean') return null;
+  if (typeof value === 'number') return Number.isFinite(value) ? null : String(value);
+  if (typeof value !== 'object') return typeof value;
+  const name = Object.getPrototypeOf(value)?.constructor?.name ?? 'Object';
+  return name === 'Object' || name === 'Array' ? null : name;
+}

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { serve } from '../../../lib/live.ts';
 import { defineMachine, defineSystem } from '../../../lib/protocol.ts';
 import { chord } from '../../../lib/systems.ts';
@@ -147,4 +147,30 @@ test('wrong options are refused', async () => {
   await expect(serve(system, { addresses: ['nowhere'], self: 0 })).rejects.toThrow('expected a port');
   const hosted = defineSystem({ name: 'app', roles: { peer: { ...machine, code: { name: 'app.ts', identity: '' } } } });
   await expect(serve(hosted, { addresses, self: 0 })).rejects.toThrow('ordinary code');
+});
+
+test.each([
+  [{ items: new Map([['a', 1]]) }, ['Map in "items"']],
+  [new Set([1]), ['Set in "data"']],
+  [{ log: [{ at: new Date(0), until: Infinity }] }, ['Date in "at"', 'Infinity in "until"']],
+  [[1, undefined], ['undefined in "1"']],
+  [{ vote: undefined, constructor: [null, 'a', -0.5, true], table: Object.create(null) }, []],
+])('saving %o prints each loss once, at the first save: %j', async (data, losses) => {
+  const print = vi.spyOn(console, 'error').mockImplementation(() => {});
+  onTestFinished(() => print.mockRestore());
+  const saving = defineMachine({
+    start: () => ({}),
+    onOperation(state, { id }, ctx) {
+      ctx.save(data);
+      ctx.complete(id, { kind: 'done' });
+      return state;
+    },
+  });
+  const options = { addresses: [await closedPort()], self: 0, file: join(folder, 'lossy.json') };
+  const peer = await serve(defineSystem({ name: 'saving', roles: { saving } }), options);
+  onTestFinished(peer.close);
+  for (const kind of ['first', 'second']) {
+    await peer.call({ kind });
+    expect(print.mock.calls.map(String)).toEqual(losses.map((loss) => expect.stringContaining(loss)));
+  }
 });
