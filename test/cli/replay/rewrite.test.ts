@@ -5,7 +5,7 @@ import { systems } from '../../../protocols/registry.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
-import { draft, SCENARIO, writeCourse } from '../../support/cli/small-course.ts';
+import { CRASH, draft, SCENARIO, writeCourse } from '../../support/cli/small-course.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder, XDG_STATE_HOME: folder };
@@ -27,9 +27,15 @@ describe('a draft', () => {
   const NODES = 'change: [{ key: nodes, values: [2, 3] }]';
 
   const step = (keys: string) => draft('title: A', `  - bookmark: Two\n    at: 2s\n    ${keys}\n`);
+  const below = (entry: string) => draft('title: A', `  - { bookmark: One, at: 3s }\n  - ${entry}\n`);
   writeFiles(folder, { 'greeter.ts': 'const patience = 1;\n' });
 
   test.each([
+    [below('{ bookmark: Two, at: 1s }'), '1s', 'the one above is at 3s'],
+    [below('{ bookmark: Two, at: 0s }'), '0s', 'the one above is at 3s'],
+    [below(CRASH), '2s', 'the one above is at 3s'],
+    [below('{ bookmark: Two, us: 5000000 }'), '5000000', 'the run ends at 4s'],
+    [below('{ bookmark: Two, event: 4 }'), '4', 'expected a time'],
     [step('sequence: { processes: [greeter-0, bob] }'), 'bob', 'expected one of: greeter-0, greeter-1'],
     [step('sequence: { messages: [helo] }'), 'helo', 'sequence.messages.0: expected one of'],
     [step('sequence: { from: 3s }'), '3s', 'before the diagram ends, 2s'],
@@ -60,6 +66,43 @@ describe('a draft', () => {
     expect(err).toContain(what);
     expect(text.split('\n')[line - 1].slice(column - 1, column - 1 + there.length)).toBe(there);
     expect(readFileSync(join(folder, 'wrong.recording'), 'utf8')).toBe(text);
+  });
+
+  const rewriteText = (text: string) => {
+    writeFiles(folder, { 'own.recording': text });
+    return sim(['replay', 'own.recording', '--rewrite'], { env });
+  };
+  const listTimes = () => read('own').moments.map(({ us }) => us);
+
+  test.each([
+    ['{ bookmark: Two }', 3e6],
+    ['{ bookmark: Two, at: 3s }', 3e6],
+    ['{ bookmark: Two, at: 4s }', 4e6],
+  ])('may have %s below a step at 3s', async (entry, us) => {
+    await rewriteText(below(entry));
+    expect(listTimes()).toEqual([3e6, us]);
+  });
+
+  test.each([
+    ['at: 1500ms', 'at: 1200ms', 1.4e6],
+    ['us: 1400000', 'us: 2500000', 2.5e6],
+    ['us: 1400000', 'us: 500000', 0.5e6],
+  ])('keeps the written time of a step after %s became %s', async (from, to, us) => {
+    await rewriteText(draft('title: A', '  - { bookmark: One, at: 1400ms }\n'));
+    await rewriteText(recordingText(read('own')).replace(from, to));
+    expect(listTimes()).toEqual([us]);
+  });
+
+  test.each([
+    ['an injection', NODES, CRASH, '', '"crash"'],
+    ['an override', NODES, '{ bookmark: A }', 'network.loss=5%', '--set network.loss'],
+    ['an override that the student sets', NODES, '{ bookmark: A }', 'nodes=3', undefined],
+    ['a scenario for the exercise', `${NODES}, scenario: ${JSON.stringify(SCENARIO)}`, CRASH, '', undefined],
+  ])('with %s is told what its exercise leaves out, if anything', async (_, keys, entry, override, missing) => {
+    const text = draft(`exercise: { task: Try., ${keys} }`, `  - ${entry}\n`);
+    const { code, err } = await rewriteText(`${text}overrides: [${override}]\n`);
+    expect(code).toBe(0);
+    expect(/without the lesson's (.*?),/.exec(err)?.[1]).toBe(missing);
   });
 
   test('from the manual becomes a lesson, which stays the same when it is written again', async () => {
