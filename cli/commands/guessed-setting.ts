@@ -32,10 +32,16 @@ export interface Replacement {
 /** The parts that hold for the whole run, so their keys count even if the scenario does not have them. */
 const SETTINGS = ['config', 'network', 'traits'];
 
+export function isTypo(name: string, flags: readonly string[]): boolean {
+  return flags.some((flag) => similarity(name, flag, '').score === MISSPELT);
+}
+
+/** @param checksValue whether to try the value in the scenario. */
 export async function findSetting(
   { name, value = 'true' }: Guess,
   { scenario, set, flags }: CommandLine,
   context: LoadContext,
+  checksValue = true,
 ): Promise<Replacement | null> {
   const load = (more: readonly string[] = [], until?: string) =>
     loadSource(scenario ?? '', { set: [...set, ...more], until }, context).catch((error: unknown) => {
@@ -47,21 +53,23 @@ export async function findSetting(
   const systems = source === null ? [...(await context.systems()).values()] : [source.plan.system];
   const tree = treeFromRaw(source === null ? {} : toRawScenario(source));
   // A typo of a flag is more likely than a key of another name.
-  const needed = flags.some((flag) => similarity(name, flag, '').score === MISSPELT) ? SAME : SYNONYM;
+  const isFlagTypo = isTypo(name, flags);
   const best = systems
     .flatMap((system) => listPaths(scenarioSchema(system), tree, []))
     .map((path) => ({ path, score: scorePath(name, path) }))
-    .filter(({ path, score }) => score >= (path.length > 2 ? SAME : needed))
+    .filter(({ path, score }) => score >= (path.length > 2 || isFlagTypo ? MISSPELT : SYNONYM))
+    .filter(({ path, score }) => score === SAME || !isFlagTypo || !flags.includes(path[path.length - 1]))
     .sort((a, b) => b.score - a.score || a.path.length - b.path.length)
     .at(0);
   if (best === undefined) return null;
   const override = `${best.path.join('.')}=${value}`;
-  const result = source && (await load([override]));
+  const result = checksValue && source && (await load([override]));
   if (!(result instanceof InputError)) return { words: ['--set', override] };
-  if (best.score < SAME) return null;
+  if (best.score < (isFlagTypo ? SAME : MISSPELT)) return null;
   const reason = result.message.split('\n')[0].replace(/^--set \S+ /, '');
   // A run cannot be shorter than its script, but it can stop early.
-  const stops = name === 'duration' && flags.includes('until') && !((await load([], value)) instanceof InputError);
+  const stops =
+    best.path[0] === 'duration' && flags.includes('until') && !((await load([], value)) instanceof InputError);
   return {
     words: stops ? ['--until', value] : ['--set', override],
     note: `this scenario refuses --set ${override}: ${reason}`,

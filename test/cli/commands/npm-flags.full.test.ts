@@ -4,12 +4,27 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { explainSwallowedOptions, listAllOptions } from '../../../cli/commands/npm-flags.ts';
 import { createProgram } from '../../../cli/program.ts';
 import { processShell } from '../../../cli/shell/shell.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { restore } from './restore.ts';
 
-const options = listAllOptions(createProgram(processShell(), () => {}));
+/** npm acts on the first two, and leaves no trace of the next three. `--force` is never restored. */
+const KEPT_BY_NPM = ['--version', '--no-color', '--only', '--script', '--bin', '--force'];
+
+/** Each flag once, with a command that has it. */
+const lines = new Map<string, readonly string[]>();
+function addLines(command, names: readonly string[]): void {
+  const file = names.length === 0 || command.registeredArguments.length > 0 ? ['chord-ring'] : [];
+  for (const { long, short, required } of command.options)
+    for (const flag of [long, short].filter((each) => each?.startsWith('--') && !KEPT_BY_NPM.includes(each)))
+      lines.set(flag, [...names, ...file, flag, ...(required ? ['7'] : [])]);
+  for (const each of command.commands) addLines(each, [...names, each.name()]);
+}
+addLines(
+  createProgram(processShell(), () => {}),
+  [],
+);
 
 const folder = temporaryFolder();
 copyFileSync('.npmrc', join(folder, '.npmrc'));
@@ -17,14 +32,14 @@ writeFileSync(join(folder, 'package.json'), JSON.stringify({ scripts: { sim: 'no
 writeFileSync(join(folder, 'told.js'), 'console.log(JSON.stringify([process.argv.slice(2), process.env]))');
 
 // Each option starts npm twice.
-test.each(options)('--$name', ({ name, takesValue }) => {
-  const typed = ['x.yaml', `--${name}`, ...(takesValue ? ['7'] : [])];
-  const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !/^npm_/i.test(key)));
+test.each([...lines])('%s', async (_, typed) => {
+  const env = { PATH: process.env.PATH, HOME: join(folder, 'home'), npm_config_globalconfig: join(folder, 'none') };
   const run = (args: readonly string[]) => {
     const out = execFileSync('npm', ['run', 'sim', ...args], { cwd: folder, env, encoding: 'utf8' });
     const [left, told] = JSON.parse(out.trim().split('\n').at(-1) ?? '');
-    return { left, message: explainSwallowedOptions(left, options, told) };
+    return restore(left, told);
   };
-  expect(run(typed).message).toContain(`npm run sim -- ${typed.join(' ')}\n`);
-  expect(run(['--', ...typed])).toEqual({ left: typed, message: null });
+  const args = typed.join(' ');
+  expect(await run(typed)).toEqual({ args, err: expect.stringContaining(`npm run sim -- ${args}\n`) });
+  expect(await run(['--', ...typed])).toEqual({ args, err: '' });
 });
