@@ -27,6 +27,8 @@ export function readNpmFlags(env: Env): ReadonlyMap<string, readonly string[]> {
     const name = toFlagName(variable.slice('npm_config_'.length));
     const value = env[variable] || 'false';
     if (mayComeFrom(configured.get(name), value)) continue;
+    // People export a timeout in milliseconds for npm. A scenario's timeout has a unit.
+    if (name === 'timeout' && /^\d{4,}$/.test(value)) continue;
     // npm expands `--quiet` and `--view`, and joins the values of a repeated flag with empty lines.
     if (name === 'loglevel' && value === 'warn' && env.NPM_CONFIG_LOGLEVEL === undefined) flags.set('quiet', ['true']);
     else if (!isNpmSetting(name)) flags.set(name === 'viewer' ? 'view' : name, value.split('\n\n'));
