@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
+import { systems as builtIn } from '../../../protocols/registry.ts';
 import { type Context, defineMachine, defineSystem, type ProtocolTypes, type System } from '../../../sim/index.ts';
 import { sim as simulate, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { root } from '../../support/repository.ts';
@@ -18,6 +19,18 @@ async function logOf(...args: readonly string[]): Promise<readonly string[]> {
   const logged = await sim(...args);
   expect(logged.out.endsWith(out), 'the report should be the same').toBe(true);
   return logged.out.slice(0, -out.length).trimEnd().split('\n');
+}
+
+/** The log of a script among three superpeers, without the padding of its columns. */
+async function logScript(script: string, ...names: readonly string[]): Promise<readonly string[]> {
+  const scenario = join(folder, 'script.yaml');
+  const participants = 'sp: { role: superpeer, count: 3 }, a: { via: sp-1 }, b: { files: [x], via: sp-2 }';
+  writeFileSync(
+    scenario,
+    `{ system: superpeer, duration: 5s, participants: { ${participants} }, script: [ ${script} ] }`,
+  );
+  const { out } = await simulate([scenario, '--log', ...names], { systems: builtIn });
+  return out.split('\n\n')[0].trim().replace(/ +/g, ' ').split(/\n ?/);
 }
 
 describe('--log', () => {
@@ -50,6 +63,25 @@ describe('--log', () => {
   it('prints only the notes of the processes that it names', async () => {
     const all = await logOf('--log');
     expect(await logOf('--log', 'W,Z')).toEqual(all.filter((line) => !/^ *\S+ {2}X/.test(line)));
+  });
+
+  it.each([
+    ['crash: { nodes: b, restart: 1s }', ['2s * crash b, restart after 1s', '3s b starts']],
+    ['crash: [a, b]', ['2s * crash a, b', '2s a crashes', '2s b crashes']],
+    ['isolate: { nodes: b, for: 1ms }', ['2s * isolate b for 1ms', '2.001s * the fault that began at 2s ends']],
+    ['pause: any', [expect.stringMatching(/^2s \* pause any 1 \(\S+\)$/)]],
+    ['resume: b', [expect.stringMatching(/^2s \* resume b \(nothing happened: /)]],
+  ])('shows `%s`, even in the log of another process', async (fault, expected) => {
+    expect(await logScript(`{ at: 2s, ${fault} }`, 'sp-3')).toEqual(expected);
+  });
+
+  it.each([
+    ['x', ['sp-2']],
+    ['missing', ['sp-2', 'sp-3']],
+  ])('shows a search for %s, and that it is forwarded to %j', async (file, asked) => {
+    const [request, ...notes] = await logScript(`{ at: 2s, search: { node: a, resource: ${file} } }`);
+    expect(request).toBe(`2s a request: who has ${file}?`);
+    expect(notes.flatMap((line) => /forwards .* to (.*)/.exec(line)?.[1] ?? [])).toEqual(asked);
   });
 
   it('has the notes that processes make at their start', async () => {
