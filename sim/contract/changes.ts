@@ -11,6 +11,8 @@ export interface ReportedChange {
   readonly subject: string | number;
   /** The process that is given up; for a routine change, the one that is gained. */
   readonly about?: Address | undefined;
+  /** @internal The process whose loss causes a change that its return does not undo. */
+  readonly cause?: Address | undefined;
   /** A process or a text. Default: `about`. */
   readonly object?: Address | string | undefined;
   /**

@@ -6,7 +6,7 @@ import { buildTranscript, SOME_ANSWERS } from '../../sim/report/transcript.ts';
 import { loadText } from '../support/load-text.ts';
 import { runs } from '../support/long.ts';
 import { fc, test } from '../support/property.ts';
-import { listClaims, listFacts } from './story.ts';
+import { listClaims, listFacts, listReasons } from './story.ts';
 
 const GOSSIP = 'config: { t1: 2s, t2: 500ms, t3: 500ms, expiry: 12s, suspicion: 6s }';
 const SYSTEMS = {
@@ -31,7 +31,9 @@ const FAULTS = [
   'faults: { at: 5s, crash: { nodes: WHO, restart: 20s } }',
   'faults: { at: 5s, pause: { nodes: WHO, for: 20s } }',
   'faults: { at: 5s, isolate: { nodes: WHO, for: 20s } }',
+  'faults: { at: 5s, crash: { nodes: WHO, restart: 300ms } }',
   'network: { loss: 20% }',
+  'network: { loss: 20% }, faults: { at: 5s, crash: WHO }',
 ];
 const END_US = 45 * SECOND;
 
@@ -46,6 +48,35 @@ function findOutdated(lines: readonly ReactionLine[], run: Simulation): readonly
     const { address, startedAtUs } = run.world.named(line.at);
     const isCurrent = run.world.alive(address) && startedAtUs <= line.startUs;
     return isCurrent && facts.has(fact) !== holds ? formatReaction(line) : [];
+  });
+}
+
+/** Takes a new run to each line. @returns the lines whose reason disagrees with the state there. */
+function findFalseReasons(lines: readonly ReactionLine[], run: Simulation): readonly string[] {
+  const { world } = run;
+  const isHealthy = (address: number, from: number) =>
+    world.process(address).status === 'up' && !world.process(address).isLeaving && world.reachable(from, address);
+  return lines.flatMap((line) => {
+    while (run.events < line.event) run.runUntil(END_US, 1);
+    const observer = world.named(line.at).address;
+    const isTrue = listReasons(line, run).every(({ process: { name, address, status, ...process }, word }) => {
+      const replicas = allProcesses(world).filter(({ state }) => state.gateway === address);
+      return {
+        down: status === 'down',
+        left: status === 'gone',
+        paused: status === 'paused',
+        leaving: process.isLeaving,
+        unreachable: !world.reachable(observer, address),
+        moved: ['supernode', 'partner'].every((topic) => !listFacts(run).has(`${name} ${topic} ${line.at}`)),
+        restarted: process.startedAtUs > 0,
+        replicas: replicas.some(
+          (each) => !isHealthy(each.address, address) || !listFacts(run).has(`${name} replica ${each.name}`),
+        ),
+        faulty: !isHealthy(address, observer) || process.startedAtUs > 0,
+        up: isHealthy(address, observer),
+      }[word];
+    });
+    return isTrue ? [] : formatReaction(line);
   });
 }
 
@@ -75,17 +106,19 @@ describe.each(Object.entries(SYSTEMS))('%s', (system, setups) => {
   };
 
   test.prop(inputs, { numRuns: runs(Number(process.env.PEERSCOPE_CASES ?? 1) * 15) })(
-    'the reactions mention each kind of loss, and end in the final states',
+    'the reactions mention each kind of loss, give true reasons, and end in the final states',
     ({ setup, fault, role, count, seed }) => {
       const keys = `system: ${system}, seed: ${seed}, ${setup}`;
       const names = allProcesses(start(keys).world)
         .flatMap((each) => (each.role === role ? each.name : []))
         .slice(-count);
-      const run = start(`${keys}, ${fault.replace('WHO', `[${names}]`)}`);
+      const scenario = `${keys}, ${fault.replace('WHO', `[${names}]`)}`;
+      const run = start(scenario);
       const lost = findLosses(run);
       const lines = listReported(run);
       expect(findOutdated(lines, run)).toEqual([]);
       expect(findOutdated(listLatestReactions(run), run)).toEqual([]);
+      expect(findFalseReasons(listLatestReactions(run), start(scenario))).toEqual([]);
       const mentioned = lines.flatMap(listClaims).map(({ topic }) => topic);
       expect([...lost].filter((topic) => !mentioned.includes(topic))).toEqual([]);
     },
