@@ -13,7 +13,8 @@ const NPM_SETTINGS = `allow arch audit auth before bin-links ca cache cafile col
   production progress proxy python registry runtime save script strict-peer strict-ssl target unsafe
   update-notifier user userconfig version workspaces yes`.split(/\s+/);
 
-const isNpmSetting = (name: string) => NPM_SETTINGS.some((start) => name === start || name.startsWith(`${start}-`));
+const isNpmSetting = (name: string) =>
+  NPM_SETTINGS.some((start) => name === start || name.replace('.', '-').startsWith(`${start}-`));
 
 /**
  * The values of each flag, by its name in lower case. A value is `true` unless it followed a `=`,
@@ -22,10 +23,11 @@ const isNpmSetting = (name: string) => NPM_SETTINGS.some((start) => name === sta
 export function readNpmFlags(env: Env): ReadonlyMap<string, readonly string[]> {
   const configured = readNpmrcFiles(env);
   const flags = new Map<string, readonly string[]>();
-  for (const variable of Object.keys(env).sort()) {
+  const variables = { ...readDottedVariables(), ...env };
+  for (const variable of Object.keys(variables).sort()) {
     if (!/^npm_config_[a-z][\w.]*$/.test(variable)) continue;
     const name = toFlagName(variable.slice('npm_config_'.length));
-    const value = env[variable] || 'false';
+    const value = variables[variable] || 'false';
     if (mayComeFrom(configured.get(name), value)) continue;
     // People export a timeout in milliseconds for npm. A scenario's timeout has a unit.
     if (name === 'timeout' && /^\d{4,}$/.test(value)) continue;
@@ -34,6 +36,16 @@ export function readNpmFlags(env: Env): ReadonlyMap<string, readonly string[]> {
     else if (!isNpmSetting(name)) flags.set(name === 'viewer' ? 'view' : name, value.split('\n\n'));
   }
   return flags;
+}
+
+/**
+ * npm starts a script through `sh`. On Debian and Ubuntu, that shell passes on no variable with a dot
+ * in its name, so `--network.loss=5%` is only in the shell's own environment.
+ */
+function readDottedVariables(): Env {
+  const entries = orNull(() => readFileSync(`/proc/${process.ppid}/environ`, 'utf8')) ?? '';
+  const dotted = entries.matchAll(/(?:^|\0)(npm_config_\w+\.[\w.]+)=([^\0]*)/g);
+  return Object.fromEntries(Array.from(dotted, ([, name, value]) => [name, value]));
 }
 
 const toFlagName = (key: string) => key.replaceAll('_', '-').toLowerCase();
