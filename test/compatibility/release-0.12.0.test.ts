@@ -38,5 +38,6 @@ describe('a lecture of version 0.12.0', () => {
 
 test('the finding of a hunt of version 0.12.0 still fails, with its fingerprint', async () => {
   const [, fingerprint] = /fingerprint (\w+)/.exec(read('hunt/out/chord-ideal-ring.yaml'));
-  expect((await runJson(join(folder, 'hunt'), `out/chord-ideal-ring.yaml ${PIN}`, 1)).run.fingerprint).toBe(fingerprint);
+  const report = await runJson(join(folder, 'hunt'), `out/chord-ideal-ring.yaml ${PIN}`, 1);
+  expect(report.run.fingerprint).toBe(fingerprint);
 });
