@@ -23,7 +23,7 @@ async function succeed(line: string, env: Readonly<Record<string, string>> = {})
 }
 
 describe('a scenario', () => {
-  // These name no version, and today's Chord sends other probes after their partitions.
+  // These name no version, and today's Chord probes failed peers differently.
   const corrected = ['scenarios/new-setting-chord.yaml', 'scenarios/version-none.yaml'];
   test.each(Object.entries(JSON.parse(read('expected.json'))))('%s gives the same run', async (file, expected) => {
     const version = corrected.includes(file) ? ['--set', 'version=0.4.0'] : [];

@@ -4,6 +4,7 @@
 import { expect, test } from 'vitest';
 import { SECOND, Simulation } from '../../../sim/index.ts';
 import { loadText } from '../../support/load-text.ts';
+import { findLastingDamage, SYSTEMS } from './as-new.ts';
 
 function run(scenario: string): Simulation {
   const simulation = new Simulation(loadText(`{ ${scenario} }`).plan, { gauges: false });
@@ -71,4 +72,55 @@ test.each([
       script: [ { at: 60s, publish: { node: ana, area: sport, text: after } } ]`).history.at(-1).judgement.verdict ===
     'failed';
   expect([fails(''), fails('version: 0.13.0,')]).toEqual([false, true]);
+});
+
+const outage = (kind: string, nodes: string, forS: number, delayS: number, overlaps = false) => ({
+  kind,
+  nodes: nodes.split(' '),
+  forS,
+  delayS,
+  overlaps,
+});
+
+test.each([
+  {
+    system: 'chord',
+    after: 'overlapping restarts',
+    seed: 650,
+    outages: [
+      outage('crash', 'pair-1 pair-2 peer-1 peer-2 peer-3 peer-4 peer-5 peer-6', 1.5, 0.25),
+      outage('crash', 'pair-2 peer-2 peer-6', 20, 5, true),
+      outage('crash', 'pair-1 pair-2 peer-1 peer-5 peer-6', 1.5, 2, true),
+      outage('crash', 'pair-1 pair-2', 6, 1, true),
+      outage('crash', 'pair-1 peer-2 peer-4', 2, 5),
+    ],
+  },
+  {
+    system: 'news',
+    after: 'two pauses',
+    seed: 408,
+    outages: [
+      outage(
+        'pause',
+        'database standby agent1 commission1 commission2 commission1-1 commission1-2 commission2-1 user-2',
+        4,
+        2,
+      ),
+      outage('pause', 'standby arbiter commission1-2', 1.5, 1),
+    ],
+  },
+  {
+    system: 'news',
+    after: 'long delays',
+    seed: 0,
+    outages: [
+      outage('delay', 'arbiter agent2 commission2 commission1-2 commission2-1 user-1 user-2', 0.25, 1),
+      outage('delay', 'database standby arbiter agent1 commission1-1 commission2-1 user-3', 20, 0.25),
+    ],
+  },
+])('$system is as good as new after $after', ({ system, seed, outages }) => {
+  const column = SYSTEMS[system];
+  const old = { ...column, scenario: { ...column.scenario, version: '0.13.0' } };
+  expect(findLastingDamage(column, seed, outages)).toBe(null);
+  expect(findLastingDamage(old, seed, outages)).not.toBe(null);
 });
