@@ -32,14 +32,18 @@ export function verdictText(comparisons: readonly Comparison[]): string {
   const same = judged.filter(({ agreement }) => agreement === 'within');
   const open = judged.filter(({ agreement }) => agreement === 'inconclusive').length;
   if (judged.length === 0) return 'The study gives no tolerance bands for the published values.';
-  const isCensored = judged.some(({ result, measure }) => (result.estimates[measure]?.unended ?? 0) > 0);
-  if (open > 0)
-    return `Tolerance bands: ${same.length} within, ${open} inconclusive, ${judged.length - same.length - open} outside. A result is inconclusive if its mean is outside the band, but its confidence interval overlaps it${isCensored ? ', or if some runs ended before the event' : ''}:`;
+  if (open > 0) {
+    const counts = `${same.length} within, ${open} inconclusive, ${judged.length - same.length - open} outside`;
+    const censoring = judged.some(isCensored) ? ', or if some runs ended before the event' : '';
+    return `Tolerance bands: ${counts}. A result is inconclusive if its mean is outside the band, but its confidence interval overlaps it${censoring}:`;
+  }
   if (judged.length === 1)
     return same.length === 1 ? 'The result is within its tolerance band.' : 'The result is outside its tolerance band:';
   if (same.length === judged.length) return `All ${same.length} results are within their tolerance bands.`;
   return `${same.length} of ${judged.length} results are within their tolerance bands. Outside:`;
 }
+
+const isCensored = ({ result, measure }: Comparison) => (result.estimates[measure]?.unended ?? 0) > 0;
 
 function outsideText({ result, measure, published, agreement }: Comparison, { study }: Results, scale: Scale): string {
   const ours = intervalText(result.estimates[measure], scale);
