@@ -78,21 +78,25 @@ export class LogFollower<P extends ProtocolTypes> extends EnginePart<P> {
     const { engine, log } = this;
     const limitUs = Math.min(untilUs, log.untilUs);
     let handled = 0;
-    while (handled < atMost && engine.contractViolation === null) {
-      const entry = this.nextEntry;
-      const measureUs = engine.measurements.nextUs;
-      if (measureUs < this.nextUs && measureUs <= limitUs) {
-        engine.nowUs = measureUs;
-        engine.measurements.measure();
-      } else if (entry !== undefined && entry.us <= limitUs) {
-        handled++;
-        engine.followed++;
-        this.follow(entry);
-      } else {
-        engine.nowUs = Math.max(engine.nowUs, limitUs);
-        if (log.isOver && limitUs >= engine.plan.durationUs) engine.finish();
-        break;
+    try {
+      while (handled < atMost && engine.contractViolation === null) {
+        const entry = this.nextEntry;
+        const measureUs = engine.measurements.nextUs;
+        if (measureUs < this.nextUs && measureUs <= limitUs) {
+          engine.nowUs = measureUs;
+          engine.measurements.measure();
+        } else if (entry !== undefined && entry.us <= limitUs) {
+          handled++;
+          engine.followed++;
+          this.follow(entry);
+        } else {
+          engine.nowUs = Math.max(engine.nowUs, limitUs);
+          if (log.isOver && limitUs >= engine.plan.durationUs) engine.finish();
+          break;
+        }
       }
+    } catch (error) {
+      engine.recordViolation(error);
     }
     return handled;
   }
