@@ -24,8 +24,10 @@ const VERSIONS_PER_START = 1_000_000;
 function start(boot: NodeBoot, durable: NodeDisk | null, ctx: SupernodeContext): NodeState {
   const files = durable?.files ?? boot.files;
   const starts = (durable?.starts ?? 0) + 1;
-  // A start that is not saved will be counted again, so its versions stay below those of that start.
-  const version = starts * VERSIONS_PER_START - (trySave({ files, starts }, ctx) ? 0 : VERSIONS_PER_START / 2);
+  const isSaved = trySave({ files, starts }, ctx);
+  // With a full disk, the next start gets the same number. Its versions must be higher than these, or
+  // the supernode would ignore them. So this start begins halfway between the last one and that one.
+  const version = (isSaved ? starts : starts - 0.5) * VERSIONS_PER_START;
   const state: NodeState = {
     role: 'node',
     name: boot.name,

@@ -58,24 +58,55 @@ function findFurthestOwner(state: PeerState, files: readonly SharedFile[], ctx: 
 /**
  * The owner of the furthest copy is known. Compares with it, and with each owner up to this peer.
  */
-export const onOwnerFound: GoalHandlers['copies'] = (state, found, ctx) => {
-  const { owner, predecessor, candidates } = found;
+export const onOwnerFound: GoalHandlers['copies'] = (state, { key, owner, predecessor, candidates }, ctx) => {
   if (owner === null || predecessor === null) return state;
+  const owners = candidates.slice(candidates.findIndex((one) => samePeer(one, owner)));
+  if (mayEndEarly(ctx.config)) return compareAlongPartialList(state, key, owners, ctx);
+  return compareAlongList(state, predecessor, owners, ctx);
+};
+
+/** The key's predecessor has named the owners, so its successor list reaches this peer. */
+function compareAlongList(state: PeerState, predecessor: Peer, owners: readonly Peer[], ctx: ChordContext): PeerState {
+  const copies = foreignFiles(state);
+  let before = predecessor.id;
+  for (const owner of owners) {
+    if (hasOwnId(owner, state.me, ctx)) break;
+    compareArc(state, copies, before, owner, ctx);
+    before = owner.id;
+  }
+  return state;
+}
+
+/**
+ * With `resolve: list`, the peer that named the owners may be far before the key. Its list may then
+ * end before this peer, and the remaining copies need another lookup.
+ */
+function compareAlongPartialList(state: PeerState, key: number, owners: readonly Peer[], ctx: ChordContext): PeerState {
   const { me } = state;
   const copies = foreignFiles(state);
-  // With `resolve: list`, the peer that named the owner may be far before it. Its list may then end
-  // before this peer, and the remaining copies need another lookup.
-  const isPartial = mayEndEarly(ctx.config);
-  let before = isPartial ? found.key - 1 : predecessor.id;
-  for (const peer of candidates.slice(candidates.findIndex((one) => samePeer(one, owner)))) {
-    if (hasOwnId(peer, me, ctx) || (isPartial && between(before, me.id, peer.id))) return state;
-    const foreign = copies.filter(({ key }) => betweenOrLast(before, key, peer.id));
-    if (isKnown(peer)) compareWith(state, peer, foreign, true, ctx);
-    before = peer.id;
+  let before = key - 1;
+  for (const owner of owners) {
+    const hasReachedMe = hasOwnId(owner, me, ctx) || between(before, me.id, owner.id);
+    if (hasReachedMe) return state;
+    compareArc(state, copies, before, owner, ctx);
+    before = owner.id;
   }
-  const remaining = isPartial ? copies.filter(({ key }) => key !== found.key && between(before, key, me.id)) : NONE;
+  const remaining = copies.filter((file) => file.key !== key && between(before, file.key, me.id));
   return findFurthestOwner(state, remaining, ctx);
-};
+}
+
+/** Compares the copies whose keys are in (before, owner] with their owner. */
+function compareArc(
+  state: PeerState,
+  copies: readonly SharedFile[],
+  before: number,
+  owner: Peer,
+  ctx: ChordContext,
+): void {
+  if (!isKnown(owner)) return;
+  const inArc = copies.filter(({ key }) => betweenOrLast(before, key, owner.id));
+  compareWith(state, owner, inArc, true, ctx);
+}
 
 /** The peer itself, or padding in its place. */
 const hasOwnId = versioned((peer: Peer, me: Peer, _ctx: ChordContext) => peer.id === me.id, legacy.hasOwnId);

@@ -288,9 +288,15 @@ function readWithCursor(
   const { epoch } = cursor;
   const sent = readUpTo(tables, area, user);
   const known = get(tables.marks, memberKey(area, user))?.cursor ?? { epoch: 0, received: sent };
+  // Cursors may arrive out of order, and may be ahead of an area that was deleted and added again.
   const received = Math.max(known.received, Math.min(cursor.received, sent));
+  // Rule 2: in another epoch, what was sent and not received is unread again.
   const mark = epoch === known.epoch ? sent : received;
-  const answer = { ...select(tables, read, config, mark), after: { epoch, received: mark > received ? mark : 0 } };
+  // Rule 1: the client holds this result back until it has the earlier news.
+  const isEarlierNewsInFlight = mark > received;
+  const after = { epoch, received: isEarlierNewsInFlight ? mark : 0 };
+  const answer = { ...select(tables, read, config, mark), after };
+  // Rule 3: a read of an earlier epoch marks nothing.
   if (epoch < known.epoch) return { tables, answer };
   const row = { area, user, upTo: answer.markUpTo ?? mark, cursor: { epoch, received } };
   return { tables: { ...tables, marks: put(tables.marks, memberKey(area, user), row) }, answer };
