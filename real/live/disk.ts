@@ -26,8 +26,24 @@ export function readSaved<T>(file: string): T | null {
   }
 }
 
-/** The kinds of value in the data that JSON cannot restore, such as `Map` or `NaN`, each with a key that has one. */
-export function findJsonLosses(data: unknown): ReadonlyMap<string, string> {
+/**
+ * Returns a check for each save, which warns once of each kind of value that JSON cannot restore.
+ * Such data is still saved, because the program may not need that part after a restart.
+ */
+export function createLossCheck(warn: (text: string) => void): (data: unknown) => void {
+  const reported = new Set<string>();
+  return (data) => {
+    for (const [kind, key] of findJsonLosses(data)) {
+      if (reported.has(kind)) continue;
+      const loss = `a restart will lose saved data: JSON cannot restore the ${kind} in "${key}"`;
+      warn(`${loss}. Use arrays, plain objects and null`);
+      reported.add(kind);
+    }
+  };
+}
+
+/** The kinds of such values, as `Map` or `NaN`, each with a key that has one. */
+function findJsonLosses(data: unknown): ReadonlyMap<string, string> {
   const losses = new Map<string, string>();
   JSON.stringify({ data }, function (this: Record<string, unknown>, key, converted) {
     // An undefined field reads the same when it is missing. In an array, it becomes null.

@@ -21,7 +21,7 @@ import {
   readClockUs,
   type ToParticipant,
 } from './channel.ts';
-import { readSaved, writeDurably } from './disk.ts';
+import { createLossCheck, readSaved, writeDurably } from './disk.ts';
 import { Endpoint } from './endpoint.ts';
 import { Host, type HostStep } from './host.ts';
 import { HttpError, type JsonResponse, LIMITS, readJson } from './http.ts';
@@ -69,6 +69,7 @@ class Participant {
   /** What the log says about the current start; null at time 0, which needs no line. */
   private started: { readonly seed: number } | null = null;
   private hasWarned = false;
+  private readonly checkLosses = createLossCheck((text) => tell({ kind: 'warning', text }));
 
   constructor(plan: Plan, { network, folder, speed, group }: NetworkSetup, self: Address, role: string) {
     const { system, config } = plan;
@@ -128,7 +129,10 @@ class Participant {
   private commit(step: HostStep): void {
     const line = this.toLine(step);
     try {
-      if (step.saves) writeDurably(this.savedFile, { durable: step.saves.value, line } satisfies SavedFile);
+      if (step.saves) {
+        this.checkLosses(step.saves.value);
+        writeDurably(this.savedFile, { durable: step.saves.value, line } satisfies SavedFile);
+      }
       if (line !== null) this.append(line);
     } catch (error) {
       // The step's messages must not leave. The coordinator sees the exit, and ends the run.

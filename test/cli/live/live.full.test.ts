@@ -265,6 +265,12 @@ test.each(['onDatagram', 'onRequest', 'onReply'])(
   },
 );
 
+test('a process that saves a Map gets a warning, because a restart reads JSON', async () => {
+  const network = await startWithHandler('onDatagram: (state, _input, ctx) => (ctx.save({ votes: new Map() }), state)');
+  await eventually('the warning is printed', () => network.printed().includes('Map in "votes"'));
+  expect((await network.end('SIGINT')).code).toBe(0);
+});
+
 test.each([
   ['exits', 'process.exit(0)'],
   [
