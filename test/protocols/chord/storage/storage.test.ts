@@ -166,3 +166,34 @@ describe('what a peer shares', () => {
     }
   });
 });
+
+// The limits of "last writer wins" that the page of Chord names.
+describe('an earlier upload of a name replaces a later one', () => {
+  const verdictAfter = (faults: readonly object[]) => {
+    const script = [
+      { at: '1m', upload: { node: '5', ...fileArgs(20) } },
+      { at: '1m30s', upload: { node: '45', ...fileArgs(20) } },
+      { at: '5m', download: { node: '35', ...fileArgs(20) } },
+    ];
+    const run = simulate(chord, { duration: '6m', config: { idBits: 6, ids: IDS }, faults, script }).finish();
+    return run.simulation.history.at(-1).judgement.verdict;
+  };
+
+  test.each([
+    ['40s', 'stale'],
+    ['20s', 'correct'],
+  ])('only if its `store` arrives after the later one: a delay of %s gives %s', (by, verdict) => {
+    expect(verdictAfter([{ at: '59s', delayMessage: { message: 'store', from: '5', by } }])).toBe(verdict);
+  });
+
+  test.each([
+    ['1m', 'stale'],
+    ['10s', 'correct'],
+  ])(
+    'across a partition, only if its clock is further ahead than the uploads are apart: %s gives %s',
+    (by, verdict) => {
+      const partition = { at: '5s', partition: { between: [['5', '15', '25'], 'rest'], for: '2m' } };
+      expect(verdictAfter([{ at: '1s', skew: { nodes: '5', by } }, partition])).toBe(verdict);
+    },
+  );
+});
