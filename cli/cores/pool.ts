@@ -15,6 +15,12 @@ import { type EndSignal, type Shell, withSignalHandler } from '../shell/shell.ts
 /** How often a task is attempted if its thread crashes. */
 const MAX_ATTEMPTS = 3;
 
+/**
+ * Node gives a thread with a full heap 16 MiB more, in which it must end. With Node 24's larger young
+ * generation, one scavenge can promote more than that, and abort the whole process. This is Node 20's.
+ */
+const YOUNG_GENERATION_MIB = 48;
+
 export interface PoolOptions<Task, Result> {
   readonly workers: number;
   /** The module whose default export runs one task. */
@@ -45,6 +51,7 @@ export class Pool<Task, Result> {
       maxThreads: workers,
       execArgv: [...MODULE_OPTIONS],
       workerData: data,
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MIB },
     });
     // The error of a thread without a task, or a result that arrives after `close`.
     this.piscina.on('error', (error) => {

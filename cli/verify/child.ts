@@ -6,6 +6,7 @@ import { systems as known } from '../../protocols/registry.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { digestRun, type RunDigest } from '../../sim/tools/compare/run-digest.ts';
 import { EXIT } from '../shell/exit-code.ts';
+import { tuneV8 } from '../shell/v8.ts';
 
 export interface TrackRequest {
   readonly file: string;
@@ -20,6 +21,7 @@ export type TrackResponse = { readonly track: RunDigest } | { readonly error: st
 
 onOutOfMemory(() => process.exit(EXIT.wrongInput));
 const systems = await addOwnSystems(known, JSON.parse(process.argv[2]));
+tuneV8();
 
 process.on('message', (request: TrackRequest) => {
   // The parent process may have found a difference itself and ended.
