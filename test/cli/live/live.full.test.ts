@@ -268,7 +268,7 @@ test.each(['onDatagram', 'onRequest', 'onReply'])(
 test('a process that saves a Map gets a warning, because a restart reads JSON', async () => {
   const network = await startWithHandler('onDatagram: (state, _input, ctx) => (ctx.save({ votes: new Map() }), state)');
   await eventually('the warning is printed', () => network.printed().includes('Map in "votes"'));
-  expect((await network.end('SIGINT')).code).toBe(0);
+  expect(await network.end('SIGINT')).toMatchObject({ code: 130, report: { breakdown: null } });
 });
 
 test.each([
