@@ -4,7 +4,7 @@
 study: How many sites does a rumor miss? (push, feedback, counter)
 source: "Demers et al.: Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, table 1"
 scenario: ../../papers/gossip-rumor-k1.yaml
-set: { sample: 1m }
+set: { config.updates: once, sample: 1m }
 vary: { k: { config.rumor.k: [1, 2, 3, 4, 5] } }
 repeat: 300
 published:

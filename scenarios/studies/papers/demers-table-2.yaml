@@ -4,7 +4,7 @@
 study: How many sites does a rumor miss? (push, blind, coin)
 source: "Demers et al.: Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, table 2"
 scenario: ../../papers/gossip-rumor-blind-coin.yaml
-set: { duration: 400s, sample: 400s }
+set: { config.updates: once, duration: 400s, sample: 400s }
 vary: { k: { config.rumor.k: [1, 2, 3, 4, 5] } }
 repeat: 300
 published:

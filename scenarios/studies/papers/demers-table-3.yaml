@@ -4,7 +4,7 @@
 study: How many sites does a rumor miss? (pull, feedback, counter)
 source: "Demers et al.: Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, table 3"
 scenario: ../../papers/gossip-rumor-pull.yaml
-set: { sample: 1m }
+set: { config.updates: once, sample: 1m }
 vary: { k: { config.rumor.k: [1, 2, 3] } }
 repeat: 300
 published:
