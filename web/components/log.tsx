@@ -24,7 +24,7 @@ const kinds = () =>
 
 /** The filter text has the dashboard's syntax. The other two fields edit parts of it. */
 export function Filter({ page, filter, onFilter }: FilterProps) {
-  const { filterError, inspected } = page;
+  const { filterError, inspected, logStartUs } = page;
   const part = (name: string) => new RegExp(`(?:^|\\s)${name}:(\\S*)`).exec(filter)?.[1] ?? '';
   const set = (name: string, value: string) => {
     const rest = filter.replace(new RegExp(`(^|\\s)${name}:\\S*`), '').trim();
@@ -59,6 +59,9 @@ export function Filter({ page, filter, onFilter }: FilterProps) {
         </label>
       )}
       {filterError !== null && <p className="bad">{filterError}</p>}
+      {filter !== '' && logStartUs !== null && (
+        <p className="hint">{t('The log has only the events since {time}.', { time: formatClock(logStartUs) })}</p>
+      )}
     </div>
   );
 }

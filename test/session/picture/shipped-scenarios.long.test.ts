@@ -29,6 +29,7 @@ function witness(plan: Plan) {
     gauges: false,
     observer: {
       input: (process, input) => 'from' in input && 'message' in input && note(input.from, process, input.message),
+      effect: (process, { kind, target, value }) => ['send', 'request'].includes(kind) && note(process, target, value),
       dropped: ({ from, to, message }) => note(from, to, message),
     },
   });

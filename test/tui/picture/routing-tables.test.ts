@@ -44,3 +44,11 @@ it('an overview without room for all tables keeps those with a mark', () => {
     '2 3→3 ▸5→6',
   ]);
 });
+
+it.each([
+  [['alice', 'roberto'], 'i[al…][ro…]'],
+  [['server-1', 'server-2'], 'i[…-1][…-2]'],
+])('the long names %j stand above their own tables, and differ', (names, heading) => {
+  const tables = [tableOf(0, [1, 3]), tableOf(1, [3, 3])];
+  expect(toText(drawOverview(tables, (i) => names[i], { columns: 30, rows: 3 }).lines)[0]).toBe(heading);
+});

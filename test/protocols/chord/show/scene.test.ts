@@ -3,8 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../../../protocols/chord/index.ts';
 import type { ChordTypes, Operation } from '../../../../protocols/chord/types.ts';
+import { plainText } from '../../../../session/picture/legend.ts';
 import type { Arrow, Scene, SceneFocus, ViewFocus } from '../../../../sim/protocol.ts';
 import { sections } from '../../../support/protocols/words.ts';
+import { at, openScenario } from '../../../support/ui/open-scenario.ts';
 import { files } from '../peers.ts';
 import { DOWN, found, type Moment, recordOf, routeTo, worldOf } from '../stub-world.ts';
 
@@ -143,4 +145,41 @@ test('a member without a successor counts as wrong, and a newcomer does not', ()
   const factsOf = (peers: Moment['peers']) => sceneOf({ peers }).facts?.join();
   expect(factsOf({ 16: { list: [] } })).toContain('1 wrong successor');
   expect(factsOf({ 0: { list: [17] }, 16: { phase: 'joining', list: [] } })).not.toContain('wrong successor');
+});
+
+describe('after a fault', () => {
+  function openRing(keys: string, time: string) {
+    const run = openScenario(`{ system: chord, duration: 5m, ${keys},
+      config: { idBits: 6, ids: [2, 9, 16, 23, 30, 36, 45, 52, 57, 61], routeBy: fingers } }`);
+    run.press(...at(time));
+    return run;
+  }
+  const listUsed = (run) => run.view().scene.tables[0].rows.flatMap(({ isUsed, cells }) => (isUsed ? cells[0] : []));
+
+  test('a repaired finger is not marked as used by an earlier lookup', () => {
+    // Peer 2 finds its finger 36 dead, and takes 45 from its successor list. Later, 45 replaces that finger.
+    const run = openRing('script: { at: 2s, lookup: { node: 2, key: 50 } }, faults: { at: 1.9s, crash: 36 }', '4s');
+    expect(listUsed(run)).toEqual([]);
+    run.press(...at('4m'));
+    expect(run.view().scene.tables[0].rows[5].cells[2]).toBe('45');
+    expect(listUsed(run)).toEqual([]);
+  });
+
+  test('a peer that has restarted and is joining is not called failed', () => {
+    const run = openRing('faults: { at: 1s, crash: { nodes: 9, restart: after 10ms } }', '1005ms');
+    run.select('2');
+    const readSuccessor = () => plainText(Object.fromEntries(run.view().scene.card).Successor);
+    expect(readSuccessor()).toBe('9 (failed)');
+    run.press(...at('1020ms'));
+    expect(readSuccessor()).toBe('9 (joining)');
+  });
+
+  test('each wrong successor that the heading counts has a link between two drawn nodes', () => {
+    const run = openScenario(`{ system: chord, nodes: 48, duration: 1m, config: { idBits: 10, stabilize: 30s },
+      faults: { at: 1s, crash: any 6 } }`);
+    run.press(...at('5s'));
+    const { facts, links, marks } = run.view().scene;
+    const drawn = links.filter(({ kind, to }) => kind === 'wrong' && marks.some(({ process }) => process === to));
+    expect(facts.map(plainText)).toContain(`${drawn.length} wrong successors`);
+  });
 });

@@ -40,3 +40,14 @@ test('a crashed peer is replaced in the read set', () => {
   expect(scene.sets[1].members).toHaveLength(2);
   expect(scene.sets[1].members).not.toContain(4);
 });
+
+test('the rule uses the configured W, although a write has reached more peers after a timeout', () => {
+  const run = openScenario(`{ system: gossip, nodes: 5, duration: 30s, config: { strategy: none },
+    network: { requests: { transport: udp } }, faults: { at: 0.5s, dropMessage: { message: write } },
+    script: [{ at: 1s, publish: { node: n0, quorum: 2 } }, { at: 19s, filesOf: { node: n4, peer: n0, quorum: 2 } }] }`);
+  run.press(...at('25s'));
+  const { sets, facts, detail } = run.view().scene;
+  expect(sets[0].members.length).toBeGreaterThan(3);
+  expect(facts.map(plainText)).toContain('W = 2');
+  expect(plainText(detail)).not.toContain('always overlap');
+});

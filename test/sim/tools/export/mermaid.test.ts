@@ -3,7 +3,7 @@ import { indices } from '../../../../sim/base/collections.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { mermaidDiagram } from '../../../../sim/tools/export/mermaid.ts';
 import type { Timeline } from '../../../../sim/tools/export/timeline.ts';
-import { EMPTY, operationAt, played, playedBy, QUIET } from './timelines.ts';
+import { EMPTY, operationAt, played, playedBy, QUIET, STUCK_LOOKUP } from './timelines.ts';
 
 const { simulation: ten } = played(`nodes: 10, ${QUIET}`);
 
@@ -71,4 +71,10 @@ test.each(['wrap:x', 'nowrap:x', 'long'.repeat(20)])('the name of the participan
 test.each(['lifestyle:2024#1.txt', 'classDef a:b:c;d', '$$x$$'])('the name of the file %s stays whole', (label) => {
   const { lines } = mermaidDiagram({ ...EMPTY, incidents: [{ us: 0, label }], operations: [operationAt(0)] }, ten);
   expect(decode(lines[2]).slice(-label.length)).toBe(label);
+});
+
+test('an operation that has not ended has a note, and is not called aborted', () => {
+  const { timeline, simulation } = played(STUCK_LOOKUP, 2 * SECOND, 'chord');
+  const notes = mermaidDiagram(timeline, simulation).lines.filter((line) => /Note.*(lookup|aborted)/.test(line));
+  expect(notes).toEqual([expect.stringMatching(/lookup.*77/)]);
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Simulation } from '../../../../sim/index.ts';
 import { perfettoLines } from '../../../../sim/tools/export/perfetto.ts';
 import type { Timeline } from '../../../../sim/tools/export/timeline.ts';
-import { EMPTY, operationAt, played, QUIET } from './timelines.ts';
+import { EMPTY, operationAt, played, QUIET, STUCK_LOOKUP } from './timelines.ts';
 
 const { simulation: ten } = played(`nodes: 10, ${QUIET}`);
 
@@ -54,4 +54,21 @@ describe('for Perfetto', () => {
       [4, { value: 8 }],
     ]);
   });
+});
+
+test('a message that has waited at a paused process has an arrow from the step that sent it', () => {
+  const keys = 'nodes: 3, config: { t1: 1s, t2: 200ms }, faults: { at: 1.5s, pause: { nodes: n1, for: 1s } }';
+  const { timeline, simulation } = played(keys, 0, 'gossip');
+  const events = eventsOf(timeline, simulation);
+  const resumed = events.filter(({ ts }) => Math.floor(ts) === 2_500_000);
+  const ids = resumed.filter(({ ph }) => ph === 'f').map(({ id }) => id);
+  const starts = events.filter(({ ph, id, ts }) => ph === 's' && ids.includes(id) && ts > 1_000_000);
+  expect(starts.length).toBeGreaterThan(0);
+  expect(starts).toHaveLength(resumed.filter(({ ph, args }) => ph === 'X' && args.what.includes('→')).length);
+});
+
+test('an operation that has not ended is pending until the end of the export', () => {
+  const { timeline, simulation } = played(STUCK_LOOKUP, 0, 'chord');
+  const slice = eventsOf(timeline, simulation).find(({ args }) => args?.verdict);
+  expect(slice).toMatchObject({ ts: 2_000_000, dur: 1_000_000, args: { verdict: 'pending' } });
 });

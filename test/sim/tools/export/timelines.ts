@@ -15,6 +15,8 @@ export function played(keys: string, fromUs = 0, system = 'greeters') {
 }
 
 export const QUIET = 'config: { beat: 1m }';
+export const STUCK_LOOKUP =
+  'nodes: 4, faults: { at: 1s, pause: n1 }, script: { at: 2s, lookup: { node: n1, key: 77 } }';
 export const EMPTY: Timeline = { fromUs: 0, only: null, steps: [], losses: [], incidents: [], operations: [] };
 
 /** By default it has no end. */
