@@ -3,10 +3,11 @@
  * another output, and it replaces an existing file only if the user agrees. Devices and pipes need
  * no protection.
  */
-import { lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
-import { InputError, orNull } from '../../platform/process/errors.ts';
+import { accessSync, constants, lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve, sep } from 'node:path';
+import { describeWriteFailure, InputError, orNull, tryOrExplain } from '../../platform/process/errors.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
 import type { Shell } from '../shell/shell.ts';
 import { ask } from '../shell/terminal.ts';
 
@@ -56,11 +57,12 @@ export class Outputs {
   /**
    * The target that an option names, or null without one. Asks before it replaces a file.
    * @param kind what will be written: `trace`.
-   * @throws InputError if it may not be written there.
+   * @throws InputError if it may not or cannot be written there.
    */
   async reserve(option: string, path: string | undefined, kind: string): Promise<OutputTarget | null> {
     if (path === undefined) return null;
     const target = this.resolve(path, kind, `${option}: `);
+    tryOrExplain(`${option}: ${path} cannot be written`, () => checkWritable(target), describeWriteFailure);
     if (target.holds === 'file' && !this.force) await this.confirmReplace(target, option);
     this.protect(target, kind);
     return target;
@@ -86,6 +88,23 @@ export class Outputs {
     throw new InputError(`${path} stays as it is; nothing was run`);
   }
 }
+
+/** Many outputs are written only after the run, when an error would lose its results. */
+function checkWritable({ file, holds }: OutputTarget): void {
+  if (statOrNull(file)?.isDirectory()) throw Object.assign(new Error('it is a directory'), { code: 'EISDIR' });
+  // The separator makes it fail if the folder is a file.
+  if (holds !== 'other' && !isWritable(file)) accessSync(dirname(file) + sep, constants.W_OK);
+}
+
+/** For a folder that is created only if a run fails. A run that passes does not need it, so this is no error. */
+export function warnOfUnwritableFolder(option: string, path: string, { env, err }: Shell): void {
+  let nearest = resolveUserPath(path, env);
+  while (statOrNull(nearest) === null && dirname(nearest) !== nearest) nearest = dirname(nearest);
+  if (!isWritable(nearest + sep))
+    err.write(`${option}: ${escapeLine(path)} cannot be written, so no run can be saved\n`);
+}
+
+export const isWritable = (file: string): boolean => orNull(() => accessSync(file, constants.W_OK)) !== null;
 
 /** False without a terminal. */
 export async function confirm(question: string, { terminal }: Shell): Promise<boolean> {

@@ -29,7 +29,7 @@ export function renderHtmlFile(title: string, run: RunData | null, { page, engin
       'img-src data: blob:',
       'worker-src blob:',
     ],
-    attributes: languagesAttribute(),
+    attributes: ` data-version="${packageJson.version}"${languagesAttribute()}`,
     head: `<style>${style}</style>`,
     // The translations come last, so that an English UI does not wait for them.
     body: `${ROOT}

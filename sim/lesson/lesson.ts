@@ -62,6 +62,8 @@ export type LessonAction =
   | { readonly kind: 'choose'; readonly text: string }
   | { readonly kind: 'set'; readonly key: string; readonly value: SettingValue }
   /** The runs of an attempt have ended. */
+  /** The student has worked on the same lesson in another window. */
+  | { readonly kind: 'adopt'; readonly work: StudentProgress }
   | { readonly kind: 'tried'; readonly result: Attempt }
   /** Resets the progress, draws new numbers for typed questions, and goes to the first step. */
   | { readonly kind: 'again' };
@@ -203,6 +205,8 @@ function applyAction(lesson: Lesson, state: LessonState, action: LessonAction): 
     }
     case 'tried':
       return { ...state, work: { ...work, tries: [...work.tries, action.result] } };
+    case 'adopt':
+      return { ...state, work: action.work };
     case 'again': {
       // The student may have seen the answers for the old seed.
       const seed = hasTypedQuestions(lesson) && { seed: deriveSeed(work.seed ?? DEFAULT_SEED) };

@@ -11,7 +11,7 @@ import { CodeDiff } from './code.tsx';
 import { Exercise } from './exercise.tsx';
 import { Markup } from './markup.tsx';
 import { NextLessonLink, nextLessonUrl } from './next.tsx';
-import { saveWork } from './progress.ts';
+import { followWork, saveWork } from './progress.ts';
 import { Question, scoreText } from './question.tsx';
 import { Results } from './results.tsx';
 import { Steps } from './steps.tsx';
@@ -31,7 +31,7 @@ interface TeachingProps extends LessonProps {
 
 export function Lesson({ page, lesson, act, isOwn, figure }: TeachingProps) {
   const { stop, isOver, exercise, next } = lesson;
-  useProgress(lesson, isOwn);
+  useProgress(lesson, isOwn, act);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only keeps a key from the page
     <div className="teaching" onKeyDown={leaveSpaceToButtons}>
@@ -92,12 +92,14 @@ function Caption({ page: { nowUs, scene } }: Pick<LessonProps, 'page'>) {
 }
 
 /** Stores the student's progress, and navigates to the next lesson on request. */
-function useProgress({ id, work, leaves, next }: LessonView, isOwn: boolean): void {
+function useProgress({ id, work, leaves, next }: LessonView, isOwn: boolean, act: Act): void {
   // Each frame has a new object, so its JSON is compared instead.
   const text = JSON.stringify(work);
   useEffect(() => {
     if (isOwn) saveWork(id, JSON.parse(text));
   }, [id, text, isOwn]);
+  const adopt = useEffectEvent((work: LessonView['work']) => act({ kind: 'lesson', step: { kind: 'adopt', work } }));
+  useEffect(() => (isOwn ? followWork(id, adopt) : undefined), [id, isOwn]);
   const leave = useEffectEvent(() => {
     const url = nextLessonUrl(next);
     if (url !== null) location.assign(url);

@@ -1,13 +1,14 @@
 import fs, { mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { incompleteLines } from '../../../cli/files/incomplete.ts';
-import { Outputs, parseDescriptor, resolveTarget } from '../../../cli/files/outputs.ts';
+import { Outputs, parseDescriptor, resolveTarget, warnOfUnwritableFolder } from '../../../cli/files/outputs.ts';
 import { writeTo } from '../../../cli/files/write.ts';
-import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { messageOf, withShell, writeFiles } from '../../support/cli/outside.ts';
 import { needs } from '../../support/needs.ts';
 import { answering } from '../answering.ts';
+import { customGreeters } from '../custom-greeters.ts';
 
 const root = realpathSync(temporaryFolder());
 let folder = '';
@@ -86,4 +87,27 @@ test('an incomplete file is told with the part that is good', () => {
     'a.part is incomplete: the disk is full. It is valid for its first 1.5 s.',
     'a.part is incomplete: the disk is full. It is valid up to event 1,200, at 3s. a was not changed.',
   ]);
+});
+
+describe.each(['missing/file', 'old/file', '.'])('the output %s, which cannot be written,', (path) => {
+  test.each([
+    ...['trace', 'record', 'page', 'junit', 'histogram', 'requests', 'gauges'].map((name) => `run --${name}`),
+    ...['export --perfetto', 'export --shiviz', 'export --mermaid', 'shrink --out', 'page --out'],
+  ])('is refused before "%s" starts a process', async (line) => {
+    writeFiles(folder, { 'a.yaml': 'system: greeters\nnodes: 2\nduration: 3s\n' });
+    const [command, option] = line.split(' ');
+    const onInput = vi.fn();
+    const setting = { env: { INIT_CWD: folder }, systems: customGreeters(onInput) };
+    const { code, err } = await sim([command, 'a.yaml', option, path], setting);
+    expect([code, err]).toEqual([2, expect.stringContaining(`${option}: ${path} cannot be written`)]);
+    expect(onInput).not.toHaveBeenCalled();
+  });
+});
+
+test.each([
+  ['new/folder', false],
+  ['old/folder', true],
+])('the folder %s for failures gets a warning: %s', async (path, isWarned) => {
+  const { err } = await inShell(async (shell) => warnOfUnwritableFolder('--out', at(path), shell));
+  expect(err.includes('cannot be written')).toBe(isWarned);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { isEarlier } from '../../../sim/scenario/version.ts';
+import { isEarlier, pinVersion } from '../../../sim/scenario/version.ts';
 
 test.each([
   ['0.3.9', '0.4.0', true],
@@ -35,3 +35,12 @@ test.each(['0.1', '0.8', '0.10'])(
     expect(listUncorrected('version: 0.5')).not.toEqual(expected);
   },
 );
+
+test.each([
+  ['', '0.13.0'],
+  ['0.12.0', '0.12.0'],
+  ['0.14.0', '0.13.0'],
+])('a run that 0.13.0 stored with `--set version=%s` replays as version %s', (given, version) => {
+  const run = { engine: '0.13.0', scenario: { text: 'version: 0.5.0' }, overrides: [`version=${given}`] };
+  expect(pinVersion(run).overrides.at(-1)).toBe(`version=${version}`);
+});
