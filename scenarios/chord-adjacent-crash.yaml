@@ -1,9 +1,9 @@
-# Shows: two neighbours crash at the same time. With one successor per peer the ring breaks, and downloads fail forever.
+# Shows: two neighbours crash at the same time. Without stabilization the ring stays broken, and downloads fail forever.
 # Look at: peer 16 after one minute. Its successor 32 and the next peer, 48, are dead. It pings its other fingers and
 #   chooses the nearest live one: 80. But 64 is live too, and no peer points to it any more.
 # Expect: the files of 32 and 48 are lost, because no other peer had them. The files of 64 still exist, but peers that
-#   ask for them are told that there is no such file. With `--set variant=paper` (chord-adjacent-crash-paper.yaml) the
-#   successor list leads on to 64, the replicas are on the right peers, and no file is missing.
+#   ask for them are told that there is no such file. With `--set variant=paper` (chord-adjacent-crash-paper.yaml)
+#   stabilization leads 16 to 64, and the replicas save the files of 32 and 48.
 title: Two neighbours crash together
 system: chord
 variant: described

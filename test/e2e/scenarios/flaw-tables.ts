@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { formatDuration } from '../../../sim/base/time.ts';
-import { eachNth, isLong } from '../../support/long.ts';
+import { eachNth, isFull, isLong } from '../../support/long.ts';
 import type { Runner } from './runner.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -44,6 +44,20 @@ function measureSymptom(symptom: string, { operations, expectations, violations 
   return violations.some(({ property }) => property === name) ? 'violated' : 'holds';
 }
 
+/** The runs of a control experiment: several seeds, or several times of a crash if the scenario draws nothing. */
+function listTrials(file: string): readonly (readonly string[])[] {
+  if (file.endsWith('news-unread-lost.yaml')) return ['10.65s', '10.87s'].map((at) => ['--set', `script.2.at=${at}`]);
+  return ['1', '2', '3', '4', '5'].map((seed) => ['--seed', seed]);
+}
+
+/** Their pages say below the table that these fixes make a symptom rare, but not impossible. */
+const MITIGATIONS = ['`retriesQueries`', '`pingsPeers`'];
+
+/** A part of a fix may need another setting to run at all: a single successor holds only one further replica. */
+const WITHOUT = { 'traits.keepsSuccessorList=true': ['config.replicas=2'] };
+
+const toNumber = (symptom) => ({ holds: 0, violated: 1 })[symptom] ?? Number.parseFloat(symptom);
+
 export function testFlawTables(run: Runner): void {
   test('the pages of the systems list more than 20 flaws with a symptom', () => {
     expect(rows.length).toBeGreaterThan(20);
@@ -59,6 +73,30 @@ export function testFlawTables(run: Runner): void {
         return measureSymptom(symptom, (await run(file, flags)).report);
       };
       expect(`${await measure([])} → ${await measure(fixesIn(fix))}`).toBe(change);
+    },
+  );
+
+  const controlled = rows.filter(({ fix }) => isFull || (isLong && fixesIn(fix).length > 1));
+
+  test.each(controlled)(
+    'in $file, the fix $fix removes the flaw in several runs, and no part of it does',
+    async ({ file, given, fix, symptom, change }) => {
+      const measure = async (edits: readonly string[]) => {
+        const flags = [...givenIn(given), ...edits].flatMap((edit) => ['--set', edit]);
+        let sum = 0;
+        for (const trial of listTrials(file))
+          sum += toNumber(measureSymptom(symptom, (await run(file, [...flags, ...trial])).report));
+        return sum;
+      };
+      const [before, after] = change.split(' → ').map(toNumber);
+      const [edits, flawed] = [fixesIn(fix), await measure([])];
+      // Where the table admits a remainder, its share may vary with the seed.
+      const allowed = after === 0 && !MITIGATIONS.includes(fix) ? 0 : flawed * (after / before + 0.1);
+      expect(await measure(edits)).toBeLessThanOrEqual(allowed);
+      for (const omitted of edits) {
+        const part = edits.filter((edit) => edit !== omitted).concat(WITHOUT[omitted] ?? []);
+        expect(part.length === 0 ? flawed : await measure(part), `without ${omitted}`).toBeGreaterThan(allowed);
+      }
     },
   );
 }

@@ -3,6 +3,7 @@ import { news } from '../../../../protocols/news/index.ts';
 import type { GatewayState } from '../../../../protocols/news/state.ts';
 import type { NewsTypes } from '../../../../protocols/news/types.ts';
 import { MILLISECOND, type ProcessSpec, SECOND } from '../../../../sim/index.ts';
+import { runText } from '../../../support/load-text.ts';
 import { isLong } from '../../../support/long.ts';
 import { FIRST } from '../../../support/protocols/first.ts';
 import { at, crash } from '../../../support/protocols/runs.ts';
@@ -160,4 +161,11 @@ describe('churn', () => {
     expect(run.broken).toEqual([]);
     expect(run.simulation.world.size).toBeGreaterThan(25);
   });
+});
+
+test.each(['described', 'hardened'])('in %s, scaling down after a crash keeps a running replica', (variant) => {
+  const { history } = runText(`{ system: news, variant: ${variant}, duration: 35s, config: { areas: [sport] },
+    participants: { ana: {}, desk: { role: node, replicas: 3 } },
+    script: [{ at: 3s, crash: desk-1 }, { at: 6s, scale: { desk: 1 } }, { at: 12s, publish: { node: ana, area: sport } }] }`);
+  expect(history).toMatchObject([{ judgement: { verdict: 'correct' } }]);
 });
