@@ -38,6 +38,7 @@ const SETUPS = {
       search: { node: hub, resource: file },
       searchMany: { node: hub, resources },
       alive: { node: hub },
+      evaluate: { node: hub },
     },
     // "Crossed responses": the second response for a file with two holders is taken for the next file.
     isKnownFlaw: ({ outcome: { findings = [] } }, requests) => {

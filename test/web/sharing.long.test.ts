@@ -16,12 +16,11 @@ const RING = `{ system: chord, duration: 30s, config: { idBits: 6, ids: [2, 16, 
 const press = (page, name) => page.locator('button', { hasText: name }).first().dispatchEvent('click');
 
 describe.skipIf(executablePath === undefined)('two tabs', () => {
-  let server;
-  let context;
+  let server = null;
+  let context = null;
   beforeAll(async () => {
     server = await serve(await site(), 0);
     context = (await newTab(await sharedBrowser(), { reducedMotion: 'reduce' }, LOCAL)).page.context();
-    context.setDefaultTimeout(15000);
   });
   afterAll(async () => {
     await closeTabs();

@@ -2,6 +2,7 @@ import fs, { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runProgram } from '../../../cli/program.ts';
+import { systems as builtIn } from '../../../protocols/registry.ts';
 import { inShell, type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { customGreeters } from '../custom-greeters.ts';
@@ -62,4 +63,18 @@ test('several scenarios end at a signal', async () => {
     out: '',
     err: '',
   });
+});
+
+test.each([
+  ['faults: [{ at: 1s, crash: n1 }, { at: 2s, crash: n1 }]', 'was not running'],
+  ['expect: { ordered ring: always }', 'could not have failed'],
+  ['workload: { lookup: { rate: 5/s } }, expect: { lookups wrong: { at most: 5 } }', '500'],
+])('with %s, each form of the report says "%s"', async (keys, caveat) => {
+  writeFiles(env.INIT_CWD, { 'ring.yaml': `{ system: chord, nodes: 4, duration: 3s, ${keys} }` });
+  for (const more of ['--no-tui', '--json', 'ring.yaml', '--force --junit ring.xml']) {
+    const { out } = await sim(['ring.yaml', ...more.split(' ')], { env, systems: builtIn });
+    const expected = more === '--json' ? caveat.replace('could not have failed', '"couldNotFail": "') : caveat;
+    expect(out.replace(/\s+/g, ' '), more).toContain(expected);
+  }
+  expect(readFileSync(at('ring.xml'), 'utf8')).toContain(caveat);
 });

@@ -53,6 +53,11 @@ describe('the module with own systems', () => {
     expect(moduleIn('project', ['../raft.yaml'], '../few.yaml')).toBe(at('few.yaml'));
   });
 
+  test('may be named in a package.json with a byte order mark', () => {
+    writeFiles(at('marked'), { 'package.json': `\ufeff${JSON.stringify({ peerscope: { systems: own } })}` });
+    expect(findProjectCode(env, 'marked')?.path).toBe(own);
+  });
+
   test('may be that of another folder, and needs a package.json that is JSON', () => {
     expect([findProjectCode(env), findProjectCode(env, 'project/deep')?.path]).toEqual([null, own]);
     expect(messageOf(() => findProjectCode(env, 'damaged'))).toBe(
