@@ -16,6 +16,7 @@ its section of this page.
 A scenario is a path, or the name of a shipped one: \`chord-churn\` is \`scenarios/chord-churn.yaml\`, and \`famous/paid-twice\` is a
 [famous bug](../examples/famous/README.md), whose system is loaded with it. \`replay\` and \`page\` take a shipped lesson as \`lessons/NAME\`.
 
+If an output file cannot be written, for example because its folder is missing, the command says so before it runs anything.
 An output file that exists is replaced only if you confirm it, or with \`--force\`. Without a terminal, the command refuses before it
 runs. The old file stays until the new one is complete.`;
 
