@@ -40,7 +40,10 @@ interface Field {
 /** If the system's `view` is a `CircleView`, that gives the order and the links. */
 export function buildDefaultScene(
   { world, plan, judged }: Simulation,
-  focus: SceneFocus & { readonly trace: readonly TracedMessage[]; readonly lastStep?: LastStep | undefined },
+  focus: Omit<SceneFocus, 'trace'> & {
+    readonly trace: readonly TracedMessage[];
+    readonly lastStep?: LastStep | undefined;
+  },
   texts: Texts,
 ): Scene {
   const { trace, lastStep } = focus;

@@ -131,6 +131,8 @@ it.skipIf(!hasTmux)('a session shows the states of the run without a dashboard',
     at.press('end');
     await shows(SMALL, shownAt(whole));
     at.press('q');
+    await at.until(/Another branch is not saved/);
+    at.press('q');
     await at.left(0);
     expect(await at.scrolled()).toContain(whole.fingerprint);
   } finally {

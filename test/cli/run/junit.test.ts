@@ -56,7 +56,12 @@ test('another output cannot have the same file', async () => {
 });
 
 test('an expectation without a line has no place in JUnit', () => {
-  const report = { breakdown: null, expectations: [{ text: 'a', result: 'undecided', finding: 'open', line: null }] };
+  const report = {
+    breakdown: null,
+    run: {},
+    warnings: [],
+    expectations: [{ text: 'a', result: 'undecided', finding: 'open', line: null }],
+  };
   expect(junitText([{ file: 'a.YML', seconds: 1.5, report: report as unknown as Report }])).toMatchInlineSnapshot(`
     "<?xml version="1.0" encoding="UTF-8"?>
     <testsuites>

@@ -23,13 +23,20 @@ const PAGES = [
 /** What the handlers sent, seen by another run that has no log, no session and no picture. */
 function witness(plan: Plan) {
   const sent = new Map<string, number>();
+  const callers = new Map<number, number>();
   const note = (from: number, to: number, message: unknown) => sent.set(keyOf(from, to, message), run?.nowUs ?? 0);
   let run: Simulation | null = null;
   run = new Simulation(plan, {
     gauges: false,
     observer: {
-      input: (process, input) => 'from' in input && 'message' in input && note(input.from, process, input.message),
-      effect: (process, { kind, target, value }) => ['send', 'request'].includes(kind) && note(process, target, value),
+      input(process, input) {
+        if (input.kind === 'request') callers.set(input.id, input.from);
+        if ('from' in input && 'message' in input) note(input.from, process, input.message);
+      },
+      effect(process, { kind, target, value }) {
+        if (kind === 'send' || kind === 'request') note(process, target, value);
+        if (kind === 'reply') note(process, callers.get(target), value);
+      },
       dropped: ({ from, to, message }) => note(from, to, message),
     },
   });

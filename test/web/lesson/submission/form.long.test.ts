@@ -31,7 +31,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     const session = (own: object | null) => ({
       getSnapshot: `=() => (${JSON.stringify({ submission: own, run: { event: 5 } })})`,
       open: '$open',
-      submission: '=(details) => (calls.push(details), Promise.resolve("text"))',
+      capture: '=(details) => (calls.push(details), Promise.resolve({ recording: "text" }))',
     });
     const reading = (changes: object) => ({
       submission: { ...submission, ...changes },
