@@ -41,12 +41,13 @@ export function describeRoute(arrows: readonly Arrow[], texts: Texts): RichText 
   const parts: { readonly from: Address; readonly text: string; readonly isBad: boolean; times: number }[] = [];
   // The indexes of the parts of the latest sender, by their texts.
   const latest = new Map<string, number>();
-  for (const { from, to, fate, isWrong } of arrows) {
-    const text = texts.name(to) + { sent: ' …', lost: ' (lost)', arrived: isWrong ? ' ✗' : '' }[fate];
+  for (const { from, to, fate, isWrong, hasFailed = false } of arrows) {
+    const arrived = isWrong ? ' ✗' : hasFailed ? ' (no response)' : '';
+    const text = texts.name(to) + { sent: ' …', lost: ' (lost)', arrived }[fate];
     if (parts.at(-1)?.from !== from) latest.clear();
     const same = parts[latest.get(text) ?? parts.length];
     if (same === undefined)
-      latest.set(text, parts.push({ from, text, isBad: isWrong || fate === 'lost', times: 1 }) - 1);
+      latest.set(text, parts.push({ from, text, isBad: isWrong || hasFailed || fate === 'lost', times: 1 }) - 1);
     else same.times++;
   }
   return parts.flatMap(

@@ -51,3 +51,10 @@ test('the rule uses the configured W, although a write has reached more peers af
   expect(facts.map(plainText)).toContain('W = 2');
   expect(plainText(detail)).not.toContain('always overlap');
 });
+
+test('a write that has asked further peers keeps its W, and names the silent one', () => {
+  const run = openScenario(`{ system: gossip, nodes: 5, duration: 30s, config: { strategy: none, quorums: consecutive },
+    script: { at: 1s, publish: { node: n0, quorum: 2 } }, faults: { at: 0.5s, pause: n1 } }`);
+  run.press(...at('12s'));
+  expect(run.screen()).toMatch(/W = 2.*n1 \(no response\)/s);
+});
