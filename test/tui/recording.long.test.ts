@@ -198,7 +198,7 @@ describe.skipIf(!hasTmux)('on a terminal', () => {
   it('a place that cannot be written is told before anything is shown, with exit code 2', async () => {
     await onTerminal(`${SIM} scenarios/chord-ring.yaml --record ${at('none')}/a.recording`, SMALL, async (terminal) => {
       const said = await whenLeft(terminal, 2);
-      expect(said).toContain('the recording cannot be written: there is no such folder');
+      expect(said).toContain('a.recording cannot be written: there is no such directory');
     });
   });
 });

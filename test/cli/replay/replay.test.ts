@@ -102,10 +102,10 @@ describe('--record', () => {
   });
 
   test.each([
-    ['none/a.recording', 'there is no such folder'],
+    ['none/a.recording', 'there is no such directory'],
     ['patience.yaml', 'is the scenario itself'],
-    ['.', 'it is not a file'],
-    ['/dev/null', 'it is not a file'],
+    ['.', 'it is a directory'],
+    ['/dev/null', 'it is a directory'],
   ])('refuses %s before the run', async (target, reason) => {
     if (target === '/dev/null') needs('a POSIX system');
     expect(await run(`patience.yaml --quiet --record ${target}`)).toEqual({
