@@ -4,7 +4,9 @@ import { renderHtmlFile } from '../../../platform/page/html.ts';
 test('a page allows only its own script and style', () => {
   const page = renderHtmlFile('<a> & "b"', null, { page: 'run("</script>")', engine: '<!-- x', style: 'p {}' });
   // The catalogues are data, and need no hash.
-  expect(page.replace(/ data-languages=".*"|<script.* id="language-.*\n/g, '')).toMatchInlineSnapshot(`
+  expect(
+    page.replace(/ data-version="[\d.]+" data-languages=".*"|<script.* id="language-.*\n/g, ''),
+  ).toMatchInlineSnapshot(`
     "<!doctype html>
     <html lang="en">
     <head>

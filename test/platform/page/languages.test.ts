@@ -30,7 +30,7 @@ describe('languages', () => {
     );
     const codes = [...readTranslationFiles().keys()];
     for (const page of [whole, narrow]) expect(page.match(/(?<= id="language-)[\w-]+/g)).toEqual(codes);
-    expect(whole).toContain(`<html lang="en" data-languages="${codes.join(' ')}">`);
+    expect(whole).toContain(` data-languages="${codes.join(' ')}">`);
     expect(narrow.length).toBeLessThan(whole.length);
   });
 });
