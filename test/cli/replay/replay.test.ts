@@ -105,7 +105,7 @@ describe('--record', () => {
     ['none/a.recording', 'there is no such directory'],
     ['patience.yaml', 'is the scenario itself'],
     ['.', 'it is a directory'],
-    ['/dev/null', 'it is a directory'],
+    ['/dev/null', 'it is not a file'],
   ])('refuses %s before the run', async (target, reason) => {
     if (target === '/dev/null') needs('a POSIX system');
     expect(await run(`patience.yaml --quiet --record ${target}`)).toEqual({
