@@ -51,7 +51,7 @@ export function moduleRole(program: Program): Role {
     properties: { 'no uncaught error': noUncaughtError },
     describe: {
       timer: (timer) => TIMER_TEXTS[timer.kind] ?? plainText(timer),
-      state: (state) => (isModuleState(state) ? { ...fieldsOf(state.view), stored: { ...state.stored } } : state),
+      state: (state) => (isModuleState(state) ? { ...fieldsOf(state.view), stored: state.stored } : state),
     },
   };
 }

@@ -1,8 +1,10 @@
 /**
- * The content of `host.storage`. Properties and disk faults read it as a plain, immutable object.
- * To copy that object for each write would take quadratic time. So a large one is only a change
- * to an earlier one, and gets its fields when somebody first looks at them.
+ * The content of `host.storage`. Disk faults and traces read it as a plain, immutable object.
+ * To copy that object for each write would take quadratic time. So a large one is a proxy: it is only
+ * a change to an earlier one, and gets its fields when somebody first looks at them.
  */
+import { memoize } from '../../../sim/base/collections.ts';
+
 export type Stored = Readonly<Record<string, unknown>>;
 
 /** The value undefined deletes the key. */
@@ -17,10 +19,19 @@ interface Change {
 
 const MAX_COPIED_KEYS = 100;
 
-/** The objects that do not have their fields yet. */
+const proxies = new WeakSet<Stored>();
+/** The proxies that do not have their fields yet. */
 const unfilled = new WeakMap<Stored, Change>();
 /** Only the latest object of a node has an index. A write passes it on, and a rewind builds it again. */
 const indexes = new WeakMap<Stored, Map<string, unknown>>();
+
+export const isLazy = (stored: Stored): boolean => proxies.has(stored);
+
+/** A proxy cannot be cloned or printed, and to freeze it takes quadratic time. */
+export const toPlain = memoize(
+  (stored: Stored): Stored =>
+    isLazy(stored) ? Object.fromEntries(indexes.get(stored) ?? collectEntries(stored)) : stored,
+);
 
 /** It is valid until the next call of `withWrite`. */
 export function getIndex(stored: Stored): Map<string, unknown> {
@@ -65,13 +76,14 @@ function createLazily(change: Change): Stored {
   const stored: Stored = new Proxy(
     {},
     {
-      get: (fields, key) => indexes.get(stored)?.get(key as string) ?? Reflect.get(fill(fields), key),
+      get: (fields, key) => Reflect.get(fill(fields), key),
       has: (fields, key) => Reflect.has(fill(fields), key),
       ownKeys: (fields) => Reflect.ownKeys(fill(fields)),
       getOwnPropertyDescriptor: (fields, key) => Reflect.getOwnPropertyDescriptor(fill(fields), key),
       preventExtensions: (fields) => Reflect.preventExtensions(fill(fields)),
     },
   );
+  proxies.add(stored);
   unfilled.set(stored, change);
   return stored;
 }
