@@ -96,10 +96,12 @@ for line in sys.stdin:
 `;
 
 test.skipIf(!hasPython()).each([
-  ['hash(key)', 1],
-  ['zlib.crc32(key.encode())', 0],
-])('a Python store that shards by %s gets the exit code %i', async (hash, code) => {
-  const file = writeProgram(folder, { 'store.py': SHARDED_STORE.replace('$', hash) });
+  ['hash(key)', 1, ''],
+  ['hash(key)', 0, '#!/usr/bin/env -S PYTHONHASHSEED=0 python3'],
+  ['hash(key)', 0, '#!/usr/bin/env -S PYTHONHASHSEED=42 python3'],
+  ['zlib.crc32(key.encode())', 0, ''],
+])('a Python store that shards by %s gets the exit code %i %s', async (hash, code, shebang) => {
+  const file = writeProgram(folder, { 'store.py': `${shebang}\n${SHARDED_STORE.replace('$', hash)}` });
   const line = 'maelstrom test -w lin-kv --node-count 3 --time-limit 10 --rate 20 --seeds 3 --shrink-seconds 0 --bin';
   const outcome = await simProcess([...line.split(' '), file], undefined, '', folder);
   expect(outcome).toMatchObject({ code, out: expect.stringContaining('linearizable') });
