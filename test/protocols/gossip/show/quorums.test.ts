@@ -41,10 +41,11 @@ test('a crashed peer is replaced in the read set', () => {
   expect(scene.sets[1].members).not.toContain(4);
 });
 
-test('the rule uses the configured W, although a write has reached more peers after a timeout', () => {
+test.each([1, 70])('the rule uses the configured W, although the write reached more peers (%i reads)', (count) => {
+  const reads = Array(count).fill('{ at: 19s, filesOf: { node: n4, peer: n0, quorum: 2 } }');
   const run = openScenario(`{ system: gossip, nodes: 5, duration: 30s, config: { strategy: none },
     network: { requests: { transport: udp } }, faults: { at: 0.5s, dropMessage: { message: write } },
-    script: [{ at: 1s, publish: { node: n0, quorum: 2 } }, { at: 19s, filesOf: { node: n4, peer: n0, quorum: 2 } }] }`);
+    script: [{ at: 1s, publish: { node: n0, quorum: 2 } }, ${reads}] }`);
   run.press(...at('25s'));
   const { sets, facts, detail } = run.view().scene;
   expect(sets[0].members.length).toBeGreaterThan(3);
