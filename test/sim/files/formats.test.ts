@@ -58,3 +58,10 @@ test.prop([tree, delay], { numRuns: runs(15) })('as delays between and within si
   for (const [format, write] of Object.entries(FORMATS))
     expect(run(scenario, write(sites, links)), format).toBe(expected);
 });
+
+test('of two links within a site, the faster one counts in either order', () => {
+  const scenario = { nodes: 4, network: { matrix: { file: 'net', unit: 'ms' } } };
+  const runLoops = (...delays) =>
+    run(scenario, FORMATS.gml(['east', 'west'], [[0, 1, 40], ...delays.map((ms) => [0, 0, ms])]));
+  expect([runLoops(5, 20), runLoops(20, 5)]).toEqual([runLoops(5), runLoops(5)]);
+});
