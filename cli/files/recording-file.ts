@@ -1,6 +1,6 @@
 /** Writes recordings. Each write replaces the whole file at once, so it is always valid. */
 import { rmSync } from 'node:fs';
-import { describeError, InputError, tryOrExplain } from '../../platform/process/errors.ts';
+import { describeWriteFailure, InputError, tryOrExplain } from '../../platform/process/errors.ts';
 import type { Recording, RecordingEnd } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -43,7 +43,7 @@ export class RecordingFile {
       if (recording.ended.how !== 'unfinished') this.complete();
       this.problem = null;
     } catch (error) {
-      this.problem = describeWriteError(error);
+      this.problem = describeWriteFailure(error);
       if (this.reached === null && this.isTemporary) rmSync(this.file ?? '', { force: true });
       throw new InputError(`${target.path}: ${NOT_WRITTEN}: ${this.problem}`);
     }
@@ -96,10 +96,5 @@ export function writeRecordingFile({ path, file, holds }: OutputTarget, makeText
     if (holds === 'other') throw new Error('it is not a file');
     writeAtomically(file, makeText());
   };
-  tryOrExplain(`${path}: ${NOT_WRITTEN}`, write, describeWriteError);
-}
-
-function describeWriteError(error: unknown): string {
-  const { code } = error as NodeJS.ErrnoException;
-  return code === 'ENOENT' || code === 'ENOTDIR' ? 'there is no such folder' : describeError(error);
+  tryOrExplain(`${path}: ${NOT_WRITTEN}`, write, describeWriteFailure);
 }

@@ -61,9 +61,9 @@ export type LessonAction =
   /** The student answers with the choice that has this text, or has typed it. */
   | { readonly kind: 'choose'; readonly text: string }
   | { readonly kind: 'set'; readonly key: string; readonly value: SettingValue }
-  /** The runs of an attempt have ended. */
   /** The student has worked on the same lesson in another window. */
   | { readonly kind: 'adopt'; readonly work: StudentProgress }
+  /** The runs of an attempt have ended. */
   | { readonly kind: 'tried'; readonly result: Attempt }
   /** Resets the progress, draws new numbers for typed questions, and goes to the first step. */
   | { readonly kind: 'again' };

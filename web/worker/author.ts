@@ -8,6 +8,7 @@ import {
   type StopLocation,
 } from '../../session/lesson/draft.ts';
 import { parseDraft, serializeDraft, validateStop } from '../../session/lesson/draft-file.ts';
+import { readMoment } from '../../session/steps/step.ts';
 import type { Plan } from '../../sim/index.ts';
 import type { RecordingOrigin } from '../../sim/recording/recording.ts';
 import { draftRunData } from '../lesson/author/run.ts';
@@ -23,14 +24,14 @@ export function pauseAndLocate(_: object, state: WorkerState): CurrentLocation {
   session.act({ kind: 'dismiss' });
   player.finishSeek();
   driver.halt();
-  const { position, simulation, timeline } = player;
+  const { simulation, timeline } = player;
   const { selected } = session.getSnapshot();
   // The selected process may not have started yet at this position.
   const look = selected === null || selected >= simulation.world.size ? null : simulation.world.process(selected).name;
   return {
     origin: currentOrigin(state),
     changes: timeline.injections,
-    place: { ...position, timeUs: simulation.nowUs, look },
+    place: { ...readMoment(player), look },
   };
 }
 
