@@ -5,7 +5,7 @@
 import { formatDuration } from '../../sim/base/time.ts';
 import type { Address } from '../../sim/index.ts';
 import { MAX_LANES, parseTime, type SequenceFigure } from '../../sim/lesson/figures.ts';
-import type { LogEntry } from '../playback/event-log.ts';
+import type { LogEntry } from '../playback/log-entry.ts';
 import { comparePositions } from '../playback/timeline.ts';
 import { chooseLanes } from '../view/space-time.ts';
 import type { Flight, ViewModel } from '../view/view-model.ts';

@@ -3,7 +3,7 @@
  * key scripts depends on them. Nothing is drawn from them.
  */
 import type { Address, InFlight, OperationRecord, Simulation } from '../../sim/index.ts';
-import type { LogEntry } from '../playback/event-log.ts';
+import type { LogEntry } from '../playback/log-entry.ts';
 import { isMessage } from './request-tracer.ts';
 
 const causeOf = ({ releasedBy, cause }: LogEntry) => releasedBy ?? cause;

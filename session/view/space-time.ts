@@ -3,7 +3,7 @@
  * last.
  */
 import type { Address } from '../../sim/index.ts';
-import type { LogEntry } from '../playback/event-log.ts';
+import type { LogEntry } from '../playback/log-entry.ts';
 import { type Filter, lastMatching } from './log-filter.ts';
 import type { ViewModel } from './view-model.ts';
 

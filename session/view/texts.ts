@@ -3,8 +3,9 @@
 import { verdictText } from '../../sim/contract/no-judge.ts';
 import { type Address, formatDuration, type Kinded, type System, type World } from '../../sim/index.ts';
 import { dropText, readableState, valueText } from '../../sim/steps/text.ts';
-import { type LogEntry, notTrueText } from '../playback/event-log.ts';
+import { notTrueText } from '../playback/event-log.ts';
 import type { EventMarker } from '../playback/event-markers.ts';
+import type { LogEntry } from '../playback/log-entry.ts';
 
 export class Texts {
   readonly system: System;

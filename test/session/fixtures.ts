@@ -1,7 +1,7 @@
 /** Plain values for tests of single functions: a test gives only the fields that matter. */
 
 import type { ShownNode, ShownScene } from '../../session/picture/scene.ts';
-import type { LogEntry } from '../../session/playback/event-log.ts';
+import type { LogEntry } from '../../session/playback/log-entry.ts';
 import type { Arrow, OperationRecord } from '../../sim/index.ts';
 
 export const entryWith = (parts: Partial<LogEntry>): LogEntry => ({

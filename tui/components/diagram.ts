@@ -3,7 +3,7 @@
  * event. Messages are arrows from where they were sent to where they arrived; lost ones end in a
  * cross.
  */
-import { isLostInTransit, type LogEntry } from '../../session/playback/event-log.ts';
+import { isLostInTransit, type LogEntry } from '../../session/playback/log-entry.ts';
 import { senderRows } from '../../session/view/space-time.ts';
 import { clockText, type Flight } from '../../session/view/view-model.ts';
 import type { Address } from '../../sim/index.ts';

@@ -1,6 +1,7 @@
 /** The log of a run: an entry for each thing that happens, its text, and what the log forgets. */
 import { describe, expect, it, test } from 'vitest';
-import { createEntry, EventLog, type LogEntry } from '../../../session/playback/event-log.ts';
+import { EventLog } from '../../../session/playback/event-log.ts';
+import { createEntry, type LogEntry } from '../../../session/playback/log-entry.ts';
 import { TRUNK } from '../../../session/playback/timeline.ts';
 import { Texts } from '../../../session/view/texts.ts';
 import type { Action, ObservedEvent } from '../../../sim/index.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import type { LogEntry } from '../../../session/playback/event-log.ts';
+import type { LogEntry } from '../../../session/playback/log-entry.ts';
 import { NO_FILTER } from '../../../session/view/log-filter.ts';
 import { busiestProcesses, chooseLanes, latestRows, senderRows } from '../../../session/view/space-time.ts';
 import { entryWith } from '../fixtures.ts';

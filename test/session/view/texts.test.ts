@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isLostInTransit } from '../../../session/playback/event-log.ts';
+import { isLostInTransit } from '../../../session/playback/log-entry.ts';
 import { Texts } from '../../../session/view/texts.ts';
 import { DROP_REASONS } from '../../../sim/engine/measure/counters.ts';
 import { loadText } from '../../support/load-text.ts';
