@@ -53,7 +53,7 @@ describe('a recording over an old file', () => {
   test('needs a folder', () => {
     const place = { path: 'mine', file: at('old/below'), holds: 'nothing' } as const;
     expect(messageOf(() => replaceRecording(place, recorder.recording('stopped')))).toBe(
-      'mine: the recording cannot be written: there is no such folder',
+      'mine: the recording cannot be written: there is no such directory',
     );
   });
 });
@@ -101,7 +101,7 @@ describe('a recording', () => {
     file.write(unfinished());
     rmSync(at('gone'), { recursive: true });
     file.attempt(unfinished());
-    const why = 'there is no such folder';
+    const why = 'there is no such directory';
     const reached = { event: expect.any(Number), us: 0 };
     expect(file.incomplete).toEqual({ file: at('gone/a.recording'), why, reached, toReplace: null });
     expect(() => file.write(unfinished())).toThrow(
