@@ -19,7 +19,7 @@ export function formatWarning({ evidence, remedy }: Symptom): string {
   return `${evidence} ${typeof remedy === 'string' ? remedy : formatAdvice(remedy)}`;
 }
 
-/** `Try --set config.t2=1s.` @param edits values by their paths in a scenario. */
+/** Writes edits as advice: `Try --set config.t2=1s.` @param edits values by their paths in a scenario. */
 export function formatAdvice(edits: Readonly<Record<string, string | number>>): string {
   const options = Object.entries(edits).map(([path, value]) => `--set ${path}=${value}`);
   return `Try ${options.join(' ')}.`;

@@ -283,7 +283,7 @@ export const zSelectors = z
 const number = z.int().min(1);
 
 /**
- * Pairs of neighbours by their numbers, from 1, or a file with a graph (`links.ts` replaces it).
+ * The schema of a topology: pairs of node numbers, from 1, or a graph file that is read as such pairs.
  */
 export const zLinks = z.union([
   z.array(z.tuple([number, number]), expecting('a list of pairs such as [[1, 2], [2, 3]]')),
@@ -295,7 +295,7 @@ export const zLinks = z.union([
     .transform((_, ctx): [number, number][] => refuse(ctx, 'a list of pairs')),
 ]);
 
-/** The largest number in a list of pairs. */
+/** The highest node number in the links of a topology. */
 export function largestIn(links: readonly (readonly [number, number])[]): number {
   return links.reduce((max, [a, b]) => Math.max(max, a, b), 0);
 }
