@@ -33,6 +33,10 @@ function witness(plan: Plan) {
         if (input.kind === 'request') callers.set(input.id, input.from);
         if ('from' in input && 'message' in input) note(input.from, process, input.message);
       },
+      // A multicast that waits at a busy receiver is neither in flight nor handled.
+      queued(process, input) {
+        if (input.kind === 'datagram') note(input.from, process, input.message);
+      },
       effect(process, { kind, target, value }) {
         if (kind === 'send' || kind === 'request') note(process, target, value);
         if (kind === 'reply') note(process, callers.get(target), value);
