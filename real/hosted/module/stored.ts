@@ -33,6 +33,11 @@ export const toPlain = memoize(
     isLazy(stored) ? Object.fromEntries(indexes.get(stored) ?? collectEntries(stored)) : stored,
 );
 
+/** A plain copy that takes the place of the latest object. */
+export function replaceByPlain(latest: Stored): Stored {
+  return isLazy(latest) ? passIndex(latest, Object.fromEntries(getIndex(latest))) : latest;
+}
+
 /** It is valid until the next call of `withWrite`. */
 export function getIndex(stored: Stored): Map<string, unknown> {
   const index = indexes.get(stored) ?? collectEntries(stored);
@@ -45,10 +50,13 @@ export function withWrite(base: Stored, write: Write): Stored {
   const depth = (unfilled.get(base)?.depth ?? 0) + 1;
   // An occasional copy releases the values that were overwritten.
   const isCopied = index.size <= MAX_COPIED_KEYS || depth > index.size;
-  const stored = isCopied ? Object.fromEntries(index) : createLazily({ base, write, depth });
-  indexes.delete(base);
-  indexes.set(stored, index);
-  return stored;
+  return passIndex(base, isCopied ? Object.fromEntries(index) : createLazily({ base, write, depth }));
+}
+
+function passIndex(from: Stored, to: Stored): Stored {
+  indexes.set(to, getIndex(from));
+  indexes.delete(from);
+  return to;
 }
 
 function applyWrites(entries: Map<string, unknown>, writes: readonly Write[]): Map<string, unknown> {

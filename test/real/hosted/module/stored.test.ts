@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { getIndex, withWrite } from '../../../../real/hosted/module/stored.ts';
+import { getIndex, replaceByPlain, withWrite } from '../../../../real/hosted/module/stored.ts';
 import { indices } from '../../../../sim/base/collections.ts';
 import { fc, test } from '../../../support/property.ts';
 
@@ -25,3 +25,14 @@ test.prop([fc.constantFrom(3, 100, 150), fc.array(step)])(
     }
   },
 );
+
+test('a plain replacement can be cloned, and takes over the index', () => {
+  const first = Object.fromEntries(indices(150).map((i) => [`k${i}`, i]));
+  const lazy = withWrite(first, ['a', 1]);
+  const index = getIndex(lazy);
+  const plain = replaceByPlain(lazy);
+  expect(getIndex(plain)).toBe(index);
+  expect({ ...withWrite(plain, ['b', 2]) }).toEqual({ ...first, a: 1, b: 2 });
+  expect(structuredClone(plain)).toEqual({ ...first, a: 1 });
+  expect(getIndex(lazy).has('b')).toBe(false);
+});
