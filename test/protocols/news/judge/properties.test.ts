@@ -4,7 +4,7 @@ import type { Overview } from '../../../../protocols/news/database/statements.ts
 import { EMPTY_TABLE, EMPTY_TABLES } from '../../../../protocols/news/database/tables.ts';
 import { news } from '../../../../protocols/news/index.ts';
 import type { DatabaseState, State } from '../../../../protocols/news/state.ts';
-import { ALL, JudgeHarness } from './harness.ts';
+import { ALL, JudgeHarness, refused, shown } from './harness.ts';
 
 const sport = { area: 'sport' };
 
@@ -106,4 +106,15 @@ test('a change of a state concerns the judge and the properties that read it', (
   ]);
   expect([concerned('database', { answered: 3 }), concerned('agent1', { checking: [] })]).toEqual([[], []]);
   expect(concerned('user1', { token: 5 })).toEqual([]);
+});
+
+test.each([
+  ['a result', shown(), false],
+  ['a refusal', refused('not subscribed'), true],
+])('linearizability judges %s of a read without a subscription', (_, outcome, holds) => {
+  const harness = new JudgeHarness();
+  harness.at(1).perform('user2', { kind: 'unsubscribe', area: 'sport' });
+  harness.at(2).rate('user2', ALL, outcome);
+  const { checkFully } = news.properties['area histories are linearizable'];
+  expect(checkFully(harness.world, harness.judged) === null).toBe(holds);
 });
