@@ -5,7 +5,7 @@ import type { ViewModel } from '../../session/view/view-model.ts';
 import { counted } from '../../sim/base/format.ts';
 import { isDrawnWithBoxes } from '../picture/boxes/boxes.ts';
 import { toSpans } from '../picture/glyphs.ts';
-import { drawPicture, drawStepsWithHeading } from '../picture/picture.ts';
+import { drawPicture, drawStepsWithHeading, hasCallouts } from '../picture/picture.ts';
 import { fitGroups } from '../screen/spans.ts';
 import { BAD, MUTED, type Span } from '../screen/style.ts';
 import { Figure } from './figure.tsx';
@@ -17,12 +17,7 @@ export function Picture(props: PanelProps) {
   if (ui.figure !== null) return <Figure {...props} figure={ui.figure} />;
   const title = view.scene.form === 'ring' ? 'Ring' : 'Nodes';
   return (
-    <Panel
-      {...props}
-      name="picture"
-      title={title}
-      note={fitGroups(listFacts(view, size.columns), size.columns - title.length - 3)}
-    >
+    <Panel {...props} name="picture" title={title} note={fitGroups(listFacts(props), size.columns - title.length - 3)}>
       <Drawing surface={drawPicture(view, ui, size)} />
     </Panel>
   );
@@ -33,7 +28,7 @@ export function Steps({ view, size }: PanelProps) {
   return <Drawing surface={drawStepsWithHeading(view, size)} />;
 }
 
-function listFacts(view: ViewModel, columns: number): readonly (readonly Span[])[] {
+function listFacts({ view, ui, size: { columns } }: PanelProps): readonly (readonly Span[])[] {
   if (isDrawnWithBoxes(view.scene, columns)) return summarizeRun(view);
   const {
     scene: { form, facts = [] },
@@ -42,7 +37,8 @@ function listFacts(view: ViewModel, columns: number): readonly (readonly Span[])
   const traffic: Span[] = [[`${counted(counts.flying, 'message')} in flight`, MUTED]];
   if (form !== 'ring') return [[[`${counts.live} up`, MUTED]], traffic];
   const [first = [], ...others] = facts.filter(({ length }) => length > 0).map(toSpans);
-  return [first, ...others.filter(isWrong), ...others.filter((spans) => !isWrong(spans)), traffic];
+  const sorted = [first, ...others.filter(isWrong), ...others.filter((spans) => !isWrong(spans))];
+  return hasCallouts(view.scene, ui) ? sorted : [...sorted, traffic];
 }
 
 const isWrong = (spans: readonly Span[]) => spans.some(([, style]) => style === BAD);
