@@ -56,7 +56,7 @@ describe('a comparison', () => {
         { name: 'greetings in vain', values: ['1', '2'] },
         { name: 'round trip', values: ['70ms', '60ms'] },
       ],
-      numbersAtUs: 6_080_000,
+      numbersAtUs: 10_000_000,
     });
   });
 
@@ -64,7 +64,7 @@ describe('a comparison', () => {
     expect(compared(GREETINGS, 5.5e6, crashOf('greeter-1'))).toMatchObject({
       same: 'After it, 5 events are the same in both.',
       first: null,
-      numbersAtUs: 6_080_000,
+      numbersAtUs: 10_000_000,
     });
   });
 
@@ -73,7 +73,7 @@ describe('a comparison', () => {
       lastCommonEvent: 24,
       same: 'The first event that differs:',
       first: [null, { event: 25, timeUs: 7_020_000, text: 'a connection from greeter-0 reaches greeter-1' }],
-      numbersAtUs: 6_080_000,
+      numbersAtUs: 10_000_000,
     });
   });
 
@@ -117,11 +117,11 @@ describe('a comparison', () => {
     );
   });
 
-  it('has the numbers of the last common moment if nothing follows', () => {
+  it('has the numbers of the later end, even if no event follows', () => {
     expect(differenceAfterCrash(open(GREETINGS), 7, 'greeter-1')).toMatchObject({
       same: 'After it, 0 events are the same in both.',
       first: null,
-      numbersAtUs: 6_080_000,
+      numbersAtUs: 27_000_000,
     });
   });
 });
