@@ -58,7 +58,7 @@ export class Figures {
   private readonly source: FigureSource;
   private readonly open: OpenSession;
   /** The runs of the last step that had a figure. */
-  private runs: { readonly step: Bookmark; readonly all: readonly SideRun[] } | null = null;
+  private runs: { readonly step: Bookmark; readonly count: number; readonly all: readonly SideRun[] } | null = null;
   private cached: { readonly inputs: object; readonly figure: Figure } | null = null;
 
   constructor(source: FigureSource, open: OpenSession) {
@@ -85,7 +85,7 @@ export class Figures {
     if (sequence === undefined && compare === undefined) return null;
     const timeUs = compare?.at === undefined ? nowUs : parseTime(compare.at);
     return this.cache({ step, timeUs, hidden: hidden.join() }, () => {
-      const [own, other] = this.runsOf(step).map((run) => {
+      const [own, other] = this.runsOf(step, timeUs).map((run) => {
         run.goToTime(timeUs);
         run.select(step.look);
         return createPane(run, step, hidden);
@@ -95,12 +95,16 @@ export class Figures {
     });
   }
 
-  private runsOf(step: Bookmark): readonly SideRun[] {
-    if (this.runs?.step === step) return this.runs.all;
-    const { recording, plan, scenario } = this.source;
+  private runsOf(step: Bookmark, timeUs: number): readonly SideRun[] {
+    const { recording: whole, plan, scenario } = this.source;
+    // A fault that was injected just after the step has the same time, but has not happened yet.
+    const at = timeUs === step.us ? whole.moments.indexOf(step) : Infinity;
+    const moments = whole.moments.filter(({ us }, index) => index <= at || us !== step.us);
+    if (this.runs?.step === step && this.runs.count === moments.length) return this.runs.all;
+    const recording = { ...whole, moments };
     const all = [new SideRun(this.open, { plan: withInjections(plan, recording, 'event'), scenario })];
     if (step.compare !== undefined) all.push(this.start(loadComparedRun(recording, step.compare.set, plan.system)));
-    this.runs = { step, all };
+    this.runs = { step, count: moments.length, all };
     return all;
   }
 

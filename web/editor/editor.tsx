@@ -5,6 +5,7 @@ import { Fragment, type KeyboardEvent, useCallback, useEffect, useRef, useState 
 import type { RunData } from '../../session/run-data.ts';
 import { decodeText } from '../../sim/files/text.ts';
 import { useDrop } from '../components/files.tsx';
+import { download } from '../download.ts';
 import { language, t } from '../language/t.ts';
 import type { Assistant } from './assistant.ts';
 import { Diagnostics } from './diagnostics.tsx';
@@ -75,6 +76,13 @@ export function Editor({ initial, assistant }: EditorProps) {
   );
   useDrop(open);
 
+  const save = async (name: string) => {
+    // A text with a syntax error is saved as it is.
+    const text = await assistant.call({ kind: 'exportScenario', run }).catch(() => scenario.text);
+    download(name, new Blob([text], { type: 'application/yaml' }));
+    setSavedText(scenario.text);
+  };
+
   const host = useCallback(
     (element: HTMLDivElement) => {
       const change = (text: string) => setRun((last) => ({ ...last, scenario: { ...last.scenario, text } }));
@@ -94,7 +102,7 @@ export function Editor({ initial, assistant }: EditorProps) {
 
   return (
     <div className={`editor shows-${tab}`} onKeyDownCapture={onKeyDown}>
-      <Toolbar run={run} diagnostics={diagnostics.length} onOpen={open} onSave={setSavedText} onRun={start} />
+      <Toolbar run={run} diagnostics={diagnostics.length} onOpen={open} onSave={save} onRun={start} />
       <main aria-label={t('Write a scenario')}>
         <h1 className="unseen">{t('Write a scenario')}</h1>
         <div className="source">

@@ -35,8 +35,8 @@ export function Results({ rows }: { readonly rows: readonly FileRow[] }) {
           {t('Save the grades as CSV')}
         </button>
       </div>
-      {gradesByTask(rows).map((grades) => (
-        <Task key={`${grades.task} ${grades.release}`} grades={grades} />
+      {gradesByTask(rows).map((grades, index) => (
+        <Task key={index} grades={grades} />
       ))}
       {others.length > 0 && <OtherFiles rows={others} />}
     </>

@@ -65,7 +65,9 @@ export const percent = (count: number, all: number) => `${Math.round((100 * coun
 /** In the order of their titles. */
 export function gradesByTask(all: readonly FileRow[]): readonly TaskGrades[] {
   const graded = all.filter((row) => row.status === 'graded');
-  const keyOf = ({ task, release = '' }: SubmissionRow) => `${task}\0${release}`;
+  // Two lessons about one scenario have the same title, unless their author gave them one.
+  const keyOf = ({ task, release = '', answers }: SubmissionRow) =>
+    [task, release, ...answers.map(({ question }) => question)].join('\0');
   return [...new Set(graded.map(keyOf))].sort().map((key) => {
     const rows = graded.filter((row) => keyOf(row) === key).sort(compareStudents);
     const [{ task, release }] = rows;
@@ -105,12 +107,10 @@ function firstChoice({ instance, chosen, grade }: GradedAnswer): string | undefi
 }
 
 function summarizeQuestions(rows: readonly SubmissionRow[]): readonly QuestionSummary[] {
-  // A submission that was graded by its own copy of the lesson may have other questions.
+  // A submission that was graded by its own copy of the lesson may have other choices.
   const { answers } = rows.find(({ check }) => check === 'ok') ?? rows[0];
   return answers.map(({ question, choices, instance }, index) => {
-    const first = rows.map((row) =>
-      row.answers[index]?.question === question ? firstChoice(row.answers[index]) : null,
-    );
+    const first = rows.map((row) => firstChoice(row.answers[index]));
     const counted = (instance === undefined ? choices : TYPED_CHOICES).map((choice) => ({
       ...choice,
       count: first.filter((text) => text === choice.text).length,

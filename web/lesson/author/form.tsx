@@ -38,6 +38,8 @@ export function StopForm({ page, draft, stop, children }: FormProps) {
   }, [isBusy]);
   const { timeUs, look } = stop.place;
   const others = stop.hide.filter((part) => !SPOILERS.includes(part));
+  // This is only a warning, because an earlier step may show the same numbers.
+  const hidesNumbers = Boolean(stop.answer?.draw.trim()) && !/\{\w+\}/.test(stop.ask);
   return (
     <form
       ref={form}
@@ -70,6 +72,9 @@ export function StopForm({ page, draft, stop, children }: FormProps) {
         label={t('Question')}
         value={stop.ask}
         failedRule={failedRule('question')}
+        message={
+          hidesNumbers ? t('Write the name of a drawn number in braces, in the question and the scenario.') : undefined
+        }
         onChange={(ask) => edit({ ask })}
       />
       {stop.answer === undefined && (

@@ -1,5 +1,7 @@
 /** The requests of the scenario editor. The worker has the loader and the schema. */
 
+import { TRUNK } from '../../../session/playback/timeline.ts';
+import { branchScenario } from '../../../session/recording/branch-scenario.ts';
 import type { RunData } from '../../../session/run-data.ts';
 import { shortProblemText } from '../../../sim/scenario/errors/problem.ts';
 import { scenarioJsonSchema } from '../../../sim/scenario/language/json-schema.ts';
@@ -48,6 +50,12 @@ export function listTraits({ run }: { readonly run: RunData }, { systems }: Work
   const loaded = loadScenario(run.scenario.text, { file: run.scenario.file, systems, overrides });
   const traits = Object.entries((loaded.ok && loaded.plan.made?.traits) || {});
   return traits.flatMap(([name, isOn]) => (typeof isOn === 'boolean' ? { name, isOn } : []));
+}
+
+/** The text with the seed and the overrides written into it. @throws Error if it is not valid YAML. */
+export function exportScenario({ run: { scenario, seed, overrides } }: { readonly run: RunData }): string {
+  if (seed === null && overrides.length === 0) return scenario.text;
+  return branchScenario(scenario.text, TRUNK, { overrides, seed: seed ?? undefined });
 }
 
 export function complete({ text, offset }: TextPosition, state: WorkerState): Completions | null {
