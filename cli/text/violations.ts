@@ -26,8 +26,6 @@ export function contractViolationLines({ breakdown }: Report, { palette, width }
 const STATES = { summary: 2, details: 4 };
 const STATE_CHARACTERS = { summary: 150, details: 400 };
 
-const OTHER_CHECK = 'at another check while it was false:';
-
 export function violationLines({ violations }: Report, layout: ReportLayout): readonly string[] {
   return violations.flatMap((violation) => oneViolation(violation, layout));
 }
@@ -40,7 +38,6 @@ function oneViolation(violation: ViolationReport, layout: ReportLayout): readonl
   const paint = isFailure ? palette.bad : palette.good;
   return [
     ...paragraph(`${property}: at ${formatDuration(timeUs)}${after}${expected}`, 2, width).map(paint),
-    ...(message !== null && event === null ? paragraph(OTHER_CHECK, 4, width).map(palette.dim) : []),
     ...(message === null ? [] : message.split('\n').flatMap((line) => paragraph(line, 4, width))),
     ...(layout.definitions
       ? paragraph(source === null ? description : `${description} [${source}]`, 4, width).map(palette.dim)

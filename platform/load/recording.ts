@@ -51,5 +51,8 @@ export async function loadPlayableRecording(
   }
   // Only the messages above name the recording too.
   const plan = withRecordedOutputs(loaded.plan, recording);
-  return { file, recording, plan, scenario: { ...loaded.scenario, file: scenario.file }, code };
+  const [title, shows] = [loaded.scenario.title, loaded.scenario.shows].map((each) =>
+    each === name ? scenario.file : each,
+  );
+  return { file, recording, plan, scenario: { ...loaded.scenario, title, shows, file: scenario.file }, code };
 }

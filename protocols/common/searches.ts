@@ -1,5 +1,13 @@
 /** How the judges of supernodes and superpeers rate searches. */
-import type { Address, Judgement, Observation, OperationId, ProtocolTypes, World } from '../../sim/protocol.ts';
+import type {
+  Address,
+  Judgement,
+  Observation,
+  OperationId,
+  OperationRecord,
+  ProtocolTypes,
+  World,
+} from '../../sim/protocol.ts';
 import { countSearchResult, NO_INCIDENTS } from './incidents.ts';
 import { EMPTY_TIMELINE } from './timeline.ts';
 import { get, remove, set, type Trie } from './trie.ts';
@@ -55,6 +63,15 @@ export function recordSearchResult<J extends SearchJudgeState>(
     ...judgeState,
     began: remove(judgeState.began, id),
   });
+}
+
+/** Counts the result of a search that no note has announced, such as one from the cache of a modification. */
+export function observeResult<J extends SearchJudgeState>(
+  judgeState: J,
+  { id, judgement }: Pick<OperationRecord, 'id' | 'judgement'>,
+): J {
+  const isUncounted = judgement !== null && get(judgeState.began, id) !== undefined;
+  return isUncounted ? countSearchResult(judgeState, judgement) : judgeState;
 }
 
 export const CORRECT: Judgement = { verdict: 'correct' };

@@ -74,11 +74,3 @@ test('long texts of what broke keep their indentation', () => {
   `);
   expect(textOf(contractViolationLines, { breakdown: { ...breakdown, input: null } })).not.toContain('on:');
 });
-
-test.each([
-  [{ message: 'split', event: null }, true],
-  [{ message: 'split', event: 3 }, false],
-  [{ message: null, event: null }, false],
-])('the message of %o is marked as that of another check: %s', (parts, isMarked) => {
-  expect(textOf(violationLines, { violations: [violation(parts)] }).includes('another check')).toBe(isMarked);
-});

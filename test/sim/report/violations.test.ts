@@ -39,9 +39,9 @@ describe('a violation', () => {
   test.each([
     ['that is the first has its states', ['open: always'], [1, true, 'closed at 1s', 1]],
     ['that is the last has its states', ['open: always from 5s'], [6, true, 'closed at 6s', 1]],
-    ['between them has only its time', ['open: always from 2s'], [3, true, null, 0]],
-    ['within the first gap has its message', ['open: always from 1500ms'], [1.5, true, 'closed at 1s', 0]],
-    ['within the last gap has its message', ['open: always from 6500ms'], [6.5, true, 'closed at 6s', 0]],
+    ['between them has its states', ['open: always from 2s'], [3, true, 'closed at 3s', 1]],
+    ['within the first gap has its message', ['open: always from 1500ms'], [1.5, true, 'closed at 1s', 1]],
+    ['within the last gap has its message', ['open: always from 6500ms'], [6.5, true, 'closed at 6s', 1]],
     ['is the earliest of several', ['open: always from 5s', 'open: always'], [1, true, 'closed at 1s', 1]],
     ['that was expected is no failure', ['open: violated'], [1, false, 'closed at 1s', 1]],
     [
@@ -53,9 +53,9 @@ describe('a violation', () => {
     expect(told(requirements, doors())).toEqual([expected]);
   });
 
-  test('has the last message only if the property has been false since then', () => {
-    expect(told(['open: always from 9s'], doors('8s'))).toEqual([[9, true, 'closed at 8s', 0]]);
-    expect(told(['open: always from 4s'], doors('8s'))).toEqual([[4, true, null, 0]]);
+  test('has the message of its own time', () => {
+    expect(told(['open: always from 9s'], doors('8s'))).toEqual([[9, true, 'closed at 8s', 1]]);
+    expect(told(['open: always from 4s'], doors('8s'))).toEqual([[4, true, 'closed at 3s', 1]]);
   });
 
   test('is not told for a property that should never be true, or was never false', () => {
