@@ -61,7 +61,12 @@ export function curveLines(curve: Curve, palette: Palette, width: number): reado
     return [palette.heading(curve.name), '  No run has values for single operations or processes.'];
   const rows = [...groupBy(curve.rows, ({ cell }) => cell).values()].flatMap((all) => {
     const step = Math.ceil((all.length - 1) / MAX_ROWS[curve.form]) || 1;
-    return all.filter((_, index) => index % step === 0 || index === all.length - 1);
+    // A short outage may lie between two regular rows, so the least and the greatest point are shown too.
+    const means = all.map(({ estimate }) => estimate?.mean ?? Number.NaN);
+    const shown = means.filter((_, index) => index % step === 0);
+    const extremes = [Math.min, Math.max].map((pick) => pick(...means.filter(Number.isFinite)));
+    const added = [all.length - 1, ...extremes.flatMap((mean) => (shown.includes(mean) ? [] : means.indexOf(mean)))];
+    return all.filter((_, index) => index % step === 0 || added.includes(index));
   });
   const note = `  ${rows.length} of ${curve.rows.length} points; curves.csv has all.`;
   const factors =

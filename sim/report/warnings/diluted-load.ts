@@ -13,21 +13,40 @@ import type { AssessedRun } from './run.ts';
 
 /** Below this share of the measured time, there is a warning. */
 const MIN_LOADED_SHARE = 2 / 3;
+const MAX_COOL_DOWN_SHARE = 0.1;
 
 const lengthUs = ({ fromUs, untilUs }: TimeWindow) => untilUs - fromUs;
+const quoteAll = (names: readonly string[]) => names.map((name) => `"${name}"`).join(', ');
+const listTrafficRates = (plan: Plan) => listAskedTraffic(plan).flatMap(([name, { isRate }]) => (isRate ? name : []));
 
 export function findDilutedLoad({ simulation }: AssessedRun): readonly Symptom[] {
-  const { plan, finished } = simulation;
+  if (!simulation.finished) return [];
+  // The remedy for idle time also leaves out the cool-down.
+  return [...findIdleTime(simulation), ...findCountedCoolDown(simulation.plan)].slice(0, 1);
+}
+
+/** Throughput and utilization leave out the cool-down, but traffic does not. */
+function findCountedCoolDown(plan: Plan): readonly Symptom[] {
+  const { fromUs, untilUs } = measuredTime(plan);
+  const metrics = listTrafficRates(plan);
+  const hasLoad = plan.workload.length + plan.churn.length > 0 && fromUs < activeEndUs(plan);
+  const share = (plan.coolDownUs ?? 0) / (plan.durationUs - fromUs);
+  if (!hasLoad || untilUs < Infinity || share <= MAX_COOL_DOWN_SHARE || metrics.length === 0) return [];
+  const evidence = `The cool-down has no new workload or churn, but is ${formatShare(share, 1)} of the time that counts for ${quoteAll(metrics)}.`;
+  return [{ subject: 'cool-down', evidence, remedy: { 'measure.until': durationText(activeEndUs(plan)) }, metrics }];
+}
+
+function findIdleTime(simulation: Simulation): readonly Symptom[] {
+  const { plan } = simulation;
   const isLoadTest = plan.processing !== undefined || plan.workload.some(({ arrivals }) => arrivals.kind === 'closed');
-  if (!finished || !isLoadTest) return [];
+  if (!isLoadTest) return [];
   const measured = { fromUs: plan.measureFromUs, untilUs: Math.min(measuredTime(plan).untilUs, activeEndUs(plan)) };
   const periods = listLoadedPeriods(simulation, measured);
   const share = sumOf(periods, lengthUs) / lengthUs(measured);
   const metrics = listMeansOverTime(plan);
   if (periods.length === 0 || share >= MIN_LOADED_SHARE || metrics.length === 0) return [];
   const [longest] = periods.toSorted((a, b) => lengthUs(b) - lengthUs(a));
-  const names = metrics.map((name) => `"${name}"`).join(', ');
-  const evidence = `The load covers only ${formatShare(share, 1)} of the measured time, and the idle time lowers ${names}.`;
+  const evidence = `The load covers only ${formatShare(share, 1)} of the measured time, and the idle time lowers ${quoteAll(metrics)}.`;
   const remedy = { 'measure.from': durationText(longest.fromUs), 'measure.until': durationText(longest.untilUs) };
   return [{ subject: '', evidence, remedy, metrics }];
 }
@@ -64,7 +83,7 @@ function listMeansOverTime(plan: Plan): readonly string[] {
   return [
     ...(plan.processing === undefined ? [] : [UTILIZATION]),
     ...throughputs.map(({ name }) => name),
-    ...listAskedTraffic(plan).flatMap(([name, { isRate }]) => (isRate ? name : [])),
+    ...listTrafficRates(plan),
     ...Object.entries(plan.system.metrics).flatMap(([name, { isThroughput }]) => (isThroughput ? name : [])),
   ];
 }
