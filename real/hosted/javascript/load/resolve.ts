@@ -16,11 +16,26 @@ export function isInModulePackage(file: string): boolean {
 /** @returns a real path, the name of a built-in module, or null if there is no such file. */
 export function resolveFile(specifier: string, importer: string, kind: ImportKind): string | null {
   if (isBuiltin(specifier)) return specifier;
+  // Compiled JavaScript must not load the TypeScript sources that lie beside it.
+  const asInNode =
+    kind === 'require' &&
+    /\.[cm]?js$/.test(importer) &&
+    specifier.startsWith('.') &&
+    resolveAsRequire(specifier, importer);
+  if (asInNode) return asInNode;
   try {
     const meant = isInPackage(importer) ? null : resolveTypeScriptImport(specifier, pathToFileURL(importer).href);
     if (meant !== null) return realpathSync(fileURLToPath(meant));
     // `require` does not find a package that has only ES modules, so it comes last.
-    return resolveByManifest(specifier, importer, kind) ?? createRequire(importer).resolve(specifier);
+    return resolveByManifest(specifier, importer, kind) ?? resolveAsRequire(specifier, importer);
+  } catch {
+    return null;
+  }
+}
+
+function resolveAsRequire(specifier: string, importer: string): string | null {
+  try {
+    return createRequire(importer).resolve(specifier);
   } catch {
     return null;
   }
@@ -56,7 +71,7 @@ function findManifest(path: string, folder: string): Manifest | null {
   const file = join(folder, path);
   if (!existsSync(file)) return dirname(folder) === folder ? null : findManifest(path, dirname(folder));
   try {
-    return { ...JSON.parse(readFileSync(file, 'utf8')), folder: dirname(file) };
+    return { ...JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, '')), folder: dirname(file) };
   } catch {
     return { folder: dirname(file) };
   }

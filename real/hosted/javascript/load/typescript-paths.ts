@@ -7,6 +7,9 @@ import { createPathsMatcher, findTsconfig, type PathsMatcher, parseTsconfig } fr
 /** The file that an import means, if Node would not find it so: `./ring`, `./ring.js`, `@/ring`. */
 export function resolveTypeScriptImport(specifier: string, importer: string): string | null {
   const from = dirname(fileURLToPath(importer));
+  // `.`, `..` and `./ring/` name a folder, even if there is a file `ring.ts` beside it.
+  const index = /^\.(?:\.?|.*\/\.{0,2})$/.test(specifier) ? findModuleFile(resolve(from, specifier, 'index.ts')) : null;
+  if (index !== null) return index;
   if (/^(?:\.{0,2}\/|file:)/.test(specifier)) {
     return findModuleFile(specifier.startsWith('file:') ? fileURLToPath(specifier) : resolve(from, specifier));
   }

@@ -1,6 +1,6 @@
 import { isCorrected } from '../../../contract/corrections.ts';
 import type { ProtocolTypes } from '../../../contract/protocol-types.ts';
-import { BLOCKED } from '../../event-kind.ts';
+import { BLOCKED, REPLY, REQUEST } from '../../event-kind.ts';
 import { ScheduledEvent } from '../../event-queue.ts';
 import type { SnapshotOf } from '../../part.ts';
 import { EnginePart } from '../../part.ts';
@@ -37,11 +37,22 @@ export class NatFilter<P extends ProtocolTypes> extends EnginePart<P> {
     const sent = this.inFlight.get(sequence);
     if (sent === undefined) return event;
     this.inFlight.delete(sequence);
-    if (this.engine.network.path.passesNat(peer, target, sent.isTransfer ? bornUs : null, timeUs)) return event;
+    const { path } = this.engine.network;
+    if (path.passesNat(peer, target, sent.isTransfer ? bornUs : null, timeUs)) {
+      if (this.isAcknowledged(event)) path.openNat(target, peer, timeUs);
+      return event;
+    }
     const payload: BlockedPacket = { packet: event, attempt: sent.attempt };
     const blocked = new ScheduledEvent(timeUs, sequence, BLOCKED, target, peer, 0, payload, cause, bornUs);
     blocked.operation = event.operation;
     return blocked;
+  }
+
+  /** Acknowledgements are no events, but they renew the time of a NAT as all outgoing packets do. */
+  private isAcknowledged({ kind, extra: id, target }: ScheduledEvent): boolean {
+    const { plan, sockets, connections } = this.engine;
+    const isSegment = (kind === REQUEST || kind === REPLY) && sockets.find(id) !== null;
+    return isSegment && connections.isHostUp(target) && isCorrected(plan, 'acknowledgementsOpenNat');
   }
 
   snapshot() {

@@ -48,7 +48,7 @@ export class Nat implements PathModel {
     return true;
   }
 
-  private open(host: number, other: number, nowUs: number): void {
+  open(host: number, other: number, nowUs: number): void {
     if (!this.isInside[host]) return;
     const key = linkKey(host, other);
     // A packet that waits for the access link has opened it for a later time already.

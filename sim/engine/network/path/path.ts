@@ -90,6 +90,10 @@ export class Path {
     return this.nat?.admits(this.hosts.of(from), this.hosts.of(to), transferSinceUs, nowUs) ?? true;
   }
 
+  openNat(inside: Address, outside: Address, nowUs: number): void {
+    this.nat?.open(this.hosts.of(inside), this.hosts.of(outside), nowUs);
+  }
+
   /** The part of the delay that belongs to the two hosts. */
   distanceUs(from: Address, to: Address): number {
     return this.distances?.send(this.hosts.of(from), this.hosts.of(to)) ?? 0;
