@@ -108,7 +108,8 @@ function advise(late: readonly SpuriousTimeout[], plan: Plan, needsValue: boolea
   const edits = lengthenTimeouts(late, plan);
   if (edits.length > 0) return Object.fromEntries(edits);
   const neededUs = maxOf(late.map((each) => Math.max(networkTimeUs(each, network), observedTimeUs(each))));
-  return needsValue ? `Try a timeout of ${formatDuration(roundUp(neededUs))}.` : null;
+  // A user can change a timeout that has no setting only in their own code.
+  return needsValue && !plan.system.isBuiltIn ? `Try a timeout of ${formatDuration(roundUp(neededUs))}.` : null;
 }
 
 /** TCP needs longer timeouts, for its handshake and its retransmissions. */

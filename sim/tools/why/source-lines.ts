@@ -7,6 +7,7 @@ import type { EffectSource } from '../../contract/machine.ts';
 import { isModified, type Modification, runsUserCode } from '../../contract/modification.ts';
 import { userFrames } from '../../engine/contract-violation.ts';
 import { arrivalEventOf, type RunStep } from '../../steps/recorder.ts';
+import { findDifferences } from '../compare/differences.ts';
 import { locateChanges } from './change-lines.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { locateHandler } from './handler-line.ts';
@@ -91,12 +92,17 @@ function* locateOrigin(step: RunStep, runner: CounterfactualRunner): Pausable<re
   const cause = event.subject === null ? undefined : runner.steps.find((each) => each.event.sequence === event.cause);
   if (cause === undefined) return [];
   const isTimer = event.kind === 'timer';
-  const source = (yield* locateEffects(cause, runner)).find(
+  const alike = (yield* locateEffects(cause, runner)).filter(
     ({ kind, subject }) =>
       kind !== 'handle' && (kind === 'setTimer') === isTimer && kindOf(subject) === kindOf(event.subject),
   );
-  return source === undefined ? [] : [`${isTimer ? 'set' : 'sent'} at ${formatFrames(source.frames)}`];
+  // A step may send several messages of one kind, from different lines.
+  const equal = alike.filter(({ subject }) => isEqual(subject, event.subject));
+  const places = new Set((equal.length > 0 ? equal : alike).map(({ frames }) => formatFrames(frames)));
+  return places.size === 0 ? [] : [`${isTimer ? 'set' : 'sent'} at ${[...places].join(' or ')}`];
 }
+
+const isEqual = (one: unknown, other: unknown) => findDifferences(one, other, 1).length === 0;
 
 function* locateEffects(step: RunStep, runner: CounterfactualRunner): Pausable<readonly EffectSource[]> {
   const [process] = actorsOf(step);
@@ -105,7 +111,9 @@ function* locateEffects(step: RunStep, runner: CounterfactualRunner): Pausable<r
   const sources: EffectSource[] = [];
   if (machine.code === undefined) {
     yield* runner.watchEffects(step, ({ kind, value }) => {
-      if (kind in VERBS) sources.push({ kind, subject: value, frames: userFrames(new Error()) });
+      // The replay of an event also carries out the injections just before and after it.
+      const isOwn = step.facts.some((fact) => fact.what === 'effect' && isEqual(fact.effect.value, value));
+      if (kind in VERBS && isOwn) sources.push({ kind, subject: value, frames: userFrames(new Error()) });
     });
     if (!step.injection)
       sources.push({ kind: 'handle', subject: null, frames: locateHandler(machine, process, step, runner) });

@@ -20,6 +20,9 @@ export function expectServed<P extends ProtocolTypes>(run: Observed<P>, calls: r
 export function expectThroughputReturns<P extends ProtocolTypes>(run: Observed<P>, fromS: number, untilS: number) {
   const late = run.calls.filter(({ startUs }) => startUs >= fromS * SECOND && startUs < untilS * SECOND);
   expectServed(run, late);
+  // A request that its process did not accept is no call: the workload gives it to another process.
+  const { unserved } = run.simulation.requestsIn({ fromUs: fromS * SECOND, untilUs: untilS * SECOND });
+  expect(unserved, 'unserved requests').toEqual([]);
 }
 
 /** For rule 1: a fault without `at`, after which the client never reaches these servers again. */
