@@ -55,7 +55,7 @@ function resolveByManifest(specifier: string, importer: string, kind: ImportKind
   const [target] = isPrivate
     ? resolveImports(map as PathConditionsMap, specifier, conditions)
     : resolveExports(map, subpath, conditions);
-  return target.startsWith('./') ? realpathSync(join(manifest.folder, target)) : resolveFile(target, importer, kind);
+  return resolveFile(target.startsWith('./') ? join(manifest.folder, target) : target, importer, kind);
 }
 
 interface Manifest {

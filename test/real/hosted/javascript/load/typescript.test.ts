@@ -22,3 +22,10 @@ test('the statements of a file with a namespace keep their lines', () => {
   const lines = removeTypes(text).split('\n');
   for (const line of [7, 11, 13]) expect(lines[line - 1]).toContain(`mark(${line})`);
 });
+
+test.each(['if (a)\nmark()', 'a\n.mark()', 'switch (a) { case 1:\nmark() }', 'a(`\\n\\n`.length);\nmark()'])(
+  'beside a namespace, the call in %j stays in the second line',
+  (code) => {
+    expect(removeTypes(`${code}\nnamespace A { export const x = 1 }`).split('\n')[1]).toContain('mark(');
+  },
+);
