@@ -6,7 +6,7 @@ import { JOINING } from '../../../web/states.ts';
 
 test('a leaver is not called a newcomer, and its cause is found far into a run', async () => {
   const { out } = await sim(['why', 'chord-churn', '1586', '--seconds', '1000'], { systems });
-  expect(out).toContain('n64 was still leaving the ring, but n72 already returned the next node');
+  expect(out).toMatch(/n72 returned .* skipped n64\.\s+n64 was still leaving the ring/);
   expect(out).toMatch(/At 4m13\.\d+s: n64 leaves\./);
 });
 

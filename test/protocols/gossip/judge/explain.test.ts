@@ -23,44 +23,43 @@ const members = (...origins: number[]): GossipOutcome => ({
 
 describe('the reason', () => {
   const EVERY = 'Peers scan their folders every 30s.';
-  const said = (fixture: JudgeFixture, holder = 1) => explainKnowledge(holder, 0, fixture.world)?.sentences;
+  const said = (fixture: JudgeFixture, holder = 1) =>
+    explainKnowledge(holder, 0, fixture.world, fixture.judged)?.sentences;
 
-  test('for what a peer knows of a dead one says when it last heard of it', () => {
+  test('for what a peer knows of a dead one names the version that it has', () => {
     const fixture = new JudgeFixture().publish(0).at(2).tell(0, 1).at(5).stop(0).at(9);
     expect([said(fixture), said(fixture, 2)]).toEqual([
-      ['n0 stopped 4s earlier, without notifying the others.', 'n1 last received version 0 of n0 7s earlier.'],
+      ['n0 stopped 4s earlier, without notifying the others.', 'n1 still had version 0 of n0.'],
       ['n0 stopped 4s earlier, without notifying the others.'],
     ]);
   });
 
-  test('with `ageTravels` claims only the first arrival, since a peer records no later one', () => {
-    const fixture = new JudgeFixture({}, { variant: 'hardened' }).publish(0).at(2).tell(0, 1).at(5).stop(0).at(9);
-    expect(said(fixture)?.[1]).toMatch(/^n1 first received version [\d.]+ of n0 7s earlier\.$/);
+  test('does not say that no peer could know the files of one that has restarted', () => {
+    const fixture = new JudgeFixture().publish(0).tell(0, 1).at(3).restart(0);
+    expect(said(fixture)).toEqual(['n0 had not scanned its folder since its restart.', EVERY]);
   });
 
   test('for a missing file names an old version only if the latest one has the file', () => {
     const fixture = new JudgeFixture().publish(0).tell(0, 1).publish(0);
     const firstSentence = () =>
-      gossip.explain({ operation: WHO_HAS, outcome: holders(), issuer: 1 }, fixture.world).sentences[0];
+      gossip.explain({ operation: WHO_HAS, outcome: holders(), issuer: 1 }, fixture.world, fixture.judged).sentences[0];
     fixture.patch(0, { folder: ['a'] });
     expect(firstSentence()).toContain('not published');
     fixture.publish(0);
     expect(firstSentence()).toContain('still had version 0');
   });
 
-  test('for a live one goes from the first version to the folder that is not published', () => {
+  test('for a live one compares versions, and ignores unpublished files', () => {
     const fixture = new JudgeFixture();
     expect(said(fixture)).toEqual(['n0 had not scanned its folder yet, so no peer could know its files.', EVERY]);
     expect(said(fixture.publish(0).at(1))).toEqual(['n1 had no metadata of n0, which published version 0 1s earlier.']);
     expect([said(fixture.tell(0, 1)), said(fixture, 0)]).toEqual([undefined, undefined]);
-    const unread = ['n0 had not published its latest files yet.', EVERY];
     fixture.patch(0, { folder: ['a'] });
-    expect([said(fixture), said(fixture, 0)]).toEqual([unread, unread]);
+    expect([said(fixture), said(fixture, 0)]).toEqual([undefined, undefined]);
     fixture.publish(0).patch(0, { folder: [] }).world.isConnected = false;
     expect(said(fixture)).toEqual([
       'n1 still had version 0 of n0, which published version 1 just before.',
       'A partition separated n0 from n1.',
-      ...unread,
     ]);
     expect(said(fixture.tell(0, 1).at(3).restart(0).publish(0).at(5))).toEqual([
       'n0 restarted 2s earlier.',
@@ -75,7 +74,7 @@ describe('the reason', () => {
     expect(about(WHO_HAS, holders(source(0)))).toEqual([0, 2]);
     expect(about(WHO_HAS, holders(source(0), source(1)))).toEqual([0, 1]);
     expect(about(WHO_IS_THERE, members(0, 1))).toEqual([0, 2]);
-    expect(about({ kind: 'filesOf', origin: 1, quorum: 2 }, { kind: 'noQuorum' })).toEqual([0, 1]);
+    expect(about({ kind: 'filesOf', origin: 1, quorum: 2 }, { kind: 'noQuorum' })).toBeUndefined();
     expect([
       about(WHO_HAS, holders(source(0), source(2))),
       about(WHO_IS_THERE, members(0, 1, 2)),
@@ -100,7 +99,7 @@ describe('the reason', () => {
     const fixture = new JudgeFixture().publish(0).publish(2);
     const [wanted, other] = [0, 2].map((peer) => ({ metadata: fixture.stateOf(peer).own, ageUs: null }));
     const matters = (message: GossipMessage, to = 1) =>
-      explainKnowledge(1, 0, fixture.world)?.matters?.(message, 2, to);
+      explainKnowledge(1, 0, fixture.world, fixture.judged)?.matters?.(message, 2, to);
     const bringing: GossipMessage[] = [
       { kind: 'metadata', carried: wanted },
       { kind: 'entries', carried: [other, wanted] },

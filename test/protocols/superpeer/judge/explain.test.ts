@@ -12,10 +12,17 @@ import { ANA, EVA, moment, ZOE } from './fixture.ts';
 
 test('only an answer that names a dead peer has a reason', () => {
   const { world } = moment(3 * SECOND, '{ at: 1s, crash: eva }');
-  const why = (peer: number) =>
-    explain(recordOf<SuperpeerTypes>(ZOE, { kind: 'search', name: 'c' }, { kind: 'found', peer, superpeer: 1 }), world);
+  const why = (peer: number, startUs = 2 * SECOND) =>
+    explain(
+      {
+        ...recordOf<SuperpeerTypes>(ZOE, { kind: 'search', name: 'c' }, { kind: 'found', peer, superpeer: 1 }),
+        startUs,
+      },
+      world,
+    );
   const sentences = ['eva stopped 2s earlier, but superpeer-2 still had it in its index.'];
   expect([why(EVA), why(ANA)]).toEqual([{ sentences, processes: [EVA, 1] }, null]);
+  expect(why(EVA, 0)?.sentences).toEqual(['eva stopped 2s earlier, during the search.']);
 });
 
 // What a screen says about wrong answers and broken promises of superpeers. `-u` writes the new text.
