@@ -1,8 +1,25 @@
-/** Settings of news that have no effect. */
-import { counted, type RunWithFaults, type Symptom } from '../../../sim/protocol.ts';
+/** Settings of news that have no effect, and a cluster that could not start. */
+import { allProcesses, counted, type RunWithFaults, type Symptom } from '../../../sim/protocol.ts';
 import type { NewsTypes } from '../types.ts';
 
-export function warnings({ world: { config } }: RunWithFaults<NewsTypes, unknown>): Symptom[] {
+type Run = RunWithFaults<NewsTypes, unknown>;
+
+export function warnings(run: Run): Symptom[] {
+  return [...findIgnoredNodes(run), ...findUnstartedPair(run)];
+}
+
+/** A running pair survives the loss of its arbiter, so it is a surprise that it cannot start without it. */
+function findUnstartedPair({ world, lastDisturbanceUs }: Run): Symptom[] {
+  if (lastDisturbanceUs === null || world.nowUs < world.config.giveUpAfterUs) return [];
+  const processes = allProcesses(world);
+  const pair = processes.flatMap(({ state, status }) => (status === 'up' && state.role === 'database' ? state : []));
+  if (pair.length < 2 || pair.some(({ durable }) => durable.configuration.epoch > 0)) return [];
+  const evidence =
+    'Neither database has ever been the primary: the arbiter must confirm the first one, and has not done so.';
+  return [{ subject: 'arbiter', evidence, remedy: 'Let the fault begin after the cluster has started.' }];
+}
+
+function findIgnoredNodes({ world: { config } }: Run): Symptom[] {
   if (!config.ignoresNodes) return [];
   const evidence = `\`nodes\` has no effect beside config.users: the run starts with ${counted(config.users.length, 'client')}.`;
   const conflict = { ignored: 'nodes', effective: 'config.users' };

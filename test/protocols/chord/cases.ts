@@ -88,8 +88,8 @@ export function anyRing(
     seed: fc.nat(999),
     ids: fc.uniqueArray(anyId, { minLength, maxLength: 8 }),
     keys: fc.array(anyId, { minLength: 1, maxLength: 4 }),
-    successors: fc.integer({ min: 3, max: 4 }),
-    replicas: fc.integer({ min: 1, max: variant === 'described' ? 1 : 3 }),
+    successors: fc.integer({ min: 2, max: 4 }),
+    replicas: fc.integer({ min: 1, max: 3 }),
     options: anyOptions,
     latency: anyLatency,
     limit: fc.constantFrom(...Object.values(LIMITS)),
@@ -98,7 +98,8 @@ export function anyRing(
     faults: anyFaults(['$0', '$1', '$2', '$3']),
   });
   return fc.noBias(anyCase).map(({ seed, ids, keys, options, latency, limit, rounds, faults, ...drawn }) => {
-    const sizes = variant === 'described' ? { successors: 1, replicas: 1 } : drawn;
+    const successors = variant === 'described' ? 1 : drawn.successors;
+    const sizes = { successors, replicas: Math.min(drawn.replicas, successors) };
     const script = new Script(ids, keys, variant === 'correct' ? sizes.successors + 1 : 1);
     const members = rounds.map((round, index) => script.addRound(index, round, assumptions.maxChanges(sizes)));
     const config = { idBits: ID_BITS, ids, ...sizes, ...TIMES, ...options, ...limit.config, ...assumptions.config };

@@ -127,7 +127,7 @@ export function together(...scripts: fc.Arbitrary<readonly TimedStep[]>[]): fc.A
 export const FAULTS_END_S = 20;
 
 /** Members join, leave, crash and restart, and their disks are slow or full. */
-export const churn = during(1, FAULTS_END_S - 4, fc.oneof(crash, crash, join, leave, badDisk), 4);
+export const churn = during(0, FAULTS_END_S - 4, fc.oneof(crash, crash, join, leave, badDisk), 4);
 
 /** Servers restart, and all processes suffer loss, partitions, pauses, slowness and wrong clocks. */
 export function faults(servers: readonly string[]): fc.Arbitrary<string[]> {

@@ -28,6 +28,7 @@ const strategy = fc.oneof({ arbitrary: fc.constantFrom('described', 'push', 'pul
 
 /** A second in the first half of the faulty phase, or a duration that fits behind it. */
 const seconds = fc.integer({ min: 1, max: QUIET_S / 2 - 1 });
+const startS = fc.oneof(fc.constant(0), { arbitrary: seconds, weight: 3 });
 const upTo = <T>(maxLength: number, item: fc.Arbitrary<T>) => fc.array(item, { maxLength, size: 'max' });
 export const list = (entries: readonly string[]) => `[${entries.join(', ')}]`;
 
@@ -70,7 +71,7 @@ export function gossipCases({ stops, stalls }: Assumptions) {
         stalls: upTo(stalls ? 1 : 0, timedFault(stall)),
         restarts: upTo(
           stops ? 2 : 0,
-          fc.record({ peer, atS: seconds, forS: seconds, kind: fc.constantFrom('crash', 'crashHost') }),
+          fc.record({ peer, atS: startS, forS: seconds, kind: fc.constantFrom('crash', 'crashHost') }),
         ),
         // The peer n0 is at an end of the line, so the others stay connected.
         departure: stops ? fc.constantFrom(null, 'crash', 'crashHost', 'leave') : fc.constant(null),
@@ -84,7 +85,7 @@ export type GossipCase = ReturnType<typeof gossipCases> extends fc.Arbitrary<inf
 
 /** @param heads the text of a fault, up to its duration. */
 function timedFault(heads: fc.Arbitrary<string>): fc.Arbitrary<string> {
-  return fc.tuple(seconds, heads, seconds).map(([atS, head, forS]) => `{ at: ${atS}s, ${head} for: ${forS}s } }`);
+  return fc.tuple(startS, heads, seconds).map(([atS, head, forS]) => `{ at: ${atS}s, ${head} for: ${forS}s } }`);
 }
 
 /** Peers start and stop between the other events, so that the model knows their order. */

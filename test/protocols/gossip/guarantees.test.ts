@@ -6,7 +6,13 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { SECOND } from '../../../sim/index.ts';
-import { disturbance, expectServed, expectThroughputReturns, lossOf } from '../../support/protocols/availability.ts';
+import {
+  disturbance,
+  expectServed,
+  expectThroughputReturns,
+  lossOf,
+  recoversWithDefaults,
+} from '../../support/protocols/availability.ts';
 import { settingsOrDefaults, sustainedLoad } from '../../support/protocols/conditions.ts';
 import { peerNames } from '../../support/protocols/faults.ts';
 import { coversAllBut, describeCall, guarantee } from '../../support/protocols/model-based.ts';
@@ -245,6 +251,7 @@ const anySettings = settingsOrDefaults(
 guarantee('the reachable peers serve a quorum', {
   system: gossip,
   cases: fc.record({
+    variant,
     seed: fc.nat(999),
     network,
     config: anySettings,
@@ -252,7 +259,7 @@ guarantee('the reachable peers serve a quorum', {
     fault: fc.subarray(['n1', 'n2', 'n3', 'n4'], { minLength: 1, maxLength: 2 }).chain((lost) => lossOf(lost, 'n0')),
   }),
   numRuns: 10,
-  scenario: ({ seed, network, config, load, fault }) => `variant: hardened, seed: ${seed}, nodes: 5,
+  scenario: ({ variant, seed, network, config, load, fault }) => `variant: ${variant}, seed: ${seed}, nodes: 5,
     duration: 15s, cool-down: 11s, network: ${network}, config: { ${config} }, faults: [{ at: 3s, ${fault} }],
     script: [{ at: 0s, publish: { node: n0 } }],
     workload: [publish: { by: n0, quorum: 3, ${load} }, filesOf: { by: n0, peer: n0, quorum: 3, ${load} }]`,
@@ -273,6 +280,7 @@ guarantee('throughput returns after a disturbance', {
     joins: fc.noBias(fc.constantFrom(0, 2)),
   }),
   numRuns: 14,
+  describedMayPass: 'a restarted peer has passed its old version number before the check',
   scenario: ({ seed, network, config, load, fault, joins }) => `variant: hardened, seed: ${seed}, nodes: 3,
     duration: 155s, network: ${network}, config: { ${joins > 0 ? 'listed: 5,' : ''} ${config} },
     faults: [${fault}, ${Array(joins).fill('{ at: 5s, join: 1 }')}],
@@ -283,6 +291,7 @@ guarantee('throughput returns after a disturbance', {
 guarantee('push-sum converges to the mean', {
   system: gossip,
   cases: fc.record({
+    variant,
     seed: fc.nat(999),
     values: fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 2, maxLength: 5 }),
     fanout: fc.integer({ min: 1, max: 3 }),
@@ -290,7 +299,14 @@ guarantee('push-sum converges to the mean', {
     pauseS: fc.integer({ min: 1, max: 10 }),
   }),
   numRuns: 12,
-  scenario: ({ seed, values, fanout, topology, pauseS }) => `seed: ${seed}, duration: 101s,
+  scenario: ({
+    variant,
+    seed,
+    values,
+    fanout,
+    topology,
+    pauseS,
+  }) => `variant: ${variant}, seed: ${seed}, duration: 101s,
     participants: { ${values.map((value, i) => `n${i}: { value: ${value} }`)} },
     config: { pushSum: { every: 1s }, fanout: ${fanout}, topology: ${topology}, ${NO_GOSSIP} },
     network: { latency: { uniform: [1ms, 1s] } }, faults: [{ at: 2s, pause: { nodes: n0, for: ${pauseS}s } }],
@@ -303,6 +319,13 @@ guarantee('push-sum converges to the mean', {
       expectJudgeAgrees(call);
     }
   },
+});
+
+recoversWithDefaults(gossip, {
+  variant: 'hardened',
+  targets: ['any 1', 'any 8', 'all'],
+  operations: ['publish: { every: 3s, quorum: 9 }', 'filesOf: { every: 3s, quorum: 8 }'],
+  withinS: 110,
 });
 
 coversAllBut(gossip, {

@@ -4,7 +4,13 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { news } from '../../../protocols/news/index.ts';
-import { disturbance, expectServed, expectThroughputReturns, lossOf } from '../../support/protocols/availability.ts';
+import {
+  disturbance,
+  expectServed,
+  expectThroughputReturns,
+  lossOf,
+  recoversWithDefaults,
+} from '../../support/protocols/availability.ts';
 import { latency, sustainedLoad } from '../../support/protocols/conditions.ts';
 import { coversAllBut, describeCall, guarantee } from '../../support/protocols/model-based.ts';
 import {
@@ -299,6 +305,7 @@ guarantee('users who join at once are served', {
   system: news,
   cases: fc.record({ seed: fc.nat(999), latency: latency(100), count: fc.integer({ min: 2, max: 30 }) }),
   numRuns: 3,
+  describedMayPass: 'none of its flaws concerns a join',
   scenario: ({
     seed,
     latency,
@@ -309,6 +316,13 @@ guarantee('users who join at once are served', {
     expectServed(run);
     for (const call of run.calls) expectSuccess(call);
   },
+});
+
+recoversWithDefaults(news, {
+  variant: 'hardened',
+  targets: ['database', 'agent', 'gateway', 'client', 'all'],
+  operations: ['publish: { every: 1s }', 'read: { every: 1s }'],
+  withinS: 30,
 });
 
 coversAllBut(news, {

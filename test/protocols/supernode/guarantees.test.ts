@@ -5,7 +5,13 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { supernode as system } from '../../../protocols/supernode/index.ts';
 import { SECOND } from '../../../sim/index.ts';
-import { disturbance, expectServed, expectThroughputReturns, lossOf } from '../../support/protocols/availability.ts';
+import {
+  disturbance,
+  expectServed,
+  expectThroughputReturns,
+  lossOf,
+  recoversWithDefaults,
+} from '../../support/protocols/availability.ts';
 import { latency, settingsOrDefaults, sustainedLoad } from '../../support/protocols/conditions.ts';
 import { coversAllBut, describeCall, guarantee } from '../../support/protocols/model-based.ts';
 import * as draw from '../common/sharing-cases.ts';
@@ -113,7 +119,7 @@ guarantee('a dead node is removed in time, and no live one', {
     const outages = strikes === 1 ? [] : [4, 4 + 5 * strikes];
     return scenario({
       ...drawn,
-      config: [`strikes: ${strikes}`, 'forgottenAfter: 1h'],
+      config: [`strikes: ${strikes}`],
       faults: outages.map((fromS) => `{ at: ${fromS}s, isolate: { nodes: bob, for: ${5 * (strikes - 1)}s } }`),
       script: [
         { atS, ...draw.crashOf('ana', Infinity, kind) },
@@ -185,7 +191,7 @@ guarantee('an unsaved change has no effect', {
   system,
   numRuns: 25,
   cases: fc.record({
-    ...{ supernodes, network, members },
+    ...{ variant, supernodes, network, members },
     script: draw.unsavedChange('supernode-1'),
   }),
   scenario,
@@ -258,6 +264,13 @@ guarantee('throughput returns after a disturbance', {
     config: { ${config} }, network: { latency: ${latency}, access: { up: 32kbit/s } },
     workload: [find: { ${load} }], faults: [{ at: 2s, join: 2 }, ${fault}]`,
   check: (run) => expectThroughputReturns(run, CONVERGED_S, 57),
+});
+
+recoversWithDefaults(system, {
+  variant: 'hardened',
+  targets: ['supernode', 'supernode-1', 'node', 'all'],
+  operations: ['find: { every: 500ms }'],
+  withinS: 30,
 });
 
 coversAllBut(system, { 'the supernodes are fixed': ['join of supernode'] });

@@ -5,7 +5,13 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { superpeer as system } from '../../../protocols/superpeer/index.ts';
 import { SECOND } from '../../../sim/index.ts';
-import { disturbance, expectServed, expectThroughputReturns, lossOf } from '../../support/protocols/availability.ts';
+import {
+  disturbance,
+  expectServed,
+  expectThroughputReturns,
+  lossOf,
+  recoversWithDefaults,
+} from '../../support/protocols/availability.ts';
 import { latency, settingsOrDefaults, sustainedLoad } from '../../support/protocols/conditions.ts';
 import { partition } from '../../support/protocols/faults.ts';
 import { coversAllBut, describeCall, guarantee } from '../../support/protocols/model-based.ts';
@@ -97,12 +103,12 @@ guarantee('a search reaches exactly the superpeers within its TTL', {
     redundancy: fc.constantFrom(1, 1, 2),
     forward: fc.constantFrom('sequential', 'parallel'),
     script: draw.during(1, 2, draw.operation('search', draw.member), 16),
+    times: draw.anyOf('searchTimeout: 10s, searchDeadline: 1m'),
   }),
-  scenario({ overlay, ttl, redundancy, forward, ...drawn }) {
+  scenario({ overlay, ttl, redundancy, forward, times, ...drawn }) {
     const topology = JSON.stringify(overlay.map(([a, b]) => [a + 1, b + 1]));
     const flood = `topology: ${topology}, ttl: ${ttl}, redundancy: ${redundancy}, forward: ${forward}`;
-    const times = 'searchTimeout: 10s, searchDeadline: 1m, pingEvery: 1m';
-    return scenario({ ...drawn, superpeers: 6, config: [flood, times], durationS: 20 });
+    return scenario({ ...drawn, superpeers: 6, config: [flood, 'pingEvery: 1m', ...times], durationS: 20 });
   },
   sometimes: ['within the TTL', 'beyond the TTL'],
   check(run, { variant, members, overlay, ttl, redundancy }) {
@@ -190,7 +196,7 @@ guarantee('a peer is never registered twice', {
       ),
       2,
     ),
-    script: draw.during(1, 8, fc.oneof(crashAmong(SUPERPEERS.slice(0, 2)), fc.oneof(draw.crash, write)), 8),
+    script: draw.during(0, 8, fc.oneof(crashAmong(SUPERPEERS.slice(0, 2)), fc.oneof(draw.crash, write)), 8),
   }),
   scenario: (drawn) => `${scenario({ ...drawn, durationS: 18 })}, expect: { registered once: always }`,
   check: ({ simulation }) => expect(violationsOf(simulation, ['registered once'])).toEqual([]),
@@ -207,7 +213,7 @@ guarantee('no result is invented under faults, and indexes converge', {
     faults: draw.faults(SUPERPEERS),
     script: draw.together(
       draw.churn,
-      draw.during(1, draw.FAULTS_END_S - 3, crashAmong(SUPERPEERS.slice(1)), 3),
+      draw.during(0, draw.FAULTS_END_S - 3, crashAmong(SUPERPEERS.slice(1)), 3),
       draw.during(1, draw.FAULTS_END_S, fc.oneof(write, write, read), 14),
       draw.during(CONVERGED_S, CONVERGED_S + 1, read, 14),
     ),
@@ -397,6 +403,13 @@ guarantee('throughput returns after a disturbance', {
     faults: [{ at: 2s, join: 2 }, { at: 3s, pause: { nodes: balancer, for: 5s } },
       { at: 9s, crash: { nodes: balancer, restart: after 5s } }, ${fault}]`,
   check: (run) => expectThroughputReturns(run, CONVERGED_S, 53),
+});
+
+recoversWithDefaults(system, {
+  variant: 'hardened',
+  targets: ['superpeer', 'superpeer-1', 'balancer', 'peer', 'all'],
+  operations: ['download: { every: 500ms }'],
+  withinS: 25,
 });
 
 coversAllBut(system, {

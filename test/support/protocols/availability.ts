@@ -5,7 +5,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { type ProtocolTypes, SECOND } from '../../../sim/index.ts';
-import { type Call, describeCall, type Observed } from './model-based.ts';
+import { type Call, describeCall, guarantee, type Observed } from './model-based.ts';
+import type { AnySystem } from './runs.ts';
 
 /** Rule 1. @param calls those that a reachable process can serve, according to the script alone. */
 export function expectServed<P extends ProtocolTypes>(run: Observed<P>, calls: readonly Call<P>[] = run.calls): void {
@@ -23,6 +24,32 @@ export function expectThroughputReturns<P extends ProtocolTypes>(run: Observed<P
   // A request that its process did not accept is no call: the workload gives it to another process.
   const { unserved } = run.simulation.requestsIn({ fromUs: fromS * SECOND, untilUs: untilS * SECOND });
   expect(unserved, 'unserved requests').toEqual([]);
+}
+
+/**
+ * Defines a test of rule 2 as a user first tries it: with the default settings, size and network, and with a fault
+ * that hits the processes while they start. The other tests are faster with small networks and short periods.
+ */
+export function recoversWithDefaults<P extends ProtocolTypes, J>(
+  system: AnySystem<P, J>,
+  parts: { variant: string; targets: readonly string[]; operations: readonly string[]; withinS: number },
+): void {
+  const faultEndS = 15;
+  const fromS = faultEndS + parts.withinS;
+  guarantee('the default network recovers from a fault at its start', {
+    system,
+    numRuns: 2,
+    describedMayPass: 'the test of small networks has the same check',
+    cases: fc.noBias(
+      fc.record({
+        seed: fc.nat(999),
+        fault: fc.constantFrom(0, 0, 0.125, 0.25, 0.375).chain((atS) => disturbance(parts.targets, atS, faultEndS)),
+      }),
+    ),
+    scenario: ({ seed, fault }) => `variant: ${parts.variant}, seed: ${seed}, duration: ${fromS + 15}s,
+      workload: [${parts.operations}], faults: [${fault}]`,
+    check: (run) => expectThroughputReturns(run, fromS, fromS + 10),
+  });
 }
 
 /** For rule 1: a fault without `at`, after which the client never reaches these servers again. */

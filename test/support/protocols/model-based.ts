@@ -37,6 +37,8 @@ export interface Guarantee<P extends ProtocolTypes, J, Case> {
   readonly numRuns: number;
   /** Situations that some case must reach, so that the test cannot pass vacuously. */
   readonly sometimes?: readonly string[];
+  /** Why the flawed variant may pass, although no case draws it. Without a reason, it must fail. */
+  readonly describedMayPass?: string;
   /** The scenario in short YAML, without `system:`. */
   scenario(drawn: Case): string;
   /** @throws if the run violates the guarantee. */
@@ -62,8 +64,22 @@ export function guarantee<P extends ProtocolTypes, J, Case>(name: string, parts:
     if (result.failed) throw new Error(fc.defaultReportMessage(result));
     const missing = sometimes.filter((situation) => !seen.has(situation));
     expect(missing, 'situations that no case reached').toEqual([]);
+    if (!seen.has(FLAWED) && parts.describedMayPass === undefined) expectFlawIsFound(parts);
     task.meta.seen = [...seen];
   });
+}
+
+const FLAWED = 'variant: described';
+
+/** A row that excludes the flawed variant needs cases and a check that can tell it from the fixed one. */
+function expectFlawIsFound<P extends ProtocolTypes, J, Case>(parts: Guarantee<P, J, Case>): void {
+  const { system, cases, scenario, check } = parts;
+  const property = fc.property(cases, (drawn) => {
+    check(observe(system, `${FLAWED}, ${scenario(drawn).replace(/variant: \w+,/, '')}`, new Set()), drawn);
+  });
+  // The seed is fixed, so that a run with new cases cannot fail here by chance.
+  const { errorInstance } = fc.check(property, { seed: 1, numRuns: 50, endOnFailure: true });
+  expect(errorInstance, `the failure of some case with "${FLAWED}"`).toMatchObject({ name: 'AssertionError' });
 }
 
 /**
@@ -94,6 +110,7 @@ function observe<P extends ProtocolTypes, J>(
   const initialSize = simulation.world.size;
   simulation.run();
   for (const name of listCovered(simulation, initialSize)) seen.add(name);
+  if (scenario.includes(FLAWED)) seen.add(FLAWED);
   const { history, world } = simulation;
   expect(simulation.ended.forgotten, 'operations that the history has dropped').toBe(0);
   return {
