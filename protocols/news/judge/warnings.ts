@@ -5,7 +5,7 @@ import type { NewsTypes } from '../types.ts';
 type Run = RunWithFaults<NewsTypes, unknown>;
 
 export function warnings(run: Run): Symptom[] {
-  return [...findIgnoredNodes(run), ...findUnstartedPair(run)];
+  return [...findIgnoredNodes(run), ...findUnstartedPair(run), ...findIdleStandby(run)];
 }
 
 /** A running pair survives the loss of its arbiter, so it is a surprise that it cannot start without it. */
@@ -17,6 +17,14 @@ function findUnstartedPair({ world, lastDisturbanceUs }: Run): Symptom[] {
   const evidence =
     'Neither database has ever been the primary: the arbiter must confirm the first one, and has not done so.';
   return [{ subject: 'arbiter', evidence, remedy: 'Let the fault begin after the cluster has started.' }];
+}
+
+function findIdleStandby({ world }: Run): Symptom[] {
+  const { databases, traits } = world.config;
+  const [primaryIsUp, standbyIsUp] = databases.map(({ name }) => world.named(name)?.status === 'up');
+  if (traits.promotesStandby || primaryIsUp || !standbyIsUp) return [];
+  const evidence = 'The primary database is down. In this variant, the standby is only a copy and never takes over.';
+  return [{ subject: 'standby', evidence, remedy: { 'traits.promotesStandby': 'true' } }];
 }
 
 function findIgnoredNodes({ world: { config } }: Run): Symptom[] {

@@ -6,9 +6,19 @@ export function withSyntaxHints(problems: readonly Problem[], text: string): rea
   const lines = text.split(/\r?\n/);
   return problems.map((problem) => {
     const cause =
-      problem.line === null || problem.excerpt !== undefined ? null : findSyntaxHint(lines[problem.line - 1] ?? '');
+      problem.line === null || problem.excerpt !== undefined
+        ? findListHint(problem)
+        : findSyntaxHint(lines[problem.line - 1] ?? '');
     return cause === null ? problem : { ...problem, hint: cause };
   });
+}
+
+/** `--set nodes=16,64` asks for a study, but `0,5` probably has a decimal comma. */
+function findListHint({ file, path, found, hint }: Problem): string | null {
+  const isList = file === `--set ${path}` && /^"(?!0,\d+\D*$)[\w.%/-]+(,[\w.%/-]+)+"$/.test(found ?? '');
+  return isList && hint === null
+    ? `for runs with each value, use the command study with --vary ${path}=${found}`
+    : null;
 }
 
 const INVISIBLE = /[\u00a0\u00ad\u200b-\u200f\u2028-\u202f\u2060\u3000\ufeff]/;

@@ -8,6 +8,7 @@ import {
   listTree,
   mapTree,
   type Path,
+  rawValueAt,
   scalarTree,
   sourceOf,
   type Tree,
@@ -30,6 +31,7 @@ export function correctEntry(schema: Schema, root: Tree, path: Path): EntryCorre
   const entry = treeAt(root, path);
   if (entry?.kind !== 'map') return null;
   return (
+    deadlineToText(root, path, entry) ??
     valueToKey(schema, root, path, entry) ??
     split(schema, root, path, entry) ??
     changeSection(schema, root, path, entry)
@@ -38,6 +40,29 @@ export function correctEntry(schema: Schema, root: Tree, path: Path): EntryCorre
 
 function findField(fields: readonly Field[], key: unknown): Schema | undefined {
   return fields.find(([name]) => name === key)?.[1];
+}
+
+/**
+ * `{ eventually: [ideal ring], within: 2m }` and `ideal ring: { within: 2m }` use the words of `fuzz`.
+ * They are not accepted, because what `fuzz` calls `eventually` is `stable` in a scenario.
+ */
+function deadlineToText(root: Tree, path: Path, entry: Tree): EntryCorrection | null {
+  const keys = listKeys(entry).filter(([key]) => key !== 'within');
+  if (path[0] !== 'expect' || keys.length !== 1) return null;
+  const [[key, value]] = keys;
+  const inner = value.size === 2 ? rawValueAt(value, ['within']) : undefined;
+  const names = key === 'eventually' ? [toRawValue(value)].flat() : inner === undefined ? [] : [key];
+  if (names.length === 0 || !names.every((name) => typeof name === 'string')) return null;
+  const text = `stable within ${String(inner ?? rawValueAt(entry, ['within']) ?? '30s')} of quiescence`;
+  const entries = names.map((name) =>
+    insert(undefined, [name], scalarTree({ ...value.source }, text), { ...keySourceOf(entry, [key]) }),
+  );
+  return { root: replaceEntry(root, path, entries), entries, expected: 'a property with its deadline' };
+}
+
+function replaceEntry(root: Tree, [section, index = 0]: Path, entries: readonly Tree[]): Tree {
+  const all = listEntries(root, section).toSpliced(Number(index), 1, ...entries);
+  return withTree(root, [section], listTree(sourceOf(root, [section]), all));
 }
 
 /** `{ type: crash }` becomes `{ crash: {} }`. The other keys then find their way into it. */
@@ -59,7 +84,7 @@ const SUBJECTS: Readonly<Record<PropertyKey, string>> = { workload: 'operation',
 
 /** Several operations or expectations in one map become a list. */
 function split(schema: Schema, root: Tree, path: Path, entry: Tree): EntryCorrection | null {
-  const [section, index = 0] = path;
+  const [section] = path;
   const keys = listKeys(entry);
   if (SUBJECTS[section] === undefined || keys.length < 2) return null;
   const fields = fieldsAt(schema, root, path);
@@ -71,8 +96,7 @@ function split(schema: Schema, root: Tree, path: Path, entry: Tree): EntryCorrec
       (value.kind !== 'map' && [...inner].some((name) => similarity(key, name, '').score >= CLOSE)));
   if (keys.some(isMisplaced)) return null;
   const entries = keys.map(([key, value]) => insert(undefined, [key], value, keySourceOf(entry, [key])));
-  const list = listTree(sourceOf(root, [section]), listEntries(root, section).toSpliced(Number(index), 1, ...entries));
-  return { root: withTree(root, [section], list), entries, expected: `one ${SUBJECTS[section]} in each entry` };
+  return { root: replaceEntry(root, path, entries), entries, expected: `one ${SUBJECTS[section]} in each entry` };
 }
 
 /** Moves an entry to the section that knows more of its keys: an operation with `at` goes to `script`. */

@@ -34,6 +34,18 @@ export function recover(
   check: (rest: ValidRest, problems: Problems) => void,
 ): void {
   const listOpen = (tree: Tree) => withoutConsequences(findIssues(schema, tree));
+  const listLater = (rest: ValidRest | null) => {
+    const later = new Problems(problems.file);
+    if (rest !== null) check(rest, later);
+    return later.sorted();
+  };
+  const countLater = (tree: Tree) => listLater(removeInvalid(tree, schema)).length;
+  // Only planning knows which keys of an entry exclude each other, such as `rate` and `clients`.
+  const findValid = (issue: Issue) =>
+    findCandidates(issue, schema, root).filter((each) => {
+      const entersEntry = each.path[0] !== issue.path[0] && each.path.length > 1 && entryPath(each.root, each.path);
+      return !entersEntry || countLater(each.root) <= countLater(root);
+    });
   let searches = written.size > MAX_TREE_SIZE ? MAX_SEARCHES : 0;
   let root = recordPaths(written);
   const corrected: Diagnosis[] = [];
@@ -44,7 +56,7 @@ export function recover(
   for (; searches < MAX_SEARCHES; searches++) {
     const issue = listOpen(root).find((each) => tried.get(keyOf(each)) !== contextOf(each));
     if (issue === undefined) break;
-    const diagnosis = diagnose(issue, schema, root);
+    const diagnosis = diagnose(issue, schema, root, findValid);
     if (diagnosis.correction === null) {
       tried.set(keyOf(issue), contextOf(issue));
       continue;
@@ -54,17 +66,11 @@ export function recover(
   }
   const open = listOpen(root);
   if (searches < MAX_SEARCHES) {
-    const uncertain = open.map((issue) => ({
-      issue,
-      root,
-      candidates: findCandidates(issue, schema, root),
-      correction: null,
-    }));
+    const uncertain = open.map((issue) => ({ issue, root, candidates: findValid(issue), correction: null }));
     const rest = removeInvalid(root, schema);
     // A corrected line must not show a wrong time or name either.
-    const later = new Problems(problems.file);
-    if (rest !== null && corrected.length > 0) check(rest, later);
-    addDiagnoses([...corrected, ...uncertain], root, later.sorted(), schema, system, problems);
+    const later = corrected.length > 0 ? listLater(rest) : [];
+    addDiagnoses([...corrected, ...uncertain], root, later, schema, system, problems);
     if (rest !== null) check(rest, problems);
     return;
   }
@@ -73,7 +79,7 @@ export function recover(
   for (const issue of open) addIssue(issue, schema, root, problems);
 }
 
-function diagnose(issue: Issue, schema: Schema, root: Tree): Diagnosis {
+function diagnose(issue: Issue, schema: Schema, root: Tree, find: (issue: Issue) => readonly Candidate[]): Diagnosis {
   const entry = entryPath(root, issue.path);
   const whole = entry && correctEntry(schema, root, entry);
   if (whole) {
@@ -85,7 +91,7 @@ function diagnose(issue: Issue, schema: Schema, root: Tree): Diagnosis {
   const isEmpty = value?.kind === 'scalar' ? value.value === null : value?.size === 1;
   const indented = isEmpty ? resolveConflict(issue, schema, root) : null;
   if (indented !== null) return indented;
-  const candidates = findCandidates(issue, schema, root);
+  const candidates = find(issue);
   // Words in a description are too little evidence for an unknown key.
   const isGuess = isUnknownKey(issue) && candidates[0]?.score < CLOSE;
   if (value !== undefined && !isGuess && isCertain(candidates, value))

@@ -4,7 +4,8 @@
  * another.
  */
 import type { z } from 'zod';
-import { type Path, type Scalar, scalarTree, type Tree, toRawValue, treeAt, withTree } from './tree.ts';
+import { RATE } from '../language/quantities.ts';
+import { type Path, type Scalar, scalarTree, type Tree, toRawValue, treeAt, treeFromRaw, withTree } from './tree.ts';
 
 type Issue = z.core.$ZodIssue;
 
@@ -23,6 +24,16 @@ export function parseLeniently<T>(
   const again = schema.safeParse(toRawValue(corrected));
   const isBetter = again.success || again.error.issues.length < result.error.issues.length;
   return isBetter ? { tree: corrected, result: again } : { tree, result };
+}
+
+/** In a workload, `lookup: 1/s` is short for `lookup: { rate: 1/s }`, as it is in `fuzz`. */
+export function expandRates(root: Tree, path: Path = ['workload']): Tree {
+  const entry = treeAt(root, path);
+  if (entry?.kind === 'list') return entry.items.reduce((tree, _, i) => expandRates(tree, [...path, i]), root);
+  if (entry?.kind !== 'map' || entry.entries.size !== 1) return root;
+  const [[name, { tree }]] = entry.entries;
+  const isShort = name !== 'rate' && tree.kind === 'scalar' && RATE.test(String(tree.value));
+  return isShort ? withTree(root, [...path, name], treeFromRaw({ rate: tree.value }, tree.source)) : root;
 }
 
 function respell(root: Tree, issue: Issue, prefix: Path): Tree {
