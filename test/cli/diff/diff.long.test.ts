@@ -163,7 +163,7 @@ describe('diff of a recording and its scenario', () => {
 
   test('does not edit the recording', async () => {
     expect(await answerTo('diff few.yaml short.recording --seed 4', { env })).toBe(
-      '! short.recording: a recording cannot be edited; --seed 4 works only with scenarios\n[exit 2]',
+      '! short.recording: a recording cannot be edited; --seed 4 works only with scenarios\n!   hint: replay takes these options, and its --record saves the changed run\n[exit 2]',
     );
   });
 });
