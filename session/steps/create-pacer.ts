@@ -26,6 +26,7 @@ export function createPacer(
   if (!pacesInjections || explainNoBranches(plan) !== null) return new Pacer(parts);
   if (predates(script, 'one list of steps')) return new LegacyPacer(parts, getSelected);
   const list = new StepList(player, getSelected, !predates(script, 'endings'), follower.hasLegacyHops);
+  list.hasShortHistory = !predates(script, 'short history of steps');
   return new StepPacer({
     ...parts,
     list,

@@ -22,6 +22,8 @@ export interface Lane {
 /** For the time at the left. */
 const GUTTER = 11;
 const LANE_WIDTH = 8;
+/** From the last lane to the text of a row. */
+const TEXT_GAP = 3;
 /** From this width on, each row also has a text. */
 const MIN_COLUMNS_FOR_TEXT = 60;
 
@@ -177,10 +179,10 @@ export class Diagram {
     if (text === 0) return;
     const { view } = this.props;
     const [, style] = entrySymbol(entry);
-    const x = this.surface.columns - text;
+    const x = Math.min(this.surface.columns - text, Math.max(GUTTER, ...this.lanes.values()) + TEXT_GAP);
     // If the node has no lane, the text must name it.
     const whose = this.lanes.has(entry.process) ? '' : `${view.texts.name(entry.process)}: `;
-    this.surface.text(x, y, clip(whose + view.texts.entry(entry), text), entry.bad ? style : MUTED);
+    this.surface.text(x, y, clip(whose + view.texts.entry(entry), this.surface.columns - x), entry.bad ? style : MUTED);
   }
 }
 

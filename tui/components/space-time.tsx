@@ -1,4 +1,6 @@
 /** The last events of the processes concerned, as a space-time diagram. */
+import type { LogEntry } from '../../session/playback/log-entry.ts';
+import { isFiltering } from '../../session/view/log-filter.ts';
 import { chooseLanes, latestRows } from '../../session/view/space-time.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { FAINT, MUTED } from '../screen/style.ts';
@@ -7,14 +9,24 @@ import { Diagram, maxLanes, placeLanes } from './diagram.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Drawing } from './text.tsx';
 
+/** In a large network, few of the latest events are among the nodes that have a lane. */
+const MAX_CANDIDATES = 1000;
+
 export function SpaceTime(props: PanelProps) {
   const { ui, view, size } = props;
   const surface = new Surface(size);
-  const rows = latestRows(ui.filter, view, size.rows - 2);
-  const all = new Set(rows.flatMap(({ process, peer }) => [process, peer]).filter((address) => address >= 0));
+  const latest = latestRows(ui.filter, view, isFiltering(ui.filter) ? size.rows - 2 : MAX_CANDIDATES);
   const chosen = [...(ui.selected === null ? [] : [ui.selected]), ...ui.marked];
-  const lanes = placeLanes(chooseLanes(rows, chosen, maxLanes(size)), size);
-  const hidden = [...all].filter((address) => !lanes.some((lane) => lane.address === address)).length;
+  // Unless the user has chosen, the diagram is about the nodes of the picture's steps.
+  const steps = chosen.length > 0 || isFiltering(ui.filter) ? [] : (view.scene.steps ?? []);
+  const followed = new Set(steps.flatMap(({ from, to }) => [from, to]).filter((address) => address >= 0));
+  const shown = chooseLanes(latest, [...chosen, ...followed].slice(0, maxLanes(size)), maxLanes(size));
+  const lanes = placeLanes(shown, size);
+  const isDrawn = ({ process, peer }: LogEntry) =>
+    chosen.includes(process) || (shown.includes(process) && (peer < 0 || shown.includes(peer)));
+  // A filter gets all its matches, and each step its row.
+  const rows = latest.filter((entry) => isFiltering(ui.filter) || entry.event === view.events || isDrawn(entry));
+  const hidesNodes = latest.some(({ process }) => !shown.includes(process));
   if (size.rows < 4 || size.columns < 20) surface.text(1, 0, 'Too little room.', MUTED);
   else if (lanes.length === 0) surface.text(1, 0, 'No events yet.', MUTED);
   else new Diagram(surface, rows, lanes, props, view.flights).draw();
@@ -23,7 +35,7 @@ export function SpaceTime(props: PanelProps) {
       {...props}
       name="space-time"
       title="Space-time"
-      note={hidden > 0 ? [[`${hidden} of ${all.size} nodes hidden`, FAINT]] : []}
+      note={hidesNodes ? [['other nodes are hidden', FAINT]] : []}
       keys={[
         ['↑↓', 'node'],
         [keyLabel('filter'), 'filter'],
