@@ -22,9 +22,9 @@ export function withReportOrder<P extends ProtocolTypes, J, Settings, View>(
 }
 
 function reorder(values: Values, order: ReportOrder): Values {
+  const moved = Object.keys(order).flatMap((name) => (name in values ? order[name] : []));
+  if (!moved.some((name) => name in values)) return values;
   const names = Object.keys(values);
-  const moved = names.flatMap((name) => order[name] ?? []);
-  if (moved.length === 0) return values;
   const ordered = names.flatMap((name) => (moved.includes(name) ? [] : [name, ...(order[name] ?? [])]));
   return Object.fromEntries(ordered.filter((name) => name in values).map((name) => [name, values[name]]));
 }

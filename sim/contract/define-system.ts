@@ -137,19 +137,18 @@ function compileMetrics<P extends ProtocolTypes, J>(
     ...(Object.keys(ofNodes).length > 0 && { perNode: ofNodes }),
     ...(Object.keys(ofRequests).length > 0 && { perRequest: ofRequests }),
     ...(gauges.size > 0 && {
-      gauges: (world, judgeState) => ({
-        ...parts.gauges?.(world, judgeState),
-        ...evaluate(gauges, { world, judged: judgeState }),
-      }),
+      gauges: (world, judged) => evaluate(gauges, { world, judged }, parts.gauges?.(world, judged)),
     }),
-    ...(summaries.size > 0 && { summary: (run) => ({ ...parts.summary?.(run), ...evaluate(summaries, { ...run }) }) }),
+    ...(summaries.size > 0 && { summary: (run) => evaluate(summaries, { ...run }, parts.summary?.(run)) }),
   };
 }
 
 type Formula<Input> = (input: Input) => number | undefined;
+type Values = Readonly<Record<string, number>>;
 
-function evaluate<Input>(formulas: ReadonlyMap<string, Formula<Input>>, input: Input): Record<string, number> {
+function evaluate<Input>(formulas: ReadonlyMap<string, Formula<Input>>, input: Input, first?: Values): Values {
   const values: Record<string, number> = {};
+  Object.assign(values, first);
   for (const [name, formula] of formulas) {
     const value = formula(input);
     if (value !== undefined) values[name] = value;
