@@ -22,7 +22,7 @@ export function docPages(root: string): readonly DocPage[] {
   const hints = moves
     .filter(({ from }) => !from.includes('#') && !pages.some(({ name }) => name === from))
     .map((move) => renderMovedPage(move, moves));
-  return [...pages, ...hints];
+  return [...pages.map((page) => addMovedSections(page, moves)), ...hints];
 }
 
 /** The old and the new name of a page, or of a section: `docs/hunting#check`. */
@@ -40,13 +40,23 @@ function readMoves(file: string): readonly Move[] {
 function renderMovedPage({ from, to }: Move, moves: readonly Move[]): DocPage {
   const title = 'This page has moved';
   const link = (id: string, target: string, text: string) =>
-    `<p><a id="${id}" href="${posix.relative(posix.dirname(from), target).replace(/#|$/, '.html$&')}">${text}</a></p>\n`;
+    `<p><a id="${id}" href="${relativeUrl(from, target)}">${text}</a></p>\n`;
   const sections = moves.flatMap((move) => {
     const [page, anchor] = move.from.split('#');
     return page === from && anchor !== undefined ? link(anchor, move.to, anchor.replaceAll('-', ' ')) : [];
   });
   return { name: from, title, html: [`<h1>${title}</h1>\n`, link('moved', to, 'Read on'), ...sections].join('') };
 }
+
+/** A page keeps a hidden link for each section that has left it, so that the section's old URL leads on too. */
+function addMovedSections(page: DocPage, moves: readonly Move[]): DocPage {
+  const links = moves
+    .filter(({ from }) => from.startsWith(`${page.name}#`))
+    .map(({ from, to }) => `<a hidden id="${from.split('#')[1]}" href="${relativeUrl(page.name, to)}"></a>\n`);
+  return { ...page, html: page.html + links.join('') };
+}
+
+const relativeUrl = (from: string, to: string) => posix.relative(posix.dirname(from), to).replace(/#|$/, '.html$&');
 
 const docLinks = (file: string): MarkedExtension => ({
   renderer: {

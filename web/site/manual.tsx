@@ -34,6 +34,9 @@ async function start(): Promise<void> {
   await whenDocumentParsed();
   const moved = document.querySelector<HTMLAnchorElement>('a#moved');
   if (moved !== null) return location.replace(findNewUrl(moved));
+  const section = document.getElementById(location.hash.slice(1));
+  // A section may have moved within its page, which then stays open and needs its tools.
+  if (section instanceof HTMLAnchorElement && section.hidden) location.replace(findNewUrl(section));
   const element = document.getElementById('tools');
   if (element === null) return;
   const root = createRoot(element);

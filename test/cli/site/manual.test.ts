@@ -55,8 +55,8 @@ test('a page names its part, and only that part is unfolded', () => {
   expect(linksOf('docs/c', '[aria-current]')).toEqual(['three c.html']);
 });
 
-test("the manual's index begins with the five systems, and each of its pages exists", () => {
+test("the manual's index has the five systems as its second part, and each of its pages exists", () => {
   const parts = parseIndex(readFileSync('docs/README.md', 'utf8'));
-  expect(parts[0].pages.filter(({ name }) => name.startsWith('docs/systems/'))).toHaveLength(5);
+  expect(parts[1].pages.filter(({ name }) => name.startsWith('docs/systems/'))).toHaveLength(5);
   expect(parts.flatMap(({ pages }) => pages).filter(({ name }) => !existsSync(`${name}.md`))).toEqual([]);
 });

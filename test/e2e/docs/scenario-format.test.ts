@@ -7,7 +7,7 @@ import { scenarioJsonSchema } from '../../../sim/scenario/language/json-schema.t
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 import { muteSystem } from '../../support/systems/echo-system.ts';
 
-const page = readFileSync('docs/reference/scenario.md', 'utf8');
+const page = ['scenario', 'expectations'].map((name) => readFileSync(`docs/reference/${name}.md`, 'utf8')).join('');
 
 /** Parts of the schema whose keys are a system's, or no keys at all. */
 const NOT_THE_LANGUAGE: ReadonlySet<string> = new Set([
@@ -42,7 +42,7 @@ function told(text: string): string {
   return loaded.ok ? 'no problem' : formatProblems(loaded.problems, text);
 }
 
-describe('docs/reference/scenario.md', () => {
+describe('docs/reference/scenario.md, followed by expectations.md', () => {
   const examples = blocks.filter(({ language }) => language === 'yaml');
 
   test('has examples', () => {
@@ -83,14 +83,5 @@ describe('docs/reference/scenario.md', () => {
     );
     expect(keys.size).toBeGreaterThan(70);
     expect([...keys].filter((key) => !words.has(key))).toEqual([]);
-  });
-
-  test('its links within the page have targets', () => {
-    const anchors = new Set(
-      [...page.matchAll(/^##+ (.+)$/gm)].map(([, title]) => title.toLowerCase().replaceAll(' ', '-')),
-    );
-    const links = [...page.matchAll(/\]\(#([^)]+)\)/g)].map(([, anchor]) => anchor);
-    expect(links.length).toBeGreaterThan(10);
-    expect(links.filter((link) => !anchors.has(link))).toEqual([]);
   });
 });

@@ -80,7 +80,10 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     await page.waitForURL(/docs\/reference\/scenario\.html#faults$/);
     // This section is on another page now.
     await page.goto(new URL('docs/hunting.html#what-may-vary', home).href, { waitUntil: 'commit' });
-    await page.waitForURL(/docs\/reference\/hunt\.html#the-key-hunt$/);
+    await page.waitForURL(/docs\/how-to\/find-bugs\.html#the-key-hunt$/);
+    // This section has left a page that still exists.
+    await page.goto(new URL('docs/reference/scenario.html#progress', home).href, { waitUntil: 'commit' });
+    await page.waitForURL(/docs\/reference\/expectations\.html#progress$/);
     // This page has become a section, so its new URL has a fragment of its own.
     await page.goto(new URL('docs/reference/sockets.html#tcp', home).href, { waitUntil: 'commit' });
     await page.waitForURL(/docs\/reference\/hosted-code\.html#tcp$/);
