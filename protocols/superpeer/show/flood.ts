@@ -33,6 +33,7 @@ export interface Flood {
 export const MAX_SUPERPEERS = 2000;
 /** More superpeers are labelled with their numbers. */
 const MAX_FULL_NAMES = 6;
+const MAX_WITH_WORDS = 12;
 
 export function isDrawnAsGraph({ shape, superpeers }: SuperpeerConfig): boolean {
   return shape !== 'mesh' && superpeers <= MAX_SUPERPEERS;
@@ -88,6 +89,7 @@ export function drawAsGraph(
   const [, ...damage] = mesh.facts ?? [];
   return {
     form: 'graph',
+    ...(superpeers.length <= MAX_WITH_WORDS && { symbolWord: 'TTL' }),
     marks: [...marks.filter(isSuperpeer), ...marks.filter((node) => !isSuperpeer(node))],
     links: [
       ...superpeers.flatMap(({ address: from, others }) =>

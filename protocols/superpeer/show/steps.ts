@@ -9,7 +9,9 @@ export function describeSteps(steps: readonly SceneStep[], world: SuperpeerWorld
   const describe = (step: SceneStep): SceneStep => {
     const message = step.message as Message;
     sentNext.set(step.from, message);
-    if (message.kind === 'hit') return { ...step, words: [`found at ${nameOf(message.peer, world)}`, 'found'] };
+    if (message.kind === 'miss') return { ...step, holder: null };
+    if (message.kind === 'hit')
+      return { ...step, holder: message.peer, words: [`found at ${nameOf(message.peer, world)}`, 'found'] };
     if (message.kind !== 'search' && message.kind !== 'lookup') return step;
     const next = step.fate === 'arrived' ? sentNext.get(step.to) : undefined;
     const isMiss = next?.kind === 'miss' || next?.kind === 'lookup';

@@ -9,6 +9,8 @@ import { type Client, rankNode } from './model.ts';
 
 const MAX_WITH_SYMBOLS = 40;
 
+const rankClient = ({ rank, node }: Client) => rank ?? rankNode(node);
+
 /** @param rows the room below the box, at least 2. */
 export function drawClients(clients: readonly Client[], box: Area, rows: number, board: Board): void {
   const pitch = Math.floor((box.columns - 1) / clients.length);
@@ -31,15 +33,17 @@ export function drawClients(clients: readonly Client[], box: Area, rows: number,
 /** The important clients form a staircase, so that no name meets a line. The others are symbols beside them. */
 function drawCrowd(clients: readonly Client[], box: Area, rows: number, drop: number, board: Board): void {
   const [top, right] = [box.y + box.rows, box.x + box.columns];
-  const ranked = clients.toSorted((a, b) => rankNode(b.node) - rankNode(a.node));
-  const needed = ranked.filter(({ node }) => rankNode(node) >= 3).length;
+  const ranked = clients.toSorted((a, b) => rankClient(b) - rankClient(a));
+  const needed = ranked.filter((client) => rankClient(client) >= 3).length;
   const first = Math.max(1, Math.min(drop, rows - needed));
   const room = Math.min(rows - first, Math.max(1, (box.columns - 6) >> 1));
   // Among many, a few unusual clients in front of the count would seem to be typical.
   const isLarge = clients.length > MAX_WITH_SYMBOLS;
-  const named =
-    clients.length <= room ? clients : ranked.filter(({ node }) => rankNode(node) > Number(isLarge)).slice(0, room);
   let x = box.x + (box.columns < 18 ? 1 : 2);
+  const isNamed = (client: Client, index: number) =>
+    rankClient(client) > Number(isLarge) &&
+    (!client.isOptional || (client.node.state !== 'up' && x + 2 * index + 2 + widthOf(client.node.label) <= right));
+  const named = clients.length <= room ? clients : ranked.filter(isNamed).slice(0, room);
   for (const [index, client] of named.entries()) {
     const y = top + first + named.length - 1 - index;
     attach(client, board.write({ x, y }, nameSpans(client.node, right - x), right - x), box, board);

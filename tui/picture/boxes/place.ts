@@ -23,14 +23,11 @@ const measureNames = (tier: readonly Item[]) =>
   tier.reduce((most, { node }) => Math.max(most, widthOf(node.label.replace(/^[▸◆]/, ''))), 0);
 
 /** The tiers with the area of each item. Items that have no room at all are left out. */
-export function placeTiers(
-  { tiers, needsPassage = false }: Model,
-  size: Size,
-  hasClients: boolean,
-): readonly (readonly Placed[])[] {
+export function placeTiers(model: Model, size: Size, hasClients: boolean): readonly (readonly Placed[])[] {
+  const { tiers, needsPassage = false } = model;
   const placed =
     tiers.length === 1
-      ? [placeServers(tiers[0], size, hasClients, needsPassage)]
+      ? [placeServers(model, size, hasClients)]
       : (placeSideBySide(tiers, size, needsPassage) ?? placeTopDown(tiers, size));
   const fits = ({ item, area }: Placed) =>
     area.columns >= 4 && area.rows >= (item.isBox ? 2 : 1) && area.y + area.rows <= size.rows;
@@ -39,24 +36,23 @@ export function placeTiers(
 
 /** One row of boxes, with room for arrows above it and for clients below. */
 function placeServers(
-  tier: readonly Item[],
+  { tiers: [tier], needsPassage, isOrdered }: Model,
   { columns, rows }: Size,
   hasClients: boolean,
-  needsPassage: boolean,
 ): readonly Placed[] {
   const y = needsPassage && !hasClients && rows >= 12 ? 5 : rows >= 16 ? 3 : rows >= 7 ? 2 : 0;
   const below = !hasClients ? 0 : rows >= 17 && columns >= 70 ? 7 : rows >= 14 ? 5 : rows >= 11 ? 4 : rows >= 9 ? 3 : 2;
-  return fillRow(tier, { x: 0, y, columns, rows: rows - y - below });
+  return fillRow(tier, { x: 0, y, columns, rows: rows - y - below }, isOrdered);
 }
 
-function fillRow(tier: readonly Item[], { y, columns, rows }: Area): readonly Placed[] {
+function fillRow(tier: readonly Item[], { y, columns, rows }: Area, isOrdered = false): readonly Placed[] {
   const names = measureNames(tier);
   const least = hasBoxes(tier) ? clamp(names + 2, MIN_COLUMNS, FULL_COLUMNS) : clamp(names + 4, 9, FULL_COLUMNS);
   const each =
     tier.length * least <= columns || !hasBoxes(tier) || columns < 3 * FULL_COLUMNS
       ? least
       : Math.max(FULL_COLUMNS, Math.min(24, columns / 5));
-  const items = limitItems(tier, Math.max(1, Math.floor(columns / each)));
+  const items = limitItems(tier, Math.max(1, Math.floor(columns / each)), isOrdered);
   const pitch = Math.floor(columns / items.length);
   const width = Math.min(MAX_COLUMNS, pitch - Number(pitch > least + 1 || !hasBoxes(tier)));
   const left = (columns - pitch * items.length + pitch - width + 1) >> 1;
