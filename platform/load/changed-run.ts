@@ -25,14 +25,21 @@ export async function loadChangedRun(file: string, changes: readonly string[], c
   const numbered = injections.find(({ action }) => NUMBERED.includes(action.kind));
   const obstacle = numbered ? `"${numbered.label}" names an event of the recorded run` : explainRecordedOnly(plan);
   if (obstacle !== null) throw new InputError(`${file} cannot run with other settings: ${obstacle}`);
+  if (injections.length > 0 && changes.some((each) => /^\s*script\s*=/.test(each)))
+    throw new InputError(
+      `--set script would replace the faults and operations of ${file}\n  hint: --set faults=... keeps them, and so does a change of one entry`,
+    );
   const unused = describeUnusedParts(recording, 'a changed run');
   if (unused !== null) context.warn?.(`${escapeLine(`${file}: ${unused}`)}\n`);
   // An injection follows the events of its instant, but an entry of a script precedes them.
-  const script = injections.map(({ us, action }) => ({
-    at: durationText(us + 1),
+  // Those events may be delayed effects of earlier injections, so the delay grows.
+  const events = [...new Set(injections.map(({ event }) => event))];
+  const timesUs = injections.map(({ us, event }) => us + 1 + events.indexOf(event));
+  const script = injections.map(({ action }, index) => ({
+    at: durationText(timesUs[index]),
     ...toScriptEntry(action, plan.system.operations),
   }));
-  const isTooShort = injections.some(({ us }) => us + 1 >= plan.durationUs);
+  const isTooShort = timesUs.some((us) => us >= plan.durationUs);
   const coolDownUs = isTooShort ? (plan.coolDownUs ?? 0) + SECOND : undefined;
   const title = `title=${JSON.stringify(`Not as recorded: ${changes.join(', ')}`)}`;
   const overrides = [...overridesFor({ coolDownUs }, recording.overrides), title];

@@ -15,17 +15,19 @@ const MAX_CANDIDATES = 1000;
 export function SpaceTime(props: PanelProps) {
   const { ui, view, size } = props;
   const surface = new Surface(size);
-  const latest = latestRows(ui.filter, view, isFiltering(ui.filter) ? size.rows - 2 : MAX_CANDIDATES);
   const chosen = [...(ui.selected === null ? [] : [ui.selected]), ...ui.marked];
+  const page = latestRows(ui.filter, view, size.rows - 2);
+  const keepsAllRows = isFiltering(ui.filter) || chooseLanes(page, chosen, Infinity).length <= maxLanes(size);
+  const latest = keepsAllRows ? page : latestRows(ui.filter, view, MAX_CANDIDATES);
   // Unless the user has chosen, the diagram is about the nodes of the picture's steps.
-  const steps = chosen.length > 0 || isFiltering(ui.filter) ? [] : (view.scene.steps ?? []);
+  const steps = chosen.length > 0 || keepsAllRows ? [] : (view.scene.steps ?? []);
   const followed = new Set(steps.flatMap(({ from, to }) => [from, to]).filter((address) => address >= 0));
   const shown = chooseLanes(latest, [...chosen, ...followed].slice(0, maxLanes(size)), maxLanes(size));
   const lanes = placeLanes(shown, size);
   const isDrawn = ({ process, peer }: LogEntry) =>
     chosen.includes(process) || (shown.includes(process) && (peer < 0 || shown.includes(peer)));
   // A filter gets all its matches, and each step its row.
-  const rows = latest.filter((entry) => isFiltering(ui.filter) || entry.event === view.events || isDrawn(entry));
+  const rows = latest.filter((entry) => keepsAllRows || entry.event === view.events || isDrawn(entry));
   const hidesNodes = latest.some(({ process }) => !shown.includes(process));
   if (size.rows < 4 || size.columns < 20) surface.text(1, 0, 'Too little room.', MUTED);
   else if (lanes.length === 0) surface.text(1, 0, 'No events yet.', MUTED);

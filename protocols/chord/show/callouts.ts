@@ -28,12 +28,16 @@ export function listCallouts(
   const misplaced = peers
     .filter(({ successor, onRing }) => successor?.state !== 'right' || !onRing)
     .filter(({ address }) => isListed(timeline, world.process(address).boot.me));
+  const result = describeResult(timeline, focus);
+  // A request stays in the picture after its end, and must not hide what has happened to its peers since.
+  const halted = [...result.map(({ process }) => process), ...(followed ? [followed.issuer] : [])].filter(
+    (address) => world.process(address).status !== 'up',
+  );
   const remarks: readonly Remark[] = [
-    ...describeResult(timeline, focus),
+    ...halted.map((each) => describeMembership(each, world)),
+    ...result,
     ...misplaced.filter(({ successor }) => successor?.state !== 'right').map((peer) => describeSuccessor(peer, world)),
-    ...(followed && world.alive(followed.issuer)
-      ? [{ process: followed.issuer, kind: 'route', words: ['asks'] } as const]
-      : []),
+    ...(followed ? [{ process: followed.issuer, kind: 'route', words: ['asks'] } as const] : []),
     ...[...changed, ...dead, ...inTransit.map(({ address }) => address)].map((each) => describeMembership(each, world)),
     ...asked.map((process): Remark => ({ process, kind: 'route', words: [] })),
     ...misplaced.filter(({ onRing }) => !onRing).map(describeAppendage),
@@ -60,11 +64,13 @@ function describeResult(timeline: MembershipTimeline, { followed }: Focus): read
     return [{ process: outcome.at.address, kind: 'route', words: ['stores it', 'has it'] }];
   if (outcome?.kind !== 'found') return [];
   const process = outcome.owner.address;
-  if (judgement?.verdict === 'correct' || judgement?.verdict === 'unexpected')
-    return [{ process, kind: 'route', words: ['owns it', 'owner'] }];
-  const returned: Remark = { process, kind: 'misled', words: ['is not the owner', 'not owner'] };
   const owner = timeline.members.at(successorIndex(timeline.members, outcome.route.key));
-  if (owner === undefined || owner.address === process) return [returned];
+  const ownsNow = owner?.address === process;
+  if (judgement?.verdict === 'correct' || judgement?.verdict === 'unexpected')
+    return [{ process, kind: 'route', words: ownsNow ? ['owns it', 'owner'] : ['owned it'] }];
+  if (ownsNow) return [{ process, kind: 'misled', words: ['was not the owner', 'was wrong'] }];
+  const returned: Remark = { process, kind: 'misled', words: ['is not the owner', 'not owner'] };
+  if (owner === undefined) return [returned];
   const hasMoved = listChangesSince(timeline, endUs ?? 0).some(({ peer }) =>
     betweenOrLast(outcome.route.key - 1, peer.id, owner.id),
   );

@@ -53,7 +53,7 @@ export function arrangeRing(scene: ShownScene, viewport: Viewport, nameOf: (proc
     layout.put(node, cell, heading(cell.turn), 1);
   }
   for (const [index, { words }] of labelled.entries()) writeCallout(placed[index], words, margin, layout);
-  if (scene.marks.filter(({ process }) => process !== undefined).length <= 0.7 * slots)
+  if (scene.marks.filter(({ process }) => process !== undefined).length <= slots)
     nameOthers(layout.nodes.slice(placed.length), layout);
   layout.write({ words: [['  0 →  ', 'faded']], x: ring.x - 2.5, y: ring.y - ring.radius - 2, align: 0 });
   drawLines(scene, cells, layout);

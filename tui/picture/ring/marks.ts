@@ -121,7 +121,7 @@ function emphasize(node: ShownNode, callout: SceneCallout | undefined, number?: 
   };
 }
 
-/** Without a label, only what is broken keeps its symbol. In a shared cell, the heaviest node is seen. */
+/** Without a label, only what is broken keeps its colour. In a shared cell, the heaviest node is seen. */
 function subdue(node: ShownNode, callout: SceneCallout | undefined, stepsBack: boolean): ShownNode | [] {
   if (node.process === undefined) return { ...node, symbol: STORED_KEY, tone: 'faded' };
   const kind = callout?.kind;
@@ -129,7 +129,8 @@ function subdue(node: ShownNode, callout: SceneCallout | undefined, stepsBack: b
     return { ...node, ...CALLOUTS[kind], state: kind === 'wrong' ? 'up' : node.state, weight: INVOLVED };
   if (node.state === 'gone') return [];
   if (node.state === 'stopped') return { ...node, tone: 'faded', weight: ORDINARY };
-  return { ...node, state: 'up', symbol: PEER, tone: stepsBack ? 'faded' : 'quiet', weight: UNUSUAL };
+  const weight = node.state === 'new' ? ORDINARY : UNUSUAL;
+  return { ...node, symbol: PEER, tone: stepsBack ? 'faded' : 'quiet', weight };
 }
 
 /** Only the followed and the selected message are drawn. In real time, a step is too short to read its label. */
@@ -154,6 +155,8 @@ export function explainRing({ marks, links = [] }: ShownScene, { fenced, lines }
     [['1', inverted(bold(ACCENT))], 'asked in step 1'],
     [['a→b', PLAIN], 'successor'],
     ...(['wrong', 'fixed', 'crashed'] as const).map((kind) => [symbolOf(kind), kind] as const),
+    [[nodeGlyph({ at: 0, state: 'new' }), MUTED], 'joining'],
+    [[CALLOUTS.apart.symbol, MUTED], 'unlinked'],
   ];
   return entries.filter(([, , isUsed = true]) => isUsed).map(([symbol, word]) => [symbol, [` ${word}`, MUTED]]);
 }
