@@ -13,8 +13,7 @@ const { existsSync, readFileSync } = require('node:fs');
 const { Script } = require('node:vm');
 
 const url = new URL('./bundle.js', import.meta.url).href;
-// Vitest has its own hook for stack traces, without which a failure would name a wrong line of the test.
-if (existsSync(new URL(`${url}.map`)) && !('__vitest_worker__' in globalThis)) enableSourceMaps();
+if (existsSync(new URL(`${url}.map`))) enableSourceMaps();
 
 /** @type {ReturnType<typeof runScript> | undefined} */
 let loaded;

@@ -10,7 +10,10 @@ const { readFileSync } = createRequire(import.meta.url)('node:fs');
 const maps = new Map();
 
 export function enableSourceMaps() {
+  // Vitest has its own hook, without which a failure would name a wrong line of the test.
+  const ofVitest = '__vitest_worker__' in globalThis ? Error.prepareStackTrace : undefined;
   Error.prepareStackTrace = (error, frames) =>
+    ofVitest?.(error, frames).replace(/^ +at .*/gm, inSource) ??
     [String(error), ...frames.map((frame) => `    at ${inSource(String(frame))}`)].join('\n');
 }
 

@@ -14,6 +14,8 @@ function findUnstartedPair({ world, lastDisturbanceUs }: Run): Symptom[] {
   const processes = allProcesses(world);
   const pair = processes.flatMap(({ state, status }) => (status === 'up' && state.role === 'database' ? state : []));
   if (pair.length < 2 || pair.some(({ durable }) => durable.configuration.epoch > 0)) return [];
+  // A database may have lost what it saved.
+  if (processes.some(({ state }) => state.role === 'arbiter' && state.configuration.epoch > 0)) return [];
   const evidence =
     'Neither database has ever been the primary: the arbiter must confirm the first one, and has not done so.';
   return [{ subject: 'arbiter', evidence, remedy: 'Let the fault begin after the cluster has started.' }];
@@ -23,6 +25,8 @@ function findIdleStandby({ world }: Run): Symptom[] {
   const { databases, traits } = world.config;
   const [primaryIsUp, standbyIsUp] = databases.map(({ name }) => world.named(name)?.status === 'up');
   if (traits.promotesStandby || primaryIsUp || !standbyIsUp) return [];
+  // Without the arbiter, the trait would not help.
+  if (!allProcesses(world).some(({ state, status }) => status === 'up' && state.role === 'arbiter')) return [];
   const evidence = 'The primary database is down. In this variant, the standby is only a copy and never takes over.';
   return [{ subject: 'standby', evidence, remedy: { 'traits.promotesStandby': 'true' } }];
 }

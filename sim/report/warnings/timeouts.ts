@@ -2,10 +2,12 @@
  * Warns about requests that time out although their receiver is up. Timeouts depend on each other,
  * so the warnings share one remedy, which ends the last of them.
  */
+
 import { groupBy, maxOf, sumOf } from '../../base/collections.ts';
 import { counted, formatNumber } from '../../base/format.ts';
 import { formatDuration } from '../../base/time.ts';
 import { roundUp, type Symptom } from '../../contract/advice.ts';
+import { runsUserCode } from '../../contract/modification.ts';
 import type { ShortTimeout } from '../../engine/network/short-timeouts.ts';
 import type { SpuriousTimeout } from '../../engine/network/spurious-timeouts.ts';
 import type { NetworkPlan, Plan } from '../../scenario/plan.ts';
@@ -109,7 +111,7 @@ function advise(late: readonly SpuriousTimeout[], plan: Plan, needsValue: boolea
   if (edits.length > 0) return Object.fromEntries(edits);
   const neededUs = maxOf(late.map((each) => Math.max(networkTimeUs(each, network), observedTimeUs(each))));
   // A user can change a timeout that has no setting only in their own code.
-  return needsValue && !plan.system.isBuiltIn ? `Try a timeout of ${formatDuration(roundUp(neededUs))}.` : null;
+  return needsValue && runsUserCode(plan) ? `Try a timeout of ${formatDuration(roundUp(neededUs))}.` : null;
 }
 
 /** TCP needs longer timeouts, for its handshake and its retransmissions. */

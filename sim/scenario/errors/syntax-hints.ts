@@ -13,10 +13,13 @@ export function withSyntaxHints(problems: readonly Problem[], text: string): rea
   });
 }
 
-/** `--set nodes=16,64` asks for a study, but `0,5` probably has a decimal comma. */
+/** Matches one number with a decimal comma or a thousands separator: `0,5`, `1,5s` and `10,000`. */
+const ONE_NUMBER = /^"(0,\d+|\d+,\d+[a-z%/]+|\d{1,3}(,0\d\d)+)"$/i;
+
+/** `--set nodes=16,64` asks for a study. */
 function findListHint({ file, path, found, hint }: Problem): string | null {
-  const isList = file === `--set ${path}` && /^"(?!0,\d+\D*$)[\w.%/-]+(,[\w.%/-]+)+"$/.test(found ?? '');
-  return isList && hint === null
+  const isList = file === `--set ${path}` && /^"[\w.%/-]+(,[\w.%/-]+)+"$/.test(found ?? '');
+  return isList && hint === null && !ONE_NUMBER.test(found ?? '')
     ? `for runs with each value, use the command study with --vary ${path}=${found}`
     : null;
 }

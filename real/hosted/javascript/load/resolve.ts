@@ -16,13 +16,11 @@ export function isInModulePackage(file: string): boolean {
 /** @returns a real path, the name of a built-in module, or null if there is no such file. */
 export function resolveFile(specifier: string, importer: string, kind: ImportKind): string | null {
   if (isBuiltin(specifier)) return specifier;
-  // Compiled JavaScript must not load the TypeScript sources that lie beside it.
-  const asInNode =
-    kind === 'require' &&
-    /\.[cm]?js$/.test(importer) &&
-    specifier.startsWith('.') &&
-    resolveAsRequire(specifier, importer);
-  if (asInNode) return asInNode;
+  // Compiled JavaScript must not load the TypeScript sources that lie beside it. `..` may be a package with a `main`.
+  const isCompiled = kind === 'require' && /\.[cm]?js$/.test(importer) && specifier.startsWith('.');
+  const asInNode = isCompiled || /^\.\.?$/.test(specifier) ? resolveAsRequire(specifier, importer) : null;
+  // `./ring` means `ring.ts` rather than `ring.json`.
+  if (asInNode !== null && !asInNode.endsWith('.json')) return asInNode;
   try {
     const meant = isInPackage(importer) ? null : resolveTypeScriptImport(specifier, pathToFileURL(importer).href);
     if (meant !== null) return realpathSync(fileURLToPath(meant));
