@@ -15,6 +15,7 @@ const INTRODUCTION = `Run a scenario by its path, or by its name: \`./peerscope 
 /** By the first word of a path, in the order of the page. */
 const SECTIONS: Readonly<Record<string, string>> = {
   demo: 'Demonstrations',
+  start: 'Starter files, to copy and edit',
   chord: 'Chord',
   supernode: 'Supernodes',
   superpeer: 'Superpeers',
