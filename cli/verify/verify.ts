@@ -1,6 +1,7 @@
 /** Tests that a scenario and a seed always give the same run, in this process and in a new one. */
 
 import { findCode } from '../../platform/load/code.ts';
+import { codeAtVersion } from '../../platform/load/legacy-code.ts';
 import { loadSource, type Source } from '../../platform/load/load.ts';
 import { InputError } from '../../platform/process/errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
@@ -100,7 +101,7 @@ interface VerifyContext {
 /** All seeds of a scenario, with one new process for them. Stops at the first failure. */
 async function verifySeeds(source: Source, seeds: number, context: VerifyContext): Promise<VerifyResult> {
   const { shell, status, goesOn } = context;
-  const fresh = new FreshProcess(findCode(shell));
+  const fresh = new FreshProcess(await codeAtVersion(findCode(shell), source.plan));
   let events = 0;
   let runs = 0;
   const limits = new Set<string>();

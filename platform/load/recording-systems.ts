@@ -9,10 +9,12 @@ import type { System } from '../../sim/index.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import type { Code } from '../../sim/report/code.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
-import { isRawMap } from '../../sim/scenario/syntax/raw.ts';
+import { isRawMap, type RawMap } from '../../sim/scenario/syntax/raw.ts';
+import { atVersion } from '../../sim/scenario/version.ts';
 import { findProjectCode, isProgramSystem } from './code.ts';
 import type { LoadContext } from './context.ts';
 import { famousModules, galleryCode } from './famous.ts';
+import { codeAtVersion } from './legacy-code.ts';
 import { addOwnSystems } from './own-systems.ts';
 
 export interface RecordingSystems {
@@ -32,8 +34,11 @@ export async function systemsForRecording(
   isOfGallery = false,
 ): Promise<RecordingSystems> {
   const builtIn = await (context.builtInSystems ?? context.systems)();
-  const load = async (code: Code | null) => ({ systems: await addOwnSystems(builtIn, code), code });
-  const name = systemNameOf(recording);
+  const { name, version } = readHead(recording);
+  const load = async (found: Code | null) => {
+    const code = await codeAtVersion(found, version);
+    return { systems: await addOwnSystems(builtIn, code), code };
+  };
   const has = ({ systems }: RecordingSystems) => name === '' || systems.has(name) || systems.has(name.toLowerCase());
   let found = await load(context.givenCode?.() ?? null);
   if (!has(found) && isProgramSystem(name)) return load({ kind: 'program', path: '', name: 'the program' });
@@ -44,8 +49,9 @@ export async function systemsForRecording(
   return famous === undefined ? found : load(galleryCode(famous));
 }
 
-/** Empty if the scenario names none; the loader then says what is wrong. */
-const systemNameOf = memoize(({ scenario, overrides }: Recording): string => {
+/** The name of the system is empty if the scenario names none; the loader then says what is wrong. */
+const readHead = memoize(({ scenario, overrides }: Recording) => {
   const raw = parseRawScenario(scenario.text, { file: scenario.file, overrides });
-  return raw.ok && isRawMap(raw.scenario) && typeof raw.scenario.system === 'string' ? raw.scenario.system : '';
+  const { system, version }: RawMap = raw.ok && isRawMap(raw.scenario) ? raw.scenario : {};
+  return { name: typeof system === 'string' ? system : '', version: atVersion(version) };
 });

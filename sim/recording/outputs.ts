@@ -24,7 +24,7 @@ export function collectOutputs({ outputs: steps, plan }: Simulation): RecordedOu
   if (steps === null || steps.size === 0) return undefined;
   const identities =
     plan.outputs?.identities ??
-    Object.fromEntries(listHostedCode(plan.system).map(([role, code]) => [role, code.identity]));
+    Object.fromEntries(listHostedCode(plan.system, plan).map(([role, code]) => [role, code.identity]));
   return { identities, steps: new Map(steps) };
 }
 
@@ -42,10 +42,13 @@ export function isRepeatable({ live, outputs }: Recording): boolean {
 }
 
 /** Why a run of this plan cannot leave its recording; null if it can. */
-export function explainRecordedOnly({ system, outputs, live }: Plan): string | null {
+export function explainRecordedOnly(plan: Plan): string | null {
+  const { system, outputs, live } = plan;
   if (live !== undefined) return 'real processes made this run, so only their log can be played';
   if (outputs === undefined) return null;
-  const reasons = listHostedCode(system).map(([role, code]) => explainUnavailable(code, outputs.identities[role]));
+  const reasons = listHostedCode(system, plan).map(([role, code]) =>
+    explainUnavailable(code, outputs.identities[role]),
+  );
   return reasons.find((reason) => reason !== null) ?? null;
 }
 

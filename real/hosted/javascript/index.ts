@@ -5,6 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
+import { isCorrected, type Versioned } from '../../../sim/contract/corrections.ts';
 import type { Program } from '../program.ts';
 import type { Setup } from './boundary.ts';
 import { type Bundle, bundleFiles } from './load/bundle.ts';
@@ -34,12 +35,19 @@ export function loadScript(file: string, args: readonly string[] = [], options: 
   return defineProgram(file, { kind: 'script', args, globals, hasOwnGuard }, options);
 }
 
+function defineProgram(file: string, setup: Setup, options: ScriptOptions): Program {
+  const [today, legacy] = [false, true].map((isLegacy) => bundleProgram(file, setup, options, isLegacy));
+  const atVersion = (version: Versioned) => (isCorrected(version, 'importsResolveAsInNode') ? today : legacy);
+  return Object.assign(today, { atVersion });
+}
+
 /** The files are read on first use: a command may load a system and never run it. */
-function defineProgram(file: string, setup: Setup, { name = basename(file), identity }: ScriptOptions): Program {
+function bundleProgram(file: string, setup: Setup, options: ScriptOptions, isLegacy: boolean): Program {
+  const { name = basename(file), identity } = options;
   let bundle: Bundle | undefined;
   let hash: string | undefined;
   const getBundle = () => {
-    bundle ??= bundleFiles(file);
+    bundle ??= bundleFiles(file, isLegacy);
     return bundle;
   };
   return {

@@ -26,8 +26,11 @@ const formatPath = (path: string) => relative(process.env.INIT_CWD ?? '.', path)
 
 const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
-/** @throws ProgramError for a syntax error or a missing import in the user's own files. */
-export function bundleFiles(main: string): Bundle {
+/**
+ * @param isLegacy whether to resolve imports as before the correction `importsResolveAsInNode`.
+ * @throws ProgramError for a syntax error or a missing import in the user's own files.
+ */
+export function bundleFiles(main: string, isLegacy: boolean): Bundle {
   if (!isFile(main)) throw new ProgramError(`${formatPath(main)}: there is no such file`);
   const paths = [realpathSync(main)];
   const files: BundledFile[] = [];
@@ -36,9 +39,9 @@ export function bundleFiles(main: string): Bundle {
   // The list grows while the loop runs.
   for (const path of paths) {
     const text = readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
-    const { code, syntax, dependencies } = compileOrExplain(text, path);
+    const { code, syntax, dependencies } = compileOrExplain(text, path, isLegacy);
     const [name, assets] = [nameFile(path, paths[0]), readAssets(text, path)];
-    const { targets, indices } = resolveAll(dependencies, path, findIndex);
+    const { targets, indices } = resolveAll(dependencies, path, findIndex, isLegacy);
     files.push({ name, code, syntax, targets, assets });
     hash.update(JSON.stringify([name, text, indices]));
     for (const bytes of Object.values(assets)) hash.update(bytes);
@@ -72,12 +75,12 @@ function readAssets(text: string, path: string): BundledFile['assets'] {
 }
 
 /** A package may have files that it never loads, so a fault in one of them waits until then. */
-function compileOrExplain(text: string, path: string): Compiled {
+function compileOrExplain(text: string, path: string, isLegacy: boolean): Compiled {
   const failLater = (message: string) => wrapStatement(`throw new Error(${JSON.stringify(message)})`);
   if (path.endsWith('.node'))
     return failLater(`a native addon${namePackage(path)} cannot run in a simulation: use a package in JavaScript`);
   try {
-    return compileWithCache({ text, extension: extname(path), isInModulePackage: isInModulePackage(path) });
+    return compileWithCache({ text, extension: extname(path), isInModulePackage: isInModulePackage(path, isLegacy) });
   } catch (error) {
     const { message, loc } = error as ParseError;
     if (loc === undefined) throw error;
@@ -88,11 +91,16 @@ function compileOrExplain(text: string, path: string): Compiled {
 }
 
 /** @returns also the indices of the files by specifier, which are part of the hash. */
-function resolveAll(dependencies: Compiled['dependencies'], path: string, findIndex: (path: string) => number) {
+function resolveAll(
+  dependencies: Compiled['dependencies'],
+  path: string,
+  findIndex: (path: string) => number,
+  isLegacy: boolean,
+) {
   const targets = { import: new Map<string, number | string>(), require: new Map<string, number | string>() };
   const indices: Record<string, number> = {};
   for (const { specifier, kind, line, isEager } of dependencies) {
-    const found = resolveFile(specifier, path, kind);
+    const found = resolveFile(specifier, path, kind, isLegacy);
     if (found === null && isEager && !isInPackage(path)) {
       const hint = /^[./#]/.test(specifier) ? '' : '\n  hint: install its package with npm';
       throw new ProgramError(`${formatPath(path)}:${line}: cannot find "${specifier}"${hint}`);

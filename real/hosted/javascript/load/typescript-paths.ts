@@ -4,11 +4,16 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { createPathsMatcher, findTsconfig, type PathsMatcher, parseTsconfig } from 'get-tsconfig';
 
-/** The file that an import means, if Node would not find it so: `./ring`, `./ring.js`, `@/ring`. */
-export function resolveTypeScriptImport(specifier: string, importer: string): string | null {
+/** Matches `.`, `..` and `./ring/`, which name a folder even if there is a file `ring.ts` beside it. */
+const FOLDER = /^\.(?:\.?|.*\/\.{0,2})$/;
+
+/**
+ * The file that an import means, if Node would not find it so: `./ring`, `./ring.js`, `@/ring`.
+ * @param isLegacy whether to resolve as Peerscope 0.15 did, which had no rule for folders.
+ */
+export function resolveTypeScriptImport(specifier: string, importer: string, isLegacy = false): string | null {
   const from = dirname(fileURLToPath(importer));
-  // `.`, `..` and `./ring/` name a folder, even if there is a file `ring.ts` beside it.
-  const index = /^\.(?:\.?|.*\/\.{0,2})$/.test(specifier) ? findModuleFile(resolve(from, specifier, 'index.ts')) : null;
+  const index = !isLegacy && FOLDER.test(specifier) ? findModuleFile(resolve(from, specifier, 'index.ts')) : null;
   if (index !== null) return index;
   if (/^(?:\.{0,2}\/|file:)/.test(specifier)) {
     return findModuleFile(specifier.startsWith('file:') ? fileURLToPath(specifier) : resolve(from, specifier));
