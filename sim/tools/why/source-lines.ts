@@ -5,7 +5,9 @@
 
 import type { EffectSource } from '../../contract/machine.ts';
 import { isModified, type Modification, runsUserCode } from '../../contract/modification.ts';
+import type { Address } from '../../contract/protocol-types.ts';
 import { userFrames } from '../../engine/contract-violation.ts';
+import type { ObservedEvent } from '../../engine/observer.ts';
 import { arrivalEventOf, type RunStep } from '../../steps/recorder.ts';
 import { findDifferences } from '../compare/differences.ts';
 import { locateChanges } from './change-lines.ts';
@@ -27,6 +29,11 @@ const VERBS: Partial<Record<EffectSource['kind'], string>> = {
 const MAX_STEPS = 6;
 const MAX_PER_STEP = 3;
 
+interface Source extends EffectSource {
+  /** The receiver of the message, if it is known. */
+  readonly to?: Address | undefined;
+}
+
 /**
  * A line of text for the first of these steps that have new source lines. A step without effects also gets
  * the line that sent its message or set its timer.
@@ -43,7 +50,9 @@ export function* findSourceLines(
   const seen = new Set<string>();
   for (const step of steps) {
     if (found.size === MAX_STEPS) return;
-    const texts = yield* (isModified(runner.plan) ? describeChangesIn : describeSources)(step, runner);
+    const texts = yield* isModified(runner.plan)
+      ? describeChangesIn(step, runner)
+      : describeSources(step, runner, steps);
     // A heartbeat and the step that matters often have the same handler.
     const toKey = (text: string) => `${text === texts[0] && hasChanges(step)} ${text}`;
     const fresh = texts.slice(0, MAX_PER_STEP).filter((text) => !seen.has(toKey(text)));
@@ -52,9 +61,16 @@ export function* findSourceLines(
   }
 }
 
-function* describeSources(step: RunStep, runner: CounterfactualRunner): Pausable<readonly string[]> {
+/** @param shown the steps of the counterexample. Of several messages, the one that it follows is named. */
+function* describeSources(
+  step: RunStep,
+  runner: CounterfactualRunner,
+  shown: readonly RunStep[],
+): Pausable<readonly string[]> {
   const sources = yield* locateEffects(step, runner);
-  const [main, ...others] = sources.filter(({ kind }) => kind !== 'handle').toSorted(byImportance);
+  const arrivals = shown.map(arrivalEventOf).filter(({ cause }) => cause === step.event.sequence);
+  const followed = arrivals.flatMap((event) => selectOrigins(sources, event));
+  const [main, ...others] = [...followed, ...sources].filter(({ kind }) => kind !== 'handle').toSorted(byImportance);
   const own = [main, others.find(({ kind }) => kind === 'save')].filter((each) => each !== undefined);
   const effects = own.length > 0 ? own.map(formatSource) : yield* locateOrigin(step, runner);
   return [...new Set([...selectHandlers(sources).map(formatHandler), ...effects])];
@@ -89,31 +105,42 @@ const byImportance = (one: EffectSource, other: EffectSource) =>
 
 function* locateOrigin(step: RunStep, runner: CounterfactualRunner): Pausable<readonly string[]> {
   const event = arrivalEventOf(step);
-  const cause = event.subject === null ? undefined : runner.steps.find((each) => each.event.sequence === event.cause);
-  if (cause === undefined) return [];
-  const isTimer = event.kind === 'timer';
-  const alike = (yield* locateEffects(cause, runner)).filter(
-    ({ kind, subject }) =>
-      kind !== 'handle' && (kind === 'setTimer') === isTimer && kindOf(subject) === kindOf(event.subject),
-  );
-  // A step may send several messages of one kind, from different lines.
-  const equal = alike.filter(({ subject }) => isEqual(subject, event.subject));
-  const places = new Set((equal.length > 0 ? equal : alike).map(({ frames }) => formatFrames(frames)));
-  return places.size === 0 ? [] : [`${isTimer ? 'set' : 'sent'} at ${[...places].join(' or ')}`];
+  if (event.subject === null) return [];
+  // An injection shares its sequence number with the event before it, and with other injections.
+  const causes = runner.steps.filter((each) => each.event.sequence === event.cause);
+  const sources: Source[] = [];
+  for (const cause of prefer(causes, (each) => each.event.timeUs === event.bornUs))
+    sources.push(...(yield* locateEffects(cause, runner)));
+  const places = new Set(selectOrigins(sources, event).map(({ frames }) => formatFrames(frames)));
+  return places.size === 0 ? [] : [`${event.kind === 'timer' ? 'set' : 'sent'} at ${[...places].join(' or ')}`];
 }
 
-const isEqual = (one: unknown, other: unknown) => findDifferences(one, other, 1).length === 0;
+/** The effects that may have sent the message of this event, or set its timer. Only equal ones remain ambiguous. */
+function selectOrigins(sources: readonly Source[], event: ObservedEvent): readonly Source[] {
+  const alike = sources.filter(
+    ({ kind, subject }) =>
+      kind !== 'handle' &&
+      (kind === 'setTimer') === (event.kind === 'timer') &&
+      kindOf(subject) === kindOf(event.subject),
+  );
+  const addressed = prefer(alike, ({ to = event.process }) => to === event.process);
+  return prefer(addressed, ({ subject }) => findDifferences(subject, event.subject, 1).length === 0);
+}
 
-function* locateEffects(step: RunStep, runner: CounterfactualRunner): Pausable<readonly EffectSource[]> {
+/** Those that pass the test, or all if none does. */
+function prefer<T>(all: readonly T[], test: (each: T) => boolean): readonly T[] {
+  return all.some(test) ? all.filter(test) : all;
+}
+
+function* locateEffects(step: RunStep, runner: CounterfactualRunner): Pausable<readonly Source[]> {
   const [process] = actorsOf(step);
   if (process === undefined || step.event.kind === 'start') return [];
   const { machine } = runner.plan.system.roles[runner.context.world.process(process).role];
-  const sources: EffectSource[] = [];
+  const sources: Source[] = [];
   if (machine.code === undefined) {
-    yield* runner.watchEffects(step, ({ kind, value }) => {
-      // The replay of an event also carries out the injections just before and after it.
-      const isOwn = step.facts.some((fact) => fact.what === 'effect' && isEqual(fact.effect.value, value));
-      if (kind in VERBS && isOwn) sources.push({ kind, subject: value, frames: userFrames(new Error()) });
+    yield* runner.watchEffects(step, ({ kind, value, target }) => {
+      const to = kind === 'send' || kind === 'request' ? target : undefined;
+      if (kind in VERBS) sources.push({ kind, subject: value, to, frames: userFrames(new Error()) });
     });
     if (!step.injection)
       sources.push({ kind: 'handle', subject: null, frames: locateHandler(machine, process, step, runner) });
