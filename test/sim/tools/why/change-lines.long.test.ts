@@ -38,7 +38,7 @@ test.each([
 test('a changed rule is not explained as a stale successor', async () => {
   const text = await explain(greedy, 'chord-ring', 'expect=[{ lookups wrong: 0 }]');
   expect(text).toMatch(/Bug: The modification.*Result: key \d+ belongs to/s);
-  expect(text).not.toContain('because its successor');
+  expect(text).not.toMatch(/because its successor|did not know/);
 });
 
 test('a harmless change is not blamed for a design flaw of the original', async () => {
