@@ -1,7 +1,10 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Action } from '../../../sim/index.ts';
+import { type Action, Simulation } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { commandTo } from '../../../sim/report/violations.ts';
+import { loadText } from '../../support/load-text.ts';
+import { runs } from '../../support/long.ts';
 import { ABOUT, ask, clerksReport, clerksRun, does, script } from '../../support/systems/clerks.ts';
 
 const CRASH: Action = { kind: 'crash', who: [{ kind: 'name', name: '1' }], restartAfterUs: null, guard: false };
@@ -68,6 +71,59 @@ describe('a violation', () => {
       ['the sign', 'peerscope a.yaml --seed 1 --until 1s'],
       [null, 'peerscope a.yaml --seed 1'],
     ]);
+  });
+});
+
+describe('the message and the states of a violation', () => {
+  // Whole seconds make faults, deadlines and the edges of windows coincide.
+  const time = (max: number) => fc.integer({ min: 1, max }).map((seconds) => `${seconds}s`);
+  const fault = fc
+    .tuple(time(25), fc.integer({ min: 1, max: 4 }), fc.option(time(6)))
+    .map(
+      ([at, peer, restart]) =>
+        `{ at: ${at}, crash: { nodes: peer-${peer}${restart ? `, restart: after ${restart}` : ''} } }`,
+    );
+  const origin = fc.oneof(time(20), fc.constant('the last fault'));
+  const requirement = fc.oneof(
+    time(25).map((from) => `always from ${from}`),
+    fc
+      .tuple(fc.constantFrom('eventually', 'stable'), time(4), origin)
+      .map(([kind, us, from]) => `${kind} within ${us} of ${from}`),
+    fc.constantFrom('always', 'violated', 'violated for good'),
+  );
+  const scenario = fc
+    .record({
+      variant: fc.constantFrom('described', 'hardened'),
+      check: fc.constantFrom('event', '700ms'),
+      faults: fc.array(fault, { minLength: 2, maxLength: 8 }),
+      requirements: fc.uniqueArray(requirement, { minLength: 1, maxLength: 2 }),
+    })
+    .map(
+      ({ variant, check, faults, requirements }) =>
+        `{ system: superpeer, variant: ${variant}, nodes: 4, duration: 40s, check: ${check}, config: { superpeers: 1 },
+          faults: [${faults}], expect: [${requirements.map((each) => `indexes accurate: ${each}`)}] }`,
+    );
+
+  test('are those of a run that stops at its time', () => {
+    let changedLater = 0;
+    const property = fc.property(fc.noBias(scenario), (text) => {
+      const { plan } = loadText(text);
+      const whole = new Simulation(plan, { gauges: false });
+      whole.run();
+      for (const { property, timeUs, event, message, states } of reportOf(whole, ABOUT).violations) {
+        // This run has no monitor. It stops after the violation's event, since an instant may have several.
+        const stopped = new Simulation({ ...plan, expect: [] }, { gauges: false });
+        stopped.runUntil(timeUs, (event ?? 0) - stopped.events);
+        expect(stopped.nowUs === timeUs || stopped.nextEventUs > timeUs, 'no event is left before its time').toBe(true);
+        const { check } = plan.system.properties[property];
+        const found = check(stopped.world, stopped.judged);
+        expect(message).toBe(found?.message);
+        expect(states.map(({ address }) => address)).toEqual(found?.processes);
+        if (check(whole.world, whole.judged)?.message !== message) changedLater++;
+      }
+    });
+    fc.assert(property, { numRuns: runs(150) });
+    expect(changedLater).toBeGreaterThan(5);
   });
 });
 

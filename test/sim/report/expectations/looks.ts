@@ -22,8 +22,11 @@ export const looks: fc.Arbitrary<readonly Look[]> = fc
     });
   });
 
-/** Has the monitors look at a property that holds when the looks say so. Its message tells when it was seen broken. */
-export function watchOf(seen: readonly Look[]): PropertyMonitor {
+/**
+ * Has the monitors look at a property that holds when the looks say so. Its message tells when it was seen broken.
+ * @param windowUs from when an expectation needs it to be true.
+ */
+export function watchOf(seen: readonly Look[], windowUs = Infinity): PropertyMonitor {
   let look: Look = { timeUs: 0, holds: true };
   const property: Property<ProtocolTypes> = {
     description: '',
@@ -38,9 +41,13 @@ export function watchOf(seen: readonly Look[]): PropertyMonitor {
   } as World;
   const monitors = new Monitors([['subject', property]], false);
   seen.forEach((next, index) => {
+    const run = () => ({ world, nowUs: look.timeUs, events: index + 1 }) as never;
     look = next;
     monitors.touchAll();
-    monitors.check({ world, nowUs: look.timeUs, events: index + 1 } as never, () => {});
+    monitors.check(run(), () => {});
+    if (look.timeUs > windowUs || windowUs >= (seen[index + 1]?.timeUs ?? Infinity)) return;
+    look = { ...look, timeUs: windowUs };
+    monitors.beginWindow('subject', '', run());
   });
   return monitors.all[0];
 }
