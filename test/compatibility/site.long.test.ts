@@ -49,6 +49,11 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
       `run.html${new URL(textOf('../0.4.0/link/disk.txt')).hash}`,
       '[data-event="382"] #picture',
     ],
+    [
+      'a link of version 0.15.0 with a bookmark',
+      `run.html#${textOf('../0.15.0/links/crash.link').trim().split('#')[1]}`,
+      'text=After the crash',
+    ],
     ['an editor link of version 0.6.0', textOf('../0.6.0/links/editor.txt').trim(), 'text=nodes: 7'],
     ...Object.entries(JSON.parse(textOf('../0.6.0/links/exercises.json'))).map(([url, answer]) => [
       url,
