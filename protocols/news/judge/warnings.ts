@@ -21,13 +21,21 @@ function findUnstartedPair({ world, lastDisturbanceUs }: Run): Symptom[] {
   return [{ subject: 'arbiter', evidence, remedy: 'Let the fault begin after the cluster has started.' }];
 }
 
+/** A user who adds a standby expects it to take over, which only a trait makes it do. */
 function findIdleStandby({ world }: Run): Symptom[] {
-  const { databases, traits } = world.config;
-  const [primaryIsUp, standbyIsUp] = databases.map(({ name }) => world.named(name)?.status === 'up');
-  if (traits.promotesStandby || primaryIsUp || !standbyIsUp) return [];
+  const { databases, traits, takeoverAfterUs } = world.config;
+  const [primary, standby] = databases.map(({ name }) => world.named(name));
   // Without the arbiter, the trait would not help.
-  if (!allProcesses(world).some(({ state, status }) => status === 'up' && state.role === 'arbiter')) return [];
-  const evidence = 'The primary database is down. In this variant, the standby is only a copy and never takes over.';
+  const arbiter = allProcesses(world).find(({ state, status }) => status === 'up' && state.role === 'arbiter');
+  if (traits.promotesStandby || !primary || standby?.status !== 'up' || !arbiter) return [];
+  const isCutOff =
+    !world.reachable(primary.address, standby.address) &&
+    !world.reachable(primary.address, arbiter.address) &&
+    world.reachable(standby.address, arbiter.address);
+  const wasDown = primary.stoppedAtUs !== null && primary.startedAtUs - primary.stoppedAtUs > takeoverAfterUs;
+  if (primary.status === 'up' && !isCutOff && !wasDown) return [];
+  const evidence =
+    'The primary database has been unavailable. In this variant, the standby is only a copy and never takes over.';
   return [{ subject: 'standby', evidence, remedy: { 'traits.promotesStandby': 'true' } }];
 }
 
