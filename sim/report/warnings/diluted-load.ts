@@ -13,6 +13,7 @@ import type { AssessedRun } from './run.ts';
 
 /** Below this share of the measured time, there is a warning. */
 const MIN_LOADED_SHARE = 2 / 3;
+/** Above this share of the measured time, a cool-down lowers rates of traffic notably. */
 const MAX_COOL_DOWN_SHARE = 0.1;
 
 const lengthUs = ({ fromUs, untilUs }: TimeWindow) => untilUs - fromUs;

@@ -2,7 +2,6 @@
  * Warns about requests that time out although their receiver is up. Timeouts depend on each other,
  * so the warnings share one remedy, which ends the last of them.
  */
-
 import { groupBy, maxOf, sumOf } from '../../base/collections.ts';
 import { counted, formatNumber } from '../../base/format.ts';
 import { formatDuration } from '../../base/time.ts';

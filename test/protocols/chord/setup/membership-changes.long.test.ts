@@ -5,6 +5,7 @@ import { hashToIdentifier } from '../../../../protocols/chord/identifiers.ts';
 import { chord } from '../../../../protocols/chord/index.ts';
 import { type Random, SECOND } from '../../../../sim/index.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
+import { runText } from '../../../support/load-text.ts';
 import { momentOf } from '../../../support/protocols/scenarios.ts';
 import { formatProcess, p } from '../peers.ts';
 import { INSTANTLY, Ring } from '../ring.ts';
@@ -104,6 +105,12 @@ describe('joins and returns', () => {
     const { state, name } = ring.simulation.world.process(4);
     expect(name).toBe(String(state.me.id));
     expect(IDS).not.toContain(state.me.id);
+  });
+
+  test('a waiting peer joins by its identifier', () => {
+    const { world } = runText(`{ system: chord, duration: 10s, config: { idBits: 5, ids: [3, 12], start: manual },
+      script: { at: 1s, join: { id: 12, via: 3 } } }`);
+    expect([world.size, world.named('3').state.predecessor.id]).toEqual([2, 12]);
   });
 
   test('no peer joins at a place that is taken', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { news } from '../../../../lib/systems.ts';
+import { news, supernode } from '../../../../lib/systems.ts';
 import { simulate } from '../../../../lib/test.ts';
 import { findWarnings } from '../../../../sim/report/warnings/table.ts';
 import { runCalls } from '../../../support/systems/calls.ts';
@@ -37,4 +37,25 @@ test.each([
 test("the warning names a system's own throughput", () => {
   const run = simulate(news, { duration: '30s', workload: { publish: { clients: 2, count: 4, from: '5s' } } }).finish();
   expect(findDiluted(run.simulation).metrics).toEqual(['operations per second']);
+});
+
+test('a cool-down that lowers the traffic per second gets a warning, whose advice restores the rate', () => {
+  const TRAFFIC = 'bytes sent per node per second';
+  const runWith = (keys, measure = {}) =>
+    simulate(supernode, {
+      variant: 'comparison',
+      duration: '30s',
+      participants: { peers: { count: 4, files: ['file-{n}'] } },
+      workload: { request: { rate: '2/s' } },
+      measure: { metrics: [TRAFFIC], ...measure },
+      ...keys,
+    }).finish();
+  const [plain, cooled] = [runWith({}), runWith({ 'cool-down': '30s' })];
+  expect(findDiluted(plain.simulation)).toBeUndefined();
+  expect(cooled.metric(TRAFFIC) / plain.metric(TRAFFIC)).toBeLessThan(0.9);
+  const { metrics, remedy } = findDiluted(cooled.simulation);
+  expect(metrics).toEqual([TRAFFIC]);
+  const advised = runWith({ 'cool-down': '30s' }, { until: remedy['measure.until'] });
+  expect(findDiluted(advised.simulation)).toBeUndefined();
+  expect(advised.metric(TRAFFIC) / plain.metric(TRAFFIC)).toBeCloseTo(1, 1);
 });
