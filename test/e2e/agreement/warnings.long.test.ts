@@ -36,6 +36,12 @@ const TOOLS = {
   },
 };
 
+/** These report what happened in the run or in a file, which no single change remedies. */
+const WITHOUT_REMEDY = [
+  ...['not joined', 'refused API', 'died out', 'unused sessions', 'data file'],
+  ...['missing field', 'no success', 'idle workload', 'overdue', 'pending'],
+];
+
 describe('all tools show a warning with the same text, unless the table of warnings exempts a tool', () => {
   test.each(Object.keys(WARNINGS))('the warning of the kind "%s"', async (kind) => {
     expect(WARNED_RUNS, 'each kind needs a run in warned-runs.ts').toHaveProperty([kind]);
@@ -44,6 +50,11 @@ describe('all tools show a warning with the same text, unless the table of warni
     const { simulation, json } = runOnce(system, text);
     const found = [...(json.warningDetails ?? []), ...findWarnings(simulation, 'study')];
     expect(found.map((each) => each.kind)).toContain(kind);
+    if (!WITHOUT_REMEDY.includes(kind))
+      expect(
+        found.some((each) => each.kind === kind && each.remedy),
+        'the warning has a remedy',
+      ).toBe(true);
     const sentence = JSON.stringify(formatWarning(found.find((each) => each.kind === kind))).slice(1, -1);
     for (const [tool, read] of Object.entries(TOOLS)) {
       if (findException(kind, tool) !== null) continue;
