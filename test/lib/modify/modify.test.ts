@@ -131,3 +131,27 @@ test.each([
 ])('wrong arguments: %s', (message, system, changes) => {
   expect(() => modify(system, changes)).toThrow(message);
 });
+
+describe('a modification of gossip', () => {
+  const config = { strategy: 'push-pull', t1: '1m', t2: '1s', phase: 'together' };
+  const script = [
+    { at: '5s', addFile: { node: 'n0', file: 'new.txt' } },
+    { at: '15s', whoHas: { node: 'n3', file: 'new.txt' } },
+  ];
+  const verdictOf = (system) => play(system, { nodes: 4, config, script }).operations.at(-1).judgement.verdict;
+  const addFile = (state, input, ctx, original) => {
+    ctx.setTimer({ kind: 'look' }, 0);
+    return original(state, input, ctx);
+  };
+  const eager = modify(gossip, { name, operations: { peer: { addFile } } });
+
+  test('that wraps an operation can publish a file before the next scan', () => {
+    expect([verdictOf(gossip), verdictOf(eager)]).toEqual(['missing', 'fresh']);
+  });
+
+  test('that ignores a built-in timer stops what the timer does', () => {
+    expect(verdictOf(modify(eager, { name: 'mute', builtInTimers: { peer: { cycle: (state) => state } } }))).toBe(
+      'missing',
+    );
+  });
+});
