@@ -1,19 +1,26 @@
 /** A figure in words, for the dashboard and for line mode. The web UI translates its own. */
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { GAP, type LessonLine } from '../../sim/lesson/text-lines.ts';
-import type { Check } from '../../sim/lesson/verdict.ts';
+import type { Check, CheckStatus } from '../../sim/lesson/verdict.ts';
 import type { Figure, Pane } from './figure.ts';
 import { formatRowTimes } from './row-times.ts';
 import type { SequenceDiagram, SequenceRow } from './sequence.ts';
 
+const VERDICTS: Readonly<Record<CheckStatus, LessonLine>> = {
+  violated: { prefix: '✗ ', text: 'Violated', tone: 'bad' },
+  symptom: { prefix: '✗ ', text: 'Symptom present', tone: 'bad' },
+  undecided: { prefix: '… ', text: 'Undecided', tone: 'dim' },
+  'no symptom': { prefix: '✓ ', text: 'Symptom absent', tone: 'good' },
+  'holds so far': { prefix: '✓ ', text: 'Holds so far', tone: 'good' },
+  holds: { prefix: '✓ ', text: 'Holds', tone: 'good' },
+  different: { text: 'Not in this run', tone: 'dim' },
+};
+
 export function verdictLine(check: Check | null): LessonLine {
   if (check === null) return { text: 'No expectations in this scenario', tone: 'dim' };
-  const { status } = check;
+  const line = VERDICTS[check.status];
   // Without quotes, `Violated: no entry lost` reads as if nothing was lost.
-  const name = `"${check.name}"`;
-  if (status === 'violated') return { prefix: '✗ ', text: `Violated: ${name}`, tone: 'bad' };
-  if (status === 'undecided') return { prefix: '… ', text: `Undecided: ${name}`, tone: 'dim' };
-  return { prefix: '✓ ', text: `${status === 'holds' ? 'Holds' : 'Holds so far'}: ${name}`, tone: 'good' };
+  return { ...line, text: `${line.text}: "${check.name}"` };
 }
 
 /** `12 correct, 1 wrong, 340 messages` */

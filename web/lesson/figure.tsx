@@ -99,6 +99,12 @@ function verdictText(check: Check | null): string {
       return `✓ ${t('Holds: {name}', { name })}`;
     case 'holds so far':
       return `✓ ${t('Holds so far: {name}', { name })}`;
+    case 'symptom':
+      return `✕ ${t('Symptom present: {name}', { name })}`;
+    case 'no symptom':
+      return `✓ ${t('Symptom absent: {name}', { name })}`;
+    case 'different':
+      return t('Not in this run: {name}', { name });
     case 'undecided':
       return t('Undecided: {name}', { name });
   }

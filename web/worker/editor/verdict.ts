@@ -6,7 +6,7 @@
 
 import type { RunData } from '../../../session/run-data.ts';
 import { Simulation } from '../../../sim/index.ts';
-import { type Check, type CheckChange, compareChecks, listChecks } from '../../../sim/lesson/verdict.ts';
+import { type Check, type CheckChange, compareChecks, isBad, isGood, listChecks } from '../../../sim/lesson/verdict.ts';
 import { parseRawScenario } from '../../../sim/scenario/load.ts';
 import { isRawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { loadRun } from '../load.ts';
@@ -34,11 +34,11 @@ interface VerdictRequest {
 
 export function judgeEdit({ run, before }: VerdictRequest, { systems }: Pick<WorkerState, 'systems'>): EditorVerdict {
   const checks = compareChecks(before === null ? [] : runChecks(before, systems), runChecks(run, systems));
-  const fixed = checks.filter((check) => check.before === 'violated' && check.now === 'holds').map(({ name }) => name);
+  const fixed = checks.filter((check) => isBad(check.before) && isGood(check.now)).map(({ name }) => name);
   if (before === null || fixed.length === 0) return { checks, otherChanges: [], seeds: null };
   const { seed } = loadRun(run, systems).plan;
   const seeds = ['1', '2', '3', '4', '5'].filter((each) => each !== seed).slice(0, OTHER_SEEDS);
-  const violates = ({ name, status }: Check) => status === 'violated' && fixed.includes(name);
+  const violates = ({ name, status }: Check) => isBad(status) && fixed.includes(name);
   const violating = seeds.find((each) => runChecks({ ...run, seed: each }, systems).some(violates)) ?? null;
   return { checks, otherChanges: listOtherChanges(before, run), seeds: { tried: seeds.length, violating } };
 }

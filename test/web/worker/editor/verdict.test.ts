@@ -40,6 +40,14 @@ test.each([
   expect(judge(before, now).checks).toMatchObject([{ name: NAME, before: was, now: is }]);
 });
 
+test('a symptom that the fix removes is gone, also with other seeds', () => {
+  const symptom = 'expect={ publications duplicate: { at least: 1% } }';
+  expect(judge([symptom], [symptom, FIX])).toMatchObject({
+    checks: [{ before: 'symptom', now: 'no symptom' }],
+    seeds: { violating: null },
+  });
+});
+
 test('a fix holds with other seeds', () => {
   expect(judge([], [FIX])).toMatchObject({ otherChanges: [], seeds: { violating: null } });
 });
