@@ -8,12 +8,12 @@ import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } 
 import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { nextDiagnostic, setDiagnostics } from '@codemirror/lint';
-import { EditorState } from '@codemirror/state';
+import { EditorState, Prec } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { t } from '../language/t.ts';
 import type { Diagnostic } from '../worker/editor/service.ts';
 import type { Assistant } from './assistant.ts';
-import { completionSource, hoverHelp } from './help.ts';
+import { completionSource, hoverHelp, keepTypedText } from './help.ts';
 import { editorTheme } from './theme.ts';
 
 export function createTextView(host: Element, text: string, assistant: Assistant, onChange: (text: string) => void) {
@@ -24,6 +24,7 @@ export function createTextView(host: Element, text: string, assistant: Assistant
     root,
     extensions: [
       ...[lineNumbers(), history(), drawSelection(), indentOnInput(), bracketMatching(), closeBrackets()],
+      Prec.highest(keymap.of([{ key: 'Enter', run: keepTypedText }])),
       autocompletion({ override: [completionSource(assistant)], icons: false }),
       hoverHelp(assistant),
       yaml(),

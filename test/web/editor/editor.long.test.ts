@@ -1,5 +1,5 @@
 /** The editor in a real browser: it completes keys and values, and shows a mistake until it is corrected. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
@@ -8,7 +8,8 @@ import { serve } from '../../../cli/site/serve.ts';
 import { executablePath } from '../../../scripts/browser.ts';
 import { starterRun } from '../../../web/editor/starter.ts';
 import { decodeRun, encodeRun } from '../../../web/link.ts';
-import { isFull } from '../../support/long.ts';
+import { loadText, runText } from '../../support/load-text.ts';
+import { eachNth, isFull } from '../../support/long.ts';
 import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../support/ui/browser.ts';
 import { expectPinned } from '../pinned.ts';
 
@@ -39,6 +40,24 @@ async function goToEndOfLine(line: number): Promise<void> {
     .click();
   await page.keyboard.press('End');
 }
+async function replaceText(text: string): Promise<void> {
+  await page.locator('.cm-content').focus();
+  await page.keyboard.press('Control+a');
+  await page.keyboard.press('Delete');
+  await page.keyboard.insertText(text);
+}
+/** Pauses before Enter, as a person does: the editor ignores Enter for a list that has only just opened. */
+async function typeLine(text: string): Promise<void> {
+  await page.keyboard.type(text);
+  if (text !== '') await page.waitForTimeout(400);
+  await page.keyboard.press('Enter');
+}
+async function save(): Promise<string> {
+  const saving = page.getByRole('button', { name: 'Save', exact: true }).click();
+  const [download] = await Promise.all([page.waitForEvent('download'), saving]);
+  return readFileSync(await download.path(), 'utf8');
+}
+const fingerprintOf = (text: string) => runText(text).fingerprint;
 
 describe.skipIf(executablePath === undefined)('the editor', () => {
   beforeAll(async () => {
@@ -167,6 +186,41 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await page.locator('header .title', { hasText: 'chord-ring.yaml' }).waitFor();
     expect(await textOfLine(1)).toEqual(readFileSync('scenarios/chord-ring.yaml', 'utf8').split('\n')[0]);
     expect(await page.getByLabel('Seed').inputValue()).toBe('');
+  });
+
+  it.each([
+    ['rpcTimeout: 5s', 'rpcTimeout: 5s'],
+    ['lookup: recursive', 'lookup: recursive'],
+    ['lookup: recur', 'lookup: recursive'],
+    ['stabi', 'stabilize: '],
+  ])('makes "%s" into "%s" at Enter', async (typed, line) => {
+    await replaceText('system: chord\nconfig:\n  ');
+    await typeLine(typed);
+    expect(await textOfLine(3)).toBe(`  ${line}`);
+    expect(await page.locator('.cm-line').count()).toBe(typed === line ? 4 : 3);
+  });
+
+  it.each(eachNth(5, readdirSync('scenarios/start')))(
+    'saves the run of %s, if that is typed key by key',
+    async (name) => {
+      const starter = readFileSync(`scenarios/start/${name}`, 'utf8');
+      await replaceText('');
+      for (const line of starter.trimEnd().split('\n')) {
+        // The line replaces the indentation that the editor has proposed.
+        await page.keyboard.press('Shift+Home');
+        await typeLine(line.replace(/ +#.*|^#.*/, ''));
+      }
+      expect(fingerprintOf(await save())).toBe(fingerprintOf(starter));
+    },
+    240_000,
+  );
+
+  it('saves the seed and the traits that were switched', async () => {
+    const text = 'system: supernode\nvariant: described\nduration: 20s\nworkload: { find: { rate: 2/s } }\n';
+    await replaceText(text);
+    await page.getByLabel('answersEchoId').check();
+    await page.getByLabel('Seed').fill('7');
+    expect(loadText(await save()).plan).toMatchObject({ seed: '7', written: { traits: { answersEchoId: true } } });
   });
 
   it.runIf(isFull)('shows text or run on a phone, and what changed the scenario from outside', async () => {

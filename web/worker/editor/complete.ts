@@ -21,7 +21,7 @@ export interface CompletionOption {
 export function completionsAt(text: string, cursor: number, schema: Schema): Completions | null {
   const context = cursorContextAt(text, cursor);
   if (context === null) return null;
-  // Enter accepts the best match, so an example must not be offered for a value such as `5ms` or `n1`.
+  // An example is no completion of a value such as `5ms` or `n1`.
   const wantsValue = context.isValue && !/\d/.test(text.slice(context.from, cursor));
   const options = [...keyOptions(context, schema), ...(wantsValue ? valueOptions(context, schema) : [])];
   return { from: context.from, to: context.to, options };
