@@ -167,3 +167,46 @@ it('a flat terminal shows each choice that works', () => {
   expect(working.filter((choice) => !screen().includes(choice))).toEqual([]);
   expect(working.length).toBeGreaterThan(5);
 });
+
+describe('the comparison', () => {
+  it('scrolls to its last line and back, and keeps the headings above the metrics', () => {
+    const { press, screen } = openScenario('demo/chord', { size: { columns: 80, rows: 14 } });
+    press('end', 'x', 'c', ...type('52'), 'c');
+    const top = screen();
+    expect(top).toMatch(/members +10 peers +9 peers/);
+    expect(top).not.toContain('The first event that differs');
+    press('down', 'down', 'down', 'down');
+    expect(screen()).toMatch(/│ +trunk +branch 1/);
+    press(...Array(30).fill('down'));
+    const bottom = screen();
+    expect(bottom).toContain('The first event that differs');
+    press('up');
+    expect(screen()).not.toBe(bottom);
+    press(...Array(30).fill('up'));
+    expect(screen()).toBe(top);
+  });
+});
+
+it('keeps the chosen branch in view, also after the cursor has reached the end', () => {
+  const { press, screen, view } = openToy({ size: SMALL });
+  for (let branch = 1; branch <= 11; branch++) press('t', 'x', 'c', 'enter', 'escape');
+  press('6', 'down', 'down', 'up', 'enter');
+  expect(view().timeline.name).toBe('branch 10');
+  expect(screen()).toContain('● branch 10');
+});
+
+it.each([
+  ['4', 'partition 2 from 45'],
+  ['45', 'partition 2 from 45'],
+  ['5', undefined],
+])('in a ring, the link to "%s" is the one to the only node with such a name', (input, label) => {
+  const { press, view } = openScenario('demo/chord');
+  press('s', ...type('2'), 'x', 'k', ...type(input));
+  expect(view().timeline.injections[0]?.label).toBe(label);
+});
+
+it('offers the menu although the marked node has not joined yet', () => {
+  const { press, screen } = openToy();
+  press(...at('1s'), 'x', 'j', 'N', 'v', 'home', 'x');
+  expect(screen()).toContain('let a new node join');
+});

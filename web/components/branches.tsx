@@ -116,29 +116,19 @@ export function ResultDialog({ page: { alert }, act }: BranchesProps) {
 }
 
 function Comparison({ difference, onClose }: { readonly difference: Difference; readonly onClose: () => void }) {
-  const { lines, injected, lastCommonEvent, lastCommonUs, same, first, numbers, numbersAtUs } = difference;
+  const { lines, injected, lastCommonEvent, lastCommonUs, same, first, numbers, numbersAtUs, chance } = difference;
   return (
     <Dialog title={t('{one} and {other}', { one: tRun(lines[0]), other: tRun(lines[1]) })} onClose={onClose}>
-      <p>
-        {t('The last common event is #{event} at {time}.', {
-          event: lastCommonEvent.toLocaleString(language()),
-          time: formatClock(lastCommonUs, 3),
-        })}{' '}
-        {lines.flatMap((branch, index) => injected[index].map((label) => `${tRun(branch)}: ${tRun(label)}. `))}
-      </p>
-      <p>{same}</p>
-      {first !== null && (
-        <table>
-          <tbody>
-            {lines.map((branch, index) => (
-              <tr key={branch}>
-                <th>{tRun(branch)}</th>
-                <th>{first[index] === null ? '' : formatClock(first[index].timeUs, 3)}</th>
-                <td>{first[index]?.text ?? t('no more events')}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+      <p>{lines.flatMap((branch, index) => injected[index].map((label) => `${tRun(branch)}: ${tRun(label)}. `))}</p>
+      {chance.length > 0 && (
+        <p>
+          <b>
+            {t(
+              'The runs also differ by chance: each has its own random draws for {parts}. Not every difference is an effect of the change.',
+              { parts: chance.join(', ') },
+            )}
+          </b>
+        </p>
       )}
       {numbers.length > 0 && (
         <>
@@ -163,6 +153,26 @@ function Comparison({ difference, onClose }: { readonly difference: Difference; 
             </tbody>
           </table>
         </>
+      )}
+      <p>
+        {t('The last common event is #{event} at {time}.', {
+          event: lastCommonEvent.toLocaleString(language()),
+          time: formatClock(lastCommonUs, 3),
+        })}
+      </p>
+      <p>{same}</p>
+      {first !== null && (
+        <table>
+          <tbody>
+            {lines.map((branch, index) => (
+              <tr key={branch}>
+                <th>{tRun(branch)}</th>
+                <th>{first[index] === null ? '' : formatClock(first[index].timeUs, 3)}</th>
+                <td>{first[index]?.text ?? t('no more events')}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
       )}
     </Dialog>
   );

@@ -45,6 +45,12 @@ const said: fc.Arbitrary<Said> = fc.record({
 const unordered = (list: readonly EventMarker[]) => list.map((marker) => JSON.stringify(marker)).sort();
 
 describe('markers', () => {
+  it('of the first wrong results outlast those of any number of later operations', () => {
+    const { markers } = both(Array.from({ length: 20_000 }, (_, i) => ({ gap: 1, kind: 'ended', good: i % 5 !== 4 })));
+    expect([0, 5, 10].map((event) => markers.after(event, 'wrong')?.event)).toEqual([5, 10, 15]);
+    expect(markers.before(12, 'wrong')?.event).toBe(10);
+  });
+
   it('are found before and after any event, as in a plain list', () => {
     fc.assert(
       fc.property(

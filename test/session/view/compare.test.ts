@@ -4,6 +4,7 @@ import { compareTimelines } from '../../../session/view/compare.ts';
 import { Texts } from '../../../session/view/texts.ts';
 import type { Action } from '../../../sim/index.ts';
 import { arrive, BEATS, crashOf, GREETINGS, loaded, open, openWith, playerOf, QUIET } from '../open.ts';
+import { crashAt, learning, recordingOf, replaying, stopAt } from '../recorded.ts';
 
 function differenceAfterCrash({ act, goTo }: ReturnType<typeof open>, seconds: number, name: string) {
   goTo(seconds);
@@ -57,6 +58,7 @@ describe('a comparison', () => {
         { name: 'round trip', values: ['70ms', '60ms'] },
       ],
       numbersAtUs: 10_000_000,
+      chance: [],
     });
   });
 
@@ -123,6 +125,41 @@ describe('a comparison', () => {
       first: null,
       numbersAtUs: 27_000_000,
     });
+  });
+});
+
+it.each([
+  ['a script', GREETINGS, []],
+  ['a workload', `${QUIET}workload: { greet: { rate: 2/s } }\n`, ['workload']],
+  ['a workload that is over', `${QUIET}workload: { greet: { rate: 2/s, until: 1s } }\n`, []],
+  ['loss', BEATS.replace('1000s', '5s').replace('20ms', '20ms, loss: 10%'), ['network']],
+  ['churn', `${QUIET}churn: { sessions: { length: { exponential: 8s } } }\n`, ['churn']],
+])('a comparison of runs with %s names what differs by chance', (_, text, chance) => {
+  expect(differenceAfterCrash(open(text), 2.5, 'greeter-1').chance).toEqual(chance);
+});
+
+describe('at a question, a comparison with the trunk does not show the answer', () => {
+  const cues = [
+    stopAt(8, 1.5, { title: 'Before', ask: 'What goes wrong?' }),
+    crashAt(8, 1.5, 'greeter-2'),
+    stopAt(12, 2.5, { title: 'After' }),
+  ];
+  const recording = recordingOf(cues, { event: 12, us: 2.5e6 });
+  const compare = ({ act }: ReturnType<typeof open>) => act({ kind: 'compare', timeline: 0 }).alert.difference;
+
+  it('in a lesson, which stays at its step', () => {
+    const lesson = learning(recording);
+    const { timelines } = lesson.state().view;
+    expect(compare(lesson)).toMatchObject({ numbers: [], first: null });
+    expect(lesson.state().view.timelines).toEqual(timelines);
+  });
+
+  it('in a lecture, until the end of its part', () => {
+    const lecture = replaying({ ...recording, lecture: { startUs: 0, earlier: [], later: [] } });
+    lecture.goTo(1.5);
+    expect(compare(lecture)).toMatchObject({ numbers: [], first: null });
+    lecture.goTo(2.5);
+    expect(compare(lecture).numbers).not.toEqual([]);
   });
 });
 

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { BEATS, crashOf, GREETINGS, open } from '../open.ts';
 import { crashAt, recordingOf, replaying, stopAt } from '../recorded.ts';
 
-it('knows how far a comparison has executed both timelines', () => {
-  const { act, goTo } = open(GREETINGS);
+it('knows how far the comparison of an old key script has executed both timelines', () => {
+  const { act, goTo } = open(GREETINGS, { script: { version: '0.15.0' } });
   goTo(2.5);
   act({ kind: 'whatIf', action: crashOf('greeter-0') });
   // The first comparison finds all markers; the second one only executes the new branch.
