@@ -1,28 +1,25 @@
 /** With `--set` or `--seed`, a recording stands for a scenario: its own, with the injections in the script. */
 import { basename } from 'node:path';
-import { overridesFor } from '../../session/playback/timeline.ts';
-import { extendScenario } from '../../session/recording/branch-scenario.ts';
+import { TRUNK } from '../../session/playback/timeline.ts';
+import { branchScenario } from '../../session/recording/branch-scenario.ts';
+import { readCues } from '../../session/recording/parts.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
-import { SECOND } from '../../sim/base/time.ts';
 import { describeUnusedParts } from '../../sim/recording/lecture.ts';
 import { explainRecordedOnly } from '../../sim/recording/outputs.ts';
-import { injectionsOf } from '../../sim/recording/recording.ts';
-import { toScriptEntry } from '../../sim/scenario/label.ts';
-import { durationText } from '../../sim/scenario/language/quantities.ts';
-import { NUMBERED } from '../../sim/tools/why/entries.ts';
+import type { Action, Plan } from '../../sim/scenario/plan.ts';
 import { InputError } from '../process/errors.ts';
 import type { LoadContext } from './context.ts';
 import { loadPlayableRecording } from './recording.ts';
 
 /**
- * The bookmarks, the title and the scenario's comments describe the recorded run, so none of them is kept.
+ * The bookmarks, the title and the scenario's head describe the recorded run, so none of them is kept.
  * @param changes are only named here; the caller applies them.
  */
 export async function loadChangedRun(file: string, changes: readonly string[], context: LoadContext) {
   const { recording, plan, code } = await loadPlayableRecording(file, context);
-  const injections = injectionsOf(recording);
+  const { injections } = readCues(recording, plan);
   // Without this fault the run might pass, and any change would look like a fix.
-  const numbered = injections.find(({ action }) => NUMBERED.includes(action.kind));
+  const numbered = injections.find(({ action }) => namesEvent(action));
   const obstacle = numbered ? `"${numbered.label}" names an event of the recorded run` : explainRecordedOnly(plan);
   if (obstacle !== null) throw new InputError(`${file} cannot run with other settings: ${obstacle}`);
   if (injections.length > 0 && changes.some((each) => /^\s*script\s*=/.test(each)))
@@ -31,20 +28,25 @@ export async function loadChangedRun(file: string, changes: readonly string[], c
     );
   const unused = describeUnusedParts(recording, 'a changed run');
   if (unused !== null) context.warn?.(`${escapeLine(`${file}: ${unused}`)}\n`);
-  // An injection follows the events of its instant, but an entry of a script precedes them.
-  // Those events may be delayed effects of earlier injections, so the delay grows.
-  const events = [...new Set(injections.map(({ event }) => event))];
-  const timesUs = injections.map(({ us, event }) => us + 1 + events.indexOf(event));
-  const script = injections.map(({ action }, index) => ({
-    at: durationText(timesUs[index]),
-    ...toScriptEntry(action, plan.system.operations),
-  }));
-  const isTooShort = timesUs.some((us) => us >= plan.durationUs);
-  const coolDownUs = isTooShort ? (plan.coolDownUs ?? 0) + SECOND : undefined;
   const title = `title=${JSON.stringify(`Not as recorded: ${changes.join(', ')}`)}`;
-  const overrides = [...overridesFor({ coolDownUs }, recording.overrides), title];
-  const body = extendScenario(recording.scenario.text, script, { overrides, seed: plan.seed });
+  const edits = { overrides: [...recording.overrides, title], seed: plan.seed };
+  const body = branchScenario(recording.scenario.text, { ...TRUNK, injections }, edits);
   const shows = `this is not the recorded run. It repeats ${basename(file)} with ${changes.join(', ')}.`;
   const text = `# Shows: ${escapeLine(shows)}\n${body.replace(/^(?:(?:#.*)?\n)+/, '')}`;
   return { text, systems: new Map([[plan.system.name, plan.system]]), code };
 }
+
+/** For a scenario that runs with other settings or seeds than those of its file. */
+export function warnOfEventNumbers(file: string, { actions }: Plan, { warn }: LoadContext): void {
+  const saved = actions.filter(({ afterEvent, atUs }) => afterEvent !== null && atUs > 0);
+  const moving = saved.find(({ keepsTime }) => !keepsTime);
+  const numbered = saved.find(({ action }) => namesEvent(action));
+  const say = (text: string) => warn?.(`warning: ${escapeLine(`${file}: with other settings or seeds, ${text}`)}\n`);
+  if (numbered !== undefined) say(`"${numbered.label}" may hit another event, or none`);
+  if (moving === undefined) return;
+  say(`"${moving.label}" waits for its "after-event", so it may happen after its "at", or never`);
+  warn?.('  hint: add "keep-time: true" to each such entry\n');
+}
+
+/** Such an action names an event by a number, which means another event in another run. */
+const namesEvent = (action: Action) => ['lose', 'skip', 'deliver'].includes(action.kind);

@@ -102,7 +102,7 @@ export class Figures {
     const moments = whole.moments.filter(({ us }, index) => index <= at || us !== step.us);
     if (this.runs?.step === step && this.runs.count === moments.length) return this.runs.all;
     const recording = { ...whole, moments };
-    const all = [new SideRun(this.open, { plan: withInjections(plan, recording, 'event'), scenario })];
+    const all = [new SideRun(this.open, { plan: withInjections(plan, recording), scenario })];
     if (step.compare !== undefined) all.push(this.start(loadComparedRun(recording, step.compare.set, plan.system)));
     this.runs = { step, count: moments.length, all };
     return all;

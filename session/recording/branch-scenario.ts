@@ -34,25 +34,19 @@ export interface Edits {
  * @param edits the run's changes to the file; they become part of the text.
  */
 export function branchScenario(text: string, timeline: Timeline, edits: Edits): string {
-  const entries = timeline.injections.map(({ afterEvent, atUs, entry }) => {
-    const at = atUs === undefined ? {} : { at: durationText(atUs) };
-    return { 'after-event': afterEvent, ...at, ...entry };
-  });
-  return extendScenario(text, entries, { ...edits, overrides: overridesFor(timeline, edits.overrides) });
-}
-
-/** The text of a scenario with the edits, and with more entries in its script. */
-export function extendScenario(text: string, entries: readonly object[], edits: Edits): string {
   const document: Document = parseDocument(text);
   writeOutAliases(document);
   const problems = new Problems('');
   const written = treeFromYaml(text, problems);
   if (written === null) throw new Error('the scenario of this run is not valid YAML');
-  const edited = withOverrides(written, edits.overrides, problems);
+  const edited = withOverrides(written, overridesFor(timeline, edits.overrides), problems);
   document.contents = toNode(edited, written, document.contents);
   if (edits.seed !== undefined) document.set('seed', edits.seed);
   const script = document.get('script');
-  const added = entries.map((entry) => document.createNode(entry, { flow: true }));
+  const added = timeline.injections.map(({ afterEvent, atUs, entry }) => {
+    const at = atUs === undefined ? {} : { at: durationText(atUs), 'keep-time': true };
+    return document.createNode({ 'after-event': afterEvent, ...at, ...entry }, { flow: true });
+  });
   if (isSeq(script)) script.items.push(...added);
   else if (added.length > 0) document.set('script', document.createNode(isMap(script) ? [script, ...added] : added));
   return document.toString({ lineWidth: 0 });

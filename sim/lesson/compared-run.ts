@@ -2,7 +2,7 @@
 import type { System } from '../contract/system.ts';
 import { injectionsOf, type Recording } from '../recording/recording.ts';
 import { type LoadResult, loadScenario, type SizeCheck } from '../scenario/load.ts';
-import type { Plan } from '../scenario/plan.ts';
+import type { Plan, TimedAction } from '../scenario/plan.ts';
 
 /** A lesson may come from a stranger, and the reader waits for its figures. */
 const MAX_NODES = 10_000;
@@ -21,20 +21,20 @@ export function loadComparedRun(recording: Recording, set: readonly string[], sy
     checkSize: checkFigureSize,
     ...(seed !== null && !set.some((edit) => edit.startsWith('seed=')) && { seed }),
   });
-  return loaded.ok ? { ...loaded, plan: withInjections(loaded.plan, recording, 'time') } : loaded;
+  return loaded.ok ? { ...loaded, plan: withInjections(loaded.plan, recording) } : loaded;
 }
 
-/**
- * Schedules the injections of a recording.
- * @param by `time` for another run, in which the numbers of events mean nothing.
- */
-export function withInjections(plan: Plan, recording: Recording, by: 'event' | 'time'): Plan {
-  const injected = injectionsOf(recording).map(({ event, us, action, label }) => ({
-    atUs: us,
-    afterEvent: by === 'event' ? event : null,
-    action,
-    label,
-    place: null,
-  }));
+/** Schedules the injections of a recording at their times, in its own run or in one with other settings. */
+export function withInjections(plan: Plan, recording: Recording): Plan {
+  const injected = injectionsOf(recording).map(
+    ({ event, us, action, label }): TimedAction => ({
+      atUs: us,
+      afterEvent: event,
+      keepsTime: true,
+      action,
+      label,
+      place: null,
+    }),
+  );
   return { ...plan, actions: [...plan.actions, ...injected] };
 }

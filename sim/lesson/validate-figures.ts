@@ -27,7 +27,7 @@ function validateStep(step: Bookmark, recording: Recording, plan: Plan, readSour
   const untilUs = compare?.at === undefined ? step.us : parseTime(compare.at);
   const other = compare && loadComparedRun(recording, compare.set, plan.system);
   if (other?.ok === false) return { path: ['compare', 'set'], what: shortProblemText(other.problems[0]) };
-  const plans = [withInjections(plan, recording, 'event'), ...(other ? [other.plan] : [])];
+  const plans = [withInjections(plan, recording), ...(other ? [other.plan] : [])];
   return (
     (compare && validateTime(compare, plans)) ??
     (sequence && validateSequence(sequence, plans, untilUs)) ??

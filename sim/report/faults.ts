@@ -47,7 +47,7 @@ function explainNoChange(tally: FaultTally, index: number, { plan, nowUs, finish
   if (rate !== undefined) return `with a rate of ${formatNumber(rate.perSecond)}/s, it never happened in this run`;
   // A manual injection fires at once, so this is an action of the plan.
   const timed = plan.actions[index];
-  if (timed.afterEvent !== null) return `the run ended before event ${timed.afterEvent}`;
+  if (timed.afterEvent !== null && !timed.keepsTime) return `the run ended before event ${timed.afterEvent}`;
   return finished || timed.atUs > nowUs
     ? `it was due at ${formatDuration(timed.atUs)}, after the end`
     : 'it did not happen';

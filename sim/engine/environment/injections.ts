@@ -10,32 +10,32 @@ import type { FaultTally } from './actions.ts';
 /**
  * Actions that happen after a given event. A user injects them by hand. A plan that contains the
  * same actions gives the same run.
+ *
+ * With other settings, the events have other numbers. An injection that keeps its time then happens
+ * after all events of that instant. Its number only places it among them in the original run.
  */
 export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
   /** Injected by hand, in order. */
   manual: readonly TimedAction[] = [];
   /** Indices of the plan's injections, in order. */
-  private readonly planned = this.engine.plan.actions
-    .flatMap(({ afterEvent }, index) => (afterEvent === null ? [] : [{ afterEvent, index }]))
-    .sort((a, b) => a.afterEvent - b.afterEvent)
-    .map(({ index }) => index);
+  private readonly planned = orderInjections(this.engine.plan.actions);
   private nextIndex = 0;
 
   /** The time of the next planned injection; Infinity if its event is still to come. */
   get nextUs(): number {
     if (this.nextIndex === this.planned.length) return Infinity;
-    const { afterEvent, atUs } = this.engine.plan.actions[this.planned[this.nextIndex]];
+    const { afterEvent, atUs, keepsTime } = this.engine.plan.actions[this.planned[this.nextIndex]];
     const { events, draws } = this.engine;
     const isDue = (afterEvent ?? 0) <= events;
     // A re-run may have a different number of events, so the recorded time decides.
     if (draws?.intervention) return draws.timeOf(String(this.planned[this.nextIndex])) + (isDue ? 0 : 1);
-    return isDue ? atUs : Infinity;
+    return isDue || keepsTime ? atUs : Infinity;
   }
 
-  /** Carries out the planned injections that are due. */
-  injectDue(): void {
+  /** Carries out the planned injections that are due. @param isPause no event is being handled. */
+  injectDue(isPause = false): void {
     const { engine } = this;
-    while (this.nextUs <= engine.nowUs) {
+    while (this.nextUs <= engine.nowUs && !this.waitsForInstant(isPause)) {
       const index = this.planned[this.nextIndex++];
       this.prepare(engine.plan.actions[index].action);
       const event = { sequence: -1, kind: ACTION, target: index, peer: -1, extra: 0, payload: null };
@@ -43,6 +43,14 @@ export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
       queueArrivals(engine);
       if (engine.measurements.checkEachEvent) engine.measurements.check();
     }
+  }
+
+  /** Whether the next injection must let further events of this instant go first. */
+  private waitsForInstant(isPause: boolean): boolean {
+    const { plan, events, nowUs, queue, draws } = this.engine;
+    const { afterEvent, atUs, keepsTime } = plan.actions[this.planned[this.nextIndex]];
+    if (!keepsTime || afterEvent === events || atUs < nowUs || draws?.intervention) return false;
+    return !isPause || queue.first()?.timeUs === nowUs;
   }
 
   inject(action: Action, label: string): FaultTally {
@@ -89,4 +97,15 @@ export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
     this.manual = manual;
     this.nextIndex = nextIndex;
   }
+}
+
+/** The indices of the injections among the actions. The times decide only if all of them keep theirs. */
+function orderInjections(actions: readonly TimedAction[]): readonly number[] {
+  const injections = actions.flatMap(({ afterEvent, atUs, keepsTime }, index) =>
+    afterEvent === null ? [] : [{ afterEvent, atUs, keepsTime, index }],
+  );
+  const isByTime = injections.every(({ keepsTime }) => keepsTime);
+  return injections
+    .sort((a, b) => (isByTime ? a.atUs - b.atUs : 0) || a.afterEvent - b.afterEvent)
+    .map(({ index }) => index);
 }

@@ -74,6 +74,10 @@ const whenShape = {
     .min(1)
     .optional()
     .describe('Right after event number n of the run; with `at`, not before that time. Saved injections use it.'),
+  'keep-time': z
+    .boolean()
+    .optional()
+    .describe('With `after-event` and `at`: it happens at that time, even if the events have other numbers.'),
 };
 
 const rateShape = {

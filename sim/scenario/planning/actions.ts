@@ -12,6 +12,7 @@ import type { ScenarioDraft } from './draft.ts';
 export interface ActionSettings extends Readonly<Record<string, unknown>> {
   readonly at?: number | undefined;
   readonly 'after-event'?: number | undefined;
+  readonly 'keep-time'?: boolean | undefined;
   readonly rate?: number | undefined;
   readonly every?: number | undefined;
   readonly from?: number | undefined;
@@ -19,6 +20,8 @@ export interface ActionSettings extends Readonly<Record<string, unknown>> {
   readonly join?: JoinSettings | undefined;
   readonly scale?: Readonly<Record<string, number>> | undefined;
 }
+
+const KEEPS_TIME = { keepsTime: true } as const;
 
 type JoinSettings = number | { readonly count: number };
 
@@ -59,6 +62,8 @@ export function planActions(entry: ActionSettings, path: Path, system: System, d
         '`at` starts a fault, and its own `for` or `restart` ends it: partition: { between: [ 0, rest ], for: 10s }',
       );
   }
+  if (entry['keep-time'] === true && entry.at === undefined)
+    draft.contradiction([...path, 'keep-time'], 'no `keep-time` without `at`');
   if (repeats) {
     const times = planRepetition(entry, path, draft);
     return { actions: [], faultRates: described.map((fault) => ({ ...times, ...fault })) };
@@ -69,7 +74,8 @@ export function planActions(entry: ActionSettings, path: Path, system: System, d
   if (afterEvent === null || atUs > draft.durationUs) draft.instant([...path, 'at'], atUs);
   const isAmbiguousJoin = typeof entry.join === 'number' && entry.join > 1 && draft.has(['config', 'ids']);
   const spelling = isAmbiguousJoin && { isAmbiguousJoin };
-  return { actions: described.map((action) => ({ atUs, afterEvent, ...spelling, ...action })), faultRates: [] };
+  const timing = { atUs, afterEvent, ...(afterEvent !== null && entry['keep-time'] === true && KEEPS_TIME) };
+  return { actions: described.map((action) => ({ ...timing, ...spelling, ...action })), faultRates: [] };
 }
 
 function planRepetition({ rate = 0, every: everyUs, from, until }: ActionSettings, path: Path, draft: ScenarioDraft) {

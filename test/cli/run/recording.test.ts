@@ -9,6 +9,7 @@ beforeAll(() => answerTo('fails.yaml --record saved --quiet', { env }).then(() =
 test.each([
   ['saved --quiet', {}],
   ['saved --json', {}],
+  ['saved --quiet --set expect=', {}],
   ['lessons/01-a-key-finds-its-peer --quiet', { systems }],
 ])('`peerscope %s`, which names a recording, prints the same as the command `replay`', async (line, setting) => {
   const answer = await answerTo(line, { env, ...setting });
@@ -16,7 +17,7 @@ test.each([
   expect(answer).toBe(await answerTo(`replay ${line}`, { env, ...setting }));
 });
 
-test.each(['saved --seed 2', 'saved --trace t.ndjson', 'saved greet.yaml', 'hunt saved'])(
+test.each(['saved --trace t.ndjson', 'saved greet.yaml', 'hunt saved'])(
   '`peerscope %s` names a recording where a scenario is needed, so the error suggests `replay`',
   async (line) => {
     expect(await answerTo(line, { env })).toMatch(/saved is a recording.*hint: .* replay .*\[exit 2\]$/s);

@@ -6,6 +6,7 @@ import { observableState } from '../../../support/engine/observable-state.ts';
 import { anyAction, anyParts, randomPlan } from '../../../support/engine/random-plans.ts';
 import { at, does, fault, MS, planFor, withProperty } from '../../../support/engine/scripted-runs.ts';
 import { tell } from '../../../support/engine/scripted-system.ts';
+import { loadText } from '../../../support/load-text.ts';
 import { runs } from '../../../support/long.ts';
 
 const fresh = (parts: PlanParts): Simulation => new Simulation(randomPlan(parts));
@@ -36,6 +37,9 @@ describe('injections', () => {
           return { ...rest, faults: tallies.toSorted() };
         };
         expect(unordered(planned)).toEqual(unordered(live));
+        const timed = fresh({ ...parts, actions: live.injections.map((each) => ({ ...each, keepsTime: true })) });
+        timed.run();
+        expect(unordered(timed)).toEqual(unordered(live));
         expect(live.injections).toHaveLength(moments.length);
       }),
       { numRuns: runs(60) },
@@ -109,5 +113,36 @@ describe('an injection', () => {
     run.run();
     // Two starts, the datagram, and the ends of both pauses.
     expect(operations).toEqual([null, null, 0, null, null]);
+  });
+});
+
+describe('an injection that keeps its time', () => {
+  const BEATS = 'system: greeters\nduration: 3s\nnodes: 3\nnetwork: { latency: 20ms }\n';
+  const crash = (when: string, who = 0) => `{ ${when}, keep-time: true, crash: greeter-${who} }`;
+  /** For each injection: its time, and how many events of that instant came before it. */
+  function locate(...entries: readonly string[]) {
+    const timesUs: number[] = [];
+    const found: number[][] = [];
+    const observer = {
+      event: ({ timeUs }) => timesUs.push(timeUs),
+      action: () => found.push([simulation.nowUs, timesUs.filter((us) => us === simulation.nowUs).length]),
+    };
+    const simulation = new Simulation(loadText(`${BEATS}script: [${entries.join(', ')}]`).plan, { observer });
+    simulation.run();
+    return found;
+  }
+
+  // Three starts are events 1 to 3, and three timers at 1 s are events 4 to 6.
+  test.each([
+    ['follows its event, if that is of this instant', 4, 1],
+    ['follows all events of the instant, if its event is earlier', 2, 3],
+    ['follows all events of the instant, if its event is later', 500, 3],
+  ])('%s', (_, event, before) => {
+    expect(locate(crash(`at: 1s, after-event: ${event}`))).toEqual([[1e6, before]]);
+  });
+
+  test('does not wait for one with an earlier event and a later time', () => {
+    const found = locate(crash('at: 2.5s, after-event: 4'), crash('at: 1.5s, after-event: 5', 1));
+    expect(found.map(([us]) => us)).toEqual([1.5e6, 2.5e6]);
   });
 });
