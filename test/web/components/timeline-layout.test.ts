@@ -10,16 +10,28 @@ test.each([
   [[crash(100, 'commission1-1'), partition], 'crash commission1-1; partition'],
   [[crash(100, 'n1'), crash(140, 'n2'), crash(180, 'n3')], 'n1; n2; n3'],
   [[crash(420, 'commission1-1'), partition], 'crash; partition'],
-  [[crash(490, 'n1'), bookmark(495), partition], 'crash n1 +1'],
+  [[crash(490, 'n1'), partition], '2 faults'],
+  [[crash(490, 'n1'), crash(495, 'n2')], 'crash n1, crash n2'],
+  [[100, 110, 300, 310, 500].map((us) => ({ ...crash(us, 'n1'), isChurn: true })), 'churn'],
   [[bookmark(499), partition], 'partition'],
 ])('faults are named as fully as the room allows: $1', (markers, labels) => {
   const marks = placeMarks(markers, 1000, 1000);
   expect(marks.flatMap(({ label }) => label?.text ?? []).join('; ')).toBe(labels);
 });
 
-test('a fault keeps its time among bookmarks', () => {
+test('a bookmark stands at its time, however many faults there are', () => {
+  const crashes = Array.from({ length: 200 }, (_, index) => crash(5 * index, 'n1'));
+  fc.assert(
+    fc.property(fc.nat(1000), fc.integer({ min: 300, max: 1500 }), (us, width) => {
+      const marks = placeMarks([...crashes, bookmark(us)], 1000, width);
+      expect(marks.find(({ markers }) => markers[0].kind === 'bookmark')?.x).toBeCloseTo((us * width) / 1000);
+    }),
+  );
+});
+
+test('bookmarks that would cover each other stand side by side, and a fault beside them', () => {
   const marks = placeMarks([...[498, 499, 501].map(bookmark), partition], 1000, 1000);
-  expect(marks.map(({ x }) => x)).toEqual([452, 476, 500, 524]);
+  expect(marks.map(({ x }) => x)).toEqual([474, 498, 522, 546]);
 });
 
 test('each bookmark has its own target on the track, and hides no fault', () => {
