@@ -2,7 +2,7 @@
  * What a large ring says about single peers. There, a successor is in the next cell, so a line
  * cannot show that the pointer is wrong, or that it has been repaired.
  */
-import type { Address, Scene, SceneFocus, SceneLink } from '../../../sim/protocol.ts';
+import type { Address, Scene, SceneFocus } from '../../../sim/protocol.ts';
 import { betweenOrLast, successorIndex } from '../identifiers.ts';
 import { isListed, type MembershipChange, type MembershipTimeline } from '../judge/timeline.ts';
 import type { ChordTypes, ChordWorld } from '../types.ts';
@@ -12,38 +12,58 @@ type Focus = SceneFocus<ChordTypes>;
 type Callout = NonNullable<Scene['callouts']>[number];
 type Remark = Omit<Callout, 'at'>;
 
-/** A peer may have several callouts. The most important ones come first. */
 export function listCallouts(
   world: ChordWorld,
   timeline: MembershipTimeline,
   focus: Focus,
-  { peers, wrong }: { readonly peers: readonly PeerView[]; readonly wrong: readonly SceneLink[] },
+  peers: readonly PeerView[],
 ): readonly Callout[] {
-  const { followed, steps = [], news: { sinceUs = world.nowUs, reacted = [] } = {} } = focus;
-  const asked = steps.map(({ to }) => to);
+  const { sinceUs = world.nowUs, reacted, inSteps = [] } = focus.recent ?? {};
+  const isMember = (address: Address) => isListed(timeline, world.process(address).boot.me);
+  const wrong = peers.filter(({ address, successor }) => successor?.state !== 'right' && isMember(address));
+  const roles = [...describeResult(timeline, focus), ...describeIssuer(focus)];
   const changed = listChangesSince(timeline, sinceUs).map(({ peer }) => peer.address);
-  const inTransit = peers.filter(({ status, phase }) => status === 'paused' || (status === 'up' && phase !== 'member'));
-  const dead = [...wrong.map(({ to }) => to), ...asked].filter((address) => address >= 0 && !world.alive(address));
-  const repaired = peers.filter(({ address, successor }) => successor?.state === 'right' && reacted.includes(address));
-  const misplaced = peers
-    .filter(({ successor, onRing }) => successor?.state !== 'right' || !onRing)
-    .filter(({ address }) => isListed(timeline, world.process(address).boot.me));
-  const result = describeResult(timeline, focus);
+  const targets = wrong.map(({ address }) => findSuccessor(address, world));
   // A request stays in the picture after its end, and must not hide what has happened to its peers since.
-  const halted = [...result.map(({ process }) => process), ...(followed ? [followed.issuer] : [])].filter(
-    (address) => world.process(address).status !== 'up',
+  const halted = [...roles.map(({ process }) => process), ...inSteps, ...targets, ...changed].filter(
+    (address) => address >= 0 && world.process(address).status !== 'up',
   );
+  const listPeers = (isWanted: (peer: PeerView) => boolean) => peers.filter(isWanted).map(({ address }) => address);
+  const inTransit = listPeers(({ status, phase }) => status === 'paused' || (status === 'up' && phase !== 'member'));
+  const unlinked = listPeers(({ address, onRing }) => !onRing && isMember(address));
+  const repaired = peers.filter(({ address, successor }) => successor?.state === 'right' && reacted?.has(address));
+  // A peer gets the first of these that is about it.
   const remarks: readonly Remark[] = [
+    ...wrong.map((peer) => addRole(describeSuccessor(peer, world), roles)),
     ...halted.map((each) => describeMembership(each, world)),
-    ...result,
-    ...misplaced.filter(({ successor }) => successor?.state !== 'right').map((peer) => describeSuccessor(peer, world)),
-    ...(followed ? [{ process: followed.issuer, kind: 'route', words: ['asks'] } as const] : []),
-    ...[...changed, ...dead, ...inTransit.map(({ address }) => address)].map((each) => describeMembership(each, world)),
-    ...asked.map((process): Remark => ({ process, kind: 'route', words: [] })),
-    ...misplaced.filter(({ onRing }) => !onRing).map(describeAppendage),
+    ...roles,
+    ...inTransit.map((each) => describeMembership(each, world)),
+    ...unlinked.map((process): Remark => ({ process, kind: 'apart', words: ['unlinked'] })),
+    ...changed.map((each) => describeMembership(each, world)),
     ...repaired.map((peer) => describeSuccessor(peer, world)),
+    ...inSteps.map((process): Remark => ({ process, kind: 'route', words: [] })),
   ];
-  return remarks.map((each) => ({ ...each, at: world.process(each.process).boot.me.id / world.config.ringSize }));
+  const first = new Map(remarks.toReversed().map((each) => [each.process, each]));
+  return [...first.values()].map((each) => ({
+    ...each,
+    at: world.process(each.process).boot.me.id / world.config.ringSize,
+  }));
+}
+
+const findSuccessor = (process: Address, world: ChordWorld) =>
+  world.process(process).state.successors.at(0)?.address ?? -1;
+
+/** `wrong, owns it`, where there is room. */
+function addRole(remark: Remark, roles: readonly Remark[]): Remark {
+  const role = roles.find(({ process }) => process === remark.process)?.words.at(-1);
+  return role === undefined ? remark : { ...remark, words: [`${remark.words.at(-1)}, ${role}`, ...remark.words] };
+}
+
+function describeIssuer({ followed }: Focus): readonly Remark[] {
+  if (followed === null) return [];
+  const { kind } = followed.operation;
+  const words = kind === 'upload' || kind === 'download' ? [`${kind}s`, 'asks'] : ['asks'];
+  return [{ process: followed.issuer, kind: 'route', words }];
 }
 
 /** Under heavy churn, no picture has room for more. */
@@ -59,9 +79,9 @@ function listChangesSince({ changes }: MembershipTimeline, sinceUs: number): rea
 
 function describeResult(timeline: MembershipTimeline, { followed }: Focus): readonly Remark[] {
   const { outcome, judgement, endUs } = followed ?? {};
-  if (outcome?.kind === 'fetched') return [{ process: outcome.from.address, kind: 'route', words: ['has it'] }];
+  if (outcome?.kind === 'fetched') return [{ process: outcome.from.address, kind: 'route', words: ['sent it'] }];
   if (outcome?.kind === 'stored')
-    return [{ process: outcome.at.address, kind: 'route', words: ['stores it', 'has it'] }];
+    return [{ process: outcome.at.address, kind: 'route', words: ['stored it', 'got it'] }];
   if (outcome?.kind !== 'found') return [];
   const process = outcome.owner.address;
   const owner = timeline.members.at(successorIndex(timeline.members, outcome.route.key));
@@ -79,15 +99,11 @@ function describeResult(timeline: MembershipTimeline, { followed }: Focus): read
 }
 
 function describeSuccessor({ address: process, successor }: PeerView, world: ChordWorld): Remark {
-  const to = world.process(process).state.successors.at(0)?.address ?? -1;
-  if (to < 0) return { process, kind: 'wrong', words: ['has no successor', 'isolated'] };
+  const to = findSuccessor(process, world);
+  if (to < 0) return { process, kind: 'wrong', words: ['has no successor', 'no successor'] };
   const pointsTo = world.process(to).name;
   if (successor?.state === 'right') return { process, kind: 'fixed', pointsTo, words: ['fixed'] };
   return { process, kind: 'wrong', pointsTo, words: ['wrong'] };
-}
-
-function describeAppendage({ address: process }: PeerView): Remark {
-  return { process, kind: 'apart', words: ['not linked in', 'unlinked'] };
 }
 
 function describeMembership(process: Address, world: ChordWorld): Remark {

@@ -1,14 +1,12 @@
 /**
- * The layout of a ring with too many peers to name them all. The lines are inside. The words are
+ * The layout of a large or changing ring. The lines are inside. The words are
  * outside, each right beside the symbol of its node.
  */
-import { LABEL_RANGE, writeLabel } from '../../../session/picture/labels.ts';
 import { drawPartitions } from '../../../session/picture/partitions.ts';
 import type { ShownScene } from '../../../session/picture/scene.ts';
 import {
   between,
   distance,
-  heading,
   type PlacedNode,
   type PlacedText,
   type Point,
@@ -18,19 +16,22 @@ import {
   straight,
   type Viewport,
 } from '../../../session/picture/scene-layout.ts';
+import type { ViewModel } from '../../../session/view/view-model.ts';
 import type { Address } from '../../../sim/index.ts';
+import type { Ui } from '../../model/ui.ts';
 import { clip, widthOf } from '../../screen/width.ts';
-import { CALLOUTS, chooseMarks } from './marks.ts';
+import { FENCED } from '../glyphs.ts';
+import { chooseMarks, type Mark } from './marks.ts';
 import { assignCells, listCells } from './track.ts';
 
 /** The columns on each side of the ring: the usual minimum, and enough to add identifiers to the names. */
-const [MARGIN, MARGIN_FOR_IDENTIFIERS] = [13, 26];
+const [MARGIN, MARGIN_FOR_IDENTIFIERS] = [13, 17];
+/** A picture of this width keeps the wider margin free. */
+const MIN_WIDE_COLUMNS = 68;
 /** A low ring may become an ellipse of this half width. */
 const MIN_HALF_WIDTH = 14;
 /** A shorter line would be a smudge. The symbols at its ends say the same. */
-const MIN_LINE = 4;
-/** More wrong pointers are dotted, so that the route stays visible. Only labelled ones have a line. */
-const MAX_RED_ARROWS = 3;
+const [MIN_LINE, MIN_POINTER] = [4, 9];
 
 export function arrangeRing(scene: ShownScene, viewport: Viewport, nameOf: (process: Address) => string): SceneLayout {
   const layout = new SceneLayout(viewport);
@@ -40,33 +41,34 @@ export function arrangeRing(scene: ShownScene, viewport: Viewport, nameOf: (proc
   const cells = listCells(ring);
   const slots = cells.filter(({ side }) => side !== undefined).length;
   const margin = Math.floor(viewport.width - ring.x - ring.radius * ring.stretch);
-  const hasIdentifiers = margin >= MARGIN_FOR_IDENTIFIERS;
-  const { labelled, others } = chooseMarks(scene, { slots, hasIdentifiers, nameOf });
-  const { ofLabelled, findCell } = assignCells(
-    cells,
-    labelled.map(({ node }) => node.at),
-  );
+  const isWide = margin >= MARGIN_FOR_IDENTIFIERS;
+  const { labelled, others } = chooseMarks(scene, { slots, isWide, nameOf });
+  const turns = labelled.map(({ node }) => node.at);
+  const { ofLabelled, findCell } = assignCells(cells, turns);
   for (const [index, cell] of ofLabelled.entries()) layout.put(labelled[index].node, cell, cell.side as Point, 1);
-  const placed = [...layout.nodes];
-  for (const node of others) {
-    const cell = findCell(node.at);
-    layout.put(node, cell, heading(cell.turn), 1);
-  }
-  for (const [index, { words }] of labelled.entries()) writeCallout(placed[index], words, margin, layout);
-  if (scene.marks.filter(({ process }) => process !== undefined).length <= slots)
-    nameOthers(layout.nodes.slice(placed.length), layout);
-  layout.write({ words: [['  0 →  ', 'faded']], x: ring.x - 2.5, y: ring.y - ring.radius - 2, align: 0 });
-  drawLines(scene, cells, layout);
+  for (const node of others) layout.put(node, findCell(node.at), NO_SIDE, 1);
   drawPartitions(scene, layout);
-  for (const each of placed) layout.fenced.delete(each);
+  for (const [index, mark] of labelled.entries()) writeCallout(layout.nodes[index], mark, margin, layout);
+  layout.add({ words: [['0 →', 'faded']], x: ring.x - 0.5, y: ring.y - ring.radius - 2, align: 0 });
+  drawLines(scene, cells, layout);
   layout.lines = layout.strokes.map((stroke) => ({ ...stroke, isEnd: !stroke.isContinued }));
   return layout;
 }
 
-/** The line passes through the middle of its outermost cells. One row above it and one below are for labels. */
+const NO_SIDE = { x: 0, y: 0 };
+
+/** Only the followed and the selected message are drawn. In real time, a step is too short to read its label. */
+export function withoutTraffic(view: ViewModel, { message, pace: { playing, speed } }: Ui): ViewModel {
+  const isFast = playing && (speed.kind === 'max' || (speed.kind === 'time' && speed.factor > 0.1));
+  const flights = view.flights.filter(({ isFollowed, sequence }) => isFollowed || sequence === message);
+  return { ...view, flights, losses: [], scene: isFast ? { ...view.scene, steps: [] } : view.scene };
+}
+
+/** The line passes through the middle of its outermost cells. The row above it is for the origin. */
 function fitRing({ width, height }: Viewport): Ring {
-  const across = Math.max(2, Math.floor((width - 1) / 2 - Math.min(MARGIN, width / 3.9)));
-  const radius = Math.max(1, Math.min(height / 2 - 3, across + 1));
+  const margin = width >= MIN_WIDE_COLUMNS ? MARGIN_FOR_IDENTIFIERS : Math.min(MARGIN, width / 3.9);
+  const across = Math.max(2, Math.floor((width - 1) / 2 - margin));
+  const radius = Math.max(1, Math.min(height / 2 - 2, across + 1));
   const y = 2 * Math.floor((height / 2 - radius) / 2) + 1 + radius;
   return {
     x: Math.floor(width / 2) + 0.5,
@@ -77,34 +79,44 @@ function fitRing({ width, height }: Viewport): Ring {
 }
 
 /**
- * The words are chosen for the narrowest row, so that they are the same all around the ring. If only
- * the name fits beside the ring, they stand on the other side of the symbol; a tick needs none.
+ * The words are chosen for the narrowest row, so that they are the same all around the ring. What
+ * does not fit beside the ring stands inside it: first the identifier, and else the words.
  */
-function writeCallout(placed: PlacedNode, choices: readonly string[], margin: number, layout: SceneLayout): void {
+function writeCallout(
+  placed: PlacedNode,
+  { pointsTo, words: choices }: Mark,
+  margin: number,
+  layout: SceneLayout,
+): void {
   const { node, side, x, y } = placed;
+  // The symbol of a callout takes the place of the fence, which moves to the name.
+  const name = node.emphasis !== undefined || node.symbol !== undefined ? unfence(placed, layout) : node.label;
+  const [pointer, identifier] = [pointsTo === undefined ? '' : `→${pointsTo}`, node.note ? `(${node.note})` : ''];
+  const fitting = choices.filter((each) => widthOf(`${name}${pointer} ${each}`) < margin);
+  const words = fitting.at(0) ?? choices.at(-1) ?? '';
   const { width } = layout.viewport;
+  const room = (side.x < 0 ? x : width - x) - 1.5;
+  const [outside, inside] = [
+    ...[words, ...fitting].map((each) => [`${`${name} ${identifier}`.trim()}${pointer} ${each}`.trim(), '']),
+    [`${name}${pointer} ${words}`.trim(), margin >= MARGIN_FOR_IDENTIFIERS ? identifier : ''],
+  ].find(([text]) => widthOf(text) <= room) ?? [clip(name + pointer, room), words];
   const place = (text: string, direction: number, gap: number): PlacedText => ({
     words: [[text, node.tone]],
-    x: direction === 0 ? x + 0.5 - (widthOf(text) % 2) / 2 : x + gap * direction,
-    y: y + 2 * side.y,
+    x: x + gap * direction,
+    y,
     align: (1 - direction) / 2,
     isLabel: true,
     of: placed,
   });
-  const room = side.x === 0 ? width - 2 : (side.x < 0 ? x : width - x) - 1.5;
-  const words = choices.find((each) => widthOf(`${node.label} ${each}`) < margin) ?? choices.at(-1);
-  const whole = words === undefined ? node.label : `${node.label} ${words}`;
-  const text = widthOf(whole) <= room ? whole : clip(node.label, room);
-  // The space covers what the line of the ring has in that cell.
-  const add = (own: string, direction: number) =>
-    layout.add(place([`${own} `, own, ` ${own}`][direction + 1], direction, 0.5));
-  add(text, side.x);
-  if (text === whole || words === undefined || node.symbol === CALLOUTS.fixed.symbol) return;
-  if (layout.fit(place(words, -side.x, 1.5)) !== null) add(words, -side.x);
+  // A space covers what the line of the ring has beside the symbol. Inside, an arrowhead may stand there.
+  const pad = (text: string, direction: number) => place(direction < 0 ? `${text} ` : ` ${text}`, direction, 0.5);
+  const inner = inside === '' ? null : layout.fit(place(inside, -side.x, 1.5));
+  layout.add(pad(outside, side.x));
+  if (inner !== null) layout.add(node.emphasis === 'inverted' ? inner : pad(inside, -side.x));
 }
 
-function nameOthers(others: readonly PlacedNode[], layout: SceneLayout): void {
-  for (const placed of others) if (placed.node.process !== undefined) writeLabel(placed, layout, LABEL_RANGE.fixed);
+function unfence(placed: PlacedNode, { fenced }: SceneLayout): string {
+  return fenced.delete(placed) ? FENCED + placed.node.label : placed.node.label;
 }
 
 /** A short line bows inwards, so that it does not run along the ring. */
@@ -115,7 +127,8 @@ function bendInwards(a: Point, b: Point, ring: Ring): Point {
 
 /**
  * The requests of an iterative lookup all leave from one peer and end near the key, so their arrows
- * would merge. A hop is drawn from the peer that named its target, as in the figures of the paper.
+ * would merge. The path therefore follows the referrals, as in the figures of the paper. A request
+ * to a peer that was named is drawn only if it is its sender's latest, or if it was lost.
  */
 function drawLines(
   { links = [], arrows, steps = [], callouts = [] }: ShownScene,
@@ -124,9 +137,17 @@ function drawLines(
 ): void {
   const draw = (from: Address, to: Address, kind: Stroke['kind']) => {
     const [a, b] = [layout.findNode(from), layout.findNode(to)];
-    if (a === undefined || b === undefined || distance(a, b) < MIN_LINE) return;
-    if (kind === 'known' || kind === 'wrong' || kind === 'sent')
-      return void layout.strokes.push({ curve: [a, layout.bend(a, b), b], kind, ends: [from, to] });
+    if (a === undefined || b === undefined || distance(a, b) < (kind === 'wrong' ? MIN_POINTER : MIN_LINE)) return;
+    if (kind === 'known' || kind === 'wrong' || kind === 'sent') {
+      // A dotted line would look like a referral, so a message in flight has a solid one without a head.
+      const curve = [a, layout.bend(a, b), b] as const;
+      return void layout.strokes.push({
+        curve,
+        kind: kind === 'sent' ? 'arrived' : kind,
+        ends: [from, to],
+        isContinued: true,
+      });
+    }
     const { x, y } = findWayIn(b, cells, layout.ring as Ring);
     const [end, before] = [1, 1.1].map((far) => ({ x: b.x + far * x, y: b.y + far * y }));
     layout.strokes.push({ curve: [a, layout.bend(a, b), end], kind, ends: [from, to], isContinued: true });
@@ -134,13 +155,19 @@ function drawLines(
     layout.strokes.push({ curve: straight(before, end), kind });
   };
   const misled = callouts.find(({ kind }) => kind === 'misled')?.process;
-  const wrong = links.filter(({ kind }) => kind === 'wrong');
-  for (const { from, to, kind } of links) if (kind === 'known') draw(from, to, kind);
-  for (const { from, to } of wrong)
-    if (layout.findNode(from)?.node.emphasis) draw(from, to, wrong.length <= MAX_RED_ARROWS ? 'misleading' : 'wrong');
-  for (const { from, namedBy = from, to, fate, isResponse } of arrows)
-    if (fate !== 'sent' && !isResponse) draw(namedBy, to, to === misled && fate === 'arrived' ? 'misleading' : fate);
-  for (const { from, to, fate } of steps) if (fate === 'sent') draw(from, to, 'sent');
+  for (const { from, to, kind } of links)
+    if (kind === 'known' || layout.findNode(from)?.node.emphasis) draw(from, to, kind);
+  const requests = arrows.filter(({ isResponse }) => !isResponse);
+  for (const { namedBy, to } of requests) if (namedBy !== undefined) draw(namedBy, to, 'referral');
+  for (const arrow of requests) {
+    const { from, to, namedBy, fate } = arrow;
+    const isLatest = arrow === requests.findLast((other) => other.from === from);
+    if (fate === 'lost' || (fate === 'arrived' && (namedBy === undefined || isLatest)))
+      draw(from, to, to === misled && fate === 'arrived' ? 'misleading' : fate);
+  }
+  // A reply returns along the line of its request.
+  for (const { from, to, fate } of steps)
+    if (fate === 'sent' && !requests.some((arrow) => arrow.from === to && arrow.to === from)) draw(from, to, 'sent');
 }
 
 /** From a node to the neighbouring cell that is inside the ring. */

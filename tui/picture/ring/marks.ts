@@ -1,38 +1,36 @@
 /** Which nodes of a large ring stand out, and with which symbol and words. All others are grey dots. */
+import { CALLOUT_TONES, isFocused, rankCallouts } from '../../../session/picture/callouts.ts';
 import type { ShownNode, ShownScene } from '../../../session/picture/scene.ts';
-import type { SceneLayout } from '../../../session/picture/scene-layout.ts';
 import { CHOSEN, INVOLVED, ORDINARY, UNUSUAL } from '../../../session/picture/weight.ts';
-import type { ViewModel } from '../../../session/view/view-model.ts';
-import { groupBy } from '../../../sim/base/collections.ts';
 import type { SceneCallout } from '../../../sim/contract/callout.ts';
 import type { Address } from '../../../sim/index.ts';
-import type { Ui } from '../../model/ui.ts';
 import { ACCENT, bold, FAINT, inverted, MUTED, PLAIN, type Span, WARN } from '../../screen/style.ts';
 import { FENCED, nodeGlyph, TONE_STYLES, WALL } from '../glyphs.ts';
 
 const PEER = '●';
 const STORED_KEY = '◇';
-
-/** If not all callouts have room, the earlier kinds get it. */
-export const CALLOUTS = {
-  route: { symbol: '◉', tone: 'followed' },
-  misled: { symbol: '◉', tone: 'wrong' },
-  missed: { symbol: '◉', tone: 'right' },
-  wrong: { symbol: '!', tone: 'wrong' },
-  crashed: { symbol: '✕', tone: 'sought' },
-  fixed: { symbol: '✓', tone: 'right' },
-  paused: { symbol: '◐', tone: 'sought' },
-  joined: { symbol: '+', tone: 'right' },
-  apart: { symbol: '○', tone: 'sought' },
-  left: { symbol: '−', tone: 'plain' },
+const SYMBOLS = {
+  route: '◉',
+  misled: '◉',
+  missed: '◉',
+  wrong: '!',
+  crashed: '✕',
+  fixed: '✓',
+  paused: '◐',
+  apart: '○',
+  joined: '+',
+  left: '−',
 } as const;
-const KINDS = Object.keys(CALLOUTS);
 
-/** The share of the places for labels that peers outside the followed request can have. Without a request, it doubles. */
-const SHARE_OF_NEWS = 0.25;
+/** The share of the places for labels that joins, repairs and other harmless changes can have. */
+const SHARE_OF_CHANGES = 0.3;
+/** Of a long repair, the list below the picture shows the latest steps: about this many for each place. */
+const SHARE_OF_REPAIR_STEPS = 0.16;
 
-interface Mark {
+/** A labelled node. Its `note` is its identifier, or empty. */
+export interface Mark {
   readonly node: ShownNode;
+  readonly pointsTo?: string | undefined;
   /** What follows its name, from long to short. */
   readonly words: readonly string[];
 }
@@ -40,123 +38,127 @@ interface Mark {
 interface MarkOptions {
   /** How many labels have room. */
   readonly slots: number;
-  readonly hasIdentifiers: boolean;
+  /** Whether the peers of the followed request have room for their identifiers. */
+  readonly isWide: boolean;
   readonly nameOf: (process: Address) => string;
 }
 
 /** The labelled nodes are in the order of the ring. */
-export function chooseMarks(scene: ShownScene, { slots, hasIdentifiers, nameOf }: MarkOptions) {
-  const { marks, links = [], stepsBack } = scene;
-  const callouts = new Map<Address, SceneCallout>();
-  for (const each of scene.callouts ?? []) if (!callouts.has(each.process)) callouts.set(each.process, each);
-  const calloutOf = ({ process = -1 }: ShownNode) => callouts.get(process);
-  const numbers = numberRoute(scene);
-  // A request may wait for a peer that stopped long ago, and so has no node.
-  const absent = [...callouts.values()]
-    .filter(({ process }) => numbers.has(process) && !marks.some((node) => node.process === process))
-    .map(({ process, at }): ShownNode => ({ ...ABSENT, process, at, label: nameOf(process) }));
-  const involved = [...marks, ...absent]
-    .filter((node) => node.weight >= INVOLVED || numbers.has(node.process ?? -1) || calloutOf(node)?.kind === 'missed')
-    .sort((a, b) => b.weight - a.weight);
-  const known = new Set(links.flatMap(({ kind, to }) => (kind === 'known' ? to : [])));
-  const fingers = marks.filter(({ process = -1 }) => known.has(process));
-  const news = rankNews([...callouts.values()])
-    .slice(0, stepsBack ? 0 : Math.max(1, (numbers.size === 0 ? 2 : 1) * SHARE_OF_NEWS * slots - fingers.length / 2))
-    .flatMap((process) => marks.find((node) => node.process === process) ?? []);
-  const chosen = new Set([...new Set([...involved, ...fingers, ...news])].slice(0, slots));
-  const labelled = [...chosen].map((node) => {
-    const label = hasIdentifiers && node.note && involved.includes(node) ? `${node.label} (${node.note})` : node.label;
-    const callout = calloutOf(node);
-    return emphasize(
-      callout?.pointsTo === undefined ? { ...node, label } : node,
-      callout,
-      numbers.get(node.process ?? -1),
-    );
+export function chooseMarks(scene: ShownScene, { slots, isWide, nameOf }: MarkOptions) {
+  const callouts = new Map<Address | undefined, SceneCallout>(scene.callouts?.map((each) => [each.process, each]));
+  const { involved, notable } = rankNodes(scene, slots, nameOf);
+  const peers = scene.marks.filter(({ process, state }) => process !== undefined && state !== 'gone');
+  const namesAll = peers.filter(({ state }) => state !== 'stopped').length <= slots;
+  const idle = namesAll ? peers.sort((a, b) => Number(a.state === 'stopped') - Number(b.state === 'stopped')) : [];
+  const chosen = new Set([...new Set([...involved, ...notable, ...idle])].slice(0, slots));
+  const recedes = isFocused(scene);
+  const labelled = [...chosen].map((node): Mark => {
+    const callout = callouts.get(node.process);
+    const own = namesAll || (isWide && involved.has(node)) ? node : { ...node, note: '' };
+    if (involved.has(node)) return emphasize(own, callout, scene);
+    if (callout === undefined || !notable.has(node))
+      return { node: { ...subdue(own, callout, recedes), weight: CHOSEN }, words: [] };
+    const mark = emphasize(own, callout, scene);
+    return recedes ? { ...mark, node: { ...mark.node, tone: 'quiet', emphasis: undefined } } : mark;
   });
   // A key precedes the peer with the same identifier, which owns it.
   labelled.sort(({ node: a }, { node: b }) => a.at - b.at || (a.process ?? -1) - (b.process ?? -1));
-  const others = marks.flatMap((node) => (chosen.has(node) ? [] : subdue(node, calloutOf(node), stepsBack)));
+  const others = scene.marks
+    .filter((node) => !chosen.has(node) && node.state !== 'gone')
+    .map((node) => subdue(node, callouts.get(node.process), recedes));
   return { labelled, others };
 }
 
-const ABSENT = { shape: 'dot', state: 'up', word: '', tone: 'plain', weight: INVOLVED } as const;
-
-/** Each peer has the number of the first step that was sent to it. */
-function numberRoute({ steps = [], showsChanges }: ShownScene): ReadonlyMap<Address, number> {
-  const requests = showsChanges ? [] : steps.filter(({ isReply, to }) => !isReply && to !== steps[0].from);
-  return new Map(requests.toReversed().map(({ to, number }) => [to, number]));
+/** The nodes that the picture is about, and the others that deserve a label: the most important first. */
+function rankNodes(scene: ShownScene, slots: number, nameOf: MarkOptions['nameOf']) {
+  const { marks, links = [], steps = [], callouts = [] } = scene;
+  const places = new Map(callouts.map(({ process, at }) => [process, at]));
+  const nodes = new Map(marks.map((node) => [node.process, node]));
+  const listed = scene.showsChanges ? steps.slice(-Math.ceil(SHARE_OF_REPAIR_STEPS * slots)) : steps;
+  const inSteps = listed.toReversed().flatMap(({ from, to }) => [from, to]);
+  // A request may wait for a peer that stopped long ago, and so has no node.
+  for (const process of inSteps) {
+    const at = places.get(process);
+    if (at !== undefined && !nodes.has(process)) nodes.set(process, { ...ABSENT, process, at, label: nameOf(process) });
+  }
+  const find = (processes: readonly Address[]) => processes.flatMap((process) => nodes.get(process) ?? []);
+  const listProcesses = (some: readonly SceneCallout[]) => some.map(({ process }) => process);
+  const listTargets = (kind: string) => links.filter((link) => link.kind === kind).map(({ to }) => to);
+  const { damage, changes } = rankCallouts(scene);
+  const involved = new Set([
+    ...marks.filter(({ weight }) => weight >= INVOLVED).sort((a, b) => b.weight - a.weight),
+    ...find([...inSteps, ...listProcesses(callouts.filter(({ kind }) => kind === 'missed'))]),
+  ]);
+  const notable = find([
+    ...listTargets('known'),
+    ...listProcesses(damage),
+    ...listTargets('wrong'),
+    ...listProcesses(changes.slice(0, Math.ceil(SHARE_OF_CHANGES * slots))),
+  ]);
+  return { involved, notable: new Set(notable) };
 }
 
-/** The kinds take turns, so that each is seen. Wrong pointers and crashes get three labels in a turn. */
-function rankNews(callouts: readonly SceneCallout[]): readonly Address[] {
-  const byKind = groupBy(callouts, ({ kind }): string => kind);
-  return KINDS.slice(KINDS.indexOf('wrong'))
-    .flatMap((kind) =>
-      (byKind.get(kind) ?? []).map(({ process }, index) => ({
-        process,
-        round: kind === 'wrong' || kind === 'crashed' ? Math.floor(index / 3) : index,
-      })),
-    )
-    .sort((a, b) => a.round - b.round)
-    .map(({ process }) => process);
-}
+const ABSENT = { shape: 'dot', state: 'gone', word: '', tone: 'plain', weight: INVOLVED } as const;
 
-function emphasize(node: ShownNode, callout: SceneCallout | undefined, number?: number): Mark {
-  const { words = [], pointsTo } = callout ?? {};
-  const { symbol, tone } =
-    callout === undefined ? { symbol: nodeGlyph(node), tone: node.tone } : CALLOUTS[callout.kind];
-  const label = pointsTo === undefined ? node.label : `${node.label}→${pointsTo}`;
-  const digit = number !== undefined && number <= 9 ? String(number) : undefined;
+function emphasize(node: ShownNode, callout: SceneCallout | undefined, scene: ShownScene): Mark {
+  const { kind, words = [], pointsTo } = callout ?? {};
+  const number = findStepNumber(node, scene);
+  const hasDigit = number !== undefined && number <= 9;
   return {
     node: {
       ...node,
       state: 'up',
-      label,
       weight: CHOSEN,
-      symbol: digit ?? symbol,
-      tone,
-      emphasis: digit === undefined ? 'bold' : 'inverted',
+      symbol: hasDigit ? String(number) : kind === undefined ? nodeGlyph(node) : SYMBOLS[kind],
+      tone: kind === undefined ? node.tone : CALLOUT_TONES[kind],
+      emphasis: hasDigit ? 'inverted' : 'bold',
     },
+    pointsTo,
     words,
   };
 }
 
-/** Without a label, only what is broken keeps its colour. In a shared cell, the heaviest node is seen. */
-function subdue(node: ShownNode, callout: SceneCallout | undefined, stepsBack: boolean): ShownNode | [] {
-  if (node.process === undefined) return { ...node, symbol: STORED_KEY, tone: 'faded' };
+/**
+ * The first step that was sent to the peer. `3 n87 crashed` says that step 3 went to a crashed peer,
+ * so a peer that no longer runs loses the numbers of the steps that it has received.
+ */
+function findStepNumber({ process, state }: ShownNode, { steps = [], showsChanges }: ShownScene): number | undefined {
+  if (showsChanges || process === steps.at(0)?.from) return undefined;
+  const requests = steps.filter(({ isReply, to }) => !isReply && to === process);
+  const isHalted = state === 'stopped' || state === 'gone' || state === 'paused';
+  return requests.at(isHalted ? requests.findLastIndex(({ fate }) => fate === 'arrived') + 1 : 0)?.number;
+}
+
+/** Without words, only what is broken keeps its colour. In a shared cell, the heaviest node is seen. */
+function subdue(node: ShownNode, callout: SceneCallout | undefined, recedes: boolean): ShownNode {
+  const { process, state } = node;
   const kind = callout?.kind;
-  if (!stepsBack && (kind === 'wrong' || kind === 'crashed' || kind === 'paused'))
-    return { ...node, ...CALLOUTS[kind], state: kind === 'wrong' ? 'up' : node.state, weight: INVOLVED };
-  if (node.state === 'gone') return [];
-  if (node.state === 'stopped') return { ...node, tone: 'faded', weight: ORDINARY };
-  const weight = node.state === 'new' ? ORDINARY : UNUSUAL;
-  return { ...node, symbol: PEER, tone: stepsBack ? 'faded' : 'quiet', weight };
+  if (process === undefined) return { ...node, symbol: STORED_KEY, tone: 'faded' };
+  if (kind === 'wrong' || kind === 'crashed' || kind === 'paused') {
+    const tone = recedes ? 'quiet' : CALLOUT_TONES[kind];
+    return { ...node, symbol: SYMBOLS[kind], tone, state: kind === 'wrong' ? 'up' : state, weight: INVOLVED };
+  }
+  const tone = recedes || state === 'stopped' ? 'faded' : 'quiet';
+  return { ...node, tone, weight: state === 'new' || state === 'stopped' ? ORDINARY : UNUSUAL };
 }
 
-/** Only the followed and the selected message are drawn. In real time, a step is too short to read its label. */
-export function withoutTraffic(view: ViewModel, { message, pace: { playing, speed } }: Ui): ViewModel {
-  const isFast = playing && (speed.kind === 'max' || (speed.kind === 'time' && speed.factor > 0.1));
-  const flights = view.flights.filter(({ isFollowed, sequence }) => isFollowed || sequence === message);
-  return { ...view, flights, losses: [], scene: isFast ? { ...view.scene, steps: [] } : view.scene };
-}
-
-/** The legend does not follow the churn, so it can be read while the run plays. */
-export function explainRing({ marks, links = [] }: ShownScene, { fenced, lines }: SceneLayout): readonly Span[][] {
-  const symbolOf = (kind: keyof typeof CALLOUTS): Span => [
-    CALLOUTS[kind].symbol,
-    bold(TONE_STYLES[CALLOUTS[kind].tone]),
-  ];
+/** The legend does not follow the churn, so it can be read while the run plays. A narrow picture cuts its end. */
+export function explainRing({ marks, links = [], cuts = [] }: ShownScene, hasWall = false): readonly Span[][] {
   const entries: readonly (readonly [symbol: Span, word: string, isUsed?: boolean])[] = [
     [[PEER, MUTED], 'peer'],
-    [[WALL, WARN], 'partition', lines.some(({ kind }) => kind === 'wall')],
-    [[FENCED, WARN], 'partitioned', fenced.size > 0],
+    [[WALL, WARN], 'partition', hasWall],
+    [[FENCED, WARN], 'partitioned', !hasWall && cuts.some(({ sides }) => sides.length > 0)],
     [['┈', MUTED], 'finger', links.some(({ kind }) => kind === 'known')],
     [[STORED_KEY, FAINT], 'key', marks.some(({ process, label }) => process === undefined && label === '')],
-    [['1', inverted(bold(ACCENT))], 'asked in step 1'],
+    [['─▶', ACCENT], 'message'],
+    [['┈▷', ACCENT], 'referral'],
     [['a→b', PLAIN], 'successor'],
-    ...(['wrong', 'fixed', 'crashed'] as const).map((kind) => [symbolOf(kind), kind] as const),
+    [['1', inverted(bold(ACCENT))], 'asked in step 1'],
     [[nodeGlyph({ at: 0, state: 'new' }), MUTED], 'joining'],
-    [[CALLOUTS.apart.symbol, MUTED], 'unlinked'],
+    [[SYMBOLS.apart, MUTED], 'unlinked'],
+    ...(['wrong', 'fixed', 'crashed'] as const).map(
+      (kind) => [[SYMBOLS[kind], bold(TONE_STYLES[CALLOUT_TONES[kind]])], kind] as const,
+    ),
   ];
   return entries.filter(([, , isUsed = true]) => isUsed).map(([symbol, word]) => [symbol, [` ${word}`, MUTED]]);
 }

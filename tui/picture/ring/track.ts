@@ -1,7 +1,7 @@
 /**
  * The cells of a ring, and which node gets which. The interesting peers are neighbours, so they
  * would share a cell. Each labelled node gets the end of a row instead, where its label can stand
- * right beside it. This moves it a little, but never changes the order of the nodes.
+ * right beside it. This moves it a little, but never past another node or past the origin.
  */
 import type { Point, Ring } from '../../../session/picture/scene-layout.ts';
 import { firstIndex } from '../../../sim/base/collections.ts';
@@ -12,7 +12,7 @@ export interface Cell extends Point {
   readonly side: Point | undefined;
 }
 
-/** A line that is one cell thick. */
+/** A line that is one cell thick, clockwise from the top. The cell of the origin stays free. */
 export function listCells(ring: Ring): readonly Cell[] {
   const { radius, stretch } = ring;
   const halfWidth = (down: number) => stretch * Math.sqrt(Math.max(0, radius ** 2 - down ** 2));
@@ -20,47 +20,35 @@ export function listCells(ring: Ring): readonly Cell[] {
   for (let down = -radius; down <= radius; down += 2) {
     const far = Math.abs(down);
     const last = Math.max(Math.round(halfWidth(far)), Math.floor(halfWidth(far - 1)));
-    const first = far === radius ? 0 : Math.min(last, Math.ceil(halfWidth(far + 1)));
+    const first = far === radius ? Number(down < 0) : Math.min(last, Math.ceil(halfWidth(far + 1)));
     for (let across = -last; across <= last; across++) {
       if (Math.abs(across) < first) continue;
       const turn = (Math.atan2(across / stretch, -down) / (2 * Math.PI) + 1) % 1;
-      const outward = across === 0 ? { x: 0, y: Math.sign(down) } : { x: Math.sign(across), y: 0 };
-      const side = across === 0 || Math.abs(across) === last ? outward : undefined;
+      const side = Math.abs(across) === last ? { x: Math.sign(across) || 1, y: 0 } : undefined;
       cells.push({ x: ring.x + across, y: ring.y + down, turn, side });
     }
   }
-  return cells;
+  return cells.sort((a, b) => a.turn - b.turn);
 }
 
 /**
  * @param labelled their turns, in ascending order. They must not be more than the cells with a side.
- * @returns their cells, and a function that finds the cell of another node. If no cell is free between
- * its labelled neighbours, it shares one of theirs.
+ * @returns their cells, and a function that finds the cell of another node. If no cell is free
+ * between its labelled neighbours, it shares one of theirs.
  */
 export function assignCells(cells: readonly Cell[], labelled: readonly number[]) {
-  // The ring is cut open in the widest gap, so that nodes can move past the top.
-  const gaps = labelled.map((turn, index) => turn - (labelled[index - 1] ?? labelled[labelled.length - 1] - 1));
-  const first = gaps.indexOf(Math.max(...gaps));
-  const origin = first < 0 ? 0 : labelled[first] - gaps[first] / 2;
-  const unroll = (turn: number) => (turn - origin + 1) % 1;
-  const track = cells.toSorted((a, b) => unroll(a.turn) - unroll(b.turn));
-  const turns = track.map(({ turn }) => unroll(turn));
-  const slots = track.flatMap(({ side }, index) => (side === undefined ? [] : index));
+  const turns = cells.map(({ turn }) => turn);
+  const slots = cells.flatMap(({ side }, index) => (side === undefined ? [] : index));
   const slotTurns = slots.map((index) => turns[index]);
-  const wanted = rotate(labelled, first).map(unroll);
-  const taken = spread(
-    wanted.map((turn) => findNearest(slotTurns, turn)),
-    slots.length,
-  ).map((slot) => slots[slot]);
+  const wanted = labelled.map((turn) => findNearest(slotTurns, turn));
+  const taken = spread(wanted, slots.length).map((slot) => slots[slot]);
   const findCell = (turn: number): Cell => {
-    const next = firstIndex(wanted.length, (index) => wanted[index] >= unroll(turn));
-    const [low, high] = [(taken[next - 1] ?? -1) + 1, (taken[next] ?? track.length) - 1];
-    return track[Math.max(0, Math.min(high, Math.max(low, findNearest(turns, unroll(turn)))))];
+    const next = firstIndex(labelled.length, (index) => labelled[index] >= turn);
+    const [low, high] = [(taken[next - 1] ?? -1) + 1, (taken[next] ?? cells.length) - 1];
+    return cells[Math.max(0, Math.min(high, Math.max(low, findNearest(turns, turn))))];
   };
-  return { ofLabelled: rotate(taken, -first).map((index) => track[index]), findCell };
+  return { ofLabelled: taken.map((index) => cells[index]), findCell };
 }
-
-const rotate = (numbers: readonly number[], by: number) => [...numbers.slice(by), ...numbers.slice(0, by)];
 
 function findNearest(sorted: readonly number[], value: number): number {
   return firstIndex(sorted.length - 1, (index) => sorted[index] + sorted[index + 1] > 2 * value);

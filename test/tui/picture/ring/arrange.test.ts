@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { arrangePicture } from '../../../../tui/picture/picture.ts';
 import { at, openScenario, SMALL } from '../../../support/ui/open-scenario.ts';
 
 const RING = `
@@ -31,4 +32,27 @@ it('keeps the plain ring for an old key script with clicks', () => {
   const { press, screen } = openScenario(CRASH, { script: { version: '0.15.0', hasClicks: true } });
   press(...at('5.001s'));
   expect(screen()).not.toContain('→n7');
+});
+
+it.each(['iterative', 'recursive'])(
+  'draws a message only from its sender, also in an upload with %s routing',
+  (routing) => {
+    const source = RING.replace('stabilize: 2s', `routing: ${routing}`);
+    const { press, view, dashboard } = openScenario(
+      `${source}script: [ { at: 1s, upload: { node: n1, file: a, size: 1kB } } ]`,
+    );
+    press(...at('2.9s'));
+    const { strokes } = arrangePicture(view(), dashboard.getSnapshot().ui, { columns: 76, rows: 34 });
+    const listEnds = (wanted: string) => strokes.flatMap(({ kind, ends }) => (kind === wanted && ends ? [ends] : []));
+    const sent = view().scene.steps.map(({ from, to }) => [from, to]);
+    const store = view().scene.steps.find(({ message }) => message.kind === 'store');
+    expect(sent).toEqual(expect.arrayContaining(listEnds('arrived')));
+    expect(listEnds('arrived')).toContainEqual([store.from, store.to]);
+    expect(listEnds('referral').length > 0).toBe(routing === 'iterative');
+  },
+);
+
+it('keeps the origin above a ring whose rows all have labels', () => {
+  const { screen } = openScenario(RING.replace('nodes: 40', 'nodes: 24'), { size: SMALL, colours: 'none' });
+  expect(screen()).toMatch(/^ +0 →/m);
 });

@@ -1,0 +1,55 @@
+/** Which callouts of a large ring get a label first, and in which tone. Both UIs use this. */
+import { groupBy } from '../../sim/base/collections.ts';
+import type { SceneCallout } from '../../sim/contract/callout.ts';
+import type { ShownNode, ShownScene } from './scene.ts';
+import { INVOLVED } from './weight.ts';
+
+export const CALLOUT_TONES = {
+  route: 'followed',
+  misled: 'wrong',
+  missed: 'right',
+  wrong: 'wrong',
+  crashed: 'sought',
+  fixed: 'right',
+  paused: 'sought',
+  apart: 'sought',
+  joined: 'right',
+  left: 'plain',
+} as const;
+
+const CHANGES = ['fixed', 'paused', 'apart', 'joined', 'left'] as const;
+/** More labels would hide each other in the web UI. */
+const MAX_IN_WEB = 10;
+
+/** The picture is about one held, explained or wrong request, so all that is unrelated to it recedes. */
+export function isFocused({ stepsBack, callouts = [], steps = [] }: ShownScene): boolean {
+  return stepsBack || callouts.some(({ kind }) => kind === 'misled') || steps.some(({ isWrong }) => isWrong);
+}
+
+/**
+ * The callouts outside the followed request, the most important first. In both lists, the kinds
+ * take turns. The order of addresses is stable, and spreads a selection around the whole ring.
+ */
+export function rankCallouts(scene: ShownScene): Record<'damage' | 'changes', readonly SceneCallout[]> {
+  const byKind = groupBy(scene.callouts ?? [], ({ kind }) => kind);
+  const interleave = (kinds: readonly SceneCallout['kind'][]) =>
+    kinds
+      .flatMap((kind) => [...(byKind.get(kind) ?? []).toSorted((a, b) => a.process - b.process).entries()])
+      .sort(([a], [b]) => a - b)
+      .map(([, callout]) => callout);
+  return { damage: interleave(['wrong', 'crashed']), changes: isFocused(scene) ? [] : interleave(CHANGES) };
+}
+
+/** For the web UI: the nodes, with the shortest words of their callouts after their names. */
+export function addCallouts(scene: ShownScene, translate: (text: string) => string): readonly ShownNode[] {
+  if (scene.callouts === undefined) return scene.marks;
+  const { damage, changes } = rankCallouts(scene);
+  const chosen = new Map([...damage, ...changes].slice(0, MAX_IN_WEB).map((each) => [each.process, each]));
+  return scene.marks.map((node) => {
+    const { kind, pointsTo, words = [] } = chosen.get(node.process ?? -1) ?? {};
+    if (kind === undefined || node.tone === 'faded') return node;
+    const tone = CALLOUT_TONES[kind];
+    const callout = [`${pointsTo === undefined ? '' : `→${pointsTo}`} ${translate(words.at(-1) ?? '')}`, tone] as const;
+    return node.weight >= INVOLVED ? { ...node, callout } : { ...node, callout, tone, note: '', weight: INVOLVED };
+  });
+}
