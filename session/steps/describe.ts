@@ -17,8 +17,10 @@ import type { Cause, Change } from './step.ts';
 export function describeCause(fault: FaultLabels, timeUs: number): Cause {
   const { detail } = fault;
   const isFault = detail === undefined || !(isRecovery(detail) || detail.kind === 'leave' || detail.kind === 'scale');
-  return { text: nameFault(fault), timeUs, isFault, isChurn: detail?.shortLabel !== undefined };
+  return { text: nameFault(fault), timeUs, isFault, isChurn: isChurn(fault) };
 }
+
+export const isChurn = ({ detail }: FaultLabels) => detail?.shortLabel !== undefined;
 
 interface HandledInput {
   readonly entry: LogEntry;

@@ -1,11 +1,12 @@
 /** Hop by hop, a step in the background is followed if it changes the picture, and is idle time otherwise. */
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { plainText } from '../../../session/picture/legend.ts';
 import { HOPS } from '../../../session/playback/speed.ts';
+import { StepList } from '../../../session/steps/step-list.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { circle } from '../../../sim/protocol.ts';
-import { loaded, open } from '../open.ts';
+import { loaded, open, playerOf } from '../open.ts';
 
 const ring = (nodes: number) => `system: chord
 duration: 20s
@@ -138,4 +139,74 @@ test('the panel "Steps" is the same after a seek as after playing to that time, 
   const { state, goTo } = watch(ring(5));
   expect(open(ring(5), { speed: HOPS }).goTo(20).view.scene.steps).toEqual(state().view.scene.steps);
   expect(goTo(1).view.scene.steps).toEqual([]);
+});
+
+/** Each look at the clock takes longer than a slice of work may. */
+function pressSlowly(run: ReturnType<typeof open>, direction: 1 | -1) {
+  const progress: number[] = [];
+  const unsubscribe = run.session.subscribe(() => progress.push(run.state().seekProgress ?? -1));
+  run.clock.costMs = 10;
+  run.session.act({ kind: 'playStep', direction });
+  run.clock.passUntil(() => !run.session.driver.isBusy);
+  run.clock.costMs = 0;
+  unsubscribe();
+  return { progress: progress.filter((share) => share >= 0), nowUs: run.wait(100).view.nowUs };
+}
+
+const TWO_LOOKUPS = `system: chord
+duration: 60s
+nodes: 48
+network: { latency: 40ms }
+script: [{ at: 2s, lookup: { node: n1, key: 16 } }, { at: 20s, lookup: { node: n2, key: 30000 } }]
+`;
+
+test.each([
+  [1, 20_000_000, 20_000_000],
+  [-1, 2_000_000, 3_000_000],
+] as const)('the first step in the direction %d shows its progress, and then arrives', (direction, fromUs, untilUs) => {
+  const run = open(TWO_LOOKUPS);
+  run.goTo(19);
+  const { progress, nowUs } = pressSlowly(run, direction);
+  expect(new Set(progress).size).toBeGreaterThan(10);
+  expect(progress).toEqual(progress.toSorted((a, b) => a - b));
+  expect(Math.max(...progress)).toBeLessThan(1);
+  expect(nowUs).toBeGreaterThanOrEqual(fromUs);
+  expect(nowUs).toBeLessThanOrEqual(untilUs);
+  expect(run.state()).toMatchObject({ seekProgress: null, pace: { playing: false, direction: 1 } });
+});
+
+test('after a jump at the pace hops, frames show the progress until the steps are known', () => {
+  const { session, clock, state } = open(TWO_LOOKUPS, { speed: HOPS });
+  const progress = new Set<number | null>();
+  session.subscribe(() => session.player.isSeeking || progress.add(state().seekProgress));
+  clock.costMs = 10;
+  session.act({ kind: 'goTo', timeUs: 19e6 });
+  clock.passUntil(() => clock.isIdle);
+  expect(progress.size).toBeGreaterThan(10);
+  expect(state().seekProgress).toBeNull();
+});
+
+test('in a large network, steps back from the latest request lead to the request before it', () => {
+  const run = open(TWO_LOOKUPS);
+  run.goTo(21);
+  let nowUs = Infinity;
+  while (nowUs >= 20e6) ({ nowUs } = pressSlowly(run, -1));
+  expect(run.state().view.followed).toMatchObject({ startUs: 2e6, endUs: nowUs });
+});
+
+test('the list of a large, busy network begins shortly before now, and for an old key script at the start', () => {
+  const player = playerOf(`${ring(48).replace(/faults.*/, '')}workload: { lookup: { rate: 5/s } }`, 15e6);
+  const [list, old] = [0, 1].map(() => new StepList(player, () => null, true));
+  old.hasShortHistory = false;
+  expect(list.firstEvent).toBeGreaterThan(player.simulation.events / 2);
+  expect(old.firstEvent).toBe(player.firstEvent);
+});
+
+test('playing in real time executes no hidden run', () => {
+  const runUntil = vi.spyOn(Simulation.prototype, 'runUntil');
+  onTestFinished(() => runUntil.mockRestore());
+  const run = open(TWO_LOOKUPS);
+  run.act({ kind: 'play', speed: { kind: 'time', factor: 30 } });
+  expect(run.wait(500).view.events).toBeGreaterThan(2000);
+  expect(new Set(runUntil.mock.contexts).size).toBe(1);
 });
