@@ -45,7 +45,8 @@ export class Texts {
 
   /** Only the result of an outcome, for a narrow list. */
   brief(outcome: unknown): string {
-    return this.system.describe?.brief?.(outcome as Kinded, (address) => this.name(address)) ?? this.outcome(outcome);
+    const nameOf = (address: Address) => this.name(address);
+    return this.system.describe?.brief?.(outcome as Kinded, nameOf, this.world.config) ?? this.outcome(outcome);
   }
 
   /** What happened, without its time and place. */

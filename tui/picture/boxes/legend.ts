@@ -6,19 +6,22 @@ import { ACCENT, BAD, MUTED, type Span, WARN } from '../../screen/style.ts';
 import { widthOf } from '../../screen/width.ts';
 import { FENCED, legendSpan, timerBar, toSpans } from '../glyphs.ts';
 import { indexLegend } from '../indexes.ts';
+import { listMarks } from './model.ts';
+
+type Entry = readonly [symbol: Span, word: string];
 
 export function explainBoxes({ scene, inspected }: ViewModel, columns: number): readonly (readonly Span[])[] {
   const boxed = new Set<number | undefined>(scene.boxes?.map(({ process }) => process));
   const caption = listCaptions(scene).find((text) => widthOf(text) + 3 <= columns);
   const card = inspected === null || boxed.has(inspected.peer.address) ? [] : (scene.card ?? []);
   // A box that runs has a name, and no symbol.
-  const marks = scene.marks.map((node) => ({
+  const marks = listMarks(scene).map((node) => ({
     ...node,
     cells: [],
     word: node.state === 'up' && (boxed.has(node.process) || node.word === node.label) ? '' : node.word,
   }));
   const symbols = buildLegend({ form: scene.form, marks }).map(
-    (entry) =>
+    (entry): Entry =>
       [
         'node' in entry && entry.node.state === 'stopped' ? (['✕', BAD] as const) : legendSpan(entry),
         entry.word,
@@ -39,6 +42,16 @@ export function explainBoxes({ scene, inspected }: ViewModel, columns: number): 
       [`${name} `, MUTED],
       ...toSpans(words),
     ]),
-    ...[...symbols, ...indexLegend(scene.indexes ?? [])].map(([symbol, word]): Span[] => [symbol, [` ${word}`, MUTED]]),
+    ...(scene.indexes ? mergeEntries([...symbols, ...indexLegend(scene.indexes)]) : symbols).map(
+      ([symbol, word]): Span[] => [symbol, [` ${word}`, MUTED]],
+    ),
   ];
+}
+
+/** Each symbol is explained once. A stale client, entry or link is the same thing: a server still lists what is gone. */
+function mergeEntries(entries: readonly Entry[]): readonly Entry[] {
+  return [...new Map(entries.map(([symbol]) => [symbol[0], symbol])).values()].map((symbol) => {
+    const words = entries.flatMap(([[glyph], word]) => (glyph === symbol[0] ? word : []));
+    return [symbol, symbol[0] === '✗' && words.length > 1 ? 'stale: gone, but still listed' : words.join(' or ')];
+  });
 }

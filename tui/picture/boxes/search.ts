@@ -1,11 +1,12 @@
 /** Where the indexes and clients do not all fit, those that explain the followed search come first. */
 import { toneOf } from '../../../session/picture/legend.ts';
-import type { ShownScene } from '../../../session/picture/scene.ts';
+import type { ShownNode, ShownScene } from '../../../session/picture/scene.ts';
 import { CHOSEN, INVOLVED } from '../../../session/picture/weight.ts';
 import type { SceneIndex } from '../../../sim/contract/scene.ts';
 import type { Address } from '../../../sim/index.ts';
 import { type Client, type Item, type Model, type Row, rankNode, sayLacking, toRow } from './model.ts';
 
+/** A larger index is summarized. */
 const MAX_SMALL_INDEX = 8;
 
 /** The servers to which the followed request was sent, in that order. */
@@ -14,36 +15,59 @@ export function listAsked({ steps = [], boxes = [], showsChanges }: ShownScene):
   return [...targets].filter((to) => boxes.some(({ process }) => process === to));
 }
 
+/** The holder that the client is told, or else the first one that any server has named. */
+function findHolder({ steps = [] }: ShownScene): Address | undefined {
+  const hits = steps.filter(({ holder }) => holder != null);
+  return (hits.findLast(({ to }) => to === steps[0].from) ?? hits.at(0))?.holder ?? undefined;
+}
+
 export function focusOnSearch(model: Model, scene: ShownScene): Model {
   const { indexes = [], steps = [], marks, showsChanges } = scene;
-  const hits = steps.filter(({ holder }) => holder != null);
-  const found = (hits.findLast(({ to }) => to === steps[0].from) ?? hits.at(0))?.holder;
+  const found = findHolder(scene);
   const foundName = marks.find(({ process = -1 }) => process === found)?.label.replace(/^[▸◆]/, '');
   const isSearch = !showsChanges && indexes.some(({ sought }) => sought);
   const focus = (item: Item): Item => {
-    const { process, weight, state } = item.node;
+    const { process } = item.node;
     const index = indexes.find((each) => each.process === process);
     const isReached = !showsChanges && steps.some(({ to, fate }) => to === process && fate === 'arrived');
     const isLarge = index !== undefined && index.size > MAX_SMALL_INDEX && item.rows.some(({ entries }) => entries);
     const links = item.rows.filter(({ entries }) => entries === undefined);
     const rows = isLarge ? [...summarize(index, foundName, isReached), ...links] : item.rows;
-    const clients = rankClients(item.clients, found);
-    // Few of these reasons change while the search goes from box to box, so the boxes seldom move.
-    const reasons = [
-      state !== 'up',
-      index !== undefined && index.lacks === undefined,
-      clients.some(({ node }) => node.process === found),
-      process === steps[0]?.to || clients.some(({ node }) => node.weight >= INVOLVED),
-      weight >= CHOSEN || clients.some(({ node }) => node.weight >= CHOSEN),
-    ];
-    return { ...item, rows, clients, ...(isSearch && { rank: reasons.lastIndexOf(true) }) };
+    const rank = isSearch ? rankServer(item, index, found, scene) : undefined;
+    return { ...item, rows, clients: rankClients(item.clients, found), rank };
   };
   return { ...model, tiers: model.tiers.map((tier) => tier.map(focus)), isOrdered: true };
 }
 
+/** Which servers keep their boxes during a search. Of two with the same reason, the one that was asked later does. */
+function rankServer(
+  { node, clients }: Item,
+  index: SceneIndex | undefined,
+  found: Address | undefined,
+  scene: ShownScene,
+) {
+  const { steps = [] } = scene;
+  const asked = steps.findLast(({ to, isReply }) => to === node.process && !isReply);
+  const knows = index !== undefined && index.lacks === undefined;
+  const hasClient = (accepts: (client: ShownNode) => boolean) => clients.some((client) => accepts(client.node));
+  // The least important first.
+  const reasons = [
+    node.state !== 'up',
+    knows,
+    asked !== undefined,
+    asked !== undefined && (knows || node.state !== 'up'),
+    found !== undefined && hasClient(({ process }) => process === found),
+    node.process === steps[0]?.to || hasClient(({ process }) => process === steps[0]?.from),
+    node.weight >= CHOSEN || hasClient(({ weight }) => weight >= CHOSEN),
+  ];
+  return reasons.lastIndexOf(true) + (asked?.number ?? 0) / (steps.length + 1);
+}
+
 /** The request's own clients get names first, then the holder that was found or else any one, then the stale ones. */
-function rankClients(clients: readonly Client[], found: Address | null | undefined): Client[] {
-  const holder = clients.find(({ node }) => node.process === found || (found == null && node.shape === 'diamond'));
+function rankClients(clients: readonly Client[], found: Address | undefined): Client[] {
+  const holder = clients.find(
+    ({ node }) => node.process === found || (found === undefined && node.shape === 'diamond'),
+  );
   return clients.map((client) => {
     const { node, link } = client;
     if (node.weight >= INVOLVED) return { ...client, rank: Math.max(3, rankNode(node)) };
