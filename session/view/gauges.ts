@@ -54,6 +54,16 @@ export function collectGauges(simulation: Simulation, isCurrent = false): readon
   return gauges;
 }
 
+/** A sample without a value does not count. */
+export function isAlways({ values, value }: Gauge, constant: number): boolean {
+  return [value, ...values].every((each) => each === constant || Number.isNaN(each));
+}
+
+/** Whether a gauge is about something that the run does not have, such as files. */
+export function lacksSubject({ definition }: Gauge, all: readonly Gauge[]): boolean {
+  return all.some((each) => each.name === definition.needs && isAlways(each, 0));
+}
+
 const LIVE = 'live processes';
 
 /** Growth per second. It spans two periods, because two neighbouring samples may be very close. */

@@ -4,8 +4,37 @@
  */
 import type { Address } from '../../sim/index.ts';
 import type { LogEntry } from '../playback/log-entry.ts';
-import { type Filter, lastMatching } from './log-filter.ts';
+import { type Filter, isFiltering, lastMatching } from './log-filter.ts';
 import type { ViewModel } from './view-model.ts';
+
+/** In a large network, few of the latest events are among the processes that have a lane. */
+const MAX_CANDIDATES = 1000;
+
+/**
+ * The lanes and rows of a diagram. If not all processes of the latest events have room, the diagram is about the chosen
+ * ones, or else those of the picture's steps. It then leaves out the events of processes without a lane, except for the
+ * current event and the matches of a filter.
+ */
+export function chooseDiagram(
+  view: ViewModel,
+  filter: Filter,
+  chosen: readonly Address[],
+  room: { readonly lanes: number; readonly rows: number },
+) {
+  const page = latestRows(filter, view, room.rows);
+  const all = chooseLanes(page, chosen, Infinity);
+  const hidesNodes = all.length > room.lanes;
+  if (!hidesNodes || isFiltering(filter))
+    return { processes: chooseLanes(page, chosen.slice(0, room.lanes), room.lanes), rows: page, hidesNodes };
+  const latest = latestRows(filter, view, MAX_CANDIDATES);
+  const followed = (view.scene.steps ?? []).flatMap(({ from, to }) => [from, to]).filter((address) => address >= 0);
+  const wanted = [...new Set(chosen.length > 0 ? chosen : followed)].slice(0, room.lanes);
+  const processes = chooseLanes(latest, wanted, room.lanes);
+  const isShown = ({ process, peer, event }: LogEntry) =>
+    event === view.events ||
+    (processes.includes(process) && (peer < 0 || processes.includes(peer) || chosen.includes(process)));
+  return { processes, rows: latest.filter(isShown).slice(-room.rows), hidesNodes };
+}
 
 /** The latest events. Messages have a row where they arrive; events of no process have none. */
 export function latestRows(filter: Filter, { entries, texts }: ViewModel, count: number): readonly LogEntry[] {

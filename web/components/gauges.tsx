@@ -1,6 +1,7 @@
 /** A plot of each gauge over time. The outline's values, from the unchanged run, are grey. */
 
 import { type PointerEvent, useState } from 'react';
+import { lacksSubject } from '../../session/view/gauges.ts';
 import type { Gauge } from '../../session/view/view-model.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { formatValue } from '../../sim/base/format.ts';
@@ -29,6 +30,7 @@ export function Gauges({ page, outline, act }: GaugesProps) {
       {gauges.map((gauge) => {
         const { name, definition } = gauge;
         const whole = outline?.gauges.find((each) => each.name === name) ?? gauge;
+        if (lacksSubject(whole, outline?.gauges ?? gauges)) return null;
         const max = Math.max(0, maxOf([...whole.values, ...gauge.values].filter(Number.isFinite)));
         const toPoints = ({ timesUs, values }: Gauge) =>
           values

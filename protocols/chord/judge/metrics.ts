@@ -91,62 +91,64 @@ const TABLE: Readonly<Record<string, Metric>> = {
     description: 'Share of the fingers beyond the successor that point to a dead peer, or are empty.',
     gauge: (sample) => fingerShares(sample).dead,
   },
-  'keys per peer': {
-    unit: 'keys',
-    description: 'The number of keys that a live member owns, given the true membership. The gauge is their mean.',
-    gauge: (sample) => mean(keyCounts(sample).perPeer),
-    perNode: ({ address }, sample) => keysByAddress(sample)?.get(address),
-  },
-  'keys per peer p1': {
-    unit: 'keys',
-    description: '1 % of the live members own at most this many keys.',
-    gauge: (sample) => percentile(keyCounts(sample).perPeer, 0.01),
-  },
-  'keys per peer p99': {
-    unit: 'keys',
-    description: '99 % of the live members own at most this many keys.',
-    gauge: (sample) => percentile(keyCounts(sample).perPeer, 0.99),
-  },
-  'keys per peer max': {
-    unit: 'keys',
-    description: 'The maximum number of keys that a live member owns.',
-    gauge: (sample) => percentile(keyCounts(sample).perPeer, 1),
-  },
-  'peers without keys': {
-    unit: 'ratio',
-    description: 'Share of the live members that own no key.',
-    gauge: (sample) => shareOfZeros(keyCounts(sample).perPeer),
-  },
-  'keys per host': {
-    unit: 'keys',
-    description: 'Mean number of keys that a host owns, over all its virtual nodes.',
-    gauge: (sample) => mean(keyCounts(sample).perHost),
-  },
-  'keys per host p1': {
-    unit: 'keys',
-    description: '1 % of the hosts own at most this many keys.',
-    gauge: (sample) => percentile(keyCounts(sample).perHost, 0.01),
-  },
-  'keys per host p99': {
-    unit: 'keys',
-    description: '99 % of the hosts own at most this many keys.',
-    gauge: (sample) => percentile(keyCounts(sample).perHost, 0.99),
-  },
-  'keys per host max': {
-    unit: 'keys',
-    description: 'The maximum number of keys that a host owns.',
-    gauge: (sample) => percentile(keyCounts(sample).perHost, 1),
-  },
-  'hosts without keys': {
-    unit: 'ratio',
-    description: 'Share of the hosts that own no key.',
-    gauge: (sample) => shareOfZeros(keyCounts(sample).perHost),
-  },
-  'files held per peer': {
-    unit: 'files',
-    description: 'Mean number of files that a live member stores, including replicas.',
-    gauge: (sample) => mean(sampledRing(sample).states.map(({ store }) => store.length)),
-  },
+  ...aboutKeys({
+    'keys per peer': {
+      unit: 'keys',
+      description: 'The number of keys that a live member owns, given the true membership. The gauge is their mean.',
+      gauge: (sample) => mean(keyCounts(sample).perPeer),
+      perNode: ({ address }, sample) => keysByAddress(sample)?.get(address),
+    },
+    'keys per peer p1': {
+      unit: 'keys',
+      description: '1 % of the live members own at most this many keys.',
+      gauge: (sample) => percentile(keyCounts(sample).perPeer, 0.01),
+    },
+    'keys per peer p99': {
+      unit: 'keys',
+      description: '99 % of the live members own at most this many keys.',
+      gauge: (sample) => percentile(keyCounts(sample).perPeer, 0.99),
+    },
+    'keys per peer max': {
+      unit: 'keys',
+      description: 'The maximum number of keys that a live member owns.',
+      gauge: (sample) => percentile(keyCounts(sample).perPeer, 1),
+    },
+    'peers without keys': {
+      unit: 'ratio',
+      description: 'Share of the live members that own no key.',
+      gauge: (sample) => shareOfZeros(keyCounts(sample).perPeer),
+    },
+    'keys per host': {
+      unit: 'keys',
+      description: 'Mean number of keys that a host owns, over all its virtual nodes.',
+      gauge: (sample) => mean(keyCounts(sample).perHost),
+    },
+    'keys per host p1': {
+      unit: 'keys',
+      description: '1 % of the hosts own at most this many keys.',
+      gauge: (sample) => percentile(keyCounts(sample).perHost, 0.01),
+    },
+    'keys per host p99': {
+      unit: 'keys',
+      description: '99 % of the hosts own at most this many keys.',
+      gauge: (sample) => percentile(keyCounts(sample).perHost, 0.99),
+    },
+    'keys per host max': {
+      unit: 'keys',
+      description: 'The maximum number of keys that a host owns.',
+      gauge: (sample) => percentile(keyCounts(sample).perHost, 1),
+    },
+    'hosts without keys': {
+      unit: 'ratio',
+      description: 'Share of the hosts that own no key.',
+      gauge: (sample) => shareOfZeros(keyCounts(sample).perHost),
+    },
+    'files held per peer': {
+      unit: 'files',
+      description: 'Mean number of files that a live member stores, including replicas.',
+      gauge: (sample) => mean(sampledRing(sample).states.map(({ store }) => store.length)),
+    },
+  }),
 
   // Summary.
   'live peers taken for dead': {
@@ -192,6 +194,11 @@ const TABLE: Readonly<Record<string, Metric>> = {
     result: ({ outcome, judgement }) => (outcome?.kind === 'fetched' && judgement?.verdict !== 'wrong' ? 'file' : []),
   }),
 };
+
+/** In a run without files, these gauges say nothing. */
+function aboutKeys(metrics: Readonly<Record<string, Metric>>): Readonly<Record<string, Metric>> {
+  return Object.fromEntries(Object.entries(metrics).map(([name, each]) => [name, { ...each, needs: 'keys per peer' }]));
+}
 
 export const METRICS = withLegacyValues(TABLE);
 

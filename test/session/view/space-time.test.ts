@@ -1,7 +1,13 @@
 import { describe, expect, it, test } from 'vitest';
 import type { LogEntry } from '../../../session/playback/log-entry.ts';
-import { NO_FILTER } from '../../../session/view/log-filter.ts';
-import { busiestProcesses, chooseLanes, latestRows, senderRows } from '../../../session/view/space-time.ts';
+import { NO_FILTER, parseFilter } from '../../../session/view/log-filter.ts';
+import {
+  busiestProcesses,
+  chooseDiagram,
+  chooseLanes,
+  latestRows,
+  senderRows,
+} from '../../../session/view/space-time.ts';
 import { entryWith } from '../fixtures.ts';
 import { GREETINGS, viewAt } from '../open.ts';
 
@@ -33,4 +39,34 @@ test('the rows are the latest events, without those of the network', () => {
     '9 operation',
     '12 request',
   ]);
+});
+
+describe('the diagram of a network with more nodes than lanes', () => {
+  const script = 'script: { at: 5s, lookup: { node: n1, key: 9 } }';
+  const view = viewAt(`system: chord\nduration: 9s\nnodes: 30\nnetwork: { latency: 40ms }\n${script}`, 5.5);
+  const room = { lanes: 6, rows: 12 };
+
+  it.each([[[]], [[20]], [[3, 20, 25]]])(
+    'with the chosen nodes %j fills its rows with events of its lanes',
+    (chosen) => {
+      const { processes, rows, hidesNodes } = chooseDiagram(view, NO_FILTER, chosen, room);
+      const route = view.scene.steps.flatMap(({ from, to }) => [from, to]);
+      expect(hidesNodes).toBe(true);
+      expect(processes).toEqual(expect.arrayContaining(chosen.length > 0 ? chosen : [1, ...route]));
+      expect(rows).toHaveLength(room.rows);
+      expect(rows.filter(({ event, process }) => event < view.events && !processes.includes(process))).toEqual([]);
+    },
+  );
+
+  it('has a row for each of the latest matches of a filter', () => {
+    const filter = parseFilter('kind:timer');
+    const timers = view.entries.filter(({ kind }) => kind === 'timer');
+    expect(chooseDiagram(view, filter, [], room).rows).toEqual(timers.slice(-room.rows));
+  });
+});
+
+test('a diagram whose nodes all have a lane leaves out no event', () => {
+  const view = viewAt(GREETINGS, 7);
+  const { rows, hidesNodes } = chooseDiagram(view, NO_FILTER, [], { lanes: 3, rows: 8 });
+  expect([rows, hidesNodes]).toEqual([latestRows(NO_FILTER, view, 8), false]);
 });
