@@ -32,3 +32,13 @@ describe.each(eachNth(3, [...systems.keys()]))('%s', (name) => {
     expect(shown.filter(({ value }) => value === null)).toEqual([]);
   });
 });
+
+it('only the longest interval without a failed operation solves "Fewer health checks"', () => {
+  const text = readFileSync('scenarios/play/news.yaml', 'utf8');
+  const { controls, challenges } = loaded(text).play;
+  const { goal } = challenges.find(({ title }) => title === 'Fewer health checks');
+  const { positions } = controls.find(({ name }) => name === 'Health check interval');
+  const passing = (expectation: string) =>
+    positions.filter(({ edits }) => tried(text, [...edits, expectation]).hasPassed);
+  expect(passing(goal)).toEqual(passing('expect={ failed operations: 0 }').slice(-1));
+});
