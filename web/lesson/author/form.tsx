@@ -33,7 +33,7 @@ export function StopForm({ page, draft, stop, children }: FormProps) {
   useEffect(() => {
     const invalid = isBusy ? null : form.current?.querySelector<HTMLElement>('[aria-invalid=true]');
     invalid?.focus();
-    // At the lower edge, the buttons would cover the error.
+    // At the lower edge, the error below the field would be out of sight.
     invalid?.scrollIntoView({ block: 'center' });
   }, [isBusy]);
   const { timeUs, look } = stop.place;

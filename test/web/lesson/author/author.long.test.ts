@@ -112,6 +112,25 @@ describe.skipIf(executablePath === undefined)('an author', () => {
     expect(out).toMatch(/Before the crash.*The ring has healed/s);
   });
 
+  it("has most of a projector's height for the form, and no button covers the field with the focus", async () => {
+    const tab = await newTab(browser, { viewport: { width: 1280, height: 720 } });
+    const { page } = tab;
+    await open(tab, await written('scenarios/demo/chord.yaml', folder));
+    await page.getByText('File', { exact: true }).click();
+    await button(page, 'Add a step here').click();
+    await form(page);
+    expect((await page.locator('.right').boundingBox()).height).toBeGreaterThan(480);
+    await button(page, 'Add choices').click();
+    await page.getByLabel('Title').focus();
+    const focused = page.locator('.author form :focus:not(.buttons *)');
+    while ((await focused.count()) > 0) {
+      const [field, buttons] = [await focused.boundingBox(), await page.locator('form > .buttons').boundingBox()];
+      expect(field.y + field.height).toBeLessThanOrEqual(buttons.y);
+      await page.keyboard.press('Tab');
+    }
+    expect(await page.locator('.right').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+  });
+
   it.runIf(isFull)(
     'on a phone sees mistakes at their fields, keeps a change over a reload, and tries the lesson',
     async () => {
