@@ -3,13 +3,15 @@ import type { SceneStep } from '../../../sim/protocol.ts';
 import { nameOf } from '../../common/world.ts';
 import type { SuperpeerWorld } from '../judge/ground-truth.ts';
 import type { Message } from '../messages.ts';
+import { briefNotFound } from './describe.ts';
 
 export function describeSteps(steps: readonly SceneStep[], world: SuperpeerWorld): readonly SceneStep[] {
   const sentNext = new Map<number, Message>();
   const describe = (step: SceneStep): SceneStep => {
     const message = step.message as Message;
     sentNext.set(step.from, message);
-    if (message.kind === 'miss') return { ...step, holder: null };
+    if (message.kind === 'miss')
+      return { ...step, holder: null, words: [briefNotFound(message.incomplete), 'not found', 'miss'] };
     if (message.kind === 'hit')
       return { ...step, holder: message.peer, words: [`found at ${nameOf(message.peer, world)}`, 'found'] };
     if (message.kind !== 'search' && message.kind !== 'lookup') return step;

@@ -1,4 +1,5 @@
 /** What a reader must see of a search among indexes that do not fit on the screen. */
+import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { styleStep } from '../../../../tui/picture/steps.ts';
 import { BAD, GOOD } from '../../../../tui/screen/style.ts';
@@ -92,4 +93,16 @@ it.each([
   const symbols = legend.split('  ').map((each) => each.split(' ')[0]);
   expect(legend).toMatch(entry);
   expect(symbols).toEqual([...new Set(symbols)]);
+});
+
+it('an incomplete search is told without a cut in 80 columns', () => {
+  const demo = readFileSync('scenarios/demo/superpeer.yaml', 'utf8');
+  const run = openScenario(`${demo}faults: { at: 9s, crash: south }\n`.replace('at: 9s, search', 'at: 9.1s, search'), {
+    size: SMALL,
+  });
+  run.press('!');
+  const rows = run.screen().split('\n');
+  const told = rows.filter((row) => row.includes('not found; some did not respond'));
+  expect(told).toHaveLength(3);
+  expect(told.join()).not.toContain('…');
 });
