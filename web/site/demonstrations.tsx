@@ -1,4 +1,5 @@
-/** The five-minute demonstration of each system, with which the start page begins. */
+/** The five-minute demonstration and the lecture of each system, with which the start page begins. */
+import { siteUrl } from '../hosting.ts';
 import { t } from '../language/t.ts';
 import { Card } from './card.tsx';
 import type { Contents } from './contents.ts';
@@ -23,6 +24,26 @@ export function DemonstrationsSection({ systems }: Pick<Contents, 'systems'>) {
           );
         })}
       </ul>
+      <Lectures systems={systems} />
     </section>
+  );
+}
+
+function Lectures({ systems }: Pick<Contents, 'systems'>) {
+  const links = sortSystems(systems).flatMap(({ name, title, lecture }) =>
+    lecture === null ? (
+      []
+    ) : (
+      <a key={name} href={siteUrl(lecture)}>
+        {systemSummaries()[name]?.[0] ?? title}
+      </a>
+    ),
+  );
+  if (links.length === 0) return null;
+  return (
+    <nav className="leads lectures" aria-label={t('Lectures')}>
+      {t('Prepared lectures, with a crash and questions for the class:')}
+      {links}
+    </nav>
   );
 }

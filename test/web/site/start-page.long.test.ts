@@ -49,6 +49,17 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     }
   });
 
+  it('offers the lecture of each system on its first screen', async () => {
+    const page = await open('index.html', { reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
+    const lectures = page.getByRole('navigation', { name: 'Lectures' });
+    const { y, height } = await lectures.boundingBox();
+    expect(y + height).toBeLessThanOrEqual(720);
+    const links = await lectures.getByRole('link').evaluateAll((all) => all.map(({ href }) => href));
+    expect(links.map((link) => /lectures\/([a-z]+)/.exec(link)?.[1]).join()).toBe(
+      'chord,supernode,superpeer,news,gossip',
+    );
+  });
+
   it('has all its links before the simulator has arrived', async () => {
     const page = await open('index.html', {}, 'window.Worker = class { postMessage() {} }');
     await page.getByRole('link', { name: 'Begin the course' }).waitFor();
