@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { type ConfigureSetup, SetupError, settings, type Traits, zPeriod } from '../../../sim/protocol.ts';
+import { type ConfigureSetup, settings, type Traits, zPeriod } from '../../../sim/protocol.ts';
+import { requireShorter } from '../../common/linked-settings.ts';
 import { readTraits } from '../../common/traits.ts';
 import type { NodePlacement } from '../locations.ts';
 import { defaultResource, type Resource, zFileName } from '../resources.ts';
@@ -81,7 +82,8 @@ export type SupernodeConfig = Readonly<ReturnType<typeof configure>>;
 /** @throws SetupError for settings that contradict each other. */
 export function configure(chosen: SupernodeSettings, overridden: Traits, setup: ConfigureSetup) {
   const traits = readTraits(VARIANTS.described.traits, overridden);
-  checkTimes(chosen);
+  requireShorter(chosen, 'healthTimeout', 'healthEvery', 'a check must end before the next one is sent');
+  requireShorter(chosen, 'healthEvery', 'forgottenAfter', 'a node would register again before each health check');
   const { supernodes, nodes } = deploy(chosen, setup);
   const draws = chosen.catalogue !== undefined || nodes.some(({ files }) => typeof files === 'number');
   const generated = Array.from({ length: draws ? catalogueSize(chosen) : 0 }, (_, i) =>
@@ -114,17 +116,6 @@ export function configure(chosen: SupernodeSettings, overridden: Traits, setup: 
     locationTries: chosen.locationTries,
     uncorrected: setup.uncorrected ?? [],
   };
-}
-
-function checkTimes(chosen: SupernodeSettings): void {
-  if (chosen.healthTimeout >= chosen.healthEvery) {
-    throw new SetupError('healthTimeout must be less than healthEvery: a check must end before the next one is sent');
-  }
-  if (chosen.forgottenAfter <= chosen.healthEvery) {
-    throw new SetupError(
-      'forgottenAfter must be more than healthEvery, or a node registers again before each health check',
-    );
-  }
 }
 
 /** The generated files, then others that the scenario names. */

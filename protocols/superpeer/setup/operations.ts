@@ -44,7 +44,7 @@ export const OPERATIONS = {
     fields: nameFields,
     make(args, draw) {
       const isOwn = draw.world.config.uploadsOwnOnly && args.resource === undefined;
-      const name = isOwn ? drawOwn(draw) : nameFrom(args, draw);
+      const name = isOwn ? drawOwn(draw) : nameFrom(args, draw, draw.world.config.catalogue);
       return name === null ? null : { kind: 'upload', name };
     },
   }),
@@ -105,9 +105,8 @@ export const OPERATIONS = {
   }),
 };
 
-function nameFrom(args: z.output<typeof nameArguments>, { world, index }: Draw): string {
-  const { catalogue } = world.config;
-  return args.resource ?? catalogue[index(catalogue.length)];
+function nameFrom(args: z.output<typeof nameArguments>, draw: Draw, names = draw.world.config.requested): string {
+  return args.resource ?? names[draw.index(names.length)];
 }
 
 function ownResources({ world, issuer }: Draw): readonly string[] {

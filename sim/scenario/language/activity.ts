@@ -1,9 +1,11 @@
 /** The parts of a scenario without fixed times: churn, workload, supervision. */
+
 import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
 import { sessionOptions } from '../../files/options.ts';
 import { listClientOperations } from '../common-names.ts';
 import { expecting } from '../errors/expectation.ts';
+import { RATE } from './quantities.ts';
 import { oneOrMore, withoutClashes } from './shapes.ts';
 import { settings, zDistribution, zDuration, zPeriod, zProbability, zRate, zSelector } from './units.ts';
 
@@ -148,6 +150,9 @@ const WITH = 'with';
 /** Keys of the scenario language in a workload entry. All others are arguments of the operation. */
 export const WORKLOAD_KEYS: readonly string[] = [...Object.keys(workloadShape), WITH];
 
+/** For the JSON Schema, which sees `lookup: 1/s` before the loader expands it. */
+const OR_A_RATE = { type: ['object', 'string'], pattern: RATE.source };
+
 /** An entry of `workload:`: one operation and its rate. */
 export function workloadEntry(system: System) {
   const client = listClientOperations(system);
@@ -156,7 +161,7 @@ export function workloadEntry(system: System) {
     client.map(([name, spec]) => {
       const own = withoutClashes(spec.arguments.shape, [WITH], `${system.name}: ${name}`);
       const entry = settings({ ...workloadShape, ...closedLoopShape, ...argumentsShape(own) });
-      return [name, entry.optional().describe(spec.description)];
+      return [name, entry.meta(OR_A_RATE).optional().describe(spec.description)];
     }),
   );
   return settings(shape)

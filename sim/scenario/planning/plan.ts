@@ -111,6 +111,8 @@ function buildConfiguration(
   } catch (error) {
     if (!(error instanceof SetupError)) throw error;
     refuse(error, settings, draft);
+    const remedies = Object.entries(error.remedies ?? {}).map(([key, value]) => `config.${key}=${value}`);
+    if (remedies.length > 0) draft.problems.addRemedies(remedies);
     return { config: null };
   }
 }

@@ -6,7 +6,7 @@ import { descriptionOf, fieldsAt, type Schema, schemasAt } from '../errors/field
 import { addIssue, type Issue, isUnknownKey } from '../errors/issues.ts';
 import { didYouMean, type Problem, Problems } from '../errors/problem.ts';
 import { replacementHint } from '../errors/renamed.ts';
-import { pathText, sourceOf, type Tree, treeAt, type ValueSource, writtenPath } from '../syntax/tree.ts';
+import { keySourceOf, pathText, sourceOf, type Tree, treeAt, type ValueSource, writtenPath } from '../syntax/tree.ts';
 import { entryPath } from './edits.ts';
 import { findIssues } from './find-issues.ts';
 import { type Candidate, isBeside } from './keys.ts';
@@ -106,6 +106,11 @@ function isUnknownIn(section: string, { issue, root }: Diagnosis): boolean {
   );
 }
 
+function isMisplacedOverride({ issue, root, candidates }: Diagnosis): boolean {
+  const isOverride = keySourceOf(root, issue.path).kind === 'option';
+  return isOverride && isUnknownKey(issue) && candidates.some((each) => !isRenamed(issue, each));
+}
+
 function formatHint(diagnosis: Diagnosis, masked: Tree, schema: Schema): string | null {
   const { issue, root, candidates, correction } = diagnosis;
   const name = ({ path }: Candidate) => `"${String(path.at(-1))}"`;
@@ -115,6 +120,9 @@ function formatHint(diagnosis: Diagnosis, masked: Tree, schema: Schema): string 
     );
     return `similar, but check the meaning: ${keys.join(', ')}`;
   }
+  // A line of YAML cannot stand in for the path of `--set loss=5%`.
+  if (isMisplacedOverride(diagnosis) && issue.path.length === 1)
+    return `did you mean ${candidates.map(({ path }) => `"${pathText(path)}"`).join(' or ')}?`;
   const line = (each: Candidate) =>
     formatLine(maskInvalid(each.root, findIssues(schema, each.root)), [sourceOf(root, issue.path)]);
   const text = hasLine(diagnosis)
@@ -131,6 +139,8 @@ function listNotes(diagnosis: Diagnosis, schema: Schema, system: System): readon
   // Only the reader can tell whether a key with another name means the same.
   const guesses = candidates.filter((each) => each.score < MISSPELT && descriptionOf(each.schema) !== '');
   const meanings = guesses.map((each) => describeKey(String(each.path.at(-1)), each.schema));
+  if (isMisplacedOverride(diagnosis) && diagnosis.issue.path.length > 1)
+    meanings.push(`as an override, its path is ${candidates.map(({ path }) => pathText(path)).join(' or ')}`);
   const isSure = correction !== null && guesses.every(({ score }) => score >= CLOSE);
   return isSure
     ? meanings

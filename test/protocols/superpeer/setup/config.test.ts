@@ -15,7 +15,7 @@ import { buildEdges, neighboursIn } from '../../../../protocols/superpeer/setup/
 import type { SuperpeerBoot } from '../../../../protocols/superpeer/types.ts';
 import { MINUTE, SECOND } from '../../../../sim/index.ts';
 import { problemsIn } from '../../../support/protocols/problems.ts';
-import { planFrom } from '../../../support/protocols/scenarios.ts';
+import { momentOf, planFrom } from '../../../support/protocols/scenarios.ts';
 import { configOf } from '../runs.ts';
 import { PLAIN, worldOf } from './fixture.ts';
 
@@ -27,6 +27,26 @@ describe('the configuration', () => {
     expect(catalogue).toEqual(['a', 'b', 'c', 'd']);
     expect(drawable).toEqual(['a', 'b']);
     expect(numFiles).toBe(2);
+  });
+
+  const NAMED = 'participants: { ana: { files: [a, b] }, bo: { files: [] } }';
+
+  test.each([
+    [NAMED, 2],
+    [`${NAMED}, config: { wanted: [c] }`, 3],
+    ['participants: { ana: { files: [a, b] }, bo: {} }, config: { numFiles: 0 }', 2],
+    ['participants: { ana: { files: [a, b] }, bo: {} }', 102],
+    ['participants: { ana: { files: [] } }', 100],
+    [`${NAMED}, config: { catalogue: 100 }`, 102],
+    [`${NAMED}, version: 0.15.0`, 102],
+  ])('with %s, random searches draw from %d names', (keys, count) => {
+    expect(superpeer.requestedFiles(planFrom(superpeer, `duration: 1s, ${keys}`).config)).toHaveLength(count);
+  });
+
+  test('if all peers name their files, each random search asks for one of them', () => {
+    const scenario = `duration: 20s, ${NAMED}, workload: { search: { rate: 2/s } }`;
+    const { world } = momentOf(superpeer, scenario, 20 * SECOND);
+    expect(new Set(world.ended().map(({ operation }) => operation.name))).toEqual(new Set(['a', 'b']));
   });
 
   test('a list of links counts from 1, and may ask for more superpeers', () => {

@@ -30,6 +30,12 @@ describe('an override', () => {
     expect(plan(text, ['workload.0.ping.rate=10/s']).workload[0].arrivals).toEqual({ kind: 'rate', perSecond: 10 });
   });
 
+  test('names each entry of a list that has a key', () => {
+    const twice = 'workload=[ ping: { rate: 1/s }, ping: { rate: 2/s, from: 1m } ]';
+    const { workload } = plan(text, [twice, 'workload.ping.rate=10/s']);
+    expect(workload.map(({ arrivals }) => arrivals)).toEqual(Array(2).fill({ kind: 'rate', perSecond: 10 }));
+  });
+
   test('creates a missing value and the maps around it', () => {
     expect(plan(text, ['network.requests.retries=1']).network.requests.retries).toBe(1);
     expect(plan(text, ['config.think={ exponential: 5ms }', 'nodes=9']).config).toMatchObject({ nodes: 9 });
@@ -100,8 +106,8 @@ describe('a mistake in an override names the override', () => {
       '--set network.loss.rate: network.loss: found "1%", expected a map or a list with "rate" in it\n  hint: replace the complete value',
     ],
     [
-      'workload.ping.rate=5/s',
-      '--set workload.ping.rate: workload: found "ping", expected an index from 0 to 1 (which appends)',
+      'workload.pong.rate=5/s',
+      '--set workload.pong.rate: workload: found "pong", expected an index from 0 to 1 (which appends)',
     ],
     [
       'workload.7.ping.rate=5/s',
