@@ -14,6 +14,7 @@ export function reportUnknownMeasure(name: string, path: Path, system: System, p
   const expected = `a metric of ${system.name}, or "${EXPECTATIONS_MET.name}"`;
   problems.value(path, `unknown measure "${name}"`, expected, suggestMeasure(name, system), [
     ...describeMetrics(system),
+    `"time until" and a property: ${Object.keys(system.properties).join(', ')}`,
     `a distribution may end with a statistic: ${Object.keys(STATISTICS).join(', ')}; in a study also with histogram or cdf`,
   ]);
 }

@@ -1,4 +1,5 @@
 /** How to write each section, for errors that have no certain correction. */
+import { CONVERGENCE_TIME, listMetrics } from '../../contract/metric-table.ts';
 import { propertiesOf } from '../../contract/progress.ts';
 import type { System } from '../../contract/system.ts';
 import { accepts, type Field, fieldsOf, type Schema, unwrapSchema } from '../errors/fields.ts';
@@ -53,7 +54,9 @@ export function describeExpectations(system: System): readonly string[] {
 
 /** The metrics of operations are a product, so only its factors are listed. */
 export function describeMetrics(system: System): readonly string[] {
-  const metrics = Object.entries(system.metrics).map(([key, { label = key }]) => label);
+  const metrics = listMetrics(system).flatMap((metric) =>
+    metric.kind === 'own' || metric.name === CONVERGENCE_TIME ? (metric.label ?? metric.name) : [],
+  );
   const plurals = clientOperations(system).map(([name, { plural }]) =>
     plural.startsWith(name) ? plural : `${plural} (${name})`,
   );

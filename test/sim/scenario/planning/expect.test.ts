@@ -129,8 +129,9 @@ describe('a deadline counts from the end of the last fault', () => {
     'faults: { after-event: 5, crash: 1 }',
     'script: { at: 8m, ping: { target: 1 } }',
     'hunt: { loss: 1% }',
-  ])('%s is no fault with an end', (faults) => {
-    expect(within('1s', faults)).toContain('because the scenario has no faults and no churn');
+  ])('%s is no fault with an end, so the deadline counts from the start', (faults) => {
+    expect(within('10m', faults)).toBe('ok');
+    expect(within('10m 1us', faults)).toContain('expected a deadline no later than the end of the run');
   });
 });
 

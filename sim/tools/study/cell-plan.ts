@@ -1,0 +1,83 @@
+/** Loads the scenario of one cell, and reports its problems at the place in the study that causes them. */
+import { stringify } from 'yaml';
+import { type Combination, withRemedy } from '../../scenario/errors/conflicts.ts';
+import type { Problem, Problems } from '../../scenario/errors/problem.ts';
+import { loadScenario, type SizeCheck } from '../../scenario/load.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import { keySourceOf } from '../../scenario/syntax/tree.ts';
+import type { Edit } from './factors.ts';
+
+/** The scenario that a study varies. Its own plan has no problems. */
+export interface BaseScenario {
+  readonly file: string;
+  readonly text: string;
+  readonly plan: Plan;
+  readonly checkSize?: SizeCheck;
+}
+
+interface EditedScenario {
+  readonly base: BaseScenario;
+  readonly edits: readonly Edit[];
+  /** The label of the scenario, if the study has several. */
+  readonly label: string | undefined;
+}
+
+export function toOverride({ path, value }: Pick<Edit, 'path' | 'value'>): string {
+  const text = typeof value === 'string' ? stringify(value, { lineWidth: 0 }).trim() : JSON.stringify(value);
+  return `${path}=${text}`;
+}
+
+/** Null if problems were added. @param all the cells of the study, for a remedy that suits each of them. */
+export function loadCellPlan(
+  cell: EditedScenario,
+  all: readonly (readonly EditedScenario[])[],
+  problems: Problems,
+): Plan | null {
+  const loaded = load(cell);
+  if (loaded.ok) return loaded.plan;
+  const isVaried = cell.edits.some(isFactor);
+  for (const problem of loaded.problems) {
+    const advised = problem.remedies && isVaried ? withRemedy(problem, all.flat().map(toCombination)) : problem;
+    addProblem(advised, cell, problems);
+  }
+  return null;
+}
+
+function load({ base: { file, text, plan, checkSize }, edits }: EditedScenario, more: readonly string[] = []) {
+  const overrides = [...edits.map(toOverride), ...more];
+  return loadScenario(text, { file, systems: new Map([[plan.system.name, plan.system]]), overrides, checkSize });
+}
+
+const isFactor = ({ at }: Edit) => at[0] === 'vary';
+
+function describeLevels(edits: readonly Edit[]): string {
+  const levels = edits.filter(isFactor).map(({ path, value }) => `${path}=${String(value)}`);
+  return levels.join(' and ');
+}
+
+function toCombination(cell: EditedScenario): Combination {
+  return {
+    where: `in the cell ${describeLevels(cell.edits)}`,
+    // `--set` overrides only the study's own `set`.
+    fixed: cell.edits.filter(({ at }) => at[0] !== 'set').map(({ path }) => path),
+    load: (more) => {
+      const loaded = load(cell, more);
+      return loaded.ok ? [] : loaded.problems;
+    },
+  };
+}
+
+/** Reports a problem of an edited scenario at the edit that causes it. */
+function addProblem(problem: Problem, { edits, label }: EditedScenario, problems: Problems): void {
+  const { path, hint, file, remedies, notes } = problem;
+  const cause = edits.findLast((each) => file === `--set ${each.path}`) ?? edits.findLast((each) => path === each.path);
+  const at = cause?.at ?? ['scenario'];
+  // The scenario is valid without the edits, so the message names the cell.
+  const levels = cause === undefined || remedies !== undefined ? describeLevels(edits) : '';
+  const where = `${label === undefined ? '' : ` in "${label}"`}${levels === '' ? '' : ` with ${levels}`}`;
+  const found = problem.found === null ? null : problem.found + where;
+  const expected = found === null && levels !== '' ? `${problem.expected} (in the cell ${levels})` : problem.expected;
+  const source = problems.root === null ? null : keySourceOf(problems.root, at);
+  if (source === null) problems.value(at, found, expected, hint, notes);
+  else problems.at(source, path.split('.'), found, expected, hint, notes);
+}

@@ -1,0 +1,43 @@
+/** What a study measures if it does not say. */
+import { isCorrected } from '../../contract/corrections.ts';
+import { findMetric, GOOD, nameTimeUntil } from '../../contract/metric-table.ts';
+import { formatQuery } from '../../scenario/language/measures.ts';
+import type { MetricQuery, Plan } from '../../scenario/plan.ts';
+import { listRequestMetrics } from './fairness.ts';
+
+/** The default measures that all scenarios have. The verdicts of different systems are not comparable. */
+export function commonMeasures(plans: readonly Plan[]): readonly string[] {
+  const isOneSystem = plans.every(({ system }) => system === plans[0].system);
+  const [first, ...others] = plans.map((plan) =>
+    isOneSystem ? [...listWorkloadMeasures(plan), ...listNamedMeasures(plan)] : listRequestMetrics(plan),
+  );
+  return first.filter((name) => others.every((names) => names.includes(name)));
+}
+
+/** Latency and good results of the workload. A system's only good verdict goes by its own name. */
+function listWorkloadMeasures(plan: Plan): readonly string[] {
+  const { workload, system } = plan;
+  const verdicts = Object.keys(system.judge.verdicts).filter((name) => system.judge.verdicts[name].good);
+  const good = verdicts.length > 1 && isCorrected(plan, 'studiesCountGoodResults') ? GOOD : verdicts.at(0);
+  const plurals = new Set(workload.map(({ operation }) => system.operations[operation].plural));
+  return [...plurals].flatMap((plural) => [
+    `${plural} latency mean`,
+    ...(good === undefined ? [] : [`${plural} ${good}`]),
+  ]);
+}
+
+/** The metrics in `expect` and `measure`, and the time until each property with a deadline holds. */
+function listNamedMeasures(plan: Plan): readonly string[] {
+  if (!isCorrected(plan, 'studiesMeasureExpectations')) return [];
+  const expected = plan.expect.flatMap(({ subject, requirement }): MetricQuery | [] => {
+    if (subject.kind === 'metric') return subject;
+    return 'withinUs' in requirement ? { name: nameTimeUntil(subject.name), statistic: null } : [];
+  });
+  return [...expected, ...(plan.measure?.metrics ?? [])].flatMap(({ name, statistic }) => {
+    const metric = findMetric(plan.system, name);
+    // `progress` and `correct results` have no such time: they judge only what follows the deadline.
+    if (metric === undefined) return [];
+    const isMean = statistic === null && metric.kind === 'latency';
+    return formatQuery({ name: metric.label ?? name, statistic: isMean ? 'mean' : statistic });
+  });
+}

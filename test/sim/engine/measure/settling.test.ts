@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { systems } from '../../../../protocols/registry.ts';
+import { runOnce } from '../../../support/sim/tools.ts';
+
+function run(system: string, keys: string) {
+  const { json } = runOnce(systems.get(system), `{ system: ${system}, variant: hardened, nodes: 3, ${keys} }`);
+  return { ...json, value: (name: string) => json.values.find((each) => each.name === name) };
+}
+
+test.each([
+  ['supernode', 'indexes accurate', 'faults: { at: 4s, crash: node-1 }'],
+  ['superpeer', 'indexes accurate', 'faults: { at: 4s, crash: peer-1 }'],
+  ['news', 'every area is served', 'faults: { at: 4s, crash: commission1 }'],
+  ['gossip', 'all up to date', 'faults: { at: 4s, crash: { nodes: n1, restart: after 1s } }'],
+])('in %s, the convergence time is the time that the report gives for "%s"', (system, property, faults) => {
+  const { expectations, value } = run(
+    system,
+    `duration: 20s, ${faults}, expect: { ${property}: stable within 15s of the last fault },
+    measure: { metrics: [convergence time, time until ${property}] }`,
+  );
+  const [{ measured }] = expectations;
+  expect(measured).toBeGreaterThan(0);
+  expect([value('convergence time').value, value(`time until ${property}`).value]).toEqual([measured, measured]);
+});
+
+const CRASH =
+  'faults: { at: 4s, crash: node-1 }, measure: { metrics: [convergence time, time until indexes accurate] }';
+
+test.each(['stable', 'eventually'])('only "time until" counts from the start of a deadline with "%s"', (kind) => {
+  const { value } = run('supernode', `duration: 20s, ${CRASH}, expect: { indexes accurate: ${kind} within 15s of 5s }`);
+  expect(value('convergence time').value - value('time until indexes accurate').value).toBe(1_000_000);
+});
+
+test('a property that is false at the end has no time', () => {
+  expect(run('supernode', `duration: 5s, ${CRASH}`).value('convergence time')).toMatchObject({
+    value: null,
+    unended: true,
+  });
+});
+
+test('without a fault, a deadline after the last fault counts from the start, with a warning', () => {
+  const withDeadline = (origin: string) =>
+    run('supernode', `duration: 5s, expect: { every live node registered: stable within 2s of ${origin} }`);
+  const [assumed, written] = ['the last fault', 'the start'].map(withDeadline);
+  expect(assumed.expectations).toMatchObject([{ result: 'passed', measured: written.expectations[0].measured }]);
+  expect(assumed.warningDetails).toMatchObject([{ kind: 'no fault' }]);
+  expect(written.warningDetails ?? []).toEqual([]);
+});

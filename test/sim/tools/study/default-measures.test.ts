@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { systems } from '../../../../protocols/registry.ts';
+import { toObservation } from '../../../../sim/tools/study/measures.ts';
+import { runOnce, runStudy } from '../../../support/sim/tools.ts';
+
+const supernode = systems.get('supernode');
+
+const SCENARIO = `system: supernode
+variant: hardened
+duration: 20s
+nodes: 3
+workload: { find: { rate: 1/s, until: 6s } }
+faults: { at: 4s, crash: node-1 }
+measure: { metrics: messages sent per node }
+expect:
+  - finds latency: { p99: { at most: 5s } }
+  - finds correct: { at least: 10% }
+  - indexes accurate: stable within 14s of quiescence
+  - no wrong location: always
+  - progress: stable within 1s of the start
+`;
+
+const OF_WORKLOAD = ['finds latency mean', 'finds correct'];
+const listMeasures = (text: string, keys = {}) =>
+  runStudy(supernode, text, keys).study.measures.map(({ name }) => name);
+
+test('a study also measures the metrics that its scenario names, and the time until each deadline is met', () => {
+  const named = ['finds latency p99', 'time until indexes accurate', 'messages sent per node'];
+  expect(listMeasures(SCENARIO)).toEqual([...OF_WORKLOAD, ...named]);
+});
+
+test('a study of an earlier version keeps its measures', () => {
+  expect(listMeasures(`${SCENARIO}version: 0.15.0`)).toEqual(OF_WORKLOAD);
+});
+
+test('that time is the one in the report of the same run', () => {
+  const results = runStudy(supernode, SCENARIO, {});
+  const measure = results.study.measures.find(({ name }) => name === 'time until indexes accurate');
+  const { measured } = runOnce(supernode, SCENARIO).json.expectations[2];
+  expect(measured).toBeGreaterThan(0);
+  expect(toObservation(results.runs()[0], measure).value).toBe(measured);
+});
+
+test('a study may end its runs before a deadline begins', () => {
+  const late = SCENARIO.replace('14s of quiescence', '1s of 18s');
+  expect(listMeasures(late, { set: { duration: '7s' } })).toContain('time until indexes accurate');
+});
