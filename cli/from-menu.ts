@@ -16,6 +16,10 @@ export async function runFromMenu(options: RunOptions, shell: Shell): Promise<Ex
   const choice = await (await import('./list/menu.ts')).menu(color, shell);
   if (choice === null) return EXIT.ok;
   if (choice.kind === 'web') return (await import('./site/web.ts')).web(undefined, { port: DEFAULT_PORT }, shell);
+  if (choice.kind === 'starter') {
+    const { findFreeName, newScenario } = await import('./new/new-scenario.ts');
+    return newScenario(findFreeName(choice.system, shell), choice.system, shell);
+  }
   if (choice.kind === 'lesson')
     return (await import('./replay/replay.ts')).replay(choice.file, { ...options, lesson: true }, shell);
   // A famous bug needs its system, as if the command line had named it.

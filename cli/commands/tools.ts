@@ -1,5 +1,7 @@
 /** The commands that list or write files: for browsers, editors, other tools and new projects. */
+
 import { Option } from '@commander-js/extra-typings';
+import { STARTERS, type StarterName } from '../../platform/load/starters.ts';
 import type { AddCommand, OptionsOf } from './command.ts';
 import { FORCE, NO_COLOR, renamedOption, SEED, SET } from './options.ts';
 
@@ -83,12 +85,22 @@ export type NewOptions = OptionsOf<typeof newCommand>;
 export const newCommand = (add: AddCommand) =>
   add({
     name: 'new',
-    summary: 'start a project: a protocol, a course, a study, or tests of an npm library',
+    summary: 'start a scenario, or a project: a protocol, course, study or library test',
     description:
-      'Creates a small project that is ready to run. On a terminal it asks what the project is for; otherwise the default is a protocol.',
-    examples: ['new my-project', 'new my-course --for course', 'new my-kademlia --example kademlia'],
+      'Creates a small project that is ready to run. On a terminal it asks what the project is for; otherwise the default is a protocol. With --starter, it writes a single scenario file to edit.',
+    examples: [
+      'new ring.yaml --starter chord',
+      'new my-project',
+      'new my-course --for course',
+      'new my-kademlia --example kademlia',
+    ],
   })
-    .argument('<folder>', 'a new folder, or an empty one')
+    .argument('<folder>', 'a new folder, or an empty one; with --starter, a new file')
+    .addOption(
+      new Option('--starter <system>', "copy that system's starter scenario")
+        .choices(Object.keys(STARTERS) as StarterName[])
+        .conflicts(['for', 'example']),
+    )
     .addOption(
       new Option('--for <purpose>', 'the kind of project').choices(['protocol', 'course', 'study', 'library'] as const),
     )

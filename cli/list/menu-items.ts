@@ -6,13 +6,17 @@ import { parse } from 'yaml';
 import { famousScenarios } from '../../platform/load/famous.ts';
 import { shippedScenarioPath } from '../../platform/load/find.ts';
 import { readTextAt } from '../../platform/load/read.ts';
+import { STARTERS, type StarterName } from '../../platform/load/starters.ts';
 import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { type ListedLesson, listLessons, orderLessons } from '../lesson/list.ts';
 import type { Shell } from '../shell/shell.ts';
 
 /** `file` is as the user would write it. */
-export type MenuChoice = { readonly kind: 'scenario' | 'lesson'; readonly file: string } | { readonly kind: 'web' };
+export type MenuChoice =
+  | { readonly kind: 'scenario' | 'lesson'; readonly file: string }
+  | { readonly kind: 'starter'; readonly system: StarterName }
+  | { readonly kind: 'web' };
 
 export interface MenuItem {
   readonly name: string;
@@ -82,6 +86,7 @@ export async function buildMenu({ env, systems }: Shell): Promise<MenuPage> {
     shows: 'Famous bugs of Raft, Paxos, GitHub and Amazon',
     opens: buildFamousPage(env),
   };
+  const start = { name: 'start', shows: 'Your own experiment: copy a starter file', opens: buildStarterPage() };
   const web = { name: 'web', shows: 'The web UI: all of this, and a scenario editor', opens: { kind: 'web' } } as const;
   const demos = all.filter(({ name }) => isDemo(name));
   const runs = all.filter((run) => !demos.includes(run));
@@ -90,12 +95,21 @@ export async function buildMenu({ env, systems }: Shell): Promise<MenuPage> {
     'Peerscope simulates distributed systems, injects faults, and explains failures.',
     {
       [GROUPS.demos]: demos,
-      'Learn and explore': [course, textbook, famous, web],
+      'Learn and explore': [course, textbook, famous, start, web],
       [GROUPS.larger]: runs.filter((run) => !tours.includes(run)),
       'Tours of the original programs': tours,
     },
-    [...runs, course, famous, web, textbook, ...demos],
+    [...runs, course, famous, web, textbook, ...demos, start],
   );
+}
+
+function buildStarterPage(): MenuPage {
+  const items = (Object.keys(STARTERS) as StarterName[]).map(
+    (system): Unnumbered => ({ name: `my-${system}`, shows: STARTERS[system], opens: { kind: 'starter', system } }),
+  );
+  return createPage('Each of these writes a short scenario into this folder, for you to edit.', {
+    'Starter files': items,
+  });
 }
 
 function buildTextbookPage(env: Shell['env']): MenuPage {

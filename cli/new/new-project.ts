@@ -14,6 +14,7 @@ import { shellQuote } from '../../sim/base/escape.ts';
 import type { NewOptions } from '../commands/tools.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
+import { newScenario } from './new-scenario.ts';
 import { pack } from './pack.ts';
 import { chooseTemplate, type Template } from './purpose.ts';
 
@@ -55,6 +56,7 @@ __failures__/
 `;
 
 export async function newProject(named: string, options: NewOptions, shell: Shell): Promise<ExitCode> {
+  if (options.starter !== undefined) return newScenario(named, options.starter, shell);
   const folder = resolveUserPath(named, shell.env);
   try {
     if (existsSync(folder) && !statSync(folder).isDirectory()) throw new InputError(`${named}: it is not a folder`);

@@ -1,0 +1,38 @@
+/** `new FILE --starter SYSTEM`: copies a starter file, with the copy's name in the commands of its head. */
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { looksLikeFile } from '../../platform/load/find.ts';
+import { readText } from '../../platform/load/read.ts';
+import { type StarterName, starterPath } from '../../platform/load/starters.ts';
+import { describeWriteFailure, InputError } from '../../platform/process/errors.ts';
+import { commandName, resolveUserPath } from '../../platform/process/user.ts';
+import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
+import { EXIT, type ExitCode } from '../shell/exit-code.ts';
+import { printLines, type Shell } from '../shell/shell.ts';
+
+export function newScenario(named: string, system: StarterName, shell: Shell): ExitCode {
+  const { env } = shell;
+  const file = looksLikeFile(named) ? named : `${named}.yaml`;
+  const path = resolveUserPath(file, env);
+  if (existsSync(path)) throw new InputError(`${file}: this file exists already`);
+  const text = readText(starterPath(system, env), env)
+    .replaceAll(` ${system}.yaml`, () => ` ${escapeLine(shellQuote(file))}`)
+    .replaceAll('./peerscope', () => commandName(env));
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text, { flag: 'wx' });
+  } catch (error) {
+    throw new InputError(`${file}: ${describeWriteFailure(error)}`);
+  }
+  const commands = Array.from(text.matchAll(/^# (?:Run|Sweep): +(.*)$/gm), ([, command]) => `  ${command}`);
+  printLines(shell, [`${escapeLine(file)} is a scenario of ${system}. Edit it, then run or sweep it:`, ...commands]);
+  return EXIT.ok;
+}
+
+/** The first of `my-chord.yaml`, `my-chord-2.yaml`, … that does not exist. */
+export function findFreeName(system: StarterName, { env }: Shell): string {
+  for (let number = 1; ; number++) {
+    const file = `my-${system}${number === 1 ? '' : `-${number}`}.yaml`;
+    if (!existsSync(resolveUserPath(file, env))) return file;
+  }
+}
