@@ -2,7 +2,7 @@
 import { groupBy } from '../../sim/base/collections.ts';
 import type { SceneCallout } from '../../sim/contract/callout.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
-import { INVOLVED } from './weight.ts';
+import { INVOLVED, NOTABLE } from './weight.ts';
 
 export const CALLOUT_TONES = {
   route: 'followed',
@@ -50,6 +50,6 @@ export function addCallouts(scene: ShownScene, translate: (text: string) => stri
     if (kind === undefined || node.tone === 'faded') return node;
     const tone = CALLOUT_TONES[kind];
     const callout = [`${pointsTo === undefined ? '' : `→${pointsTo}`} ${translate(words.at(-1) ?? '')}`, tone] as const;
-    return node.weight >= INVOLVED ? { ...node, callout } : { ...node, callout, tone, note: '', weight: INVOLVED };
+    return node.weight >= INVOLVED ? { ...node, callout } : { ...node, callout, tone, note: '', weight: NOTABLE };
   });
 }

@@ -4,6 +4,8 @@
 export const ORDINARY = 0;
 /** The node is not in its normal state. */
 export const UNUSUAL = 1;
+/** The node has a callout, in the web UI. Its label yields only to those of the followed request. */
+export const NOTABLE = 1.5;
 /** The node is on the route of the followed request, or the scene names it. */
 export const INVOLVED = 2;
 /** The node is an end of the message in flight, in a picture with boxes. */

@@ -88,8 +88,8 @@ function describeResult(timeline: MembershipTimeline, { followed }: Focus): read
   const ownsNow = owner?.address === process;
   if (judgement?.verdict === 'correct' || judgement?.verdict === 'unexpected')
     return [{ process, kind: 'route', words: ownsNow ? ['owns it', 'owner'] : ['owned it'] }];
-  if (ownsNow) return [{ process, kind: 'misled', words: ['was not the owner', 'was wrong'] }];
-  const returned: Remark = { process, kind: 'misled', words: ['is not the owner', 'not owner'] };
+  if (ownsNow) return [{ process, kind: 'misled', words: ['was not the owner', 'was wrong', '✗'] }];
+  const returned: Remark = { process, kind: 'misled', words: ['is not the owner', 'not owner', '✗'] };
   if (owner === undefined) return [returned];
   const hasMoved = listChangesSince(timeline, endUs ?? 0).some(({ peer }) =>
     betweenOrLast(outcome.route.key - 1, peer.id, owner.id),
