@@ -27,6 +27,7 @@ test.each([
   ['greetings in vain: { at least: 1%, at most: 10% }', 'violated', 'no symptom'],
   ['greetings in vain: { at most: 10% }', 'violated', 'holds'],
   ['greetings correct: { at least: 90% }', 'violated', 'holds'],
+  ['all are up: permanently violated', 'violated', 'no symptom'],
   ['greetings: { at least: 3 }', 'violated', 'violated'],
 ])('"%s" is "%s" with the fault, and "%s" without it', (bound, ...statuses) => {
   const text = `${CRASH}expect: [{ ${bound} }]`;
@@ -44,7 +45,7 @@ const FLAWS = [
   'supernode-crossed-answers',
   'supernode-forgotten',
   'supernode-lost-query',
-  'supernode-one-location',
+  'superpeer-stale',
   'superpeer-crash',
   'superpeer-endless-search',
   'superpeer-slow-search',

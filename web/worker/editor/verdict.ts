@@ -34,11 +34,11 @@ interface VerdictRequest {
 
 export function judgeEdit({ run, before }: VerdictRequest, { systems }: Pick<WorkerState, 'systems'>): EditorVerdict {
   const checks = compareChecks(before === null ? [] : runChecks(before, systems), runChecks(run, systems));
-  const fixed = checks.filter((check) => isBad(check.before) && isGood(check.now)).map(({ name }) => name);
+  const fixed = checks.filter((check) => isBad(check.before) && isGood(check.now)).map(({ id }) => id);
   if (before === null || fixed.length === 0) return { checks, otherChanges: [], seeds: null };
   const { seed } = loadRun(run, systems).plan;
   const seeds = ['1', '2', '3', '4', '5'].filter((each) => each !== seed).slice(0, OTHER_SEEDS);
-  const violates = ({ name, status }: Check) => isBad(status) && fixed.includes(name);
+  const violates = ({ id, status }: Check) => isBad(status) && fixed.includes(id);
   const violating = seeds.find((each) => runChecks({ ...run, seed: each }, systems).some(violates)) ?? null;
   return { checks, otherChanges: listOtherChanges(before, run), seeds: { tried: seeds.length, violating } };
 }
