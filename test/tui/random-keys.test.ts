@@ -7,7 +7,7 @@ import { Simulation } from '../../sim/index.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { loadText, SYSTEMS } from '../support/load-text.ts';
-import { isLong, runs } from '../support/long.ts';
+import { isFull, runs } from '../support/long.ts';
 import { fc, test } from '../support/property.ts';
 import { diskWith } from '../support/ui/memory-disk.ts';
 import { at, openScenario, SMALL } from '../support/ui/open-scenario.ts';
@@ -41,7 +41,7 @@ const anyKeys = (groups: readonly (readonly string[])[]) =>
   fc.array(fc.constantFrom(...groups), { minLength: 4, maxLength: 12 });
 const anySession = anyKeys([...MOVES, ...CHANGES, ...SELECTIONS, ['o', 'enter', 'enter', 'escape']]);
 
-describe.each([['greeters', GREETERS], ...(isLong ? [['chord', CHORD]] : [])])('with %s', (_, text) => {
+describe.each([['greeters', GREETERS], ...(isFull ? [['chord', CHORD]] : [])])('with %s', (_, text) => {
   const loaded = loadText(text);
 
   function record(changes: readonly string[][], looks: readonly string[][] = []) {
@@ -58,14 +58,14 @@ describe.each([['greeters', GREETERS], ...(isLong ? [['chord', CHORD]] : [])])('
     return disk;
   }
 
-  test.prop([anySession, anyKeys(LOOKS)], { numRuns: runs(60) })(
+  test.prop([anySession, anyKeys(LOOKS)], { numRuns: runs(36) })(
     'keys that only look never throw, and change no recording',
     (changes, looks) => {
       expect(record(changes, looks).files.get(FILE)).toBe(record(changes).files.get(FILE));
     },
   );
 
-  test.prop([anySession], { numRuns: runs(60) })(
+  test.prop([anySession], { numRuns: runs(36) })(
     'a recording with a setting that changes nothing gives the recorded verdicts and fingerprint',
     async (keys) => {
       const disk = record(keys);

@@ -1,31 +1,50 @@
-import { copyFileSync, readFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
+import { readRecording } from '../../../sim/recording/read.ts';
+import { bookmarksOf } from '../../../sim/recording/recording.ts';
 import type { Report } from '../../../sim/report/report.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 
 const folder = temporaryFolder();
 const run = (...args: string[]) => sim(args, { env: { INIT_CWD: folder }, systems });
-const replay = (system: string, ...set: string[]) =>
-  run('replay', `lectures/${system}-crash`, '--quiet', ...set.flatMap((each) => ['--set', each]));
 
-const PAUSE = 'faults={at: 4s, pause: {nodes: zoe, for: 3s}}';
+/** The arguments of the command in a lecture's last bookmark. */
+function readLastCommand(system: string): readonly string[] {
+  const file = `scenarios/lectures/${system}-crash.recording`;
+  const { note } = bookmarksOf(readRecording(readFileSync(file), file)).at(-1);
+  const [, line] = /^`\.\/peerscope (.*)`$/.exec(note);
+  return line.match(/"[^"]*"|\S+/g).map((word) => word.replaceAll('"', ''));
+}
 
-/** The commands of docs/how-to/teach.md. */
 const ENDINGS = [
-  ['chord', ['config.stabilize=1s'], /12s +2 +lookup 59 +✓/],
-  ['supernode', ['config.strikes=1', PAUSE], / 6s +↳ south: removes zoe/],
-  ['superpeer', ['config.redundancy=2', 'participants.west.role=superpeer'], /searches +✓ 3 correct/],
-  ['news', ['traits.goesBackToAgent=true'], /east: 1 item after 1 retry/],
-  ['gossip', ['config.expiry=2s'], /forgets the list of max although it is up/],
+  ['chord', /12s +2 +lookup 59 +✓/],
+  ['supernode', / 6s +↳ south: removes zoe/],
+  ['superpeer', /searches +✓ 3 correct/],
+  ['news', /east: 1 item after 1 retry/],
+  ['gossip', /forgets the list of max although it is up/],
 ] as const;
 
-test.each(ENDINGS)('the lecture on %s has the promised effect only with %j', async (system, set, effect) => {
-  const { out } = await replay(system, ...set);
-  expect(out).toMatch(/^This is not the recorded run/);
-  expect(out).toMatch(effect);
-  expect((await replay(system, 'strict=false', ...set.slice(1))).out).not.toMatch(effect);
+test.each(ENDINGS)(
+  'the last command of the lecture on %s has its effect only with its first setting',
+  async (system, effect) => {
+    const command = readLastCommand(system);
+    const { out } = await run(...command, '--quiet');
+    expect(out).toMatch(/^This is not the recorded run/);
+    expect(out).toMatch(effect);
+    const control = await run(...command.with(3, 'strict=false'), '--quiet');
+    expect(control.out).toMatch(/^This is not the recorded run/);
+    expect(control.out).not.toMatch(effect);
+  },
+);
+
+test('the lecture on news stops right after the health check that it names', async () => {
+  const file = 'scenarios/lectures/news-crash.recording';
+  const { us } = bookmarksOf(readRecording(readFileSync(file), file)).find(({ title }) => title === 'A health check');
+  const { out } = await run('replay', 'lectures/news-crash', '--set', 'strict=false', '--quiet');
+  const [, seconds] = /([\d.]+)s +↳ agent: routes sport to east/.exec(out);
+  expect(us / 1e6 - Number(seconds)).toSatisfy((after) => after >= 0 && after < 1);
 });
 
 test.each(ENDINGS)('a setting without effect gives the recorded verdicts and latencies of %s', async (system) => {
@@ -41,4 +60,30 @@ test.each(['--rewrite', '--record a.recording --force'])('%s does not replace th
   copyFileSync(original, copy);
   expect((await run('replay', 'a.recording', '--seed', '2', ...options.split(' '))).code).toBe(2);
   expect(readFileSync(copy)).toEqual(readFileSync(original));
+});
+
+test('another script is refused, since the recorded crash would be gone', async () => {
+  const { code, err } = await run('replay', 'lectures/news-crash', '--set', 'script={at: 1s, crash: east}');
+  expect([code, err]).toEqual([2, expect.stringContaining('would replace the faults')]);
+});
+
+describe('a saved branch with slower timers', () => {
+  const SLOWER = ['--set', 'config.stabilize=20s', '--set', 'config.fixFingers=20s'];
+  const save = (keys: string) => {
+    const script = `script: { after-event: 200, at: 5s, ${keys} }`;
+    writeFileSync(join(folder, 'branch.yaml'), `system: chord\nnodes: 6\nduration: 10s\n${script}\n`);
+  };
+
+  test('keeps the time of its change', async () => {
+    save('keep-time: true, crash: n1');
+    const { out, err } = await run('branch.yaml', '--quiet', ...SLOWER);
+    expect(out).toMatch(/ 5s +crash n1/);
+    expect(err).toBe('');
+  });
+
+  test.each(['run', 'verify', 'why', 'diff'])('gets a warning from %s if it lacks keep-time', async (command) => {
+    save('crash: n1');
+    expect((await run(command, 'branch.yaml', ...SLOWER)).err).toMatch(/"crash n1" waits for its "after-event"/);
+    expect((await run('branch.yaml', '--quiet')).err).not.toContain('after-event');
+  });
 });
