@@ -1,0 +1,65 @@
+/**
+ * Whether an entry of a scenario makes a difference beyond chance, by pairs of runs with other seeds.
+ *
+ * The first test counts the seeds that fail only with the entry. A rare failure has too few of them,
+ * so a second test compares the distances to the bound, which also differ in runs that pass.
+ */
+
+import { sumOf } from '../../base/collections.ts';
+
+/** The runs of one seed, with the entry and without it. */
+export interface SeedPair {
+  readonly failsWith: boolean;
+  readonly failsWithout: boolean;
+  /** How much further from the bound the run is without the entry. NaN if either has measured nothing. */
+  readonly gain: number;
+}
+
+interface FailedRun {
+  readonly events: number;
+  /** Its distance from the bound; null if it is not known, as for a property that never became true. */
+  readonly miss: number | null;
+}
+
+/**
+ * A sequential sign test. Five seeds that fail only with the entry confirm it. A harmless entry
+ * makes a run pass as often as fail, so it rarely gets through.
+ */
+const SCORE = { failsOnlyWith: 2, failsAnyway: -1, failsOnlyWithout: -6, confirms: 10, refutes: -6 };
+const SEEDS_PER_ROUND = 16;
+const MAX_ROUNDS = 3;
+/** Further rounds may take the pairs to this many events: half of the default budget of `why`. */
+const MAX_EVENTS = 1_500_000;
+/** In one round, a harmless entry reaches this z-score in less than 1% of the cases. */
+const MIN_Z_SCORE = 2.4;
+/** A regular gain explains nothing if it is less than this share of the miss: 10 ms do not explain 400 ms. */
+const MIN_SHARE_OF_MISS = 1 / 3;
+
+/** Whether the entry is a cause. Null if that takes another seed. */
+export function decideCause(pairs: readonly SeedPair[], { events, miss }: FailedRun): boolean | null {
+  const score = sumOf(pairs, scorePair);
+  if (score >= SCORE.confirms || score <= SCORE.refutes) return score > 0;
+  if (pairs.length % SEEDS_PER_ROUND !== 0) return null;
+  const gains = pairs.map(({ gain }) => gain).filter(Number.isFinite);
+  const isLarge = miss === null ? score > 0 : measureEffect(gains) > MIN_SHARE_OF_MISS * miss;
+  if (score >= 0 && isLarge && isSignificant(gains)) return true;
+  // An entry that does great harm with a few seeds, and none with the others, takes more of them.
+  const seeds = pairs.length + SEEDS_PER_ROUND;
+  return score > 0 && seeds <= MAX_ROUNDS * SEEDS_PER_ROUND && 2 * seeds * events <= MAX_EVENTS ? null : false;
+}
+
+function scorePair({ failsWith, failsWithout }: SeedPair): number {
+  if (failsWithout) return failsWith ? SCORE.failsAnyway : SCORE.failsOnlyWithout;
+  return failsWith ? SCORE.failsOnlyWith : 0;
+}
+
+/** The normal approximation of a paired permutation test. */
+function isSignificant(gains: readonly number[]): boolean {
+  return sumOf(gains, (gain) => gain) > MIN_Z_SCORE * Math.sqrt(sumOf(gains, (gain) => gain * gain));
+}
+
+/** The mean of the largest quarter of the gains. The cause of a rare failure may not affect the other seeds. */
+function measureEffect(gains: readonly number[]): number {
+  const largest = gains.toSorted((one, other) => other - one).slice(0, Math.ceil(gains.length / 4));
+  return sumOf(largest, (gain) => gain) / largest.length;
+}
