@@ -91,8 +91,11 @@ function parseAssignment(option: string, text: string, read: Read): readonly [st
   return [path.trim(), read(`${option} ${path}`, rest)];
 }
 
-/** `64,256,1024`, or a range: `{ from: 64, to: 1024, times: 2 }`. */
-const parseLevels: Read = (option, text) => parseValue(option, text.startsWith('{') ? text : `[${text}]`);
+/** `64,256,1024`, or a range: `1..5`, or `{ from: 64, to: 1024, times: 2 }`. */
+const parseLevels: Read = (option, written) => {
+  const text = written.replace(/^(\d+)\.\.(\d+)$/, '{ from: $1, to: $2, step: 1 }');
+  return parseValue(option, text.startsWith('{') ? text : `[${text}]`);
+};
 
 const parseValue: Read = (option, text) => {
   try {

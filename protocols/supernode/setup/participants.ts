@@ -2,8 +2,10 @@
  * Which processes exist at the start, and where. A scenario names them under `participants:`, as
  * each host of the original had a configuration file. A role without names is generated.
  */
+
 import { z } from 'zod';
 import { type Address, type ConfigureSetup, type Participant, SetupError, settings } from '../../../sim/protocol.ts';
+import { createConflict } from '../../common/linked-settings.ts';
 import {
   checkHosts,
   filterByRole,
@@ -62,7 +64,11 @@ export function deploy(
   { nodes: size, participants }: ConfigureSetup,
 ): { readonly supernodes: readonly Placement[]; readonly nodes: readonly NodePlacement[] } {
   if (chosen.filesPerNode > catalogueSize(chosen) && filterByRole(participants, 'node').length === 0) {
-    throw new SetupError(`filesPerNode: ${chosen.filesPerNode} is more than catalogue: ${catalogueSize(chosen)}`);
+    const [files, size] = [chosen.filesPerNode, catalogueSize(chosen)];
+    throw createConflict(`filesPerNode: ${files} is more than catalogue: ${size}`, {
+      filesPerNode: size,
+      catalogue: files,
+    });
   }
   const named = { supernode: namedSites(participants, 'supernode'), node: namedSites(participants, 'node') };
   const count = named.node.length || (size ?? NODES);

@@ -69,11 +69,11 @@ function toCombination(cell: EditedScenario): Combination {
 
 /** Reports a problem of an edited scenario at the edit that causes it. */
 function addProblem(problem: Problem, { edits, label }: EditedScenario, problems: Problems): void {
-  const { path, hint, file, remedies, notes } = problem;
+  const { path, hint, file, notes } = problem;
   const cause = edits.findLast((each) => file === `--set ${each.path}`) ?? edits.findLast((each) => path === each.path);
   const at = cause?.at ?? ['scenario'];
   // The scenario is valid without the edits, so the message names the cell.
-  const levels = cause === undefined || remedies !== undefined ? describeLevels(edits) : '';
+  const levels = cause === undefined || problem.found === null ? describeLevels(edits) : '';
   const where = `${label === undefined ? '' : ` in "${label}"`}${levels === '' ? '' : ` with ${levels}`}`;
   const found = problem.found === null ? null : problem.found + where;
   const expected = found === null && levels !== '' ? `${problem.expected} (in the cell ${levels})` : problem.expected;

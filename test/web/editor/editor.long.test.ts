@@ -246,4 +246,12 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
   });
 
   it('keeps to the policy of the site', () => expect(problems).toEqual([]));
+
+  it('opens a starter file from the menu "New"', async () => {
+    await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/edit.html`);
+    await page.getByText('New', { exact: true }).click();
+    await page.getByRole('button', { name: 'gossip.yaml' }).click();
+    await page.locator('.title', { hasText: 'gossip.yaml' }).waitFor();
+    expect(await save()).toBe(readFileSync('scenarios/start/gossip.yaml', 'utf8'));
+  });
 });
