@@ -48,10 +48,16 @@ export function explainBoxes({ scene, inspected }: ViewModel, columns: number): 
   ];
 }
 
-/** Each symbol is explained once. A stale client, entry or link is the same thing: a server still lists what is gone. */
+/** Each symbol is explained once. */
 function mergeEntries(entries: readonly Entry[]): readonly Entry[] {
   return [...new Map(entries.map(([symbol]) => [symbol[0], symbol])).values()].map((symbol) => {
     const words = entries.flatMap(([[glyph], word]) => (glyph === symbol[0] ? word : []));
-    return [symbol, symbol[0] === '✗' && words.length > 1 ? 'stale: gone, but still listed' : words.join(' or ')];
+    return [symbol, symbol[0] === '✗' && words.length > 1 ? explainStale(words) : words.join(' or ')];
   });
+}
+
+/** A stale client, entry or link is the same thing: a server still lists what is gone. */
+function explainStale([first, second, ...rest]: readonly string[]): string {
+  const hasOneCause = rest.length === 0 && second.startsWith('stale') && !first.startsWith('stale');
+  return hasOneCause ? `${second}: ${first}` : 'stale: gone, but still listed';
 }
