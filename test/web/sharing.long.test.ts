@@ -1,6 +1,7 @@
 /** A run leaves one tab and opens in another, and no tab loses the work of a user. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { serve } from '../../cli/site/serve.ts';
 import { runData } from '../../platform/page/html.ts';
@@ -57,6 +58,21 @@ describe.skipIf(executablePath === undefined)('two tabs', () => {
     await teacher.locator('.timeline .mark.bad').first().waitFor();
     const question = teacher.waitForEvent('dialog').then((dialog) => dialog.dismiss());
     await Promise.all([question, teacher.getByRole('button', { name: 'Edit' }).click({ noWaitAfter: true })]);
+  });
+
+  test('the link of an HTML file leads between two events of one instant', async () => {
+    const [scenario, file] = ['burst.yaml', 'burst.html'].map((name) => join(folder, name));
+    writeFileSync(scenario, RING.replace(/script: (.*) }$/s, 'script: [$1, $1] }'));
+    expect(await sim(['page', scenario, '--out', file], { systems })).toMatchObject({ code: 0 });
+    const teacher = await visit(`${pathToFileURL(file)}#0:00.009`);
+    await teacher.locator('.now strong', { hasText: '0:00' }).waitFor();
+    const before = await fingerprintOf(teacher);
+    await teacher.keyboard.press('ArrowRight');
+    await soon(async () => expect(await fingerprintOf(teacher)).not.toBe(before));
+    await press(teacher, 'Copy link');
+    await press(teacher, 'Copy anyway');
+    const student = await visit(await teacher.getByRole('dialog').getByRole('textbox').inputValue());
+    await soon(async () => expect(await fingerprintOf(student)).toBe(await fingerprintOf(teacher)));
   });
 
   test('the submission of an older tab has the answers of a newer one', async () => {

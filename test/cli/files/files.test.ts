@@ -3,6 +3,7 @@
 import {
   existsSync,
   linkSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -97,6 +98,14 @@ describe('an output', () => {
       expect((await run('few.yaml', '--force', ...args)).code).toBe(2);
     }
     expect([textOf('few.yaml'), textOf('keys')]).toEqual([SCENARIO, 'at 1s\nq\n']);
+  });
+
+  it('of the dashboard never replaces a scenario outside the working directory', async () => {
+    mkdirSync(at('below'));
+    const args = ['../few.yaml', '--keys', '../keys', '--cast', 'a.cast', '--record', '../few.yaml', '--force'];
+    writeFileSync(at('keys'), 'q\n');
+    const { code, err } = await sim(args, { env: { INIT_CWD: at('below') } });
+    expect([code, err, textOf('few.yaml')]).toEqual([2, expect.stringContaining('the scenario itself'), SCENARIO]);
   });
 
   it("of the dashboard goes to the user's folder", async () => {

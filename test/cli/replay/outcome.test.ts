@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sim } from '../../support/cli/fake-shell.ts';
 import { systems } from '../../support/systems/greeters.ts';
@@ -28,4 +30,10 @@ test.each([
 test('a recording still replays after a `perRequest` metric is added to its system', async () => {
   const perRequest = { novel: { operations: ['greet'], value: () => 1 } };
   expect(await replayWith({ metrics, perRequest })).toMatchObject({ code: 0 });
+});
+
+test('the heading of a scenario without a title is its file name, in its own case', async () => {
+  writeFileSync(join(env.INIT_CWD, 'untitled.yaml'), 'system: greeters\nduration: 1s\n');
+  await sim(['untitled.yaml', '--record', 'r.json'], { env });
+  expect((await sim(['replay', 'r.json', '--no-tui'], { env })).out).toMatch(/^untitled\.yaml\n/);
 });

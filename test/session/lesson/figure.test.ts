@@ -10,6 +10,7 @@ import { isLong } from '../../support/long.ts';
 import { recordingNamed } from '../../support/sim/course.ts';
 import { TestClock } from '../../support/ui/clock.ts';
 import { teaching } from '../../support/ui/memory-disk.ts';
+import { crashAt, learning, recordingOf, stopAt } from '../recorded.ts';
 
 const lesson = recordingNamed('07-no-answer-is-not-a-no');
 const steps = bookmarksOf(lesson);
@@ -113,4 +114,14 @@ test.runIf(isLong)('an exercise shows its run at the first violation, and then t
     attempt: 1,
     panes: [{ verdict: { status: expect.stringMatching(/^holds/) } }],
   });
+});
+
+test('a fault that was injected just after a step is only in the figure of the next one', () => {
+  const step = (title: string) => stopAt(8, 1.5, { title, sequence: {} });
+  const { act } = learning(
+    recordingOf([step('Before'), crashAt(8, 1.5, 'greeter-0'), step('After')], { event: 8, us: 1.5e6 }),
+  );
+  const statusAt = (stop: number) =>
+    act({ kind: 'lesson', step: { kind: 'goTo', stop } }).figure.panes[0].view.peers[0].status;
+  expect([0, 1, 0].map(statusAt)).toEqual(['up', 'down', 'up']);
 });

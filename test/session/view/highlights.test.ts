@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { findFailure, highlightText, listEventRows, listHighlights } from '../../../session/view/highlights.ts';
 import { EXPECTING, open, QUIET, viewAt } from '../open.ts';
+import { crashAt, recordingOf, replaying, stopAt } from '../recorded.ts';
 
 const textsAt = (scenario: string, seconds: number) => {
   const view = viewAt(scenario, seconds);
@@ -41,4 +42,13 @@ test('the Events panel lists a reaction above its fault, once, and only after it
   };
   const both = [expect.stringMatching(/^greeter-2: is restarted\D*$/), 'crash greeter-2'];
   expect([9, 2, 4].map(rowsAt)).toEqual([both, ['crash greeter-2'], both]);
+});
+
+test('at a bookmark, the change that follows it at the same event is not listed yet', () => {
+  const cues = [stopAt(8, 1.5, { title: 'Before' }), crashAt(8, 1.5, 'greeter-0'), stopAt(8, 1.5, { title: 'After' })];
+  const { act, goTo } = replaying(recordingOf(cues, { event: 8, us: 1.5e6 }));
+  goTo(9);
+  const listsCrash = (index: number) =>
+    listHighlights(act({ kind: 'goToBookmark', index }).view).some(({ kind }) => kind === 'fault');
+  expect([0, 1].map(listsCrash)).toEqual([false, true]);
 });

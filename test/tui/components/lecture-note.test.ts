@@ -41,6 +41,16 @@ test('q warns once if the recording lacks a branch', () => {
   expect(dashboard.ui.isQuitting).toBe(true);
 });
 
+test('t stays at the question while the teacher is in the lecture', () => {
+  const live = openTour('demo/chord');
+  live.play('x', 'c', ...keysOf('52'), 'enter', 'b', ...keysOf('Vote | | Who notices?'), 'enter');
+  const recording = live.session.recordings.lectureSoFar();
+  const { play, screen } = openTour('demo/chord', recording.overrides, { recordings: playing(recording) });
+  play('space');
+  play('t');
+  expect(screen()).toContain('Who notices?');
+});
+
 test("a presenter's remote leaves a question and returns to it", () => {
   const live = openTour('demo/chord');
   live.play('b', ...keysOf('Vote | | Who notices?'), 'enter', 'x', 'c', ...keysOf('52'), 'enter');

@@ -39,7 +39,7 @@ export function StopForm({ page, draft, stop, children }: FormProps) {
   const { timeUs, look } = stop.place;
   const others = stop.hide.filter((part) => !SPOILERS.includes(part));
   // This is only a warning, because an earlier step may show the same numbers.
-  const hidesNumbers = Boolean(stop.answer?.draw.trim()) && !/\{\w+\}/.test(stop.ask);
+  const hidesNumbers = Boolean(stop.answer?.draw.trim() && stop.ask.trim()) && !/\{\w+\}/.test(stop.ask);
   return (
     <form
       ref={form}

@@ -28,6 +28,15 @@ test('each task has its students in order, and only the columns that it needs', 
   expect(rings.rows.map(({ submission }) => submission.name)).toEqual(['ana', 'Émile', 'Zoe']);
 });
 
+test('two lessons with one title and different questions have a table each', () => {
+  const other = row('Ben', { answers: [{ ...answer('first try', 'green'), question: 'Why?' }] });
+  const tables = gradesByTask([ROWS[0], other]);
+  expect(tables.map(({ questions, rows }) => [questions[0].text, rows.length])).toEqual([
+    ['Which?', 1],
+    ['Why?', 1],
+  ]);
+});
+
 test('the summary counts first choices, and those who reached the goal', () => {
   expect(gradesByTask(ROWS)[1]).toMatchObject({
     questions: [{ text: 'Which?', choices: CHOICES.map((choice) => ({ ...choice, count: 1 })), unanswered: 1 }],
