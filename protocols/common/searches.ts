@@ -1,13 +1,5 @@
 /** How the judges of supernodes and superpeers rate searches. */
-import type {
-  Address,
-  Judgement,
-  Observation,
-  OperationId,
-  OperationRecord,
-  ProtocolTypes,
-  World,
-} from '../../sim/protocol.ts';
+import type { Address, Judgement, Observation, OperationId, ProtocolTypes, World } from '../../sim/protocol.ts';
 import { countSearchResult, NO_INCIDENTS } from './incidents.ts';
 import { EMPTY_TIMELINE } from './timeline.ts';
 import { get, remove, set, type Trie } from './trie.ts';
@@ -65,13 +57,25 @@ export function recordSearchResult<J extends SearchJudgeState>(
   });
 }
 
-/** Counts the result of a search that no note has announced, such as one from the cache of a modification. */
-export function observeResult<J extends SearchJudgeState>(
+/**
+ * Counts what a client got from a search, if the protocol's note has not said so. A modification
+ * may answer from a cache, without a note, or search for another item than the client asked for.
+ * @param judgements one for each item of the search.
+ */
+export function recordUnnotedResult<J extends SearchJudgeState>(
   judgeState: J,
-  { id, judgement }: Pick<OperationRecord, 'id' | 'judgement'>,
+  id: OperationId,
+  judgements: readonly Judgement[],
 ): J {
-  const isUncounted = judgement !== null && get(judgeState.began, id) !== undefined;
-  return isUncounted ? countSearchResult(judgeState, judgement) : judgeState;
+  const counted = judgements.reduce(countSearchResult, judgeState);
+  if (counted === judgeState || get(judgeState.began, id) !== undefined) return counted;
+  // The note may have counted this result already. That is not so if there is no incident yet.
+  const { wrong, falseNegatives } = judgeState;
+  return {
+    ...judgeState,
+    wrong: wrong.count > 0 ? wrong : counted.wrong,
+    falseNegatives: falseNegatives.count > 0 ? falseNegatives : counted.falseNegatives,
+  };
 }
 
 export const CORRECT: Judgement = { verdict: 'correct' };
