@@ -103,9 +103,11 @@ guarantee('a search reaches exactly the superpeers within its TTL', {
     redundancy: fc.constantFrom(1, 1, 2),
     forward: fc.constantFrom('sequential', 'parallel'),
     script: draw.during(1, 2, draw.operation('search', draw.member), 16),
-    times: draw.anyOf('searchTimeout: 10s, searchDeadline: 1m'),
+    isPatient: fc.boolean(),
   }),
-  scenario({ overlay, ttl, redundancy, forward, times, ...drawn }) {
+  scenario({ overlay, ttl, redundancy, forward, isPatient, ...drawn }) {
+    // The default deadline is too short for a deep flood that asks one neighbour after the other.
+    const times = isPatient || (forward === 'sequential' && ttl > 2) ? ['searchTimeout: 10s, searchDeadline: 1m'] : [];
     const topology = JSON.stringify(overlay.map(([a, b]) => [a + 1, b + 1]));
     const flood = `topology: ${topology}, ttl: ${ttl}, redundancy: ${redundancy}, forward: ${forward}`;
     return scenario({ ...drawn, superpeers: 6, config: [flood, 'pingEvery: 1m', ...times], durationS: 20 });
