@@ -85,6 +85,14 @@ test('a NAT passes outgoing connections only, and stalls one whose mapping has e
   expect(behindNat(1)).toEqual([['1225s ETIMEDOUT'], ['0s connect', '10s x']]);
 });
 
+test.each([
+  ['0.16.0', '300s x'],
+  ['0.15.0', '100s x'],
+])('in version %s, a client behind a NAT that only reads gets its last data at %s', (version, last) => {
+  const more = { version, duration: '6m', network: { nat: { nodes: 1, timeout: '2m' } } };
+  expect(runSockets([server([100, 200, 300].map((s) => writeAt(s)).join('')), client()], more)[1].at(-1)).toBe(last);
+});
+
 test("the segments of hosts are no part of a hunt's coverage", () => {
   const observer = new CoverageObserver();
   const simulation = new Simulation(planSockets([server(), client(writeAt(1) + keepAlive)]), { observer });
