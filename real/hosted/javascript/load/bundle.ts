@@ -9,7 +9,7 @@ import { dirname, extname, join, relative } from 'node:path';
 import { ProgramError } from '../../program.ts';
 import type { BundledFile } from '../boundary.ts';
 import { compileWithCache } from './cache.ts';
-import { type Compiled, type ParseError, wrapStatement } from './compile.ts';
+import { type Compiled, hintAtSyntax, type ParseError, wrapStatement } from './compile.ts';
 import { isInModulePackage, isInPackage, resolveFile } from './resolve.ts';
 
 export interface Bundle {
@@ -86,7 +86,7 @@ function compileOrExplain(text: string, path: string, isLegacy: boolean): Compil
     if (loc === undefined) throw error;
     const reason = `syntax error: ${message.replace(/ \(\d+:\d+\)$/, '')}`;
     if (isInPackage(path)) return failLater(reason);
-    throw new ProgramError(`${formatPath(path)}:${loc.line}:${loc.column}: ${reason}`);
+    throw new ProgramError(`${formatPath(path)}:${loc.line}:${loc.column}: ${reason}${hintAtSyntax(text, loc.line)}`);
   }
 }
 

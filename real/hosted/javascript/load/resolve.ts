@@ -24,7 +24,8 @@ export function resolveFile(specifier: string, importer: string, kind: ImportKin
   if (asInNode !== null && !asInNode.endsWith('.json')) return asInNode;
   try {
     const url = pathToFileURL(importer).href;
-    const meant = isInPackage(importer) ? null : resolveTypeScriptImport(specifier, url, isLegacy);
+    const isSource = !isInPackage(importer) || (!isLegacy && /\.[cm]?ts$/.test(importer));
+    const meant = isSource ? resolveTypeScriptImport(specifier, url, isLegacy) : null;
     if (meant !== null) return realpathSync(fileURLToPath(meant));
     // `require` does not find a package that has only ES modules, so it comes last.
     return resolveByManifest(specifier, importer, kind, isLegacy) ?? resolveAsRequire(specifier, importer);

@@ -1,0 +1,1 @@
+exports.periodMs = 250;

@@ -1,0 +1,1 @@
+export const periodMs: number = 500;

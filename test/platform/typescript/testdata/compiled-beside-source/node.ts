@@ -1,0 +1,5 @@
+import { periodMs } from './library/index.js';
+
+export default function start() {
+  setInterval(() => {}, periodMs);
+}

@@ -1,0 +1,4 @@
+export class Limits {}
+export namespace Limits {
+  export const periodUs = 3e6;
+}
