@@ -45,6 +45,7 @@ async function bundled(contents: string): Promise<string> {
     bundle: true,
     write: false,
     jsx: 'automatic',
+    loader: { '.yaml': 'text' },
     define: { 'process.env.NODE_ENV': '"production"' },
   });
   return outputFiles[0].text;
