@@ -14,8 +14,10 @@ import {
 import type { Panel, PanelRow } from '../../sim/tools/study/panels.ts';
 import type { Estimate } from '../../sim/tools/study/statistics.ts';
 import type { Palette } from '../shell/terminal.ts';
-import { type Align, table, widthOf } from '../text/layout.ts';
+import { type Align, paragraph, table, widthOf } from '../text/layout.ts';
 import { PROVISIONAL } from './plot-notes.ts';
+
+const CENSORED = '"runs" counts those in which the time ended; "never" means not within the run.';
 
 /** The mean of each cell with its interval, and what is published. */
 export function panelLines(
@@ -50,7 +52,8 @@ export function panelLines(
   const drawn = lines.map((line, index) =>
     index === 0 ? line : [...line, drawInterval(rows[index - 1], scale, axis)],
   );
-  return [palette.heading(heading(name, scale)), ...table(drawn, aligns, 2, width)];
+  const notes = rows.some(({ estimate }) => (estimate?.unended ?? 0) > 0) ? paragraph(CENSORED, 2, width) : [];
+  return [palette.heading(heading(name, scale)), ...table(drawn, aligns, 2, width), ...notes.map(palette.dim)];
 }
 
 /** The rows that a terminal shows of each cell. A histogram has few bins, and needs them all. */
