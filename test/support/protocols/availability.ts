@@ -39,7 +39,7 @@ export function recoversWithDefaults<P extends ProtocolTypes, J>(
   guarantee('the default network recovers from a fault at its start', {
     system,
     numRuns: 2,
-    describedMayPass: 'the test of small networks has the same check',
+    describedMayPass: 'it tests the size and the settings; the tests of small networks tell the variants apart',
     cases: fc.noBias(
       fc.record({
         seed: fc.nat(999),
