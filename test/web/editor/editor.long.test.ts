@@ -47,9 +47,8 @@ async function replaceText(text: string): Promise<void> {
   await page.keyboard.insertText(text);
 }
 /** Pauses before Enter, as a person does: the editor ignores Enter for a list that has only just opened. */
-async function typeLine(text: string): Promise<void> {
-  await page.keyboard.type(text);
-  if (text !== '') await page.waitForTimeout(400);
+async function endLine(): Promise<void> {
+  await page.waitForTimeout(200);
   await page.keyboard.press('Enter');
 }
 async function save(): Promise<string> {
@@ -190,12 +189,18 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
 
   it.each([
     ['rpcTimeout: 5s', 'rpcTimeout: 5s'],
-    ['lookup: recursive', 'lookup: recursive'],
-    ['lookup: recur', 'lookup: recursive'],
+    ['routing: recursive', 'routing: recursive'],
+    ['routing: recur', 'routing: recursive'],
     ['stabi', 'stabilize: '],
   ])('makes "%s" into "%s" at Enter', async (typed, line) => {
     await replaceText('system: chord\nconfig:\n  ');
-    await typeLine(typed);
+    await page.keyboard.type(typed);
+    if (!/\d/.test(typed))
+      await page
+        .getByRole('option', { name: /^(recursive|stabilize)/ })
+        .first()
+        .waitFor();
+    await endLine();
     expect(await textOfLine(3)).toBe(`  ${line}`);
     expect(await page.locator('.cm-line').count()).toBe(typed === line ? 4 : 3);
   });
@@ -208,7 +213,8 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
       for (const line of starter.trimEnd().split('\n')) {
         // The line replaces the indentation that the editor has proposed.
         await page.keyboard.press('Shift+Home');
-        await typeLine(line.replace(/ +#.*|^#.*/, ''));
+        await page.keyboard.type(isFull ? line : line.replace(/ *#.*/, ''));
+        await endLine();
       }
       expect(fingerprintOf(await save())).toBe(fingerprintOf(starter));
     },
@@ -218,6 +224,7 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
   it('saves the seed and the traits that were switched', async () => {
     const text = 'system: supernode\nvariant: described\nduration: 20s\nworkload: { find: { rate: 2/s } }\n';
     await replaceText(text);
+    await page.getByText('Traits of the protocol').click();
     await page.getByLabel('answersEchoId').check();
     await page.getByLabel('Seed').fill('7');
     expect(loadText(await save()).plan).toMatchObject({ seed: '7', written: { traits: { answersEchoId: true } } });

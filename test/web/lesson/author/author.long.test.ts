@@ -112,6 +112,20 @@ describe.skipIf(executablePath === undefined)('an author', () => {
     expect(out).toMatch(/Before the crash.*The ring has healed/s);
   });
 
+  it('is warned while a typed question shows none of its drawn numbers', async () => {
+    const tab = await newTab(browser);
+    const { page } = tab;
+    await open(tab, await written(`${COURSE}/lookup.yaml`, folder));
+    await page.locator('button', { hasText: 'Add a step here' }).first().dispatchEvent('click');
+    const question = page.getByLabel('Question', { exact: true });
+    await question.fill('Which node owns key 50?');
+    await page.getByLabel('Students type the answer').dispatchEvent('click');
+    const warning = page.getByRole('alert').filter({ hasText: 'in braces' });
+    await warning.waitFor();
+    await question.fill('Which node owns key {key}?');
+    await warning.waitFor({ state: 'detached' });
+  });
+
   it("has most of a projector's height for the form, and no button covers the field with the focus", async () => {
     const tab = await newTab(browser, { viewport: { width: 1280, height: 720 } });
     const { page } = tab;
