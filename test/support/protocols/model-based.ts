@@ -13,6 +13,8 @@ import { planFrom } from './scenarios.ts';
 export const CASE_FACTOR = Number(process.env.PEERSCOPE_CASES ?? 1);
 if (!(CASE_FACTOR > 0)) throw new Error('PEERSCOPE_CASES must be a positive number');
 
+const MAX_MORE_SEEDS = 3;
+
 /** An operation with its times and its outcome, which is null if the client got no response. */
 export interface Call<P extends ProtocolTypes> extends OperationRecord<P> {
   /** The name of the process that the client asked. */
@@ -54,7 +56,12 @@ export function guarantee<P extends ProtocolTypes, J, Case>(name: string, parts:
     const property = fc.property(cases, (drawn) => {
       check(observe(system, withVersion(scenario(drawn)), seen), drawn);
     });
-    const result = fc.check(property, { numRuns, endOnFailure: process.env.PEERSCOPE_SHRINK === '0' });
+    const options = { numRuns, endOnFailure: process.env.PEERSCOPE_SHRINK === '0' };
+    const listMissing = () => sometimes.filter((situation) => !seen.has(situation));
+    let result = fc.check(property, options);
+    // A new seed may miss a rare situation by chance. Then the following seeds draw more cases.
+    for (let more = 0; more < MAX_MORE_SEEDS && !result.failed && listMissing().length > 0; more++)
+      result = fc.check(property, { ...options, seed: result.seed + 1 });
     if (result.counterexample !== null) {
       const file = formatScenario(`system: ${system.name}, ${withVersion(scenario(result.counterexample[0]))}`);
       const origin = `Case ${result.numRuns} of PEERSCOPE_SEED=${result.seed} failed.`;
@@ -62,8 +69,7 @@ export function guarantee<P extends ProtocolTypes, J, Case>(name: string, parts:
       throw new Error(`${origin} ${hint}\n\n${file}`, { cause: result.errorInstance });
     }
     if (result.failed) throw new Error(fc.defaultReportMessage(result));
-    const missing = sometimes.filter((situation) => !seen.has(situation));
-    expect(missing, 'situations that no case reached').toEqual([]);
+    expect(listMissing(), 'situations that no case reached').toEqual([]);
     if (!seen.has(FLAWED) && parts.describedMayPass === undefined) expectFlawIsFound(parts);
     task.meta.seen = [...seen];
   });
