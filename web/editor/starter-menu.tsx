@@ -12,7 +12,7 @@ const STARTERS = { chord, supernode, superpeer, news, gossip };
 export function StarterMenu({ onOpen }: { readonly onOpen: (file: File) => void }) {
   const files = Object.entries(STARTERS).map(([system, text]) => ({ name: `${system}.yaml`, text }));
   return (
-    <Menu name={t('New')}>
+    <Menu name={t('New')} className="starters">
       {files.map(({ name, text }) => (
         <button
           key={name}
