@@ -83,7 +83,7 @@ test.each([
   ['churn.sessions.downtime: 7s', 'churn'],
   ['participants.p.count: 6', 'nodes or files'],
   ['participants.p.files: [f1]', 'files'],
-  ['config: {}', 'also ask for 100 files that no participant has'],
+  ['config.catalogue: 100', 'also ask for 100 files that no participant has'],
   ['config.catalogue: 9, participants.p.files: 1', 'generates its own'],
   ['workload.search.rate: 3/s', 'request rates'],
   ['faults: { at: 1s, crash: p-1 }', 'faults'],

@@ -9,6 +9,9 @@ const manual = ['README.md', ...pages.map((page) => `docs/${page}`)]
   .join('\n');
 const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)];
 
+/** The manual's copies of starter files, each with the scenario that it was copied from. */
+const copies = new Map(all(manual, /new (\S+) --starter (\w+)/g).map(([, file, system]) => [file, `start/${system}`]));
+
 /** The arguments of a run for each level. Files in `out/` come from other commands, and `bench/` is too large. */
 const runs = all(
   manual,
@@ -18,7 +21,9 @@ const runs = all(
   const levels = all(options, /--vary "?(\S+)=([^\s"]+)/g).flatMap(([, path, values]) =>
     values.split(',').map((value) => ['--set', `${path}=${value}`]),
   );
-  return (levels.length === 0 ? [[]] : levels).map((level) => [scenario, ...set, ...level].join(' '));
+  return (levels.length === 0 ? [[]] : levels).map((level) =>
+    [copies.get(scenario) ?? scenario, ...set, ...level].join(' '),
+  );
 });
 
 test('the manual has such commands', () => expect(runs.length).toBeGreaterThan(20));

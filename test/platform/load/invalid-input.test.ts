@@ -54,7 +54,7 @@ describe('errors from a system have a place in the scenario', () => {
     [
       'a setting that is named in the midst of a sentence',
       `${SUPERNODE}config:\n  healthTimeout: 9s\n`,
-      '4:18: config.healthTimeout: must be less than healthEvery: a check must end before the next one is sent',
+      '4:18: config.healthTimeout: 9s must be less than healthEvery (5s), because a check must end before the next one is sent',
     ],
   ])('%s', async (name, text, message) => {
     const file = written('refused.yaml', text);

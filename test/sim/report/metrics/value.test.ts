@@ -41,6 +41,7 @@ const numbers: RunStatistics = {
     operations: Object.fromEntries(['finds', 'finds of many', 'lists'].map((plural) => [plural, { plural }])),
     judge: { verdicts: { correct: { good: true }, stale: { good: false } } },
     metrics: {},
+    properties: {},
   },
   operations: [
     operations('finds', { correct: 6, stale: 1, aborted: 1 }, [10, 20, 30]),
