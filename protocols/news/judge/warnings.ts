@@ -25,9 +25,10 @@ function findUnstartedPair({ world, lastDisturbanceUs }: Run): Symptom[] {
 function findIdleStandby({ world }: Run): Symptom[] {
   const { databases, traits, takeoverAfterUs } = world.config;
   const [primary, standby] = databases.map(({ name }) => world.named(name));
+  if (traits.promotesStandby || !primary || standby?.status !== 'up') return [];
   // Without the arbiter, the trait would not help.
   const arbiter = allProcesses(world).find(({ state, status }) => status === 'up' && state.role === 'arbiter');
-  if (traits.promotesStandby || !primary || standby?.status !== 'up' || !arbiter) return [];
+  if (arbiter === undefined) return [];
   const isCutOff =
     !world.reachable(primary.address, standby.address) &&
     !world.reachable(primary.address, arbiter.address) &&
