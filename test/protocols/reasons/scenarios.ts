@@ -82,7 +82,7 @@ const SPACES: Readonly<Record<string, Space>> = {
     },
     traits: ['answersEchoId', 'retriesQueries', 'verifiesLocations', 'reregisters', 'failsOver', 'keepsAllLocations'],
     workload: { find: 4, search: 2, addResource: 0.2, removeResource: 0.2 },
-    properties: ['indexes accurate', 'no wrong location'],
+    properties: ['indexes accurate', 'no wrong location', 'no false negative'],
   },
   superpeer: {
     variants: ['described', 'hardened'],

@@ -5,6 +5,7 @@ import { CauseSearch } from '../../../../sim/tools/why/causes.ts';
 import { causeSentence, noCauseSentence } from '../../../../sim/tools/why/conditions.ts';
 import { openingSentences, sentence } from '../../../../sim/tools/why/sentences.ts';
 import { inLine } from '../../../support/lines-of.ts';
+import { ask, clerksPlan, script } from '../../../support/systems/clerks.ts';
 import { planWith, runnerFor } from './relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
@@ -74,4 +75,17 @@ test.each([
   [3, 'with all 4 sets'],
 ])('a failure that recurs by itself with %s sets of other delays says "%s"', (count, text) => {
   expect(noCauseSentence(count).text).toContain(text);
+});
+
+test.each([
+  [['correct'], ['operation 0']],
+  [['wrong', 'correct'], ['operation 0']],
+  [['wrong', 'stale'], []],
+])('a violation has the reason of a result of its instant only if it is clear which: %j', (verdicts, sentences) => {
+  const plan = clerksPlan(`expect: { closed: always }\n${script(...verdicts.map((each) => ask('1s', '1s', each)))}`);
+  const explain = ({ id }) => ({ sentences: [`operation ${id}`], processes: [] });
+  const run = new Simulation({ ...plan, system: { ...plan.system, explain } });
+  run.runUntil(2_000_000);
+  const question = { kind: 'property', name: 'closed', state: 'violated', us: run.nowUs, event: run.events } as const;
+  expect(openingSentences(question, run).reason.sentences).toEqual(sentences);
 });
