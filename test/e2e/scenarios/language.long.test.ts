@@ -76,6 +76,7 @@ const SCENARIOS: readonly Json[] = [
   { faults: { every: '2s', crash: 'any 20%' } },
   { churn: { nodes: 'any 2', crashes: '2/s' } },
   { faults: { 'after-event': 100, crash: 'n1' } },
+  { faults: { 'after-event': 100, at: '3s', 'keep-time': true, crash: 'n1' } },
   { faults: { at, crash: { nodes: 'n1', restart: 'after 1s' } } },
   { system: 'news', faults: { at, crash: { nodes: 'database', guard: true } } },
   { system: 'news', faults: { at, leave: { nodes: 'database', guard: true } } },
