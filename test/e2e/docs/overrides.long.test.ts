@@ -12,10 +12,13 @@ const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)];
 /** The manual's copies of starter files, each with the scenario that it was copied from. */
 const copies = new Map(all(manual, /new (\S+) --starter (\w+)/g).map(([, file, system]) => [file, `start/${system}`]));
 
-/** The arguments of a run for each level. Files in `out/` come from other commands, and `bench/` is too large. */
+/**
+ * The arguments of a run for each level. Files in `out/` come from other commands, and `bench/` is too large.
+ * The tests of the lectures run the commands with `replay`.
+ */
 const runs = all(
   manual,
-  /\.\/peerscope (?:diff |hunt |study |why )?(?!out\/|bench\/)(\S+)(.* --(?:set|vary) [^`#\n]*)/g,
+  /\.\/peerscope (?:diff |hunt |study |why )?(?!out\/|bench\/|replay )(\S+)(.* --(?:set|vary) [^`#\n]*)/g,
 ).flatMap(([, scenario, options]) => {
   const set = all(options, /--(?:set|systems) (?:"[^"]*"|\S+)/g).map(([option]) => option);
   const levels = all(options, /--vary "?(\S+)=([^\s"]+)/g).flatMap(([, path, values]) =>
