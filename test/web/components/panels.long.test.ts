@@ -303,10 +303,11 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       first: [{ timeUs: 2.5e6, text: 'n3 answers' }, null],
       numbers: [{ name: 'live', values: ['4', '3'] }],
       numbersAtUs: 3e6,
+      chance: ['churn'],
     };
     const alerts = [
       { kind: 'difference', difference },
-      { kind: 'difference', difference: { ...difference, first: null, numbers: [] } },
+      { kind: 'difference', difference: { ...difference, first: null, numbers: [], chance: [] } },
       { kind: 'divergence', lines: ['one', 'two'] },
       { kind: 'violation', lines: [] },
     ];

@@ -78,7 +78,7 @@ test('a mistake elsewhere in the scenario names the cell that causes it', () => 
   expect(texts.map(firstLine)).toMatchInlineSnapshot(`
     [
       "study.yaml:2:1: faults.crash: found "greeter-1" with nodes=1 and seed=4, expected the name of a process, host or role of this run, such as greeter-0",
-      "study.yaml:4:20: nodes: more than 1000 cannot all know each other",
+      "study.yaml:4:20: nodes: more than 1000 cannot all know each other (in the cell nodes=1001)",
       "study.yaml:2:1: faults.crash: found "greeter-1", expected the name of a process, host or role of this run, such as greeter-0",
       "study.yaml:4:1: measure.from: found "9s", expected a time before the end of the run, which is 3s",
       "study.yaml:2:1: faults.at: found "1s" with duration=500ms, expected a time before the end of the run, which is 500ms",
