@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module';
 import { basename } from 'node:path';
 
-export { resolveTypeScriptImport } from '../../real/hosted/javascript/load/typescript-paths.ts';
+export { resolveAsFile, resolveTypeScriptImport } from '../../real/hosted/javascript/load/typescript-paths.ts';
 
 /** In the bundle, this file is part of another one, and all modules of Peerscope lie beside it. */
 const isBundled = !basename(import.meta.url).startsWith('resolve.');

@@ -9,6 +9,8 @@ import { isCorrected, type Versioned } from '../../../sim/contract/corrections.t
 import type { Program } from '../program.ts';
 import type { Setup } from './boundary.ts';
 import { type Bundle, bundleFiles } from './load/bundle.ts';
+import { LEGACY_RESOLVER } from './load/legacy.ts';
+import { RESOLVER, type Resolver } from './load/resolve.ts';
 import { refuseNativeAddons } from './native-addon.ts';
 import { startRealm } from './realm.ts';
 import { startThread } from './thread.ts';
@@ -36,18 +38,18 @@ export function loadScript(file: string, args: readonly string[] = [], options: 
 }
 
 function defineProgram(file: string, setup: Setup, options: ScriptOptions): Program {
-  const [today, legacy] = [false, true].map((isLegacy) => bundleProgram(file, setup, options, isLegacy));
+  const [today, legacy] = [RESOLVER, LEGACY_RESOLVER].map((resolver) => bundleProgram(file, setup, options, resolver));
   const atVersion = (version: Versioned) => (isCorrected(version, 'importsResolveAsInNode') ? today : legacy);
   return Object.assign(today, { atVersion });
 }
 
 /** The files are read on first use: a command may load a system and never run it. */
-function bundleProgram(file: string, setup: Setup, options: ScriptOptions, isLegacy: boolean): Program {
+function bundleProgram(file: string, setup: Setup, options: ScriptOptions, resolver: Resolver): Program {
   const { name = basename(file), identity } = options;
   let bundle: Bundle | undefined;
   let hash: string | undefined;
   const getBundle = () => {
-    bundle ??= bundleFiles(file, isLegacy);
+    bundle ??= bundleFiles(file, resolver);
     return bundle;
   };
   return {

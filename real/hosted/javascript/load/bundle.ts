@@ -10,7 +10,7 @@ import { ProgramError } from '../../program.ts';
 import type { BundledFile } from '../boundary.ts';
 import { compileWithCache } from './cache.ts';
 import { type Compiled, hintAtSyntax, type ParseError, wrapStatement } from './compile.ts';
-import { isInModulePackage, isInPackage, resolveFile } from './resolve.ts';
+import { isInPackage, type Resolver } from './resolve.ts';
 
 export interface Bundle {
   /** The main file is the first. */
@@ -26,11 +26,8 @@ const formatPath = (path: string) => relative(process.env.INIT_CWD ?? '.', path)
 
 const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
-/**
- * @param isLegacy whether to resolve imports as before the correction `importsResolveAsInNode`.
- * @throws ProgramError for a syntax error or a missing import in the user's own files.
- */
-export function bundleFiles(main: string, isLegacy: boolean): Bundle {
+/** @throws ProgramError for a syntax error or a missing import in the user's own files. */
+export function bundleFiles(main: string, resolver: Resolver): Bundle {
   if (!isFile(main)) throw new ProgramError(`${formatPath(main)}: there is no such file`);
   const paths = [realpathSync(main)];
   const files: BundledFile[] = [];
@@ -39,9 +36,9 @@ export function bundleFiles(main: string, isLegacy: boolean): Bundle {
   // The list grows while the loop runs.
   for (const path of paths) {
     const text = readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
-    const { code, syntax, dependencies } = compileOrExplain(text, path, isLegacy);
+    const { code, syntax, dependencies } = compileOrExplain(text, path, resolver);
     const [name, assets] = [nameFile(path, paths[0]), readAssets(text, path)];
-    const { targets, indices } = resolveAll(dependencies, path, findIndex, isLegacy);
+    const { targets, indices } = resolveAll(dependencies, path, findIndex, resolver);
     files.push({ name, code, syntax, targets, assets });
     hash.update(JSON.stringify([name, text, indices]));
     for (const bytes of Object.values(assets)) hash.update(bytes);
@@ -75,12 +72,12 @@ function readAssets(text: string, path: string): BundledFile['assets'] {
 }
 
 /** A package may have files that it never loads, so a fault in one of them waits until then. */
-function compileOrExplain(text: string, path: string, isLegacy: boolean): Compiled {
+function compileOrExplain(text: string, path: string, { isInModulePackage }: Resolver): Compiled {
   const failLater = (message: string) => wrapStatement(`throw new Error(${JSON.stringify(message)})`);
   if (path.endsWith('.node'))
     return failLater(`a native addon${namePackage(path)} cannot run in a simulation: use a package in JavaScript`);
   try {
-    return compileWithCache({ text, extension: extname(path), isInModulePackage: isInModulePackage(path, isLegacy) });
+    return compileWithCache({ text, extension: extname(path), isInModulePackage: isInModulePackage(path) });
   } catch (error) {
     const { message, loc } = error as ParseError;
     if (loc === undefined) throw error;
@@ -95,12 +92,12 @@ function resolveAll(
   dependencies: Compiled['dependencies'],
   path: string,
   findIndex: (path: string) => number,
-  isLegacy: boolean,
+  { resolveFile }: Resolver,
 ) {
   const targets = { import: new Map<string, number | string>(), require: new Map<string, number | string>() };
   const indices: Record<string, number> = {};
   for (const { specifier, kind, line, isEager } of dependencies) {
-    const found = resolveFile(specifier, path, kind, isLegacy);
+    const found = resolveFile(specifier, path, kind);
     if (found === null && isEager && !isInPackage(path)) {
       const hint = /^[./#]/.test(specifier) ? '' : '\n  hint: install its package with npm';
       throw new ProgramError(`${formatPath(path)}:${line}: cannot find "${specifier}"${hint}`);

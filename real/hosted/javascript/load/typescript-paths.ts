@@ -7,14 +7,15 @@ import { createPathsMatcher, findTsconfig, type PathsMatcher, parseTsconfig } fr
 /** Matches `.`, `..` and `./ring/`, which name a folder even if there is a file `ring.ts` beside it. */
 const FOLDER = /^\.(?:\.?|.*\/\.{0,2})$/;
 
-/**
- * The file that an import means, if Node would not find it so: `./ring`, `./ring.js`, `@/ring`.
- * @param isLegacy whether to resolve as Peerscope 0.15 did, which had no rule for folders.
- */
-export function resolveTypeScriptImport(specifier: string, importer: string, isLegacy = false): string | null {
+/** The file that an import means, if Node would not find it so: `./ring`, `./ring.js`, `@/ring`. */
+export function resolveTypeScriptImport(specifier: string, importer: string): string | null {
+  const index = FOLDER.test(specifier) ? resolveAsFile(`${specifier}/index.ts`, importer) : null;
+  return index ?? resolveAsFile(specifier, importer);
+}
+
+/** The same, but a file comes before a folder of its name. */
+export function resolveAsFile(specifier: string, importer: string): string | null {
   const from = dirname(fileURLToPath(importer));
-  const index = !isLegacy && FOLDER.test(specifier) ? findModuleFile(resolve(from, specifier, 'index.ts')) : null;
-  if (index !== null) return index;
   if (/^(?:\.{0,2}\/|file:)/.test(specifier)) {
     return findModuleFile(specifier.startsWith('file:') ? fileURLToPath(specifier) : resolve(from, specifier));
   }
