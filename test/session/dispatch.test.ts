@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type SessionAction, toRefusal } from '../../session/action.ts';
 import { TRUNK } from '../../session/playback/timeline.ts';
 import { loadText } from '../support/load-text.ts';
+import { isLong } from '../support/long.ts';
 import { diskWith } from '../support/ui/memory-disk.ts';
 import { BEATS, bookmark, crashOf, GREETINGS, glance, open, QUIET } from './open.ts';
 
@@ -15,6 +16,20 @@ const greet = (peer: string): SessionAction => ({
   peer,
   operation: 'greet',
   arguments: { target: 0 },
+});
+
+it.runIf(isLong).each([
+  ['0.16.0', 1],
+  ['0.15.0', 10],
+])('after 4,500 operations, the search for a wrong result under a key script of %s ends at %i s', (version, second) => {
+  const failing = 'script: [{ at: 1s, crash: greeter-2 }, { at: 1s, greet: { node: greeter-0, target: 2 } }]';
+  const busy = 'workload: { greet: { rate: 900/s, from: 2s, until: 7s, by: greeter-0, target: 1 } }';
+  const { session, clock, act, state } = open(`${QUIET}${failing}\n${busy}\n`, { script: { version } });
+  for (const action of [{ kind: 'goTo', timeUs: 10e6 }, { kind: 'goToEvent', event: 0 }, marker(1, 'wrong')] as const) {
+    act(action);
+    clock.passUntil(() => !session.driver.isBusy);
+  }
+  expect(Math.floor(state().view.nowUs / 1e6)).toBe(second);
 });
 
 describe('a run that plays', () => {

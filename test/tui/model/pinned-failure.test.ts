@@ -78,3 +78,15 @@ test.each([
     expect(run.screen().includes('Why did "greetings in vain')).toBe(hasFailed);
   },
 );
+
+test.each([
+  ['0.16.0', 'the missed bound, at the end', 10],
+  ['0.15.0', 'the latest wrong result', 4],
+])('after the selected message has arrived, y in a key script of %s explains %s', (version, _, second) => {
+  const text = `${SCENARIO}expect: { greetings correct: { at least: 90% } }`;
+  const { press, view, dashboard } = openScenario(text, { size: SMALL, isScripted: true, script: { version } });
+  press(...at('6.05s'), 'm', 'end');
+  expect(dashboard.ui.message).not.toBeNull();
+  press('y');
+  expect(Math.floor(view().nowUs / 1e6)).toBe(second);
+});
