@@ -11,13 +11,6 @@ export function formatClock(us: number, decimals = 1): string {
     : `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}:${rest}`;
 }
 
-/** The inverse of `formatClock`; null for any other text. */
-export function parseClock(text: string): number | null {
-  const [, hours = '0', minutes, seconds] = /^(?:(\d+):)?(\d+):(\d\d(?:\.\d+)?)$/.exec(text) ?? [];
-  if (minutes === undefined || seconds === undefined) return null;
-  return Math.round((Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds)) * 1e6);
-}
-
 /** The name of a system as a heading: `Chord`. One such as `dns-plans` stays as it is written. */
 export function formatSystem(name: string): string {
   return /^\p{L}+$/u.test(name) ? capitalize(name) : name;

@@ -5,10 +5,10 @@
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { RunData } from '../session/run-data.ts';
+import { parseClock } from '../sim/base/time.ts';
 import { OpenFilePage } from './components/files.tsx';
 import { Page } from './components/page.tsx';
 import { followTheme } from './components/theme.tsx';
-import { parseClock } from './format.ts';
 import { isEmbedded, site, version } from './hosting.ts';
 import { drawInLanguage } from './language/choice.ts';
 import { t } from './language/t.ts';

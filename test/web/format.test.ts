@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fileName, formatClock, formatSystem, parseClock } from '../../web/format.ts';
+import { fileName, formatClock, formatSystem } from '../../web/format.ts';
 
 describe('a time', () => {
   it.each([
@@ -14,15 +14,6 @@ describe('a time', () => {
   ])('of %d s with %i decimals is %s', (seconds, decimals, text) =>
     expect(formatClock(seconds * 1e6, decimals)).toBe(text),
   );
-
-  it.each([
-    ['2:03:04.5', 7_384_500_000],
-    ['1:43', 103e6],
-    ['1:43.645', 103_645_000],
-    ['1:43x', null],
-    ['1:4', null],
-    ['43', null],
-  ])('is read from %s', (text, us) => expect(parseClock(text)).toBe(us));
 });
 
 it('a saved file has the name of the scenario and the event', () => {
