@@ -39,13 +39,16 @@ export async function loadChangedRun(file: string, changes: readonly string[], c
 /** For a scenario that runs with other settings or seeds than those of its file. */
 export function warnOfEventNumbers(file: string, { actions }: Plan, { warn }: LoadContext): void {
   const saved = actions.filter(({ afterEvent, atUs }) => afterEvent !== null && atUs > 0);
-  const moving = saved.find(({ keepsTime }) => !keepsTime);
+  // Injections happen in the order of their event numbers, so one that waits delays the later ones.
+  const waiting = actions.flatMap(({ afterEvent, keepsTime }) => (afterEvent === null || keepsTime ? [] : afterEvent));
+  const late = saved.find(({ afterEvent }) => waiting.some((event) => event <= Number(afterEvent)));
   const numbered = saved.find(({ action }) => namesEvent(action));
   const say = (text: string) => warn?.(`warning: ${escapeLine(`${file}: with other settings or seeds, ${text}`)}\n`);
   if (numbered !== undefined) say(`"${numbered.label}" may hit another event, or none`);
-  if (moving === undefined) return;
-  say(`"${moving.label}" waits for its "after-event", so it may happen after its "at", or never`);
-  warn?.('  hint: add "keep-time: true" to each such entry\n');
+  if (late === undefined) return;
+  const awaited = late.keepsTime ? 'the "after-event" of an earlier entry' : 'its "after-event"';
+  say(`"${late.label}" waits for ${awaited}, so it may happen after its "at", or never`);
+  warn?.('  hint: give each entry with "after-event" an "at" and "keep-time: true"\n');
 }
 
 /** Such an action names an event by a number, which means another event in another run. */

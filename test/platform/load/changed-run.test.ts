@@ -81,6 +81,16 @@ describe('a saved branch with slower timers', () => {
     expect(err).toBe('');
   });
 
+  test.each([
+    [150, true],
+    [250, false],
+  ])('after an entry that waits for event %i, it gets a warning: %s', async (event, isWarned) => {
+    const script = `[{ after-event: ${event}, crash: n2 }, { after-event: 200, at: 5s, keep-time: true, crash: n1 }]`;
+    writeFileSync(join(folder, 'mixed.yaml'), `system: chord\nnodes: 6\nduration: 10s\nscript: ${script}\n`);
+    const { err } = await run('mixed.yaml', '--quiet', ...SLOWER);
+    expect(err.includes('"crash n1" waits for the "after-event" of an earlier entry')).toBe(isWarned);
+  });
+
   test.each(['run', 'verify', 'why', 'diff'])('gets a warning from %s if it lacks keep-time', async (command) => {
     save('crash: n1');
     expect((await run(command, 'branch.yaml', ...SLOWER)).err).toMatch(/"crash n1" waits for its "after-event"/);
