@@ -314,6 +314,10 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     for (const alert of alerts)
       await harness.look(alert.kind, 'components/branches ResultDialog', { page: { ...page, alert }, act });
     await harness.pin('branches');
+    const numbers = Array.from({ length: 80 }, (_, row) => ({ name: `metric ${row}`, values: ['4', '3'] }));
+    const long = { kind: 'difference', difference: { ...difference, numbers } };
+    await harness.show('components/branches ResultDialog', { page: { ...page, alert: long }, act });
+    expect((await harness.page.getByText('differ by chance').boundingBox()).y).toBeGreaterThan(0);
     await harness.page.keyboard.press('Escape');
     await soon(async () => expect(await harness.run('calls')).toEqual([['act', { kind: 'dismiss' }]]));
   });
