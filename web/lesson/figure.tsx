@@ -4,6 +4,7 @@
  */
 import { useRef, useState } from 'react';
 import type { Check } from '../../sim/lesson/verdict.ts';
+import { formatCheckStatus } from '../components/check-status.ts';
 import { Messages } from '../components/messages.tsx';
 import { ArrowMarkers, ScreenReaderTable, useElementSize } from '../components/stage.tsx';
 import { formatClock } from '../format.ts';
@@ -91,23 +92,7 @@ function PaneHeading({ pane, label }: { readonly pane: PaneView; readonly label:
 
 function verdictText(check: Check | null): string {
   if (check === null) return t('No expectations in this scenario');
-  const name = `"${tRun(check.name)}"`;
-  switch (check.status) {
-    case 'violated':
-      return `✕ ${t('Violated: {name}', { name })}`;
-    case 'holds':
-      return `✓ ${t('Holds: {name}', { name })}`;
-    case 'holds so far':
-      return `✓ ${t('Holds so far: {name}', { name })}`;
-    case 'symptom':
-      return `✕ ${t('Symptom present: {name}', { name })}`;
-    case 'no symptom':
-      return `✓ ${t('Symptom absent: {name}', { name })}`;
-    case 'different':
-      return t('Not in this run: {name}', { name });
-    case 'undecided':
-      return t('Undecided: {name}', { name });
-  }
+  return formatCheckStatus(check.status, `"${tRun(check.name)}"`);
 }
 
 function countsText({ counts, messages }: PaneView): string {
