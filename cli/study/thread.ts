@@ -1,6 +1,7 @@
 /** The runs of studies, in a thread. */
 
 import { workerData } from 'node:worker_threads';
+import { codeAtVersion, readVersion } from '../../platform/load/legacy-code.ts';
 import { addOwnSystems } from '../../platform/load/own-systems.ts';
 import { systems } from '../../protocols/registry.ts';
 import { keepProgramError } from '../../sim/contract/hosting.ts';
@@ -25,12 +26,20 @@ export interface StudyJob {
 
 const { code } = workerData as WorkerData;
 const all = await addOwnSystems(systems, code);
-/** By the text of the scenario. */
+/** By the text of the scenario, and the overrides of its version. */
 const caches = new Map<string, PlanCache>();
 
-export default function run({ text, task }: StudyJob): RunResult {
-  const plans = caches.get(text) ?? new PlanCache(text, all);
+export default async function run({ text, task }: StudyJob): Promise<RunResult> {
+  const pins = task.set.filter((override) => override.startsWith('version='));
+  const key = [text, ...pins].join('\n');
+  const plans = caches.get(key) ?? new PlanCache(text, await loadSystems(text, pins));
   if (caches.size > MAX_CACHED_SCENARIOS) caches.clear();
-  caches.set(text, plans);
+  caches.set(key, plans);
   return keepProgramError(() => executeTask(task, plans));
+}
+
+/** The user's module loads by the rules of the scenario's version, as in a single run. */
+async function loadSystems(text: string, overrides: readonly string[]) {
+  const pinned = await codeAtVersion(code, await readVersion(text, 'scenario', overrides));
+  return pinned?.isLegacy ? addOwnSystems(systems, pinned) : all;
 }

@@ -83,3 +83,9 @@ describe('a recording of 0.15.0', () => {
     expect(JSON.parse(out).run.events).toBe(4);
   });
 });
+
+test('the runs of a study of 0.15.0 are repeated with unchanged code', async () => {
+  const args = ['verify', 'old-study', '--sample', '1', '--systems', 'system.ts'];
+  const { code, out, err } = await simProcess(args, undefined, '', join(import.meta.dirname, 'testdata/lost-values'));
+  expect(code, out + err).toBe(0);
+});

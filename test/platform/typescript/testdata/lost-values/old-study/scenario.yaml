@@ -1,0 +1,3 @@
+system: own
+nodes: 1
+duration: 10s
