@@ -93,9 +93,9 @@ describe('`verify --sample`', () => {
     writeFolder('out/studies/small', [...strangers, ...forged, { ...ALL[0], code: 'old' }]);
     expect(await command('verify small.yaml --sample 3')).toEqual({
       code: 3,
-      out: `DIFFERENT: seed 1, duration=2s, expect=null, nodes=2
-DIFFERENT: seed 2, duration=2s, expect=null, nodes=2
-DIFFERENT: seed 3, duration=2s, expect=null, nodes=3
+      out: `DIFFERENT: seed 1, duration=2s, nodes=2
+DIFFERENT: seed 2, duration=2s, nodes=2
+DIFFERENT: seed 3, duration=2s, nodes=3
 Not checked: 2 runs of a scenario that is not in the folder, or was edited.
 3 of 8 runs repeated: 3 differences.
 `,

@@ -60,7 +60,7 @@ describe('`verify` with several studies', () => {
     });
     expect(await answerTo('verify good odd --sample 4', { env, systems })).toMatchInlineSnapshot(`
     "1 of 1 run repeated: no difference.
-    DIFFERENT: seed 1, duration=1s, nodes=2, expect=null
+    DIFFERENT: seed 1, duration=1s, nodes=2
     Not checked: 2 runs of code that this version cannot repeat.
     2 of 4 runs repeated: 1 difference.
     [exit 3]"
