@@ -76,9 +76,13 @@ function put(tree: Tree | undefined, [key, ...rest]: readonly string[], value: u
 }
 
 /** Warnings about each `--set` that a factor or another key of the study overrides in all cells. */
-export function describeIgnoredOptions({ set = [] }: StudyOverrides, { cells }: Study): readonly string[] {
+export function describeIgnoredOptions(
+  { set = [] }: StudyOverrides,
+  { cells, sourcesOfMeasures }: Study,
+): readonly string[] {
   return set
     .map((text) => text.split('=')[0].trim())
+    .filter((path) => !sourcesOfMeasures.includes(path))
     .filter((path) => cells.every((cell) => cell.set.filter((edit) => edit.startsWith(`${path}=`)).length > 1))
     .map((path) => `--set ${path} has no effect, because the study sets ${path} for each cell`);
 }

@@ -1,5 +1,6 @@
 /** Loads the scenario of one cell, and reports its problems at the place in the study that causes them. */
 import { stringify } from 'yaml';
+import { isCorrected } from '../../contract/corrections.ts';
 import { type Combination, withRemedy } from '../../scenario/errors/conflicts.ts';
 import type { Problem, Problems } from '../../scenario/errors/problem.ts';
 import { loadScenario, type SizeCheck } from '../../scenario/load.ts';
@@ -19,7 +20,7 @@ interface EditedScenario {
   readonly base: BaseScenario;
   readonly edits: readonly Edit[];
   /** The label of the scenario, if the study has several. */
-  readonly label: string | undefined;
+  readonly label?: string | undefined;
 }
 
 export function toOverride({ path, value }: Pick<Edit, 'path' | 'value'>): string {
@@ -41,6 +42,15 @@ export function loadCellPlan(
     addProblem(advised, cell, problems);
   }
   return null;
+}
+
+/** The plan from which a study takes its default measures and their deadlines. Problems are left to the cells. */
+export function planWithEdits(base: BaseScenario, edits: readonly Edit[]): Plan {
+  if (edits.length === 0 || !isCorrected(base.plan, 'studiesMeasureExpectations')) return base.plan;
+  const loaded = load({ base, edits });
+  if (!loaded.ok) return base.plan;
+  // A study may remove the workload, and then give each cell its own.
+  return loaded.plan.workload.length > 0 ? loaded.plan : { ...loaded.plan, workload: base.plan.workload };
 }
 
 function load({ base: { file, text, plan, checkSize }, edits }: EditedScenario, more: readonly string[] = []) {

@@ -66,6 +66,16 @@ test('a study warns if --set names a key that the study varies', async () => {
   expect(describeIgnoredOptions(options, (await load(options)).study)).toEqual([expect.stringContaining('nodes')]);
 });
 
+test.each([
+  ['a valid one chooses the default measures', 'heard', undefined, 0],
+  ['an invalid one is ignored', 'herd', undefined, 1],
+  ['`measure` makes it useless', 'heard', ['heard'], 1],
+])('a study warns of --set expect only if it has no effect: %s', async (_, metric, measure, count) => {
+  const options = { set: [`expect={ ${metric}: { at least: 1 } }`], measure };
+  const { study } = await load(options, { study: 'Why?', scenario: 'greet.yaml' });
+  expect(describeIgnoredOptions(options, study)).toHaveLength(count);
+});
+
 test('--set and --vary read `version=0.10` as the version 0.10, and not as the number 0.1', async () => {
   expect((await load({ set: ['version=0.10'] })).plain.set.version).toBe('0.10');
   expect((await load({ vary: ['version=0.9,0.10'] })).plain.vary.version).toEqual(['0.9', '0.10']);

@@ -29,6 +29,11 @@ test('a study also measures the metrics that its scenario names, and the time un
   expect(listMeasures(SCENARIO)).toEqual([...OF_WORKLOAD, ...named]);
 });
 
+test("a study takes its default measures from the scenario as the study's `set` has changed it", () => {
+  const set = { expect: { 'hit rate': { 'at least': '1%' } }, 'measure.metrics': 'bytes sent per node' };
+  expect(listMeasures(SCENARIO, { set })).toEqual([...OF_WORKLOAD, 'hit rate', 'bytes sent per node']);
+});
+
 test('a study of an earlier version keeps its measures', () => {
   expect(listMeasures(`${SCENARIO}version: 0.15.0`)).toEqual(OF_WORKLOAD);
 });
