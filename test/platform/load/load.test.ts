@@ -62,3 +62,13 @@ describe('a run in a file', () => {
     expect(messageOf(() => toRawScenario(damaged))).toMatch(/^few\.yaml:1:\d+: /);
   });
 });
+
+test.each([
+  ['1..5', true],
+  ['1,2,3', true],
+  ['15', false],
+  ['run-1', false],
+])('the seed %s runs, with a warning if it looks like several: %s', async (seed, warns) => {
+  const { code, err } = await sim(['few.yaml', '--json', '--seed', seed], { env });
+  expect([code, err.includes('--repeat')]).toEqual([0, warns]);
+});
