@@ -97,7 +97,7 @@ describe('options', () => {
   test.each([
     ['a.0.b.c=1', 'a.0.b: found 1, expected a map or a list with "c" in it (replace the complete value)'],
     ['a.2=1', 'a: found "2", expected an index from 0 to 1 (which appends)'],
-    ['a.c=1', 'a: found "c", expected an index from 0 to 1 (which appends)'],
+    ['a.c=1', 'a: found "c", expected an index from 0 to 1 (which appends) (did you mean "b"?)'],
     ['a..b=1', 'found "a..b=1", expected path=value, such as config.stabilize=2s or workload.0.lookup.rate=10/s'],
   ])('a wrong edit has one problem: %s', (edit, expected) => {
     const plain = parseRawScenario('a: [ { b: 1 } ]', { file: 'a.yaml', overrides: [edit] });

@@ -36,6 +36,11 @@ describe('an override', () => {
     expect(workload.map(({ arrivals }) => arrivals)).toEqual(Array(2).fill({ kind: 'rate', perSecond: 10 }));
   });
 
+  test('without a value removes each entry of a list that has that name', () => {
+    const twice = 'workload=[ ping: { rate: 1/s }, ping: { rate: 2/s, from: 1m } ]';
+    expect(plan(text, [twice, 'workload.ping=']).workload).toEqual([]);
+  });
+
   test('creates a missing value and the maps around it', () => {
     expect(plan(text, ['network.requests.retries=1']).network.requests.retries).toBe(1);
     expect(plan(text, ['config.think={ exponential: 5ms }', 'nodes=9']).config).toMatchObject({ nodes: 9 });
@@ -107,7 +112,7 @@ describe('a mistake in an override names the override', () => {
     ],
     [
       'workload.pong.rate=5/s',
-      '--set workload.pong.rate: workload: found "pong", expected an index from 0 to 1 (which appends)',
+      '--set workload.pong.rate: workload: found "pong", expected an index from 0 to 1 (which appends)\n  hint: did you mean "ping"?',
     ],
     [
       'workload.7.ping.rate=5/s',
