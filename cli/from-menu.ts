@@ -1,6 +1,7 @@
 /** Without a scenario, the user chooses the command in a menu: a run, a lesson, or the web UI. */
 
 import { withOwnSystems } from '../platform/load/own-systems.ts';
+import { findFreeName } from '../platform/load/starters.ts';
 import { InputError } from '../platform/process/errors.ts';
 import { commandName } from '../platform/process/user.ts';
 import type { RunOptions } from './commands/running.ts';
@@ -17,8 +18,8 @@ export async function runFromMenu(options: RunOptions, shell: Shell): Promise<Ex
   if (choice === null) return EXIT.ok;
   if (choice.kind === 'web') return (await import('./site/web.ts')).web(undefined, { port: DEFAULT_PORT }, shell);
   if (choice.kind === 'starter') {
-    const { findFreeName, newScenario } = await import('./new/new-scenario.ts');
-    return newScenario(findFreeName(choice.system, shell), choice.system, shell);
+    const { newScenario } = await import('./new/new-scenario.ts');
+    return newScenario(findFreeName(choice.system, shell.env), choice.system, shell);
   }
   if (choice.kind === 'lesson')
     return (await import('./replay/replay.ts')).replay(choice.file, { ...options, lesson: true }, shell);

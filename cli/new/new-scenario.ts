@@ -28,11 +28,3 @@ export function newScenario(named: string, system: StarterName, shell: Shell): E
   printLines(shell, [`${escapeLine(file)} is a scenario of ${system}. Edit it, then run or sweep it:`, ...commands]);
   return EXIT.ok;
 }
-
-/** The first of `my-chord.yaml`, `my-chord-2.yaml`, … that does not exist. */
-export function findFreeName(system: StarterName, { env }: Shell): string {
-  for (let number = 1; ; number++) {
-    const file = `my-${system}${number === 1 ? '' : `-${number}`}.yaml`;
-    if (!existsSync(resolveUserPath(file, env))) return file;
-  }
-}

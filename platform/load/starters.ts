@@ -1,5 +1,6 @@
 /** The starter files in `scenarios/start/`: for each built-in system, a short scenario to copy and edit. */
-import { commandName, type Env } from '../process/user.ts';
+import { existsSync } from 'node:fs';
+import { commandName, type Env, resolveUserPath } from '../process/user.ts';
 import { shippedScenarioPath } from './find.ts';
 
 /** By system: what its starter shows, for a row of the menu. */
@@ -13,14 +14,22 @@ export const STARTERS = {
 
 export type StarterName = keyof typeof STARTERS;
 
-export const isStarterName = (name: string): name is StarterName => Object.hasOwn(STARTERS, name);
+const isStarterName = (name: string): name is StarterName => Object.hasOwn(STARTERS, name);
 
 export const starterPath = (system: StarterName, env: Env) => shippedScenarioPath(`start/${system}.yaml`, env);
+
+/** The first of `my-chord.yaml`, `my-chord-2.yaml`, … that does not exist. */
+export function findFreeName(system: StarterName, env: Env): string {
+  for (let number = 1; ; number++) {
+    const file = `my-${system}${number === 1 ? '' : `-${number}`}.yaml`;
+    if (!existsSync(resolveUserPath(file, env))) return file;
+  }
+}
 
 /** For a scenario with several errors. Null if its system has no starter. */
 export function offerStarter(text: string, env: Env): string | null {
   const [, system = ''] = /^system: *["']?(\w+)/m.exec(text) ?? [];
   if (!isStarterName(system)) return null;
-  const command = `${commandName(env)} new my-${system}.yaml --starter ${system}`;
+  const command = `${commandName(env)} new ${findFreeName(system, env)} --starter ${system}`;
   return `${starterPath(system, env)} is a short, valid scenario with the usual keys. To copy it:\n  ${command}`;
 }

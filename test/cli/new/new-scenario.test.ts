@@ -28,12 +28,12 @@ test('the menu writes a starter under a free name', async () => {
 
 test('a scenario with several errors gets the command that copies its starter', async () => {
   const run = (more: string) => {
-    writeFileSync(pathOf('wrong.yaml'), `system: gossip\nduration: soon\n${more}`);
-    return command(['wrong.yaml'], { env });
+    writeFileSync(pathOf('my-gossip.yaml'), `system: gossip\nduration: soon\n${more}`);
+    return command(['my-gossip.yaml'], { env });
   };
   expect((await run('')).err).not.toContain('start/gossip.yaml');
   const { err } = await run('nodes: many');
   expect(err).toContain('start/gossip.yaml');
   await command(/ (new .*)/.exec(err)[1].split(' '), { env });
-  expect(existsSync(pathOf('my-gossip.yaml'))).toBe(true);
+  expect(existsSync(pathOf('my-gossip-2.yaml'))).toBe(true);
 });
