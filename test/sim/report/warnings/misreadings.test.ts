@@ -21,6 +21,15 @@ measure: { from: 3s, metrics: hit rate }`).filter((text) => text.includes('hit r
   },
 );
 
+test('that warning refers to `participants` only if they name files', () => {
+  const advise = (keys: string) =>
+    listWarnings(
+      `system: supernode\n${keys}\nscript: { at: 5s, request: { file: none } }\nmeasure: { metrics: hit rate }`,
+    ).join();
+  expect(advise('participants: { p: { files: [a] } }')).toContain('`participants`');
+  expect(advise('nodes: 2')).toMatch(/^The hit rate (?!.*participants)/);
+});
+
 const RING = 'config: { idBits: 6, ids: [1, 8, 14] }';
 
 test.each([
