@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { command } from '../support/cli/commands.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { eachNth } from '../support/long.ts';
 
 const env = { INIT_CWD: temporaryFolder() };
 
@@ -73,7 +74,7 @@ const toAttempt = (guess: string): Attempt =>
 /** An unused setting can change the fingerprint, so that is no evidence of an effect. */
 const summarize = ({ messages, operations, expectations }) => ({ messages, operations, count: expectations.length });
 
-test.each([
+const MISTAKES = [
   ['chord', 'workload: { lookup: 5/s }'],
   ['chord', 'stabilize: 500ms'],
   ['chord', 'in.yaml --set stabilize=500ms'],
@@ -93,12 +94,15 @@ test.each([
   ['supernode', 'nodes: { supernodes: 3, peers: 12 }'],
   ['supernode', 'config: { healthEvery: 1s }'],
   ['superpeer', 'in.yaml --set config.pingTimeout=3s'],
-])('in %s, "%s" leads to another run', async (system, guess) => {
+];
+
+test.each(eachNth(3, MISTAKES))('in %s, "%s" leads to another run', async (system, guess) => {
   const before = summarize(JSON.parse((await attempt(system, toAttempt('in.yaml'))).out));
   for (const report of await listResults(system, toAttempt(guess))) expect(summarize(report)).not.toEqual(before);
 });
 
-test.each([
+const STUDIES: readonly (readonly [string, string, readonly number[]])[] = [
+  ['supernode', 'study in.yaml --vary config.healthEvery=1s,20s,1m --repeat 1', [1, 1, 1]],
   ['chord', 'runs: 3', [3]],
   ['chord', 'sweep: { nodes: [4, 6] }', [10, 10]],
   ['chord', 'sweep in.yaml --set nodes=4,6 --runs 2', [2, 2]],
@@ -107,8 +111,9 @@ test.each([
   ['chord', 'study in.yaml --vary stabilize=1s,3s --repeat 1', [1, 1]],
   ['superpeer', 'sweep in.yaml nodes=4..6 --metric "messages per search" --repeat 1', [1, 1, 1]],
   ['supernode', 'in.yaml --set network.loss=0%,30%', [10, 10]],
-  ['supernode', 'study in.yaml --vary config.healthEvery=1s,20s,1m --repeat 1', [1, 1, 1]],
-])(
+];
+
+test.each(eachNth(10, STUDIES))(
   'in %s, "%s" leads to a study whose cells have %j runs',
   async (system, guess, runs) => {
     for (const { cells } of await listResults(system, toAttempt(guess)))

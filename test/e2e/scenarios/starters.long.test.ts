@@ -2,9 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { loadStudy } from '../../../cli/study/load.ts';
 import { STARTERS } from '../../../platform/load/starters.ts';
+import { loadScenario } from '../../../sim/scenario/load.ts';
 import { command, scenario, systems } from '../../support/cli/commands.ts';
 import { inShell, temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { isFull, sample } from '../../support/long.ts';
+import { isFull } from '../../support/long.ts';
 import { runOnce } from '../../support/sim/tools.ts';
 
 const NAMES = Object.keys(STARTERS);
@@ -14,13 +15,26 @@ const COMMENTED = /^( *)# ((?:- |[a-z]\w*: ).*)$/;
 
 const splitWords = (line: string) => Array.from(line.matchAll(/"(.*?)"|\S+/g), ([word, quoted]) => quoted ?? word);
 
+/** The description and the text of each edit. */
+function listEdits(text: string): readonly (readonly [string, string])[] {
+  const commented = text.split('\n').filter((line) => COMMENTED.test(line));
+  const resize = (nodes: number, seed: number) =>
+    text.replace(/^nodes: \d+/m, `nodes: ${nodes}`).replace(/^seed: 1/m, `seed: ${seed}`);
+  return [
+    ['without its faults', text.replace(/^ {2}- .* crash: .*\n/gm, '')],
+    ...commented.map((line) => [`with ${line}`, text.replace(line, line.replace(COMMENTED, '$1$2'))] as const),
+    ...[5, 8, 12, 30, 50].flatMap((nodes) =>
+      [2, 3].map((seed) => [`with ${nodes} nodes and the seed ${seed}`, resize(nodes, seed)] as const),
+    ),
+  ];
+}
+
 test('each built-in system has a starter', () => {
   expect(NAMES.toSorted()).toEqual([...systems.keys()].sort());
 });
 
 describe.each(NAMES)('the starter of %s', (name) => {
   const text = scenario(`start/${name}.yaml`);
-  const lines = text.trimEnd().split('\n');
   const setting = { env: { INIT_CWD: temporaryFolder() } };
 
   function run(edited: string) {
@@ -32,47 +46,46 @@ describe.each(NAMES)('the starter of %s', (name) => {
   }
 
   test('has at most 40 lines, and passes without a warning', () => {
-    expect(lines.length).toBeLessThanOrEqual(40);
+    expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
     expect(run(text)).toMatchObject({ failed: [], warnings: [] });
   });
 
-  const commented = lines.filter((line) => COMMENTED.test(line));
+  const edits = listEdits(text);
 
-  test.each(commented)('passes with this line switched on: %s', (line) => {
-    expect(run(text.replace(line, line.replace(COMMENTED, '$1$2'))).failed).toEqual([]);
-  });
-
-  test('passes without its faults', () => {
-    const edited = text.replace(/^ {2}- .* crash: .*\n/gm, '');
+  test.each(edits)('is valid %s', (_, edited) => {
     expect(edited).not.toBe(text);
+    expect(loadScenario(edited, { file: name, systems })).toMatchObject({ ok: true });
+  });
+
+  // A run takes about a second, so `.ci/run` has one edit of each starter.
+  test.each(isFull ? edits : [edits[NAMES.indexOf(name)]])('passes %s', (_, edited) => {
     expect(run(edited).failed).toEqual([]);
   });
 
-  const sizes = [5, 8, 12, 30, 50].flatMap((nodes) => [2, 3].map((seed) => [nodes, seed]));
-
-  test.each(sample(sizes, name, NAMES))('passes with %d nodes and the seed %d', (nodes, seed) => {
-    const edited = text.replace(/^nodes: \d+/m, `nodes: ${nodes}`).replace(/^seed: 1/m, `seed: ${seed}`);
-    expect(run(edited).failed).toEqual([]);
-  });
-
-  test('the commands that `new` prints run its copy', async () => {
-    const { out } = await command(['new', 'my own.yaml', '--starter', name], setting);
-    const [once, sweep] = Array.from(out.matchAll(/^ {2}npm run sim -- (.*)$/gm), ([, line]) => splitWords(line));
-    expect(await command(once, setting)).toMatchObject({ code: 0, out: expect.stringContaining('my own.yaml: ') });
-    const studied = await command([...sweep, ...(isFull ? [] : ['--repeat', '1']), '--json'], setting);
-    expect(studied.code).toBe(0);
-    const measures = JSON.parse(studied.out).cells.flatMap((cell) => cell.measures);
-    expect(measures.map((each) => each.name)).toContainEqual(expect.stringMatching(/^time until /));
-    expect(measures.filter(({ mean }) => !Number.isFinite(mean))).toEqual([]);
-  }, 300_000);
+  test.runIf(isFull)(
+    'the commands that `new` prints run its copy',
+    async () => {
+      const { out } = await command(['new', 'my own.yaml', '--starter', name], setting);
+      const [once, sweep] = Array.from(out.matchAll(/^ {2}npm run sim -- (.*)$/gm), ([, line]) => splitWords(line));
+      expect(await command(once, setting)).toMatchObject({ code: 0, out: expect.stringContaining('my own.yaml: ') });
+      const studied = await command([...sweep, '--json'], setting);
+      expect(studied.code).toBe(0);
+      const measures = JSON.parse(studied.out).cells.flatMap((cell) => cell.measures);
+      expect(measures.map((each) => each.name)).toContainEqual(expect.stringMatching(/^time until /));
+      expect(measures.filter(({ mean }) => !Number.isFinite(mean))).toEqual([]);
+    },
+    300_000,
+  );
 
   test('a study accepts the paths and the metrics that its comments name', async () => {
-    const vary = splitWords(/^# Any path can vary: (.*)/m.exec(text)[1]).filter((word) => word.includes('='));
+    const vary = splitWords(/^# Sweep: (.*)\n# Any path can vary: (.*)/m.exec(text).slice(1).join(' ')).filter((word) =>
+      word.includes('='),
+    );
     const measure = /^ {2}metrics: .* # also: (.*)/m.exec(text)[1].split(', ');
     for (const factor of vary) {
       const request = { file: `start/${name}`, vary: [factor], measure };
       const load = async (shell) => {
-        expect((await loadStudy(request, shell)).study.cells).toHaveLength(2);
+        expect((await loadStudy(request, shell)).study.cells).toHaveLength(factor.split(',').length);
         return 0;
       };
       await inShell(load, { systems });
