@@ -1,5 +1,4 @@
 /** The commands that list or write files: for browsers, editors, other tools and new projects. */
-
 import { Option } from '@commander-js/extra-typings';
 import { STARTERS, type StarterName } from '../../platform/load/starters.ts';
 import type { AddCommand, OptionsOf } from './command.ts';

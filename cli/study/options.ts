@@ -78,7 +78,7 @@ function put(tree: Tree | undefined, [key, ...rest]: readonly string[], value: u
 /** Warnings about each `--set` that a factor or another key of the study overrides in all cells. */
 export function describeIgnoredOptions(
   { set = [] }: StudyOverrides,
-  { cells, sourcesOfMeasures }: Study,
+  { cells, sourcesOfMeasures = [] }: Study,
 ): readonly string[] {
   return set
     .map((text) => text.split('=')[0].trim())

@@ -2,7 +2,6 @@
  * Which processes exist at the start, and where. A scenario names them under `participants:`, as
  * each host of the original had a configuration file. A role without names is generated.
  */
-
 import { z } from 'zod';
 import { type Address, type ConfigureSetup, type Participant, SetupError, settings } from '../../../sim/protocol.ts';
 import { createConflict } from '../../common/linked-settings.ts';

@@ -2,7 +2,6 @@
  * Keys that earlier versions had in scenarios, and what to write today. The error for the unknown
  * key gives it as a hint, so that each old file can be brought up to date.
  */
-
 import { isRawMap } from '../syntax/raw.ts';
 import type { Path, Tree } from '../syntax/tree.ts';
 import { rawValueAt, treeAt } from '../syntax/tree.ts';

@@ -1,5 +1,4 @@
 /** The parts of a scenario without fixed times: churn, workload, supervision. */
-
 import { z } from 'zod';
 import type { System } from '../../contract/system.ts';
 import { sessionOptions } from '../../files/options.ts';
