@@ -6,4 +6,8 @@ import { isRandom } from './long.ts';
 
 const seed = process.env.PEERSCOPE_SEED ?? (isRandom ? 'random' : '1');
 if (!/^(random|-?\d+)$/.test(seed)) throw new Error('PEERSCOPE_SEED must be an integer or "random"');
+
+/** Whether the cases are those of every ordinary run of the tests. */
+export const hasDefaultSeed = seed === '1';
+
 if (seed !== 'random') fc.configureGlobal({ seed: Number(seed) });

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { expect, type RunnerTask, test } from 'vitest';
 import { isCollection, isMap, isSeq, parseDocument } from 'yaml';
 import { type OperationRecord, type ProtocolTypes, Simulation } from '../../../sim/index.ts';
+import { hasDefaultSeed } from '../seed.ts';
 import { listCovered, listRequired } from './coverage.ts';
 import type { AnySystem } from './runs.ts';
 import { planFrom } from './scenarios.ts';
@@ -104,7 +105,10 @@ export function coversAllBut<P extends ProtocolTypes, J>(
     skip(CASE_FACTOR < 1 || others.some(({ result }) => result?.state !== 'pass'), 'needs all cases of this file');
     const seen = new Set(others.flatMap(({ meta }) => meta.seen ?? []));
     const missing = listRequired(system).filter((name) => !seen.has(name));
-    expect(missing.sort(), 'what no case has drawn').toEqual(Object.values(excluded).flat().sort());
+    const exclusions = Object.values(excluded).flat();
+    expect(missing, 'what no case has drawn').toEqual(expect.arrayContaining(exclusions));
+    // The cases of another seed may miss something by chance, which says nothing about the generators.
+    if (hasDefaultSeed) expect(missing.sort(), 'what no case has drawn').toEqual(exclusions.sort());
   });
 }
 
