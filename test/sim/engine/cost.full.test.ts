@@ -86,7 +86,7 @@ describe('what stays in memory', () => {
     const bytes = reachableBytes() - before;
     const lookups = run.summary().countEnded('lookup') - answered;
     expect(lookups).toBeGreaterThan(40_000);
-    // Three numbers, and a hundredth of a whole record.
+    // Five numbers, and a hundredth of a whole record.
     expect(bytes / lookups).toBeLessThan(100);
   });
 

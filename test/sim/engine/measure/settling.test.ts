@@ -31,6 +31,36 @@ test.each(['stable', 'eventually'])('only "time until" counts from the start of 
   expect(value('convergence time').value - value('time until indexes accurate').value).toBe(1_000_000);
 });
 
+test.each([
+  ['after', '20s of 4s'],
+  ['at', '20s of 10s'],
+])('with "eventually", the time is that of the report if the property is lost %s the start', (_, deadline) => {
+  const { expectations, value } = run(
+    'supernode',
+    `duration: 30s, faults: { at: 10s, crash: node-1 }, measure: { metrics: [time until indexes accurate] },
+    expect: { indexes accurate: eventually within ${deadline} }`,
+  );
+  expect(expectations).toMatchObject([{ result: 'passed', measured: value('time until indexes accurate').value }]);
+});
+
+test('a property that the run has not tested has no time, and meets no bound', () => {
+  const keys = 'duration: 5s, faults: { at: 4s, crash: node-1 }';
+  const { expectations } = run('supernode', `${keys}, expect: { time until crashed nodes removed in time: 0s }`);
+  expect(expectations).toMatchObject([{ result: 'undecided', finding: expect.stringContaining('not checked') }]);
+});
+
+test.each([
+  ['500ms', 'failed'],
+  ['2s', 'undecided'],
+])('a time that has lasted 1s since its deadline began, with a bound of %s, is %s', (bound, result) => {
+  const { expectations } = run(
+    'supernode',
+    `duration: 8s, faults: { at: 4s, crash: node-1 },
+    expect: [time until indexes accurate: { at most: ${bound} }, indexes accurate: stable within 1s of 7s]`,
+  );
+  expect(expectations[0].result).toBe(result);
+});
+
 test('a property that is false at the end has no time', () => {
   expect(run('supernode', `duration: 5s, ${CRASH}`).value('convergence time')).toMatchObject({
     value: null,
