@@ -61,6 +61,7 @@ it('a server that was asked in vain keeps its box, before one that has the file 
   const asked = run.view().scene.steps.flatMap(({ to, isReply }) => (isReply ? [] : run.view().texts.name(to)));
   expect(asked).toEqual(['superpeer-8', 'superpeer-1', 'superpeer-2', 'superpeer-3']);
   expect(listBoxes(readPicture(run.screen()))).toEqual(['superpeer-2', 'superpeer-3', 'superpeer-8']);
+  expect(run.screen()).toMatch(/Steps .*asked superpeer-8, 1, 2, 3 /);
 });
 
 it('a response that names a dead holder is not green in flight, and is red after the verdict', () => {
@@ -102,7 +103,19 @@ it('an incomplete search is told without a cut in 80 columns', () => {
   });
   run.press('!');
   const rows = run.screen().split('\n');
-  const told = rows.filter((row) => row.includes('not found; some did not respond'));
+  const told = rows.filter((row) => row.includes('not found; search incomplete'));
   expect(told).toHaveLength(3);
   expect(told.join()).not.toContain('…');
+});
+
+it('a search that its TTL has cut short blames no superpeer', () => {
+  const run = openScenario(`system: superpeer
+variant: hardened
+duration: 9s
+nodes: 8
+config: { superpeers: 8, topology: ring, ttl: 1 }
+script: { at: 5s, search: { node: peer-1, resource: nothing } }`);
+  run.press(...at('8s'));
+  expect(run.screen()).toContain('not found; search incomplete');
+  expect(run.screen()).not.toContain('respond');
 });
