@@ -27,7 +27,9 @@ export function chooseDiagram(
   if (!hidesNodes || isFiltering(filter))
     return { processes: chooseLanes(page, chosen.slice(0, room.lanes), room.lanes), rows: page, hidesNodes };
   const latest = latestRows(filter, view, MAX_CANDIDATES);
-  const followed = (view.scene.steps ?? []).flatMap(({ from, to }) => [from, to]).filter((address) => address >= 0);
+  // If a route has more processes than there are lanes, its client and its latest steps get them.
+  const ends = (view.scene.steps ?? []).flatMap(({ from, to }) => [from, to]).filter((address) => address >= 0);
+  const followed = [...ends.slice(0, 1), ...ends.toReversed()];
   const wanted = [...new Set(chosen.length > 0 ? chosen : followed)].slice(0, room.lanes);
   const processes = chooseLanes(latest, wanted, room.lanes);
   const isShown = ({ process, peer, event }: LogEntry) =>

@@ -58,6 +58,13 @@ describe('the diagram of a network with more nodes than lanes', () => {
     },
   );
 
+  it('gives its lanes to the client and the latest steps of a route that is too long', () => {
+    const [first, last] = [view.scene.steps[0], view.scene.steps.findLast(({ isReply }) => !isReply)];
+    expect(last.to).not.toBe(first.to);
+    const { processes } = chooseDiagram(view, NO_FILTER, [], { ...room, lanes: 2 });
+    expect(new Set(processes)).toEqual(new Set([first.from, last.to]));
+  });
+
   it('has a row for each of the latest matches of a filter', () => {
     const filter = parseFilter('kind:timer');
     const timers = view.entries.filter(({ kind }) => kind === 'timer');
