@@ -159,3 +159,18 @@ it('a low box and the list of steps count the rows that they leave out', () => {
   expect(count(/│.[a-e] +commission\d/g) + read(/─ (\d+) more ╯/)).toBe(5);
   expect(count(/^ +\d+\. \S+ +→/gm) + read(/┄ (\d+) more/)).toBe(view().scene.steps.length);
 });
+
+it('writes the TTL of a small flood after the label of each superpeer that it has reached', () => {
+  const { press, picture } = openScenario(`system: superpeer
+duration: 9s
+config: { superpeers: 8, topology: ring, ttl: 2 }
+participants: { ana: { via: superpeer-4 } }
+script: { at: 5s, search: { node: ana, resource: nothing } }`);
+  press(']', ']');
+  const labels = [
+    ...picture()
+      .plain()
+      .matchAll(/(\d) TTL (\d)/g),
+  ].map(([, name, ttl]) => `${name}:${ttl}`);
+  expect(labels.sort()).toEqual(['2:0', '3:1', '4:2', '5:1', '6:0']);
+});

@@ -2,18 +2,32 @@
 import { toneOf } from '../../../session/picture/legend.ts';
 import type { ShownNode, ShownScene } from '../../../session/picture/scene.ts';
 import { CHOSEN, INVOLVED } from '../../../session/picture/weight.ts';
+import type { ViewModel } from '../../../session/view/view-model.ts';
 import type { SceneIndex } from '../../../sim/contract/scene.ts';
 import type { Address } from '../../../sim/index.ts';
 import { type Client, type Item, type Model, type Row, rankNode, sayLacking, toRow } from './model.ts';
 
 /** A larger index is summarized. */
 const MAX_SMALL_INDEX = 8;
+/** Fewer servers are named by the steps that have room. */
+const MIN_LISTED_SERVERS = 3;
 
-/** The servers to which the followed request was sent, in that order. */
-export function listAsked({ steps = [], boxes = [], showsChanges }: ShownScene): readonly Address[] {
-  const targets = new Set(steps.flatMap(({ to, isReply }) => (isReply || showsChanges ? [] : to)));
-  return [...targets].filter((to) => boxes.some(({ process }) => process === to));
+/**
+ * `asked superpeer-7, 1, 3`: the servers to which the followed search was sent, in that order. Names
+ * that differ only in their numbers share their start.
+ */
+export function describeAsked({ scene, texts }: ViewModel): string | null {
+  const { steps = [], boxes = [], isSample } = scene;
+  if (!showsSearch(scene) || isSample) return null;
+  const targets = new Set(steps.flatMap(({ to, isReply }) => (isReply ? [] : to)));
+  const names = [...targets].filter((to) => boxes.some(({ process }) => process === to)).map((to) => texts.name(to));
+  if (names.length < MIN_LISTED_SERVERS) return null;
+  const isAlike = new Set(names.map((name) => name.replace(/-\d+$/, '-'))).size === 1;
+  return `asked ${names.map((name, index) => (isAlike && index > 0 ? name.replace(/.*-/, '') : name)).join(', ')}`;
 }
+
+const showsSearch = ({ indexes = [], showsChanges }: ShownScene) =>
+  !showsChanges && indexes.some(({ sought }) => sought);
 
 /** The holder that the client is told, or else the first one that any server has named. */
 function findHolder({ steps = [] }: ShownScene): Address | undefined {
@@ -25,7 +39,6 @@ export function focusOnSearch(model: Model, scene: ShownScene): Model {
   const { indexes = [], steps = [], marks, showsChanges } = scene;
   const found = findHolder(scene);
   const foundName = marks.find(({ process = -1 }) => process === found)?.label.replace(/^[▸◆]/, '');
-  const isSearch = !showsChanges && indexes.some(({ sought }) => sought);
   const focus = (item: Item): Item => {
     const { process } = item.node;
     const index = indexes.find((each) => each.process === process);
@@ -33,7 +46,7 @@ export function focusOnSearch(model: Model, scene: ShownScene): Model {
     const isLarge = index !== undefined && index.size > MAX_SMALL_INDEX && item.rows.some(({ entries }) => entries);
     const links = item.rows.filter(({ entries }) => entries === undefined);
     const rows = isLarge ? [...summarize(index, foundName, isReached), ...links] : item.rows;
-    const rank = isSearch ? rankServer(item, index, found, scene) : undefined;
+    const rank = showsSearch(scene) ? rankServer(item, index, found, scene) : undefined;
     return { ...item, rows, clients: rankClients(item.clients, found), rank };
   };
   return { ...model, tiers: model.tiers.map((tier) => tier.map(focus)), isOrdered: true };

@@ -154,11 +154,13 @@ export function explainRing({ marks, links = [], cuts = [] }: ShownScene, hasWal
     [['┈▷', ACCENT], 'referral'],
     [['a→b', PLAIN], 'successor'],
     [['1', inverted(bold(ACCENT))], 'asked in step 1'],
+    [[SYMBOLS.paused, WARN], 'paused', marks.some(({ state }) => state === 'paused')],
     [[nodeGlyph({ at: 0, state: 'new' }), MUTED], 'joining'],
     [[SYMBOLS.apart, MUTED], 'unlinked'],
     ...(['wrong', 'fixed', 'crashed'] as const).map(
       (kind) => [[SYMBOLS[kind], bold(TONE_STYLES[CALLOUT_TONES[kind]])], kind] as const,
     ),
+    [[nodeGlyph({ at: 0, state: 'leaving' }), MUTED], 'leaving', marks.some(({ state }) => state === 'leaving')],
   ];
   return entries.filter(([, , isUsed = true]) => isUsed).map(([symbol, word]) => [symbol, [` ${word}`, MUTED]]);
 }

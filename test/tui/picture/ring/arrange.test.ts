@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { arrangePicture } from '../../../../tui/picture/picture.ts';
+import { arrangePicture, findNodeAt } from '../../../../tui/picture/picture.ts';
 import { at, openScenario, SMALL } from '../../../support/ui/open-scenario.ts';
 
 const RING = `
@@ -55,4 +55,16 @@ it.each(['iterative', 'recursive'])(
 it('keeps the origin above a ring whose rows all have labels', () => {
   const { screen } = openScenario(RING.replace('nodes: 40', 'nodes: 24'), { size: SMALL, colours: 'none' });
   expect(screen()).toMatch(/^ +0 →/m);
+});
+
+it('selects the crashed peer whose cross is clicked, although idle peers share its cell', () => {
+  const source = `${RING.replace('nodes: 40', 'nodes: 200')}faults: [ { at: 10ms, crash: any 30 } ]`;
+  const { press, picture, view, dashboard } = openScenario(source);
+  const room = { columns: 49, rows: 18 };
+  press(...at('11ms'));
+  const rows = picture(room).plain().split('● peer')[0].split('\n');
+  const crosses = rows.flatMap((row, y) => [...row.matchAll(/✕/g)].map(({ index: x }) => ({ x, y })));
+  const clicked = crosses.map((cell) => findNodeAt(view(), dashboard.getSnapshot().ui, room, cell));
+  expect(crosses.length).toBeGreaterThan(12);
+  expect(clicked.filter((address) => view().peers[address].status !== 'down')).toEqual([]);
 });

@@ -174,3 +174,9 @@ it('gives unrelated repairs no label while a wrong result is shown', () => {
   const labels = readLabels(harness, PICTURES[1].room);
   for (const { process } of unrelated) expect(labels.get(process) ?? '').not.toContain('fixed');
 });
+
+it('explains the symbol of a paused peer in the help, since not each has a label', () => {
+  const { press, screen } = drawAt(ring(60, 'faults: [ { at: 1s, pause: { nodes: any 30, for: 9s } } ]'), '1.1s');
+  press('?');
+  expect(screen()).toMatch(/◐ {2}paused/);
+});
