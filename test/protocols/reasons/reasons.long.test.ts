@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { runs } from '../../support/long.ts';
+import { isFull } from '../../support/long.ts';
 import { CASE_FACTOR } from '../../support/protocols/model-based.ts';
 import * as chord from './chord.ts';
 import * as gossip from './gossip.ts';
@@ -16,6 +16,8 @@ import { checkSentence, type Failure, Trace } from './trace.ts';
 const ORACLES = { chord, gossip, supernode, superpeer };
 /** Saying nothing is never false, so this share of the failures of the explained kinds must have a reason. */
 const MIN_EXPLAINED = 0.7;
+/** Outside `test:all`. Chord has the most kinds of reasons, and few of its lookups are wrong. */
+const SAMPLED_RUNS = { chord: 8, gossip: 4, supernode: 2, superpeer: 2 };
 
 test('each system that gives reasons has an oracle', () => {
   const explaining = [...systems.values()].filter(
@@ -47,7 +49,8 @@ test.each(Object.entries(ORACLES))(
       const trace = new Trace(loaded.plan);
       for (const failure of trace.play()) check(trace, failure);
     });
-    fc.assert(property, { numRuns: Math.ceil(runs(24) * CASE_FACTOR), endOnFailure: true, maxSkipsPerRun: 3 });
+    const numRuns = Math.ceil((isFull ? 24 : SAMPLED_RUNS[system]) * CASE_FACTOR);
+    fc.assert(property, { numRuns, endOnFailure: true, maxSkipsPerRun: 3 });
     const explained = reasons.filter((sentences) => sentences.length > 0);
     expect(explained.length).toBeGreaterThan(MIN_EXPLAINED * reasons.length);
     if (system === 'chord') expect(explained.join(), 'the plainest reason').toContain('did not know');
