@@ -15,7 +15,7 @@ faults: [ { at: 5s, crash: n7 } ]
 const VIEWPORT = { width: 70, height: 56, isTerminal: false, widthOf: ({ length }: string) => length };
 
 it('gives the ring of the web UI words for a crash, a wrong pointer and its repair, and keeps its size', () => {
-  const { press, stepUntil, view } = openScenario(CRASH);
+  const { press, skipUntil, view } = openScenario(CRASH);
   const arrange = () => arrangeScene({ ...view().scene, marks: addCallouts(view().scene, String) }, VIEWPORT);
   const listTexts = () => arrange().texts.map(({ words }) => plainText(words));
   const { ring } = arrange();
@@ -23,6 +23,6 @@ it('gives the ring of the web UI words for a crash, a wrong pointer and its repa
   const name = view().texts.name(view().scene.links[0].from);
   expect(listTexts()).toEqual(expect.arrayContaining(['n7 crashed', `${name}→n7 wrong`]));
   expect(arrange().ring).toEqual(ring);
-  stepUntil(() => view().scene.links.length === 0);
+  skipUntil(() => view().scene.links.length === 0);
   expect(listTexts()).toContainEqual(expect.stringMatching(new RegExp(`^${name}→n\\d+ fixed$`)));
 });

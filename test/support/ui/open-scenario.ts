@@ -41,6 +41,14 @@ export function openScenario(source: string | LoadedScenario, changes: Partial<C
         harness.press('right');
       }
     },
+    /** The same in steps of 200 ms. In a large network, that builds far fewer views. */
+    skipUntil(isThere: () => boolean) {
+      for (let steps = 0; !isThere(); steps++) {
+        if (steps === 100) throw new Error('it did not happen in 20 s');
+        harness.session.act({ kind: 'goTo', timeUs: view().nowUs + 200_000 });
+        harness.clock.passUntil(() => !harness.session.player.isSeeking);
+      }
+    },
   };
 }
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { styleStep } from '../../../../tui/picture/steps.ts';
 import { BAD, GOOD } from '../../../../tui/screen/style.ts';
-import { runs } from '../../../support/long.ts';
+import { isLong, runs } from '../../../support/long.ts';
 import { fc, it } from '../../../support/property.ts';
 import { at, MIDDLE, openScenario, SMALL } from '../../../support/ui/open-scenario.ts';
 
@@ -24,7 +24,7 @@ it.prop(
     fc.constantFrom(8, 3, 12),
     fc.nat(999),
   ],
-  { numRuns: runs(12) },
+  { numRuns: isLong ? runs(12) : 2 },
 )('a result has its asked server, its client and its holder in the picture, with whole names', (...given) => {
   const [[system, operation], nodes, servers, seed] = given;
   const rest = `seed: ${seed}\nworkload: { ${operation}: { rate: 2/s, from: 2s } }\nfaults: { at: 2s, crash: any 1 }`;

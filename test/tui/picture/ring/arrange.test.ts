@@ -12,17 +12,17 @@ network: { latency: 40ms }
 const CRASH = `${RING}faults: [ { at: 5s, crash: n7 } ]`;
 
 it('names a crashed peer, the pointer that leads to it, and then the repair', () => {
-  const { press, screen, stepUntil, view } = openScenario(CRASH, { size: SMALL, colours: 'none' });
+  const { press, screen, skipUntil, view } = openScenario(CRASH, { size: SMALL, colours: 'none' });
   press(...at('5.001s'));
   expect(screen()).toMatch(/✕ n7 crashed|n7 crashed ✕/);
   const [, predecessor] = /(n\d+)→n7\b/.exec(screen()) ?? [];
-  stepUntil(() => view().scene.links?.length === 0);
+  skipUntil(() => view().scene.links?.length === 0);
   expect(screen()).toMatch(new RegExp(`${predecessor}→n\\d+ (fixed|✓)|✓ ${predecessor}→`));
 });
 
 it('names the target of each step, also while it is connecting', () => {
-  const { press, picture, stepUntil, view } = openScenario(`${RING}workload: [ { lookup: { rate: 1/s } } ]`);
-  press(...at('0s'));
+  const { press, picture, stepUntil, view } = openScenario(`${RING}script: { at: 1s, lookup: { node: n1, key: 9 } }`);
+  press(...at('1s'));
   stepUntil(() => view().scene.steps?.at(-1)?.result === 'connecting');
   const [ring] = picture({ columns: 49, rows: 18 }).plain().split('Steps');
   for (const { to } of view().scene.steps ?? []) expect(ring).toMatch(new RegExp(`${view().texts.name(to)}\\b`));

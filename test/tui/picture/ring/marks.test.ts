@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { plainText } from '../../../../session/picture/legend.ts';
 import { nodeGlyph } from '../../../../tui/picture/glyphs.ts';
 import { arrangePicture } from '../../../../tui/picture/picture.ts';
-import { isLong, runs } from '../../../support/long.ts';
+import { isFull } from '../../../support/long.ts';
 import { at, openScenario, type SMALL } from '../../../support/ui/open-scenario.ts';
 
 const churn = (seed: number, nodes: number) => `
@@ -102,7 +102,7 @@ it('labels each peer of a step or of a wrong pointer as far as the rows allow, a
       }
     }
   });
-  fc.assert(property, { numRuns: isLong ? runs(30) : 2, endOnFailure: true });
+  fc.assert(property, { numRuns: isFull ? 30 : 2, endOnFailure: true });
   expect([...seen]).toEqual(expect.arrayContaining(['crashed', 'wrong', 'fixed', 'unlinked', 'asks', 'owns it']));
 });
 
@@ -149,9 +149,9 @@ it('gives a crashed peer the number of a step only if that step came after the c
 it('calls a new member unlinked until its predecessor points to it', () => {
   const harness = drawAt(ring(40, 'script: [ { at: 1s, join: { id: 100 } } ]'), '1s');
   const read = () => [...readLabels(harness, PICTURES[0].room).values()].join('\n');
-  harness.stepUntil(() => readTruth(harness).members.length === 41);
+  harness.skipUntil(() => readTruth(harness).members.length === 41);
   expect(read()).toContain('○ 100 unlinked');
-  harness.stepUntil(() => readTruth(harness).wrong.length === 0);
+  harness.skipUntil(() => readTruth(harness).wrong.length === 0);
   expect(read()).toMatch(/→100 fixed/);
   expect(read()).not.toContain('unlinked');
 });
