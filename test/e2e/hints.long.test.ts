@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { command } from '../support/cli/commands.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
-import { eachNth } from '../support/long.ts';
+import { eachNth, isFull } from '../support/long.ts';
 
 const env = { INIT_CWD: temporaryFolder() };
 
@@ -113,7 +113,8 @@ const STUDIES: readonly (readonly [string, string, readonly number[]])[] = [
   ['supernode', 'in.yaml --set network.loss=0%,30%', [10, 10]],
 ];
 
-test.each(eachNth(10, STUDIES))(
+// Each study needs seconds to start its threads.
+test.runIf(isFull).each(STUDIES)(
   'in %s, "%s" leads to a study whose cells have %j runs',
   async (system, guess, runs) => {
     for (const { cells } of await listResults(system, toAttempt(guess)))
