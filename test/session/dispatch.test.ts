@@ -30,6 +30,8 @@ it.runIf(isLong).each([
     clock.passUntil(() => !session.driver.isBusy);
   }
   expect(Math.floor(state().view.nowUs / 1e6)).toBe(second);
+  act({ kind: 'goTo', timeUs: 10e6 }, { kind: 'why' });
+  expect(Math.floor(state().view.nowUs / 1e6)).toBe(second);
 });
 
 describe('a run that plays', () => {
