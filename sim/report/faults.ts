@@ -48,6 +48,7 @@ function explainNoChange(tally: FaultTally, index: number, { plan, nowUs, finish
   // A manual injection fires at once, so this is an action of the plan.
   const timed = plan.actions[index];
   if (timed.afterEvent !== null && !timed.keepsTime) return `the run ended before event ${timed.afterEvent}`;
+  if (timed.keepsTime && timed.atUs < nowUs) return 'it waited for the "after-event" of an earlier entry';
   return finished || timed.atUs > nowUs
     ? `it was due at ${formatDuration(timed.atUs)}, after the end`
     : 'it did not happen';

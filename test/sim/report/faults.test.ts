@@ -30,6 +30,15 @@ describe('a fault that changed nothing', () => {
     ]);
   });
 
+  test('is not said to be after the end if an earlier entry has delayed it', () => {
+    const faults =
+      'faults: [ { after-event: 998, crash: 0 }, { after-event: 999, at: 2s, keep-time: true, crash: 1 } ]';
+    expect(faultsReport(clerksRun(faults)).map(({ nothingBecause }) => nothingBecause)).toEqual([
+      'the run ended before event 998',
+      'it waited for the "after-event" of an earlier entry',
+    ]);
+  });
+
   test('is random only if it has a rate', () => {
     const simulation = clerksRun(FAULTS, '1s');
     simulation.inject(CRASH, 'by hand');
