@@ -32,13 +32,6 @@ export function formatInstant(us: number): string {
   return `${pad(Math.floor(whole / 3600), 2)}:${pad(Math.floor(whole / 60) % 60, 2)}:${pad(whole % 60, 2)}.${pad(us % SECOND, 6)}`;
 }
 
-/** Reads a time as both UIs show it, such as `3:20` or `1:03:20.5`; null for any other text. */
-export function parseClock(text: string): number | null {
-  const [, hours = '0', minutes, seconds] = /^(?:(\d+):)?(\d+):(\d\d(?:\.\d+)?)$/.exec(text) ?? [];
-  if (minutes === undefined || seconds === undefined) return null;
-  return Math.round((Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds)) * 1e6);
-}
-
 function formatThousandths(value: number): string {
   const thousandths = Math.round(value * 1000);
   // `toFixed` is slow, and its result differs only near a tie.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatDuration, formatInstant, parseClock } from '../../../sim/base/time.ts';
+import { formatDuration, formatInstant } from '../../../sim/base/time.ts';
 
 test.each([
   [0, '0us'],
@@ -38,12 +38,3 @@ test('an instant has hours, minutes, seconds and microseconds', () => {
     '100:00:00.000000',
   ]);
 });
-
-test.each([
-  ['2:03:04.5', 7_384_500_000],
-  ['1:43', 103e6],
-  ['1:43.645', 103_645_000],
-  ['1:43x', null],
-  ['1:4', null],
-  ['43', null],
-])('the clock time %s is %s microseconds', (text, us) => expect(parseClock(text)).toBe(us));
