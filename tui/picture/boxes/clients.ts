@@ -40,10 +40,13 @@ function drawCrowd(clients: readonly Client[], box: Area, rows: number, drop: nu
   // Among many, a few unusual clients in front of the count would seem to be typical.
   const isLarge = clients.length > MAX_WITH_SYMBOLS;
   let x = box.x + (box.columns < 18 ? 1 : 2);
+  const fitsWhole = ({ node }: Client, index: number) => x + 2 * index + 2 + widthOf(node.label) <= right;
   const isNamed = (client: Client, index: number) =>
     rankClient(client) > Number(isLarge) &&
-    (!client.isOptional || (client.node.state !== 'up' && x + 2 * index + 2 + widthOf(client.node.label) <= right));
-  const named = clients.length <= room ? clients : ranked.filter(isNamed).slice(0, room);
+    (!client.isOptional || (client.node.state !== 'up' && fitsWhole(client, index)));
+  // Optional names must not cut those on the later stairs.
+  const namesAll = clients.length <= room && (clients.every(fitsWhole) || !clients.some((each) => each.isOptional));
+  const named = namesAll ? clients : ranked.filter(isNamed).slice(0, room);
   for (const [index, client] of named.entries()) {
     const y = top + first + named.length - 1 - index;
     attach(client, board.write({ x, y }, nameSpans(client.node, right - x), right - x), box, board);
