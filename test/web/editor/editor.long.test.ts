@@ -255,6 +255,8 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
   it('keeps to the policy of the site', () => expect(problems).toEqual([]));
 
   it('opens a starter file from the menu "New"', async () => {
+    // A phone has no room for this menu.
+    await page.setViewportSize({ width: 1280, height: 800 });
     await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/edit.html`);
     await page.getByText('New', { exact: true }).click();
     await page.getByRole('button', { name: 'gossip.yaml' }).click();
