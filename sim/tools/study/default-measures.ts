@@ -2,7 +2,7 @@
 import { isCorrected } from '../../contract/corrections.ts';
 import { findMetric, GOOD, nameTimeUntil } from '../../contract/metric-table.ts';
 import { formatQuery } from '../../scenario/language/measures.ts';
-import type { MetricQuery, Plan } from '../../scenario/plan.ts';
+import type { MetricQuery, Plan, TimeWindow } from '../../scenario/plan.ts';
 import { listRequestMetrics } from './fairness.ts';
 
 /** The default measures that all scenarios have. The verdicts of different systems are not comparable. */
@@ -40,4 +40,13 @@ function listNamedMeasures(plan: Plan): readonly string[] {
     const isMean = statistic === null && metric.kind === 'latency';
     return formatQuery({ name: metric.label ?? name, statistic: isMean ? 'mean' : statistic });
   });
+}
+
+/** A study has one measured time for all metrics, so its table may contradict the verdict on such a bound. */
+export function describeIgnoredWindows(plan: Plan, cell: TimeWindow): readonly string[] {
+  return plan.expect.flatMap(({ text, window }) =>
+    window === undefined || (window.fromUs === cell.fromUs && window.untilUs === cell.untilUs)
+      ? []
+      : `The tables ignore the window of "${text}". To measure only that time, set measure.from and measure.until.`,
+  );
 }
