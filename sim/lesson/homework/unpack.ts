@@ -72,11 +72,12 @@ function* unpackText(file: string, bytes: Uint8Array): Generator<Found> {
   if (text.startsWith(RECORDING_HEADER)) return yield { file, bytes };
   const embedded = readEmbeddedRun(text);
   if (embedded !== null) return yield toFound(file, embedded, 'the HTML file');
-  const pasted = findPastedRecording(text);
-  if (pasted !== null) yield { file, bytes: new TextEncoder().encode(pasted) };
+  const pasted = findPastedRecordings(text);
+  for (const [index, recording] of pasted.entries())
+    yield { file: index === 0 ? file : `${file} (recording ${index + 1})`, bytes: new TextEncoder().encode(recording) };
   const links = findLinks(text);
   for (const [index, fragment] of links.entries()) {
-    const name = links.length > 1 || pasted !== null ? `${file} (link ${index + 1})` : file;
+    const name = links.length > 1 || pasted.length > 0 ? `${file} (link ${index + 1})` : file;
     const content = decodeLink(fragment);
     yield 'run' in content ? toFound(name, content.run, 'the link') : failedRow(name, content.problem);
   }
@@ -90,11 +91,13 @@ function readEmbeddedRun(text: string): unknown {
   }
 }
 
-/** A recording between other text, as in an email. */
-function findPastedRecording(text: string): string | null {
-  const start = text.indexOf(`\n${RECORDING_HEADER}`) + 1;
-  const digest = start === 0 ? null : /^sha256: [0-9a-f]{64}$/m.exec(text.slice(start));
-  return digest && text.slice(start, start + digest.index + digest[0].length);
+/** The recordings between other text, as in an email. */
+function findPastedRecordings(text: string): readonly string[] {
+  const [, ...parts] = text.split(`\n${RECORDING_HEADER}`);
+  return parts.flatMap((part) => {
+    const digest = /^sha256: [0-9a-f]{64}$/m.exec(part);
+    return digest === null ? [] : RECORDING_HEADER + part.slice(0, digest.index + digest[0].length);
+  });
 }
 
 function toFound(file: string, run: unknown, container: string): Found {

@@ -55,6 +55,12 @@ export function isShortVersion(path: string, written: string): boolean {
   return /^\d+\.\d+0$/.test(written) && /^((scenario\..+\.)?set\.|vary\.)?version(\.\d+)?$/.test(path);
 }
 
+/**
+ * A last line such as `idBits:8 # comment`. At the start of a map it is a valid scalar, so the
+ * parser blames all lines after it.
+ */
+const GLUED_KEY = /(?<=^|\n) *[A-Za-z][\w-]*:[^ \t\r\n/][^\n]*\n(?: *(?:#[^\n]*)?\n)* *$/;
+
 function parseTree(text: string, problems: Problems, locate: Locate): Tree | null {
   const deep = findDeepNesting(text);
   if (deep !== null) {
@@ -63,7 +69,9 @@ function parseTree(text: string, problems: Problems, locate: Locate): Tree | nul
   }
   const document = parseDocument(text, { prettyErrors: false, version: '1.2', schema: 'core', merge: false });
   const errors = [...document.errors, ...document.warnings];
-  for (const error of errors) problems.at(locate(error.pos[0]), [], null, describeYamlError(error));
+  const glued = errors.length > 0 ? text.slice(0, errors[0].pos[0]).search(GLUED_KEY) : -1;
+  if (glued >= 0) problems.at(locate(glued), [], null, 'not YAML: this line is read as one text, without a key');
+  else for (const error of errors) problems.at(locate(error.pos[0]), [], null, describeYamlError(error));
   if (errors.length > 0) return null;
   const start = locate(0);
   if (document.contents === null) return scalarTree(start, null);
