@@ -1,6 +1,8 @@
 /** What a study measures if it does not say. */
+import { CORRECT_RESULTS } from '../../contract/correct-results.ts';
 import { isCorrected } from '../../contract/corrections.ts';
 import { findMetric, GOOD, nameTimeUntil } from '../../contract/metric-table.ts';
+import { findFirstDeadline } from '../../scenario/deadlines.ts';
 import { formatQuery } from '../../scenario/language/measures.ts';
 import type { MetricQuery, Plan, TimeWindow } from '../../scenario/plan.ts';
 import { listRequestMetrics } from './fairness.ts';
@@ -12,6 +14,12 @@ export function commonMeasures(plans: readonly Plan[]): readonly string[] {
     isOneSystem ? [...listWorkloadMeasures(plan), ...listNamedMeasures(plan)] : listRequestMetrics(plan),
   );
   return first.filter((name) => others.every((names) => names.includes(name)));
+}
+
+/** The default measures have no time for this deadline, although they do for those beside it. */
+export function explainUntimedResults(plans: readonly Plan[]): readonly string[] {
+  if (!plans.some((plan) => findFirstDeadline(plan, CORRECT_RESULTS) && !plan.measure?.periods.length)) return [];
+  return [`"${CORRECT_RESULTS}" has no "time until". To see when the results recover, add --set measure.every=5s.`];
 }
 
 /** Latency and good results of the workload. A system's only good verdict goes by its own name. */
@@ -33,7 +41,16 @@ function listNamedMeasures(plan: Plan): readonly string[] {
     if (subject.kind === 'metric') return subject;
     return 'withinUs' in requirement ? { name: nameTimeUntil(subject.name), statistic: null } : [];
   });
-  return [...expected, ...(plan.measure?.metrics ?? [])].flatMap(({ name, statistic }) => {
+  return nameMeasures(plan, [...expected, ...(plan.measure?.metrics ?? [])]);
+}
+
+/** The first metric under `measure`, which a study shows before those that nobody asked for. */
+export function findMainMeasure(plan: Plan): string | undefined {
+  return nameMeasures(plan, plan.measure?.metrics ?? []).at(0);
+}
+
+function nameMeasures(plan: Plan, queries: readonly MetricQuery[]): readonly string[] {
+  return queries.flatMap(({ name, statistic }) => {
     const metric = findMetric(plan.system, name);
     // `progress` and `correct results` have no such time: they judge only what follows the deadline.
     if (metric === undefined) return [];

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { toObservation } from '../../../../sim/tools/study/measures.ts';
+import { listWarnings } from '../../../../sim/tools/study/warnings.ts';
 import { runOnce, runStudy } from '../../../support/sim/tools.ts';
 
 const supernode = systems.get('supernode');
@@ -49,4 +50,21 @@ test('that time is the one in the report of the same run', () => {
 test('a study may end its runs before a deadline begins', () => {
   const late = SCENARIO.replace('14s of quiescence', '1s of 18s');
   expect(listMeasures(late, { set: { duration: '7s' } })).toContain('time until indexes accurate');
+});
+
+test('the first metric that the scenario measures is shown first', () => {
+  expect(runStudy(supernode, SCENARIO, {}).study.plot.y.name).toBe('messages sent per node');
+});
+
+test('a study says that "correct results" has no time, unless it has a time series', () => {
+  const text = SCENARIO.replace('progress', 'correct results');
+  expect(runStudy(supernode, text, {}).study.warnings).toEqual([expect.stringContaining('measure.every')]);
+  expect(runStudy(supernode, text, { set: { 'measure.every': '5s' } }).study.warnings).toEqual([]);
+});
+
+test('a study explains a time of 0', () => {
+  const explanation = expect.stringContaining('held already');
+  const late = SCENARIO.replace('14s of quiescence', '1s of 19s');
+  expect(listWarnings(runStudy(supernode, late, {}))).toContainEqual(explanation);
+  expect(listWarnings(runStudy(supernode, SCENARIO, {}))).not.toContainEqual(explanation);
 });
