@@ -27,7 +27,8 @@ export function replace(
       if (given.length < args.length)
         throw new TypeError(`${change.name}: the original takes ${args.length} arguments, found ${given.length}`);
       if (returnsState) recordNewFields(given[0]);
-      return original(...given.slice(0, args.length));
+      const last = args.length - 1;
+      return original(...given.slice(0, last), given[last] === ctx ? ctx : completeCopy(given[last] as object, ctx));
     };
     const result = ctx.config.callChange(change, [...args, checked]);
     if (typeof result !== 'object' || result instanceof Promise)
@@ -35,4 +36,15 @@ export function replace(
     if (returnsState) recordNewFields(result);
     return result;
   };
+}
+
+/** A copy such as `{ ...ctx, config }` lacks the methods of the context, which must record effects in the real one. */
+function completeCopy(copy: object, ctx: object): object {
+  return new Proxy(copy, {
+    get(_, key) {
+      const real = Reflect.get(ctx, key);
+      const value = Reflect.get(copy, key) ?? real;
+      return value === real && typeof real === 'function' ? real.bind(ctx) : value;
+    },
+  });
 }

@@ -7,6 +7,7 @@ test('the page about property-based tests quotes code that is checked', () => {
   const plain = (code: string) => code.trim().replace(/^ +/gm, '');
   const files = [
     'docs/examples/find-bug.ts',
+    'docs/examples/own-properties.test.ts',
     'docs/examples/properties.test.ts',
     'docs/examples/register.ts',
     'docs/examples/register.test.ts',

@@ -1,0 +1,56 @@
+import * as fc from 'fast-check';
+import { eachLive } from 'peerscope/protocol';
+import { chord, gossip, news } from 'peerscope/systems';
+import { fuzz, simulate } from 'peerscope/test';
+import { expect, test } from 'vitest';
+
+fuzz('neighbours agree, and lookups are short', chord, {
+  nodes: [16, 24],
+  config: { successors: 3, stabilize: '2s' },
+  faults: ['crash', 'join'],
+  operations: { lookup: '1/s' },
+  always: {
+    'at most 6 hops': (world) => {
+      const hops = world.ended().map(({ outcome }) => (outcome?.kind === 'found' ? outcome.route.hops : 0));
+      return Math.max(...hops) <= 6 ? null : `a lookup took ${Math.max(...hops)} hops`;
+    },
+  },
+  eventually: {
+    'each successor points back': (world) =>
+      eachLive(world, ({ state: { me, successors } }) => {
+        if (successors.length === 0) return 'has not joined';
+        const next = world.process(successors[0].address);
+        return next.state.predecessor?.id === me.id ? null : `is not the predecessor of ${next.name}`;
+      }),
+  },
+  runs: 5,
+});
+
+// In a system with several roles, `state.role` tells which fields a state has.
+fuzz('gateways find their restarted replicas', news, {
+  nodes: 2,
+  config: { replicas: 2 },
+  faults: [{ crash: { nodes: 'any 1 of node', restart: 'after 5s' } }],
+  operations: { read: '2/s' },
+  eventually: {
+    'two replicas': (world) =>
+      eachLive(world, ({ state }) =>
+        state.role === 'gateway' && state.replicas.length !== 2 ? `knows ${state.replicas.length} replicas` : null,
+      ),
+  },
+  runs: 5,
+});
+
+// To bound a metric, or to compare two settings on the same runs, use `simulate`.
+test('push-pull spreads updates faster than push', () => {
+  fc.assert(
+    fc.property(fc.integer({ min: 8, max: 12 }), fc.nat(), (nodes, seed) => {
+      const rounds = (strategy: 'push' | 'push-pull') =>
+        simulate(gossip, { nodes, seed, duration: '1m', config: { strategy, t1: '10s', t2: '1s' } })
+          .finish()
+          .metric('rounds to 100%') ?? NaN;
+      expect(rounds('push-pull')).toBeLessThan(rounds('push'));
+    }),
+    { numRuns: 5 },
+  );
+});
