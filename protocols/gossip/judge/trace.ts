@@ -4,9 +4,11 @@
  * traced version if it holds that or a newer one.
  */
 import { type Address, SECOND } from '../../../sim/protocol.ts';
+import { get, set } from '../../common/trie.ts';
 import type { GossipWorld } from '../types.ts';
-import { type Delivery, type OriginHistory, reachedAfterUs } from './ground-truth.ts';
+import { type Delivery, type OriginHistory, type Reaction, reachedAfterUs } from './ground-truth.ts';
 import { at } from './sequence.ts';
+import type { JudgeState } from './state.ts';
 
 /** In a larger network, no deliveries are recorded. */
 export const MAX_TRACED_PEERS = 256;
@@ -34,14 +36,30 @@ export function advanceTrace(truth: OriginHistory, world: GossipWorld): OriginHi
 /** Without a spread for speed: this runs for most receipts. */
 export function recordDelivery(truth: OriginHistory, from: Address, to: Address, world: GossipWorld): OriginHistory {
   if (world.size > MAX_TRACED_PEERS) return truth;
-  const { made, ownIndex, firstOfLife, firstWithNames, traced, lastDelivery: previous } = truth;
+  const { made, ownIndex, firstOfLife, firstWithNames, traced, lastDelivery: previous, lastReaction } = truth;
   const lastDelivery = { from, to, atUs: world.nowUs, previous };
-  return { made, ownIndex, firstOfLife, firstWithNames, traced, lastDelivery };
+  return { made, ownIndex, firstOfLife, firstWithNames, traced, lastDelivery, lastReaction };
+}
+
+export function recordReaction(
+  judgeState: JudgeState,
+  peer: Address,
+  kind: Reaction['kind'],
+  origin: Address,
+  world: GossipWorld,
+): JudgeState {
+  const truth = get(judgeState.origins, origin);
+  if (truth === undefined || world.size > MAX_TRACED_PEERS || world.alive(origin)) return judgeState;
+  const lastReaction = { peer, kind, atUs: world.nowUs, previous: truth.lastReaction };
+  return { ...judgeState, origins: set(judgeState.origins, origin, { ...truth, lastReaction }) };
 }
 
 /** In the order of time. A peer that has restarted, or has dropped the version, can get it again. */
-export function listDeliveries({ lastDelivery }: OriginHistory): readonly Delivery[] {
-  const deliveries: Delivery[] = [];
-  for (let each = lastDelivery; each !== undefined; each = each.previous) deliveries.push(each);
-  return deliveries.reverse();
+export const listDeliveries = ({ lastDelivery }: OriginHistory): readonly Delivery[] => unwind(lastDelivery);
+export const listReactions = ({ lastReaction }: OriginHistory): readonly Reaction[] => unwind(lastReaction);
+
+function unwind<T extends { readonly previous: T | undefined }>(last: T | undefined): readonly T[] {
+  const all: T[] = [];
+  for (let each = last; each !== undefined; each = each.previous) all.push(each);
+  return all.reverse();
 }

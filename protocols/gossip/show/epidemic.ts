@@ -19,6 +19,7 @@ import { liveProcesses } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
 import { at } from '../judge/sequence.ts';
 import { type JudgeState, MAX_DRAWN_PEERS } from '../judge/state.ts';
+import { listDeliveries } from '../judge/trace.ts';
 import { isSame } from '../metadata.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
 
@@ -58,21 +59,26 @@ export function drawEpidemic(
 ): Scene {
   const peers = Array.from({ length: Math.min(world.size, MAX_DRAWN_PEERS) }, (_, peer) => world.process(peer));
   const links = listLinks(peers);
-  const made = origin === undefined ? undefined : get(judgeState.origins, origin)?.made;
-  if (origin === undefined || made === undefined) {
+  const truth = origin === undefined ? undefined : get(judgeState.origins, origin);
+  if (origin === undefined || truth === undefined) {
     const marks = peers.map(({ address }) => ({ process: address, at: 0, ...STAGES.susceptible }));
     return { form: 'graph', marks, links, now: ['No peer has published an update yet.'] };
   }
+  const { made } = truth;
+  const deliveries = listDeliveries(truth);
   const { metadata, madeAtUs, reached } = at(made, made.length - 1);
   const isRumor = world.config.strategy === 'rumor';
   const live = isLarge ? peers.filter(({ address }) => world.alive(address)) : liveProcesses(world);
   const courses = live.map(({ address: peer, state }): Course => {
     const held = peer === origin ? { metadata: state.own, adoptedAtUs: madeAtUs } : find(state.store, origin);
-    if (held === undefined || !isSame(held.metadata, metadata))
-      return { peer, infectedUs: Infinity, removedUs: Infinity };
-    // The peer's own clock may be wrong.
-    const infectedUs = Math.max(madeAtUs, Math.min(world.nowUs, held.adoptedAtUs));
+    const isHeld = held !== undefined && isSame(held.metadata, metadata);
+    // A rumor has not missed a peer whose copy has expired.
+    const hasExpired = isRumor && get(get(judgeState.dropped, peer) ?? null, origin) === made.length - 1;
+    if (!isHeld && !hasExpired) return { peer, infectedUs: Infinity, removedUs: Infinity };
     const lostUs = get(get(judgeState.lostInterestUs, origin) ?? null, peer) ?? 0;
+    const adoptedUs = isHeld ? held.adoptedAtUs : (deliveries.find(({ to }) => to === peer)?.atUs ?? lostUs);
+    // The peer's own clock may be wrong.
+    const infectedUs = Math.max(madeAtUs, Math.min(world.nowUs, adoptedUs));
     const isHot = !isRumor || find(state.hot, origin) !== undefined;
     return { peer, infectedUs, removedUs: isHot ? Infinity : Math.max(infectedUs, lostUs) };
   });
@@ -97,9 +103,9 @@ export function drawEpidemic(
       [`${SYMBOLS[stage]} `, STAGES[stage].highlight],
       [`${counts[stage]} ${stage}`, STAGES[stage].highlight],
     ]),
-    now: isLarge
-      ? describeReach(reached, judgeState.live, origin, world)
-      : describeSpread(counts, courses.length, origin, world),
+    now:
+      (isLarge ? null : describeResidue(counts, courses.length)) ??
+      describeReach(reached, judgeState.live, origin, world),
     detail: [],
     curves: plotStages(
       courses.filter(({ peer }) => peer < MAX_DRAWN_PEERS),
@@ -127,12 +133,11 @@ function listLinks(peers: readonly ProcessView<GossipTypes>[]): readonly SceneLi
   );
 }
 
-function describeSpread(counts: Record<Stage, number>, live: number, origin: Address, world: GossipWorld): RichText {
-  if (counts.infective === 0 && counts.susceptible > 0 && counts.removed > 0) {
-    const percent = `${Number(((100 * counts.susceptible) / live).toFixed(1))}%`;
-    return [`The rumor has missed ${counts.susceptible} of ${live} peers: a residue of `, [percent, 'sought'], '.'];
-  }
-  return describeReach(live - counts.susceptible, live, origin, world);
+/** Null unless the rumor has died out before it reached all peers. */
+function describeResidue({ susceptible, infective, removed }: Record<Stage, number>, live: number): RichText | null {
+  if (infective > 0 || susceptible === 0 || removed === 0) return null;
+  const percent = `${Number(((100 * susceptible) / live).toFixed(1))}%`;
+  return [`The rumor has missed ${susceptible} of ${live} peers: a residue of `, [percent, 'sought'], '.'];
 }
 
 function describeReach(reached: number, live: number, origin: Address, world: GossipWorld): RichText {

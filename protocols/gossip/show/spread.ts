@@ -21,7 +21,6 @@ const STYLES = {
   informed: { word: 'has the update', highlight: 'followed' },
   last: { word: 'got it last', highlight: 'right', shape: 'hub' },
   lacking: { word: 'lacks it', highlight: 'quiet', isHollow: true },
-  remembers: { word: 'has its list', highlight: 'followed' },
   suspects: { word: 'suspects the origin', highlight: 'sought', symbol: '?' },
   overdue: { word: 'should have expired', highlight: 'wrong', symbol: '!' },
 } as const satisfies Record<string, Partial<SceneNode>>;
@@ -54,9 +53,7 @@ export function drawSpread(truth: OriginHistory | undefined, live: number, world
 
 /** The facts name the origin, because the headline may be about a request. */
 function listFacts(version: VersionRecord, live: number, world: GossipWorld): readonly RichText[] {
-  const { address, name, stoppedAtUs } = world.process(version.metadata.origin);
-  if (!world.alive(address))
-    return [[[name, 'followed'], ` stopped ${formatTime(world.nowUs - (stoppedAtUs ?? 0))} ago`]];
+  const { name } = world.process(version.metadata.origin);
   const timeTo = (percent: number) => {
     const us = reachedAfterUs(version, percent);
     return us === undefined ? [] : [`${percent}%: ${formatTime(us)}`];
@@ -71,19 +68,15 @@ function classify(peer: Address, origin: Address, truth: OriginHistory, world: G
   if (cell.kind !== 'held') return 'lacking';
   if (cell.overdue) return 'overdue';
   if (cell.suspected) return 'suspects';
-  if (!world.alive(origin)) return 'remembers';
   if (!hasUpdate(peer, truth, world)) return 'lacking';
   return truth.lastDelivery?.to === peer ? 'last' : 'informed';
 }
 
-/** Of a dead origin, any version counts: the question is then who has forgotten it. */
 function describeReach({ made, traced }: OriginHistory, live: number, world: GossipWorld): RichText {
   const { metadata, reached } = at(made, traced);
   const name = [world.process(metadata.origin).name, 'followed'] as const;
-  const share = (count: number) => `${count} of ${counted(live, 'peer')} ${count === 1 ? 'has' : 'have'}`;
-  return world.alive(metadata.origin)
-    ? [`${share(reached)} update v${versionText(metadata)} of `, name, '.']
-    : [`${share(at(made, 0).reached)} the list of `, name, ', which has stopped.'];
+  const who = `${reached} of ${counted(live, 'peer')} ${reached === 1 ? 'has' : 'have'}`;
+  return [`${who} update v${versionText(metadata)} of `, name, '.'];
 }
 
 /** The curve is drawn from the times of the milestones. Its axis stops growing when all peers are reached. */

@@ -27,7 +27,7 @@ it.each([
   ['news-double-publish', ['!'], null, /✗news \d+ +published twice/],
   ['news-two-agents', ['!'], null, /stale route/],
   ['news-orphaned', ['!'], null, /✗/],
-  ['gossip-spread', at('8s'), null, /20 of 24 peers have update v0 of n0.*● n1 ←n21.*○ n5.*Steps.*n17 +→ n9 /s],
+  ['gossip-spread', at('8s'), null, /20 of 24 peers have update v0 of n0.*n21─+▶● n1 .*○ n5.*Steps.*n17 +→ n9 /s],
   ['originals/gossip', at('55s'), null, /X +scans its folder.*X → Z.*→ W/s],
   ['gossip-zombie', at('10m30s'), null, /should have expired/],
   ['gossip-zombie', at('10m30s'), 'n1', /n3 +v3 overdue/],

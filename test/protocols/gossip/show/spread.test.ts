@@ -1,9 +1,11 @@
 /** The picture of one update among many publishers. Its oracle is what the peers store in a real run. */
 import { expect, test } from 'vitest';
+import { liveProcesses } from '../../../../protocols/common/world.ts';
 import { gossip } from '../../../../protocols/gossip/index.ts';
 import { plainText } from '../../../../session/picture/legend.ts';
 import { SECOND, Simulation } from '../../../../sim/index.ts';
 import { loadText } from '../../../support/load-text.ts';
+import { momentOf } from '../../../support/protocols/scenarios.ts';
 import { focusOn, recordOf } from '../../../support/protocols/stub-world.ts';
 import { JudgeFixture } from '../judge-fixture.ts';
 
@@ -55,7 +57,7 @@ test('after a crash, shows who remembers the dead peer, and who has suspected it
   const fixture = eight().publish(0).publish(3).tell(3, 0, 1, 2).at(1).stop(3).at(5).suspect(2, 3).at(6).suspect(1, 3);
   const { marks, steps } = sceneOf(fixture);
   expect(headlineOf(fixture)).toBe('3 of 7 peers have the list of n3, which has stopped.');
-  expect(marks.slice(0, 2).map(({ word }) => word)).toEqual(['has its list', 'suspects the origin']);
+  expect(marks.slice(0, 2).map(({ word }) => word)).toEqual(['trusts it', 'suspects it']);
   expect(steps.slice(1).map(({ from, words }) => `n${from} ${words[0]}`)).toEqual([
     'n3 stops',
     'n2 suspects n3',
@@ -85,4 +87,20 @@ test('a request stands between the steps by its time', () => {
     return sceneOf(fixture, { followed, isHeld: true }).steps.findIndex(({ from }) => from === 2);
   };
   expect([0, 2, 4].map(placeAt)).toEqual([0, 1, 2]);
+});
+
+test('while a dead peer is forgotten, the curves pass through earlier counts, and no step disappears', () => {
+  const scenario =
+    'nodes: 12, duration: 2m, config: { t1: 5s, suspicion: 20s, expiry: 30s }, faults: [{ at: 20s, crash: n1 }]';
+  const last = sceneOf(momentOf(gossip, scenario, 80 * SECOND), { selected: 1 });
+  for (const seconds of [25, 38, 40, 45, 52, 55, 70]) {
+    const moment = momentOf(gossip, scenario, seconds * SECOND);
+    const count = (table: string) =>
+      liveProcesses(moment.world).filter(({ state }) => state[table].some(({ origin }) => origin === 1)).length;
+    const drawn = last.curves.series.map(({ counts }) => counts[seconds - 20]);
+    expect(drawn).toEqual([count('store') - count('suspects'), count('suspects')]);
+    const steps = sceneOf(moment, { selected: 1 }).steps.filter(({ fate }) => fate === 'arrived');
+    expect(last.steps.slice(0, steps.length)).toEqual(steps);
+  }
+  expect(last.marks.filter(({ word }) => word === 'forgot it')).toHaveLength(11);
 });
