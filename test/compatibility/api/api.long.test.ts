@@ -1,6 +1,6 @@
 /** Each member that a program could reach through the types of a release is still declared. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
@@ -30,7 +30,7 @@ test.each(versions)('each member of the types of version %s is still declared', 
 });
 
 test('the types of the last release are stored', () => {
-  expect(versions, 'run this file at that release, with PEERSCOPE_STORE_API=1').toContain(LAST_RELEASE);
+  expect(existsSync(fileOf(LAST_RELEASE)), 'run this file at that release, with PEERSCOPE_STORE_API=1').toBe(true);
 });
 
 test('the declarations have no internal member, and compile without them', () => {

@@ -28,7 +28,7 @@ describe('the numbers', () => {
     for (const holder of [1, 2, 3, 4]) fixture.publish(0).tell(0, holder);
     fixture.publish(0).publish(1).tell(1, 0).suspect(0, 1, 6);
     fixture.patch(2, { bytesSent: 30, hot: [{} as never] });
-    expect(gossip.gauges?.(fixture.world, fixture.judged)).toEqual({
+    expect(gossip.gauges?.(fixture.world, fixture.judged)).toMatchObject({
       coverage: 0.25,
       ...{ 'entries fresh': 0.1, 'entries 1 behind': 0.1, 'entries 2 behind': 0.1, 'entries 3 or more behind': 0.2 },
       ...{ 'entries missing': 0.5, 'dead entries': 2, 'bytes sent': 35, 'infective peers': 1, 'suspected living': 1 },

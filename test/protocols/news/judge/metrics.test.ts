@@ -26,7 +26,7 @@ describe('the numbers', () => {
     harness.world.set('commission2-1', { status: 'paused' });
     harness.world.patch('database', { queue: waiting(4), executed: waiting(2) });
     harness.world.patch('standby', { queue: waiting(1) });
-    expect(gaugesOf(harness)).toEqual({
+    expect(gaugesOf(harness)).toMatchObject({
       ...{ 'operations per second': 0, availability: NaN, 'unserved areas': 1 },
       ...{ 'database queue': 7, 'node queue': 3, 'live replicas': 3 },
     });

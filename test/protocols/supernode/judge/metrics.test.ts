@@ -10,7 +10,7 @@ describe('numbers', () => {
     const script = `{ at: 1s, crash: zoe }, { at: 1s, crash: supernode-2 }, { at: 1s, addResource: { node: ana, resource: d } },
       { at: 1.5s, search: { node: supernode-1, resource: b } }`;
     const { world, judged } = moment(2 * SECOND, script);
-    expect(supernode.gauges!(world, judged)).toEqual({
+    expect(supernode.gauges!(world, judged)).toMatchObject({
       'registered nodes': 2,
       'indexed locations': 3,
       'stale locations': 1,

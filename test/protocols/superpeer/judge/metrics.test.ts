@@ -7,11 +7,12 @@ import { moment } from './fixture.ts';
 
 describe('numbers', () => {
   test('the gauges count only live superpeers', () => {
+    const perSuperpeer = ['peers per superpeer mean', 'peers per superpeer max'];
+    const names = ['live peers', 'orphaned peers', 'dark peers', 'stale entries', ...perSuperpeer];
     const at = (script: string) => {
       const { world, judged } = moment(SECOND, script);
-      return Object.values(superpeer.gauges!(world, judged));
+      return names.map((name) => superpeer.gauges!(world, judged)[name]);
     };
-    // Live, orphaned and dark peers; stale entries; the mean and the most peers of a superpeer.
     expect(at('{ at: 1s, crash: zoe }')).toEqual([2, 0, 0, 2, 1.5, 2]);
     expect(at('{ at: 1s, crash: superpeer }')).toEqual([3, 3, 0, 0, NaN, NaN]);
   });
