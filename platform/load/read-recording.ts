@@ -4,7 +4,13 @@ import { explainUnreadable } from '../../sim/base/formats.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import { MAX_RECORDING_BYTES } from '../../sim/lesson/homework/files.ts';
 import { extractEmbeddedRun } from '../../sim/recording/html-file.ts';
-import { looksLikeRecording, type ReadOptions, RecordingError, readRecording } from '../../sim/recording/read.ts';
+import {
+  looksLikeDraft,
+  looksLikeRecording,
+  type ReadOptions,
+  RecordingError,
+  readRecording,
+} from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { InputError, orNull, tryOrExplain } from '../process/errors.ts';
 import { commandName, type Env, resolveUserPath } from '../process/user.ts';
@@ -43,7 +49,8 @@ export function loadRecording(file: string, env: Env, options: ReadOptions = {})
     return readRecording(extractRecording(bytes, file) ?? bytes, file, options);
   } catch (error) {
     if (!(error instanceof RecordingError)) throw error;
+    const isEdited = error.kind === 'changed' || (error.kind === 'cut' && looksLikeDraft(bytes));
     const hint = `\n  hint: if you changed it on purpose, run ${commandName(env)} replay --rewrite ${shellQuote(file)}`;
-    throw new InputError(error.kind === 'changed' ? error.message + hint : error.message);
+    throw new InputError(isEdited ? error.message + hint : error.message);
   }
 }

@@ -42,7 +42,7 @@ export async function loadPlayableRecording(
   const options = { file: name, systems, overrides, stored: true };
   const loaded = loadScenario(scenario.text, seed === null ? options : { ...options, seed });
   if (!loaded.ok) {
-    const version = recording.engine === packageJson.version ? '' : ` of version ${recording.engine}`;
+    const version = ['', packageJson.version].includes(recording.engine) ? '' : ` of version ${recording.engine}`;
     const hint =
       loaded.problems[0].path === 'system' ? `\n  hint: ${SYSTEMS_HINT}${untrusted === null ? '' : NOT_TRUSTED}` : '';
     throw new InputError(
