@@ -59,6 +59,11 @@ export class OutputFolder {
     return entry === null || this.own.has(entry);
   }
 
+  /** The files that the command has written, also in earlier calls. */
+  listWritten(): readonly string[] {
+    return this.readChecksums().map(nameOf);
+  }
+
   /** Counts these files as the command's own, although they have no checksums. */
   adopt(names: readonly string[]): void {
     for (const entry of names.flatMap((name) => this.findEntry(name) ?? [])) this.own.add(entry);

@@ -65,6 +65,15 @@ function listResultFiles({ study }: LoadedStudy): readonly string[] {
   return [...tables, ...[...curves, ...buildPanels(results)].map(plotName), CITATION, 'run.html', 'report.html'];
 }
 
+/** The files that an earlier study has left in the folder. They stay, because a paper may use them. */
+export function listLeftovers(folder: OutputFolder, loaded: LoadedStudy): readonly string[] {
+  const current = new Set([...Object.keys(createCopies(loaded)), ...listResultFiles(loaded)]);
+  return folder
+    .listWritten()
+    .filter((name) => !current.has(name))
+    .sort();
+}
+
 export async function writeResults(folder: OutputFolder, finished: FinishedStudy, shell: Shell): Promise<void> {
   const { results, code } = finished;
   const { version } = packageJson;

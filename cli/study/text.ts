@@ -49,15 +49,25 @@ export function methodText(results: Results): string {
   return `${what}.${means}${warmUp}${end}${soFar}`;
 }
 
-function brokenLines(cells: readonly CellResult[], palette: Palette, width: number): readonly string[] {
+/** A heading and the first runs that ended early; empty if there are none. */
+function describeBroken(cells: readonly CellResult[]): readonly string[] {
   const broken = cells.flatMap(({ cell, runs }) =>
     runs.flatMap(({ broke, seed }) => (broke === undefined ? [] : [`${cell.name}, seed ${seed}: ${broke}`])),
   );
   if (broken.length === 0) return [];
   const more = broken.length > 5 ? [`and ${counted(broken.length - 5, 'more run')}`] : [];
-  return [
-    '',
-    `  ${palette.bad(`${counted(broken.length, 'run')} violated the contract and ${broken.length === 1 ? 'does' : 'do'} not count:`)}`,
-    ...[...broken.slice(0, 5), ...more].flatMap((line) => paragraph(line, 4, width)),
-  ];
+  const heading = `${counted(broken.length, 'run')} violated the contract and ${broken.length === 1 ? 'does' : 'do'} not count:`;
+  return [heading, ...broken.slice(0, 5), ...more];
+}
+
+/** The warnings for an output that has no section for contract violations. */
+export function listCaveats(results: Results): readonly string[] {
+  const [heading, ...runs] = describeBroken(results.cells());
+  return [...(heading === undefined ? [] : [`${heading} ${runs.join('; ')}`]), ...listWarnings(results)];
+}
+
+function brokenLines(cells: readonly CellResult[], palette: Palette, width: number): readonly string[] {
+  const [heading, ...runs] = describeBroken(cells);
+  if (heading === undefined) return [];
+  return ['', `  ${palette.bad(heading)}`, ...runs.flatMap((line) => paragraph(line, 4, width))];
 }

@@ -3,8 +3,9 @@
 import { workerData } from 'node:worker_threads';
 import { codeAtVersion, readVersion } from '../../platform/load/legacy-code.ts';
 import { addOwnSystems } from '../../platform/load/own-systems.ts';
+import { orNull } from '../../platform/process/errors.ts';
 import { systems } from '../../protocols/registry.ts';
-import { keepProgramError } from '../../sim/contract/hosting.ts';
+import { keepProgramError, listHostedCode } from '../../sim/contract/hosting.ts';
 import type { Code } from '../../sim/report/code.ts';
 import {
   executeTask,
@@ -26,6 +27,8 @@ export interface StudyJob {
 
 const { code } = workerData as WorkerData;
 const all = await addOwnSystems(systems, code);
+// Hosted code is read on first use, but its files may change while a worker waits for runs.
+for (const system of all.values()) for (const [, hosted] of listHostedCode(system)) orNull(() => hosted.identity);
 /** By the text of the scenario, and the overrides of its version. */
 const caches = new Map<string, PlanCache>();
 
