@@ -51,7 +51,8 @@ export function answerDigest(state: PeerState, from: Address, digest: Digest, ct
 
 /** The partner asks the caller for entries of its digest. */
 export function answerWant(state: PeerState, from: Address, { origins }: Want, ctx: GossipContext): PeerState {
-  const entries = heldEntries(state, ctx).filter(({ metadata }) => origins.includes(metadata.origin));
+  const wanted = new Set(origins);
+  const entries = heldEntries(state, ({ origin }) => wanted.has(origin), ctx);
   return sendEntries(state, from, entries, ctx);
 }
 
@@ -63,20 +64,23 @@ export function receiveEntries(state: PeerState, carried: readonly AgedMetadata[
   return carried.reduce((next, one) => receive(next, one, ctx), state);
 }
 
-/** What this peer held before the present instant, its own metadata included. */
-function heldEntries(state: PeerState, ctx: GossipContext): readonly AgedMetadata[] {
+/** The wanted part of what this peer held before the present instant, its own metadata included. */
+function heldEntries(
+  state: PeerState,
+  isWanted: (stamp: Stamp) => boolean,
+  ctx: GossipContext,
+): readonly AgedMetadata[] {
   const carried: AgedMetadata[] = [];
-  if (state.own.version !== UNPUBLISHED) carried.push(carryOwn(state, ctx));
-  for (const entry of state.store) if (entry.adoptedAtUs < ctx.nowUs) carried.push(carry(entry, ctx));
+  if (state.own.version !== UNPUBLISHED && isWanted(state.own)) carried.push(carryOwn(state, ctx));
+  for (const entry of state.store)
+    if (entry.adoptedAtUs < ctx.nowUs && isWanted(entry.metadata)) carried.push(carry(entry, ctx));
   return carried;
 }
 
 function entriesMissingFrom(stamps: readonly Stamp[], state: PeerState, ctx: GossipContext): readonly AgedMetadata[] {
-  const known = new Map(stamps.map((stamp) => [stamp.origin, stamp]));
-  return heldEntries(state, ctx).filter(({ metadata }) => {
-    const stamp = known.get(metadata.origin);
-    return stamp === undefined || isNewer(metadata, stamp);
-  });
+  const known: Stamp[] = [];
+  for (const stamp of stamps) known[stamp.origin] = stamp;
+  return heldEntries(state, (held) => known[held.origin] === undefined || isNewer(held, known[held.origin]), ctx);
 }
 
 function isMissing(state: PeerState, stamp: Stamp, self: Address): boolean {

@@ -32,22 +32,39 @@ export function last<T>(sequence: Sequence<T>): T | undefined {
 export function append<T>({ length, levels, root }: Sequence<T>, element: T): Sequence<T> {
   const isFull = length === capacity(levels);
   const grown = isFull ? { levels: levels + 1, root: [root] as Node<T> } : { levels, root };
-  return { length: length + 1, levels: grown.levels, root: put(grown.root, grown.levels, length, element) };
+  return {
+    length: length + 1,
+    levels: grown.levels,
+    root: mapNode(grown.root, grown.levels, length, length + 1, () => element),
+  };
 }
 
-/** @param index from 0 to length − 1. */
-export function replace<T>({ length, levels, root }: Sequence<T>, index: number, element: T): Sequence<T> {
-  return { length, levels, root: put(root, levels, index, element) };
+type Change<T> = (element: T, index: number) => T;
+
+/** Changes the elements from `start` to `end` − 1, which must exist. Each node is copied only once. */
+export function mapRange<T>(
+  { length, levels, root }: Sequence<T>,
+  start: number,
+  end: number,
+  change: Change<T>,
+): Sequence<T> {
+  return { length, levels, root: mapNode(root, levels, start, end, change) };
 }
 
 export function toArray<T>(sequence: Sequence<T>): readonly T[] {
   return Array.from({ length: sequence.length }, (_, index) => at(sequence, index));
 }
 
-function put<T>(node: Node<T>, level: number, index: number, element: T): Node<T> {
+function mapNode<T>(node: Node<T>, level: number, start: number, end: number, change: Change<T>): Node<T> {
   const copy = [...node] as unknown[];
-  const child = slot(index, level);
-  copy[child] = level === 0 ? element : put((node[child] as Node<T> | undefined) ?? [], level - 1, index, element);
+  const width = capacity(level - 1);
+  for (let index = start; index < end; ) {
+    const child = slot(index, level);
+    const next = Math.min(end, index - (index % width) + width);
+    if (level === 0) copy[child] = change(node[child] as T, index);
+    else copy[child] = mapNode((node[child] as Node<T> | undefined) ?? [], level - 1, index, next, change);
+    index = next;
+  }
   return copy as unknown as Node<T>;
 }
 

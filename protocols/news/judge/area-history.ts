@@ -177,7 +177,8 @@ export function checkArea(
     const operation = toAreaEvent(open, judgeState);
     if (operation !== null) running.push({ operation, outcome: null, start: open.startedAt, end: null });
   }
-  const history = [...scan(record.history), ...running].map((recorded) => withLog(recorded, judgeState));
+  const firstIds = findFirstIds(judgeState);
+  const history = [...scan(record.history), ...running].map((recorded) => withLog(recorded, judgeState, firstIds));
   return checkLinearizability(areaModel(record.initial, readLimit), history, { budget });
 }
 
@@ -186,25 +187,34 @@ export function checkArea(
  * id of a publication whose client never got it. If news was published twice, its second id is
  * replaced by the first.
  */
-function withLog(recorded: RecordedAreaEvent, judgeState: JudgeState): RecordedAreaEvent {
+function withLog(recorded: RecordedAreaEvent, judgeState: JudgeState, firstIds: FirstIds): RecordedAreaEvent {
   const { operation, outcome } = recorded;
   if (operation.kind === 'seesArea' || operation.kind === 'seesSubscription') return recorded;
   const guess = get(judgeState.committedAt, numberKey(operation.id)) ?? null;
-  const seen = judgeState.anomalies['publish twice'] === undefined ? outcome : withFirstIds(outcome, judgeState);
+  const seen = firstIds.size === 0 ? outcome : withFirstIds(outcome, firstIds);
   if (operation.kind !== 'publish' || outcome !== null) return { ...recorded, outcome: seen, guess };
   const news = get(judgeState.published, numberKey(operation.id))?.[0] ?? null;
   return { ...recorded, guess, operation: { ...operation, news } };
 }
 
-function withFirstIds(outcome: AreaOutcome | null, judgeState: JudgeState): AreaOutcome | null {
-  if (outcome?.kind === 'published') return { ...outcome, news: firstId(judgeState, outcome.news) };
-  if (outcome?.kind === 'news') return { ...outcome, news: outcome.news.map((id) => firstId(judgeState, id)) };
+function withFirstIds(outcome: AreaOutcome | null, firstIds: FirstIds): AreaOutcome | null {
+  const firstId = (id: number) => firstIds.get(id) ?? id;
+  if (outcome?.kind === 'published') return { ...outcome, news: firstId(outcome.news) };
+  if (outcome?.kind === 'news') return { ...outcome, news: outcome.news.map(firstId) };
   return outcome;
 }
 
-function firstId(judgeState: JudgeState, id: number): number {
-  const operation = get(judgeState.publications, numberKey(id))?.operation ?? null;
-  return operation === null ? id : (get(judgeState.published, numberKey(operation))?.[0] ?? id);
+/** For each further id of news that was published more than once: its first id. */
+type FirstIds = ReadonlyMap<number, number>;
+
+function findFirstIds({ anomalies, publications, published }: JudgeState): FirstIds {
+  const firstIds = new Map<number, number>();
+  if (anomalies['publish twice'] === undefined) return firstIds;
+  for (const { id, operation } of scan(publications)) {
+    const first = operation === null ? id : (get(published, numberKey(operation))?.[0] ?? id);
+    if (first !== id) firstIds.set(id, first);
+  }
+  return firstIds;
 }
 
 type Violation = OfKind<Linearizability<AreaEvent, AreaOutcome>, 'violated'>;

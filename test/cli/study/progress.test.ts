@@ -71,7 +71,7 @@ test('a terminal has the first table, as far as it has room, four times a second
     endAt(ms);
     return show.mock.calls.length;
   });
-  expect(counts).toEqual([1, 1, 2, 2, 3]);
+  expect(counts).toEqual([2, 2, 3, 3, 4]);
   const table = panelLines(buildPanels(results)[0], palette, 59);
   expect(show).toHaveBeenLastCalledWith([
     ...table.slice(0, 4),

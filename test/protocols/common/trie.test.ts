@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import {
   addressesIn,
   byName,
+  createTrieNumbering,
   entriesOf,
   forEachDifference,
   get,
@@ -41,6 +42,16 @@ function built(changes: readonly Change[]): { readonly trie: Trie<number>; reado
 }
 
 describe('a trie', () => {
+  property.prop([fc.array(change, { maxLength: 60 }), key])(
+    'shares its number only with equal ones',
+    (changes, key) => {
+      const numberOf = createTrieNumbering();
+      const { trie } = built(changes);
+      expect(numberOf(built(changes).trie)).toBe(numberOf(trie));
+      expect(new Set([set(trie, key, 1), set(trie, key, 2), remove(trie, key)].map(numberOf)).size).toBe(3);
+    },
+  );
+
   property.prop([fc.array(change, { maxLength: 300 })])('holds what a map holds', (changes) => {
     const { trie, map } = built(changes);
     expect(new Map(entriesOf(trie))).toEqual(map);

@@ -4,7 +4,7 @@ import {
   at,
   EMPTY_SEQUENCE,
   last,
-  replace,
+  mapRange,
   type Sequence,
   toArray,
 } from '../../../../protocols/gossip/judge/sequence.ts';
@@ -22,6 +22,7 @@ const growth = fc.oneof(
     arbitrary: fc.record({
       kind: fc.constant('replace' as const),
       where: fc.double({ min: 0, max: 0.999, noNaN: true }),
+      count: fc.nat(1500),
     }),
   },
 );
@@ -41,9 +42,11 @@ property.prop([fc.array(growth, { maxLength: 8 })], { numRuns: runs(100) })(
           model = [...model, next++];
         }
       } else if (model.length > 0) {
-        const index = Math.floor(one.where * model.length);
-        sequence = replace(sequence, index, -1);
-        model = model.with(index, -1);
+        const start = Math.floor(one.where * model.length);
+        const end = Math.min(start + one.count, model.length);
+        const change = (element: number, index: number) => element + index + 1;
+        sequence = mapRange(sequence, start, end, change);
+        model = model.map((element, index) => (index >= start && index < end ? change(element, index) : element));
       }
       expect(toArray(sequence)).toEqual(model);
       expect(last(sequence)).toBe(model.at(-1));
@@ -58,6 +61,11 @@ test('a sequence of many elements keeps them all, and its earlier versions', () 
   expect(toArray(all[1025])).toEqual([...Array(1025).keys()]);
   expect(last(all[0])).toBeUndefined();
   expect(last(all[33])).toBe(32);
-  expect(at(replace(all[1025], 40, -1), 40)).toBe(-1);
+  expect(
+    at(
+      mapRange(all[1025], 40, 41, () => -1),
+      40,
+    ),
+  ).toBe(-1);
   expect(at(all[1025], 40)).toBe(40);
 });

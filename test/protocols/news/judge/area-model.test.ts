@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { entriesOf } from '../../../../protocols/common/trie.ts';
 import type { Statement, StatementResult } from '../../../../protocols/news/database/statements.ts';
 import { initialTables, scan, type Tables } from '../../../../protocols/news/database/tables.ts';
 import { execute } from '../../../../protocols/news/database/transactions.ts';
@@ -27,7 +28,10 @@ function step(from: AreaState, event: AreaEvent, outcome: AreaOutcome | null, li
   const model = areaModel(from, limit);
   const next = model.step(model.initial, event, outcome);
   if (next === model.initial) return from;
-  return next && { ...next, news: listLowest(next.news, 0, Infinity) };
+  if (next === null) return null;
+  const subscribers = entriesOf(next.subscribers).map(([user]) => String(user));
+  const read = Object.fromEntries(entriesOf(next.read));
+  return { ...next, news: listLowest(next.news, 0, Infinity), subscribers: subscribers.sort(), read };
 }
 
 describe('the model', () => {
