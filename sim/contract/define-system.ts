@@ -174,7 +174,10 @@ export function eachLive<P extends ProtocolTypes>(
     if (!world.alive(address)) continue;
     const process = world.process(address);
     const problem = problemOf(process);
-    if (problem !== null) return { message: `${process.name} ${problem}`, processes: [address] };
+    if (problem === null) continue;
+    const isMistake = problem === undefined || typeof problem === 'boolean';
+    const text = isMistake ? `gives ${problem}, but eachLive expects null, or a text that says what is wrong` : problem;
+    return { message: `${process.name} ${text}`, processes: [address] };
   }
   return null;
 }

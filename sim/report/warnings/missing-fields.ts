@@ -4,7 +4,7 @@
  * on a world that notes what it reads. The result is only a warning, because a field may be optional.
  */
 
-import { indices } from '../../base/collections.ts';
+import { indices, mapValues } from '../../base/collections.ts';
 import type { Symptom } from '../../contract/advice.ts';
 import { propertiesOf } from '../../contract/progress.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
@@ -35,22 +35,31 @@ function neverFalse({ watches }: Simulation): readonly string[] {
     .map(({ name }) => name);
 }
 
-function listMissingFields(property: Property<ProtocolTypes>, simulation: Simulation): readonly string[] {
-  const { world, judged } = simulation;
-  const reads = new MissingReads();
+/** Calls a check once more, and notes what it reads. */
+export function traceReads(property: Property<ProtocolTypes>, simulation: Simulation) {
+  const reads = new Reads();
   try {
-    property.check(watchWorld(world, reads), reads.watch('judgeState', judged));
+    return {
+      reads,
+      result: property.check(watchWorld(simulation, reads), reads.watch('judgeState', simulation.judged)),
+    };
   } catch {
     // The run has reported the errors of real checks. This one sees only some operations.
+    return { reads, result: null };
   }
-  if (reads.found.size === 0) return [];
+}
+
+function listMissingFields(property: Property<ProtocolTypes>, simulation: Simulation): readonly string[] {
+  const { world } = simulation;
+  const { reads } = traceReads(property, simulation);
+  if (reads.missing.size === 0) return [];
   const processes = indices(world.size).map((address) => world.process(address));
   const holders: Readonly<Record<string, readonly unknown[]>> = {
     state: processes.map(({ state }) => state),
     operation: simulation.history.map(({ operation }) => operation),
     outcome: simulation.history.map(({ outcome }) => outcome),
   };
-  return [...reads.found.values()].flatMap(({ owner, field, holder }) => {
+  return [...reads.missing.values()].flatMap(({ owner, field, holder }) => {
     // Roles and kinds have different fields, so it is enough if one has it.
     const known = [
       ...new Set((holders[owner] ?? [holder]).flatMap((each) => (isRecord(each) ? Object.keys(each) : []))),
@@ -61,19 +70,24 @@ function listMissingFields(property: Property<ProtocolTypes>, simulation: Simula
   });
 }
 
-function watchWorld(world: World, reads: MissingReads): World {
+function watchWorld({ world, plan }: Simulation, reads: Reads): World {
   const watchProcess = (process: ProcessView) => {
     const { address, name, role, host, status, incarnation, boot, startedAtUs, stoppedAtUs } = process;
     const view = { address, name, role, host, status, incarnation, boot, startedAtUs, stoppedAtUs };
     return reads.watch('process', { ...view, state: reads.watch('state', process.state) });
   };
+  // The outcomes of built-in systems contain no tables.
+  const watchParts = <T extends object>(outcome: T) =>
+    mapValues(outcome as Record<string, unknown>, (part, key) => reads.watch(`outcome.${key}`, part)) as T;
+  const watchOutcome = (outcome: OperationRecord['outcome']) =>
+    reads.watch('outcome', outcome && plan.system.isBuiltIn ? watchParts(outcome) : outcome);
   const watchRecords = (records: readonly OperationRecord[]) =>
     records.slice(0, MAX_OPERATIONS).map((record) => {
       const operation = reads.watch('operation', record.operation);
-      return reads.watch('record', { ...record, operation, outcome: reads.watch('outcome', record.outcome) });
+      return reads.watch('record', { ...record, operation, outcome: watchOutcome(record.outcome) });
     });
   const { nowUs, seed, size } = world;
-  return {
+  return reads.watch<World>('world', {
     nowUs,
     seed,
     size,
@@ -88,11 +102,14 @@ function watchWorld(world: World, reads: MissingReads): World {
     inFlight: () => world.inFlight(),
     pending: () => watchRecords(world.pending()),
     ended: () => watchRecords(world.ended()),
-  };
+    logicalSpan: () => null,
+  });
 }
 
-class MissingReads {
-  readonly found = new Map<string, { readonly owner: string; readonly field: string; readonly holder: object }>();
+class Reads {
+  /** The fields that exist, such as `state.term`. */
+  readonly paths = new Set<string>();
+  readonly missing = new Map<string, { readonly owner: string; readonly field: string; readonly holder: object }>();
 
   /** Only its own fields are watched: deeper objects are often tables, in which keys may be absent. */
   watch<T>(owner: string, value: T): T {
@@ -100,8 +117,9 @@ class MissingReads {
     return new Proxy(value, {
       get: (holder, field) => {
         // `JSON.stringify` asks each object for `toJSON`.
-        if (typeof field === 'string' && !(field in holder) && field !== 'toJSON')
-          this.found.set(`${owner}.${field}`, { owner, field, holder });
+        if (typeof field !== 'string' || field === 'toJSON') return Reflect.get(holder, field);
+        if (field in holder) this.paths.add(`${owner}.${field}`);
+        else this.missing.set(`${owner}.${field}`, { owner, field, holder });
         return Reflect.get(holder, field);
       },
     });
