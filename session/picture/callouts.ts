@@ -1,4 +1,4 @@
-/** Which callouts of a large ring get a label first, and in which tone. Both UIs use this. */
+/** Which callouts of a ring get a label first, and in which tone. Both UIs use this. */
 import { groupBy } from '../../sim/base/collections.ts';
 import type { SceneCallout } from '../../sim/contract/callout.ts';
 import type { ShownNode, ShownScene } from './scene.ts';

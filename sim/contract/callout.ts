@@ -1,6 +1,6 @@
 import type { Address } from './protocol-types.ts';
 
-/** What a large ring says about one process: its state, or its part in the followed request. */
+/** What a ring says about one process: its state, or its part in the followed request. */
 export interface SceneCallout {
   readonly process: Address;
   /** Its place on the ring. A process that stopped long ago has no node. */

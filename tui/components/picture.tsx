@@ -4,13 +4,16 @@ import { countAnswers } from '../../session/view/statistics.ts';
 import type { ViewModel } from '../../session/view/view-model.ts';
 import { counted } from '../../sim/base/format.ts';
 import { isDrawnWithBoxes } from '../picture/boxes/boxes.ts';
-import { toSpans } from '../picture/glyphs.ts';
+import { TONE_STYLES, toSpans } from '../picture/glyphs.ts';
 import { drawPicture, drawStepsWithHeading, hasCallouts } from '../picture/picture.ts';
-import { fitGroups } from '../screen/spans.ts';
+import { fitGroups, spansWidth } from '../screen/spans.ts';
 import { BAD, MUTED, type Span } from '../screen/style.ts';
 import { Figure } from './figure.tsx';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Drawing } from './text.tsx';
+
+/** The width of `Nodes 7 up  4 down`, with its margins. */
+const COLUMNS_BEFORE_FACTS = 22;
 
 export function Picture(props: PanelProps) {
   const { ui, view, size } = props;
@@ -29,7 +32,7 @@ export function Steps({ view, size }: PanelProps) {
 }
 
 function listFacts({ view, ui, size: { columns } }: PanelProps): readonly (readonly Span[])[] {
-  if (isDrawnWithBoxes(view.scene, columns)) return summarizeRun(view);
+  if (isDrawnWithBoxes(view.scene, columns)) return summarizeRun(view, columns);
   const {
     scene: { form, facts = [] },
     counts,
@@ -42,21 +45,25 @@ function listFacts({ view, ui, size: { columns } }: PanelProps): readonly (reado
 }
 
 const isWrong = (spans: readonly Span[]) => spans.some(([, style]) => style === BAD);
+const isRepair = (spans: readonly Span[]) => spans[0]?.[1] === TONE_STYLES.right;
 
 /** Boxes take the room of the requests and the events, and leave out other traffic. So these are counted. */
-function summarizeRun({ scene, counts, statistics }: ViewModel): readonly (readonly Span[])[] {
+function summarizeRun({ scene, counts, statistics }: ViewModel, columns: number): readonly (readonly Span[])[] {
   const { right, wrong, unserved, overdue } = countAnswers(statistics);
   const failed = wrong + unserved + overdue;
   const { down } = counts;
   const others = counts.flying - (scene.steps ?? []).filter(({ fate }) => fate === 'sent').length;
   const facts = scene.form === 'matrix' ? [] : (scene.facts ?? []).map(toSpans);
+  // A fact that is too long would also hide the counts after it.
+  const fits = (spans: readonly Span[]) => spansWidth(spans) <= columns - COLUMNS_BEFORE_FACTS;
   const groups: (readonly Span[])[] = [
     scene.isSample ? (facts.shift() ?? []) : [[`${counts.live} up`, MUTED]],
     down === 0 ? [] : [[`${down} down`, BAD]],
-    ...facts.filter(isWrong),
+    ...facts.filter(isWrong).filter(fits),
+    ...facts.filter((spans) => isRepair(spans) && !isWrong(spans)).filter(fits),
     failed === 0 ? [] : [[`${counted(failed, 'request')} failed`, BAD]],
     right === 0 ? [] : [[`${counted(right, 'request')} correct`, MUTED]],
-    ...facts.filter((spans) => !isWrong(spans)),
+    ...facts.filter((spans) => !isRepair(spans) && !isWrong(spans)),
     others <= 0 ? [] : [[counted(others, 'other message'), MUTED]],
   ];
   return groups.filter(({ length }) => length > 0);

@@ -1,5 +1,5 @@
 /**
- * What a large ring says about single peers. There, a successor is in the next cell, so a line
+ * What a ring says about single peers. A successor is often in the next cell, so a line
  * cannot show that the pointer is wrong, or that it has been repaired.
  */
 import type { Address, Scene, SceneFocus } from '../../../sim/protocol.ts';

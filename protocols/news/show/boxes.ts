@@ -3,6 +3,7 @@ import { counted, type SceneBox, type SceneFocus, type SceneStep, type World } f
 import { scan } from '../database/tables.ts';
 import { type Message, operationText } from '../messages.ts';
 import type { NewsTypes } from '../types.ts';
+import type { Primary } from './failover.ts';
 import type { AgentView, NewsView } from './view.ts';
 
 type Rows = NonNullable<SceneBox['rows']>;
@@ -11,6 +12,7 @@ const MAX_NEWS = 20;
 
 export function listBoxes(
   cluster: NewsView,
+  primary: Primary,
   world: World<NewsTypes>,
   { followed }: SceneFocus<NewsTypes>,
 ): readonly SceneBox[] {
@@ -26,7 +28,7 @@ export function listBoxes(
       parts: replicas.map((replica) => replica.address),
     })),
     ...databases.map(({ address }) => ({ process: address, ...listNews(address, cluster, sought, world) })),
-    ...(arbiter === null ? [] : [{ process: arbiter.address, rows: namePrimary(arbiter.address, world) }]),
+    ...(arbiter === null ? [] : [{ process: arbiter.address, rows: namePrimary(arbiter.address, primary, world) }]),
   ];
 }
 
@@ -84,11 +86,16 @@ function listNews(
   return { rows, more: all.length + areas.length - rows.length };
 }
 
-function namePrimary(address: number, world: World<NewsTypes>): Rows {
+function namePrimary(address: number, { fault, hasTakenOver }: Primary, world: World<NewsTypes>): Rows {
   const { state } = world.process(address);
   if (state.role !== 'arbiter') return [];
   const { primary, epoch } = state.configuration;
-  return [{ words: [`primary: ${world.process(primary).name}`] }, { words: [[`epoch ${epoch}`, 'quiet']] }];
+  const text = `primary: ${world.process(primary).name}`;
+  const tone = fault !== null ? 'wrong' : hasTakenOver ? 'right' : null;
+  return [
+    tone === null ? { words: [text] } : { words: [[text, tone]], isMarked: true },
+    { words: [[`epoch ${epoch}`, 'quiet']] },
+  ];
 }
 
 export function describeSteps(steps: readonly SceneStep[]): readonly SceneStep[] {

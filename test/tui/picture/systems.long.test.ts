@@ -86,7 +86,12 @@ describe('a picture', () => {
   it('shows who joins, and once more in the legend', () => {
     const run = openScenario(ring('faults: [ { at: 5s, join: 2 } ]'));
     run.press(...at('5s'));
-    expect(run.picture().plain().match(/◌/g)).toHaveLength(3);
+    expect(
+      run
+        .picture()
+        .plain()
+        .match(/joining/g),
+    ).toHaveLength(3);
   });
 
   it('has an open dot where news is on its way to a peer that lacks it', () => {

@@ -1,5 +1,5 @@
 /**
- * The layout of a large or changing ring. The lines are inside. The words are
+ * The layout of a ring with callouts. The lines are inside. The words are
  * outside, each right beside the symbol of its node.
  */
 import { drawPartitions } from '../../../session/picture/partitions.ts';

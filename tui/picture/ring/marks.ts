@@ -1,10 +1,10 @@
-/** Which nodes of a large ring stand out, and with which symbol and words. All others are grey dots. */
+/** Which nodes of a ring stand out, and with which symbol and words. All others are grey dots. */
 import { CALLOUT_TONES, isFocused, rankCallouts } from '../../../session/picture/callouts.ts';
 import type { ShownNode, ShownScene } from '../../../session/picture/scene.ts';
 import { CHOSEN, INVOLVED, ORDINARY, UNUSUAL } from '../../../session/picture/weight.ts';
 import type { SceneCallout } from '../../../sim/contract/callout.ts';
 import type { Address } from '../../../sim/index.ts';
-import { ACCENT, bold, FAINT, inverted, MUTED, PLAIN, type Span, WARN } from '../../screen/style.ts';
+import { ACCENT, bold, inverted, MUTED, PLAIN, type Span, WARN } from '../../screen/style.ts';
 import { FENCED, nodeGlyph, TONE_STYLES, WALL } from '../glyphs.ts';
 
 const PEER = '●';
@@ -133,7 +133,7 @@ function findStepNumber({ process, state }: ShownNode, { steps = [], showsChange
 function subdue(node: ShownNode, callout: SceneCallout | undefined, recedes: boolean): ShownNode {
   const { process, state } = node;
   const kind = callout?.kind;
-  if (process === undefined) return { ...node, symbol: STORED_KEY, tone: 'faded' };
+  if (process === undefined) return { ...node, symbol: STORED_KEY, tone: recedes ? 'faded' : 'quiet' };
   if (kind === 'wrong' || kind === 'crashed' || kind === 'paused') {
     const tone = recedes ? 'quiet' : CALLOUT_TONES[kind];
     return { ...node, symbol: SYMBOLS[kind], tone, state: kind === 'wrong' ? 'up' : state, weight: INVOLVED };
@@ -149,7 +149,7 @@ export function explainRing({ marks, links = [], cuts = [] }: ShownScene, hasWal
     [[WALL, WARN], 'partition', hasWall],
     [[FENCED, WARN], 'partitioned', !hasWall && cuts.some(({ sides }) => sides.length > 0)],
     [['┈', MUTED], 'finger', links.some(({ kind }) => kind === 'known')],
-    [[STORED_KEY, FAINT], 'key', marks.some(({ process, label }) => process === undefined && label === '')],
+    [[STORED_KEY, MUTED], 'key', marks.some(({ process, label }) => process === undefined && label === '')],
     [['─▶', ACCENT], 'message'],
     [['┈▷', ACCENT], 'referral'],
     [['a→b', PLAIN], 'successor'],

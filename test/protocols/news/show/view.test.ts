@@ -49,7 +49,7 @@ describe('the picture', () => {
       links: [3, 4].flatMap((from) => [2, 0].map((to) => ({ from, to, kind: 'normal' }))),
       arrows: [{ ...arrow, words: ['who serves sport?', 'discover'] }],
       grid: expect.objectContaining({ columns: ['saved articles'] }),
-      facts: [[['✗ no service for culture, politics', 'wrong']]],
+      facts: [[], [['not assigned yet: culture, politics', 'quiet']]],
     });
   });
 
@@ -65,9 +65,18 @@ describe('the picture', () => {
     expect(markOf(harness, 'arbiter')).toEqual({ process: 2, at: 4, ...SERVER });
   });
 
+  test('names a lost primary, and the standby that takes over', () => {
+    const harness = new JudgeHarness({ standby: true, commissions: 1 }).stop('database');
+    expect(sceneOf(harness).facts?.[0]).toEqual([['✗ no primary: database is down', 'wrong']]);
+    harness.world.patch('arbiter', { configuration: { epoch: 2, primary: 1, inSync: [1] } });
+    harness.world.patch('standby', { duty: 'primary' });
+    expect(sceneOf(harness).facts?.[0]).toEqual([['✓ standby took over as primary', 'right']]);
+    expect(markOf(harness, 'standby')).toMatchObject({ note: 'new primary', highlight: 'right' });
+  });
+
   test('marks a dead commission as long as it has areas, and one that agents do not offer', () => {
     const harness = new JudgeHarness({ areas: 1 }).assign('commission1', 'sport').stop('commission1', 'commission2');
-    expect(sceneOf(harness).facts).toEqual([[]]);
+    expect(sceneOf(harness).facts).toEqual([[], [['✗ no service for sport', 'wrong']]]);
     expect([markOf(harness, 'commission1'), markOf(harness, 'commission2')]).toEqual([
       {
         process: 2,
