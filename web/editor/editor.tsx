@@ -25,8 +25,8 @@ interface EditorProps {
 interface ShownRun extends Pick<Validation, 'run' | 'fragment'> {
   /** A higher number restarts the same run. */
   readonly number: number;
-  /** The first run of this file, which later ones are compared with. Null after another file is opened. */
-  readonly first: RunData | null;
+  /** The first run of this file, which later ones are compared with. */
+  readonly first: RunData;
 }
 
 export function Editor({ initial, assistant }: EditorProps) {
@@ -38,6 +38,7 @@ export function Editor({ initial, assistant }: EditorProps) {
   const validation = useValidation(assistant, run);
   const diagnostics = validation?.diagnostics ?? [];
   const { scenario } = run;
+  const isCurrent = shown?.run === run || shown?.fragment === validation?.fragment;
 
   const show = useCallback(({ run, fragment }: Validation) => {
     setShown((last) => ({ run, fragment, number: (last?.number ?? 0) + 1, first: last?.first ?? run }));
@@ -54,8 +55,8 @@ export function Editor({ initial, assistant }: EditorProps) {
     if (view.current !== null && validation !== null) underline(view.current, validation.diagnostics);
   }, [validation]);
 
-  // The first valid text runs automatically.
-  const isFirst = shown === null;
+  // The first valid text of each file runs automatically.
+  const isFirst = shown === null && validation?.run === run;
   useEffect(() => {
     if (isFirst && validation?.diagnostics.length === 0) show(validation);
   }, [validation, isFirst, show]);
@@ -70,7 +71,7 @@ export function Editor({ initial, assistant }: EditorProps) {
       if (view.current !== null) replaceText(view.current, text);
       setRun((last) => ({ ...last, scenario: { file: file.name, text }, seed: null, overrides: [] }));
       setSavedText(text);
-      setShown((last) => last && { ...last, first: null });
+      setShown(null);
     },
     [scenario, savedText],
   );
@@ -119,7 +120,7 @@ export function Editor({ initial, assistant }: EditorProps) {
           />
           <Settings run={run} onChange={setRun} />
         </div>
-        <div className={diagnostics.length > 0 ? 'result old' : 'result'}>
+        <div className={isCurrent ? 'result' : 'result old'}>
           {shown === null ? (
             <p className="hint">{t('The run will appear here.')}</p>
           ) : (
@@ -138,7 +139,7 @@ export function Editor({ initial, assistant }: EditorProps) {
             role="tab"
             aria-selected={tab === 'run'}
             disabled={diagnostics.length > 0}
-            onClick={() => (validation?.fragment === shown?.fragment ? setTab('run') : start())}
+            onClick={() => (isCurrent ? setTab('run') : start())}
           >
             {t('Run')}
           </button>

@@ -5,6 +5,8 @@ import { tags } from '@lezer/highlight';
 
 const MONO = '"IBM Plex Mono", ui-monospace, monospace';
 const PLEX = '"IBM Plex Sans Variable", system-ui, sans-serif';
+/** A wrapped line of code goes on in the column of the starters' comments, clear of the keys. */
+const HANGING_INDENT = 'min(26ch, 18vw)';
 
 const colours = HighlightStyle.define([
   { tag: [tags.definition(tags.propertyName), tags.propertyName], color: 'var(--accent)' },
@@ -21,6 +23,7 @@ export const editorTheme = [
     '.cm-scroller': { fontFamily: MONO, lineHeight: '1.6' },
     '.cm-content': { padding: '12px 0', caretColor: 'var(--accent)' },
     '.cm-line': { padding: '0 16px 0 8px' },
+    '.cm-line:has(span + span)': { marginLeft: HANGING_INDENT, textIndent: `calc(-1 * ${HANGING_INDENT})` },
     '.cm-gutters': { background: 'none', border: 'none', color: 'var(--faint)', paddingLeft: '12px' },
     '.cm-cursor': { borderLeft: '2px solid var(--accent)' },
     '&.cm-focused .cm-scroller .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
