@@ -8,7 +8,6 @@ import { escapeHtml, renderDocument, renderHtmlFile, runData } from '../../platf
 import { InputError } from '../../platform/process/errors.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import { csvText } from '../../sim/report/csv.ts';
-import { EXPECTATIONS_MET } from '../../sim/scenario/language/measures.ts';
 import { buildCurves } from '../../sim/tools/study/curves.ts';
 import { toObservation } from '../../sim/tools/study/measures.ts';
 import { buildPanels } from '../../sim/tools/study/panels.ts';
@@ -110,10 +109,6 @@ async function linkTo({ cell, runs }: CellResult, { results, sources }: Finished
   // An interrupted study may have no run of this cell yet.
   const seed = sorted[Math.floor((sorted.length - 1) / 2)]?.seed ?? '1';
   const scenario = { file: scenarioFile(cell.scenario), text: sources[cell.scenario].text };
-  // Unless it counts them, a study replaces the expectations by ones that only watch properties, and that a good run fails.
-  const overrides = results.study.measures.includes(EXPECTATIONS_MET)
-    ? cell.set
-    : cell.set.filter((override) => !/^expect[.=]/.test(override)).concat('expect=null');
-  const run = runData(scenario, { seed, overrides });
+  const run = runData(scenario, { seed, overrides: cell.set });
   return `run.html#${await encodeRun(run)}`;
 }

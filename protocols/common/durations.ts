@@ -30,16 +30,36 @@ export const meanUs = ({ sumUs, count }: DurationStats) => ratio(sumUs, count);
 
 export const shortestUs = ({ minUs, count }: DurationStats) => (count === 0 ? Number.NaN : minUs);
 
-/**
- * The maximum; NaN if nothing was counted, and Infinity if the longest wait has not ended.
- * @param waiting what has begun and not ended.
- */
-export function longestUs(
-  { maxUs, count }: DurationStats,
-  waiting: readonly { readonly sinceUs: number }[],
-  { nowUs, config }: { readonly nowUs: number; readonly config: Versioned },
-): number {
-  if (isCorrected(config, 'metricsNeedSamples') && waiting.some(({ sinceUs }) => nowUs - sinceUs > maxUs))
-    return Infinity;
-  return count === 0 ? Number.NaN : maxUs;
+/** All waits for one kind of event, also those that it has not ended. */
+export interface Waits {
+  readonly ended: DurationStats;
+  readonly open: readonly { readonly sinceUs: number }[];
+  /** How many were given up, as by a peer that shuts down instead of failing over. */
+  readonly abandoned?: number;
+}
+
+interface Moment {
+  readonly nowUs: number;
+  readonly config: Versioned;
+}
+
+/** A mean that lacks this share of its waits describes only the survivors. */
+const NOTABLE_SHARE = 0.1;
+
+/** A young wait is normal at the end of a run. One that is older than all that ended is missing. */
+function countMissing({ ended, open, abandoned = 0 }: Waits, { nowUs, config }: Moment): number {
+  const overdue = open.filter(({ sinceUs }) => nowUs - sinceUs > ended.maxUs).length;
+  return overdue + (isCorrected(config, 'missingCasesCount') ? abandoned : 0);
+}
+
+/** NaN if nothing waited, and Infinity (censored) if a notable share of the waits is missing. */
+export function meanWaitUs(waits: Waits, now: Moment): number {
+  const missing = isCorrected(now.config, 'missingCasesCount') ? countMissing(waits, now) : 0;
+  return missing > NOTABLE_SHARE * (missing + waits.ended.count) ? Infinity : meanUs(waits.ended);
+}
+
+/** NaN if nothing waited, and Infinity (censored) if any wait is missing. */
+export function longestWaitUs(waits: Waits, now: Moment): number {
+  if (isCorrected(now.config, 'metricsNeedSamples') && countMissing(waits, now) > 0) return Infinity;
+  return waits.ended.count === 0 ? Number.NaN : waits.ended.maxUs;
 }

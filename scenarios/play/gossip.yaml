@@ -6,7 +6,7 @@ system: gossip
 variant: hardened
 duration: 10m
 nodes: 16
-config: { t1: 20s, t2: 1s, t3: 1s, expiry: 2m, suspicion: 1m, topology: full }
+config: { t1: 20s, t2: 1s, t3: 1s, expiry: 5m, suspicion: 1m, topology: full }
 network: { latency: { exponential: 50ms }, loss: 0% }
 faults: { at: 4m, crash: any 3 }
 workload:
@@ -19,7 +19,7 @@ play:
     Topology: { set: config.topology, values: [line, grid, full] }
     Gossip period: { set: [config.t2, config.t3], values: [200ms, 1s, 2s, 5s, 10s, 15s] }
     Message loss: { set: network.loss, values: [0%, 30%, 60%, 75%, 90%] }
-    Expiry of entries: { set: config.expiry, values: [10s, 20s, 30s, 1m, 2m] }
+    Expiry of entries: { set: config.expiry, values: [10s, 20s, 30s, 1m, 2m, 5m] }
     Failure detector timeout: { set: config.suspicion, values: [10s, 30s, 1m, 90s, 2m] }
   show: [time to 100%, false suspicions, mean detection time]
   challenges:
@@ -34,7 +34,7 @@ play:
       goal: [{ entry messages: { at most: 4000 } }, { queries missing: { at most: 20% } }]
       solution: { Gossip period: 5s }
     Tune the failure detector:
-      task: Detect a crash within 100 seconds on average, with no false suspicion in this run. No timeout is safe on every network.
+      task: Detect a crash within 120 seconds on average, with no false suspicion in this run. No timeout is safe on every network.
       move: Failure detector timeout
-      goal: [{ false suspicions: 0 }, { mean detection time: { at most: 100s } }]
+      goal: [{ false suspicions: 0 }, { mean detection time: { at most: 120s } }]
       solution: { Failure detector timeout: 90s }

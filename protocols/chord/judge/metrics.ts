@@ -219,7 +219,9 @@ function lookupsPer10000(run: Run, verdicts: readonly string[]): number {
   return ratio(10_000 * sum(verdicts, (verdict) => run.countEnded('lookup', verdict)), lookups);
 }
 
-function convergenceUs({ holdsSinceUs, lastDisturbanceUs }: Run): number | undefined {
+function convergenceUs({ world, judged, holdsSinceUs, lastDisturbanceUs }: Run): number | undefined {
+  // A ring without members is ideal.
+  if (judged.timeline.members.length === 0 && isCorrected(world.config, 'missingCasesCount')) return undefined;
   const idealSinceUs = holdsSinceUs['ideal ring'];
   return idealSinceUs === undefined ? undefined : Math.max(0, (idealSinceUs ?? Infinity) - (lastDisturbanceUs ?? 0));
 }

@@ -1,6 +1,6 @@
 /** The invariants and liveness properties, and the flaws that violate them. */
 
-import type { Address, Property, Violation } from '../../../sim/protocol.ts';
+import { type Address, isCorrected, type Property, type Violation } from '../../../sim/protocol.ts';
 import { processesWithRole, violation } from '../../common/world.ts';
 import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from '../database/tables.ts';
 import type { State } from '../state.ts';
@@ -75,6 +75,7 @@ export const PROPERTIES = {
     description: 'Every area is assigned to a live service: its gateway and at least one replica are up.',
     source: 'Invariants',
     check: (_world, judgeState) => checkServed(judgeState),
+    whyUntested: withoutPrimary,
     touchedBy: touchesJudge,
   },
   'areas fail over in time': {
@@ -184,6 +185,15 @@ function checkServed(judgeState: JudgeState): Violation | null {
     return violation(`${name} is assigned to ${commission}, which is down`, gateway === null ? [] : [gateway]);
   }
   return null;
+}
+
+/** Assignments are rows of the database, and serve nobody without it. */
+function withoutPrimary(world: NewsWorld, { databases }: JudgeState): string | null {
+  const hasPrimary = databases.some((address) => {
+    const { state } = world.process(address);
+    return world.alive(address) && state.role === 'database' && state.duty === 'primary';
+  });
+  return hasPrimary || !isCorrected(world.config, 'missingCasesCount') ? null : 'no primary database is alive';
 }
 
 function checkFailoverTime(world: NewsWorld, judgeState: JudgeState): Violation | null {

@@ -1,5 +1,7 @@
 /** The values of `convergence time` and of `time until` a property, from the monitors of the run. */
-import { listSettlingMetrics, type SettlingMetric } from '../../contract/metric-table.ts';
+import { formatDuration } from '../../base/time.ts';
+import { isCorrected } from '../../contract/corrections.ts';
+import { findMetric, listSettlingMetrics, type SettlingMetric } from '../../contract/metric-table.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
 import { type DeadlineOrigins, deadlineStartUs, findFirstDeadline } from '../../scenario/deadlines.ts';
 import { asksForMetric } from '../../scenario/measured.ts';
@@ -7,18 +9,52 @@ import type { Plan } from '../../scenario/plan.ts';
 import type { Engine } from '../engine.ts';
 import type { PropertyMonitor } from './monitors.ts';
 
+type VersionedPlan = Pick<Plan, 'system' | 'uncorrected'>;
+
+/** The properties that must all hold before the time of this metric ends. */
+export function listAwaited(plan: VersionedPlan, metric: string): readonly string[] {
+  const { properties } = plan.system;
+  const { kind, watches } = findMetric(plan.system, metric) ?? {};
+  if (watches === undefined) return [];
+  if (kind !== 'settling' || !isCorrected(plan, 'missingCasesCount')) return [watches];
+  const { premises = [], timeLimit } = properties[watches];
+  return [watches, ...premises]
+    .concat(timeLimit?.exactProperty ?? [])
+    .filter((name) => Object.hasOwn(properties, name));
+}
+
 /** Those that the scenario names. A time that has not ended is infinite. */
 export function readSettlingTimes<P extends ProtocolTypes>(engine: Engine<P>): Readonly<Record<string, number>> {
   const { plan, measurements } = engine;
   const times: Record<string, number> = {};
   for (const metric of listSettlingMetrics(plan.system).filter(({ name }) => asksForMetric(plan, name))) {
-    const monitor = measurements.watches.find(({ name }) => name === metric.watches);
-    // A property that the run has not tested may be true only for that reason.
-    if (monitor === undefined || (monitor.untested !== undefined && monitor.holds)) continue;
+    const monitors = findAwaited(plan, metric.name, measurements.watches);
+    if (monitors.length === 0) continue;
     const { startUs, deadline } = findSettlingStart(metric, plan, engine);
-    times[metric.name] = Math.max(0, findTrueUs(monitor, startUs, deadline?.kind === 'eventually') - startUs);
+    const endsUs = monitors.map((monitor) => findTrueUs(monitor, startUs, deadline?.kind === 'eventually'));
+    const us = Math.max(startUs, ...endsUs) - startUs;
+    if (us === Infinity || whyVacuous(plan, monitors, us === 0) === null) times[metric.name] = us;
   }
   return times;
+}
+
+export function findAwaited(plan: VersionedPlan, metric: string, monitors: readonly PropertyMonitor[]) {
+  return listAwaited(plan, metric).flatMap((property) => monitors.filter(({ name }) => name === property));
+}
+
+/** Why it says nothing about a recovery that these properties hold; else null. */
+export function whyVacuous(
+  plan: VersionedPlan,
+  monitors: readonly PropertyMonitor[],
+  stayedTrue = true,
+): string | null {
+  for (const { name, holds, untested, timeLimit } of monitors) {
+    if (!holds || monitors.some((other) => other.name === timeLimit?.exactProperty)) continue;
+    if (untested !== undefined) return `"${name}" was not checked: ${untested}`;
+    if (timeLimit !== undefined && stayedTrue && isCorrected(plan, 'missingCasesCount'))
+      return `"${name}" allows a delay of ${formatDuration(timeLimit.us)}, so it shows no shorter time`;
+  }
+  return null;
 }
 
 /** From when the metric counts, and the deadline that begins there, if any. */

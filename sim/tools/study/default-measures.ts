@@ -1,9 +1,9 @@
 /** What a study measures if it does not say. */
 import { CORRECT_RESULTS } from '../../contract/correct-results.ts';
 import { isCorrected } from '../../contract/corrections.ts';
-import { findMetric, GOOD, nameTimeUntil } from '../../contract/metric-table.ts';
+import { findCounted, findMetric, GOOD, HIT_RATE, listMetrics, nameTimeUntil } from '../../contract/metric-table.ts';
 import { findFirstDeadline } from '../../scenario/deadlines.ts';
-import { formatQuery } from '../../scenario/language/measures.ts';
+import { formatQuery, type Measure } from '../../scenario/language/measures.ts';
 import type { MetricQuery, Plan, TimeWindow } from '../../scenario/plan.ts';
 import { listRequestMetrics } from './fairness.ts';
 
@@ -66,4 +66,12 @@ export function describeIgnoredWindows(plan: Plan, cell: TimeWindow): readonly s
       ? []
       : `The tables ignore the window of "${text}". To measure only that time, set measure.from and measure.until.`,
   );
+}
+
+/** The shares of good results, unless one of the measures counts results. */
+export function listHiddenShares({ system }: Plan, measures: readonly Measure[]): readonly string[] {
+  const countsResults = ({ metric }: Measure) =>
+    metric === undefined || metric.countsTrials || metric.name === HIT_RATE || findCounted(system, metric.name);
+  if (measures.some(countsResults)) return [];
+  return listMetrics(system).flatMap((metric) => (metric.kind === 'share' && metric.word === GOOD ? metric.name : []));
 }

@@ -24,7 +24,7 @@ test.each([
   ['undecided', 'chord', 'faults: { at: 5s, crash: all }, expect: { ideal ring: stable by 20s }'],
   ['undecided', 'superpeer', 'config: { balance: leastLoaded }, expect: { hands out evenly: always }'],
   ['undecided', 'gossip', 'faults: { at: 5s, crash: n1 }, expect: { longest detection time: { at most: 1s } }'],
-  ['undecided', 'superpeer', 'faults: { at: 5s, crash: superpeer-1 }, expect: { re-homing time max: { at most: 1s } }'],
+  ['failed', 'superpeer', 'faults: { at: 5s, crash: superpeer-1 }, expect: { re-homing time max: { at most: 1s } }'],
   [
     'failed',
     'supernode',

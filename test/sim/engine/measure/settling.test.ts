@@ -76,3 +76,29 @@ test('without a fault, a deadline after the last fault counts from the start, wi
   expect(assumed.warningDetails).toMatchObject([{ kind: 'no fault' }]);
   expect(written.warningDetails ?? []).toEqual([]);
 });
+
+const EARLY_EXPIRY = 'config: { t1: 2s, t4: 1s, suspicion: 20s, expiry: 10s }, faults: { at: 9s, isolate: n1 }';
+const SECOND_CRASH = 'faults: [{ at: 4s, crash: commission1 }, { at: 20s, crash: commission2 }]';
+
+test.each([
+  ['supernode', 'convergence time: { at most: 1s }', 'faults: { at: 4s, crash: supernode }'],
+  ['supernode', 'time until crashed nodes removed in time: { at most: 1s }', 'faults: { at: 4s, crash: node-1 }'],
+  [
+    'superpeer',
+    'convergence time: { at most: 9s }',
+    'traits: { rehomes: false }, faults: { at: 4s, crash: superpeer-1 }',
+  ],
+  ['superpeer', 'indexes accurate: stable by 20s', 'faults: { at: 4s, crash: superpeer }'],
+  ['news', 'every area is served: stable by 20s', 'faults: { at: 4s, crash: database }'],
+  ['news', 'mean failover time: { at most: 9s }', `config: { services: 2 }, ${SECOND_CRASH}`],
+  ['chord', 'convergence time: { at most: 1s }', 'faults: { at: 4s, crash: all }'],
+  ['gossip', 'no false suspicion: always', EARLY_EXPIRY],
+  ['gossip', 'false suspicions: 0', EARLY_EXPIRY],
+])('in %s, "%s" does not pass by leaving out cases', (system, expectation, keys) => {
+  const variant = system === 'chord' ? 'paper' : 'hardened';
+  const passes = (version: string) => {
+    const common = `system: ${system}, variant: ${variant}, version: ${version}, nodes: 4, duration: 40s`;
+    return runOnce(systems.get(system), `{ ${common}, ${keys}, expect: { ${expectation} } }`).json.result === 'passed';
+  };
+  expect([passes('0.16.0'), passes('0.17.0')]).toEqual([true, false]);
+});
