@@ -52,6 +52,11 @@ export function processesWithRole<P extends ProtocolTypes>(world: World<P>, role
     .filter((process) => process.role === role);
 }
 
+/** Whether a process of that role has ever crashed or left. */
+export function hasStopped<P extends ProtocolTypes>(world: World<P>, role: string): boolean {
+  return processesWithRole(world, role).some(({ stoppedAtUs }) => stoppedAtUs !== null);
+}
+
 /** A broken machine may name an address that no process has. */
 export function nameOf<P extends ProtocolTypes>(address: Address, world: World<P>): string {
   return address < world.size ? world.process(address).name : byAddress(address);

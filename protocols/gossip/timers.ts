@@ -1,4 +1,5 @@
 /** The timers that a peer sets again and again, and when each fires for the first time. */
+import { firstDelayUs } from '../common/phase.ts';
 import type { GossipContext, GossipTimer } from './types.ts';
 
 export const LOOK = { kind: 'look' } as const;
@@ -10,5 +11,5 @@ export const SHARE = { kind: 'share' } as const;
 
 /** Sets the timer for a random point of its first period, or for its end if all start together. */
 export function startPeriodic(timer: GossipTimer, periodUs: number, ctx: GossipContext): void {
-  ctx.setTimer(timer, ctx.config.randomPhase ? ctx.random.int(periodUs) + 1 : periodUs);
+  ctx.setTimer(timer, firstDelayUs(periodUs, ctx));
 }

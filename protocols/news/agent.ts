@@ -13,7 +13,9 @@
  * With the trait `comparesAndSets` the database decides: every assignment is a compare-and-set, and
  * the agent asks the database for every answer.
  */
+
 import { byMessage, defineMachine, type OfKind, type RequestHandlers } from '../../sim/protocol.ts';
+import { firstDelayUs } from '../common/phase.ts';
 import { reply } from '../common/replies.ts';
 import { versioned } from '../common/versioned.ts';
 import {
@@ -31,8 +33,11 @@ import type { AgentBoot, AgentState } from './state.ts';
 import type { ActiveRequest, AgentContext, AgentTypes, Purpose } from './types.ts';
 
 function start(boot: AgentBoot, _durable: null, ctx: AgentContext): AgentState {
-  ctx.setTimer({ kind: 'health' }, 0);
-  return { ...boot, primary: boot.databases[0], view: null, checking: [] };
+  const { randomPhase, healthEveryUs } = ctx.config;
+  const state: AgentState = { ...boot, primary: boot.databases[0], view: null, checking: [] };
+  // With any phase, the agent needs an overview at once.
+  ctx.setTimer({ kind: 'health' }, randomPhase ? firstDelayUs(healthEveryUs, ctx) : 0);
+  return randomPhase ? refresh(state, ctx) : state;
 }
 
 const REQUESTS: RequestHandlers<AgentTypes, AgentRequest> = {

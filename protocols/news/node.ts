@@ -5,7 +5,9 @@
  * It enrols at its gateway regularly. So the gateway learns of new replicas, and of those that have
  * restarted.
  */
+
 import { byMessage, defineMachine, type RequestHandlers, type RequestId } from '../../sim/protocol.ts';
+import { firstDelayUs } from '../common/phase.ts';
 import { reply } from '../common/replies.ts';
 import { isAreaOperation } from './database/statements.ts';
 import { type CallResult, continueServing, onCallFailure, onCallReply, serve } from './database-client.ts';
@@ -17,7 +19,8 @@ import type { ActiveRequest, NodeContext, NodeTypes } from './types.ts';
 
 function start(boot: NodeBoot, _durable: null, ctx: NodeContext): NodeState {
   const primary = boot.databases[0];
-  return enrol({ ...boot, primary, queue: [], atDatabase: 0, requests: 0, leaving: false }, ctx);
+  const state: NodeState = { ...boot, primary, queue: [], atDatabase: 0, requests: 0, leaving: false };
+  return enrol(state, firstDelayUs(ctx.config.enrolEveryUs, ctx), ctx);
 }
 
 const REQUESTS: RequestHandlers<NodeTypes, NodeRequest> = {
@@ -32,7 +35,7 @@ export const node = defineMachine<NodeTypes>({
 
   onTimer(state, { timer }, ctx) {
     if (timer.kind === 'progress') return leaveIfIdle(onProgressTimer(state, timer.id, ctx), ctx);
-    return timer.kind === 'enrol' ? enrol(state, ctx) : work(state, ctx);
+    return timer.kind === 'enrol' ? enrol(state, ctx.config.enrolEveryUs, ctx) : work(state, ctx);
   },
 
   onReply(state, { from, message, tag }, ctx) {
@@ -53,10 +56,10 @@ export const node = defineMachine<NodeTypes>({
   },
 });
 
-function enrol(state: NodeState, ctx: NodeContext): NodeState {
+function enrol(state: NodeState, againAfterUs: number, ctx: NodeContext): NodeState {
   if (state.leaving) return state;
   ctx.request(state.gateway, { kind: 'enrol' }, { kind: 'enrol' }, ctx.config.gatewayTimeoutUs);
-  ctx.setTimer({ kind: 'enrol' }, ctx.config.enrolEveryUs);
+  ctx.setTimer({ kind: 'enrol' }, againAfterUs);
   return state;
 }
 

@@ -5,8 +5,10 @@
  *
  * Its index is only in memory: after a restart it has forgotten its nodes.
  */
+
 import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
 import { setItems, setItemsExclusively } from '../common/holder-index.ts';
+import { firstDelayUs } from '../common/phase.ts';
 import { EMPTY_REGISTRY, register } from '../common/registrations.ts';
 import { complete, fail, reply } from '../common/replies.ts';
 import { addressesIn } from '../common/trie.ts';
@@ -19,7 +21,7 @@ import type { SupernodeBoot, SupernodeContext, SupernodeRole } from './types.ts'
 
 function start(boot: SupernodeBoot, _durable: unknown, ctx: SupernodeContext): SupernodeState {
   ctx.joinGroup(GROUP);
-  ctx.setTimer({ kind: 'evaluate' }, ctx.config.healthEveryUs);
+  ctx.setTimer({ kind: 'evaluate' }, firstDelayUs(ctx.config.healthEveryUs, ctx));
   return {
     role: 'supernode',
     name: boot.name,

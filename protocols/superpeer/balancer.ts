@@ -3,7 +3,9 @@
  * all superpeers, and assigns the peer to a group with a live one: the groups take turns (round
  * robin), or the one with the fewest peers is chosen.
  */
+
 import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
+import { firstDelayUs } from '../common/phase.ts';
 import { reply } from '../common/replies.ts';
 import type { Goodbye, ToBalancer } from './messages.ts';
 import { groupOf, membersOf, type SuperpeerConfig } from './setup/config.ts';
@@ -19,7 +21,7 @@ import {
 import type { BalancerBoot, BalancerRole, Incoming, SuperpeerContext } from './types.ts';
 
 function start(_boot: BalancerBoot, _durable: unknown, ctx: SuperpeerContext): BalancerState {
-  ctx.setTimer({ kind: 'ping' }, ctx.config.pingEveryUs);
+  ctx.setTimer({ kind: 'ping' }, firstDelayUs(ctx.config.pingEveryUs, ctx));
   const others = Array.from({ length: ctx.config.superpeers }, (_, superpeer) => knownSuperpeer(superpeer));
   return { role: 'balancer', others, next: 0, handed: 0 };
 }

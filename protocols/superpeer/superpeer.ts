@@ -7,7 +7,9 @@
  * restart it copies the partner's index. Its index is only in memory. Before it leaves, it says
  * goodbye to its peers and to the other superpeers.
  */
+
 import { byMessage, type DatagramHandlers, defineMachine, type RequestHandlers } from '../../sim/protocol.ts';
+import { firstDelayUs } from '../common/phase.ts';
 import { EMPTY_REGISTRY, unregister } from '../common/registrations.ts';
 import { reply } from '../common/replies.ts';
 import { addressesIn, has, sizeOf } from '../common/trie.ts';
@@ -43,9 +45,9 @@ function start(boot: SuperpeerBoot, _durable: unknown, ctx: SuperpeerContext): S
   const { config, self } = ctx;
   const partner = membersOf(config, groupOf(config, self)).find((member) => member !== self);
   // The others must hear soon of a superpeer that joins later.
-  ctx.setTimer({ kind: 'ping' }, joinedLater(config, self) ? 1 : config.pingEveryUs);
+  ctx.setTimer({ kind: 'ping' }, joinedLater(config, self) ? 1 : firstDelayUs(config.pingEveryUs, ctx));
   listenForProbes(ctx);
-  if (config.traits.pingsPeers) ctx.setTimer({ kind: 'pingPeers' }, config.peerPingEveryUs);
+  if (config.traits.pingsPeers) ctx.setTimer({ kind: 'pingPeers' }, firstDelayUs(config.peerPingEveryUs, ctx));
   if (partner !== undefined) {
     ctx.request(partner, { kind: 'copyIndex' }, { kind: 'copyIndex' }, config.requestTimeoutUs, 'idle');
   }

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { type ConfigureSetup, settings, type Traits, zPeriod } from '../../../sim/protocol.ts';
 import { requireShorter } from '../../common/linked-settings.ts';
+import { zServerPhase } from '../../common/phase.ts';
 import { readTraits } from '../../common/traits.ts';
 import type { NodePlacement } from '../locations.ts';
 import { defaultResource, type Resource, zFileName } from '../resources.ts';
@@ -38,6 +39,7 @@ export const supernodeSettings = settings({
   healthEvery: zPeriod
     .prefault('5s')
     .describe('Period (T) of the evaluations, each of which sends a health check to every registered node.'),
+  phase: zServerPhase,
   healthTimeout: zPeriod.prefault('1s').describe('Timeout of a health check (τ).'),
   strikes: z
     .int()
@@ -104,6 +106,7 @@ export function configure(chosen: SupernodeSettings, overridden: Traits, setup: 
     /** How many a node draws that joins later. */
     filesPerNode: Math.min(chosen.filesPerNode, generated.length),
     healthEveryUs: chosen.healthEvery,
+    randomPhase: chosen.phase === 'random',
     healthTimeoutUs: chosen.healthTimeout,
     strikes: chosen.strikes,
     missCountedAtNextEvaluation: chosen.missCounted === 'atNextEvaluation',

@@ -33,12 +33,12 @@ describe.each(eachNth(3, [...systems.keys()]))('%s', (name) => {
   });
 });
 
-it('only the longest interval without a failed operation solves "Fewer health checks"', () => {
+it('only the longest interval with few failed operations solves "Fewer health checks"', () => {
   const text = readFileSync('scenarios/play/news.yaml', 'utf8');
   const { controls, challenges } = loaded(text).play;
   const { goal } = challenges.find(({ title }) => title === 'Fewer health checks');
   const { positions } = controls.find(({ name }) => name === 'Health check interval');
   const passing = (expectation: string) =>
     positions.filter(({ edits }) => tried(text, [...edits, expectation]).hasPassed);
-  expect(passing(goal)).toEqual(passing('expect={ failed operations: 0 }').slice(-1));
+  expect(passing(goal)).toEqual(passing('expect={ failed operations: { at most: 5 } }').slice(-1));
 });

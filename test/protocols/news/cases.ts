@@ -30,7 +30,7 @@ export const cluster = fc.record({
   replicas: fc.constantFrom(1, 2),
   settings: settingsOrDefaults(
     ...['compactAfter: 1', 'healthAtRequest: true', 'loginRegisters: true', 'queueLimit: 5', 'retryAfter: 200ms'],
-    'healthEvery: 3s, healthTimeout: 800ms, enrolEvery: 1500ms',
+    'healthEvery: 3s, healthTimeout: 800ms, enrolEvery: 1500ms, phase: random',
     'clientTimeout: 2s, gatewayTimeout: 1500ms, databaseTimeout: 700ms',
     'shipTimeout: 400ms, takeoverAfter: 1500ms',
   ),

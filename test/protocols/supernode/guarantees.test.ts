@@ -40,7 +40,7 @@ const { members, network, variant } = draw;
 const supernodes = draw.between(1, 3);
 const config = settingsOrDefaults(
   ...['strikes: 1', 'missCounted: atNextEvaluation', 'retries: 0', 'supernodesPerHost: 2', 'locationTries: 1'],
-  ...['healthTimeout: 2s', 'searchTimeout: 500ms', 'requestTimeout: 1s', 'retryEvery: 2s'],
+  ...['healthTimeout: 2s', 'searchTimeout: 500ms', 'requestTimeout: 1s', 'retryEvery: 2s', 'phase: random'],
 );
 
 const find = draw.operation('find');

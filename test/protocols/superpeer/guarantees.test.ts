@@ -43,7 +43,7 @@ const SUPERPEERS = ['superpeer-1', 'superpeer-2', 'superpeer-3', 'superpeer-4'];
 const { members, network, variant } = draw;
 const SETTINGS = ['balancer: false', 'balance: leastLoaded', 'strikes: 1', 'transferTime: 0s'];
 const TIMES = [
-  'pingTimeout: 800ms, keepAliveEvery: 1500ms, peerPingEvery: 1500ms',
+  'pingTimeout: 800ms, keepAliveEvery: 1500ms, peerPingEvery: 1500ms, phase: random',
   'requestTimeout: 800ms, retryEvery: 1s',
 ];
 const config = settingsOrDefaults(...SETTINGS, ...TIMES, 'redundancy: 2', 'forward: sequential');
