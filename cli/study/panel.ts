@@ -1,59 +1,113 @@
-/** A table of intervals for a terminal, which are also drawn on one axis. */
+/** The tables of a study for a terminal: a row for each cell, and a column for each measure. */
 
-import { groupBy } from '../../sim/base/collections.ts';
+import { groupBy, indices, maxOf } from '../../sim/base/collections.ts';
+import { formatNumber } from '../../sim/base/format.ts';
 import { compareWithBand } from '../../sim/tools/study/comparison.ts';
 import type { Curve } from '../../sim/tools/study/curves.ts';
-import {
-  displayEstimate,
-  finiteValues,
-  heading,
-  intervalText,
-  numberText,
-  type Scale,
-} from '../../sim/tools/study/format.ts';
+import { heading, numberText, type Scale } from '../../sim/tools/study/format.ts';
 import type { Panel, PanelRow } from '../../sim/tools/study/panels.ts';
-import type { Estimate } from '../../sim/tools/study/statistics.ts';
 import type { Palette } from '../shell/terminal.ts';
-import { type Align, paragraph, table, widthOf } from '../text/layout.ts';
+import { fillLines, pad, table, widthOf } from '../text/layout.ts';
+import { NOISE } from './changes.ts';
 import { PROVISIONAL } from './plot-notes.ts';
+import { toHeights, valueRange } from './range.ts';
+import { type Column, type Entry, labelColumns, mergeEntries, toColumn } from './summary.ts';
 
-const CENSORED = '"runs" counts those in which the time ended; "never" means not within the run.';
+/** Lines of text, which stand beside other blocks. */
+type Block = readonly string[];
 
-/** The mean of each cell with its interval, and what is published. */
-export function panelLines(
-  { name, scale, factors, rows, isLogarithmic }: Panel,
-  palette: Palette,
-  width: number,
-): readonly string[] {
-  const isCompared = rows.some(({ published }) => published !== null);
-  const aligns = [...factors.map((): Align => 'left'), ...LAST_COLUMNS.slice(isCompared ? 0 : 1)];
-  const head = [...factors.map((factor) => factor.name), 'runs', ...(isCompared ? ['', 'published'] : [])];
-  const noMark = rows.some(({ marks }) => marks.length > 0) ? '  ' : '';
-  const texts = rows.map((row) => [
-    ...row.levels.map(({ label }) => label),
-    runsText(row.estimate),
-    (row.isPending ? '* ' : '') +
-      intervalText(row.estimate, scale) +
-      (row.marks.length > 0 ? palette.warning(' !') : noMark),
-    ...(isCompared ? [publishedText(row, scale, palette)] : []),
-  ]);
-  const lines = [head.map(palette.dim), ...texts];
-  const used = Math.max(...table(lines, aligns, 2, width).map(widthOf));
-  const axisWidth = Math.max(10, Math.min(60, width - used - 2));
-  const place = isLogarithmic ? (value: number) => Math.log(Math.max(0, value)) : (value: number) => value;
-  const ends = rows.flatMap((row) => axisValues(row, scale).map(place)).filter(Number.isFinite);
-  // The left end of a logarithmic axis is kept free for 0.
-  const axis = {
-    low: Math.min(...ends) - (isLogarithmic ? Math.LN2 : 0),
-    high: Math.max(...ends),
-    width: axisWidth,
-    place,
+const INDENT = '  ';
+const AXIS_WIDTH = { min: 14, max: 60 };
+/** A denser layout is taken only if it fits better, or needs fewer tables. */
+const DENSITIES = [
+  { gap: '    ', headLines: 1, breaksPaths: false },
+  { gap: '   ', headLines: 2, breaksPaths: false },
+  { gap: '  ', headLines: 3, breaksPaths: false },
+  { gap: '  ', headLines: 3, breaksPaths: true },
+];
+
+/** Measures that do not fit continue in a table below. A single measure has room for a plot. */
+export function tableLines(columns: readonly Column[], palette: Palette, width: number): Block {
+  if (columns.length < 2) return columns.flatMap((column) => plotLines(column, palette, width));
+  const layOut = ({ gap, headLines, breaksPaths }: (typeof DENSITIES)[number]) => {
+    const labels = beside(
+      labelColumns(columns[0]).map(([name, ...texts]) => [...(breaksPaths ? name.split(/(?<=\.)/) : [name]), ...texts]),
+    );
+    const tables: Block[] = [];
+    for (const column of columns) {
+      const numbers = numberBlock(column, palette);
+      const head = wrapHeading(column, blockWidth(numbers), headLines).map(palette.heading);
+      const block = beside([[...head, ...numbers], publishedBlock(column, palette)]);
+      const fits = blockWidth(tables.at(-1) ?? []) + blockWidth(block) <= width - INDENT.length - gap.length;
+      tables.push(beside([(fits && tables.pop()) || labels, block], gap));
+    }
+    return tables;
   };
-  const drawn = lines.map((line, index) =>
-    index === 0 ? line : [...line, drawInterval(rows[index - 1], scale, axis)],
+  const excess = (tables: readonly Block[]) => Math.max(0, INDENT.length + blockWidth(tables.flat()) - width);
+  const [fewest] = DENSITIES.map(layOut).sort((a, b) => excess(a) - excess(b) || a.length - b.length);
+  return fewest.flatMap((lines) => ['', ...addRules(lines, columns[0], palette)]).slice(1);
+}
+
+export function panelLines(panel: Panel, palette: Palette, width: number): Block {
+  return plotLines(toColumn(panel), palette, width);
+}
+
+/** A line for each measure. */
+export function unchangedLines(columns: readonly Column[], palette: Palette, width: number): Block {
+  const rows = columns.map((column) => {
+    const entry = mergeEntries(column);
+    return [heading(column.name, column.scale), `${entry.value} ${remarkText(entry, palette)}`];
+  });
+  return table(rows, ['left', 'left'], INDENT.length, width);
+}
+
+function plotLines(column: Column, palette: Palette, width: number): Block {
+  const text = beside([...labelColumns(column), numberBlock(column, palette), publishedBlock(column, palette)]);
+  const room = Math.min(AXIS_WIDTH.max, width - blockWidth(text) - 2 * INDENT.length);
+  const plot = room < AXIS_WIDTH.min ? [] : [...drawIntervals(column, room), ...column.changes.map(() => '')];
+  return [palette.heading(heading(column.name, column.scale)), ...addRules(beside([text, plot]), column, palette)];
+}
+
+/** It is wider than the numbers only if it would need more lines. A unit is not broken. */
+function wrapHeading(column: Column, width: number, maxLines: number): Block {
+  const lines = fillLines(heading(column.name, column.scale).split(/ (?![^(]*\))/), ' ', width);
+  return lines.length <= maxLines ? lines : wrapHeading(column, width + 1, maxLines);
+}
+
+/** Above the cells, and above the changes. */
+function addRules(lines: Block, { rows, changes }: Column, palette: Palette): Block {
+  const rule = palette.dim('─'.repeat(blockWidth(lines)));
+  const starts = [rows.length + changes.length, changes.length].map((count) => lines.length - count);
+  return lines.flatMap((line, index) => (starts.includes(index) ? [rule, line] : line)).map(indent);
+}
+
+/** Values are aligned at their decimal points. */
+function numberBlock({ rows, entries, changes }: Column, palette: Palette): Block {
+  const wholeDigits = ({ value }: Entry) => value.split('.')[0].length;
+  const most = maxOf(entries.map(wholeDigits));
+  const parts = [
+    rows.map(({ isPending }) => (isPending ? '*' : '')),
+    entries.map((entry) => ' '.repeat(most - wholeDigits(entry)) + entry.value),
+    entries.map((entry) => remarkText(entry, palette)),
+  ];
+  return [...beside(parts, ' '), ...changes.map(({ text }) => (text === NOISE ? palette.dim : palette.heading)(text))];
+}
+
+function remarkText({ interval, caveat, marks }: Entry, { warning }: Palette): string {
+  return [interval, caveat && warning(caveat), marks.length > 0 && warning('!')].filter(Boolean).join(' ');
+}
+
+const blockWidth = (block: Block) => Math.max(0, maxOf(block.map(widthOf)));
+const indent = (line: string) => (INDENT + line).trimEnd();
+
+/** The blocks end on the same line. An empty one takes no room. */
+function beside(blocks: readonly Block[], gap = INDENT): Block {
+  const height = Math.max(0, ...blocks.map(({ length }) => length));
+  const shown = blocks.filter((block) => blockWidth(block) > 0);
+  const widths = shown.map(blockWidth);
+  return indices(height).map((line) =>
+    shown.map((block, index) => pad(block.at(line - height) ?? '', widths[index], 'left')).join(gap),
   );
-  const notes = rows.some(({ estimate }) => (estimate?.unended ?? 0) > 0) ? paragraph(CENSORED, 2, width) : [];
-  return [palette.heading(heading(name, scale)), ...table(drawn, aligns, 2, width), ...notes.map(palette.dim)];
 }
 
 /** The rows that a terminal shows of each cell. A histogram has few bins, and needs them all. */
@@ -106,8 +160,12 @@ export function selectPoints(means: readonly number[], maxRows: number): readonl
   return selected;
 }
 
-/** Runs, means, published values, and the axis. */
-const LAST_COLUMNS: readonly Align[] = ['right', 'right', 'right', 'left'];
+function publishedBlock({ rows, changes, scale }: Column, palette: Palette): Block {
+  if (rows.every(({ published }) => published === null)) return [];
+  const block = ['published', ...rows.map((row) => publishedText(row, scale, palette)), ...changes.map(() => '')];
+  const width = blockWidth(block);
+  return block.map((text) => pad(text, width, 'right'));
+}
 
 function publishedText({ estimate, published }: PanelRow, scale: Scale, palette: Palette): string {
   if (published === null) return '';
@@ -117,43 +175,26 @@ function publishedText({ estimate, published }: PanelRow, scale: Scale, palette:
   return agreement === 'outside' ? palette.bad(`✗ ${text}`) : text;
 }
 
-/** The runs that have a value: `20`, or `17 of 20` if a time did not end in the others. */
-export function runsText(estimate: Estimate | null): string {
-  if (estimate === null) return '0';
-  const { all, unended } = estimate;
-  return unended === 0 ? String(all) : `${all - unended} of ${all}`;
-}
-
-/** The values that the axis must cover. */
-function axisValues({ estimate, published }: PanelRow, scale: Scale): readonly number[] {
-  return [
-    ...(estimate === null ? [] : finiteValues(displayEstimate(estimate, scale))),
-    ...(published === null ? [] : [published.value]),
-  ];
-}
-
-interface Axis {
-  /** Maps a value to the scale of `low` and `high`. */
-  readonly place: (value: number) => number;
-  readonly low: number;
-  readonly high: number;
-  readonly width: number;
-}
-
-/** `  ├──●─○┤`: our value with its interval, and the published one. */
-function drawInterval({ estimate, published }: PanelRow, scale: Scale, { place, low, high, width }: Axis): string {
+/** The ends of the axis, and `  ├──●─○┤` for each row: our value with its interval, and the published one. */
+function drawIntervals(panel: Panel, width: number): Block {
+  const points = panel.rows.map((row) => toHeights(row, panel.scale));
+  const { type, domain } = valueRange(points, panel.isLogarithmic, panel.scale.unit === '%');
+  const place = type === 'log' ? Math.log : Number;
+  const [start, end] = domain.map(place);
   // A time that never ended is beyond the axis.
   const columnOf = (value: number) =>
-    place(value) > high ? width : Math.round((Math.max(0, place(value) - low) / (high - low || 1)) * (width - 1));
-  const marks = Array.from({ length: width }, () => ' ');
-  const shown = estimate === null ? null : displayEstimate(estimate, scale);
-  if (shown?.interval != null) {
-    const [from, to] = shown.interval.map(columnOf);
-    marks.fill('─', from, to);
-    marks[from] = '├';
-    marks[to] = '┤';
-  }
-  if (published !== null) marks[columnOf(published.value)] = '○';
-  if (shown !== null) marks[columnOf(shown.value)] = '●';
-  return marks.slice(0, width).join('').trimEnd();
+    value > domain[1] ? width : Math.round(((place(Math.max(domain[0], value)) - start) / (end - start)) * (width - 1));
+  const lines = points.map(({ value, low, high, published }) => {
+    const marks = Array.from({ length: width }, () => ' ');
+    if (low < high) {
+      marks.fill('─', columnOf(low), columnOf(high));
+      marks[columnOf(low)] = '├';
+      marks[columnOf(high)] = '┤';
+    }
+    if (!Number.isNaN(published)) marks[columnOf(published)] = '○';
+    if (!Number.isNaN(value)) marks[columnOf(value)] = '●';
+    return marks.slice(0, width).join('');
+  });
+  const [from, to] = domain.map((value) => formatNumber(value, domain[0] > domain[1] / 2 ? 5 : 3));
+  return [`${from} ${type === 'log' ? '(log) ' : ''}`.padEnd(width - to.length) + to, ...lines];
 }

@@ -4,26 +4,36 @@ import { escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { buildCurves } from '../../sim/tools/study/curves.ts';
-import { buildPanels } from '../../sim/tools/study/panels.ts';
 import type { CellResult, Results } from '../../sim/tools/study/results.ts';
 import { listWarnings } from '../../sim/tools/study/warnings.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { hangingIndent, paragraph } from '../text/layout.ts';
 import { comparisonLines } from './comparison.ts';
-import { curveLines, panelLines } from './panel.ts';
+import { curveLines, tableLines, unchangedLines } from './panel.ts';
+import { countRuns, summarize, UNCHANGED } from './summary.ts';
 
 /** All lines of the result. */
 export function resultLines(results: Results, palette: Palette, width: number): readonly string[] {
-  const { question } = results.study;
+  const { question, cells, factors } = results.study;
+  const { columns, unchanged, distributions, legend, definitions } = summarize(results);
+  // Without a table, nothing else names the levels.
+  const levels = factors.map(({ name, levels }) => `${name} ${levels.map(({ label }) => label).join(', ')}`.trim());
+  const where = columns.length === 0 ? ` with ${levels.join('; ')}` : '';
+  const title = cells.length > 1 && unchanged.length > 0 ? paragraph(UNCHANGED + where, 0, width) : [];
+  const sections = [
+    tableLines(columns, palette, width),
+    [...title.map(palette.heading), ...unchangedLines(unchanged, palette, width)],
+    ...distributions.map((column) => tableLines([column], palette, width)),
+    ...buildCurves(results).map((curve) => curveLines(curve, palette, width)),
+    listWarnings(results).flatMap((text) => hangingIndent('! ', escapeLine(text), 2, width).map(palette.warning)),
+    [legend, ...definitions]
+      .filter(Boolean)
+      .flatMap((text) => hangingIndent('- ', escapeLine(text), 2, width).map(palette.dim)),
+  ];
   return [
     ...paragraph(question, 0, width).map(palette.heading),
     ...paragraph(methodText(results), 2, width).map(palette.dim),
-    ...buildPanels(results).flatMap((panel) => ['', ...panelLines(panel, palette, width)]),
-    ...buildCurves(results).flatMap((curve) => ['', ...curveLines(curve, palette, width)]),
-    ...listWarnings(results).flatMap((text) => [
-      '',
-      ...hangingIndent('! ', escapeLine(text), 2, width).map(palette.warning),
-    ]),
+    ...sections.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])),
     ...comparisonLines(results, palette, width),
     ...brokenLines(results.cells(), palette, width),
   ];
@@ -32,8 +42,7 @@ export function resultLines(results: Results, palette: Palette, width: number): 
 /** `12 cells with 5 to 20 runs each, …`. */
 export function methodText(results: Results): string {
   const { study } = results;
-  const { atLeast, atMost } = study.repeat;
-  const runs = atLeast === atMost ? counted(atLeast, 'run') : `${atLeast} to ${counted(atMost, 'run')}`;
+  const runs = countRuns(results.cells().map(({ needed }) => needed));
   const [{ measuredFromUs, measuredUntilUs }] = study.cells;
   const warmUp = measuredFromUs === 0 ? '' : ` The warm-up of ${formatDuration(measuredFromUs)} does not count.`;
   const hasOneEnd = measuredUntilUs < Infinity && study.cells.every((cell) => cell.measuredUntilUs === measuredUntilUs);
@@ -42,7 +51,7 @@ export function methodText(results: Results): string {
     study.factors.length === 0
       ? runs
       : `${counted(study.cells.length, 'cell')} with ${runs} each, and the same seeds in each cell`;
-  const means = atMost === 1 ? '' : ' Means over the runs, with 95 % confidence intervals.';
+  const means = study.repeat.atMost === 1 ? '' : ' Means over the runs, with 95 % confidence intervals.';
   const missing = results.missing().length;
   const verb = missing === 1 ? 'is' : 'are';
   const soFar = missing === 0 ? '' : ` The study is incomplete: ${formatNumber(missing)} ${verb} missing.`;

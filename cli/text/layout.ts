@@ -101,7 +101,7 @@ export function table(
   });
 }
 
-function pad(text: string, width: number, align: Align): string {
+export function pad(text: string, width: number, align: Align): string {
   const space = ' '.repeat(Math.max(0, width - widthOf(text)));
   return align === 'left' ? text + space : space + text;
 }

@@ -63,6 +63,7 @@ export function scaleFor(unit: string, estimates: readonly (Estimate | null)[]):
 export function unitFor(unit: string, largest: number): Pick<Scale, 'unit' | 'factor'> {
   if (unit === 'ratio') return { unit: '%', factor: 100 };
   if (unit !== 'us') return { unit: unit.startsWith('1/') ? `per ${unit.slice(2)}` : unit, factor: 1 };
+  if (largest === 0) return { unit: 's', factor: 1e-6 };
   if (largest < 1_000) return { unit: 'us', factor: 1 };
   return largest < 1_000_000 ? { unit: 'ms', factor: 1e-3 } : { unit: 's', factor: 1e-6 };
 }

@@ -38,7 +38,7 @@ test('a result outside its published tolerance band is marked in each output, an
   const results = resultsWith(table);
   await inShell(async (shell) => {
     const text = resultLines(results, paletteFor(shell.out, false, {}), 80).join('\n');
-    expect(text).toMatch(/8 +2 +1\.\d+ ± [\d.]+ +1\.5 /);
+    expect(text).toMatch(/8 +1\.\d+ ± [\d.]+ +1\.5 /);
     expect(text).toMatch(/✗ 50 /);
     expect(text).toMatch(
       /1 of 2 results are within their tolerance bands\. Outside:\n +- path length = 3, nodes 8: 1\d/,

@@ -106,13 +106,9 @@ test.each(['two-factors', 'published', 'did-not-end', 'drawn'])('%s as a page', 
   await expect(outlinePage(html)).toMatchFileSnapshot(join(OUTPUTS, `${name}.page.txt`));
 });
 
-test('the axis of a table has the room that the terminal leaves', () => {
-  const axisAt = (width: number) => {
-    const lines = resultLines(resultsOf(...CASES.published), plain, width);
-    const [least, , most] = lines.slice(lines.findIndex((line) => line.startsWith('  8 ')));
-    return most.indexOf('○') - least.indexOf('├') + 1;
-  };
-  expect([50, 80, 200].map(axisAt)).toEqual([11, 41, 60]);
+test.each([60, 80, 120])('each table fits into %i columns', (width) => {
+  const lines = Object.values(CASES).flatMap((each) => resultLines(resultsOf(...each), plain, width));
+  expect(lines.filter((line) => line.length > width)).toEqual([]);
 });
 
 /** A line for each group of labels or marks, with the marks' positions in whole pixels. */
