@@ -2,7 +2,6 @@
 import { formatNumber } from '../../sim/base/format.ts';
 import type { Factor } from '../../sim/tools/study/factors.ts';
 import { intervalText, type Scale } from '../../sim/tools/study/format.ts';
-import { studentInterval } from '../../sim/tools/study/intervals.ts';
 import type { Panel } from '../../sim/tools/study/panels.ts';
 import type { CellDifference } from '../../sim/tools/study/results.ts';
 import type { Estimate } from '../../sim/tools/study/statistics.ts';
@@ -16,7 +15,6 @@ export interface Change {
 }
 
 export const NOISE = 'within noise';
-export const BORDERLINE = '?';
 export const UNKNOWN = '–';
 
 /** With more differences, a numeric factor shows only that of its last level. */
@@ -28,15 +26,6 @@ const MAX_LABEL = 12;
 /** Whether the confidence interval of a difference excludes 0. */
 export function isSignificant({ low, high }: Estimate): boolean {
   return low !== null && high !== null && (low > 0 || high < 0);
-}
-
-/**
- * Without a true change, the interval of two shares excludes 0 in about one of ten small studies, and so
- * does that of two runs of a count. Student's interval of at least three pairs must agree.
- */
-function isBorderline({ runs, mean, deviation }: Estimate): boolean {
-  const [low, high] = studentInterval({ runs, mean: Number(mean), deviation: Number(deviation) });
-  return runs < 3 || (low <= 0 && high >= 0);
 }
 
 /** Those that get a row; none if there are too many. */
@@ -73,7 +62,7 @@ function changeText({ cell, against, estimates }: CellDifference, measure: numbe
   const [to, from] = [after, before].map((estimate) => Number(estimate?.mean) * scale.factor);
   // Runs without a partner may reverse the order of the means.
   if (!isSignificant(paired) || Math.sign(to - from) !== Math.sign(paired.low)) return NOISE;
-  return sizeText(from, to, Number(before?.low) > 0, scale) + (isBorderline(paired) ? BORDERLINE : '');
+  return sizeText(from, to, Number(before?.low) > 0, scale);
 }
 
 /** `-34%`, `×5`, `+2.1 points`. @param isAboveZero whether `from` clearly is. If not, a ratio would be arbitrary. */

@@ -2,10 +2,11 @@
 import { counted } from '../../sim/base/format.ts';
 import type { Measure } from '../../sim/scenario/language/measures.ts';
 import { displayEstimate, intervalText, type Scale } from '../../sim/tools/study/format.ts';
+import { listTrialCounts } from '../../sim/tools/study/measures.ts';
 import { buildPanels, type Panel, type PanelRow } from '../../sim/tools/study/panels.ts';
 import type { Results } from '../../sim/tools/study/results.ts';
 import type { Estimate } from '../../sim/tools/study/statistics.ts';
-import { BORDERLINE, type Change, describeChange, isSignificant, selectDifferences, UNKNOWN } from './changes.ts';
+import { type Change, describeChange, isSignificant, selectDifferences, UNKNOWN } from './changes.ts';
 
 /** One number of a table. A part that does not apply is empty. */
 export interface Entry {
@@ -109,7 +110,7 @@ function caveatText({ estimate, result }: PanelRow, measure?: Measure): string {
   if (unended > 0) return `(${all - unended} of ${all} ended)`;
   if (all < result.runs.length) return `(${all} of ${result.runs.length} runs)`;
   if (measure?.metric?.kind === 'settling' && max === 0) return '(held already)';
-  const lacksTrials = measure?.metric?.countsTrials === true && measure.shareOf === undefined;
+  const lacksTrials = measure?.metric?.countsTrials && listTrialCounts(measure, result.cell).length === 0;
   return lacksTrials && (min === 1 || max === 0) && halfWidth !== null ? `(n = ${all} runs)` : '';
 }
 
@@ -144,7 +145,6 @@ function legendText(columns: readonly Column[], { study }: Results, hasMore: boo
   const changes = columns.flatMap((column) => column.changes.map(({ text }) => text));
   return [
     changes.some((text) => text !== UNKNOWN) && 'Changes are tested against noise (95 %, paired by seed).',
-    changes.some((text) => text.endsWith(BORDERLINE)) && `"${BORDERLINE}" needs more runs.`,
     hasMore && 'differences.csv compares more cells.',
     columns.some(({ scale }) => scale.isMedian) && '"never" means not within the run.',
     study.repeat.atMost === 1 && study.cells.length > 1 && 'One run per cell cannot tell a change from noise.',

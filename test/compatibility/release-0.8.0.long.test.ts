@@ -54,7 +54,7 @@ test('a journal with series and distributions is verified', async () => {
 
 test('an interrupted study writes the same files and values', async () => {
   cpSync(join(folder, 'study/interrupted.ndjson'), join(folder, 'study/new/journal.ndjson'));
-  const { out } = await run('study', 'study curves.yaml --out new --workers 1 --json');
+  const { out } = await run('study', 'study curves.yaml --set version=0.8.0 --out new --workers 1 --json');
   expect(missingKeys(JSON.parse(read('outputs/study.json')), JSON.parse(out))).toEqual([]);
   expect(readdirSync(join(folder, 'study/new'))).toEqual(expect.arrayContaining(read('study/files.txt').match(/.+/g)));
   for (const name of ['results', 'curves', 'differences'])

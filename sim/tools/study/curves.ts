@@ -2,13 +2,14 @@
  * Measures over time, histograms and CDFs. Each run gives a whole curve, and each point is estimated
  * over the runs of a cell like any other measure.
  */
-import { firstIndex } from '../../base/collections.ts';
+import { firstIndex, sumOf } from '../../base/collections.ts';
 import { formatValue } from '../../base/format.ts';
 import { formatQuery, type Measure } from '../../scenario/language/measures.ts';
 import { type Bin, chooseBins } from './bins.ts';
 import type { Level } from './factors.ts';
 import { scaleFor, unitFor } from './format.ts';
 import { type Frequencies, pickQuantiles } from './frequencies.ts';
+import { listTrialCounts } from './measures.ts';
 import type { Panel, PanelRow } from './panels.ts';
 import type { CellResult, Results } from './results.ts';
 import { parseShareName } from './shares.ts';
@@ -50,7 +51,7 @@ export function buildCurves(results: Results): readonly Curve[] {
 }
 
 function buildSeries(measure: Measure, results: Results): readonly Curve[] {
-  const { name, query, shareOf } = measure;
+  const { name, query } = measure;
   if (query === undefined || parseShareName(name) !== null) return [];
   const listPoints = ({ cell, runs }: CellResult) =>
     cell.timesUs.map((x, point) => ({
@@ -58,7 +59,7 @@ function buildSeries(measure: Measure, results: Results): readonly Curve[] {
       isPending: runs.some(({ pendingPoints }) => pendingPoints?.[formatQuery(query)]?.includes(point)),
       observations: runs.map(({ series = {} }) => ({
         value: series[formatQuery(query)]?.[point] ?? null,
-        trials: shareOf === undefined ? null : (series[shareOf]?.[point] ?? null),
+        trials: sumOf(listTrialCounts(measure, cell), (count) => series[count]?.[point] ?? 0) || null,
         isUnended: false,
       })),
     }));

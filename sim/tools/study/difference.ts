@@ -19,13 +19,28 @@ export function estimateDifference(
     isUnended: false,
   }));
   const difference = computeEstimate(differences, { ...method, isShare: false });
-  if (!method.isShare || difference === null || difference.runs < 2) return difference;
+  if (difference === null || difference.runs < 2) return difference;
+  const hasTrials = method.isShare && both.flat().some(({ trials }) => Number(trials) > 1);
+  if (isTie(difference) && !hasTrials && !method.isFormer)
+    return { ...difference, low: null, high: null, halfWidth: null };
+  if (!method.isShare) return difference;
   const sideOf = (side: 0 | 1) => {
     const outcomes = both.map((pair) => pair[side]);
     return computeEstimate(outcomes, method) as Estimate & MeanWithInterval;
   };
   const [one, other] = [sideOf(0), sideOf(1)];
-  return { ...difference, ...intervalFields(differenceInterval(one, other, correlationOf(one, other, difference))) };
+  const newcombe = differenceInterval(one, other, correlationOf(one, other, difference));
+  // Newcombe's interval takes the correlation of a few runs as exact, and Student's is too narrow if
+  // failures are rare. Their union covers at least as often as each.
+  const limit = [one, other].every(({ min, max }) => min >= 0 && max <= 1) ? 1 : Number.POSITIVE_INFINITY;
+  const low = Math.max(-limit, Math.min(newcombe[0], Number(difference.low)));
+  const high = Math.min(limit, Math.max(newcombe[1], Number(difference.high)));
+  return { ...difference, ...intervalFields(method.isFormer ? newcombe : [low, high]) };
+}
+
+/** Two differences of small counts are often equal by chance. They then say nothing about the variance. */
+function isTie({ runs, min, max }: Estimate): boolean {
+  return runs === 2 && max - min < 1e-12 * Math.abs(max);
 }
 
 /** Solves Var(X − Y) = Var(X) + Var(Y) − 2·Cov(X, Y) for the correlation. */

@@ -89,8 +89,9 @@ export function intervalText(estimate: Estimate | null, scale: Scale): string {
   if (interval === null || interval[0] === Number.POSITIVE_INFINITY) return valueOrNever(value * factor);
   const [low, high] = interval.map((end) => end * factor);
   // Identical runs give no estimate of the variance. Their differences may have rounding errors.
-  if (low === high || high - low < 1e-12 * Math.abs(value * factor))
-    return `${valueOrNever(value * factor)} in each run`;
+  const isPoint = low === high || high - low < 1e-12 * Math.abs(value * factor);
+  // The interval of a median ignores the outermost runs.
+  if (isPoint && (!isMedian || estimate.min === estimate.max)) return `${valueOrNever(value * factor)} in each run`;
   if (isMedian || unit === '%') return bracketText(value * factor, low, high);
   const halfWidth = (high - low) / 2;
   return `${formatToWidth(value * factor, halfWidth)} ± ${formatToWidth(halfWidth, halfWidth)}`;
@@ -114,7 +115,7 @@ const MAX_DECIMALS = 6;
 
 /** The value up to the second digit of its interval's width: `612.3`, or `3.52e-8` if it is small. */
 function formatToWidth(value: number, width: number): string {
-  if (width === 0 && Math.abs(value) < 1) return formatNumber(value);
+  if (width === 0) return formatNumber(value);
   let decimals = 0;
   for (let rest = width; rest > 0 && rest < 9.95; rest *= 10) decimals++;
   if (decimals <= MAX_DECIMALS || Math.abs(value) >= 1e-3) return value.toFixed(decimals);

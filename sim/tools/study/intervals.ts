@@ -26,16 +26,18 @@ const Z_SQUARED = 3.8414588206941254;
 
 /**
  * Wilson's interval for a proportion, such as that of failed lookups, corrected for overdispersion.
- * Lookups of one run are not independent: one bad minute makes many of them fail. So the variance
- * is the binomial one, plus the excess that is observed between runs. It is never less, because few
- * failures say little about the variance.
+ * Lookups of one run are not independent: one bad minute makes many of them fail. So it uses the
+ * effective sample size of Korn and Graubard (1998), from the variance between the runs and its
+ * degrees of freedom. That is at most the real size, because few failures say little about the variance.
  *
  * @param trials the number of lookups in all runs; null if it is unknown.
+ * @param isFormer see `Method`.
  */
 export function shareInterval(
   { runs, mean, deviation }: Sample,
   trials: number | null,
   widening = 1,
+  isFormer = false,
 ): ConfidenceInterval {
   // The variance of a single trial.
   const single = mean * (1 - mean);
@@ -43,9 +45,12 @@ export function shareInterval(
   const independent = trials ?? (single === 0 ? runs : Number.POSITIVE_INFINITY);
   // With one trial in each run, there is no overdispersion.
   const isAlone = single === 0 || trials === runs;
-  const extra = isAlone ? 0 : Math.max(0, (deviation * deviation) / runs / single - 1 / independent);
-  const t = extra === 0 ? 0 : studentT95(runs - 1);
-  return wilson(mean, widening * widening * (Z_SQUARED / independent + t * t * extra));
+  const observed = isAlone ? 0 : (deviation * deviation) / runs / single;
+  const t = observed === 0 ? 0 : studentT95(runs - 1);
+  const c = isFormer
+    ? Z_SQUARED / independent + t * t * Math.max(0, observed - 1 / independent)
+    : Math.max(Z_SQUARED / independent, t * t * observed);
+  return wilson(mean, widening * widening * c);
 }
 
 /**

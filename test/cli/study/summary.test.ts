@@ -20,7 +20,8 @@ test.each([
   ['×0.001', [999, 1_000, 1_001], [1, 1, 1]],
   ['+50 contacts', [0, 0, 3], [50, 51, 52]],
   ['within noise', [90, 100, 110], [140, 90, 130]],
-  ['+50%?', [2, 2], [3, 3]],
+  ['–', [2, 2], [3, 3]],
+  ['+50%', [2, 2, 2], [3, 3, 3]],
   [undefined, [2], [3]],
 ])('the change is %s from %j to %j', (text, before, after) => {
   expect(summaryOf(before, after).columns[0].changes.at(0)?.text).toBe(text);
@@ -28,7 +29,7 @@ test.each([
 
 test.each([
   ['+10 points', [0.09, 0.1, 0.11]],
-  ['+10 points?', [0.01, 0.01, 0.28]],
+  ['within noise', [0.01, 0.01, 0.28]],
 ])('a share changes by %s from 0 to %j', (text, after) => {
   expect(summaryOf([0, 0, 0], after, 'lookups wrong').columns[0].changes[0].text).toBe(text);
 });

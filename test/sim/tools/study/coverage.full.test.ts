@@ -11,7 +11,8 @@ test('93 to 97 % of the intervals cover the truth', { timeout: 600_000 }, () => 
   const rows = KINDS.map((kind) => {
     // Ten times 1,000 studies, to see how much such a share varies by chance.
     const shares = Array.from({ length: 10 }, (_, seed) => coverageOf(kind, 1_000, seed + 1));
-    return { name: kind.name, covered: shares.reduce((sum, share) => sum + share, 0) / shares.length, shares };
+    const covered = shares.reduce((sum, share) => sum + Math.round(1_000 * share), 0) / 10_000;
+    return { name: kind.name, covered, shares };
   });
   const percent = (share: number) => (100 * share).toFixed(1);
   for (const { name, covered, shares } of rows)

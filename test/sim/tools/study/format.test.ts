@@ -90,3 +90,8 @@ test.each([
   const estimate = estimateWith({ mean, low: mean - half, high: mean + half });
   expect(intervalText(estimate, scaleFor(unit, [estimate]))).toBe(text);
 });
+
+test('a median is not "in each run" if one run differs', () => {
+  const estimate = computeEstimate([...ofValues(Array(9).fill(3.5)), never()]);
+  expect(intervalText(estimate, scaleFor('rounds', [estimate]))).toBe('3.5 [3.5, 3.5]');
+});

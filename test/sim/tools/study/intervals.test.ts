@@ -54,12 +54,24 @@ describe('an interval', () => {
     [[0.1, 0.3], 1],
     [[0.3, 0.1], -1],
     [[0.2, 0.2], 0],
-  ])('of a difference to %j has the correlation %i', (values, correlation) => {
+  ])('of a difference to %j includes Student’s, and Newcombe’s with the correlation %i', (values, correlation) => {
     const [these, those] = [ofShares([0.5, 0.6], 100), ofShares(values, 100)];
     const [one, other] = [these, those].map((each) => computeEstimate(each, SHARE) as never);
+    const ends = [...differenceInterval(one, other, correlation), ...endsOf(estimateDifference(these, those))];
     expect(endsOf(estimateDifference(these, those, SHARE))).toEqual(
-      close(...differenceInterval(one, other, correlation)),
+      close(Math.max(-1, Math.min(...ends)), Math.min(1, Math.max(...ends))),
     );
+  });
+
+  test('of two equal differences needs trials within the runs', () => {
+    const low = (trials: number) => estimateDifference(ofShares([1, 1], trials), ofShares([0, 0], trials), SHARE)?.low;
+    expect(low(1)).toBeNull();
+    expect(low(100)).toBeGreaterThan(0.9);
+  });
+
+  test('of a share does not depend on its trials if the runs differ enough', () => {
+    const sample = { runs: 3, mean: 0.5, deviation: 0.05 };
+    expect(shareInterval(sample, 300)).toEqual(shareInterval(sample, null));
   });
 
   test('of a difference needs two pairs', () => {
