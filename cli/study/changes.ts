@@ -49,16 +49,17 @@ export function describeChange(difference: CellDifference, measure: number, pane
       index === factor ? `${first.length > MAX_LABEL ? 'first' : first} → ${label}` : label,
     ),
     text,
-    paired: text === UNKNOWN ? '' : sign + intervalText(estimates[measure], panel.scale),
+    paired: text === UNKNOWN ? '' : sign + intervalText(estimates[measure], { ...panel.scale, isMedian: false }),
   };
 }
 
 /** The size comes from the two means, and the significance from their paired runs. */
 function changeText({ cell, against, estimates }: CellDifference, measure: number, { rows, scale }: Panel): string {
   const paired = estimates[measure];
-  if (paired?.low == null || scale.isMedian) return UNKNOWN;
+  if (paired?.low == null) return UNKNOWN;
   if (paired.min === 0 && paired.max === 0) return 'equal';
   const [after, before] = [cell, against].map((each) => rows.find(({ result }) => result.cell === each)?.estimate);
+  if (after?.unended || before?.unended) return UNKNOWN;
   const [to, from] = [after, before].map((estimate) => Number(estimate?.mean) * scale.factor);
   // Runs without a partner may reverse the order of the means.
   if (!isSignificant(paired) || Math.sign(to - from) !== Math.sign(paired.low)) return NOISE;

@@ -63,7 +63,7 @@ export function summarize(results: Results): Summary {
     columns,
     unchanged: all.filter((column) => column.isUnchanged).map((column) => ({ ...column, changes: [] })),
     distributions: panels.filter((panel) => panel.factors.length > factors.length).map((panel) => toColumn(panel)),
-    legend: columns.length === 0 ? '' : legendText(columns, results, shown.length < tested.length),
+    legend: legendText(columns.length > 0 ? columns : all, results, shown.length < tested.length),
     definitions: [...new Set((cells.length > 1 ? columns : all).flatMap(defineMetric))],
   };
 }
@@ -114,11 +114,14 @@ function caveatText({ estimate, result }: PanelRow, measure?: Measure): string {
   return lacksTrials && (min === 1 || max === 0) && halfWidth !== null ? `(n = ${all} runs)` : '';
 }
 
+const isCensored = ({ estimate }: PanelRow) => estimate !== null && estimate.unended > 0;
+
 /** @param paired the differences between its cells. Without them, only equal values count. */
 function isUnchanged({ rows, entries, scale }: Column, paired: readonly (Estimate | null)[]): boolean {
   if (rows.some(({ published }) => published !== null)) return false;
-  // Equal medians may hide very different runs.
-  if (new Set(entries.map(({ caveat, interval }) => caveat + (scale.isMedian ? interval : ''))).size > 1) return false;
+  // Censored times cannot be compared, nor can a main measure without values.
+  if (rows.length > 1 && rows.some((row) => (row.estimate ? isCensored(row) : paired.length === 0))) return false;
+  if (new Set(entries.map(({ caveat }) => caveat)).size > 1) return false;
   const values = rows.map(({ estimate }) => (estimate ? displayEstimate(estimate, scale).value : Number.NaN));
   if (new Set(values).size === 1) return true;
   const isNoise = paired.length > 0 && paired.every((estimate) => estimate?.low != null && !isSignificant(estimate));
@@ -146,7 +149,8 @@ function legendText(columns: readonly Column[], { study }: Results, hasMore: boo
   return [
     changes.some((text) => text !== UNKNOWN) && 'Changes are tested against noise (95 %, paired by seed).',
     hasMore && 'differences.csv compares more cells.',
-    columns.some(({ scale }) => scale.isMedian) && '"never" means not within the run.',
+    columns.some(({ rows }) => rows.some(isCensored)) && '"never" means not within the run.',
+    changes.length > 0 && columns.some(({ scale }) => scale.isMedian) && 'Changes compare means, not medians.',
     study.repeat.atMost === 1 && study.cells.length > 1 && 'One run per cell cannot tell a change from noise.',
   ]
     .filter(Boolean)

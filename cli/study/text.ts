@@ -18,13 +18,16 @@ export function resultLines(results: Results, palette: Palette, width: number): 
   const { columns, unchanged, distributions, legend, definitions } = summarize(results);
   // Without a table, nothing else names the levels.
   const levels = factors.map(({ name, levels }) => `${name} ${levels.map(({ label }) => label).join(', ')}`.trim());
-  const where = columns.length === 0 ? ` with ${levels.join('; ')}` : '';
+  const curves = buildCurves(results);
+  // Curves may differ although their means do not.
+  const scope = curves.length + distributions.length > 0 ? ' in these means' : '';
+  const where = scope || (columns.length === 0 ? ` with ${levels.join('; ')}` : '');
   const title = cells.length > 1 && unchanged.length > 0 ? paragraph(UNCHANGED + where, 0, width) : [];
   const sections = [
     tableLines(columns, palette, width),
     [...title.map(palette.heading), ...unchangedLines(unchanged, palette, width)],
     ...distributions.map((column) => tableLines([column], palette, width)),
-    ...buildCurves(results).map((curve) => curveLines(curve, palette, width)),
+    ...curves.map((curve) => curveLines(curve, palette, width)),
     listWarnings(results).flatMap((text) => hangingIndent('! ', escapeLine(text), 2, width).map(palette.warning)),
     [legend, ...definitions]
       .filter(Boolean)

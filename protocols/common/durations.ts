@@ -46,16 +46,19 @@ interface Moment {
 /** A mean that lacks this share of its waits describes only the survivors. */
 const NOTABLE_SHARE = 0.1;
 
-/** A young wait is normal at the end of a run. One that is older than all that ended is missing. */
-function countMissing({ ended, open, abandoned = 0 }: Waits, { nowUs, config }: Moment): number {
-  const overdue = open.filter(({ sinceUs }) => nowUs - sinceUs > ended.maxUs).length;
+/** A young wait is normal at the end of a run. One that is older than `limitUs` is missing. */
+function countMissing({ ended, open, abandoned = 0 }: Waits, { nowUs, config }: Moment, limitUs = ended.maxUs): number {
+  const overdue = open.filter(({ sinceUs }) => nowUs - sinceUs > limitUs).length;
   return overdue + (isCorrected(config, 'missingCasesCount') ? abandoned : 0);
 }
 
 /** NaN if nothing waited, and Infinity (censored) if a notable share of the waits is missing. */
 export function meanWaitUs(waits: Waits, now: Moment): number {
-  const missing = isCorrected(now.config, 'missingCasesCount') ? countMissing(waits, now) : 0;
-  return missing > NOTABLE_SHARE * (missing + waits.ended.count) ? Infinity : meanUs(waits.ended);
+  const { count, maxUs } = waits.ended;
+  // The fewer waits have ended, the more a normal one may exceed the longest of them.
+  const limitUs = count === 0 ? now.nowUs / 2 : maxUs * (1 + 2 / count);
+  const missing = isCorrected(now.config, 'missingCasesCount') ? countMissing(waits, now, limitUs) : 0;
+  return missing > NOTABLE_SHARE * (missing + count) ? Infinity : meanUs(waits.ended);
 }
 
 /** NaN if nothing waited, and Infinity (censored) if any wait is missing. */

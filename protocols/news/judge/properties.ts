@@ -1,7 +1,7 @@
 /** The invariants and liveness properties, and the flaws that violate them. */
 
 import { type Address, isCorrected, type Property, type Violation } from '../../../sim/protocol.ts';
-import { processesWithRole, violation } from '../../common/world.ts';
+import { lastStopUs, processesWithRole, violation } from '../../common/world.ts';
 import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from '../database/tables.ts';
 import type { State } from '../state.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';
@@ -76,6 +76,7 @@ export const PROPERTIES = {
     source: 'Invariants',
     check: (_world, judgeState) => checkServed(judgeState),
     whyUntested: withoutPrimary,
+    untestedSinceUs: (world) => lastStopUs(world, 'database'),
     touchedBy: touchesJudge,
   },
   'areas fail over in time': {

@@ -31,9 +31,16 @@ export function readSettlingTimes<P extends ProtocolTypes>(engine: Engine<P>): R
     const monitors = findAwaited(plan, metric.name, measurements.watches);
     if (monitors.length === 0) continue;
     const { startUs, deadline } = findSettlingStart(metric, plan, engine);
-    const endsUs = monitors.map((monitor) => findTrueUs(monitor, startUs, deadline?.kind === 'eventually'));
-    const us = Math.max(startUs, ...endsUs) - startUs;
-    if (us === Infinity || whyVacuous(plan, monitors, us === 0) === null) times[metric.name] = us;
+    const mayRelapse = deadline?.kind === 'eventually';
+    let endUs = startUs;
+    for (const monitor of monitors) {
+      // A premise that holds at the recovery has not delayed it, whatever happens later.
+      if (mayRelapse && endUs > startUs && holdsAt(monitor, endUs)) continue;
+      endUs = Math.max(endUs, findTrueUs(monitor, endUs, mayRelapse));
+    }
+    const us = endUs - startUs;
+    const wasTested = mayRelapse && us > 0 && endUs < (monitors[0].untestedSinceUs ?? 0);
+    if (us === Infinity || wasTested || whyVacuous(plan, monitors, us === 0) === null) times[metric.name] = us;
   }
   return times;
 }
@@ -61,6 +68,10 @@ export function whyVacuous(
 export function findSettlingStart(metric: SettlingMetric, plan: Pick<Plan, 'expect'>, origins: DeadlineOrigins) {
   const deadline = metric.followsDeadline ? findFirstDeadline(plan, metric.watches) : undefined;
   return { startUs: (deadline ? deadlineStartUs(deadline.since, origins) : origins.lastDisturbanceUs) ?? 0, deadline };
+}
+
+function holdsAt({ trueIntervals }: PropertyMonitor, us: number): boolean {
+  return trueIntervals.some(({ fromUs, untilUs }) => fromUs <= us && us < (untilUs ?? Infinity));
 }
 
 /** @param mayRelapse whether it is enough that the property becomes true once after `startUs`. */

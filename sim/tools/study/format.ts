@@ -48,7 +48,8 @@ export function chooseScales(results: Results): readonly Scale[] {
 
 export function scaleFor(unit: string, estimates: readonly (Estimate | null)[]): Scale {
   const found = estimates.filter((estimate) => estimate !== null);
-  const isMedian = found.some(({ unended }) => unended > 0);
+  // A cell in which no time has ended shows "never" in either case, so the others keep their means.
+  const isMedian = found.some(({ unended, mean }) => unended > 0 && mean !== null);
   const values = found.map((estimate) => Math.abs(displayEstimate(estimate, { isMedian }).value));
   return {
     ...unitFor(

@@ -102,3 +102,10 @@ test.each([
   };
   expect([passes('0.16.0'), passes('0.17.0')]).toEqual([true, false]);
 });
+
+test.each(['join: 1', 'crash: superpeer-1'])('a later "%s" does not undo a recovery', (later) => {
+  const scenario = `{ system: superpeer, variant: hardened, nodes: 4, duration: 40s, config: { superpeers: 1 },
+    script: [{ at: 5s, crash: peer-2 }, { at: 30s, ${later} }],
+    expect: [indexes accurate: eventually within 9s of 5s, time until indexes accurate: { at most: 9s }] }`;
+  expect(runOnce(systems.get('superpeer'), scenario).json.result).toBe('passed');
+});

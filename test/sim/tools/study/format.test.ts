@@ -28,7 +28,7 @@ describe('results as text', () => {
   });
 
   test('a time that did not end does not decide the unit', () => {
-    expect(scaleFor('us', [computeEstimate([never()])])).toEqual({ unit: 's', factor: 1e-6, isMedian: true });
+    expect(scaleFor('us', [computeEstimate([never()])])).toEqual({ unit: 's', factor: 1e-6, isMedian: false });
   });
 
   const PLAIN = { unit: '', factor: 1, isMedian: false };
