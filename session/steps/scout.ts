@@ -32,8 +32,10 @@ const BACKGROUND: readonly LogEntry['kind'][] = ['message', 'request', 'reply', 
 
 export class Scout {
   readonly player: Player;
+  private readonly hasOldRumors: boolean;
 
-  constructor(plan: Plan) {
+  constructor(plan: Plan, hasOldRumors = false) {
+    this.hasOldRumors = hasOldRumors;
     this.player = new Player(withCoolDown(plan, COOL_DOWN_US));
   }
 
@@ -70,7 +72,9 @@ export class Scout {
     const entries = log.entries.slice(log.entries.lastIndexOf(last as LogEntry) + 1);
     const entry = entries.findLast(({ step }) => step !== null);
     const isBackground = entry?.event === moment.event && BACKGROUND.includes(entry.kind);
-    const change = isBackground ? describeChange({ entry, tag, judgedBefore }, simulation, selected) : null;
+    const change = isBackground
+      ? describeChange({ entry, tag, judgedBefore }, simulation, selected, this.hasOldRumors)
+      : null;
     const fault = facts.findLast(isEffectiveFault);
     return {
       moment,

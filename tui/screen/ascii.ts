@@ -30,7 +30,10 @@ const SYMBOLS = {
 
 const BY_SYMBOL = new Map(Object.entries(SYMBOLS).flatMap(([ascii, all]) => [...all].map((symbol) => [symbol, ascii])));
 
-/** The text keeps its width. */
+/** The text keeps its width. In a tree, a last branch must differ from the fork below it. */
 export function toAscii(text: string): string {
-  return text.replace(/[\u2800-\u28ff]/g, '.').replace(/[\u0080-\u27ff]/g, (symbol) => BY_SYMBOL.get(symbol) ?? symbol);
+  return text
+    .replace(/└(?!─)/g, '`')
+    .replace(/[\u2800-\u28ff]/g, '.')
+    .replace(/[\u0080-\u27ff]/g, (symbol) => BY_SYMBOL.get(symbol) ?? symbol);
 }

@@ -54,7 +54,7 @@ export function drawForgetting(graph: Scene, truth: OriginHistory, world: Gossip
       [[`● trusted by ${reached - suspecting}`, 'followed']],
       world.config.suspicionUs === null ? [] : [[`? suspected by ${suspecting}`, 'sought']],
     ],
-    curves: plotForgetting(truth, suspecting, judgeState.live, world),
+    ...(world.size <= MAX_TRACED_PEERS && { curves: plotForgetting(truth, suspecting, judgeState.live, world) }),
     tree: undefined,
   };
 }
@@ -67,9 +67,10 @@ function styleHolder(peer: Address, truth: OriginHistory, world: GossipWorld, ju
   if (cell.kind !== 'held' || entry === undefined) return STAGES[hasDropped(peer, origin, judged) ? 'forgot' : 'lacks'];
   const suspectedUs = entry.adoptedAtUs + (world.config.suspicionUs ?? Infinity);
   const expiresUs = findExpiryUs(entry, world);
-  const startUs = cell.suspected ? suspectedUs : entry.adoptedAtUs;
+  const skewUs = readClock(peer, world) - world.nowUs;
+  const startUs = (cell.suspected ? suspectedUs : entry.adoptedAtUs) - skewUs;
   // An expired list stays until the next sweep, with an empty bar.
-  const endUs = Math.max(world.nowUs, cell.suspected ? expiresUs : Math.min(suspectedUs, expiresUs));
+  const endUs = Math.max(world.nowUs, (cell.suspected ? expiresUs : Math.min(suspectedUs, expiresUs)) - skewUs);
   return {
     ...STAGES[cell.overdue ? 'overdue' : cell.suspected ? 'suspects' : 'trusts'],
     timer: endUs === Infinity ? undefined : { word: 'time left', startUs, endUs },
@@ -78,6 +79,8 @@ function styleHolder(peer: Address, truth: OriginHistory, world: GossipWorld, ju
 
 export const hasDropped = (peer: Address, origin: Address, { dropped }: JudgeState) =>
   get(get(dropped, peer) ?? null, origin) !== undefined;
+
+export const readClock = (peer: Address, world: GossipWorld) => world.localUs?.(peer) ?? world.nowUs;
 
 /** By the holder's clock. Infinity if nothing expires. */
 export const findExpiryUs = ({ bornAtUs, heardAtUs }: StoreEntry, { config }: GossipWorld) =>
@@ -107,7 +110,7 @@ function plotForgetting(truth: OriginHistory, suspecting: number, live: number, 
     ...(suspicionUs === null ? [] : [{ symbol: '?', tone: 'sought', counts: suspects } as const]),
   ];
   const endUs = roundUp(Math.max(nowUs, MIN_ROUNDS * t2Us, expiryUs === null ? 0 : expiryUs + t4Us));
-  return { series: world.size > MAX_TRACED_PEERS ? [] : series, most: live, nowUs, endUs };
+  return { series, most: live, nowUs, endUs };
 }
 
 /** One fact about the last peer to stop, for a picture that follows another one. */

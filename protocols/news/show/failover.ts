@@ -1,5 +1,5 @@
 /** What the picture says about the failover of the database, and about that of the services. */
-import { type Address, formatDuration, type RichText, type World } from '../../../sim/protocol.ts';
+import type { Address, RichText, World } from '../../../sim/protocol.ts';
 import type { JudgeState } from '../judge/state.ts';
 import type { NewsTypes } from '../types.ts';
 import type { DatabaseView, NewsView } from './view.ts';
@@ -16,14 +16,16 @@ export interface Primary {
   readonly hasTakenOver: boolean;
 }
 
-export function findPrimary({ arbiter, agents }: NewsView, judged: JudgeState, world: World<NewsTypes>): Primary {
+export function findPrimary(cluster: NewsView, judged: JudgeState, world: World<NewsTypes>): Primary {
+  const { arbiter, agents, commissions } = cluster;
   const appointer = arbiter && world.process(arbiter.address).state;
   const address = appointer?.role === 'arbiter' ? appointer.configuration.primary : judged.primary;
   const { status, state } = world.process(address);
   const withFault = (fault: Primary['fault']) => ({ address, fault, hasTakenOver: false });
   if (status !== 'up') return withFault(status === 'paused' ? 'is paused' : 'is down');
   if (state.role !== 'database' || state.duty !== 'primary') return withFault(null);
-  const others = [...agents.map((agent) => agent.address), ...state.databases.filter((each) => each !== address)];
+  const callers = [...agents, ...commissions.flatMap(({ replicas }) => replicas)];
+  const others = [...callers.map((caller) => caller.address), ...state.databases.filter((each) => each !== address)];
   const live = others.filter((each) => world.alive(each));
   if (live.length > 1 && !live.some((each) => world.reachable(each, address))) return withFault('is cut off');
   return { address, fault: null, hasTakenOver: address !== state.databases[0] };
@@ -43,13 +45,21 @@ export function describePrimary({ address, fault, hasTakenOver }: Primary, world
 }
 
 /** A new area waits for its first service, which is no fault. A repair is told while a service is still out. */
-export function describeAreas({ commissions, unserved }: NewsView, { failovers }: JudgeState): RichText {
+export function describeAreas(
+  { agents, commissions, unserved }: NewsView,
+  { failovers }: JudgeState,
+  primary: Primary,
+  world: World<NewsTypes>,
+): RichText {
   const lost = Object.keys(failovers.broken).filter((area) => failovers.broken[area].hadNode);
   if (lost.length > 0) return [[`✗ no service for ${listAreas(lost)}`, 'wrong']];
   if (unserved.length > 0) return [[`not assigned yet: ${listAreas(unserved)}`, 'quiet']];
-  const durationUs = failovers.durationsUs.at(-1);
-  if (durationUs === undefined || commissions.every(({ isOffered }) => isOffered)) return [];
-  return [[`✓ areas served again after ${formatDuration(Number(durationUs.toPrecision(2)))}`, 'right']];
+  if (failovers.durationsUs.length === 0 || commissions.every(({ isOffered }) => isOffered)) return [];
+  // The judge's failovers know only of crashed services.
+  const works = ({ address }: { readonly address: Address }) =>
+    world.process(address).status === 'up' && world.reachable(address, primary.address);
+  const areServed = commissions.every((each) => each.areas.length === 0 || (works(each) && each.replicas.some(works)));
+  return areServed && primary.fault === null && agents.some(works) ? [['✓ areas served again', 'right']] : [];
 }
 
 function listAreas(areas: readonly string[]): string {
