@@ -1,4 +1,5 @@
 /** Calls a user's function in place of the system's own, and checks the call. */
+import { isCorrected, type Versioned } from '../../sim/contract/corrections.ts';
 import type { Change, ModifiedContext } from '../../sim/contract/modification.ts';
 import type { BuiltIn } from './built-in.ts';
 
@@ -28,7 +29,8 @@ export function replace(
         throw new TypeError(`${change.name}: the original takes ${args.length} arguments, found ${given.length}`);
       if (returnsState) recordNewFields(given[0]);
       const last = args.length - 1;
-      return original(...given.slice(0, last), given[last] === ctx ? ctx : completeCopy(given[last] as object, ctx));
+      const isCopy = given[last] !== ctx && isCorrected(ctx.config as Versioned, 'copiedContextsHaveEffects');
+      return original(...given.slice(0, last), isCopy ? completeCopy(given[last] as object, ctx) : given[last]);
     };
     const result = ctx.config.callChange(change, [...args, checked]);
     if (typeof result !== 'object' || result instanceof Promise)

@@ -35,17 +35,17 @@ function neverFalse({ watches }: Simulation): readonly string[] {
     .map(({ name }) => name);
 }
 
-/** Calls a check once more, and notes what it reads. */
-export function traceReads(property: Property<ProtocolTypes>, simulation: Simulation) {
+/** Calls a check once more, and notes what it reads. The result is false if it throws. */
+export function traceReads(property: Property<ProtocolTypes>, simulation: Simulation, operations = MAX_OPERATIONS) {
   const reads = new Reads();
   try {
     return {
       reads,
-      result: property.check(watchWorld(simulation, reads), reads.watch('judgeState', simulation.judged)),
+      result: property.check(watchWorld(simulation, reads, operations), reads.watch('judgeState', simulation.judged)),
     };
   } catch {
     // The run has reported the errors of real checks. This one sees only some operations.
-    return { reads, result: null };
+    return { reads, result: false };
   }
 }
 
@@ -70,7 +70,7 @@ function listMissingFields(property: Property<ProtocolTypes>, simulation: Simula
   });
 }
 
-function watchWorld({ world, plan }: Simulation, reads: Reads): World {
+function watchWorld({ world, plan }: Simulation, reads: Reads, operations: number): World {
   const watchProcess = (process: ProcessView) => {
     const { address, name, role, host, status, incarnation, boot, startedAtUs, stoppedAtUs } = process;
     const view = { address, name, role, host, status, incarnation, boot, startedAtUs, stoppedAtUs };
@@ -82,7 +82,7 @@ function watchWorld({ world, plan }: Simulation, reads: Reads): World {
   const watchOutcome = (outcome: OperationRecord['outcome']) =>
     reads.watch('outcome', outcome && plan.system.isBuiltIn ? watchParts(outcome) : outcome);
   const watchRecords = (records: readonly OperationRecord[]) =>
-    records.slice(0, MAX_OPERATIONS).map((record) => {
+    records.slice(0, operations).map((record) => {
       const operation = reads.watch('operation', record.operation);
       return reads.watch('record', { ...record, operation, outcome: watchOutcome(record.outcome) });
     });

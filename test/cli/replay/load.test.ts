@@ -30,5 +30,14 @@ test('no truncated recording counts as a draft', async () => {
 
 test('a lecture whose expectation fails gets a warning', async () => {
   writeFiles(folder, { 'few.yaml': `${FEW}expect: { messages sent per node: { mean: 999 } }\n`, 'd.recording': DRAFT });
-  expect((await load('d.recording')).err).toMatch(/^warning: d\.recording: "messages.* fails/);
+  expect((await load('d.recording')).err).toMatch(/^warning: d\.recording: "messages.* fails/m);
+});
+
+test.each([
+  ['../few.yaml', '../few.yaml'],
+  ['data.yaml', 'own.csv'],
+])('a draft with the scenario %s does not read %s', async (scenario, needed) => {
+  const data = `${FEW}churn: { trace: { file: own.csv } }\n`;
+  writeFiles(folder, { 'data.yaml': data, 'e.recording': DRAFT.replace('few.yaml', scenario) });
+  expect((await sim(['replay', 'e.recording'], { env })).err).toContain(`but needs ${needed}`);
 });

@@ -32,7 +32,7 @@ test.each([hasFingers, throwsWithoutFingers])('a counterexample keeps what the t
 });
 
 function forgetsToReturn(world) {
-  hasFingers(world);
+  eachLive(world, () => 'is wrong');
 }
 
 test.each([
