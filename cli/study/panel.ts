@@ -1,4 +1,4 @@
-/** The tables of a study for a terminal: a row for each cell, and a column for each measure. */
+/** The tables of a study for a terminal: a row for each cell, and a column for each measure, or the reverse. */
 
 import { groupBy, indices, maxOf } from '../../sim/base/collections.ts';
 import { formatNumber } from '../../sim/base/format.ts';
@@ -8,7 +8,7 @@ import { heading, numberText, type Scale } from '../../sim/tools/study/format.ts
 import type { Panel, PanelRow } from '../../sim/tools/study/panels.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { fillLines, pad, table, widthOf } from '../text/layout.ts';
-import { NOISE } from './changes.ts';
+import type { Change } from './changes.ts';
 import { PROVISIONAL } from './plot-notes.ts';
 import { toHeights, valueRange } from './range.ts';
 import { type Column, type Entry, labelColumns, mergeEntries, toColumn } from './summary.ts';
@@ -18,6 +18,8 @@ type Block = readonly string[];
 
 const INDENT = '  ';
 const AXIS_WIDTH = { min: 14, max: 60 };
+/** In a transposed table, a wider entry wraps. */
+const ENTRY_WIDTHS = [Infinity, 22, 20, 18, 16, 14, 12, 10];
 /** A denser layout is taken only if it fits better, or needs fewer tables. */
 const DENSITIES = [
   { gap: '    ', headLines: 1, breaksPaths: false },
@@ -26,7 +28,7 @@ const DENSITIES = [
   { gap: '  ', headLines: 3, breaksPaths: true },
 ];
 
-/** Measures that do not fit continue in a table below. A single measure has room for a plot. */
+/** Measures that do not fit become rows, or else continue in a table below. A single measure has room for a plot. */
 export function tableLines(columns: readonly Column[], palette: Palette, width: number): Block {
   if (columns.length < 2) return columns.flatMap((column) => plotLines(column, palette, width));
   const layOut = ({ gap, headLines, breaksPaths }: (typeof DENSITIES)[number]) => {
@@ -45,7 +47,47 @@ export function tableLines(columns: readonly Column[], palette: Palette, width: 
   };
   const excess = (tables: readonly Block[]) => Math.max(0, INDENT.length + blockWidth(tables.flat()) - width);
   const [fewest] = DENSITIES.map(layOut).sort((a, b) => excess(a) - excess(b) || a.length - b.length);
-  return fewest.flatMap((lines) => ['', ...addRules(lines, columns[0], palette)]).slice(1);
+  const isTransposable = fewest.length > 1 && columns.every((column) => publishedBlock(column, palette).length === 0);
+  const [transposed] = (isTransposable ? ENTRY_WIDTHS : [])
+    .map((most) => transposedLines(columns, most, palette, width))
+    .filter((lines) => blockWidth(lines) <= width)
+    .sort((a, b) => a.length - b.length);
+  return transposed ?? fewest.flatMap((lines) => ['', ...addRules(lines, columns[0], palette)]).slice(1);
+}
+
+/** A row for each measure. A single change has a column; several stand below their numbers. */
+function transposedLines(columns: readonly Column[], most: number, palette: Palette, width: number): Block {
+  const [{ rows, changes, factors }] = columns;
+  const labels = labelColumns(columns[0]);
+  const isSingle = changes.length === 1;
+  const at = (index: number, all: readonly Change[]) =>
+    all.filter(({ row }) => index === (isSingle ? rows.length : row));
+  const head = indices(rows.length + Number(isSingle)).map((index) => [
+    ...labels.flatMap((texts) => fillLines(texts[1 + index].split(' '), ' ', most)),
+    ...(isSingle || factors.length > 1 ? [] : at(index, changes).map(({ versus }) => versus)),
+  ]);
+  const body = columns.map(({ entries, changes }) =>
+    head.map((_, index) => [
+      ...fillLines(index < rows.length ? listParts(entries[index], palette) : [], ' ', most),
+      ...at(index, changes).map((each) => changeText(each, palette) + (factors.length > 1 ? ` ${each.versus}` : '')),
+    ]),
+  );
+  const room = width - INDENT.length * 2 - blockWidth(grid([head, ...body]).flat());
+  const [top, ...rest] = grid([
+    [labels.flatMap(([name]) => fillLines(name.split(/(?<=\.)/), '', room)), ...head],
+    ...body.map((blocks, index) => [wrapHeading(columns[index], room, 3).map(palette.heading), ...blocks]),
+  ]);
+  return [...top, palette.dim('─'.repeat(blockWidth(top))), ...rest.flat()].map(indent);
+}
+
+/** The blocks of a row begin on the same line. */
+function grid(rows: readonly (readonly Block[])[]): readonly Block[] {
+  const widths = rows[0].map((_, index) => blockWidth(rows.flatMap((row) => row[index])));
+  return rows.map((row) =>
+    indices(maxOf(row.map(({ length }) => length))).map((line) =>
+      row.map((block, index) => pad(block[line] ?? '', widths[index], 'left')).join(INDENT),
+    ),
+  );
 }
 
 export function panelLines(panel: Panel, palette: Palette, width: number): Block {
@@ -54,10 +96,10 @@ export function panelLines(panel: Panel, palette: Palette, width: number): Block
 
 /** A line for each measure. */
 export function unchangedLines(columns: readonly Column[], palette: Palette, width: number): Block {
-  const rows = columns.map((column) => {
-    const entry = mergeEntries(column);
-    return [heading(column.name, column.scale), `${entry.value} ${remarkText(entry, palette)}`];
-  });
+  const rows = columns.map((each) => [
+    heading(each.name, each.scale),
+    listParts(mergeEntries(each), palette).join(' '),
+  ]);
   return table(rows, ['left', 'left'], INDENT.length, width);
 }
 
@@ -88,13 +130,16 @@ function numberBlock({ rows, entries, changes }: Column, palette: Palette): Bloc
   const parts = [
     rows.map(({ isPending }) => (isPending ? '*' : '')),
     entries.map((entry) => ' '.repeat(most - wholeDigits(entry)) + entry.value),
-    entries.map((entry) => remarkText(entry, palette)),
+    entries.map((entry) => listParts(entry, palette).slice(1).join(' ')),
   ];
-  return [...beside(parts, ' '), ...changes.map(({ text }) => (text === NOISE ? palette.dim : palette.heading)(text))];
+  return [...beside(parts, ' '), ...changes.map((change) => changeText(change, palette))];
 }
 
-function remarkText({ interval, caveat, marks }: Entry, { warning }: Palette): string {
-  return [interval, caveat && warning(caveat), marks.length > 0 && warning('!')].filter(Boolean).join(' ');
+const changeText = ({ verdict, text }: Change, palette: Palette) =>
+  (verdict === 'change' ? palette.heading : verdict === 'unclear' ? palette.warning : palette.dim)(text);
+
+function listParts({ value, interval, caveat, marks }: Entry, { warning }: Palette): readonly string[] {
+  return [value, interval, caveat && warning(caveat), marks.length > 0 ? warning('!') : ''].filter(Boolean);
 }
 
 const blockWidth = (block: Block) => Math.max(0, maxOf(block.map(widthOf)));

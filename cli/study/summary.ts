@@ -1,12 +1,12 @@
 /** What the table of a study says. The terminal and the page only lay it out. */
 import { counted } from '../../sim/base/format.ts';
 import type { Measure } from '../../sim/scenario/language/measures.ts';
-import { displayEstimate, intervalText, type Scale } from '../../sim/tools/study/format.ts';
+import { intervalText, type Scale } from '../../sim/tools/study/format.ts';
 import { listTrialCounts } from '../../sim/tools/study/measures.ts';
 import { buildPanels, type Panel, type PanelRow } from '../../sim/tools/study/panels.ts';
 import type { Results } from '../../sim/tools/study/results.ts';
 import type { Estimate } from '../../sim/tools/study/statistics.ts';
-import { type Change, describeChange, isSignificant, selectDifferences, UNKNOWN } from './changes.ts';
+import { adviseRepeat, BOUND_TEXT, type Change, describeChange, judge, selectDifferences } from './changes.ts';
 
 /** One number of a table. A part that does not apply is empty. */
 export interface Entry {
@@ -26,26 +26,25 @@ export interface Column extends Panel {
 }
 
 export interface Summary {
-  /** The measures in which cells differ, and those with published values. */
+  /** The measures in which cells may differ, and those with published values. */
   readonly columns: readonly Column[];
   /** The other measures. */
   readonly unchanged: readonly Column[];
   /** They have several rows for each cell, and so a table each. */
   readonly distributions: readonly Column[];
+  /** How many runs to try; empty if no change is unclear. */
+  readonly advice: string;
   /** How to read the columns; may be empty. */
   readonly legend: string;
   /** For the measures whose name does not say what they count, or per what. */
   readonly definitions: readonly string[];
 }
 
-/** Means that are further apart keep their column, even if the runs are too few to tell them apart. */
-const NEGLIGIBLE = 0.01;
-
 export function summarize(results: Results): Summary {
   const { factors, measures, cells } = results.study;
   const differences = factors.flatMap((_, factor) => results.differences(factor));
   const tested = differences.filter(({ estimates }) => estimates.some((estimate) => estimate?.low != null));
-  const shown = selectDifferences(tested, factors);
+  const shown = selectDifferences(tested);
   const panels = buildPanels(results);
   const all = panels.flatMap((panel) => {
     const index = measures.findIndex(({ name }) => name === panel.name);
@@ -54,16 +53,18 @@ export function summarize(results: Results): Summary {
       ...toColumn(panel, measures[index]),
       changes: shown.map((each) => describeChange(each, index, panel)),
     };
-    // The main measure keeps its numbers unless they are equal.
-    const paired = panel === panels[0] ? [] : differences.map(({ estimates }) => estimates[index]);
-    return { ...column, isUnchanged: isUnchanged(column, paired), metric: measures[index].metric };
+    const verdicts = differences.map((each) => judge(each, index, panel).verdict);
+    const { metric } = measures[index];
+    return { ...column, isUnchanged: isUnchanged(column, verdicts, panel === panels[0]), metric };
   });
   const columns = all.filter((column) => !column.isUnchanged);
+  const changes = all.flatMap((column) => column.changes);
   return {
     columns,
     unchanged: all.filter((column) => column.isUnchanged).map((column) => ({ ...column, changes: [] })),
     distributions: panels.filter((panel) => panel.factors.length > factors.length).map((panel) => toColumn(panel)),
-    legend: legendText(columns.length > 0 ? columns : all, results, shown.length < tested.length),
+    advice: adviseRepeat(changes, Math.max(...panels[0].rows.map(({ result }) => result.needed))),
+    legend: legendText(all, results, shown.length < tested.length, cells.length > 1 && columns.length < all.length),
     definitions: [...new Set((cells.length > 1 ? columns : all).flatMap(defineMetric))],
   };
 }
@@ -116,16 +117,12 @@ function caveatText({ estimate, result }: PanelRow, measure?: Measure): string {
 
 const isCensored = ({ estimate }: PanelRow) => estimate !== null && estimate.unended > 0;
 
-/** @param paired the differences between its cells. Without them, only equal values count. */
-function isUnchanged({ rows, entries, scale }: Column, paired: readonly (Estimate | null)[]): boolean {
+/** The main measure keeps its numbers unless they are equal. */
+function isUnchanged({ rows, entries }: Column, verdicts: readonly Change['verdict'][], isMain: boolean): boolean {
   if (rows.some(({ published }) => published !== null)) return false;
-  // Censored times cannot be compared, nor can a main measure without values.
-  if (rows.length > 1 && rows.some((row) => (row.estimate ? isCensored(row) : paired.length === 0))) return false;
   if (new Set(entries.map(({ caveat }) => caveat)).size > 1) return false;
-  const values = rows.map(({ estimate }) => (estimate ? displayEstimate(estimate, scale).value : Number.NaN));
-  if (new Set(values).size === 1) return true;
-  const isNoise = paired.length > 0 && paired.every((estimate) => estimate?.low != null && !isSignificant(estimate));
-  return isNoise && Math.min(...values) >= (1 - NEGLIGIBLE) * Math.max(...values);
+  if (verdicts.length === 0) return rows.length === 1;
+  return verdicts.every((verdict) => verdict === 'equal' || (verdict === 'negligible' && !isMain));
 }
 
 /** One entry for all cells: the range of their values, or their common value with the widest interval. */
@@ -144,10 +141,12 @@ export function mergeEntries({ rows, entries }: Column): Entry {
 
 export const UNCHANGED = 'No change found';
 
-function legendText(columns: readonly Column[], { study }: Results, hasMore: boolean): string {
-  const changes = columns.flatMap((column) => column.changes.map(({ text }) => text));
+function legendText(columns: readonly Column[], { study }: Results, hasMore: boolean, hasList: boolean): string {
+  const changes = columns.flatMap((column) => column.changes.map(({ verdict }) => verdict));
   return [
-    changes.some((text) => text !== UNKNOWN) && 'Changes are tested against noise (95 %, paired by seed).',
+    changes.some((verdict) => verdict !== 'unknown') && 'Changes are tested against noise (95 %, paired by seed).',
+    (hasList || changes.includes('negligible')) &&
+      `No or negligible change: equal runs, or an interval within ${BOUND_TEXT}.`,
     hasMore && 'differences.csv compares more cells.',
     columns.some(({ rows }) => rows.some(isCensored)) && '"never" means not within the run.',
     changes.length > 0 && columns.some(({ scale }) => scale.isMedian) && 'Changes compare means, not medians.',

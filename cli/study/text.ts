@@ -1,5 +1,6 @@
 /** The results of a study for a terminal. */
 
+import { groupBy } from '../../sim/base/collections.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
@@ -15,7 +16,7 @@ import { countRuns, summarize, UNCHANGED } from './summary.ts';
 /** All lines of the result. */
 export function resultLines(results: Results, palette: Palette, width: number): readonly string[] {
   const { question, cells, factors } = results.study;
-  const { columns, unchanged, distributions, legend, definitions } = summarize(results);
+  const { columns, unchanged, distributions, advice, legend, definitions } = summarize(results);
   // Without a table, nothing else names the levels.
   const levels = factors.map(({ name, levels }) => `${name} ${levels.map(({ label }) => label).join(', ')}`.trim());
   const curves = buildCurves(results);
@@ -25,10 +26,13 @@ export function resultLines(results: Results, palette: Palette, width: number): 
   const title = cells.length > 1 && unchanged.length > 0 ? paragraph(UNCHANGED + where, 0, width) : [];
   const sections = [
     tableLines(columns, palette, width),
+    paragraph(advice, 2, width).map(palette.warning),
     [...title.map(palette.heading), ...unchangedLines(unchanged, palette, width)],
     ...distributions.map((column) => tableLines([column], palette, width)),
     ...curves.map((curve) => curveLines(curve, palette, width)),
-    listWarnings(results).flatMap((text) => hangingIndent('! ', escapeLine(text), 2, width).map(palette.warning)),
+    mergeWarnings(listWarnings(results)).flatMap((text) =>
+      hangingIndent('! ', escapeLine(text), 2, width).map(palette.warning),
+    ),
     [legend, ...definitions]
       .filter(Boolean)
       .flatMap((text) => hangingIndent('- ', escapeLine(text), 2, width).map(palette.dim)),
@@ -40,6 +44,21 @@ export function resultLines(results: Results, palette: Palette, width: number): 
     ...comparisonLines(results, palette, width),
     ...brokenLines(results.cells(), palette, width),
   ];
+}
+
+/** A warning that begins with a measure, or quotes such a warning of a run. */
+const ABOUT_MEASURE = /^(?:(.+?)( in [\d,]+ of .+?)\. With .*?seed \d+: )?("[^"]+")(.*)$/;
+
+/** Warnings that say the same of several measures become one. */
+export function mergeWarnings(texts: readonly string[]): readonly string[] {
+  const parsed = texts.map((text) => {
+    const [, kind, where, name, rest = text] = ABOUT_MEASURE.exec(text) ?? [];
+    return { text, where, name, key: kind ? kind + rest.replace(/"[^"]*"|\d[\d.,]*/g, '') : rest };
+  });
+  return Array.from(groupBy(parsed, ({ key }) => key).values(), ([first, ...others]) => {
+    const names = others.flatMap(({ name, where }) => (where === first.where ? (name ?? []) : name + where));
+    return names.length === 0 ? first.text : `${first.text} Likewise ${names.join(', ')}.`;
+  });
 }
 
 /** `12 cells with 5 to 20 runs each, …`. */

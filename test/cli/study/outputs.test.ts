@@ -106,6 +106,18 @@ test.each(['two-factors', 'published', 'did-not-end', 'drawn'])('%s as a page', 
   await expect(outlinePage(html)).toMatchFileSnapshot(join(OUTPUTS, `${name}.page.txt`));
 });
 
+test('few cells with many measures have a row for each measure', async () => {
+  const names = ['mean', 'min', 'p50', 'p90', 'p95', 'p99', 'max'].map((each) => `lookups latency ${each}`);
+  const studies = ['nodes: [8, 16]', 'nodes: [8, 9, 16]', 'nodes: [8, 16], network.loss: [0%, 5%]'].map((vary) =>
+    resultsOf(`vary: { ${vary} }\nrepeat: 3\nmeasure: [${names}]`, (set, seed) => ({
+      values: Object.fromEntries(names.map((name, rank) => [name, 1e5 + 500 * numberIn(set, 'nodes') * (seed + rank)])),
+    })),
+  );
+  const page = outlinePage(reportHtml({ results: studies[1], links: [], code: '', style: '' })).split('h2:')[0];
+  const texts = studies.map((results) => resultLines(results, plain, 80).join('\n'));
+  await expect([...texts, page].join('\n\n')).toMatchFileSnapshot(join(OUTPUTS, 'transposed.txt'));
+});
+
 test.each([60, 80, 120])('each table fits into %i columns', (width) => {
   const lines = Object.values(CASES).flatMap((each) => resultLines(resultsOf(...each), plain, width));
   expect(lines.filter((line) => line.length > width)).toEqual([]);
