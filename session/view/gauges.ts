@@ -41,7 +41,10 @@ export function collectGauges(simulation: Simulation, isCurrent = false): readon
   const gauges: Gauge[] = [];
   for (const [name, values] of series.values) {
     const own = plan.system.metrics[name];
-    if (own !== undefined) gauges.push(create(name, own.label ?? name, own, values));
+    if (own === undefined) continue;
+    // The web UI's worker posts the definition, so it must hold no function.
+    const { dependsOn: _, ...definition } = own;
+    gauges.push(create(name, own.label ?? name, definition, values));
   }
   for (const [counter, name, description] of RATES) {
     const values = series.values.get(counter);

@@ -43,6 +43,8 @@ export class Counters {
   delivered = 0;
   dropped = 0;
   retransmitted = 0;
+  /** @internal Connections that a host has refused, because their process was down. */
+  refused = 0;
   /** With `countsBytes`: the bytes sent between hosts, including lost and repeated messages. */
   bytes = 0;
   /** Sizes take time to compute, so only a bandwidth or a metric of bytes turns this on. */
@@ -105,6 +107,7 @@ export class Counters {
   snapshot() {
     return {
       totals: [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes],
+      refused: this.refused,
       transfers: { ...this.transfers },
       droppedBy: { ...this.droppedBy },
       sentByKind: this.sentByKind(),
@@ -114,6 +117,7 @@ export class Counters {
 
   restore(state: SnapshotOf<Counters>): void {
     [this.sent, this.duplicated, this.delivered, this.dropped, this.retransmitted, this.bytes] = state.totals;
+    this.refused = state.refused;
     this.traffic?.restore(state.traffic);
     Object.assign(this.transfers, state.transfers);
     Object.assign(this.droppedBy, state.droppedBy);

@@ -108,8 +108,10 @@ export class Connections<P extends ProtocolTypes> extends EnginePart<P> {
     if (this.engine.transport.isLive(to)) {
       this.table.accept(connection);
       this.segments.send(ACCEPT, id, to, from, null, 0);
-    } else if (this.isHostUp(to)) this.segments.send(FAILURE, id, to, from, 'refused', 0);
-    else this.onUnanswered(connection, bornUs);
+    } else if (this.isHostUp(to)) {
+      this.engine.counters.refused++;
+      this.segments.send(FAILURE, id, to, from, 'refused', 0);
+    } else this.onUnanswered(connection, bornUs);
   }
 
   onAccept({ extra: id }: ScheduledEvent): void {

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { chord } from '../../../../protocols/chord/index.ts';
+import { describeConfounders } from '../../../../sim/tools/study/confounders.ts';
+import { runStudy, toScenario } from '../../../support/sim/tools.ts';
+
+const RING = toScenario(
+  chord,
+  'nodes: 8, duration: 30s, config: { files: { perPeer: 2 } }, network: { latency: 10ms }, workload: { lookup: { rate: 10/s } }',
+);
+const LATENCY = 'lookups latency mean';
+const RATES = { 'workload.lookup.rate': ['10/s', '30/s'] };
+const LOSS = { 'network.loss': ['0%', '5%'] };
+const TIMEOUTS = { 'config.rpcTimeout': ['2s', '4s'] };
+const fault = (keys: object) => ({ faults: [{ at: '2s', ...keys }] });
+
+test.each([
+  ['virtual nodes', { 'config.virtualNodes': [1, 2] }, {}, 'keys per host max', [/: stored keys 16 → 32\./]],
+  ['files', { 'config.files.perPeer': [1, 2] }, {}, 'keys per host max', []],
+  ['a divisor', { 'config.virtualNodes': [1, 2] }, {}, 'messages sent per node', [/divisor.* 8 → 16/]],
+  ['nodes', { nodes: [4, 8] }, {}, 'path length', []],
+  ['churn', { 'churn.leaves': ['1/h', '20/min'] }, {}, 'path length', [/live processes 8 → /]],
+  ['crashes', { 'faults.0.crash': ['any 1', 'any 3'] }, fault({ crash: 'n1' }), 'path length', []],
+  ['load', RATES, {}, LATENCY, [/unlimited capacity/]],
+  ['load on servers', RATES, { 'processing.time': '1ms' }, LATENCY, []],
+  ['loss', LOSS, {}, 'lookups correct', [/TCP retransmits/]],
+  ['loss over UDP', LOSS, { 'network.requests.transport': 'udp' }, 'lookups correct', []],
+  ['timeouts', TIMEOUTS, fault({ crash: 'n1' }), LATENCY, [/refuses requests at once/]],
+  ['timeouts without a crash', TIMEOUTS, {}, LATENCY, []],
+  ['a restart', {}, fault({ crash: { nodes: 'n1', restart: 'after 3s' } }), 'time until ideal ring', [/last restart/]],
+  ['a repair', {}, fault({ crash: 'n1' }), 'time until ideal ring', []],
+])('a study of %s names only what its table hides', (_, vary, set, measure, notes) => {
+  const results = runStudy(chord, RING, { vary, set, measure });
+  expect(describeConfounders(results.study, results.cells())).toEqual(notes.map((note) => expect.stringMatching(note)));
+});
+
+test('`messages sent` is the sum over the nodes in the measured time', () => {
+  const measure = { from: '5s', until: '20s', metrics: ['messages sent', 'messages sent per node'] };
+  const [total, perNode] = runStudy(chord, RING, { measure }).cells()[0].estimates;
+  expect(total.mean).toBe(8 * perNode.mean);
+});
