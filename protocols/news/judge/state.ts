@@ -82,6 +82,17 @@ export interface ServiceStatus {
   readonly replicasUp: number;
 }
 
+/** The primary could not commit, or the gateway of an area was paused. */
+export interface Stall {
+  /** Null for the database. */
+  readonly area: string | null;
+  readonly server: Address;
+  readonly sinceUs: number;
+  readonly untilUs: number | null;
+  /** Whether another server has ended it. */
+  readonly isFailover?: boolean;
+}
+
 export interface Outage {
   readonly sinceUs: number;
   /** The deadline counts from here: the last start or stop of a process. */
@@ -97,7 +108,10 @@ export interface Bucket {
   readonly failed: number;
 }
 
-export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
+export interface JudgeState extends Readonly<typeof EMPTY_JUDGE_STATE> {
+  /** @internal Those that have ended are in the order of their ends. */
+  readonly stalls?: readonly Stall[];
+}
 
 export const EMPTY_JUDGE_STATE = {
   /** The judge's clock, see `tick`. */

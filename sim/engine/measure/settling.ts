@@ -38,6 +38,8 @@ export function readSettlingTimes<P extends ProtocolTypes>(engine: Engine<P>): R
       if (mayRelapse && endUs > startUs && holdsAt(monitor, endUs)) continue;
       endUs = Math.max(endUs, findTrueUs(monitor, endUs, mayRelapse));
     }
+    for (const { sinceUs, untilUs } of plan.system.properties[metric.watches].listOutages?.(engine.judgeState) ?? [])
+      if (!mayRelapse || sinceUs <= endUs) endUs = Math.max(endUs, untilUs ?? Infinity);
     const us = endUs - startUs;
     const wasTested = mayRelapse && us > 0 && endUs < (monitors[0].untestedSinceUs ?? 0);
     if (us === Infinity || wasTested || whyVacuous(plan, monitors, us === 0) === null) times[metric.name] = us;
@@ -70,7 +72,7 @@ export function findSettlingStart(metric: SettlingMetric, plan: Pick<Plan, 'expe
   return { startUs: (deadline ? deadlineStartUs(deadline.since, origins) : origins.lastDisturbanceUs) ?? 0, deadline };
 }
 
-function holdsAt({ trueIntervals }: PropertyMonitor, us: number): boolean {
+export function holdsAt({ trueIntervals }: PropertyMonitor, us: number): boolean {
   return trueIntervals.some(({ fromUs, untilUs }) => fromUs <= us && us < (untilUs ?? Infinity));
 }
 

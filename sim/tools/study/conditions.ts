@@ -27,7 +27,7 @@ export function readConditions(simulation: Simulation, initial: number) {
     refused: counters.refused,
     isUnlimited: plan.processing === undefined && !mayLimitBandwidth(plan),
     own: Object.fromEntries([...own].map((each) => [each.name, each.read(simulation.summary())])),
-    /** The measured times that begin at an event of churn or at a restart. */
+    /** The measured times that begin at an event of churn, at a restart or at the end of a pause. */
     lateClocks: followsLast.flatMap(({ name, watches }) =>
       simulation.watches.some((each) => each.name === watches) && endsWithMembership(simulation) ? name : [],
     ),
@@ -36,6 +36,10 @@ export function readConditions(simulation: Simulation, initial: number) {
 
 function endsWithMembership({ plan, world, lastDisturbanceUs }: Simulation): boolean {
   if (plan.actions.some(({ atUs }) => atUs === lastDisturbanceUs)) return false;
+  if (
+    plan.actions.some(({ atUs, action }) => action.kind === 'pause' && atUs + (action.forUs ?? 0) === lastDisturbanceUs)
+  )
+    return true;
   return allProcesses(world).some(
     ({ startedAtUs, stoppedAtUs }) =>
       startedAtUs === lastDisturbanceUs || (plan.churn.length > 0 && stoppedAtUs === lastDisturbanceUs),

@@ -120,5 +120,7 @@ function describeLateClock(cells: readonly CellResult[], measures: readonly Meas
   const late = runs.flatMap(({ conditions, values }) => conditions?.lateClocks.filter((key) => values[key] > 0) ?? []);
   const names = measures.flatMap(({ name }) => (late.includes(name) ? `"${name}"` : [])).join(' and ');
   const advice = 'To time a repair, use a crash without restart or churn.';
-  return names ? [`The clock of ${names} starts at the last restart, join or departure. ${advice}`] : [];
+  return names
+    ? [`The clock of ${names} starts at the last restart, join, departure or end of a pause. ${advice}`]
+    : [];
 }
