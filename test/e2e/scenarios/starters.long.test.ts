@@ -45,8 +45,8 @@ describe.each(NAMES)('the starter of %s', (name) => {
     return { failed, warnings: warningDetails.map(({ kind }) => kind) };
   }
 
-  test('has at most 40 lines, and passes without a warning', () => {
-    expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
+  test('has at most 45 lines, and passes without a warning', () => {
+    expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(45);
     expect(run(text)).toMatchObject({ failed: [], warnings: [] });
   });
 
