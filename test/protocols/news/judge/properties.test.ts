@@ -100,7 +100,10 @@ test('a change of a state concerns the judge and the properties that read it', (
   expect(concerned('database', { committed: EMPTY_TABLES })).toEqual(['judge']);
   expect(concerned('database', { committedUpTo: 9 })).toEqual(['judge']);
   expect(concerned('database', { duty: 'standby' })).toEqual(['judge', 'one database acknowledges']);
-  expect(concerned('database', { replication: { ...ALONE, required: true } })).toEqual(['one database acknowledges']);
+  expect(concerned('database', { replication: { ...ALONE, required: true } })).toEqual([
+    'judge',
+    'one database acknowledges',
+  ]);
   expect(concerned('agent1', { view: { areas: [], assignments: [], commissions: [] } })).toEqual([
     'no area is served by two nodes',
   ]);

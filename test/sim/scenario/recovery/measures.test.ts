@@ -15,7 +15,8 @@ describe.each([
 ])('an unknown measure in %s', (_, errorFor) => {
   test.each([
     ['hops', 'path length'],
-    ['messages', 'maintenance messages'],
+    ['messages', 'messages sent'],
+    ['maintenance', 'maintenance rate'],
     ['lookups wrnog', 'lookups wrong'],
   ])('"%s" leads to "%s"', (guess, meant) => {
     expect(/hint: .*/.exec(errorFor(guess))?.[0]).toContain(`"${meant}"`);

@@ -1,0 +1,176 @@
+/**
+ * The quality of the failure detector: how fast it suspects dead peers, and how often and how long
+ * it suspects live ones. It watches only stored entries, so `expiry` may take a case away from it.
+ */
+import { type Address, isCorrected, type MetricSpec, type RunSummary, SECOND } from '../../../sim/protocol.ts';
+import {
+  addDuration,
+  durationsSince,
+  longestWaitUs,
+  meanWaitUs,
+  shortestUs,
+  type Waits,
+} from '../../common/durations.ts';
+import { ratio } from '../../common/numbers.ts';
+import { entriesOf, get, remove, set } from '../../common/trie.ts';
+import { liveProcesses } from '../../common/world.ts';
+import { find } from '../by-origin.ts';
+import type { PeerState } from '../state.ts';
+import type { GossipTypes, GossipWorld } from '../types.ts';
+import { INITIAL_JUDGE_STATE, type JudgeState } from './state.ts';
+
+type Metric = MetricSpec<GossipTypes, JudgeState>;
+type Run = RunSummary<GossipTypes, JudgeState>;
+
+// --- What the judge records ---
+
+export function trackDetector(
+  judgeState: JudgeState,
+  peer: Address,
+  before: PeerState,
+  after: PeerState,
+  world: GossipWorld,
+): JudgeState {
+  let next = judgeState;
+  const outlastsExpiry = isCorrected(world.config, 'missingCasesCount');
+  if (before.suspects !== after.suspects) {
+    for (const { origin } of after.suspects)
+      if (!find(before.suspects, origin)) next = recordSuspicion(next, peer, origin, world);
+    // A peer that deletes a suspect has not corrected its mistake. It does when it learns the entry again.
+    for (const { origin, sinceUs } of before.suspects)
+      if (outlastsExpiry ? trusts(after, origin) : !find(after.suspects, origin))
+        next = endMistake(next, peer, origin, world, sinceUs);
+  }
+  if (!outlastsExpiry || world.config.suspicionUs === null) return next;
+  if (after.store.length > before.store.length)
+    for (const [origin] of entriesOf(next.mistakenSinceUs))
+      if (trusts(after, Number(origin))) next = endMistake(next, peer, Number(origin), world);
+  if (after.store.length < before.store.length)
+    for (const { origin } of before.store)
+      if (!find(after.store, origin) && trusts(before, origin)) next = recordExpiry(next, peer, origin, world);
+  return next;
+}
+
+function trusts({ store, suspects }: PeerState, origin: Address): boolean {
+  return find(store, origin) !== undefined && find(suspects, origin) === undefined;
+}
+
+function recordSuspicion(judgeState: JudgeState, peer: Address, origin: Address, { nowUs }: GossipWorld): JudgeState {
+  const { detections, falseSuspicions, mistakenSinceUs } = judgeState;
+  const endedAtUs = get(judgeState.endedAtUs, origin);
+  if (endedAtUs !== undefined) return { ...judgeState, detections: addDuration(detections, nowUs - endedAtUs) };
+  const times = set(get(mistakenSinceUs, origin) ?? null, peer, nowUs);
+  return { ...judgeState, falseSuspicions: falseSuspicions + 1, mistakenSinceUs: set(mistakenSinceUs, origin, times) };
+}
+
+/** @param ownSinceUs the start on the peer's own clock, from which early versions counted. */
+function endMistake(
+  judgeState: JudgeState,
+  peer: Address,
+  origin: Address,
+  world: GossipWorld,
+  ownSinceUs?: number,
+): JudgeState {
+  const { endedAtUs, mistakenSinceUs, mistakes } = judgeState;
+  const times = get(mistakenSinceUs, origin) ?? null;
+  const sinceUs = isCorrected(world.config, 'downtimeIsNoMistake') ? get(times, peer) : ownSinceUs;
+  if (sinceUs === undefined || get(endedAtUs, origin) !== undefined) return judgeState;
+  return {
+    ...judgeState,
+    mistakes: addDuration(mistakes, Math.max(0, world.nowUs - sinceUs)),
+    mistakenSinceUs: set(mistakenSinceUs, origin, remove(times, peer)),
+  };
+}
+
+/** The open mistakes, without those by or about a peer that has stopped. */
+export function dropMistakes({ mistakenSinceUs }: JudgeState, stopped: Address): JudgeState['mistakenSinceUs'] {
+  const others = remove(mistakenSinceUs, stopped);
+  return entriesOf(others).reduce((all, [origin, times]) => set(all, origin, remove(times, stopped)), others);
+}
+
+function recordExpiry(judgeState: JudgeState, peer: Address, origin: Address, world: GossipWorld): JudgeState {
+  const endedAtUs = get(judgeState.endedAtUs, origin);
+  if (endedAtUs !== undefined && world.process(peer).startedAtUs > endedAtUs) return judgeState;
+  const missed = endedAtUs === undefined ? 'falseSuspicions' : 'detections';
+  return { ...judgeState, expired: { ...judgeState.expired, [missed]: judgeState.expired[missed] + 1 } };
+}
+
+// --- Metrics ---
+
+const NO_DETECTOR = 'config.suspicion is off, or config.expiry deletes the entries first';
+
+export const DETECTOR_METRICS: Readonly<Record<string, Metric>> = {
+  detections: {
+    unit: 'pairs',
+    description: 'Suspicions of dead peers.',
+    summary: (run) => run.judged.detections.count - run.before.judged.detections.count,
+  },
+  'mean detection time': detectionTime('mean', (run) => meanWaitUs(listDetections(run), run.world)),
+  'shortest detection time': {
+    ...detectionTime('shortest', (run) => shortestUs(run.judged.detections)),
+    wholeRun: true,
+  },
+  'longest detection time': {
+    ...detectionTime('longest', (run) => longestWaitUs(listDetections(run, INITIAL_JUDGE_STATE), run.world)),
+    wholeRun: true,
+  },
+  'false suspicions': {
+    unit: 'pairs',
+    description: 'Suspicions of live peers.',
+    ifMissing: NO_DETECTOR,
+    summary: countFalseSuspicions,
+  },
+  'false suspicion rate': {
+    unit: '1/s',
+    description: 'False suspicions per live peer and second.',
+    ifMissing: NO_DETECTOR,
+    summary: (run) => ratio(countFalseSuspicions(run) * SECOND, run.processUpUs),
+  },
+  'mean mistake time': {
+    unit: 'us',
+    description:
+      'Mean time from a false suspicion until the peer is trusted again, also if its entry expires in between.',
+    ifUnended: 'live peers were suspected, and are not trusted again',
+    summary: (run) => meanWaitUs(listMistakes(run), run.world),
+  },
+};
+
+function detectionTime(name: string, summary: (run: Run) => number): Metric {
+  return {
+    unit: 'us',
+    description: `Time from a peer's failure until another peer suspects it: the ${name}.`,
+    ifUnended: 'dead peers are still trusted, or were until config.expiry deleted their entries',
+    summary,
+  };
+}
+
+/** A detection has not ended while a peer that saw the failure still trusts the dead peer. */
+function listDetections(run: Run, since = run.before.judged): Waits {
+  const { world, judged } = run;
+  const dead = world.config.suspicionUs === null ? [] : entriesOf(judged.endedAtUs);
+  const peers = liveProcesses(world);
+  const open = dead.flatMap(([origin, sinceUs]) =>
+    peers.flatMap(({ state, startedAtUs }) =>
+      startedAtUs <= sinceUs && trusts(state, Number(origin)) ? { sinceUs } : [],
+    ),
+  );
+  const abandoned = judged.expired.detections - since.expired.detections;
+  return { ended: durationsSince(since.detections, judged.detections), open, abandoned };
+}
+
+function listMistakes({ judged, before }: Run): Waits {
+  return {
+    ended: durationsSince(before.judged.mistakes, judged.mistakes),
+    open: entriesOf(judged.mistakenSinceUs).flatMap(([, times]) =>
+      entriesOf(times).map(([, sinceUs]) => ({ sinceUs })),
+    ),
+  };
+}
+
+/** NaN if the detector is off, or has missed most of its cases. */
+function countFalseSuspicions({ world: { config }, judged, before }: Run): number {
+  const count = judged.falseSuspicions - before.judged.falseSuspicions;
+  const missed = judged.expired.falseSuspicions - before.judged.expired.falseSuspicions;
+  const isBlind = config.suspicionUs === null || missed > count;
+  return isBlind && isCorrected(config, 'missingCasesCount') ? Number.NaN : count;
+}
