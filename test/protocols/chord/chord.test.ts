@@ -7,7 +7,7 @@ import { chord } from '../../../protocols/chord/index.ts';
 import { idealFingers, idealSuccessors } from '../../../protocols/chord/setup/ideal.ts';
 import { blankState, type PeerState } from '../../../protocols/chord/state.ts';
 import { fc, test } from '../../support/property.ts';
-import { formatExampleRun } from '../../support/protocols/example-run.ts';
+import { expectExampleRun } from '../../support/protocols/example-run.ts';
 import { p } from './peers.ts';
 import { Ring } from './ring.ts';
 
@@ -132,5 +132,5 @@ test('the results, violations and metrics of a small run with faults', async () 
   const scenario = `variant: paper,
     config: { idBits: 8, ids: [10, 60, 110, 160, 210], successors: 2, replicas: 2, files: { perPeer: 2 } },
     faults: [{ at: 4s, crash: { nodes: '60', restart: after 5s } }, { at: 5s, join: { id: 130 } }, { at: 8s, leave: '110' }]`;
-  await expect(formatExampleRun(chord, scenario)).toMatchFileSnapshot('testdata/example-run.txt');
+  await expectExampleRun(chord, scenario);
 });

@@ -5,7 +5,7 @@ import { gossip } from '../../../protocols/gossip/index.ts';
 import { peer } from '../../../protocols/gossip/peer.ts';
 import { MINUTE, SECOND, startOf } from '../../../sim/index.ts';
 import { eachNth, isFull } from '../../support/long.ts';
-import { formatExampleRun } from '../../support/protocols/example-run.ts';
+import { expectExampleRun } from '../../support/protocols/example-run.ts';
 import { FIRST } from '../../support/protocols/first.ts';
 import { run } from '../../support/protocols/runs.ts';
 import { configOf, contextOf, type PropertyName, pure } from './context.ts';
@@ -91,7 +91,7 @@ test('the results, violations and metrics of a small run with faults', async () 
     config: { t1: 2s, t2: 1s, t3: 1s, t4: 2s, expiry: 5s, maxAge: 3s, suspicion: 3s, slack: 500ms,
       files: 1, catalogue: 4, pushSum: { every: 1s } },
     faults: [{ at: 4s, crash: { nodes: n1, restart: after 2s } }, { at: 8s, leave: n2 }]`;
-  await expect(formatExampleRun(gossip, scenario)).toMatchFileSnapshot('testdata/example-run.txt');
+  await expectExampleRun(gossip, scenario);
 });
 
 const BOOT = { publishes: true, files: ['a'], neighbours: null, value: 0 };

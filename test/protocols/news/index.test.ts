@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { news } from '../../../protocols/news/index.ts';
 import { MILLISECOND, type PlanParts, SECOND } from '../../../sim/index.ts';
-import { formatExampleRun } from '../../support/protocols/example-run.ts';
+import { expectExampleRun } from '../../support/protocols/example-run.ts';
 import { answersIn, ask, runNews } from './runs.ts';
 
 const QUICK = { latency: { kind: 'constant', us: MILLISECOND } } as const;
@@ -169,5 +169,5 @@ test('the results, violations and metrics of a small run with faults', async () 
     config: { users: 3, agents: 2, commissions: 2, replicas: 1, areas: 3, healthEvery: 2s, standby: true },
     faults: [{ at: 4s, crash: { nodes: commission1, restart: after 2s } }, { at: 6s, crash: { nodes: agent1, restart: after 1s } },
       { at: 8s, crashHost: { nodes: database, restart: after 1s } }]`;
-  await expect(formatExampleRun(news, scenario)).toMatchFileSnapshot('testdata/example-run.txt');
+  await expectExampleRun(news, scenario);
 });

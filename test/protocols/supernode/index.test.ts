@@ -6,7 +6,7 @@ import { hashContent } from '../../../protocols/supernode/resources.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import { isLong, runs } from '../../support/long.ts';
 import { fc, test as property } from '../../support/property.ts';
-import { formatExampleRun } from '../../support/protocols/example-run.ts';
+import { expectExampleRun } from '../../support/protocols/example-run.ts';
 import { at, crash, crashAny, crashHost, operation, type Parts } from '../../support/protocols/runs.ts';
 import { DEMONSTRATION, idFor, run } from './runs.ts';
 
@@ -203,5 +203,5 @@ test('the results, violations and metrics of a small run with faults', async () 
     config: { catalogue: 6, filesPerNode: 2, healthEvery: 2s, forgottenAfter: 3s },
     faults: [{ at: 4s, crash: { nodes: node-1, restart: after 7s } },
       { at: 5s, crash: { nodes: supernode-2, restart: after 1s } }, { at: 8s, leave: node-2 }]`;
-  await expect(formatExampleRun(supernode, scenario)).toMatchFileSnapshot('testdata/example-run.txt');
+  await expectExampleRun(supernode, scenario);
 });

@@ -6,7 +6,7 @@ import { superpeer } from '../../../protocols/superpeer/index.ts';
 import { type Action, MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import { isLong, runs } from '../../support/long.ts';
 import { fc, test as property } from '../../support/property.ts';
-import { formatExampleRun } from '../../support/protocols/example-run.ts';
+import { expectExampleRun } from '../../support/protocols/example-run.ts';
 import { at, crash, crashAny, crashHost, named, operation, type Parts } from '../../support/protocols/runs.ts';
 import { peers, run } from './runs.ts';
 
@@ -299,5 +299,5 @@ test('the results, violations and metrics of a small run with faults', async () 
   const scenario = `variant: described, nodes: 5, config: { superpeers: 2, catalogue: 6, numFiles: 2 },
     faults: [{ at: 4s, crash: { nodes: peer-1, restart: after 7s } },
       { at: 5s, crash: { nodes: superpeer-2, restart: after 1s } }, { at: 8s, leave: peer-2 }]`;
-  await expect(formatExampleRun(superpeer, scenario)).toMatchFileSnapshot('testdata/example-run.txt');
+  await expectExampleRun(superpeer, scenario);
 });

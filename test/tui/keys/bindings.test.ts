@@ -24,7 +24,7 @@ describe('the table of keys', () => {
     ['g', 'go to'],
     ['x', 'what if'],
     ['ctrl+c', 'quit'],
-    ['Z', null],
+    ['ñ', null],
   ])('%s is %s', (key, action) => {
     expect(findAction(key)).toBe(action);
   });

@@ -8,7 +8,7 @@ const SIZE = { columns: 80, rows: 24 };
 describe('a key press', () => {
   it('is an action where nothing is open', () => {
     expect(interpretKey('n', uiOf(SIZE))).toEqual({ type: 'named', name: 'next node' });
-    expect(interpretKey('Z', uiOf(SIZE))).toBeNull();
+    expect(interpretKey('ñ', uiOf(SIZE))).toBeNull();
   });
 
   it('is text and editing in a prompt, whatever it is elsewhere', () => {
