@@ -1,4 +1,7 @@
-/** A reporter for Vitest: progress in lines that also suit a pipe, why tests were skipped, and on request the slowest files. */
+/**
+ * A reporter for Vitest: progress in lines that also suit a pipe, why tests were skipped, how to renew
+ * outdated snapshots, and on request the slowest files.
+ */
 import type { Reporter, TestModule } from 'vitest/node';
 
 const PROGRESS_LINES = 20;
@@ -31,6 +34,7 @@ export default class TestReporter implements Reporter {
 
   onTestRunEnd(files: readonly TestModule[]): void {
     explainSkipped(files);
+    explainSnapshots(files);
     if (this.isOnlyCore) console.log('These were the core tests. For all short tests: npm run test:short');
     if (!this.listsSlowest || files.length < 2) return;
     const totalMs = files.reduce((sum, file) => sum + measureMs(file), 0);
@@ -52,6 +56,17 @@ function explainSkipped(files: readonly TestModule[]): void {
     return `${count} ${note ?? 'left to "npm run test:all", filtered out, or named above'}`;
   });
   if (reasons.length > 0) console.log(`Skipped tests: ${reasons.join('; ')}.`);
+}
+
+function explainSnapshots(files: readonly TestModule[]): void {
+  const outdated = files.filter((file) =>
+    [...file.children.allTests()]
+      .flatMap((test) => test.result().errors ?? [])
+      .some(({ message }) => /Snapshot `.*` mismatched/s.test(message)),
+  );
+  if (outdated.length === 0) return;
+  console.log('Snapshots or generated files differ. If that is intended, renew them, and read the diff:');
+  console.log(`  npm run generate ${outdated.map((file) => file.relativeModuleId).join(' ')}`);
 }
 
 /** The time of a file's imports, hooks and tests. */

@@ -1,4 +1,4 @@
-/** The sequence diagram on each system's page, from a run. `npm run frames` writes the files. */
+/** The sequence diagram on each system's page, from a run. `npm run generate e2e/docs` writes the files. */
 import { readFileSync } from 'node:fs';
 import { systems } from '../../protocols/registry.ts';
 import { SECOND } from '../../sim/base/time.ts';

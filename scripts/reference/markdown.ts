@@ -1,6 +1,6 @@
 /** What the generated pages of `docs/reference/` share. */
 
-export const GENERATED = '<!-- Generated from the code. To update it: npm run frames -->';
+export const GENERATED = '<!-- Generated from the code. To update it: npm run generate e2e/docs -->';
 
 export const code = (text: string) => `\`${text}\``;
 

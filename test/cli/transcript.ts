@@ -1,7 +1,7 @@
 /**
  * Transcripts: each is a session that a person can read. A line `$ sim …` is a command, what follows is its standard output,
  * its standard error behind `!`, and its exit code. `$ cat FILE` shows a file that a command has written. Lines with `#` are
- * for the reader. `npx vitest run test/cli -u` writes the answers again; read the difference.
+ * for the reader. `npm run generate test/cli` writes the answers again; read the difference.
  */
 
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

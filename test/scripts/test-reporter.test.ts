@@ -44,3 +44,9 @@ test('the test summary suggests `npm run test:short` only if just the core tests
   expect(report([1, 1]).join()).not.toContain('test:short');
   expect(report([1, 1], { isOnlyCore: true }, -1, [{ state: 'skipped' }]).at(-1)).toMatch(/npm run test:short$/);
 });
+
+test('only a mismatched snapshot gets the command that renews its file', () => {
+  const failWith = (message: string) => report([1], {}, 0, [{ state: 'failed', errors: [{ message }] }]);
+  expect(failWith('Snapshot `a frame 1` mismatched')).toContain('npm run generate file-0');
+  expect(failWith('expected 1 to be 2')).toEqual([]);
+});

@@ -5,7 +5,7 @@
  *     | system: greeters        what the questions are about, for example a scenario
  *     > report                  a question; its answer follows, indented
  *
- * `npx vitest run FILE -u` writes the answers again; read the difference.
+ * `npm run generate FILE` writes the answers again; read the difference.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -35,7 +35,7 @@ const POLL_MS = 40;
 
 /**
  * The page gets there in its own time. So this waits until it is as pinned, or has not changed for long.
- * `npm run test:long -- test/web -u` writes the files; read the difference.
+ * `npm run generate test/web` writes the files; read the difference.
  */
 export async function expectPinned(page: Page, selector: string, name: string): Promise<void> {
   const file = snapshotFile(name);

@@ -1,6 +1,6 @@
 /**
  * What a study shows of its results: as text, tables, plots and a page. The files in `testdata/outputs/` are for readers too.
- * `npx vitest run test/cli/study/outputs.test.ts -u` writes them again; look at the difference.
+ * `npm run generate test/cli/study/outputs.test.ts` writes them again; look at the difference.
  */
 
 import { join } from 'node:path';

@@ -42,7 +42,7 @@ describe('docs/reference/trace.md', () => {
     expect(lines.length).toBeGreaterThan(5);
   });
 
-  it('shows the trace of its scenario; `npm run fingerprints` updates it', async () => {
+  it('shows the trace of its scenario', async () => {
     const fresh = page.replace(EXAMPLE, () => `\`\`\`json\n${traceOf(scenario).join('\n')}\n\`\`\``);
     await expect(fresh).toMatchFileSnapshot(fileURLToPath(PAGE));
   });

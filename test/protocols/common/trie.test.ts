@@ -134,17 +134,12 @@ describe('a trie with given keys', () => {
   });
 
   test('has the same order in every version, because runs depend on it', () => {
-    expect([hashOf(1), hashOf('ab')]).toMatchInlineSnapshot(`
-      [
-        1753845952,
-        2534842559,
-      ]
-    `);
+    expect([hashOf(1), hashOf('ab')]).toEqual([1753845952, 2534842559]);
     expect(
       entriesOf(trieOf(Array.from({ length: 24 }, (_, i) => i)))
         .map(([key]) => key)
         .join(' '),
-    ).toMatchInlineSnapshot(`"0 21 1 2 19 4 13 23 17 7 14 15 18 8 9 6 11 12 20 10 3 5 16 22"`);
+    ).toEqual('0 21 1 2 19 4 13 23 17 7 14 15 18 8 9 6 11 12 20 10 3 5 16 22');
   });
 
   test('is shown by name, in the order of the addresses', () => {

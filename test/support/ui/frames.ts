@@ -20,7 +20,7 @@ export function plainRows(dashboard: Controls): readonly string[] {
 /** Fingerprints and event numbers are not what a frame is about. Their masks are as wide as they are. */
 const mask = (text: string) => text.replace(/\b[0-9a-f]{16}\b|#[\d,]+/g, (found) => '#'.repeat(found.length));
 
-/** The frame must be what its file says. `npm test -- test/tui -u` writes the file; read the difference. */
+/** The frame must be what its file says. `npm run generate test/tui` writes the file; read the difference. */
 export async function expectFrame(shown: Controls | Surface, name: string): Promise<void> {
   const text = 'plain' in shown ? shown.plain() : screenText(shown);
   await expect(`${mask(text)}\n`).toMatchFileSnapshot(`./testdata/${name}.txt`);
