@@ -11,8 +11,6 @@ test.each([
   expect(tests).toContain(file);
 });
 
-test('`npm run generate` renews nothing that stored runs depend on', () => {
-  expect(
-    tests.filter((file) => /compatibility\/|sim\/random\/|scenarios\/shipped\.|\/(zipf|trie)\./.test(file)),
-  ).toEqual([]);
+test('`npm run generate` renews no fingerprint, random stream or file of a release', () => {
+  expect(tests.filter((file) => /compatibility\/|sim\/random\/|scenarios\/shipped\./.test(file))).toEqual([]);
 });

@@ -47,6 +47,6 @@ test('the test summary suggests `npm run test:short` only if just the core tests
 
 test('only a mismatched snapshot gets the command that renews its file', () => {
   const failWith = (message: string) => report([1], {}, 0, [{ state: 'failed', errors: [{ message }] }]);
-  expect(failWith('Snapshot `a frame 1` mismatched')).toContain('npm run generate file-0');
   expect(failWith('expected 1 to be 2')).toEqual([]);
+  expect(failWith('Snapshot `a frame 1` mismatched')).toContain('npm run generate file-0');
 });
