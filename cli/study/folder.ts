@@ -10,7 +10,7 @@ import { decodeTextLossy } from '../../sim/files/text.ts';
 import { csvText } from '../../sim/report/csv.ts';
 import { buildCurves } from '../../sim/tools/study/curves.ts';
 import { toObservation } from '../../sim/tools/study/measures.ts';
-import { buildPanels } from '../../sim/tools/study/panels.ts';
+import { buildPanels, type Panel } from '../../sim/tools/study/panels.ts';
 import { type CellResult, Results } from '../../sim/tools/study/results.ts';
 import type { RunResult } from '../../sim/tools/study/run.ts';
 import { rankedValue } from '../../sim/tools/study/statistics.ts';
@@ -22,7 +22,7 @@ import { createCopies, normalizeYaml, scenarioFile } from './copies.ts';
 import { isJournal, journalName } from './journal.ts';
 import type { LoadedStudy } from './load.ts';
 import { listOwnFiles } from './old-folder.ts';
-import { plotFile, plotName } from './plot-file.ts';
+import { listPlots, plotFile, plotName } from './plot-file.ts';
 import { reportHtml } from './report.ts';
 import type { Shard } from './shard.ts';
 import { curveRows, differenceRows, estimateRows, runsParquet } from './tables.ts';
@@ -56,17 +56,26 @@ export async function prepareFolder(folder: OutputFolder, loaded: LoadedStudy, s
   await folder.write(Object.fromEntries(files));
 }
 
-/** The files of `writeResults`. Their names do not depend on the runs. */
-function listResultFiles({ study }: LoadedStudy): readonly string[] {
+/** The files of `writeResults`. @param plots by default, all that the study may draw. */
+function listResultFiles({ study }: LoadedStudy, plots?: readonly Panel[]): readonly string[] {
   const results = new Results(study);
   const curves = buildCurves(results);
   const tables = ['results.csv', 'differences.csv', ...(curves.length > 0 ? ['curves.csv'] : []), 'runs.parquet'];
-  return [...tables, ...[...curves, ...buildPanels(results)].map(plotName), CITATION, 'run.html', 'report.html'];
+  return [
+    ...tables,
+    ...(plots ?? [...curves, ...buildPanels(results)]).map(plotName),
+    CITATION,
+    'run.html',
+    'report.html',
+  ];
 }
 
 /** The files that an earlier study has left in the folder. They stay, because a paper may use them. */
-export function listLeftovers(folder: OutputFolder, loaded: LoadedStudy): readonly string[] {
-  const current = new Set([...Object.keys(createCopies(loaded)), ...listResultFiles(loaded)]);
+export function listLeftovers(folder: OutputFolder, loaded: FinishedStudy): readonly string[] {
+  const current = new Set([
+    ...Object.keys(createCopies(loaded)),
+    ...listResultFiles(loaded, listPlots(loaded.results)),
+  ]);
   return folder
     .listWritten()
     .filter((name) => !current.has(name))
@@ -83,7 +92,7 @@ export async function writeResults(folder: OutputFolder, finished: FinishedStudy
     'differences.csv': csvText(differenceRows(results)),
     ...(curves.length > 0 && { 'curves.csv': csvText(curveRows(curves)) }),
     'runs.parquet': runsParquet(results),
-    ...Object.fromEntries([...curves, ...buildPanels(results)].map((panel) => [plotName(panel), plotFile(panel)])),
+    ...Object.fromEntries(listPlots(results).map((panel) => [plotName(panel), plotFile(panel)])),
     [CITATION]: formatCitation({ title: results.study.question, version, code, node: process.versions.node }),
     'run.html': await renderRunViewer(shell),
     'report.html': reportHtml({ results, links, code, style: await loadAsset('./web/page.css') }),

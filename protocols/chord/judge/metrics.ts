@@ -161,6 +161,7 @@ const TABLE: Readonly<Record<string, Metric>> = {
   },
   'maintenance rate': {
     unit: '1/s',
+    displayUnit: 'messages/s per peer',
     description: 'Messages that maintain the ring, finger tables and replicas, per peer and second of uptime.',
     summary: (run) => ratio(countMaintenance(run), run.processUpUs / SECOND),
   },

@@ -7,7 +7,7 @@ import { formatValue } from '../../base/format.ts';
 import { formatQuery, type Measure } from '../../scenario/language/measures.ts';
 import { type Bin, chooseBins } from './bins.ts';
 import type { Level } from './factors.ts';
-import { scaleFor, unitFor } from './format.ts';
+import { displayUnit, scaleFor, unitFor } from './format.ts';
 import { type Frequencies, pickQuantiles } from './frequencies.ts';
 import { listTrialCounts } from './measures.ts';
 import type { Panel, PanelRow } from './panels.ts';
@@ -161,7 +161,7 @@ function buildCurve(
     name: `${measure.name} ${form}`,
     description: measure.description,
     scale: scaleFor(
-      axes.y.unit,
+      displayUnit(axes.y),
       rows.map(({ estimate }) => estimate),
     ),
     factors: [...factors, { name: axes.x.name, levels, unit, levelAt: () => levels[0] }],

@@ -2,6 +2,7 @@
  * Estimates as text. All values of one measure have the same unit, so that they can be compared.
  */
 import { formatNumber } from '../../base/format.ts';
+import type { Measure } from '../../scenario/language/measures.ts';
 import type { ConfidenceInterval } from './intervals.ts';
 import type { PublishedValue } from './published.ts';
 import type { Results } from './results.ts';
@@ -34,16 +35,16 @@ export function displayEstimate(
   return { value: mean, interval: low === null || high === null ? null : [low, high] };
 }
 
-/** The finite ones among the value and the ends of its interval. */
-export function finiteValues({ value, interval }: DisplayedEstimate): readonly number[] {
-  return [value, ...(interval ?? [])].filter(Number.isFinite);
-}
-
 /** One for each measure. */
 export function chooseScales(results: Results): readonly Scale[] {
   const cells = results.cells();
   const estimatesOf = (measure: number) => cells.map(({ estimates }) => estimates[measure]);
-  return results.study.measures.map(({ unit }, measure) => scaleFor(unit, estimatesOf(measure)));
+  return results.study.measures.map((measure, index) => scaleFor(displayUnit(measure), estimatesOf(index)));
+}
+
+/** A count or a share of a metric's values has a unit of its own. */
+export function displayUnit({ unit, metric }: Pick<Measure, 'unit' | 'metric'>): string {
+  return (unit === metric?.unit && metric.displayUnit) || unit;
 }
 
 export function scaleFor(unit: string, estimates: readonly (Estimate | null)[]): Scale {

@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections.ts';
 import type { Measure } from '../../scenario/language/measures.ts';
 import type { Factor, Level } from './factors.ts';
-import { type Scale, scaleFor } from './format.ts';
+import { displayUnit, type Scale, scaleFor } from './format.ts';
 import type { PublishedValue } from './published.ts';
 import type { CellResult, Results } from './results.ts';
 import { parseShareName } from './shares.ts';
@@ -54,7 +54,7 @@ export function buildPanels(results: Results): readonly Panel[] {
 function buildPanel(name: string, indices: readonly number[], results: Results): Panel {
   const { measures, factors, plot } = results.study;
   const cells = results.cells();
-  const { unit, description } = measures[indices[0]];
+  const { description } = measures[indices[0]];
   const shares = indices.flatMap((index) => parseShareName(measures[index].name) ?? []);
   const values = shares.map(({ value }): Level => ({ label: String(value), number: value, edits: [] }));
   const rows = cells.flatMap((result, cell) =>
@@ -68,7 +68,7 @@ function buildPanel(name: string, indices: readonly number[], results: Results):
     })),
   );
   const estimates = rows.map(({ estimate }) => estimate);
-  const scale = scaleFor(unit, estimates);
+  const scale = scaleFor(displayUnit(measures[indices[0]]), estimates);
   const { x, lines, isLogarithmic, isXLogarithmic } = plot;
   const panel = { name, description, scale, factors, x, lines, isLogarithmic, isXLogarithmic, rows };
   if (values.length === 0) return panel;

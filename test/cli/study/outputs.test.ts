@@ -8,13 +8,12 @@ import { parseHTML } from 'linkedom';
 import { expect, test } from 'vitest';
 import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { exitCodeFor } from '../../../cli/study/finish.ts';
-import { plotFile, plotName } from '../../../cli/study/plot-file.ts';
+import { listPlots, plotFile, plotName } from '../../../cli/study/plot-file.ts';
 import { reportHtml } from '../../../cli/study/report.ts';
 import { differenceRows, estimateRows, runColumns } from '../../../cli/study/tables.ts';
 import { resultLines } from '../../../cli/study/text.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { csvText } from '../../../sim/report/csv.ts';
-import { buildPanels } from '../../../sim/tools/study/panels.ts';
 import { withColourNames } from '../../support/cli/colours.ts';
 import { type NumbersOf, resultsOf } from '../../support/sim/study-results.ts';
 
@@ -93,7 +92,7 @@ test.each(Object.entries(CASES))('%s', async (name, [text, numbersOf]) => {
     csvText(estimateRows(results)),
     csvText(differenceRows(results)),
     `${columns.join('\n')}\n`,
-    ...buildPanels(results).map((panel) => `${plotName(panel)}\n${outlinePlot(plotFile(panel))}\n`),
+    ...listPlots(results).map((panel) => `${plotName(panel)}\n${outlinePlot(plotFile(panel))}\n`),
     `The exit code is ${exitCodeFor(results)}.\n`,
   ];
   await expect(short(parts.join('\n'))).toMatchFileSnapshot(join(OUTPUTS, `${name}.txt`));

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import {
   bandText,
   displayEstimate,
-  finiteValues,
   heading,
   intervalText,
   numberText,
@@ -75,10 +74,9 @@ describe('results as text', () => {
   });
 });
 
-test('a single run is shown without an interval, and an end that is infinite is not plotted', () => {
+test('a single run is shown without an interval', () => {
   const single = computeEstimate(ofValues([3]));
-  expect(single && finiteValues(displayEstimate(single, { isMedian: false }))).toEqual([3]);
-  expect(finiteValues({ value: 2, interval: [1, Infinity] })).toEqual([2, 1]);
+  expect(displayEstimate(single, { isMedian: false })).toEqual({ value: 3, interval: null });
 });
 
 test.each([

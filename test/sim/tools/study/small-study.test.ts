@@ -6,7 +6,6 @@ import {
   bandText,
   chooseScales,
   displayEstimate,
-  finiteValues,
   heading,
   intervalText,
   numberText,
@@ -83,7 +82,8 @@ test('its runs, tables, differences and comparisons', async () => {
     ({ name, description, scale, factors, x, lines, isLogarithmic, rows }) => [
       `${name}: ${description} ${inLine({ scale, factors: factors.map((each) => each.name), x, lines, isLogarithmic })}`,
       ...rows.map(({ cell, levels, estimate, published }) => {
-        const shown = estimate === null ? [] : finiteValues(displayEstimate(estimate, scale));
+        const shown =
+          estimate === null ? [] : Object.values(displayEstimate(estimate, scale)).flat().filter(Number.isFinite);
         return `  ${cell}, ${levels.map(({ label }) => label).join(' ')}: ${shown.map(rounded).join(' ')} ${inLine(published)}`;
       }),
     ],
