@@ -3,17 +3,20 @@
  * study can continue.
  *
  * A journal is NDJSON. Lines are only appended, so a killed process leaves at most one incomplete
- * line, the last, which is dropped.
+ * line, the last, which is dropped. A journal may be larger than the longest string, so it is read
+ * and written in parts.
  */
 
-import { appendFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
+import { appendFileSync, closeSync, mkdirSync, openSync, readSync, statSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseJsonLine } from '../../platform/load/read.ts';
 import { tryOrExplain } from '../../platform/process/errors.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
-import { decodeTextLossy } from '../../sim/files/text.ts';
+import { detectEncoding } from '../../sim/files/text.ts';
 import { writeAtomically } from '../files/write.ts';
 import type { Shell } from '../shell/shell.ts';
+
+const CHUNK_BYTES = 1 << 20;
 
 export class Journal<Result> {
   /** As the user would write it. */
@@ -38,15 +41,44 @@ export class Journal<Result> {
 
   /** Replaces all lines. Threads end in any order, but a finished journal has one order. */
   write(lines: readonly Result[]): void {
-    tryWrite(this.file, () => writeAtomically(this.path, lines.map(toJsonLine).join('')));
+    tryWrite(this.file, () => writeAtomically(this.path, toJsonLines(lines)));
   }
 }
 
 /** The complete lines of a journal. @throws InputError when it comes to a damaged one. */
 export function* readJournal(file: string, env: Shell['env']): Generator<unknown, undefined> {
-  const text = tryOrExplain(file, () => decodeTextLossy(readFileSync(resolveUserPath(file, env))));
-  for (const [index, line] of text.split('\n').slice(0, -1).entries())
-    yield parseJsonLine(line, `${file}:${index + 1}`);
+  let number = 0;
+  for (const line of readLines(file, env))
+    if (line.endsWith('\n')) yield parseJsonLine(line.trimEnd(), `${file}:${++number}`);
+}
+
+/** Each line with its line feed, and then the rest of the file, which may be empty. */
+export function* readLines(file: string, env: Shell['env']): Generator<string, undefined> {
+  const descriptor = tryOrExplain(file, () => openSync(resolveUserPath(file, env), 'r'));
+  const read = () => tryOrExplain(file, () => readChunk(descriptor, null));
+  try {
+    let chunk = read();
+    const decoder = new TextDecoder(detectEncoding(chunk));
+    let rest = '';
+    for (; chunk.length > 0; chunk = read()) {
+      const lines = (rest + decoder.decode(chunk, { stream: true })).split('\n');
+      rest = lines.pop() ?? '';
+      for (const line of lines) yield `${line}\n`;
+    }
+    yield rest;
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** @param position null continues after the last chunk. */
+function readChunk(descriptor: number, position: number | null): Buffer {
+  const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
+  return buffer.subarray(0, readSync(descriptor, buffer, 0, CHUNK_BYTES, position));
+}
+
+function* toJsonLines(values: readonly unknown[]): Generator<string> {
+  for (const value of values) yield toJsonLine(value);
 }
 
 export function toJsonLine(value: unknown): string {
@@ -60,7 +92,13 @@ export function tryWrite(location: string, action: () => void): void {
 
 /** Removes an incomplete last line, so that the next entry begins a new one. */
 function dropTornLine(path: string): void {
-  const bytes = readFileSync(path);
-  const end = bytes.lastIndexOf('\n') + 1;
-  if (end < bytes.length) truncateSync(path, end);
+  const { size } = statSync(path);
+  const descriptor = openSync(path, 'r');
+  let [start, length] = [size, 0];
+  while (start > 0 && length === 0) {
+    start = Math.max(0, start - CHUNK_BYTES);
+    length = readChunk(descriptor, start).lastIndexOf('\n') + 1;
+  }
+  closeSync(descriptor);
+  if (start + length < size) truncateSync(path, start + length);
 }

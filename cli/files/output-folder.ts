@@ -10,6 +10,7 @@ import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
 import { tryWrite } from '../cores/journal.ts';
 import type { Shell } from '../shell/shell.ts';
+import { withLock } from './lock.ts';
 import { confirm, resolveTarget } from './outputs.ts';
 import { writeAtomically } from './write.ts';
 
@@ -93,6 +94,11 @@ export class OutputFolder {
     this.saveChecksums([...this.own]);
     for (const [name, content] of Object.entries(files)) this.writeFile(name, content);
     this.saveChecksums([...this.own].filter((entry) => this.findEntry(nameOf(entry)) === entry));
+  }
+
+  /** Does the work while no other process does such work in this folder. */
+  exclusively<T>(work: () => T | Promise<T>): Promise<T> {
+    return withLock(resolveUserPath(this.path, this.shell.env), work);
   }
 
   private resolve(name: string) {

@@ -6,6 +6,7 @@ import { findCode } from '../../platform/load/code.ts';
 import { bundle, loadAsset } from '../../platform/page/bundle.ts';
 import { escapeHtml, renderDocument, renderHtmlFile, runData } from '../../platform/page/html.ts';
 import { InputError } from '../../platform/process/errors.ts';
+import { portableJoin } from '../../platform/process/paths.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import { csvText } from '../../sim/report/csv.ts';
 import { buildCurves } from '../../sim/tools/study/curves.ts';
@@ -18,8 +19,8 @@ import { encodeRun } from '../../web/link.ts';
 import type { OutputFolder } from '../files/output-folder.ts';
 import type { Shell } from '../shell/shell.ts';
 import { CITATION, formatCitation } from './citation.ts';
-import { createCopies, normalizeYaml, scenarioFile } from './copies.ts';
-import { isJournal, journalName } from './journal.ts';
+import { type Copies, createCopies, normalizeYaml, scenarioFile } from './copies.ts';
+import { isJournal, journalName, readFirstLine } from './journal.ts';
 import type { LoadedStudy } from './load.ts';
 import { listOwnFiles } from './old-folder.ts';
 import { listPlots, plotFile, plotName } from './plot-file.ts';
@@ -45,15 +46,22 @@ export function defaultFolder(file: string): string {
 export async function prepareFolder(folder: OutputFolder, loaded: LoadedStudy, shard: Shard | null, { env }: Shell) {
   const copies = createCopies(loaded);
   if (!folder.hasChecksums) folder.adopt(listOwnFiles(folder, copies, env));
-  const read = (name: string) => decodeTextLossy(folder.read(name) ?? new Uint8Array());
   // A file of the user that says the same can serve as the copy, and keeps its comments.
   const files = Object.entries(copies).filter(
-    ([name, text]) => folder.owns(name) || normalizeYaml(read(name)) !== normalizeYaml(text),
+    ([name, text]) => folder.owns(name) || normalizeYaml(readText(folder, name)) !== normalizeYaml(text),
   );
   const journal = journalName(shard);
-  if (!isJournal(read(journal))) files.push([journal, '']);
+  if (!isJournal(readFirstLine(portableJoin(folder.path, journal), env))) files.push([journal, '']);
   await folder.reserve([...files.map(([name]) => name), ...(shard === null ? listResultFiles(loaded) : [])]);
-  await folder.write(Object.fromEntries(files));
+  await folder.exclusively(() => folder.write(Object.fromEntries(files)));
+}
+
+const readText = (folder: OutputFolder, name: string) => decodeTextLossy(folder.read(name) ?? new Uint8Array());
+
+/** The copies that another study has replaced since `prepareFolder`. */
+export function findReplacedCopies(folder: OutputFolder, loaded: LoadedStudy): Copies {
+  const copies = Object.entries(createCopies(loaded));
+  return Object.fromEntries(copies.filter(([name, text]) => readText(folder, name) !== text && folder.owns(name)));
 }
 
 /** The files of `writeResults`. @param plots by default, all that the study may draw. */
@@ -88,6 +96,7 @@ export async function writeResults(folder: OutputFolder, finished: FinishedStudy
   const links = await Promise.all(results.cells().map((cell) => linkTo(cell, finished)));
   const curves = buildCurves(results);
   const files = {
+    ...findReplacedCopies(folder, finished),
     'results.csv': csvText(estimateRows(results)),
     'differences.csv': csvText(differenceRows(results)),
     ...(curves.length > 0 && { 'curves.csv': csvText(curveRows(curves)) }),
@@ -118,6 +127,6 @@ async function linkTo({ cell, runs }: CellResult, { results, sources }: Finished
   // An interrupted study may have no run of this cell yet.
   const seed = sorted[Math.floor((sorted.length - 1) / 2)]?.seed ?? '1';
   const scenario = { file: scenarioFile(cell.scenario), text: sources[cell.scenario].text };
-  const run = runData(scenario, { seed, overrides: cell.set });
+  const run = runData(scenario, { seed, overrides: cell.singleRun });
   return `run.html#${await encodeRun(run)}`;
 }

@@ -12,10 +12,11 @@ import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { layoutFor } from '../text/layout.ts';
 import { STUDY } from './copies.ts';
-import { finishStudy, sortJournal } from './finish.ts';
+import { finishStudy, saveJournal } from './finish.ts';
 import { prepareFolder } from './folder.ts';
-import { readJournals, studyJournal } from './journal.ts';
+import { readJournals } from './journal.ts';
 import { loadStudy } from './load.ts';
+import { noteChangedRuns } from './old-folder.ts';
 import { resultLines } from './text.ts';
 
 /** The maximum number of listed cells with missing runs. */
@@ -34,15 +35,16 @@ export async function mergeStudy(
   if (found.length === 0) throw new InputError(`${folders.join(', ')}: there is no run in any journal`);
   const folder = new OutputFolder(out, { force }, shell);
   await prepareFolder(folder, loaded, null, shell);
-  const journal = studyJournal(out, shell.env);
   const lines = readJournals([out, ...folders], shell.env);
   const results = new Results(loaded.study);
-  for (const line of lines) if (line.code === code) results.add(line);
+  results.addStored(lines.filter((line) => line.code === code));
+  const finished = { ...loaded, results, code };
+  noteChangedRuns(finished, lines, out, shell);
   const { palette, width } = layoutFor(shell, color);
   printLines(shell, resultLines(results, palette, width));
   const missing = results.missing().length;
-  if (missing === 0) return finishStudy(folder, { ...loaded, results, code }, lines, shell);
-  journal.write(sortJournal(results, lines, code));
+  if (missing === 0) return finishStudy(folder, finished, lines, shell);
+  await folder.exclusively(() => saveJournal(folder, finished, lines, shell));
   const others = lines.filter((line) => line.code !== code).length;
   printLines(shell, [
     '',
@@ -58,7 +60,8 @@ export async function mergeStudy(
 function missingLines(results: Results): readonly string[] {
   const lines = results.cells().flatMap(({ cell, runs, needed }) => {
     const seeds = Array.from({ length: needed }, (_, index) => String(index + 1));
-    const missing = seeds.filter((seed) => !runs.some((run) => run.seed === seed));
+    const present = new Set(runs.map(({ seed }) => seed));
+    const missing = seeds.filter((seed) => !present.has(seed));
     return missing.length === 0
       ? []
       : [`${cell.name}: ${missing.length === 1 ? 'seed' : 'seeds'} ${missing.join(', ')}`];

@@ -2,6 +2,7 @@
 
 import { findCode } from '../../platform/load/code.ts';
 import { abortedResult, type RunResult, type RunTask } from '../../sim/tools/study/run.ts';
+import { codeHash } from '../cores/code-hash.ts';
 import { Pool, withPool } from '../cores/pool.ts';
 import { STUDY_WORKER } from '../shell/modules.ts';
 import type { EndSignal, Shell } from '../shell/shell.ts';
@@ -55,17 +56,25 @@ export async function runMissing({ missing, done, open }: Runs, shell: Shell): P
 }
 
 /** Threads for the runs of any study. */
-export function studyThreads(workers: number, shell: Shell): Pool<StudyJob, RunResult> {
+export async function studyThreads(workers: number, shell: Shell): Promise<Pool<StudyJob, RunResult>> {
   shell.beforeStudy?.();
-  const data: WorkerData = { code: findCode(shell) };
+  const code = findCode(shell);
+  const unstarted = new Int32Array(new SharedArrayBuffer(4)).fill(workers);
+  const data: WorkerData = { code, hash: await codeHash(code), unstarted };
   const fatal = ({ task }: StudyJob, message: string) => abortedResult(task, message);
   return new Pool({ workers, worker: STUDY_WORKER, data, fatal });
 }
 
 /** @param texts the scenarios. */
-export function createThreadPool(texts: readonly string[], workers: number, shell: Shell): RunPool {
-  const pool = studyThreads(workers, shell);
+export async function createThreadPool(texts: readonly string[], workers: number, shell: Shell): Promise<RunPool> {
+  const pool = await studyThreads(workers, shell);
   const jobs = (tasks: readonly RunTask[]) =>
     tasks.map(({ scenario = 0, ...task }) => ({ text: texts[scenario], task }));
   return { run: (tasks, done) => pool.run(jobs(tasks), done), close: () => pool.close() };
+}
+
+/** Up to `count` runs, evenly from all. */
+export function sampleEvenly<Run>(runs: readonly Run[], count: number): readonly Run[] {
+  const step = Math.max(1, runs.length / count);
+  return Array.from({ length: Math.min(count, runs.length) }, (_, index) => runs[Math.floor(index * step)]);
 }

@@ -41,7 +41,7 @@ const OTHER_FILES = [
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
 /** Without a byte order mark, zero bytes reveal UTF-16: every second byte of Latin text is zero. */
-function detectEncoding(bytes: Uint8Array): Encoding {
+export function detectEncoding(bytes: Uint8Array): Encoding {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';

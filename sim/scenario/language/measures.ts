@@ -29,6 +29,8 @@ export interface Measure extends Pick<Metric, 'unit' | 'description'> {
   /** The metric and statistic behind the name. Missing if the measure is no metric. */
   readonly query?: MetricQuery;
   readonly metric?: Metric;
+  /** @internal If it has the window of an expectation: the name under which a run stores that window. */
+  readonly window?: string;
 }
 
 /** Whether a run meets the scenario's expectations. The other measures do without them. */

@@ -3,8 +3,9 @@ import { stringify } from 'yaml';
 import { isCorrected } from '../../contract/corrections.ts';
 import { type Combination, withRemedy } from '../../scenario/errors/conflicts.ts';
 import type { Problem, Problems } from '../../scenario/errors/problem.ts';
-import { loadScenario, type SizeCheck } from '../../scenario/load.ts';
+import { loadScenario, parseRawScenario, type SizeCheck } from '../../scenario/load.ts';
 import type { Plan } from '../../scenario/plan.ts';
+import { asRawMap, entriesOf, type RawMap } from '../../scenario/syntax/raw.ts';
 import { keySourceOf } from '../../scenario/syntax/tree.ts';
 import type { Edit } from './factors.ts';
 
@@ -16,7 +17,7 @@ export interface BaseScenario {
   readonly checkSize?: SizeCheck;
 }
 
-interface EditedScenario {
+export interface EditedScenario {
   readonly base: BaseScenario;
   readonly edits: readonly Edit[];
   /** The label of the scenario, if the study has several. */
@@ -51,6 +52,19 @@ export function planWithEdits(base: BaseScenario, edits: readonly Edit[]): Plan 
   if (!loaded.ok) return base.plan;
   // A study may remove the workload, and then give each cell its own.
   return loaded.plan.workload.length > 0 ? loaded.plan : { ...loaded.plan, workload: base.plan.workload };
+}
+
+/** The expectations as the scenario writes them, each with one key. */
+export function readExpectations({ file, text }: BaseScenario, edits: readonly Edit[]): readonly RawMap[] {
+  const raw = parseRawScenario(text, { file, overrides: edits.map(toOverride) });
+  const entries = raw.ok ? entriesOf(asRawMap(raw.scenario), 'expect') : [];
+  return entries.flatMap((entry) => Object.entries(asRawMap(entry)).map(([key, value]) => ({ [key]: value })));
+}
+
+/** Leaves out the expectations that the cell cannot have, such as a deadline after the end of its runs. */
+export function selectValid(cell: EditedScenario, entries: readonly RawMap[]): readonly RawMap[] {
+  const areValid = (value: readonly RawMap[]) => load(cell, [toOverride({ path: 'expect', value })]).ok;
+  return entries.length === 0 || areValid(entries) ? entries : entries.filter((entry) => areValid([entry]));
 }
 
 function load({ base: { file, text, plan, checkSize }, edits }: EditedScenario, more: readonly string[] = []) {

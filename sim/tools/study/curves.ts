@@ -52,7 +52,7 @@ export function buildCurves(results: Results): readonly Curve[] {
 
 function buildSeries(measure: Measure, results: Results): readonly Curve[] {
   const { name, query } = measure;
-  if (query === undefined || parseShareName(name) !== null) return [];
+  if (query === undefined || measure.window !== undefined || parseShareName(name) !== null) return [];
   const listPoints = ({ cell, runs }: CellResult) =>
     cell.timesUs.map((x, point) => ({
       x,

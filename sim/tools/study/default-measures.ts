@@ -4,8 +4,9 @@ import { isCorrected } from '../../contract/corrections.ts';
 import { findCounted, findMetric, GOOD, HIT_RATE, listMetrics, nameTimeUntil } from '../../contract/metric-table.ts';
 import { findFirstDeadline } from '../../scenario/deadlines.ts';
 import { formatQuery, type Measure } from '../../scenario/language/measures.ts';
-import type { MetricQuery, Plan, TimeWindow } from '../../scenario/plan.ts';
+import type { MetricQuery, Plan } from '../../scenario/plan.ts';
 import { listRequestMetrics } from './fairness.ts';
+import { listWindowMeasures } from './measures.ts';
 
 /** The default measures that all scenarios have. The verdicts of different systems are not comparable. */
 export function commonMeasures(plans: readonly Plan[]): readonly string[] {
@@ -41,7 +42,8 @@ function listNamedMeasures(plan: Plan): readonly string[] {
     if (subject.kind === 'metric') return subject;
     return 'withinUs' in requirement ? { name: nameTimeUntil(subject.name), statistic: null } : [];
   });
-  return nameMeasures(plan, [...expected, ...(plan.measure?.metrics ?? [])]);
+  const windows = listWindowMeasures(plan).map(({ name }) => name);
+  return [...nameMeasures(plan, [...expected, ...(plan.measure?.metrics ?? [])]), ...windows];
 }
 
 /** The first metric under `measure`, which a study shows before those that nobody asked for. */
@@ -57,15 +59,6 @@ function nameMeasures(plan: Plan, queries: readonly MetricQuery[]): readonly str
     const isMean = statistic === null && metric.kind === 'latency';
     return formatQuery({ name: metric.label ?? name, statistic: isMean ? 'mean' : statistic });
   });
-}
-
-/** A study has one measured time for all metrics, so its table may contradict the verdict on such a bound. */
-export function describeIgnoredWindows(plan: Plan, cell: TimeWindow): readonly string[] {
-  return plan.expect.flatMap(({ text, window }) =>
-    window === undefined || (window.fromUs === cell.fromUs && window.untilUs === cell.untilUs)
-      ? []
-      : `The tables ignore the window of "${text}". To measure only that time, set measure.from and measure.until.`,
-  );
 }
 
 /** The shares of good results, unless one of the measures counts results. */

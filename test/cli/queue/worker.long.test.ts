@@ -40,6 +40,20 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
     return { server, filled };
   }
 
+  test('an error of a run is its result, so that the study reports it and does not submit the run forever', async () => {
+    const { server, filled } = await connected(1);
+    const texts = new ScenarioStore(server);
+    await texts.add('system: forgotten');
+    await texts.close();
+    const task = createTask({ hash: 'h', set: [] }, '1');
+    const data = JSON.stringify({ scenario: hashText('system: forgotten'), task });
+    const { queue } = await filled(queueName(await codeHash(null)), 1, data);
+    const once = () => eventually('the run has ended', async () => (await queue.getCompletedCount()) === 1);
+    await inShell((shell) => worker(server.name, { workers: '1' }, shell), { signal: { name: 'SIGINT', once } });
+    const [{ returnvalue }] = await queue.getCompleted();
+    expect(JSON.parse(returnvalue).broke).toContain('forgotten');
+  });
+
   test('a worker writes a line after five seconds and then at least each minute, and ends its threads', async () => {
     const { server, filled } = await connected(0);
     const texts = new ScenarioStore(server);

@@ -129,3 +129,32 @@ Not checked: 2 runs of a scenario that is not in the folder, or was edited.
     expect(await command('verify beside --sample 5', AT_ONCE)).toEqual({ code: 130, out: '', err: '' });
   });
 });
+
+const read = (file: string) => readFileSync(pathOf(file), 'utf8');
+
+test.each([
+  ['a run that threw', [{ ...ALL[0], broke: 'no way' }, ...ALL.slice(1)], 'no way'],
+  ['an interruption', ALL.slice(1), 'is incomplete'],
+  ['an upgrade', [{ ...ALL[0], code: 'old', version: '0.15.0', fingerprint: 'other' }, ...ALL], 'version=0.15.0'],
+])('the terminal, the JSON and the page all mention %s', async (_, lines, caveat) => {
+  writeFolder('caveat', lines);
+  const study = (option: string) => command(`study small.yaml --out caveat --workers 1 ${option}`, AT_ONCE);
+  const outputs = [(await study('--quiet')).out, (await study('--json')).out, read('caveat/report.html')];
+  for (const text of outputs) expect(text.replace(/\s+/g, ' ')).toContain(caveat);
+});
+
+test('a study names the plots that an earlier one has left', async () => {
+  writeFolder('plots', ALL);
+  await command('study small.yaml --out plots');
+  expect((await command('study small.yaml --out plots --measure members')).err).toMatch(/left from.*plot-time-outs/);
+});
+
+test('two studies that use a folder at once keep the runs of both, and the results beside their study', async () => {
+  const study = (nodes: number) => command(`study small.yaml --out busy --workers 1 --vary nodes=${nodes}`);
+  const outcomes = await Promise.all([study(4), study(5)]);
+  expect(outcomes.map(({ err }) => err).join()).toContain('another study has used this folder');
+  expect(read('busy/journal.ndjson').match(/\n/g)).toHaveLength(8);
+  const results = read('busy/results.csv');
+  await command('study busy/study.yaml --out busy');
+  expect(read('busy/results.csv')).toBe(results);
+});

@@ -1,6 +1,6 @@
 /** What a study shows while it runs, on a clock that the test sets. */
 import { PassThrough } from 'node:stream';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { panelLines } from '../../../cli/study/panel.ts';
@@ -33,7 +33,11 @@ async function started(text: string, terminal: Shell['terminal'] = null) {
     add();
     progress.tick();
   };
-  return { results, lines, add, endAt, finish: progress.finish };
+  const wait = (ms: number) => {
+    nowMs += ms;
+    vi.advanceTimersByTime(ms);
+  };
+  return { results, lines, add, endAt, wait, finish: progress.finish };
 }
 
 test('without a terminal, the first line comes after 5 s, and later ones at least once a minute', async () => {
@@ -82,4 +86,12 @@ test('a terminal has the first table, as far as it has room, four times a second
   finish();
   expect(clear.mock.calls.length).toBe(1);
   expect(lines.length).toBe(1);
+});
+
+test('a log shows that a study has begun, although no run has ended', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { lines, wait } = await started('repeat: 10');
+  wait(5_000);
+  expect(lines).toEqual([expect.stringMatching(/^0 of 10 runs/)]);
 });

@@ -41,7 +41,8 @@ describe('the cells of a study', () => {
 
   test('watch what a measure needs, and nothing else', () => {
     const { cells } = studyWith('vary: { nodes: [8] }\nmeasure: convergence time');
-    expect(cells[0]).toMatchObject({ set: ['expect=null', 'nodes=8'], watch: 'expect=[{"ideal ring":"sometimes"}]' });
+    expect(cells[0].set).toEqual(['expect=null', 'nodes=8']);
+    expect(cells[0].measure).toEqual({ 'convergence time': [] });
   });
 });
 

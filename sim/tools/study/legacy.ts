@@ -1,0 +1,20 @@
+/** How the runs of a study watched a property before the correction `studiesKeepExpectations`. */
+import { nameTimeUntil } from '../../contract/metric-table.ts';
+import { deadlineStartText, findFirstDeadline } from '../../scenario/deadlines.ts';
+import type { Measure } from '../../scenario/language/measures.ts';
+import { durationText } from '../../scenario/language/quantities.ts';
+import type { Plan } from '../../scenario/plan.ts';
+import type { RawMap } from '../../scenario/syntax/raw.ts';
+
+/**
+ * An expectation in place of the scenario's own. It fits into any run, so it still serves a cell
+ * that ends before the scenario's deadline.
+ */
+export function listStandIns({ metric }: Measure, measures: readonly Measure[], plan: Plan): readonly RawMap[] {
+  const property = metric?.watches;
+  if (property === undefined) return [];
+  const deadline = measures.some(({ name }) => name === nameTimeUntil(property)) && findFirstDeadline(plan, property);
+  // That time counts from the start of the deadline, and does not depend on its length.
+  const start = deadline && `${deadline.kind} within 0s of ${deadlineStartText(deadline.since, durationText)}`;
+  return [{ [property]: start || 'sometimes' }];
+}

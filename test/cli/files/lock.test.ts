@@ -1,0 +1,33 @@
+import { spawnSync } from 'node:child_process';
+import { readdirSync, utimesSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { withLock } from '../../../cli/files/lock.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+
+const folder = temporaryFolder();
+
+test('the second writer waits for the first, also if that one fails', async () => {
+  const steps: string[] = [];
+  const write = async () => {
+    steps.push('begin');
+    await setImmediate();
+    steps.push('end');
+    throw new Error('the disk is full');
+  };
+  await Promise.allSettled([withLock(folder, write), withLock(folder, write)]);
+  expect(steps).toEqual(['begin', 'end', 'begin', 'end']);
+  expect(readdirSync(folder)).toEqual([]);
+});
+
+test.each([
+  ['a process that has ended', `${spawnSync(process.execPath, ['--version']).pid} ${hostname()}`, new Date()],
+  ['another host, from long ago', `${process.pid} elsewhere`, new Date(0)],
+])('the lock of %s blocks nothing', async (_, holder, time) => {
+  const file = join(folder, await withLock(folder, () => readdirSync(folder)[0]));
+  writeFileSync(file, holder);
+  utimesSync(file, time, time);
+  expect(await withLock(folder, () => 'written')).toBe('written');
+});
