@@ -52,11 +52,6 @@ export function processesWithRole<P extends ProtocolTypes>(world: World<P>, role
     .filter((process) => process.role === role);
 }
 
-/** Whether a process of that role has ever crashed or left. */
-export function hasStopped<P extends ProtocolTypes>(world: World<P>, role: string): boolean {
-  return processesWithRole(world, role).some(({ stoppedAtUs }) => stoppedAtUs !== null);
-}
-
 /** When a process of that role last crashed or left; 0 if none has. */
 export function lastStopUs<P extends ProtocolTypes>(world: World<P>, role: string): number {
   return processesWithRole(world, role).reduce((last, { stoppedAtUs }) => Math.max(last, stoppedAtUs ?? 0), 0);

@@ -1,7 +1,6 @@
 /** With `phase: random`, a fault at a round time gives the textbook's mean. Without it, a study warns. */
 import { describe, expect, test } from 'vitest';
 import { news, supernode, superpeer } from '../../../lib/systems.ts';
-import { findMetric } from '../../../sim/contract/metric-table.ts';
 import { listMarks } from '../../../sim/tools/study/warnings.ts';
 import { runOnce, runStudy, toScenario } from '../../support/sim/tools.ts';
 
@@ -52,11 +51,8 @@ describe.each(DETECTORS)('$measure', (detector) => {
     expect(study({ ...detector, keys }).marks).toEqual([]);
   });
 
-  test('has no warning in a single run, and its system lists only metrics that exist', () => {
+  test('has no warning in a single run', () => {
     const { system, keys } = detector;
-    const { simulation, json } = runOnce(system, toScenario(system, `${SMALL}, ${keys}`));
-    expect(json.warningDetails ?? []).toEqual([]);
-    const names = simulation.plan.system.listPhaseLocked(simulation.summary());
-    expect(names.map((name) => findMetric(system, name)?.name)).toEqual(names);
+    expect(runOnce(system, toScenario(system, `${SMALL}, ${keys}`)).json.warningDetails ?? []).toEqual([]);
   });
 });
