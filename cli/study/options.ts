@@ -32,7 +32,8 @@ export function withOptions(root: Tree, { vary = [], set = [], measure, repeat }
 
 /** Settings apply in their order, so a new value comes last, where no other setting replaces it. */
 function withSetting(root: Tree, text: string): Tree {
-  const [name, value] = parseAssignment('--set', text, parseValue);
+  // As in a single run, an empty value removes the key.
+  const [name, value] = parseAssignment('--set', text.replace(/^[^=]+=$/, '$&null'), parseValue);
   const path = ['set', name];
   return isDeepStrictEqual(rawValueAt(root, path), value) ? root : put(withoutTree(root, path), path, value, '--set');
 }

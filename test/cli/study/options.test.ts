@@ -45,6 +45,7 @@ test.prop([repetitions], { numRuns: 15 })(
 
 test.each([
   [{ set: ['duration=5s'] }, { set: { ...STUDY.set, duration: '5s' } }],
+  [{ set: ['workload='] }, { set: { ...STUDY.set, workload: null } }],
   [{ vary: ['nodes=4'] }, { vary: { ...STUDY.vary, nodes: [4] } }],
   [{ vary: ['duration=2s'] }, { vary: { ...STUDY.vary, duration: ['2s'] } }],
   [{ vary: ['config.beat=2s'] }, { vary: { ...STUDY.vary, beat: { 'config.beat': ['2s'] } } }],
