@@ -69,7 +69,7 @@ async function* unpackZip(file: string, bytes: Uint8Array, around: Nesting): Asy
 
 function* unpackText(file: string, bytes: Uint8Array): Generator<Found> {
   const text = decodeTextLossy(bytes);
-  if (text.startsWith(RECORDING_HEADER)) return yield { file, bytes };
+  if (text.startsWith(RECORDING_HEADER) && !text.includes(`\n${RECORDING_HEADER}`)) return yield { file, bytes };
   const embedded = readEmbeddedRun(text);
   if (embedded !== null) return yield toFound(file, embedded, 'the HTML file');
   const pasted = findPastedRecordings(text);
@@ -93,10 +93,12 @@ function readEmbeddedRun(text: string): unknown {
 
 /** The recordings between other text, as in an email. */
 function findPastedRecordings(text: string): readonly string[] {
-  const [, ...parts] = text.split(`\n${RECORDING_HEADER}`);
+  const [, ...parts] = `\n${text}`.split(`\n${RECORDING_HEADER}`);
   return parts.flatMap((part) => {
     const digest = /^sha256: [0-9a-f]{64}$/m.exec(part);
-    return digest === null ? [] : RECORDING_HEADER + part.slice(0, digest.index + digest[0].length);
+    if (digest !== null) return RECORDING_HEADER + part.slice(0, digest.index + digest[0].length);
+    // A truncated submission must get a row too. Other text may just quote a draft.
+    return /^sheet:/m.test(part) ? RECORDING_HEADER + part : [];
   });
 }
 

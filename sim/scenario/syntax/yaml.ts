@@ -55,11 +55,30 @@ export function isShortVersion(path: string, written: string): boolean {
   return /^\d+\.\d+0$/.test(written) && /^((scenario\..+\.)?set\.|vary\.)?version(\.\d+)?$/.test(path);
 }
 
+const parseYaml = (text: string) =>
+  parseDocument(text, { prettyErrors: false, version: '1.2', schema: 'core', merge: false });
+
+/** A key at the start of a line, without a space after its colon: `idBits:8`, or `- at:5s`. */
+const GLUED_KEY = /^( *(?:- +)?)[A-Za-z][\w -]*:(?=[^\s/])/gm;
+/** Each suspect costs a parse, so only those nearest to the error are tried. */
+const MAX_SUSPECTS = 3;
+
 /**
- * A last line such as `idBits:8 # comment`. At the start of a map it is a valid scalar, so the
- * parser blames all lines after it.
+ * YAML reads `idBits:8` as a valid text, so the parser blames the lines after it. Such a line may also be
+ * meant as a text. It is the cause only if a space after its colon changes the first error.
+ * @returns the offset of the key, or null.
  */
-const GLUED_KEY = /(?<=^|\n) *[A-Za-z][\w-]*:[^ \t\r\n/][^\n]*\n(?: *(?:#[^\n]*)?\n)* *$/;
+function findGluedKey(text: string, { pos: [errorAt], code }: YAMLError): number | null {
+  const suspects = [...text.matchAll(GLUED_KEY)].filter(({ index }) => index <= errorAt).slice(-MAX_SUSPECTS);
+  const cause = suspects.find(({ index, 0: key }) => {
+    const end = index + key.length;
+    const [error] = parseYaml(`${text.slice(0, end)} ${text.slice(end)}`).errors;
+    if (error === undefined) return true;
+    const isUnchanged = error.code === code && error.pos[0] === errorAt + 1;
+    return error.pos[0] > end && !isUnchanged;
+  });
+  return cause === undefined ? null : cause.index + cause[1].length;
+}
 
 function parseTree(text: string, problems: Problems, locate: Locate): Tree | null {
   const deep = findDeepNesting(text);
@@ -67,10 +86,10 @@ function parseTree(text: string, problems: Problems, locate: Locate): Tree | nul
     problems.at(locate(deep), [], null, TOO_DEEP);
     return null;
   }
-  const document = parseDocument(text, { prettyErrors: false, version: '1.2', schema: 'core', merge: false });
+  const document = parseYaml(text);
   const errors = [...document.errors, ...document.warnings];
-  const glued = errors.length > 0 ? text.slice(0, errors[0].pos[0]).search(GLUED_KEY) : -1;
-  if (glued >= 0) problems.at(locate(glued), [], null, 'not YAML: this line is read as one text, without a key');
+  const glued = document.errors.length > 0 ? findGluedKey(text, errors[0]) : null;
+  if (glued !== null) problems.at(locate(glued), [], null, 'not YAML: expected "key: value"');
   else for (const error of errors) problems.at(locate(error.pos[0]), [], null, describeYamlError(error));
   if (errors.length > 0) return null;
   const start = locate(0);

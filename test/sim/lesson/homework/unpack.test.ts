@@ -104,3 +104,24 @@ describe('a limit', () => {
     expect(await unpack({ z: nested })).toEqual({ 'z/z/z/z': expect.stringContaining('nested more than') });
   });
 });
+
+test.each([`Ours:\n${ANA}\nAnd:\n${BEN}Bye`, ANA + BEN])('each pasted recording is found (%#)', async (text) => {
+  expect(await unpack({ 'a.txt': text })).toEqual({ 'a.txt': ANA, 'a.txt (recording 2)': BEN });
+});
+
+test('a truncated submission beside a whole one is not dropped', async () => {
+  const truncated = 'peerscope-recording: 1\nsheet:\n';
+  expect(Object.values(await unpack({ 'a.txt': `Ours:\n${truncated}${BEN}` }))).toEqual([truncated, BEN]);
+});
+
+test.each([
+  ['UTF-8', 'N\xc3\xba\xc3\xb1ez'],
+  ['a DOS code page', 'N\xa3\xa4ez'],
+  ['Latin-1', 'N\xfa\xf1ez'],
+])('a zip file without the flag for UTF-8 keeps a name in %s', async (_, bytes) => {
+  const placeholder = 'x'.repeat(bytes.length);
+  const zip = Buffer.from(zipOf({ [placeholder]: ANA }))
+    .toString('latin1')
+    .replaceAll(placeholder, bytes);
+  expect(await unpack({ 'a.zip': Buffer.from(zip, 'latin1') })).toEqual({ 'a.zip/Núñez': ANA });
+});

@@ -93,3 +93,20 @@ describe('YAML', () => {
     expect(problemsIn('[ *a, *b ]')).toEqual(['1:3 there is no &a before this']);
   });
 });
+
+test.each([
+  ['system:chord # a\n\n# b\nnodes: 8 # c\nseed: 1\n', 1],
+  ['system:chord\r\n\r\nnodes: 8\r\n', 1],
+  ['config:\n  idBits:8\n  successors: 2\n  replicas: 1\n', 2],
+  ['config:\n  idBits:8\n  successors:2\n  replicas: 1\n', 2],
+  ['config:\n  successors: 2\n  idBits:8 # m\n  replicas: 1\n', 3],
+  ['faults:\n  - at:5s # soon\n    crash: n1\n', 2],
+  ['expect:\n  ideal ring:always # a\n  ordered ring: always\n', 2],
+  ['title: |\n  Note:this\nnodes:8\nseed: 1\n', 3],
+  ['title: |\n  Note:this\ntitle: again\n', 3],
+  ['hosts:\n  - localhost:5000\nhosts: 2\n', 3],
+])('%j has one error, in line %i', (text, line) => {
+  const problems = new Problems('a.yaml');
+  treeFromYaml(text, problems);
+  expect(problems.sorted().map((each) => each.line)).toEqual([line]);
+});
