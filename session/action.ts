@@ -83,6 +83,13 @@ export type SessionAction =
     }
   /** `index` counts the bookmarks of the view. */
   | { readonly kind: 'goToBookmark'; readonly index: number }
+  | {
+      readonly kind: 'editBookmark';
+      readonly index: number;
+      readonly title: string;
+      readonly note: string;
+      readonly ask: string | null;
+    }
   | { readonly kind: 'deleteBookmark'; readonly index: number }
   | { readonly kind: 'record'; readonly path: string; readonly mayReplace: boolean }
   | { readonly kind: 'lesson'; readonly step: LessonAction };

@@ -4,8 +4,8 @@
  */
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { parseClock } from '../session/parse-clock.ts';
 import type { RunData } from '../session/run-data.ts';
+import { parseClock } from '../sim/base/parse-clock.ts';
 import { OpenFilePage } from './components/files.tsx';
 import { Page } from './components/page.tsx';
 import { followTheme } from './components/theme.tsx';

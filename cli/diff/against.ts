@@ -3,6 +3,7 @@
 import { loadSource, type Source } from '../../platform/load/load.ts';
 import { isRecording } from '../../platform/load/read-recording.ts';
 import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
+import { withRunErrors } from '../../platform/process/run-errors.ts';
 import { indices } from '../../sim/base/collections.ts';
 import { formatDuration, Simulation } from '../../sim/index.ts';
 import { type RunMetadata, reportOf } from '../../sim/report/report.ts';
@@ -11,7 +12,7 @@ import { compareEffects } from '../../sim/tools/compare/effects.ts';
 import type { Side } from '../../sim/tools/compare/lockstep.ts';
 import { type MakeRun, StateComparison } from '../../sim/tools/compare/states.ts';
 import type { DiffOptions } from '../commands/comparing.ts';
-import { playAll, withRunErrors } from '../run/drive.ts';
+import { playAll } from '../run/drive.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';

@@ -3,6 +3,7 @@
 import { resolveLesson } from '../../platform/load/find.ts';
 import { loadRun } from '../../platform/load/run.ts';
 import { InputError, invalidOption } from '../../platform/process/errors.ts';
+import { withRunErrors } from '../../platform/process/run-errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { formatDuration, parseDuration, type Simulation } from '../../sim/index.ts';
@@ -16,7 +17,7 @@ import { LineFile } from '../files/line-file.ts';
 import { Outputs, type OutputTarget } from '../files/outputs.ts';
 import { warnOfUnusedParts } from '../replay/unused-parts.ts';
 import { checkNames, transcriptChoice } from '../run/answers.ts';
-import { playAll, withRunErrors } from '../run/drive.ts';
+import { playAll } from '../run/drive.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import type { Shell } from '../shell/shell.ts';
 

@@ -1,4 +1,5 @@
 /** `live`: runs a scenario as real processes, and prints the report. */
+
 import { fork } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,6 +7,7 @@ import { join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import { loadSource, type Source } from '../../platform/load/load.ts';
 import { describeWriteFailure, InputError, invalidOption, tryOrExplain } from '../../platform/process/errors.ts';
+import { withRunErrors } from '../../platform/process/run-errors.ts';
 import { LiveNetwork } from '../../real/live/network.ts';
 import { LiveError } from '../../real/live/processes.ts';
 import { findRefusals, MAX_PROCESSES } from '../../real/live/refusals.ts';
@@ -18,7 +20,6 @@ import { parseInteger } from '../commands/options.ts';
 import { showDashboard } from '../dashboard/open.ts';
 import { type IncompleteFile, incompleteLines } from '../files/incomplete.ts';
 import { Outputs, type OutputTarget } from '../files/outputs.ts';
-import { withRunErrors } from '../run/drive.ts';
 import { print } from '../run/headless.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { LIVE_PARTICIPANT, MODULE_OPTIONS } from '../shell/modules.ts';

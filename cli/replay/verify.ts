@@ -1,13 +1,14 @@
 /** `replay` without the dashboard: checks each branch of a recording, and reports its results. */
+
 import packageJson from '../../package.json' with { type: 'json' };
 import type { LoadedRecording } from '../../platform/load/recording.ts';
+import { withRunErrors } from '../../platform/process/run-errors.ts';
 import { overridesFor, withoutCoolDown } from '../../session/playback/timeline.ts';
 import { hasTasks } from '../../sim/lesson/submission.ts';
 import { type BranchRun, listBranches } from '../../sim/recording/lecture.ts';
 import { injectionsOf } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import type { ReplayOptions } from '../commands/running.ts';
-import { withRunErrors } from '../run/drive.ts';
 import { type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
 import { printJson, printLines, type Shell, withSignalHandler } from '../shell/shell.ts';

@@ -1,8 +1,7 @@
 /** Plays a run to its end in batches, and checks for signals between them. */
 
-import { InputError, InternalError, toInputError } from '../../platform/process/errors.ts';
-import { ProgramError } from '../../sim/contract/hosting.ts';
-import { type ProtocolTypes, SetupError, type Simulation, SimulationError } from '../../sim/index.ts';
+import { withRunErrors } from '../../platform/process/run-errors.ts';
+import type { ProtocolTypes, Simulation } from '../../sim/index.ts';
 import type { Recorder } from '../../sim/recording/recorder.ts';
 import type { RunPosition } from '../shell/progress.ts';
 import { type EndSignal, type Shell, withSignalHandler } from '../shell/shell.ts';
@@ -54,23 +53,4 @@ export function playAll(parts: readonly (() => boolean)[], shell: Shell): Promis
   return withSignalHandler(shell, async (goesOn) => {
     for (const part of parts) while (goesOn() && part()) await shell.turn();
   });
-}
-
-/** Converts errors of a run to an InputError, or to an InternalError with the run's position. */
-export function withRunErrors<T>(
-  run: Pick<Simulation, 'nowUs' | 'events' | 'plan'> | { seed: string },
-  file: string,
-  act: () => T,
-): T {
-  try {
-    return act();
-  } catch (error) {
-    if (error instanceof SetupError) throw toInputError(error, file);
-    if (error instanceof ProgramError) throw new InputError(error.message, { cause: error });
-    const message = error instanceof Error ? error.message : String(error);
-    if (error instanceof SimulationError) throw new InternalError(message, { cause: error });
-    const location =
-      'plan' in run ? `event ${run.events}, at ${run.nowUs} us, seed ${run.plan.seed}` : `seed ${run.seed}`;
-    throw new InternalError(`${message} (${location})`, { cause: error });
-  }
 }

@@ -1,6 +1,8 @@
 /** The lessons and scenarios in a user's folder. Each error names its file and line. */
 import { posix } from 'node:path';
+import type { FileContext } from '../../platform/load/context.ts';
 import { listDataFiles, withDataFiles } from '../../platform/load/data-files.ts';
+import { readDraft, recordDraft } from '../../platform/load/draft.ts';
 import { readText } from '../../platform/load/read.ts';
 import { readRecordingBytes } from '../../platform/load/read-recording.ts';
 import { InputError } from '../../platform/process/errors.ts';
@@ -8,16 +10,15 @@ import { commandName } from '../../platform/process/user.ts';
 import { shellQuote } from '../../sim/base/escape.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import type { System } from '../../sim/index.ts';
-import { RecordingError, readRecording } from '../../sim/recording/read.ts';
+import { looksLikeDraft, RecordingError, readRecording } from '../../sim/recording/read.ts';
 import { formatRecordingProblem, locatePath } from '../../sim/recording/source-location.ts';
+import { recordingText } from '../../sim/recording/write.ts';
 import { findStudyQuestion } from '../../sim/tools/study/detect.ts';
-import type { Shell } from '../shell/shell.ts';
 import { loadSiteRun, type SiteRun } from './contents.ts';
 import { NOT_PUBLIC, type OwnFolder } from './own-folder.ts';
 
-export interface SiteContext {
+export interface SiteContext extends FileContext {
   readonly folder: OwnFolder;
-  readonly env: Shell['env'];
   /** The errors so far; each loader appends to it. */
   readonly errors: string[];
 }
@@ -54,12 +55,14 @@ function loadScenarioFile(name: string, { folder, env }: SiteContext, systems: S
   return loadSiteRun(file, new TextEncoder().encode(withDataFiles(text, file, [], env)), systems);
 }
 
-function loadRecordingFile(name: string, { folder, env, errors }: SiteContext, systems: Systems): SiteRun {
+function loadRecordingFile(name: string, context: SiteContext, systems: Systems): SiteRun {
+  const { folder, env, errors } = context;
   const file = folder.pathOf(name);
   const bytes = readRecordingBytes(file, env);
   const text = decodeTextLossy(bytes);
+  const completed = looksLikeDraft(bytes) && recordDraft(file, readDraft(file, context), systems, context);
   try {
-    const run = loadSiteRun(file, bytes, systems);
+    const run = loadSiteRun(file, completed ? new TextEncoder().encode(recordingText(completed)) : bytes, systems);
     const next = run.lesson?.details.next?.name;
     if (next !== undefined && !folder.names.includes(posix.join(posix.dirname(name), `${next}.recording`))) {
       const what = `there is no ${next}.recording beside this lesson`;

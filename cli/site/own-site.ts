@@ -40,7 +40,7 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
   // The folder may be a stranger's, and the module runs with the user's rights.
   if (own !== null && own.kind !== 'gallery')
     shell.err.write(`${escapeLine(`${named}: loading the systems in ${own.name}`)}\n`);
-  const context: SiteContext = { folder, env, errors: [] };
+  const context: SiteContext = { folder, env, warn: shell.warn, errors: [] };
   const runs = ownRuns(context, await addOwnSystems(builtIn, own));
   const { pages, files, reached } = followLinks(start, context, (name) => runs.has(name));
   const name = basename(resolveUserPath(named, env));

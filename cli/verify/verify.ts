@@ -4,6 +4,7 @@ import { findCode } from '../../platform/load/code.ts';
 import { codeAtVersion } from '../../platform/load/legacy-code.ts';
 import { loadSource, type Source } from '../../platform/load/load.ts';
 import { InputError } from '../../platform/process/errors.ts';
+import { withRunErrors } from '../../platform/process/run-errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { listHostedCode, NondeterminismError } from '../../sim/contract/hosting.ts';
@@ -16,7 +17,6 @@ import { Lockstep, playableFromPlan } from '../../sim/tools/compare/lockstep.ts'
 import { eventsBetween, firstDifference, type RunDigest } from '../../sim/tools/compare/run-digest.ts';
 import type { VerifyOptions } from '../commands/comparing.ts';
 import { parseInteger } from '../commands/options.ts';
-import { withRunErrors } from '../run/drive.ts';
 import { EXIT, type ExitCode, exitAfter } from '../shell/exit-code.ts';
 import { printJson, type Shell, withSignalHandler } from '../shell/shell.ts';
 import { StatusLine } from '../shell/status-line.ts';

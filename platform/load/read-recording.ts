@@ -1,5 +1,5 @@
 import type { RunData } from '../../session/run-data.ts';
-import { shellQuote } from '../../sim/base/escape.ts';
+import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { explainUnreadable } from '../../sim/base/formats.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import { MAX_RECORDING_BYTES } from '../../sim/lesson/homework/files.ts';
@@ -14,6 +14,7 @@ import {
 import type { Recording } from '../../sim/recording/recording.ts';
 import { InputError, orNull, tryOrExplain } from '../process/errors.ts';
 import { commandName, type Env, resolveUserPath } from '../process/user.ts';
+import type { FileContext } from './context.ts';
 import { readBytes } from './read.ts';
 
 /** Whether the file begins like a recording; false if it cannot be read. */
@@ -43,8 +44,12 @@ export function readRecordingBytes(file: string, env: Env): Uint8Array {
 }
 
 /** Also reads the recording in an HTML file. @throws InputError if it is not a valid recording. */
-export function loadRecording(file: string, env: Env, options: ReadOptions = {}): Recording {
-  const bytes = readRecordingBytes(file, env);
+export function loadRecording(
+  file: string,
+  env: Env,
+  options: ReadOptions = {},
+  bytes = readRecordingBytes(file, env),
+): Recording {
   try {
     return readRecording(extractRecording(bytes, file) ?? bytes, file, options);
   } catch (error) {
@@ -53,4 +58,9 @@ export function loadRecording(file: string, env: Env, options: ReadOptions = {})
     const hint = `\n  hint: if you changed it on purpose, run ${commandName(env)} replay --rewrite ${shellQuote(file)}`;
     throw new InputError(isEdited ? error.message + hint : error.message);
   }
+}
+
+export function warnOfLostEffect(file: string, { lecture }: Recording, { warn }: FileContext): void {
+  for (const each of lecture?.failed ?? [])
+    warn?.(`warning: ${escapeLine(`${file}: the notes may be wrong: ${each}`)}\n`);
 }

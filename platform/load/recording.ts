@@ -2,6 +2,7 @@ import { dirname } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { Plan } from '../../sim/index.ts';
 import { withRecordedOutputs } from '../../sim/recording/outputs.ts';
+import { looksLikeDraft } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import type { Code } from '../../sim/report/code.ts';
 import { formatProblems, loadScenario, type Scenario } from '../../sim/scenario/load.ts';
@@ -10,7 +11,7 @@ import { resolveUserPath } from '../process/user.ts';
 import type { LoadContext } from './context.ts';
 import { FAMOUS } from './famous.ts';
 import { isInside } from './read.ts';
-import { loadRecording } from './read-recording.ts';
+import { loadRecording, readRecordingBytes, warnOfLostEffect } from './read-recording.ts';
 import { systemsForRecording } from './recording-systems.ts';
 
 const SYSTEMS_HINT = '--systems names a module with your own';
@@ -27,13 +28,15 @@ export interface LoadedRecording {
 }
 
 /**
- * @throws InputError if it is not a recording, or if this version cannot read the scenario in it.
+ * @param given replaces the content of the file.
+ * @throws InputError if it is no recording or draft, or if this version cannot read the scenario in it.
  */
 export async function loadPlayableRecording(
   file: string,
   context: LoadContext,
-  recording = loadRecording(file, context.env),
+  given?: Recording,
 ): Promise<LoadedRecording> {
+  const recording = given ?? (await loadRecordingOrDraft(file, context));
   const { scenario, overrides, seed } = recording;
   const name = `${file} (the scenario in it, ${scenario.file})`;
   const path = resolveUserPath(file, context.env);
@@ -55,4 +58,18 @@ export async function loadPlayableRecording(
     each === name ? scenario.file : each,
   );
   return { file, recording, plan, scenario: { ...loaded.scenario, title, shows, file: scenario.file }, code };
+}
+
+async function loadRecordingOrDraft(file: string, context: LoadContext): Promise<Recording> {
+  const bytes = readRecordingBytes(file, context.env);
+  if (looksLikeDraft(bytes)) {
+    const { readDraft, recordDraft } = await import('./draft.ts');
+    const draft = readDraft(file, context);
+    const { systems } = await systemsForRecording(draft, null, context);
+    return recordDraft(file, draft, systems, context);
+  }
+  // A pipe can be read only once.
+  const recording = loadRecording(file, context.env, {}, bytes);
+  warnOfLostEffect(file, recording, context);
+  return recording;
 }

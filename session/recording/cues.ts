@@ -34,6 +34,25 @@ export function bookmarksShownOn(timeline: Timeline, bookmarks: readonly PlacedB
   return bookmarksOn(timeline, bookmarks.filter(isShown));
 }
 
+/** The texts that a user can edit, with the `index` for the action `editBookmark`. */
+export type EditableBookmark = ReturnType<typeof listEditableBookmarks>[number];
+
+/** The bookmarks that a lecture shows at this moment, the latest first. A change at the same time begins another moment. */
+export function listEditableBookmarks(
+  timeline: Timeline,
+  here: Moment,
+  placed: readonly PlacedBookmark[],
+  lessonSteps: readonly Bookmark[] = [],
+) {
+  const candidates = placed.filter(({ marker }) => compareMoments(marker, here) === 0 && !lessonSteps.includes(marker));
+  return bookmarksShownOn(timeline, candidates)
+    .toReversed()
+    .map((marker) => {
+      const { title, note = '', ask = null } = marker.text;
+      return { index: bookmarksOn(timeline, placed).indexOf(marker), title, note, ask };
+    });
+}
+
 /** The whole text of a bookmark, as it is typed: `title | note | question`. */
 export function describeBookmark({ title, note = '', ask }: BookmarkText): string {
   return (ask ? [title, note, ask] : note === '' ? [title] : [title, note]).join(' | ');

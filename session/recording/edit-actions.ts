@@ -14,13 +14,33 @@ export function addBookmark(context: SessionContext, action: ActionOfKind<'bookm
   const namesakes = listNamesakes(context, created);
   const shown = action.title === '' ? [] : bookmarksShownOn(player.timeline, namesakes);
   const old = shown.findLast(({ text }) => (text.ask ?? null) === action.ask);
-  const nextSerial = Math.max(0, ...namesakes.map(({ marker }) => (marker.text.serial ?? 0) + 1));
-  const marker = { ...created, text: { ...created.text, serial: old ? old.text.serial : nextSerial || undefined } };
+  const marker = { ...created, text: { ...created.text, serial: old ? old.text.serial : nextSerial(namesakes) } };
   const edited = old
     ? bookmarks.map((each) => (each.marker === old ? { ...each, marker } : each))
     : [...bookmarks, { timeline: player.timeline, marker, nextTimeline: player.nextTimelineId }];
   setBookmarks(context, edited);
   feedback.notify(old ? `Replaced the bookmark: ${marker.label}` : `Bookmark: ${marker.label}`, 'good');
+}
+
+/** Changes only the texts, so the bookmark keeps its selected process and its panel. */
+export function editBookmark(context: SessionContext, { index, title, note, ask }: ActionOfKind<'editBookmark'>): void {
+  const { bookmarks, player, feedback } = context;
+  const old = bookmarksOn(player.timeline, bookmarks).at(index);
+  if (old === undefined || isLessonStep(context, old)) return;
+  const label = title || old.label;
+  const isUnchanged = label === old.label && note === (old.text.note ?? '') && ask === (old.text.ask ?? null);
+  if (isUnchanged) return;
+  const serial = label === old.label ? old.text.serial : nextSerial(listNamesakes(context, { ...old, label }));
+  const marker = { ...old, label, text: { ...old.text, title: label, note, ask, serial } };
+  setBookmarks(
+    context,
+    bookmarks.map((each) => (each.marker === old ? { ...each, marker } : each)),
+  );
+  feedback.notify(`Replaced the bookmark: ${label}`, 'good');
+}
+
+function nextSerial(namesakes: readonly PlacedBookmark[]): number | undefined {
+  return Math.max(0, ...namesakes.map(({ marker }) => (marker.text.serial ?? 0) + 1)) || undefined;
 }
 
 function createBookmark(context: SessionContext, { title, note, ask, panel }: ActionOfKind<'bookmark'>): Bookmark {

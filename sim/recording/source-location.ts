@@ -38,7 +38,7 @@ export function formatRecordingProblem(file: string, text: string, { path, what,
 }
 
 /** The lines of a block begin below its `|`, and are indented. */
-function locateInBlock(text: string, block: SourceLocation, inside: SourceLocation | undefined): SourceLocation {
+export function locateInBlock(text: string, block: SourceLocation, inside: SourceLocation | undefined): SourceLocation {
   const lines = text.split('\n');
   if (inside === undefined || lines[block.line - 1][block.column - 1] !== '|') return block;
   const indent =

@@ -89,8 +89,9 @@ test.skipIf(executablePath === undefined)('no note is lost unseen, by a reload o
   const tab = await newTab(await sharedBrowser());
   const { page } = tab;
   const asksToStay = () => page.evaluate<boolean>("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
-  const write = async (question: string) => {
+  const write = async (question: string, isSecond = false) => {
     await page.keyboard.press('b');
+    if (isSecond) await page.getByRole('button', { name: 'Add another bookmark' }).click();
     await page.getByLabel('Title').fill('Predict');
     await page.getByLabel('Question').fill(question);
   };
@@ -101,7 +102,7 @@ test.skipIf(executablePath === undefined)('no note is lost unseen, by a reload o
   await page.keyboard.press('Enter');
   await page.getByTitle('Predict').waitFor();
   expect(await asksToStay()).toBe(true);
-  await write('Where does ida go?');
+  await write('Where does ida go?', true);
   await page.keyboard.press('Enter');
 
   await page.getByRole('banner').getByText('File', { exact: true }).click();
@@ -113,4 +114,10 @@ test.skipIf(executablePath === undefined)('no note is lost unseen, by a reload o
   await listed.filter({ hasText: 'Who notices?' }).getByRole('button', { name: 'Delete' }).click();
   await soon(async () => expect(await listed.allInnerTexts()).toEqual([expect.stringContaining('Where does ida go?')]));
   expect(await asksToStay()).toBe(true);
+
+  expect(await page.getByLabel('Question').inputValue()).toBe('Where does ida go?');
+  await page.getByLabel('Title').fill('Vote');
+  await page.keyboard.press('Enter');
+  await page.getByTitle('Vote').waitFor();
+  expect(await page.getByTitle('Predict').count()).toBe(0);
 });

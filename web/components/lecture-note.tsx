@@ -7,6 +7,11 @@ export function LectureNote({ lecture }: { readonly lecture: LectureView }) {
   const boundary = describeBoundary(lecture);
   return (
     <div className="lecture-note" role="status">
+      {lecture.failed?.map((each) => (
+        <p key={each} className="lost-effect">
+          <strong>{t('The notes may be wrong:')}</strong> {each}
+        </p>
+      ))}
       {lecture.bookmarks.map(({ title, note, ask }) => (
         <div key={[title, note, ask].join()}>
           <p>

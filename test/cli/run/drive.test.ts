@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { drive, playAll, withRunErrors } from '../../../cli/run/drive.ts';
+import { drive, playAll } from '../../../cli/run/drive.ts';
 import { InputError, InternalError } from '../../../platform/process/errors.ts';
+import { withRunErrors } from '../../../platform/process/run-errors.ts';
 import { SetupError, Simulation, SimulationError } from '../../../sim/index.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
 import { withShell } from '../../support/cli/outside.ts';

@@ -1,7 +1,8 @@
 import { realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { famousScenarios } from '../../../platform/load/famous.ts';
-import { resolveScenario, similarNames } from '../../../platform/load/find.ts';
+import { resolveLesson, resolveScenario, similarNames } from '../../../platform/load/find.ts';
 import { readScenario } from '../../../platform/load/read.ts';
 import { PROJECT } from '../../../platform/process/installation.ts';
 import { systems } from '../../../protocols/registry.ts';
@@ -68,4 +69,16 @@ describe('a name in place of a file', () => {
     const { err } = await sim(['chord-chrn'], setting);
     expect(err).toMatch(/^chord-chrn: there is no such file\n {2}hint: did you mean chord-churn, /);
   });
+});
+
+test.each([
+  ['scenarios/chord-churn.yaml', PROJECT],
+  ['./scenarios/demo/chord.yaml', PROJECT],
+  ['scenarios/lectures/chord-crash.recording', PROJECT],
+  ['scenarios/chord-ring.yaml', resolve(folder, 'own')],
+  ['scenarios/gossip.yaml', resolve(folder, 'own')],
+])('outside a clone, %s is the shipped file if only that exists', (name, owner) => {
+  writeFiles(folder, { 'own/scenarios/chord-ring.yaml': '' });
+  const own = envIn(resolve(folder, 'own'));
+  expect(resolve(own.INIT_CWD, resolveLesson(resolveScenario(name, own), own))).toBe(resolve(owner, name));
 });

@@ -4,3 +4,12 @@ export function parseClock(text: string): number | null {
   if (minutes === undefined || seconds === undefined) return null;
   return Math.round((Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds)) * 1e6);
 }
+
+/**
+ * The dashboard's clock truncates to milliseconds, so it shows a step at 785.605 ms as 0.785. A time
+ * with exactly three decimals therefore stands for its whole millisecond.
+ * @returns how much later than the written time the step may be.
+ */
+export function truncatedUs(text: string): number {
+  return /\.\d{3}s?$/.test(text) ? 999 : 0;
+}

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseClock } from '../../session/parse-clock.ts';
+import { parseClock } from '../../../sim/base/parse-clock.ts';
 
 test.each([
   ['2:03:04.5', 7_384_500_000],

@@ -1,8 +1,8 @@
 /** `--rewrite` replaces the draft, so it must not lose the time that an author has written. */
 import { type Document, parseDocument } from 'yaml';
-import { formatDuration } from '../../sim/base/time.ts';
-import type { Recording } from '../../sim/recording/recording.ts';
-import type { RecordingProblem } from '../../sim/recording/source-location.ts';
+import { formatDuration } from '../base/time.ts';
+import type { Recording, RunPosition } from './recording.ts';
+import type { RecordingProblem } from './source-location.ts';
 
 /**
  * The first bookmark or injection that was not recorded at its written position.
@@ -11,14 +11,15 @@ import type { RecordingProblem } from '../../sim/recording/source-location.ts';
 export function findMovedEntry(given: Recording, updated: Recording, text: string): RecordingProblem | null {
   let draft: Document | undefined;
   const recorded = listEntries(updated);
-  for (const [index, { path, event, us }] of listEntries(given).entries()) {
+  for (const [index, entry] of listEntries(given).entries()) {
+    const { path, event, us } = entry;
     const reached = recorded[index];
     if (us === reached.us && event === reached.event) continue;
     draft ??= parseDocument(text);
     const key = ['at', 'us', 'event'].find((each) => draft?.hasIn([...path, each]));
     if (key === 'event' && event !== reached.event)
       return { path: [...path, key], what: 'expected a time in place of the event number, such as `at: 5s`' };
-    if (key === undefined || key === 'event' || us === reached.us) continue;
+    if (key === undefined || key === 'event' || isAtWrittenTime(entry, reached.us)) continue;
     const end = reached.how === 'broken' ? 'a contract violation ends the run' : 'the run ends';
     const reason = us < reached.us ? 'entries must be in order of time, and the one above is' : end;
     const what = `${formatDuration(us)} cannot be kept: ${reason} at ${formatDuration(reached.us)}`;
@@ -27,10 +28,13 @@ export function findMovedEntry(given: Recording, updated: Recording, text: strin
   return null;
 }
 
+export const isAtWrittenTime = ({ us, slackUs = 0 }: RunPosition, reachedUs: number) =>
+  reachedUs >= us && reachedUs <= us + slackUs;
+
 /** The entries of all branches, each with its path in the file and with how its branch ended. */
 function listEntries(recording: Recording) {
   const list = ({ moments, ended }: Pick<Recording, 'moments' | 'ended'>, above: readonly PropertyKey[]) =>
-    moments.map(({ event, us }, index) => ({ event, us, how: ended.how, path: [...above, 'moments', index] }));
+    moments.map((entry, index) => ({ ...entry, how: ended.how, path: [...above, 'moments', index] }));
   const listOthers = (key: 'earlier' | 'later') =>
     recording.lecture?.[key].flatMap((branch, index) => list(branch, ['lecture', key, index])) ?? [];
   return [...list(recording, []), ...listOthers('earlier'), ...listOthers('later')];

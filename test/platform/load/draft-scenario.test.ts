@@ -1,7 +1,7 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readDraftScenario } from '../../../cli/replay/draft-scenario.ts';
+import { readDraftScenario } from '../../../platform/load/draft-scenario.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { withShell, writeFiles } from '../../support/cli/outside.ts';
@@ -21,7 +21,7 @@ writeFiles(folder, {
 
 describe('the scenario of a draft', () => {
   const read = (lesson: string, file: string, overrides: readonly string[] = []) =>
-    withShell((shell) => readDraftScenario(lesson, { scenario: { file }, overrides } as Recording, shell), { env });
+    withShell(({ err }) => readDraftScenario(lesson, { scenario: { file }, overrides } as Recording, { env, warn: (line) => err.write(line) }), { env });
 
   test.each([
     ['course/a.recording', 'few.yaml', FEW, ''],

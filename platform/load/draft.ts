@@ -1,0 +1,125 @@
+/** Turns a draft, which a person wrote or edited, into a recording in memory. Its file stays as it is. */
+
+import { dirname } from 'node:path';
+import packageJson from '../../package.json' with { type: 'json' };
+import { escapeLine } from '../../sim/base/escape.ts';
+import { decodeTextLossy } from '../../sim/files/text.ts';
+import type { Plan, System } from '../../sim/index.ts';
+import { validateExercise } from '../../sim/lesson/exercise-runs.ts';
+import { validateAnswers } from '../../sim/lesson/instance.ts';
+import { createLesson } from '../../sim/lesson/lesson.ts';
+import { type ReadSource, validateFigures } from '../../sim/lesson/validate-figures.ts';
+import { isLecture } from '../../sim/recording/lecture.ts';
+import { listFailedExpectations } from '../../sim/recording/lost-effect.ts';
+import { findMovedEntry } from '../../sim/recording/moved-entries.ts';
+import { isRepeatable, withRecordedOutputs } from '../../sim/recording/outputs.ts';
+import type { Recording } from '../../sim/recording/recording.ts';
+import { compareRuns, losesRealRun, rerecordAll } from '../../sim/recording/rerecord.ts';
+import { formatRecordingProblem, locateInBlock, locatePath } from '../../sim/recording/source-location.ts';
+import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
+import { InputError } from '../process/errors.ts';
+import { portableJoin } from '../process/paths.ts';
+import { withRunErrors } from '../process/run-errors.ts';
+import type { FileContext } from './context.ts';
+import { readScenarioBeside } from './draft-scenario.ts';
+import { loadRecording, readRecordingBytes, warnOfLostEffect } from './read-recording.ts';
+import { fitsInMemory } from './run-size.ts';
+
+/** The recording of a draft that is played as it is. */
+export function recordDraft(
+  file: string,
+  draft: Recording,
+  systems: ReadonlyMap<string, System>,
+  context: FileContext,
+): Recording {
+  return completeDraft(file, draft, withRecordedOutputs(planDraft(file, draft, systems, context), draft), context);
+}
+
+/** @param readScenarioText decides which other files the draft may read. */
+export function readDraft(file: string, context: FileContext, readScenarioText = readScenarioBeside): Recording {
+  const draft = loadRecording(file, context.env, { draft: true });
+  if (draft.sheet !== undefined) throw new InputError(`${file}: a submission is not rewritten; submit it again`);
+  const text = readScenarioText(file, draft, context);
+  // Hosted code runs as it is now.
+  const outputs = isRepeatable(draft) ? undefined : draft.outputs;
+  return { ...withSteps(draft), outputs, scenario: { ...draft.scenario, text } };
+}
+
+/** A hand-written bookmark of a lecture shows the list of steps, like one that was set after `)`. */
+function withSteps(draft: Recording): Recording {
+  if (draft.engine !== '' || !isLecture(draft)) return draft;
+  const moments = draft.moments.map((each) => (each.kind === 'bookmark' ? { showsSteps: true, ...each } : each));
+  return { ...draft, moments };
+}
+
+/** Checks the scenario as strictly as a new one. @throws InputError with the lines of the file that has it. */
+function planDraft(
+  file: string,
+  { scenario, overrides, seed }: Recording,
+  systems: ReadonlyMap<string, System>,
+  { env }: FileContext,
+): Plan {
+  const beside = portableJoin(dirname(file), scenario.file);
+  const loaded = loadScenario(scenario.text, {
+    file: beside,
+    systems,
+    overrides,
+    checkSize: fitsInMemory,
+    ...(seed !== null && { seed }),
+  });
+  if (loaded.ok) return loaded.plan;
+  const written = decodeTextLossy(readRecordingBytes(file, env));
+  if (!/^scenario:/m.test(written)) throw new InputError(formatProblems(loaded.problems, scenario.text));
+  const block = locatePath(written, ['scenario']);
+  const problems = loaded.problems.map((each) =>
+    each.line === null
+      ? each
+      : { ...each, file, ...locateInBlock(written, block, { line: each.line, column: each.column ?? 1 }) },
+  );
+  throw new InputError(formatProblems(problems, written));
+}
+
+/**
+ * Plays the draft, and records that run. @throws InputError with the line of a mistake.
+ * @param readSource by default, the code that a step quotes is not compared with its file.
+ */
+export function completeDraft(
+  file: string,
+  given: Recording,
+  plan: Plan,
+  context: FileContext,
+  readSource: ReadSource = () => undefined,
+): Recording {
+  const { exercise } = createLesson(given, '');
+  const written = decodeTextLossy(readRecordingBytes(file, context.env));
+  const updated = withRunErrors({ seed: plan.seed }, file, () => {
+    const recorded =
+      (exercise && validateExercise(exercise, plan.system)) ?? rerecordAll(given, plan, packageJson.version);
+    if ('what' in recorded || losesRealRun(recorded, given)) return recorded;
+    return (
+      findMovedEntry(given, recorded, written) ??
+      validateAnswers(recorded, plan.system) ??
+      validateFigures(recorded, plan, readSource) ??
+      withFailedExpectations(given, recorded, plan)
+    );
+  });
+  if ('what' in updated) throw new InputError(escapeLine(formatRecordingProblem(file, written, updated)));
+  warnOfLostEffect(file, updated, context);
+  if (plan.expect.length === 0 && needsCheck(given, updated, plan))
+    context.warn?.(
+      `note: ${escapeLine(file)}: its scenario has no "expect", so nothing checks that the run still shows what the notes say\n`,
+    );
+  return updated;
+}
+
+/** A teacher who has recorded this very run has seen it, and may mean to show a failed expectation. */
+function needsCheck(given: Recording, updated: Recording, plan: Plan): boolean {
+  return isLecture(given) && (given.lecture?.failed !== undefined || compareRuns(given, updated, plan) !== 'same');
+}
+
+/** The recording stores them, so that each UI can warn before it has played the run. */
+function withFailedExpectations(given: Recording, updated: Recording, plan: Plan): Recording {
+  if (updated.lecture === undefined) return updated;
+  const failed = needsCheck(given, updated, plan) ? listFailedExpectations(updated, plan) : [];
+  return { ...updated, lecture: { ...updated.lecture, failed: failed.length > 0 ? failed : undefined } };
+}

@@ -1,0 +1,144 @@
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { ownFolder } from '../../../cli/site/own-folder.ts';
+import { ownRuns } from '../../../cli/site/own-runs.ts';
+import { loadPlayableRecording } from '../../../platform/load/recording.ts';
+import { looksLikeDraft } from '../../../sim/recording/read.ts';
+import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../support/cli/outside.ts';
+import { systems } from '../../support/systems/greeters.ts';
+import { diskWith } from '../../support/ui/memory-disk.ts';
+import { openScenario, SMALL } from '../../support/ui/open-scenario.ts';
+
+const folder = temporaryFolder();
+const env = { INIT_CWD: folder, PEERSCOPE_COMMAND: 'ps' };
+const run = (line: string) => sim(line.split(' '), { env });
+const textOf = (name: string) => readFileSync(join(folder, name), 'utf8');
+const load = async (file = 'a.recording') =>
+  (await loadPlayableRecording(file, { env, systems: async () => systems })).recording;
+
+const FEW = 'system: greeters\nnodes: 2\nduration: 3s\n';
+const ALL_UP = `${FEW}expect: { all are up: always }\n`;
+const CRASH = 'faults: { at: 785605us, crash: greeter-1 }\n';
+const INJECTION = `{ inject: crash, at: 0.785s, action: '{"kind":"crash","who":[{"kind":"name","name":"greeter-0"}],"restartAfterUs":null,"guard":false}' }`;
+const inline = (scenario: string) => `scenario: |\n${scenario.replace(/^(?=.)/gm, '  ')}`;
+
+function writeDraft(scenario: string, moments = '{ bookmark: One, at: 1s }', more = '') {
+  const draft = `peerscope-recording: 1\nlecture: {}\nmoments: [${moments}]\n${more}`;
+  writeFiles(folder, { 'a.yaml': scenario, 'a.recording': draft });
+  return draft;
+}
+
+test('a draft plays as it does after a rewrite, and no truncation of that counts as a draft', async () => {
+  writeDraft(FEW, undefined, 'seed: 5\n');
+  const played = await load();
+  await run('replay --rewrite a.recording');
+  expect(await load()).toEqual(played);
+  const bytes = readFileSync(join(folder, 'a.recording'));
+  expect([...bytes.keys()].filter((length) => looksLikeDraft(bytes.subarray(0, length)))).toEqual([]);
+});
+
+test.each(['replay', 'replay --set nodes=3', 'why', 'why --seed 2', 'diff'])(
+  '%s takes a draft, names its scenario, and changes nothing',
+  async (command) => {
+    const draft = writeDraft(ALL_UP + CRASH);
+    const { code, err } = await run(`${command} a.recording`);
+    expect(code).toBeLessThan(2);
+    expect(err).toContain('its scenario is a.yaml');
+    expect(textOf('a.recording')).toBe(draft);
+  },
+);
+
+test('a site has a draft as a lecture', () => {
+  writeFiles(folder, { 'site/a.recording': writeDraft(FEW), 'site/a.yaml': FEW });
+  const runs = ownRuns({ folder: ownFolder('site', env), env, errors: [] }, systems);
+  expect(runs.get('a.recording')).toMatchObject({ isLecture: true, run: { scenario: { text: FEW } } });
+});
+
+test.each([
+  ['a.yaml:3:11', ''],
+  ['a.recording:7:13', inline(FEW.replace('3s', 'soon'))],
+])('a mistake in the scenario is reported at %s', async (location, more) => {
+  writeDraft(FEW.replace('3s', 'soon'), undefined, more);
+  await expect(load()).rejects.toThrow(`${location}: duration`);
+});
+
+test('an incomplete action is a mistake of the author', async () => {
+  writeDraft(FEW, INJECTION.replace('who', 'nodes'));
+  expect(await run('replay a.recording')).toMatchObject({ code: 2, err: expect.stringContaining('"crash" cannot be done') });
+});
+
+describe('a draft does not read', () => {
+  test.each([
+    ['../a.yaml', 'file: ../a.yaml'],
+    ['notes.txt', 'file: notes.txt'],
+    ['trace.csv', ''],
+    ['delays.csv', inline(`${FEW}hunt: { vary: { network.matrix: [delays.csv] } }`)],
+  ])('%s', async (needed, more) => {
+    writeDraft(`${FEW}churn: { trace: { file: trace.csv } }\n`, undefined, more);
+    await expect(load()).rejects.toThrow(`but needs ${needed}`);
+  });
+
+  test.skipIf(process.platform === 'win32')('a symbolic link', async () => {
+    writeDraft(FEW, undefined, 'file: link.yaml');
+    symlinkSync('a.yaml', join(folder, 'link.yaml'));
+    await expect(load()).rejects.toThrow('but needs link.yaml');
+  });
+});
+
+test.each([
+  ['0.785s }', [785_605]],
+  ['"00:00.785" }', [785_605]],
+  ['0.784s }', [784_000]],
+  ['0.785000s }', [785_000]],
+  ['3.000s }', [3_000_000]],
+  ['0.785s }, { bookmark: Two, at: 0.785s }', [785_605, 785_605]],
+  [`0.785s }, ${INJECTION}`, [785_000, 785_000]],
+])('with a step at 785.605 ms, { at: %s leads to %j us', async (rest, times) => {
+  writeDraft(FEW + CRASH, `{ bookmark: One, at: ${rest}`);
+  expect((await load()).moments.map(({ us }) => us)).toEqual(times);
+});
+
+describe('a lost effect', () => {
+  const WARNING = /notes may be wrong: +"all are up/;
+  const rewriteWith = (from: string | RegExp, to: string) => {
+    writeFiles(folder, { 'a.recording': textOf('a.recording').replace(from, to) });
+    return run('replay --rewrite a.recording');
+  };
+
+  test('is on the first screen', async () => {
+    writeDraft(ALL_UP + CRASH);
+    const replay = { file: 'a.recording', recording: await load(), lesson: null };
+    const { screen } = openScenario(ALL_UP + CRASH, { size: SMALL, recordings: { ...diskWith(), replay } });
+    expect(screen()).toMatch(WARNING);
+  });
+
+  test('stays in a rewritten file until an edit brings the effect back', async () => {
+    writeDraft(ALL_UP + CRASH);
+    await run('replay --rewrite a.recording');
+    expect((await rewriteWith('One', 'Two')).err).toMatch(WARNING);
+    expect((await run('replay a.recording')).err).toMatch(WARNING);
+    expect(await rewriteWith(CRASH, '\n')).toMatchObject({ code: 0, err: '' });
+  });
+
+  test('is not claimed for a failing run that the teacher recorded', async () => {
+    writeFiles(folder, { 'a.yaml': ALL_UP + CRASH });
+    await run('a.yaml --record a.recording --force');
+    expect(await rewriteWith(/^ended:/m, 'lecture: {}\nended:')).toMatchObject({ code: 0, err: '' });
+  });
+
+  test.each([
+    ['breaks the expectation', ALL_UP, false],
+    ['meets the expectation', ALL_UP.replace('always', 'violated'), false],
+    ['changes no verdict', ALL_UP + CRASH, true],
+  ])('with an injection that %s', async (_, scenario, isLost) => {
+    writeDraft(scenario, INJECTION);
+    expect((await load()).lecture?.failed !== undefined).toBe(isLost);
+  });
+
+  test('cannot be found without an expectation, and the command says so', async () => {
+    writeDraft(FEW);
+    expect((await run('replay a.recording')).err).toContain('has no "expect"');
+  });
+});
