@@ -1,17 +1,22 @@
-/** The starter files survive the edits that a new user makes first, and the commands in their heads work. */
+/** The starter files survive the edits that a new user makes first, and their sweeps show the laws of their systems. */
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { loadStudy } from '../../../cli/study/load.ts';
 import { STARTERS } from '../../../platform/load/starters.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
 import { command, scenario, systems } from '../../support/cli/commands.ts';
 import { inShell, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { withShell } from '../../support/cli/outside.ts';
 import { isFull } from '../../support/long.ts';
-import { runOnce } from '../../support/sim/tools.ts';
+import { runOnce, runStudy } from '../../support/sim/tools.ts';
+import { LAWS } from './starter-laws.ts';
 
 const NAMES = Object.keys(STARTERS);
 
 /** A key or a list entry that is commented out. */
 const COMMENTED = /^( *)# ((?:- |[a-z]\w*: ).*)$/;
+
+const ORDINARY_VALUES = { latency: '100ms', loss: '5%', numFiles: 15, filesPerNode: 15 };
 
 const splitWords = (line: string) => Array.from(line.matchAll(/"(.*?)"|\S+/g), ([word, quoted]) => quoted ?? word);
 
@@ -26,6 +31,10 @@ function listEdits(text: string): readonly (readonly [string, string])[] {
     ...[5, 8, 12, 30, 50].flatMap((nodes) =>
       [2, 3].map((seed) => [`with ${nodes} nodes and the seed ${seed}`, resize(nodes, seed)] as const),
     ),
+    ...Object.entries(ORDINARY_VALUES).flatMap(([key, value]) => {
+      const edited = text.replace(new RegExp(`^( +${key}): \\S+`, 'm'), `$1: ${value}`);
+      return edited === text ? [] : [[`with ${key}: ${value}`, edited] as const];
+    }),
   ];
 }
 
@@ -51,6 +60,9 @@ describe.each(NAMES)('the starter of %s', (name) => {
   });
 
   const edits = listEdits(text);
+  const advertised = splitWords(/^# Sweep: .*\n# Any path can vary: .*/m.exec(text)[0]).filter((word) =>
+    word.includes('='),
+  );
 
   test.each(edits)('is valid %s', (_, edited) => {
     expect(edited).not.toBe(text);
@@ -77,12 +89,37 @@ describe.each(NAMES)('the starter of %s', (name) => {
     300_000,
   );
 
+  test('advertises at least five runs, since fewer miss many real changes', () => {
+    expect(Number(/--repeat (\d+)/.exec(text)[1])).toBeGreaterThanOrEqual(5);
+  });
+
+  test.each(advertised)('has a law for %s, in a metric that a study reports unasked', async (sweep) => {
+    const { result } = await withShell((shell) => loadStudy({ file: `start/${name}`, vary: [sweep] }, shell), {
+      systems,
+    });
+    const [, metric] = LAWS[name].find(([each]) => each === sweep) ?? [];
+    const reported = result.study.measures.flatMap((each) => [each.name, each.metric?.name]).filter(Boolean);
+    expect(reported).toContain(metric);
+  });
+
+  for (const [sweep, metric, effect, reason, study] of isFull ? LAWS[name] : LAWS[name].slice(0, 1))
+    test(`shows its law in ${metric} for ${sweep}: ${reason}`, () => {
+      const [path, list] = sweep.split('=');
+      const levels = parse(`[${list}]`);
+      const results = runStudy(systems.get(name), text, {
+        vary: { [path]: [levels[0], levels.at(-1)] },
+        set: { expect: null, 'cool-down': '16s', ...study?.set },
+        repeat: study?.repeat ?? (isFull ? 2 : 1),
+        measure: metric,
+      });
+      const [first, last] = results.cells().map(({ estimates }) => estimates[0].mean ?? Number.NaN);
+      expect(effect.measure(first, last), `${first} → ${last}`).toBeGreaterThanOrEqual(effect.least);
+      expect(effect.measure(first, last), `${first} → ${last}`).toBeLessThanOrEqual(effect.most);
+    }, 120_000);
+
   test('a study accepts the paths and the metrics that its comments name', async () => {
-    const vary = splitWords(/^# Sweep: (.*)\n# Any path can vary: (.*)/m.exec(text).slice(1).join(' ')).filter((word) =>
-      word.includes('='),
-    );
     const measure = /^ {2}metrics: .* # also: (.*)/m.exec(text)[1].split(', ');
-    for (const factor of vary) {
+    for (const factor of advertised) {
       const request = { file: `start/${name}`, vary: [factor], measure };
       const load = async (shell) => {
         expect((await loadStudy(request, shell)).study.cells).toHaveLength(factor.split(',').length);
